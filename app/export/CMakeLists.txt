@@ -2,7 +2,8 @@ if(EMSCRIPTEN)
   # Cairo and ffmpeg stay on the desktop, and with them pictures and films.
   set(by_platform no_pictures.cc text_measure_stb.cc)
   # Its job is a global object that needs all exports. In a file of its own, it stays out of the lessons' program, which only writes SVG.
-  set_source_files_properties(job.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  # So do the files that lead to drafts and to PowerPoint.
+  set_source_files_properties(export.cc job.cc slide_files.cc story_run.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 else()
   set(by_platform cairo_back_end.cc documents.cc encoder.cc ffmpeg_features.cc film.cc font_set.cc still.cc)
 endif()
@@ -18,6 +19,7 @@ add_custom_command(OUTPUT ${PLAYER}
 
 # `export` is a word of CMake and of C++.
 raftarium_library(exporter
+  beats.cc
   class_page.cc
   export.cc
   font_files.cc
@@ -44,8 +46,11 @@ raftarium_library(exporter
   previews.cc
   run_json.cc
   shots.cc
+  slide_files.cc
+  slide_source.cc
   slides.cc
   story_film.cc
+  story_run.cc
   svg.cc
   vector_clocks.cc
   view_painter.cc

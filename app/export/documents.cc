@@ -6,7 +6,8 @@
 
 namespace exporter {
 
-Result<std::string> pdf_of(const std::string& title, scene::Point page, const DrawPages& draw) {
+Result<std::string> pdf_of(const std::string& title, scene::Point page, const DrawPages& draw,
+                           const std::vector<OutlineItem>& outline) {
   RAFT_TRY_ASSIGN(const std::unique_ptr<FontSet> fonts, FontSet::load());
   std::string bytes;
   const Canvas canvas(cairo_pdf_surface_create_for_stream(
@@ -18,6 +19,14 @@ Result<std::string> pdf_of(const std::string& title, scene::Point page, const Dr
     exporter::draw(list, canvas.to, *fonts, kPointsInUnit, false);
     cairo_show_page(canvas.to);
   });
+  int parent = CAIRO_PDF_OUTLINE_ROOT;
+  for (const OutlineItem& item : outline) {
+    const int added = cairo_pdf_surface_add_outline(
+        canvas.surface, item.nested ? parent : CAIRO_PDF_OUTLINE_ROOT,
+        scene::printable(item.title).c_str(), ("page=" + std::to_string(item.page + 1)).c_str(),
+        cairo_pdf_outline_flags_t{});
+    if (!item.nested) parent = added;
+  }
   RAFT_TRY(finish(canvas));
   return bytes;
 }

@@ -3,7 +3,7 @@
 #include "app/export/film.h"
 #include "app/export/page.h"
 #include "app/export/run_json.h"
-#include "app/export/slides.h"
+#include "app/export/slide_files.h"
 #include "app/export/still.h"
 #include "app/support/files/whole_file.h"
 
@@ -22,8 +22,6 @@ Result<std::string> bytes_of(session::Session& session, const Options& options, 
         return Error{Code::kIo, bytes.error().message};
       return bytes;
     }
-    case Format::kSlides:
-      return slides(session, options, progress);
     case Format::kJson:
       return run_json(session, range, progress);
     case Format::kTrace:
@@ -36,17 +34,23 @@ Result<std::string> bytes_of(session::Session& session, const Options& options, 
     }
     case Format::kApp:
       return app_page(session, options.at ? range.at : range.to);
+    case Format::kSlides:
     case Format::kGif:
     case Format::kMp4:
       break;
   }
-  return Error{Code::kInvalidArgument, "films are written elsewhere"};
+  return Error{Code::kInvalidArgument, "slides and films are written elsewhere"};
 }
 
 }  // namespace
 
 Status write_export(session::Session& session, const Options& options, const std::string& path,
                     const session::Progress& progress) {
+  if (options.format == Format::kSlides || options.slide) {
+    SlideSource source(options);
+    RAFT_TRY(source.add_story(session));
+    return write_slides(source, path, progress);
+  }
   RAFT_TRY_ASSIGN(const Range range, find_range(session, options, progress));
   if (is_film(options.format)) return write_film(session, options, range, path, progress);
   RAFT_TRY_ASSIGN(const std::string bytes, bytes_of(session, options, range, progress));

@@ -1,8 +1,10 @@
 #include "app/export/job.h"
 
+#include <chrono>
 #include <utility>
 
 #include "app/export/export.h"
+#include "app/export/slide_files.h"
 #include "app/simulation/session/carried_run.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/story/played/outline.h"
@@ -83,19 +85,37 @@ void carry_options(Parcel& parcel, Options& options) {
 // Each message is the progress in thousandths.
 Status export_for_parent(Parcel& job, const session::Parent& parent) {
   words::Language language{};
-  std::string path;
+  std::string path, course;
   Options options;
-  job(language, path);
+  job(language, path, course);
   carry_options(job, options);
   const words::LanguageScope scope(language);
+  const session::Progress progress = [&](std::uint64_t permille) {
+    parent.tell(session::packed(permille));
+    return parent.wants_more();
+  };
+  if (!course.empty()) {
+    for (SlidesExport slides(course, options, path); !slides.done();) {
+      if (!progress(slides.permille())) return Error{Code::kUnavailable, "cancelled"};
+      RAFT_TRY(slides.step(progress));
+    }
+    return ok();
+  }
   RAFT_TRY_ASSIGN(const session::Recording recording, session::unpack_run(job));
   RAFT_TRY_ASSIGN(session::Session session,
                   session::Session::replay(recording, session::AtEnd{},
                                            [&](std::uint64_t) { return parent.wants_more(); }));
-  return write_export(session, options, path, [&](std::uint64_t permille) {
-    parent.tell(session::packed(permille));
-    return parent.wants_more();
-  });
+  return write_export(session, options, path, progress);
+}
+
+// It reports wrong options, so that no process starts in vain.
+Result<Parcel> export_order(std::string course, Options options, std::string path) {
+  RAFT_TRY(check(options));
+  words::Language language = words::language();
+  Parcel job;
+  job(language, path, course);
+  carry_options(job, options);
+  return job;
 }
 
 const session::JobKind kExportJob("export", export_for_parent, session::JobKind::Stopping::kAsked);
@@ -103,21 +123,41 @@ const session::JobKind kExportJob("export", export_for_parent, session::JobKind:
 }  // namespace
 
 Result<Job> Job::start(const session::Recording& recording, Options options, std::string path) {
-  // Report wrong options without starting a process.
-  RAFT_TRY(check(options));
-  words::Language language = words::language();
-  Parcel job;
-  job(language, path);
-  carry_options(job, options);
+  RAFT_TRY_ASSIGN(Parcel job, export_order("", std::move(options), path));
   RAFT_TRY(session::pack_run(job, recording));
   RAFT_TRY_ASSIGN(session::Child child, session::Child::start(kExportJob, job));
   return Job(std::move(child), std::move(path));
 }
 
+Result<Job> Job::start_course(std::string course, Options options, std::string path) {
+  RAFT_TRY_ASSIGN(const Parcel job, export_order(std::move(course), std::move(options), path));
+  RAFT_TRY_ASSIGN(session::Child child, session::Child::start(kExportJob, job));
+  return Job(std::move(child), std::move(path));
+}
+
+Job Job::in_slices(SlidesExport slides, std::string path) {
+  Job job(std::nullopt, std::move(path));
+  job.slides_ = std::make_shared<SlidesExport>(std::move(slides));
+  return job;
+}
+
+bool Job::do_slice() {
+  constexpr std::chrono::milliseconds kSlice(25);
+  constexpr int kMostSteps = 8;
+  const auto end = std::chrono::steady_clock::now() + kSlice;
+  for (int steps = 0; steps < kMostSteps && std::chrono::steady_clock::now() < end; ++steps) {
+    result_ = slides_->step();
+    permille_ = slides_->permille();
+    if (!result_ || slides_->done()) return false;
+  }
+  return true;
+}
+
 bool Job::poll() {
+  if (!child_) return do_slice();
   bool runs = false;
-  for (std::string& told : child_.poll(runs)) Parcel(std::move(told))(permille_);
-  result_ = child_.outcome().value_or(result_);
+  for (std::string& told : child_->poll(runs)) Parcel(std::move(told))(permille_);
+  result_ = child_->outcome().value_or(result_);
   return runs;
 }
 

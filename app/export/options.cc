@@ -81,6 +81,14 @@ Status check(const Options& options) {
   };
   const std::string format = "--" + std::string(format_name(options.format));
   const bool ranged = options.from || options.to;
+  if (options.slide && !is_still(options.format))
+    return wrong(
+        "--at step:N and slide:N give the picture of one slide: use --png, --svg or --pdf");
+  if (options.slide && (ranged || options.close_up || options.all_messages)) {
+    return wrong(
+        "a slide shows what its step has chosen: leave out --from, --to, --close-up and "
+        "--all-messages, or give a moment such as --at tick:12");
+  }
   if (is_still(options.format) && ranged && options.view != View::kSequence) {
     return wrong(format +
                  " shows one moment: give it with --at; --from and --to are for "

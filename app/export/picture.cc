@@ -33,7 +33,8 @@ std::pair<int, int> pixels_of(const Options& options) {
 
 const scene::Theme& theme_of(const Options& options) {
   if (options.theme != nullptr) return *options.theme;
-  const bool printed = options.format == Format::kPdf || options.format == Format::kSlides;
+  const bool printed =
+      options.format == Format::kPdf || options.format == Format::kSlides || options.slide;
   return printed || options.view == View::kClass ? scene::light_theme() : scene::dark_theme();
 }
 
@@ -170,7 +171,12 @@ void Picture::draw_for_class(session::Session& session) {
                            .caption = std::string(note_at(notes_, session.position())),
                            .session = &session});
   glide_.pass(frame_seconds_);
-  free_play_.draw({list_, theme_}, class_picture::slide_frame(page_), &glide_);
+  // In a film, counts come and go, and the caption must not make way for them.
+  class_picture::Content uncounted = free_play_.content();
+  uncounted.counts.clear();
+  class_picture::draw({list_, theme_}, class_picture::slide_frame(page_),
+                      {free_play_.content(), free_play_.needs(), free_play_.words(),
+                       class_picture::usual_bands(), &glide_, true, film_ ? &uncounted : nullptr});
 }
 
 std::string Picture::class_description() const {

@@ -3,16 +3,14 @@
 #include <algorithm>
 #include <cmath>
 #include <deque>
-#include <iterator>
-#include <map>
 #include <optional>
 #include <utility>
 
+#include "app/export/beats.h"
 #include "app/export/slides.h"
 #include "app/export/walk.h"
 #include "app/pictures/scene/display_list.h"
-#include "app/pictures/scene/ring.h"
-#include "app/simulation/analysis/messages.h"
+#include "app/presenting/for_class/subject.h"
 
 namespace exporter {
 namespace {
@@ -44,68 +42,117 @@ std::string cue_time(std::uint64_t frame, std::uint64_t fps) {
          digits(millis / 1000 % 60, 2) + "." + digits(millis % 1000, 3);
 }
 
-// Messages are slowed down by at most this factor, so that they travel while the words are read.
-constexpr double kMostStretch = 7;
 // The picture comes to rest in this time, and a viewer then looks at it for at least the other.
-constexpr double kSettleSeconds = 0.6, kLookSeconds = 1.5;
+constexpr double kSettleSeconds = 0.6, kLookSeconds = 1;
+constexpr double kLongestTitle = 3, kLeadInSeconds = 3;
 
-// Returns how many messages between nodes are on their way from each instant on. Heartbeats do not
-// count.
-std::map<sim::Instant, std::size_t> traffic_in(const std::deque<sim::Fact>& facts) {
-  std::map<std::uint64_t, sim::Instant> sent;
-  std::map<sim::Instant, std::ptrdiff_t> changes;
-  for (const sim::Fact& fact : facts) {
-    if (fact.content == nullptr || analysis::is_heartbeat_type(fact.message_type)) continue;
-    if (fact.kind == sim::FactKind::kSend) sent[fact.message] = fact.at;
-    if (fact.kind != sim::FactKind::kReceive) continue;
-    const auto since = sent.find(fact.message);
-    ++changes[since == sent.end() ? facts.front().at : since->second];
-    --changes[fact.at];
-  }
-  std::map<sim::Instant, std::size_t> traffic{{sim::Instant{}, 0}};
-  std::ptrdiff_t flying = 0;
-  for (const auto& [at, change] : changes) {
-    flying += change;
-    traffic[at] = static_cast<std::size_t>(flying);
-  }
-  return traffic;
-}
-
-// Returns the position in each frame. Time passes more slowly while a message is on its way, until
-// the whole way takes the `wanted` seconds. Quiet time and the pauses at events keep their length.
-std::vector<sim::Position> way_of(const explain::Pace& pace, const std::deque<sim::Fact>& facts,
-                                  double wanted, const Options& options) {
-  constexpr double kSlice = 0.01;
-  const std::map<sim::Instant, std::size_t> traffic = traffic_in(facts);
-  std::vector<bool> passes;
-  while (kSlice * static_cast<double>(passes.size()) < pace.seconds()) {
-    const double second = kSlice * static_cast<double>(passes.size());
-    const sim::Instant at = pace.at(second).at;
-    passes.push_back(at != pace.at(second + kSlice).at &&
-                     std::prev(traffic.upper_bound(at))->second > 0);
-  }
-  const double passing =
-      kSlice * static_cast<double>(std::count(passes.begin(), passes.end(), true));
-  const double stretch =
-      std::clamp(1 + (wanted - pace.seconds()) / std::max(kSlice, passing), 1.0, kMostStretch);
-  const double frames_in_slice = kSlice * 1000 * static_cast<double>(options.fps) /
-                                 static_cast<double>(options.millis_per_second);
-  std::vector<sim::Position> way;
-  double begin = 0;  // of the slice, in frames
-  for (std::size_t slice = 0; slice < passes.size(); ++slice) {
-    const double length = frames_in_slice * (passes[slice] ? stretch : 1);
-    while (static_cast<double>(way.size()) < begin + length) {
-      const double share = (static_cast<double>(way.size()) - begin) / length;
-      way.push_back(pace.at(kSlice * (static_cast<double>(slice) + share)));
-    }
-    begin += length;
-  }
-  return way;
-}
-
+// A viewer of a film sees the picture while it moves, and needs less time for it afterwards.
 double reading_seconds(const story::Scene& scene) {
-  return static_cast<double>(story::reading_millis(scene)) / 1000;
+  const double seconds = static_cast<double>(story::reading_millis(scene)) / 1000;
+  return scene.kind == story::SceneKind::kQuestion ? seconds
+                                                   : std::max(2.0, seconds - kLookSeconds);
 }
+
+class ShotPlanner {
+ public:
+  ShotPlanner(session::Session& session, Options options, Slides& slides)
+      : session_(session),
+        options_(std::move(options)),
+        slides_(slides),
+        outline_(*slides.outline()) {}
+
+  Result<std::vector<Shot>> plan() && {
+    add({}, std::min(kLongestTitle, reading_seconds({.title = outline_.title})), 0);
+    for (std::size_t page = 1; page < slides_.pages(); ++page) {
+      RAFT_TRY(add_page(page));
+      if (may_go_on(page)) RAFT_TRY(go_on(shots_.back()));
+    }
+    return std::move(shots_);
+  }
+
+ private:
+  double fps() const { return static_cast<double>(options_.fps); }
+
+  // The shot lasts for at least `seconds`, and for `rest` after the run has arrived.
+  void add(Shot shot, double seconds, double rest) {
+    const auto frames_in = [this](double time) {
+      return static_cast<std::uint64_t>(std::ceil(time * fps()));
+    };
+    shot.first = shots_.empty() ? 0 : shots_.back().end();
+    shot.frames = std::max<std::uint64_t>(frames_in(seconds), shot.way.size() + frames_in(rest));
+    shots_.push_back(std::move(shot));
+  }
+
+  Result<std::vector<Beat>> beats_on(std::size_t page, const story::Span& span, Stir most) {
+    return beats_of(
+        session_, span, outline_.trimmed, [&] { return slides_.content_now(session_, page); },
+        most);
+  }
+
+  Result<std::vector<sim::Position>> way_to(std::size_t page, const story::Span& span) {
+    if (options_.even_speed) return even_way(span, options_);
+    const story::Scene& scene = outline_.scenes[page - 1];
+    RAFT_TRY_ASSIGN(std::vector<Beat> beats, beats_on(page, span, Stir::kState));
+    if (scene.kind == story::SceneKind::kStep) {
+      // The words of a close-up speak of what opens when the run has arrived.
+      spread_beats(beats, reading_seconds(scene) - kLookSeconds,
+                   slides_.has_exhibit(page) ? beats.size() : main_beat(beats));
+    } else {
+      spread_beats(beats, kLeadInSeconds, 0);
+    }
+    return way_through(beats, fps() * 1000 / static_cast<double>(options_.millis_per_second));
+  }
+
+  Status add_page(std::size_t page) {
+    const story::Scene& scene = outline_.scenes[page - 1];
+    const story::Span span{shots_.back().position_in(shots_.back().end()), scene.at};
+    RAFT_TRY_ASSIGN(std::vector<sim::Position> way, way_to(page, span));
+    if (scene.kind == story::SceneKind::kStep) {
+      add({page, false, span, std::move(way)}, reading_seconds(scene), kLookSeconds);
+      return ok();
+    }
+    if (!way.empty()) add({page, true, span, std::move(way)}, 0, kSettleSeconds);
+    add({page, false, {span.to, span.to}}, reading_seconds(scene), 0);
+    return ok();
+  }
+
+  // A question, a close-up and words about a timer are about one exact moment. What the next page
+  // hides must not be seen earlier.
+  bool may_go_on(std::size_t page) const {
+    if (options_.even_speed || page + 1 == slides_.pages() || slides_.has_exhibit(page))
+      return false;
+    const story::Scene &scene = outline_.scenes[page - 1], &next = outline_.scenes[page];
+    lesson::Covers hidden = scene.covers, hidden_next = next.covers;
+    for (lesson::Covers* covers : {&hidden, &hidden_next})
+      covers->add({lesson::Coverable::kForecast, {}});
+    return scene.kind != story::SceneKind::kQuestion && hidden == hidden_next &&
+           !presenting::shows_value(scene.focus, "timer");
+  }
+
+  // Gives the shot's spare frames to the calm beginning of the next page's time.
+  Status go_on(Shot& shot) {
+    const story::Span next = span_to(outline_, shot.page);
+    RAFT_TRY_ASSIGN(std::vector<Beat> beats, beats_on(shot.page, next, Stir::kTravel));
+    // A page on which nothing else happens keeps half of that time.
+    if (!beats.empty() && beats.back().span.to == next.to) beats.resize(beats.size() / 2);
+    // The words may also speak of what the picture leaves out.
+    beats.erase(std::find_if(beats.begin(), beats.end(),
+                             [](const Beat& beat) { return analysis::is_notable(beat.change); }),
+                beats.end());
+    fit_calm_beats(beats, static_cast<double>(shot.frames - shot.way.size() - 1) / fps());
+    if (beats.empty()) return ok();
+    shot.onward = way_through(beats, fps());
+    shot.onward.front() = next.from;
+    shot.onward.push_back(beats.back().span.to);
+    return ok();
+  }
+
+  session::Session& session_;
+  Options options_;
+  Slides& slides_;
+  const story::Outline& outline_;
+  std::vector<Shot> shots_;
+};
 
 }  // namespace
 
@@ -155,41 +202,26 @@ Status play_to(session::Session& session, const story::Span& span, const sim::Po
   return run_on(session, at.at, span.to, false);
 }
 
+sim::Position Shot::position_in(std::uint64_t frame) const {
+  if (!has_arrived(frame)) return way[frame - first];
+  if (!stands(frame)) return onward[frame - first - way.size()];
+  return onward.empty() ? span.to : onward.back();
+}
+
 Status go_to_frame(session::Session& session, const Shot& shot, std::uint64_t frame) {
-  return play_to(session, shot.span,
-                 shot.has_arrived(frame) ? shot.span.to : shot.way[frame - shot.first]);
+  return play_to(session, {shot.span.from, shot.onward.empty() ? shot.span.to : shot.onward.back()},
+                 shot.position_in(frame));
 }
 
 Result<std::vector<Shot>> shots_of(session::Session& session, const Options& options) {
-  const story::Outline& outline = *options.story;
-  std::vector<Shot> shots;
-  const auto frames_in = [&options](double seconds) {
-    return static_cast<std::uint64_t>(std::ceil(seconds * static_cast<double>(options.fps)));
-  };
-  // The shot lasts for at least `seconds`, and for `rest` after the run has arrived.
-  const auto add = [&](Shot shot, double seconds, double rest) {
-    shot.first = shots.empty() ? 0 : shots.back().end();
-    shot.frames = std::max<std::uint64_t>(frames_in(seconds), shot.way.size() + frames_in(rest));
-    shots.push_back(std::move(shot));
-  };
-  add({}, reading_seconds({.title = outline.title, .text = {{{.text = outline.goal}}}}), 0);
-  for (std::size_t i = 0; i < outline.scenes.size(); ++i) {
-    const story::Scene& scene = outline.scenes[i];
-    const story::Span span = span_to(outline, i);
-    RAFT_TRY_ASSIGN(const explain::Pace pace, pace_to(session, outline, i));
-    const double reading = reading_seconds(scene);
-    const auto way_in = [&](double seconds) {
-      return options.even_speed ? even_way(span, options)
-                                : way_of(pace, session.facts(), seconds, options);
-    };
-    if (scene.kind == story::SceneKind::kStep) {
-      add({i + 1, false, span, way_in(reading - kLookSeconds)}, reading, kLookSeconds);
-      continue;
-    }
-    if (span.from != span.to) add({i + 1, true, span, way_in(0)}, 0, kSettleSeconds);
-    add({i + 1, false, {span.to, span.to}}, reading, 0);
-  }
-  return shots;
+  Slides slides(options);
+  RAFT_TRY(slides.prepare(session));
+  return shots_of(session, options, slides);
+}
+
+Result<std::vector<Shot>> shots_of(session::Session& session, const Options& options,
+                                   Slides& slides) {
+  return ShotPlanner(session, options, slides).plan();
 }
 
 std::string chapters_text(const Options& options, const std::vector<Shot>& shots) {
@@ -218,7 +250,8 @@ std::string chapters_text(const Options& options, const std::vector<Shot>& shots
 }
 
 std::string captions_text(const Options& options, const std::vector<Shot>& shots) {
-  const story::Outline outline = outline_as_shown(options);
+  story::Outline outline = outline_as_shown(options);
+  outline.goal.clear();  // a film has only the title
   std::string text = "WEBVTT\n";
   for (const Shot& shot : shots) {
     if (shot.leads_in) continue;

@@ -1,13 +1,13 @@
 #include "app/export/slides.h"
 
 #include <algorithm>
-#include <deque>
 #include <memory>
 
-#include "app/export/documents.h"
 #include "app/export/picture.h"
 #include "app/export/walk.h"
+#include "app/pictures/class_picture/description.h"
 #include "app/pictures/class_picture/text_block.h"
+#include "app/pictures/scene/parts.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/node_names.h"
@@ -33,6 +33,7 @@ class Words {
         float largest) {
     for (float size = largest;; size -= std::min(1.0F, size / 12)) {
       lines_.clear();
+      prose_ = {.box = {0, 0, room.x, 0}, .line_height = 1.35F};
       height_ = 0;
       for (const Paragraph& one : paragraphs) add(list, one, room.x, size);
       if (height_ <= room.y || size < 1) return;
@@ -40,7 +41,12 @@ class Words {
   }
 
   float height() const { return height_; }
-  void draw(scene::DisplayList& list, scene::Point corner) const {
+  void draw(scene::DisplayList& list, scene::Point corner, scene::PartKind kind) const {
+    const scene::PartScope outer(list, kind), inner(list, scene::PartKind::kProse);
+    if (scene::Part* part = inner.part()) {
+      part->prose = prose_;
+      part->prose.box = {corner.x, corner.y, prose_.box.w, height_};
+    }
     for (const Line& line : lines_)
       list.text(corner.x + line.x, corner.y + line.y, line.text, line.style);
   }
@@ -56,8 +62,10 @@ class Words {
     scene::Style style = paragraph.style;
     style.size *= size;
     const float x = paragraph.indented ? 1.5F * size : 0;
-    if (!lines_.empty() && (!paragraph.indented || !paragraph.marker.empty()))
-      height_ += 0.35F * size;
+    const bool apart = !lines_.empty() && (!paragraph.indented || !paragraph.marker.empty());
+    const float gap = apart ? 0.35F * size : 0;
+    height_ += gap;
+    prose_.paragraphs.push_back({{{paragraph.text, style}}, gap, x, paragraph.marker});
     if (!paragraph.marker.empty())
       lines_.push_back({0, height_ + style.size, paragraph.marker, style});
     const auto width_of = [&](std::string_view text) { return list.width(text, style); };
@@ -68,6 +76,7 @@ class Words {
   }
 
   std::vector<Line> lines_;
+  scene::Prose prose_;
   float height_ = 0;
 };
 
@@ -90,16 +99,21 @@ std::vector<Paragraph> paragraphs_of(const story::Scene& scene, const scene::The
   return all;
 }
 
-void draw_title_page(const scene::Pen& pen, const story::Outline& outline, scene::Point size) {
-  const Words words(pen.list,
-                    {{outline.title, {.size = 2, .color = pen.t.ink, .weight = 700}},
-                     {outline.goal, {.size = 1, .color = pen.t.ink2}}},
-                    {size.x - 4 * kSlideMargin, size.y - 2 * kSlideMargin}, 24);
-  words.draw(pen.list, {2 * kSlideMargin, 0.45F * (size.y - words.height())});
+void draw_title_page(const scene::Pen& pen, const story::Outline& outline, bool shows_goal,
+                     scene::Point size) {
+  constexpr float kGap = 8;
+  const scene::Point room{size.x - 4 * kSlideMargin, size.y - 2 * kSlideMargin};
+  const Words title(pen.list, {{outline.title, {.size = 1, .color = pen.t.ink, .weight = 700}}},
+                    {room.x, room.y / 2}, 48);
+  const Words goal(pen.list, {{shows_goal ? outline.goal : "", {.size = 1, .color = pen.t.ink2}}},
+                   {room.x, room.y - title.height() - kGap}, 24);
+  const float top = 0.45F * (size.y - title.height() - kGap - goal.height());
+  title.draw(pen.list, {2 * kSlideMargin, top}, scene::PartKind::kHeadline);
+  goal.draw(pen.list, {2 * kSlideMargin, top + title.height() + kGap}, scene::PartKind::kSentence);
 }
 
 void draw_class_title(const scene::Pen& pen, const class_picture::Frame& frame,
-                      const story::Outline& outline, float progress) {
+                      const story::Outline& outline, bool shows_goal, float progress) {
   using class_picture::Font;
   constexpr float kTitle = 72, kGoal = 36, kGap = 28, kSide = 112;
   class_picture::Marks marks = class_picture::draw(pen, frame, {{}, {}, {.progress = progress}});
@@ -110,11 +124,16 @@ void draw_class_title(const scene::Pen& pen, const class_picture::Frame& frame,
   for (float share = 1;; share *= 0.9F) {
     const class_picture::TextBlock title(brush, lesson::with_names(outline.title, outline.names),
                                          width, share * kTitle, Font::kStrong);
-    const class_picture::TextBlock goal(brush, lesson::with_names(outline.goal, outline.names),
-                                        width, share * kGoal, Font::kPlain);
+    const class_picture::TextBlock goal(
+        brush, lesson::with_names(shows_goal ? outline.goal : "", outline.names), width,
+        share * kGoal, Font::kPlain);
     const float spare = high - title.height() - kGap - goal.height();
     if (spare < kSide && share * kGoal > 1) continue;
-    title.draw(brush, {left, spare / 2}, brush.colours().ink);
+    {
+      const scene::PartScope headline(pen.list, scene::PartKind::kHeadline);
+      title.draw(brush, {left, spare / 2}, brush.colours().ink);
+    }
+    const scene::PartScope sentence(pen.list, scene::PartKind::kSentence);
     goal.draw(brush, {left, spare / 2 + title.height() + kGap}, brush.colours().second_ink);
     return;
   }
@@ -134,7 +153,11 @@ story::Scene lead_in_to(story::Scene scene) {
 }  // namespace
 
 Slides::Slides(const Options& options, scene::Point size)
-    : outline_(options.story), view_(options.view), theme_(theme_of(options)), size_(size) {}
+    : outline_(options.story),
+      view_(options.view),
+      shows_goal_(!is_film(options.format)),
+      theme_(theme_of(options)),
+      size_(size) {}
 
 void Slides::set_place(std::size_t before, std::size_t all) {
   before_ = before;
@@ -168,9 +191,27 @@ void Slides::draw(scene::DisplayList& list, session::Session& session, std::size
   list.clear();
   if (deck_) return draw_for_class(pen, session, page, motion);
   list.rect({0, 0, size_.x, size_.y}, 0, {.fill = theme_.panel});
-  if (page == 0) return draw_title_page(pen, *outline_, size_);
+  if (page == 0) return draw_title_page(pen, *outline_, shows_goal_, size_);
   const story::Scene& scene = outline_->scenes[page - 1];
   draw_view(pen, session, page, motion.leads_in ? lead_in_to(scene) : scene);
+}
+
+class_picture::Content Slides::content_now(session::Session& session, std::size_t page) {
+  if (deck_) return deck_->scene().on_the_way(page - 1, session, stage_);
+  stage_.show(session, outline_->scenes[page - 1].covers, {});
+  return presenting::content_of(stage_, {});
+}
+
+bool Slides::has_exhibit(std::size_t page) const {
+  return deck_ && deck_->scene().content(page - 1).exhibit;
+}
+
+std::vector<std::string> Slides::description(session::Session& session, std::size_t page) {
+  using class_picture::description_of, class_picture::Form;
+  if (page == 0 && deck_ && card_) return description_of({.exhibit = card_}, Form::kRing);
+  if (page == 0) return {};
+  if (!deck_) return description_of(content_now(session, page), Form::kFreePlay);
+  return description_of(deck_->scene().content(page - 1), deck_->scene().needs(page - 1).form);
 }
 
 void Slides::draw_for_class(const scene::Pen& pen, session::Session& session, std::size_t page,
@@ -183,15 +224,14 @@ void Slides::draw_for_class(const scene::Pen& pen, session::Session& session, st
     class_picture::draw(pen, frame, {{.exhibit = card_}, {}, {.progress = progress}});
     return;
   }
-  if (page == 0) return draw_class_title(pen, frame, *outline_, progress);
+  if (page == 0) return draw_class_title(pen, frame, *outline_, shows_goal_, progress);
   const std::size_t press = page - 1;
   class_picture::Words shown =
       motion.leads_in ? presenting::words_of(lead_in_to(outline_->scenes[press]), outline_->names)
                       : deck_->words(press);
   shown.progress = progress;
-  const class_picture::Content content = motion.arrived
-                                             ? deck_->scene().content(press)
-                                             : deck_->scene().on_the_way(press, session, stage_);
+  const class_picture::Content content =
+      motion.arrived ? deck_->scene().content(press) : content_now(session, page);
   deck_->draw(pen, frame, press, {&shown, &content, motion.glide});
 }
 
@@ -201,12 +241,12 @@ void Slides::draw_view(const scene::Pen& pen, session::Session& session, std::si
   const float width = size_.x - 2 * kSlideMargin;
   const Words title(list, {{scene.title, {.size = 1, .color = theme_.ink, .weight = 700}}},
                     {width, 72}, scene.options.empty() ? 32 : 26);
-  title.draw(list, {kSlideMargin, 24});
+  title.draw(list, {kSlideMargin, 24}, scene::PartKind::kHeadline);
   const float top = 28 + title.height(), bottom = size_.y - kSlideFoot;
   const Words text(list, paragraphs_of(scene, theme_), {width, bottom - top - kLeastPicture}, 21);
   // With short texts the picture keeps its size from page to page.
   const float text_top = bottom - std::max(text.height(), 90.0F);
-  text.draw(list, {kSlideMargin, text_top});
+  text.draw(list, {kSlideMargin, text_top}, scene::PartKind::kSentence);
   const scene::Box box{kSlideMargin / 2, top, size_.x - kSlideMargin, text_top - top - 8};
   list.push_clip(box);
   painter_.draw(pen, session,
@@ -246,6 +286,18 @@ story::Outline outline_as_shown(const Options& options) {
   return outline;
 }
 
+story::Outline with_logs_shown(story::Outline outline) {
+  lesson::FocusItem logs;
+  logs.kind = lesson::FocusKind::kPanel;
+  logs.panel = "logs";
+  for (story::Scene& scene : outline.scenes) {
+    std::erase_if(scene.focus.items,
+                  [](const lesson::FocusItem& item) { return item.panel == "ring"; });
+    scene.focus.items.insert(scene.focus.items.begin(), logs);
+  }
+  return outline;
+}
+
 std::vector<std::string> words_of_page(const story::Outline& outline, std::size_t page) {
   if (page == 0) return {outline.title, outline.goal};
   std::vector<std::string> words = {outline.scenes[page - 1].title};
@@ -254,46 +306,6 @@ std::vector<std::string> words_of_page(const story::Outline& outline, std::size_
   const std::optional<lesson::Block>& figure = outline.scenes[page - 1].figure;
   if (figure && !figure->text.empty()) words.push_back(lesson::plain(figure->text));
   return words;
-}
-
-Result<std::string> slides(session::Session& session, const Options& options,
-                           const session::Progress& progress) {
-  if (options.story == nullptr) return Error{Code::kInvalidArgument, "slides need a story"};
-  return slides(options.story->title, {{&session, options}}, progress);
-}
-
-Result<std::string> slides(const std::string& title, const std::vector<SlidesPart>& parts,
-                           const session::Progress& progress) {
-  std::size_t pages = 0, done = 0;
-  std::deque<Slides> stories;
-  for (const SlidesPart& part : parts) {
-    if (progress && !progress(0)) return Error{Code::kUnavailable, "cancelled"};
-    Slides& story = stories.emplace_back(part.options);
-    story.set_card(part.card);
-    RAFT_TRY(story.prepare(*part.session));
-    pages += story.pages() - (part.titled ? 0 : 1);
-  }
-  Status drawn = ok();
-  Result<std::string> pdf =
-      pdf_of(title, kSlide, [&](const scene::TextMeasure& measure, const TakePage& take) {
-        scene::DisplayList list(measure);
-        for (std::size_t i = 0; i < parts.size(); ++i) {
-          const SlidesPart& part = parts[i];
-          Slides& story = stories[i];
-          const std::size_t first = part.titled ? 0 : 1;
-          story.set_place(done - std::min(done, first), pages);
-          for (std::size_t page = first; drawn && page < story.pages(); ++page) {
-            drawn = story.show(list, *part.session, page);
-            take(list);
-            ++done;
-            if (progress && !progress(done * 1000 / pages))
-              drawn = Error{Code::kUnavailable, "cancelled"};
-          }
-        }
-      });
-  RAFT_TRY(drawn);
-  if (!pdf) return Error{Code::kIo, pdf.error().message};
-  return pdf;
 }
 
 }  // namespace exporter

@@ -41,6 +41,12 @@ class Slides {
   // Replaces the list's content.
   void draw(scene::DisplayList& list, session::Session& session, std::size_t page,
             const Motion& motion);
+  // What the stage holds at the session's moment, which may lie before or after the page's own.
+  class_picture::Content content_now(session::Session& session, std::size_t page);
+  // True if a close-up or a figure takes the place of the cluster. REQUIRES: page > 0.
+  bool has_exhibit(std::size_t page) const;
+  // Says in words what the page's picture shows. Call it after show().
+  std::vector<std::string> description(session::Session& session, std::size_t page);
 
  private:
   void draw_for_class(const scene::Pen& pen, session::Session& session, std::size_t page,
@@ -50,6 +56,7 @@ class Slides {
 
   std::shared_ptr<const story::Outline> outline_;
   View view_;
+  bool shows_goal_;  // the title of a film passes too quickly for it
   const scene::Theme& theme_;
   scene::Point size_;
   std::size_t before_ = 0, all_ = 0;  // pages; 0: the story stands alone
@@ -61,23 +68,9 @@ class Slides {
 
 // Returns options.story with the names that its view gives the nodes. REQUIRES: options.story.
 story::Outline outline_as_shown(const Options& options);
+// Returns the outline with the logs in each class picture, also where its focus asks for the ring.
+story::Outline with_logs_shown(story::Outline outline);
 // Returns the paragraphs of a page, for those who cannot see it.
 std::vector<std::string> words_of_page(const story::Outline& outline, std::size_t page);
-
-// Returns the PDF. Errors: kInvalidArgument without options.story; kUnavailable if `progress`
-// returns false; kIo for a missing font; those of approach().
-Result<std::string> slides(session::Session& session, const Options& options,
-                           const session::Progress& progress);
-
-// One story among several in a PDF. If its outline has no scenes, it is only a title page.
-struct SlidesPart {
-  session::Session* session = nullptr;
-  Options options;
-  class_picture::SharedExhibit card{};  // see Slides::set_card()
-  bool titled = true;                   // false: it has no title page
-};
-// REQUIRES: each part has a session and options.story. Errors: as above.
-Result<std::string> slides(const std::string& title, const std::vector<SlidesPart>& parts,
-                           const session::Progress& progress);
 
 }  // namespace exporter

@@ -11,9 +11,7 @@ Result<StoryFilm> StoryFilm::of(session::Session& session, const Options& option
                                 scene::Point size) {
   Slides pages(options, size);
   RAFT_TRY(pages.prepare(session));
-  Options shown = options;
-  shown.story = pages.outline();
-  RAFT_TRY_ASSIGN(std::vector<Shot> plan, shots_of(session, shown));
+  RAFT_TRY_ASSIGN(std::vector<Shot> plan, shots_of(session, options, pages));
   return StoryFilm(std::move(pages), std::move(plan), options.fps);
 }
 
@@ -25,14 +23,16 @@ Status StoryFilm::go_to(session::Session& session, std::uint64_t frame) {
 
 bool StoryFilm::rests() const {
   const Shot& shot = shots_[shot_];
-  return drawn_ && *drawn_ >= shot.first && shot.has_arrived(*drawn_) && !glide_.moving();
+  return drawn_ && *drawn_ >= shot.first && shot.stands(*drawn_) && !glide_.moving();
 }
 
 void StoryFilm::draw(scene::DisplayList& list, session::Session& session) {
   const Shot& shot = shots_[shot_];
   glide_.pass(static_cast<double>(frame_ - drawn_.value_or(frame_)) / static_cast<double>(fps_));
   slides_.draw(list, session, shot.page,
-               {.arrived = shot.has_arrived(frame_), .leads_in = shot.leads_in, .glide = &glide_});
+               {.arrived = shot.position_in(frame_) == shot.span.to,
+                .leads_in = shot.leads_in,
+                .glide = &glide_});
   drawn_ = frame_;
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <iterator>
 #include <memory>
 #include <utility>
 
@@ -12,6 +11,7 @@
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/lecturer_notes.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/node_names.h"
 #include "app/teaching/lesson/verdict.h"
@@ -240,14 +240,7 @@ ClassQuestion SceneScript::question_at(std::size_t press, bool revealed) const {
 
 std::vector<lesson::Block> SceneScript::notes_at(std::size_t press) const {
   if (!lesson) return {};
-  const lesson::Step& step = lesson->steps[presses[press].in_outline()->step];
-  std::vector<lesson::Block> blocks = step.notes;
-  if (!blocks.empty()) return blocks;
-  // The lecturer's screen has none of the panes that `raft window` speaks of.
-  for (const lesson::Prose* prose : lesson::parts_of<lesson::Prose>(step))
-    std::copy_if(prose->blocks.begin(), prose->blocks.end(), std::back_inserter(blocks),
-                 [](const lesson::Block& block) { return !block.at_desk; });
-  return blocks;
+  return lesson::notes_of(lesson->steps[presses[press].in_outline()->step]);
 }
 
 Result<OpenedScene> open_lesson(lesson::Lesson lesson, const lesson::Scene& scene) {

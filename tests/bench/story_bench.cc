@@ -1,11 +1,13 @@
 // Times edits and slides of a story with 20 steps and 2,000 ticks, beside playing its run.
 #include <iostream>
 
-#include "app/export/slides.h"
+#include "app/export/export.h"
 #include "app/simulation/session/run_scenario.h"
+#include "app/support/files/scratch_folder.h"
 #include "app/teaching/story/document/document.h"
 #include "app/teaching/story/document/step_form.h"
 #include "app/teaching/story/drafting/draft.h"
+#include "app/teaching/story/played/outline.h"
 #include "tests/bench/cpu_time.h"
 
 int main() {
@@ -40,6 +42,9 @@ int main() {
   options.format = exporter::Format::kSlides;
   options.view = exporter::View::kRingAndLogs;
   options.story = std::make_shared<story::Outline>(story::outline_of(*document.played()));
-  if (!exporter::slides(document.played()->session, options, {})) return 1;
+  const auto folder = files::ScratchFolder::make("raftarium-bench-");
+  if (!folder ||
+      !exporter::write_export(document.played()->session, options, folder->path() + "/slides.pdf"))
+    return 1;
   lap("slides");
 }

@@ -119,7 +119,8 @@ class RandomUser {
     std::vector<Action> enabled;
     const bool moves = rng_.below(2) == 0;
     for (const ActionInfo& row : action_table()) {
-      // A film would be written into the user's folder.
+      // A film would be written into the user's folder, and a slide would replace the clipboard.
+      if (row.action == Action::kCopySlide && can_copy_pictures()) continue;
       if (row.action == Action::kShortFilm || !h_.app().why_off(row.action).empty()) continue;
       const auto weight = moves ? std::count(kMoves.begin(), kMoves.end(), row.action) : 1;
       enabled.insert(enabled.end(), static_cast<std::size_t>(weight), row.action);

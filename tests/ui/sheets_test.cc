@@ -8,6 +8,7 @@
 #include <fstream>
 #include <thread>
 
+#include "app/export/export.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
@@ -207,10 +208,10 @@ TEST_F(Sheets, ShareInABrowserSaysAtOnceWhatNeedsTheDownload) {
   h.state().in_browser = true;
   open_share();
   EXPECT_TRUE(shows("desktop only") && h.has("dialog.yes"));
-  press({"share:Slides"});
+  press({"share:Picture"});
   EXPECT_TRUE(shows("Releases page") && !h.has("dialog.download"));
   h.state().downloads = folder + "/downloads/index.html";
-  for (const std::string family : {"Film", "Picture", "Slides"}) {
+  for (const std::string family : {"Film", "Picture"}) {
     press({"share:" + family});
     EXPECT_TRUE(shows("need the desktop program") && h.has("dialog.download")) << family;
     EXPECT_FALSE(h.has("dialog.yes") || h.has("export.view:Logs")) << family;
@@ -239,6 +240,95 @@ TEST_F(Sheets, ShareInABrowserSaysDownloaded) {
   }
 }
 
+TEST_F(Sheets, ADeckIsTheSameFromTheDesktopAndFromABrowser) {
+  open_share();
+  press({"share:Slides", "export.format:PowerPoint"});
+  save_share();
+  const std::string deck = bytes_of("run.pptx");
+  EXPECT_TRUE(deck.starts_with("PK"));
+  std::filesystem::remove(folder + "/run.pptx");
+  h.state().in_browser = true;
+  press({"export.more"});
+  EXPECT_FALSE(h.has("export.format:PDF"));
+  save_share();
+  EXPECT_TRUE(bytes_of("run.pptx") == deck);
+}
+
+TEST_F(Sheets, ALecturesDeckShowsProgressInABrowserAndCanBeCancelled) {
+  std::string scenes;
+  for (int i = 0; i < 30; ++i) scenes += "1 A few words\n";
+  ASSERT_TRUE(files::write_file(folder + "/monday.playlist", scenes));
+  h.state().in_browser = true;
+  h.app().exporting().ask_for_slides_of(folder + "/monday.playlist");
+  ASSERT_TRUE(h.app().exporting().begin());
+  h.frame(2);
+  EXPECT_TRUE(h.state().exporting.running && h.state().exporting.permille > 0 && h.app().moving());
+  h.key(key::kEscape);
+  h.frame(2);
+  EXPECT_FALSE(h.state().exporting.running || std::filesystem::exists(folder + "/monday.pptx"));
+  for (const bool in_browser : {false, true}) {
+    h.state().in_browser = in_browser;
+    h.app().exporting().ask_for_slides_of(folder + "/monday.playlist");
+    save_share();
+    EXPECT_TRUE(file_has("monday.pptx", "slide30.xml") && !file_has("monday.pptx", "slide31.xml"));
+    std::filesystem::remove(folder + "/monday.pptx");
+  }
+}
+
+TEST_F(Sheets, AnOpenLessonSharesAllItsSlides) {
+  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
+  open_share();
+  press({"share:Slides", "export.format:PowerPoint"});
+  h.state().exporting.path = folder + "/first";
+  save_share();
+  EXPECT_TRUE(file_has("first.pptx", "slide8.xml"));
+}
+
+TEST_F(Sheets, StoryCopiesAndSharesTheSlideOfItsStepInLight) {
+  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
+  press({"mode:Story"});
+  h.app().story().choose(2);
+  story::Played& played = *h.app().story().document()->played();
+  exporter::Options options;
+  options.format = exporter::Format::kPng;
+  options.view = exporter::View::kClass;
+  options.story = std::make_shared<story::Outline>(story::outline_of(played));
+  options.slide = {3, 1};
+  options.width = 1920;
+  options.height = 1080;
+  ASSERT_TRUE(exporter::write_export(played.session, options, folder + "/wanted.png"));
+  // A script stands in for the clipboard.
+  const std::string before = std::getenv("PATH"), copier = folder + "/xclip";
+  ::setenv("PATH", folder.c_str(), 1);
+  press({"button.story.copy_slide"});
+  EXPECT_TRUE(h.state().notice.starts_with("Copying needs the program xclip"));
+  std::ofstream(copier) << "#!/bin/sh\ncd '" << folder
+                        << "' && /bin/cat >part && /bin/mv part copied\n";
+  std::filesystem::permissions(copier, std::filesystem::perms::owner_all);
+  press({"button.story.copy_slide"});
+  ::setenv("PATH", before.c_str(), 1);
+  for (int i = 0; i < 1000 && bytes_of("copied").empty(); ++i)
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  EXPECT_TRUE(bytes_of("copied") == bytes_of("wanted.png"));
+  open_share();
+  press({"share:Picture", "export.size:1920×1080"});
+  h.state().exporting.path = folder + "/shared.png";
+  save_share();
+  EXPECT_TRUE(bytes_of("shared.png") == bytes_of("wanted.png"));
+  press({"export.more", "export.theme:Dark"});
+  EXPECT_LT(h.app().exporting().preview(*h.app().gui().fonts).shapes().front().paint.fill.r, 64);
+}
+
+TEST_F(Sheets, TheFilmAndThePictureOfAPlainRunHaveTheLogs) {
+  open_share();
+  press({"share:Picture"});
+  EXPECT_NE(previewed().find("committed"), std::string::npos) << previewed();
+  press({"share:Film", "export.steps:As it ran"});
+  EXPECT_NE(previewed().find("committed"), std::string::npos) << previewed();
+  press({"export.steps:In steps"});
+  EXPECT_NE(previewed().find("index"), std::string::npos) << previewed();
+}
+
 TEST(SheetsFit, OwnLogsInABrowser) {
   expect_fits_everywhere([] { return started(); },
                          [](Harness& h) {
@@ -258,7 +348,7 @@ TEST(SheetsFit, ShareInABrowser) {
                            h.state().in_browser = true;
                            h.state().downloads = "downloads/index.html";
                            h.app().perform(Action::kExport);
-                           h.state().exporting.format = exporter::Format::kSlides;
+                           h.state().exporting.format = exporter::Format::kMp4;
                            return "###dialog";
                          });
 }

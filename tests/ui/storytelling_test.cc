@@ -192,7 +192,7 @@ TEST_F(StoryMode, WhatFollowsTheStoryStartsWithTheClassPicture) {
   press({"export.view:Logs"});
   EXPECT_EQ(h.app().exporting().view(), exporter::View::kLogs);
   press({"share:Picture"});
-  EXPECT_EQ(h.app().exporting().view(), exporter::View::kRingAndLogs);
+  EXPECT_EQ(h.app().exporting().view(), exporter::View::kLogs);
   press({"export.view:For a class"});
   EXPECT_EQ(h.app().exporting().view(), exporter::View::kClass);
   press({"share:Web page", "export.steps:As it ran"});

@@ -38,6 +38,7 @@ def save_slides(window):
     window.wait_for("the slides", lambda dump: dump["notice"].startswith("exported to"))
     expect("the slides are a PDF", (window.folder / "lab.pdf").read_bytes().startswith(b"%PDF"))
     window.key("Escape")
+    window.key("Escape")
 
 
 def choose_play(window):

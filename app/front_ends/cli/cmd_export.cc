@@ -1,30 +1,29 @@
 // raftarium export: writes a run as a web page, a picture, a film or data.
 
 #include <algorithm>
-#include <deque>
+#include <charconv>
 #include <filesystem>
 
 #include "app/export/export.h"
-#include "app/export/slides.h"
+#include "app/export/slide_files.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
 #include "app/front_ends/pages/page.h"
-#include "app/presenting/scene_script.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/playlist.h"
-#include "app/teaching/story/drafting/draft.h"
-#include "app/teaching/story/played/outline.h"
-#include "app/teaching/story/played/played.h"
-#include "app/teaching/story/played/wall_check.h"
 
 namespace cli {
 namespace {
+
+bool needs_slides(const exporter::Options& options) {
+  return options.format == exporter::Format::kSlides || options.slide;
+}
 
 // Returns the format that the options select, and sets `out` to the output path.
 Result<exporter::Format> format_of(const Arguments& arguments, std::string& out) {
@@ -44,6 +43,20 @@ Result<exporter::Format> format_of(const Arguments& arguments, std::string& out)
   return *found;
 }
 
+// Reads "step:3", "step:3.2" or "slide:12". Any other position names no slide.
+Result<exporter::SlideName> slide_named(std::string_view text) {
+  const bool of_step = text.starts_with("step:");
+  if (!of_step && !text.starts_with("slide:")) return exporter::SlideName{};
+  exporter::SlideName name{0, 1};
+  const char* const end = text.data() + text.size();
+  auto read =
+      std::from_chars(text.data() + text.find(':') + 1, end, of_step ? name.step : name.number);
+  if (of_step && read.ptr != end && *read.ptr == '.')
+    read = std::from_chars(read.ptr + 1, end, name.number);
+  if (read.ec == std::errc() && read.ptr == end && name && (name.step != 0) == of_step) return name;
+  return bad_value("--at", "numbers from 1, as in step:3, step:3.2 or slide:12", std::string(text));
+}
+
 Result<exporter::Options> options_of(const Arguments& arguments, std::string& out) {
   exporter::Options options;
   RAFT_TRY_ASSIGN(options.format, format_of(arguments, out));
@@ -51,12 +64,15 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
        {std::pair{"--at", &options.at}, {"--from", &options.from}, {"--to", &options.to}}) {
     const auto text = arguments.value(name);
     if (!text) continue;
+    if (target == &options.at) {
+      RAFT_TRY_ASSIGN(options.slide, slide_named(*text));
+      if (options.slide) continue;
+    }
     RAFT_TRY_ASSIGN(*target,
                     or_usage_error(session::parse_target(*text), std::string(name) + ": "));
   }
   if (const auto what = arguments.value("--close-up")) options.close_up = std::string(*what);
-  if (options.format == exporter::Format::kSlides || options.close_up)
-    options.view = exporter::View::kClass;
+  if (needs_slides(options) || options.close_up) options.view = exporter::View::kClass;
   if (const auto name = arguments.value("--view")) {
     const auto view = exporter::find_view(*name);
     if (!view) return bad_value("--view", "class, ring, sequence, logs or ring-and-logs", *name);
@@ -123,26 +139,19 @@ Result<Exit> export_article(const Arguments& arguments) {
   return written ? Exit::kOk : fail(Exit::kFile, written.error());
 }
 
-// Plays a lesson, and gives `options` its outline. A lesson whose check fails is refused.
-// With `in_lecture`, the outline is for that scene of a playlist.
-Opened play_story(lesson::Parsed parsed, const session::DiskImages& images,
-                  exporter::Options& options, const lesson::Scene* in_lecture = nullptr) {
-  const auto refuse = [](const std::vector<std::string>& errors, Exit exit) {
-    for (const std::string& error : errors) message(error);
-    return Opened{std::nullopt, exit};
-  };
-  if (!parsed.lesson) return refuse(parsed.errors, Exit::kUsage);
-  Result<story::Played> played = story::play(*std::move(parsed.lesson), images);
-  if (!played) return refuse({played.error().message}, Exit::kFile);
-  if (!played->checked.errors.empty()) return refuse(played->checked.errors, Exit::kFailed);
-  for (const std::string& problem : story::picture_problems(played->lesson))
-    message("note: " + problem);
-  options.story = std::make_shared<story::Outline>(
-      in_lecture == nullptr
-          ? story::outline_of(*played)
-          : story::outline_for_class(*played, std::max<std::size_t>(in_lecture->step, 1) - 1,
-                                     in_lecture->omitted, in_lecture->unasked));
-  return {std::move(played->session), Exit::kOk};
+// Prints its messages, and gives `options` its outline.
+Opened take_story(exporter::StoryRun run, exporter::Options& options) {
+  for (const std::string& line : run.messages) message(line);
+  options.story = run.outline;
+  return {std::move(run.session), run.exit};
+}
+
+Exit export_exit(const Status& written, const std::string& file) {
+  if (written) return Exit::kOk;
+  const Exit exit =
+      written.error().code == Code::kUnavailable ? Exit::kFile : replay_exit(written.error());
+  return exit == Exit::kFile ? fail(exit, written.error())
+                             : fail(exit, file + ": " + written.error().message);
 }
 
 bool names_scenario(const std::string& file) { return files::ending_of(file) == ".scenario"; }
@@ -164,20 +173,13 @@ Opened play_for_export(const std::string& scenario) {
 // `file` is a recording, a scenario, a lesson, or the number or name of a lesson that comes with
 // the program.
 Opened open_for_export(const std::string& file, const std::optional<std::string>& lesson_path,
-                       exporter::Options& options, const lesson::Scene* in_lecture = nullptr) {
-  if (lesson_path) {
-    lesson::Loaded loaded = lesson::load_lesson(*lesson_path);
-    if (loaded.error) return {std::nullopt, fail(Exit::kFile, *loaded.error)};
-    return play_story(std::move(loaded.parsed), {}, options, in_lecture);
-  }
+                       exporter::Options& options) {
+  if (lesson_path) return take_story(exporter::play_lesson_file(*lesson_path), options);
   options.name = std::filesystem::path(file).stem().string();
   Opened opened =
       names_scenario(file) ? play_for_export(file) : open_recording(file, session::AtEnd{});
-  if (!opened.session || options.format != exporter::Format::kSlides) return opened;
-  const session::Recording recording = opened.session->recording();
-  const auto text = story::draft(recording, {});
-  if (!text) return {std::nullopt, fail(Exit::kFile, file + ": " + text.error().message)};
-  return play_story(lesson::parse_lesson(*text, file), recording.disk_images, options);
+  if (!opened.session || !needs_slides(options)) return opened;
+  return take_story(exporter::play_draft_of(opened.session->recording(), file), options);
 }
 
 std::optional<std::string> lesson_named(const std::string& file) {
@@ -189,32 +191,12 @@ std::optional<std::string> lesson_named(const std::string& file) {
   return path ? std::optional(*path) : std::nullopt;
 }
 
-// A spoken scene, a trace and a scenario that gives no draft get a page with their title.
-Opened open_scene(const lesson::Playlist& playlist, std::size_t number,
-                  exporter::Options& options) {
-  const lesson::Scene& scene = playlist.scenes[number];
-  const std::string path = scene.file.empty() ? "" : lesson::path_of(playlist, scene);
-  if (files::names_lesson(path)) return open_for_export(path, path, options, &scene);
-  if (files::ending_of(path) == ".raftrec") return open_for_export(path, std::nullopt, options);
-  if (names_scenario(path)) {
-    Opened drafted = open_for_export(path, std::nullopt, options);
-    if (drafted.session) return drafted;
-  }
-  const Result<story::Outline> outline = scene.is_picture()
-                                             ? presenting::picture_outline(playlist, number)
-                                             : story::Outline{.title = scene.title};
-  if (!outline) return {std::nullopt, fail(Exit::kFile, outline.error())};
-  options.story = std::make_shared<story::Outline>(*outline);
-  if (scene.is_picture()) options.view = exporter::View::kClass;
-  Result<session::Session> fresh = session::Session::start({});
-  if (!fresh) return {std::nullopt, fail(Exit::kFailed, fresh.error())};
-  return {*std::move(fresh), Exit::kOk};
-}
-
 Result<Exit> export_playlist(const Arguments& arguments, const std::string& file,
                              const exporter::Options& options, const std::string& out) {
-  if (options.format != exporter::Format::kSlides)
-    return usage_error(file + ": a playlist can only become slides; give --slides OUT.pdf");
+  if (!needs_slides(options))
+    return usage_error(file +
+                       ": a playlist can only become slides; give --slides OUT.pptx or OUT.pdf, or "
+                       "--at slide:N for the picture of one");
   RAFT_TRY_ASSIGN(const std::string name,
                   arguments.language(lesson::is_translation(file) ? "zh" : "en"));
   const words::LanguageScope language(*words::find_language(name));
@@ -225,23 +207,18 @@ Result<Exit> export_playlist(const Arguments& arguments, const std::string& file
   const Interrupt interrupt(/*hang_up=*/true);
   StatusLine progress;
   const session::Progress show = progress.percent("exporting");
-  std::deque<session::Session> sessions;
-  std::vector<exporter::SlidesPart> parts;
+  exporter::SlideSource source(options);
   for (const std::string& warning : playlist->warnings) message("note: " + warning);
   for (std::size_t i = 0; i < playlist->scenes.size(); ++i) {
     if (!show(0) || interrupt.came()) return fail(Exit::kFile, "cancelled");
-    exporter::Options own = options;
-    Opened opened = open_scene(*playlist, i, own);
-    if (!opened.session) return opened.exit;
-    parts.push_back({&sessions.emplace_back(*std::move(opened.session)), own,
-                     presenting::card_before(*playlist, i), !playlist->scenes[i].is_picture()});
+    exporter::StoryRun run = exporter::play_scene_of(*playlist, i);
+    for (const std::string& line : run.messages) message(line);
+    if (!run.session) return run.exit;
+    RAFT_TRY(or_file_error(source.add_scene(*playlist, i, std::move(run))));
   }
-  const Result<std::string> pdf =
-      exporter::slides(playlist->title, parts,
-                       [&](std::uint64_t permille) { return show(permille) && !interrupt.came(); });
-  if (!pdf) return fail(Exit::kFile, pdf.error());
-  const Status written = files::write_file(out, *pdf);
-  return written ? Exit::kOk : fail(Exit::kFile, written.error());
+  const Status written = exporter::write_slides(
+      source, out, [&](std::uint64_t permille) { return show(permille) && !interrupt.came(); });
+  return export_exit(written, file);
 }
 
 }  // namespace
@@ -284,11 +261,7 @@ Result<Exit> export_command(const Arguments& arguments) {
   const Status written = exporter::write_export(
       *opened.session, options, out,
       [&](std::uint64_t permille) { return show(permille) && !interrupt.came(); });
-  if (written) return Exit::kOk;
-  const Exit exit =
-      written.error().code == Code::kUnavailable ? Exit::kFile : replay_exit(written.error());
-  return exit == Exit::kFile ? fail(exit, written.error())
-                             : fail(exit, file + ": " + written.error().message);
+  return export_exit(written, file);
 }
 
 }  // namespace cli

@@ -316,13 +316,16 @@ constexpr std::array kExportOptions = {
     OptionSpec{"--svg", "OUT", "a drawing of a moment"},
     OptionSpec{"--png", "OUT", "a picture of a moment"},
     OptionSpec{"--pdf", "OUT", "a moment as a page for printing"},
-    OptionSpec{"--slides", "OUT", "a PDF in 16:9: a page for each step, and two for each question"},
+    OptionSpec{
+        "--slides", "OUT",
+        "a slide for each step, and two for each question: PowerPoint for OUT.pptx, or else a PDF"},
     OptionSpec{"--gif", "OUT", "a film for any page (needs ffmpeg)"},
     OptionSpec{"--mp4", "OUT", "a film (needs ffmpeg)"},
     OptionSpec{"--json", "OUT", "commands, facts and the state at the end"},
     OptionSpec{"--trace", "OUT", "a trace, with a vector clock in each line"},
     OptionSpec{"--at", "POS",
-               "the moment to show: a tick, event:N, bookmark:TEXT or end (default)"},
+               "the moment to show: a tick, event:N, bookmark:TEXT or end (default); or a slide: "
+               "step:N, step:N.K or slide:N"},
     OptionSpec{"--from", "POS", "begin at this position (default 0)"},
     OptionSpec{"--to", "POS", "end at this position (default end)"},
     OptionSpec{"--short", "",

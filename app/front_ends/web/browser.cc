@@ -12,6 +12,9 @@
 EM_JS(void, page_pick_file, (), { Module.page.pickFile(); });
 EM_JS(void, page_download, (const char* path), { Module.page.download(UTF8ToString(path)); });
 EM_JS(void, page_copy, (const char* text), { Module.page.copy(UTF8ToString(text)); });
+EM_JS(void, page_copy_picture, (const char* path, const char* copied, const char* downloaded), {
+  Module.page.copyPicture(UTF8ToString(path), UTF8ToString(copied), UTF8ToString(downloaded));
+});
 EM_JS(void, page_set_cursor, (const char* name), { Module.page.setCursor(UTF8ToString(name)); });
 EM_JS(void, page_keep, (const char* name, const char* text), {
   Module.page.keep(UTF8ToString(name), UTF8ToString(text));
@@ -48,6 +51,10 @@ std::string taken(char* text) {
 void pick_file() { page_pick_file(); }
 void download(const std::string& path) { page_download(path.c_str()); }
 void copy(const std::string& text) { page_copy(text.c_str()); }
+void copy_picture(const std::string& path, const std::string& copied,
+                  const std::string& downloaded) {
+  page_copy_picture(path.c_str(), copied.c_str(), downloaded.c_str());
+}
 void set_cursor(const char* name) { page_set_cursor(name); }
 void keep(const char* name, const std::string& text) { page_keep(name, text.c_str()); }
 std::string kept(const char* name) { return taken(page_kept(name)); }

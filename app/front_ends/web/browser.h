@@ -12,6 +12,9 @@ void pick_file();
 void download(const std::string& path);
 // The page calls web_copied() when it knows the result.
 void copy(const std::string& text);
+// Copies an SVG file as a PNG, or else downloads that. The page then shows one of the two remarks.
+void copy_picture(const std::string& path, const std::string& copied,
+                  const std::string& downloaded);
 // `name` is the cursor's name in CSS.
 void set_cursor(const char* name);
 // Stores a text for the next visit. kept() returns "" if the browser has no storage.

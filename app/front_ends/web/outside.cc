@@ -18,8 +18,12 @@ Status open_link(const std::string& address) {
 
 std::string downloads_address() { return web::downloads(); }
 
-bool can_copy_pictures() { return false; }
-Status copy_picture(const std::string& /*path*/) { return Error{Code::kIo, why_not_here()}; }
+bool can_copy_pictures() { return true; }
+Status copy_picture(const std::string& path) {
+  web::copy_picture(path, words::tr("The slide is on the clipboard"),
+                    words::tr("The browser did not allow copying, so the slide was downloaded"));
+  return ok();
+}
 
 bool can_have_menu_entry() { return false; }
 bool has_menu_entry() { return false; }

@@ -39,7 +39,7 @@ CHINESE = "truetype/wqy/wqy-microhei.ttc"
 INSIDE = ["emscripten", "libimgui-dev", "libmd4c-dev", "libprotobuf-dev", "libre2-dev", "libsqlite3-dev", "libstb-dev",
           "libxxhash-dev", "nlohmann-json3-dev", "unicode-data", "zlib1g-dev", "fonts-inter", "fonts-jetbrains-mono",
           "fonts-wqy-microhei"]
-SCRIPTS = ["program", "arriving", "terminal", "frames", "keeping", "page", "room", "input", "embedding", "loading",
+SCRIPTS = ["program", "arriving", "terminal", "frames", "keeping", "slide", "page", "room", "input", "embedding", "loading",
            "patching", "live", "reading", "list", "start"]
 STYLES = ["page", "article", "start", "list"]
 NO_SCRIPT = {"en": "The live cluster needs JavaScript. On a phone, open this page from a website, not from a mail.",

@@ -334,7 +334,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kShortFilm, Menu::kFile, "file.short_film", "Film of the last moments", "F6", key::kF6, false, "Write a short GIF of what has just happened", "Ten seconds at most, small enough for a chat.",
      OnWindow{.act = make_short_film, .why_off = why_not_in_browser, .needs = Needs::kSaving, .use = Use::kRun}},
     {Action::kCopySlide, Menu::kNone, "story.copy_slide", "Copy this slide", "", 0, false, "Put the step's slide on the clipboard, as a picture", "",
-     OnWindow{.act = [](App& app) { app.exporting().copy_slide(); }, .why_off = [](App& app) { return app.exporting().why_no_slide(); }, .within = Show::kStory}},
+     OnWindow{.act = [](App& app) { app.exporting().copy_slide(); }, .why_off = [](App& app) { return app.exporting().why_no_slide(); }, .use = Use::kSharing, .within = Show::kStory}},
     {Action::kCopyLink, Menu::kFile, "file.copy_link", "Copy link", "", 0, false, "Copy an address that shows this run at this moment", "In any browser, and in this program; nothing is sent to anybody.",
      OnWindow{.act = copy_link, .needs = Needs::kSaving, .use = Use::kRun}},
     {Action::kCopyLinkSaying, Menu::kFile, "file.copy_link_saying", "Copy link with a sentence…", "", 0, false, "Copy a link that also says what to look at", "",

@@ -62,7 +62,13 @@ void ask_what_to_export(App& app) {
   if (app.state().shown.has(Show::kTrial)) app.story().enter();
   auto proof = app.state().shown.has(Show::kProof) ? app.setting_up().draft_of_proof()
                                                    : std::unique_ptr<story::Document>();
-  app.exporting().open_dialog(proof ? *std::move(proof) : nullptr);
+  std::string course;
+  if (const lesson::Playlist* lecture = app.lecture().playlist()) {
+    course = lecture->file;
+  } else if (const LessonRun* lesson = app.playback().own_run().lesson.get()) {
+    course = lesson->path();
+  }
+  app.exporting().open_dialog(proof ? *std::move(proof) : nullptr, course);
   open_dialog(app, Dialog::kExport);
 }
 

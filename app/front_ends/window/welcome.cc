@@ -75,7 +75,7 @@ WelcomeChoice saved_lecture_card(const std::string& path) {
                      tr("{1} minutes", list->minutes()) + " · " + shown_name(file)};
   card.edit = edit;
   card.edit_label = tr("Edit");
-  if (!kInBrowser) card.slides = SlidesOfLecture{path};
+  card.slides = SlidesOfLecture{path};
   return card;
 }
 
@@ -218,7 +218,7 @@ void Welcome::add_lectures(WelcomePage& page) const {
     if (!entry.lecture) continue;
     page.cards.push_back({"welcome.lecture:" + entry.name, entry.title, OpenFile{entry.path},
                           tr("{1} minutes", entry.minutes)});
-    if (!kInBrowser) page.cards.back().slides = SlidesOfLecture{entry.path};
+    page.cards.back().slides = SlidesOfLecture{entry.path};
     page.cards.back().edit = EditLecture{.what = LectureEdit::kOpen, .text = entry.path};
     page.cards.back().edit_label = tr("Edit a copy");
   }

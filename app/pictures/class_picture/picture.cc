@@ -132,6 +132,25 @@ class Composer {
   // Returns how large the stage can be drawn, from 0 to 1.
   float stage_scale() const { return std::min(1.0F, stage_.h / least_stage()); }
 
+  // Wraps the text, and decides where it stands. Call this or the next before draw().
+  void place_text() {
+    if (const float options = words_.options.height(); options > 0) {
+      text_top_ = foot_.bottom() - options - kAboveOptions - words_.text.height();
+      return;
+    }
+    counts_in_foot_ = foot_may_have_counts() && make_room_beside(lying_counts_width());
+    text_top_ = centre_of(foot_).y - words_.text.height() / 2;
+  }
+
+  // The counts get only the room that the other's text leaves.
+  void place_text_as(const Composer& other) {
+    words_.text = other.words_.text;
+    text_top_ = other.text_top_;
+    const bool fits = picture_.content.counts.size() == 1 &&
+                      words_.text.width() + lying_counts_width() <= foot_.w + kBesideCount / 2;
+    counts_in_foot_ = foot_may_have_counts() && (fits || words_.text.lines() == 0);
+  }
+
   void draw() {
     const Palette& c = brush_.colours();
     const Box all{0, 0, frame_.box.w / frame_.scale, inner_.h};
@@ -260,19 +279,19 @@ class Composer {
     }
   }
 
+  bool foot_may_have_counts() const {
+    return lying_counts_width() > 0 && !count_row_ && foot_.h > 0 && words_.options.height() <= 0;
+  }
+
   void draw_foot() {
     const scene::PartScope part(brush_.list(), scene::PartKind::kSentence);
     const Color ink = brush_.colours().ink;
     const float counts = lying_counts_width();
     if (counts > 0 && count_row_) draw_lying_counts(*count_row_);
-    if (const float options = words_.options.height(); options > 0) {
-      const float top = foot_.bottom() - options;
-      words_.options.draw(brush_, {foot_.x, top});
-      return words_.text.draw(brush_, {foot_.x, top - kAboveOptions - words_.text.height()}, ink);
-    }
-    if (counts > 0 && !count_row_ && foot_.h > 0 && make_room_beside(counts))
-      draw_lying_counts(centre_of(foot_).y - kLyingCountHeight / 2);
-    words_.text.draw(brush_, {foot_.x, centre_of(foot_).y - words_.text.height() / 2}, ink);
+    if (const float options = words_.options.height(); options > 0)
+      words_.options.draw(brush_, {foot_.x, foot_.bottom() - options});
+    if (counts_in_foot_) draw_lying_counts(centre_of(foot_).y - kLyingCountHeight / 2);
+    words_.text.draw(brush_, {foot_.x, text_top_}, ink);
   }
 
   // If both do not fit, a script keeps its sentence, and free play its counts.
@@ -315,9 +334,21 @@ class Composer {
   Brush brush_;
   Box inner_, stage_, foot_;
   Wrapped words_;
-  bool at_side_ = false;
+  float text_top_ = 0;
+  bool at_side_ = false, counts_in_foot_ = false;
   std::optional<float> count_row_;  // its top
 };
+
+Needs needs_in_frame(const Picture& picture, const Frame& frame) {
+  Needs needs = picture.needs;
+  needs.add(picture.content);
+  if (shows_clock(picture.words, frame)) {
+    needs.client_command.clear();
+    needs.speaks_of_clients = false;
+  }
+  if (needs.form == Form::kRing && needs.nodes.size() > kMostOnRing) needs.form = Form::kRows;
+  return needs;
+}
 
 }  // namespace
 
@@ -356,20 +387,28 @@ Marks draw(const scene::Pen& pen, const Frame& frame, const Picture& picture) {
   Marks marks;
   if (frame.box.w < 1 || frame.box.h < 1) return marks;
   marks.reserve(24 * picture.content.nodes.size());
-  Needs needs = picture.needs;
-  needs.add(picture.content);
-  if (shows_clock(picture.words, frame)) {
-    needs.client_command.clear();
-    needs.speaks_of_clients = false;
-  }
-  if (needs.form == Form::kRing && needs.nodes.size() > kMostOnRing) needs.form = Form::kRows;
+  const Picture arrived{picture.arrival == nullptr ? picture.content : *picture.arrival,
+                        picture.needs,
+                        picture.words,
+                        picture.bands,
+                        picture.glide,
+                        picture.paper};
+  const Needs needs = needs_in_frame(arrived, frame);
   Frame smaller = frame;
   // Even a phone's layout needs this width.
   smaller.scale = std::min(frame.scale, frame.box.w / 480);
   for (int tries = 1;; ++tries, smaller.scale *= 0.9F) {
-    Composer composer(pen, smaller, picture, needs, marks);
+    Composer composer(pen, smaller, arrived, needs, marks);
     if (composer.stage_scale() < kSmallestStage && tries < kMostTries) continue;
-    composer.draw();
+    composer.place_text();
+    if (picture.arrival == nullptr) {
+      composer.draw();
+      return marks;
+    }
+    const Needs needs_now = needs_in_frame(picture, frame);
+    Composer on_the_way(pen, smaller, picture, needs_now, marks);
+    on_the_way.place_text_as(composer);
+    on_the_way.draw();
     return marks;
   }
 }

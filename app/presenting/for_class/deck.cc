@@ -169,10 +169,13 @@ class_picture::Bands Deck::bands(const scene::TextMeasure& measure,
 class_picture::Marks Deck::draw(const scene::Pen& pen, const class_picture::Frame& frame,
                                 std::size_t press, const Changes& changes) const {
   const class_picture::Words& shown = changes.words == nullptr ? words_[press] : *changes.words;
+  const bool moves = changes.glide != nullptr && changes.content != nullptr &&
+                     !changes.content->nodes.empty() && *changes.content != scene_.content(press);
   return class_picture::draw(
       pen, frame,
       {changes.content == nullptr ? scene_.content(press) : *changes.content, scene_.needs(press),
-       shown, bands(pen.list.measure(), frame, shown.tallied), changes.glide});
+       shown, bands(pen.list.measure(), frame, shown.tallied), changes.glide, true,
+       moves ? &scene_.content(press) : nullptr});
 }
 
 }  // namespace presenting

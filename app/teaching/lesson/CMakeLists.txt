@@ -6,6 +6,7 @@ raftarium_library(lesson COLD
   front_matter.cc
   given_away.cc
   goal_words.cc
+  lecturer_notes.cc
   library.cc
   lines.cc
   markdown.cc

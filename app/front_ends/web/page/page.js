@@ -49,6 +49,22 @@ const page = {
   /** @param {string} text */
   copy(text) { copy(text, () => { call('copied'); heard(); }); },
   /**
+   * @param {string} path
+   * @param {string} copied
+   * @param {string} downloaded
+   */
+  async copyPicture(path, copied, downloaded) {
+    // Safari needs the clipboard to be written at once, so it gets a promise of the picture.
+    const png = pngOfSlide(new TextDecoder().decode(program.FS.readFile(path)));
+    try {
+      await navigator.clipboard.write([new window.ClipboardItem({ 'image/png': png })]);
+      whenIdle(() => remark(copied));
+    } catch (refusal) {
+      download(await png, 'slide.png');
+      whenIdle(() => remark(downloaded));
+    }
+  },
+  /**
    * @param {string} text
    * @param {boolean} mono
    * @param {number} weight

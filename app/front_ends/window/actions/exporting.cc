@@ -7,14 +7,16 @@
 #include "app/export/page.h"
 #include "app/export/picture.h"
 #include "app/export/previews.h"
-#include "app/export/slides.h"
+#include "app/export/slide_files.h"
 #include "app/front_ends/window/actions/choosing.h"
 #include "app/front_ends/window/actions/storytelling.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/played_preview.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/session/session.h"
+#include "app/support/characters/unicode.h"
 #include "app/support/files/new_file.h"
+#include "app/support/files/text_file.h"
 #include "app/teaching/story/drafting/draft.h"
 #include "os/paths.h"
 
@@ -32,28 +34,75 @@ Result<std::optional<session::Target>> target_of(const std::string& text, const 
   return std::optional<session::Target>(*std::move(target));
 }
 
+// Story also shows trimmed steps, so its presses have other numbers than the slides.
+// REQUIRES: story.view().deck() is not null.
+exporter::SlideName slide_shown_in(Storytelling& story) {
+  const std::vector<story::Scene>& scenes = story.view().deck()->outline().scenes;
+  const std::size_t press = story.press();
+  exporter::SlideName name{scenes[press].step + 1, 0};
+  for (std::size_t i = 0; i <= press; ++i) {
+    if (scenes[i].step == scenes[press].step) ++name.number;
+  }
+  return name;
+}
+
+const scene::Theme* theme_of_slides(const ExportState& state) {
+  return state.dark ? &scene::dark_theme() : &scene::light_theme();
+}
+
+// It needs no job, because it is quick, and a browser allows copying only just after a click.
+Status copy_slide_of(Storytelling& story, const ExportState& state) {
+  story::Played& played = *story.document()->played();
+  exporter::Options options;
+  options.format = kInBrowser ? exporter::Format::kSvg : exporter::Format::kPng;
+  options.view = exporter::View::kClass;
+  options.theme = theme_of_slides(state);
+  options.width = 1920;
+  options.height = 1080;
+  options.story = std::make_shared<story::Outline>(story::outline_of(played));
+  options.slide = slide_shown_in(story);
+  exporter::SlideSource source(options);
+  RAFT_TRY(source.add_story(played.session));
+  if (!source.find(options.slide))
+    return Error{Code::kInvalidArgument, tr("This step is trimmed, so it has no slide")};
+  RAFT_TRY_ASSIGN(const files::ScratchFolder folder, files::ScratchFolder::make("raftarium-copy-"));
+  const std::string path =
+      folder.path() + "/slide." + std::string(exporter::format_ending(options.format));
+  RAFT_TRY(exporter::write_slides(source, path, {}));
+  return copy_picture(path);
+}
+
 }  // namespace
 
 Exporting::Exporting(session::Session& session, UiState& state, Storytelling& storytelling)
     : session_(session), state_(state), storytelling_(storytelling) {}
 Exporting::~Exporting() = default;
 
-void Exporting::open_dialog(std::unique_ptr<story::Document> proof, std::string course) {
+// It proposes the name of `file`, with the format's ending.
+void Exporting::begin_dialog(const std::string& file) {
   ExportState& state = state_.exporting;
-  state.course = std::move(course);
   state.written.clear();
   state.overwrite.clear();
-  storytelling_.commit();
+  state.copied = false;
+  previewed_.clear();
+  played_.reset();
   // A name that the user has typed stays.
   const std::filesystem::path before = state.path;
-  if (before.empty() || before.stem() == proposed_) {
-    std::filesystem::path path = state_.file.empty() ? "run" : state_.file;
-    if (state_.shown.has(Show::kStory)) path.replace_filename(storytelling_.file_name());
-    path.replace_extension(state.ending());
-    proposed_ = path.stem().string();
-    state.path = before.empty() ? in_last_folder(state_, os::text_of(path))
-                                : os::text_of(before.parent_path() / path.filename());
-  }
+  if (!before.empty() && before.stem() != proposed_) return;
+  const std::filesystem::path path = std::filesystem::path(file).replace_extension(state.ending());
+  proposed_ = path.stem().string();
+  state.path = before.empty() ? in_last_folder(state_, os::text_of(path))
+                              : os::text_of(before.parent_path() / path.filename());
+}
+
+void Exporting::open_dialog(std::unique_ptr<story::Document> proof, std::string course) {
+  ExportState& state = state_.exporting;
+  state.course = state_.shown.has(Show::kStory) ? "" : std::move(course);
+  state.only_course = false;
+  storytelling_.commit();
+  std::filesystem::path file = state_.file.empty() ? "run" : state_.file;
+  if (state_.shown.has(Show::kStory)) file.replace_filename(storytelling_.file_name());
+  begin_dialog(os::text_of(file));
   draft_ = std::move(proof);
   if (draft_ == nullptr && !state_.shown.has(Show::kStory)) {
     auto drafted = draft_of(session_, name_of_run(state_));
@@ -66,22 +115,71 @@ void Exporting::open_dialog(std::unique_ptr<story::Document> proof, std::string 
   presses_.reset();
   has_ffmpeg_ = exporter::can_make_films();
   can_copy_ = can_copy_pictures();
-  state.copied = false;
-  previewed_.clear();
   film_seconds_.clear();
-  played_.reset();
+  if (!state.lesson && exporter::is_still(state.format)) state.page = shown_page();
 }
 
 void Exporting::ask_for_slides_of(const std::string& playlist) {
-  open_dialog(nullptr, playlist);
+  ExportState& state = state_.exporting;
+  state.course = playlist;
+  state.only_course = state.whole_course = true;
+  choose(exporter::Format::kSlides, state.power_point || state_.in_browser);
+  begin_dialog(split_path(playlist).rest);
   show_dialog(state_, Dialog::kExport);
 }
 
-std::string Exporting::why_no_slide() {
-  return can_copy_pictures() ? "" : tr("This needs the program xclip");
+void Exporting::choose(std::optional<exporter::Format> format, bool power_point) {
+  ExportState& state = state_.exporting;
+  const std::string before = state.ending();
+  const bool was_picture = !state.lesson && exporter::is_still(state.format);
+  state.lesson = !format;
+  state.format = format.value_or(state.format);
+  state.power_point = power_point;
+  if (!format || !exporter::is_still(*format)) {
+    // A title page says little about the slides.
+    state.page =
+        format && (format == exporter::Format::kSlides || exporter::is_film(*format)) ? 1 : 0;
+  } else if (!was_picture) {
+    state.page = shown_page();
+  }
+  if (characters::in_small_letters(state.path).ends_with(before))
+    state.path.replace(state.path.size() - before.size(), before.size(), state.ending());
 }
 
-void Exporting::copy_slide() { show_error(state_, begin_copy()); }
+std::size_t Exporting::shown_page() {
+  const Result<exporter::Options> chosen = options();
+  if (!chosen || chosen->story == nullptr || storytelling_.view().deck() == nullptr) return 0;
+  exporter::SlideSource source(*chosen);
+  if (!source.add_story(story()->played()->session)) return 0;
+  const Result<std::size_t> page = source.find(slide_shown_in(storytelling_));
+  return page ? *page : 0;
+}
+
+bool Exporting::writes_course() const {
+  const ExportState& state = state_.exporting;
+  return !state.lesson && state.format == exporter::Format::kSlides && state.whole_course &&
+         !state.course.empty();
+}
+
+std::string Exporting::why_no_slide() {
+  story::Document* document = storytelling_.document();
+  if (document == nullptr) return tr("Switch to Story first");
+  if (document->played() == nullptr || document->has_errors() ||
+      storytelling_.view().deck() == nullptr)
+    return tr("The lesson has errors. They are marked in red.");
+  return "";
+}
+
+void Exporting::copy_slide() {
+  storytelling_.commit();
+  state_.notice = can_copy_pictures()
+                      ? why_no_slide()
+                      : tr("Copying needs the program xclip. Share > Picture saves this slide");
+  if (!state_.notice.empty()) return;
+  const Status copied = copy_slide_of(storytelling_, state_.exporting);
+  if (copied && !kInBrowser) state_.notice = tr("The slide is on the clipboard");
+  if (!copied) state_.notice = copied.error().message;
+}
 
 bool Exporting::busy() const { return state_.in_browser && job_ != nullptr; }
 
@@ -93,6 +191,7 @@ bool Exporting::follows_story() {
   const ExportState& state = state_.exporting;
   const bool plays = state.format == exporter::Format::kHtml || exporter::is_film(state.format);
   return state.lesson || state.format == exporter::Format::kSlides ||
+         (exporter::is_still(state.format) && state_.shown.has(Show::kStory)) ||
          (plays && state.in_steps && story() != nullptr);
 }
 
@@ -105,15 +204,15 @@ session::Session& Exporting::run() {
 }
 
 bool Exporting::needs_desktop(exporter::Format format) const {
-  return state_.in_browser && (exporter::is_film(format) || exporter::is_still(format) ||
-                               format == exporter::Format::kSlides);
+  return state_.in_browser && (exporter::is_film(format) || exporter::is_still(format));
 }
 
 std::string Exporting::obstacle() {
   const ExportState& state = state_.exporting;
+  if (writes_course()) return "";
   if (!state.lesson && needs_desktop(state.format)) {
     return tr(
-        "Slides, films and pictures need the desktop program. Save the lesson or the run "
+        "Films and pictures need the desktop program. Save the lesson or the run "
         "here, and open it there.");
   }
   if (follows_story() && story() == nullptr)
@@ -134,6 +233,7 @@ std::string Exporting::obstacle() {
 
 std::size_t Exporting::preview_pages() {
   const ExportState& state = state_.exporting;
+  if (writes_course()) return 0;
   if (state.lesson) return story() == nullptr ? 0 : exporter::text_pages(story()->text());
   if (follows_story()) {
     const std::size_t title_pages = state.format == exporter::Format::kHtml ? 0 : 1;
@@ -159,7 +259,7 @@ const scene::DisplayList& Exporting::preview(const scene::TextMeasure& measure) 
   }
   const std::string wanted = state.ending() + std::string(exporter::format_name(state.format)) +
                              std::string(exporter::view_name(view())) + std::to_string(state.page) +
-                             (state.in_steps ? " in steps " : " ") +
+                             (state.in_steps ? " in steps " : " ") + (state.dark ? "dark " : "") +
                              std::to_string(state.picture_width) + "\n" + state.from + "\n" +
                              state.to;
   if (preview_ && wanted == previewed_) return *preview_;
@@ -215,7 +315,6 @@ void Exporting::play_or_stop() {
   auto own =
       session::Session::replay(story()->played()->session.recording(), session::AtPosition{});
   if (!chosen || !own) return;
-  chosen->theme = state_.theme;
   Result<exporter::StoryFilm> film = exporter::StoryFilm::of(*own, *chosen);
   if (!film) return;
   played_ = std::make_unique<PlayedPreview>(*std::move(own), *std::move(film), chosen->fps,
@@ -269,6 +368,10 @@ Result<exporter::Options> Exporting::options() {
         std::pair{state.picture_width, state.picture_width * 9 / 16};
   if (follows_story()) {
     options.story = outline_;
+    if (exporter::is_film(state.format) && !state_.shown.has(Show::kStory) && outline_ != nullptr)
+      options.story = std::make_shared<story::Outline>(exporter::with_logs_shown(*outline_));
+    if (exporter::is_still(state.format)) options.slide = {0, state.page + 1};
+    if (!exporter::is_page(state.format)) options.theme = theme_of_slides(state);
   } else if (exporter::is_still(state.format) || state.format == exporter::Format::kApp) {
     options.at = session::AtPosition{run().position()};
   } else {
@@ -280,7 +383,7 @@ Result<exporter::Options> Exporting::options() {
   }
   // PDFs are for printing and HTML pages follow the browser's theme, so neither uses the window's
   // theme.
-  if (state.format != exporter::Format::kPdf && state.format != exporter::Format::kSlides &&
+  if (!follows_story() && state.format != exporter::Format::kPdf &&
       !exporter::is_page(state.format))
     options.theme = state_.theme;
   return options;
@@ -292,10 +395,20 @@ Status Exporting::begin() {
   if (std::string why = obstacle(); !why.empty())
     return Error{Code::kInvalidArgument, std::move(why)};
   RAFT_TRY_ASSIGN(const exporter::Options chosen, options());
+  // A typed ending decides between PowerPoint and PDF, but a browser has only the first.
+  if (!state.lesson && state.format == exporter::Format::kSlides) {
+    if (files::ending_of(state.path) == ".pdf") state.power_point = state_.in_browser;
+    if (state.power_point && !exporter::names_power_point(state.path)) state.path += state.ending();
+    state.power_point = exporter::names_power_point(state.path);
+  }
   std::error_code error;
   const std::string path = os::absolute(state.path);
   if (!state_.file.empty() && std::filesystem::equivalent(path, state_.file, error))
     return Error{Code::kInvalidArgument, "this would overwrite the recording"};
+  if (writes_course() && std::filesystem::equivalent(path, state.course, error))
+    return Error{
+        Code::kInvalidArgument,
+        tr("The slides would replace the file that they are made from. Choose another name.")};
   // A download replaces nothing.
   if (!state_.in_browser && state.overwrite != state.path && std::filesystem::exists(path, error)) {
     state.overwrite = state.path;
@@ -311,6 +424,7 @@ Status Exporting::begin_short_film() {
   ExportState& state = state_.exporting;
   state.written.clear();
   state.lesson = false;
+  state.only_course = false;
   state.format = exporter::Format::kGif;
   draft_.reset();
   outline_.reset();
@@ -321,22 +435,36 @@ Status Exporting::begin_short_film() {
   } while (std::filesystem::exists(state.path, error));
   exporter::Options options;
   options.format = state.format;
+  options.view = exporter::View::kRingAndLogs;
   options.theme = state_.theme;
   return start(session_, exporter::short_film(session_, options), state.path);
 }
 
 Status Exporting::start(const session::Session& run, const exporter::Options& options,
                         const std::string& path) {
-  ExportState& state = state_.exporting;
+  using exporter::Job, exporter::SlidesExport;
+  const std::string& course = state_.exporting.course;
   RAFT_TRY(files::check_can_write(path));
-  RAFT_TRY_ASSIGN(exporter::Job job, exporter::Job::start(run.recording(), options, path));
+  if (state_.in_browser && options.format == exporter::Format::kSlides) {
+    follow_job(Job::in_slices(writes_course() ? SlidesExport(course, options, path)
+                                              : SlidesExport(run.recording(), options, path),
+                              path));
+    return ok();
+  }
+  RAFT_TRY_ASSIGN(Job job, writes_course() ? Job::start_course(course, options, path)
+                                           : Job::start(run.recording(), options, path));
+  follow_job(std::move(job));
+  return ok();
+}
+
+void Exporting::follow_job(exporter::Job job) {
+  ExportState& state = state_.exporting;
   job_ = std::make_unique<exporter::Job>(std::move(job));
   played_.reset();
   for_clipboard_.reset();
   state.copied = false;
   state.running = true;
   state.permille = 0;
-  return ok();
 }
 
 void Exporting::follow(double seconds) {
@@ -348,8 +476,6 @@ void Exporting::follow(double seconds) {
     if (!goes_on) played_.reset();
   }
   if (!job_) return;
-  const bool runs = job_->poll();
-  state.permille = job_->permille();
   // Closing the dialog cancels the export.
   if (state_.dialog.open != Dialog::kExport) {
     job_.reset();
@@ -357,6 +483,8 @@ void Exporting::follow(double seconds) {
     state_.notice = tr("the export was cancelled; no file was written");
     return;
   }
+  const bool runs = job_->poll();
+  state.permille = job_->permille();
   if (runs) return;
   Status result = job_->result();
   if (result && for_clipboard_) result = copy_picture(job_->path());

@@ -39,7 +39,7 @@ constexpr std::array<ShowRow, static_cast<std::size_t>(Show::kCount)> kShowRows 
     {.show = Show::kSetUp, .closes = joined({kOtherModes, kLists, {Show::kProof}}), .missing = tr_later("Switch to Draw logs first")},
     {.show = Show::kPractice, .closes = joined({kOtherModes, kLists, {Show::kProof}})},
     // Story opens the lesson for editing.
-    {.show = Show::kStory, .closes = joined({kOtherModes, kLists, {Show::kLesson, Show::kTrial, Show::kProof}})},
+    {.show = Show::kStory, .closes = joined({kOtherModes, kLists, {Show::kLesson, Show::kTrial, Show::kProof}}), .missing = tr_later("Switch to Story first")},
     {.show = Show::kProof, .closes = kGoWithTheRun, .missing = tr_later("Click Show me in Draw logs first")},
     {.show = Show::kTrial},
     {.show = Show::kLesson, .closes = joined({kGoWithTheRun, kLists}), .covers = {Show::kStep}, .missing = tr_later("No lesson is open")},

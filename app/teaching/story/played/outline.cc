@@ -8,6 +8,7 @@
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/deed.h"
+#include "app/teaching/lesson/lecturer_notes.h"
 #include "app/teaching/lesson/wall_figures.h"
 #include "app/teaching/story/played/played.h"
 #include "app/teaching/story/played/premise.h"
@@ -75,6 +76,8 @@ class Outliner {
     }
     for (Scene& scene : scenes_)
       scene.hides_mistakes = has_hidden && scene.step + 1 < lesson.steps.size();
+    for (Scene& scene : scenes_)
+      scene.notes = lesson::plain_notes_of(lesson.steps[scene.step], lesson.names);
     // A mark that an entry cannot stay could answer a question several scenes ahead. The author of
     // a wall text or of a close-up has chosen its picture.
     bool asks_later = false;

@@ -3,6 +3,7 @@
 #include "app/front_ends/window/actions/exporting.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
+#include "app/support/files/text_file.h"
 #include "app/teaching/story/document/document.h"
 
 namespace ui {
@@ -19,7 +20,7 @@ struct Family {
 constexpr Family kFamilies[] = {
     {tr_later("Lesson"), tr_later("plays in Raftarium"), std::nullopt},
     {tr_later("Web page"), tr_later("one file, works offline"), Format::kHtml},
-    {tr_later("Slides"), tr_later("PDF, a page for each step"), Format::kSlides},
+    {tr_later("Slides"), tr_later("PowerPoint or PDF"), Format::kSlides},
     {tr_later("Film"), tr_later("MP4 or GIF, with captions"), Format::kMp4},
     {tr_later("Picture"), tr_later("one moment"), Format::kPng},
     {tr_later("The run as data"), tr_later("for programs"), Format::kJson},
@@ -53,14 +54,8 @@ const FormatWords& words_of(Format format) {
                        [format](const FormatWords& words) { return words.format == format; });
 }
 
-void choose_format(ExportState& state, std::optional<Format> format) {
-  const std::string before = state.ending();
-  state.lesson = !format;
-  state.format = format.value_or(state.format);
-  // A title page says little about the slides.
-  state.page = format && (format == Format::kSlides || exporter::is_film(*format)) ? 1 : 0;
-  if (state.path.ends_with(before))
-    state.path.replace(state.path.size() - before.size(), before.size(), state.ending());
+void choose_format(PanelContext& c, std::optional<Format> format) {
+  c.exporting->choose(format, c.state.exporting.power_point || c.state.in_browser);
 }
 
 bool is_chosen(const ExportState& state, const Family& family) {
@@ -83,14 +78,16 @@ void draw_written(PanelContext& c, DialogBox& box) {
             piece::label(in_browser ? tr("Downloaded") : tr("Written"), box.type().subtitle)});
   box.paragraph(in_browser ? split_path(state.written).rest : state.written, box.type().code);
   box.error();
-  box.foot(Pieces{
-      piece::button("export.more", {.label = tr("Another format")}, c.sends(Action::kExport)),
-      piece::fill(), box.close_button(tr("Close")),
-      state.lesson ? piece::none()
-                   : piece::button("export.open",
-                                   {.label = in_browser ? tr("Download again") : tr("Open it"),
-                                    .kind = ButtonKind::kPrimary},
-                                   c.sends(OpenExported{}))});
+  box.foot(Pieces{piece::button("export.more", {.label = tr("Another format")},
+                                state.only_course ? c.sends(SlidesOfLecture{state.course})
+                                                  : c.sends(Action::kExport)),
+                  piece::fill(), box.close_button(tr("Close")),
+                  state.lesson
+                      ? piece::none()
+                      : piece::button("export.open",
+                                      {.label = in_browser ? tr("Download again") : tr("Open it"),
+                                       .kind = ButtonKind::kPrimary},
+                                      c.sends(OpenExported{}))});
 }
 
 void add_families(PanelContext& c, Column& box) {
@@ -107,7 +104,7 @@ void add_families(PanelContext& c, Column& box) {
               tile.line({piece::text(missing ? tr("desktop only") : tr("works here"),
                                      tile.type().faint)});
             });
-        if (touch.clicked && !options.chosen) choose_format(state, family.first);
+        if (touch.clicked && !options.chosen) choose_format(c, family.first);
       });
 }
 
@@ -177,20 +174,53 @@ void add_picture_options(PanelContext& c, Column& box) {
       Gap::kSmall);
 }
 
+// A browser cannot write a PDF.
+std::vector<piece::Option> slide_formats(PanelContext& c) {
+  if (c.state.in_browser) return {};
+  const auto option = [&c](const char* label, bool power_point) {
+    return piece::Option{label, c.state.exporting.power_point == power_point,
+                         [&c, power_point] { c.exporting->choose(Format::kSlides, power_point); }};
+  };
+  return {option("PowerPoint", true), option("PDF", false)};
+}
+
+Piece course_choice(ExportState& state) {
+  if (state.format != Format::kSlides || state.course.empty() || state.only_course)
+    return piece::none();
+  return piece::either(
+      "export.course",
+      files::names_lesson(state.course) ? tr_later("Whole lesson") : tr_later("Whole lecture"),
+      tr_later("This run"), state.whole_course);
+}
+
+std::string format_line(PanelContext& c) {
+  const ExportState& state = c.state.exporting;
+  if (state.format == Format::kSlides && state.power_point)
+    return tr("A PowerPoint deck with notes. You can change its words and shapes");
+  if (exporter::is_still(state.format) && c.exporting->follows_story())
+    return tr("This slide as a picture");
+  return tr(words_of(state.format).what);
+}
+
 void add_options(PanelContext& c, Column& box) {
   ExportState& state = c.state.exporting;
   const FormatWords& chosen = words_of(state.format);
   std::vector<piece::Option> formats;
   for (const FormatWords& words : kFormatWords) {
     if (words.family == chosen.family)
-      formats.push_back(
-          {words.label, &words == &chosen, [&] { choose_format(state, words.format); }});
+      formats.push_back({words.label, &words == &chosen, [&] { choose_format(c, words.format); }});
   }
+  if (state.format == Format::kSlides) formats = slide_formats(c);
+  const bool has_theme = c.exporting->follows_story() && state.format != Format::kHtml;
   const bool data = chosen.family == Format::kJson, whole = state.format == Format::kApp;
   const bool plays = state.format == Format::kHtml || chosen.family == Format::kMp4;
   const bool has_story = c.exporting->story() != nullptr;
   box.flow({formats.size() > 1 ? piece::choice("export.format", formats) : piece::none(),
             data || whole ? piece::none() : view_choice(c),
+            has_theme ? number_choice("export.theme", state.dark,
+                                      {{tr_later("Light"), false}, {tr_later("Dark"), true}})
+                      : piece::none(),
+            course_choice(state),
             plays && has_story ? piece::either("export.steps", tr_later("In steps"),
                                                tr_later("As it ran"), state.in_steps)
                                : piece::none()});
@@ -207,7 +237,7 @@ void add_options(PanelContext& c, Column& box) {
         Gap::kSmall);
   }
   if (state.format == Format::kPng) add_picture_options(c, box);
-  box.text(tr(chosen.what), box.type().small);
+  box.text(format_line(c), box.type().small);
   if (data || (plays && !(has_story && state.in_steps))) {
     box.fields({{tr("From"), piece::input("export.from", state.from, {.hint = "tick:0"})},
                 {tr("To"), piece::input("export.to", state.to, {.hint = "end"})}});
@@ -220,7 +250,11 @@ void draw_export(PanelContext& c, DialogBox& box) {
   ExportState& state = c.state.exporting;
   if (state.running) return draw_export_progress(state, box);
   if (!state.written.empty()) return draw_written(c, box);
-  add_families(c, box);
+  if (state.only_course) {
+    box.text(tr("The slides of the whole lecture"), box.type().heading);
+  } else {
+    add_families(c, box);
+  }
   if (!state.lesson && c.exporting->needs_desktop(state.format)) {
     add_download_hint(c, box, c.exporting->obstacle());
     add_preview_of(c, box);

@@ -35,10 +35,7 @@ float draw_top_buttons(PanelContext& c, LectureEditor& editor, Surface& s, scene
        .enabled = has_scenes,
        .tip = {tr("Start the lecture. When you end it, you are back here")}},
       EditLecture{LectureEdit::kTeach});
-  add("editor.slides",
-      {.label = tr("Slides…"),
-       .enabled = has_scenes && !kInBrowser,
-       .tip = {kInBrowser ? tr("The desktop program writes the slides of a saved lecture") : ""}},
+  add("editor.slides", {.label = tr("Slides…"), .enabled = has_scenes},
       EditLecture{LectureEdit::kSlides});
   add("editor.undo", {.label = tr("Undo"), .enabled = editor.file().can_undo()}, Action::kUndo);
   return corner.x;
