@@ -11,8 +11,8 @@ namespace {
 
 bool is_about_a_lost_election(const Point& point) {
   using enum PointKind;
-  return point.kind == kSplitVote || point.kind == kRefusedCandidate || point.kind == kDisruption ||
-         point.kind == kPreVote || (point.kind == kNoMajority && point.write.empty());
+  return point.kind == kSplitVote || point.kind == kRefusedCandidate || point.kind == kPreVote ||
+         (point.kind == kNoMajority && point.write.empty());
 }
 
 class PointThread {
@@ -56,14 +56,25 @@ class PointThread {
     anchors_.push_back(at);
     if (next != bursts_.end() && next->span.has(at)) return;
     const sim::Position eve{at.at, at.events - 1};
-    if (next != bursts_.end() && !has_command(*next) &&
-        next->span.from.at - at.at <= sim::ticks(2)) {
+    const bool has_last = next != bursts_.begin();
+    const bool is_defeat = at == point_.seen && is_about_a_lost_election(point_);
+    if (is_defeat && !(has_last && opens_election(*(next - 1), at))) {
+      bursts_.insert(next, {{eve, at}, News::kNoWinner, at});
+    } else if (next != bursts_.end() && !has_command(*next) && !is_defeat &&
+               next->span.from.at - at.at <= sim::ticks(2)) {
       next->span.from = eve;
-    } else if (next != bursts_.begin()) {
+    } else if (has_last) {
       (next - 1)->span.to = at;
     } else {
       bursts_.insert(next, {{eve, at}, News::kSetting, at});
     }
+  }
+
+  // True if the burst begins or tells the election that has just been lost at `at`.
+  bool opens_election(const Burst& burst, const sim::Position& at) const {
+    return at.at - burst.point.at <= sim::ticks(5) && has_headline(burst, [](const Headline& one) {
+             return one.news == News::kNoWinner || one.is<sim::Campaign>();
+           });
   }
 
   template <class Fits>
@@ -107,9 +118,8 @@ class PointThread {
     if (has_command(burst)) return burst.news >= News::kLeader;
     switch (burst.news) {
       case News::kNoWinner:
-        return is_about_a_lost_election(point_) && is_before(point_.begins, burst.point) &&
-               is_before(burst.point, point_.seen) && !comes_again(number, burst.news) &&
-               point_.kind != PointKind::kSplitVote;
+        return point_.kind == PointKind::kDisruption && is_before(burst.point, point_.seen) &&
+               !comes_again(number, burst.news) && bursts_[number + 1].news != News::kLeader;
       case News::kAnswer:
         return has_headline(burst, [](const Headline& one) {
           const auto* ending = std::get_if<sim::Ending>(&one.fact.detail);
@@ -148,7 +158,8 @@ Status add_close_up(Played& played, const DecidingMoment& moment, const sim::Pos
   const bool of_node = moment.shows == DecidingMoment::Shows::kDisk;
   const CloseLook look =
       of_node ? CloseLook{.node = moment.node} : CloseLook{.message = moment.message};
-  const std::size_t first = step_that_has(steps, std::max(moment.at, earliest, is_before));
+  const std::size_t first =
+      step_that_has(steps, of_node ? moment.at : std::max(moment.at, earliest, is_before));
   if (is_before(steps[first].end, moment.at) || steps[first].shown_from == steps[first].end)
     return ok();
   // A message may be held for some steps.

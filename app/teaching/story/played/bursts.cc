@@ -112,6 +112,9 @@ class Grouper {
       return (has_command<sim::Compact>() && next.news == kCompacted) ||
              (has_command<sim::Change>() && is_among(next.news, {kMembers, kCaughtUp}));
     }
+    // The joint phase is a step of its own, however short it is.
+    const auto is_joint = [](const Headline* one) { return !one->fact.config.outgoing.empty(); };
+    if (next.news == kMembers && std::any_of(group_.begin(), group_.end(), is_joint)) return false;
     if (point == kHeal) return is_among(next.news, {kStepDown, kCaughtUp, kSnapshot, kOverwrite});
     if (point == kCaughtUp && next.news == kMembers) return has_command<sim::Change>();
     if (next.news == kCaughtUp)

@@ -251,11 +251,16 @@ void ask_about_a_candidate(Asker& asker) {
     return;
   // The timer may have run out before the question.
   if (all.front().fact.event <= passage.span.from.events) return;
-  const sim::NodeView* node = passage.before.view.node(all.front().fact.node);
+  ask_about_a_timeout(asker, all.front().fact);
+}
+
+void ask_about_a_timeout(Asker& asker, const sim::Fact& start) {
+  const Passage& passage = asker.passage();
+  const sim::NodeView* node = passage.before.view.node(start.node);
   if (node == nullptr || node->state != sim::NodeState::kUp ||
       analysis::reach_of(passage.before.view, *node).is_majority())
     return;
-  const bool trial = all.front().fact.role == raft::Role::kPreCandidate;
+  const bool trial = start.role == raft::Role::kPreCandidate;
   if (trial != (passage.after.view.node(node->id)->term == node->term)) return;
   const std::string leads = one_leads({node->id});
   const std::string rises =

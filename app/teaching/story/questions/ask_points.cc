@@ -33,11 +33,12 @@ class PointAsker {
     using enum PointKind;
     if (point_.kind == kBlackout || point_.kind == kRestart) return what_a_crash_keeps();
     if (point_.kind == kBusyClients) return how_many_copies();
+    if (point_.kind == kLostWrite || point_.kind == kLostMajorityEntry || point_.kind == kLogRepair)
+      return which_entry_wins();
     if (!passage_.span.has(point_.seen)) return;
     switch (point_.kind) {
       case kElection:
       case kNewLeader:
-      case kHandover:
         return how_many_votes();
       case kKeptWrite:
         if (request() != nullptr)
@@ -55,10 +56,11 @@ class PointAsker {
         return how_many_copies();
       case kCatchUp:
         return who_fills_the_gap();
-      case kLostWrite:
-      case kLostMajorityEntry:
-      case kLogRepair:
-        return which_entry_wins();
+      case kNoMajority:
+      case kPreVote:
+        return what_a_timeout_brings();
+      case kRead:
+        return what_a_read_needs();
       case kCompaction:
         return what_compaction_keeps();
       case kRedirect:
@@ -145,6 +147,36 @@ class PointAsker {
           checks ? phrase("A leader does that only without check-quorum.")
                  : phrase("Even a leader with a majority gives way to a higher term."),
           leads}});
+  }
+
+  void what_a_timeout_brings() {
+    if (!point_.write.empty()) return whether_it_commits();
+    for (const sim::Fact& fact : passage_.played.chronicle.ballots(passage_.span)) {
+      if (fact.core.reason == raft::Reason::kElectionTimeout) ask_about_a_timeout(asker_, fact);
+    }
+  }
+
+  void whether_it_commits() {
+    add(Topic::kClient, phrase("Can {1} commit the write?", point_.node),
+        {{phrase("No, it has to wait"),
+          phrase("An entry in the leader's log is not enough: a majority must store it."),
+          "commit " + node_ + " < " + index_},
+         {phrase("Yes, it is the leader"),
+          phrase("A majority counts all voters, also those that a node cannot reach."),
+          "commit " + node_ + " >= " + index_}});
+  }
+
+  void what_a_read_needs() {
+    const sim::NodeView* leader = passage_.before.view.node(point_.winner);
+    if (leader == nullptr) return;
+    const std::string same =
+        "last " + node_name(leader->id) + " = " + std::to_string(leader->last.value);
+    add(Topic::kClient, phrase("Does the read get an entry in the log?"),
+        {{phrase("No, the log stays as it is"),
+          phrase("A read changes nothing. The leader only makes sure that it still leads."), same},
+         {phrase("Yes, like a write"),
+          phrase("That would be safe, too, but each read would cost a write to the disks."),
+          "not " + same}});
   }
 
   void who_wins() {

@@ -42,6 +42,8 @@ void ask_about_a_return(Asker& asker);
 void ask_about_a_successor(Asker& asker);
 void ask_about_members(Asker& asker);
 void ask_about_a_candidate(Asker& asker);
+// Asks what comes of the election that a node without a majority begins in this fact.
+void ask_about_a_timeout(Asker& asker, const sim::Fact& start);
 // Moves the session, and moves it back. Errors: those of Session::seek().
 Status ask_who_leads(Asker& asker);
 // Asks how many of these candidates win the term. Returns false if the run does not decide it.

@@ -8,7 +8,7 @@ namespace story {
 namespace {
 
 // True if the question, which any run may offer, is about the point.
-bool is_about_point(const Question& question, const Point& point) {
+bool is_about_point(const Question& question, const Point& point, const Passage& passage) {
   using enum PointKind;
   const Topic topic = question.topic;
   switch (point.kind) {
@@ -32,8 +32,9 @@ bool is_about_point(const Question& question, const Point& point) {
       return topic == Topic::kClient;
     case kLostWrite:
     case kLostMajorityEntry:
+      return topic == Topic::kEntry && !passage.all(News::kOverwrite).empty();
     case kInheritedWrite:
-      return topic == Topic::kEntry;
+      return topic == Topic::kEntry && !passage.all(News::kInherited).empty();
     case kRestart:
       return topic == Topic::kRestart;
     case kSnapshot:
@@ -50,9 +51,9 @@ bool is_about_point(const Question& question, const Point& point) {
 Result<std::vector<Question>> questions_on_point(Played& played, const Point& point,
                                                  const Span& span) {
   RAFT_TRY_ASSIGN(std::vector<Question> found, questions_of(played, span));
-  std::erase_if(found, [&](const Question& one) { return !is_about_point(one, point); });
-  if (!found.empty()) return found;
   RAFT_TRY_ASSIGN(const Passage passage, passage_of(played, span));
+  std::erase_if(found, [&](const Question& one) { return !is_about_point(one, point, passage); });
+  if (!found.empty()) return found;
   Asker asker(passage);
   ask_about_a_point(asker, point);
   return std::move(asker).questions();

@@ -74,6 +74,11 @@ StepWords vote_close_up(const MessageArrival& arrival) {
   const raft::Event* vote = arrival.did(EventKind::kVoteRefused);
   if (vote == nullptr) return {};
   const Phrase title = phrase("Why {1} does not vote for {2}", voter, candidate);
+  if (vote->reason == raft::Reason::kAlreadyVoted && vote->voted_for == voter)
+    return {
+        title,
+        phrase("{1} has asked for votes, too, and has given its one vote of this term to itself.",
+               voter)};
   if (vote->reason == raft::Reason::kAlreadyVoted)
     return {title, phrase("{1} has given its one vote of this term to {2} already.", voter,
                           vote->voted_for)};
@@ -108,6 +113,11 @@ StepWords append_close_up(const MessageArrival& arrival) {
   }
   const raft::Event* added = arrival.did(EventKind::kAppended);
   if (added == nullptr || arrival.end.message_type != "append") return {};
+  if (added->index == added->other_index &&
+      arrival.end.content->entries.back()->type != raft::EntryType::kNormal)
+    return {phrase("How {1} learns of the change", follower),
+            phrase("The change of members is entry {1}. It travels in an append, like any write.",
+                   added->index)};
   return {added->index == added->other_index
               ? phrase("How {1} gets entry {2}", follower, added->index)
               : phrase("How {1} gets the entries {2} to {3}", follower, added->index,
@@ -154,17 +164,25 @@ StepWords reply_close_up(const MessageArrival& arrival) {
   if (arrival.did(EventKind::kReadConfirmed) != nullptr)
     return {phrase("How {1} knows that it still leads", leader),
             phrase("With this answer, a majority has confirmed the leader since the read began.")};
+  const raft::Event* copy = arrival.did(EventKind::kProgressChanged);
+  if (copy != nullptr && arrival.end.message_type == "append-reply" &&
+      copy->index > arrival.effects.back().commit && arrival.did(EventKind::kCommitHeld) == nullptr)
+    return {phrase("Why {1} does not commit entry {2}", leader, copy->index),
+            phrase("{1} confirms its copy, but the leader still counts too few of them.",
+                   arrival.from())};
   return {};
 }
 
-StepWords arrival_close_up(const Chronicle& chronicle, const MessageArrival& arrival) {
+StepWords arrival_close_up(const MessageArrival& arrival) {
   if (arrival.end.kind == sim::FactKind::kDrop) return lost_message_close_up(arrival);
   for (const sim::Fact& fact : arrival.effects) {
     if (fact.kind == sim::FactKind::kCrash) return {};
     if (fact.kind != sim::FactKind::kHalt) continue;
     return {phrase("Why {1} halts", fact.node),
             arrival.did(EventKind::kHalted) == nullptr
-                ? halt_words(chronicle, fact)
+                ? phrase("{1} fails while it handles this message. It stops, so that it confirms "
+                         "nothing that it may not have.",
+                         fact.node)
                 : phrase("This message contradicts what {1} holds. To go on could damage the data, "
                          "so it stops.",
                          fact.node)};
@@ -210,6 +228,10 @@ StepWords inside_close_up(Played& played, raft::NodeId id) {
         phrase("It also remembers each client's last request, and so it has skipped the repeat.");
   if (node->commit < view.commit)
     more = phrase("It does not know that the cluster has committed up to entry {1}.", view.commit);
+  if (more.empty() && node->leader != raft::kNoNode && node->leader != id)
+    return {phrase("What {1} knows", id),
+            phrase("{1} follows {2} in term {3}. It takes new entries only from a leader.", id,
+                   node->leader, node->term)};
   return {
       phrase("What {1} has in its store", id),
       then(phrase("The store of {1} is the result of the entries up to {2}.", id, node->applied),
@@ -234,7 +256,7 @@ Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseL
     if (receiver == nullptr) return Told{};
     arrival.led = receiver->role == sim::RoleName::kLeader;
     arrival.errs = !receiver->mistakes.empty();
-    told = arrival_close_up(played.chronicle, arrival);
+    told = arrival_close_up(arrival);
     told.focus = "link " + raft::node_name(arrival.from()) + "->" + raft::node_name(arrival.to()) +
                  ", show message m" + std::to_string(look.message);
     notes =

@@ -61,6 +61,33 @@ std::vector<raft::NodeId> refusers_of(const Passage& passage, const Headline& ca
   return {nodes.begin(), nodes.end()};
 }
 
+// Explains why the term has risen by more than one since the last leader. Empty if it has not.
+Phrase skipped_terms_words(const Passage& passage, const Headline& win) {
+  const bool boots =
+      !passage.after.view.config.boots.empty() || !passage.played.session.held_at_boot().empty();
+  std::uint64_t led = 0;
+  for (const sim::Fact& fact :
+       passage.played.chronicle.ballots({{}, passage.played.chronicle.end()})) {
+    if (fact.role == raft::Role::kLeader && fact.term < win.fact.term)
+      led = std::max(led, fact.term.value);
+  }
+  const std::uint64_t first = led + 1, last = win.fact.term.value - 1;
+  if (first > last || (led == 0 && boots)) return {};
+  return first == last ? phrase("Term {1} had no winner.", first)
+                       : phrase("The terms {1} to {2} had no winner.", first, last);
+}
+
+// Names the newest write that was committed before the election. Empty unless the winner has it.
+Phrase kept_write_words(const Passage& passage, const Headline& win) {
+  const sim::NodeView& winner = *passage.played.session.view().node(win.fact.node);
+  for (std::uint64_t index = winner.last.value; index >= winner.first.value; --index) {
+    const Life& life = passage.lives().of(*winner.log->entry({index}));
+    if (life.client != 0 && !life.label.empty() && life.is_committed(win.at.events - 1))
+      return phrase("Its log still has “{1}”.", life.label);
+  }
+  return {};
+}
+
 bool has_writes(const Passage& passage) {
   const auto all = passage.played.chronicle.headlines({{}, passage.played.chronicle.end()});
   return std::any_of(all.begin(), all.end(), [](const Headline& one) { return one.is_write(); });
@@ -129,16 +156,21 @@ StepWords win_step(const Passage& passage, const Headline& win) {
     const sim::NodeView& old = leaders.front() == &winner ? *leaders[1] : *leaders.front();
     if (leaders.size() == 2)
       point.title = phrase("Now there are two leaders: {1} and {2}", old.id, winner.id);
-    point.text = then(point.text, rival_words(passage, old, winner));
+    point.text = then(then(skipped_terms_words(passage, win), point.text),
+                      rival_words(passage, old, winner));
   } else if (win.ordered) {
     // A command needs no second sentence.
     if (passage.all(News::kSetting).empty())
       point.text = then(phrase("{1} does not wait for its timer.", fact.node), point.text);
     point.text = then(point.text, newer_term_words(passage, winner));
   } else {
+    const Phrase skipped = skipped_terms_words(passage, win),
+                 newer = newer_term_words(passage, winner);
     point.text =
-        then(phrase("The timer of {1} ran out, so it asked for votes.", fact.node), point.text);
-    point.text = then(point.text, newer_term_words(passage, winner));
+        then(skipped.empty() ? phrase("The timer of {1} ran out, so it asked for votes.", fact.node)
+                             : skipped,
+             point.text);
+    point.text = then(point.text, newer.empty() ? kept_write_words(passage, win) : newer);
     // If a run has writes, its pictures show this entry from now on.
     if (fact.term.value == 1 && winner.last.value == 1 && has_writes(passage))
       point.text = then(point.text, phrase("A new leader begins with a no-op."));
@@ -234,6 +266,22 @@ StepWords no_winner_step(const Passage& passage, const Headline& candidacy) {
     point.text = phrase("A candidate needs the votes of a majority.");
   }
   return point;
+}
+
+StepWords last_try_step(const Passage& passage) {
+  const std::span<const sim::Fact> ballots = passage.played.chronicle.ballots(passage.span);
+  for (auto start = ballots.rbegin(); start != ballots.rend(); ++start) {
+    if (start->kind != sim::FactKind::kRole ||
+        (start->role != raft::Role::kCandidate && start->role != raft::Role::kPreCandidate))
+      continue;
+    const Headline candidacy{News::kNoWinner, passage.span.to, *start};
+    const auto tie = tie_of(passage.after, passage.played.chronicle, start->node);
+    if (!analysis::is_cut_off(passage.after.view, *passage.after.view.node(start->node)) &&
+        !(tie && tie->split) && refusers_of(passage, candidacy, raft::Reason::kLogOlder).empty())
+      continue;
+    if (StepWords point = no_winner_step(passage, candidacy); !point.title.empty()) return point;
+  }
+  return {};
 }
 
 }  // namespace story

@@ -222,6 +222,13 @@ StepWords cut_step(const Passage& passage, const Headline& cut) {
     point.title = deed.arguments().front();
     point.tells = {&cut};
   }
+  if (const auto* one = cut.as<sim::Cut>(); one != nullptr && !one->both && !point.tells.empty()) {
+    const raft::NodeId from = one->from.node, to = one->to.node;
+    if (from == raft::kNoNode && to != raft::kNoNode)
+      point.title = phrase("All links to {1} are cut", to);
+    if (from != raft::kNoNode && to == raft::kNoNode)
+      point.title = phrase("All links from {1} are cut", from);
+  }
   const auto islands = analysis::islands_of(now.view);
   if (islands.size() != 2 || !cut.is<sim::Partition>() || &cut != passage.all(News::kCut).back())
     return point;

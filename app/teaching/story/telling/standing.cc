@@ -100,21 +100,30 @@ bool is_stuck(const Moment& now, const sim::NodeView& leader) {
   return outlook.flow >= analysis::Flow::kStalled && !outlook.is_brief;
 }
 
-StepWords moral_step(const Point& point) {
+StepWords moral_step(const Moment& now, const Point& point) {
   const PointWords words = words_of(point);
-  return {words.moral, words.because, {}, plain_focus()};
+  using enum PointKind;
+  StepWords moral{words.moral, words.because, {}, plain_focus()};
+  if (point.kind == kStaleRead || point.kind == kRetry) {
+    moral.focus += ", panel store";
+  } else if (!point.write.empty() && point.kind != kCompaction && point.kind != kSnapshot &&
+             point.index >= now.view.nodes.front().first) {
+    moral.focus = entry_focus(point.index) + ", " + moral.focus;
+  }
+  return moral;
 }
 
 StepWords moral_or_standing(const Passage& passage, const Plot& plot) {
   const Moment& now = passage.after;
   for (const Point& point : plot.points) {
-    if (plot.chosen || point.is_violation()) return moral_step(point);
+    if (plot.chosen || point.is_violation()) return moral_step(now, point);
   }
   const sim::NodeView* leader = running_leader(now);
   const bool works = leader != nullptr && !is_stuck(now, *leader);
   const bool violates = passage.played.chronicle.first_violation() != nullptr;
   const bool errs = !blame_of(passage.played).mistakes.empty();
-  if (works && !violates && !errs && !plot.points.empty()) return moral_step(plot.points.front());
+  if (works && !violates && !errs && !plot.points.empty())
+    return moral_step(now, plot.points.front());
   StepWords point = works ? quiet_step(passage) : standing_step(passage);
   point.title = phrase("In the end, the cluster has no leader");
   if (leader == nullptr) return point;

@@ -40,6 +40,8 @@ StepWords win_step(const Passage& passage, const Headline& win);
 StepWords handover_step(const Passage& passage, const Headline& order);
 StepWords step_down_step(const Passage& passage, const Headline& step_down);
 StepWords no_winner_step(const Passage& passage, const Headline& candidacy);
+// The chronicle has only one of a node's many tries. This tells the try that has just failed.
+StepWords last_try_step(const Passage& passage);
 
 StepWords overwrite_step(const Passage& passage, const Headline& overwrite);
 StepWords inherited_step(const Passage& passage, const Headline& commit);

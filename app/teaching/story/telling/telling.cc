@@ -131,13 +131,20 @@ Result<StepWords> weightiest_point(const Passage& passage) {
     return a->news == News::kViolation ? a < b : a > b;
   });
   for (const Headline* one : all) {
-    StepWords point = point_of(passage, *one);
+    StepWords point = one->is<sim::Campaign>() && one->at.at < passage.span.to.at
+                          ? last_try_step(passage)
+                          : StepWords();
+    if (point.title.empty()) point = point_of(passage, *one);
     point.headline = one;
     if (!point.title.empty()) return point;
   }
   const bool ends = all.empty() && passage.span.to == passage.played.chronicle.end() &&
                     passage.span.from != sim::Position{};
-  if (!ends) return quiet_step(passage);
+  // The draft of a point adds its own last step.
+  if (!ends || (passage.played.plot != nullptr && passage.played.plot->chosen)) {
+    StepWords failed = last_try_step(passage);
+    return failed.title.empty() ? quiet_step(passage) : failed;
+  }
   RAFT_TRY_ASSIGN(const Plot* plot, plot_of(passage.played));
   return ending_step(passage, *plot);
 }
