@@ -109,6 +109,21 @@ TEST(StoryOffer, AWorkloadAndCommandsThatUndoEachOtherGo) {
   EXPECT_EQ(chosen.lines(), CardLines{"crash n1"});
 }
 
+TEST(StoryOffer, ADroppedMessageIsFoundAgainWhenItsNumberMoves) {
+  session::Session run = offered_run("put y 1\ntick 8\nappend x a\n");
+  std::uint64_t reply = 0;
+  while (reply == 0 && run.step_event()) {
+    for (const sim::MessageView& message : run.view().messages) {
+      if (message.to.client != 0 && message.from.node == sim::NodeId{1}) reply = message.id;
+    }
+  }
+  sim::Drop drop;
+  drop.message.id = reply;
+  ASSERT_TRUE(run.act(drop));
+  run.tick(sim::ticks(50));
+  EXPECT_EQ(Chosen(run, PointKind::kRetry).lines(), (CardLines{"append x a", "drop reply n1->c1"}));
+}
+
 TEST(StoryOffer, PutBackTakesTheRepairAlongAndCanBeUndone) {
   const Chosen chosen("crash n2\ntick 3\nrestart n2\ntick 5\ncrash n1\ntick 40\n",
                       PointKind::kNewLeader);

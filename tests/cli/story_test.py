@@ -9,6 +9,7 @@ import subprocess
 import sys
 import time
 import unittest
+import zipfile
 from pathlib import Path
 
 from cli_case import PROGRAM, SCENARIOS, CliCase
@@ -30,7 +31,7 @@ class StoryTest(CliCase):
 
     def test_the_listed_commands_are_enough(self):
         offer = self.offer(MESSY)
-        self.assertEqual([point["kind"] for point in offer["points"][:3]], ["two-leaders", "lost-write", "stale-read"])
+        self.assertEqual([point["kind"] for point in offer["points"]], ["two-leaders", "lost-write", "stale-read"])
         stale = offer["points"][offer["preselected"] - 1]
         self.assertEqual((stale["title"], stale["commands"]), ("A read returns a stale value", STALE_READ))
         self.assertEqual(len(offer["everything"]["commands"]), 12)
@@ -51,6 +52,21 @@ class StoryTest(CliCase):
         self.ok("lesson", "check", "stale.md", "longer.md", "all.md", "crash.md")
         self.assertEqual(Path(self.path("run.raftrec")).read_bytes(), before)
 
+    def test_each_card_has_as_many_slides_as_its_export(self):
+        run = self.write("c.scenario", CRASH)
+        first, whole = self.offer(run), self.offer(run, "--all")
+        self.assertEqual([point["title"] for point in first["points"] + first["other_points"]], [point["title"] for point in whole["points"]])
+        for card, *choice in ((first["points"][0], "--point", "1"), (first["everything"], "--everything")):
+            self.ok("story", run, "--out", "c.md", *choice)
+            self.ok("export", "c.md", "--slides", "c.pptx")
+            with zipfile.ZipFile(self.path("c.pptx")) as deck:
+                self.assertEqual(sum(name.startswith("ppt/slides/slide") for name in deck.namelist()), card["slides"])
+
+    def test_recordings_of_older_versions(self):
+        for name in ("format-1", "mistakes-own-vote-not-durable"):
+            self.ok("story", str(ROOT / f"tests/golden/model-5/{name}.raftrec"), "--out", "old.md")
+            self.ok("lesson", "check", "old.md")
+
     def test_a_failing_scenario_in_chinese(self):
         run = self.write("f.scenario", CRASH + "expect leader n1\n")
         point = self.offer(run, "--lang", "zh", "--out", "f.md")["points"][0]
@@ -67,7 +83,7 @@ class StoryTest(CliCase):
     def test_a_run_without_a_point_has_its_name(self):
         run = self.write("Monday.scenario", "seed 14\ntick 20\n")
         self.assertEqual(self.offer(run, "--out", "m.md")["points"], [])
-        self.assertIn("title: Monday", Path(self.path("m.md")).read_text())
+        self.assertIn('title: "Monday"', Path(self.path("m.md")).read_text())
         self.check(1, "--everything", "story", run, "--point", "1")
 
     def test_bad_input_writes_nothing(self):

@@ -4,10 +4,10 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/story_output.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_text.h"
-#include "app/support/characters/lines.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/story/drafting/draft.h"
 
@@ -76,14 +76,9 @@ Status write_draft(const session::Recording& recording, const std::string& path,
   const story::DraftOptions options{
       .questions = static_cast<std::size_t>(std::min<std::uint64_t>(questions, UINT32_MAX)),
       .file = path};
-  RAFT_TRY_ASSIGN(const std::string text, story::draft(recording, options));
-  std::uint64_t asked = 0;
-  for (const std::string_view line : characters::lines_of(text))
-    asked += line == "```predict" ? 1 : 0;
-  if (asked < questions)
-    message(path + ": the draft has only " + std::to_string(asked) + " of the " +
-            std::to_string(questions) + " questions; Story may offer easier ones");
-  return story::save(path, text, recording.disk_images);
+  RAFT_TRY_ASSIGN(const story::Draft draft, story::draft_with_steps(recording, options));
+  tell_missing_questions(draft, questions, path);
+  return story::save(path, draft.markdown, recording.disk_images);
 }
 
 }  // namespace

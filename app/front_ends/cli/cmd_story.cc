@@ -54,6 +54,8 @@ Result<StoryOrder> story_order(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const std::string out, arguments.path("--out", "file"));
   if (point && arguments.has("--everything"))
     return usage_error("give either --point or --everything");
+  if (arguments.has("--all") && (point || arguments.has("--everything") || !out.empty()))
+    return usage_error("--all only lists the points; --everything drafts the whole run");
   if (point) order.card = static_cast<std::size_t>(*point - 1);
   if (arguments.has("--everything")) order.card = StoryOffer::kEverything;
   if (const auto numbers = arguments.value("--put-back")) {
@@ -130,7 +132,7 @@ Exit exit_of_card(const presenting::StoryCard& card) {
 Exit list_story_points(StoryOffer& offer, OfferRunner& runner, bool as_json) {
   const std::size_t preselected = offer.chosen();
   std::vector<std::size_t> cards;
-  for (std::size_t i = 0; i < offer.points(); ++i) cards.push_back(i);
+  for (std::size_t i = 0; i < offer.shown(); ++i) cards.push_back(i);
   cards.push_back(StoryOffer::kEverything);
   if (!as_json) print_line_now(offer.introduction().text());
   Exit exit = Exit::kOk;
@@ -141,7 +143,11 @@ Exit list_story_points(StoryOffer& offer, OfferRunner& runner, bool as_json) {
     print_line("");
     print_story_card(offer, card, false);
   }
-  if (as_json) print_line(story_json(offer, cards, preselected).text());
+  if (as_json) {
+    print_line(story_json(offer, cards, preselected).text());
+  } else {
+    print_further_points(offer);
+  }
   return exit;
 }
 
@@ -206,6 +212,7 @@ Result<Exit> story_command(const Arguments& arguments) {
   runner.find_titles();
   if (order.card || arguments.has("--out"))
     return draft_story_card(*offer, runner, order, arguments);
+  if (arguments.has("--all")) offer->show_all();
   return list_story_points(*offer, runner, arguments.has("--json"));
 }
 

@@ -104,6 +104,14 @@ void print_story_card(const StoryOffer& offer, std::size_t number, bool with_str
   say(offer.last_change());
 }
 
+void print_further_points(const StoryOffer& offer) {
+  if (offer.shown() < offer.points()) print_line("\n" + offer.more_text().text() + " (--all)");
+  for (std::size_t i = offer.shown(); i < offer.points(); ++i) {
+    print_one_line(std::to_string(i + 1) + ". " + offer.card(i).title.text() + ": " +
+                   offer.card(i).sentence.text());
+  }
+}
+
 json::Object story_json(const StoryOffer& offer, const std::vector<std::size_t>& cards,
                         std::size_t preselected) {
   json::List points;
@@ -116,7 +124,17 @@ json::Object story_json(const StoryOffer& offer, const std::vector<std::size_t>&
       points.add(card);
     }
   }
+  json::List others;
+  for (std::size_t i = 0; i < offer.points(); ++i) {
+    if (std::count(cards.begin(), cards.end(), i) != 0) continue;
+    const StoryCard& card = offer.card(i);
+    others.add(json::Object{{"number", i + 1},
+                            {"kind", story::point_kind_name(card.point->kind)},
+                            {"title", card.title.text()},
+                            {"sentence", card.sentence.text()}});
+  }
   return {{"points", points},
+          {"other_points", others},
           {"everything", everything},
           {"preselected", offer.points() == 0 ? nullptr : json::Value(preselected + 1)},
           {"change", json::text_or_null(offer.last_change().text())}};

@@ -40,7 +40,7 @@ bool Shortening::go_on(const std::function<bool()>& more) {
   }
   while (result_.state == experiment::SearchState::kRunning) {
     if (attempts_.empty()) {
-      plan_trial();
+      if (!plan_trial()) next_stage();
     } else if (!replay_) {
       begin_attempt();
     } else if (const experiment::Seen seen = replay_->advance();
@@ -64,7 +64,7 @@ void Shortening::stop() {
 
 std::uint64_t Shortening::permille() const {
   if (stage_ == Stage::kSearch) return search_.finding().permille * 2 / 5;
-  return 250 + 150 * static_cast<std::uint64_t>(stage_) + 150 * trials_ / (trials_ + 4);
+  return 280 + 120 * static_cast<std::uint64_t>(stage_) + 120 * trials_ / (trials_ + 4);
 }
 
 void Shortening::take_search() {
@@ -77,39 +77,56 @@ void Shortening::take_search() {
   course_ = election_course_of(*search_.shortest_run());
 }
 
-// Plans the next trial of this stage, or else goes to the next stage.
-void Shortening::plan_trial() {
+// Returns false if this stage has no trial left.
+bool Shortening::plan_trial() {
   ++trials_;
   tried_ = fewest_;
-  if (stage_ == Stage::kLuck) {
-    if (std::optional<experiment::Steps> fewer = thinning_.next(fewest_)) {
-      tried_ = *std::move(fewer);
-      attempts_.push_back({seed_});
-      const bool steers = std::any_of(fewest_.begin(), fewest_.end(), [this](const auto& step) {
-        return steers_election(step.command) && !includes_step(tried_, step);
-      });
-      if (steers || tried_.size() == fewest_.size()) return;
-      const std::uint64_t rounds = result_.depends_on_timing ? kTimingRounds : 1;
-      for (std::uint64_t round = 1; round <= rounds; ++round) add_steered_attempts(round);
-      return;
-    }
-  } else if (stage_ == Stage::kSeeds) {
+  if (stage_ == Stage::kLuck || stage_ == Stage::kThinningAgain) return plan_fewer_commands();
+  if (stage_ == Stage::kSeeds) {
     if (!result_.by_chance.empty() && trials_ <= kMostSeedsTried)
-      return attempts_.push_back({seed_ + trials_});
-    if (result_.script->config.seed == seed_) {
-      result_.depends_on_timing = result_.depends_on_timing || !result_.by_chance.empty();
-      result_.state = experiment::SearchState::kComplete;
-      return;
-    }
-    result_.depends_on_timing = false;
+      attempts_.push_back({seed_ + trials_});
   } else if (trials_ <= kTimingRounds && !result_.depends_on_timing) {
-    return add_steered_attempts(trials_);
-  } else if (stage_ == Stage::kTimingAgain) {
+    add_steered_attempts(trials_);
+  }
+  return !attempts_.empty();
+}
+
+bool Shortening::plan_fewer_commands() {
+  std::optional<experiment::Steps> fewer = thinning_.next(fewest_);
+  if (!fewer) return false;
+  tried_ = *std::move(fewer);
+  if (!has_search_tried()) attempts_.push_back({result_.script->config.seed});
+  const bool steers = std::any_of(fewest_.begin(), fewest_.end(), [this](const auto& step) {
+    return steers_election(step.command) && !includes_step(tried_, step);
+  });
+  if (stage_ != Stage::kLuck || steers || tried_.size() == fewest_.size()) return true;
+  const std::uint64_t rounds = result_.depends_on_timing ? kTimingRounds : 1;
+  for (std::uint64_t round = 1; round <= rounds; ++round) add_steered_attempts(round);
+  return true;
+}
+
+// The search has ended by trying its list without each single command that is no repair.
+bool Shortening::has_search_tried() const {
+  if (fewest_.size() != search_.shortest_script().steps.size() ||
+      tried_.size() + 1 != fewest_.size() || !search_.finding().disks_kept.empty())
+    return false;
+  std::size_t place = 0;
+  while (includes_step(tried_, fewest_[place])) ++place;
+  return experiment::faults_repaired_by(fewest_, place).empty();
+}
+
+void Shortening::next_stage() {
+  if (stage_ == Stage::kTimingAgain || (stage_ == Stage::kLuck && result_.by_chance.empty())) {
     result_.state = experiment::SearchState::kComplete;
     return;
   }
   stage_ = static_cast<Stage>(static_cast<std::uint8_t>(stage_) + 1);
   trials_ = 0;
+  if (stage_ == Stage::kTimingAgain) result_.depends_on_timing = !result_.by_chance.empty();
+  if (stage_ != Stage::kThinningAgain) return;
+  // A command is called needed only if the final run, with its seed, lacks the point without it.
+  fewest_ = result_.script->steps;
+  thinning_ = experiment::Thinning({}, experiment::ThinningPlan::kThorough);
 }
 
 void Shortening::add_steered_attempts(std::uint64_t round) {
@@ -156,9 +173,11 @@ void Shortening::end_attempt(bool has_point) {
     result_.script->config.seed = played.config.seed;
     result_.script->steps = played.steps;
   }
-  result_.by_chance.clear();
+  const std::set<std::uint64_t> before = std::exchange(result_.by_chance, {});
   for (const experiment::Step& step : result_.script->steps) {
-    if (!includes_step(fewest_, step)) result_.by_chance.insert(step.given.events);
+    const bool lucky = stage_ == Stage::kThinningAgain ? before.contains(step.given.events)
+                                                       : !includes_step(fewest_, step);
+    if (lucky) result_.by_chance.insert(step.given.events);
   }
 }
 

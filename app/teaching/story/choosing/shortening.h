@@ -25,7 +25,8 @@ struct Shortened {
   // An ordinary replay of it has the point. Its seed may be another one than the original's.
   // Nullopt if the search has ended before any replay had the point.
   std::optional<experiment::Script> script{};
-  // These steps, named by `given.events`, could go in steered replays, but with no seed.
+  // These steps, named by `given.events`, could go in steered replays, but no seed was found for
+  // that.
   std::set<std::uint64_t> by_chance{};
   // With the same winners but other delays, a replay lacked the point.
   bool depends_on_timing = false;
@@ -42,7 +43,7 @@ class Shortening {
   const Shortened& result() const { return result_; }
 
  private:
-  enum class Stage : std::uint8_t { kSearch, kTiming, kLuck, kSeeds, kTimingAgain };
+  enum class Stage : std::uint8_t { kSearch, kTiming, kLuck, kSeeds, kThinningAgain, kTimingAgain };
   // A trial replays one list of commands in several ways, until one of them has the point.
   struct Attempt {
     std::uint64_t seed = 0;
@@ -50,7 +51,10 @@ class Shortening {
   };
 
   void take_search();
-  void plan_trial();
+  bool plan_trial();
+  bool plan_fewer_commands();
+  bool has_search_tried() const;
+  void next_stage();
   void add_steered_attempts(std::uint64_t round);
   void begin_attempt();
   bool has_other_winner();
