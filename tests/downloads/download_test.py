@@ -194,6 +194,8 @@ def set_up_logs(window):
 
 def tell_a_story(window):
     window.click("mode:Story")
+    window.key("Return")  # it drafts the chosen point, if the run has any
+    window.wait_for("the draft", lambda dump: "story.step:2" in dump["widgets"])
     window.click("story.step:2")
 
 

@@ -53,6 +53,7 @@ raftarium_test(ui_test
   sequence_test.cc
   set_up_test.cc
   story_fields_test.cc
+  story_start_test.cc
   story_tasks_test.cc
   sheets_test.cc
   storytelling_test.cc

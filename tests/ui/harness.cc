@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/state/story_start.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 #include "tests/ui/unpainted_fonts.h"
 
@@ -45,9 +46,17 @@ void Harness::frame(int count) {
 void Harness::settle() {
   do {
     frame(2);
+    while (app_->story().busy() && state().dialog.open == Dialog::kNone) app_->story().work();
   } while (session_.seeking() || app_->scripting().busy() || app_->stepping().busy() ||
            app_->asking().experiments().busy());
   frame(2);
+}
+
+void Harness::draft_everything() {
+  if (app_->story().start() == nullptr) return;
+  app_->story().start()->choose(presenting::StoryOffer::kEverything);
+  app_->story().draft_chosen();
+  settle();
 }
 
 void Harness::show_details() {

@@ -33,6 +33,8 @@ class Harness {
   // Draws frames until jumps and searches have ended. A frame gives them a share of real time, so
   // their number depends on the machine.
   void settle();
+  // If Story's start screen is in sight, it drafts "Everything, in order".
+  void draft_everything();
   // Every mark and figure, instead of the simple view that a window begins with.
   void show_details();
   bool has(const std::string& name) const;

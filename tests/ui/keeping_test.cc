@@ -33,6 +33,7 @@ class Keeping : public testing::Test {
   // The words stay in their field.
   void type_title(const std::string& words) {
     w.app().perform(Action::kStoryMode);
+    w.h().draft_everything();
     clicks({"story.title"});
     w.key('A', true);
     w.type(words);
@@ -227,6 +228,7 @@ TEST_F(Keeping, DraftAgainAsksAndCanBeUndone) {
   edit_lesson("mine.md");
   type_title("mine");
   clicks({"story.draft"});
+  w.h().draft_everything();
   ASSERT_TRUE(asks("Save the story “mine”?"));
   const std::string mine = document().text();
   keys('D');

@@ -250,6 +250,7 @@ TEST_F(OwnLecture, LeadsToARunAndItsStoryAndBack) {
   click("editor.save");
   EXPECT_FALSE(w_.app().files().would_be_lost());
   click("editor.make_story");
+  w_.h().draft_everything();
   click("way_back.add");
   ASSERT_EQ(titles().size(), 3U) << w_.state().notice;
   EXPECT_EQ(editor().draft().scenes()[2].facts->kind, presenting::SceneFacts::Kind::kStory);

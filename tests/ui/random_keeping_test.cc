@@ -76,6 +76,11 @@ class RandomAuthor {
     w_.app().perform(mode);
     w_.play();
     save_all();
+    if (story().start() == nullptr) return;
+    if (rng_.below(2) == 0) w_.h().draft_everything();
+    if (dialog() == Dialog::kNone) story().draft_chosen();
+    w_.h().settle();
+    save_all();
   }
 
   // A lesson that comes with the program, or a draft of an example.
@@ -100,8 +105,7 @@ class RandomAuthor {
     if (shipped && !story().file().path().empty()) return fail("Ctrl+S would change the original");
     if (shipped) return;
     story().draft_again();
-    w_.play();
-    save_all();
+    go_to(Action::kStoryMode);
   }
 
   std::vector<std::string> widgets_of_story(bool fields) {

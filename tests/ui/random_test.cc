@@ -35,6 +35,7 @@ class RandomUser {
     for (std::uint64_t i = 0; i < actions; ++i) {
       act();
       h_.frame(2);
+      if (h_.app().story().busy()) h_.settle();
       if (h_.state().dialog.open == Dialog::kUnsaved) wanted_.reset();
       if (h_.state().dialog.open != Dialog::kNone) h_.app().perform(Action::kEscape);
       settle(h_);
@@ -253,12 +254,14 @@ class RandomUser {
   // Clicks something in Story that does not replace the user's run, or presses one of its keys.
   void tell() {
     std::vector<std::string> names;
-    const std::string start = one_of<std::string>(
-        {"story.step:", "story.add_q", "story.task",      "story.join",  "story.trim",
-         "story.quiet", "story.own_q", "story.condition", "story.holds", "story.subject",
-         "story.add_o", "story.drop_", "story.reword",    "story.add_s", "story.remove_s",
-         "story.style", "story.for",   "story.more",      "story.way:",  "story.picture",
-         "node:",       "key"});
+    std::string start = one_of<std::string>(
+        {"story.add_p",     "story.decline", "story.draft",    "story.step:", "story.add_q",
+         "story.task",      "story.join",    "story.trim",     "story.quiet", "story.own_q",
+         "story.condition", "story.holds",   "story.subject",  "story.add_o", "story.drop_",
+         "story.reword",    "story.add_s",   "story.remove_s", "story.style", "story.for",
+         "story.more",      "story.way:",    "story.picture",  "node:",       "key"});
+    if (h_.app().story().start() != nullptr)
+      start = one_of<std::string>({"points.", "points.", "points.draft", "points.draft", "key"});
     for (const auto& [name, place] : h_.app().gui().widgets.all()) {
       if (name.starts_with(start)) names.push_back(name);
     }

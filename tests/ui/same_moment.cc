@@ -78,6 +78,7 @@ std::uint64_t amount(const char* variable, std::uint64_t usual) {
 void settle(Harness& h) {
   h.frame();
   while (h.session().seeking()) h.frame();
+  if (h.app().story().busy()) h.settle();
 }
 
 std::string misfit_of_shown(Harness& h) {
@@ -93,7 +94,8 @@ std::string misfit_of_shown(Harness& h) {
       {"waiting run", visits == (app.files().set_aside() != nullptr)},
       {"problem",
        !shown.sets_up() || shown.has(Show::kPractice) == (app.setting_up().practice() != nullptr)},
-      {"story", !shown.has(Show::kStory) || app.story().document() != nullptr}};
+      {"story", !shown.has(Show::kStory) || app.story().document() != nullptr ||
+                    app.story().start() != nullptr}};
   for (const auto& [name, agrees] : agreements) {
     if (!agrees) return std::string("UiState::shown is wrong about the ") + name;
   }

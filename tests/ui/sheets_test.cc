@@ -29,6 +29,7 @@ class Sheets : public ::testing::Test {
     for (const std::string& widget : widgets) {
       h.frame(3);
       ASSERT_TRUE(h.click(widget)) << widget;
+      if (widget == "mode:Story") h.draft_everything();
     }
     h.frame(3);
   }

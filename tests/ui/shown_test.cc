@@ -49,6 +49,7 @@ class PairWalker {
     h_.app().story().file().keep_in(testing::TempDir() + "stories");
     h_.app().setting_up().start_from("8c");
     h_.app().story().enter();
+    h_.draft_everything();
     h_.app().story().typed.title = "Not saved";
     h_.app().perform(Action::kWatchMode);
     h_.frame();

@@ -60,6 +60,7 @@ class StoryAsking : public ::testing::Test {
     for (const std::string& widget : widgets) {
       h.frame(3);
       ASSERT_TRUE(h.click(widget)) << widget;
+      if (widget == "mode:Story") h.draft_everything();
     }
     h.frame(3);
   }
@@ -229,7 +230,7 @@ TEST_F(StoryAsking, ARewordedOfferFollowsItsStepAndComesBackWithUndo) {
   story().undo();
   EXPECT_EQ(offer_at(step), "Zebra?Yak");
   story().draft_again();
-  h.frame(3);
+  h.draft_everything();
   press({"dialog.discard"});
   EXPECT_FALSE(would_save("Zebra?"));
   story().undo();

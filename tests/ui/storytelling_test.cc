@@ -27,6 +27,7 @@ class StoryMode : public ::testing::Test {
     for (const std::string& widget : widgets) {
       h.frame(3);
       ASSERT_TRUE(h.click(widget)) << widget;
+      if (widget == "mode:Story") h.draft_everything();
       ++clicks;
     }
     h.frame(3);
@@ -284,6 +285,7 @@ TEST_F(StoryMode, TryingAndRecordingAgainReturnToTheStory) {
   press({"mode:Story"});
   ASSERT_EQ(document().steps(), 2U) << h.state().notice;
   EXPECT_EQ(document().title_of(0) + ", " + document().title_of(1), "Mine, n2 crashes");
+  EXPECT_EQ(h.app().story().view().at(), document().played()->span_of(1).to);
 }
 
 TEST_F(StoryMode, MarksAreMadeNamedMovedAndDeletedByMouse) {
@@ -318,6 +320,7 @@ TEST(StoryFits, StepsAndQuestions) {
     expect_fits_everywhere([] { return two_futures(); },
                            [steps](Harness& h) {
                              h.app().story().enter();
+                             h.draft_everything();
                              h.state().story_steps = steps;
                              return steps ? "###story_steps" : "###story_ask";
                            });

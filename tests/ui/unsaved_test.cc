@@ -197,6 +197,7 @@ TEST_F(Unsaved, NeitherARecordingNorAStoryIsSavedUnderAScenariosName) {
   work();
   EXPECT_FALSE(h.app().files().save(other_));
   h.key('4', true);
+  h.draft_everything();
   h.key('S', true);
   for (const std::string& name : {other_, folder_ + "new.SCENARIO"}) {
     h.frame(3);

@@ -581,6 +581,11 @@ class Manners(unittest.TestCase):
     def test_story_adds_a_question_and_plays_as_a_lesson(self) -> None:
         user = self.open_link_to("assets/demo.scenario")
         user.click("mode:Story")
+        user.wait("'points.card:1' in raftarium.places() && !('points.cancel' in raftarium.places())")
+        user.wait("document.getElementById('now').textContent.includes('What do you want to show?')")
+        user.picture(PICTURES / "story-points.png")
+        user.click("points.everything")
+        user.click("points.draft")
         # Only a step before a turn of the run offers a question.
         for step in range(2, 7):
             user.click(f"story.step:{step}")
@@ -634,6 +639,8 @@ class Manners(unittest.TestCase):
         reload_and_find("button.set_up.play")
         user.wait(drawn + " === arguments[0]", logs)
         user.click("mode:Story")
+        reload_and_find("points.card:1")
+        user.click("points.draft")
         user.click("story.step_title")
         user.press("Control+a")
         user.type("zebra")

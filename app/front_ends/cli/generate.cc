@@ -16,7 +16,7 @@ namespace {
 std::string words_of(const OptionSpec& option) {
   if (option.name == "--theme") return "dark light projector";
   if (option.name == "--view")
-    return "ring sequence both history step tick set-up story ring-and-logs class";
+    return "ring sequence both history step tick set-up points story ring-and-logs class";
   if (option.name == "--lang") return "en zh";
   if (option.name == "--disk") return "files";
   std::vector<std::string> out;

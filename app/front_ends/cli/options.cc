@@ -162,7 +162,8 @@ constexpr std::array kShotOptions = {
     OptionSpec{"--scale", "X", "enlarge texts and shapes by this factor (default 1)"},
     OptionSpec{"--theme", "T", "dark (default), light or projector"},
     OptionSpec{"--view", "V",
-               "ring (default), sequence, both, history, step, tick, set-up, story, demo or notes"},
+               "ring (default), sequence, both, history, step, tick, set-up, points, story, demo "
+               "or notes"},
     OptionSpec{"--lang", "L", "the window's language: en (default) or zh"},
     OptionSpec{"--core", "CMD", "for a scenario: run this program, your own Raft, in each node"},
 };

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/learning/acting.h"
+#include "app/front_ends/window/state/story_start.h"
 #include "app/pictures/class_picture/description.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
@@ -122,14 +123,65 @@ std::string describe_lecture_editor(ui::App& app) {
       .text();
 }
 
+std::string card_in_words(const presenting::StoryCard& card) {
+  return tr("{1}: {2}", card.title.text(), card.sentence.text()) + sentence(card.slides_text());
+}
+
+std::string describe_story_start(ui::App& app, const ui::StoryStart& start) {
+  const presenting::StoryOffer& offer = start.offer();
+  const presenting::StoryCard& chosen = start.chosen();
+  const std::string& focus = app.gui().focus;
+  std::string now = tr("What do you want to show?") + " " +
+                    (offer.has_titles() ? card_in_words(chosen) : offer.doing().text()) + " " +
+                    tr("The arrow keys choose, and Enter drafts.");
+  std::vector<std::string> lines{offer.introduction().text()};
+  const auto add = [&](const std::string& widget, const std::string& text) {
+    if (widget == focus) now = text;
+    if (!text.empty()) lines.push_back(text);
+  };
+  for (std::size_t place = 0; place <= offer.shown(); ++place) {
+    const std::size_t card = place < offer.shown() ? place : presenting::StoryOffer::kEverything;
+    add(ui::card_widget(card), card_in_words(offer.card(card)));
+  }
+  add("points.more", offer.more_text().text());
+  lines.push_back(chosen.strip_title.text());
+  for (std::size_t box = 0; box < chosen.strip.size(); ++box) {
+    const presenting::CommandUse use = chosen.strip[box].use;
+    const bool is_back = use == presenting::CommandUse::kPutBack;
+    add(ui::put_back_widget(box),
+        ui::box_in_words(chosen.strip[box]) + " · " +
+            (is_back ? presenting::remark_on(use) : presenting::label_of(use)).text());
+  }
+  for (const words::Phrase& note : chosen.notes) lines.push_back(note.text());
+  for (const auto& [widget, label] : {std::pair{"points.draft", chosen.button_text().text()},
+                                      {"points.back", tr("Back to the story")},
+                                      {"points.cancel", tr("Cancel")},
+                                      {"points.search", tr("Search again")},
+                                      {"points.earlier", tr("Earlier commands")},
+                                      {"points.later", tr("Later commands")},
+                                      {"points.unfold", tr("Show them")}}) {
+    if (focus.starts_with(widget)) now = label;
+  }
+  for (const std::string& text :
+       {offer.last_change().text(), chosen.failure.text(), app.state().notice})
+    if (!text.empty()) now += " " + text;
+  std::vector<std::string> picture;
+  if (chosen.deck != nullptr)
+    picture = class_picture::description_of(chosen.deck->scene().content(chosen.press),
+                                            chosen.deck->scene().needs(chosen.press).form);
+  return json::Object{{"now", now}, {"events", lines}, {"nodes", picture}}.text();
+}
+
 std::string describe_story(ui::App& app) {
+  if (const ui::StoryStart* start = app.story().start()) return describe_story_start(app, *start);
   const auto& document = *app.story().document();
   std::vector<std::string> steps;
   for (std::size_t step = 0; step < document.steps(); ++step)
     steps.push_back(document.title_of(step) + ": " + document.text_of(step));
-  return json::Object{{"now", app.story().typed.step_title + " " + app.state().notice},
-                      {"events", steps},
-                      {"nodes", std::vector<std::string>{}}}
+  return json::Object{
+      {"now", app.story().typed.step_title + " " + app.story().new_part() + app.state().notice},
+      {"events", steps},
+      {"nodes", std::vector<std::string>{}}}
       .text();
 }
 

@@ -105,8 +105,9 @@ std::string tab_state(ui::App& app) {
   }
   if (ui::LectureEditor& editor = app.lecture_editor(); editor.is_shown())
     state = std::string(kEditsLecture) + (editor.file().is_unsaved() ? "" : editor.file().path());
-  // The run brings back a draft that nobody has touched, and a run's `boot` lines their drawing.
-  const bool drafted = !story.is_unsaved() && story.origin().source.empty();
+  // The run brings back Story's start screen, and a run's `boot` lines their drawing.
+  const bool drafted =
+      !story.is_unsaved() && story.origin().source.empty() && &app.shown_work() != &story;
   const bool blank = !drawing.is_unsaved() && drawing.origin().source.empty() &&
                      app.setting_up().draft().origin() == "empty" &&
                      !app.setting_up().draft().can_undo();

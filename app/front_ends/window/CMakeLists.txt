@@ -42,9 +42,11 @@ raftarium_library(ui
   actions/debugging.cc
   actions/shown_tick.cc
   actions/stepping.cc
+  actions/story_adding.cc
   actions/story_file.cc
   actions/story_replacing.cc
   actions/story_requests.cc
+  actions/story_starting.cc
   actions/story_words.cc
   actions/storytelling.cc
   learning/acting.cc
@@ -121,6 +123,7 @@ raftarium_library(ui
   state/played_preview.cc
   state/source_watch.cc
   state/spare_note.cc
+  state/story_start.cc
   state/story_view.cc
   state/text_work.cc
   state/traced_run.cc
@@ -180,7 +183,7 @@ if(CMAKE_UNITY_BUILD)
     PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 endif()
 target_link_libraries(ui
-  PUBLIC drawn explore exporter explain why step script host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
+  PUBLIC choosing drawn explore exporter explain why step script host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
   PRIVATE exercise_files os ui_texts raftarium::stb $<TARGET_NAME_IF_EXISTS:network>)
 
 if(RAFTARIUM_UI AND NOT EMSCRIPTEN)

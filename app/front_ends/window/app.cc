@@ -158,7 +158,7 @@ bool App::moving() const {
          classroom_.busy() || exporting_.busy() || asking_.experiments().busy() ||
          lecture_.moving() || audience_.moving() || audience_.acting().moving() || console_fades ||
          state_.alarm > 0 || state_.console.focus || state_.dialog.fresh || look_.waits() ||
-         diagnosing_->busy() || lecture_editor_->busy();
+         diagnosing_->busy() || lecture_editor_->busy() || story_.busy();
 }
 
 bool App::watches_files() {
@@ -171,7 +171,8 @@ bool App::look_at_files() {
 
 Work& App::shown_work() {
   if (lecture_editor_->is_shown()) return lecture_editor_->file();
-  if (state_.shown.has(Show::kStory) || state_.shown.has(Show::kTrial)) return story_.file();
+  const bool tells = state_.shown.has(Show::kStory) && story_.start() == nullptr;
+  if (tells || state_.shown.has(Show::kTrial)) return story_.file();
   if (state_.shown.has(Show::kSetUp)) return drawing();
   if (scenario_file_->is_open() && files_.set_aside() == nullptr) return *scenario_file_;
   return files_;
@@ -305,6 +306,7 @@ void App::frame(double seconds) {
   show_console(seconds);
   setting_up_.follow();
   story_.follow(seconds);
+  story_.work();
   Acting& acting = audience_.acting();
   lecture_.pass(acting.holds_time() ? 0 : seconds);
   pass_hall_time(*this, seconds);

@@ -67,6 +67,8 @@ std::string App::why_not_while_shown(Action action) const {
   const auto* window = std::get_if<OnWindow>(&info(action).does);
   if (std::string why = shown.why_not(window ? window->use : Use::kRun); !why.empty()) return why;
   if (window == nullptr) return shown.why_not(Use::kCommand);
+  if (window->use == Use::kSharing && story_.start() != nullptr)
+    return tr("Draft the slides first");
   if (window->within && !shown.has(*window->within)) return shown.why_missing(*window->within);
   return window->opens ? shown.why_not(*window->opens) : "";
 }

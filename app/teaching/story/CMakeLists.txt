@@ -7,6 +7,7 @@ target_link_libraries(shortening PUBLIC experiment story)
 
 raftarium_library(story COLD
   document/close_up_steps.cc
+  document/continuation.cc
   document/cutting.cc
   document/document.cc
   document/document_frame.cc

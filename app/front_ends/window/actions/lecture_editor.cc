@@ -194,6 +194,8 @@ Status LectureEditor::add_file(std::string path) {
 }
 
 Status LectureEditor::add_current_run() {
+  if (parts_.story.start() != nullptr)
+    return Error{Code::kUnavailable, tr("Draft the slides first")};
   if (parts_.state.shown.has(Show::kStory)) {
     TextWork& told = parts_.story.file();
     told.catch_up();

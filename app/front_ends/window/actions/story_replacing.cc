@@ -2,29 +2,8 @@
 #include <utility>
 
 #include "app/front_ends/window/actions/storytelling.h"
-#include "app/front_ends/window/state/leaving.h"
-#include "app/front_ends/window/state/playback.h"
 
 namespace ui {
-
-void Storytelling::draft_again() {
-  file_.leave([this] { return draft_run(); });
-}
-
-Status Storytelling::draft_run() {
-  if (playback_.run().session() == nullptr)
-    return Error{Code::kInvalidArgument, words::tr("A trace cannot become a story")};
-  RAFT_TRY_ASSIGN(std::unique_ptr<story::Document> drafted, draft_of(session_, name_of_run(state_)));
-  // Each holds a whole run.
-  constexpr std::size_t kMostEarlier = 5;
-  if (earlier_.size() == kMostEarlier) earlier_.erase(earlier_.begin());
-  if (document_ != nullptr)
-    earlier_.push_back({std::move(document_), file_.origin(), "", forms_, offers_});
-  later_.clear();
-  take(std::move(drafted));
-  file_.begin_without_file();
-  return ok();
-}
 
 Status Storytelling::open(const std::string& path) {
   commit();
@@ -40,8 +19,11 @@ void Storytelling::begin(std::unique_ptr<story::Document> document) {
 void Storytelling::exchange_story(std::vector<Replaced>& from, std::vector<Replaced>& to) {
   Replaced other = std::move(from.back());
   from.pop_back();
-  to.push_back({std::move(document_), file_.origin(), other.document->text(), forms_, offers_});
+  to.push_back(
+      {std::move(document_), file_.origin(), other.document->text(), forms_, offers_, source_});
   take(std::move(other.document), std::move(other.forms), std::move(other.offers));
+  source_ = std::move(other.source);
+  look_for_new_part();
   file_.begin(std::move(other.origin));
   state_.notice.clear();
 }
@@ -51,12 +33,23 @@ bool Storytelling::can_redo_draft() const {
 }
 
 bool Storytelling::can_undo() const {
-  return dropped_ || document_->can_undo() || !earlier_.empty();
+  if (at_start_) return document_ != nullptr;
+  return dropped_ || !dropped_forms_.empty() || document_->can_undo() || !earlier_.empty();
 }
-bool Storytelling::can_redo() const { return document_->can_redo() || can_redo_draft(); }
+bool Storytelling::can_redo() const {
+  return !at_start_ && (document_->can_redo() || can_redo_draft());
+}
 
 void Storytelling::undo() {
+  if (at_start_) return back_to_story();
   commit();
+  if (!dropped_forms_.empty()) {
+    auto dropped = dropped_forms_.extract(dropped_forms_.begin());
+    forms_.insert_or_assign(dropped.key(), std::move(dropped.mapped()));
+    choose(dropped.key());
+    state_.story_steps = false;
+    return file_.keep();
+  }
   if (const auto dropped = std::exchange(dropped_, std::nullopt)) {
     offers_.words_for(*document_, dropped->step, dropped->offered) = dropped->words;
     choose(dropped->step);

@@ -1,6 +1,7 @@
 #include "app/front_ends/window/actions/story_requests.h"
 
 #include "app/front_ends/window/actions/storytelling.h"
+#include "app/front_ends/window/state/story_start.h"
 
 namespace ui::in_story {
 namespace {
@@ -36,11 +37,35 @@ struct StoryHandler {
         return telling.file().save_again();
       case Button::kDraftAgain:
         return telling.draft_again();
-      default:
-        return;
+      case Button::kDraftChosen:
+        return telling.draft_chosen();
+      case Button::kBackToStory:
+        return telling.back_to_story();
+      case Button::kAddNewPart:
+        return telling.add_new_part();
+      case Button::kDeclineNewPart:
+        return telling.decline_new_part();
     }
   }
-  void operator()(const AtStart&) {}
+
+  void operator()(const AtStart& ask) {
+    StoryStart* start = telling.start();
+    if (start == nullptr) return;
+    switch (ask.what) {
+      case AtStart::What::kChooseCard:
+        return start->choose(ask.number);
+      case AtStart::What::kShowAllPoints:
+        return start->show_all_points();
+      case AtStart::What::kPutBack:
+        return start->put_back(ask.number, true);
+      case AtStart::What::kLeaveOut:
+        return start->put_back(ask.number, false);
+      case AtStart::What::kStopSearch:
+        return telling.stop_search();
+      case AtStart::What::kResumeSearch:
+        return telling.draft_again();
+    }
+  }
 
   void operator()(const ChooseStep& ask) { telling.choose(ask.step); }
   void operator()(const JoinWithNext& ask) {

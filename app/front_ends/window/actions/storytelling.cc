@@ -7,8 +7,10 @@
 #include "app/front_ends/window/learning/guide.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/story_source.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/own_field.h"
+#include "app/presenting/choosing/story_offer.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/drafting/draft.h"
@@ -18,13 +20,7 @@ namespace ui {
 using words::tr;
 
 std::string why_no_story_of(const session::Session& session) {
-  // Each edit plays the whole run.
-  constexpr std::uint64_t kMostEvents = 150'000;
-  if (session.cluster().config().program != nullptr)
-    return tr("A lesson plays with the built-in core, so this run cannot become one");
-  if (session.tip().events <= kMostEvents) return "";
-  return tr("A story has at most {1} events, and this run has more. Record a shorter one",
-            scene::grouped(kMostEvents));
+  return presenting::why_no_story(session.cluster().config(), session.tip().events).text();
 }
 
 std::string name_of_run(const UiState& state) {
@@ -73,15 +69,29 @@ void Storytelling::enter() {
         return Status(Error{Code::kInvalidArgument, why});
       return story.record_again(std::min(recorded_step_, story.steps() - 1), session_.recording());
     });
-  } else if (document_ == nullptr || (!tried && !file_.is_unsaved() && run_has_changed())) {
-    show_error(state_, draft_run());
-  } else if (!tried && run_has_changed()) {
-    state_.notice = tr("Your story keeps its own run. Draft again uses the changed one");
+    choose(std::min(recorded_step_, document_->steps() - 1));
+    source_.reset();
+    return show();
   }
-  if (document_ != nullptr) show();
+  bool starts = at_start_ || document_ == nullptr;
+  if (document_ != nullptr && !tried && run_has_changed()) {
+    look_for_new_part();
+    const bool edited = document_->can_undo() || !file_.origin().source.empty();
+    starts = at_start_ || !(file_.is_unsaved() || (edited && source_->offered));
+    if (!starts && !source_->offered)
+      state_.notice = tr("Your story keeps its own run. Draft again uses the changed one");
+  }
+  at_start_ = false;
+  if (starts) show_error(state_, open_start());
+  if (at_start_ || document_ != nullptr) open_mode();
 }
 
 void Storytelling::show() {
+  at_start_ = false;
+  open_mode();
+}
+
+void Storytelling::open_mode() {
   if (state_.shown.has(Show::kProof)) files_.come_back();
   guide_.close();
   playback_.stand();
@@ -107,6 +117,8 @@ void Storytelling::take(std::unique_ptr<story::Document> document,
   forms_ = std::move(forms);
   offers_ = std::move(offers);
   recorded_run_.reset();
+  source_.reset();
+  at_start_ = false;
   step_ = 0;
   refresh();
   choose(0);
@@ -114,6 +126,7 @@ void Storytelling::take(std::unique_ptr<story::Document> document,
 
 void Storytelling::refresh() {
   dropped_.reset();
+  dropped_forms_.clear();
   view_.show(document_->played());
   if (std::exchange(only_words_, false)) {
     if (document_->played() == nullptr) return;
@@ -155,6 +168,7 @@ void Storytelling::open_question(std::size_t step, std::size_t question) {
     state_.notice = tr("First keep or cancel the question that is open");
     return;
   }
+  dropped_forms_.erase(step);
   forms_.insert_or_assign(step, QuestionForm{{*document_, step, question}});
   show_error(state_, form()->question.follow(*document_));
 }
@@ -162,7 +176,10 @@ void Storytelling::open_question(std::size_t step, std::size_t question) {
 void Storytelling::add_question() {
   if (const QuestionForm* open = form()) {
     story::OwnQuestion question = open->question;
-    if (edit([&](story::Document& story) { return question.write(story); })) drop_question();
+    if (edit([&](story::Document& story) { return question.write(story); })) {
+      forms_.erase(step_);
+      file_.keep();
+    }
   } else if (opened) {
     const std::size_t proposal = *opened;
     story::Proposal question = reworded();
@@ -177,7 +194,9 @@ void Storytelling::add_question() {
 }
 
 void Storytelling::drop_question() {
-  if (forms_.erase(step_) == 0 && opened) {
+  if (auto closed = forms_.extract(step_)) {
+    if (closed.mapped().is_changed()) dropped_forms_.insert(std::move(closed));
+  } else if (opened) {
     dropped_ = {step_, {}, proposals_[*opened], reworded()};
     offers_.forget(step_, proposals_[*opened]);
   }
@@ -267,7 +286,9 @@ void Storytelling::follow(double seconds) {
 }
 
 bool Storytelling::take_keys() {
-  if (ImGui::GetIO().KeyCtrl || document_->played() == nullptr) return false;
+  if (ImGui::GetIO().KeyCtrl) return false;
+  if (at_start_) return take_start_keys();
+  if (document_->played() == nullptr) return false;
   const int by = key_pressed(key::kRight) ? 1 : key_pressed(key::kLeft) ? -1 : 0;
   if (by != 0) {
     go_to(view_.event_beside(by));

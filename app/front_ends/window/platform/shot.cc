@@ -12,6 +12,7 @@
 #include "app/front_ends/window/platform/png.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/puzzle_run.h"
+#include "app/front_ends/window/state/story_start.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/window.h"
@@ -29,10 +30,11 @@ Status check_options(const ShotOptions& options) {
     return Error{Code::kInvalidArgument,
                  "theme '" + options.theme + "' is unknown: use dark, light or projector"};
   if (!stage_named(options.view) && !shows_step(options) && options.view != "set-up" &&
-      options.view != "story" && options.view != "demo" && options.view != "notes")
+      options.view != "points" && options.view != "story" && options.view != "demo" &&
+      options.view != "notes")
     return Error{Code::kInvalidArgument, "view '" + options.view +
                                              "' is unknown: use ring, sequence, both, history, "
-                                             "step, tick, set-up, story, demo or notes"};
+                                             "step, tick, set-up, points, story, demo or notes"};
   const auto language = words::find_language(options.language);
   if (!language)
     return Error{Code::kInvalidArgument,
@@ -45,6 +47,15 @@ Status check_options(const ShotOptions& options) {
   if (!(options.scale >= 0.75 && options.scale <= 3))
     return Error{Code::kInvalidArgument, "the scale must be 0.75 to 3"};
   return ok();
+}
+
+void enter_story_for_shot(Storytelling& story, bool drafts_everything) {
+  story.enter();
+  if (drafts_everything && story.start() != nullptr) {
+    story.start()->choose(presenting::StoryOffer::kEverything);
+    story.draft_chosen();
+  }
+  while (story.busy()) story.work();
 }
 
 // Calls `open` to load the content, draws the window, and writes the PNG file.
@@ -68,7 +79,11 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   // A playlist has opened the notes, but only the view decides what a picture shows.
   shown.close(Show::kNotes);
   if (options.view == "demo") shown.open(Show::kDemo);
-  if (options.view == "story") app.story().enter();
+  if (options.view == "story" || options.view == "points") {
+    // A draft is in the language that the window speaks.
+    RAFT_TRY(app.prepare(io.DisplaySize.x, io.DisplaySize.y));
+    enter_story_for_shot(app.story(), options.view == "story");
+  }
   if (shows_step(options)) shown.open(Show::kStep);
   if (options.view == "set-up") {
     if (std::string why = shown.why_not(Show::kSetUp); !why.empty())

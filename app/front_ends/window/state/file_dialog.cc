@@ -41,6 +41,7 @@ std::string choosing_title(const DialogState& dialog) {
   if (dialog.writing == Writing::kDatabase) return tr("Save the database");
   if (dialog.writing == Writing::kExercises) return tr("Make exercises");
   if (dialog.writing == Writing::kDrawing) return tr("Save the drawing");
+  if (dialog.writing == Writing::kStory) return tr("Save the story");
   if (dialog.ending == ".scenario") return tr("Save the scenario");
   if (dialog.writing == Writing::kKey) return tr("Save the key");
   return files::names_lesson(dialog.path) ? tr("Save as lesson") : tr("Save recording");

@@ -6,6 +6,7 @@
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/panels/set_up/set_up.h"
+#include "app/front_ends/window/panels/story/start.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/goal_words.h"
@@ -92,6 +93,24 @@ void add_ending(PanelContext& c, Column& foot) {
              piece::grown(action_button(c, Action::kExport, {.kind = ButtonKind::kPrimary}))});
 }
 
+void draw_new_part_bar(PanelContext& c, scene::Box& rest) {
+  const std::string offer = c.story->new_part();
+  if (offer.empty()) return;
+  const auto content = [&](Column& bar) {
+    bar.row(offer, "",
+            {story_button("add_part",
+                          {.label = tr("Add it to the story"), .kind = ButtonKind::kPrimary},
+                          c.sends(InStory{in_story::Button::kAddNewPart})),
+             story_button("decline_part", {.label = tr("Not now")},
+                          c.sends(InStory{in_story::Button::kDeclineNewPart}))});
+  };
+  const float margin = pane_margin(c.layout);
+  Pane s(c.gui, "###story_new_part",
+         cut_top(rest, height_of(c.gui, rest.w, margin, Gap::kSmall, content)),
+         c.gui.theme->select);
+  draw_centred(s, margin, content);
+}
+
 void draw_middle(PanelContext& c, const scene::Box& rest) {
   const story::Played* played = c.story->document()->played();
   if (played == nullptr) {
@@ -124,6 +143,8 @@ Piece story_link(const Column& page, const std::string& name, const std::string&
 
 void draw_story(PanelContext& c) {
   scene::Box rest{0, c.layout.header.bottom(), c.layout.w, c.layout.h - c.layout.header.bottom()};
+  if (c.story->start() != nullptr) return draw_story_start(c, rest);
+  draw_new_part_bar(c, rest);
   draw_foot(c, "###story_time", rest, [&](Column& bar) { add_transport(c, bar); });
   drawing::draw_edge(c, "###story_lower_edge", cut_bottom(rest, kStoryEdge));
   const bool three = c.layout.w >= kThreePanesFrom;

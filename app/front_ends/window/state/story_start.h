@@ -1,0 +1,68 @@
+// The state of Story's start screen: what a run offers, its tape, and what is in sight.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "app/explaining/explain/run_words.h"
+#include "app/presenting/choosing/story_offer.h"
+#include "app/simulation/session/session.h"
+#include "app/support/words/tr.h"
+
+namespace ui {
+
+class StoryStart {
+ public:
+  // `number` tells the run from the others that the window has shown.
+  StoryStart(std::unique_ptr<presenting::StoryOffer> offer, const session::Session& run,
+             std::uint64_t number);
+
+  // False once the run or the language has changed.
+  bool is_about(const session::Session& run, std::uint64_t number) const;
+  void work(const std::function<bool()>& more);
+  bool busy() const;
+  void stop();
+  bool is_stopped() const { return stopped_; }
+
+  const presenting::StoryOffer& offer() const { return *offer_; }
+  const presenting::StoryCard& chosen() const { return offer_->card(offer_->chosen()); }
+  // True if the search has ended, and has found no point.
+  bool has_no_choice() const;
+  // `card` may be StoryOffer::kEverything.
+  void choose(std::size_t card);
+  void choose_neighbour(bool next);
+  void show_all_points();
+  // `box` is a place in the chosen card's strip.
+  void put_back(std::size_t box, bool back);
+  // The terms of the whole run, without marks.
+  scene::TapeInput tape() const;
+
+  bool wants_draft = false;  // the user waits for the chosen card, to draft it
+  bool turned = false;       // the chosen card must be scrolled into sight
+  // A strip that does not fit folds the commands that are left out, and has pages.
+  bool unfolded = false;
+  std::size_t first_box = 0;
+
+ private:
+  std::unique_ptr<presenting::StoryOffer> offer_;
+  std::uint64_t number_, work_;
+  std::size_t branch_;
+  sim::Position tip_;
+  words::Language language_ = words::language();
+  bool stopped_ = false;
+  explain::TapeBuilder tape_;
+  // A recording that was opened at an early moment is played here, for its later terms.
+  std::optional<session::Session> for_tape_;
+};
+
+// Returns the commands of a box with their ticks.
+std::string box_in_words(const presenting::CommandBox& box);
+// The names of the widgets for a card, and for a box of the strip.
+std::string card_widget(std::size_t card);
+std::string put_back_widget(std::size_t box);
+
+}  // namespace ui
