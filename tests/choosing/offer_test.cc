@@ -96,6 +96,32 @@ TEST(StoryOffer, ASlipThatOnlyPicksTheLeaderGoesWithAnotherSeed) {
   EXPECT_EQ(chosen.card().run->config.seed, 14U);
 }
 
+TEST(StoryOffer, AFaultThatOnlyChangesTheFirstLeaderGoesWithItsLateRepair) {
+  const Chosen chosen("pause n1\ntick 25\nresume n1\ntick 10\ncrash n4\ntick 30\n",
+                      PointKind::kNewLeader);
+  for (std::size_t i = 0; i < chosen.offer->points(); ++i) {
+    const story::Point& point = *chosen.offer->card(i).point;
+    if (point.kind == PointKind::kNewLeader && point.node == sim::NodeId{4})
+      chosen.offer->choose(i);
+  }
+  EXPECT_EQ(chosen.lines(), CardLines{"crash n4"});
+}
+
+TEST(StoryOffer, StrayReadsGoAndTakeNoConclusionAlong) {
+  const Chosen chosen(
+      "put x 1\ntick 15\ncrash n1\ntick 4\nget z\ntick 33\nget x\ntick 25\nget q\ntick 15\n"
+      "say \"It survives\"\n",
+      PointKind::kKeptWrite);
+  EXPECT_EQ(chosen.lines(), (CardLines{"put x 1", "crash n1", "get x"}));
+  EXPECT_NE(chosen.card().draft.markdown.find("It survives"), std::string::npos);
+}
+
+TEST(StoryOffer, ChanceDoesNotReplaceAVoteThatIsSplitByHand) {
+  const Chosen chosen("crash n1\ncrash n4\ntick 1\ncampaign n2\ncampaign n3\ntick 30\n",
+                      PointKind::kSplitVote);
+  EXPECT_EQ(chosen.lines().back(), "campaign n3");
+}
+
 TEST(StoryOffer, OfACutThatIsDrawnTwiceTheCorrectedOneStays) {
   const std::string run = "partition {n1}\ntick 1\n" + std::string(kOfferCut) + "\ntick 25\n";
   EXPECT_EQ(Chosen(run, PointKind::kTwoLeaders).lines(), CardLines{kOfferCut});

@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <utility>
 
+#include "app/checking/experiment/thinning.h"
+
 namespace story {
 namespace {
 
@@ -23,6 +25,17 @@ std::vector<sim::NodeId> first_candidates(const ElectionCourse& course,
     to = std::min(to, one.at.at + sim::ticks(1));
   }
   return nodes;
+}
+
+// True if `fewer` lacks a command of this time that is neither a request nor a repair.
+bool lacks_a_fault(const experiment::Steps& steps, const experiment::Steps& fewer,
+                   sim::Instant from, sim::Instant to) {
+  for (std::size_t i = 0; i < steps.size() && steps[i].when.at <= to; ++i) {
+    if (steps[i].when.at >= from && !sim::is_one_of<sim::Request>(steps[i].command) &&
+        !includes_step(fewer, steps[i]) && experiment::faults_repaired_by(steps, i).empty())
+      return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -62,11 +75,8 @@ std::vector<experiment::Favourites> favourites_for(const ElectionCourse& course,
     const std::vector<sim::NodeId> first = first_candidates(course, fewer, since, won.at.at);
     if (!first.empty() && first != winner.nodes) with_losers.push_back({first, false});
     // If a missing command has caused this election, its winner must win the one before.
-    const bool lacks_cause = std::any_of(steps.begin(), steps.end(), [&](const auto& step) {
-      return step.when.at >= since && step.when.at <= won.at.at &&
-             !sim::is_one_of<sim::Request>(step.command) && !includes_step(fewer, step);
-    });
-    if (lacks_cause && !fewer_elections.empty()) fewer_elections.pop_back();
+    if (!fewer_elections.empty() && lacks_a_fault(steps, fewer, since, won.at.at))
+      fewer_elections.pop_back();
     for (auto* way : {&winners, &with_losers, &fewer_elections}) way->push_back(winner);
     since = won.at.at;
   }

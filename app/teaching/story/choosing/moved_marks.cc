@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <set>
+#include <variant>
 
 #include "app/checking/experiment/thinning.h"
 #include "app/simulation/session/bookmark_name.h"
@@ -9,10 +11,11 @@
 namespace story {
 namespace {
 
+constexpr sim::Duration kMarkSoonAfter = sim::ticks(8);
+
 // Returns the step that the mark is about. Null if it is about the point, or about no command.
 const experiment::Step* step_of_mark(const session::Mark& mark, const experiment::Steps& all,
                                      const Point& point) {
-  constexpr sim::Duration kSoonAfter = sim::ticks(8);
   const auto next = std::partition_point(
       all.begin(), all.end(), [&](const auto& step) { return step.given.events < mark.at.events; });
   const experiment::Step* last = next == all.begin() ? nullptr : &*(next - 1);
@@ -23,13 +26,23 @@ const experiment::Step* step_of_mark(const session::Mark& mark, const experiment
   if (mark.kind == session::MarkKind::kNote && next != all.end() && next->given.at == mark.at.at)
     return &*next;
   if (last == nullptr) return nullptr;
-  // A request or a repair is soon over, but a fault lasts. After the point, the run may have gone
-  // on to other things.
-  const bool passes =
-      sim::is_one_of<sim::Request>(last->command) ||
-      !experiment::faults_repaired_by(all, static_cast<std::size_t>(last - all.data())).empty();
-  const bool over = passes && mark.at.at - last->given.at > kSoonAfter;
-  return over && mark.at.events < point.ends.events ? nullptr : last;
+  // Look back past the reads and short faults that were over long before the mark. Before the point
+  // has ended, writes do not count either. After it, the run may have gone on to other things.
+  if (mark.at.at - last->given.at <= kMarkSoonAfter) return last;
+  const bool after_point = mark.at.events >= point.ends.events;
+  std::set<std::size_t> repaired;
+  for (auto place = static_cast<std::size_t>(next - all.begin()); place-- > 0;) {
+    const experiment::Step& step = all[place];
+    if (after_point && step.given.events < point.ends.events) break;
+    const auto* request = std::get_if<sim::Request>(&step.command);
+    if (request != nullptr && (!after_point || !sim::is_write(request->operation))) continue;
+    if (repaired.contains(place)) continue;
+    const std::vector<std::size_t> faults = experiment::faults_repaired_by(all, place);
+    if (faults.empty() || step.given.at - all[faults.back()].given.at > kMarkSoonAfter)
+      return &step;
+    repaired.insert(faults.begin(), faults.end());
+  }
+  return nullptr;
 }
 
 }  // namespace

@@ -21,8 +21,8 @@ struct SortedMarks {
   std::vector<LostMark> lost{};
 };
 
-// A mark goes with a command that is left out if it announces that command, or comes soon after it.
-// `marks`, `all` and `point` are those of the original run.
+// A mark goes with a command that is left out if it announces that command, comes soon after it, or
+// comes while its effect lasts. `marks`, `all` and `point` are those of the original run.
 SortedMarks sort_marks(const std::vector<session::Mark>& marks, const experiment::Steps& all,
                        const experiment::Steps& kept, const Point& point);
 

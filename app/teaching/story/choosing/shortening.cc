@@ -15,23 +15,22 @@ constexpr std::uint64_t kMostShorteningEvents = 4'000'000;
 constexpr std::uint64_t kMostSeedsTried = 600;
 constexpr std::uint64_t kTimingRounds = 3;
 
-// A teacher gives these to decide an election. Chance shall not take their place.
-bool steers_election(const sim::Command& command) {
-  return sim::is_one_of<sim::SetTimer, sim::SetClock>(command);
-}
+// Without an earlier request, a client may ask a node that is down, and wait for its timeout.
+constexpr sim::Duration kPointLeeway = sim::ticks(50);
 
 }  // namespace
 
 Shortening::Shortening(const session::Recording& recording, const Point& point)
     : search_(recording, session::Line(recording, recording.active).end(),
               same_point(point, Likeness::kSameNodes),
-              {.leeway = sim::ticks(20),
+              {.leeway = kPointLeeway,
                .other_seeds = 0,
                .most_events = kMostShorteningEvents,
                .plan = experiment::ThinningPlan::kSlips}),
       outcome_(same_point(point, Likeness::kSameNodes)),
       thinning_({}, experiment::ThinningPlan::kThorough),
-      seed_(recording.config.seed) {}
+      seed_(recording.config.seed),
+      begins_(point.begins.at) {}
 
 bool Shortening::go_on(const std::function<bool()>& more) {
   if (stage_ == Stage::kSearch) {
@@ -97,12 +96,25 @@ bool Shortening::plan_fewer_commands() {
   tried_ = *std::move(fewer);
   if (!has_search_tried()) attempts_.push_back({result_.script->config.seed});
   const bool steers = std::any_of(fewest_.begin(), fewest_.end(), [this](const auto& step) {
-    return steers_election(step.command) && !includes_step(tried_, step);
+    return steers_election(step) && !includes_step(tried_, step);
   });
   if (stage_ != Stage::kLuck || steers || tried_.size() == fewest_.size()) return true;
   const std::uint64_t rounds = result_.depends_on_timing ? kTimingRounds : 1;
   for (std::uint64_t round = 1; round <= rounds; ++round) add_steered_attempts(round);
   return true;
+}
+
+// True if the teacher has given the command to decide an election. Chance shall not take its place.
+// But a campaign that only changes the leader before the point begins is a detour.
+bool Shortening::steers_election(const experiment::Step& step) const {
+  if (!sim::is_one_of<sim::Campaign>(step.command))
+    return sim::is_one_of<sim::SetTimer, sim::SetClock>(step.command);
+  std::size_t wins_before = 0, wins_after = 0;
+  for (const session::Milestone& one : course_) {
+    if (one.kind == session::MilestoneKind::kLeader && one.at.at <= begins_)
+      ++(one.at.at <= step.when.at ? wins_before : wins_after);
+  }
+  return wins_before == 0 || wins_after == 0;
 }
 
 // The search has ended by trying its list without each single command that is no repair.

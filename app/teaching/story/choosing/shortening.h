@@ -53,6 +53,7 @@ class Shortening {
   void take_search();
   bool plan_trial();
   bool plan_fewer_commands();
+  bool steers_election(const experiment::Step& step) const;
   bool has_search_tried() const;
   void next_stage();
   void add_steered_attempts(std::uint64_t round);
@@ -66,6 +67,7 @@ class Shortening {
   Shortened result_;
   Stage stage_ = Stage::kSearch;
   std::uint64_t seed_ = 0;    // of the original run
+  sim::Instant begins_;       // of the point
   experiment::Steps fewest_;  // with which any replay had the point
   ElectionCourse course_;     // of that replay
   experiment::Steps tried_;
