@@ -104,7 +104,10 @@ TEST(PointDeck, ACloseUpFollowsTheEndOfItsStep) {
   const sim::Position later = after(host.to);
   ASSERT_TRUE(story.move_end(close_up - 1, later));
   EXPECT_EQ(story.played()->span_of(close_up), (Span{later, later}));
-  EXPECT_FALSE(story.move_end(close_up - 1, after(host.from))) << "the request has not arrived yet";
+  ASSERT_TRUE(story.move_end(close_up - 1, after(host.from)));
+  EXPECT_EQ(story.text().find("Why n2 does not vote"), std::string::npos)
+      << "it has not happened yet";
+  ASSERT_TRUE(story.undo());
   ASSERT_TRUE(story.join_with_next(close_up - 1));
   EXPECT_EQ(story.text().find("Why n2 does not vote"), std::string::npos);
   EXPECT_EQ(faults_of(story, run), "");

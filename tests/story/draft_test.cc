@@ -17,9 +17,9 @@ TEST(Draft, TellsALostWriteInStepsThatEndWithTheirEffect) {
       titles_of(story),
       (std::vector<std::string>{
           "n1 becomes leader of term 1", "“put x=1” succeeds", "The network cuts off n1 and n2",
-          "“put x=2” waits", "Now there are two leaders: n1 and n3",
+          "“put x=2” waits", "Now there are two leaders: n1 and n3", "Why n4 votes for n3",
           "n1 steps down, because n3 has a higher term", "The cluster loses “x=2”",
-          "Only the side with a majority can commit"}));
+          "Why n1 replaces its entry 3", "Only a committed write is safe"}));
   EXPECT_EQ(story.text_of(3),
             "n1 has appended it as entry 3, but has not committed it. It reaches only 2 of 5 "
             "voters, and a commit needs 3.");
@@ -67,13 +67,13 @@ TEST(Draft, AsksWhatTheRunDecidesAndHidesTheForecast) {
   ASSERT_EQ(faults_of(story, run), "");
   const Outline outline = outline_of(*story.played());
   ASSERT_EQ(outline.scenes.size(), story.steps() + 6);
-  const Scene& question = outline.scenes[outline.scenes.size() - 4];
+  const Scene& question = outline.scenes[outline.scenes.size() - 5];
   EXPECT_EQ(question.title, "What happens to “x=2”?");
   EXPECT_TRUE(question.covers.hides(lesson::Coverable::kForecast));
-  const Scene& answer = outline.scenes[outline.scenes.size() - 3];
+  const Scene& answer = outline.scenes[outline.scenes.size() - 4];
   EXPECT_EQ(answer.kind, SceneKind::kAnswer);
   EXPECT_TRUE(answer.options[1].right);
-  EXPECT_EQ(answer.focus.source, outline.scenes[outline.scenes.size() - 2].focus.source);
+  EXPECT_EQ(answer.focus.source, outline.scenes[outline.scenes.size() - 3].focus.source);
   EXPECT_EQ(outline.scenes.back().kind, SceneKind::kStep);
   // In the window, too, no earlier step marks the entry that will be lost.
   const lesson::Lesson& lesson = story.played()->lesson;

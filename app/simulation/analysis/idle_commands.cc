@@ -26,8 +26,11 @@ void IdleCommands::see(const sim::ClusterView& view) {
   links_ = view.links;
   config_ = view.config;
   nodes_.clear();
-  for (const sim::NodeView& node : view.nodes)
+  leaders_.clear();
+  for (const sim::NodeView& node : view.nodes) {
     nodes_.push_back({node.clock, node.mistakes, node.options, node.disk_faults});
+    if (leads(node)) leaders_.push_back(node.id);
+  }
 }
 
 bool IdleCommands::has_same_links(const sim::ClusterView& view) const {
@@ -40,7 +43,10 @@ bool IdleCommands::has_same_links(const sim::ClusterView& view) const {
 bool IdleCommands::see(const sim::Command& command, const sim::ClusterView& view) {
   const bool same_links = has_same_links(view), same_config = config_ == view.config;
   const std::vector<NodeSettings> old_nodes = std::exchange(nodes_, {});
+  const Nodes old_leaders = leaders_;
   see(view);
+  if (const auto* campaign = std::get_if<sim::Campaign>(&command))
+    return lists(old_leaders, campaign->node);
   if (names_client_link<sim::Cut, sim::Mend, sim::Hold, sim::Release, sim::SetLink>(command)) {
     client_links_ = true;
     return false;

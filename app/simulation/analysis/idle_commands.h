@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "app/simulation/analysis/nodes.h"
 #include "app/simulation/cluster/view.h"
 
 namespace analysis {
@@ -30,6 +31,7 @@ class IdleCommands {
   std::vector<NodeSettings> nodes_;
   sim::ClusterConfig config_;
   sim::Workload workload_;
+  Nodes leaders_;
   bool client_links_ = false;  // a command has named a client's link, which no view shows
 };
 

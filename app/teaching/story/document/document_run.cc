@@ -128,6 +128,9 @@ Document::Drafted Document::drafted(std::size_t step) {
 Result<std::vector<Change>> Document::retell(std::size_t step, Drafted words, const Span& span) {
   RAFT_TRY_ASSIGN(const Told told, tell_step(*played_, step, span));
   std::vector<Change> changes;
+  // A close-up goes with the time that it is about, unless the teacher has worked on it.
+  if (told.title.empty() && words.title && words.text && find_block(step, "predict") == nullptr)
+    return std::vector<Change>{{source_.steps()[step].heading.line, source_.steps()[step].end}};
   if (told.title.empty())
     return refused(
         tr("The close-up “{1}” would have nothing to show. Remove it first.", title_of(step)));
@@ -196,13 +199,17 @@ Status Document::move_end(std::size_t step, const sim::Position& to) {
                                  {next.line + 1, next.end - 1, {middle + 1, lines.end()}}};
   const std::size_t first = step_before_close_ups(*played_, step),
                     last = step_after_close_ups(*played_, step);
+  std::size_t picture = pictured();
   for (std::size_t one = first; one <= last; ++one) {
     const Span span{one == first ? played_->span_of(one).from : to,
                     one == last ? played_->span_of(one).to : to};
     RAFT_TRY_ASSIGN(const auto words, retell(one, drafted(one), span));
     append(changes, words);
+    const bool goes = !words.empty() && words.front().line == source_.steps()[one].heading.line &&
+                      words.front().lines.empty();
+    if (goes && pictured() >= one) --picture;
   }
-  return change(std::move(changes));
+  return change_steps(std::move(changes), picture);
 }
 
 Result<std::vector<Change>> Document::joined_words(std::size_t step, const Span& both) {

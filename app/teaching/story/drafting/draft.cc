@@ -121,7 +121,10 @@ class Drafter {
       steps_.pop_back();
     }
     for (const Point& point : plot_.points) {
-      if (is_before(after_, point.seen) && !is_outside(point.seen))
+      // Each run begins with an election, which needs a close-up only if the teacher asks for it.
+      const bool is_routine =
+          !plot_.chosen && point.kind == PointKind::kElection && point.term.value == 1;
+      if (!is_routine && is_before(after_, point.seen) && !is_outside(point.seen))
         RAFT_TRY(add_close_ups(played_, point,
                                std::max(answered_, {after_.at, after_.events + 1}, is_before),
                                steps_));

@@ -34,10 +34,13 @@ class PointThread {
       const Burst& burst = bursts_[i];
       if (!is_needed(burst) && !explains(i)) {
         skipped = burst.span.to;
+        if (burst.news != News::kNoWinner || (last != nullptr && last->news == News::kRequest))
+          last = nullptr;
         continue;
       }
-      if (last != nullptr && skipped == sim::Position{} && goes_on(*last, burst)) {
+      if (last != nullptr && goes_on(*last, burst)) {
         steps.back().end = burst.span.to;
+        skipped = {};
       } else {
         steps.push_back({.end = burst.span.to, .shown_from = std::exchange(skipped, {})});
       }
@@ -112,14 +115,26 @@ class PointThread {
     return false;
   }
 
-  // True if the next pictures would be a riddle without the burst.
+  // True if the term that has risen in this lost election is why the leader steps down.
+  bool deposes_a_leader_later(std::size_t burst) const {
+    for (std::size_t i = burst + 1; i < bursts_.size(); ++i) {
+      const News news = bursts_[i].news;
+      if (news == News::kLeader || news == News::kNoWinner) return false;
+      if (news != News::kStepDown) continue;
+      const sim::Fact& loser = chronicle_.headlines(bursts_[burst].span).back().fact;
+      return has_headline(bursts_[i],
+                          [&](const Headline& one) { return one.fact.core.peer == loser.node; });
+    }
+    return false;
+  }
+
+  // True if the class needs the burst to understand the next pictures.
   bool explains(std::size_t number) const {
     const Burst& burst = bursts_[number];
     if (has_command(burst)) return burst.news >= News::kLeader;
     switch (burst.news) {
       case News::kNoWinner:
-        return point_.kind == PointKind::kDisruption && is_before(burst.point, point_.seen) &&
-               !comes_again(number, burst.news) && bursts_[number + 1].news != News::kLeader;
+        return deposes_a_leader_later(number);
       case News::kAnswer:
         return has_headline(burst, [](const Headline& one) {
           const auto* ending = std::get_if<sim::Ending>(&one.fact.detail);
@@ -137,6 +152,9 @@ class PointThread {
 
   // A teacher crashes or restarts several nodes one by one, and talks in between.
   bool goes_on(const Burst& first, const Burst& second) const {
+    // It is beside the point that a client first tries a node that is away.
+    if (first.news == News::kRequest && second.news == News::kAnswer)
+      return !is_anchored(first) && !has_command(second) && point_.kind != PointKind::kRetry;
     if (first.news != second.news || is_anchored(first) || !has_command(first) ||
         !has_command(second))
       return false;

@@ -151,9 +151,11 @@ class PointAsker {
 
   void what_a_timeout_brings() {
     if (!point_.write.empty()) return whether_it_commits();
-    for (const sim::Fact& fact : passage_.played.chronicle.ballots(passage_.span)) {
-      if (fact.core.reason == raft::Reason::kElectionTimeout) ask_about_a_timeout(asker_, fact);
-    }
+    const auto ballots = passage_.played.chronicle.ballots(passage_.span);
+    const auto last = std::find_if(ballots.rbegin(), ballots.rend(), [](const sim::Fact& fact) {
+      return fact.core.reason == raft::Reason::kElectionTimeout;
+    });
+    if (last != ballots.rend()) ask_about_a_timeout(asker_, *last);
   }
 
   void whether_it_commits() {

@@ -123,7 +123,7 @@ StepWords moral_or_standing(const Passage& passage, const Plot& plot) {
   const bool violates = passage.played.chronicle.first_violation() != nullptr;
   const bool errs = !blame_of(passage.played).mistakes.empty();
   if (works && !violates && !errs && !plot.points.empty())
-    return moral_step(now, plot.points.front());
+    return moral_step(now, plot.points.back());
   StepWords point = works ? quiet_step(passage) : standing_step(passage);
   point.title = phrase("In the end, the cluster has no leader");
   if (leader == nullptr) return point;
@@ -196,7 +196,7 @@ StepWords standing_step(const Passage& passage) {
     point.text = phrase("Only 1 of {1} nodes is running, and it does not lead.", nodes.size());
   if (running == 0) point.text = phrase("No node is running.");
   point.foretells = Hint::kElections;
-  point.hint = election_outlook_words(now.election);
+  if (running > 0) point.hint = election_outlook_words(now.election);
   return point;
 }
 

@@ -73,7 +73,7 @@ words::Phrase notes_on(const Passage& passage, const Headline& headline);
 
 // For a passage in which nothing new happens.
 StepWords quiet_step(const Passage& passage);
-// The same at the end of the run. If all has gone well, it states the rule that the first point
+// The same at the end of the run. If all has gone well, it states the rule that the last point
 // shows.
 StepWords ending_step(const Passage& passage, const Plot& plot);
 // Tells how many of the old and of the new voters the node reaches. Empty unless its configuration

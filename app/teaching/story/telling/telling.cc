@@ -125,7 +125,12 @@ StepWords point_of(const Passage& passage, const Headline& headline) {
 // Of two equal headlines it takes the later one. But later violations just follow from the first.
 Result<StepWords> weightiest_point(const Passage& passage) {
   std::vector<const Headline*> all;
-  for (const Headline& one : passage.headlines()) all.push_back(&one);
+  for (const Headline& one : passage.headlines()) {
+    // A lost election is out of date once the nodes or the links have changed.
+    if (one.news >= News::kHeal && one.news <= News::kCrash)
+      std::erase_if(all, [](const Headline* old) { return old->news == News::kNoWinner; });
+    all.push_back(&one);
+  }
   std::sort(all.begin(), all.end(), [](const Headline* a, const Headline* b) {
     if (a->news != b->news) return a->news > b->news;
     return a->news == News::kViolation ? a < b : a > b;
