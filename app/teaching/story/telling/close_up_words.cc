@@ -19,6 +19,8 @@ struct MessageArrival {
   sim::Fact end{};
   std::vector<sim::Fact> effects{};
   bool led = false, errs = false;  // the receiver was a leader; it makes a mistake
+  raft::Term term{};               // the receiver's, before the arrival
+  raft::Index commit{};
 
   raft::NodeId from() const { return end.from.node; }
   raft::NodeId to() const { return end.to.node; }
@@ -164,9 +166,9 @@ StepWords reply_close_up(const MessageArrival& arrival) {
   if (arrival.did(EventKind::kReadConfirmed) != nullptr)
     return {phrase("How {1} knows that it still leads", leader),
             phrase("With this answer, a majority has confirmed the leader since the read began.")};
-  const raft::Event* copy = arrival.did(EventKind::kProgressChanged);
-  if (copy != nullptr && arrival.end.message_type == "append-reply" &&
-      copy->index > arrival.effects.back().commit && arrival.did(EventKind::kCommitHeld) == nullptr)
+  const raft::Message* copy = arrival.end.content.get();
+  if (arrival.end.message_type == "append-reply" && !copy->reject && copy->term == arrival.term &&
+      copy->index > arrival.commit && arrival.did(EventKind::kCommitHeld) == nullptr)
     return {phrase("Why {1} does not commit entry {2}", leader, copy->index),
             phrase("{1} confirms its copy, but the leader still counts too few of them.",
                    arrival.from())};
@@ -255,6 +257,8 @@ Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseL
     const sim::NodeView* receiver = session.view().node(arrival.to());
     if (receiver == nullptr) return Told{};
     arrival.led = receiver->role == sim::RoleName::kLeader;
+    arrival.term = receiver->term;
+    arrival.commit = receiver->commit;
     arrival.errs = !receiver->mistakes.empty();
     told = arrival_close_up(arrival);
     told.focus = "link " + raft::node_name(arrival.from()) + "->" + raft::node_name(arrival.to()) +
