@@ -25,15 +25,14 @@ void find_read(Watch& watch) {
   if (write == nullptr || !write->by_user || write->committed->events > get->call_event ||
       !get->output || watch.node(get->answered).applied < write->id.index)
     return;
-  watch
-      .add({.kind = kRead,
-            .read = answer_label(*get),
-            .winner = get->answered,
-            .begins = call_of(*get),
-            .request = get->id},
-           Intention::kRoutine)
-      .is_about(write)
-      .shows_disk(get->answered);
+  Sighting& read = watch.add({.kind = kRead,
+                              .read = answer_label(*get),
+                              .winner = get->answered,
+                              .begins = call_of(*get),
+                              .request = get->id},
+                             Intention::kRoutine);
+  read.is_about(write).shows(watch.memory().confirmation_at(get->answered));
+  if (read.point.deciding.empty()) read.shows_disk(get->answered);
 }
 
 void add_safe_read(Watch& watch, const sim::RequestView& get, const sim::NodeView& leader) {

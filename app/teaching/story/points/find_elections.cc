@@ -102,7 +102,8 @@ void find_two_leaders(Watch& watch) {
              .fault = absence.fault,
              .begins = absence.since},
             analysis::is_up(old) ? Intention::kStaged : Intention::kRoutine)
-        .rests_on(absence);
+        .rests_on(absence)
+        .shows(watch.memory().last_loss_from(old.id));
   }
 }
 
@@ -147,7 +148,7 @@ void find_refused_candidate(Watch& watch) {
   const NodeId node = vote.core.peer;
   const Candidacy candidacy = watch.memory().candidacy_of(node);
   if (!is_stopped_by_logs(watch.view(), watch.node(node)) ||
-      !watch.is_first(kRefusedCandidate, candidacy.since.events, node))
+      !watch.is_first(kRefusedCandidate, watch.memory().last_command, node))
     return;
   watch.follow([&watch, node, candidacy, request = watch.memory().cause_of(vote)] {
     const RunMemory& memory = watch.memory();

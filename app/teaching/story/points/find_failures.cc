@@ -17,15 +17,18 @@ Sighting& add_failure(Watch& watch, Point point, Intention intention = Intention
   return watch.add(std::move(point), intention);
 }
 
-// Adds the message that has set a failure off, and the disk from which one of its nodes restarted.
+// Adds the message that has set a failure off, and the disk of a node that has forgotten something.
 void show_origin(const Watch& watch, Sighting& failure, const std::vector<NodeId>& nodes) {
   const RunMemory& memory = watch.memory();
   CloseUp message = memory.cause_of(watch.fact());
   if (message && message->type == "vote-reply") message = memory.ballot_for(message);
   if (message) failure.point.begins = message->at;
+  const bool forgets = failure.point.property == Property::kVoteOnce ||
+                       failure.point.property == Property::kMonotonic;
   for (const NodeId node : nodes) {
     const CloseUp disk = memory.disk_of(node);
-    if (!disk || (!memory.lost_disks.contains(node) && node != watch.fact().node)) continue;
+    if (!disk || (!memory.lost_disks.contains(node) && !(forgets && node == watch.fact().node)))
+      continue;
     if (disk->at.events < failure.point.begins.events) failure.point.begins = disk->at;
     failure.shows(disk);
   }

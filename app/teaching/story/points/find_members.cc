@@ -82,14 +82,16 @@ class MemberFinder {
 
   // A picture shows the new member best once it has the log.
   void await_log(Sighting& joined) {
-    watch_.follow([&watch = watch_, &joined] {
-      if (watch.fact().node != joined.point.node ||
-          watch.node(joined.point.node).applied < joined.point.index)
-        return false;
+    watch_.follow([&watch = watch_, &joined, append = CloseUp()]() mutable {
+      if (watch.fact().node != joined.point.node) return false;
+      if (watch.fact().kind == sim::FactKind::kAppend && !append)
+        append = watch.memory().cause_of(watch.fact());
+      if (watch.node(joined.point.node).applied < joined.point.index) return false;
       const sim::NodeView* leader = watch.view().node(watch.view().leader);
       if (leader != nullptr && leader->config == watch.node(joined.point.node).config &&
           joined.point.sequels.empty())
         joined.point.seen = watch.now();
+      if (append) joined.point.deciding = {*append};
       watch.add_sequel(joined, Sequel::Kind::kReturned);
       return true;
     });

@@ -93,6 +93,8 @@ void RunMemory::note_fact(const sim::Fact& fact, session::Session& session) {
         .shows = DecidingMoment::Shows::kDisk, .at = {fact.at, fact.event}, .node = fact.node};
   if (fact.has_core && fact.core.kind == raft::EventKind::kAppendRefused)
     misfits_[fact.node] = cause_of(fact);
+  if (fact.has_core && fact.core.kind == raft::EventKind::kReadConfirmed)
+    confirmations_[fact.node] = cause_of(fact);
   if (fact.kind == kRole) note_role(fact, session.view());
   if (fact.kind == kAppend) note_append(fact, session);
   if (fact.kind == kCommit && fact.core.index > commit_) note_commit(fact, session.view());
@@ -241,6 +243,8 @@ CloseUp RunMemory::ballot_for(const CloseUp& reply) const {
 }
 
 CloseUp RunMemory::last_loss_from(NodeId node) const { return remembered(losses_, node); }
+
+CloseUp RunMemory::confirmation_at(NodeId node) const { return remembered(confirmations_, node); }
 
 CloseUp RunMemory::misfit_at(NodeId node) const { return remembered(misfits_, node); }
 

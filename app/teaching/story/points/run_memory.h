@@ -87,6 +87,8 @@ class RunMemory {
   CloseUp refusal(NodeId to, std::string_view type) const;
   // Returns the request for a vote or a pre-vote to which this is the reply.
   CloseUp ballot_for(const CloseUp& reply) const;
+  // Returns the reply with which a majority has last confirmed a read at this leader.
+  CloseUp confirmation_at(NodeId node) const;
   // Returns the last append that did not fit the node's log.
   CloseUp misfit_at(NodeId node) const;
   // Returns the last message from this node to another that was lost.
@@ -129,7 +131,7 @@ class RunMemory {
   std::map<std::pair<NodeId, NodeId>, CloseUp> ballots_;  // by candidate and voter
   CloseUp last_arrival_;
   std::uint64_t last_arrival_event_ = 0;
-  std::map<NodeId, CloseUp> disks_, misfits_, losses_;
+  std::map<NodeId, CloseUp> disks_, misfits_, confirmations_, losses_;
   std::map<std::pair<raft::Index, raft::Term>, LoggedWrite> writes_;
   raft::Index commit_;
   LoggedWrites by_users_;  // those that are committed, by index, without repeats
