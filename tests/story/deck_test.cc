@@ -26,12 +26,6 @@ Document deck_of(const std::string& scenario) {
   return {*draft(run.recording(), {.point = &point}), "f.md"};
 }
 
-// Returns the number of steps if none has the title.
-std::size_t step_titled(const Document& story, const std::string& title) {
-  const std::vector<std::string> titles = titles_of(story);
-  return static_cast<std::size_t>(std::find(titles.begin(), titles.end(), title) - titles.begin());
-}
-
 std::string text_under(const Document& story, const std::string& title) {
   const std::size_t step = step_titled(story, title);
   return step < story.steps() ? story.text_of(step) : "no such step in\n" + story.text();

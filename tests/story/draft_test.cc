@@ -97,8 +97,8 @@ TEST(Draft, TellsCommandsInWordsAndWhatTheClusterWaitsFor) {
 
 TEST(Draft, WritesThatMakeOnePointShareAStep) {
   const Document story = drafted(run_of("campaign n1\ntick 9\nput x 1\ntick 1\nput x 2\ntick 5"));
-  EXPECT_EQ(titles_of(story), (std::vector<std::string>{"n1 becomes leader of term 1",
-                                                        "“put x=1” and “put x=2” succeed"}));
+  EXPECT_EQ(story.title_of(1), "“put x=1” and “put x=2” succeed");
+  EXPECT_EQ(story.played()->span_of(1).to, story.played()->chronicle.end());
 }
 
 TEST(Trims, TakeNoTimeWhenALessonPlays) {

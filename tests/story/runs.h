@@ -35,6 +35,12 @@ inline std::vector<std::string> titles_of(const Document& document) {
   return titles;
 }
 
+// Returns the number of steps if none has the title.
+inline std::size_t step_titled(const Document& story, const std::string& title) {
+  const std::vector<std::string> titles = titles_of(story);
+  return static_cast<std::size_t>(std::find(titles.begin(), titles.end(), title) - titles.begin());
+}
+
 // Returns what `lesson check` finds, and whether the lesson's run is another one.
 inline std::string faults_of(Document& document, const session::Session& run) {
   if (!document.problems().empty())

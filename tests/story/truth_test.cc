@@ -34,9 +34,9 @@ TEST(DraftTruth, ARetriedWriteIsNotLost) {
   const session::Session run = run_of_file("retried-write.scenario");
   Document story = drafted(run, 3);
   ASSERT_EQ(faults_of(story, run), "");
-  EXPECT_EQ(story.title_of(story.steps() - 2), "n4 drops its copy of “x=5”");
+  EXPECT_EQ(story.title_of(story.steps() - 3), "n4 drops its copy of “x=5”");
   EXPECT_TRUE(
-      story.text_of(story.steps() - 2).ends_with("The second try is committed, as entry 9."));
+      story.text_of(story.steps() - 3).ends_with("The second try is committed, as entry 9."));
   EXPECT_EQ(answer_of(asked(story, "What happens to entry 8 of term 4 (“x=5”)?")).text,
             "It is removed");
 }
@@ -46,8 +46,8 @@ TEST(DraftTruth, AStaleReadIsTheClimaxAndTheFirstQuestion) {
   Document story = drafted(run, 1);
   ASSERT_EQ(faults_of(story, run), "");
   const std::vector<std::string> titles = titles_of(story);
-  EXPECT_EQ(titles.at(6), "“get balance” returns a stale value");
-  EXPECT_EQ(story.text_of(6),
+  EXPECT_EQ(titles.at(7), "“get balance” returns a stale value");
+  EXPECT_EQ(story.text_of(7),
             "This is a local read. n1 answers from its own store, without asking a majority. But "
             "“put balance=0” had "
             "succeeded before the read began.");
@@ -119,17 +119,18 @@ TEST(DraftTruth, ASlowDiskIsNotStalled) {
 TEST(DraftTruth, TwoCandidatesAtOnceAreAskedAboutByWhatFollows) {
   const Document tie = drafted(run_of_file("split-by-a-cut.scenario"), 3);
   // Neither candidate could win alone, so the rival is not the reason.
-  EXPECT_EQ(tie.title(), "Raft: a network partition");
+  EXPECT_EQ(tie.title(), "Raft: rival candidates");
   EXPECT_EQ(tie.title_of(1), "No candidate of term 1 reaches a majority");
   const Document split =
       drafted(run_of("nodes 3\ncampaign n1\ncampaign n2\ncampaign n3\ntick 30\n"));
-  EXPECT_EQ(split.title(), "Raft: a split vote");
+  EXPECT_EQ(split.title(), "Raft: rival candidates");
   EXPECT_EQ(split.title_of(1), "The votes of term 1 are split");
   EXPECT_EQ(answer_of(asked(tie, "How many leaders does term 1 get?")).text, "No leader");
   const Document twice = drafted(run_of_file("vote-twice.scenario"), 3);
   EXPECT_EQ(twice.title_of(2), "Both n1 and n3 lead term 1");
+  EXPECT_TRUE(twice.text_of(3).ends_with("This second vote breaks Raft's rule."));
   EXPECT_EQ(answer_of(asked(twice, "How many leaders does term 1 get?")).text, "Two leaders");
-  EXPECT_EQ(twice.title_of(3), "One leader in a term needs one vote in a term");
+  EXPECT_EQ(titles_of(twice).back(), "One leader in a term needs one vote in a term");
 }
 
 TEST(DraftTruth, TheTitleAndTheEndingAreAboutThePointOfTheRun) {
@@ -160,13 +161,16 @@ TEST(DraftTruth, ARunWithASnapshotAsksAboutItFirstAndNothingTwice) {
 TEST(DraftTruth, ANewMembersRunTellsBothCrashesAndGivesNothingAway) {
   const session::Session run = run_of_file("new-member.scenario");
   const Document plain = drafted(run), story = drafted(run, 99);
-  EXPECT_EQ(story.title_of(3), "n2 and n3 crash");
-  ASSERT_EQ(story.question(3, 0).question, "“put a=2” reaches n1. What does the client get?");
-  ASSERT_EQ(story.question(4, 0).question, "Why has n1 not committed “a=2”?");
-  EXPECT_TRUE(plain.text_of(3).ends_with("It has no majority, so it cannot commit new entries."));
-  EXPECT_EQ(story.text_of(3), "The leader n1 reaches 2 of 4 voters, counting itself.");
-  EXPECT_TRUE(plain.text_of(4).ends_with("and a commit needs 3."));
-  EXPECT_EQ(story.text_of(4), "n1 has appended it as entry 4, but has not committed it.");
+  const std::size_t crash = step_titled(story, "n2 and n3 crash");
+  ASSERT_LT(crash, story.steps());
+  ASSERT_EQ(step_titled(plain, "n2 and n3 crash"), crash);
+  ASSERT_EQ(story.question(crash, 0).question, "“put a=2” reaches n1. What does the client get?");
+  ASSERT_EQ(story.question(crash + 1, 0).question, "Why has n1 not committed “a=2”?");
+  EXPECT_TRUE(
+      plain.text_of(crash).ends_with("It has no majority, so it cannot commit new entries."));
+  EXPECT_EQ(story.text_of(crash), "The leader n1 reaches 2 of 4 voters, counting itself.");
+  EXPECT_TRUE(plain.text_of(crash + 1).ends_with("and a commit needs 3."));
+  EXPECT_EQ(story.text_of(crash + 1), "n1 has appended it as entry 4, but has not committed it.");
 }
 
 TEST(DraftTruth, ANodeThatReturnsDeposesTheLeaderOnlyWithoutPreVote) {

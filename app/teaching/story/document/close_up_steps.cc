@@ -12,7 +12,7 @@ std::optional<CloseLook> close_look_of(const Played& played, std::size_t step) {
     return std::nullopt;
   const lesson::Focus& focus = *focuses.front();
   if (const std::uint64_t message = lesson::recalled_message(focus); message != 0)
-    return CloseLook{.message = message};
+    return CloseLook{.message = message, .at_vote = focus.items.back().panel == "vote"};
   if (!lesson::opens_node(focus) || focus.items.front().kind != lesson::FocusKind::kNode)
     return std::nullopt;
   return CloseLook{.node = focus.items.front().node};

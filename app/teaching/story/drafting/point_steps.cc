@@ -171,11 +171,11 @@ class PointThread {
   std::vector<sim::Position> anchors_;  // the moments that show the point and its sequels
 };
 
-Status add_close_up(Played& played, const DecidingMoment& moment, const sim::Position& earliest,
-                    std::vector<DraftStep>& steps) {
+Status add_close_up(Played& played, const DecidingMoment& moment, bool at_vote,
+                    const sim::Position& earliest, std::vector<DraftStep>& steps) {
   const bool of_node = moment.shows == DecidingMoment::Shows::kDisk;
-  const CloseLook look =
-      of_node ? CloseLook{.node = moment.node} : CloseLook{.message = moment.message};
+  const CloseLook look = of_node ? CloseLook{.node = moment.node}
+                                 : CloseLook{.message = moment.message, .at_vote = at_vote};
   const std::size_t first =
       step_that_has(steps, of_node ? moment.at : std::max(moment.at, earliest, is_before));
   if (is_before(steps[first].end, moment.at) || steps[first].shown_from == steps[first].end)
@@ -192,6 +192,8 @@ Status add_close_up(Played& played, const DecidingMoment& moment, const sim::Pos
     if (std::any_of(steps.begin(), steps.end(), repeats) ||
         (of_node && !steps[host].questions.empty()))
       break;
+    // The close-up could answer a question about the present.
+    if (!steps[host].questions.empty() && !steps[host].questions.front().decided_by.empty()) break;
     DraftStep step{.end = steps[host].end,
                    .title = told.title,
                    .text = told.reason,
@@ -222,7 +224,7 @@ std::size_t step_that_has(const std::vector<DraftStep>& steps, const sim::Positi
 Status add_close_ups(Played& played, const Point& point, const sim::Position& earliest,
                      std::vector<DraftStep>& steps) {
   for (const DecidingMoment& moment : point.deciding)
-    RAFT_TRY(add_close_up(played, moment, earliest, steps));
+    RAFT_TRY(add_close_up(played, moment, point.kind != PointKind::kDisruption, earliest, steps));
   return ok();
 }
 

@@ -21,6 +21,7 @@ struct MessageArrival {
   bool led = false, errs = false;  // the receiver was a leader; it makes a mistake
   raft::Term term{};               // the receiver's, before the arrival
   raft::Index commit{};
+  raft::NodeId other_vote{};  // another node that it has voted for in the message's term
 
   raft::NodeId from() const { return end.from.node; }
   raft::NodeId to() const { return end.to.node; }
@@ -47,6 +48,16 @@ MessageArrival arrival_of_message(const session::Session& session, std::uint64_t
   return arrival;
 }
 
+raft::NodeId other_vote_of(const Chronicle& chronicle, const MessageArrival& arrival) {
+  if (arrival.end.content == nullptr) return {};
+  for (const sim::Fact& fact : chronicle.ballots({{}, {arrival.end.at, arrival.end.event - 1}})) {
+    if (fact.node == arrival.to() && fact.term == arrival.end.content->term &&
+        fact.vote != raft::kNoNode && fact.vote != arrival.from())
+      return fact.vote;
+  }
+  return {};
+}
+
 StepWords lost_message_close_up(const MessageArrival& arrival) {
   using enum sim::Loss;
   const sim::Loss loss = std::get<sim::Loss>(arrival.end.detail);
@@ -69,6 +80,10 @@ StepWords vote_close_up(const MessageArrival& arrival) {
         "A node has one vote in a term, and gives it only to a log that is not behind its own.");
     if (arrival.errs)
       why = phrase("{1} grants its vote while a rule of Raft is switched off.", voter);
+    if (arrival.other_vote != raft::kNoNode)
+      why =
+          phrase("{1} has voted for {2} in this term before. This second vote breaks Raft's rule.",
+                 voter, arrival.other_vote);
     if (behind)
       why = phrase("The log of {1} is behind, so Raft's rule would refuse this vote.", candidate);
     return {phrase("Why {1} votes for {2}", voter, candidate), why};
@@ -260,9 +275,13 @@ Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseL
     arrival.term = receiver->term;
     arrival.commit = receiver->commit;
     arrival.errs = !receiver->mistakes.empty();
-    told = arrival_close_up(arrival);
+    arrival.other_vote = other_vote_of(played.chronicle, arrival);
+    if (look.at_vote) told = vote_close_up(arrival);
+    const bool shows_vote = !told.title.empty() && arrival.led;
+    if (!shows_vote) told = arrival_close_up(arrival);
     told.focus = "link " + raft::node_name(arrival.from()) + "->" + raft::node_name(arrival.to()) +
-                 ", show message m" + std::to_string(look.message);
+                 ", show message m" + std::to_string(look.message) +
+                 (shows_vote ? ", show vote" : "");
     notes =
         phrase("This close-up looks back at tick {1}. Read the message first, and then the checks.",
                sim::short_text({arrival.end.at.millis}));

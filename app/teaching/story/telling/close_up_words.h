@@ -7,10 +7,11 @@
 
 namespace story {
 
-// One of the two is set.
+// One of the first two is set.
 struct CloseLook {
   std::uint64_t message = 0;
   raft::NodeId node{};
+  bool at_vote = false;  // a vote matters more than that the voter steps down
 };
 
 // Tells what the message has done at its arrival, or what the node holds at `at`. Returns no title
