@@ -1,6 +1,8 @@
 // The draft of a point, its close-ups, and what a draft of everything leaves out.
 #include <filesystem>
 
+#include "app/pictures/class_picture/exhibit.h"
+#include "app/presenting/for_class/deck.h"
 #include "app/presenting/slide_check.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/story/points/finding.h"
@@ -53,6 +55,17 @@ TEST(PointDeck, AsksOnceThenShowsHowAndEndsWithTheRule) {
     ASSERT_TRUE(story.problems().empty()) << story.problems().front().text;
     EXPECT_EQ(presenting::slide_problems(story.played()->lesson), std::vector<std::string>{});
   }
+}
+
+TEST(PointDeck, ALookBackShowsTheLogThatTheMessageHasFound) {
+  Document story = drafted(run_of(kLostWrite));
+  const std::size_t step = step_titled(story, "Why n1 replaces its entry 3");
+  const auto deck = presenting::Deck::of(std::make_shared<Outline>(outline_of(*story.played())),
+                                         story.played()->session);
+  ASSERT_TRUE(deck && step < deck->size() && deck->scene().content(step).exhibit);
+  const auto& opened =
+      std::get<class_picture::MessageCloseUp>(deck->scene().content(step).exhibit->shown);
+  EXPECT_EQ(opened.receiver.node.log.value_or(class_picture::Log{}).commands.at(3), "x=2");
 }
 
 TEST(PointDeck, MinutesOfTalkAddNoStepAndTheRunEndsWithThePoint) {

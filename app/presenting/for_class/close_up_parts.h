@@ -44,9 +44,9 @@ struct MessageSources {
   const class_picture::Content& content;
   const session::Session* session = nullptr;  // null in a trace
   std::uint64_t id = 0;
-  const sim::Fact* end = nullptr;        // its arrival or loss; null while it is in flight
-  const sim::Cluster* before = nullptr;  // the last state that has it in flight; null: not known
-  bool recalled = false;                 // see CloseUpOf
+  const sim::Fact* end = nullptr;          // its arrival or loss; null while it is in flight
+  const sim::Cluster* before = nullptr;    // the last state that has it in flight; null: not known
+  const sim::Cluster* recalled = nullptr;  // if set, the two nodes are shown as they are here
 };
 // Returns nullopt unless it is a message between two nodes.
 std::optional<CloseUp> message_close_up(MessageSources from);

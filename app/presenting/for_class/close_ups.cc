@@ -85,7 +85,6 @@ struct CloseUps::Kept {
                                     const class_picture::Content& content) {
     const std::uint64_t id = key.what.message;
     MessageSources from{stage, content, session, id};
-    from.recalled = key.what.recalled;
     if (step::message_in(stage.view(), id) == nullptr) {
       from.end = newest_fact_that(stage, [id](const sim::Fact& fact) {
         return fact.message == id &&
@@ -93,6 +92,14 @@ struct CloseUps::Kept {
       });
       if (from.end == nullptr) return std::nullopt;
       from.before = cluster_before(session, from.end);
+      if (key.what.recalled) from.recalled = from.before;
+      // A message that is sent into a cut does not exist before its event.
+      if (from.recalled != nullptr && step::message_in(from.before->view(), id) == nullptr) {
+        sim::Fact next;
+        next.event = from.end->event + 1;
+        from.before = nullptr;
+        from.recalled = cluster_before(session, &next);
+      }
     } else if (session != nullptr) {
       from.before = &session->cluster();
     }

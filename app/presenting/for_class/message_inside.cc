@@ -88,8 +88,8 @@ class MessageReader {
     const bool installed = type_ == MessageType::kSnapshot && is_answered();
     const bool keeps_arrival = delivery && from_.end != nullptr && !(installed && has_own_core());
     if (keeps_arrival && installed) delivery->await_reply();
-    if (from_.recalled && from_.before != nullptr) {
-      read_ends(covers_.seen(from_.before->view()));
+    if (from_.recalled != nullptr) {
+      read_ends(covers_.seen(from_.recalled->view()));
     } else {
       read_ends(keeps_arrival ? covers_.seen(delivery->copy().view()) : from_.stage.view());
     }

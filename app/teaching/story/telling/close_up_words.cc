@@ -58,6 +58,15 @@ raft::NodeId other_vote_of(const Chronicle& chronicle, const MessageArrival& arr
   return {};
 }
 
+Phrase cost_of_loss(std::string_view type) {
+  if (type == "heartbeat") return phrase("It resets no timer, and the leader gets no answer.");
+  if (type == "vote") return phrase("A candidate can count only the votes that reach it.");
+  if (type == "pre-vote")
+    return phrase("A pre-vote only asks about the next term, and does not begin it.");
+  if (type == "append") return phrase("A leader can count only the copies that are confirmed.");
+  return phrase("A sender cannot tell a lost message from a slow one.");
+}
+
 StepWords lost_message_close_up(const MessageArrival& arrival) {
   using enum sim::Loss;
   const sim::Loss loss = std::get<sim::Loss>(arrival.end.detail);
@@ -66,8 +75,12 @@ StepWords lost_message_close_up(const MessageArrival& arrival) {
     why = phrase("The link is cut, so this message is lost.");
   if (loss == kReceiverDown || loss == kReceiverHalted || loss == kReceiverCrashed)
     why = phrase("{1} is not running, so this message is lost.", arrival.to());
+  if (arrival.end.message_type == "heartbeat" && arrival.end.content->term < arrival.term)
+    return {phrase("Why {1} does not learn of term {2} from {3}", arrival.from(), arrival.term,
+                   arrival.to()),
+            then(why, phrase("A node learns of a new term only from a message."))};
   return {phrase("Why {1} does not hear from {2}", arrival.to(), arrival.from()),
-          then(why, phrase("A sender cannot tell a lost message from a slow one."))};
+          then(why, cost_of_loss(arrival.end.message_type))};
 }
 
 StepWords vote_close_up(const MessageArrival& arrival) {

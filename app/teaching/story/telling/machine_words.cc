@@ -186,7 +186,13 @@ StepWords return_step(const Passage& passage, const Headline& comeback) {
   } else if (const auto nodes = tell_alike(passage, comeback, sim::NodeState::kUp, point);
              nodes.size() > 1) {
     point.title = phrase("{1} restart", all_of(nodes));
-    point.text = then(rule_words(fact), standing_step(passage).text);
+    // The first of them may have started an election by now.
+    const bool follow = std::all_of(nodes.begin(), nodes.end(), [&](raft::NodeId id) {
+      return now.view.node(id)->role == sim::RoleName::kFollower;
+    });
+    point.text = then(
+        follow ? rule_words(fact) : phrase("Each has read its term and its log from its disk."),
+        standing_step(passage).text);
     point.focus = plain_focus();
     return point;
   } else {

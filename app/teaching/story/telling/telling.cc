@@ -259,7 +259,7 @@ Result<Told> tell(Played& played, const Span& span) {
               point.text,
               point.foretells,
               point.focus,
-              passage.headlines().empty(),
+              passage.headlines().empty() && last_try_step(passage).title != point.title,
               point.headline == nullptr ? Phrase() : notes_on(passage, *point.headline)};
 }
 
