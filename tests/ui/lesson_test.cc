@@ -308,7 +308,7 @@ TEST_F(LessonPaneTest, ARunIsSavedAsALesson) {
   ASSERT_TRUE(std::filesystem::exists(path));
   ASSERT_TRUE(h.app().open_file(path));
   h.frame(2);
-  EXPECT_EQ(walk().lesson().title, "Raft: leader election");
+  EXPECT_EQ(walk().lesson().goal, "What happens in this run?");
 }
 
 TEST_F(LessonPaneTest, ThePageKeyStaysOnTheSummary) {

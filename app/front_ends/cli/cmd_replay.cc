@@ -72,10 +72,11 @@ Status write_branch(const session::Recording& recording, const std::string& path
 }
 
 Status write_draft(const session::Recording& recording, const std::string& path,
-                   std::uint64_t questions) {
+                   std::uint64_t questions, const std::string& source) {
   const story::DraftOptions options{
       .questions = static_cast<std::size_t>(std::min<std::uint64_t>(questions, UINT32_MAX)),
-      .file = path};
+      .file = path,
+      .name = std::filesystem::path(source).stem().string()};
   RAFT_TRY_ASSIGN(const story::Draft draft, story::draft_with_steps(recording, options));
   tell_missing_questions(draft, questions, path);
   return story::save(path, draft.markdown, recording.disk_images);
@@ -111,7 +112,7 @@ Result<Exit> replay_command(const Arguments& arguments) {
   if (!session) return fail(exit, file + ": " + session.error().message);
   if (out) {
     RAFT_TRY(or_file_error(files::names_lesson(*out)
-                               ? write_draft(loaded->recording, *out, questions.value_or(0))
+                               ? write_draft(loaded->recording, *out, questions.value_or(0), file)
                                : write_branch(loaded->recording, *out)));
   }
   session::Verdict verdict = session::conclude(*session, file);

@@ -25,6 +25,7 @@ bool only_sets_disk(const sim::DiskFault& fault) {
 void IdleCommands::see(const sim::ClusterView& view) {
   links_ = view.links;
   config_ = view.config;
+  preset_ = view.network_preset;
   nodes_.clear();
   leaders_.clear();
   for (const sim::NodeView& node : view.nodes) {
@@ -43,6 +44,7 @@ bool IdleCommands::has_same_links(const sim::ClusterView& view) const {
 bool IdleCommands::see(const sim::Command& command, const sim::ClusterView& view) {
   const bool same_links = has_same_links(view), same_config = config_ == view.config;
   const std::vector<NodeSettings> old_nodes = std::exchange(nodes_, {});
+  const bool same_preset = preset_ == view.network_preset;
   const Nodes old_leaders = leaders_;
   see(view);
   if (const auto* campaign = std::get_if<sim::Campaign>(&command))
@@ -51,7 +53,8 @@ bool IdleCommands::see(const sim::Command& command, const sim::ClusterView& view
     client_links_ = true;
     return false;
   }
-  if (sim::is_one_of<sim::Heal, sim::SetNetwork>(command)) return same_links && !client_links_;
+  if (sim::is_one_of<sim::SetNetwork>(command)) return same_preset;
+  if (sim::is_one_of<sim::Heal>(command)) return same_links && !client_links_;
   if (sim::is_one_of<sim::Partition, sim::LinksOnly, sim::Cut, sim::Mend, sim::Hold, sim::Release,
                      sim::SetLink>(command))
     return same_links;

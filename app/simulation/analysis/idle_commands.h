@@ -32,6 +32,7 @@ class IdleCommands {
   sim::ClusterConfig config_;
   sim::Workload workload_;
   Nodes leaders_;
+  std::string preset_;
   bool client_links_ = false;  // a command has named a client's link, which no view shows
 };
 

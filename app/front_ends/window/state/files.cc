@@ -298,7 +298,10 @@ Status Files::save(const std::string& path) {
   // A lesson holds only the current branch, so the run still counts as unsaved.
   if (files::names_lesson(path)) {
     const session::Recording recording = session_.recording();
-    RAFT_TRY_ASSIGN(const std::string text, story::draft(recording, {.file = path}));
+    RAFT_TRY_ASSIGN(
+        const std::string text,
+        story::draft(recording,
+                     {.file = path, .name = std::filesystem::path(name()).stem().string()}));
     RAFT_TRY(story::save(path, text, recording.disk_images));
     hand_over(path);
     return ok();

@@ -208,8 +208,11 @@ class PointAsker {
   void who_fills_the_gap() {
     const sim::NodeView* old = passage_.before.view.node(point_.node);
     if (old == nullptr || old->last >= point_.index) return;
+    const sim::NodeView* leader = passage_.before.view.node(point_.winner);
     add(Topic::kSnapshot,
-        phrase("{1} has missed entry {2}. What happens?", point_.node, point_.index),
+        leader == nullptr || leader->commit < point_.index
+            ? phrase("What happens if {1} misses entry {2}?", point_.node, point_.index)
+            : phrase("{1} has missed entry {2}. What happens?", point_.node, point_.index),
         {{phrase("The leader sends it again"),
           phrase("A leader keeps trying until each follower has its log."),
           "last " + node_ + " >= " + index_},
