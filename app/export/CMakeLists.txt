@@ -32,6 +32,7 @@ raftarium_library(exporter
   page_sprites.cc
   page_story.cc
   picture.cc
+  pptx/chinese_fit.cc
   pptx/clipping.cc
   pptx/deck_writer.cc
   pptx/figures.cc

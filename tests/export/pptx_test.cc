@@ -4,6 +4,7 @@
 
 #include <cmath>
 
+#include "app/export/pptx/chinese_fit.h"
 #include "app/export/pptx/figures.h"
 #include "app/export/pptx/fonts.h"
 #include "app/export/pptx/slide_xml.h"
@@ -82,6 +83,16 @@ TEST_F(Pptx, NumbersStayInTheRangesOfTheStandard) {
   EXPECT_EQ(figures().size(), 2U);
   EXPECT_THAT(xml(), AllOf(HasSubstr(R"(cx="12065000")"), HasSubstr("val 50000"),
                            HasSubstr(R"(w="20116800")"), HasSubstr(R"(sz="100")")));
+}
+
+TEST_F(Pptx, AFullLineShrinksOnlyIfItMixesChineseAndOtherLetters) {
+  const auto size_of = [](const char* text) {
+    const scene::ProseRun run{text, {.size = 20}};
+    const scene::ProseParagraph line{.runs = {run}};
+    return fitted_with_gaps({{0, 0, 103, 25}, {line}}).paragraphs[0].runs[0].style.size;
+  };
+  EXPECT_EQ(size_of("领导者当选"), 20);
+  EXPECT_THAT(size_of("节点n1当选"), testing::FloatNear(18, 0.5F));
 }
 
 TEST_F(Pptx, AnyBytesStayText) {

@@ -126,6 +126,8 @@ bool join_labels(Figure& left, const Figure& right) {
   const bool touches =
       std::abs(gap) < 0.01F || (last.text.ends_with(' ') && gap > 0 && gap < blank);
   if (last.style == next.style || (!touches && (gap < blank || gap > 1.6F * blank))) return false;
+  // Impress would add a gap between Chinese and other letters.
+  if (has_chinese(last.text) != has_chinese(next.text)) return false;
   if (!touches) last.text += ' ';
   left.label.runs.push_back(next);
   left.box.w = left.label.box.w = right.box.right() - left.box.x;

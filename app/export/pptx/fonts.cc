@@ -11,6 +11,7 @@ namespace exporter::pptx {
 namespace {
 
 constexpr int kFontUnits = 2048, kCourierWidth = 1229, kUnknownWidth = 2400, kEmojiWidth = 2900;
+constexpr int kScriptGap = 512;
 
 bool is_square(std::string_view character) {
   return character.size() > 2 && characters::columns_of(character) == 2;
@@ -45,15 +46,24 @@ bool has_chinese(std::string_view text) {
   return false;
 }
 
+bool ScriptChanges::at(std::string_view character) {
+  if (character == " ") return false;
+  const bool chinese = is_square(character), changes = in_chinese_.value_or(chinese) != chinese;
+  in_chinese_ = chinese;
+  return changes;
+}
+
 float DeckMeasure::width(std::string_view text, float size, scene::Face face, int weight) const {
   const bool chinese = words::language() == words::Language::kChinese || has_chinese(text);
   std::int64_t sum = 0;
+  ScriptChanges changes;
   for (std::string_view one; !text.empty(); text.remove_prefix(one.size())) {
     const characters::Character character = characters::character_at(text, 0);
     one = text.substr(0, std::max<std::size_t>(1, character.bytes));
     const int own =
         is_square(one) ? kFontUnits : font_units_of(character.code, face, is_bold(weight));
     sum += chinese && may_be_square(character.code) ? std::max(own, kFontUnits) : own;
+    if (changes.at(one)) sum += kScriptGap;
   }
   return static_cast<float>(sum) * size / kFontUnits;
 }

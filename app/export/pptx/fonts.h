@@ -2,6 +2,7 @@
 // computer has. Each slide is laid out in their widths.
 #pragma once
 
+#include <optional>
 #include <string_view>
 
 #include "app/pictures/scene/display_list.h"
@@ -17,6 +18,16 @@ inline constexpr float kSingleSpacing = 1.2F;
 inline bool is_bold(int weight) { return weight >= 600; }
 // Also true for Japanese and Korean.
 bool has_chinese(std::string_view text);
+
+// Finds the places between Chinese and other letters, where Impress adds a gap.
+class ScriptChanges {
+ public:
+  // Call it for each character in turn. Returns true if a gap comes before it.
+  bool at(std::string_view character);
+
+ private:
+  std::optional<bool> in_chinese_;
+};
 
 // A character whose width depends on the computer gets a generous one.
 class DeckMeasure final : public scene::TextMeasure {

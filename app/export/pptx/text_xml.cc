@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "app/export/pptx/chinese_fit.h"
 #include "app/export/pptx/fonts.h"
 #include "app/pictures/class_picture/brush.h"
 #include "app/support/characters/unicode.h"
@@ -141,7 +142,7 @@ std::string TextXml::paragraphs(const scene::Prose& text) const {
 }
 
 std::string TextXml::prose(const scene::Prose& text) const {
-  return body_properties(units_, true, {}) + paragraphs(text);
+  return body_properties(units_, true, {}) + paragraphs(fitted_with_gaps(text));
 }
 
 std::string TextXml::cell(const scene::ProseCell& own, const scene::Box& box,
@@ -158,7 +159,8 @@ std::string TextXml::cell(const scene::ProseCell& own, const scene::Box& box,
   const std::string borders = line_xml("a:lnL", {}, units_) + line_xml("a:lnR", {}, units_) +
                               line_xml("a:lnT", above, units_) + line_xml("a:lnB", below, units_);
   return element("a:tc", "",
-                 element("a:txBody", "", "<a:bodyPr/><a:lstStyle/>" + paragraphs(own.prose)) +
+                 element("a:txBody", "",
+                         "<a:bodyPr/><a:lstStyle/>" + paragraphs(fitted_with_gaps(own.prose))) +
                      element("a:tcPr", margins, borders + fill_xml(own.fill)));
 }
 

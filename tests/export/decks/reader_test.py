@@ -77,7 +77,7 @@ class Decks(unittest.TestCase):
         cell = shapes["n3: Entry 3"]
         self.assertEqual((cell.auto_shape_type, cell.text), (MSO_SHAPE.ROUNDED_RECTANGLE, "y=2"))
         self.assertEqual([name for name in shapes if name.startswith("n2: ")], ["n2: Entry 1", "n2: Entry 2"])
-        self.assertIn("held", "".join(text_of(shape) for name, shape in shapes.items() if name.startswith("Message n1→n2")))
+        self.assertEqual(shapes["Message n1→n2: heartbeat"].text, "heartbeat")
         self.assertRegex(description_of(shapes["Picture"]), "n1.* lead.*y=2")
 
     def test_code_pictures_and_close_ups(self):
