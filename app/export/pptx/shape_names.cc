@@ -73,7 +73,7 @@ std::string owner_name(const scene::Parts& parts, std::span<const Figure> figure
     case PartKind::kClient:
       return with_detail(tr("Client"), text);
     case PartKind::kCount:
-      return with_detail(tr("Tally"), text);
+      return tr("Tally");
     case PartKind::kOption:
       return tr("Option {1}", text);
     case PartKind::kCut:

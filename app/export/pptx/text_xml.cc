@@ -87,7 +87,8 @@ bool needs_exact_lines(const std::vector<scene::ProseRun>& runs) {
 }  // namespace
 
 std::string plain_paragraph(std::string_view text) {
-  return element("a:p", "", runs_xml(text, "", ""));
+  constexpr const char* kGap = R"(<a:pPr><a:spcAft><a:spcPts val="600"/></a:spcAft></a:pPr>)";
+  return element("a:p", "", kGap + runs_xml(text, "", ""));
 }
 
 std::string TextXml::run(const scene::ProseRun& text) const {

@@ -10,7 +10,7 @@
 
 namespace exporter::pptx {
 
-// Returns <a:p> for a text that inherits its whole style.
+// Returns <a:p> for a text that inherits its font and size.
 std::string plain_paragraph(std::string_view text);
 
 class TextXml {

@@ -4,6 +4,7 @@
 #include <map>
 #include <tuple>
 
+#include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/ring_parts.h"
 
 namespace scene {
@@ -71,6 +72,8 @@ class HeldQueue {
     const float y = pill.y + pill.h / 2;
     for (std::size_t i = 0; i < shown_; ++i) {
       const Point p{pill.right() - step() * (static_cast<float>(i) + 0.5F) - 3, y};
+      const PartScope part(c_.list, PartKind::kMessage,
+                           {messages_[i]->from.node.value, messages_[i]->to.node.value});
       draw_message(c_.pen(), p.x, p.y, glyph(i));
       c_.hits.push_back({Target::of_message(messages_[i]->id), false, p, p, r_ + 5});
     }

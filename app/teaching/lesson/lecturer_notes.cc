@@ -24,6 +24,10 @@ std::vector<std::string> plain_notes_of(const Step& step, const std::vector<std:
       // A command in the notes is meant to be typed.
       if (!span.code) span.text = with_names(span.text, names);
     }
+    // A bold beginning such as "Point at" is a heading, as on the lecturer's screen.
+    if (!step.notes.empty() && block.kind == BlockKind::kParagraph && block.depth == 0 &&
+        block.text.size() > 1 && block.text[0].strong && block.text[1].text.starts_with(' '))
+      block.text[1].text[0] = '\n';
     std::string text = block.kind == BlockKind::kCode ? block.code : plain(block.text);
     if (text.ends_with('\n')) text.pop_back();
     if (!text.empty())

@@ -59,7 +59,7 @@ class Decks(unittest.TestCase):
         self.assertEqual([one.text for one in runs if one.font.italic], ["applied"])
         self.assertEqual([one.text for one in runs if one.font.name == "Courier New"], ["get x"])
         self.assertEqual([one.hyperlink.address for one in runs if one.text == "the paper"], ["https://raft.github.io/raft.pdf"])
-        self.assertIn("Ask who has voted.\nThen wait.", slide.notes_slide.notes_text_frame.text)
+        self.assertIn("Ask who has voted.\nPoint at\vThe logs.", slide.notes_slide.notes_text_frame.text)
 
     def test_tables_and_lists_are_native(self):
         deck = self.deck(HERE / "styles.md")
