@@ -12,7 +12,9 @@ namespace {
 using analysis::Change;
 
 // The seconds of a tick at the usual speed. Routine passes more quickly.
-constexpr double kTravelTick = 0.7, kRoutineTick = 0.12;
+constexpr double kTravelTick = 0.7, kRoutineTick = 0.4;
+// A wait between two actions takes at most this many seconds at that speed.
+constexpr double kLongestWait = 1;
 // The seconds between two events of one instant.
 constexpr double kEventPause = 0.25, kLongestEventPause = 0.7;
 // With more than this factor, a message would seem to stand.
@@ -20,7 +22,7 @@ constexpr double kMostSlowing = 14;
 // A busy step may outlast its words, up to this many seconds.
 constexpr double kLongestAction = 6;
 // The main change is in the picture this many seconds after its sentence.
-constexpr double kPromptSeconds = 1.5;
+constexpr double kPromptSeconds = 1.6;
 
 // A position at which a beat ends.
 struct BeatEnd {
@@ -105,6 +107,14 @@ double scale_beats(std::span<Beat> beats, double seconds) {
 
 bool shows_action(const Beat& beat) { return !beat.trimmed && beat.stir > Stir::kRoutine; }
 
+void shorten_waits(std::vector<Beat>& beats) {
+  for (std::size_t first = 0, end = 0; first < beats.size(); first = ++end) {
+    while (end < beats.size() && !shows_action(beats[end])) ++end;
+    const std::span<Beat> wait(beats.data() + first, end - first);
+    if (seconds_in(wait) > kLongestWait) scale_beats(wait, kLongestWait);
+  }
+}
+
 }  // namespace
 
 Stir stir_between(class_picture::Content before, class_picture::Content after) {
@@ -160,14 +170,15 @@ Result<std::vector<Beat>> beats_of(session::Session& session, const story::Span&
 }
 
 std::size_t main_beat(const std::vector<Beat>& beats) {
-  const auto weight = [](const Beat& beat) {
-    const bool changes = !beat.trimmed && beat.stir == Stir::kState;
-    return std::pair(changes, changes ? beat.change : Change::kNothing);
-  };
-  return static_cast<std::size_t>(
-      std::max_element(beats.begin(), beats.end(),
-                       [&](const Beat& a, const Beat& b) { return weight(a) < weight(b); }) -
-      beats.begin());
+  std::size_t found = 0;
+  Change greatest = Change::kNothing;
+  for (std::size_t i = 0; i < beats.size(); ++i) {
+    const Change change = beats[i].stir == Stir::kState ? beats[i].change : Change::kNothing;
+    // The answer to a read matters more than its beginning.
+    if (change > greatest || (change == greatest && change == Change::kRequest)) found = i;
+    greatest = std::max(greatest, change);
+  }
+  return found;
 }
 
 void spread_beats(std::vector<Beat>& beats, double wanted, std::size_t prompt) {
@@ -182,6 +193,7 @@ void spread_beats(std::vector<Beat>& beats, double wanted, std::size_t prompt) {
     if (event != nullptr) event->seconds = kEventPause;
     event = &beat;
   }
+  shorten_waits(beats);
   const double whole = std::max(wanted, std::min(seconds_in(beats), kLongestAction));
   const std::span<Beat> before(beats.data(), std::min(prompt, beats.size()));
   const std::span<Beat> after(beats.data() + before.size(), beats.size() - before.size());
@@ -189,8 +201,8 @@ void spread_beats(std::vector<Beat>& beats, double wanted, std::size_t prompt) {
   scale_beats(after, whole - scale_beats(before, std::min(share * whole, kPromptSeconds)));
 }
 
-void fit_calm_beats(std::vector<Beat>& beats, double seconds) {
-  constexpr double kLeastSlowing = 3;
+double fit_calm_beats(std::vector<Beat>& beats, double seconds) {
+  constexpr double kLeastSlowing = 2;
   double taken = 0;
   std::size_t kept = 0;
   for (std::size_t i = 0; i < beats.size() && taken * kLeastSlowing < seconds; ++i) {
@@ -200,7 +212,7 @@ void fit_calm_beats(std::vector<Beat>& beats, double seconds) {
     if (beats[i].seconds > 0) kept = i + 1;
   }
   beats.resize(kept);
-  scale_beats(beats, seconds);
+  return scale_beats(beats, seconds);
 }
 
 std::vector<sim::Position> way_through(const std::vector<Beat>& beats, double frames_in_second) {

@@ -46,7 +46,8 @@ void spread_beats(std::vector<Beat>& beats, double wanted, std::size_t prompt);
 // Returns the number of the beat with the weightiest change, which a step's headline names.
 std::size_t main_beat(const std::vector<Beat>& beats);
 // Keeps as many of the first beats as play calmly in that time, and gives them their seconds.
-void fit_calm_beats(std::vector<Beat>& beats, double seconds);
+// Returns the sum, which may be less.
+double fit_calm_beats(std::vector<Beat>& beats, double seconds);
 
 // Returns the run's position in each frame.
 std::vector<sim::Position> way_through(const std::vector<Beat>& beats, double frames_in_second);

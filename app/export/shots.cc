@@ -44,13 +44,12 @@ std::string cue_time(std::uint64_t frame, std::uint64_t fps) {
 
 // The picture comes to rest in this time, and a viewer then looks at it for at least the other.
 constexpr double kSettleSeconds = 0.6, kLookSeconds = 1;
-constexpr double kLongestTitle = 3, kLeadInSeconds = 3;
+constexpr double kLongestTitle = 3, kActionSeconds = 3;
 
 // A viewer of a film sees the picture while it moves, and needs less time for it afterwards.
 double reading_seconds(const story::Scene& scene) {
   const double seconds = static_cast<double>(story::reading_millis(scene)) / 1000;
-  return scene.kind == story::SceneKind::kQuestion ? seconds
-                                                   : std::max(2.0, seconds - kLookSeconds);
+  return std::max(2.0, seconds - kLookSeconds);
 }
 
 class ShotPlanner {
@@ -64,8 +63,12 @@ class ShotPlanner {
   Result<std::vector<Shot>> plan() && {
     add({}, std::min(kLongestTitle, reading_seconds({.title = outline_.title})), 0);
     for (std::size_t page = 1; page < slides_.pages(); ++page) {
-      RAFT_TRY(add_page(page));
-      if (may_go_on(page)) RAFT_TRY(go_on(shots_.back()));
+      RAFT_TRY_ASSIGN(std::vector<Beat> calm, calm_beats_after(page));
+      // The result is in the picture sooner if something else can move afterwards.
+      const double reading = reading_seconds(outline_.scenes[page - 1]);
+      const double rest = std::min(fit_calm_beats(calm, reading), reading - kActionSeconds);
+      RAFT_TRY(add_page(page, reading - std::max(rest, kLookSeconds)));
+      go_on(shots_.back(), std::move(calm));
     }
     return std::move(shots_);
   }
@@ -89,24 +92,25 @@ class ShotPlanner {
         most);
   }
 
-  Result<std::vector<sim::Position>> way_to(std::size_t page, const story::Span& span) {
+  Result<std::vector<sim::Position>> way_to(std::size_t page, const story::Span& span,
+                                            double seconds) {
     if (options_.even_speed) return even_way(span, options_);
     const story::Scene& scene = outline_.scenes[page - 1];
     RAFT_TRY_ASSIGN(std::vector<Beat> beats, beats_on(page, span, Stir::kState));
     if (scene.kind == story::SceneKind::kStep) {
       // The words of a close-up speak of what opens when the run has arrived.
-      spread_beats(beats, reading_seconds(scene) - kLookSeconds,
-                   slides_.has_exhibit(page) ? beats.size() : main_beat(beats));
+      spread_beats(beats, seconds, slides_.has_exhibit(page) ? beats.size() : main_beat(beats));
     } else {
-      spread_beats(beats, kLeadInSeconds, 0);
+      spread_beats(beats, kActionSeconds, 0);
     }
     return way_through(beats, fps() * 1000 / static_cast<double>(options_.millis_per_second));
   }
 
-  Status add_page(std::size_t page) {
+  // A step's action should take these seconds.
+  Status add_page(std::size_t page, double seconds) {
     const story::Scene& scene = outline_.scenes[page - 1];
     const story::Span span{shots_.back().position_in(shots_.back().end()), scene.at};
-    RAFT_TRY_ASSIGN(std::vector<sim::Position> way, way_to(page, span));
+    RAFT_TRY_ASSIGN(std::vector<sim::Position> way, way_to(page, span, seconds));
     if (scene.kind == story::SceneKind::kStep) {
       add({page, false, span, std::move(way)}, reading_seconds(scene), kLookSeconds);
       return ok();
@@ -129,22 +133,27 @@ class ShotPlanner {
            !presenting::shows_value(scene.focus, "timer");
   }
 
-  // Gives the shot's spare frames to the calm beginning of the next page's time.
-  Status go_on(Shot& shot) {
-    const story::Span next = span_to(outline_, shot.page);
-    RAFT_TRY_ASSIGN(std::vector<Beat> beats, beats_on(shot.page, next, Stir::kTravel));
+  // Returns the beginning of the next page's time, as far as this page's words stay true.
+  Result<std::vector<Beat>> calm_beats_after(std::size_t page) {
+    if (!may_go_on(page)) return std::vector<Beat>();
+    const story::Span next = span_to(outline_, page);
+    RAFT_TRY_ASSIGN(std::vector<Beat> beats, beats_on(page, next, Stir::kTravel));
     // A page on which nothing else happens keeps half of that time.
     if (!beats.empty() && beats.back().span.to == next.to) beats.resize(beats.size() / 2);
     // The words may also speak of what the picture leaves out.
     beats.erase(std::find_if(beats.begin(), beats.end(),
                              [](const Beat& beat) { return analysis::is_notable(beat.change); }),
                 beats.end());
-    fit_calm_beats(beats, static_cast<double>(shot.frames - shot.way.size() - 1) / fps());
-    if (beats.empty()) return ok();
+    return beats;
+  }
+
+  // Gives the shot's spare frames to the beats.
+  void go_on(Shot& shot, std::vector<Beat> beats) const {
+    const double spare = static_cast<double>(shot.frames - shot.way.size() - 1) / fps();
+    if (fit_calm_beats(beats, spare) <= 0) return;
     shot.onward = way_through(beats, fps());
-    shot.onward.front() = next.from;
+    shot.onward.front() = shot.span.to;
     shot.onward.push_back(beats.back().span.to);
-    return ok();
   }
 
   session::Session& session_;

@@ -139,6 +139,32 @@ void draw_class_title(const scene::Pen& pen, const class_picture::Frame& frame,
   }
 }
 
+// Beside the logs, a slide leaves out heartbeats and most timers. A film shows them as free play
+// does.
+void add_routine(const class_picture::Content& free_play, class_picture::Content& content) {
+  using class_picture::Message;
+  // Only a leader has lanes for them.
+  const auto leads = [&content](raft::NodeId id) {
+    const class_picture::Node* node = content.node(id);
+    return node != nullptr && node->role == class_picture::Role::kLeader &&
+           node->health == class_picture::Health::kUp;
+  };
+  for (const Message& dot : free_play.messages) {
+    const auto has_its_lane = [&dot](const Message& one) {
+      return one.id == dot.id || (one.kind != class_picture::MessageKind::kDot &&
+                                  std::minmax(one.from, one.to) == std::minmax(dot.from, dot.to));
+    };
+    if ((leads(dot.from) || leads(dot.to)) && dot.kind == class_picture::MessageKind::kDot &&
+        dot.passage == class_picture::Passage::kOnItsWay &&
+        std::none_of(content.messages.begin(), content.messages.end(), has_its_lane))
+      content.messages.push_back(dot);
+  }
+  for (class_picture::Node& node : content.nodes) {
+    const class_picture::Node* same = free_play.node(node.id);
+    if (node.timer == 0 && same != nullptr) node.timer = same->timer;
+  }
+}
+
 // Returns what is shown while the run is on its way to a question or an answer.
 story::Scene lead_in_to(story::Scene scene) {
   if (scene.kind == SceneKind::kQuestion) {
@@ -197,9 +223,14 @@ void Slides::draw(scene::DisplayList& list, session::Session& session, std::size
 }
 
 class_picture::Content Slides::content_now(session::Session& session, std::size_t page) {
-  if (deck_) return deck_->scene().on_the_way(page - 1, session, stage_);
-  stage_.show(session, outline_->scenes[page - 1].covers, {});
-  return presenting::content_of(stage_, {});
+  if (!deck_) {
+    stage_.show(session, outline_->scenes[page - 1].covers, {});
+    return presenting::content_of(stage_, {});
+  }
+  class_picture::Content content = deck_->scene().on_the_way(page - 1, session, stage_);
+  if (!content.exhibit && deck_->scene().needs(page - 1).form == class_picture::Form::kRows)
+    add_routine(presenting::content_of(stage_, {}), content);
+  return content;
 }
 
 bool Slides::has_exhibit(std::size_t page) const {

@@ -30,7 +30,7 @@ void StoryFilm::draw(scene::DisplayList& list, session::Session& session) {
   const Shot& shot = shots_[shot_];
   glide_.pass(static_cast<double>(frame_ - drawn_.value_or(frame_)) / static_cast<double>(fps_));
   slides_.draw(list, session, shot.page,
-               {.arrived = shot.position_in(frame_) == shot.span.to,
+               {.arrived = shot.has_arrived(frame_) && shot.onward.empty(),
                 .leads_in = shot.leads_in,
                 .glide = &glide_});
   drawn_ = frame_;

@@ -64,6 +64,59 @@ class FilesTest(unittest.TestCase):
         self.assertEqual(self.export("played.json", recording=case.TOUR), self.export("recorded.json"))
         self.assertEqual(self.export("played.png", "--at", "9", recording=case.TOUR), self.export("recorded.png", "--at", "9"))
 
+    def slides_of(self, source, name):
+        case.call("export", source, "--slides", self.path(name))
+        with open(self.path(name), "rb") as file:
+            return file.read()
+
+    def test_the_name_decides_between_powerpoint_and_pdf(self):
+        for name, start in (("a.pptx", b"PK"), ("b.PpTx", b"PK"), ("c.ppt", b"%PDF"), ("d.pptx.pdf", b"%PDF"), ("pptx", b"%PDF")):
+            self.assertTrue(self.slides_of(case.lesson(self.folder.name), name).startswith(start), name)
+
+    def two_scenes(self):
+        with open(self.path("two.playlist"), "w", encoding="utf-8") as file:
+            file.write(f"title: Monday\n3  Welcome\n5  {os.path.basename(case.lesson(self.folder.name))}\n")
+        return file.name
+
+    @unittest.skipUnless(shutil.which("pdftohtml"), "no poppler")
+    def test_the_outline_of_slides_leads_to_scenes_and_headlines(self):
+        self.slides_of(self.two_scenes(), "outline.pdf")
+        tree = xml.etree.ElementTree.fromstring(subprocess.check_output(["pdftohtml", "-xml", "-stdout", "-i", self.path("outline.pdf")]))
+        for path, wanted in (("outline/item", [("Welcome", "1"), ("A story", "2")]),
+                             ("outline/outline/item", [("One = 1; two", "3"), ("Is n2 up?", "4"), ("Two", "6")])):
+            self.assertEqual([(item.text, item.get("page")) for item in tree.findall(path)], wanted)
+
+    @unittest.skipUnless(shutil.which("pdftoppm"), "no poppler")
+    def test_the_picture_of_a_step_is_its_page_of_the_slides(self):
+        def page(name, number):
+            return subprocess.check_output(["pdftoppm", "-r", "40", "-f", str(number), "-l", str(number), self.path(name)])
+        for source, places in ((case.lesson(self.folder.name), {"slide:1": 1, "step:1": 2, "step:1.2": 3, "step:1.3": 4, "step:2": 5}),
+                               (self.two_scenes(), {"slide:4": 4}),
+                               (os.path.join(os.path.dirname(case.TOUR), "figures.md"), {"step:1": 2})):
+            self.slides_of(source, "all.pdf")
+            for place, number in places.items():
+                self.export("one.pdf", "--at", place, recording=source)
+                self.assertTrue(page("one.pdf", 1) == page("all.pdf", number) != page("all.pdf", number % 2 + 1), (source, place))
+
+    def test_a_slide_is_also_a_png_or_an_svg(self):
+        lesson = case.lesson(self.folder.name)
+        self.assertIn(b"<title>Is n2 up?</title>", self.export("step.svg", "--at", "step:1.2", recording=lesson))
+        usual = self.export("step.png", "--at", "step:2", recording=lesson)
+        self.assertEqual(struct.unpack(">II", usual[16:24]), (1280, 720))
+        for theme, is_usual in (("light", True), ("dark", False)):
+            self.assertEqual(self.export("step.png", "--at", "slide:5", "--theme", theme, recording=lesson) == usual, is_usual)
+
+    def test_a_slide_that_is_not_there_is_refused_with_those_that_are(self):
+        lesson, out = case.lesson(self.folder.name), self.path("missing.png")
+        for source, place, hint in ((lesson, "step:3", b"step:1 to step:2"), (lesson, "step:1.4", b"step:1.1 to step:1.3"),
+                                    (lesson, "slide:6", b"slide:1 to slide:5"), (self.two_scenes(), "step:1", b"slide:1 to slide:6")):
+            self.assertIn(hint, case.call("export", source, "--png", out, "--at", place, expect=1).stderr)
+        self.assertFalse(os.path.exists(out))
+        for place in ("step:", "step:0", "step:-1", "step:1.", "step:.1", "step:1.0", "step:1x", "slide:0", "slide:1.1", "step:" + "9" * 30):
+            self.refused(1, "numbers from 1", "--png", out, "--at", place)
+        self.refused(1, "use --png, --svg or --pdf", "--html", out, "--at", "step:1")
+        self.refused(1, "--close-up", "--png", out, "--at", "step:1", "--close-up", "n1")
+
     def test_a_playlist_becomes_slides_even_if_its_scenario_stops_early(self):
         for name, text in (("scene.scenario", "expect leader any\n"), ("scenes.playlist", "1 scene.scenario\n")):
             with open(self.path(name), "w", encoding="utf-8") as file:
@@ -433,59 +486,6 @@ cat >/dev/null; echo "$@" >"${{word#file:}}"
             pdf = with_objects_unpacked(file.read())
         assert re.findall(rb"/MediaBox \[ 0 0 (\d+) (\d+) \]", pdf) == [(b"768", b"432")] * 5
         assert b"/Subtype /Image" not in pdf
-
-    def slides_of(self, source, name):
-        case.call("export", source, "--slides", self.path(name))
-        with open(self.path(name), "rb") as file:
-            return file.read()
-
-    def test_the_name_decides_between_powerpoint_and_pdf(self):
-        for name, start in (("a.pptx", b"PK"), ("b.PpTx", b"PK"), ("c.ppt", b"%PDF"), ("d.pptx.pdf", b"%PDF"), ("pptx", b"%PDF")):
-            self.assertTrue(self.slides_of(case.lesson(self.folder.name), name).startswith(start), name)
-
-    def two_scenes(self):
-        with open(self.path("two.playlist"), "w", encoding="utf-8") as file:
-            file.write(f"title: Monday\n3  Welcome\n5  {os.path.basename(case.lesson(self.folder.name))}\n")
-        return file.name
-
-    @unittest.skipUnless(shutil.which("pdftohtml"), "no poppler")
-    def test_the_outline_of_slides_leads_to_scenes_and_headlines(self):
-        self.slides_of(self.two_scenes(), "outline.pdf")
-        tree = xml.etree.ElementTree.fromstring(subprocess.check_output(["pdftohtml", "-xml", "-stdout", "-i", self.path("outline.pdf")]))
-        for path, wanted in (("outline/item", [("Welcome", "1"), ("A story", "2")]),
-                             ("outline/outline/item", [("One = 1; two", "3"), ("Is n2 up?", "4"), ("Two", "6")])):
-            self.assertEqual([(item.text, item.get("page")) for item in tree.findall(path)], wanted)
-
-    @unittest.skipUnless(shutil.which("pdftoppm"), "no poppler")
-    def test_the_picture_of_a_step_is_its_page_of_the_slides(self):
-        def page(name, number):
-            return subprocess.check_output(["pdftoppm", "-r", "40", "-f", str(number), "-l", str(number), self.path(name)])
-        for source, places in ((case.lesson(self.folder.name), {"slide:1": 1, "step:1": 2, "step:1.2": 3, "step:1.3": 4, "step:2": 5}),
-                               (self.two_scenes(), {"slide:4": 4}),
-                               (os.path.join(os.path.dirname(case.TOUR), "figures.md"), {"step:1": 2})):
-            self.slides_of(source, "all.pdf")
-            for place, number in places.items():
-                self.export("one.pdf", "--at", place, recording=source)
-                self.assertTrue(page("one.pdf", 1) == page("all.pdf", number) != page("all.pdf", number % 2 + 1), (source, place))
-
-    def test_a_slide_is_also_a_png_or_an_svg(self):
-        lesson = case.lesson(self.folder.name)
-        self.assertIn(b"<title>Is n2 up?</title>", self.export("step.svg", "--at", "step:1.2", recording=lesson))
-        usual = self.export("step.png", "--at", "step:2", recording=lesson)
-        self.assertEqual(struct.unpack(">II", usual[16:24]), (1280, 720))
-        for theme, is_usual in (("light", True), ("dark", False)):
-            self.assertEqual(self.export("step.png", "--at", "slide:5", "--theme", theme, recording=lesson) == usual, is_usual)
-
-    def test_a_slide_that_is_not_there_is_refused_with_those_that_are(self):
-        lesson, out = case.lesson(self.folder.name), self.path("missing.png")
-        for source, place, hint in ((lesson, "step:3", b"step:1 to step:2"), (lesson, "step:1.4", b"step:1.1 to step:1.3"),
-                                    (lesson, "slide:6", b"slide:1 to slide:5"), (self.two_scenes(), "step:1", b"slide:1 to slide:6")):
-            self.assertIn(hint, case.call("export", source, "--png", out, "--at", place, expect=1).stderr)
-        self.assertFalse(os.path.exists(out))
-        for place in ("step:", "step:0", "step:-1", "step:1.", "step:.1", "step:1.0", "step:1x", "slide:0", "slide:1.1", "step:" + "9" * 30):
-            self.refused(1, "numbers from 1", "--png", out, "--at", place)
-        self.refused(1, "use --png, --svg or --pdf", "--html", out, "--at", "step:1")
-        self.refused(1, "--close-up", "--png", out, "--at", "step:1", "--close-up", "n1")
 
     def test_the_slides_of_a_playlist_have_each_scene(self):
         lesson = os.path.basename(case.lesson(self.folder.name))

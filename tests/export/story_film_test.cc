@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -11,6 +12,7 @@
 #include <vector>
 
 #include "app/export/picture.h"
+#include "app/export/slide_source.h"
 #include "app/teaching/story/played/played.h"
 #include "tests/class_picture/flaws.h"
 
@@ -140,7 +142,7 @@ TEST_F(LessonFilm, AQuestionStandsStillAndItsAnswerWaitsForTheRun) {
   EXPECT_GE(std::min({asked, waited, answered}), 20U);
 }
 
-TEST_F(LessonFilm, EachPageComesToRestAsItsSlideAndIsThenNotDrawnAgain) {
+TEST_F(LessonFilm, APageThatStandsIsItsSlideAndIsNotDrawnAgain) {
   const std::vector<Seen> all = frames();
   std::size_t rested = 0;
   for (std::size_t i = 1; i < all.size(); ++i) {
@@ -149,7 +151,7 @@ TEST_F(LessonFilm, EachPageComesToRestAsItsSlideAndIsThenNotDrawnAgain) {
     if (all[i].rested) ++rested;
     EXPECT_TRUE(!all[i].rested || all[i].list.looks_as(all[i - 1].list)) << i;
     const Shot& shot = all[i].shot;
-    if (shot.leads_in || i + 1 != shot.end()) continue;
+    if (shot.leads_in || !shot.onward.empty() || i + 1 != shot.end()) continue;
     EXPECT_TRUE(all[i].rested) << i;
     EXPECT_TRUE(all[i].list.looks_as(slide(shot.page, Slides(options)))) << shot.page;
   }
@@ -196,6 +198,102 @@ TEST_F(LessonFilm, ALongTextSlowsMessagesDownButNotQuietTime) {
   EXPECT_EQ(moving("tick 3\ncrash n1", 400), moving("tick 3\ncrash n1", 4));
 }
 
+// The steps of a run with idle time, each with a text of two lines.
+std::string lesson_of_steps(const std::vector<std::string>& steps,
+                            const std::string& focus = "panel logs") {
+  std::string text = "---\ntitle: T\ngoal: " + std::string(150, 'g') + "\nminutes: 1\n---\n",
+              sentence;
+  for (int word = 0; word < 22; ++word) sentence += "qq" + std::to_string(word) + " ";
+  for (const std::string& commands : steps)
+    text +=
+        "## Step\n```raft\n" + commands + "\n```\n```focus\n" + focus + "\n```\n" + sentence + "\n";
+  return text;
+}
+
+std::vector<std::string> idle_steps() {
+  return {"nodes 3\ntick 5\ncampaign n1\ntick 5", "tick 30\nput x 1\ntick 4",
+          "tick 20\nput x 2\ntick 4\ncrash n1", "until leader any within 60\ntick 3"};
+}
+
+TEST_F(LessonFilm, TheTitleIsShortAndMostFramesMove) {
+  open(lesson_of_steps(idle_steps()));
+  const std::vector<Seen> all = frames();
+  EXPECT_LE(all.front().shot.frames, 3 * options.fps);
+  std::size_t still = 0;
+  for (std::size_t i = 1; i < all.size(); ++i) {
+    if (all[i].list.looks_as(all[i - 1].list)) ++still;
+  }
+  EXPECT_LT(still, all.size() / 3);
+}
+
+TEST_F(LessonFilm, TheActionShowsAsItsSentenceAppears) {
+  open(lesson_of_steps(idle_steps()));
+  for (const View view : {View::kClass, View::kRingAndLogs}) {
+    options.view = view;
+    const std::vector<Shot> shots = *shots_of(played->session, options);
+    const auto after = [&](std::size_t page, std::uint64_t tenths) {
+      EXPECT_TRUE(go_to_frame(played->session, shots[page], shots[page].first + tenths));
+      return played->session.view();
+    };
+    EXPECT_EQ(after(1, 2).nodes[0].role, sim::RoleName::kCandidate);
+    EXPECT_EQ(after(1, 18).nodes[0].role, sim::RoleName::kLeader);
+    EXPECT_EQ(after(2, 18).nodes[0].commit.value, 2U);
+    EXPECT_EQ(after(3, 18).nodes[0].state, sim::NodeState::kDown);
+    EXPECT_NE(after(4, 18).leader, raft::kNoNode);
+  }
+}
+
+TEST_F(LessonFilm, NoNodeChangesWhileTimeGoesOnUnderASentence) {
+  open(lesson_of_steps(idle_steps(), "panel ring"));
+  const std::vector<Shot> shots = *shots_of(played->session, options);
+  const auto state_in = [this](const Shot& shot, std::uint64_t frame) {
+    EXPECT_TRUE(go_to_frame(played->session, shot, frame));
+    std::vector<std::uint64_t> state;
+    for (const sim::NodeView& node : played->session.view().nodes)
+      state.insert(state.end(),
+                   {node.term.value, node.last.value, node.commit.value,
+                    static_cast<std::uint64_t>(node.role), static_cast<std::uint64_t>(node.state)});
+    return state;
+  };
+  for (const Shot& shot : shots) {
+    const std::vector<std::uint64_t> told = state_in(shot, shot.first + shot.way.size());
+    EXPECT_EQ(played->session.position(), shot.span.to);
+    EXPECT_EQ(state_in(shot, shot.end() - 1), told) << shot.page;
+  }
+  EXPECT_GT(shots[3].onward.size(), 3 * options.fps);
+}
+
+TEST_F(LessonFilm, ACaptionKeepsItsLinesWhileACountComes) {
+  open(lesson_of_steps({"campaign n1\ntick 5\npartition {n1 n2} {n3 n4 n5}\ncampaign n3\ntick 5",
+                        "put x 1 via n3\ntick 4"},
+                       "log 3, show count"));
+  std::map<std::size_t, std::vector<scene::Box>> lines_of_page;
+  for (const Seen& frame : frames()) {
+    std::vector<scene::Box> lines;
+    for (const scene::Shape& shape : frame.list.shapes()) {
+      if (shape.kind == scene::ShapeKind::kText && frame.list.text_of(shape).starts_with("qq"))
+        lines.push_back(shape.box);
+    }
+    ASSERT_TRUE(lines_of_page.try_emplace(frame.shot.page, lines).first->second == lines)
+        << frame.shot.page;
+  }
+  EXPECT_FALSE(lines_of_page[1] == lines_of_page[2]) << "the count should take room from the text";
+}
+
+TEST_F(LessonFilm, ASlideHasTheLecturersNotesAndADescription) {
+  open(std::string(kFilmed) + "```raft notes\nAsk about n2, then type `crash n2`.\n```\n");
+  SlideSource source(options);
+  ASSERT_TRUE(source.add_story(played->session));
+  scene::DisplayList list = empty;
+  using Lines = std::vector<std::string>;
+  EXPECT_EQ(source.draw(1, list)->notes, Lines{"Ada asks the others for their votes, and wins."});
+  const SlideWords question = *source.draw(kQuestionPage, list);
+  EXPECT_EQ(question.title, "Does Ada commit?");
+  EXPECT_EQ(question.notes, (Lines{"Right: Yes — Two are enough.", "Wrong: No — It does.",
+                                   "Ask about Bob, then type crash n2."}));
+  EXPECT_GE(question.description.size(), 3U);
+}
+
 TEST_F(LessonFilm, CaptionsHaveTheNamesThatThePictureHas) {
   const std::vector<Shot> shots = *shots_of(played->session, options);
   const std::string captions = captions_text(options, shots);
@@ -236,6 +334,7 @@ TEST_F(LessonFilm, NoViewCutsALongText) {
   for (const View view : {View::kClass, View::kRingAndLogs, View::kSequence}) {
     SCOPED_TRACE(view_name(view));
     options.view = view;
+    options.format = Format::kSlides;
     for (const std::size_t page : {0U, 1U}) expect_whole(slide(page, Slides(options)));
     for (const Format format : {Format::kPng, Format::kMp4}) {
       options.format = format;

@@ -287,7 +287,7 @@ TEST_F(Sheets, AnOpenLessonSharesAllItsSlides) {
 
 TEST_F(Sheets, StoryCopiesAndSharesTheSlideOfItsStepInLight) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
-  press({"mode:Story"});
+  ASSERT_NO_FATAL_FAILURE(press({"menu:Lesson", "lesson.make"}));
   h.app().story().choose(2);
   story::Played& played = *h.app().story().document()->played();
   exporter::Options options;
@@ -327,7 +327,7 @@ TEST_F(Sheets, TheFilmAndThePictureOfAPlainRunHaveTheLogs) {
   press({"share:Film", "export.steps:As it ran"});
   EXPECT_NE(previewed().find("committed"), std::string::npos) << previewed();
   press({"export.steps:In steps"});
-  EXPECT_NE(previewed().find("index"), std::string::npos) << previewed();
+  EXPECT_NE(previewed().find("entry 1"), std::string::npos) << previewed();
 }
 
 TEST(SheetsFit, OwnLogsInABrowser) {

@@ -175,8 +175,11 @@ TEST_F(StoryMode, ThePreviewPlaysTheClassPictureWithTheWordsOfItsStep) {
     });
   };
   ASSERT_TRUE(h.app().exporting().plays());
-  EXPECT_TRUE(previews(title) && !previews("x=2"));
-  for (int i = 0; i < 100 && !previews("x=2"); ++i) h.app().exporting().follow(0.2);
+  // The write shows with its sentence, and the picture then moves.
+  EXPECT_TRUE(previews(title) && previews("x=2"));
+  const scene::DisplayList first = h.app().exporting().preview(*h.app().gui().fonts);
+  h.app().exporting().follow(2);
+  EXPECT_FALSE(h.app().exporting().preview(*h.app().gui().fonts).looks_as(first));
   EXPECT_EQ(h.state().exporting.page, 3U);
   EXPECT_TRUE(previews(title) && previews("x=2"));
   h.app().exporting().follow(1000);

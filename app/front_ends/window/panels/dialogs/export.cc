@@ -181,7 +181,7 @@ std::vector<piece::Option> slide_formats(PanelContext& c) {
     return piece::Option{label, c.state.exporting.power_point == power_point,
                          [&c, power_point] { c.exporting->choose(Format::kSlides, power_point); }};
   };
-  return {option("PowerPoint", true), option("PDF", false)};
+  return {option(tr_later("PowerPoint"), true), option("PDF", false)};
 }
 
 Piece course_choice(ExportState& state) {

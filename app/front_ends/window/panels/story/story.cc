@@ -85,8 +85,11 @@ void add_ending(PanelContext& c, Column& foot) {
                            wrong ? foot.type().error : foot.type().small)});
     foot.gap(Gap::kSmall);
   }
-  foot.line({piece::grown(action_button(c, Action::kCopySlide))});
-  foot.gap(Gap::kSmall);
+  constexpr float kLeastHeightForCopy = 500;
+  if (c.layout.h >= kLeastHeightForCopy) {
+    foot.line({piece::grown(action_button(c, Action::kCopySlide))});
+    foot.gap(Gap::kSmall);
+  }
   foot.line({piece::grown(story_button(
                  "try", {.label = tr("Try as a learner"), .enabled = document.played() != nullptr},
                  c.sends(InStory{in_story::Button::kTryAsLearner}))),
