@@ -59,7 +59,8 @@ PARTS = [
     seeded("class picture", 300, "class_picture_tests", 400),
     seeded("class claims", 600, "class_claims_tests", 2000, "-*Untidy*"),
     seeded("story", 1500, "story_tests", 200),
-    seeded("story claims", 1500, "story_claims_tests", 2000, "-*Untidy*"),
+    seeded("story claims", 1500, "story_claims_tests", 2000, "-*Untidy*:PointClaims.*"),
+    seeded("slips", 1200, "story_claims_tests", 500, "PointClaims.*"),
     *(seeded(f"untidy {what}", 1500, f"{what}_claims_tests", 1000, "*Untidy*")
       for what in ("why", "story", "class", "label", "headline", "sequence")),
     Part("false sentences", 1200, ["scripts/checks/mutants.py", "--claims"], ["build dev"]),

@@ -32,15 +32,15 @@ std::string literal_at(const std::string& source, std::size_t at) {
   return text;
 }
 
-void add_templates(const std::filesystem::path& file, std::set<std::string>& templates) {
+void add_templates(const std::filesystem::path& file, std::string_view call,
+                   std::set<std::string>& templates) {
   std::ifstream in(file);
   if (!in) throw std::invalid_argument("cannot read " + file.string());
   std::ostringstream read;
   read << in.rdbuf();
   const std::string source = read.str();
-  constexpr std::string_view kCall = "phrase(";
-  for (std::size_t at = source.find(kCall); at != std::string::npos; at = source.find(kCall, at)) {
-    at += kCall.size();
+  for (std::size_t at = source.find(call); at != std::string::npos; at = source.find(call, at)) {
+    at += call.size();
     if (std::string key = literal_at(source, at); !key.empty()) templates.insert(std::move(key));
   }
 }
@@ -105,16 +105,17 @@ sim::Instant Said::tick(std::size_t place) const {
   return {whole_number(time.substr(0, point) + thousandths)};
 }
 
-std::set<std::string> templates_in(std::initializer_list<std::string_view> paths) {
+std::set<std::string> templates_in(std::initializer_list<std::string_view> paths,
+                                   std::string_view call) {
   std::set<std::string> templates;
   for (const std::string_view path : paths) {
     const std::filesystem::path whole = in_source_tree(path);
     if (!std::filesystem::is_directory(whole)) {
-      add_templates(whole, templates);
+      add_templates(whole, call, templates);
       continue;
     }
     for (const auto& file : std::filesystem::recursive_directory_iterator(whole)) {
-      if (file.is_regular_file()) add_templates(file.path(), templates);
+      if (file.is_regular_file()) add_templates(file.path(), call, templates);
     }
   }
   return templates;

@@ -40,8 +40,9 @@ class Said {
   const words::Phrase& phrase_;
 };
 
-// Returns the templates of all phrase() calls in these files or folders of the source tree.
-std::set<std::string> templates_in(std::initializer_list<std::string_view> paths);
+// Returns the templates of all such calls in these files or folders of the source tree.
+std::set<std::string> templates_in(std::initializer_list<std::string_view> paths,
+                                   std::string_view call = "phrase(");
 
 // True if `shown` is the text, or its first characters and an ellipsis.
 bool shows(const std::string& shown, const std::string& text);

@@ -261,12 +261,6 @@ void add_setting_commands(StoryBook& book) {
     });
   };
   book.claim("{1} refuses.", refuses);
-  book.claim("But {1} leads already.", [=](const Said& said, Reading& r) {
-    return refuses(said, r) && r.node(said.node(1)).leads();
-  });
-  book.claim("{1} refuses, because only a leader can do that.", [=](const Said& said, Reading& r) {
-    return refuses(said, r) && !r.node(said.node(1)).leads();
-  });
   const auto sets = [](const Said& said, const sim::SetOption& given, NodeId node) {
     return given.node == node && given.key == said.text(1) && shows(said.text(2), given.value);
   };

@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "tests/claims/story/outcomes.h"
 #include "tests/claims/story/reading.h"
 
 namespace claims {
@@ -416,6 +417,19 @@ void add_election_claims(StoryBook& book) {
   add_contest_claims(book);
   add_who_leads_claims(book);
   add_vote_claims(book);
+  book.claim("Term {1} had no winner.", [](const Said& said, Reading& r) {
+    return winner_of(*r.run, said.number(1)) == raft::kNoNode;
+  });
+  book.claim("The terms {1} to {2} had no winner.", [](const Said& said, Reading& r) {
+    return std::ranges::none_of(facts_of(*r.run, raft::Role::kLeader), [&](const Fact* win) {
+      return said.number(1) <= win->term.value && win->term.value <= said.number(2);
+    });
+  });
+  book.claim("Its log still has “{1}”.", [](const Said& said, Reading& r) {
+    return std::ranges::any_of(r.run->labelled(said.text(1), r.now()), [&](EntryName entry) {
+      return r.run->holds(r.leader(), entry, r.now());
+    });
+  });
 }
 
 }  // namespace claims

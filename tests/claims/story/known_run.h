@@ -30,6 +30,8 @@ class KnownRun : public TriedRun {
   std::vector<NodeId> leaders(Event at) const;
   std::vector<NodeId> running(Event at) const;
 
+  // Has each entry that any log ever had.
+  const std::map<EntryName, std::string>& labels() const { return labels_; }
   // Returns the entries with this label that some log has had by then, oldest first.
   Entries labelled(const std::string& label, Event by) const;
   // Returns the entries that have carried the same request by then, oldest first.

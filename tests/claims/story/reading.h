@@ -19,6 +19,7 @@ struct Memory {
   Entries it{};     // one entry, or all entries of a write
   const sim::RequestView* request = nullptr;
   const Fact* vote = nullptr;
+  std::uint64_t message = 0;     // the one that a close-up opens
   std::vector<NodeId> option{};  // the nodes in the option that a reason belongs to
   std::set<Event> told{};        // the commands of the step that have been told
 };
@@ -77,6 +78,10 @@ void add_log_claims(StoryBook& book);
 void add_standing_claims(StoryBook& book);
 void add_outlook_claims(StoryBook& book);
 void add_question_claims(StoryBook& book);
+void add_main_question_claims(StoryBook& book);
+void add_close_up_claims(StoryBook& book);
+void add_point_title_claims(StoryBook& book);
+void add_point_sentence_claims(StoryBook& book);
 
 // True if several nodes have stood in the term and none has won, although one alone could win.
 bool is_split(const Reading& reading, std::uint64_t term);

@@ -1,4 +1,4 @@
-// The claims about how the cluster stands after a step, and about the theme of a whole run.
+// The claims about how the cluster stands after a step, and those of the lecturer's notes.
 #include <algorithm>
 #include <utility>
 
@@ -100,183 +100,38 @@ void add_straggler_claims(StoryBook& book) {
       });
 }
 
-template <class... Kinds>
-bool has_command(const Said& /*said*/, Reading& r) {
-  return (r.gives<Kinds>([](const Kinds&) { return true; }) || ...);
-}
-
-// In a run with a violation, a reader takes the title and the moral for its cause.
-bool is_about_a_lost_disk(const Said& /*said*/, Reading& r) {
-  if (!r.run->violations().empty()) return r.run->violation_needs_a_lost_disk();
-  return std::ranges::any_of(r.run->facts(), [](const Fact& fact) {
-    return std::holds_alternative<sim::DiskLost>(fact.detail);
-  });
-}
-
-void add_theme_claims(StoryBook& book) {
-  // The title's claim is that the run has such a command or fact. The subtitle only asks.
-  for (const char* key : {"a leader that is cut off", "a network partition"})
-    book.claim(key, has_command<sim::Partition, sim::Cut, sim::LinksOnly>);
-  book.claim("a paused node", has_command<sim::Pause>);
-  book.claim("a change of members", has_command<sim::Change>);
-  book.claim("a leadership transfer", has_command<sim::Transfer>);
-  book.claim("a local read", [](const Said&, Reading& r) {
-    return std::ranges::any_of(r.run->requests(), [](const sim::RequestView& one) {
-      return one.request.read == sim::ReadMode::kLocal;
-    });
-  });
-  book.claim("log replication", [](const Said&, Reading& r) {
-    return std::ranges::any_of(r.run->requests(), [](const sim::RequestView& one) {
-      return !sim::is_read(one.request.operation);
-    });
-  });
-  const auto has_fact = [&](std::string_view key,
-                            const std::function<bool(const Reading&, const Fact&)>& fits) {
-    book.claim(key, [fits](const Said&, Reading& r) {
-      return nullptr != r.fact([&](const Fact& fact) { return fits(r, fact); });
-    });
-  };
-  for (const bool leader : {false, true}) {
-    has_fact(leader ? "a leader crash" : "a follower crash",
-             [leader](const Reading& r, const Fact& fact) {
-               return fact.kind == FactKind::kCrash &&
-                      r.run->node(fact.node, fact.event - 1).leads() == leader;
-             });
-  }
-  book.claim("a lost disk", is_about_a_lost_disk);
-  has_fact("joint consensus", [](const Reading&, const Fact& fact) {
-    return fact.kind == FactKind::kConfig && !fact.config.outgoing.empty();
-  });
-  has_fact("an old entry on a majority", [](const Reading& r, const Fact& fact) {
-    return fact.kind == FactKind::kTruncate &&
-           2 * r.run->logs({{fact.core.index.value, fact.core.term.value}}, fact.event - 1) >
-               r.run->nodes(fact.event).size();
-  });
-  has_fact("a node that returns", [](const Reading& r, const Fact& fact) {
-    return fact.kind == FactKind::kRole && fact.core.reason == raft::Reason::kHigherTermSeen &&
-           r.run->node(fact.node, fact.event - 1).leads() &&
-           r.reaches_majority(fact.node, fact.event - 1);
-  });
-  has_fact("several crashes", [](const Reading& r, const Fact& fact) {
-    return fact.kind == FactKind::kCrash &&
-           r.run->running(fact.event).size() + 1 < r.run->nodes(fact.event).size();
-  });
-  has_fact("a lost majority", [](const Reading& r, const Fact& fact) {
-    const NodeId leader = r.run->leader(fact.event);
-    return fact.kind == FactKind::kCrash && !r.run->can_elect(fact.event) &&
-           (leader == raft::kNoNode || !r.run->can_commit(leader, fact.event));
-  });
-  has_fact("the election restriction", [](const Reading&, const Fact& fact) {
-    return fact.kind == FactKind::kVote && fact.core.reason == raft::Reason::kLogOlder;
-  });
-  has_fact("a split vote", [](const Reading& r, const Fact& fact) {
-    return fact.kind == FactKind::kRole && fact.role == raft::Role::kCandidate &&
-           is_split(r, fact.term.value);
-  });
-  book.claim("a repeated write", [](const Said&, Reading& r) {
-    return std::ranges::any_of(r.run->requests(), [&](const sim::RequestView& one) {
-      return r.run->entries_of(one).size() > 1;
-    });
-  });
-  has_fact("log compaction", [](const Reading& r, const Fact& fact) {
-    return fact.kind == FactKind::kNote && fact.node != raft::kNoNode &&
-           r.run->node(fact.node, fact.event).first > 1;
-  });
-  has_fact("pre-vote",
-           [](const Reading&, const Fact& fact) { return fact.role == raft::Role::kPreCandidate; });
-  has_fact("check-quorum", [](const Reading&, const Fact& fact) {
-    return fact.core.reason == raft::Reason::kQuorumLost;
-  });
-}
-
-void add_subtitle_claims(StoryBook& book) {
-  book.states_nothing({"Raft: {1}",
-                       "leader election",
-                       "What does a node that was cut off do to a healthy leader?",
-                       "How can a cluster change several members at once?",
-                       "What happens if a node forgets all that it has stored?",
-                       "Is an entry safe once a majority has stored it?",
-                       "Can any node become leader?",
-                       "What happens if several nodes ask for votes at once?",
-                       "What happens if a client sends a write twice?",
-                       "How do the nodes choose a leader?",
-                       "What happens when the network cuts off the leader?",
-                       "What happens when the network is cut?",
-                       "What happens when a node stands still for a while?",
-                       "How many nodes does the cluster need to work?",
-                       "What happens when the leader crashes?",
-                       "What happens when a follower crashes?",
-                       "What does a client get if it reads from one node alone?",
-                       "How does a write get committed?",
-                       "How do the nodes keep their logs short?",
-                       "How does a node catch up after the log was compacted?",
-                       "What does pre-vote change?",
-                       "What does check-quorum change?",
-                       "How does a running cluster change its members?",
-                       "How does a leader hand over to another node?"});
-}
-
-// A draft ends with a rule of Raft, so its run must not have broken one.
-void add_moral_claims(StoryBook& book) {
-  for (const char* key :
-       {"A node that lacks a committed entry cannot become leader", "Random timeouts break a tie",
-        "A repeated write takes effect only once", "A snapshot stands in for compacted entries",
-        "With check-quorum, a leader without a majority gives up",
-        "With pre-vote, a node that cannot win disturbs nobody",
-        "The members change through the log", "A handover is an election without the wait",
-        "Only the side with a majority can commit", "The cluster works as long as a majority runs",
-        "A leader's crash loses no committed write", "Compaction keeps the logs short",
-        "A majority does not wait for the rest", "A write counts once a majority has stored it",
-        "A leader needs the votes of a majority",
-        "A majority of copies does not make an old entry safe",
-        "While members change, both majorities must agree",
-        "A node that returns can depose a healthy leader"})
-    book.claim(key, [](const Said&, Reading& r) { return r.run->violations().empty(); });
-  book.claim("Raft relies on the disks of its nodes", is_about_a_lost_disk);
+// Most of the lecturer's notes are about Raft, and not about the run.
+void add_lecturer_claims(StoryBook& book) {
+  book.claim(
+      "Ask which leader can commit. Raft promises one leader in a term, and not one at a time "
+      "(paper, section 5.2).",
+      [](const Said&, Reading& r) { return r.run->leaders(r.now()).size() > 1; });
   book.states_nothing(
-      {"A vote or an acknowledgement is a promise. A node that forgets it can break Raft's "
-       "guarantees.",
-       "So the old voters and the new voters can never decide separately."});
+      {"A voter compares the terms of the last entries first, and only then the lengths (paper, "
+       "section 5.4.1)."});
   book.states_nothing(
-      {"A leader counts copies only for entries of its own term. Until it has committed one, "
-       "another log can still win."});
+      {"Explain the picture: the crown marks a leader, and each term has its own colour."});
   book.states_nothing(
-      {"Its term has risen while it was cut off. That costs a needless election, which pre-vote "
-       "would prevent."});
-  book.claim("A local read asks no other node", [](const Said&, Reading& r) {
-    return std::ranges::any_of(r.run->requests(), [](const sim::RequestView& one) {
-      return one.request.read == sim::ReadMode::kLocal;
-    });
-  });
+      {"The class sees the fault, but the other nodes do not. To them, a crash, a cut and a slow "
+       "link look the same."});
   book.states_nothing(
-      {"So the logs stay short, and a node that was away can still catch up.",
-       "Without it, that leader would keep taking requests that it cannot commit.",
-       "So two leaders do no harm to writes: the one that is cut off can confirm none.",
-       "Without a majority it waits, but it loses nothing that was committed.",
-       "Only then does the leader apply it, and answer the client.",
-       "Sooner or later, one node asks for votes well before the others, and wins.",
-       "Each node has one vote in a term, so a term has at most one leader."});
+      {"Ask what a node must keep on its disk: its term, its vote and its log (paper, figure 2)."});
   book.states_nothing(
-      {"Without it, that node would come back with a higher term, and the leader would have to "
-       "step down."});
+      {"Keep three words apart: an entry is stored, then committed, and then applied (paper, "
+       "section 5.3)."});
   book.states_nothing(
-      {"One change at a time is committed like a write. So the cluster never has two majorities "
-       "that decide separately."});
+      {"Terms are Raft's clock: they let a node see that it is out of date (paper, section 5.1)."});
   book.states_nothing(
-      {"No timer has to run out. But the new leader still needs a new term, and the votes of a "
-       "majority."});
+      {"Ask whether a client was told “done” for this entry. Raft protects only committed entries "
+       "(paper, section 5.3)."});
   book.states_nothing(
-      {"A log without that entry is older than the logs of a majority, and voters refuse an older "
-       "log."});
+      {"Figure 8 of the paper shows why a leader must not count the copies of an older entry."});
   book.states_nothing(
-      {"A majority has each committed entry, and refuses a candidate that lacks it. So each new "
-       "leader has it."});
+      {"A snapshot keeps the index and the term of its last entry, so the next append can still be "
+       "checked (paper, section 7)."});
   book.states_nothing(
-      {"The leader commits as soon as a majority has an entry. A node that was away gets what it "
-       "has missed when it is back."});
-  book.states_nothing(
-      {"Each request has a number. The nodes remember each client's latest number, and skip a "
-       "repeat."});
+      {"Ask why the nodes cannot all switch to the new members at the same moment (paper, section "
+       "6)."});
 }
 
 }  // namespace
@@ -284,9 +139,7 @@ void add_moral_claims(StoryBook& book) {
 void add_standing_claims(StoryBook& book) {
   add_majority_claims(book);
   add_straggler_claims(book);
-  add_theme_claims(book);
-  add_subtitle_claims(book);
-  add_moral_claims(book);
+  add_lecturer_claims(book);
 }
 
 }  // namespace claims

@@ -58,6 +58,24 @@ void add_node_claims(StoryBook& book) {
     book.claim(key, did(FactKind::kRestart, kUp));
   book.claim("{1} is paused", did(FactKind::kPause, kPaused));
   book.claim("{1} runs again", did(FactKind::kResume, kUp));
+
+  book.claim("All nodes lose power", [](const Said&, Reading& r) {
+    return std::ranges::all_of(r.run->nodes(r.now()), [&](NodeId id) {
+      return r.deed([id](const Fact& fact) {
+        return fact.kind == FactKind::kCrash && fact.node == id;
+      }) && !r.node(id).runs();
+    });
+  });
+  book.claim("Each node loses its memory, and keeps only its disk.", [](const Said&, Reading& r) {
+    return !r.fact(
+        [](const Fact& fact) { return std::holds_alternative<sim::DiskLost>(fact.detail); });
+  });
+  book.claim(
+      "{1} has lost its disk, and nobody has told the others.", [](const Said& said, Reading& r) {
+        return nullptr != r.run->last(0, r.now(), [&](const Fact& fact) {
+          return fact.node == said.node(1) && std::holds_alternative<sim::DiskLost>(fact.detail);
+        });
+      });
   book.claim("{1} halts", did(FactKind::kHalt, kHalted));
   book.states_nothing({"It keeps its memory, but does nothing.",
                        "It goes on with all that it had in memory.",
@@ -83,6 +101,12 @@ void add_node_claims(StoryBook& book) {
                return r.node(r.memory->node).last == said.number(1) && r.leader() == said.node(2) &&
                       r.node(said.node(2)).last == said.number(3);
              });
+  book.claim("Each has read its term and its log from its disk.", [](const Said&, Reading& r) {
+    return !r.fact([&](const Fact& fact) {
+      return fact.kind == FactKind::kRestart &&
+             fact.term.value != r.run->node(fact.node, fact.event - 1).term;
+    });
+  });
 }
 
 // True if just the links between these nodes and all others are cut at the end.
@@ -157,6 +181,15 @@ void add_link_claims(StoryBook& book) {
   book.claim("The network heals",
              [](const Said&, Reading& r) { return heals(r) && !r.run->has_cut(r.now()); });
   book.claim("The network heals.", [](const Said&, Reading& r) { return heals(r); });
+
+  book.claim("A client's link is cut", [](const Said&, Reading& r) {
+    return r.gives<sim::Cut>(
+        [](const sim::Cut& link) { return link.from.client + link.to.client > 0; });
+  });
+  book.claim("A client's link is restored", [](const Said&, Reading& r) {
+    return r.gives<sim::Mend>(
+        [](const sim::Mend& link) { return link.from.client + link.to.client > 0; });
+  });
   book.claim("A link is restored",
              [](const Said&, Reading& r) { return frees<sim::Mend>(r, &sim::LinkView::cut); });
   book.claim("Held messages go on",
@@ -194,6 +227,16 @@ void add_link_claims(StoryBook& book) {
       for (const auto& [one, other] : only.links)
         links += ", " + end_text({one}) + "–" + end_text({other});
       return links == ", " + said.text(1);
+    });
+  });
+  book.claim("All links to {1} are cut", [](const Said& said, Reading& r) {
+    return r.gives<sim::Cut>([&](const sim::Cut& cut) {
+      return cut == sim::Cut{{}, {said.node(1)}};
+    });
+  });
+  book.claim("All links from {1} are cut", [](const Said& said, Reading& r) {
+    return r.gives<sim::Cut>([&](const sim::Cut& cut) {
+      return cut == sim::Cut{{said.node(1)}, {}};
     });
   });
 }
