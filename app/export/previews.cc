@@ -10,6 +10,7 @@
 #include "app/export/slides.h"
 #include "app/export/view_painter.h"
 #include "app/export/walk.h"
+#include "app/pictures/class_picture/text_block.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/words/tr.h"
@@ -53,16 +54,17 @@ float draw_page_button(const scene::Pen& pen, scene::Point at, const std::string
 // The page scrolls what has no room, so the sketch clips it.
 void draw_scene_words(const scene::Pen& pen, const story::Scene& scene, const scene::Box& box) {
   float y = box.y;
-  const auto add = [&](const std::string& text, const scene::Style& style) {
-    const auto width_of = [&](std::string_view part) { return pen.list.width(part, style); };
-    for (const std::string& line : characters::wrapped(text, box.w, width_of))
-      pen.list.text(box.x, y += 1.35F * style.size, line, style);
-    y += 10;
+  class_picture::Marks marks;
+  const class_picture::Brush brush(pen.list, class_picture::palette_for(pen.t), marks, {}, 1);
+  const auto add = [&](const lesson::Text& text, float size, class_picture::Font font) {
+    const class_picture::Paragraph runs = presenting::runs_of(text, {});
+    const class_picture::TextBlock block(brush, std::span(&runs, 1), box.w, size, font);
+    block.draw(brush, {box.x, y + 6}, pen.t.ink);
+    y += block.height() + 12;
   };
   pen.list.push_clip(box);
-  add(scene.title, {.size = 24, .color = pen.t.ink, .weight = 600});
-  for (const lesson::Text& paragraph : scene.text)
-    add(lesson::plain(paragraph), {.size = 19, .color = pen.t.ink});
+  add(scene.with_styles(scene.title), 24, class_picture::Font::kStrong);
+  for (const lesson::Text& paragraph : scene.text) add(paragraph, 19, class_picture::Font::kPlain);
   float x = box.x;
   for (const story::Option& option : scene.options) {
     if (x > box.x && x + pen.list.width(option.text, {.size = 17}) + 60 > box.right()) {

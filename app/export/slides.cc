@@ -8,94 +8,98 @@
 #include "app/pictures/class_picture/description.h"
 #include "app/pictures/class_picture/text_block.h"
 #include "app/pictures/scene/parts.h"
-#include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/node_names.h"
 
 namespace exporter {
 namespace {
 
+using class_picture::Font;
 using story::SceneKind;
 
 constexpr float kSlideMargin = 44, kSlideFoot = 34, kLeastPicture = 230;
 
-struct Paragraph {
-  std::string text{};
-  scene::Style style{};  // its size is a share of the body's
+// Paragraphs and tables of one look.
+struct SlideText {
+  std::vector<class_picture::Paragraph> paragraphs{};
+  scene::Color color{};
+  Font font = Font::kPlain;
+  float share = 1;       // of the body's size
   std::string marker{};  // stands in the indent
   bool indented = false;
 };
 
-// Paragraphs in the largest type that fits a height.
+std::vector<class_picture::Paragraph> one_paragraph(const story::Scene& scene,
+                                                    const std::string& text) {
+  return {presenting::runs_of(scene.with_styles(text), {})};
+}
+
+// Texts in the largest type that fits a height.
 class Words {
  public:
-  Words(const scene::DisplayList& list, const std::vector<Paragraph>& paragraphs, scene::Point room,
-        float largest) {
-    for (float size = largest;; size -= std::min(1.0F, size / 12)) {
-      lines_.clear();
-      prose_ = {.box = {0, 0, room.x, 0}, .line_height = 1.35F};
+  Words(const scene::DisplayList& list, std::vector<SlideText> texts, scene::Point room,
+        float largest)
+      : texts_(std::move(texts)), size_(largest) {
+    const class_picture::Ruler ruler(list.measure(), 1);
+    for (;; size_ -= std::min(1.0F, size_ / 12)) {
+      blocks_.clear();
       height_ = 0;
-      for (const Paragraph& one : paragraphs) add(list, one, room.x, size);
-      if (height_ <= room.y || size < 1) return;
+      for (const SlideText& text : texts_) {
+        if (!blocks_.empty() && (!text.indented || !text.marker.empty())) height_ += 0.4F * size_;
+        const float x = text.indented ? 1.5F * size_ : 0;
+        blocks_.push_back(
+            {{x, height_}, {ruler, text.paragraphs, room.x - x, text.share * size_, text.font}});
+        height_ += blocks_.back().lines.height();
+      }
+      if (height_ <= room.y || size_ < 1) return;
     }
   }
 
   float height() const { return height_; }
-  void draw(scene::DisplayList& list, scene::Point corner, scene::PartKind kind) const {
-    const scene::PartScope outer(list, kind), inner(list, scene::PartKind::kProse);
-    if (scene::Part* part = inner.part()) {
-      part->prose = prose_;
-      part->prose.box = {corner.x, corner.y, prose_.box.w, height_};
+  void draw(const scene::Pen& pen, scene::Point corner, scene::PartKind kind) const {
+    class_picture::Marks marks;
+    const class_picture::Brush brush(pen.list, class_picture::palette_for(pen.t), marks, corner, 1);
+    for (std::size_t i = 0; i < texts_.size(); ++i) {
+      const SlideText& text = texts_[i];
+      const scene::PartScope scope(pen.list, text.marker.empty() ? kind : scene::PartKind::kOption,
+                                   {}, text.marker);
+      class_picture::TextBlock(brush, text.marker, blocks_[i].at.x, size_, text.font)
+          .draw(brush, {0, blocks_[i].at.y}, text.color);
+      blocks_[i].lines.draw(brush, blocks_[i].at, text.color);
     }
-    for (const Line& line : lines_)
-      list.text(corner.x + line.x, corner.y + line.y, line.text, line.style);
   }
 
  private:
-  struct Line {
-    float x = 0, y = 0;
-    std::string text{};
-    scene::Style style{};
+  struct Placed {
+    scene::Point at;
+    class_picture::TextBlock lines;
   };
 
-  void add(const scene::DisplayList& list, const Paragraph& paragraph, float width, float size) {
-    scene::Style style = paragraph.style;
-    style.size *= size;
-    const float x = paragraph.indented ? 1.5F * size : 0;
-    const bool apart = !lines_.empty() && (!paragraph.indented || !paragraph.marker.empty());
-    const float gap = apart ? 0.35F * size : 0;
-    height_ += gap;
-    prose_.paragraphs.push_back({{{paragraph.text, style}}, gap, x, paragraph.marker});
-    if (!paragraph.marker.empty())
-      lines_.push_back({0, height_ + style.size, paragraph.marker, style});
-    const auto width_of = [&](std::string_view text) { return list.width(text, style); };
-    for (std::string& line : characters::wrapped(paragraph.text, width - x, width_of)) {
-      lines_.push_back({x, height_ + style.size, std::move(line), style});
-      height_ += 1.35F * style.size;
-    }
-  }
-
-  std::vector<Line> lines_;
-  scene::Prose prose_;
-  float height_ = 0;
+  std::vector<SlideText> texts_;
+  std::vector<Placed> blocks_;  // one for each text
+  float size_, height_ = 0;
 };
 
 std::string option_letter(std::size_t option) { return {static_cast<char>('A' + option % 26)}; }
 
-std::vector<Paragraph> paragraphs_of(const story::Scene& scene, const scene::Theme& theme) {
-  std::vector<Paragraph> all;
+std::vector<SlideText> texts_of_scene(const story::Scene& scene, const scene::Theme& theme) {
+  std::vector<SlideText> all;
   for (std::size_t i = 0; i < scene.options.size(); ++i) {
     const story::Option& option = scene.options[i];
     const bool answer = scene.kind == SceneKind::kAnswer, right = answer && option.right;
-    const scene::Style style{
-        .size = 1, .color = answer && !right ? theme.ink3 : theme.ink, .weight = right ? 700 : 400};
-    all.push_back({right ? words::tr("Right: {1}", option.text) : option.text, style,
-                   option_letter(i), true});
-    if (right && !option.comment.empty())
-      all.push_back({option.comment, {.size = 0.9F, .color = theme.ink}, "", true});
+    all.push_back({one_paragraph(scene, option.text), answer && !right ? theme.ink3 : theme.ink,
+                   right ? Font::kStrong : Font::kPlain, 1, option_letter(i), true});
+    if (!right) continue;
+    class_picture::Paragraph& runs = all.back().paragraphs.front();
+    runs.insert(runs.begin(), class_picture::Run{words::tr("Right: {1}", "")});
+    if (!option.comment.empty())
+      all.push_back(
+          {one_paragraph(scene, option.comment), theme.ink, Font::kPlain, 0.9F, "", true});
   }
+  if (!scene.text.empty()) all.push_back({.color = theme.ink});
   for (const lesson::Text& text : scene.text)
-    all.push_back({lesson::plain(text), {.size = 1, .color = theme.ink}});
+    all.back().paragraphs.push_back(presenting::runs_of(text, {}));
   return all;
 }
 
@@ -103,18 +107,17 @@ void draw_title_page(const scene::Pen& pen, const story::Outline& outline, bool 
                      scene::Point size) {
   constexpr float kGap = 8;
   const scene::Point room{size.x - 4 * kSlideMargin, size.y - 2 * kSlideMargin};
-  const Words title(pen.list, {{outline.title, {.size = 1, .color = pen.t.ink, .weight = 700}}},
+  const Words title(pen.list, {{one_paragraph({}, outline.title), pen.t.ink, Font::kStrong}},
                     {room.x, room.y / 2}, 48);
-  const Words goal(pen.list, {{shows_goal ? outline.goal : "", {.size = 1, .color = pen.t.ink2}}},
+  const Words goal(pen.list, {{one_paragraph({}, shows_goal ? outline.goal : ""), pen.t.ink2}},
                    {room.x, room.y - title.height() - kGap}, 24);
   const float top = 0.45F * (size.y - title.height() - kGap - goal.height());
-  title.draw(pen.list, {2 * kSlideMargin, top}, scene::PartKind::kHeadline);
-  goal.draw(pen.list, {2 * kSlideMargin, top + title.height() + kGap}, scene::PartKind::kSentence);
+  title.draw(pen, {2 * kSlideMargin, top}, scene::PartKind::kHeadline);
+  goal.draw(pen, {2 * kSlideMargin, top + title.height() + kGap}, scene::PartKind::kSentence);
 }
 
 void draw_class_title(const scene::Pen& pen, const class_picture::Frame& frame,
                       const story::Outline& outline, bool shows_goal, float progress) {
-  using class_picture::Font;
   constexpr float kTitle = 72, kGoal = 36, kGap = 28, kSide = 112;
   class_picture::Marks marks = class_picture::draw(pen, frame, {{}, {}, {.progress = progress}});
   const class_picture::Brush brush(pen.list, class_picture::palette_for(pen.t), marks, {},
@@ -270,14 +273,14 @@ void Slides::draw_view(const scene::Pen& pen, session::Session& session, std::si
                        const story::Scene& scene) {
   scene::DisplayList& list = pen.list;
   const float width = size_.x - 2 * kSlideMargin;
-  const Words title(list, {{scene.title, {.size = 1, .color = theme_.ink, .weight = 700}}},
+  const Words title(list, {{one_paragraph(scene, scene.title), theme_.ink, Font::kStrong}},
                     {width, 72}, scene.options.empty() ? 32 : 26);
-  title.draw(list, {kSlideMargin, 24}, scene::PartKind::kHeadline);
+  title.draw(pen, {kSlideMargin, 24}, scene::PartKind::kHeadline);
   const float top = 28 + title.height(), bottom = size_.y - kSlideFoot;
-  const Words text(list, paragraphs_of(scene, theme_), {width, bottom - top - kLeastPicture}, 21);
+  const Words text(list, texts_of_scene(scene, theme_), {width, bottom - top - kLeastPicture}, 21);
   // With short texts the picture keeps its size from page to page.
   const float text_top = bottom - std::max(text.height(), 90.0F);
-  text.draw(list, {kSlideMargin, text_top}, scene::PartKind::kSentence);
+  text.draw(pen, {kSlideMargin, text_top}, scene::PartKind::kSentence);
   const scene::Box box{kSlideMargin / 2, top, size_.x - kSlideMargin, text_top - top - 8};
   list.push_clip(box);
   painter_.draw(pen, session,
@@ -310,6 +313,9 @@ story::Outline outline_as_shown(const Options& options) {
       rename(option.text);
       rename(option.comment);
     }
+    for (lesson::Text& styled : scene.styled) {
+      for (lesson::Span& span : styled) rename(span.text);
+    }
     for (lesson::Text& paragraph : scene.text) {
       for (lesson::Span& span : paragraph) rename(span.text);
     }
@@ -332,8 +338,13 @@ story::Outline with_logs_shown(story::Outline outline) {
 std::vector<std::string> words_of_page(const story::Outline& outline, std::size_t page) {
   if (page == 0) return {outline.title, outline.goal};
   std::vector<std::string> words = {outline.scenes[page - 1].title};
-  for (const Paragraph& one : paragraphs_of(outline.scenes[page - 1], scene::light_theme()))
-    words.push_back(one.marker.empty() ? one.text : one.marker + ". " + one.text);
+  for (const SlideText& one : texts_of_scene(outline.scenes[page - 1], scene::light_theme())) {
+    for (const class_picture::Paragraph& paragraph : one.paragraphs) {
+      std::string text = one.marker.empty() ? "" : one.marker + ". ";
+      for (const class_picture::Run& run : paragraph) text += run.text;
+      for (const std::string_view line : lesson::lines_of(text)) words.emplace_back(line);
+    }
+  }
   const std::optional<lesson::Block>& figure = outline.scenes[page - 1].figure;
   if (figure && !figure->text.empty()) words.push_back(lesson::plain(figure->text));
   return words;

@@ -9,6 +9,7 @@
 #include "app/export/markup.h"
 #include "app/export/picture.h"
 #include "app/export/slide_source.h"
+#include "app/export/svg.h"
 #include "app/export/walk.h"
 #include "app/simulation/session/position_text.h"
 
@@ -91,6 +92,8 @@ Result<std::string> bytes_of_still(const StillFile& file, const scene::DisplayLi
       cairo_svg_surface_set_document_unit(canvas.surface, CAIRO_SVG_UNIT_PX);
       draw_on(canvas, 1);
       RAFT_TRY(finish(canvas));
+      const scene::Point corner{static_cast<float>(file.left), static_cast<float>(file.top)};
+      bytes.insert(bytes.rfind("</svg>"), svg_links(list, corner, static_cast<float>(file.scale)));
       return with_words(std::move(bytes), file.title, file.description);
     }
   }

@@ -86,10 +86,11 @@ std::string box_attributes(const scene::Box& box) {
          number_attribute("width", box.w) + number_attribute("height", box.h);
 }
 
-std::string svg_links(const scene::DisplayList& list, float scale) {
+std::string svg_links(const scene::DisplayList& list, scene::Point corner, float scale) {
   std::string out;
   for (const auto& [box, address] : list.web_links()) {
-    const scene::Box area{box.x * scale, box.y * scale, box.w * scale, box.h * scale};
+    const scene::Box area{corner.x + box.x * scale, corner.y + box.y * scale, box.w * scale,
+                          box.h * scale};
     out += element("a", attribute("href", encoded_address(address)),
                    "<rect" + box_attributes(area) + attribute("fill-opacity", "0") + "/>");
   }

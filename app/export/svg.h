@@ -14,6 +14,6 @@ std::string svg_of(const scene::DisplayList& list, float width, float height, bo
 std::string number_attribute(std::string_view name, float value);
 std::string box_attributes(const scene::Box& box);
 // Returns an unseen area for each of the list's web links, to be laid over its picture.
-std::string svg_links(const scene::DisplayList& list, float scale);
+std::string svg_links(const scene::DisplayList& list, scene::Point corner, float scale);
 
 }  // namespace exporter

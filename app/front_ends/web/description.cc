@@ -23,6 +23,14 @@
 namespace web {
 namespace {
 
+// The page shows these texts as they are, so no backslash is doubled.
+json::Object spoken_json(const std::string& now, const std::vector<std::string>& events,
+                         const std::vector<std::string>& nodes) {
+  return {{"now", json::verbatim(now)},
+          {"events", json::list_of(events, json::verbatim)},
+          {"nodes", json::list_of(nodes, json::verbatim)}};
+}
+
 using words::tr;
 
 constexpr std::size_t kEvents = 12;
@@ -104,9 +112,7 @@ std::string describe_set_up(ui::App& app) {
       exercises::logs_in_words(practice != nullptr ? practice->problem()
                                                    : exercises::Problem{.drawing = draft.drawing()})
           .text()};
-  return json::Object{
-      {"now", lines.front() + " " + app.state().notice}, {"events", lines}, {"nodes", logs}}
-      .text();
+  return spoken_json(lines.front() + " " + app.state().notice, lines, logs).text();
 }
 
 std::string describe_lecture_editor(ui::App& app) {
@@ -117,10 +123,7 @@ std::string describe_lecture_editor(ui::App& app) {
                      " · " + tr("{1} min", one.scene.minutes));
   }
   const std::string now = scenes.empty() ? tr("An empty lecture") : scenes[editor.chosen()];
-  return json::Object{{"now", now + " " + app.state().notice},
-                      {"events", scenes},
-                      {"nodes", std::vector<std::string>{}}}
-      .text();
+  return spoken_json(now + " " + app.state().notice, scenes, {}).text();
 }
 
 std::string card_in_words(const presenting::StoryCard& card) {
@@ -169,7 +172,7 @@ std::string describe_story_start(ui::App& app, const ui::StoryStart& start) {
   if (chosen.deck != nullptr)
     picture = class_picture::description_of(chosen.deck->scene().content(chosen.press),
                                             chosen.deck->scene().needs(chosen.press).form);
-  return json::Object{{"now", now}, {"events", lines}, {"nodes", picture}}.text();
+  return spoken_json(now, lines, picture).text();
 }
 
 std::string describe_story(ui::App& app) {
@@ -178,10 +181,9 @@ std::string describe_story(ui::App& app) {
   std::vector<std::string> steps;
   for (std::size_t step = 0; step < document.steps(); ++step)
     steps.push_back(document.title_of(step) + ": " + document.text_of(step));
-  return json::Object{
-      {"now", app.story().typed.step_title + " " + app.story().new_part() + app.state().notice},
-      {"events", steps},
-      {"nodes", std::vector<std::string>{}}}
+  return spoken_json(
+             app.story().typed.step_title + " " + app.story().new_part() + app.state().notice,
+             steps, {})
       .text();
 }
 
@@ -206,10 +208,8 @@ std::string describe_welcome(ui::App& app) {
     choices.push_back(text);
   }
   if (!app.state().notice.empty()) now += " " + app.state().notice;
-  return json::Object{
-      {"now", now},
-      {"events", choices},
-      {"nodes", class_picture::description_of(page.cluster, class_picture::Form::kRing)}}
+  return spoken_json(now, choices,
+                     class_picture::description_of(page.cluster, class_picture::Form::kRing))
       .text();
 }
 
@@ -244,11 +244,9 @@ std::string description(ui::App& app) {
                      sentence(words.reason));
   }
   for (const sim::NodeView& node : view.nodes) nodes.push_back(of_node(node));
-  return json::Object{{"now", now},
-                      {"events", events},
-                      {"nodes", nodes},
-                      {"logs", logs_words(app)},
-                      {"step", json::verbatim(step_html(app))}}
+  return spoken_json(now, events, nodes)
+      .add("logs", json::list_of(logs_words(app), json::verbatim))
+      .add_verbatim("step", step_html(app))
       .text();
 }
 

@@ -78,7 +78,11 @@ struct Wrapped {
     } else {
       headline = headline_of(ruler, words, width, frame.narrow);
       top = std::max(kTab, 60 - headline.height() / 2);
-      text = text_of(ruler, words, {width, frame.narrow ? 150.0F : 115.0F}, frame.narrow);
+      // A table is the point of its slide, so it takes more room before its letters shrink.
+      const bool has_table =
+          std::any_of(words.text.begin(), words.text.end(), characters::is_table<Run>);
+      const float high = has_table ? 260.0F : 115.0F;
+      text = text_of(ruler, words, {width, frame.narrow ? 150.0F : high}, frame.narrow);
     }
   }
 
