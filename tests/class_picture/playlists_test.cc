@@ -39,7 +39,8 @@ struct Press {
 std::string sentence_of(const class_picture::Words& words, bool only_bold) {
   std::string text;
   for (const class_picture::Paragraph& paragraph : words.text) {
-    for (const auto& [run, strong] : paragraph) text += strong || !only_bold ? run : " ";
+    for (const class_picture::Run& run : paragraph)
+      text += run.strong || !only_bold ? run.text : " ";
   }
   return text;
 }
