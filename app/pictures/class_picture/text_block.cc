@@ -139,9 +139,11 @@ void TextBlock::wrap(const Ruler& ruler, Paragraph paragraph, Flow& flow) {
     for (const characters::Paragraph::Piece& word : line) {
       const Run& run = *text.runs[word.run];
       // A blank of the code's font would be too wide after the code.
-      if (before != nullptr && before->code && !run.code)
-        x = std::min(x, flow.pieces.back().at.x + flow.pieces.back().width +
-                            ruler.width(" ", size_, flow.font));
+      if (before != nullptr && before->code && !run.code &&
+          flow.pieces.back().text.ends_with(' ')) {
+        flow.pieces.back().text.pop_back();
+        x += ruler.width(" ", size_, flow.font) - ruler.width(" ", size_, flow.pieces.back().font);
+      }
       if (before == nullptr || flow.pieces.back().font != font_of_run(run, flow.font) ||
           before->italic != run.italic || before->link != run.link)
         begin_piece(x, run, "", 0);
