@@ -105,7 +105,7 @@ TEST(RecordingAgain, DropsOnlyTheQuestionAboutTheReplacedRun) {
 
 TEST(RecordingAgain, ADraftedTitleFollowsTheRunAndTheTeachersStays) {
   for (const bool own : {false, true}) {
-    Document story = drafted(run_of(kLostWrite));
+    Document story = drafted(run_of(story::kLostWrite));
     ASSERT_TRUE(!own || story.set_title("Mine"));
     const lesson::FrontMatter old = story.source().front();
     session::Session again = run_from(story, story.played()->span_of(0).to);
@@ -120,7 +120,7 @@ TEST(RecordingAgain, ADraftedTitleFollowsTheRunAndTheTeachersStays) {
 TEST(RecordingAgain, AddsANewPartAfterAnEditedStoryButNoOtherRun) {
   Document story = lettered_story();
   const std::string old = story.text();
-  EXPECT_FALSE(story.record_again(story.steps(), run_of(kLostWrite).recording()));
+  EXPECT_FALSE(story.record_again(story.steps(), run_of(story::kLostWrite).recording()));
   session::Session longer = run_from(story, story.played()->parts.back().back());
   ASSERT_TRUE(longer.act(sim::Restart{{4}}));
   longer.tick(sim::ticks(3));
