@@ -52,6 +52,8 @@ bool time_offer(int rounds) {
   work_until("the titles", [&] { return offer.has_titles(); });
   work_until("the chosen card", [&] { return offer.is_chosen_ready(); });
   work_until("three cards", has_three_cards);
+  report("the longest slice so far", longest);
+  offer.choose(presenting::StoryOffer::kEverything);
   work_until("everything, too", [] { return false; });
   report("the longest slice", longest);
   return has_three_cards();

@@ -23,8 +23,11 @@ void list_commands(const story::WholeRun& whole, const std::vector<CommandUse>& 
     if (uses[i] != CommandUse::kLeftOut)
       card.commands.push_back({i, run.command(card.commands.size()).line, command.at, uses[i]});
     const auto faults = experiment::faults_repaired_by(whole.script().steps, i);
+    // The commands that must stay are read in their order.
+    const bool is_optional = uses[i] == CommandUse::kLeftOut || uses[i] == CommandUse::kPutBack;
     const bool joins = faults.size() == 1 && uses[faults.front()] == uses[i] &&
-                       card.strip[boxes[faults.front()]].commands.size() == 1;
+                       card.strip[boxes[faults.front()]].commands.size() == 1 &&
+                       (is_optional || faults.front() + 1 == i);
     boxes.push_back(joins ? boxes[faults.front()] : card.strip.size());
     if (!joins) card.strip.push_back({{}, uses[i]});
     card.strip[boxes.back()].commands.push_back(command);
