@@ -80,7 +80,7 @@ RunOutcomes split_votes(const KnownRun& run) {
   std::map<std::uint64_t, RunOutcome> terms;
   for (const Fact* stand : facts_of(run, Role::kCandidate)) {
     RunOutcome& one = terms[stand->term.value];
-    one.at = stand->event;
+    if (one.nodes.size() < 2) one.at = stand->event;
     one.term = stand->term.value;
     one.nodes.push_back(stand->node);
     one.clear = one.clear && is_with_majority(run, stand->node, stand->event) &&

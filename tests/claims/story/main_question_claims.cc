@@ -120,6 +120,10 @@ void add_entry_questions(StoryBook& book) {
     return asks_about_entry(r, said.node(2), said.number(1));
   });
   either_option(book, "It survives on disk", "It is lost with the memory", still_has_entry);
+  book.claim("What happens if {1} misses entry {2}?", [](const Said& said, Reading& r) {
+    r.memory->it = {{said.number(2), r.run->term_at(r.leader(), said.number(2), r.now())}};
+    return !r.run->holds(asks_about(r, said.node(1)), r.memory->it.front(), r.from.events);
+  });
 }
 
 void add_store_questions(StoryBook& book) {

@@ -36,19 +36,17 @@ class ClumsyTeacher {
   }
 
   SlippedRun play() {
-    // Most tidy runs begin by electing n1. Here, whoever wins takes the part of n1.
-    if (tidy_.find(kOpening) != std::string::npos) {
-      while (session_.view().leader == raft::kNoNode) type("tick 6");
-      run_.turn = session_.view().leader.value - 1;
-    }
+    may_elect_ = tidy_.find(kOpening) != std::string::npos;
+    if (may_elect_) await_leader();
     std::istringstream lines(tidy_.substr(tidy_.find(kFirstWait) + 1));
     bool has_waited = false;
     for (std::string line; std::getline(lines, line);) {
       if (line.starts_with("expect")) continue;
-      next_ = turned(line);
+      next_ = line;
       if (has_waited) make_slips(run_.slips.empty() ? rng_.between(1, 3) : rng_.below(2));
-      type(next_);
+      type(turned(line));
       has_waited = line.starts_with("tick");
+      may_elect_ = may_elect_ && has_waited;
     }
     next_.clear();
     make_slips(rng_.below(3));
@@ -76,6 +74,12 @@ class ClumsyTeacher {
   std::string header(std::uint64_t seed) {
     return tidy_.substr(0, std::min(tidy_.find(kOpening), tidy_.find(kFirstWait))) + "\nseed " +
            std::to_string(seed) + "\n" + one_of({"set apply-latency 0.5\n", ""});
+  }
+
+  // Most tidy runs begin by electing n1. Here, whoever wins takes the part of n1.
+  void await_leader() {
+    while (session_.view().leader == raft::kNoNode) type("tick 6");
+    run_.turn = session_.view().leader.value - 1;
   }
 
   std::string turned(std::string line) const {
@@ -125,13 +129,26 @@ class ClumsyTeacher {
     const std::string node = follower();
     return type("crash " + node) && wait() && type("restart " + node);
   }
+  bool change_leader() {
+    if (!may_elect_ || has_cut() || session_.view().leader == raft::kNoNode) return false;
+    const std::string leader = raft::node_name(session_.view().leader), other = follower();
+    type(one_of({"crash " + leader, "campaign " + other, "transfer " + other}));
+    type("tick 5");
+    type("restart " + leader);
+    await_leader();
+    return type("tick 4");
+  }
+  bool change_setting() {
+    return type(
+        one_of({"set max-inflight 64", "set sync-latency 0.2", "mistake rot-truncates on"}));
+  }
   bool pause_and_resume() {
     const std::string node = any_node();
     return type("pause " + node) && wait() && type("resume " + node);
   }
   bool cut_twice() {
     if (!next_.starts_with("partition") && !next_.starts_with("cut")) return false;
-    return type(next_) && (rng_.chance(1, 2) || (wait() && type("heal")));
+    return type(turned(next_)) && (rng_.chance(1, 2) || (wait() && type("heal")));
   }
   // The next partition replaces the wrong one, so that one needs no repair.
   bool cut_wrongly() {
@@ -144,8 +161,11 @@ class ClumsyTeacher {
     link += follower();
     return !has_cut() && type("cut " + link) && wait() && type("mend " + link);
   }
-  bool read() { return type(one_of({"get x", "get z", "scan a z"})); }
-  bool write() { return type(one_of({"put z ", "put z ", "put x "}) + fresh_number()); }
+  bool read() { return type(one_of({"get x", "get z", "get z read=log", "scan a z"})); }
+  bool write() {
+    const std::string value = fresh_number();
+    return type(one_of({"put z " + value, "put x " + value, "cas z absent " + value, "delete z"}));
+  }
   bool write_to_follower() { return type("put x " + fresh_number() + " via " + follower()); }
   bool change_nothing() {
     if (!has_cut() && rng_.chance(1, 2)) return type(one_of({"heal", "mend n1 n2"}));
@@ -157,6 +177,8 @@ class ClumsyTeacher {
 
   static constexpr auto kSlips = std::to_array<Slip>({
       {"the wrong node first", &ClumsyTeacher::crash_wrong_node},
+      {"another leader first", &ClumsyTeacher::change_leader},
+      {"a needless setting", &ClumsyTeacher::change_setting},
       {"a needless pause", &ClumsyTeacher::pause_and_resume},
       {"a cut drawn twice", &ClumsyTeacher::cut_twice},
       {"a cut drawn wrongly", &ClumsyTeacher::cut_wrongly},
@@ -176,6 +198,7 @@ class ClumsyTeacher {
   SlippedRun run_;
   session::Session session_;
   std::uint64_t numbers_ = 10;  // the tidy runs write smaller ones
+  bool may_elect_ = false;      // the nodes have no parts yet, so any of them may lead
   std::string next_;            // the line that the teacher means to give next
   std::string_view slip_;       // the slip that is being made
 };
