@@ -1,5 +1,7 @@
 // raftarium replay: plays a recording again and compares its digests.
 
+#include <filesystem>
+
 #include "app/checking/fuzz/healing.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"

@@ -97,28 +97,48 @@ class PointAsker {
                : &all[static_cast<std::size_t>(point_.request - 1)];
   }
 
-  // Offers a majority, too few, and all nodes.
-  void add_numbers(Topic topic, const Phrase& question, const std::string& holds) {
+  // Offers a majority, too few, and all nodes. `counted` is the number with which a node has
+  // decided in this run. The condition `enough` tests that so many nodes have done their part.
+  void add_numbers(Topic topic, const Phrase& question, std::size_t counted,
+                   const std::string& enough) {
     const std::size_t need = passage_.after.majority, all = passage_.after.view.nodes.size();
-    if (need < 2 || need == all) return;
+    if (need < 2 || need == all || counted != need) return;
     add(topic, question,
         {{phrase("{1} of the {2} nodes", need, all),
-          phrase("That is a majority, and any two majorities share a node."), holds},
+          phrase("That is a majority, and any two majorities share a node."), enough},
          {phrase("{1} of the {2} nodes", need - 1, all),
-          phrase("Half of the voters, or fewer, are no majority.")},
+          phrase("Half of the voters, or fewer, are no majority."), "not (" + enough + ")"},
          {phrase("All {1} nodes", all), phrase("Then a single crash would stop the cluster.")}});
   }
 
   void how_many_votes() {
+    const std::vector<const Headline*> wins = passage_.all(News::kLeader);
+    if (wins.empty()) return;
+    const sim::Fact& win = wins.back()->fact;
+    std::string enough = "leader " + node_name(win.node);
+    for (const sim::NodeView& node : passage_.after.view.nodes) {
+      if (node.vote == win.node)
+        enough += " and vote " + node_name(node.id) + " = " + node_name(win.node);
+    }
     add_numbers(Topic::kLeader, phrase("How many nodes must vote for the next leader?"),
-                "leader " + node_name(passage_.after.view.leader));
+                win.core.votes.granted, enough);
   }
 
   void how_many_copies() {
-    const raft::Index commit = passage_.after.view.commit;
     if (point_.kind == PointKind::kBusyClients && passage_.all(News::kBusy).empty()) return;
+    const raft::Event* fewest = nullptr;
+    for (const sim::Fact& fact : passage_.played.session.facts()) {
+      if (fact.event > passage_.span.from.events &&
+          fact.core.reason == raft::Reason::kHeldByMajority &&
+          (fewest == nullptr || fact.core.members.size() <= fewest->members.size()))
+        fewest = &fact.core;
+    }
+    if (fewest == nullptr) return;
+    const std::string entry = std::to_string(fewest->index.value);
     add_numbers(Topic::kClient, phrase("How many nodes must store a write before it counts?"),
-                "committed " + std::to_string(commit.value));
+                fewest->members.size(),
+                "committed " + entry + " and disks " + entry +
+                    " >= " + std::to_string(passage_.after.majority));
   }
 
   void what_the_leader_does() {
@@ -310,11 +330,14 @@ class PointAsker {
         false);
   }
 
+  // The condition tests that the joint phase has begun. No run can try the other two options.
   void who_decides() {
+    const sim::NodeView* leader = passage_.after.view.node(passage_.after.view.leader);
+    if (leader == nullptr || leader->config.outgoing.empty() || !leader->mistakes.empty()) return;
     add(Topic::kMembers, phrase("Whose majority counts during the change?"),
         {{phrase("That of both lists"),
           phrase("So the old voters and the new voters can never decide separately."),
-          "committed " + std::to_string(passage_.after.view.commit.value)},
+          "voters = {" + words::names(leader->config.voters) + "}"},
          {phrase("That of the old voters"),
           phrase("A node that has switched already would count other voters.")},
          {phrase("That of the new voters"),
