@@ -95,6 +95,12 @@ TEST_F(Pptx, AFullLineShrinksOnlyIfItMixesChineseAndOtherLetters) {
   EXPECT_THAT(size_of("节点n1当选"), testing::FloatNear(18, 0.5F));
 }
 
+TEST_F(Pptx, AChineseLabelLosesItsBlankButAValueDoesNot) {
+  list.text(10, 50, "任期 1", {20, kRed});
+  list.text(10, 90, "x=值 1", {20, kRed, scene::Face::kMono});
+  EXPECT_THAT(xml(), AllOf(HasSubstr(">任期1<"), HasSubstr(">x=值 1<")));
+}
+
 TEST_F(Pptx, AnyBytesStayText) {
   const std::string text = "<&\x01\r\xFF\xEF\xBF\xBF_x000D_x000A_";
   const std::string start = "&lt;&amp;\\x01\\x0D\\xFF\xEF\xBF\xBD";

@@ -59,7 +59,7 @@ bool take_shape(Figure& figure, const scene::DisplayList& list, const scene::Sha
     figure.kind = FigureKind::kLabel;
     figure.box = {box.x, box.y - kBaselineDepth * box.h, box.w, kSingleSpacing * box.h};
     figure.label = {figure.box,
-                    {{std::string(list.text_of(shape)), shape.style}},
+                    {{tight_label(list.text_of(shape), shape.style.face), shape.style}},
                     list.parts()->anchors.at(shape.first)};
     return shape.count > 0 && shape.style.color.visible();
   }

@@ -53,8 +53,22 @@ bool ScriptChanges::at(std::string_view character) {
   return changes;
 }
 
+std::string tight_label(std::string_view text, scene::Face face) {
+  if (face == scene::Face::kMono || scene::is_plain(text)) return std::string(text);
+  std::string tight;
+  ScriptChanges changes;
+  for (std::string_view one; !text.empty(); text.remove_prefix(one.size())) {
+    one = characters::bytes_at(text, 0);
+    if (changes.at(one) && tight.ends_with(' ')) tight.pop_back();
+    tight += one;
+  }
+  return tight;
+}
+
 float DeckMeasure::width(std::string_view text, float size, scene::Face face, int weight) const {
   const bool chinese = words::language() == words::Language::kChinese || has_chinese(text);
+  const std::string tight = tight_label(text, face);
+  text = tight;
   std::int64_t sum = 0;
   ScriptChanges changes;
   for (std::string_view one; !text.empty(); text.remove_prefix(one.size())) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "app/pictures/scene/display_list.h"
@@ -29,7 +30,12 @@ class ScriptChanges {
   std::optional<bool> in_chinese_;
 };
 
-// A character whose width depends on the computer gets a generous one.
+// Returns a label without the blanks at such gaps, so that it is no wider than in the PDF. Code
+// keeps its blanks.
+std::string tight_label(std::string_view text, scene::Face face);
+
+// Measures a text as tight_label() returns it. A character whose width depends on the computer gets
+// a generous one.
 class DeckMeasure final : public scene::TextMeasure {
  public:
   float width(std::string_view text, float size, scene::Face face, int weight) const override;

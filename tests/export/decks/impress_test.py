@@ -14,7 +14,9 @@ from text_fit import overflowing
 FOLDER = ROOT / "build/decks"
 WIDTH, HEIGHT = 384, 216
 # Arial is narrower than the PDF's font, so labels differ, and cells have other widths.
-MOST_IN_A_SLIDE, MOST_ON_AVERAGE = 0.12, 0.02
+MOST_IN_A_SLIDE, MOST_ON_AVERAGE = 0.10, 0.02
+# By title. In Arial, these slides get narrower columns, which moves every cell.
+OTHER_COLUMNS = {"Will the write succeed?": 0.14}
 CASES = {
     **{path.stem: [path] for path in sorted((ROOT / "lessons").glob("*.playlist"))},
     "chinese": ["lecture", "--lang", "zh"],
@@ -76,10 +78,12 @@ def problems_of(name, source, *options):
     shares = [difference(*pair, slide) for pair, slide in zip(pairs, deck.slides, strict=True)]
     mean = statistics.mean(shares)
     print(f"{name}: {len(shares)} slides, {mean:.1%} of the pixels differ, at most {max(shares):.1%} on slide {shares.index(max(shares)) + 1}")
-    if mean > MOST_ON_AVERAGE or max(shares) > MOST_IN_A_SLIDE:
+    if mean > MOST_ON_AVERAGE:
         yield f"{name}: the pictures differ too much; see {folder}"
     yield from (f"{name}: {text!r} does not fit" for text in overflowing(deck))
     for number, (slide, page) in enumerate(zip(deck.slides, pages, strict=True), 1):
+        if shares[number - 1] > OTHER_COLUMNS.get(slide.shapes.title.text, MOST_IN_A_SLIDE):
+            yield f"{name}, slide {number}: {shares[number - 1]:.1%} of the pixels differ; see {folder}"
         yield from (f"{name}, slide {number}: {text!r} is not drawn inside its shape" for text in misplaced(slide, page))
 
 
