@@ -371,6 +371,18 @@ TEST_F(Keeping, AClickNeverOvertakesKeysAndKeepsItsPlace) {
   EXPECT_EQ(draft().drawing()[0].log.size(), 2U);
 }
 
+TEST_F(Keeping, ABrowsersTabKeepsTheDraftThatWasChosen) {
+  work_in_run();
+  keys('4', true);
+  w.h().draft_everything();
+  const std::string drafted = document().text(), kept = web::tab_state(w.app());
+  w.restart();
+  keys(key::kEscape);
+  web::restore_tab(w.app(), kept);
+  ASSERT_EQ(w.app().story().start(), nullptr);
+  EXPECT_EQ(document().text(), drafted);
+}
+
 TEST_F(Keeping, ABrowsersTabGetsItsModeDrawingAndStoryBack) {
   draw();
   const drawn::Drawing drawing = draft().drawing();

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "app/front_ends/web/description.h"
-#include "app/front_ends/web/tab_state.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
@@ -35,6 +34,12 @@ class StoryStartScreen : public ::testing::Test {
     h.key(code, control);
     h.settle();
   }
+  // Enter need not wait for the cards.
+  void draft_point() {
+    h.key('4', true);
+    key(key::kEnter);
+  }
+  void add_two_new_parts(bool whole);
   void retitle() {
     press({"story.title"});
     h.replace("Mine");
@@ -79,8 +84,6 @@ TEST_F(StoryStartScreen, EnterDraftsThePointAndTheRunStaysAsItIs) {
   EXPECT_EQ(story().start(), nullptr);
   EXPECT_EQ(text(), drafted);
   EXPECT_FALSE(h.has("story.add_part"));
-  EXPECT_NE(web::tab_state(h.app()).find(drafted), std::string::npos)
-      << "a reload keeps the choice";
   press({"story.step:2", "story.again"});
   EXPECT_EQ(h.state().dialog.open, Dialog::kUnsaved);
   EXPECT_TRUE(h.session().recording() == run);
@@ -120,7 +123,7 @@ TEST_F(StoryStartScreen, OneClickShowsAllPoints) {
 }
 
 TEST_F(StoryStartScreen, DraftAgainReturnsHereAndLosesNoWord) {
-  press({"mode:Story", "points.draft"});
+  draft_point();
   retitle();
   const std::string mine = text();
   press({"story.draft", "points.back", "story.draft"});
@@ -184,38 +187,42 @@ TEST_F(StoryStartScreen, EachOfManyCommandsCanBeReached) {
   EXPECT_EQ(seen.size(), boxes);
 }
 
+void StoryStartScreen::add_two_new_parts(bool whole) {
+  retitle();
+  const std::string mine = text();
+  go_on_in_watch({"crash n4", "tick 30"});
+  EXPECT_TRUE(h.draws("Your run has gone on to tick " + sim::screen_text(h.session().tip().at) +
+                      ", with one new command."));
+  press({"story.add_part"});
+  EXPECT_FALSE(h.has("story.add_part"));
+  key('Z', true);
+  EXPECT_EQ(text(), mine);
+  press({"story.add_part"});
+  EXPECT_EQ(h.state().notice, "");
+  go_on_in_watch({"restart n4", "say \"A zebra returns\"", "tick 6"});
+  press({"story.add_part"});
+  EXPECT_TRUE(plays("crash n4") && plays("restart n4")) << text();
+  EXPECT_NE(text().find("A zebra returns"), std::string::npos);
+  EXPECT_EQ(plays("pause n2"), whole);
+  EXPECT_EQ(story().document()->title(), "Mine");
+  EXPECT_FALSE(story().document()->has_errors());
+  story().choose(story().document()->steps() - 1);
+  EXPECT_EQ(story().view().session().view().leader, h.view().leader);
+}
+
 TEST_F(StoryStartScreen, StoryOffersToAddWhatWasPlayedSinceTheDraft) {
-  for (const bool whole : {true, false}) {
-    SCOPED_TRACE(whole);
-    story().file().give_up();
-    h.app().files().begin(run_with_slips());
-    press({"mode:Story"});
-    if (whole) press({"points.everything"});
-    press({"points.draft"});
-    retitle();
-    const std::string mine = text();
-    go_on_in_watch({"crash n4", "tick 30"});
-    EXPECT_TRUE(h.draws("Your run has gone on to tick 120.0, with one new command."));
-    press({"story.add_part"});
-    EXPECT_FALSE(h.has("story.add_part"));
-    key('Z', true);
-    EXPECT_EQ(text(), mine);
-    press({"story.add_part"});
-    EXPECT_EQ(h.state().notice, "");
-    go_on_in_watch({"restart n4", "say \"A zebra returns\"", "tick 6"});
-    press({"story.add_part"});
-    EXPECT_TRUE(plays("crash n4") && plays("restart n4")) << text();
-    EXPECT_NE(text().find("A zebra returns"), std::string::npos);
-    EXPECT_EQ(plays("pause n2"), whole);
-    EXPECT_EQ(story().document()->title(), "Mine");
-    EXPECT_FALSE(story().document()->has_errors());
-    story().choose(story().document()->steps() - 1);
-    EXPECT_EQ(story().view().session().view().leader, h.view().leader);
-  }
+  story().enter();
+  h.draft_everything();
+  add_two_new_parts(true);
+}
+
+TEST_F(StoryStartScreen, ANewPartOfAShortenedRunHasTheLeaderThatTheUserSaw) {
+  draft_point();
+  add_two_new_parts(false);
 }
 
 TEST_F(StoryStartScreen, AnotherBranchIsNoNewPart) {
-  press({"mode:Story", "points.draft"});
+  draft_point();
   retitle();
   ASSERT_TRUE(h.session().seek(session::AtTick{{20'000}}));
   go_on_in_watch({"crash n2", "tick 120"});
@@ -224,7 +231,8 @@ TEST_F(StoryStartScreen, AnotherBranchIsNoNewPart) {
 }
 
 TEST_F(StoryStartScreen, CancellingAnOwnQuestionCanBeUndone) {
-  press({"mode:Story", "points.draft", "story.own_question", "story.question"});
+  draft_point();
+  press({"story.own_question", "story.question"});
   h.replace("Zebra?");
   press({"story.drop_form", "story.step:2"});
   EXPECT_TRUE(story().forms().empty());

@@ -164,7 +164,10 @@ void draw_start_page(PanelContext& c, const scene::Box& box, bool with_strip) {
   Pane s(c.gui, "###points", box, c.gui.theme->canvas, true);
   Column page(s, start_margin(c.layout), around);
   add_start_head(c, page);
-  drawing::add_point_cards(c, page, box.h - page.picture(0).y - length(around));
+  // The top of the strip stays in sight, so that the user knows to scroll.
+  constexpr float kTopOfStrip = 90;
+  const float below = with_strip ? kTopOfStrip : length(around);
+  drawing::add_point_cards(c, page, box.h - page.picture(0).y - below);
   if (with_strip) {
     page.gap(Gap::kLarge);
     add_start_strip(c, page);
