@@ -3,6 +3,7 @@
 
 #include "app/front_ends/window/panels/story/story.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/story/played/trimmed_steps.h"
 
 namespace ui {
 namespace {
@@ -14,7 +15,8 @@ void add_problems(const story::Document& document, std::optional<std::size_t> st
   }
 }
 
-std::string place_of(const story::Document& document, std::size_t step) {
+std::string place_of(const story::Document& document, std::size_t step, bool trimmed) {
+  if (trimmed) return tr("step {1} · trimmed, without a slide", step + 1);
   const story::Played* played = document.played();
   return played == nullptr ? tr("step {1}", step + 1)
                            : tr("step {1} · to tick {2}", step + 1,
@@ -25,7 +27,7 @@ Piece picture_of(PanelContext& c, std::size_t step) {
   return c.story->document()->played() == nullptr ? piece::none() : drawing::step_picture(c, step);
 }
 
-void add_chosen_step(PanelContext& c, Column& page) {
+void add_chosen_step(PanelContext& c, Column& page, bool trimmed) {
   Storytelling& story = *c.story;
   const story::Document& document = *story.document();
   const std::size_t step = story.step();
@@ -34,7 +36,7 @@ void add_chosen_step(PanelContext& c, Column& page) {
        piece::grown(piece::stacked(
            piece::input("story.step_title", story.typed.step_title,
                         {.hint = story.typed.source().steps()[step].heading.text, .mono = false}),
-           piece::text(place_of(document, step), page.type().faint)))});
+           piece::text(place_of(document, step, trimmed), page.type().faint)))});
   add_step_words(c, page);
   add_problems(document, step, page);
   const bool last = step + 1 == document.steps();
@@ -55,7 +57,7 @@ void add_chosen_step(PanelContext& c, Column& page) {
             Gap::kSmall);
 }
 
-void add_other_step(PanelContext& c, Column& page, std::size_t step) {
+void add_other_step(PanelContext& c, Column& page, std::size_t step, bool trimmed) {
   const story::Document& document = *c.story->document();
   const bool wrong = std::any_of(
       document.problems().begin(), document.problems().end(),
@@ -64,7 +66,7 @@ void add_other_step(PanelContext& c, Column& page, std::size_t step) {
     row.beside(picture_of(c, step), [&](Column& words) {
       const scene::Color ink = wrong ? words.theme().danger : words.theme().ink;
       words.text(document.title_of(step), colored(words.type().body, ink));
-      words.line({piece::text(place_of(document, step), words.type().faint)});
+      words.line({piece::text(place_of(document, step, trimmed), words.type().faint)});
     });
   });
   if (touch.clicked) c.out.emplace_back(InStory{in_story::ChooseStep{step}});
@@ -130,15 +132,18 @@ void add_steps(PanelContext& c, Column& page) {
                         story.typed.fields.back().kind == story::FieldKind::kWayIn;
   if (story.editing.more || lost_way || document.source().front().card.step > document.steps())
     add_story_frame(c, page);
+  std::vector<bool> trimmed;
+  if (document.played() != nullptr) trimmed = story::trimmed_steps(*document.played());
+  trimmed.resize(document.steps());
   for (std::size_t step = 0; step < document.steps(); ++step) {
     page.gap(step == story.step() ? Gap::kMedium : Gap::kTight);
     if (step == story.step()) {
       const scene::Box box = page.padded(0, Gap::kNone, [&](Column& all) {
-        all.accented([&](Column& chosen) { add_chosen_step(c, chosen); });
+        all.accented([&](Column& chosen) { add_chosen_step(c, chosen, trimmed[step]); });
       });
       if (story.turned() && step > 0) page.surface().scroll_into_sight(box);
     } else {
-      add_other_step(c, page, step);
+      add_other_step(c, page, step, trimmed[step]);
     }
     add_questions_of(c, page, step);
   }
