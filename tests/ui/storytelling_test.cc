@@ -79,7 +79,7 @@ TEST_F(StoryMode, ClicksMakeALessonOfALostWriteAndShareIt) {
   ASSERT_EQ(document().steps(), 9U) << document().text();
   press({"story.step:3", "story.add_question", "story.step:4", "story.step_title"});
   h.replace("两个 | leaders");
-  press({"story.add_question", "story.step:6", "story.task:1"});
+  press({"story.step:5", "story.add_question", "story.step:6", "story.task:1"});
   EXPECT_EQ(document().title_of(3), "两个 | leaders");
   EXPECT_TRUE(h.draws("Every answer agrees with the run."));
   press({"button.file.export"});
@@ -96,7 +96,7 @@ TEST_F(StoryMode, ClicksMakeALessonOfALostWriteAndShareIt) {
   EXPECT_EQ(lesson::parts_of<lesson::Predict>(saved.parsed.lesson->steps).size(), 2U);
   EXPECT_EQ(lesson::parts_of<lesson::Goal>(saved.parsed.lesson->steps).size(), 1U);
   EXPECT_EQ(h.session().cluster().digest(), digest);
-  EXPECT_EQ(clicks, 21U);
+  EXPECT_EQ(clicks, 22U);
   if (!is_thorough()) return;  // encoding the film takes longer than a hundred other tests
   if (!films) GTEST_SKIP() << "no ffmpeg, so the film is not checked";
   share("Film");
@@ -104,7 +104,7 @@ TEST_F(StoryMode, ClicksMakeALessonOfALostWriteAndShareIt) {
             std::string::npos);
   EXPECT_NE(bytes_of("raft-a-leader-that-is-cut-off.mp4").find("两个 | leaders"), std::string::npos)
       << "a chapter";
-  EXPECT_EQ(clicks, 24U);
+  EXPECT_EQ(clicks, 25U);
 }
 
 TEST_F(StoryMode, TheMouseSplitsMovesAndTrimsAndUndoTakesItBack) {
