@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "app/explaining/step/message_fields.h"
 #include "app/teaching/story/telling/close_up_words.h"
 
 namespace story {
@@ -181,10 +182,12 @@ Status add_close_up(Played& played, const DecidingMoment& moment, bool at_vote,
   if (is_before(steps[first].end, moment.at) || steps[first].shown_from == steps[first].end)
     return ok();
   // A message may be held for some steps.
-  for (std::size_t host = first; host < steps.size() && (host == first || !of_node); ++host) {
+  for (std::size_t host = first; host < steps.size(); ++host) {
     while (host + 1 < steps.size() && steps[host + 1].close_up) ++host;
+    RAFT_TRY(played.session.seek(session::AtPosition{steps[host].end}));
+    if (step::message_in(played.session.view(), look.message) != nullptr) continue;
     RAFT_TRY_ASSIGN(const Told told, tell_close_up(played, steps[host].end, look));
-    if (told.title.empty()) continue;
+    if (told.title.empty()) break;
     const auto repeats = [&](const DraftStep& one) {
       return one.close_up && one.title == told.title;
     };
