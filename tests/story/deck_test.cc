@@ -68,6 +68,22 @@ TEST(PointDeck, ALookBackShowsTheLogThatTheMessageHasFound) {
   EXPECT_EQ(opened.receiver.node.log.value_or(class_picture::Log{}).commands.at(3), "x=2");
 }
 
+TEST(PointDeck, TellsTheChosenViolationAndNotTheOneBeforeIt) {
+  const Document story = deck_of(
+      "nodes 3\ncampaign n1\ntick 8\ncrash n1\ncrash n2 lose=disk\ncrash n3 lose=disk\ntick "
+      "5\nrestart n2\nrestart n3\ntick 40");
+  EXPECT_LT(step_titled(story, "“Election safety” is violated"), story.steps()) << story.text();
+  EXPECT_NE(story.text().find("[x] A term gets two leaders"), std::string::npos);
+  EXPECT_EQ(story.text().find("A leader lacks"), std::string::npos);
+}
+
+TEST(PointDeck, RareFormsOfAPointHaveAQuestionToo) {
+  for (const char* run : {"nodes 4\npartition {n1 n2}\ncampaign n1\ntick 8",
+                          "nodes 3\ncampaign n1\ntick 8\npause n1\ntick 2\nput x 1 via n1\ntick "
+                          "35\nresume n1\ntick 12"})
+    EXPECT_NE(deck_of(run).text().find("```predict"), std::string::npos) << run;
+}
+
 TEST(PointDeck, MinutesOfTalkAddNoStepAndTheRunEndsWithThePoint) {
   const std::string run = "campaign n1\ntick 8\npartition {n1} {n2} {n3 n4 n5}\ntick 40\n";
   const Document brief = deck_of(run), slow = deck_of(run + "tick 200\n");
@@ -174,10 +190,11 @@ TEST(WholeDeck, AHaltHasItsOwnReason) {
 
 TEST(WholeDeck, AReasonStandsBesideWhatItExplains) {
   const std::string text = drafted(run_of(deck_scenario("scenarios/glued"))).text();
-  for (const char* pair : {"The leader n1 crashes. Its heartbeats stop.",
-                           "Pre-vote is switched on. Before a node starts an election",
-                           "Check-quorum is switched on. A leader now checks"})
+  for (const char* pair :
+       {"## n1 and n2 crash", "Pre-vote is switched on. Before a node starts an election",
+        "Check-quorum is switched on. A leader now checks"})
     EXPECT_NE(text.find(pair), std::string::npos) << pair;
+  EXPECT_EQ(text.find("Its heartbeats"), std::string::npos);
 }
 
 }  // namespace

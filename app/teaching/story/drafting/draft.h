@@ -24,8 +24,8 @@ struct DraftOptions {
   // If it returns false, a point's draft fails with kUnavailable. A draft of everything only stops
   // its searches, and its last step says so.
   session::Progress progress{};
-  // The point to show, as any replay has it. Null: everything, in order. A point's draft always has
-  // its main question, which counts among `questions`.
+  // The point to show, as any replay has it. Null: everything, in order. A point's main question
+  // counts among `questions`, and is asked even if that is 0.
   const Point* point = nullptr;
   std::string name{};  // of the run. It is the title if the run has no title and no point
   // The events of commands that the point needs only by chance. Their time is skipped.

@@ -175,7 +175,18 @@ class PointAsker {
     const auto last = std::find_if(ballots.rbegin(), ballots.rend(), [](const sim::Fact& fact) {
       return fact.core.reason == raft::Reason::kElectionTimeout;
     });
-    if (last != ballots.rend()) ask_about_a_timeout(asker_, *last);
+    if (last != ballots.rend()) return ask_about_a_timeout(asker_, *last);
+    if (ballots.empty()) return;
+    const raft::NodeId candidate = ballots.front().node;
+    if (ballots.front().core.reason != raft::Reason::kAskedToCampaign ||
+        !analysis::is_cut_off(passage_.after.view, *passage_.after.view.node(candidate)))
+      return;
+    const std::string leads = "leader " + node_name(candidate);
+    add(Topic::kLeader, phrase("{1} asks for votes. Does it win?", candidate),
+        {{phrase("It loses"), phrase("A candidate needs the votes of a majority."), "not " + leads},
+         {phrase("It wins"),
+          phrase("A majority counts all voters, also those that a node cannot reach."), leads}},
+        false);
   }
 
   void whether_it_commits() {
@@ -243,9 +254,22 @@ class PointAsker {
           phrase("A client talks only to the leader, which has the entry.")}});
   }
 
+  void whether_the_write_counts() {
+    if (point_.kind != PointKind::kLostWrite || request() == nullptr ||
+        !passage_.span.has(point_.seen))
+      return;
+    const std::string committed = "committed " + index_ + ":" + std::to_string(point_.term.value);
+    add(Topic::kEntry, phrase("Will “{1}” be committed?", request_name(*request())),
+        {{phrase("No, it is lost"), phrase("A leader commits only entries of its own log."),
+          "not " + committed},
+         {phrase("Yes, a leader has taken it"),
+          phrase("An entry in the leader's log is not enough: a majority must store it."),
+          committed}});
+  }
+
   void which_entry_wins() {
     const std::vector<const Headline*> cuts = passage_.all(News::kOverwrite);
-    if (cuts.empty()) return;
+    if (cuts.empty() || passage_.before.open.empty()) return whether_the_write_counts();
     const sim::Fact& cut = cuts.front()->fact;
     for (const OpenEntry& open : passage_.before.open) {
       if (open.entry->index != cut.core.index || open.entry->term != cut.core.term) continue;

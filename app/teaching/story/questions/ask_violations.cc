@@ -107,7 +107,12 @@ void ask_which_property(Asker& asker, const Headline& violation, int worth) {
     // A second vote soon leads to a second leader.
     const bool follows =
         violation.property == Property::kVoteOnce && other == Property::kElectionSafety;
-    if (choices.size() < kProperties && !breaks(so_far, other) && !follows)
+    // After a lost disk, a leader of an old term may lack an entry without violating the property.
+    const bool looks_true = other == Property::kLeaderCompleteness &&
+                            std::any_of(so_far.begin(), so_far.end(), [](const Headline& one) {
+                              return std::holds_alternative<sim::DiskLost>(one.fact.detail);
+                            });
+    if (choices.size() < kProperties && !looks_true && !breaks(so_far, other) && !follows)
       choices.push_back(
           {breach_words(other), phrase("This promise still holds: {1}", promise(other))});
   }
@@ -121,11 +126,12 @@ void ask_which_property(Asker& asker, const Headline& violation, int worth) {
 }  // namespace
 
 void ask_about_a_violation(Asker& asker) {
-  const std::span<const Headline> all = asker.passage().headlines();
-  const auto violation = std::find_if(
-      all.begin(), all.end(), [](const Headline& one) { return one.news == News::kViolation; });
-  if (violation == all.end()) return;
-  const bool first = &*violation == asker.passage().played.chronicle.first_violation();
+  const std::vector<const Headline*> all = asker.passage().all(News::kViolation);
+  if (all.empty()) return;
+  const Headline* chosen = chosen_violation(asker.passage());
+  const Headline* violation = chosen != nullptr ? chosen : all.front();
+  const bool first =
+      violation == chosen || violation == asker.passage().played.chronicle.first_violation();
   // That a node votes twice is no question if the mistake says so. What follows from it is one.
   const std::vector<raft::NodeId> twins = twin_leaders(asker.passage(), *violation);
   const auto leads_already = [&](const sim::NodeView* old) {

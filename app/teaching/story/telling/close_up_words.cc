@@ -159,6 +159,10 @@ StepWords append_close_up(const MessageArrival& arrival) {
 StepWords role_close_up(const MessageArrival& arrival) {
   const raft::Event* change = arrival.did(EventKind::kRoleChanged);
   const raft::NodeId node = arrival.to(), sender = arrival.from();
+  const raft::Event* vote = arrival.did(EventKind::kVoteCounted);
+  if (change == nullptr && vote != nullptr && vote->granted && !arrival.led)
+    return {phrase("Why the vote of {1} is not enough for {2}", sender, node),
+            phrase("A majority counts all voters, also those that a node cannot reach.")};
   if (change == nullptr) return {};
   if (change->reason == raft::Reason::kAskedToCampaign)
     return {phrase("Why {1} does not wait for its timer", node),

@@ -126,6 +126,11 @@ StepWords overwrite_step(const Passage& passage, const Headline& overwrite) {
   const bool committed = passage.lives().of(old).is_committed(fact.event - 1);
   point.title = committed ? phrase("{1} overwrites a committed entry", fact.node)
                           : phrase("{1} replaces entries", fact.node);
+  // A leader that resumes may append a write, and lose it in the same step.
+  if (const Life& life = passage.lives().of(old); !committed && !life.label.empty() &&
+                                                  life.first_append > passage.span.from.events &&
+                                                  passage.after.find(old) == nullptr)
+    point.title = removal_title(passage, {life.entry, {fact.node}});
   point.text = then(phrase("The leader has another entry at index {1}.", old.index), rule);
   return point;
 }

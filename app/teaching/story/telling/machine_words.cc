@@ -62,11 +62,11 @@ std::vector<raft::NodeId> tell_alike(const Passage& passage, const Headline& hea
                                      sim::NodeState state, StepWords& point) {
   std::set<raft::NodeId> nodes;
   for (const Headline* one : passage.all(headline.news)) {
-    if (one->fact.kind != headline.fact.kind || loses_disk(*one) ||
+    if (one->fact.kind != headline.fact.kind ||
         passage.after.view.node(one->fact.node)->state != state)
       continue;
     nodes.insert(one->fact.node);
-    point.tells.push_back(one);
+    if (!loses_disk(*one)) point.tells.push_back(one);
   }
   return {nodes.begin(), nodes.end()};
 }
@@ -153,7 +153,8 @@ StepWords stop_step(const Passage& passage, const Headline& stop) {
     point.title =
         stop.was_leader ? phrase("The leader {1} crashes", id) : phrase("{1} crashes", id);
     if (nodes.size() > 1) point.title = phrase("{1} crash", all_of(nodes));
-    if (nodes.size() > 1 && nodes.size() == passage.after.view.nodes.size()) {
+    if (nodes.size() > 1 && point.tells.size() == nodes.size() &&
+        nodes.size() == passage.after.view.nodes.size()) {
       point.title = phrase("All nodes lose power");
       point.text = phrase("Each node loses its memory, and keeps only its disk.");
       point.hint = {};

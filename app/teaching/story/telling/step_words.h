@@ -61,6 +61,8 @@ words::Phrase outcome_words(const sim::RequestView& request);
 // Returns the node that has answered, if it has used only its own store. Otherwise no node.
 raft::NodeId local_reader(const Passage& passage, const sim::RequestView& read);
 
+// Returns the violation that the teacher has chosen as the point, if the passage has it, or null.
+const Headline* chosen_violation(const Passage& passage);
 StepWords violation_step(const Passage& passage, const Headline& violation);
 // Returns the leaders of a term that has two, if the violation is the second vote that has made
 // them. Otherwise it returns none.

@@ -135,6 +135,7 @@ Result<StepWords> weightiest_point(const Passage& passage) {
     if (a->news != b->news) return a->news > b->news;
     return a->news == News::kViolation ? a < b : a > b;
   });
+  if (const Headline* chosen = chosen_violation(passage)) all.insert(all.begin(), chosen);
   for (const Headline* one : all) {
     StepWords point = one->is<sim::Campaign>() && one->at.at < passage.span.to.at
                           ? last_try_step(passage)

@@ -4,6 +4,7 @@
 
 #include "app/teaching/story/played/blame.h"
 #include "app/teaching/story/telling/command_words.h"
+#include "app/teaching/story/telling/plot.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
 
@@ -36,6 +37,18 @@ std::vector<raft::NodeId> twin_leaders(const Passage& passage, const Headline& v
   if (!twins) return {};
   return {std::min(leaders.front()->id, leaders.back()->id),
           std::max(leaders.front()->id, leaders.back()->id)};
+}
+
+const Headline* chosen_violation(const Passage& passage) {
+  const Plot* plot = passage.played.plot.get();
+  if (plot == nullptr || !plot->chosen || !passage.span.has(plot->points.front().seen))
+    return nullptr;
+  for (const Headline* one : passage.all(News::kViolation)) {
+    // The step about a second vote tells the two leaders, too.
+    if (one->property == plot->points.front().property || !twin_leaders(passage, *one).empty())
+      return one;
+  }
+  return nullptr;
 }
 
 bool is_stale_read(const Passage& passage, const Headline& violation) {
