@@ -117,8 +117,9 @@ TEST_F(StoryStartScreen, OneClickShowsAllPoints) {
   EXPECT_FALSE(h.has(card_widget(3)));
   ASSERT_TRUE(h.click("points.more"));
   h.frame(2);
-  ASSERT_TRUE(h.click(card_widget(offer().points() - 1)));
-  EXPECT_EQ(offer().chosen(), offer().points() - 1);
+  EXPECT_EQ(offer().shown(), offer().points());
+  ASSERT_TRUE(h.click(card_widget(3)));
+  EXPECT_EQ(offer().chosen(), 3U);
   EXPECT_EQ(h.words_over_words("###points"), std::vector<std::string>{});
 }
 

@@ -91,7 +91,7 @@ void Storytelling::work() {
     }
   }
   const bool had_no_choice = start_->has_no_choice();
-  if (start_->busy()) start_->work(frame_share());
+  if (start_->busy()) start_->work_a_while();
   if (start_->wants_draft || had_no_choice != start_->has_no_choice()) draft_chosen();
 }
 

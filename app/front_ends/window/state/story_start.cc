@@ -28,6 +28,16 @@ bool StoryStart::is_about(const session::Session& run, std::uint64_t number) con
          run.tip() == tip_ && words::language() == language_;
 }
 
+// Nothing moves on this screen, so the search gets most of the time, even if drawing is slow.
+void StoryStart::work_a_while() {
+  using Clock = std::chrono::steady_clock;
+  constexpr Clock::duration kLeast = std::chrono::milliseconds(25), kMost = 4 * kLeast;
+  const Clock::time_point now = Clock::now();
+  const Clock::time_point end = now + std::clamp(3 * (now - paused_), kLeast, kMost);
+  work([end] { return Clock::now() < end; });
+  paused_ = Clock::now();
+}
+
 void StoryStart::work(const std::function<bool()>& more) {
   if (!offer_->has_titles() || !for_tape_) {
     const bool had_titles = offer_->has_titles();

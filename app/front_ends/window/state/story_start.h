@@ -1,6 +1,7 @@
 // The state of Story's start screen: what a run offers, its tape, and what is in sight.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -23,6 +24,8 @@ class StoryStart {
 
   // False once the run or the language has changed.
   bool is_about(const session::Session& run, std::uint64_t number) const;
+  // Works for a share of a frame.
+  void work_a_while();
   void work(const std::function<bool()>& more);
   bool busy() const;
   void stop();
@@ -54,6 +57,7 @@ class StoryStart {
   sim::Position tip_;
   words::Language language_ = words::language();
   bool stopped_ = false;
+  std::chrono::steady_clock::time_point paused_ = std::chrono::steady_clock::now();
   explain::TapeBuilder tape_;
   // A recording that was opened at an early moment is played here, for its later terms.
   std::optional<session::Session> for_tape_;

@@ -48,10 +48,11 @@ void add_start_head(PanelContext& c, Column& page) {
   const Piece more = start_button(c, "more", offer.more_text().text(), AskAtStart::kShowAllPoints);
   Pieces pieces{piece::label(tr("What do you want to show?"), title), piece::fill()};
   if (!c.layout.narrow) {
-    // The cards must not move when the buttons come and go.
-    pieces.push_back(piece::blank(piece::button("", {}, {})));
     for (Piece& one : search_pieces(c, page)) pieces.push_back(std::move(one));
-    pieces.push_back(more);
+    // Cancel must not take the place of the button that the user has just clicked.
+    const Piece room =
+        piece::blank(piece::button("", {.label = tr("{1} more points", offer.points())}, {}));
+    pieces.push_back(more.takes_room() ? more : room);
   }
   page.line(pieces);
   page.text(offer.introduction().text(), line);

@@ -48,7 +48,7 @@ class PointCards {
  private:
   static constexpr float kApart = 20, kCorner = 9, kLine = 20, kIndent = 26;
 
-  static bool is_slim(float width) { return width < 380; }
+  static bool is_slim(float width) { return width < 410; }
   static float side_of(float width) { return is_slim(width) ? 12 : 18; }
 
   void add_words(Column& column, std::size_t number, float width) const {
@@ -56,7 +56,11 @@ class PointCards {
     scene::Style title = column.type().subtitle;
     if (!is_slim(width) && !c_.layout.small) title.size = 18;
     const Piece radio = radio_button(number == offer_.chosen());
-    const Piece slides = piece::right_aligned(card.slides_text().text(), column.type().body);
+    // The count comes late, and must not move the cards. In a small card, the title needs its room.
+    const Piece slides = width < 320 && card.point
+                             ? piece::none()
+                             : piece::right_aligned(card.slides_text().text(), column.type().body,
+                                                    tr("{1} slides", 40));
     if (!card.point && !c_.layout.narrow) {
       column.line({piece::as_wide_as(piece::picture({18, 0}, {}), radio),
                    piece::label(card.title.text(), title), piece::space(Gap::kNone),
