@@ -165,9 +165,6 @@ void CardWork::begin_draft() {
   next_.state = StoryCard::State::kShortened;
   if (!change_) card_ = next_;
   stage_ = Stage::kDraft;
-}
-
-Status CardWork::draft() {
   story::DraftOptions options{.questions = options_.questions.value_or(0),
                               .file = options_.file,
                               .point = point_ ? &*point_ : nullptr,
@@ -176,7 +173,14 @@ Status CardWork::draft() {
     if (next_.commands[i].use == CommandUse::kByChance)
       options.by_chance.push_back(next_.run->main.commands[i].at.events + 1);
   }
-  RAFT_TRY_ASSIGN(next_.draft, story::draft_with_steps(*next_.run, options));
+  drafting_ = std::make_unique<story::DraftWork>(*next_.run, std::move(options));
+}
+
+Status CardWork::draft() {
+  RAFT_TRY_ASSIGN(std::optional<story::Draft> drafted, drafting_->go_on());
+  if (!drafted) return ok();
+  next_.draft = *std::move(drafted);
+  drafting_.reset();
   stage_ = Stage::kPlay;
   return ok();
 }

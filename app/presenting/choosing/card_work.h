@@ -14,6 +14,7 @@
 #include "app/presenting/choosing/story_offer.h"
 #include "app/teaching/story/choosing/short_run.h"
 #include "app/teaching/story/choosing/shortening.h"
+#include "app/teaching/story/drafting/draft_work.h"
 #include "app/teaching/story/played/played.h"
 
 namespace presenting {
@@ -69,6 +70,7 @@ class CardWork {
   std::deque<std::pair<std::uint64_t, story::Likeness>> tries_;  // of the short run, with seeds
   std::unique_ptr<story::ShortRunPlayer> player_;
   std::optional<story::Point> point_;  // as in next_.run
+  std::unique_ptr<story::DraftWork> drafting_;
   std::unique_ptr<story::Played> played_;
   std::set<std::size_t> put_back_;
   std::optional<Change> change_;

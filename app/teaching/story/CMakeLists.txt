@@ -31,6 +31,7 @@ raftarium_library(story COLD
   played/contest.cc
   played/lost_elections.cc
   played/moment.cc
+  played/moving.cc
   played/outline.cc
   played/passage.cc
   played/played.cc

@@ -6,6 +6,7 @@
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/trims.h"
+#include "app/teaching/story/played/moving.h"
 
 namespace story {
 namespace {
@@ -19,7 +20,7 @@ Status add_moves(Lines& lines, session::Session& session, sim::Position from,
                  const sim::Position& to) {
   if (from.at < to.at) {
     lines.push_back(line_of(scenario::Tick{to.at - from.at}));
-    RAFT_TRY(session.seek(session::AtTick{to.at}));
+    RAFT_TRY(move_session(session, to.at));
     from = session.position();
   }
   if (from.events < to.events) lines.push_back(line_of(scenario::Step{to.events - from.events}));
@@ -102,9 +103,9 @@ Result<std::vector<Insertion>> lull_marks(Played& played, const Span& span) {
   std::vector<Insertion> marks;
   for (const auto& [from, to] : played.chronicle.lulls(span)) {
     Span lull;
-    RAFT_TRY(played.session.seek(session::AtTick{from}));
+    RAFT_TRY(move_session(played.session, from));
     lull.from = played.session.position();
-    RAFT_TRY(played.session.seek(session::AtTick{to}));
+    RAFT_TRY(move_session(played.session, to));
     lull.to = played.session.position();
     const bool known =
         std::any_of(played.trimmed.begin(), played.trimmed.end(), [&](const Span& old) {

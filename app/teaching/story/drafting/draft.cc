@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <memory>
 #include <numeric>
 #include <optional>
 #include <set>
@@ -14,6 +15,7 @@
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/drafting/draft_text.h"
+#include "app/teaching/story/drafting/draft_work.h"
 #include "app/teaching/story/drafting/picking.h"
 #include "app/teaching/story/drafting/point_steps.h"
 #include "app/teaching/story/points/point_words.h"
@@ -68,6 +70,8 @@ words::Phrase bookmark_title(const std::string& text) {
   return is_word && (letters > 1 || text.starts_with("a ")) ? name.capitalised() : name;
 }
 
+}  // namespace
+
 class Drafter {
  public:
   Drafter(Played& played, const Plot& plot, const DraftOptions& options)
@@ -97,45 +101,60 @@ class Drafter {
     if (!plot_.chosen) add_ending();
   }
 
-  Status fill(const session::Progress& progress) {
-    RAFT_TRY_ASSIGN(const std::size_t asked, ask_main_question());
-    const std::size_t questions = options_.questions - std::min(options_.questions, asked);
-    Offers offers(steps_.size());
-    std::vector<Told> told(steps_.size());
-    for (std::size_t i = 0; i < steps_.size(); ++i) {
-      if (!progress(1000 * i / steps_.size()) && plot_.chosen)
-        return Error{Code::kUnavailable, "the draft was cancelled"};
-      RAFT_TRY_ASSIGN(told[i], tell(played_, shown_span(i)));
-      if (questions == 0 || !steps_[i].questions.empty()) continue;
-      const Span next = i + 1 < steps_.size() ? span_of(i + 1) : Span{steps_[i].end, steps_[i].end};
-      RAFT_TRY_ASSIGN(offers[i], questions_of(played_, next));
+  // Does the next part of the work that follows plan(). Returns true after the last one.
+  Result<bool> fill() {
+    if (offers_.empty()) {
+      RAFT_TRY_ASSIGN(const std::size_t asked, ask_main_question());
+      questions_ = options_.questions - std::min(options_.questions, asked);
+      offers_.resize(steps_.size());
+    } else if (told_.size() < offers_.size()) {
+      RAFT_TRY(tell_next_step());
+      if (told_.size() == offers_.size()) RAFT_TRY(write_steps());
+    } else if (opened_ < plot_.points.size()) {
+      RAFT_TRY(open_point(plot_.points[opened_++]));
+    } else {
+      if (conclusion_) steps_.push_back(*conclusion_);
+      return true;
     }
-    pick_questions(std::move(offers), questions, steps_);
-    for (std::size_t i = 0; i < steps_.size(); ++i) write_words(i, told[i]);
-    // The conclusion stays the last step.
-    std::optional<DraftStep> last;
-    if (plot_.chosen) {
-      RAFT_TRY_ASSIGN(last, conclusion());
-    } else if (steps_.size() > 1 && told.back().quiet) {
-      last = std::move(steps_.back());
-      steps_.pop_back();
-    }
-    for (const Point& point : plot_.points) {
-      // Each run begins with an election, which needs a close-up only if the teacher asks for it.
-      const bool is_routine =
-          !plot_.chosen && point.kind == PointKind::kElection && point.term.value == 1;
-      if (!is_routine && is_before(after_, point.seen) && !is_outside(point.seen))
-        RAFT_TRY(add_close_ups(played_, point,
-                               std::max(answered_, {after_.at, after_.events + 1}, is_before),
-                               steps_));
-    }
-    if (last) steps_.push_back(*std::move(last));
-    return ok();
+    return false;
   }
 
+  std::uint64_t permille() const { return 1000 * told_.size() / (offers_.size() + 1); }
   std::vector<DraftStep> steps() && { return std::move(steps_); }
 
  private:
+  Status tell_next_step() {
+    const std::size_t step = told_.size();
+    RAFT_TRY_ASSIGN(Told told, tell(played_, shown_span(step)));
+    told_.push_back(std::move(told));
+    if (questions_ == 0 || !steps_[step].questions.empty()) return ok();
+    const Span next =
+        step + 1 < steps_.size() ? span_of(step + 1) : Span{steps_[step].end, steps_[step].end};
+    RAFT_TRY_ASSIGN(offers_[step], questions_of(played_, next));
+    return ok();
+  }
+
+  Status write_steps() {
+    pick_questions(offers_, questions_, steps_);
+    for (std::size_t i = 0; i < steps_.size(); ++i) write_words(i, told_[i]);
+    if (plot_.chosen) {
+      RAFT_TRY_ASSIGN(conclusion_, conclusion());
+    } else if (steps_.size() > 1 && told_.back().quiet) {
+      conclusion_ = std::move(steps_.back());
+      steps_.pop_back();
+    }
+    return ok();
+  }
+
+  Status open_point(const Point& point) {
+    // Each run begins with an election, which needs a close-up only if the teacher asks for it.
+    const bool is_routine =
+        !plot_.chosen && point.kind == PointKind::kElection && point.term.value == 1;
+    if (is_routine || !is_before(after_, point.seen) || is_outside(point.seen)) return ok();
+    return add_close_ups(played_, point,
+                         std::max(answered_, {after_.at, after_.events + 1}, is_before), steps_);
+  }
+
   // Returns the number of questions that it has asked.
   Result<std::size_t> ask_main_question() {
     if (!plot_.chosen) return std::size_t{0};
@@ -359,13 +378,16 @@ class Drafter {
   const DraftOptions& options_;
   sim::Position after_, end_;
   std::vector<DraftStep> steps_;
+  std::optional<DraftStep> conclusion_;  // it waits here until the close-ups are added
+  Offers offers_;
+  std::vector<Told> told_;
+  std::size_t questions_ = 0;     // beside the main one
+  std::size_t opened_ = 0;        // so many points have their close-ups
   sim::Position answered_{};      // where the main question is decided
   bool cut_short_ = false;        // the steps cover only a stretch of the run
   Span shown_{};                  // that stretch
   std::set<std::uint64_t> kept_;  // the events of the marks
 };
-
-}  // namespace
 
 Status save(const std::string& path, const std::string& text, const session::DiskImages& images) {
   const lesson::Parsed parsed = lesson::parse_lesson(text, path);
@@ -381,39 +403,84 @@ Status save(const std::string& path, const std::string& text, const session::Dis
   return files::write_file(path, text);
 }
 
-Result<Draft> draft_with_steps(const session::Recording& recording, const DraftOptions& options) {
-  const std::string folder = images_folder(options.file);
-  RAFT_TRY_ASSIGN(const std::string scenario, session::scenario_text(recording, folder));
-  const Source source = bare_lesson(scenario);
-  if (source.text().size() > lesson::kMaxLessonBytes) return too_long(source.text().size());
-  lesson::Parsed parsed = lesson::parse_lesson(source.text(), options.file);
-  if (!parsed.lesson) return Error{Code::kInvalidArgument, parsed.errors.front()};
-  const session::Line line(recording, recording.active);
+struct DraftWork::State {
   // The play, the searches and the words each take a third of the progress.
-  bool goes_on = true;
-  const auto third = [&](std::uint64_t number) -> session::Progress {
-    return [&, number](std::uint64_t permille) {
-      goes_on = goes_on && (!options.progress || options.progress((1000 * number + permille) / 3));
-      return goes_on;
+  bool report(std::uint64_t third, std::uint64_t permille) {
+    goes_on = goes_on && (!options.progress || options.progress((1000 * third + permille) / 3));
+    return goes_on;
+  }
+
+  Status play_run() {
+    RAFT_TRY_ASSIGN(const std::string scenario,
+                    session::scenario_text(recording, images_folder(options.file)));
+    source = bare_lesson(scenario);
+    if (source.text().size() > lesson::kMaxLessonBytes) return too_long(source.text().size());
+    lesson::Parsed parsed = lesson::parse_lesson(source.text(), options.file);
+    if (!parsed.lesson) return Error{Code::kInvalidArgument, parsed.errors.front()};
+    const std::uint64_t all = session::Line(recording, recording.active).end().events + 1;
+    const auto on_tick = [&](std::uint64_t events) {
+      report(0, 1000 * std::min(events, all) / all);
     };
-  };
-  const auto on_tick = [report = third(0), all = line.end().events + 1](std::uint64_t events) {
-    report(1000 * std::min(events, all) / all);
-  };
-  RAFT_TRY_ASSIGN(Played played, play(*std::move(parsed.lesson), recording.disk_images, on_tick));
-  if (!played.is_whole()) return Error{Code::kCorruption, played.checked.errors.front()};
-  // A lesson plays with the built-in core. If that changes the run, the marks have no place in it.
-  const bool same = played.session.position() == line.end();
-  RAFT_TRY_ASSIGN(const Plot* plot, plot_of(played, options.point, third(1)));
-  Drafter drafter(played, *plot, options);
-  drafter.plan(same ? line.marks() : std::vector<session::Mark>{});
-  RAFT_TRY(drafter.fill(third(2)));
-  Draft drafted = titled_draft(*plot, recording.title, options.name);
-  drafted.steps = std::move(drafter).steps();
-  if (plot->chosen) drafted.point_step = step_that_has(drafted.steps, plot->points.front().seen);
-  RAFT_TRY_ASSIGN(drafted.markdown, markdown_of(drafted, source, played));
-  if (drafted.markdown.size() > lesson::kMaxLessonBytes) return too_long(drafted.markdown.size());
-  return drafted;
+    RAFT_TRY_ASSIGN(Played run, play(*std::move(parsed.lesson), recording.disk_images, on_tick));
+    if (!run.is_whole()) return Error{Code::kCorruption, run.checked.errors.front()};
+    played = std::make_unique<Played>(std::move(run));
+    return ok();
+  }
+
+  Status plan_steps() {
+    const auto progress = [this](std::uint64_t permille) { return report(1, permille); };
+    RAFT_TRY_ASSIGN(const Plot* plot, plot_of(*played, options.point, progress));
+    drafter = std::make_unique<Drafter>(*played, *plot, options);
+    // A lesson plays with the built-in core. If that changes the run, the marks have no place in
+    // it.
+    const session::Line line(recording, recording.active);
+    drafter->plan(played->chronicle.end() == line.end() ? line.marks()
+                                                        : std::vector<session::Mark>{});
+    return ok();
+  }
+
+  Result<std::optional<Draft>> write() const {
+    const Plot& plot = *played->plot;
+    Draft drafted = titled_draft(plot, recording.title, options.name);
+    drafted.steps = std::move(*drafter).steps();
+    if (plot.chosen) drafted.point_step = step_that_has(drafted.steps, plot.points.front().seen);
+    RAFT_TRY_ASSIGN(drafted.markdown, markdown_of(drafted, source, *played));
+    if (drafted.markdown.size() > lesson::kMaxLessonBytes) return too_long(drafted.markdown.size());
+    return std::optional(std::move(drafted));
+  }
+
+  const session::Recording& recording;
+  DraftOptions options;
+  Source source{""};
+  std::unique_ptr<Played> played{};
+  std::unique_ptr<Drafter> drafter{};
+  bool goes_on = true;
+};
+
+DraftWork::DraftWork(const session::Recording& recording, DraftOptions options)
+    : state_(std::make_unique<State>(State{recording, std::move(options)})) {}
+
+DraftWork::~DraftWork() = default;
+
+Result<std::optional<Draft>> DraftWork::go_on() {
+  State& work = *state_;
+  if (work.drafter == nullptr) {
+    RAFT_TRY(work.played == nullptr ? work.play_run() : work.plan_steps());
+    return std::optional<Draft>();
+  }
+  if (!work.report(2, work.drafter->permille()) && work.options.point != nullptr)
+    return Error{Code::kUnavailable, "the draft was cancelled"};
+  RAFT_TRY_ASSIGN(const bool filled, work.drafter->fill());
+  if (!filled) return std::optional<Draft>();
+  return work.write();
+}
+
+Result<Draft> draft_with_steps(const session::Recording& recording, const DraftOptions& options) {
+  DraftWork work(recording, options);
+  while (true) {
+    RAFT_TRY_ASSIGN(std::optional<Draft> drafted, work.go_on());
+    if (drafted) return *std::move(drafted);
+  }
 }
 
 Result<std::string> draft(const session::Recording& recording, const DraftOptions& options) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/explaining/step/message_fields.h"
+#include "app/teaching/story/played/moving.h"
 #include "app/teaching/story/telling/close_up_words.h"
 
 namespace story {
@@ -184,7 +185,7 @@ Status add_close_up(Played& played, const DecidingMoment& moment, bool at_vote,
   // A message may be held for some steps.
   for (std::size_t host = first; host < steps.size(); ++host) {
     while (host + 1 < steps.size() && steps[host + 1].close_up) ++host;
-    RAFT_TRY(played.session.seek(session::AtPosition{steps[host].end}));
+    RAFT_TRY(move_session(played.session, steps[host].end));
     if (step::message_in(played.session.view(), look.message) != nullptr) continue;
     RAFT_TRY_ASSIGN(const Told told, tell_close_up(played, steps[host].end, look));
     if (told.title.empty()) break;

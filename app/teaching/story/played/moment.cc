@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "app/teaching/story/played/moving.h"
+
 namespace story {
 
 std::string id_of(const OpenEntry& open) {
@@ -30,7 +32,7 @@ std::vector<const sim::NodeView*> Moment::leaders() const {
 }
 
 Result<Moment> moment_at(session::Session& session, const sim::Position& at) {
-  RAFT_TRY(session.seek(session::AtPosition{at}));
+  RAFT_TRY(move_session(session, at));
   Moment moment{session.view()};
   const raft::ConfState* members = moment.view.members();
   if (members != nullptr && members->outgoing.empty() &&

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/teaching/story/played/contest.h"
+#include "app/teaching/story/played/moving.h"
 #include "app/teaching/story/questions/asker.h"
 #include "app/teaching/story/telling/wording.h"
 #include "raft/node_name.h"
@@ -164,7 +165,7 @@ Status ask_who_leads(Asker& asker) {
   if (!earlier.empty() && earlier.back().refusal == raft::Reason::kLogOlder) return ok();
   session::Session& session = passage.played.session;
   RAFT_TRY_ASSIGN(const Moment eve, moment_at(session, {win->at.at, win->at.events - 1}));
-  RAFT_TRY(session.seek(session::AtPosition{passage.span.to}));
+  RAFT_TRY(move_session(session, passage.span.to));
   const Rivals rivals = rivals_of(passage, *win, eve);
   // "One of all nodes" is no answer to think about.
   if (rivals.equals.size() == passage.after.view.nodes.size()) return ok();

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/teaching/story/document/source.h"
+#include "app/teaching/story/played/moving.h"
 #include "app/teaching/story/questions/asker.h"
 
 namespace story {
@@ -10,9 +11,9 @@ namespace story {
 Result<std::vector<Question>> questions_of(Played& played, const Span& span) {
   RAFT_TRY_ASSIGN(const Passage passage, passage_of(played, span));
   Asker asker(passage);
-  RAFT_TRY(played.session.seek(session::AtPosition{span.from}));
+  RAFT_TRY(move_session(played.session, span.from));
   ask_about_the_present(asker);
-  RAFT_TRY(played.session.seek(session::AtPosition{span.to}));
+  RAFT_TRY(move_session(played.session, span.to));
   ask_about_a_violation(asker);
   ask_about_a_client(asker);
   ask_about_a_return(asker);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "app/teaching/story/played/moving.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
 #include "raft/node_name.h"
@@ -276,7 +277,7 @@ StepWords inside_close_up(Played& played, raft::NodeId id) {
 
 Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseLook& look) {
   session::Session& session = played.session;
-  RAFT_TRY(session.seek(session::AtPosition{at}));
+  RAFT_TRY(move_session(session, at));
   StepWords told;
   Phrase notes;
   if (look.message == 0) {
