@@ -7,6 +7,7 @@
 
 #include "app/presenting/choosing/story_offer.h"
 #include "app/simulation/session/run_scenario.h"
+#include "app/teaching/story/played/blame_searches.h"
 
 namespace presenting {
 namespace {
@@ -82,6 +83,26 @@ TEST(StoryOffer, SlicesChangeNothingAndProgressNeverFalls) {
   EXPECT_EQ(sliced.card().draft.markdown, whole.card().draft.markdown);
   EXPECT_LT(whole.card().run->main.end->at.at.millis, 45'000U);
   EXPECT_TRUE(whole.offer->original() == run.recording());
+}
+
+TEST(StoryOffer, ALongSearchForACauseRunsInSlices) {
+  const session::Session run = offered_run(
+      "mistake no-dedupe on\nmistake local-read on\nput x 1\ntick 90\npartition {n1}\ncampaign "
+      "n2\ntick 5\nput x 2 via n2\ntick 5\nget x via n1\ntick 3\nexpect violation "
+      "linearizability\n");
+  story::BlameSearches later;
+  EXPECT_FALSE(story::draft_with_steps(run.recording(), {.later = &later}));
+  EXPECT_NE(later.unfinished(), nullptr);
+  const Chosen chosen(run, PointKind::kStaleRead);
+  chosen.offer->choose(StoryOffer::kEverything);
+  while (chosen.offer->is_busy()) chosen.offer->go_on([] { return false; });
+  EXPECT_EQ(chosen.card().draft.markdown, *story::draft(run.recording(), {}));
+}
+
+TEST(StoryOffer, ALostDiskThatIsLeftOutGetsANote) {
+  const Chosen chosen("crash n1 lose=disk\ntick 30\n", PointKind::kNewLeader);
+  EXPECT_EQ(chosen.lines(), CardLines{"crash n1"});
+  EXPECT_NE(chosen.notes().find("does not need the lost disk"), std::string::npos);
 }
 
 TEST(StoryOffer, ASlipThatOnlyPicksTheLeaderGoesWithAnotherSeed) {

@@ -68,7 +68,7 @@ Status CardWork::work(const std::function<bool()>& more) {
       play_short_run(more);
       break;
     case Stage::kDraft:
-      return draft();
+      return draft(more);
     case Stage::kPlay:
       return play_draft();
     case Stage::kDeck:
@@ -158,17 +158,33 @@ void CardWork::take_short_run(story::ShortRun run) {
   next_.depends_on_timing = shortened_.depends_on_timing;
   list_commands(whole_, uses(), next_);
   word_short_strip(next_, whole_.recording(), run.lost_marks);
+  for (const OfferedCommand& one : next_.commands) {
+    const experiment::Step& given = whole_.script().steps[one.number];
+    const auto keeps_disk = [&](const experiment::Step& step) {
+      return step.given == given.given && !experiment::loses_disk(step.command);
+    };
+    const experiment::Steps& steps = shortened_.script->steps;
+    if (experiment::loses_disk(given.command) &&
+        std::any_of(steps.begin(), steps.end(), keeps_disk))
+      next_.notes.push_back(kept_disk_words(one));
+  }
   begin_draft();
 }
 
 void CardWork::begin_draft() {
   next_.state = StoryCard::State::kShortened;
   if (!change_) card_ = next_;
+  blames_ = {};
   stage_ = Stage::kDraft;
+  start_drafting();
+}
+
+void CardWork::start_drafting() {
   story::DraftOptions options{.questions = options_.questions.value_or(0),
                               .file = options_.file,
                               .point = point_ ? &*point_ : nullptr,
-                              .name = options_.name};
+                              .name = options_.name,
+                              .later = &blames_};
   for (std::size_t i = 0; i < next_.commands.size(); ++i) {
     if (next_.commands[i].use == CommandUse::kByChance)
       options.by_chance.push_back(next_.run->main.commands[i].at.events + 1);
@@ -176,8 +192,15 @@ void CardWork::begin_draft() {
   drafting_ = std::make_unique<story::DraftWork>(*next_.run, std::move(options));
 }
 
-Status CardWork::draft() {
-  RAFT_TRY_ASSIGN(std::optional<story::Draft> drafted, drafting_->go_on());
+Status CardWork::draft(const std::function<bool()>& more) {
+  if (experiment::Search* search = blames_.unfinished()) {
+    if (stopped_) search->stop();
+    if (search->go_on(more)) start_drafting();
+    return ok();
+  }
+  Result<std::optional<story::Draft>> slice = drafting_->go_on();
+  if (blames_.unfinished() != nullptr) return ok();
+  RAFT_TRY_ASSIGN(std::optional<story::Draft> drafted, std::move(slice));
   if (!drafted) return ok();
   next_.draft = *std::move(drafted);
   drafting_.reset();

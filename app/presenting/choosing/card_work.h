@@ -15,6 +15,7 @@
 #include "app/teaching/story/choosing/short_run.h"
 #include "app/teaching/story/choosing/shortening.h"
 #include "app/teaching/story/drafting/draft_work.h"
+#include "app/teaching/story/played/blame_searches.h"
 #include "app/teaching/story/played/played.h"
 
 namespace presenting {
@@ -54,7 +55,8 @@ class CardWork {
   void play_short_run(const std::function<bool()>& more);
   void take_short_run(story::ShortRun run);
   void begin_draft();
-  Status draft();
+  void start_drafting();
+  Status draft(const std::function<bool()>& more);
   Status play_draft();
   Status count_slides();
   void refuse(words::Phrase why);
@@ -71,6 +73,7 @@ class CardWork {
   std::unique_ptr<story::ShortRunPlayer> player_;
   std::optional<story::Point> point_;  // as in next_.run
   std::unique_ptr<story::DraftWork> drafting_;
+  story::BlameSearches blames_;  // about next_.run
   std::unique_ptr<story::Played> played_;
   std::set<std::size_t> put_back_;
   std::optional<Change> change_;

@@ -74,7 +74,8 @@ void name_card(StoryCard& card, std::size_t commands) {
 }
 
 void word_whole_strip(StoryCard& card, bool stopped) {
-  card.strip_title = phrase("The draft plays your whole run");
+  card.strip_title = card.point ? phrase("The draft keeps all your commands")
+                                : phrase("The draft plays your whole run");
   if (!card.point) {
     card.strip_text = phrase("A command that changed nothing gets no slide.");
     return;
@@ -109,6 +110,11 @@ void word_short_strip(StoryCard& card, const session::Recording& original,
   }
   if (card.depends_on_timing)
     card.notes.push_back(phrase("This point also depends on timing: not every seed shows it."));
+}
+
+Phrase kept_disk_words(const OfferedCommand& crash) {
+  return phrase("The draft plays “{1}”, because the point does not need the lost disk.",
+                crash.line);
 }
 
 Phrase listed_commands(const std::vector<OfferedCommand>& commands) {

@@ -26,5 +26,7 @@ words::Phrase change_words(const words::Phrase& commands, bool back, const Story
 words::Phrase refusal_words(const words::Phrase& commands, bool back,
                             const std::string& impossible);
 words::Phrase no_draft_words(const Error& error);
+// `crash` has lost a disk only in the original run.
+words::Phrase kept_disk_words(const OfferedCommand& crash);
 
 }  // namespace presenting

@@ -429,7 +429,7 @@ struct DraftWork::State {
 
   Status plan_steps() {
     const auto progress = [this](std::uint64_t permille) { return report(1, permille); };
-    RAFT_TRY_ASSIGN(const Plot* plot, plot_of(*played, options.point, progress));
+    RAFT_TRY_ASSIGN(const Plot* plot, plot_of(*played, options.point, progress, options.later));
     drafter = std::make_unique<Drafter>(*played, *plot, options);
     // A lesson plays with the built-in core. If that changes the run, the marks have no place in
     // it.

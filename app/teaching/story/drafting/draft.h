@@ -12,6 +12,8 @@
 
 namespace story {
 
+class BlameSearches;
+
 struct Point;
 
 // A longer run keeps its weightiest stretch of this many steps, and its marks. The rest is trimmed.
@@ -30,6 +32,8 @@ struct DraftOptions {
   std::string name{};  // of the run. It is the title if the run has no title and no point
   // The events of commands that the point needs only by chance. Their time is skipped.
   std::vector<std::uint64_t> by_chance{};
+  // If set, a long search for a cause is left there, and the draft fails with kUnavailable.
+  BlameSearches* later = nullptr;
 };
 
 struct DraftStep {

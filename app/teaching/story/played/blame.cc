@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <utility>
 
 #include "app/checking/experiment/same_course.h"
 #include "app/checking/experiment/same_violation.h"
+#include "app/teaching/story/played/blame_searches.h"
 #include "app/teaching/story/points/finding.h"
 
 namespace story {
@@ -17,22 +19,36 @@ bool may_be_blamed(const sim::Command& command) {
   return experiment::mistake_of(command).has_value() || experiment::loses_disk(command);
 }
 
-// Returns false if the search has stopped early.
-bool finish_search(experiment::Search& search, const session::Progress& progress) {
-  search.go_on([&] { return !progress || progress(search.finding().permille); });
-  search.stop();
-  return search.finding().state != experiment::SearchState::kStoppedEarly;
-}
+// Runs a search as far as the caller allows.
+struct BlameRunner {
+  const session::Progress& progress;
+  BlameSearches* later = nullptr;
+  BlameSearches::Subject subject{};
+
+  // Returns nullopt if the search has stopped early, or is left for later.
+  std::optional<experiment::Finding> run(std::unique_ptr<experiment::Search> fresh) const {
+    constexpr std::uint64_t kMostEventsAtOnce = 5000;
+    experiment::Search& search = later == nullptr ? *fresh : later->keep(subject, std::move(fresh));
+    const experiment::Finding& found = search.finding();
+    const bool ended = search.go_on([&] {
+      return (later == nullptr || found.events < kMostEventsAtOnce) &&
+             (!progress || progress(found.permille));
+    });
+    if (!ended || found.state == experiment::SearchState::kStoppedEarly) return std::nullopt;
+    return found;
+  }
+};
 
 Blame blame_for(const Played& played, std::unique_ptr<experiment::Outcome> outcome,
-                const session::Progress& progress) {
+                const BlameRunner& runner) {
   constexpr std::uint64_t kMostEvents = 3'000'000;  // after a few seconds, nothing is blamed
-  experiment::Search search(
+  const auto found = runner.run(std::make_unique<experiment::Search>(
       played.session.recording(), played.chronicle.end(), std::move(outcome),
-      {.may_go = may_be_blamed, .other_seeds = 1, .most_events = kMostEvents});
-  if (!finish_search(search, progress)) return {.stopped_early = true};
+      experiment::SearchOptions{
+          .may_go = may_be_blamed, .other_seeds = 1, .most_events = kMostEvents}));
+  if (!found) return {.stopped_early = true};
   Blame blame;
-  for (const experiment::Step& step : search.finding().blamed()) {
+  for (const experiment::Step& step : found->blamed()) {
     if (const auto mistake = experiment::mistake_of(step.command))
       blame.mistakes.set(*mistake, true);
     blame.lost_disk = blame.lost_disk || experiment::loses_disk(step.command);
@@ -40,7 +56,7 @@ Blame blame_for(const Played& played, std::unique_ptr<experiment::Outcome> outco
   return blame;
 }
 
-Blame blame_by_experiment(const Played& played, const session::Progress& progress) {
+Blame blame_by_experiment(const Played& played, const BlameRunner& runner) {
   const sim::Position end = played.chronicle.end();
   const std::span<const Headline> all = played.chronicle.headlines({{}, end});
   const auto is_suspect = [](const Headline& one) {
@@ -49,30 +65,33 @@ Blame blame_by_experiment(const Played& played, const session::Progress& progres
   if (std::none_of(all.begin(), all.end(), is_suspect)) return {};
   const Headline* violation = played.chronicle.first_violation();
   if (violation == nullptr) {
-    const auto acting = experiment::search_for_acting_mistakes(played.session.recording(), end);
+    auto acting = experiment::search_for_acting_mistakes(played.session.recording(), end);
     if (acting == nullptr) return {};
-    if (!finish_search(*acting, progress)) return {.stopped_early = true};
-    return {experiment::acting_mistakes(acting->finding()).value_or(raft::MistakeSet{})};
+    const auto found = runner.run(std::move(acting));
+    if (!found) return {.stopped_early = true};
+    return {experiment::acting_mistakes(*found).value_or(raft::MistakeSet{})};
   }
   return blame_for(played, experiment::same_violation(violation->property, violation->at.events),
-                   progress);
+                   runner);
 }
 
 }  // namespace
 
-Blame blame_of(Played& played, const session::Progress& progress) {
-  if (!played.blame) played.blame = blame_by_experiment(played, progress);
+Blame blame_of(Played& played, const session::Progress& progress, BlameSearches* later) {
+  if (!played.blame) played.blame = blame_by_experiment(played, {progress, later});
   return *played.blame;
 }
 
-Point with_blame(Point point, Played& played) {
+Point with_blame(Point point, Played& played, const session::Progress& progress,
+                 BlameSearches* later) {
   if (point.mistakes.empty() && !point.lost_disk) return point;
   const Headline* first = played.chronicle.first_violation();
   const bool is_first =
       first != nullptr && first->property == point.property && first->at == point.seen;
   const Blame blame = is_first || (played.blame && played.blame->stopped_early)
-                          ? blame_of(played)
-                          : blame_for(played, same_point(point, Likeness::kSameNodes), {});
+                          ? blame_of(played, progress, later)
+                          : blame_for(played, same_point(point, Likeness::kSameNodes),
+                                      {progress, later, {point.seen.events, point.property}});
   point.mistakes = blame.mistakes;
   point.lost_disk = blame.lost_disk;
   return point;

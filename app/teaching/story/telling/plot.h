@@ -8,6 +8,8 @@
 
 namespace story {
 
+class BlameSearches;
+
 struct Plot {
   std::vector<Point> points{};  // with_blame(); the first one gives the title
   bool chosen = false;          // the teacher has chosen the only point
@@ -16,8 +18,8 @@ struct Plot {
 
 // Returns the points that are offered first, or only `chosen` as this run has it. Only the first
 // call searches. Errors: those of PointScan. With `chosen`, kNotFound if the run lacks it, and
-// kUnavailable if `progress` stops the search.
+// kUnavailable if `progress` stops the search. kUnavailable also if a search is left to `later`.
 Result<const Plot*> plot_of(Played& played, const Point* chosen = nullptr,
-                            const session::Progress& progress = {});
+                            const session::Progress& progress = {}, BlameSearches* later = nullptr);
 
 }  // namespace story
