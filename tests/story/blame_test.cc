@@ -46,7 +46,7 @@ TEST(DraftBlame, ALaterViolationHasItsOwnMistake) {
       "n1\nheal\ncampaign n3\ntick 4\n");
   Document story = drafted(run);
   const FoundPoints found = *find_points(run.recording(), run.position());
-  ASSERT_EQ(found.in_front, 2U);
+  ASSERT_EQ(found.preselected, 1U);
   EXPECT_TRUE(with_blame(found.all[0], *story.played()).mistakes.empty());
   EXPECT_EQ(with_blame(found.all[1], *story.played()).mistakes.list(),
             std::vector{raft::Mistake::kVoteWithoutLogCheck});

@@ -109,7 +109,7 @@ std::vector<KindExample> kind_examples() {
       {kMinorityFails, kThreeLed + "crash n3;[|restart n3;]put x 1;tick 6",
        "n1 commits x=1 without n3."},
       {kNoMajority, kThreeLed + "crash n3;[crash n2;|]put x 1;tick 8",
-       "x=1 waits at n1, because no majority can store it."},
+       "x=1 waits at n1, because no majority confirms it."},
       {kNoMajority, kThreeLed + "crash n1;[crash n2;|]tick 30",
        "n3 asks for votes, but no node reaches a majority."},
       {kCatchUp, kThreeLed + "crash n3;[put x 1;|]tick 8;restart n3;tick 6",
@@ -117,6 +117,15 @@ std::vector<KindExample> kind_examples() {
       {kCatchUp,
        kThreeLed + "put x 1;until in-flight append n1->n2 = 1;[drop|deliver] append n1->n2;tick 8",
        "n2 has missed x=1, and gets it from n1."},
+      {kNoMajority, kThreeLed + "hold n2->n1;[hold n3->n1;|]put x 1;tick 8",
+       "x=1 waits at n1, because no majority confirms it."},
+      {kKeptWrite, kThreeLed + "cas x [absent|7] 9;tick 5;crash n1;campaign n2;tick 6",
+       "n1 crashes, and the new leader n2 still has x:–→9."},
+      {kDisruption, kThreeLed + "set pre-vote on;[|set check-quorum on;]cut n1 n3;tick 22",
+       "n3's term 2 makes the leader n1 step down."},
+      {kRefusedCandidate,
+       "campaign n1;tick 5;crash n4;crash n5;[cut n1 n3;|]put x 1;tick 3;heal;campaign n3;tick 6",
+       "n3 lacks x=1, so it gets too few votes."},
       // Without `via`, the client tries again, and its write succeeds.
       {kLostWrite,
        kThreeLed + "partition {n1};put x 1[ via n1|];tick 2;campaign n2;tick 6;heal;tick 9",
@@ -224,13 +233,13 @@ TEST(Points, OfACutThatIsDrawnTwiceTheSecondStays) {
 TEST(Points, AFaultThatIsUndoneAtOnceGetsNoCard) {
   EXPECT_EQ(front_cards(kThreeLed + "crash n3;put x 1;tick 4;restart n3;tick 9"), "replication*");
   EXPECT_EQ(front_cards(kThreeLed + "crash n3;put x 1;tick 9;restart n3;tick 9"),
-            "minority-fails catch-up*");
+            "minority-fails catch-up* restart");
 }
 
 TEST(Points, AViolationIsPreselectedBeforeALaterPoint) {
   EXPECT_EQ(front_cards(kThreeWithX + "partition {n3};put x 2;tick 4;get x via n3 read=local;tick "
                                       "2;heal;tick 5;transfer n2;tick 6"),
-            "stale-read* handover");
+            "stale-read* handover minority-fails");
 }
 
 TEST(Points, ARunInWhichNothingIsDoneHasNoPoint) {

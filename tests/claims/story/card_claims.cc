@@ -79,7 +79,7 @@ void add_strip_claims(CardBook& book) {
     return r.drafted->recording().main == r.original->recording().main;
   };
   for (const char* key : {"Everything, in order", "The whole run, as you played it.",
-                          "The draft plays your whole run"})
+                          "The draft plays your whole run", "The draft keeps all your commands"})
     book.claim(key, is_whole);
   book.claim("All {1} commands, as you gave them.", [=](const Said& said, CardReading& r) {
     return is_whole(said, r) && said.number(1) == r.original->commands().size();

@@ -98,7 +98,7 @@ std::vector<PointSentence> point_sentences() {
       {kHandover, "{1} hands over to {2}, which wins term {3}.", {kOther, kNode, kTerm}},
       {kReplication, "{1} commits {2} once a majority has stored it.", {kWinner, kWrite}},
       {kMinorityFails, "{1} commits {2} without {3}.", {kWinner, kWrite, kSomeNodes}},
-      {kNoMajority, "{1} waits at {2}, because no majority can store it.", {kWrite, kNode}},
+      {kNoMajority, "{1} waits at {2}, because no majority confirms it.", {kWrite, kNode}},
       {kNoMajority, "{1} asks for votes, but no node reaches a majority.", {kOther}},
       {kCatchUp, "{1} has missed {2}, and gets it from {3}.", {kNode, kWrite, kWinner}},
       {kCatchUp, "{1} gets the entries that it lacks from {2}.", {kNode, kWinner}},

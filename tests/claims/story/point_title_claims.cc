@@ -47,10 +47,9 @@ std::vector<WordsOfKind> words_of_kinds() {
         "Sooner or later, one node asks for votes well before the others, and wins."}},
       {kRefusedCandidate,
        {"A candidate is refused", "refused candidate", "the election restriction"},
-       {"A node that lacks a committed entry cannot become leader"},
+       {"Voters refuse a log that is older than their own"},
        {"Can any node become leader?",
-        "A log without that entry is older than the logs of a majority, and voters refuse an older "
-        "log."}},
+        "So a node that lacks a committed entry cannot become leader: a majority has that entry."}},
       {kDisruption,
        {"A node deposes a healthy leader", "deposed leader", "a node that hears no leader"},
        {"A higher term deposes even a healthy leader"},

@@ -16,6 +16,10 @@ bool seeks_votes(const Watch& watch) {
   return watch.becomes(raft::Role::kCandidate) || watch.becomes(raft::Role::kPreCandidate);
 }
 
+bool reaches_majority(const Watch& watch, NodeId node) {
+  return analysis::reach_of(watch.view(), watch.node(node)).is_majority();
+}
+
 // True once no request or answer of the candidate's election is on its way.
 bool has_all_answers(const Watch& watch, NodeId candidate) {
   const sim::ClusterView& view = watch.view();
@@ -70,7 +74,9 @@ void find_new_leader(Watch& watch) {
   const Absence& absence = memory.absence_of(old);
   const Candidacy candidacy = memory.candidacy_of(winner);
   if (old == raft::kNoNode || old == winner || absence.led != memory.former.term ||
-      candidacy.handover || (candidacy.healthy_leader == old && !absence.lasts()))
+      candidacy.handover ||
+      (candidacy.healthy_leader == old &&
+       (!absence.lasts() || (absence.fault == PointFault::kCut && reaches_majority(watch, old)))))
     return;
   // A leader survives a short pause or cut, but no crash.
   if (absence.fault != PointFault::kCrash &&
@@ -94,7 +100,9 @@ void find_two_leaders(Watch& watch) {
   if (!watch.wins()) return;
   for (const sim::NodeView& old : watch.view().nodes) {
     const Absence& absence = watch.memory().absence_of(old.id);
-    if (!analysis::leads(old) || old.term >= watch.fact().term || !absence.lasts()) continue;
+    if (!analysis::leads(old) || old.term >= watch.fact().term || !absence.lasts() ||
+        reaches_majority(watch, old.id))
+      continue;
     add_win(watch,
             {.kind = kTwoLeaders,
              .node = old.id,
@@ -150,11 +158,17 @@ void find_refused_candidate(Watch& watch) {
   if (!is_stopped_by_logs(watch.view(), watch.node(node)) ||
       !watch.is_first(kRefusedCandidate, watch.memory().last_command, node))
     return;
-  watch.follow([&watch, node, candidacy, request = watch.memory().cause_of(vote)] {
+  watch.follow([&watch, node, candidacy, voter = vote.node,
+                request = watch.memory().cause_of(vote)] {
     const RunMemory& memory = watch.memory();
     if (analysis::leads(watch.node(node))) return true;
     if (!has_all_answers(watch, node)) return false;
     const LoggedWrite* missed = memory.first_missed_by(watch.view(), node);
+    // An entry makes a log newer even if it is not committed.
+    const sim::NodeView& newer = watch.node(voter);
+    const analysis::EntryId last{newer.last, analysis::term_in_log(newer, newer.last)};
+    if (missed == nullptr && analysis::has_newer_log(newer, watch.node(node)))
+      missed = memory.users_write_in(last);
     const bool is_staged = candidacy.commanded || candidacy.timer_was_set ||
                            (missed != nullptr && memory.absence_of(memory.leadership.node).lasts());
     Sighting& refused = watch.add({.kind = kRefusedCandidate,
@@ -163,6 +177,7 @@ void find_refused_candidate(Watch& watch) {
                                    .term = candidacy.term},
                                   is_staged ? Intention::kStaged : Intention::kAside);
     refused.is_about(missed).shows(request).rests_on(memory.absence_of(node));
+    if (missed == nullptr) refused.point.fault = memory.absence_of(node).fault;
     if (!memory.leadership.lasts) await_election(watch, refused);
     return true;
   });
@@ -172,8 +187,7 @@ void find_refused_candidate(Watch& watch) {
 NodeId disruptor_in(const Watch& watch) {
   const sim::Fact& fact = watch.fact();
   if (!watch.becomes(raft::Role::kFollower) || fact.core.reason != raft::Reason::kHigherTermSeen ||
-      !watch.memory().deposed ||
-      !analysis::reach_of(watch.view(), watch.node(fact.node)).is_majority())
+      !watch.memory().deposed || !reaches_majority(watch, fact.node))
     return raft::kNoNode;
   NodeId found;
   for (const sim::NodeView& node : watch.view().nodes) {
@@ -201,7 +215,13 @@ void find_disruption(Watch& watch) {
                                     .other = watch.fact().node,
                                     .begins = was_away ? absence.since : since,
                                     .term = watch.fact().term});
-  await_election(watch, disruption.rests_on(absence).shows(memory.cause_of(watch.fact())));
+  disruption.rests_on(absence).shows(memory.cause_of(watch.fact()));
+  // The node may have won before its term has reached the leader.
+  if (memory.leadership.lasts) {
+    watch.add_sequel(disruption, Sequel::Kind::kElected);
+  } else {
+    await_election(watch, disruption);
+  }
   // A node that still hears no leader will do it again.
   watch.follow([&watch, &disruption, &absence] {
     const bool again = absence.lasts() && watch.now() != disruption.point.seen &&

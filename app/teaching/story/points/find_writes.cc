@@ -42,7 +42,10 @@ void find_commits(Watch& watch) {
   for (const LoggedWrite* write : watch.memory().committed) {
     if (!write->by_user || watch.memory().first_commit_of(write->request) != write) continue;
     if (write->id.term == watch.fact().term) {
-      await_answer(watch, add_commit(watch, *write, {.kind = kReplication}, Intention::kRoutine)
+      await_answer(watch, add_commit(watch, *write, {.kind = kReplication},
+                                     watch.memory().last_write_up_to(write->id.index) == write
+                                         ? Intention::kRoutine
+                                         : Intention::kAside)
                               .shows(write->carried));
       find_failed_minority(watch, *write);
     } else {
@@ -81,7 +84,8 @@ void find_waiting_write(Watch& watch, const LoggedWrite& write) {
       return true;
     const analysis::Outlook outlook = analysis::outlook_of_commit(watch.view(), leader);
     if (!analysis::is_cut_off(watch.view(), leader) &&
-        outlook.obstacle.kind != analysis::Obstacle::Kind::kDiskFull)
+        outlook.obstacle.kind != analysis::Obstacle::Kind::kDiskFull &&
+        outlook.obstacle.kind != analysis::Obstacle::Kind::kHeld)
       return false;
     if (!watch.is_first(kNoMajority, write.request, leader.id)) return true;
     Sighting& waiting = watch.add({.kind = kNoMajority,

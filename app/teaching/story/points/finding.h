@@ -19,7 +19,7 @@ struct FoundPoints {
   std::vector<Point> all{};  // in the order in which they are offered
   // So many of them get a card at once: one to three, unless there is no point.
   std::size_t in_front = 0;
-  std::size_t preselected = 0;  // among those: a violation, or else the last one
+  std::size_t preselected = 0;  // among those: a violation, or else the last that is not minor
 };
 
 // Plays the recording's active branch up to `end` once, in slices. It keeps its own copy.

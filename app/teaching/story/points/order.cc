@@ -189,6 +189,11 @@ FoundPoints in_order(const Watch& watch) {
     if (found.all[i].is_violation() || !found.all[found.preselected].is_violation())
       found.preselected = i;
   }
+  // Stages and routine fill the places that are left.
+  while (found.in_front < std::min(kMostInFront, offered.size()) &&
+         offered[found.in_front].intention <= Intention::kRoutine &&
+         !offered[found.in_front].is_repetition)
+    ++found.in_front;
   return found;
 }
 

@@ -54,7 +54,7 @@ Phrase sentence_with_write(const Point& point) {
     case kRefusedCandidate:
       return phrase("{1} lacks {2}, so it gets too few votes.", point.node, point.write);
     case kNoMajority:
-      return phrase("{1} waits at {2}, because no majority can store it.", point.write, point.node);
+      return phrase("{1} waits at {2}, because no majority confirms it.", point.write, point.node);
     case kCatchUp:
       return phrase("{1} has missed {2}, and gets it from {3}.", point.node, point.write,
                     point.winner);

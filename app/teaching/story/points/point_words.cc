@@ -57,9 +57,9 @@ constexpr UsualPointWords kUsualPointWords[] = {
 
      tr_later("refused candidate"), tr_later("the election restriction"),
      tr_later("Can any node become leader?"),
-     tr_later("A node that lacks a committed entry cannot become leader"),
-     tr_later("A log without that entry is older than the logs of a majority, and voters "
-              "refuse an older log.")},
+     tr_later("Voters refuse a log that is older than their own"),
+     tr_later("So a node that lacks a committed entry cannot become leader: a majority has that "
+              "entry.")},
     {PointKind::kDisruption, tr_later("A node deposes a healthy leader"),
 
      tr_later("deposed leader"), tr_later("a node that hears no leader"),

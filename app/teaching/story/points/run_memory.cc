@@ -8,6 +8,7 @@
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/shut_out.h"
+#include "app/simulation/analysis/stores.h"
 #include "app/teaching/story/telling/command_words.h"
 #include "kv/command.h"
 
@@ -28,6 +29,15 @@ PointFault present_fault(const sim::ClusterView& view, const sim::NodeView& node
   if (analysis::is_shut_out(view, node)) return PointFault::kCut;
   const bool stalls = analysis::at_disk(view, node).flow() == analysis::Flow::kStalled;
   return stalls ? PointFault::kDisk : PointFault::kNone;
+}
+
+// Updates the key's value. Returns false for a cas that fails, and for a delete of nothing.
+bool takes_effect(const kv::Command& write, std::optional<std::string>& value) {
+  if (write.op == kv::Op::kDelete) return std::exchange(value, std::nullopt).has_value();
+  if (write.op == kv::Op::kCas && value != write.expect) return false;
+  if (write.op != kv::Op::kAppend || !value) value.emplace();
+  *value += write.value;
+  return true;
 }
 
 void note_lost_append(const sim::Fact& drop, const CloseUp& sent, LoggedWrite& write) {
@@ -85,9 +95,11 @@ void RunMemory::note_fact(const sim::Fact& fact, session::Session& session) {
   appended.clear();
   committed.clear();
   if (fact.kind == kSend || fact.kind == kReceive || fact.kind == kDrop) note_message(fact);
-  deposed = leadership.lasts && fact.node == leadership.node &&
-            (fact.kind == kRole || fact.kind == kCrash || fact.kind == kHalt);
-  if (deposed) leadership.lasts = false;
+  deposed = false;
+  for (Leadership* one : {&leadership, &former}) {
+    if (fact.node == one->node && (fact.kind == kRole || fact.kind == kCrash || fact.kind == kHalt))
+      deposed = std::exchange(one->lasts, false) || deposed;
+  }
   if (fact.kind == kCrash)
     disks_[fact.node] = DecidingMoment{
         .shows = DecidingMoment::Shows::kDisk, .at = {fact.at, fact.event}, .node = fact.node};
@@ -180,6 +192,11 @@ void RunMemory::note_append(const sim::Fact& fact, session::Session& session) {
              .leader = fact.node,
              .appended = {fact.at, fact.event}};
     write.by_user = write.request != 0 && command->client < sim::kFirstWorkloadClient;
+    write.entry = entry;
+    if (!values_.contains(write.key)) {
+      const kv::Row* row = analysis::stored_row(*session.view().node(fact.node), write.key);
+      values_[write.key] = row == nullptr ? std::nullopt : std::optional<std::string>(row->value);
+    }
     appended.push_back(&write);
   }
 }
@@ -192,6 +209,7 @@ void RunMemory::note_commit(const sim::Fact& fact, const sim::ClusterView& view)
     write.committed = view.position;
     committed.push_back(&write);
     if (write.request == 0 || !by_request_.emplace(write.request, &write).second) continue;
+    if (!takes_effect(*kv::decode(write.entry->data), values_[write.key])) continue;
     by_key_[write.key] = &write;
     if (write.by_user) by_users_.push_back(&write);
   }
@@ -267,6 +285,12 @@ const LoggedWrite* RunMemory::first_missed_by(const sim::ClusterView& view, Node
       std::partition_point(by_users_.begin(), by_users_.end(), [&](const LoggedWrite* write) {
         return analysis::copy_at(view, *view.node(node), write->id) != analysis::Copy::kNone;
       });
+  // A write that was already on its way when the node failed is missed only by chance.
+  const auto meant = std::find_if_not(first, by_users_.end(), [&](const LoggedWrite* write) {
+    return view.requests[static_cast<std::size_t>(write->request - 1)].call_event <
+           absence_of(node).since.events;
+  });
+  if (meant != by_users_.end()) return *meant;
   return first == by_users_.end() ? nullptr : *first;
 }
 

@@ -53,6 +53,7 @@ struct Leadership {
 // An entry with a write. A client that tries again puts its write into another entry.
 struct LoggedWrite {
   analysis::EntryId id{};
+  raft::EntryPtr entry{};
   std::string key{}, label{};
   std::uint64_t request = 0;  // 0: not known
   bool by_user = false;
@@ -111,7 +112,7 @@ class RunMemory {
 
   Leadership leadership, former;     // of the newest leader, and of the one before it
   LoggedWrites appended, committed;  // for the first time, by the current fact
-  bool deposed = false;              // the current fact has ended `leadership`
+  bool deposed = false;              // the current fact has ended one of these two
   std::uint64_t last_command = 0;    // its event
   raft::MistakeSet mistakes;         // all that were ever switched on
   std::set<NodeId> lost_disks;
@@ -134,8 +135,9 @@ class RunMemory {
   std::map<NodeId, CloseUp> disks_, misfits_, confirmations_, losses_;
   std::map<std::pair<raft::Index, raft::Term>, LoggedWrite> writes_;
   raft::Index commit_;
-  LoggedWrites by_users_;  // those that are committed, by index, without repeats
+  LoggedWrites by_users_;  // those that have taken effect, by index
   std::map<std::string, const LoggedWrite*> by_key_;
+  std::map<std::string, std::optional<std::string>> values_;  // after all committed writes
   std::map<std::uint64_t, const LoggedWrite*> by_request_;
 };
 

@@ -19,6 +19,7 @@ Result<const Plot*> plot_of(Played& played, const Point* chosen, const session::
   if (chosen == nullptr) {
     FoundPoints found = scan.points();
     found.all.resize(found.in_front);
+    std::erase_if(found.all, [](const Point& one) { return one.minor; });
     plot.points = std::move(found.all);
   } else if (!whole) {
     return Error{Code::kUnavailable, "the draft was cancelled"};
