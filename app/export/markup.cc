@@ -39,11 +39,18 @@ std::string escaped(std::string_view text) {
 }
 
 std::string encoded_address(std::string_view address) {
-  constexpr std::string_view kDigits = "0123456789ABCDEF", kEncoded = "\"'\\<>";
+  constexpr std::string_view kDigits = "0123456789ABCDEFabcdef", kEncoded = "\"'\\<>^`{|}";
+  const std::size_t end_of_host = address.find_first_of("/?#", address.find("//") + 2);
   std::string out;
-  for (const char c : address) {
+  for (std::size_t at = 0; at < address.size(); ++at) {
+    const char c = address[at];
     const auto byte = static_cast<unsigned char>(c);
-    if (byte > ' ' && byte <= '~' && kEncoded.find(c) == std::string_view::npos) {
+    bool stays = byte > ' ' && byte <= '~' && kEncoded.find(c) == std::string_view::npos;
+    if (c == '[' || c == ']') stays = at < end_of_host;
+    if (c == '#') stays = address.find('#') == at;
+    if (c == '%')
+      stays = at + 2 < address.size() && address.find_first_not_of(kDigits, at + 1) > at + 2;
+    if (stays) {
       out += c;
     } else {
       out += {'%', kDigits[byte / 16], kDigits[byte % 16]};

@@ -33,22 +33,6 @@ bool is_web_host(std::string_view host) {
              std::string_view::npos;
 }
 
-// For the part of an address after its host. Office is stricter than encoded_address() is.
-std::string percent_encoded(std::string_view path) {
-  constexpr std::string_view kDigits = "0123456789ABCDEFabcdef", kForbidden = "\"<>[\\]^`{|}";
-  std::string out;
-  for (std::size_t at = 0; at < path.size(); ++at) {
-    const auto byte = static_cast<unsigned char>(path[at]);
-    bool stays = byte > ' ' && byte < 0x7F && kForbidden.find(path[at]) == std::string_view::npos;
-    if (byte == '#') stays = path.find('#') == at;
-    if (byte == '%')
-      stays = std::min(path.find_first_not_of(kDigits, at + 1), path.size()) > at + 2;
-    out +=
-        stays ? std::string{path[at]} : std::string{'%', kDigits[byte >> 4U], kDigits[byte & 15U]};
-  }
-  return out;
-}
-
 // Returns "" for a malformed address, which makes PowerPoint ask for a repair, and for other
 // schemes, which can start programs.
 std::string link_target(std::string_view address) {
@@ -66,7 +50,7 @@ std::string link_target(std::string_view address) {
   const std::size_t host = lower.find('/') + 2;
   const std::size_t path = std::min(lower.find_first_of("/?#", host), lower.size());
   if (!is_web_host(lower.substr(host, path - host))) return "";
-  return lower.substr(0, path) + percent_encoded(address.substr(path));
+  return encoded_address(lower.substr(0, path).append(address.substr(path)));
 }
 
 }  // namespace
