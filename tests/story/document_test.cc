@@ -86,7 +86,7 @@ TEST(Document, ATeachersTextStaysText) {
   ASSERT_TRUE(story.set_text(form.write()));
   ASSERT_EQ(faults_of(story, run), "");
   const lesson::Lesson& lesson = story.played()->lesson;
-  EXPECT_EQ(lesson.steps.size(), 10U);
+  EXPECT_EQ(lesson.steps.size(), 11U);
   EXPECT_EQ(lesson.title, kNastyText);
   EXPECT_EQ(lesson.steps[1].title, kNastyText);
   EXPECT_EQ(story.text_of(1), text);

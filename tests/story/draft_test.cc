@@ -18,8 +18,9 @@ TEST(Draft, TellsALostWriteInStepsThatEndWithTheirEffect) {
       (std::vector<std::string>{
           "n1 becomes leader of term 1", "“put x=1” succeeds", "The network cuts off n1 and n2",
           "“put x=2” waits", "Now there are two leaders: n1 and n3", "Why n4 votes for n3",
-          "n1 steps down, because n3 has a higher term", "The cluster loses “x=2”",
-          "Why n1 replaces its entry 3", "Only a committed write is safe"}));
+          "Why n5 does not hear from n1", "n1 steps down, because n3 has a higher term",
+          "The cluster loses “x=2”", "Why n1 replaces its entry 3",
+          "Only a committed write is safe"}));
   EXPECT_EQ(story.text_of(3),
             "n1 has appended it as entry 3, but has not committed it. It reaches only 2 of 5 "
             "voters, and a commit needs 3.");

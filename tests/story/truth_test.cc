@@ -46,8 +46,9 @@ TEST(DraftTruth, AStaleReadIsTheClimaxAndTheFirstQuestion) {
   Document story = drafted(run, 1);
   ASSERT_EQ(faults_of(story, run), "");
   const std::vector<std::string> titles = titles_of(story);
-  EXPECT_EQ(titles.at(7), "“get balance” returns a stale value");
-  EXPECT_EQ(story.text_of(7),
+  const std::size_t stale = step_titled(story, "“get balance” returns a stale value");
+  ASSERT_LT(stale, story.steps());
+  EXPECT_EQ(story.text_of(stale),
             "This is a local read. n1 answers from its own store, without asking a majority. But "
             "“put balance=0” had "
             "succeeded before the read began.");

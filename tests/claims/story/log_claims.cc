@@ -44,7 +44,7 @@ void add_repair_claims(StoryBook& book) {
       {"where two logs conflict, the leader's entries win",
        "A leader keeps trying until each follower has its log.",
        "The snapshot replaces the old log and store. Only later entries are sent one by one.",
-       "The entry “compact” lets each node drop the entries up to there. Its store holds their "
+       "The entry “compact” lets each node drop these older entries. Its store holds their "
        "result, and serves as a snapshot."});
 }
 

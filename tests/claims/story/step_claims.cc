@@ -88,7 +88,7 @@ void add_node_claims(StoryBook& book) {
   });
   for (const bool empty : {false, true}) {
     book.claim(empty ? "It starts as a follower in term 0."
-                     : "It reads its term and its log from its disk, and starts as a follower.",
+                     : "It reads its term, vote and log from its disk, and starts as a follower.",
                [empty](const Said&, Reading& r) {
                  return nullptr != r.fact([&](const Fact& fact) {
                    return fact.kind == FactKind::kRestart && fact.node == r.memory->node &&

@@ -126,6 +126,12 @@ class Drafter {
   Status tell_next_step() {
     const std::size_t step = told_.size();
     RAFT_TRY_ASSIGN(Told told, tell(played_, shown_span(step)));
+    if (plot_.chosen) {
+      const words::Phrase proof = read_back_words(plot_.points.front(), shown_span(step));
+      if (!proof.empty() &&
+          played_.chronicle.headlines(shown_span(step)).back().news == News::kAnswer)
+        told.reason = told.discreet = proof;
+    }
     told_.push_back(std::move(told));
     if (questions_ == 0 || !steps_[step].questions.empty()) return ok();
     const Span next =
@@ -138,11 +144,24 @@ class Drafter {
     pick_questions(offers_, questions_, steps_);
     for (std::size_t i = 0; i < steps_.size(); ++i) write_words(i, told_[i]);
     if (plot_.chosen) {
+      for (std::size_t i = 0; i < steps_.size(); ++i) RAFT_TRY(lead_over(i));
       RAFT_TRY_ASSIGN(conclusion_, conclusion());
     } else if (steps_.size() > 1 && told_.back().quiet) {
       conclusion_ = std::move(steps_.back());
       steps_.pop_back();
     }
+    return ok();
+  }
+
+  // A teacher's mark may describe its picture, or announce the next command. Its step fits both if
+  // it names that command.
+  Status lead_over(std::size_t number) {
+    DraftStep& step = steps_[number];
+    if (!told_[number].quiet || !kept_.contains(step.end.events) || !is_followed_at_once(step.end))
+      return ok();
+    const Headline& command = played_.chronicle.headlines({step.end, end_}).front();
+    RAFT_TRY_ASSIGN(const Passage next, passage_of(played_, {step.end, command.at}));
+    step.text = words::phrase("Next: {1}", deed_words(next, command));
     return ok();
   }
 

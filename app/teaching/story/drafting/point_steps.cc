@@ -22,8 +22,10 @@ class PointThread {
   PointThread(const Chronicle& chronicle, const Point& point,
               const std::vector<std::uint64_t>& by_chance)
       : chronicle_(chronicle), point_(point), by_chance_(by_chance), bursts_(chronicle.bursts()) {
+    for (std::size_t i = bursts_.size(); i-- > 0;) show_the_premise(i);
     add_anchor(point.seen);
     for (const Sequel& sequel : point.sequels) add_anchor(sequel.at);
+    if (point.kind == PointKind::kSplitVote && point.has(Sequel::Kind::kElected)) show_the_timers();
     while (!bursts_.empty() && !is_needed(bursts_.back()) && !answers_a_user(bursts_.back()))
       bursts_.pop_back();
   }
@@ -52,6 +54,45 @@ class PointThread {
   }
 
  private:
+  // Adds the moment just before the timeout that breaks a tie.
+  void show_the_timers() {
+    const auto ballots = chronicle_.ballots({point_.seen, point_.ends});
+    if (ballots.empty()) return;
+    const auto start = std::find_if(ballots.begin(), ballots.end(), [&](const sim::Fact& fact) {
+      return fact.kind == sim::FactKind::kRole && fact.term == ballots.back().term;
+    });
+    if (start == ballots.end() || start->core.reason != raft::Reason::kElectionTimeout) return;
+    const sim::Position eve{start->at, start->event - 1};
+    const auto next = std::find_if(bursts_.begin(), bursts_.end(),
+                                   [&](const Burst& one) { return !is_before(one.span.to, eve); });
+    if (next == bursts_.begin() || next == bursts_.end() || next->span.has(eve)) return;
+    bursts_.insert(next, {{(next - 1)->span.to, eve}, News::kSetting, eve});
+    anchors_.push_back(eve);
+  }
+
+  // The main question needs a picture of the cause that does not have the effect yet.
+  void show_the_premise(std::size_t number) {
+    Burst& burst = bursts_[number];
+    // What a new leader does at once with a write belongs to the next step.
+    const Burst& next = bursts_[std::min(number + 1, bursts_.size() - 1)];
+    const bool acts_at_once = (next.news == News::kInherited || next.news == News::kAnswer) &&
+                              !has_command(next) &&
+                              next.span.from.at - burst.span.to.at <= sim::ticks(2);
+    const bool is_about_terms =
+        point_.kind == PointKind::kDisruption || point_.kind == PointKind::kSplitVote;
+    const Headline* command = nullptr;
+    for (const Headline& one : chronicle_.headlines(burst.span)) {
+      if (one.news == News::kLeader && acts_at_once) burst.span.to = one.at;
+      if (one.commanded) command = &one;
+    }
+    if (!is_about_terms || burst.news != News::kStepDown || command == nullptr ||
+        command->at == burst.point)
+      return;
+    const Burst cause{
+        {std::exchange(burst.span.from, command->at), command->at}, command->news, command->at};
+    bursts_.insert(bursts_.begin() + static_cast<std::ptrdiff_t>(number), cause);
+  }
+
   // Makes sure that a burst has the moment. The next burst tells it if that follows at once, such
   // as the answer to a commit. Otherwise nothing is new since the last one, which then lasts
   // longer.
@@ -156,7 +197,8 @@ class PointThread {
   bool goes_on(const Burst& first, const Burst& second) const {
     // It is beside the point that a client first tries a node that is away.
     if (first.news == News::kRequest && second.news == News::kAnswer)
-      return !is_anchored(first) && !has_command(second) && point_.kind != PointKind::kRetry;
+      return !is_anchored(first) && !has_command(second) && point_.kind != PointKind::kRetry &&
+             !chronicle_.stirs({first.point, first.span.to});
     if (first.news != second.news || is_anchored(first) || !has_command(first) ||
         !has_command(second))
       return false;
@@ -223,6 +265,21 @@ std::size_t step_that_has(const std::vector<DraftStep>& steps, const sim::Positi
   std::size_t step = 0;
   while (step + 1 < steps.size() && is_before(steps[step].end, at)) ++step;
   return step;
+}
+
+words::Phrase read_back_words(const Point& point, const Span& span) {
+  using enum PointKind;
+  for (const Sequel& read : point.sequels) {
+    if (read.kind != Sequel::Kind::kReadBack || !span.has(read.at) || point.write.empty()) continue;
+    const bool is_lost = point.kind == kLostWrite || point.kind == kLostMajorityEntry;
+    if (point.kind == kRetry)
+      return words::phrase("“{1}” has changed the value only once.", point.write);
+    if (is_lost && read.value != point.write)
+      return words::phrase("The client sees nothing of “{1}”.", point.write);
+    if (!is_lost && read.value == point.write)
+      return words::phrase("So the write “{1}” has survived.", point.write);
+  }
+  return {};
 }
 
 Status add_close_ups(Played& played, const Point& point, const sim::Position& earliest,

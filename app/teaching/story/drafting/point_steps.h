@@ -18,6 +18,9 @@ std::vector<DraftStep> steps_for_point(const Chronicle& chronicle, const Point& 
 // Returns the first step that ends at the position or later, or else the last one.
 std::size_t step_that_has(const std::vector<DraftStep>& steps, const sim::Position& at);
 
+// Says what the read that is answered in the span proves about the point. Empty if it has none.
+words::Phrase read_back_words(const Point& point, const Span& span);
+
 // Adds a close-up for each deciding moment, after the step in which it has had its effect. No
 // message comes before `earliest`. Moves the session. Errors: those of Session::seek().
 Status add_close_ups(Played& played, const Point& point, const sim::Position& earliest,

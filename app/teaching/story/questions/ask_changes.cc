@@ -118,13 +118,19 @@ void ask_about_members(Asker& asker) {
     choices.push_back({phrase("{1} copies", majority - 1),
                        phrase("Half of the voters, or fewer, are no majority.")});
   choices.push_back({phrase("{1} copies", majority),
-                     adds_learner ? phrase("Only voters count, and there are still {1}.", voters)
-                                  : phrase("That is more than half of the {1} voters.", voters),
+                     adds_learner
+                         ? then(phrase("Only voters count, and there are still {1}.", voters),
+                                phrase("So {1} are a majority.", majority))
+                         : phrase("That is more than half of the {1} voters.", voters),
                      "voters = {" + names + "}"});
   choices.push_back({phrase("{1} copies", majority + 1),
                      adds_learner ? phrase("A learner gets copies, but they do not count.")
                                   : phrase("A commit needs just a majority, and no more.")});
-  asker.add(Topic::kMembers, adds_learner ? 7 : 8, phrase("How many copies will a commit need?"),
+  asker.add(Topic::kMembers, adds_learner ? 7 : 8,
+            then(adds_learner && now->learners.size() > old->learners.size()
+                     ? phrase("A learner gets the log, but no vote.")
+                     : words::Phrase(),
+                 phrase("How many copies will a commit need?")),
             std::move(choices));
 }
 

@@ -234,7 +234,9 @@ void ask_about_a_vote(Asker& asker) {
   const std::string votes = "vote " + node_name(best->node) + " = " + node_name(vote.peer);
   asker.add(
       Topic::kVote, worth,
-      phrase("Does {2} vote for {1} in term {3}?", vote.peer, best->node, best->term),
+      then(
+          passage.all(News::kSetting).empty() ? phrase("{1} asks for votes.", vote.peer) : Phrase(),
+          phrase("Does {2} vote for {1} in term {3}?", vote.peer, best->node, best->term)),
       {{phrase("It grants its vote"),
         phrase("A new term is not enough: the voter also compares the logs."), votes},
        {phrase("It refuses"),

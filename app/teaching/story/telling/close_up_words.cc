@@ -149,12 +149,16 @@ StepWords append_close_up(const MessageArrival& arrival) {
     return {phrase("How {1} learns of the change", follower),
             phrase("The change of members is entry {1}. It travels in an append, like any write.",
                    added->index)};
-  return {added->index == added->other_index
-              ? phrase("How {1} gets entry {2}", follower, added->index)
-              : phrase("How {1} gets the entries {2} to {3}", follower, added->index,
-                       added->other_index),
-          phrase("The leader names the entry before the new ones. A follower takes them only if "
-                 "its log matches there.")};
+  return {
+      added->index == added->other_index ? phrase("How {1} gets entry {2}", follower, added->index)
+                                         : phrase("How {1} gets the entries {2} to {3}", follower,
+                                                  added->index, added->other_index),
+      added->index.value == 1
+          ? phrase(
+                "This is {1} before it has any entry. So the leader sends its log from the start.",
+                follower)
+          : phrase("The leader names the entry before the new ones. A follower takes them only if "
+                   "its log matches there.")};
 }
 
 StepWords role_close_up(const MessageArrival& arrival) {

@@ -164,17 +164,19 @@ StepWords win_step(const Passage& passage, const Headline& win) {
       point.text = then(phrase("{1} does not wait for its timer.", fact.node), point.text);
     point.text = then(point.text, newer_term_words(passage, winner));
   } else {
-    const Phrase skipped = skipped_terms_words(passage, win),
-                 newer = newer_term_words(passage, winner);
-    point.text =
-        then(skipped.empty() ? phrase("The timer of {1} ran out, so it asked for votes.", fact.node)
-                             : skipped,
-             point.text);
-    point.text = then(point.text, newer.empty() ? kept_write_words(passage, win) : newer);
-    // If a run has writes, its pictures show this entry from now on.
-    if (fact.term.value == 1 && winner.last.value == 1 && has_writes(passage))
-      point.text = then(point.text, phrase("A new leader begins with a no-op."));
+    const Phrase skipped = skipped_terms_words(passage, win);
+    Phrase log = newer_term_words(passage, winner);
+    if (log.empty()) log = kept_write_words(passage, win);
+    // A slide has room for three sentences.
+    if (skipped.empty() || log.empty())
+      point.text =
+          then(phrase("The timer of {1} ran out, so it asked for votes.", fact.node), point.text);
+    point.text = then(then(skipped, point.text), log);
   }
+  // If a run has writes, its pictures show this entry from now on.
+  if (!passage.has_had(News::kLeader) && leaders.size() == 1 && winner.last.value == 1 &&
+      has_writes(passage))
+    point.text = then(point.text, phrase("A new leader begins with a no-op."));
   return point;
 }
 
@@ -266,6 +268,18 @@ StepWords no_winner_step(const Passage& passage, const Headline& candidacy) {
     point.text = phrase("A candidate needs the votes of a majority.");
   }
   return point;
+}
+
+StepWords timer_step(const Passage& passage) {
+  const sim::Position now = passage.span.to;
+  for (const sim::Fact& fact : passage.played.chronicle.ballots({now, {now.at, now.events + 1}})) {
+    if (fact.at != now.at || fact.core.reason != raft::Reason::kElectionTimeout) continue;
+    return {phrase("The timer of {1} runs out next", fact.node),
+            phrase("Each node draws its timeout at random, so the timers seldom run out together."),
+            {},
+            plain_focus(fact.node) + ", show timer, show timeout"};
+  }
+  return {};
 }
 
 StepWords last_try_step(const Passage& passage) {

@@ -139,14 +139,14 @@ StepWords inherited_step(const Passage& passage, const Headline& commit) {
   const raft::Entry& entry = *commit.fact.entries.front();
   if (!passage.after.is_committed(entry)) return {};
   const bool by_rule = passage.after.committed.at(commit.fact.core.index) == commit.fact.term;
-  return {
-      phrase("The new leader commits {1}", entry_name(passage, entry, passage.span.to.events)),
-      then(phrase("{1} has this entry from term {2} in its log.", commit.fact.node, entry.term),
-           by_rule
-               ? phrase("An older entry commits only together with one of the leader's own term.")
-               : Phrase()),
-      {},
-      entry_focus(entry.index)};
+  return {phrase("The new leader commits {1}", entry_name(passage, entry, passage.span.to.events)),
+          then(phrase("{1} has this entry from term {2} in its log.", commit.fact.node, entry.term),
+               by_rule ? phrase("It counts the copies of its own entry {1}, and that commits the "
+                                "older one, too.",
+                                commit.fact.core.index)
+                       : Phrase()),
+          {},
+          entry_focus(entry.index)};
 }
 
 StepWords catch_up_step(const Passage& passage, const Headline& append) {
@@ -171,7 +171,7 @@ StepWords catch_up_step(const Passage& passage, const Headline& append) {
 StepWords compaction_step(const Passage& passage, const Headline& compaction) {
   const raft::Index through = std::get<kv::Note>(compaction.fact.detail).entry;
   return {phrase("The log is compacted up to entry {1}", through),
-          phrase("The entry “compact” lets each node drop the entries up to there. Its store holds "
+          phrase("The entry “compact” lets each node drop these older entries. Its store holds "
                  "their result, and serves as a snapshot."),
           {},
           plain_focus(),

@@ -53,7 +53,9 @@ StepWords client_link_step(const Passage& passage, const Headline& command) {
     point.title = phrase("A client's link is cut");
   if (mend != nullptr && mend->from.client + mend->to.client != 0)
     point.title = phrase("A client's link is restored");
-  if (!passage.after.view.open_requests.empty()) point.focus += ", panel clients";
+  if (passage.after.view.open_requests.empty()) return point;
+  if (cut != nullptr) point.focus = client_link_focus(cut->from, cut->to);
+  if (mend != nullptr) point.focus = client_link_focus(mend->from, mend->to);
   return point;
 }
 
@@ -201,7 +203,7 @@ StepWords return_step(const Passage& passage, const Headline& comeback) {
     point.text =
         fact.term.value == 0
             ? phrase("It starts as a follower in term 0.")
-            : phrase("It reads its term and its log from its disk, and starts as a follower.");
+            : phrase("It reads its term, vote and log from its disk, and starts as a follower.");
     if (has_lost_its_disk(passage.played.chronicle, fact)) {
       point.text = then(point.text, phrase("It has forgotten its vote and its log."));
       return point;

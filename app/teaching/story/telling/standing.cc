@@ -104,6 +104,7 @@ StepWords moral_step(const Moment& now, const Point& point) {
   const PointWords words = words_of(point);
   using enum PointKind;
   StepWords moral{words.moral, words.because, {}, plain_focus()};
+  if (point.kind == kSplitVote) moral.focus += ", show timer, show timeout";
   if (point.kind == kStaleRead || point.kind == kRetry) {
     moral.focus += ", panel store";
   } else if (!point.write.empty() && point.kind != kCompaction && point.kind != kSnapshot &&

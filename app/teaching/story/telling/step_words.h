@@ -21,6 +21,8 @@ struct StepWords {
 
 // Returns the focus that shows the nodes and logs, and nothing that distracts from them.
 std::string plain_focus(raft::NodeId highlighted = {});
+// The same with the client, if one end of the link is a client.
+std::string client_link_focus(const sim::Endpoint& from, const sim::Endpoint& to);
 std::string entry_focus(raft::Index index);
 // Returns the focus on a message that the fact sends. Empty if it is no longer on its way.
 std::string message_focus(const Passage& passage, const sim::Fact& send);
@@ -40,6 +42,8 @@ StepWords win_step(const Passage& passage, const Headline& win);
 StepWords handover_step(const Passage& passage, const Headline& order);
 StepWords step_down_step(const Passage& passage, const Headline& step_down);
 StepWords no_winner_step(const Passage& passage, const Headline& candidacy);
+// Returns no title unless an election timer fires in the very next event.
+StepWords timer_step(const Passage& passage);
 // The chronicle has only one of a node's many tries. This tells the try that has just failed.
 StepWords last_try_step(const Passage& passage);
 

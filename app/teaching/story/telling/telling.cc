@@ -66,7 +66,7 @@ StepWords setting_step(const Passage& passage, const Headline& command) {
     return {loss,
             phrase("Neither side is told. A sender that gets no answer can only try again."),
             {},
-            plain_focus(),
+            client_link_focus(command.fact.from, command.fact.to),
             {&command}};
   }
   const CommandWords words = command_words(command.fact.text);
@@ -148,6 +148,7 @@ Result<StepWords> weightiest_point(const Passage& passage) {
                     passage.span.from != sim::Position{};
   // The draft of a point adds its own last step.
   if (!ends || (passage.played.plot != nullptr && passage.played.plot->chosen)) {
+    if (StepWords timer = timer_step(passage); !timer.title.empty()) return timer;
     StepWords failed = last_try_step(passage);
     return failed.title.empty() ? quiet_step(passage) : failed;
   }
@@ -189,6 +190,11 @@ bool needs_title_again(const Passage& passage, const StepWords& point) {
 std::string plain_focus(raft::NodeId highlighted) {
   return (highlighted == raft::kNoNode ? "" : "node " + raft::node_name(highlighted) + ", ") +
          "show only";
+}
+
+std::string client_link_focus(const sim::Endpoint& from, const sim::Endpoint& to) {
+  if (from.client == 0 && to.client == 0) return plain_focus();
+  return plain_focus(from.client == 0 ? from.node : to.node) + ", panel clients";
 }
 
 std::string entry_focus(raft::Index index) { return "log " + std::to_string(index.value); }
