@@ -233,7 +233,28 @@ class Drafter {
     return !step.title.empty() || !step.caption.empty();
   }
 
+  // In the draft of a point, a mark joins the step whose picture it would only repeat. A bookmark
+  // just before a command does not, because it may name that command.
+  bool joins_last_step(const session::Mark& mark) {
+    const auto step = std::find_if(steps_.rbegin(), steps_.rend(), [&](const DraftStep& one) {
+      return !is_before(mark.at, one.end);
+    });
+    if (step == steps_.rend() || is_marked(*step) ||
+        !played_.chronicle.headlines({step->end, mark.at}).empty() ||
+        !played_.chronicle.ballots({step->end, mark.at}).empty())
+      return false;
+    if (mark.kind != session::MarkKind::kBookmark) {
+      step->caption = mark.text + "\n";
+    } else if (session::is_named(mark)) {
+      if (is_followed_at_once(mark.at)) return false;
+      step->title = bookmark_title(mark.text);
+    }
+    kept_.insert(step->end.events);
+    return true;
+  }
+
   void add_mark(const session::Mark& mark) {
+    if (plot_.chosen && joins_last_step(mark)) return;
     constexpr sim::Duration kSoon{8000};
     const bool named = mark.kind == session::MarkKind::kBookmark && session::is_named(mark);
     // A step does not need two ends between which nothing new happens.
@@ -309,7 +330,8 @@ class Drafter {
 
   bool is_followed_at_once(const sim::Position& at) const {
     const std::span<const Headline> later = played_.chronicle.headlines({at, end_});
-    return !later.empty() && later.front().commanded && later.front().at.at == at.at;
+    return !later.empty() && later.front().commanded &&
+           later.front().at.at - at.at <= sim::ticks(plot_.chosen ? 3 : 0);
   }
 
   void write_words(std::size_t index, const Told& told) {
@@ -330,7 +352,7 @@ class Drafter {
     }
     // A caption is the teacher's own explanation, unless it may announce the next command.
     const bool announces = !told.quiet && is_followed_at_once(step.end);
-    if (caption.empty() || announces)
+    if (caption.empty() || announces || (plot_.chosen && !told.quiet && fits_a_headline(caption)))
       step.text = then(step.text, hint_spoils(index, told.hint) ? told.discreet : told.reason);
     step.text = then(step.text, told.others);
     if (skips_news(index))

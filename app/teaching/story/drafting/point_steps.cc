@@ -34,9 +34,13 @@ class PointThread {
     std::vector<DraftStep> steps;
     const Burst* last = nullptr;
     sim::Position skipped{};
+    bool knows_leader = true;  // the class has seen the last election
     for (std::size_t i = 0; i < bursts_.size(); ++i) {
       const Burst& burst = bursts_[i];
-      if (!is_needed(burst) && !explains(i)) {
+      const bool is_shown =
+          is_needed(burst) || (explains(i) && (knows_leader || burst.news != News::kStepDown));
+      if (burst.news == News::kLeader) knows_leader = is_shown;
+      if (!is_shown) {
         skipped = burst.span.to;
         if (burst.news != News::kNoWinner || (last != nullptr && last->news == News::kRequest))
           last = nullptr;
@@ -195,6 +199,8 @@ class PointThread {
 
   // A teacher crashes or restarts several nodes one by one, and talks in between.
   bool goes_on(const Burst& first, const Burst& second) const {
+    if (first.news == News::kStepDown && second.news == News::kLeader)
+      return point_.kind == PointKind::kHandover && is_anchored(second);
     // It is beside the point that a client first tries a node that is away.
     if (first.news == News::kRequest && second.news == News::kAnswer)
       return !is_anchored(first) && !has_command(second) && point_.kind != PointKind::kRetry &&
