@@ -121,6 +121,9 @@ TEST_F(StoryStartScreen, OneClickShowsAllPoints) {
   ASSERT_TRUE(h.click(card_widget(3)));
   EXPECT_EQ(offer().chosen(), 3U);
   EXPECT_EQ(h.words_over_words("###points"), std::vector<std::string>{});
+  ASSERT_TRUE(h.click("points.more"));
+  h.frame(2);
+  EXPECT_TRUE(h.has(card_widget(3)) && !h.has(card_widget(2)) && !h.has(card_widget(4)));
 }
 
 TEST_F(StoryStartScreen, DraftAgainReturnsHereAndLosesNoWord) {

@@ -142,11 +142,10 @@ std::string describe_story_start(ui::App& app, const ui::StoryStart& start) {
     if (widget == focus) now = text;
     if (!text.empty()) lines.push_back(text);
   };
-  for (std::size_t place = 0; place <= offer.shown(); ++place) {
-    const std::size_t card = place < offer.shown() ? place : presenting::StoryOffer::kEverything;
-    add(ui::card_widget(card), card_in_words(offer.card(card)));
-  }
-  add("points.more", offer.more_text().text());
+  std::vector<std::size_t> cards = start.cards();
+  cards.push_back(presenting::StoryOffer::kEverything);
+  for (const std::size_t card : cards) add(ui::card_widget(card), card_in_words(offer.card(card)));
+  add("points.more", start.more_label());
   lines.push_back(chosen.strip_title.text());
   for (std::size_t box = 0; box < chosen.strip.size(); ++box) {
     const presenting::CommandUse use = chosen.strip[box].use;

@@ -84,7 +84,7 @@ void Storytelling::add_new_part() {
   choose(steps);
   if (!alike)
     state_.notice =
-        words::tr("The new part goes differently here. Draft again uses your whole run");
+        words::tr("This part has other leaders or answers than your run. Draft again uses yours");
 }
 
 void Storytelling::decline_new_part() {

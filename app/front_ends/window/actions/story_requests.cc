@@ -55,7 +55,7 @@ struct StoryHandler {
       case AtStart::What::kChooseCard:
         return start->choose(ask.number);
       case AtStart::What::kShowAllPoints:
-        return start->show_all_points();
+        return start->toggle_all_points();
       case AtStart::What::kPutBack:
         return start->put_back(ask.number, true);
       case AtStart::What::kLeaveOut:

@@ -64,11 +64,22 @@ void Storytelling::enter() {
     });
   }
   if (std::exchange(recorded_run_, std::nullopt) == playback_.openings()) {
+    const auto earlier_questions = [this] {
+      std::size_t count = 0;
+      for (std::size_t step = 0; step < std::min(recorded_step_, document_->steps()); ++step) {
+        for (const story::Piece& piece : document_->source().steps()[step].pieces)
+          count += piece.info == "predict" ? 1 : 0;
+      }
+      return count;
+    };
+    const std::size_t asked = earlier_questions();
     edit([&](story::Document& story) {
       if (std::string why = why_no_story_of(session_); !why.empty())
         return Status(Error{Code::kInvalidArgument, why});
       return story.record_again(std::min(recorded_step_, story.steps() - 1), session_.recording());
     });
+    if (earlier_questions() < asked)
+      state_.notice = tr("The question about the replaced steps went with them");
     choose(std::min(recorded_step_, document_->steps() - 1));
     source_.reset();
     return show();

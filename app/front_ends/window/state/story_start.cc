@@ -1,6 +1,7 @@
 #include "app/front_ends/window/state/story_start.h"
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 
 #include "app/support/characters/shortened.h"
@@ -72,14 +73,33 @@ void StoryStart::choose(std::size_t card) {
 }
 
 void StoryStart::choose_neighbour(bool next) {
-  // Everything comes after the last point.
-  const std::size_t points = offer_->shown(), now = std::min(offer_->chosen(), points);
-  const std::size_t place = (now + (next ? 1 : points)) % (points + 1);
-  choose(place == points ? StoryOffer::kEverything : place);
+  std::vector<std::size_t> all = cards();
+  all.push_back(StoryOffer::kEverything);
+  const auto now =
+      static_cast<std::size_t>(std::find(all.begin(), all.end(), offer_->chosen()) - all.begin());
+  choose(all[(now + (next ? 1 : all.size() - 1)) % all.size()]);
   turned = true;
 }
 
-void StoryStart::show_all_points() { offer_->show_all(); }
+void StoryStart::toggle_all_points() {
+  if (front_.empty()) front_ = cards();
+  if (front_.empty()) return;
+  offer_->show_all();
+  shows_all_ = !shows_all_;
+  if (chosen().point && offer_->chosen() + 1 >= front_.size()) front_.back() = offer_->chosen();
+}
+
+std::vector<std::size_t> StoryStart::cards() const {
+  if (!shows_all_ && !front_.empty()) return front_;
+  std::vector<std::size_t> all(offer_->shown());
+  std::iota(all.begin(), all.end(), std::size_t{0});
+  return all;
+}
+
+std::string StoryStart::more_label() const {
+  if (shows_all_) return words::tr("Fewer points");
+  return front_.empty() ? offer_->more_text().text() : words::tr("All points");
+}
 
 void StoryStart::put_back(std::size_t box, bool back) {
   if (box < chosen().strip.size())

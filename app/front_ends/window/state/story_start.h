@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/explaining/explain/run_words.h"
 #include "app/presenting/choosing/story_offer.h"
@@ -38,7 +39,12 @@ class StoryStart {
   // `card` may be StoryOffer::kEverything.
   void choose(std::size_t card);
   void choose_neighbour(bool next);
-  void show_all_points();
+  // Shows all points, or only the first ones again. The chosen one stays among those.
+  void toggle_all_points();
+  // The points whose cards are in sight.
+  std::vector<std::size_t> cards() const;
+  // The label of the button that toggles them. Empty if there is no such button.
+  std::string more_label() const;
   // `box` is a place in the chosen card's strip.
   void put_back(std::size_t box, bool back);
   // The terms of the whole run, without marks.
@@ -57,6 +63,8 @@ class StoryStart {
   sim::Position tip_;
   words::Language language_ = words::language();
   bool stopped_ = false;
+  bool shows_all_ = false;
+  std::vector<std::size_t> front_;  // empty until all points have been shown
   std::chrono::steady_clock::time_point paused_ = std::chrono::steady_clock::now();
   explain::TapeBuilder tape_;
   // A recording that was opened at an early moment is played here, for its later terms.

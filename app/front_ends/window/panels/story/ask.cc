@@ -47,6 +47,20 @@ void add_closed_proposal(PanelContext& c, Column& page, std::size_t number) {
   if (touch.clicked) c.story->opened = number;
 }
 
+// Returns false if the chosen step has no question.
+bool add_asked_questions(Storytelling& story, Column& page) {
+  const story::Played* played = story.document()->played();
+  if (played == nullptr) return false;
+  const auto asked = lesson::parts_of<lesson::Predict>(played->lesson.steps[story.step()]);
+  for (const lesson::Predict* one : asked) {
+    page.gap(Gap::kTight);
+    page.line(
+        {piece::icon(scene::Icon::kCheck, page.theme().ink),
+         piece::text(tr("In the story: {1}", lesson::plain(one->question)), page.type().body)});
+  }
+  return !asked.empty();
+}
+
 void add_tasks(PanelContext& c, Column& page) {
   const Storytelling& story = *c.story;
   if (story.tasks().empty()) return;
@@ -73,6 +87,8 @@ void add_ask(PanelContext& c, Column& page) {
                             .enabled = story.document()->played() != nullptr,
                             .tip = {tr("A question in your own words")}},
                            c.sends(InStory{in_story::RewordQuestion{step, story::kNewQuestion}}))});
+  const bool asks = add_asked_questions(story, page);
+  if (asks && story.proposals().empty()) return add_tasks(c, page);
   page.text(
       story.proposals().empty()
           ? tr("The run offers no question after step {1}. Write your own, or choose another step.",

@@ -45,14 +45,13 @@ void add_start_head(PanelContext& c, Column& page) {
     title.size = kLargeTitle;
     line.size = page.type().subtitle.size;
   }
-  const Piece more = start_button(c, "more", offer.more_text().text(), AskAtStart::kShowAllPoints);
+  const Piece more =
+      start_button(c, "more", c.story->start()->more_label(), AskAtStart::kShowAllPoints);
   Pieces pieces{piece::label(tr("What do you want to show?"), title), piece::fill()};
   if (!c.layout.narrow) {
     for (Piece& one : search_pieces(c, page)) pieces.push_back(std::move(one));
-    // Cancel must not take the place of the button that the user has just clicked.
-    const Piece room =
-        piece::blank(piece::button("", {.label = tr("{1} more points", offer.points())}, {}));
-    pieces.push_back(more.takes_room() ? more : room);
+    // The cards must not move when the buttons come and go.
+    pieces.push_back(more.takes_room() ? more : piece::blank(piece::button("", {}, {})));
   }
   page.line(pieces);
   page.text(offer.introduction().text(), line);

@@ -21,7 +21,7 @@ class PointCards {
 
   void add(float room) {
     constexpr float kLeastWidth = 250, kLoneWidth = 680;
-    const std::size_t count = offer_.shown();
+    const std::size_t count = cards_.size();
     const auto fitting =
         static_cast<std::size_t>((page_.width() + kApart) / (kLeastWidth + kApart));
     const std::size_t most = std::max<std::size_t>(fitting, 1);
@@ -84,7 +84,8 @@ class PointCards {
     constexpr float kLeastPicture = 116, kGoodPicture = 170;
     float words = 0;
     std::size_t commands = 4;
-    for (std::size_t number = first; number < end; ++number) {
+    for (std::size_t i = first; i < end; ++i) {
+      const std::size_t number = cards_[i];
       words = std::max(words, words_height(number, width_));
       commands = std::max(commands, offer_.card(number).commands.size());
     }
@@ -95,11 +96,11 @@ class PointCards {
     const float list = lines == 0 ? 0 : kLine * static_cast<float>(lines) + 8;
     float picture = std::max(kLeastPicture, std::min(room - words - list, 0.56F * width_));
     if (!has_pictures_ && words + picture > room) picture = 0;
-    if (room == 0) picture = first == offer_.chosen() ? kGoodPicture : 0;
+    if (room == 0) picture = cards_[first] == offer_.chosen() ? kGoodPicture : 0;
     scene::Box box = page_.picture(picture + words + list);
     box.w = width_;
-    for (std::size_t number = first; number < end; ++number, box.x += width_ + kApart)
-      draw_card(number, box, picture, lines);
+    for (std::size_t i = first; i < end; ++i, box.x += width_ + kApart)
+      draw_card(cards_[i], box, picture, lines);
   }
 
   Touch take_clicks(std::size_t number, const scene::Box& box) {
@@ -161,10 +162,15 @@ class PointCards {
     s_.list().pop_clip();
   }
 
-  void draw_commands(const StoryCard& card, scene::Point at, float room, std::size_t lines) {
+  void draw_commands(const StoryCard& card, scene::Point corner, float width, std::size_t lines) {
     const std::size_t count = card.commands.size();
-    for (std::size_t i = 0; i < std::min(count, lines); ++i, at.y += kLine) {
-      if (i + 1 == lines && count > lines) {
+    const bool two_columns = count > lines && width >= 480;
+    const std::size_t most = two_columns ? 2 * lines : lines;
+    const float room = two_columns ? width / 2 - 8 : width;
+    for (std::size_t i = 0; i < std::min(count, most); ++i) {
+      const scene::Point at{corner.x + (i < lines ? 0 : width - room),
+                            corner.y + kLine * static_cast<float>(i % lines)};
+      if (i + 1 == most && count > most) {
         s_.list().text(at.x, at.y, tr("and {1} more", count - i), page_.type().faint);
         return;
       }
@@ -181,6 +187,7 @@ class PointCards {
   Surface& s_;
   StoryStart& start_;
   const StoryOffer& offer_;
+  std::vector<std::size_t> cards_ = start_.cards();
   bool has_pictures_ = true;  // false: many cards drop their pictures rather than scroll
   float width_ = 0;           // of a point's card
 };

@@ -94,6 +94,10 @@ class StoryTape {
                          kBandHeight};
     s_.list().rect(box, 3,
                    s_.pen().dashed(s_.t().control, 1, 3, 3).with_fill(s_.t().sunken.faded(0.85F)));
+    if (span.surrounds(story_.view().at())) {
+      const float now = scale_.x_of(story_.view().at().at);
+      s_.list().line({now, box.y}, {now, box.bottom()}, {.stroke = s_.t().accent, .width = 2});
+    }
     const scene::Style style{.size = 13, .color = s_.t().ink3};
     const float words = s_.list().width(tr("trimmed"), style);
     if (words + 56 < box.w)
