@@ -1,7 +1,10 @@
 // What a class sees after Trim, Join and Record again.
 #include <gmock/gmock.h>
 
+#include "app/support/files/whole_file.h"
+#include "app/teaching/story/document/close_up_steps.h"
 #include "app/teaching/story/played/trimmed_steps.h"
+#include "tests/source_tree.h"
 #include "tests/story/runs.h"
 
 namespace story {
@@ -83,6 +86,28 @@ TEST(Trims, ADraftOfALongRunShowsAllItsSteps) {
   const Document story = drafted(run_of(scenario + "say \"Late\"\ncrash n3\ntick 2\n"));
   ASSERT_FALSE(story.played()->trimmed.empty());
   EXPECT_THAT(trimmed_steps(*story.played()), testing::Each(false));
+}
+
+TEST(Trims, AStoredDraftAndAPlaylistsFirstStepKeepTheirSlides) {
+  const Document stored(*files::read_file(in_source_tree("tests/stored/long-draft.md"), 99'999),
+                        "f.md");
+  EXPECT_THAT(trimmed_steps(*stored.played()), testing::Each(false));
+  Document story = lettered_story();
+  ASSERT_TRUE(story.trim({story.played()->span_of(1).from, story.played()->span_of(3).to}));
+  EXPECT_EQ(headlines_in(outline_for_class(*story.played(), 1)), "BeeEF");
+}
+
+TEST(Joining, DropsACloseUpUnlessItHasTheTeachersNotes) {
+  Document story = drafted(run_of(story::kLostWrite));
+  std::size_t step = 0;
+  while (step < story.steps() && !close_look_of(*story.played(), step)) ++step;
+  ASSERT_LT(step, story.steps());
+  const std::size_t end = story.source().steps()[step].end;
+  Document noted(story.source().with({{end, end, {"```raft notes", "Zebra", "```", ""}}}), "f.md");
+  const std::string words = story.text_of(step);
+  ASSERT_TRUE(story.join_with_next(step - 1) && noted.join_with_next(step - 1));
+  EXPECT_THAT(story.text_of(step - 1), Not(HasSubstr(words)));
+  EXPECT_THAT(noted.text(), HasSubstr("Zebra"));
 }
 
 TEST(Joining, RepeatsNoEditedSentenceAndKeepsTheSecondReason) {

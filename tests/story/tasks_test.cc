@@ -107,6 +107,19 @@ TEST(Tasks, OnlyTheLearnersOwnCommandCountsInAnySpelling) {
   EXPECT_TRUE(cutter.types("cut n4 n5"));
 }
 
+TEST(Tasks, NoOtherLinkCountsForAClientsLink) {
+  for (const std::string command : {"cut n2->c1", "mend n1->c1", "heal"}) {
+    Document story(
+        "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\n```raft\ncampaign n2\ntick 4\n"
+        "cut n1->c1\n```\n\n## Two\n\n```raft\n" +
+            command + "\n```\n",
+        "f.md");
+    TaskLearner learner(story, make_task_of(story, command));
+    EXPECT_FALSE(learner.types("mend n3 n4")) << command;
+    EXPECT_TRUE(learner.types(command));
+  }
+}
+
 // Each row has the commands before the task, the task, its words, a command that does not do what
 // they say, and one that does.
 TEST(Tasks, AreGoalsInWordsAndAcceptWhatTheWordsSay) {

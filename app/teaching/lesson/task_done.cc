@@ -64,8 +64,22 @@ bool treats_such_a_message(const sim::Command& given, const sim::Command& deed,
          fits(own.to, wanted.to);
 }
 
+bool sets_link_of_client(const sim::Command& command) {
+  const auto has_client = [](const auto* link) {
+    return link != nullptr && (link->from.client != 0 || link->to.client != 0);
+  };
+  return has_client(std::get_if<sim::Cut>(&command)) ||
+         has_client(std::get_if<sim::Mend>(&command)) ||
+         has_client(std::get_if<sim::Hold>(&command)) ||
+         has_client(std::get_if<sim::Release>(&command));
+}
+
 // True if the command would leave all links as they are.
 bool has_links_of(const sim::Command& command, session::Session& session) {
+  // A view has only the links between nodes, so it cannot prove that for a client's.
+  const std::vector<sim::Command> all = given_since({}, session);
+  if (sets_link_of_client(command) || std::any_of(all.begin(), all.end(), sets_link_of_client))
+    return false;
   sim::Cluster copy = session.cluster().clone();
   if (!copy.execute(command)) return false;
   const std::vector<sim::LinkView> wanted = copy.view().links, &now = session.view().links;

@@ -110,7 +110,7 @@ bool passes_through(const session::Recording& recording, const session::DigestMa
 
 Result<Continuation> continuation_of(const session::Recording& shortened, const sim::Position& end,
                                      const session::Recording& whole, const Seam& seam) {
-  constexpr std::uint64_t kLongestPause = 30, kMostEvents = 300'000;
+  constexpr std::uint64_t kLongestPause = 30, kMostEvents = 100'000;
   RAFT_TRY_ASSIGN(const UntoldPart part, untold_part_of(whole, seam));
   Continuation unlike;
   std::uint64_t events = 0;

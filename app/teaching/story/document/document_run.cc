@@ -8,6 +8,7 @@
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/trims.h"
 #include "app/teaching/story/document/close_up_steps.h"
+#include "app/teaching/story/document/continuation.h"
 #include "app/teaching/story/document/cutting.h"
 #include "app/teaching/story/document/document.h"
 #include "app/teaching/story/drafting/draft.h"
@@ -110,9 +111,20 @@ std::set<std::string> drafted_titles_of(const session::Recording& recording) {
 
 bool is_same_run_until(Played& played, const session::Recording& recording,
                        const sim::Position& at) {
-  const auto other = session::Session::replay(recording, session::AtPosition{at});
-  return other && played.session.seek(session::AtPosition{at}) &&
-         other->cluster().digest() == played.session.cluster().digest();
+  return played.session.seek(session::AtPosition{at}) &&
+         passes_through(recording, {at, played.session.cluster().digest(), {}});
+}
+
+// True if the close-up has more than a draft gives it, such as a question or the teacher's notes.
+bool has_own_blocks(Played& played, const Source& source, std::size_t step) {
+  const Result<Told> told = tell_step(played, step, played.span_of(step));
+  const SourceStep& own = source.steps()[step];
+  return !told || own.blocks.size() > own.pieces.size() ||
+         std::any_of(own.pieces.begin(), own.pieces.end(), [&](const Piece& piece) {
+           if (piece.info == "raft notes")
+             return piece.text != as_markdown(told->notes.text()) + "\n";
+           return piece.fenced && piece.info != "focus";
+         });
 }
 
 }  // namespace
@@ -129,7 +141,7 @@ Result<std::vector<Change>> Document::retell(std::size_t step, Drafted words, co
   RAFT_TRY_ASSIGN(const Told told, tell_step(*played_, step, span));
   std::vector<Change> changes;
   // A close-up goes with the time that it is about, unless the teacher has worked on it.
-  if (told.title.empty() && words.title && words.text && find_block(step, "predict") == nullptr)
+  if (told.title.empty() && words.title && words.text && !has_own_blocks(*played_, source_, step))
     return std::vector<Change>{{source_.steps()[step].heading.line, source_.steps()[step].end}};
   if (told.title.empty())
     return refused(
@@ -239,7 +251,7 @@ Status Document::join_with_next(std::size_t step) {
     return refused(tr("Both steps have a task, and a step can have only one."));
   // A step has one picture, so a close-up that is still as drafted gives way.
   for (const std::size_t one : {step + 1, step}) {
-    if (!close_look_of(*played_, one) || find_block(one, "predict") != nullptr) continue;
+    if (!close_look_of(*played_, one) || has_own_blocks(*played_, source_, one)) continue;
     if (const Drafted words = drafted(one); words.title && words.text) return remove(one);
   }
   const Piece& heading = source_.steps()[step + 1].heading;

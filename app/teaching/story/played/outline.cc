@@ -340,18 +340,26 @@ lesson::Text Scene::with_styles(const std::string& plain) const {
 
 Outline outline_for_editing(const Played& played) { return Outliner(played).outline(); }
 
-Outline outline_of(const Played& played) {
+namespace {
+
+Outline outline_without_trims(const Played& played, std::optional<std::size_t> named) {
   Outline outline = outline_for_editing(played);
   if (played.trimmed.empty()) return outline;
   pin_close_ups(outline.scenes, {});
-  drop_trimmed_scenes(played, outline.scenes);
+  drop_trimmed_scenes(played, outline.scenes, named);
   return outline;
 }
+
+}  // namespace
+
+Outline outline_of(const Played& played) { return outline_without_trims(played, std::nullopt); }
 
 Outline outline_for_class(const Played& played, std::size_t first_step,
                           const std::vector<std::size_t>& omitted,
                           const std::vector<std::size_t>& unasked) {
-  Outline outline = outline_of(played);
+  while (lists_step(omitted, first_step)) ++first_step;
+  Outline outline =
+      outline_without_trims(played, first_step == 0 ? std::nullopt : std::optional(first_step));
   pin_close_ups(outline.scenes, unasked);
   uncover_unasked(outline.scenes, unasked);
   for (std::size_t i = 1; i < outline.scenes.size(); ++i) {

@@ -1,6 +1,7 @@
 #include "app/teaching/story/played/trimmed_steps.h"
 
 #include <algorithm>
+#include <string>
 #include <utility>
 #include <variant>
 
@@ -21,13 +22,29 @@ const Span* trim_with(const Played& played, const sim::Position& at) {
   return found == played.trimmed.end() ? nullptr : &*found;
 }
 
+// Stored drafts of long runs have no kKeepsSlide. Only their first sentence tells such a step from
+// one that a teacher has trimmed, so these two texts are a part of the format and must not change.
+bool is_skip_of_stored_draft(const lesson::Step& step) {
+  const auto prose = lesson::parts_of<lesson::Prose>(step);
+  if (prose.empty() || prose.front()->blocks.empty()) return false;
+  const std::string text = lesson::plain(prose.front()->blocks.front().text);
+  if (!text.starts_with("The story skips a part of the run.") &&
+      !text.starts_with("故事跳过了运行的一部分。"))
+    return false;
+  const auto blocks = lesson::parts_of<lesson::Commands>(step);
+  if (blocks.empty()) return false;
+  const std::string& commands = blocks.back()->source;
+  return commands.find(lesson::kTrimBegins) == commands.rfind(lesson::kTrimBegins) &&
+         commands.ends_with(std::string(lesson::kTrimEnds) + "\n");
+}
+
 bool keeps_its_slide(const lesson::Step& step) {
   for (const lesson::Commands* block : lesson::parts_of<lesson::Commands>(step)) {
     for (const std::string_view line : lesson::lines_of(block->source)) {
       if (lesson::trimmed(line) == lesson::kKeepsSlide) return true;
     }
   }
-  return false;
+  return is_skip_of_stored_draft(step);
 }
 
 bool has_close_up_focus(const lesson::Step& step) {
@@ -72,17 +89,20 @@ std::vector<bool> trimmed_steps(const Played& played) {
   return found;
 }
 
-void drop_trimmed_scenes(const Played& played, std::vector<Scene>& scenes) {
-  const std::vector<bool> steps = trimmed_steps(played),
-                          questions = trimmed_questions(played, steps);
+void drop_trimmed_scenes(const Played& played, std::vector<Scene>& scenes,
+                         std::optional<std::size_t> named) {
+  std::vector<bool> steps = trimmed_steps(played);
+  if (named && *named < steps.size()) steps[*named] = false;
+  const std::vector<bool> questions = trimmed_questions(played, steps);
   std::vector<Scene> kept;
   Span way;  // from the last earlier moment that a scene has
   for (const Scene& scene : scenes) {
     if (scene.at != way.to) way = {way.to, scene.at};
     const lesson::Step& step = played.lesson.steps[scene.step];
     const Span* trim = trim_with(played, scene.at);
-    const bool is_inside = !step.wall.empty() && trim != nullptr && trim->surrounds(scene.at) &&
-                           !is_before(way.from, trim->from) && !keeps_its_slide(step);
+    const bool is_inside = named != scene.step && !step.wall.empty() && trim != nullptr &&
+                           trim->surrounds(scene.at) && !is_before(way.from, trim->from) &&
+                           !keeps_its_slide(step);
     const bool goes =
         scene.kind == SceneKind::kStep ? steps[scene.step] || is_inside : questions[scene.question];
     if (!goes) kept.push_back(scene);

@@ -1,6 +1,8 @@
 // Finds the steps and scenes that a class does not see, because their time is trimmed.
 #pragma once
 
+#include <cstddef>
+#include <optional>
 #include <vector>
 
 namespace story {
@@ -14,7 +16,9 @@ struct Scene;
 std::vector<bool> trimmed_steps(const Played& played);
 
 // Drops the scenes of trimmed steps, the questions that these steps decide, and the presses of a
-// wall that lie inside a trim.
-void drop_trimmed_scenes(const Played& played, std::vector<Scene>& scenes);
+// wall that lie inside a trim. The step at which a playlist starts the lesson is `named`, and
+// stays.
+void drop_trimmed_scenes(const Played& played, std::vector<Scene>& scenes,
+                         std::optional<std::size_t> named);
 
 }  // namespace story
