@@ -231,7 +231,9 @@ TEST_F(StoryStartScreen, AnotherBranchIsNoNewPart) {
   ASSERT_TRUE(h.session().seek(session::AtTick{{20'000}}));
   go_on_in_watch({"crash n2", "tick 120"});
   EXPECT_FALSE(h.has("story.add_part"));
-  EXPECT_EQ(h.state().notice, "Your story keeps its own run. Draft again uses the changed one");
+  EXPECT_EQ(story().document()->title(), "Mine");
+  ASSERT_TRUE(h.click("story.draft_changed"));
+  EXPECT_NE(story().start(), nullptr);
 }
 
 TEST_F(StoryStartScreen, CancellingAnOwnQuestionCanBeUndone) {

@@ -23,7 +23,7 @@ const StorySource::Part* last_told_part(const StorySource& source, const sim::Po
 
 void Storytelling::look_for_new_part() {
   if (source_ == nullptr) source_ = std::make_shared<StorySource>();
-  source_->offered.reset();
+  decline_new_part();
   story::Played* played = document_->played();
   if (played == nullptr || playback_.run().session() == nullptr ||
       !why_no_story_of(session_).empty())
@@ -53,6 +53,8 @@ std::string Storytelling::new_part() const {
     return tr("Your run has gone on to tick {1}, with one new command.", tick);
   return tr("Your run has gone on to tick {1}, with {2} new commands.", tick, part.commands);
 }
+
+bool Storytelling::has_other_run() const { return source_ != nullptr && source_->other_run; }
 
 void Storytelling::add_new_part() {
   commit();
@@ -88,7 +90,9 @@ void Storytelling::add_new_part() {
 }
 
 void Storytelling::decline_new_part() {
-  if (source_ != nullptr) source_->offered.reset();
+  if (source_ == nullptr) return;
+  source_->offered.reset();
+  source_->other_run = false;
 }
 
 }  // namespace ui

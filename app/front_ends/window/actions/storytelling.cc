@@ -89,8 +89,7 @@ void Storytelling::enter() {
     look_for_new_part();
     const bool edited = document_->can_undo() || !file_.origin().source.empty();
     starts = at_start_ || !(file_.is_unsaved() || (edited && source_->offered));
-    if (!starts && !source_->offered)
-      state_.notice = tr("Your story keeps its own run. Draft again uses the changed one");
+    source_->other_run = !starts && !source_->offered;
   }
   at_start_ = false;
   if (starts) show_error(state_, open_start());

@@ -61,6 +61,8 @@ class Storytelling {
   bool busy() const;
   // Says how the user's run has gone on since the draft. Empty if there is nothing to add.
   std::string new_part() const;
+  // True if the run has changed in another way, and the user has not declined a new draft.
+  bool has_other_run() const;
   void add_new_part();
   void decline_new_part();
   // These two replace the story without a question.

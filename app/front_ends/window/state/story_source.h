@@ -26,6 +26,7 @@ struct StorySource {
     sim::Instant until{};
   };
   std::optional<NewPart> offered{};
+  bool other_run = false;  // the user's run has changed, and does not continue the story
 };
 
 }  // namespace ui

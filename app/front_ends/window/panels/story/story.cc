@@ -97,13 +97,18 @@ void add_ending(PanelContext& c, Column& foot) {
 }
 
 void draw_new_part_bar(PanelContext& c, scene::Box& rest) {
-  const std::string offer = c.story->new_part();
+  const bool other = c.story->has_other_run();
+  const std::string offer =
+      other ? tr("Your story keeps its own run. Draft again uses the changed one")
+            : c.story->new_part();
   if (offer.empty()) return;
   const auto content = [&](Column& bar) {
     bar.row(offer, "",
-            {story_button("add_part",
-                          {.label = tr("Add it to the story"), .kind = ButtonKind::kPrimary},
-                          c.sends(InStory{in_story::Button::kAddNewPart})),
+            {story_button(other ? "draft_changed" : "add_part",
+                          {.label = other ? tr("Draft again") : tr("Add it to the story"),
+                           .kind = ButtonKind::kPrimary},
+                          c.sends(InStory{other ? in_story::Button::kDraftAgain
+                                                : in_story::Button::kAddNewPart})),
              story_button("decline_part", {.label = tr("Not now")},
                           c.sends(InStory{in_story::Button::kDeclineNewPart}))});
   };
