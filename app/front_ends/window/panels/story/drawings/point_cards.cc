@@ -20,15 +20,14 @@ class PointCards {
       : c_(c), page_(page), s_(page.surface()), start_(*c.story->start()), offer_(start_.offer()) {}
 
   void add(float room) {
-    constexpr float kLeastWidth = 250, kLoneWidth = 680;
+    constexpr float kLeastWidth = 250;
     const std::size_t count = cards_.size();
     const auto fitting =
         static_cast<std::size_t>((page_.width() + kApart) / (kLeastWidth + kApart));
     const std::size_t most = std::max<std::size_t>(fitting, 1);
     const std::size_t rows = std::max<std::size_t>((count + most - 1) / most, 1);
     const std::size_t in_row = std::max<std::size_t>((count + rows - 1) / rows, 1);
-    width_ = std::min(count == 1 ? kLoneWidth : page_.width(),
-                      (page_.width() + kApart) / static_cast<float>(in_row) - kApart);
+    width_ = (page_.width() + kApart) / static_cast<float>(in_row) - kApart;
     has_pictures_ = rows <= 2;
     const float last = words_height(StoryOffer::kEverything, page_.width());
     const float high = (room - last) / static_cast<float>(rows) - length(Gap::kMedium);
