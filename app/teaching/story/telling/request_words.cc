@@ -116,6 +116,7 @@ void explain_wait(const Passage& passage, const RequestView& request, StepWords&
   point.text = phrase("The client is still waiting.");
   for (const Life* life : entries_of(passage, request)) {
     if (!life->is_committed(passage.span.to.events)) continue;
+    point.title = phrase("“{1}” is committed, but has no answer yet", request_name(request));
     point.text = then(phrase("It is committed as entry {1}.", life->entry->index), point.text);
     return;
   }

@@ -107,8 +107,8 @@ StepWords moral_step(const Moment& now, const Point& point) {
   if (point.kind == kSplitVote) moral.focus += ", show timer, show timeout";
   if (point.kind == kStaleRead || point.kind == kRetry) {
     moral.focus += ", panel store";
-  } else if (!point.write.empty() && point.kind != kCompaction && point.kind != kSnapshot &&
-             point.index >= now.view.nodes.front().first) {
+  } else if (!point.write.empty() && point.kind != kNoMajority && point.kind != kCompaction &&
+             point.kind != kSnapshot && point.index >= now.view.nodes.front().first) {
     moral.focus = entry_focus(point.index) + ", " + moral.focus;
   }
   return moral;
