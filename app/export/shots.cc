@@ -9,6 +9,7 @@
 #include "app/export/beats.h"
 #include "app/export/slides.h"
 #include "app/export/walk.h"
+#include "app/pictures/class_picture/message_close_up.h"
 #include "app/pictures/scene/display_list.h"
 #include "app/presenting/for_class/subject.h"
 
@@ -106,17 +107,34 @@ class ShotPlanner {
     return way_through(beats, fps() * 1000 / static_cast<double>(options_.millis_per_second));
   }
 
+  // A close-up has words of its own. Its fields are read when it opens, and its checks when they
+  // come.
+  double close_up_seconds(std::size_t page) const {
+    constexpr double kFieldsSeconds = 4;
+    const story::Scene& scene = outline_.scenes[page - 1];
+    if (!slides_.has_exhibit(page) || scene.figure) return 0;
+    const bool was_open =
+        page > 1 && slides_.has_exhibit(page - 1) && outline_.scenes[page - 2].step == scene.step;
+    std::string checks;
+    if (const class_picture::MessageCloseUp* message = slides_.opened_message(page)) {
+      for (const class_picture::MessageCheck& check : message->checks) checks += check.text + " ";
+    }
+    return (was_open ? 0 : kFieldsSeconds) +
+           (checks.empty() ? 0 : reading_seconds({.title = checks}));
+  }
+
   // A step's action should take these seconds.
   Status add_page(std::size_t page, double seconds) {
     const story::Scene& scene = outline_.scenes[page - 1];
     const story::Span span{shots_.back().position_in(shots_.back().end()), scene.at};
     RAFT_TRY_ASSIGN(std::vector<sim::Position> way, way_to(page, span, seconds));
+    const double reading = reading_seconds(scene) + close_up_seconds(page);
     if (scene.kind == story::SceneKind::kStep) {
-      add({page, false, span, std::move(way)}, reading_seconds(scene), kLookSeconds);
+      add({page, false, span, std::move(way)}, reading, kLookSeconds);
       return ok();
     }
     if (!way.empty()) add({page, true, span, std::move(way)}, 0, kSettleSeconds);
-    add({page, false, {span.to, span.to}}, reading_seconds(scene), 0);
+    add({page, false, {span.to, span.to}}, reading, 0);
     return ok();
   }
 

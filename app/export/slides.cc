@@ -6,6 +6,7 @@
 #include "app/export/picture.h"
 #include "app/export/walk.h"
 #include "app/pictures/class_picture/description.h"
+#include "app/pictures/class_picture/exhibit.h"
 #include "app/pictures/class_picture/text_block.h"
 #include "app/pictures/scene/parts.h"
 #include "app/support/words/tr.h"
@@ -234,6 +235,11 @@ class_picture::Content Slides::content_now(session::Session& session, std::size_
   if (!content.exhibit && deck_->scene().needs(page - 1).form == class_picture::Form::kRows)
     add_routine(presenting::content_of(stage_, {}), content);
   return content;
+}
+
+const class_picture::MessageCloseUp* Slides::opened_message(std::size_t page) const {
+  if (!deck_) return nullptr;
+  return class_picture::exhibit_in<class_picture::MessageCloseUp>(deck_->scene().content(page - 1));
 }
 
 bool Slides::has_exhibit(std::size_t page) const {

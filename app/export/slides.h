@@ -11,6 +11,10 @@
 #include "app/presenting/for_class/deck.h"
 #include "app/teaching/story/played/outline.h"
 
+namespace class_picture {
+struct MessageCloseUp;
+}
+
 namespace exporter {
 
 inline constexpr scene::Point kSlide{1024, 576};
@@ -45,6 +49,8 @@ class Slides {
   class_picture::Content content_now(session::Session& session, std::size_t page);
   // True if a close-up or a figure takes the place of the cluster. REQUIRES: page > 0.
   bool has_exhibit(std::size_t page) const;
+  // Returns null unless the page is the close-up of a message. REQUIRES: page > 0.
+  const class_picture::MessageCloseUp* opened_message(std::size_t page) const;
   // Says in words what the page's picture shows. Call it after show().
   std::vector<std::string> description(session::Session& session, std::size_t page);
 

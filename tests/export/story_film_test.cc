@@ -226,6 +226,18 @@ TEST_F(LessonFilm, TheTitleIsShortAndMostFramesMove) {
   EXPECT_LT(still, all.size() / 3);
 }
 
+TEST_F(LessonFilm, ACloseUpStaysUntilItsChecksAreRead) {
+  const auto seconds_with = [&](const std::string& focus) {
+    open(
+        "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## A vote\n"
+        "```raft\nhold n1->n2\ncampaign n1\ntick 1\n```\nn1 asks n2.\n" +
+        focus);
+    return StoryFilm::of(played->session, options)->shots().back().frames / options.fps;
+  };
+  const std::uint64_t plain = seconds_with("");
+  EXPECT_GE(seconds_with("```focus\nlink n1->n2, show message\n```\n"), plain + 8);
+}
+
 TEST_F(LessonFilm, TheActionShowsAsItsSentenceAppears) {
   open(lesson_of_steps(idle_steps()));
   for (const View view : {View::kClass, View::kRingAndLogs}) {

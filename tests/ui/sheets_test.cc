@@ -285,6 +285,15 @@ TEST_F(Sheets, AnOpenLessonSharesAllItsSlides) {
   EXPECT_TRUE(file_has("first.pptx", "slide8.xml"));
 }
 
+TEST_F(Sheets, ATypedNameStaysOnlyForTheSameSubject) {
+  h.app().exporting().ask_for_slides_of("monday.playlist");
+  h.state().exporting.path = folder + "/mine.pdf";
+  h.app().exporting().ask_for_slides_of("monday.playlist");
+  EXPECT_EQ(h.state().exporting.path, folder + "/mine.pdf");
+  h.app().exporting().ask_for_slides_of("friday.playlist");
+  EXPECT_EQ(h.state().exporting.path, folder + "/friday.pdf");
+}
+
 TEST_F(Sheets, StoryCopiesAndSharesTheSlideOfItsStepInLight) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
   ASSERT_NO_FATAL_FAILURE(press({"menu:Lesson", "lesson.make"}));

@@ -1,6 +1,7 @@
 #include "app/front_ends/window/actions/exporting.h"
 
 #include <filesystem>
+#include <utility>
 
 #include "app/export/film.h"
 #include "app/export/job.h"
@@ -86,11 +87,12 @@ void Exporting::begin_dialog(const std::string& file) {
   state.copied = false;
   previewed_.clear();
   played_.reset();
-  // A name that the user has typed stays.
+  // A name that the user has typed stays, until another run or story is shared.
   const std::filesystem::path before = state.path;
-  if (!before.empty() && before.stem() != proposed_) return;
   const std::filesystem::path path = std::filesystem::path(file).replace_extension(state.ending());
-  proposed_ = path.stem().string();
+  const std::string earlier = std::exchange(proposed_, path.stem().string());
+  const bool same_subject = earlier.empty() || earlier == proposed_;
+  if (same_subject && !before.empty() && before.stem() != earlier) return;
   state.path = before.empty() ? in_last_folder(state_, os::text_of(path))
                               : os::text_of(before.parent_path() / path.filename());
 }
