@@ -28,7 +28,7 @@ Piece start_button(PanelContext& c, const std::string& name, const std::string& 
 Pieces search_pieces(PanelContext& c, const Column& page) {
   constexpr float kWhole = 1000;
   const StoryStart& start = *c.story->start();
-  if (start.is_stopped())
+  if (start.is_stopped() && !start.offer().is_busy())
     return {start_button(c, "search", tr("Search again"), AskAtStart::kResumeSearch)};
   if (!start.offer().is_busy()) return {};
   Piece bar = piece::progress(static_cast<float>(start.offer().permille()) / kWhole);
