@@ -105,6 +105,17 @@ TEST(StoryOffer, ALostDiskThatIsLeftOutGetsANote) {
   EXPECT_NE(chosen.notes().find("does not need the lost disk"), std::string::npos);
 }
 
+TEST(StoryOffer, WhatTheTeacherHasStagedStays) {
+  EXPECT_EQ(Chosen("crash n1\ntick 2\ncampaign n4\ntick 30\n", PointKind::kNewLeader).lines(),
+            (CardLines{"crash n1", "campaign n4"}));
+  EXPECT_EQ(Chosen("put x 1\ntick 5\nchange +n6\ntick 9\n", PointKind::kNewMember).lines().front(),
+            "put x 1");
+  const Chosen split(
+      "crash n1\ntick 2\ncampaign n2\ncampaign n3\ncampaign n4\ncampaign n5\ntick 5\n",
+      PointKind::kSplitVote);
+  EXPECT_EQ(split.lines().front(), "crash n1");
+}
+
 TEST(StoryOffer, ASlipThatOnlyPicksTheLeaderGoesWithAnotherSeed) {
   const session::Session run = offered_run("transfer n3\ntick 10\ncrash n3\ntick 40\n");
   const Chosen chosen(run, PointKind::kNewLeader);

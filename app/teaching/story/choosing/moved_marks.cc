@@ -15,7 +15,7 @@ constexpr sim::Duration kMarkSoonAfter = sim::ticks(8);
 
 // Returns the step that the mark is about. Null if it is about the point, or about no command.
 const experiment::Step* step_of_mark(const session::Mark& mark, const experiment::Steps& all,
-                                     const Point& point) {
+                                     const experiment::Steps& kept, const Point& point) {
   const auto next = std::partition_point(
       all.begin(), all.end(), [&](const auto& step) { return step.given.events < mark.at.events; });
   const experiment::Step* last = next == all.begin() ? nullptr : &*(next - 1);
@@ -29,6 +29,8 @@ const experiment::Step* step_of_mark(const session::Mark& mark, const experiment
   // Look back past the reads and short faults that were over long before the mark. Before the point
   // has ended, writes do not count either. After it, the run may have gone on to other things.
   if (mark.at.at - last->given.at <= kMarkSoonAfter) return last;
+  if (next != all.end() && next->given.at == mark.at.at && includes_step(kept, *next))
+    return &*next;
   const bool after_point = mark.at.events >= point.ends.events;
   std::set<std::size_t> repaired;
   for (auto place = static_cast<std::size_t>(next - all.begin()); place-- > 0;) {
@@ -53,7 +55,7 @@ SortedMarks sort_marks(const std::vector<session::Mark>& marks, const experiment
   for (const session::Mark& mark : marks) {
     if (mark.kind == session::MarkKind::kExpectation || mark.text == session::kHealingBookmark)
       continue;
-    const experiment::Step* step = step_of_mark(mark, all, point);
+    const experiment::Step* step = step_of_mark(mark, all, kept, point);
     if (step != nullptr && !includes_step(kept, *step)) {
       sorted.lost.push_back({mark, static_cast<std::size_t>(step - all.data())});
     } else {

@@ -124,6 +124,12 @@ void find_split_vote(Watch& watch) {
     const std::optional<analysis::Tie> tie = analysis::tie_in(watch.view(), term);
     if (!tie || !tie->split) return false;
     Point point{.kind = kSplitVote, .begins = begins, .term = term};
+    const Leadership& last = watch.memory().leadership;
+    if (const Absence& absence = watch.memory().absence_of(last.node);
+        absence.lasts() && absence.led == last.term) {
+      point.node = last.node;
+      point.fault = absence.fault;
+    }
     Intention intention = Intention::kAside;
     for (const auto& share : tie->votes) {
       if (!has_all_answers(watch, share.first)) return false;

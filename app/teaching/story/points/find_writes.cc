@@ -93,8 +93,7 @@ void find_waiting_write(Watch& watch, const LoggedWrite& write) {
                                    .nodes = memory.absent(),
                                    .begins = call_of(watch.request(write.request)),
                                    .term = leader.term});
-    waiting.is_about(&write).shows(write.carried ? memory.arrival({leader.id}, "append-reply")
-                                                 : write.dropped);
+    waiting.is_about(&write).shows(write.confirmed ? write.confirmed : write.dropped);
     if (waiting.point.deciding.empty()) waiting.shows_disk(leader.id);
     for (const NodeId id : waiting.point.nodes) waiting.rests_on(memory.absence_of(id));
     await_commit(watch, waiting);
@@ -156,12 +155,13 @@ class LossFinder {
   void add_loss() {
     const RunMemory& memory = watch_.memory();
     lost_ = &watch_.add({.kind = had_majority_ ? kLostMajorityEntry : kLostWrite,
+                         .node = write_ == nullptr ? raft::kNoNode : write_->leader,
                          .winner = memory.leadership.node,
                          .term = entry_.term,
                          .index = entry_.index});
     if (write_ == nullptr) return;
     const Absence& absence = memory.absence_since(write_->leader, write_->appended);
-    lost_->point.node = write_->leader;
+
     lost_->point.nodes = absence.island;
     lost_->point.begins = call_of(watch_.request(write_->request));
     lost_->is_about(write_).shows(memory.disk_of(write_->leader)).rests_on(absence);

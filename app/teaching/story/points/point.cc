@@ -57,10 +57,14 @@ bool is_same_point(const Point& wanted, const Point& found, Likeness likeness) {
   };
   const auto recurs = [&](const Sequel& sequel) {
     return std::any_of(found.sequels.begin(), found.sequels.end(), [&](const Sequel& one) {
-      return one.kind == sequel.kind && one.value == sequel.value;
+      // A read shows that a retry counts once, whatever the key held before.
+      return one.kind == sequel.kind &&
+             (one.value == sequel.value || wanted.kind == PointKind::kRetry);
     });
   };
-  const bool same_winners = wanted.winner == found.winner && wanted.other == found.other;
+  const bool same_winners = wanted.winner == found.winner && wanted.other == found.other &&
+                            (found.won_at_once || !wanted.won_at_once) &&
+                            (found.won_by_command || !wanted.won_by_command);
   return values(wanted) == values(found) && (same_winners || likeness == Likeness::kAnyWinner) &&
          std::all_of(wanted.sequels.begin(), wanted.sequels.end(), recurs);
 }

@@ -21,11 +21,11 @@ namespace story {
 // The comments name the fields of Point. The order of the kinds means nothing.
 enum class PointKind : std::uint8_t {
   // Elections.
-  kElection,          // `winner` wins the first election, or one that a command starts at `node`
-  kNewLeader,         // the leader `node` has a `fault`, and `winner` wins `term`
-  kKeptWrite,         // the same, and `winner` has `write`, which was committed before
-  kTwoLeaders,        // `winner` wins `term`, while `node` still believes that it leads
-  kSplitVote,         // `nodes` split the votes of `term`
+  kElection,    // `winner` wins the first election, or one that a command starts at `node`
+  kNewLeader,   // the leader `node` has a `fault`, and `winner` wins `term`
+  kKeptWrite,   // the same, and `winner` has `write`, which was committed before
+  kTwoLeaders,  // `winner` wins `term`, while `node` still believes that it leads
+  kSplitVote,   // `nodes` split the votes of `term`, perhaps after the leader `node` has failed
   kRefusedCandidate,  // `node` loses its election, because its log is too old. It lacks `write`
   kDisruption,        // the higher term of `node` deposes the healthy leader `other`
   kPreVote,           // `node` fails its pre-votes, and `other` stays the leader
@@ -110,6 +110,9 @@ struct Point {
 
   // These nodes have their part because of an election. See Likeness.
   raft::NodeId winner{}, other{};
+  // How the newest leader had won when the point was found. A short run keeps that, too.
+  bool won_at_once = false;     // no term without a leader came just before its own
+  bool won_by_command = false;  // a command made it a candidate after the point's leader had failed
 
   // These may differ in another replay. A position is the one just after its event.
   sim::Position begins{};  // the fault or the request with which it begins

@@ -134,6 +134,10 @@ void RunMemory::note_message(const sim::Fact& fact) {
   }
   if (fact.message_type == "vote" || fact.message_type == "pre-vote")
     ballots_[{fact.from.node, fact.to.node}] = sent;
+  if (fact.message_type == "append-reply" && fact.content != nullptr && !fact.content->reject) {
+    const auto write = writes_.find({fact.content->index, fact.content->term});
+    if (write != writes_.end() && !write->second.confirmed) write->second.confirmed = sent;
+  }
   last_arrival_ = sent;
   last_arrival_event_ = fact.event;
   arrivals_[{fact.to, fact.message_type, fact.content != nullptr && fact.content->reject}] = sent;

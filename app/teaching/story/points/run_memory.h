@@ -60,9 +60,10 @@ struct LoggedWrite {
   NodeId leader{};
   sim::Position appended{};
   std::optional<sim::Position> committed{};
-  CloseUp carried{};  // the first append that a follower took
-  CloseUp dropped{};  // the first append that was lost
-  CloseUp mislaid{};  // the first append that was lost on an open link
+  CloseUp carried{};    // the first append that a follower took
+  CloseUp confirmed{};  // the first reply that told the leader of a copy
+  CloseUp dropped{};    // the first append that was lost
+  CloseUp mislaid{};    // the first append that was lost on an open link
 };
 using LoggedWrites = std::vector<const LoggedWrite*>;
 

@@ -137,6 +137,12 @@ bool Watch::is_first(PointKind kind, std::uint64_t occasion, NodeId at) {
 
 Sighting& Watch::add(Point point, Intention intention) {
   point.seen = point.ends = now();
+  const Leadership &newest = memory_.leadership, &former = memory_.former;
+  const Candidacy candidacy = memory_.candidacy_of(newest.node);
+  point.won_at_once = newest.term.value <= former.term.value + 1;
+  point.won_by_command = point.node != raft::kNoNode && point.node == former.node &&
+                         candidacy.term == newest.term && candidacy.commanded &&
+                         candidacy.healthy_leader == raft::kNoNode;
   sightings_.push_back({std::move(point), intention});
   news_.push_back(&sightings_.back().point);
   return sightings_.back();
