@@ -116,6 +116,14 @@ TEST(StoryOffer, WhatTheTeacherHasStagedStays) {
   EXPECT_EQ(split.lines().front(), "crash n1");
 }
 
+TEST(StoryOffer, ACaptionGoesWithTheWritesThatItMayCount) {
+  const Chosen chosen(
+      "crash n3\nput a 1\ntick 4\nput b 2\ntick 10\nsay \"Two are missed\"\ntick 2\nrestart "
+      "n3\ntick 8\n",
+      PointKind::kCatchUp);
+  EXPECT_NE(chosen.notes().find("“Two are missed” is left out with “put b 2”"), std::string::npos);
+}
+
 TEST(StoryOffer, ASlipThatOnlyPicksTheLeaderGoesWithAnotherSeed) {
   const session::Session run = offered_run("transfer n3\ntick 10\ncrash n3\ntick 40\n");
   const Chosen chosen(run, PointKind::kNewLeader);

@@ -47,6 +47,26 @@ const experiment::Step* step_of_mark(const session::Mark& mark, const experiment
   return nullptr;
 }
 
+// A caption after a row of writes may count them. Returns one of them that is left out, or null.
+const experiment::Step* missing_write_before(const session::Mark& caption,
+                                             const experiment::Steps& all,
+                                             const experiment::Steps& kept) {
+  const experiment::Step* missing = nullptr;
+  bool keeps_one = false;
+  for (auto step = all.rbegin(); step != all.rend(); ++step) {
+    if (step->given.events >= caption.at.events) continue;
+    const auto* request = std::get_if<sim::Request>(&step->command);
+    if (request == nullptr) break;
+    if (!sim::is_write(request->operation)) continue;
+    if (includes_step(kept, *step)) {
+      keeps_one = true;
+    } else {
+      missing = &*step;
+    }
+  }
+  return keeps_one ? missing : nullptr;
+}
+
 }  // namespace
 
 SortedMarks sort_marks(const std::vector<session::Mark>& marks, const experiment::Steps& all,
@@ -56,6 +76,11 @@ SortedMarks sort_marks(const std::vector<session::Mark>& marks, const experiment
     if (mark.kind == session::MarkKind::kExpectation || mark.text == session::kHealingBookmark)
       continue;
     const experiment::Step* step = step_of_mark(mark, all, kept, point);
+    const bool lags = point.kind == PointKind::kCatchUp || point.kind == PointKind::kSnapshot ||
+                      point.kind == PointKind::kRefusedCandidate;
+    if (lags && mark.kind == session::MarkKind::kNote && mark.at.events < point.seen.events) {
+      if (const experiment::Step* write = missing_write_before(mark, all, kept)) step = write;
+    }
     if (step != nullptr && !includes_step(kept, *step)) {
       sorted.lost.push_back({mark, static_cast<std::size_t>(step - all.data())});
     } else {

@@ -208,6 +208,8 @@ void find_log_repair(Watch& watch) {
       .rests_on(memory.absence_since(fact.node, repair.point.begins));
   const LoggedWrite* write = memory.users_write_in({fact.core.index, fact.core.term});
   repair.is_about(write);
+  if (write != nullptr)
+    repair.point.nodes = memory.absence_since(fact.node, write->appended).island;
   // The class watches the old leader, and not the followers on its side.
   if (write != nullptr && write->leader != fact.node && !memory.absence_of(write->leader).lasts())
     repair.intention = Intention::kAside;
