@@ -290,6 +290,8 @@ TEST_F(StoryMode, TryingAndRecordingAgainReturnToTheStory) {
   ASSERT_EQ(document().steps(), 2U) << h.state().notice;
   EXPECT_EQ(document().title_of(0) + ", " + document().title_of(1), "Mine, n2 crashes");
   EXPECT_EQ(h.app().story().view().at(), document().played()->span_of(1).to);
+  h.key('Z', true);
+  EXPECT_EQ(h.app().story().view().at(), document().played()->span_of(1).to);
 }
 
 TEST_F(StoryMode, MarksAreMadeNamedMovedAndDeletedByMouse) {

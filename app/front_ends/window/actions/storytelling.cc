@@ -130,6 +130,7 @@ void Storytelling::take(std::unique_ptr<story::Document> document,
   source_.reset();
   at_start_ = false;
   step_ = 0;
+  seen_step_ = SIZE_MAX;  // so that the list scrolls to its top
   refresh();
   choose(0);
 }

@@ -141,7 +141,7 @@ void add_steps(PanelContext& c, Column& page) {
       const scene::Box box = page.padded(0, Gap::kNone, [&](Column& all) {
         all.accented([&](Column& chosen) { add_chosen_step(c, chosen, trimmed[step]); });
       });
-      if (story.turned() && step > 0) page.surface().scroll_into_sight(box);
+      if (story.turned()) page.surface().scroll_into_sight(step > 0 ? box : scene::Box{});
     } else {
       add_other_step(c, page, step, trimmed[step]);
     }
