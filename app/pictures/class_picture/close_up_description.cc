@@ -61,6 +61,10 @@ std::vector<std::string> described(const NodeCloseUp& inside, const Content& con
     machine.add(line.unsynced ? tr("{1} ({2})", line.text, tr("not on disk")) : line.text);
   if (inside.machine.waiting > 0)
     machine.add(tr("entry {1}", inside.machine.waiting), tr("waits to be applied"));
+  if (inside.machine.skipped.index > 0) {
+    machine.add(inside.machine.skipped.remembered());
+    machine.add(inside.machine.skipped.verdict());
+  }
   return {tr("Inside {1}", name_in(content, inside.node)), spoken_memory(inside.memory, content),
           tr("{1} {2}", disk.under(tr("Disk")), log_description(inside.disk.log)),
           machine.under(tr("State machine"))};

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <string_view>
 
 #include "app/pictures/class_picture/log_strip.h"
 #include "app/pictures/class_picture/signs.h"
@@ -112,6 +113,7 @@ class MessagePainter {
     const Box pointing = draw_card();
     draw_arrow(message_.sender, pointing, true);
     draw_arrow(message_.receiver, pointing, false);
+    if (!has_arrows()) draw_comparison_below(pointing);
     brush_.try_label({card_.x + kEndCircle + 20, card_.bottom() + 20}, message_.passage_word,
                      {.color = message_.passage == Passage::kLost ? c_.danger : c_.second_ink},
                      stage_.box);
@@ -119,6 +121,17 @@ class MessagePainter {
   }
 
  private:
+  bool has_arrows() const { return message_.sender.pointed + message_.receiver.pointed > 0; }
+  bool decides(std::string_view name) const {
+    return std::any_of(message_.fields.begin(), message_.fields.end(),
+                       [name](const MessageField& one) { return one.decides && one.name == name; });
+  }
+  // True if the field is compared with what the receiver has.
+  bool is_compared(const MessageField& field) const {
+    if (!has_arrows()) return field.decides;
+    return decides("entries[]") ? field.name == "entries[]" : field.points;
+  }
+
   // The fields stand beside the message's name if they fit there, or else in rows below it.
   void arrange_fields() {
     const FieldRow all = field_groups(brush_, message_.fields);
@@ -136,15 +149,21 @@ class MessagePainter {
   void draw_way() const {
     const float x = card_.x + kEndCircle, end = receiver_.y - 8;
     brush_.line({{x, sender_.bottom()}, {x, card_.y}}, {own_.edge, 4});
-    if (message_.passage == Passage::kLost) return draw_cross({x, card_.bottom() + 20});
+    if (message_.passage == Passage::kLost) return draw_cross(brush_, {x, card_.bottom() + 20});
     draw_pointer(
         brush_, {{x, card_.bottom() + 4}, {x, end}},
         message_.passage == Passage::kArrived ? Edge{own_.edge, 4} : dotted(own_.edge, 4, 10));
   }
 
-  void draw_cross(Point at) const {
-    for (const float side : {-9.0F, 9.0F})
-      brush_.line({{at.x - 9, at.y + side}, {at.x + 9, at.y - side}}, {c_.danger, 5});
+  void draw_comparison_below(const Box& field) const {
+    if (field == card_ || message_.comparison.empty()) return;
+    const Type type{stage_.narrow ? kSmallestText : 28,
+                    message_.comparison_fails ? c_.danger : c_.ink, Font::kStrong, Anchor::kMiddle};
+    Box box = box_around({centre_of(field).x, (card_.bottom() + receiver_.y) / 2},
+                         brush_.width(message_.comparison, type) + 24, 36);
+    box.x = std::min(std::max(box.x, card_.x + 2 * kEndCircle), card_.right() - box.w);
+    draw_highlight(brush_, box, 10);
+    brush_.label(centre_of(box), message_.comparison, type);
   }
 
   // The highlight reaches `above` the row, over the entry's index.
@@ -157,6 +176,8 @@ class MessagePainter {
     const std::string term = tr("term {1}", node.term ? std::to_string(node.term->value) : "?");
     const Type quiet{kSmallestText, c_.second_ink, Font::kPlain};
     if (!stage_.narrow) {
+      if (above == 0 && decides("term") && node.term != message_.term)
+        draw_highlight(brush_, {row.x + 84, y + 2, brush_.width(term, quiet) + 12, 29}, 8);
       brush_.label({row.x + 90, y - 14}, end.role, {28, c_.ink});
       brush_.label({row.x + 90, y + 16}, term, quiet);
     }
@@ -174,7 +195,7 @@ class MessagePainter {
                    node.log ? tr("Its log is empty.") : tr("Its log is not shown."), quiet);
   }
 
-  // Returns the place of the fields that point at an entry.
+  // Returns the place of the fields that are compared.
   Box draw_card() const {
     const scene::PartScope part(brush_.list(), scene::PartKind::kMessage,
                                 {message_.sender.node.id.value, message_.receiver.node.id.value});
@@ -206,7 +227,7 @@ class MessagePainter {
       for (const FieldGroup& group : row) {
         place.w = group.width;
         const Box box = box_around(centre_of(place), place.w, 0.7F * place.h + 18);
-        if (group.first->points) pointing = box;
+        if (is_compared(*group.first)) pointing = box;
         draw_fields(group, box);
         place.x += place.w + gap;
       }
@@ -219,8 +240,9 @@ class MessagePainter {
     const MessageField& field = *group.first;
     const Point upper{centre_of(box).x, box.y + 0.27F * box.h},
         lower{upper.x, box.y + 0.73F * box.h};
-    if (field.points && message_.sender.pointed + message_.receiver.pointed > 0)
-      draw_highlight(brush_, box, 14);
+    if (field.decides || is_compared(field))
+      draw_highlight(brush_,
+                     box_around(centre_of(box), box.w + (field.points ? 0.0F : 16.0F), box.h), 14);
     if (group.second != nullptr) {
       for (const MessageField* one : {group.first, group.second}) {
         const float y = one == group.first ? upper.y : lower.y;
@@ -323,7 +345,7 @@ class MessagePainter {
     for (const MessageCheck& check : checks) {
       const Point sign{room.x + 14, y + 0.625F * size};
       if (check.sign == Sign::kPassed) draw_tick(brush_, sign, 13, c_.second_ink);
-      if (check.sign == Sign::kFailed) draw_cross(sign);
+      if (check.sign == Sign::kFailed) draw_cross(brush_, sign);
       if (check.sign == Sign::kRemark) brush_.disc(sign, 4, c_.second_ink);
       Color ink = &check == &checks.back() || check.sign == Sign::kFailed ? c_.ink : c_.second_ink;
       if (check.sign == Sign::kMistake) {

@@ -16,6 +16,7 @@ struct MessageField {
   std::string name{}, value{};  // the value is "?" if it is hidden or not known
   bool points = false;          // it names the entry that the arrows point at
   Term entries_term{};          // not 0: the value names entries, and the last has this term
+  bool decides = false;         // the verdict rests on it, although it is no part of the log check
   bool operator==(const MessageField&) const = default;
 };
 
@@ -53,7 +54,8 @@ struct MessageCloseUp {
   MessageEnd sender{}, receiver{};
 
   // The verdict. An open question leaves all of it empty.
-  std::string comparison{};  // such as "term 2 ≠ term 1"
+  std::string
+      comparison{};  // such as "term 2 ≠ term 1"; at the arrow, or else at the deciding field
   bool comparison_fails = false;
   std::vector<MessageCheck> checks{};
   MessageAnswer answer{};

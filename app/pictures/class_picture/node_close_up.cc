@@ -67,7 +67,7 @@ LogStrip::Wish inside_columns(const NodeCloseUp& inside, const InsidePanels& pan
   const std::uint64_t last = std::max(inside.memory.log.last, wish.logs.back()->last);
   for (const std::uint64_t index :
        {inside.machine.waiting, inside.memory.log.last, inside.memory.commit.value_or(0),
-        inside.machine.applied.value_or(0)}) {
+        inside.machine.applied.value_or(0), inside.machine.skipped.index}) {
     if (index <= last) wish.named.push_back(index);
   }
   return wish;
@@ -209,17 +209,17 @@ class InsidePainter {
   void draw_stored_log() const {
     const std::optional<Log>& log = inside_.disk.log;
     const std::uint64_t coming = memory_.lost ? 0 : memory_.log.last,
-                        waiting = inside_.machine.waiting;
+                        marked = std::max(inside_.machine.waiting, inside_.machine.skipped.index);
     if (!log || std::max(log->last, coming) == 0) {
       return draw_value({at_.log_x + 16, centre_of(disk_row_).y},
                         {"log[]", log ? tr("empty") : "?"});
     }
-    if (is_stored(waiting)) {
-      const Box cell = strip_.place(waiting, waiting, disk_row_).inset(-6);
+    if (is_stored(marked)) {
+      const Box cell = strip_.place(marked, marked, disk_row_).inset(-6);
       draw_highlight(brush_, {cell.x, cell.y - 30, cell.w, cell.h + 30}, 14);
     }
     strip_.draw_log(*log, disk_row_);
-    strip_.draw_indexes(disk_row_.y - 19, std::max(log->last, coming), waiting);
+    strip_.draw_indexes(disk_row_.y - 19, std::max(log->last, coming), marked);
     if (coming <= log->last) return;
     const Box slot = strip_.place(log->last + 1, coming, disk_row_);
     draw_missing_entry(brush_, slot);
@@ -408,6 +408,21 @@ class InsidePainter {
     }
     if (points) draw_pointer(brush_, {{x, at.y - 21}, {x, disk_row_.bottom() + 4}}, {c_.ink, 3.5F});
     if (is_stored(machine.waiting)) draw_waiting(store);
+    if (machine.skipped.index > 0) draw_skipped(store);
+  }
+
+  // The two lines stand beside the store, as far as they fit.
+  void draw_skipped(const Box& store) const {
+    const SkippedRepeat& skipped = inside_.machine.skipped;
+    const Box& panel = at_.machine;
+    const float x = store.x > at_.log_x ? at_.log_x : store.right() + 20;
+    const Type type{kSmallestText, c_.ink};
+    const Box patch{x - 8, panel.bottom() - 44, brush_.width(skipped.verdict(), type) + 16, 34};
+    if (!is_inside(patch, panel) || !brush_.is_free(patch)) return;
+    draw_highlight(brush_, patch, 10);
+    brush_.label({x, centre_of(patch).y}, skipped.verdict(), type);
+    brush_.try_label({x, patch.y - 18}, skipped.remembered(), {kSmallestText, c_.ink, Font::kPlain},
+                     panel);
   }
 
   float store_size() const {
@@ -494,6 +509,12 @@ class InsidePainter {
 };
 
 }  // namespace
+
+std::string SkippedRepeat::remembered() const { return tr("client's last request: #{1}", request); }
+
+std::string SkippedRepeat::verdict() const {
+  return tr("entry {1} is request #{2} again: skipped", index, request);
+}
 
 std::string entries_name(std::uint64_t first, std::uint64_t last) {
   return first == last ? tr("entry {1}", last) : tr("entries {1}–{2}", first, last);

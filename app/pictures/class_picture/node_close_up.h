@@ -55,11 +55,22 @@ struct StoreLine {
   bool operator==(const StoreLine&) const = default;
 };
 
+// An entry that has changed nothing, because it repeats its client's last request.
+struct SkippedRepeat {
+  std::uint64_t index = 0;    // 0: none
+  std::uint64_t request = 0;  // the client's own number for it
+  bool operator==(const SkippedRepeat&) const = default;
+
+  std::string remembered() const;  // "client's last request: #3"
+  std::string verdict() const;     // "entry 5 is request #3 again: skipped"
+};
+
 struct StateMachine {
   std::optional<std::uint64_t> applied{};
   std::vector<StoreLine> store{};  // at most six, in columns of two
   std::uint64_t waiting = 0;       // the first entry that is committed, but not applied
   bool said_to_be_on_disk = false;
+  SkippedRepeat skipped{};
   bool operator==(const StateMachine&) const = default;
 };
 

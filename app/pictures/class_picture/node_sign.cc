@@ -91,6 +91,12 @@ void draw_name(const Brush& brush, const Node& node, const NodeLook& look, Point
 
 }  // namespace
 
+void draw_cross(const Brush& brush, Point centre) {
+  for (const float side : {-9.0F, 9.0F})
+    brush.line({{centre.x - 9, centre.y + side}, {centre.x + 9, centre.y - side}},
+               {brush.colours().danger, 5});
+}
+
 void draw_tick(const Brush& brush, Point centre, float r, Color color) {
   brush.line({offset(centre, r, -0.8F, 0.05F), offset(centre, r, -0.25F, 0.6F),
               offset(centre, r, 0.8F, -0.6F)},
@@ -169,9 +175,13 @@ void draw_node(const Brush& brush, const Node& node, const NodeLook& look) {
     reach = tight ? look.within : r + kRingGap;
     const float width = tight ? 3 : 4;
     const float dash = std::numbers::pi_v<float> * (reach - width / 2) / 14;
+    // Its timer runs along the dashes, which are pale then.
+    const Color dashes = node.timer > 0 ? c.slot : c.ink;
     brush.disc(at, reach, {},
-               node.role == Role::kCandidate ? Edge{c.ink, width, dash, dash}
-                                             : dotted(c.ink, width, dash));
+               node.role == Role::kCandidate ? Edge{dashes, width, dash, dash}
+                                             : dotted(dashes, width, dash));
+    if (node.timer > 0)
+      brush.arc(at, reach - width / 2, node.timer, {tight ? c.ink : c.second_ink, width + 1});
   } else if (node.timer > 0) {
     const float around = tight ? std::min(r + kTimerGap, look.within - 2) : r + kTimerGap;
     brush.arc(at, around, node.timer, {tight ? c.ink : c.second_ink, tight ? 4.0F : 5.0F});

@@ -9,7 +9,7 @@
 namespace class_picture {
 namespace {
 
-constexpr float kGap = 12, kIndent = 70, kRightRim = 12, kTally = 26;
+constexpr float kGap = 12, kIndent = 70, kRightRim = 12, kTickRoom = 56, kTally = 26;
 constexpr std::size_t kMostSideBySide = 4;
 
 std::string percent_of(float share) { return std::to_string(std::lround(100 * share)) + "%"; }
@@ -85,13 +85,20 @@ void OptionCards::draw_card(const Brush& brush, const Box& card, std::size_t pla
   Color ink = decided ? c.second_ink : c.ink;
   if (option.right) ink = c.on_ink;
   brush.box(card, 18, option.right ? c.ink : c.paper, {option.right ? c.ink : c.line, 2.5F});
-  const TextBlock& text = texts_[place];
-  // If the text leaves no room for the tick, the letter's circle widens to hold both.
-  const bool tick_at_letter = option.right && kIndent + text.width() + 56 > card.w;
-  const Point letter{card.x + (tick_at_letter ? 24.0F : 36.0F), centre_of(card).y};
+  // The right option's text shrinks or wraps to make room for its tick.
+  TextBlock text = texts_[place];
+  const float room = card.w - kIndent - kTickRoom;
+  for (const float size : {28.0F, kSmallestText}) {
+    if (!option.right || text.width() <= room) break;
+    const TextBlock narrower(brush, *words_, option.text, room, size);
+    if (narrower.height() + 14 + (words_->tallied ? kTally : 0) <= card.h) text = narrower;
+  }
+  // If it still leaves no room for the tick, the letter's circle widens to hold both.
+  const bool tick_at_letter = option.right && text.width() > room;
+  const Point letter{card.x + (tick_at_letter ? 23.0F : 36.0F), centre_of(card).y};
   if (tick_at_letter) {
     brush.box({card.x + 7, letter.y - 21, 57, 42}, 21, c.paper);
-    draw_tick(brush, {card.x + 47, letter.y}, 9, c.ink);
+    draw_tick(brush, {card.x + 48, letter.y}, 8, c.ink);
   } else {
     brush.disc(letter, 21, option.right ? c.paper : c.plate);
   }

@@ -221,9 +221,8 @@ class Ring {
     const Point to = node->second;
     const Point from{std::clamp(to.x, box->x + 6, box->right() - 6),
                      std::clamp(to.y, box->y - 4, box->bottom() + 2)};
-    const Color ink = brush_.colours().ink;
-    lines.add({from, between(to, from, (r_ + 8) / distance(from, to))},
-              client.hearing == Hearing::kWaits ? dotted(ink, 4, 10) : Edge{ink, 4});
+    const Point end = between(to, from, (r_ + 8) / distance(from, to));
+    lines.add({from, end}, mark_client_line(brush_, client, between(from, end, 0.5F)));
   }
 
   // Returns where a line to the other node leaves this one. It keeps clear of ring and crown.

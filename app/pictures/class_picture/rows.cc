@@ -179,11 +179,11 @@ void draw_clients(const Stage& stage, const Grid& grid, Lines& lines) {
       if (row == nullptr ||
           (row->rank > 0 && std::any_of(stage.messages.begin(), stage.messages.end(), is_in_lane)))
         break;
-      const Color ink = stage.brush.colours().ink;
       const Point to{row->look.at.x - row->look.r - 8, row->look.at.y};
       const float corner = std::min(to.x, stage.box.x + grid.aside - 8);
-      lines.add({{box.right() - 8, box.y + kScreenMiddle}, {corner, to.y}, to},
-                client.hearing == Hearing::kWaits ? dotted(ink, 4, 10) : Edge{ink, 4});
+      const Point from{box.right() - 8, box.y + kScreenMiddle};
+      lines.add({from, {corner, to.y}, to},
+                mark_client_line(stage.brush, client, between(from, {corner, to.y}, 0.6F)));
       break;
     }
   }

@@ -49,6 +49,7 @@ float lying_words_width(const Ruler& ruler, const Count& count) {
 }  // namespace
 
 std::string hearing_word(Hearing hearing) {
+  if (hearing == kAnswerLost) return tr("answer lost");
   switch (hearing) {
     case Hearing::kWaits:
       return tr("client waits");
@@ -86,6 +87,15 @@ void draw_client(const Brush& brush, const Box& box, const Client& client) {
   brush.text({middle, box.bottom() - 15}, hearing_word(client.hearing),
              {kSmallestText, frame, Font::kStrong, Anchor::kMiddle});
   brush.take({.kind = MarkKind::kClient, .box = box, .number = client.request});
+}
+
+Edge mark_client_line(const Brush& brush, const Client& client, Point middle) {
+  const Palette& c = brush.colours();
+  if (client.hearing == Hearing::kWaits) return dotted(c.ink, 4, 10);
+  if (client.hearing != kAnswerLost) return {c.ink, 4};
+  brush.disc(middle, 15, c.paper);
+  draw_cross(brush, middle);
+  return dotted(c.danger, 4, 10);
 }
 
 Point standing_count_size(bool large) { return {212, large ? 226.0F : 166.0F}; }

@@ -10,6 +10,7 @@
 namespace class_picture {
 
 void draw_tick(const Brush& brush, Point centre, float r, Color color);
+void draw_cross(const Brush& brush, Point centre);
 // The red line of a cut.
 void draw_zigzag(const Brush& brush, Point from, Point to, float step);
 // "n2→n1 cut" for one direction, and "n3–n4 cut" for both. REQUIRES: one of them is cut.
@@ -50,9 +51,13 @@ void draw_missing_entry(const Brush& brush, const Box& box);
 void draw_sheets(const Brush& brush, const Box& box, Term term, const std::string& word,
                  const std::string& values);
 
+// The client still waits, and does not know of the loss.
+inline constexpr Hearing kAnswerLost{5};
 std::string hearing_word(Hearing hearing);
 Point client_size(const Ruler& ruler, const std::string& command);
 void draw_client(const Brush& brush, const Box& box, const Client& client);
+// Returns the look of the line from a client to its node. A lost answer gets its cross at `middle`.
+Edge mark_client_line(const Brush& brush, const Client& client, Point middle);
 
 // A count stands upright at the stage's side, or lies in the foot.
 Point standing_count_size(bool large);

@@ -59,6 +59,21 @@ lesson::Covers without_forecast(const lesson::Covers& covers, const sim::Cluster
   return rest;
 }
 
+// True if it counts an election that is won, or the copies of an entry that is committed.
+bool has_finished_count(const class_picture::Content& content) {
+  if (content.counts.empty()) return false;
+  const class_picture::Count& count = content.counts.front();
+  return std::any_of(
+      content.nodes.begin(), content.nodes.end(), [&](const class_picture::Node& node) {
+        if (count.index == 0)
+          return node.id == count.candidate && node.role == class_picture::Role::kLeader;
+        const class_picture::Stretch* entry =
+            node.log ? node.log->stretch_at(count.index) : nullptr;
+        return entry != nullptr && entry->term == count.term &&
+               entry->state == class_picture::EntryState::kCommitted;
+      });
+}
+
 // A seek forward forgets the earlier facts, and the stage would replay the run to get them back.
 // So a cue that is near is reached by playing on.
 Status go_to_cue(session::Session& session, const sim::Position& at) {
@@ -98,6 +113,12 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
     // News stays for as long as the run stands still.
     const bool moved = !scene.moments_.empty() && scene.moments_.back().cue.at != cue.at;
     subject.news_after = moved ? scene.moments_.back().cue.at.events : before.news_after;
+    // A finished count belongs to the slide before a question, and could pass for its answer.
+    const std::size_t next = scene.size() + 1;
+    if (next > 1 && next < cues.size() && cues[next].answers && !cue.answers &&
+        scene.moments_.back().cue.focus.line == cue.focus.line &&
+        has_finished_count(scene.moments_.back().content))
+      subject.hides_counts = true;
     subject.counts_oldest = !names_entries;
     subject.counts_winner = subject.counts_winner || (ring && before.counts_winner);
     // A count keeps its entry, also if another one takes that place.

@@ -1,6 +1,7 @@
 // Chooses the clients that the class picture shows.
 #include <algorithm>
 
+#include "app/pictures/class_picture/signs.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/presenting/live/stale_read.h"
 #include "app/support/words/tr.h"
@@ -63,8 +64,8 @@ void add_newest_client(const Stage& stage, class_picture::Content& content) {
 
 }  // namespace
 
-// Those that have just asked or heard an answer, and those that wait for a leader. Clients that
-// only make load are left out.
+// Those that have just asked, heard an answer or lost one, and those that wait for a leader.
+// Clients that only make load are left out.
 void add_clients(const Stage& stage, const Subject& subject, class_picture::Content& content) {
   if (subject.is_free_play()) return add_newest_client(stage, content);
   constexpr std::size_t kMostClients = 2;
@@ -75,17 +76,27 @@ void add_clients(const Stage& stage, const Subject& subject, class_picture::Cont
     const sim::NodeView* asked = stage.view().node(request.asked);
     if (asked == nullptr || request.client >= sim::kFirstWorkloadClient) continue;
     const std::vector<raft::NodeId>& named = subject.pointed.nodes;
-    if (subject.only_named_clients && std::count(named.begin(), named.end(), asked->id) == 0)
-      continue;
     const bool waits = request.outcome == sim::Outcome::kPending;
+    const bool lost = waits && request.passage == sim::Passage::kAnswerLost;
+    const bool just_lost = lost && last_fact(stage, [&](const sim::Fact& fact) {
+                                     return fact.kind == sim::FactKind::kDrop &&
+                                            fact.to.client == request.client &&
+                                            fact.event > subject.news_after;
+                                   }) != nullptr;
+    if (!just_lost && subject.only_named_clients &&
+        std::count(named.begin(), named.end(), asked->id) == 0)
+      continue;
     // A client that has given up has no event for an answer.
     const bool heard = !waits && request.outcome != sim::Outcome::kUnknown;
-    const bool news = (heard ? request.return_event : request.call_event) > subject.news_after;
+    const bool news =
+        just_lost || (heard ? request.return_event : request.call_event) > subject.news_after;
     const bool in_hand =
         waits && asked->role == sim::RoleName::kLeader && asked->role_since <= request.called;
     if (!news && !in_hand && !(subject.clients && (waits || content.clients.empty()))) continue;
-    content.clients.insert(content.clients.begin(), client_of(request))->spoken_of =
-        subject.clients;
+    class_picture::Client& client =
+        *content.clients.insert(content.clients.begin(), client_of(request));
+    client.spoken_of = subject.clients || just_lost;
+    if (lost) client.hearing = class_picture::kAnswerLost;
     if (content.clients.size() == kMostClients) return;
   }
 }

@@ -55,15 +55,16 @@ std::optional<CloseUp> message_close_up(MessageSources from);
 struct VerdictSetting {
   bool done = false;  // the receiver has acted already
   bool names_mistakes = true;
+  bool recalled = false;  // the two nodes are shown as the message has found them
 };
-// Sets the checks and the comparison, and returns the headline.
+// Sets the checks and the comparison, marks what decides, and returns the headline.
 // REQUIRES: the message has reached its receiver in the delivery.
 std::string add_verdict(const step::Delivery& delivery, const sim::MessageView& message,
                         const class_picture::Content& content, VerdictSetting setting,
                         class_picture::MessageCloseUp& out);
 
 // --- close_ups.cc
-// The log has the commands around these entries, and those at its end.
+// The log has the commands around these entries, and around both ends of each log.
 std::optional<class_picture::Log> log_around(const sim::ClusterView& view,
                                              const sim::NodeView& node,
                                              std::vector<std::uint64_t> entries);

@@ -158,13 +158,17 @@ std::uint64_t oldest_message_on(const sim::ClusterView& view, raft::NodeId from,
 std::optional<class_picture::Log> log_around(const sim::ClusterView& view,
                                              const sim::NodeView& node,
                                              std::vector<std::uint64_t> entries) {
-  constexpr std::uint64_t kAround = 8;
+  // A strip opens eight neighbours, which can leave the ninth alone in its column.
+  constexpr std::uint64_t kAround = 9;
   // A close-up shows what the node itself knows, and hatches only what a crash has taken.
   sim::NodeView unaware = node;
   unaware.foretells = false;
   std::optional<class_picture::Log> log = log_of(view, unaware, {});
   if (!log) return log;
-  entries.push_back(log->last);
+  // A column also ends where any log that is shown with this one begins or ends.
+  entries.insert(entries.end(), {log->last, node.first.value});
+  for (const sim::NodeView& other : view.nodes)
+    entries.insert(entries.end(), {other.first.value, other.last.value});
   const bool only_terms = has_drawn_logs(view);
   for (const std::uint64_t entry : entries) {
     for (std::uint64_t index = std::max(entry, kAround + 1) - kAround; index <= entry + kAround;

@@ -8,6 +8,7 @@
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/island_verdict.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/analysis/repeats.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/teaching/lesson/node_names.h"
 #include "raft/quorum.h"
@@ -64,8 +65,10 @@ void set_word(const sim::ClusterView& view, const sim::NodeView& node, Node& out
 
 // A timer is worth showing once it has run for a while, or if nobody resets it.
 float timer_of(const Stage& stage, const sim::NodeView& node, const Subject& subject) {
-  if (!node.timer || node.timer->limit == 0 || role_of(node) != Role::kFollower ||
-      health_of(node) == Health::kHalted || !raft::is_voter(node.config, node.id))
+  const bool has_timer =
+      subject.timers ? role_of(node) != Role::kLeader : role_of(node) == Role::kFollower;
+  if (!node.timer || node.timer->limit == 0 || !has_timer || health_of(node) == Health::kHalted ||
+      !raft::is_voter(node.config, node.id))
     return 0;
   const auto within_tick = stage.marks().tick_share.find(node.id);
   const float ticks = static_cast<float>(node.timer->elapsed) +
@@ -205,6 +208,10 @@ void add_notes(const sim::ClusterView& view, const Subject& subject, Content& co
   if (leader == nullptr || leader->progress.empty()) leader = view.node(view.leader);
   for (Node& out : content.nodes) {
     const sim::NodeView& node = *view.node(out.id);
+    for (const std::uint64_t index : subject.pointed.entries) {
+      if (subject.form == Form::kRows && analysis::request_skipped_at(node, {index}))
+        out.note = {phrase("skipped entry {1}", index)};
+    }
     const std::string value = subject.stores ? value_of(node, key) : "";
     if (subject.form == Form::kRing) out.value = value;
     if (subject.form != Form::kRing && !value.empty()) out.note = {phrase("store: {1}", value)};

@@ -122,6 +122,25 @@ void add_copies(const sim::ClusterView& view, EntryId counted, std::vector<Count
   add_for_voters(view, *view.members(), count, stores_it, counts);
 }
 
+// Copies commit only an entry of the leader's own term (§5.4.2). So if an older entry was committed
+// along with such an entry, that one is counted.
+EntryId entry_that_commits(const Stage& stage, EntryId counted) {
+  const sim::NodeView* leader = stage.view().node(stage.view().leader);
+  if (leader == nullptr || counted.index == 0 || counted.term >= leader->term ||
+      analysis::term_in_log(*leader, {counted.index}) != counted.term)
+    return counted;
+  const auto commits_it_earlier = [&](const sim::Fact& fact) {
+    return fact.term < leader->term && fact.commit.value >= counted.index;
+  };
+  if (last_fact(stage, commits_it_earlier) != nullptr) return counted;
+  constexpr std::uint64_t kFarthest = 64;
+  for (std::uint64_t index = counted.index + 1;
+       index <= std::min(leader->commit.value, counted.index + kFarthest); ++index) {
+    if (analysis::term_in_log(*leader, {index}) == leader->term) return {index, leader->term};
+  }
+  return counted;
+}
+
 // True from an election until another node holds an entry of the new term.
 bool is_newly_elected(const sim::ClusterView& view) {
   const sim::NodeView* leader = view.node(view.leader);
@@ -185,18 +204,17 @@ void add_counts(const Stage& stage, const Subject& subject, class_picture::Conte
   // In a script, each island shows its own size.
   const bool has_copies =
       !ring && (subject.is_free_play() || subject.asks_count || content.islands.size() == 1);
-  if (has_copies && !subject.pointed.entries.empty())
-    add_copies(view, subject.counted, content.counts);
+  const EntryId counted = entry_that_commits(stage, subject.counted);
+  if (has_copies && !subject.pointed.entries.empty()) add_copies(view, counted, content.counts);
   if (subject.is_free_play() && !subject.of_drawn_logs && is_newly_elected(view))
     count_winner(stage, content);
   if (content.counts.empty()) count_candidates(view, content);
   if (content.counts.empty() && subject.counts_winner && content.islands.size() <= 1)
     count_winner(stage, content);
   if (content.counts.empty() && has_copies)
-    add_copies(
-        view,
-        subject.counts_oldest ? oldest_open_entry(view, subject.is_free_play()) : subject.counted,
-        content.counts);
+    add_copies(view,
+               subject.counts_oldest ? oldest_open_entry(view, subject.is_free_play()) : counted,
+               content.counts);
   if (content.counts.empty() && subject.is_free_play() && !subject.of_drawn_logs)
     count_members(view, content);
   for (Count& count : content.counts) count.spoken_of = subject.asks_count;

@@ -10,6 +10,7 @@
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/support/words/tr.h"
+#include "raft/quorum.h"
 
 namespace presenting {
 namespace {
@@ -206,6 +207,10 @@ class MessageReader {
   MessageEnd end_at(const sim::ClusterView& view, raft::NodeId id) const {
     const sim::NodeView& node = *view.node(id);
     MessageEnd end{circle_of(view, node), scene::role_label(node)};
+    // A newcomer learns its own role only from the log, but the cluster knows it already.
+    if (node.role == sim::RoleName::kNone && node.state == sim::NodeState::kUp &&
+        !node.unknown.role && view.members() != nullptr && raft::is_member(*view.members(), id))
+      end.role = end.node.learner ? tr("learner") : tr("joining");
     end.node.name = name_in(from_.content, id);
     end.node.log = log_around(view, node, {pointed_.index, out_.last_entry});
     if (end.node.log) end.pointed = pointed_.index;
@@ -264,7 +269,8 @@ class MessageReader {
     const bool answered = is_answered();
     const bool done = type_ == MessageType::kSnapshot ? answered : arrived;
     headline_ =
-        add_verdict(*delivery, whole_, from_.content, {done, !from_.content.warning.empty()}, out_);
+        add_verdict(*delivery, whole_, from_.content,
+                    {done, !from_.content.warning.empty(), from_.recalled != nullptr}, out_);
     const auto crashed_since = [this](const sim::Fact& fact) {
       return fact.id > from_.end->id && fact.node == whole_.to.node &&
              (fact.kind == sim::FactKind::kCrash || fact.kind == sim::FactKind::kHalt);

@@ -7,6 +7,7 @@
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/crash.h"
 #include "app/simulation/analysis/majority.h"
+#include "app/simulation/analysis/repeats.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
@@ -252,6 +253,13 @@ class InsideReader {
     if (node_.unknown.store) return;
     out.store = inside_store(node_, out.waiting,
                              disk_ && out.said_to_be_on_disk ? disk_->applied : node_.applied);
+    constexpr std::uint64_t kLatest = 3;
+    const std::uint64_t applied = out.waiting == 0 ? out.applied.value_or(0) : 0;
+    for (std::uint64_t index = applied - std::min(applied, kLatest) + 1; index <= applied;
+         ++index) {
+      if (const auto request = analysis::request_skipped_at(node_, {index}))
+        out.skipped = {index, *request};
+    }
   }
 
   std::string disk_trouble() const {

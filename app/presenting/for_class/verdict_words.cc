@@ -1,6 +1,7 @@
 // Puts the rules that a receiver has checked into words for a class. It decides nothing: the
 // answers come from the core, and Step's table says which rule weighs most.
 #include <algorithm>
+#include <string_view>
 
 #include "app/explaining/step/delivery.h"
 #include "app/presenting/for_class/close_up_parts.h"
@@ -87,10 +88,45 @@ class VerdictWriter {
       decide(kRemovesEntries, cut->core.index.value);
     if (delivery_.effect(sim::FactKind::kHalt) != nullptr) decide(kHaltsAtIt);
     if (delivery_.effect(sim::FactKind::kCrash) != nullptr) decide(kCrashesAtIt);
+    if (deposed_in_.value != 0 && !has_other_reason_) compare_terms(deposed_in_);
     return headline_;
   }
 
  private:
+  void mark_field(std::string_view name) {
+    for (class_picture::MessageField& field : out_.fields)
+      field.decides = field.decides || field.name == name;
+  }
+  // This field decides, and the logs do not. So no arrow points at them.
+  void compare_field(std::string_view name, std::string comparison, bool fails) {
+    if (rule_.mistake) return;
+    mark_field(name);
+    out_.sender.pointed = out_.receiver.pointed = 0;
+    out_.comparison = std::move(comparison);
+    out_.comparison_fails = fails;
+  }
+  void compare_terms(raft::Term own) {
+    compare_field("term",
+                  compared_figures(tr_later("term {1}"), message_.term.value, own.value, true),
+                  message_.term < own);
+  }
+  // The arrows move from the previous entry, which matches, to the first one that does not.
+  void compare_conflict(std::uint64_t index) {
+    const auto term_at = [index](const class_picture::MessageEnd& end) {
+      const class_picture::Stretch* entry =
+          end.node.log ? end.node.log->stretch_at(index) : nullptr;
+      return entry == nullptr ? 0 : entry->term.value;
+    };
+    const std::vector<raft::EntryPtr>& sent = message_.message->entries;
+    if (index <= index_ || index > index_ + sent.size()) return;
+    const std::uint64_t theirs = sent[index - index_ - 1]->term.value, own = term_at(out_.receiver);
+    if (own == 0 || own == theirs || rule_.mistake) return;
+    compare_field("entries[]", compared_figures(tr_later("term {1}"), theirs, own, false), true);
+    if (term_at(out_.sender) == theirs) out_.sender.pointed = index;
+    out_.receiver.pointed = index;
+    out_.sender.caption = out_.receiver.caption = "";
+  }
+
   // The rule with the highest rank gives the headline. Returns false if an earlier one keeps it.
   bool decide(const ReceiverDeed& deed, const words::TrArgument& object = "") {
     if (rule_.info != nullptr) {
@@ -139,6 +175,7 @@ class VerdictWriter {
   void term_is_old(const ReceiverDeed& deed) {
     fail(tr("The message's term {1} is older than {2}'s term {3}.", message_.term.value, to_,
             rule_.term.value));
+    compare_terms(rule_.term);
     decide_because(deed, tr("the message's term is over"));
   }
 
@@ -148,6 +185,7 @@ class VerdictWriter {
       case kLeaderRecentlyHeard:
         if (!rule_.answer) return;
         fail(tr("With check-quorum, {1} protects a leader that was active lately.", to_));
+        out_.sender.pointed = out_.receiver.pointed = 0;
         return decide_because(
             kIgnoresIt, rule_.leads ? tr("it is the leader") : tr("a leader may still be at work"));
       case kTermNotStarted:
@@ -157,9 +195,13 @@ class VerdictWriter {
         if (!rule_.answer) return;
         took_term_ = true;
         pass(tr("The message's term {1} is newer, so {2} takes it.", message_.term.value, to_),
-             true);
-        if (rule_.leads) return decide_because(kLeavesOffice, tr("the message has a newer term"));
-        return (void)decide(kTakesTerm, message_.term.value);
+             !rule_.leads);
+        if (!rule_.leads) return (void)decide(kTakesTerm, message_.term.value);
+        if (!rule_.mistake) {
+          deposed_in_ = rule_.term;
+          mark_field("term");
+        }
+        return decide_because(kLeavesOffice, tr("the message has a newer term"));
       case kOlderTerm:
         if (!rule_.answer) term_is_current();
         return;
@@ -181,16 +223,20 @@ class VerdictWriter {
     } else if (rule_.vote != raft::kNoNode) {
       fail(tr("{1} has voted for {2} in term {3}.", to_, name_in(content_, rule_.vote),
               rule_.term.value));
+      compare_field("candidateId", tr("{1}'s votedFor is {2}", to_, name_in(content_, rule_.vote)),
+                    true);
       decide_because(kRefusesIt, tr("it has voted already"));
     } else {
       fail(tr("{1} follows {2} in term {3}.", to_, name_in(content_, rule_.leader),
               rule_.term.value));
+      out_.sender.pointed = out_.receiver.pointed = 0;
       decide_because(kRefusesIt, tr("this term has a leader"));
     }
   }
 
   void check_last_entries() {
     const raft::Term theirs = message_.message->log_term;
+    has_other_reason_ = rule_.answer || theirs != rule_.last_term || index_ != rule_.last.value;
     if (!rule_.damaged && !rule_.mistake) {
       out_.comparison =
           theirs != rule_.last_term
@@ -250,7 +296,7 @@ class VerdictWriter {
     out_.comparison =
         lacks ? tr("missing")
               : compared_figures(tr_later("term {1}"), theirs, rule_.term_there.value, false);
-    out_.comparison_fails = rule_.answer;
+    out_.comparison_fails = has_other_reason_ = rule_.answer;
     if (!rule_.answer)
       return pass(
           tr("{1} has entry {2} of term {3}, so the logs match up to there.", to_, index_, theirs));
@@ -267,6 +313,8 @@ class VerdictWriter {
         class_picture::entries_name(added->core.index.value, added->core.other_index.value);
     if (cut == nullptr) return (void)decide(kAddsEntries, entries);
     remark(tr("{1} removes what conflicts, and adds {2}.", to_, entries));
+    has_other_reason_ = true;
+    if (setting_.recalled) compare_conflict(cut->core.index.value);
     decide(kReplacesEntries, cut->core.index.value);
   }
 
@@ -400,6 +448,8 @@ class VerdictWriter {
   SeenRule rule_;            // the one that is being read
   int rank_ = 0;
   bool took_term_ = false;
+  raft::Term deposed_in_;          // the term that the receiver has led until this message; 0: none
+  bool has_other_reason_ = false;  // the logs differ in a way that matters
 };
 
 }  // namespace

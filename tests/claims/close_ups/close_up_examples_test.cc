@@ -2,6 +2,8 @@
 #include <gmock/gmock.h>
 
 #include "app/explaining/explain/trace_run.h"
+#include "app/pictures/class_picture/signs.h"
+#include "app/presenting/for_class/class_scene.h"
 #include "app/presenting/for_class/content.h"
 #include "app/simulation/scenario/parser.h"
 #include "tests/claims/close_ups/opened.h"
@@ -105,6 +107,89 @@ TEST(CloseUps, AVoteAndAnAppendPointAtBothLogsAndStayInPlaceAfterTheirDelivery) 
   give(session, "heal");
   give(session, "tick 5");
   EXPECT_EQ(opened(session, append).message().receiver, arrived.message().receiver);
+}
+
+// Delivers the link's oldest message, and looks back at it.
+Opened recalled(session::Session& session, raft::NodeId from, raft::NodeId to) {
+  const std::uint64_t id = oldest(session, from, to).message;
+  give(session, "deliver m" + std::to_string(id));
+  Opened close_up = opened(session, {.message = id, .recalled = true});
+  expect_tidy(close_up);
+  return close_up;
+}
+
+std::string what_decides(const Opened& close_up) {
+  std::string text;
+  for (const class_picture::MessageField& field : close_up.message().fields) {
+    if (field.decides) text += field.name + ": ";
+  }
+  return text + close_up.message().comparison;
+}
+
+TEST(CloseUps, TheTermTheVoteOrTheConflictIsMarkedIfItDecides) {
+  session::Session rivals = played_to_end(
+      "nodes 3\n" + kLed + "hold n2->*\nhold n3->*\ncampaign n2\ncampaign n3\ntick 1\n");
+  EXPECT_EQ(what_decides(recalled(rivals, kN2, kN3)), "candidateId: n3's votedFor is n3");
+  EXPECT_EQ(what_decides(recalled(rivals, kN2, kN1)), "term: term 2 > term 1");
+  session::Session parted =
+      played_to_end("nodes 3\n" + kLed +
+                    "cut n1 *\nput x 7 via n1\ntick 2\nheal\nhold n1->*\nhold *->n1\ncampaign "
+                    "n2\nuntil leader n2 within 9\ntick 1\ndeliver vote n2->n1\n");
+  const Opened conflict = recalled(parted, kN2, kN1);
+  EXPECT_EQ(what_decides(conflict), "entries[]: term 2 ≠ term 1");
+  EXPECT_EQ(conflict.message().receiver.pointed, 3U);
+}
+
+class_picture::Content rows_of(session::Session& session, presenting::Subject subject) {
+  presenting::Stage stage;
+  stage.show(session);
+  subject.form = class_picture::Form::kRows;
+  return presenting::content_of(stage, subject);
+}
+
+TEST(CloseUps, ALostAnswerHasItsClientAndTheRepeatIsMarkedOnlyIfItWasSkipped) {
+  for (const bool skips : {true, false}) {
+    session::Session session =
+        played_to_end("nodes 3\n" + kLed + "tick 2\nappend s a\nuntil in-flight reply n1->* = 1\n");
+    if (!skips) give(session, "mistake no-dedupe on");
+    presenting::Subject subject{.only_named_clients = true};
+    EXPECT_TRUE(rows_of(session, subject).clients.empty());
+    give(session, "drop reply n1->*");
+    EXPECT_EQ(class_picture::hearing_word(rows_of(session, subject).clients.at(0).hearing),
+              "answer lost");
+    give(session, "until applied n1 = 4 within 90");
+    subject.pointed.entries = {3, 4};
+    EXPECT_EQ(rows_of(session, subject).node(kN1)->note.text.text(),
+              skips ? "skipped entry 4" : "");
+    const Opened inside = opened(session, {kN1});
+    EXPECT_THAT(inside.all_text(), HasSubstr(skips ? "entry 4 is request #2 again" : "s=aa"));
+    EXPECT_EQ(inside.node().machine.skipped.index, skips ? 4U : 0U);
+    expect_tidy(inside);
+  }
+}
+
+TEST(SlideCounts, AnInheritedEntryIsCommittedByTheLeadersOwnAndAQuestionDropsThatCount) {
+  session::Session session =
+      played_to_end("nodes 3\n" + kLed +
+                    "hold n2->n1\nhold n3->n1\nput x 2 via n1\ntick 3\ncrash n1\ncampaign "
+                    "n2\nuntil commit n2 = 4 within 9\n");
+  EXPECT_EQ(rows_of(session, {.counted = {2, {1}}}).counts.at(0).index, 2U);
+  std::vector<presenting::Cue> cues(
+      3, {.at = session.position(), .focus = {1, "", {{lesson::FocusKind::kLog, {}, {}, 3, ""}}}});
+  cues.back().answers = true;
+  const presenting::ClassScene scene = *presenting::ClassScene::of(session, cues);
+  EXPECT_EQ(scene.content(0).counts.at(0).index, 4U);
+  EXPECT_TRUE(scene.content(1).counts.empty());
+}
+
+TEST(CloseUps, AShortCommandIsShownHoweverLongTheLogIs) {
+  session::Session session = played_to_end("nodes 3\n" + kLed + "hold n1->n3\n");
+  for (int writes = 0; writes < 14; ++writes) {
+    give(session, "put x 1 via n1");
+    give(session, "tick 2");
+    EXPECT_EQ(opened(session, {kN1}).node().disk.log->commands.count(1), 1U);
+    EXPECT_THAT(opened(session, oldest(session, kN1, kN3)).all_text(), Not(HasSubstr("…")));
+  }
 }
 
 TEST(CloseUps, ADroppedMessageStaysAndAnUnknownOneOpensNothing) {

@@ -70,7 +70,7 @@ class RealArrival final : public sim::FactSink {
         expect_claim(all, one.text);
       }
     }
-    if (!shown.comparison.empty()) expect_claim(labels(), shown.comparison);
+    check_what_decides(shown);
     for (const class_picture::MessageField& field : shown.fields) {
       if (field.name != "result") expect_claim(labels(), field.name + " " + field.value);
     }
@@ -81,6 +81,28 @@ class RealArrival final : public sim::FactSink {
   }
 
  private:
+  void check_what_decides(const class_picture::MessageCloseUp& shown) const {
+    const bool deposes = was().role == RoleName::kLeader && flight_.term > was().term;
+    const bool voted = was().vote != raft::kNoNode && was().vote != sent_.from && !says_yes();
+    bool by_field = false;
+    for (const class_picture::MessageField& field : shown.fields) {
+      if (!field.decides) continue;
+      by_field = shown.sender.pointed + shown.receiver.pointed == 0;
+      expect_claim({{"term", [&](Numbers) { return deposes || flight_.term < was().term; }},
+                    {"candidateId", [&](Numbers) { return voted; }}},
+                   field.name);
+    }
+    const auto are_terms = [this](Numbers n) {
+      return n[0] == flight_.term.value && n[1] == was().term.value;
+    };
+    const std::vector<Claim> of_fields{
+        {"term # < term #", [&](Numbers n) { return are_terms(n) && n[0] < n[1]; }},
+        {"term # > term #", [&](Numbers n) { return are_terms(n) && n[0] > n[1]; }},
+        {"n#'s votedFor is n#",
+         [this](Numbers n) { return n[0] == was().id.value && n[1] == was().vote.value; }}};
+    if (!shown.comparison.empty()) expect_claim(by_field ? of_fields : labels(), shown.comparison);
+  }
+
   const sim::NodeView& was() const { return *view_.node(flight_.to.node); }
   const sim::NodeView& is() const { return *after_.nodes_view().node(flight_.to.node); }
   const sim::NodeView& later() const { return *synced_.nodes_view().node(flight_.to.node); }

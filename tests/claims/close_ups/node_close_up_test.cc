@@ -6,6 +6,7 @@
 #include <map>
 
 #include "app/support/words/tr.h"
+#include "kv/command.h"
 #include "tests/claims/close_ups/opened.h"
 
 namespace close_up_claims {
@@ -33,6 +34,7 @@ class RealRestart {
         now().mistakes.list().empty())
       check_disk(inside);
     if (!inside.memory.role.empty()) check_memory(inside);
+    if (inside.machine.skipped.index > 0) check_skipped(inside.machine.skipped);
     for (const class_picture::StoreLine& line : inside.machine.store) {
       const std::size_t sign = line.text.find('=');
       if (sign == std::string::npos) continue;
@@ -81,6 +83,15 @@ class RealRestart {
     EXPECT_EQ(disk.commit, found().commit.value);
     if (!inside.memory.lost) return;
     EXPECT_EQ(inside.machine.applied, down().applied.value);
+  }
+
+  void check_skipped(const class_picture::SkippedRepeat& skipped) const {
+    const raft::EntryPtr repeat = now().log->entry({skipped.index});
+    const kv::Command write = *kv::decode(repeat->data);
+    const raft::Index written = now().rows->find(write.key)->second.index;
+    EXPECT_EQ(write.sequence, skipped.request);
+    EXPECT_NE(written.value, skipped.index);
+    EXPECT_LE(skipped.index, now().applied.value);
   }
 
   // Disk and memory together have the node's whole state.

@@ -156,6 +156,12 @@ void add_notes(Book<M>& book) {
   book.claim("leads without {1}", [](const Said& s, M& m) {
     return leads_without(m, [&](const raft::Entry& entry) { return is_named(entry, s.text(1)); });
   });
+  book.claim("skipped entry {1}", [](const Said& s, M& m) {
+    bool repeats = false;
+    for (std::uint64_t index = own(m).first; index < s.number(1); ++index)
+      repeats = repeats || own(m).entry(index)->data == own(m).entry(s.number(1))->data;
+    return repeats && own(m).applied >= s.number(1);
+  });
   book.claim("has not voted", [](const Said&, M& m) { return own(m).vote == raft::kNoNode; });
   book.claim("voted for {1}", [](const Said& s, M& m) { return own(m).vote == s.node(1); });
   book.claim("voted in term {1}", [](const Said& s, M& m) {
