@@ -21,7 +21,7 @@ struct MessageArrival {
   std::vector<sim::Fact> effects{};
   bool led = false, errs = false;  // the receiver was a leader; it makes a mistake
   raft::Term term{};               // the receiver's, before the arrival
-  raft::Index commit{};
+  raft::Index commit{}, last{};
   raft::NodeId other_vote{};  // another node that it has voted for in the message's term
 
   raft::NodeId from() const { return end.from.node; }
@@ -128,9 +128,11 @@ StepWords append_close_up(const MessageArrival& arrival) {
   if (const raft::Event* cut = arrival.did(EventKind::kTruncated)) {
     if (cut->other_term.value == 0 || cut->other_term == cut->term) return {};
     return {phrase("Why {1} replaces its entry {2}", follower, cut->index),
-            phrase("Entry {1} has term {2} at {3}, but term {4} in the leader's message. The "
-                   "leader's entry wins.",
-                   cut->index, cut->term, follower, cut->other_term)};
+            then(phrase("Entry {1} has term {2} at {3}, but term {4} in the leader's message. The "
+                        "leader's entry wins.",
+                        cut->index, cut->term, follower, cut->other_term),
+                 arrival.last > cut->index ? phrase("All later entries go with the old one.")
+                                           : Phrase())};
   }
   if (const raft::Event* no = arrival.did(EventKind::kAppendRefused)) {
     if (no->reason != raft::Reason::kPreviousMissing &&
@@ -296,6 +298,7 @@ Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseL
     arrival.led = receiver->role == sim::RoleName::kLeader;
     arrival.term = receiver->term;
     arrival.commit = receiver->commit;
+    arrival.last = receiver->last;
     arrival.errs = !receiver->mistakes.empty();
     arrival.other_vote = other_vote_of(played.chronicle, arrival);
     if (look.at_vote) told = vote_close_up(arrival);
