@@ -387,6 +387,8 @@ class InsidePainter {
     if (!stage_.narrow && beside_entry.x > at_.log_x &&
         beside_entry.x < strip_.middle(applied) + 70)
       points = false;
+    // The lines about a skipped repeat need the room beside the store.
+    if (!stage_.narrow && machine.skipped.index > 0) points = false;
     const float x = points ? strip_.middle(applied) : panel.right() - 50;
     const Box store = store_place(x);
     draw_store(store);
@@ -415,14 +417,13 @@ class InsidePainter {
   void draw_skipped(const Box& store) const {
     const SkippedRepeat& skipped = inside_.machine.skipped;
     const Box& panel = at_.machine;
-    const float x = store.x > at_.log_x ? at_.log_x : store.right() + 20;
+    const float x = store.right() + 20;
     const Type type{kSmallestText, c_.ink};
     const Box patch{x - 8, panel.bottom() - 44, brush_.width(skipped.verdict(), type) + 16, 34};
     if (!is_inside(patch, panel) || !brush_.is_free(patch)) return;
     draw_highlight(brush_, patch, 10);
     brush_.label({x, centre_of(patch).y}, skipped.verdict(), type);
-    brush_.try_label({x, patch.y - 18}, skipped.remembered(), {kSmallestText, c_.ink, Font::kPlain},
-                     panel);
+    brush_.try_label({x, patch.y - 20}, skipped.remembered(), quiet(), panel);
   }
 
   float store_size() const {
@@ -510,10 +511,10 @@ class InsidePainter {
 
 }  // namespace
 
-std::string SkippedRepeat::remembered() const { return tr("client's last request: #{1}", request); }
+std::string SkippedRepeat::remembered() const { return tr("last request: #{1}", request); }
 
 std::string SkippedRepeat::verdict() const {
-  return tr("entry {1} is request #{2} again: skipped", index, request);
+  return tr("entry {1} repeats #{2}: skipped", index, request);
 }
 
 std::string entries_name(std::uint64_t first, std::uint64_t last) {

@@ -61,8 +61,8 @@ struct SkippedRepeat {
   std::uint64_t request = 0;  // the client's own number for it
   bool operator==(const SkippedRepeat&) const = default;
 
-  std::string remembered() const;  // "client's last request: #3"
-  std::string verdict() const;     // "entry 5 is request #3 again: skipped"
+  std::string remembered() const;  // "last request: #3"
+  std::string verdict() const;     // "entry 5 repeats #3: skipped"
 };
 
 struct StateMachine {

@@ -128,7 +128,7 @@ std::string what_decides(const Opened& close_up) {
 
 TEST(CloseUps, TheTermTheVoteOrTheConflictIsMarkedIfItDecides) {
   session::Session rivals = played_to_end(
-      "nodes 3\n" + kLed + "hold n2->*\nhold n3->*\ncampaign n2\ncampaign n3\ntick 1\n");
+      "nodes 3\n" + kLed + "tick 2\nhold n2->*\nhold n3->*\ncampaign n2\ncampaign n3\ntick 1\n");
   EXPECT_EQ(what_decides(recalled(rivals, kN2, kN3)), "candidateId: n3's votedFor is n3");
   EXPECT_EQ(what_decides(recalled(rivals, kN2, kN1)), "term: term 2 > term 1");
   session::Session parted =
@@ -162,7 +162,7 @@ TEST(CloseUps, ALostAnswerHasItsClientAndTheRepeatIsMarkedOnlyIfItWasSkipped) {
     EXPECT_EQ(rows_of(session, subject).node(kN1)->note.text.text(),
               skips ? "skipped entry 4" : "");
     const Opened inside = opened(session, {kN1});
-    EXPECT_THAT(inside.all_text(), HasSubstr(skips ? "entry 4 is request #2 again" : "s=aa"));
+    EXPECT_THAT(inside.all_text(), HasSubstr(skips ? "entry 4 repeats #2" : "s=aa"));
     EXPECT_EQ(inside.node().machine.skipped.index, skips ? 4U : 0U);
     expect_tidy(inside);
   }
