@@ -230,6 +230,13 @@ TEST(Points, OfACutThatIsDrawnTwiceTheSecondStays) {
             "partition {n1 n2} {n3 n4 n5};");
 }
 
+TEST(Points, AFollowerThatFailsStaysAFollower) {
+  EXPECT_EQ(commands_for(
+                kThreeLed + "transfer n2;tick 5;crash n1;campaign n2;tick 5;put x 1 via n2;tick 5",
+                kMinorityFails),
+            "transfer n2;crash n1;put x 1 via n2;");
+}
+
 TEST(Points, AFaultThatIsUndoneAtOnceGetsNoCard) {
   EXPECT_EQ(front_cards(kThreeLed + "crash n3;put x 1;tick 4;restart n3;tick 9"), "replication*");
   EXPECT_EQ(front_cards(kThreeLed + "crash n3;put x 1;tick 9;restart n3;tick 9"),

@@ -58,8 +58,9 @@ bool brings_along(const Point& whole, const Point& part) {
     case kRefusedCandidate:
       return is_change || is_absence || is_among(part.kind, {kSplitVote, kDisruption});
     case kDisruption:
-    case kPreVote:
       return part.kind == kMinorityFails;
+    case kPreVote:
+      return is_absence;
     case kCheckQuorum:
       return is_change || is_absence || is_among(part.kind, {kTwoLeaders, kNoMajority});
     case kNoMajority:

@@ -62,6 +62,13 @@ bool is_same_point(const Point& wanted, const Point& found, Likeness likeness) {
              (one.value == sequel.value || wanted.kind == PointKind::kRetry);
     });
   };
+  // These kinds say nothing about roles. But a follower's fault must not turn into a leader's.
+  using enum PointKind;
+  const bool is_about_absence = wanted.kind == kMinorityFails || wanted.kind == kCatchUp ||
+                                wanted.kind == kRestart || wanted.kind == kSnapshot;
+  if (is_about_absence && likeness == Likeness::kSameNodes && found.leader_failed &&
+      !wanted.leader_failed)
+    return false;
   const bool same_winners = wanted.winner == found.winner && wanted.other == found.other &&
                             (found.won_at_once || !wanted.won_at_once) &&
                             (found.won_by_command || !wanted.won_by_command);

@@ -102,6 +102,7 @@ struct Point {
   raft::NodeId node{};
   std::vector<raft::NodeId> nodes{};  // if `node` is a leader that is cut off: its island
   PointFault fault = PointFault::kNone;
+  bool leader_failed = false;  // one of the faults that it rests on has hit a leader
   std::string key{}, write{};  // "x" and "x=3"
   std::string read{};          // "x=1". Empty if the key has no value
   // Set for kViolation, and for a kStaleRead, which violates linearizability.

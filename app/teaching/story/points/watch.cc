@@ -28,6 +28,7 @@ bool may_change_faults(const sim::Fact& fact) {
 
 Sighting& Sighting::rests_on(const Absence& absence) {
   if (absence.fault != PointFault::kNone) faults.push_back(&absence);
+  point.leader_failed = point.leader_failed || absence.led.value != 0;
   return *this;
 }
 
