@@ -14,7 +14,8 @@ using presenting::StoryOffer;
 
 bool shows_point(const KnownRun& run, const story::Point& point, bool clearly) {
   return std::ranges::any_of(outcomes_of(run, point.kind), [&](const RunOutcome& one) {
-    return (one.clear || !clearly) && has_parts_of(one, point) && has_sequels_of(run, one, point);
+    return (!clearly || (one.clear && has_election_of(run, one, point))) &&
+           has_parts_of(one, point) && has_sequels_of(run, one, point);
   });
 }
 

@@ -179,6 +179,14 @@ void add_note_claims(CardBook& book) {
                }
                return false;
              });
+  book.claim("The draft plays “{1}”, because the point does not need the lost disk.",
+             [](const Said& said, CardReading& r) {
+               return std::ranges::count(r.drafted->given(), said.text(1), &KnownRun::Given::line) >
+                          0 &&
+                      std::ranges::count(r.original->given(), said.text(1) + " lose=disk",
+                                         &KnownRun::Given::line) > 0 &&
+                      shows_cards_point(*r.drafted, *r.card);
+             });
 }
 
 // True if a replay agrees that the click would take the point away, or make a command impossible.

@@ -166,6 +166,12 @@ void add_vote_close_ups(StoryBook& book) {
                         fact.vote == said.node(2);
                });
       });
+  claim_of_message(
+      book, "Why the vote of {1} is not enough for {2}", [](const Said& said, Opened m) {
+        return said.node(1) == m.from && said.node(2) == m.to &&
+               (m.arrives_as("vote-reply") || m.arrives_as("pre-vote-reply")) &&
+               !m.content().reject && m.before.role == m.after.role && !m.after.leads();
+      });
 }
 
 void add_role_close_ups(StoryBook& book) {
@@ -251,6 +257,11 @@ void add_append_close_ups(StoryBook& book) {
                      return m.brings(said.number(1)) &&
                             m.after.entry(said.number(1))->type != raft::EntryType::kNormal;
                    });
+  claim_of_message(
+      book, "This is {1} before it has any entry. So the leader sends its log from the start.",
+      [](const Said& said, Opened m) {
+        return said.node(1) == m.to && m.before.last == 0 && m.brings(1);
+      });
 }
 
 void add_reply_close_ups(StoryBook& book) {

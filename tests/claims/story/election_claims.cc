@@ -430,6 +430,14 @@ void add_election_claims(StoryBook& book) {
       return r.run->holds(r.leader(), entry, r.now());
     });
   });
+  book.claim("The timer of {1} runs out next", [](const Said& said, Reading& r) {
+    const Fact* next = r.run->first(r.now() + 1, r.run->end(), [](const Fact& fact) {
+      return fact.core.reason == raft::Reason::kElectionTimeout;
+    });
+    return next != nullptr && next->node == said.node(1);
+  });
+  book.states_nothing(
+      {"Each node draws its timeout at random, so the timers seldom run out together."});
 }
 
 }  // namespace claims

@@ -89,6 +89,12 @@ RunOutcomes split_votes(const KnownRun& run) {
   RunOutcomes all;
   for (auto& [term, one] : terms) {
     one.clear = one.clear && terms.contains(term + 1);
+    for (const Fact* win : facts_of(run, Role::kLeader)) {
+      if (win->term.value < term) one.node = win->node;
+    }
+    if (one.node != raft::kNoNode && one.nodes.size() > 1 &&
+        run.can_talk(one.node, one.nodes.front(), one.at))
+      one.node = {};
     if (one.nodes.size() > 1 && winner_of(run, term) == raft::kNoNode) all.push_back(one);
   }
   return all;
@@ -102,7 +108,8 @@ RunOutcomes refused_candidates(const KnownRun& run) {
     if (!vote.core.pre_vote && winner_of(run, vote.term.value) == candidate) continue;
     RunOutcome& one = all.emplace_back(RunOutcome{.at = vote.event, .node = candidate});
     one.writes = labels_where(run, [&](EntryName entry) {
-      return run.commit(entry, vote.event) && !run.holds(candidate, entry, vote.event);
+      return (run.commit(entry, vote.event) || run.holds(vote.node, entry, vote.event)) &&
+             !run.holds(candidate, entry, vote.event);
     });
     one.clear = !one.writes.empty() && is_with_majority(run, candidate, vote.event) &&
                 is_with_majority(run, candidate, ticks_after(run, vote.event, 2));
@@ -187,6 +194,17 @@ RunOutcomes hopeless_elections(const KnownRun& run) {
 }
 
 }  // namespace
+
+bool has_election_of(const KnownRun& run, const RunOutcome& outcome, const story::Point& point) {
+  const Fact* win = run.last(0, outcome.at, [](const Fact& fact) {
+    return fact.kind == FactKind::kRole && fact.role == Role::kLeader;
+  });
+  if (win == nullptr) return true;
+  return (!point.won_at_once || win->term.value == 1 ||
+          winner_of(run, win->term.value - 1) != raft::kNoNode) &&
+         (!point.won_by_command ||
+          candidacy_before(run, *win)->core.reason == Reason::kAskedToCampaign);
+}
 
 RunOutcomes election_outcomes(const KnownRun& run, story::PointKind kind) {
   using enum story::PointKind;

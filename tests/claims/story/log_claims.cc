@@ -181,6 +181,13 @@ void add_log_claims(StoryBook& book) {
   add_catch_up_claims(book);
   add_member_claims(book);
   add_member_question_claims(book);
+  book.claim(
+      "It counts the copies of its own entry {1}, and that commits the older one, too.",
+      [](const Said& said, Reading& r) {
+        return std::ranges::any_of(r.run->commits(said.number(1), r.now()), [&](const Commit& one) {
+          return r.has(one.event) && r.run->node(one.node, one.event).term == one.name.term;
+        });
+      });
 }
 
 }  // namespace claims

@@ -6,6 +6,14 @@
 namespace claims {
 namespace {
 
+// In the textbook cases, the node that is away is a follower.
+bool stopped_as_leader(const KnownRun& run, NodeId id, Event by) {
+  const Fact* stop = run.last(0, by, [id](const Fact& fact) {
+    return fact.node == id && (fact.kind == FactKind::kCrash || fact.kind == FactKind::kPause);
+  });
+  return stop != nullptr && run.node(id, stop->event - 1).leads();
+}
+
 RunOutcomes committed_writes(const KnownRun& run, story::PointKind kind) {
   RunOutcomes all;
   for (const Commit& commit : all_commits(run)) {
@@ -25,7 +33,8 @@ RunOutcomes committed_writes(const KnownRun& run, story::PointKind kind) {
     } else if (kind == story::PointKind::kMinorityFails) {
       RunOutcome stopped = one;
       for (const NodeId id : run.nodes(at)) {
-        if (!stores(id) && !run.node(id, at).runs()) stopped.nodes.push_back(id);
+        if (!stores(id) && !run.node(id, at).runs() && !stopped_as_leader(run, id, at))
+          stopped.nodes.push_back(id);
         if (!stores(id) || !run.can_talk(commit.node, id, at)) one.nodes.push_back(id);
       }
       if (!stopped.nodes.empty()) all.push_back(stopped);
@@ -80,6 +89,7 @@ RunOutcomes catch_ups(const KnownRun& run, FactKind by) {
       // The entry has been in some log for longer than a message usually takes.
       return run.commit(entry, one.at) || run.logs({entry}, earlier) > 0;
     });
+    one.clear = one.clear && !stopped_as_leader(run, one.node, one.at);
     all.push_back(one);
   }
   return all;
@@ -165,7 +175,8 @@ RunOutcomes restarts(const KnownRun& run) {
          .node = start->node,
          .writes = labels_where(
              run, [&](EntryName entry) { return run.holds(start->node, entry, start->event); }),
-         .term = start->term.value});
+         .term = start->term.value,
+         .clear = !stopped_as_leader(run, start->node, start->event)});
   }
   return all;
 }

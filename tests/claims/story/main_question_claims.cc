@@ -83,6 +83,17 @@ void add_leader_questions(StoryBook& book) {
   });
   book.claim("Whose majority counts during the change?",
              [](const Said&, Reading& r) { return !outcomes_of(*r.run, kJointChange).empty(); });
+  book.claim("So {1} are a majority.", [](const Said& said, Reading& r) {
+    return std::ranges::any_of(r.run->leaders(r.now()), [&](NodeId id) {
+      return said.number(1) == r.node(id).members.voters.size() / 2 + 1;
+    });
+  });
+  book.claim("{1} asks for votes.", [](const Said& said, Reading& r) {
+    return nullptr != r.fact([&](const Fact& fact) {
+      return fact.from.node == said.node(1) &&
+             (fact.message_type == "vote" || fact.message_type == "pre-vote");
+    });
+  });
 }
 
 void add_entry_questions(StoryBook& book) {
@@ -124,6 +135,15 @@ void add_entry_questions(StoryBook& book) {
     r.memory->it = {{said.number(2), r.run->term_at(r.leader(), said.number(2), r.now())}};
     return !r.run->holds(asks_about(r, said.node(1)), r.memory->it.front(), r.from.events);
   });
+  book.claim("Will “{1}” be committed?", [](const Said& said, Reading& r) {
+    for (const sim::RequestView& one : r.run->requests()) {
+      if (shows(said.text(1), sim::describe(one.request)) && one.call_event <= r.now())
+        r.memory->it = r.run->entries_of(one);
+    }
+    return !r.memory->it.empty();
+  });
+  either_option(book, "Yes, a leader has taken it", "No, it is lost",
+                [](const Reading& r) { return r.run->any_committed(r.memory->it, r.run->end()); });
 }
 
 void add_store_questions(StoryBook& book) {
@@ -172,6 +192,8 @@ void add_settled_options(StoryBook& book) {
        "A log has no gaps: each entry follows the one before it.",
        "A client talks only to the leader, which has the entry.",
        "Raft protects only committed entries.",
+       "A leader commits only entries of its own log.",
+       "A learner gets the log, but no vote.",
        "A read changes nothing. The leader only makes sure that it still leads.",
        "That would be safe, too, but each read would cost a write to the disks.",
        "Entries flow only from the leader to its followers.",

@@ -24,7 +24,12 @@ RunOutcomes member_outcomes(const KnownRun& run, story::PointKind kind) {
       change.nodes.push_back(id);
       if ((kind == kNewMember && votes) || (kind == kLearner && learns) ||
           (kind == kRemovedMember && !votes && !learns))
-        all.push_back({.at = change.at, .node = id, .winner = change.winner});
+        all.push_back({.at = change.at,
+                       .node = id,
+                       .winner = change.winner,
+                       .writes = labels_where(run, [&](EntryName entry) {
+                         return is_clients_write(run, entry) && run.commit(entry, change.at);
+                       })});
     }
     if (kind == kJointChange && old.outgoing.empty() && !now.outgoing.empty())
       all.push_back(change);
@@ -64,7 +69,7 @@ bool has_sequel(const KnownRun& run, const RunOutcome& outcome, const story::Poi
       return std::ranges::any_of(run.requests(), [&](const sim::RequestView& one) {
         return one.request.operation == sim::Operation::kGet && one.request.key == point.key &&
                one.outcome == sim::Outcome::kOk && run.ending(one) > outcome.at &&
-               answer_of(one) == sequel.value;
+               (answer_of(one) == sequel.value || point.kind == story::PointKind::kRetry);
       });
     case kCommitted:
       return std::ranges::any_of(all_commits(run), [&](const Commit& one) {
@@ -129,6 +134,9 @@ bool has_parts_of(const RunOutcome& outcome, const story::Point& point) {
     return one == other || one == raft::kNoNode || other == raft::kNoNode;
   };
   const auto takes_part = [&](NodeId id) { return lists(outcome.nodes, id); };
+  if (point.kind == story::PointKind::kSplitVote && point.node != raft::kNoNode &&
+      outcome.node != point.node)
+    return false;
   return agree(outcome.node, point.node) && agree(outcome.winner, point.winner) &&
          agree(outcome.other, point.other) &&
          (outcome.nodes.empty() || std::ranges::all_of(point.nodes, takes_part)) &&

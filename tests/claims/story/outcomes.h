@@ -32,6 +32,8 @@ using RunOutcomes = std::vector<RunOutcome>;
 RunOutcomes outcomes_of(const KnownRun& run, story::PointKind kind);
 // True if the outcome has the nodes and the values that both it and the point name.
 bool has_parts_of(const RunOutcome& outcome, const story::Point& point);
+// True if the last election before the outcome was won as in the point: at once, or on command.
+bool has_election_of(const KnownRun& run, const RunOutcome& outcome, const story::Point& point);
 // True if the run has all of the point's sequels after the outcome.
 bool has_sequels_of(const KnownRun& run, const RunOutcome& outcome, const story::Point& point);
 

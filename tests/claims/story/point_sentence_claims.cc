@@ -163,6 +163,22 @@ const sim::RequestView* unexplained_request(const KnownRun& run) {
   return nullptr;
 }
 
+// These follow the title that names the read.
+void add_read_back_claims(StoryBook& book) {
+  book.claim("So the write “{1}” has survived.", [](const Said& said, Reading& r) {
+    return shows(said.text(1), answer_of(r.request()));
+  });
+  book.claim("The client sees nothing of “{1}”.", [](const Said& said, Reading& r) {
+    return !shows(said.text(1), answer_of(r.request())) &&
+           !r.run->any_committed(r.run->labelled(said.text(1), r.now()), r.now());
+  });
+  book.claim("“{1}” has changed the value only once.", [](const Said& said, Reading& r) {
+    const Entries tries = r.run->labelled(said.text(1), r.now());
+    const std::string& value = r.run->request_in(tries.at(1))->request.value;
+    return r.request().output.value_or("").find(value + value) == std::string::npos;
+  });
+}
+
 }  // namespace
 
 void add_point_sentence_claims(StoryBook& book) {
@@ -209,6 +225,7 @@ void add_point_sentence_claims(StoryBook& book) {
   });
   book.claim("A client gets an answer that no order of the requests explains.",
              [](const Said&, Reading& r) { return unexplained_request(*r.run) != nullptr; });
+  add_read_back_claims(book);
 }
 
 }  // namespace claims

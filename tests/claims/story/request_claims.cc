@@ -126,6 +126,10 @@ void add_outcome_claims(StoryBook& book) {
   outcome("“{1}” is refused", 1, is_refused);
   outcome("“{1}” is refused, so no promise to a client is violated.", 1, is_refused);
   outcome("“{1}” waits", 1, waits);
+  outcome("“{1}” is committed, but has no answer yet", 1,
+          [=](const Reading& r, const RequestView& one) {
+            return waits(r, one) && r.run->any_committed(r.run->entries_of(one), r.now());
+          });
   outcome("“{1}” gets no answer", 1, is_given_up);
   outcome("“{1}” finds no value", 1,
           [](const Reading& r, const RequestView& one) { return is_done(r, one) && !one.output; });

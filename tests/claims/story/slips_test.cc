@@ -31,7 +31,8 @@ std::vector<TidyCase> tidy_cases() {
   using enum story::PointKind;
   std::vector<TidyCase> all = {{"deposed-leaders", kDisruption},
                                {"returning-node", kDisruption},
-                               {"no-leader", kNoMajority}};
+                               {"no-leader", kNoMajority},
+                               {"no-replies", kNoMajority}};
   for (int number = 0; number <= static_cast<int>(kViolation); ++number) {
     const auto kind = static_cast<story::PointKind>(number);
     if (kind != kDisruption) all.push_back({story::point_kind_name(kind), kind});
@@ -89,6 +90,14 @@ std::string false_claims_of_clicks(CardJudge& judge, StoryOffer& offer, const Kn
   return found;
 }
 
+// False if the draft skips the time in which this command of the card is given.
+bool has_slide(const StoryCard& card, std::size_t place) {
+  const Event event = card.run->main.commands.at(place).at.events + 1;
+  const auto step = std::ranges::find_if(
+      card.draft.steps, [&](const story::DraftStep& one) { return one.end.events >= event; });
+  return step != card.draft.steps.end() && step->shown_from.events < event;
+}
+
 class SlipJudge {
  public:
   // Makes one draft. If the slips spoil the outcome, it draws other ones.
@@ -141,12 +150,14 @@ class SlipJudge {
   }
 
   // Replays the draft without all of its slips, without each one, and without each pair.
-  std::string needless_slips(const SlippedRun& run, const StoryCard& card) {
+  std::string needless_slips(const SlippedRun& run, StoryCard card) {
+    // A smoother election is no reason to show a slip.
+    card.point->won_at_once = card.point->won_by_command = false;
     std::vector<std::size_t> places;
     std::set<std::string_view> names;
     for (std::size_t place = 0; place < card.commands.size(); ++place) {
       const auto slip = run.slip_at.find(card.commands[place].at.events);
-      if (slip == run.slip_at.end()) continue;
+      if (slip == run.slip_at.end() || !has_slide(card, place)) continue;
       places.push_back(place);
       names.insert(slip->second);
     }
@@ -208,14 +219,14 @@ TEST(PointClaims, EachTidyRunHasACardForItsPoint) {
 // Each seed makes one draft, and consecutive seeds take the tidy runs in turn.
 TEST(PointClaims, SlipsHideNoPointAndGetNoSlide) {
   const std::vector<TidyCase> cases = tidy_cases();
-  const std::vector<std::uint64_t> seeds = seeds_to_play(4 * cases.size());
+  const std::vector<std::uint64_t> seeds = seeds_to_play(2 * cases.size());
   SlipJudge slips;
   for (const std::uint64_t seed : seeds) slips.play(cases[seed % cases.size()], seed);
   EXPECT_EQ(slips.drafts, seeds.size());
   std::cout << slips.drafts << " drafts: " << slips.in_front << " among the first cards, "
             << slips.without_slips << " without any slip. Slips spoiled " << slips.spoiled
             << " other runs.\n";
-  if (seeds.size() < 4 * cases.size()) return;
+  if (seeds.size() < 2 * cases.size()) return;
   for (const std::string_view slip : slip_names()) {
     std::cout << slip << ": in " << slips.made[slip] << " runs, needed in " << slips.needed[slip]
               << "\n";

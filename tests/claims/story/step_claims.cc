@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "tests/claims/story/outcomes.h"
 #include "tests/claims/story/reading.h"
 
 namespace claims {
@@ -374,6 +375,16 @@ void add_step_claims(StoryBook& book) {
   add_node_claims(book);
   add_link_claims(book);
   add_violation_claims(book);
+  // The clause inside tells the first command after the step.
+  book.claim("Next: {1}", [](const Said&, Reading& r) {
+    const auto next = std::ranges::find_if(
+        r.run->given(), [&](const KnownRun::Given& given) { return given.event > r.to.events; });
+    if (next == r.run->given().end()) return false;
+    // Commands that change nothing may come first.
+    r.from = r.to;
+    r.to = {next->at, ticks_after(*r.run, next->event, 3)};
+    return true;
+  });
 }
 
 }  // namespace claims
