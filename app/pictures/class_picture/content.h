@@ -137,7 +137,8 @@ struct Count {
   bool operator==(const Count&) const = default;
 };
 
-enum class Hearing : std::uint8_t { kWaits, kDone, kReads, kRefused, kGivesUp };
+// With kAnswerLost, the client still waits, and does not know of the loss.
+enum class Hearing : std::uint8_t { kWaits, kDone, kReads, kRefused, kGivesUp, kAnswerLost };
 
 struct Client {
   std::uint64_t request = 0;

@@ -49,7 +49,6 @@ float lying_words_width(const Ruler& ruler, const Count& count) {
 }  // namespace
 
 std::string hearing_word(Hearing hearing) {
-  if (hearing == kAnswerLost) return tr("answer lost");
   switch (hearing) {
     case Hearing::kWaits:
       return tr("client waits");
@@ -59,6 +58,8 @@ std::string hearing_word(Hearing hearing) {
       return tr("was read");
     case Hearing::kRefused:
       return tr("refused");
+    case Hearing::kAnswerLost:
+      return tr("answer lost");
     case Hearing::kGivesUp:
       break;
   }
@@ -92,7 +93,7 @@ void draw_client(const Brush& brush, const Box& box, const Client& client) {
 Edge mark_client_line(const Brush& brush, const Client& client, Point middle) {
   const Palette& c = brush.colours();
   if (client.hearing == Hearing::kWaits) return dotted(c.ink, 4, 10);
-  if (client.hearing != kAnswerLost) return {c.ink, 4};
+  if (client.hearing != Hearing::kAnswerLost) return {c.ink, 4};
   brush.disc(middle, 15, c.paper);
   draw_cross(brush, middle);
   return dotted(c.danger, 4, 10);

@@ -51,8 +51,6 @@ void draw_missing_entry(const Brush& brush, const Box& box);
 void draw_sheets(const Brush& brush, const Box& box, Term term, const std::string& word,
                  const std::string& values);
 
-// The client still waits, and does not know of the loss.
-inline constexpr Hearing kAnswerLost{5};
 std::string hearing_word(Hearing hearing);
 Point client_size(const Ruler& ruler, const std::string& command);
 void draw_client(const Brush& brush, const Box& box, const Client& client);

@@ -1,7 +1,6 @@
 // Chooses the clients that the class picture shows.
 #include <algorithm>
 
-#include "app/pictures/class_picture/signs.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/presenting/live/stale_read.h"
 #include "app/support/words/tr.h"
@@ -96,7 +95,7 @@ void add_clients(const Stage& stage, const Subject& subject, class_picture::Cont
     class_picture::Client& client =
         *content.clients.insert(content.clients.begin(), client_of(request));
     client.spoken_of = subject.clients || just_lost;
-    if (lost) client.hearing = class_picture::kAnswerLost;
+    if (lost) client.hearing = Hearing::kAnswerLost;
     if (content.clients.size() == kMostClients) return;
   }
 }
