@@ -37,7 +37,7 @@ struct StoryOffer::State {
     for (std::size_t i = 0; i < shown; ++i) {
       if (i != chosen) all.push_back(cards[i].get());
     }
-    // A draft is one slice, which would hold up the window for a card that nobody has asked for.
+    // A play is one slice, which would hold up the window for a card that nobody has asked for.
     constexpr std::uint64_t kMostEventsUnasked = 15'000;
     const std::uint64_t events = session::end_position(recording.branch(recording.active)).events;
     if (chosen != kEverything && events <= kMostEventsUnasked) all.push_back(&everything);
