@@ -172,7 +172,7 @@ void add_read_back_claims(StoryBook& book) {
     return !shows(said.text(1), answer_of(r.request())) &&
            !r.run->any_committed(r.run->labelled(said.text(1), r.now()), r.now());
   });
-  book.claim("“{1}” has changed the value only once.", [](const Said& said, Reading& r) {
+  book.claim("“{1}” has not changed the value twice.", [](const Said& said, Reading& r) {
     const Entries tries = r.run->labelled(said.text(1), r.now());
     const std::string& value = r.run->request_in(tries.at(1))->request.value;
     return r.request().output.value_or("").find(value + value) == std::string::npos;

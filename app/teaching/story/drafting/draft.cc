@@ -162,6 +162,8 @@ class Drafter {
     const Headline& command = played_.chronicle.headlines({step.end, end_}).front();
     RAFT_TRY_ASSIGN(const Passage next, passage_of(played_, {step.end, command.at}));
     step.text = words::phrase("Next: {1}", deed_words(next, command));
+    if (skips_news(number))
+      step.text = then(words::phrase("The story skips a part of the run."), step.text);
     return ok();
   }
 

@@ -279,7 +279,7 @@ words::Phrase read_back_words(const Point& point, const Span& span) {
     if (read.kind != Sequel::Kind::kReadBack || !span.has(read.at) || point.write.empty()) continue;
     const bool is_lost = point.kind == kLostWrite || point.kind == kLostMajorityEntry;
     if (point.kind == kRetry)
-      return words::phrase("“{1}” has changed the value only once.", point.write);
+      return words::phrase("“{1}” has not changed the value twice.", point.write);
     if (is_lost && read.value != point.write)
       return words::phrase("The client sees nothing of “{1}”.", point.write);
     if (!is_lost && read.value == point.write)
