@@ -125,6 +125,8 @@ TEST(Tasks, NoOtherLinkCountsForAClientsLink) {
 TEST(Tasks, AreGoalsInWordsAndAcceptWhatTheWordsSay) {
   const std::vector<std::array<std::string, 5>> rows = {
       {"", "partition {n2}", "Cut off the leader n2", "cut n2 n1", "cut n2 *"},
+      {"cut n1->c1\nmend n1->c1", "partition {n2}", "Cut off the leader n2", "cut n2 n1",
+       "cut n2 *"},
       {"", "partition {n1 n2}", "Cut off n3", "partition {n1}", "partition {n3}"},
       {"cut n1 n3", "partition {n2}", "Cut off the leader n2, and restore all other links",
        "cut n2 *", "partition {n1 n3}"},

@@ -372,9 +372,13 @@ TEST_F(Keeping, AClickNeverOvertakesKeysAndKeepsItsPlace) {
 }
 
 TEST_F(Keeping, ABrowsersTabKeepsTheDraftThatWasChosen) {
-  work_in_run();
+  ASSERT_TRUE(w.app().open_file(in_source_tree("tests/choosing/messy.scenario")));
+  w.h().settle();
   keys('4', true);
-  w.h().draft_everything();
+  w.app().story().draft_chosen();
+  w.h().settle();
+  ASSERT_NE(w.app().story().document(), nullptr);
+  EXPECT_EQ(document().text().find("pause n2"), std::string::npos);
   const std::string drafted = document().text(), kept = web::tab_state(w.app());
   w.restart();
   keys(key::kEscape);

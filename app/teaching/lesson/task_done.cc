@@ -78,7 +78,9 @@ bool sets_link_of_client(const sim::Command& command) {
 bool has_links_of(const sim::Command& command, session::Session& session) {
   // A view has only the links between nodes, so it cannot prove that for a client's.
   const std::vector<sim::Command> all = given_since({}, session);
-  if (sets_link_of_client(command) || std::any_of(all.begin(), all.end(), sets_link_of_client))
+  const bool restores = sim::is_one_of<sim::Heal, sim::Mend, sim::Release>(command);
+  if (sets_link_of_client(command) ||
+      (restores && std::any_of(all.begin(), all.end(), sets_link_of_client)))
     return false;
   sim::Cluster copy = session.cluster().clone();
   if (!copy.execute(command)) return false;
