@@ -133,6 +133,11 @@ EntryId entry_that_commits(const Stage& stage, EntryId counted) {
     return fact.term < leader->term && fact.commit.value >= counted.index;
   };
   if (last_fact(stage, commits_it_earlier) != nullptr) return counted;
+  // That proves nothing unless the facts reach back to before this leader's term.
+  const auto precedes_its_term = [&](const sim::Fact& fact) {
+    return fact.node == leader->id && fact.term.value != 0 && fact.term < leader->term;
+  };
+  if (last_fact(stage, precedes_its_term) == nullptr) return counted;
   constexpr std::uint64_t kFarthest = 64;
   for (std::uint64_t index = counted.index + 1;
        index <= std::min(leader->commit.value, counted.index + kFarthest); ++index) {
