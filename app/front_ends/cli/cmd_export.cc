@@ -235,8 +235,8 @@ Result<Exit> export_command(const Arguments& arguments) {
   const bool translates = arguments.value("--lang") == "zh" && !lesson::is_translation(file);
   const std::string built_in =
       lesson::lessons_folder() + (translates ? "/zh/" : "/") + file + ".playlist";
-  if (std::error_code ignored;
-      !std::filesystem::exists(file, ignored) && std::filesystem::exists(built_in, ignored))
+  if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored) &&
+                               std::filesystem::exists(built_in, ignored))
     return export_playlist(arguments, built_in, options, out);
   if (arguments.has("--lang"))
     return usage_error("--lang needs a playlist; a lesson has the language of its file");
