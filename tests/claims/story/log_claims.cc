@@ -158,7 +158,7 @@ void add_member_claims(StoryBook& book) {
 }
 
 void add_member_question_claims(StoryBook& book) {
-  book.claim("How many copies will a commit need?",
+  book.claim("How many copies on voters will a commit need?",
              [](const Said&, Reading& r) { return new_members(r).outgoing.empty(); });
   book.claim("{1} copies", [](const Said& said, Reading& r) {
     return r.is_marked(said.number(1) == new_members(r).voters.size() / 2 + 1);

@@ -130,7 +130,7 @@ void ask_about_members(Asker& asker) {
             then(adds_learner && now->learners.size() > old->learners.size()
                      ? phrase("A learner gets the log, but no vote.")
                      : words::Phrase(),
-                 phrase("How many copies will a commit need?")),
+                 phrase("How many copies on voters will a commit need?")),
             std::move(choices));
 }
 

@@ -20,6 +20,7 @@ struct MessageArrival {
   sim::Fact end{};
   std::vector<sim::Fact> effects{};
   bool led = false, errs = false;  // the receiver was a leader; it makes a mistake
+  bool sender_leads = false;       // at the moment from which the close-up looks back
   raft::Term term{};               // the receiver's, before the arrival
   raft::Index commit{}, last{};
   raft::NodeId other_vote{};  // another node that it has voted for in the message's term
@@ -76,7 +77,8 @@ StepWords lost_message_close_up(const MessageArrival& arrival) {
     why = phrase("The link is cut, so this message is lost.");
   if (loss == kReceiverDown || loss == kReceiverHalted || loss == kReceiverCrashed)
     why = phrase("{1} is not running, so this message is lost.", arrival.to());
-  if (arrival.end.message_type == "heartbeat" && arrival.end.content->term < arrival.term)
+  if (arrival.end.message_type == "heartbeat" && arrival.sender_leads &&
+      arrival.end.content->term < arrival.term)
     return {phrase("Why {1} does not learn of term {2} from {3}", arrival.from(), arrival.term,
                    arrival.to()),
             then(why, phrase("A node learns of a new term only from a message."))};
@@ -292,6 +294,7 @@ Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseL
   } else {
     MessageArrival arrival = arrival_of_message(session, look.message);
     if (arrival.from() == raft::kNoNode || arrival.to() == raft::kNoNode) return Told{};
+    arrival.sender_leads = analysis::leads(*session.view().node(arrival.from()));
     RAFT_TRY(session.seek(session::AtEvent{arrival.end.event - 1}));
     const sim::NodeView* receiver = session.view().node(arrival.to());
     if (receiver == nullptr) return Told{};

@@ -122,6 +122,21 @@ StepWords point_of(const Passage& passage, const Headline& headline) {
   return violation_step(passage, headline);
 }
 
+// A refused candidate may also depose the leader. If the refusal is the point, it keeps the title.
+// Returns no title for any other passage.
+StepWords chosen_refusal_step(const Passage& passage) {
+  const Plot* plot = passage.played.plot.get();
+  const std::vector<const Headline*> deposed = passage.all(News::kStepDown);
+  if (plot == nullptr || !plot->chosen || deposed.empty() || !passage.after.leaders().empty())
+    return {};
+  const Point& point = plot->points.front();
+  if (point.kind != PointKind::kRefusedCandidate || !passage.span.has(point.seen)) return {};
+  StepWords refusal = last_try_step(passage);
+  refusal.text =
+      then(refusal.text, phrase("{1} no longer acts as leader.", deposed.back()->fact.node));
+  return refusal;
+}
+
 // Of two equal headlines it takes the later one. But later violations just follow from the first.
 Result<StepWords> weightiest_point(const Passage& passage) {
   std::vector<const Headline*> all;
@@ -135,6 +150,7 @@ Result<StepWords> weightiest_point(const Passage& passage) {
     if (a->news != b->news) return a->news > b->news;
     return a->news == News::kViolation ? a < b : a > b;
   });
+  if (StepWords refusal = chosen_refusal_step(passage); !refusal.title.empty()) return refusal;
   if (const Headline* chosen = chosen_violation(passage)) all.insert(all.begin(), chosen);
   for (const Headline* one : all) {
     StepWords point = one->is<sim::Campaign>() && one->at.at < passage.span.to.at
