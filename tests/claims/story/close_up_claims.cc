@@ -262,6 +262,11 @@ void add_append_close_ups(StoryBook& book) {
       [](const Said& said, Opened m) {
         return said.node(1) == m.to && m.before.last == 0 && m.brings(1);
       });
+  claim_of_message(book, "All later entries go with the old one.", [](const Said&, Opened m) {
+    return !m.run.holds(m.to, m.before.last_entry(), m.end.event) &&
+           m.run.term_at(m.to, m.before.last - 1, m.end.event) !=
+               m.run.term_at(m.to, m.before.last - 1, m.end.event - 1);
+  });
 }
 
 void add_reply_close_ups(StoryBook& book) {

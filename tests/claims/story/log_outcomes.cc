@@ -193,7 +193,8 @@ RunOutcomes compactions(const KnownRun& run) {
                                             return entry.index <= note->entry.value &&
                                                    run.commit(entry, fact->event);
                                           }),
-                   .index = note->entry.value});
+                   .index = note->entry.value,
+                   .clear = run.leader(fact->event) == fact->node});
   }
   return all;
 }
