@@ -237,6 +237,18 @@ TEST(Points, AFollowerThatFailsStaysAFollower) {
             "transfer n2;crash n1;put x 1 via n2;");
 }
 
+TEST(Points, ALearnerKeepsItsProofAndARefusalItsCrashedLeader) {
+  EXPECT_EQ(
+      commands_for(
+          kThreeLed + "change ~n4;tick 9;crash n2;crash n3;put x 1 via n1;tick 9;restart n2;tick 6",
+          kLearner),
+      "change ~n4;crash n2;crash n3;put x 1 via n1;restart n2;");
+  EXPECT_EQ(commands_for(
+                kThreeLed + "crash n3;put x 1;tick 6;crash n1;tick 1;restart n3;campaign n3;tick 4",
+                kRefusedCandidate),
+            "crash n3;put x 1;crash n1;restart n3;");
+}
+
 TEST(Points, AFaultThatIsUndoneAtOnceGetsNoCard) {
   EXPECT_EQ(front_cards(kThreeLed + "crash n3;put x 1;tick 4;restart n3;tick 9"), "replication*");
   EXPECT_EQ(front_cards(kThreeLed + "crash n3;put x 1;tick 9;restart n3;tick 9"),

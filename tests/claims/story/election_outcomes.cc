@@ -200,6 +200,10 @@ bool has_election_of(const KnownRun& run, const RunOutcome& outcome, const story
     return fact.kind == FactKind::kRole && fact.role == Role::kLeader;
   });
   if (win == nullptr) return true;
+  // A refused candidate names the leader that has crashed before its election.
+  if (point.kind == story::PointKind::kRefusedCandidate && !point.nodes.empty() &&
+      (win->node != point.nodes.front() || lists(run.running(outcome.at), win->node)))
+    return false;
   return (!point.won_at_once || win->term.value == 1 ||
           winner_of(run, win->term.value - 1) != raft::kNoNode) &&
          (!point.won_by_command ||

@@ -78,7 +78,9 @@ SortedMarks sort_marks(const std::vector<session::Mark>& marks, const experiment
     const experiment::Step* step = step_of_mark(mark, all, kept, point);
     const bool lags = point.kind == PointKind::kCatchUp || point.kind == PointKind::kSnapshot ||
                       point.kind == PointKind::kRefusedCandidate;
-    if (lags && mark.kind == session::MarkKind::kNote && mark.at.events < point.seen.events) {
+    const bool announces = step != nullptr && step->given.events >= mark.at.events;
+    if (lags && !announces && mark.kind == session::MarkKind::kNote &&
+        mark.at.events < point.seen.events) {
       if (const experiment::Step* write = missing_write_before(mark, all, kept)) step = write;
     }
     if (step != nullptr && !includes_step(kept, *step)) {

@@ -184,6 +184,11 @@ void find_refused_candidate(Watch& watch) {
                                   is_staged ? Intention::kStaged : Intention::kAside);
     refused.is_about(missed).shows(request).rests_on(memory.absence_of(node));
     if (missed == nullptr) refused.point.fault = memory.absence_of(node).fault;
+    // Without the leader's crash, the candidate would depose it, which is another point.
+    const Absence& leaders = memory.absence_of(memory.leadership.node);
+    if (leaders.lasts() && leaders.fault == PointFault::kCrash &&
+        leaders.since.events < candidacy.since.events)
+      refused.point.nodes = {memory.leadership.node};
     if (!memory.leadership.lasts) await_election(watch, refused);
     return true;
   });

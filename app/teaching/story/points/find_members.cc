@@ -74,10 +74,26 @@ class MemberFinder {
     } else if (raft::is_learner(members_, node)) {
       learners_[node] = &add(PointKind::kLearner, node);
       await_log(*learners_[node]);
+      await_uncounted_copy(*learners_[node]);
     } else {
       Sighting& removal = add(PointKind::kRemovedMember, node);
       if (node == watch_.fact().node) await_election(watch_, removal);
     }
+  }
+
+  // A write proves that a learner does not count, if it waits although the learner has it.
+  void await_uncounted_copy(Sighting& learner) {
+    watch_.follow([&watch = watch_, &learner, waiting = std::uint64_t{0}]() mutable {
+      if (learner.point.has(Sequel::Kind::kPromoted)) return true;
+      const Point& last = watch.sightings().back().point;
+      if (waiting == 0 && last.kind == PointKind::kNoMajority && last.request != 0 &&
+          watch.memory().first_commit_of(last.request) == nullptr &&
+          has_stored(watch.view(), learner.point.node, {last.index, last.term}))
+        waiting = last.request;
+      const LoggedWrite* write = watch.memory().first_commit_of(waiting);
+      if (write != nullptr) watch.add_sequel(learner, Sequel::Kind::kCommitted, write->label);
+      return write != nullptr;
+    });
   }
 
   // A picture shows the new member best once it has the log.
