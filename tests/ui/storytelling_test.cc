@@ -76,10 +76,10 @@ TEST_F(StoryMode, ClicksMakeALessonOfALostWriteAndShareIt) {
   play_lost_write();
   const auto digest = h.session().cluster().digest();
   press({"mode:Story"});
-  ASSERT_EQ(document().steps(), 9U) << document().text();
+  ASSERT_EQ(document().steps(), 10U) << document().text();
   press({"story.step:3", "story.add_question", "story.step:4", "story.step_title"});
   h.replace("两个 | leaders");
-  press({"story.step:5", "story.add_question", "story.step:6", "story.task:1"});
+  press({"story.step:6", "story.add_question", "story.step:7", "story.task:1"});
   EXPECT_EQ(document().title_of(3), "两个 | leaders");
   EXPECT_TRUE(h.draws("Every answer agrees with the run."));
   press({"button.file.export"});
@@ -118,7 +118,7 @@ TEST_F(StoryMode, TheMouseSplitsMovesAndTrimsAndUndoTakesItBack) {
   h.click_at({centre("story.span:1").x, centre("tape").y});
   h.frame(2);
   h.key('M');
-  EXPECT_EQ(document().steps(), 10U) << h.state().notice;
+  EXPECT_EQ(document().steps(), 11U) << h.state().notice;
   press({"node:n3", "story.trim", "story.span:2", "story.trim"});
   EXPECT_EQ(document().focus_of(0), "node n3");
   EXPECT_EQ(document().played()->trimmed.at(0).from, document().played()->span_of(0).to);
