@@ -200,6 +200,10 @@ bool has_election_of(const KnownRun& run, const RunOutcome& outcome, const story
     return fact.kind == FactKind::kRole && fact.role == Role::kLeader;
   });
   if (win == nullptr) return true;
+  const Fact* former = run.last(0, win->event - 1, [](const Fact& fact) {
+    return fact.kind == FactKind::kRole && fact.role == Role::kLeader;
+  });
+  if (point.won_by_command && (former == nullptr || former->node != point.node)) return false;
   // A refused candidate names the leader that has crashed before its election.
   if (point.kind == story::PointKind::kRefusedCandidate && !point.nodes.empty() &&
       (win->node != point.nodes.front() || lists(run.running(outcome.at), win->node)))

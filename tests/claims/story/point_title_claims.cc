@@ -15,7 +15,7 @@ struct WordsOfKind {
   std::vector<std::string_view> general;  // the opening question, and a rule of Raft
 };
 
-std::vector<WordsOfKind> words_of_kinds() {
+std::vector<WordsOfKind> words_of_elections() {
   using enum story::PointKind;
   return {
       {kElection,
@@ -73,6 +73,12 @@ std::vector<WordsOfKind> words_of_kinds() {
        {"How does a leader hand over to another node?",
         "No timer has to run out. But the new leader still needs a new term, and the votes of a "
         "majority."}},
+  };
+}
+
+std::vector<WordsOfKind> words_of_logs() {
+  using enum story::PointKind;
+  return {
       {kReplication,
        {"A write is replicated and committed", "committed write", "log replication"},
        {"A write counts once a majority has stored it"},
@@ -140,6 +146,12 @@ std::vector<WordsOfKind> words_of_kinds() {
        {"A snapshot stands in for compacted entries"},
        {"How does a node catch up after the log was compacted?",
         "So the logs stay short, and a node that was away can still catch up."}},
+  };
+}
+
+std::vector<WordsOfKind> words_of_other_kinds() {
+  using enum story::PointKind;
+  return {
       {kStaleRead,
        {"A read returns a stale value", "stale read"},
        {},
@@ -223,10 +235,12 @@ bool breaks_a_rule(const Reading& r) {
 void add_kind_claims(StoryBook& book) {
   std::map<std::pair<std::string_view, bool>, std::vector<story::PointKind>> meanings;
   std::set<std::string_view> general;
-  for (const WordsOfKind& row : words_of_kinds()) {
-    for (const std::string_view key : row.names) meanings[{key, false}].push_back(row.kind);
-    for (const std::string_view key : row.morals) meanings[{key, true}].push_back(row.kind);
-    general.insert(row.general.begin(), row.general.end());
+  for (const auto rows : {words_of_elections, words_of_logs, words_of_other_kinds}) {
+    for (const WordsOfKind& row : rows()) {
+      for (const std::string_view key : row.names) meanings[{key, false}].push_back(row.kind);
+      for (const std::string_view key : row.morals) meanings[{key, true}].push_back(row.kind);
+      general.insert(row.general.begin(), row.general.end());
+    }
   }
   for (const std::string_view key : general) book.states_nothing({key});
   for (const auto& [words, kinds] : meanings) {
