@@ -7,6 +7,7 @@
 #include "app/presenting/for_class/content_parts.h"
 #include "app/presenting/for_class/shown_values.h"
 #include "app/teaching/lesson/close_up_focus.h"
+#include "app/teaching/story/played/moving.h"
 
 namespace presenting {
 namespace {
@@ -74,17 +75,6 @@ bool has_finished_count(const class_picture::Content& content) {
       });
 }
 
-// A seek forward forgets the earlier facts, and the stage would replay the run to get them back.
-// So a cue that is near is reached by playing on.
-Status go_to_cue(session::Session& session, const sim::Position& at) {
-  constexpr std::uint64_t kNearEvents = 8000;
-  while (session.position().events < at.events &&
-         at.events - session.position().events <= kNearEvents && session.in_past() &&
-         session.step_event()) {
-  }
-  return session.seek(session::AtPosition{at});
-}
-
 }  // namespace
 
 Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cues,
@@ -104,7 +94,7 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
   Subject before{.news_after =
                      std::min<std::uint64_t>(cues.front().news_after, cues.front().at.events)};
   for (Cue& cue : cues) {
-    RAFT_TRY(go_to_cue(session, cue.at));
+    RAFT_TRY(story::move_session(session, cue.at));
     const bool ring = !rows && (!is_about_logs(cue.focus) || names_panel(cue.focus, "ring"));
     Subject subject = subject_of(cue.focus, ring ? Form::kRing : Form::kRows);
     subject.names = names;
@@ -144,7 +134,7 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
   for (std::size_t number = 0; number < scene.size(); ++number) {
     Moment& moment = scene.moments_[number];
     if (moment.opened_node == raft::kNoNode && moment.opened_message == 0) continue;
-    RAFT_TRY(go_to_cue(session, moment.cue.at));
+    RAFT_TRY(story::move_session(session, moment.cue.at));
     Stage stage;
     moment.content = scene.cluster_at(number, session, stage, moment.cue.covers);
     moment.own_text = scene.add_exhibit(number, session, stage, moment.content);
