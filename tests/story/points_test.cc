@@ -79,7 +79,7 @@ struct KindExample {
   }
 };
 
-std::vector<KindExample> kind_examples() {
+std::vector<KindExample> election_and_log_examples() {
   const std::string rival =
       kThreeWithX + "partition {n1};campaign n2;tick 5;put x 2 via n2;tick 5;";
   return {
@@ -165,6 +165,11 @@ std::vector<KindExample> kind_examples() {
        "x+=a is committed twice, but the stores skip the repeat."},
       {kBusyClients, kThreeLed + "[|crash n2;crash n3;]clients 5 think=1..3;tick 30",
        "The clients' first 11 writes are committed, up to entry 12."},
+  };
+}
+
+std::vector<KindExample> member_and_failure_examples() {
+  return {
       {kNewMember, kThreeLed + "change [+|~]n4;tick 9",
        "n1 commits the entry that makes n4 a voter."},
       {kLearner, kThreeLed + "change [~|+]n4;tick 9",
@@ -180,6 +185,12 @@ std::vector<KindExample> kind_examples() {
                    "1;restart n3;campaign n3;tick 5",
        "n3 leads without the committed write x=1."},
   };
+}
+
+std::vector<KindExample> kind_examples() {
+  std::vector<KindExample> all = election_and_log_examples();
+  for (const KindExample& one : member_and_failure_examples()) all.push_back(one);
+  return all;
 }
 
 TEST(Points, EachKindIsFoundInItsRunAndNotInItsNearMiss) {
