@@ -32,7 +32,7 @@ class Analysis(CliCase):
                 ("chain", "No node reaches a majority", "split"),
                 ("deaf", "n3 can send, but hears nothing", "reaches only 1"),
                 ("paused", "takes itself for the leader", "acts as leader"),
-                ("cas", "loses no committed write", "A leader needs the votes"),
+                ("cas", "A new leader has every committed write", "A leader needs the votes"),
                 ("value", "log replication", "local read")]:
             with self.subTest(name):
                 text = self.draft(scenario(name))

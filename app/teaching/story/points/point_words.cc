@@ -16,7 +16,7 @@ using words::tr_later;
 
 // The words that most points of a kind have. The deck's title still lacks "Raft:".
 struct UsualPointWords {
-  PointKind kind;
+  PointKind kind{};
   words::Template<0> title, name, deck_title, question, moral, because;
 };
 constexpr UsualPointWords kUsualPointWords[] = {
