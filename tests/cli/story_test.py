@@ -35,7 +35,8 @@ class StoryTest(CliCase):
         stale = offer["points"][offer["preselected"] - 1]
         self.assertEqual((stale["title"], stale["commands"]), ("A read returns a stale value", STALE_READ))
         self.assertEqual(len(offer["everything"]["commands"]), 12)
-        lines = [line for line in Path(MESSY).read_text().replace("via n1 read=local", "read=local via n1").splitlines() if line.startswith(("seed", "tick")) or line in stale["commands"]]
+        messy = Path(MESSY).read_text().replace("via n1 read=local", "read=local via n1")
+        lines = [line for line in messy.splitlines() if line.startswith(("seed", "tick")) or line in stale["commands"]]
         self.assertEqual(self.run_cli("run", self.write("short.scenario", "\n".join(lines) + "\n")).exit, 5)
 
     def test_the_commands_of_the_manual_and_the_help_work_as_printed(self):
