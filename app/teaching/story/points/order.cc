@@ -158,7 +158,8 @@ std::vector<Contender> without_echoes(const std::vector<Contender>& all) {
       if (a.kind != b.kind || a.property != b.property) continue;
       ++earlier;
       is_echo =
-          is_echo || one.is_stage || one.intention != all.front().intention ||
+          is_echo || (one.is_stage && a.write == b.write) ||
+          one.intention != all.front().intention ||
           std::tie(a.node, a.nodes, a.write, a.read) == std::tie(b.node, b.nodes, b.write, b.read);
     }
     one.is_repetition = earlier > 0;
