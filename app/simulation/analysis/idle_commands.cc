@@ -66,7 +66,8 @@ bool IdleCommands::see(const sim::Command& command, const sim::ClusterView& view
   if (const auto* fault = std::get_if<sim::DiskFault>(&command)) return only_sets_disk(*fault);
   if (const auto* option = std::get_if<sim::SetOption>(&command))
     return same_config || option->node != raft::kNoNode;
-  return sim::is_one_of<sim::SetClock, sim::SetMistake>(command);
+  // A clock is not listed, because even its old speed moves the node's next tick.
+  return sim::is_one_of<sim::SetMistake>(command);
 }
 
 }  // namespace analysis

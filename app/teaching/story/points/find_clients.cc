@@ -15,12 +15,13 @@ bool is_safe_get(const Watch& watch, const sim::RequestView& request) {
   return request.request.operation == sim::Operation::kGet &&
          request.request.read != sim::ReadMode::kLocal &&
          (request.asked == raft::kNoNode || watch.view().node(request.asked) == nullptr ||
-          watch.node(request.asked).mistakes.empty());
+          !watch.node(request.asked).mistakes.has(raft::Mistake::kLocalRead));
 }
 
 void find_read(Watch& watch) {
   const sim::RequestView* get = watch.answered();
   if (!is_served_get(get) || !is_safe_get(watch, *get)) return;
+  if (!watch.node(get->answered).mistakes.empty()) return;
   const LoggedWrite* write = watch.memory().last_write_of(get->request.key);
   if (write == nullptr || !write->by_user || write->committed->events > get->call_event ||
       !get->output || watch.node(get->answered).applied < write->id.index)
