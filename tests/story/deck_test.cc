@@ -156,7 +156,6 @@ TEST(WholeDeck, ACommandThatChangesNothingGetsNoStep) {
       {"crash n2", "transfer n1"},
       {"crash n2", "clients 0"},
       {"hold n2->n3", "release n3->n2"},
-      {"clock n2 1/2", "clock n2 1/2"},
       {"set pre-vote on", "set pre-vote on"},
       {"mistake no-dedupe on", "mistake no-dedupe on"}};
   for (const auto& [real, idle] : runs) {

@@ -29,7 +29,7 @@ void IdleCommands::see(const sim::ClusterView& view) {
   nodes_.clear();
   leaders_.clear();
   for (const sim::NodeView& node : view.nodes) {
-    nodes_.push_back({node.clock, node.mistakes, node.options, node.disk_faults});
+    nodes_.push_back({node.mistakes, node.options, node.disk_faults});
     if (leads(node)) leaders_.push_back(node.id);
   }
 }

@@ -18,7 +18,6 @@ class IdleCommands {
 
  private:
   struct NodeSettings {
-    sim::Ratio clock{};
     raft::MistakeSet mistakes{};
     sim::NodeOptions options{};
     std::vector<std::string> disk_faults{};
