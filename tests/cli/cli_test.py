@@ -44,7 +44,7 @@ class CliTest(CliCase):
         help_text = self.run_cli("--help").out
         groups = [part.splitlines()[1:] for part in help_text.split("\n\n") if part.startswith("commands to ")]
         built = [line.split("   ")[0].strip() for group in groups for line in group]
-        self.assertEqual((len(groups), len(built)), (5, 34))
+        self.assertEqual((len(groups), len(built)), (5, 35))
         self.assertIn("disk check", built)
         self.check_cwd("run", "leader_crash.scenario", "--history", "history.jsonl", "--trace",
                        "trace.jsonl", "--record", "crash.raftrec")
