@@ -83,7 +83,7 @@ Phrase order_for_disk(const sim::DiskFault& c, const Phrase& node) {
   return phrase("Repair the disk of {1}", node);
 }
 
-// It has no operator for all other commands, so the compiler reports a new command without words.
+// There is no catch-all overload, so a new command without words does not compile.
 struct TaskTeller {
   const sim::Command& command;
   const TaskSetting& setting;

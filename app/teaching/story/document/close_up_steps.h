@@ -11,7 +11,8 @@ namespace story {
 // Returns what the step opens, if it is such a close-up. REQUIRES: played.is_whole().
 std::optional<CloseLook> close_look_of(const Played& played, std::size_t step);
 
-// Return the nearest other step: this one or an earlier one, and a later one.
+// The first returns the last step up to this one that is no close-up. The second returns the next
+// such step, or else the last step.
 std::size_t step_before_close_ups(const Played& played, std::size_t step);
 std::size_t step_after_close_ups(const Played& played, std::size_t step);
 

@@ -36,7 +36,7 @@ bool is_for_readers(const lesson::Text& text) {
          rest.starts_with("：");
 }
 
-// Returns the text without styles, which the scene keeps for Scene::with_styles().
+// Returns the plain text. The scene keeps the styled one for Scene::with_styles().
 std::string keep_styles(Scene& scene, const lesson::Text& text) {
   if (lesson::has_styles(text)) scene.styled.push_back(text);
   return lesson::plain(text);

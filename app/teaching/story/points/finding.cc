@@ -108,13 +108,6 @@ Result<FoundPoints> find_points(const session::Recording& recording, const sim::
   return scan.points();
 }
 
-Result<std::optional<Point>> find_again(const session::Recording& recording,
-                                        const sim::Position& end, const Point& wanted) {
-  PointScan scan(recording, end);
-  RAFT_TRY(scan.go_on());
-  return scan.again(wanted);
-}
-
 std::unique_ptr<experiment::Outcome> same_point(Point wanted, Likeness likeness,
                                                 std::function<void(const Point&)> on_found) {
   return std::make_unique<PointOutcome>(std::move(wanted), likeness, std::move(on_found));

@@ -45,10 +45,8 @@ class PointScan {
   std::unique_ptr<State> state_;
 };
 
-// These two scan a run in one go.
+// Scans a run in one go.
 Result<FoundPoints> find_points(const session::Recording& recording, const sim::Position& end);
-Result<std::optional<Point>> find_again(const session::Recording& recording,
-                                        const sim::Position& end, const Point& wanted);
 
 // Returns the outcome "this point happens". A replay has it from Point::ends on. Each time that a
 // replay has it, `on_found` gets the point as it is there.

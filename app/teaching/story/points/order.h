@@ -1,5 +1,5 @@
-// Chooses which points of a run are offered, and which of them get a card at once. No kind outranks
-// another: it counts how a point came about, and whether it is only a stage of another one.
+// Orders the points of a run by how they came about, and by whether they are only a stage of
+// another one. Among equals, a violation comes first.
 #pragma once
 
 #include "app/teaching/story/points/finding.h"
