@@ -173,7 +173,7 @@ TEST_F(StoryStartScreen, ARecordingThatIsOpenedAtItsStartHasAllTerms) {
 
 TEST_F(StoryStartScreen, EachOfManyCommandsCanBeReached) {
   std::string reads;
-  for (int i = 0; i < 30; ++i) reads += "get " + std::string(1 + 3 * i, 'k') + "\ntick 0.1\n";
+  for (size_t i = 0; i < 30; ++i) reads += "get " + std::string(1 + 3 * i, 'k') + "\ntick 0.1\n";
   h.app().files().begin(run_with_slips(reads));
   press({"mode:Story"});
   EXPECT_TRUE(h.has(box_of("get x read=local via n1")));
