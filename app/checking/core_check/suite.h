@@ -8,7 +8,6 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "app/checking/core_check/behaviour.h"
@@ -19,23 +18,19 @@ namespace core_check {
 
 enum class Verdict : std::uint8_t { kNotTried, kHolds, kFails, kNotChecked };
 
-// Small cases that were left out for one reason.
+// The situations that a core has not come into, for one reason. Their cases were not tried.
 struct LeftOut {
-  std::uint64_t cases = 0;
+  std::uint64_t situations = 0;
   words::Phrase why{};
-};
-
-// One line about a failed small case, such as a log or the message.
-struct CaseLine {
-  std::string name{};  // for JSON
-  words::Phrase label{}, text{};
 };
 
 struct Row {
   std::string name{};  // "one-vote"; its recording has this name, too
   std::string part{};  // "2AA"
   words::Phrase title{};
-  std::string_view scenario{};  // static storage; empty for a group of small cases
+  bool group = false;  // it is a group of small cases, and no behaviour
+  // A group has one only while it fails. That scenario leads to its smallest failed case.
+  std::string scenario{};
 
   Verdict verdict = Verdict::kNotTried;
   words::Phrase why{};        // empty if it holds
@@ -49,9 +44,11 @@ struct Row {
   // The rest is for a group.
   std::uint64_t cases = 0;  // how many were tried
   std::vector<LeftOut> left_out{};
-  std::vector<CaseLine> smallest{};  // the smallest case that fails
+  std::vector<words::Phrase> smallest{};  // the failed case: both logs, the message and the answer
+  // If no scenario leads to that case: the calls to its node, as `core calls` writes them.
+  std::string calls{};
 
-  bool is_group() const { return scenario.empty(); }
+  bool is_group() const { return group; }
 };
 
 class Suite {
@@ -85,7 +82,10 @@ class Suite {
   std::unique_ptr<State> state_;
 };
 
-// Says how many of these rows hold, how many small cases were tried, and what was not checked.
+// The verdict on these rows has two sentences. The first says how many small cases were tried, and
+// how much was left out. It is empty if there is no group.
+words::Phrase cases_summary_of(const std::vector<Row>& rows);
+// The second says how many behaviours hold, and whether a group fails.
 words::Phrase summary_of(const std::vector<Row>& rows);
 
 }  // namespace core_check

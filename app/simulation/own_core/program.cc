@@ -84,11 +84,6 @@ const Step* Program::add(Step step) {
   const Step* added = &steps_.emplace_back(std::move(step));
   if (added->before == nullptr) {
     first_.emplace(added->call, added);
-    if (const std::string& answer = added->answer; answer.starts_with(kStandInMark)) {
-      const std::size_t name = kStandInMark.size();
-      small_case_ = answer.substr(name, answer.find('"', name) - name);
-      stand_ins_ |= std::uint64_t{1} << added->node.value;
-    }
   } else {
     // The cast is safe, since `before` points into steps_, which is not const.
     const_cast<Step*>(added->before)->next.push_back(added);
@@ -130,15 +125,6 @@ const Step* Program::ask(raft::NodeId node, const Step* before, std::string call
   asked.node = node;
   asked.call = std::move(call);
   asked.number = before == nullptr ? 1 : before->number + 1;
-  if (script_) asked.answer = script_(asked);
-  if (asked.answer.empty() && is_stand_in(node)) {
-    // An error in answer to `start` would halt the node.
-    asked.answer =
-        before == nullptr
-            ? "{}"
-            : R"({"error":"it is a stand-in, and only plays its part in the small case"})";
-  }
-  if (!asked.answer.empty()) return add(std::move(asked));
   const Result<Live*> live = live_at(node, before, asked);
   if (!live) {
     asked.failure = live.error().message;

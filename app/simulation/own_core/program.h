@@ -43,9 +43,6 @@ std::string call_name(const Step& step);
 // Cuts a text that is longer than 200 bytes, and appends "…" to it.
 std::string shortened(const std::string& text);
 
-// A stand-in's answer to `start` begins with this, and goes on with the name of its group.
-inline constexpr std::string_view kStandInMark = R"({"raftarium_stand_in":")";
-
 class Program {
  public:
   // `command` is the command line that the user typed. Errors: those of split_command().
@@ -73,16 +70,6 @@ class Program {
   // `patience` is called regularly during the wait for an answer. It may be empty.
   void set_patience(Patience patience) { patience_ = std::move(patience); }
 
-  // In the run of a small case, only one node runs the program. The others are stand-ins, whose
-  // answers Raftarium has written. Their answer to `start` says so, and so a recording keeps it.
-  bool is_stand_in(raft::NodeId node) const { return (stand_ins_ >> node.value & 1U) != 0; }
-  // Returns the name of the group that the small case is from. It is empty for any other run.
-  const std::string& small_case() const { return small_case_; }
-  // `script` gets each new call first. It returns a stand-in's answer, or nothing for the node that
-  // runs the program. Without a script, a stand-in refuses new calls.
-  using Script = std::function<std::string(const Step& asked)>;
-  void set_script(Script script) { script_ = std::move(script); }
-
  private:
   struct Live {
     Process process;
@@ -100,9 +87,6 @@ class Program {
   std::map<std::string, const Step*, std::less<>> first_;
   std::map<raft::NodeId, Live> live_;
   Patience patience_;
-  Script script_;
-  std::uint64_t stand_ins_ = 0;  // a bit for each node
-  std::string small_case_;
 };
 
 }  // namespace own
