@@ -1,7 +1,10 @@
 // How the user's own program deviates from Raft's rules. The comments name the fields used.
 #pragma once
 
+#include <string_view>
+
 #include "kv/note.h"
+#include "raft/message.h"
 #include "raft/observer.h"
 
 namespace kv {
@@ -25,6 +28,7 @@ enum class DifferenceKind : std::uint8_t {
   kVoteNotKept,             // peer: it grants this node its vote, and does not note that
   kWrongPreviousTerm,       // peer; index: before the append; other_term: what it says
   kStartsWithoutVote,       // peer: the stored vote, which it does not report at its start
+  kToldToCommit,  // peer: the sender of a heartbeat; index: its commit index; other: the last index
 };
 
 struct Difference {
@@ -42,5 +46,13 @@ struct Difference {
   raft::Term own_term{};  // for kWrongPreviousTerm: the term of that entry in its log
   raft::Index before{};   // before the call: the last index for kLogEndsAt, else the commit index
 };
+
+// True for a heartbeat that names no entry, so that its receiver must trust its commit index. The
+// labs' core has the real request in `rpc`, and that one does name an entry.
+inline bool is_bare_heartbeat(const raft::Message& message) {
+  return message.type == raft::MessageType::kHeartbeat && message.index.value == 0 &&
+         message.log_term.value == 0 &&
+         std::string_view(message.context).find("\"rpc\"") == std::string_view::npos;
+}
 
 }  // namespace kv

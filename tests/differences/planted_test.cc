@@ -225,5 +225,72 @@ TEST(Differences, FailCoreCheckUnlessTheyAreSuspicions) {
   EXPECT_NE(timer.suspicion.find("kept arriving"), std::string::npos) << timer.suspicion;
 }
 
+core_check::Outcome checked(std::string_view name, const Changes& changes) {
+  const std::vector<core_check::Behaviour> all = core_check::all();
+  const auto named =
+      std::find_if(all.begin(), all.end(), [name](const auto& one) { return one.name == name; });
+  return *core_check::play(*named, Core(changes).command(), {});
+}
+
+TEST(CoreCheck, OpensTheReplyThatCompletedTheMajorityDespiteALongElectionTimeout) {
+  struct Row {
+    std::string_view behaviour;
+    Changes changes;
+    std::string_view arrival, difference;
+  };
+  for (const Row& row :
+       {Row{"catch-up",
+            {{"{self.id: self.last}", "{self.id: 0}"}},
+            "append-reply from n2",
+            "majority-not-committed"},
+        {"write", planted("no-commit").changes, "append-reply from n2", "majority-not-committed"},
+        {"majority", planted("all-votes-needed").changes, "vote-reply from n3", ""}}) {
+    const core_check::Outcome outcome = checked(row.behaviour, row.changes);
+    EXPECT_FALSE(outcome.holds);
+    EXPECT_EQ(outcome.difference, row.difference) << outcome.why;
+    EXPECT_EQ(arrival_at(*outcome.session, {.at = {{}, outcome.event}, .node = outcome.node}),
+              row.arrival)
+        << outcome.why;
+  }
+}
+
+Changes with_heartbeats(const std::string& sends, const std::string& takes) {
+  return {{"commit=min(self.commit, progress.match)", "commit=" + sends},
+          {R"(self.commit = max(self.commit, m["commit"]))", takes}};
+}
+
+TEST(CommitNotices, TheSenderOfTooHighACommitIndexIsBlamed) {
+  const std::string trusts = "self.commit = max(self.commit, m['commit'])";
+  struct Row {
+    std::string_view behaviour;
+    Changes changes;
+    std::uint64_t leader;
+  };
+  for (const Row& row :
+       {Row{"catch-up", with_heartbeats("self.commit", trusts), 1},
+        {"catch-up", with_heartbeats("self.commit", "assert m['commit'] <= self.last"), 1},
+        {"conflict", with_heartbeats("self.commit", trusts), 2},
+        {"commit-by-majority", with_heartbeats("progress.match", trusts), 1},
+        {"write", {{"commit=self.commit)", "commit=self.last)"}}, 1}}) {
+    const core_check::Outcome outcome = checked(row.behaviour, row.changes);
+    ASSERT_EQ(outcome.difference, "sends-high-commit") << outcome.why;
+    EXPECT_EQ(outcome.node.value, row.leader);
+    const Differences& found = differences_of(*outcome.session);
+    EXPECT_EQ(found.front().at.events, outcome.event);
+    EXPECT_LT(outcome.event, found.front().evidence.events);
+    EXPECT_EQ(listed(found).find("commits-too-much"), std::string::npos) << listed(found);
+  }
+}
+
+TEST(CommitNotices, AFollowerMayGuardItselfAndIsBlamedForItsOwnMistake) {
+  const Changes guarded = with_heartbeats(
+      "self.commit",
+      "if self.term_at(m['commit']) == self.term: self.commit = max(self.commit, m['commit'])");
+  EXPECT_EQ(checked("conflict", guarded).why, "");
+  const Changes eager =
+      with_heartbeats("min(self.commit, progress.match)", "self.commit = self.last");
+  EXPECT_EQ(checked("commit-by-majority", eager).difference, "commits-too-much");
+}
+
 }  // namespace
 }  // namespace differences_test

@@ -5,54 +5,81 @@
 #include <utility>
 
 #include "app/checking/core_check/resignation.h"
+#include "app/simulation/checks/majorities.h"
 #include "app/simulation/checks/reference_differences.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"
+#include "raft/quorum.h"
 
 namespace core_check {
 namespace {
 
+using words::Phrase;
+using words::phrase;
+
 constexpr std::string_view kNotChecked = "not checked: ";
+constexpr std::string_view kMissingCommit = "majority-not-committed";
 
 struct Trouble {
-  std::string why;
+  Phrase why;
   std::uint64_t event = 0;
   std::string_view difference{};  // its name, if `why` begins with one
+  raft::NodeId node{};
 };
+
+Phrase with_cite(const Phrase& text, std::string_view cite) {
+  return phrase("{1} ({2})", text, Phrase::of_key(std::string(cite)));
+}
+
+Phrase sentence_of_fact(const sim::Fact& fact) {
+  const words::Narration told = words::narrate(fact);
+  const Phrase text = told.reason.empty() ? told.what : phrase("{1}: {2}", told.what, told.reason);
+  return told.rule.empty() ? text : with_cite(text, told.rule);
+}
 
 // Remembers the first error of the user's core, and the last command that the core refused.
 class Watcher : public session::Listener {
  public:
-  explicit Watcher(std::size_t nodes) : resignation(nodes) {}
+  explicit Watcher(std::size_t nodes) : resignation(nodes), majority_(raft::majority_of(nodes)) {}
 
   void on_fact(const sim::Fact& fact) override {
     resignation.on_fact(fact);
     const auto* note = std::get_if<kv::Note>(&fact.detail);
     const bool differs = note != nullptr && note->kind == kv::NoteKind::kDiffers;
     if (!first && (differs || fact.kind == sim::FactKind::kHalt)) {
-      first = Trouble{words::english_sentence(fact), fact.event};
+      first = Trouble{sentence_of_fact(fact), fact.event, {}, fact.node};
       if (differs)
         first->difference = check::difference_from(fact.node, *note->difference, {}).name;
     }
-    if (note != nullptr && note->kind == kv::NoteKind::kRefuses)
-      refusal = words::english_sentence(fact);
+    if (note != nullptr && note->kind == kv::NoteKind::kRefuses) refusal = sentence_of_fact(fact);
+    if (fact.has_core && fact.core.kind == raft::EventKind::kVoteCounted && fact.core.granted &&
+        fact.core.votes.granted == majority_) {
+      unused_majority = Trouble{{}, fact.event, {}, fact.node};
+    }
+    if (unused_majority && unused_majority->node == fact.node && fact.kind == sim::FactKind::kRole)
+      unused_majority.reset();
   }
   // A refused command explains later failures only until the next command begins.
   void on_begin(const scenario::Statement& statement, const sim::Position& /*at*/) override {
     const auto* command = std::get_if<sim::Command>(&statement.what);
     if (command == nullptr) return;
-    refusal.clear();
+    refusal = {};
+    unused_majority.reset();
     if (std::holds_alternative<sim::Campaign>(*command)) resignation.forget();
   }
   void on_done(const scenario::Statement& /*statement*/, const sim::Position& /*at*/,
                bool /*done*/) override {}
 
   std::optional<Trouble> first;
-  std::string refusal;
+  Phrase refusal;
+  std::optional<Trouble> unused_majority;  // the vote with which a candidate should have won
   ResignationWatch resignation;
+
+ private:
+  std::size_t majority_;
 };
 
 // Skips the differences whose evidence was complete before the event `since`.
@@ -60,23 +87,43 @@ std::optional<Trouble> first_difference(const session::Session& session, bool su
                                         std::uint64_t since = 0) {
   for (const check::Difference& found : session::differences_of(session)) {
     if (found.suspicion != suspicion || found.evidence.events < since) continue;
-    return Trouble{found.text.english() + " (" + std::string(found.cite) + ")", found.at.events,
-                   found.name};
+    return Trouble{with_cite(found.text, found.cite), found.at.events, found.name, found.node};
   }
   return std::nullopt;
 }
 
+// A scenario may give up before a leader's missing commit has become a suspicion. This lets the run
+// go on for that long, and returns the acknowledgement with which the leader should have committed.
+std::optional<Trouble> await_missing_commit(session::Session& session) {
+  const sim::NodeView* leader = session.view().node(session.view().leader);
+  if (leader == nullptr || leader->commit >= leader->last) return std::nullopt;
+  const std::uint64_t failed_at = session.position().events;
+  session.tick(sim::ticks((check::kHeartbeatsToCommit + 1) * leader->options.heartbeat_tick));
+  std::optional<Trouble> found = first_difference(session, true, failed_at);
+  if (found && (found->difference != kMissingCommit || found->event > failed_at)) found.reset();
+  return found;
+}
+
+struct LineMessage {
+  Phrase text;
+  bool checked = false;
+};
+
 // Returns the message for a line that has failed.
-std::string message_for(const Behaviour& behaviour, const scenario::Statement& statement,
+LineMessage message_for(const Behaviour& behaviour, const scenario::Statement& statement,
                         const Error& error, const Watcher& watcher) {
-  std::string message(comment(behaviour, statement.place.line));
+  std::string_view message = comment(behaviour, statement.place.line);
   // A command has no comment, and only sets up the situation.
-  if (message.empty()) message = std::string(kNotChecked) + error.message;
+  const bool checked = !message.empty() && !message.starts_with(kNotChecked);
+  if (!checked) message = message.empty() ? error.message : message.substr(kNotChecked.size());
   const auto resigned = watcher.resignation.resigned();
-  const bool waits = std::holds_alternative<scenario::Until>(statement.what);
-  if (!resigned || !(waits || message.starts_with(kNotChecked))) return message;
-  return std::string(kNotChecked) + "n" + std::to_string(resigned->value) +
-         " stepped down when it heard no majority, as a correct leader may";
+  if (resigned && (!checked || std::holds_alternative<scenario::Until>(statement.what))) {
+    return {phrase(
+        "not checked: {1}",
+        phrase("{1} stepped down when it heard no majority, as a correct leader may", *resigned))};
+  }
+  const Phrase text = Phrase::of_key(std::string(message));
+  return {checked ? text : phrase("not checked: {1}", text), checked};
 }
 
 // A message says what happened, and then guesses at the cause.
@@ -91,9 +138,8 @@ std::optional<Trouble> earlier_violation(const session::Session& session,
   if (session.violations().empty()) return std::nullopt;
   const check::Violation& first = session.violations().front();
   if (trouble && trouble->event <= first.event) return std::nullopt;
-  return Trouble{
-      first.text.english() + " (" + std::string(check::property_name(first.property)) + ")",
-      first.event};
+  return Trouble{phrase("{1} ({2})", first.text, check::property_name(first.property)),
+                 first.event};
 }
 
 }  // namespace
@@ -117,12 +163,17 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
     line_began = session.position().events;
     const Status done = session.execute(statement);
     if (done) continue;
-    failed = Trouble{message_for(behaviour, statement, done.error(), watcher),
-                     session.position().events};
-    out.checked = !failed->why.starts_with(kNotChecked);
+    const LineMessage message = message_for(behaviour, statement, done.error(), watcher);
+    failed = Trouble{message.text, session.position().events};
+    out.checked = message.checked;
     out.timed_out = std::holds_alternative<scenario::Until>(statement.what);
-    out.cause = watcher.refusal.empty() ? failed->why : watcher.refusal;
-    if (out.checked && !watcher.refusal.empty()) failed->why = watcher.refusal + "; " + failed->why;
+    out.cause = (watcher.refusal.empty() ? failed->why : watcher.refusal).english();
+    if (out.checked && !watcher.refusal.empty())
+      failed->why = phrase("{1}; {2}", watcher.refusal, failed->why);
+    if (out.timed_out && watcher.unused_majority) {
+      failed->event = watcher.unused_majority->event;
+      failed->node = watcher.unused_majority->node;
+    }
     break;
   }
   (void)session::conclude(session, behaviour.name);
@@ -140,32 +191,45 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
   } else if (proven && proven->event == trouble->event &&
              proven->difference.starts_with("match-")) {
     // A wrong `match` is the cause of a wrong commit in the same event.
-    trouble = Trouble{proven->why + "; " + trouble->why, proven->event, proven->difference};
+    trouble = Trouble{phrase("{1}; {2}", proven->why, trouble->why), proven->event,
+                      proven->difference, proven->node};
   }
   const std::optional<Trouble> violated = earlier_violation(session, trouble);
   if (violated) trouble = violated;
-  if (const auto suspected = first_difference(session, true)) out.suspicion = suspected->why;
+  if (const auto suspected = first_difference(session, true)) out.suspected = suspected->why;
   if (trouble) {
-    out.cause = trouble->difference.starts_with("match-") ? trouble->difference : trouble->why;
+    out.cause = trouble->difference.starts_with("match-") ? std::string(trouble->difference)
+                                                          : trouble->why.english();
     // The property says what broke, and the scenario's comment says where to look.
-    if ((violated || differs) && failed && out.checked) trouble->why += "; " + failed->why;
+    // After a wrong commit index, that comment would point to the follower.
+    if ((violated || differs) && failed && out.checked &&
+        trouble->difference != "sends-high-commit")
+      trouble->why = phrase("{1}; {2}", trouble->why, failed->why);
     out.breaks_rule = true;
     out.timed_out = false;
     out.checked = true;
-  } else if (const auto suspected = first_difference(session, true, line_began);
-             suspected && failed && out.checked) {
-    out.cause = out.suspicion = suspected->why;
-    trouble = Trouble{suspected->why + "; " + without_advice(failed->why), suspected->event,
-                      suspected->difference};
-  } else {
-    trouble = failed;
+  } else if (failed && out.checked) {
+    trouble = first_difference(session, true, line_began);
+    if (!trouble && out.timed_out && watcher.refusal.empty())
+      trouble = await_missing_commit(session);
+    if (trouble) {
+      out.suspected = trouble->why;
+      out.cause = trouble->why.english();
+      if (trouble->difference != kMissingCommit)
+        failed->why = Phrase::of_key(without_advice(failed->why.english()));
+      trouble->why = phrase("{1}; {2}", trouble->why, failed->why);
+    }
   }
+  if (!trouble) trouble = failed;
+  out.suspicion = out.suspected.english();
   out.holds = !trouble;
   out.answers = std::any_of(program->steps().begin(), program->steps().end(),
                             [](const own::Step& step) { return step.number > 1; });
   if (trouble) {
     // A node that halts while it boots produces no fact.
-    out.why = out.answers ? trouble->why : words::trouble(session.view().nodes.front()).english();
+    out.said = out.answers ? trouble->why : words::trouble(session.view().nodes.front());
+    out.why = out.said.english();
+    out.node = trouble->node;
     out.difference = trouble->difference;
     out.event = trouble->event;
     session.note(out.why);

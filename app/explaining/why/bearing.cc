@@ -21,7 +21,7 @@ enum class Matter : std::uint8_t {
 
 Matter matter_of(std::string_view name) {
   using enum Matter;
-  constexpr std::array<std::pair<std::string_view, Matter>, 24> kMatters = {{
+  constexpr std::array<std::pair<std::string_view, Matter>, 25> kMatters = {{
       {"vote-for-older-log", kVote},
       {"second-vote", kVote},
       {"vote-refused", kVote},
@@ -44,6 +44,7 @@ Matter matter_of(std::string_view name) {
       {"match-unacknowledged", kLog},
       {"majority-not-committed", kNoCommit},
       {"commits-too-much", kCommit},
+      {"sends-high-commit", kCommit},
       {"commits-old-term", kCommit},
       {"commits-without-majority", kCommit},
   }};

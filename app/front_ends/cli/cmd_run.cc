@@ -5,9 +5,25 @@
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/run_report.h"
+#include "app/simulation/session/own_program.h"
 #include "storage/plain_database.h"
 
 namespace cli {
+namespace {
+
+// The narration cannot show a difference at its event if only later events prove it.
+void print_late_difference(const session::Session& session) {
+  for (const check::Difference& found : session::differences_of(session)) {
+    if (found.suspicion) continue;
+    if (found.evidence != found.at) {
+      message("the first difference is at event " + std::to_string(found.at.events) + ": " +
+              found.text.english() + " (" + std::string(found.cite) + ")");
+    }
+    return;
+  }
+}
+
+}  // namespace
 
 Result<Exit> run_command(const Arguments& arguments) {
   for (const std::string other : {"--json", "--state", "--onto"}) {
@@ -54,8 +70,10 @@ Result<Exit> run_command(const Arguments& arguments) {
   if (!outcome.session) return outcome.exit;
   tell_rules(*outcome.session, onto.value_or(file));
   const bool has_failed = outcome.exit != Exit::kOk;
-  if (!arguments.has("--json") && !arguments.has("--state") && !arguments.has("--lines"))
+  if (!arguments.has("--json") && !arguments.has("--state") && !arguments.has("--lines")) {
+    print_late_difference(*outcome.session);
     tell_cause(outcome);
+  }
   return report.finish(*outcome.session, outcome.exit, outcome.message, [&](json::Object& object) {
     if (!has_failed) return;
     std::uint64_t line = outcome.failed ? outcome.failed->place.line : 0;

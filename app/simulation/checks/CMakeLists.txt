@@ -2,6 +2,7 @@ raftarium_library(check
   acknowledgements.cc
   answers_in_turn.cc
   checker_set.cc
+  commit_notices.cc
   differences.cc
   durability.cc
   elections.cc

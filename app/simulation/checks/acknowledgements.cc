@@ -4,6 +4,8 @@
 #include <string>
 #include <utility>
 
+#include "raft/quorum.h"
+
 namespace check {
 namespace {
 
@@ -70,6 +72,20 @@ void Acknowledgements::sent_snapshot(const WatchedNode& leader, NodeId to, Index
       .rule = phrase("Once a snapshot is acknowledged, go on with the entries after it."),
       .deed = phrase("Yours sends {1} the same snapshot again and again.", to),
       .cite = "§7"}));
+}
+
+Index Acknowledgements::most(NodeId follower) const {
+  const auto peer = peers_.find(follower);
+  return peer == peers_.end() ? Index{} : peer->second.most;
+}
+
+bool Acknowledgements::may_have_majority(const WatchedNode& leader, Index index) const {
+  if (!leader.members || leader.last_change > leader.applied) return true;
+  std::size_t holders = 0;
+  for (const NodeId voter : leader.members->voters) {
+    if (voter == leader.id || most(voter) >= index) ++holders;
+  }
+  return holders >= raft::majority_of(leader.members->voters.size());
 }
 
 bool Acknowledgements::begins_beyond_log(const sim::NodeView& leader) const {

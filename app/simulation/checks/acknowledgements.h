@@ -23,6 +23,9 @@ class Acknowledgements {
   // the paper, such as a length.
   bool begins_beyond_log(const sim::NodeView& leader) const;
   void see(const sim::NodeView& leader, const sim::Position& at, Differences& found);
+  // These two take the highest reading of each reply.
+  Index most(NodeId follower) const;
+  bool may_have_majority(const WatchedNode& leader, Index index) const;
 
  private:
   struct Peer {

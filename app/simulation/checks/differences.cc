@@ -5,6 +5,7 @@
 
 #include "app/simulation/checks/reference_differences.h"
 #include "app/simulation/checks/rule_watch.h"
+#include "kv/difference.h"
 
 namespace check {
 namespace {
@@ -53,7 +54,9 @@ RuleWatch& DifferenceFinder::watch() {
 void DifferenceFinder::on_fact(const sim::Fact& fact) {
   const sim::Position at{fact.at, fact.event};
   const auto* const note = std::get_if<kv::Note>(&fact.detail);
-  if (note != nullptr && note->kind == kv::NoteKind::kDiffers) {
+  // CommitNotices reports a heartbeat's commit index at the event in which the leader sent it.
+  if (note != nullptr && note->kind == kv::NoteKind::kDiffers &&
+      note->difference->kind != kv::DifferenceKind::kToldToCommit) {
     watch().add(difference_from(fact.node, *note->difference, at));
   }
   watch().on_fact(fact, said_in(fact), at);

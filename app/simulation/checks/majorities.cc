@@ -148,12 +148,22 @@ void Majorities::wait(const WatchedNode& node, const sim::Position& now, std::ui
   }
   for (; !entries_.empty(); entries_.erase(entries_.begin())) {
     const Majority& held = entries_.front();
-    if (!is_overdue(held) || node.heartbeats - held.heartbeats < heartbeats) return;
+    const std::uint64_t ticks = kHeartbeatsToCommit * node.heartbeat_tick;
+    const bool has_had_time =
+        ticks > 0 && node.ran.millis - held.since.millis >= sim::ticks(ticks).millis;
+    if (!(is_overdue(held) || has_had_time) || node.heartbeats - held.heartbeats < heartbeats)
+      return;
     Difference out = suspicion(held, "majority-not-committed");
     out.text = phrase(
         "{1} knows that {2} of {3} nodes have entry {4} of its term, and an election "
         "timeout later it has not committed it",
         node.id, held.nodes.size(), held.voters, held.index);
+    if (!is_overdue(held)) {
+      out.text = phrase(
+          "{1} knows that {2} of {3} nodes have entry {4} of its term, and {5} ticks later it has "
+          "not committed it",
+          node.id, held.nodes.size(), held.voters, held.index, ticks);
+    }
     out.rule = phrase("A leader commits an entry of its term once a majority has it.");
     out.deed = phrase("Yours does not commit entry {1}, although it is on {2}.", held.index,
                       words::node_list(held.nodes));

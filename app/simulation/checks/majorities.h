@@ -11,6 +11,9 @@
 
 namespace check {
 
+// A leader has this many heartbeat intervals to commit, however long its election timeout is.
+inline constexpr std::uint64_t kHeartbeatsToCommit = 20;
+
 class Majorities {
  public:
   // Call it before the node leaves its term, or when it hears the leader of that term.

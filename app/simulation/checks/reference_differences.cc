@@ -112,6 +112,12 @@ void word_step(Difference& out, const kv::Difference& step) {
                        phrase("A follower commits up to the leader's commit index, but only "
                               "entries that it has compared."),
                        phrase("Yours commits up to {1}.", step.index));
+    case kToldToCommit:
+      std::swap(out.node, out.peer);
+      return set_words(
+          out, "sends-high-commit", "§5.3",
+          phrase("A heartbeat compares no logs, so its commit index is at most matchIndex."),
+          phrase("Yours sends {1}, and {2} lacks that entry.", step.index, out.peer));
     case kCommitsOldTerm:
       out.value = compared("commit", step.before, step.before, step.index);
       return set_words(out, "commits-old-term", "§5.4.2",

@@ -134,7 +134,9 @@ void RuleWatch::take_log(Node& node, const sim::Fact& fact, const sim::Position&
   } else if (fact.kind == FactKind::kSnapshot && members_vary_) {
     state.members.reset();  // the snapshot has brought its own
   }
+  if (fact.kind == FactKind::kAppend) node.appended = at;
   if (fact.kind != FactKind::kDurable) return;
+  node.synced = at;
   state.stored = fact.core.index;
   if (state.leads && reported_.commits) node.majorities.count_copies(state, raft::kNoNode, at);
 }
@@ -153,6 +155,12 @@ void RuleWatch::sent(Node& node, const Flight& flight, const sim::Fact& fact,
   if (!state.leads) return;
   if (said.type != MessageType::kSnapshot && said.last == said.index.value_or(Index{})) {
     state.heartbeats = std::max(state.heartbeats, ++node.heartbeats[said.to]);
+  }
+  if (reported_.views && fact.content) {
+    // A message with new entries leaves only once they are durable.
+    const bool has_waited = node.synced == at && !fact.content->entries.empty();
+    commit_notices_.sent(state, node.acknowledgements, flight.letter, *fact.content,
+                         has_waited ? node.appended : at);
   }
   if (said.type != MessageType::kHeartbeat) refusals_.sent(flight.letter, fact, at, reported_);
   if (said.type == MessageType::kSnapshot && said.index) {
@@ -175,6 +183,7 @@ void RuleWatch::received(Node& node, const Flight& flight, const sim::Fact& fact
                          const sim::Position& at) {
   const Said& said = flight.letter.said;
   const WatchedNode& state = node.state;
+  commit_notices_.received(state, flight.letter, fact.last);
   if (said.type == MessageType::kTimeoutNow || said.type == MessageType::kTransferLeader) {
     node.elections.told_to_take_over(std::max(said.term, state.term));
   }
@@ -242,6 +251,7 @@ void RuleWatch::after_event(const sim::ClusterView& view) {
   // Only a command changes all nodes. `campaign` leaves no fact, unlike a client's request.
   const bool may_campaign = view.changed_nodes == sim::kAllNodes && !client_acted_;
   client_acted_ = false;
+  commit_notices_.see(view, found_);
   for (const sim::NodeView& shown : view.nodes) {
     Node& node = nodes_[shown.id];
     WatchedNode& state = node.state;
@@ -250,6 +260,7 @@ void RuleWatch::after_event(const sim::ClusterView& view) {
     node.clock = shown.clock;
     state.clock_fault = shown.clock.numerator != shown.clock.denominator;
     state.timeout = sim::ticks(shown.options.election_tick);
+    state.heartbeat_tick = shown.options.heartbeat_tick;
     if (may_campaign) node.elections.excuse(state);
     if (shown.state != sim::NodeState::kUp) continue;
     if (state.members != shown.config) state.members = shown.config;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "app/simulation/checks/acknowledgements.h"
+#include "app/simulation/checks/commit_notices.h"
 #include "app/simulation/checks/exchanges.h"
 #include "app/simulation/checks/majorities.h"
 #include "app/simulation/checks/needless_elections.h"
@@ -43,6 +44,7 @@ class RuleWatch {
     sim::Ratio clock{1, 1};
     sim::Instant seen;                        // `state.ran` is up to date until here
     std::optional<sim::Instant> timer_reset;  // in a trace: the last line that may have reset it
+    sim::Position appended, synced;           // when its log last grew, and last became durable
     std::map<NodeId, std::uint64_t> heartbeats;
     Acknowledgements acknowledgements;
     Majorities majorities;
@@ -61,6 +63,7 @@ class RuleWatch {
   Reported reported_;
   Exchanges exchanges_;
   Refusals refusals_;
+  CommitNotices commit_notices_;
   std::map<NodeId, Node> nodes_;
   Differences found_;
   bool members_vary_ = false;    // a node has changed its members

@@ -27,6 +27,7 @@ struct WatchedNode {
   sim::Duration ran;
   sim::Duration timeout = sim::ticks(10);  // its shortest election timeout; a guess for a trace
   std::uint64_t heartbeats = 0;            // the most that it has sent to one node
+  std::uint64_t heartbeat_tick = 0;        // the ticks between its heartbeats; 0 for a trace
   bool clock_fault = false;
 };
 

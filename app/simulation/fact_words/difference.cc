@@ -56,6 +56,11 @@ Phrase yours(NodeId node, const kv::Difference& difference) {
     case DifferenceKind::kCommits:
       return phrase("your {1} commits up to {2}; the reference core up to {3}", node, index,
                     difference.other);
+    case DifferenceKind::kToldToCommit:
+      return phrase(
+          "your {1} has sent {2} a heartbeat with the commit index {3}, but the log of {2} ends at "
+          "{4}",
+          peer, node, index, difference.other);
     case DifferenceKind::kCommitsOldTerm:
       return phrase(
           "your {1}, leader of term {2}, commits entry {3} of term {4} by counting; the "

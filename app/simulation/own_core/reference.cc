@@ -241,6 +241,11 @@ DifferencePtr compare(const Expected& expected, const raft::Message& message, co
   found.index = after.commit;
   found.other = expected.commit;
   found.before = expected.commit_before;
+  if (kv::is_bare_heartbeat(message) && message.term == after.term &&
+      after.commit == message.commit) {
+    found.kind = DifferenceKind::kToldToCommit;
+    found.other = expected.last;
+  }
   return difference(std::move(found));
 }
 
