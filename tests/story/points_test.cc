@@ -108,6 +108,8 @@ std::vector<KindExample> election_and_log_examples() {
        "n1 commits x=1 once a majority has stored it."},
       {kMinorityFails, kThreeLed + "crash n3;[|restart n3;]put x 1;tick 6",
        "n1 commits x=1 without n3."},
+      {kMinorityFails, kThreeLed + "cut [n1->n3|n3->n1];link n1->n3 delay=3;put x 1;tick 6",
+       "n1 commits x=1 without n3."},
       {kNoMajority, kThreeLed + "crash n3;[crash n2;|]put x 1;tick 8",
        "x=1 waits at n1, because no majority confirms it."},
       {kNoMajority, kThreeLed + "crash n1;[crash n2;|]tick 30",

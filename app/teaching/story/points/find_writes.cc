@@ -3,6 +3,7 @@
 
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/outlook.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/teaching/story/points/finders.h"
 
 namespace story::points {
@@ -24,7 +25,11 @@ void find_failed_minority(Watch& watch, const LoggedWrite& write) {
   const sim::NodeView& leader = watch.node(write.leader);
   std::vector<NodeId> away = memory.absent();
   std::erase_if(away, [&](NodeId id) {
-    return !raft::is_voter(leader.config, id) || id == leader.id ||
+    // A node whose replies alone are lost gets the entry like any other.
+    const bool gets_entries = analysis::is_up(watch.node(id)) &&
+                              !analysis::has_full_disk(watch.node(id)) &&
+                              analysis::is_open(watch.view(), leader.id, id);
+    return !raft::is_voter(leader.config, id) || id == leader.id || gets_entries ||
            has_stored(watch.view(), id, write.id);
   });
   if (away.empty()) return;
