@@ -46,7 +46,7 @@ Result<std::string> bytes_of(session::Session& session, const Options& options, 
 
 Status write_export(session::Session& session, const Options& options, const std::string& path,
                     const session::Progress& progress) {
-  if (options.format == Format::kSlides || options.slide) {
+  if (options.needs_slides()) {
     SlideSource source(options);
     RAFT_TRY(source.add_story(session));
     return write_slides(source, path, progress);

@@ -46,6 +46,7 @@ struct Options {
   // unless it shows only a part of the run.
   std::shared_ptr<const story::Outline> story;
   SlideName slide{};  // a picture shows this slide, and not a moment
+  bool needs_slides() const { return format == Format::kSlides || slide; }
   bool follows_story() const { return story != nullptr && !from && !to; }
 };
 

@@ -33,8 +33,7 @@ std::pair<int, int> pixels_of(const Options& options) {
 
 const scene::Theme& theme_of(const Options& options) {
   if (options.theme != nullptr) return *options.theme;
-  const bool printed =
-      options.format == Format::kPdf || options.format == Format::kSlides || options.slide;
+  const bool printed = options.format == Format::kPdf || options.needs_slides();
   return printed || options.view == View::kClass ? scene::light_theme() : scene::dark_theme();
 }
 

@@ -63,8 +63,7 @@ class Words {
     const class_picture::Brush brush(pen.list, class_picture::palette_for(pen.t), marks, corner, 1);
     for (std::size_t i = 0; i < texts_.size(); ++i) {
       const SlideText& text = texts_[i];
-      const scene::PartScope scope(pen.list, text.marker.empty() ? kind : scene::PartKind::kOption,
-                                   {}, text.marker);
+      const scene::PartScope scope(pen.list, text.marker.empty() ? kind : scene::PartKind::kOption);
       class_picture::TextBlock(brush, text.marker, blocks_[i].at.x, size_, text.font)
           .draw(brush, {0, blocks_[i].at.y}, text.color);
       blocks_[i].lines.draw(brush, blocks_[i].at, text.color);

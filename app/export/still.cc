@@ -129,8 +129,7 @@ Result<std::string> still_of_slide(SlideSource& source, std::size_t number) {
                  static_cast<double>(scale), told.title};
   file.left = static_cast<int>((size.x - scale * kSlide.x) / 2);
   file.top = static_cast<int>((size.y - scale * kSlide.y) / 2);
-  for (const std::string& sentence : told.description)
-    file.description += (file.description.empty() ? "" : " ") + sentence;
+  file.description = told.whole_description();
   return bytes_of_still(file, list, **fonts);
 }
 

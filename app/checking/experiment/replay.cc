@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/simulation/cluster/message_pattern.h"
+#include "app/simulation/cluster/named_message.h"
 #include "app/simulation/cluster/watchers.h"
 
 namespace experiment {
@@ -14,14 +15,6 @@ namespace {
 
 // How much earlier or later than before a message may be in flight.
 constexpr sim::Duration kMessageLeeway = sim::ticks(2);
-
-sim::MessageSelector* selector_in(sim::Command& command) {
-  if (auto* deliver = std::get_if<sim::Deliver>(&command)) return &deliver->message;
-  if (auto* drop = std::get_if<sim::Drop>(&command)) return &drop->message;
-  if (auto* duplicate = std::get_if<sim::Duplicate>(&command)) return &duplicate->message;
-  if (auto* delay = std::get_if<sim::DelayBy>(&command)) return &delay->message;
-  return nullptr;
-}
 
 const sim::MessageView* selected_message(const sim::ClusterView& view,
                                          const sim::MessageSelector& selector) {
@@ -59,7 +52,7 @@ Replay::Replay(Script script, Outcome& outcome, const ReplayOptions& options,
   session_.set_checkpoint_budget(0);
   session_.keep_no_facts();
   for (Step& step : script_.steps)
-    picks_messages_ = picks_messages_ || selector_in(step.command) != nullptr;
+    picks_messages_ = picks_messages_ || sim::message_named_by(step.command) != nullptr;
 }
 
 void Replay::on_fact(const sim::Fact& fact) {
@@ -88,6 +81,13 @@ void Replay::follow_favourites(const sim::Fact& role) {
 Seen Replay::advance() {
   if (seen_ == Seen::kNotYet) seen_ = next_move();
   return seen_;
+}
+
+bool Replay::go_on(const std::function<bool()>& more) {
+  for (std::uint64_t moves = 1; advance() == Seen::kNotYet; ++moves) {
+    if (moves % 32 == 0 && more && !more()) return false;
+  }
+  return true;
 }
 
 bool Replay::finish() {
@@ -150,7 +150,7 @@ void Replay::reseed_if_due(sim::Instant at) {
 // Lets a command about a client's message name the client that has sent the request this time.
 void Replay::follow_client(Step& step) const {
   if (!step.request) return;
-  sim::MessageSelector& selector = *selector_in(step.command);
+  sim::MessageSelector& selector = *sim::message_named_by(step.command);
   for (const auto& [id, place] : requests_) {
     if (done_[place].given.events != *step.request) continue;
     (selector.from.client != 0 ? selector.from : selector.to).client =
@@ -165,7 +165,8 @@ bool Replay::would_miss_message(Step& step) {
   if (!step.earliest || cluster.next_instant() < *step.earliest) return false;
   const sim::Due due = cluster.due();
   if (due.phase != sim::Phase::kDelivery) return false;
-  const sim::MessageView* message = selected_message(session_.view(), *selector_in(step.command));
+  const sim::MessageView* message =
+      selected_message(session_.view(), *sim::message_named_by(step.command));
   // A paused node leaves the message waiting.
   const sim::NodeView* receiver = message ? session_.view().node(message->to.node) : nullptr;
   return message != nullptr && message->id == due.subject &&
@@ -174,7 +175,7 @@ bool Replay::would_miss_message(Step& step) {
 
 // Replaces a message's number, or a `*`, by the message's kind and link.
 void Replay::name_message(Step& step) {
-  sim::MessageSelector* selector = selector_in(step.command);
+  sim::MessageSelector* selector = sim::message_named_by(step.command);
   if (selector == nullptr) return;
   const sim::ClusterView& view = session_.view();
   const sim::MessageView* message = selected_message(view, *selector);

@@ -10,6 +10,7 @@
 #include <tuple>
 #include <vector>
 
+#include <functional>
 #include "app/checking/experiment/outcome.h"
 #include "app/checking/experiment/script.h"
 #include "app/simulation/cluster/other_seed.h"
@@ -44,6 +45,8 @@ class Replay : private session::Listener {
 
   // Runs at most one event. Once the result is decided, it only returns that.
   Seen advance();
+  // Plays for as long as `more`, if given, allows. Returns true once the result is decided.
+  bool go_on(const std::function<bool()>& more);
   // Plays to the result. Returns true if the replay has the outcome.
   bool finish();
 

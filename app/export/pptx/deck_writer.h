@@ -19,6 +19,12 @@ struct SlideWords {
   std::vector<std::string> description{};  // of the picture, in sentences
   bool title_page = false;
   std::string section{};  // if this is not empty, a section of this name begins with the slide
+
+  std::string whole_description() const {
+    std::string whole;
+    for (const std::string& sentence : description) whole += (whole.empty() ? "" : " ") + sentence;
+    return whole;
+  }
 };
 
 class DeckWriter {

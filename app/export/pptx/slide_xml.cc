@@ -32,8 +32,6 @@ class SlideComposer {
         package_(package),
         relationships_(relationships),
         figures_(figures_of(slide.list, page_)) {
-    for (const std::string& sentence : slide.words.description)
-      description_ += (description_.empty() ? "" : " ") + sentence;
     // A line that fills its box must not wrap if a program rounds its letters up.
     for (Figure& figure : figures_) {
       if (figure.kind == FigureKind::kProse) figure.box.w *= 1.005F;
@@ -173,7 +171,7 @@ class SlideComposer {
   Package& package_;
   Relationships& relationships_;
   std::vector<Figure> figures_;
-  std::string description_;
+  std::string description_ = slide_.words.whole_description();
   int last_id_ = 1;
 };
 

@@ -21,10 +21,6 @@
 namespace cli {
 namespace {
 
-bool needs_slides(const exporter::Options& options) {
-  return options.format == exporter::Format::kSlides || options.slide;
-}
-
 // Returns the format that the options select, and sets `out` to the output path.
 Result<exporter::Format> format_of(const Arguments& arguments, std::string& out) {
   std::optional<exporter::Format> found;
@@ -72,7 +68,7 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
                     or_usage_error(session::parse_target(*text), std::string(name) + ": "));
   }
   if (const auto what = arguments.value("--close-up")) options.close_up = std::string(*what);
-  if (needs_slides(options) || options.close_up) options.view = exporter::View::kClass;
+  if (options.needs_slides() || options.close_up) options.view = exporter::View::kClass;
   if (const auto name = arguments.value("--view")) {
     const auto view = exporter::find_view(*name);
     if (!view) return bad_value("--view", "class, ring, sequence, logs or ring-and-logs", *name);
@@ -178,7 +174,7 @@ Opened open_for_export(const std::string& file, const std::optional<std::string>
   options.name = std::filesystem::path(file).stem().string();
   Opened opened =
       names_scenario(file) ? play_for_export(file) : open_recording(file, session::AtEnd{});
-  if (!opened.session || !needs_slides(options)) return opened;
+  if (!opened.session || !options.needs_slides()) return opened;
   return take_story(exporter::play_draft_of(opened.session->recording(), file), options);
 }
 
@@ -193,7 +189,7 @@ std::optional<std::string> lesson_named(const std::string& file) {
 
 Result<Exit> export_playlist(const Arguments& arguments, const std::string& file,
                              const exporter::Options& options, const std::string& out) {
-  if (!needs_slides(options))
+  if (!options.needs_slides())
     return usage_error(file +
                        ": a playlist can only become slides; give --slides OUT.pptx or OUT.pdf, or "
                        "--at slide:N for the picture of one");

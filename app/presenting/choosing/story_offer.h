@@ -37,7 +37,7 @@ words::Phrase remark_on(CommandUse use);
 
 struct OfferedCommand {
   std::size_t number = 0;  // among the commands of the original run, from 0
-  std::string line{};      // as the teacher gave it
+  std::string line{};      // in the strip: as the teacher gave it; else as the draft plays it
   sim::Position at{};      // in the original run
   CommandUse use = CommandUse::kKept;
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <variant>
 
+#include "app/simulation/cluster/named_message.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/teaching/lesson/deed.h"
 
@@ -30,14 +31,6 @@ bool sets_links(const sim::Command& command) {
                         sim::Release>(command);
 }
 
-const sim::MessageSelector* message_named_by(const sim::Command& command) {
-  if (const auto* deliver = std::get_if<sim::Deliver>(&command)) return &deliver->message;
-  if (const auto* drop = std::get_if<sim::Drop>(&command)) return &drop->message;
-  if (const auto* duplicate = std::get_if<sim::Duplicate>(&command)) return &duplicate->message;
-  const auto* delay = std::get_if<sim::DelayBy>(&command);
-  return delay == nullptr ? nullptr : &delay->message;
-}
-
 // Replaces a message's id with its type and its ends, if the run still knows them.
 sim::MessageSelector by_type_and_ends(const sim::MessageSelector& one, session::Session& session) {
   if (one.id == 0) return one;
@@ -54,9 +47,9 @@ sim::MessageSelector by_type_and_ends(const sim::MessageSelector& one, session::
 // The mouse names a message by its id, and a lesson may name it by its type and its ends.
 bool treats_such_a_message(const sim::Command& given, const sim::Command& deed,
                            session::Session& session) {
-  if (given.index() != deed.index() || message_named_by(deed) == nullptr) return false;
-  const sim::MessageSelector own = by_type_and_ends(*message_named_by(given), session);
-  const sim::MessageSelector wanted = by_type_and_ends(*message_named_by(deed), session);
+  if (given.index() != deed.index() || sim::message_named_by(deed) == nullptr) return false;
+  const sim::MessageSelector own = by_type_and_ends(*sim::message_named_by(given), session);
+  const sim::MessageSelector wanted = by_type_and_ends(*sim::message_named_by(deed), session);
   const auto fits = [](const sim::Endpoint& end, const sim::Endpoint& pattern) {
     return end == pattern || (pattern == sim::Endpoint{} && end.client == 0);
   };

@@ -16,14 +16,6 @@ namespace {
 constexpr sim::Duration kSettlingAfterPoint = sim::ticks(4);
 constexpr sim::Duration kSettlingAfterCommand = sim::ticks(30);
 
-// Returns true once the replay has its result.
-bool play_slice(experiment::Replay& replay, const std::function<bool()>& more) {
-  for (std::uint64_t moves = 1; replay.advance() == experiment::Seen::kNotYet; ++moves) {
-    if (moves % 32 == 0 && more && !more()) return false;
-  }
-  return true;
-}
-
 sim::Instant next_whole_tick(sim::Instant at) {
   return sim::Instant{} + sim::ticks(at.millis / 1000 + 1);
 }
@@ -51,7 +43,7 @@ Result<bool> WholeRun::go_on(const std::function<bool()>& more) {
     RAFT_TRY_ASSIGN(experiment::Script script, experiment::script_of(recording_, end));
     RAFT_TRY_ASSIGN(replay_, experiment::Replay::start(std::move(script), *this));
   }
-  if (!play_slice(*replay_, more)) return false;
+  if (!replay_->go_on(more)) return false;
   if (!replay_->finish()) return Error{Code::kCorruption, "the run cannot be played again"};
   script_ = replay_->played();
   course_ = election_course_of(replay_->session());
@@ -74,7 +66,7 @@ ShortRunPlayer::ShortRunPlayer(const WholeRun& whole, const Point& point, Likene
 }
 
 bool ShortRunPlayer::go_on(const std::function<bool()>& more) {
-  return !replay_ || play_slice(*replay_, more);
+  return !replay_ || replay_->go_on(more);
 }
 
 void ShortRunPlayer::on_fact(const sim::Fact& fact) {

@@ -67,8 +67,7 @@ class PointThread {
     });
     if (start == ballots.end() || start->core.reason != raft::Reason::kElectionTimeout) return;
     const sim::Position eve{start->at, start->event - 1};
-    const auto next = std::find_if(bursts_.begin(), bursts_.end(),
-                                   [&](const Burst& one) { return !is_before(one.span.to, eve); });
+    const auto next = first_burst_reaching(eve);
     if (next == bursts_.begin() || next == bursts_.end() || next->span.has(eve)) return;
     bursts_.insert(next, {{(next - 1)->span.to, eve}, News::kSetting, eve});
     anchors_.push_back(eve);
@@ -97,12 +96,16 @@ class PointThread {
     bursts_.insert(bursts_.begin() + static_cast<std::ptrdiff_t>(number), cause);
   }
 
+  std::vector<Burst>::iterator first_burst_reaching(const sim::Position& at) {
+    return std::find_if(bursts_.begin(), bursts_.end(),
+                        [&](const Burst& one) { return !is_before(one.span.to, at); });
+  }
+
   // Makes sure that a burst has the moment. The next burst tells it if that follows at once, such
   // as the answer to a commit. Otherwise nothing is new since the last one, which then lasts
   // longer.
   void add_anchor(const sim::Position& at) {
-    const auto next = std::find_if(bursts_.begin(), bursts_.end(),
-                                   [&](const Burst& one) { return !is_before(one.span.to, at); });
+    const auto next = first_burst_reaching(at);
     anchors_.push_back(at);
     if (next != bursts_.end() && next->span.has(at)) return;
     const sim::Position eve{at.at, at.events - 1};

@@ -68,16 +68,12 @@ PointScan::PointScan(const session::Recording& recording, const sim::Position& e
 PointScan::~PointScan() = default;
 
 Result<bool> PointScan::go_on(const std::function<bool()>& more) {
-  constexpr std::uint64_t kSlice = 32;
   State& state = *state_;
   if (!state.script) return state.script.error();
   if (!state.replay) {
     RAFT_TRY_ASSIGN(state.replay, Replay::start(*state.script, state.outcome));
   }
-  for (std::uint64_t moves = 1; !state.done; ++moves) {
-    state.done = state.replay->advance() != Seen::kNotYet;
-    if (moves % kSlice == 0 && more && !more()) break;
-  }
+  state.done = state.replay->go_on(more);
   return state.done;
 }
 

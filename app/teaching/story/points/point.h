@@ -91,7 +91,8 @@ struct Sequel {
   };
   Kind kind = Kind::kReadBack;
   sim::Position at{};
-  std::string value{};  // kReadBack: the answer, such as "x=1". Empty if the key has no value
+  // kCommitted: the write. kReadBack: the answer, such as "x=1", or empty if the key has no value.
+  std::string value{};
 };
 
 // A field that the kind does not need is empty. Writes and answers are named as the logs show them.
