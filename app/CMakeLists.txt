@@ -2,7 +2,7 @@ set(folders
   support/characters support/files support/words
   simulation/own_core simulation/cluster simulation/analysis simulation/fact_words
   simulation/checks simulation/scenario simulation/session simulation/bench
-  checking/readers checking/interact checking/explore checking/experiment checking/fuzz checking/core_check checking/drawn
+  checking/readers checking/interact checking/explore checking/experiment checking/fuzz checking/small_cases checking/core_check checking/drawn
   teaching/lesson teaching/progress teaching/puzzle teaching/exercises teaching/story
   pictures/scene
   pictures/class_picture

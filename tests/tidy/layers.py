@@ -9,7 +9,7 @@ from sources import Problem, code_only, files, read
 GROUPS = {
     "support": ("characters", "files", "words"),
     "simulation": ("own_core", "cluster", "analysis", "fact_words", "checks", "scenario", "session", "bench"),
-    "checking": ("readers", "interact", "explore", "experiment", "fuzz", "core_check", "drawn"),
+    "checking": ("readers", "interact", "explore", "experiment", "fuzz", "small_cases", "core_check", "drawn"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story"),
     "pictures": ("scene", "class_picture"),
     "explaining": ("explain", "why", "step", "script"),
@@ -48,7 +48,8 @@ SEES = {
     "session": SIMULATION,
     "experiment": SIMULATION,
     "bench": (*SIMULATION, "experiment"),
-    "core_check": SESSION,
+    "small_cases": (*CLUSTER, "words"),
+    "core_check": (*SESSION, "small_cases"),
     "fuzz": SESSION,
     "explore": (*SESSION, "interact"),
     "drawn": (*FACT_WORDS, "checks", "scenario"),

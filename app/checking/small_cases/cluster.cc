@@ -1,0 +1,242 @@
+#include "app/checking/small_cases/cluster.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "app/checking/small_cases/judge.h"
+#include "app/simulation/cluster/boot.h"
+#include "app/simulation/own_core/output_summary.h"
+#include "kv/command.h"
+#include "raft/rng.h"
+
+namespace small_cases {
+
+using words::phrase;
+
+Cluster::Cluster(std::vector<std::string> command, std::size_t nodes, Judge judge,
+                 own::Patience patience)
+    : command_(std::move(command)), judge_(judge), patience_(std::move(patience)), nodes_(nodes) {
+  for (std::size_t i = 0; i < nodes; ++i) nodes_[i].mirror.state.id = {i + 1};
+}
+
+std::vector<raft::NodeId> Cluster::members() const {
+  std::vector<raft::NodeId> out;
+  for (const Node& node : nodes_) out.push_back(node.mirror.state.id);
+  return out;
+}
+
+bool Cluster::majority_has(const NodeState& state, raft::Index index) const {
+  std::size_t holders = 0;
+  for (const Node& node : nodes_) {
+    if (common_end(node.mirror.state, state) >= index) ++holders;
+  }
+  return 2 * holders > size();
+}
+
+raft::SnapshotPtr Cluster::snapshot_of(const NodeState& state, raft::Index index) const {
+  auto snapshot = std::make_shared<raft::Snapshot>();
+  snapshot->index = index;
+  snapshot->term = state.term_at(index);
+  snapshot->config.voters = members();
+  return snapshot;
+}
+
+const Case& Cluster::campaign(raft::NodeId node) {
+  return call(node, {.call = Call::kCampaign}, own::call_plain("campaign"));
+}
+
+const Case& Cluster::tick(raft::NodeId node) {
+  return call(node, {.call = Call::kTick}, own::call_plain("tick"));
+}
+
+const Case& Cluster::propose_data(raft::NodeId node, const std::string& data) {
+  // The protocol promises that only a leader gets this call.
+  if (!(*this)[node].leads()) give_up(phrase("a leader steps down too early"));
+  return call(node, {.call = Call::kPropose, .proposed = data}, own::call_propose(data));
+}
+
+const Case& Cluster::propose(raft::NodeId node) {
+  const NodeState& state = (*this)[node];
+  sim::DrawnPut put = sim::drawn_put(raft::next_index(state.last()), state.term);
+  return propose_data(
+      node, kv::encode(kv::Command{kv::Op::kPut, std::move(put.key), std::move(put.value)}));
+}
+
+const Case& Cluster::propose_compaction(raft::NodeId node, raft::Index index) {
+  if (index > (*this)[node].applied)
+    give_up(phrase("a leader's entries are not committed and applied"));
+  kv::Command command;
+  command.op = kv::Op::kCompact;
+  command.compact_index = index;
+  return propose_data(node, kv::encode(command));
+}
+
+void Cluster::compact_after(const Case& one) {
+  raft::Index through;
+  for (const raft::EntryPtr& entry : one.applied) {
+    const Result<kv::Command> command = kv::decode(entry->data);
+    if (command && command->op == kv::Op::kCompact)
+      through = std::max(through, command->compact_index);
+  }
+  if (through <= one.after.snapshot) return;
+  call(one.node(), {.call = Call::kCompact, .after = {.snapshot = through}},
+       own::call_compact(*snapshot_of(one.after, through)));
+}
+
+const Case& Cluster::restart(raft::NodeId id) {
+  if (stopped()) return nothing_;
+  Node& node = nodes_[id.value - 1];
+  node.process.reset();
+  Result<own::Process> process = own::Process::start(command_);
+  if (!process) {
+    give_up(words::Phrase::as_is(process.error().message));
+    return nothing_;
+  }
+  node.process.emplace(*std::move(process));
+  const NodeState& state = node.mirror.state;
+  own::Start start;
+  start.id = id;
+  start.voters = members();
+  start.election_tick = kElectionTick;
+  // A run with seed 1 gives the same seed, so that a scenario can repeat a failure.
+  start.seed = raft::Rng(1, std::uint64_t{2} << 32U | id.value, ++node.starts).next() >> 33U;
+  start.hard_state = state.stored;
+  start.hard_state.commit = std::max(state.stored.commit, state.applied);
+  start.applied = state.applied;
+  start.entries.assign(state.log->begin() + static_cast<std::ptrdiff_t>(state.snapshot.value),
+                       state.log->end());
+  if (state.snapshot.value > 0) start.snapshot = snapshot_of(state, state.snapshot);
+  if (state.disk) start.disk = *state.disk;
+  node.mirror.handed = {};
+  return call(id, {.call = Call::kStart}, own::call_start(start));
+}
+
+const Case& Cluster::deliver(SentPtr sent) {
+  if (!sent || stopped()) return nothing_;
+  lose(sent);
+  const raft::Message& message = sent->message;
+  if (message.snapshot) nodes_[message.to.value - 1].mirror.offered = sent;
+  return call(message.to, {.call = Call::kStep, .received = sent}, own::call_step(message));
+}
+
+SentPtr Cluster::take_one(raft::NodeId from, raft::NodeId to) {
+  const auto found = std::find_if(in_flight_.begin(), in_flight_.end(), [&](const SentPtr& sent) {
+    return sent->message.from == from && sent->message.to == to;
+  });
+  if (found == in_flight_.end()) return nullptr;
+  SentPtr sent = *found;
+  in_flight_.erase(found);
+  return sent;
+}
+
+std::vector<SentPtr> Cluster::take(raft::NodeId from, raft::NodeId to) {
+  std::vector<SentPtr> out;
+  while (SentPtr sent = take_one(from, to)) out.push_back(std::move(sent));
+  return out;
+}
+
+void Cluster::give_up(words::Phrase reason) {
+  if (!stopped()) given_up_ = std::move(reason);
+}
+
+void Cluster::accuse(const Case& at, Breach breach) {
+  if (stopped()) return;
+  const auto found = std::find_if(run_.begin(), run_.end(), [&](const Case& one) {
+    return &one == &at || std::count(one.sent.begin(), one.sent.end(), breach.blames) > 0;
+  });
+  if (found == run_.end()) return;
+  deciding_ = static_cast<std::size_t>(found - run_.begin());
+  breach_ = std::move(breach);
+}
+
+void Cluster::begin_story() {
+  resume();
+  lose_all();
+  story_began_ = run_.size();
+  for (const Node& node : nodes_) base_ = std::max(base_, node.mirror.state.last());
+}
+
+// Makes the call, and then calls `advance` until no Ready is open.
+std::optional<Breach> Cluster::ask(Node& node, Case& one, std::string line,
+                                   std::vector<raft::Message>& messages) {
+  constexpr int kMostReadys = 1000;
+  const auto halts = [&one](const std::string& reason) {
+    return Breach{"halts", "", phrase("the program of {1} fails: {2}", one.node(), reason)};
+  };
+  for (int readys = 0; readys < kMostReadys && node.process; ++readys) {
+    own::Process::Reply reply = node.process->ask(line, patience_);
+    one.calls.push_back(std::exchange(line, R"({"call":"advance"})"));
+    if (!reply.failure.empty()) {
+      if (!reply.printed.empty())
+        reply.failure += "; it printed: " + own::output_summary(reply.printed);
+      return halts(reply.failure);
+    }
+    const Result<own::Answer> answer = own::read_answer(reply.line, node.numbers);
+    one.answers.push_back(std::move(reply.line));
+    if (!answer) return halts("its answer " + answer.error().message);
+    node.numbers = answer->numbers.value_or(node.numbers);
+    if (readys == 0) one.error = answer->error;
+    if (one.call == Call::kStart && !one.error.empty()) return halts(one.error);
+    if (answer->ready)
+      messages.insert(messages.end(), answer->ready->messages.begin(),
+                      answer->ready->messages.end());
+    if (auto breach = follow(node.mirror, *answer, one)) return breach;
+    if (!answer->ready) return std::nullopt;
+  }
+  node.process.reset();
+  give_up(phrase("each advance is answered with another Ready"));
+  return std::nullopt;
+}
+
+void Cluster::send(Case& one, raft::Message message) {
+  const NodeState& sender = one.after;
+  if (message.to == raft::kNoNode || message.to == sender.id || message.to.value > size()) return;
+  message.from = sender.id;
+  raft::Index committed = sender.commit;
+  if (message.commit > committed && majority_has(sender, message.commit))
+    committed = message.commit;
+  const raft::SnapshotPtr named = std::exchange(message.snapshot, nullptr);
+  if (message.type == raft::MessageType::kSnapshot) {
+    // As in a run, the host supplies the snapshot.
+    const raft::Index index =
+        named && named->index <= sender.applied ? named->index : sender.applied;
+    if (index.value == 0 || index > sender.last()) return;
+    message.snapshot = snapshot_of(sender, index);
+  }
+  one.sent.push_back(
+      std::make_shared<const Sent>(Sent{std::move(message), sender, one.received, committed}));
+  in_flight_.push_back(one.sent.back());
+}
+
+const Case& Cluster::call(raft::NodeId id, Case one, std::string line) {
+  // Some cores answer each message with several, so that their number grows without end.
+  constexpr std::size_t kMostCallsOfStory = 5000;
+  if (run_.size() > story_began_ + kMostCallsOfStory)
+    give_up(phrase("the nodes send too many messages"));
+  if (!started(id)) restart(id);
+  if (stopped()) return nothing_;
+  Node& node = nodes_[id.value - 1];
+  NodeState& state = node.mirror.state;
+  one.before = state;
+  if (one.call == Call::kCompact) state.snapshot = one.after.snapshot;
+  if (one.call == Call::kStart) state.role = raft::Role::kFollower;
+  std::vector<raft::Message> messages;
+  const std::optional<Breach> halt = ask(node, one, std::move(line), messages);
+  if (one.received && is_from_leader(*one.received) && one.received->message.term == state.term &&
+      state.term_at(state.last()) < state.term &&
+      common_end(state, one.received->sender) < state.last()) {
+    state.may_have_cut = true;
+  }
+  one.after = state;
+  for (raft::Message& message : messages) send(one, std::move(message));
+  const Case& done = run_.emplace_back(std::move(one));
+  std::optional<Breach> breach =
+      halt ? cause_of_halt(done).value_or(*halt) : judge_node(*this, done);
+  if (!breach && judge_ != nullptr) breach = judge_(*this, done);
+  if (breach) accuse(done, *std::move(breach));
+  compact_after(done);
+  return done;
+}
+
+}  // namespace small_cases

@@ -1,0 +1,17 @@
+// The stories in which a leader brings a node with another log up to date. Its messages arrive in
+// order or reversed, and all of them once more when they are late.
+#pragma once
+
+#include <vector>
+
+#include "app/checking/small_cases/group.h"
+
+namespace small_cases {
+
+std::vector<Story> append_stories(Depth depth);
+// The receiver restarts after it has voted, and after its log has changed.
+std::vector<Story> restart_stories(Depth depth);
+// The leader has compacted its log up to each index.
+std::vector<Story> snapshot_stories(Depth depth);
+
+}  // namespace small_cases
