@@ -55,6 +55,24 @@ TEST(Trace, WhatIsNotToldIsUnknown) {
   EXPECT_TRUE(run.view().node({2})->unknown.commit);
 }
 
+TEST(Trace, ACompactionDropsTheStartOfTheLog) {
+  auto run = explain::TraceRun::read(
+      R"({"tick":1,"node":1,"kind":"append","term":1,"entries":[[1,1,"a"],[2,1,"b"],[3,1,"c"]]}
+{"tick":2,"node":1,"kind":"compact","term":1,"index":"all"}
+{"tick":3,"node":1,"kind":"compact","term":1,"index":2,"entry_term":1}
+)",
+      "compact.jsonl");
+  ASSERT_TRUE(run);
+  run->seek(2);
+  EXPECT_EQ(run->view().node({1})->first.value, 1u);
+  run->seek(3);
+  const sim::NodeView& node = *run->view().node({1});
+  EXPECT_EQ(node.snapshot_index.value, 2u);
+  EXPECT_EQ(node.first.value, 3u);
+  EXPECT_EQ(node.last.value, 3u);
+  EXPECT_EQ(run->words(run->facts()[2]).what.english(), "n1 compacted its log through entry 2");
+}
+
 TEST(Trace, GoingBackShowsWhatWasThereBefore) {
   explain::TraceRun run = sparse();
   for (std::size_t line = run.lines() + 1; line-- > 0;) {

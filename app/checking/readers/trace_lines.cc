@@ -300,6 +300,14 @@ Status read_known(const MemberIndex& object, ServerNames& names, TraceRecord& re
   return ok();
 }
 
+// A compaction is drawn, but not checked. Without both numbers, it is a line of a custom kind.
+void read_compaction(const MemberIndex& object, TraceRecord& record) {
+  const auto index = object["index"].number(""), term = object["entry_term"].number("");
+  if (!index || !term) return;
+  record.index = raft::Index{*index};
+  record.entry_term = raft::Term{*term};
+}
+
 // Older traces may use the same names for fields of their own, so a value of another form is no
 // error here.
 void read_display_fields(const MemberIndex& object, TraceRecord& record) {
@@ -313,6 +321,7 @@ void read_display_fields(const MemberIndex& object, TraceRecord& record) {
   };
   if (record.known == FactKind::kStart) record.first_server = small_number(object["first_server"]);
   record.source = text("source");
+  if (record.kind == "compact") read_compaction(object, record);
   record.of_tester = record.kind == "tester" && record.node.value == 0;
   if (!record.of_tester) return;
   record.reason = text("reason");

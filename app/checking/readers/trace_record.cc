@@ -121,6 +121,7 @@ std::string write_record(const TraceRecord& record) {
              {Kind::kNumber, sim::short_text(sim::Duration{record.at.millis}), {}, {}});
   set_member(line, "node", number(record.node.value));
   if (record.cuts) set_member(line, "cuts", list_of(*record.cuts));
+  if (record.indexes_shifted) set_member(line, "index", record.index);
   if (!record.known) return json_of(line).text();
   if (line["term"].is(Kind::kNull) && !record.term_unknown) {
     // Mark even a certain term, so that a later reader draws the same conclusions from the line.
@@ -139,7 +140,6 @@ std::string write_record(const TraceRecord& record) {
     set_member(line, "applied", record.applied);
     set_member(line, "last", record.last);
     set_member(line, "from", record.from_index);
-    set_member(line, "index", record.index);
     set_member(line, "leader_commit", record.leader_commit);
     set_member(line, "entries", record.entries);
   }

@@ -67,6 +67,11 @@ void TraceNode::take(const check::TraceRecord& record) {
   if (!record.known) {
     has_term = has_term || !record.term_unknown;
     term = std::max(term, record.term);
+    if (record.kind == "compact" && record.index && record.index->value > snapshot_index) {
+      snapshot_index = record.index->value;
+      snapshot_term = record.entry_term.value_or(raft::Term{});
+      log.compact_to(snapshot_index);
+    }
     return;
   }
   const FactKind kind = *record.known;

@@ -125,6 +125,10 @@ words::Narration sentence(const TraceRecord& record, const sim::Fact& fact) {
 
 words::Narration trace_words(const TraceRecord& record, const sim::Fact& fact) {
   if (record.of_tester) return {Phrase::as_is(record.reason), {}, "", {}};
+  if (record.kind == "compact" && record.index) {
+    return words::subject_and_deed(name(std::optional(record.node)),
+                                   phrase("compacted its log through entry {1}", *record.index));
+  }
   words::Narration out = sentence(record, fact);
   // The reason is quoted from the trace.
   out.reason = Phrase::of_key(record.reason);
