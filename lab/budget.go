@@ -28,6 +28,7 @@ type share struct {
 	started, ended int // seeds
 	spent          time.Duration
 	unknown        []string
+	coverage
 }
 
 func (s *share) isNamed(part string) bool { return strings.Contains(s.test, part) }
@@ -109,6 +110,7 @@ func (s *share) count(ctx context.Context, t turn, out *console) error {
 	case t.failed:
 		s.reportFailure(ctx, t.result, s.row, "", out)
 	case !s.testsOnly:
+		s.include(t.retelling.coverage)
 		s.unknown = joined(s.unknown, t.retelling.unknown...)
 		return s.reportUnnoticed(ctx, catch{unnoticed: []result{t.result}}, out)
 	}
@@ -158,6 +160,7 @@ func playWithin(ctx context.Context, players []*player, deadline time.Time, out 
 		if s.row.Passes = s.row.Seeds > 0 && !s.failed(); s.row.Passes {
 			s.reportPass(s.row, s.spent, out)
 			s.reportUnknown(s.unknown, out)
+			s.reportCoverage(s.coverage, out)
 		} else if s.failed() {
 			out.line("%-*s fails%s", nameWidth, s.test, s.failureCounts(s.row, s.spent))
 		}

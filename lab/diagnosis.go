@@ -51,10 +51,19 @@ func (p *player) diagnose(r result) (d diagnosis) {
 	case ended:
 		d.cause, d.after = &end, nil
 	}
+	if m, certain := p.fatalFlaw(s, end); certain {
+		m.gravity = harm
+		return diagnosis{cause: p.described(m), after: &end}
+	} else if m != nil {
+		d.possible, d.possibleFirst = p.described(m), true
+		return d
+	}
 	// A suspect comes after the risks, and before the deviations.
 	others := slices.Concat(s.brokenRules(), s.suspects)
 	slices.SortStableFunc(others, func(a, b *mistake) int { return int(b.gravity - a.gravity) })
-	couldFail := func(m *mistake) bool { return s.restarts || m.topic != lostVote && m.topic != lostEntry }
+	couldFail := func(m *mistake) bool {
+		return m.topic != writeOrder && (s.restarts || m.topic != lostVote && m.topic != lostEntry)
+	}
 	damages := slices.IndexFunc(others, func(m *mistake) bool { return couldFail(m) && slices.Contains(damaging, m.topic) })
 	switch first := slices.IndexFunc(others, couldFail); {
 	case damages >= 0 && (end.topic == crashing || end.topic == applying):
@@ -91,7 +100,7 @@ func (p *player) mark(r *result) {
 		label := "A rule is broken: "
 		if m == s.stall && p.lab.tiny {
 			label = "Why the test waits: "
-		} else if slices.Contains(s.suspects, m) {
+		} else if slices.Contains(s.suspects, m) || p.lab.tiny && m.gravity == symptom {
 			label = "A possible cause: "
 		}
 		s.addRemark(m.time, label+m.what, source.momentOf(m))

@@ -47,6 +47,7 @@ func (p *player) printDiagnosis(d diagnosis, r result, out *console) {
 	case !d.possibleFirst:
 		printDetail(out, "what went wrong", "no rule that lab.go checks was broken; start from the test's message and your prints")
 		printUnknown(out, r.retelling.unknown)
+		p.reportCoverage(coverage{unchecked: r.retelling.unchecked}, out)
 	}
 	if d.after != nil {
 		printFinding(out, "after that", *d.after)

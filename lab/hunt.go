@@ -14,6 +14,7 @@ type catch struct {
 	failures  []result // the shortest first
 	unnoticed []result // passing runs; each is the first that breaks one of its rules
 	unknown   []string // what a passing run did not recognise
+	coverage
 }
 
 // firstRecording says how a run is recorded before anything is known about it. One in real time cannot be played again.
@@ -29,6 +30,7 @@ func (p *player) firstRecording() string {
 
 func (c *catch) notePass(r result) {
 	c.unknown = joined(c.unknown, r.retelling.unknown...)
+	c.include(r.retelling.coverage)
 	isNew := func(m *mistake) bool {
 		return !slices.ContainsFunc(c.unnoticed, func(earlier result) bool { return earlier.retelling.breach(m.rule) != nil })
 	}

@@ -33,6 +33,7 @@ const (
 	applying      topic = "applying"
 	crashing      topic = "crash"
 	lostCallback  topic = "callback"
+	wrongAnswer   topic = "answer"
 	endlessLoop   topic = "endless loop"
 	noElection    topic = "election"
 	noReplication topic = "replication"

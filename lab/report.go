@@ -26,6 +26,7 @@ func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, 
 			return false, err
 		}
 		row.Seeds, all.unnoticed, all.unknown = row.Seeds+c.played, append(all.unnoticed, c.unnoticed...), joined(all.unknown, c.unknown...)
+		all.include(c.coverage)
 		for _, r := range c.failures {
 			if r, err = p.inDetail(ctx, r, out); err != nil {
 				return false, err
@@ -43,6 +44,7 @@ func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, 
 		}
 	}
 	p.reportPass(row, time.Since(begin), out)
+	p.reportCoverage(all.coverage, out)
 	return true, p.reportUnnoticed(ctx, all, out)
 }
 
@@ -149,6 +151,7 @@ func (p *player) playOne(ctx context.Context, row *testRow, out *console) (passe
 	out.line("%-*s %s %d passes", nameWidth, p.test, p.unit(), r.seed)
 	wanted := p.trace != "" || p.page != ""
 	if !p.testsOnly {
+		p.reportCoverage(r.retelling.coverage, out)
 		err = p.reportUnnoticed(ctx, catch{unnoticed: []result{r}, unknown: r.retelling.unknown}, out)
 	} else if m := r.firstStop(); wanted {
 		// The test did not notice a broken rule, but the student asked what happened in this run.

@@ -21,6 +21,8 @@ type retelling struct {
 	detailed bool       // otherwise it has no events, and its mistakes have no lines
 	unread   string     // why nothing was checked; empty if the records were read
 	unknown  []string   // what was not recognised, such as "the log"
+	flaws    []*flaw    // of TinyKV, in a detailed run
+	coverage
 }
 
 // interpret takes the records of a run. Only detailed ones make a trace.

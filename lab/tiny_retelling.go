@@ -10,11 +10,14 @@ package main
 //	links                List has the stores on both sides of a partition, each with a 0 after it
 //	data alone           a write has data, but no apply state
 //	stuck, panic         a peer's goroutine has been busy for Count nanoseconds, and a goroutine panics with Text
+//
+// tiny_flaws.go has the kinds that are about storage.
 
 import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sync"
 )
 
 // A peer is one member of the region. If TinyKV uses its id again, that is another peer.
@@ -30,6 +33,7 @@ type peer struct {
 	since                 int64         // when it took its role
 	snapshot              int           // the index of the last snapshot that its Raft has taken
 	lastCommit, lastApply int64         // when those indexes last rose
+	lastProgress          int64         // when it last applied an entry, even if its log cannot be read
 	asked                 *record       // the request for a vote that it is handling
 	proposals             []*proposal
 }
@@ -61,6 +65,8 @@ type wire struct {
 
 type tinyTeller struct {
 	*teller
+	flawBook
+	answers
 	byID      map[int]*peer
 	all       []*peer
 	working   map[int]*peer // by goroutine
@@ -75,7 +81,8 @@ type tinyTeller struct {
 func tellTinyKV(s *retelling, lab *folder, records []record) {
 	t := &tinyTeller{teller: newTeller(s, lab), byID: map[int]*peer{}, working: map[int]*peer{}, wires: map[[2]*peer]*wire{},
 		proposing: map[int]*proposal{}, callbacks: map[int]*proposal{}}
-	t.commit = "committed"
+	t.commit, t.isRead, t.sourceOnce = "committed", true, sync.OnceValue(lab.source)
+	t.noteUnchecked(records)
 	var stuck *record
 	for i := range records {
 		r := &records[i]
@@ -171,10 +178,10 @@ func (t *tinyTeller) tell(r *record) {
 			t.message(kind, t.peerOf(r.Fields.get("from")), t.peerOf(r.Fields.get("to")), r)
 		}
 	case "propose":
-		t.latest = &proposal{at: r.Time}
+		t.latest = &proposal{at: r.Time, kind: r.Method, mustSee: t.written}
 		t.proposing[r.Goroutine], t.callbacks[r.ID] = t.latest, t.latest
 	case "answer":
-		t.callbacks[r.ID].answer = r
+		t.noteAnswer(t.callbacks[r.ID], r)
 		delete(t.callbacks, r.ID)
 	case "removed":
 		if p := t.peerOf(r.ID); p.up {
@@ -183,11 +190,16 @@ func (t *tinyTeller) tell(r *record) {
 	case "crash":
 		for _, p := range t.all {
 			if p.store == r.ID && p.up {
+				t.stopWithFlaws(p)
 				t.stop(p, "the test stops its store")
 			}
 		}
 	case "links":
 		t.tellSides(r.List)
+	case "flaw":
+		t.tellFlaw(r)
+	case "snapshot":
+		t.hasSnapshot = true
 	case "data alone":
 		t.checkWrite(r)
 	}
@@ -250,6 +262,7 @@ func (t *tinyTeller) follow(p *peer, r *record) {
 	if now.snapshot > p.snapshot {
 		p.snapshot, s.applied = now.snapshot, max(s.applied, now.snapshot)
 		t.install(s, now.snapshot, now.snapshotTerm)
+		t.hasSnapshot = true
 	}
 	if r.Kept > s.log.last()+1 { // its Raft has taken a snapshot without pendingSnapshot
 		s.applied = max(s.applied, r.Kept-1)
@@ -275,11 +288,15 @@ func (t *tinyTeller) follow(p *peer, r *record) {
 		t.add(s, "apply", "applied", applied, "entries", s.log.entries[max(0, s.applied-s.log.base):max(0, applied-s.log.base)])
 		s.applied, p.lastApply = applied, r.Time
 	}
+	if now.applied > max(p.now.applied, now.snapshot, now.truncated) {
+		p.lastProgress = r.Time
+	}
+	if _, held := s.log.at(now.truncated); held && now.truncated > p.now.truncated {
+		t.add(s, "compact", "index", now.truncated, "entry_term", now.truncatedTerm)
+	}
 	p.now, p.asked = now, nil
 	t.followProposals(p, before, r)
-	if r.Kind == "ready" {
-		t.checkReady(p, r)
-	}
+	t.checkAnswersOf(p)
 }
 
 func (t *tinyTeller) wireOf(from, to *peer) *wire {

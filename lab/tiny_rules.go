@@ -9,13 +9,15 @@ import (
 
 // A proposal is a request that a peer has taken.
 type proposal struct {
-	at     int64
-	peer   *peer
-	entry  entry   // its index is 0 unless the peer has appended it
-	answer *record // nil while the callback is not done
-	passed int64   // when the peer applied a later request of a client; 0 until then
-	stale  bool    // the peer has applied another entry at its index
-	ran    []*record
+	at      int64
+	peer    *peer
+	kind    string  // such as "put"; empty for a request about the region itself
+	mustSee int     // the index of the last write that was answered before it came
+	entry   entry   // its index is 0 unless the peer has appended it
+	answer  *record // nil while the callback is not done
+	passed  int64   // when the peer applied a later request of a client; 0 until then
+	stale   bool    // the peer has applied another entry at its index
+	ran     []*record
 }
 
 const proposalsField = "^proposals$"
@@ -94,30 +96,12 @@ func (t *tinyTeller) checkStored(p *peer, old server) {
 	}
 }
 
-// checkReady compares the peer's storage with the snapshot that it has just applied.
-func (t *tinyTeller) checkReady(p *peer, r *record) {
-	where := func(field string) clue {
-		c := inFunction("applysnapshot", field)
-		c.ran = t.ran[r.Goroutine]
-		return c
-	}
-	switch now := p.now; {
-	case p.snapshot == 0 || now.snapshot != unknown:
-	case now.truncated != unknown && now.truncated < p.snapshot:
-		t.broken(snapshots, where("^truncatedstate$"), "%s has handled the Ready with a snapshot up to entry %d, but its TruncatedState is still at %d; "+
-			"pass the snapshot on in Ready, and set the state in ApplySnapshot", p.name, p.snapshot, now.truncated)
-	case now.lastIndex != unknown && now.lastIndex < p.snapshot:
-		t.broken(snapshots, where("^last(index|term)$"), "%s has applied a snapshot up to entry %d, but the LastIndex of its RaftLocalState is %d; "+
-			"a snapshot sets that, too", p.name, p.snapshot, now.lastIndex)
-	}
-}
-
 func (t *tinyTeller) checkWrite(r *record) {
 	name := "a peer"
 	if p := t.working[r.Goroutine]; p != nil {
 		name = p.name
 	}
-	t.risked(applying, clue{stack: r.Stack}, "%s writes an entry's data without the apply state; after a crash between the two writes, it would "+
+	t.risked(writeOrder, clue{stack: r.Stack}, "%s writes an entry's data without the apply state; after a crash between the two writes, it would "+
 		"apply entries again. Put both into one WriteBatch", name)
 }
 
@@ -126,7 +110,7 @@ func (t *tinyTeller) followProposals(p *peer, before raftLog, r *record) {
 	if one := t.proposing[r.Goroutine]; one != nil {
 		delete(t.proposing, r.Goroutine)
 		one.peer = p
-		if e, _ := p.log.at(p.log.last()); p.log.last() == before.last()+1 && p.role == "leader" && isRequest(e) {
+		if e, _ := p.log.at(p.log.last()); p.log.last() == before.last()+1 && p.role == "leader" && one.kind != "" && e.Command != "noop" {
 			one.entry, p.proposals = e, append(p.proposals, one)
 		}
 	}

@@ -106,9 +106,13 @@ func (o *overlay) hookTinyKV() error {
 		}
 	}
 	o.replaceBadger()
+	o.watchStorage()
 	o.put(tapeDir+"/costs.go", "tape/costs.go")
 	o.put(tinyTests+"/lab_harness.go", "tinykv/harness.go")
 	o.put(tinyStore+"/lab_store.go", "tinykv/store.go")
 	o.put(tinyStore+"/message/lab_callback.go", "tinykv/callback.go")
+	for _, dir := range []string{"raft", tinyStore, tinyStore + "/message", tinyTests, tinyEngines} {
+		o.avoidNamesIn(dir)
+	}
 	return nil
 }

@@ -61,6 +61,9 @@ func (d *DB) Update(write func(*Txn) error) error {
 }
 
 func (d *DB) IngestExternalFiles(tables []*os.File) (int, error) {
+	if Watcher != nil {
+		defer Watch(func() { Watcher.Ingested(d) })
+	}
 	return len(tables), d.Update(func(t *Txn) error {
 		for _, file := range tables {
 			if problem := table.Read(file, t.Set); problem != nil {
@@ -71,15 +74,15 @@ func (d *DB) IngestExternalFiles(tables []*os.File) (int, error) {
 	})
 }
 
-// A change without a value removes its key.
-type change struct{ key, value []byte }
+// A Change without a value removes its key.
+type Change struct{ Key, Value []byte }
 
-func applied(root *node, changes []change) *node {
+func applied(root *node, changes []Change) *node {
 	for _, c := range changes {
-		if c.value == nil {
-			root = root.without(c.key)
+		if c.Value == nil {
+			root = root.without(c.Key)
 		} else {
-			root = root.with(c.key, c.value)
+			root = root.with(c.Key, c.Value)
 		}
 	}
 	return root
@@ -89,7 +92,7 @@ func applied(root *node, changes []change) *node {
 type Txn struct {
 	db             *DB
 	root           *node
-	changes        []change
+	changes        []Change
 	inRoot         int // so many changes are part of root
 	writable, over bool
 	iterators      int
@@ -116,7 +119,7 @@ func (t *Txn) add(key, value []byte) error {
 	}
 	problem := t.refuses(key)
 	if problem == nil {
-		t.changes = append(t.changes, change{bytes.Clone(key), value})
+		t.changes = append(t.changes, Change{bytes.Clone(key), value})
 	}
 	return problem
 }
@@ -150,9 +153,11 @@ func (t *Txn) Commit() error {
 	if t.Discard(); len(t.changes) > 0 {
 		recordWrite(t.changes)
 		tape.SpendOnWrite()
-		for old := t.db.root.Load(); !t.db.root.CompareAndSwap(old, applied(old, t.changes)); {
-			old = t.db.root.Load()
-		}
+		Watch(func() {
+			if t.db.root.Store(applied(t.db.root.Load(), t.changes)); Watcher != nil {
+				Watcher.Committed(t.db, t.changes)
+			}
+		})
 	}
 	return nil
 }

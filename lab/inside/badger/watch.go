@@ -2,24 +2,51 @@
 
 package badger
 
-// A store only stops between two Readys, so no test sees a write that leaves data without their apply state.
+// Shows the writes to the recorder.
 
 import (
 	"bytes"
 	"runtime"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	tape "MODULE/lab_tape"
 )
 
-func isData(c change) bool {
-	return slices.ContainsFunc([]string{"default_", "write_", "lock_"}, func(family string) bool { return bytes.HasPrefix(c.key, []byte(family)) })
+// Watcher is set by the package raftstore, if the run is recorded. Its methods are called within Watch.
+var Watcher interface {
+	Staged(key string)
+	Committed(*DB, []Change)
+	Ingested(*DB)
+}
+
+var watching atomic.Bool // matters only in real time
+
+// Watch runs `look` while no database changes. It must not block, and it leaves the seed's random numbers alone.
+func Watch(look func()) {
+	for !watching.CompareAndSwap(false, true) {
+		runtime.Gosched()
+	}
+	defer watching.Store(false)
+	runtime.LabUnseen(look)
+}
+
+// Stage notes that a key goes into one of the course's batches.
+func Stage(prefix string, key []byte) {
+	if tape.Detailed && Watcher != nil {
+		Watch(func() { Watcher.Staged(prefix + string(key)) })
+	}
+}
+
+// IsData reports whether the key belongs to one of the course's column families.
+func (c Change) IsData() bool {
+	return bytes.HasPrefix(c.Key, []byte("default_")) || bytes.HasPrefix(c.Key, []byte("write_")) || bytes.HasPrefix(c.Key, []byte("lock_"))
 }
 
 // The key is two bytes, the region's id in eight, and a third byte.
-func isApplyState(c change) bool {
-	return len(c.key) == 11 && c.key[0] == 1 && c.key[1] == 2 && c.key[10] == 3
+func isApplyState(c Change) bool {
+	return len(c.Key) == 11 && c.Key[0] == 1 && c.Key[1] == 2 && c.Key[10] == 3
 }
 
 // byStudent leaves out the course's workers, which install and clear the data of snapshots.
@@ -37,13 +64,14 @@ func byStudent() (found bool) {
 
 var reported bool
 
-func recordWrite(changes []change) {
-	if !tape.Recording || !slices.ContainsFunc(changes, isData) || slices.ContainsFunc(changes, isApplyState) {
+// recordWrite finds data without their apply state. No test sees that, because a store only stops between two Readys.
+func recordWrite(changes []Change) {
+	if !tape.Recording || reported || !slices.ContainsFunc(changes, Change.IsData) || slices.ContainsFunc(changes, isApplyState) {
 		return
 	}
 	stack := tape.Here()
 	runtime.LabUnseen(func() {
-		if !reported && byStudent() {
+		if byStudent() {
 			reported = true
 			tape.Write("data alone", func(r *tape.Record) bool {
 				r.Stack(stack)

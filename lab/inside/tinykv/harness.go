@@ -19,6 +19,7 @@ import (
 
 func (network *MockTransport) Send(envelope *raft_serverpb.RaftMessage) error {
 	raftstore.LabMessage("send", envelope)
+	raftstore.LabSends(envelope)
 	tape.SpendOnMessage()
 	problem := network.labSend(envelope)
 	if problem != nil {

@@ -6,12 +6,10 @@ package raftstore
 // declares, and calls nothing that the student has written.
 
 import (
-	"reflect"
 	"runtime"
 	"slices"
 	"strconv"
 	"strings"
-	"unsafe"
 
 	"MODULE/kv/raftstore/message"
 	"MODULE/proto/pkg/eraftpb"
@@ -21,40 +19,6 @@ import (
 
 	tape "MODULE/lab_tape"
 )
-
-// A labField finds a private field by its names. The student may have changed or removed it.
-type labField struct {
-	names []string
-	steps [][]int
-}
-
-func labPath(path string) *labField { return &labField{names: strings.Split(path, ".")} }
-
-// in returns an invalid value if the field is missing.
-func (f *labField) in(root any) reflect.Value {
-	v := reflect.ValueOf(root)
-	for i, name := range f.names {
-		if v = reflect.Indirect(v); v.Kind() != reflect.Struct {
-			return reflect.Value{}
-		}
-		if i == len(f.steps) {
-			field, _ := v.Type().FieldByName(name)
-			f.steps = append(f.steps, field.Index)
-		}
-		if f.steps[i] == nil {
-			return reflect.Value{}
-		}
-		v = v.FieldByIndex(f.steps[i])
-	}
-	return v
-}
-
-func (f *labField) number(root any) int {
-	if v := f.in(root); v.IsValid() && v.CanUint() {
-		return int(v.Uint())
-	}
-	return tape.Unknown
-}
 
 var (
 	labCommitted, labApplied, labEntries = labPath("committed"), labPath("applied"), labPath("entries")
@@ -94,11 +58,10 @@ func labLabel(e *eraftpb.Entry) string {
 // newEntries returns the index from which the log differs from the records, and the entries from there on.
 // The index is 0 if nothing has changed. Entries up to `floor` may be placeholders.
 func (p *labPeer) newEntries(log *raft.RaftLog, floor int) (from int, changed []tape.Entry) {
-	field := labEntries.in(log)
-	if !field.IsValid() || field.Type() != reflect.TypeOf([]eraftpb.Entry{}) || field.Len() == 0 {
+	entries := labEntries.entries(log)
+	if len(entries) == 0 {
 		return 0, nil
 	}
-	entries := *(*[]eraftpb.Entry)(unsafe.Pointer(field.UnsafeAddr()))
 	last := int(entries[len(entries)-1].Index)
 	at := func(index int) *eraftpb.Entry { return &entries[len(entries)-1-(last-index)] }
 	known := func(index int) bool { return index <= p.base+len(p.terms) && p.terms[index-p.base-1] == at(index).Term }
@@ -118,6 +81,12 @@ func (p *labPeer) newEntries(log *raft.RaftLog, floor int) (from int, changed []
 		changed = append(changed, tape.Entry{Term: int(at(index).Term), Index: index, Command: labLabel(at(index))})
 	}
 	return from, changed
+}
+
+// labProgressOf returns false if the student has given Prs another type.
+func labProgressOf(r *raft.Raft) (map[uint64]*raft.Progress, bool) {
+	progress, known := any(r.Prs).(map[uint64]*raft.Progress)
+	return progress, known
 }
 
 // labRole returns 0 to 2, from follower to leader. Some solutions add a role for pre-votes, which counts as follower.
@@ -154,9 +123,9 @@ func labLook(kind string, d *peerMsgHandler, always bool) {
 			out.Number("kept", from)
 			out.Entries(entries)
 		}
-		if len(r.Prs) != len(p.voters) || slices.ContainsFunc(p.voters, func(id int) bool { return r.Prs[uint64(id)] == nil }) {
+		if progress, _ := labProgressOf(r); len(progress) != len(p.voters) || slices.ContainsFunc(p.voters, func(id int) bool { return progress[uint64(id)] == nil }) {
 			p.voters, changed = p.voters[:0], true
-			for id := range r.Prs {
+			for id := range progress {
 				p.voters = append(p.voters, int(id))
 			}
 			slices.Sort(p.voters)
@@ -205,6 +174,7 @@ func labHandles(d *peerMsgHandler, msg *message.Msg) func() {
 		return func() {}
 	}
 	labLook("start", d, true)
+	labBeginStep(d, msg == nil)
 	kind, proposes := "ready", false
 	if msg != nil {
 		kind = "state"
@@ -213,12 +183,13 @@ func labHandles(d *peerMsgHandler, msg *message.Msg) func() {
 			LabMessage("arrival", data)
 		case *message.MsgRaftCmd:
 			proposes = true
-			message.LabProposes(data.Callback)
+			message.LabProposes(data.Callback, data.Request)
 		}
 	}
 	labSetBusy([2]int64{runtime.LabNow(), int64(d.Meta.Id)})
 	return func() {
 		labSetBusy([2]int64{})
+		labEndStep()
 		if labLook(kind, d, proposes); d.stopped {
 			tape.Write("removed", func(r *tape.Record) bool {
 				r.Number("id", int(d.Meta.Id))

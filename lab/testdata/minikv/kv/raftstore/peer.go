@@ -14,43 +14,18 @@ import (
 	"minikv/raft"
 )
 
-var applyStateKey = []byte{1, 2, 0, 0, 0, 0, 0, 0, 0, 1, 3}
+// Tests add code that writes without a batch.
+var _ *badger.Txn
 
-// A Disk keeps its states in memory. The writes to the database only cost time, and show what is written together.
-type Disk struct {
-	db         *badger.DB
-	stored     raft.Stored
-	Keys       []string
-	applyState struct {
-		TruncatedState pb.Position
-		last           pb.Position
-	}
-	raftState struct{ LastIndex uint64 }
-}
-
-func NewDisk() *Disk {
-	d := &Disk{stored: raft.Stored{Term: 5, Commit: 5, Applied: 5, Entries: []pb.Entry{{Index: 5, Term: 5}}}}
-	d.db, _ = badger.Open(badger.DefaultOptions)
-	d.applyState.TruncatedState, d.raftState.LastIndex = pb.Position{Index: 5, Term: 5}, 5
-	return d
-}
-
-func (d *Disk) write(keys ...[]byte) {
-	_ = d.db.Update(func(txn *badger.Txn) error {
-		for _, key := range keys {
-			_ = txn.Set(key, []byte{1})
-		}
-		return nil
-	})
-}
-
-func (d *Disk) ApplySnapshot(s *pb.Snapshot) {
+func (d *PeerStorage) ApplySnapshot(s *pb.Snapshot) {
 	d.Keys, d.applyState.TruncatedState, d.applyState.last = s.Keys, s.Metadata, s.Metadata
 	if raft.Mistake != "no-last-index" {
-		d.raftState.LastIndex = s.Metadata.Index // wrong: no-last-index
+		d.raftState.LastIndex = s.Metadata.Index
 	}
+	d.raftState.LastTerm = s.Metadata.Term
+	d.install()
 	d.write(applyStateKey)
-}
+} // wrong: no-last-index
 
 type proposal struct {
 	index, term uint64
@@ -110,18 +85,18 @@ func (d *peerMsgHandler) HandleRaftReady() {
 	ready, disk := d.RaftGroup.Ready(), d.peerStorage
 	if ready.Snapshot != nil {
 		disk.ApplySnapshot(ready.Snapshot)
-	} else if len(ready.Entries) > 1 {
-		disk.raftState.LastIndex = ready.Entries[len(ready.Entries)-1].Index
 	}
 	disk.stored = ready.Stored
+	disk.SaveReadyState(ready.Snapshot != nil)
 	for _, m := range ready.Messages {
 		_ = d.send(&raft_serverpb.RaftMessage{RegionId: 1, Message: m})
 	}
 	for _, e := range ready.Committed {
 		d.apply(e)
 	}
+	disk.SaveReadyState(false) // it has work only if a test has moved the line that sets `stored`
 	if state := &disk.applyState; state.last.Index > state.TruncatedState.Index+longestLog {
-		state.TruncatedState = state.last
+		disk.compact()
 	}
 	d.RaftGroup.Advance(ready, disk.applyState.TruncatedState.Index)
 }
@@ -142,7 +117,7 @@ func (d *peerMsgHandler) apply(e pb.Entry) {
 		case stale && raft.Mistake != "stale-callback":
 			p.callback.Done(&raft_cmdpb.RaftCmdResponse{Problem: "stale"})
 		case !stale && raft.Mistake != "no-answer":
-			p.callback.Done(&raft_cmdpb.RaftCmdResponse{})
+			p.callback.Done(&raft_cmdpb.RaftCmdResponse{Responses: []*raft_cmdpb.Response{{}}})
 		}
 		for raft.Mistake == "answers-again" {
 			p.callback.Done(nil) // wrong: answers-again

@@ -92,7 +92,7 @@ func (c *Cluster) isolate(store uint64) {
 
 func (c *Cluster) put(key string) {
 	for begin := time.Now(); time.Since(begin) < 8*time.Second; c.leader = uint64(1 + rand.Intn(size)) {
-		answer, _ := c.CallCommandOnStore(c.leader, &raft_cmdpb.RaftCmdRequest{Requests: []raft_cmdpb.Request{{Key: key}}}, 400*time.Millisecond)
+		answer, _ := c.CallCommandOnStore(c.leader, &raft_cmdpb.RaftCmdRequest{Requests: []*raft_cmdpb.Request{{Key: key}}}, 400*time.Millisecond)
 		if answer != nil && answer.Problem == "" {
 			return
 		}

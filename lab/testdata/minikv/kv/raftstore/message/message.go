@@ -11,6 +11,7 @@ type MsgRaftCmd struct {
 }
 
 type Callback struct {
+	Resp   *raft_cmdpb.RaftCmdResponse
 	Answer chan *raft_cmdpb.RaftCmdResponse
 }
 

@@ -9,15 +9,20 @@ type Request struct {
 	Key     string
 }
 
-type RaftCmdRequest struct{ Requests []Request }
+type RaftCmdRequest struct{ Requests []*Request }
 
 func (r *RaftCmdRequest) Unmarshal(data []byte) error {
-	r.Requests = []Request{{Key: string(data)}}
+	r.Requests = []*Request{{Key: string(data)}}
 	return nil
 }
 
+type Response struct{ CmdType Put }
+
 // A RaftCmdResponse is its own header, and its own error.
-type RaftCmdResponse struct{ Problem string }
+type RaftCmdResponse struct {
+	Problem   string
+	Responses []*Response
+}
 
 func (r *RaftCmdResponse) GetHeader() *RaftCmdResponse { return r }
 func (r *RaftCmdResponse) GetMessage() string          { return r.Problem }

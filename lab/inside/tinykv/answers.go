@@ -1,0 +1,73 @@
+//go:build lab && go1.21
+
+package raftstore
+
+// Compares a callback's answer with its request. A test stops at such an answer, so only a detailed run looks at them.
+
+import (
+	"reflect"
+	"strings"
+
+	"MODULE/kv/raftstore/message"
+	"MODULE/proto/pkg/raft_cmdpb"
+
+	tape "MODULE/lab_tape"
+)
+
+var (
+	labResponses, labResponseType, labCallbackTxn = labPath("Responses"), labPath("CmdType"), labPath("Txn")
+	labPutFamily, labPutKey, labPutValue          = labPath("Put.Cf"), labPath("Put.Key"), labPath("Put.Value")
+	labDeleteFamily, labDeleteKey                 = labPath("Delete.Cf"), labPath("Delete.Key")
+)
+
+// A labAnswer says that a write has succeeded.
+type labAnswer struct {
+	key   string
+	hash  uint64 // 0 for a delete
+	stack tape.Stack
+}
+
+// labAnswered is called for each answer without an error.
+func labAnswered(cb *message.Callback, request *raft_cmdpb.RaftCmdRequest, answer *raft_cmdpb.RaftCmdResponse) {
+	if len(request.Requests) != 1 {
+		return
+	}
+	labInStep(func(s *labStore) {
+		one, here, responses := request.Requests[0], labBlame{stack: tape.Here()}, labResponses.in(answer)
+		kind := strings.ToLower(one.CmdType.String())
+		switch txn := labCallbackTxn.in(cb); {
+		case answer.GetHeader() == nil:
+			s.report(labAnswering, labFlawOf(labHint, here, "answers a %s without a Header", kind))
+		case labLength(responses) != 1:
+			s.report(labAnswering, labFlawOf(labHint, here, "answers one %s with %d Responses", kind, labLength(responses)))
+		case labResponseType.value(responses.Index(0).Interface()) != any(one.CmdType):
+			s.report(labAnswering, labFlawOf(labHint, here, "answers a %s with a response of the type %v", kind, labResponseType.value(responses.Index(0).Interface())))
+		case kind == "snap" && txn.Kind() == reflect.Pointer && txn.IsNil():
+			s.report(labAnswering, labFlawOf(labHint, here, "answers a snap before it has set the callback's Txn"))
+		}
+		if key, puts := labKeyIn(one, labPutFamily, labPutKey); puts {
+			value, _ := labPutValue.value(one).([]byte)
+			s.answers = append(s.answers, labAnswer{key, labHashOf(key, value), here.stack})
+		} else if key, deletes := labKeyIn(one, labDeleteFamily, labDeleteKey); deletes {
+			s.answers = append(s.answers, labAnswer{key, 0, here.stack})
+		}
+	})
+}
+
+func labKeyIn(request any, family, key *labField) (string, bool) {
+	prefix, _ := family.value(request).(string)
+	name, found := key.value(request).([]byte)
+	return prefix + "_" + string(name), found
+}
+
+// checkAnswers finds a write that all peers leave out alike. It looks at the last answer, since that may overwrite the others.
+func (s *labStore) checkAnswers() *labFlaw {
+	if len(s.answers) == 0 {
+		return nil
+	}
+	a := s.answers[len(s.answers)-1]
+	if s.answers = s.answers[:0]; s.kv.data[a.key] == a.hash {
+		return nil
+	}
+	return labFlawOf(labHint, s.blameKey(s.kv, a.key, labBlame{stack: a.stack}), "has answered a write to the key %q, but its disk does not have that change", a.key)
+}
