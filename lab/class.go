@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -27,6 +28,7 @@ type classOptions struct {
 	shard, shards   int
 	timeout         time.Duration
 	gradescope      bool
+	uid             int      // 0: the students' code runs with our own rights
 	passed          []string // the options for `test`
 }
 
@@ -38,6 +40,7 @@ func parseClassOptions(args []string, messages io.Writer) (o classOptions, err e
 	flags.StringVar(&o.results, "o", "lab-results", "write the results to this `folder`; a second run skips the hand-ins that are done")
 	flags.DurationVar(&o.timeout, "timeout", 30*time.Minute, "give up on a hand-in after this real `time`")
 	flags.BoolVar(&o.gradescope, "gradescope", false, "take FOLDER as one hand-in, and always write results.json, within 8 minutes and 768 MB")
+	flags.IntVar(&o.uid, "uid", 0, "as root on Linux: run the students' code as the user and group with this `number`, who must be able to write to $HOME")
 	shard := flags.String("shard", "1/1", "test only every N-th hand-in, starting with the I-th: `I/N`")
 	if err = flags.Parse(args); err == nil && flags.NArg() > 0 {
 		o.folder = flags.Arg(0)
@@ -57,6 +60,10 @@ func parseClassOptions(args []string, messages io.Writer) (o classOptions, err e
 		return o, errors.New("-shard expects I/N with I from 1 to N, such as 2/8")
 	case o.timeout <= 0:
 		return o, errors.New("-timeout must be more than 0")
+	case isGiven(flags, "uid") && (o.uid < 1 || o.uid > math.MaxInt32):
+		return o, errors.New("-uid expects the number of a user other than root, such as 65534")
+	case o.uid != 0 && o.asStudent(context.Background(), "sh", "-c", `test -w "$HOME"`).Run() != nil:
+		return o, fmt.Errorf("-uid needs root's rights, Linux's program setpriv, and a $HOME that user %d can write to", o.uid)
 	}
 	for _, f := range shared {
 		switch {
@@ -174,6 +181,15 @@ func writeWhole(name string, data []byte) error {
 	return os.Rename(file.Name(), name)
 }
 
+// asStudent prepares a command with the rights of -uid. Go's own way to drop them would not compile on Windows.
+func (o classOptions) asStudent(ctx context.Context, program string, args ...string) *exec.Cmd {
+	if o.uid == 0 {
+		return exec.CommandContext(ctx, program, args...)
+	}
+	rights := []string{fmt.Sprint("--reuid=", o.uid), fmt.Sprint("--regid=", o.uid), "--clear-groups", "--no-new-privs", "--inh-caps=-all", program}
+	return exec.CommandContext(ctx, "setpriv", append(rights, args...)...)
+}
+
 // test runs `lab.go test` as a process, so that nothing that a hand-in does can end the class.
 func (o classOptions) test(ctx context.Context, h handIn) (*verdict, error) {
 	v, begin := &verdict{Fingerprint: o.fingerprint(h), Run: newTally()}, time.Now()
@@ -181,10 +197,17 @@ func (o classOptions) test(ctx context.Context, h handIn) (*verdict, error) {
 	if err = errors.Join(err, os.RemoveAll(o.fileOf(h, "")), os.MkdirAll(o.fileOf(h, ""), 0o755)); err != nil {
 		return nil, err
 	}
+	traces := o.fileOf(h, "")
+	if o.uid != 0 { // that user gets a folder of its own, which we never read or write
+		traces = o.fileOf(h, "traces")
+		if err := errors.Join(os.Mkdir(traces, 0o755), os.Chown(traces, o.uid, o.uid)); err != nil {
+			return nil, err
+		}
+	}
 	limited, cancel := context.WithTimeout(ctx, o.timeout)
 	defer cancel()
 	var text, object bytes.Buffer
-	cmd := exec.CommandContext(limited, program, append([]string{"test", "-json", fmt.Sprint("-j=", o.jobs), "-trace", o.fileOf(h, "")}, o.passed...)...)
+	cmd := o.asStudent(limited, program, append([]string{"test", "-json", fmt.Sprint("-j=", o.jobs), "-trace", traces}, o.passed...)...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = h.src, &object, &text
 	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(os.Interrupt) }, 20*time.Second
 	if o.gradescope {
@@ -231,7 +254,9 @@ func testClass(ctx context.Context, args []string, out *console) (passes bool, e
 	if err != nil {
 		return false, err
 	}
-	out.line("This runs the students' code with your rights. Use an account or a container that has nothing to lose.")
+	if o.uid == 0 {
+		out.line("This runs the students' code with your rights. Use an account or a container that has nothing to lose.")
+	}
 	verdicts := make([]*verdict, len(all))
 	for i := o.shard - 1; i < len(all); i += o.shards {
 		label, note := fmt.Sprintf("%d of %d: %s", i+1, len(all), oneLine(all[i].name)), " (from an earlier run)"

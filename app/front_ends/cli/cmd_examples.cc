@@ -28,6 +28,8 @@ constexpr std::array kExamples = {
     Example{"cores/", "etcd.go", "makes a core of etcd's Raft"},
     Example{"cores/", "trace.go", "writes a trace from a Raft in Go"},
     kLab,
+    Example{"lab/", "setup.sh", "prepares Gradescope for lab.go"},
+    Example{"lab/", "run_autograder", "grades one hand-in on Gradescope"},
 };
 
 constexpr std::uint64_t kMostExampleBytes = 16 << 20;
