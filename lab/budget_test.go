@@ -74,7 +74,7 @@ func TestPrintsMayArriveInPiecesOfAnySize(t *testing.T) {
 	for _, piece := range bytes.Split(slices.Concat(write(1, "a"), write(3, "b\n"+printMark+"\n"), []byte("raw\x00\n")), nil) {
 		must(reader.Write(piece))
 	}
-	if !slices.Equal(got, []printed{{0, "ab"}, {2, printMark}, {2, "raw\x00"}}) {
+	if !slices.Equal(got, []printed{{0, "ab", false}, {2, printMark, true}, {2, "raw\x00", false}}) {
 		t.Error(got)
 	}
 }

@@ -23,15 +23,18 @@ type finding struct {
 }
 
 var (
-	testLog   = regexp.MustCompile(`^\s+(\w+\.go:\d+: .*)`)
-	fatalLine = regexp.MustCompile(`^(?:Fatal: |panic: |fatal error: )`)
-	logPrefix = regexp.MustCompile(`^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? `)
+	testLog    = regexp.MustCompile(`^\s+(\w+\.go:\d+: .*)`)
+	fatalLine  = regexp.MustCompile(`^(?:Fatal: |panic: |fatal error: )`)
+	colourCode = regexp.MustCompile(`\x1b\[[0-9;]*[A-Za-z]`)
+	lastWords  = regexp.MustCompile(`apply error|\[fatal]`)
+	logPrefix  = regexp.MustCompile(`^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? `)
 )
 
 // testersMessage returns why the test says it failed.
 func (p *player) testersMessage(r result) string {
-	message, last := "", ""
+	message, last, begun := "", "", false // begun: `last` is from the current write
 	for _, line := range r.prints {
+		line.text, begun = colourCode.ReplaceAllString(line.text, ""), begun && line.continues
 		if fatalLine.MatchString(line.text) {
 			text, _, _ := strings.Cut(line.text, " [recovered")
 			return oneLine(strings.TrimPrefix(text, "Fatal: "))
@@ -45,8 +48,8 @@ func (p *player) testersMessage(r result) string {
 			return oneLine(message)
 		}
 		// In real time, the servers may print more before log.Fatal has ended the program.
-		if strings.TrimSpace(line.text) != "" && !strings.Contains(last, "apply error") {
-			last = logPrefix.ReplaceAllString(line.text, "")
+		if strings.TrimSpace(line.text) != "" && !begun && !lastWords.MatchString(last) {
+			last, begun = logPrefix.ReplaceAllString(line.text, ""), true
 		}
 	}
 	switch {

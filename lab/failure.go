@@ -14,6 +14,7 @@ func (p *player) reportFailure(ctx context.Context, r result, row *testRow, coun
 	d, file := r.diagnosis, p.traceFile(r.seed)
 	row.Message, row.next = p.testersMessage(r), p.printsCommand(r.seed)
 	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, row.Message, counts)
+	row.Suspicion = row.Suspicion && !p.failsAtAnySpeed(r)
 	if p.reportUnread(r, out); row.Suspicion {
 		printDetail(out, "only a suspicion", p.suspicion())
 	}

@@ -124,3 +124,24 @@ func readRequest(method string, fields numbers, hasEntries bool) (r request) {
 	}
 	return r
 }
+
+// misfitOf says why a core cannot read a request.
+func misfitOf(method string, r request) string {
+	wanted := map[string]int{"Term": r.term}
+	switch r.kind {
+	case "vote":
+		wanted["LastLogIndex"], wanted["LastLogTerm"] = r.index, r.entryTerm
+	case "append":
+		wanted["PrevLogIndex"], wanted["PrevLogTerm"], wanted["LeaderCommit"] = r.index, r.entryTerm, r.commit
+	}
+	var missing []string
+	for name, value := range wanted {
+		if value == unknown {
+			missing = append(missing, name)
+		}
+	}
+	if sort.Strings(missing); missing == nil {
+		return "lab.go does not recognise " + method + " by its name as RequestVote, AppendEntries or InstallSnapshot; rename it"
+	}
+	return "lab.go does not find a field like " + strings.Join(missing, " or ") + " in the arguments of " + method + "; use the names of figure 2"
+}

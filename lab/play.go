@@ -132,6 +132,7 @@ func (p *player) retell(r *result, detailed bool) {
 			r.diagnosis = diagnosis{}
 		}
 	}()
+	r.dropSurvivedPanics(p.lab)
 	if r.retelling = p.lab.interpret(r.records, detailed); detailed {
 		p.mark(r)
 	}

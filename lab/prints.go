@@ -9,8 +9,9 @@ import (
 )
 
 type printed struct {
-	at   time.Duration // on the test's clock; 0 in real time
-	text string        // one line
+	at        time.Duration // on the test's clock; 0 in real time
+	text      string        // one line
+	continues bool          // the same write has printed the line before it; false in real time
 }
 
 // A tail keeps the end of what is written. A loop may print without end.
@@ -35,6 +36,7 @@ type printReader struct {
 	begin, now uint64
 	line       []byte
 	lineAt     time.Duration
+	continues  bool
 }
 
 func (p *printReader) Write(output []byte) (int, error) {
@@ -68,8 +70,8 @@ func (p *printReader) addText(c byte) {
 		p.line = append(p.line, c)
 		return
 	}
-	p.each(printed{p.lineAt, string(p.line)})
-	p.line = p.line[:0]
+	p.each(printed{p.lineAt, string(p.line), p.continues})
+	p.line, p.continues = p.line[:0], p.left > 0
 }
 
 func splitPrints(output []byte) (prints []printed) {

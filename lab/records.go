@@ -106,6 +106,9 @@ func clustersOf(records []record) (clusters []*cluster) {
 			}
 		}
 		if r.Kind == "network" || r.Kind == "cleanup" {
+			for _, c := range current {
+				c.dropShutdown()
+			}
 			current = nil
 		}
 		if _, known := names[r.Server]; !known {

@@ -100,6 +100,7 @@ func isAtMost(held labrpc.Entry, index int) bool {
 }
 
 func (s *server) describe(method string, args any, request []byte) message {
+	const fieldsOfAVote = 4
 	fields := numbersOf(args)
 	carried, hasEntries := labrpc.Entries(args)
 	r := readRequest(method, fields, hasEntries)
@@ -109,6 +110,8 @@ func (s *server) describe(method string, args any, request []byte) message {
 	case r.kind == "" && r.term != unknown && r.index != unknown && !hasEntries:
 		m.Type, m.Index = "MsgPreVote", max(0, r.index)
 		return m
+	case r.kind == "vote" && r.entryTerm == unknown && len(fields.paths) >= fieldsOfAVote && s.last() > 0:
+		stop("%s", misfitOf(method, r)) // with fewer fields it is really missing, and Raftarium judges the votes
 	case r.kind == "vote" && r.index != unknown:
 		if r.term >= s.term {
 			s.vote, s.asked = inTerm{s.id, r.term}, r.term
@@ -141,7 +144,7 @@ func (s *server) describe(method string, args any, request []byte) message {
 			}
 		}
 	default:
-		stop("lab.go does not recognise the fields of %s; a core needs those of the paper's figure 2", method)
+		stop("%s", misfitOf(method, r))
 	}
 	if r.kind != "vote" {
 		s.sentIn = max(s.sentIn, r.term)
