@@ -14,17 +14,17 @@ import (
 
 const coreDir = "lab_core"
 
-func parseCoreOptions(args []string, messages io.Writer) (program string, debug bool, err error) {
+func parseCoreOptions(args []string, messages io.Writer) (program string, err error) {
 	flags := newFlags("core", messages)
 	flags.StringVar(&program, "o", "my-raft", "write the program to this `file`")
-	flags.BoolVar(&debug, "debug", false, "build it for Delve: with symbols, and without optimisation")
+	flags.Bool("debug", false, "changes nothing: Delve can stop in every core")
 	if err := flags.Parse(args); err != nil {
-		return "", false, err
+		return "", err
 	}
 	if flags.NArg() > 0 {
-		return "", false, fmt.Errorf("%q is not an option; to name the program, write -o %s", flags.Arg(0), flags.Arg(0))
+		return "", fmt.Errorf("%q is not an option; to name the program, write -o %s", flags.Arg(0), flags.Arg(0))
 	}
-	return program, debug, nil
+	return program, nil
 }
 
 func (o *overlay) addCore() error {
@@ -43,22 +43,19 @@ func (o *overlay) addCore() error {
 	return o.save()
 }
 
-func (o *overlay) buildCore(ctx context.Context, program string, debug bool) error {
+func (o *overlay) buildCore(ctx context.Context, program string) error {
 	if err := o.addCore(); err != nil {
 		return err
 	}
-	how := "-ldflags=-s -w"
-	if debug {
-		how = "-gcflags=./...=-N -l"
-	}
-	if output, err := o.goCommand(ctx, "build", "-buildvcs=false", how, "-o", program, "./"+coreDir).CombinedOutput(); err != nil {
+	args := append(o.buildFlags(o.lab.raft), "-buildvcs=false", "-o", program, "./"+coreDir)
+	if output, err := o.goCommand(ctx, "build", args...).CombinedOutput(); err != nil {
 		return o.buildError(o.lab.raft, output)
 	}
 	return nil
 }
 
 func buildCore(ctx context.Context, args []string, out *console) error {
-	program, debug, err := parseCoreOptions(args, os.Stderr)
+	program, err := parseCoreOptions(args, os.Stderr)
 	if err != nil {
 		return err
 	}
@@ -69,13 +66,13 @@ func buildCore(ctx context.Context, args []string, out *console) error {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		return fmt.Errorf("%s is a folder; name a file with -o", program)
 	}
-	o, err := prepare(inFakeTime)
+	o, err := prepare(forDelve)
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(o.work)
 	out.progress("building %s (the first build takes up to a minute)", o.lab.raft)
-	if err := o.buildCore(ctx, path, debug); err != nil {
+	if err := o.buildCore(ctx, path); err != nil {
 		return err
 	}
 	if !strings.Contains(program, "/") {

@@ -4,7 +4,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"os"
 	"os/exec"
@@ -55,27 +54,19 @@ func TestCorrectCodeHoldsAsACoreWithTheSameOutputEachTime(t *testing.T) {
 
 func TestAnEventLeadsToItsLinesAndIntoDelve(t *testing.T) {
 	folder := t.TempDir()
-	program, scenario := filepath.Join(folder, "my-raft"), filepath.Join(folder, "a.scenario")
-	build := exec.Command(command(), "core", "-debug", "-o", program)
-	build.Dir = minilabPath
-	must(build.CombinedOutput())
+	program, scenario := minilabCore(), filepath.Join(folder, "a.scenario")
 	_ = os.WriteFile(scenario, []byte("nodes 3\nnetwork perfect\ncampaign n1\nuntil leader n1 and converged\ncampaign n2\nuntil term n3 = 2\n"), 0o644)
 	listing, _ := raftarium(t, "explain", scenario, "--core", program, "--source", minilabPath)
 	if !regexp.MustCompile(`(?s)func \(rf \*Raft\) RequestVote.*\[it took the lock here].*\[it wrote to its disk here]`).MatchString(listing) {
 		t.Errorf("the handler of the vote is not listed:\n%s", listing)
 	}
 
-	if _, err := exec.LookPath("dlv"); err != nil {
-		t.Skip("not checked: Delve is not installed")
+	way := wayToDebugger(t, folder, program)
+	if screen := way.inTerminal("print rf.currentTerm\nprint args.Term"); !regexp.MustCompile(`(?s)\(\*Raft\)\.RequestVote\(\).*\(dlv\) 1\n\(dlv\) 2\n`).MatchString(screen) {
+		t.Errorf("Delve does not stop at n3 in term 1, before the vote of term 2:\n%s\n%s", way.Command, screen)
 	}
-	var way struct{ Command string }
-	output, _ := raftarium(t, "core", "calls", scenario, "--core", program, "--out", filepath.Join(folder, "n3.calls"), "--json")
-	_ = json.Unmarshal([]byte(output), &way)
-	debug := exec.Command("sh", "-c", strings.Replace(way.Command, "dlv exec", "dlv exec --check-go-version=false --allow-non-terminal-interactive", 1))
-	debug.Stdin, debug.Env = strings.NewReader("print rf.currentTerm\nprint args.Term\nquit\n"), append(os.Environ(), "XDG_CONFIG_HOME="+folder)
-	screen, _ := debug.CombinedOutput()
-	if !regexp.MustCompile(`(?s)\(\*Raft\)\.RequestVote\(\).*\(dlv\) 1\n\(dlv\) 2\n`).Match(screen) {
-		t.Errorf("Delve does not stop at n3 in term 1, before the vote of term 2:\n%s\n%s", output, screen)
+	if before, line := way.inEditor(t); !strings.Contains(before, ") RequestVote(") {
+		t.Errorf("the editor stops at %s", line)
 	}
 }
 
@@ -134,7 +125,7 @@ func TestALockThatIsNeverReleasedHaltsTheCore(t *testing.T) {
 func TestTheCoreWritesOnlyItsProgram(t *testing.T) {
 	src := copyOfMinilab(t, unchanged)
 	before := len(filesIn(src))
-	expectRun(t, src, exitPasses, "raftarium --core ./my-raft", "core")
+	expectRun(t, src, exitPasses, "raftarium --core ./my-raft", "core", "-debug")
 	if after := filesIn(src); len(after) != before+1 || after["my-raft"] == "" {
 		t.Errorf("%d files, and then %d", before, len(after))
 	}

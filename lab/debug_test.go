@@ -91,10 +91,16 @@ func TestDelveStopsInTinyKV(t *testing.T) {
 		`(?s:.*)\(dlv\) \d+\n(?s:.*)had the same trace`, strings.Fields(options)...)
 }
 
-// VS Code speaks the Debug Adapter Protocol.
 func TestAnEditorAttachesAndGetsTheStop(t *testing.T) {
 	t.Setenv("MISTAKE", "panic")
 	cmd := debugCommandIn(t, minilabPath, "-run", "BackUp", "-seed", "1", "-listen", "0")
+	if at := editorsStop(t, cmd, "attach", `{"mode":"remote"}`); fmt.Sprint(at.file, ":", at.line) != minilabPath+"/"+markedLine(t, "panic") {
+		t.Error(at)
+	}
+}
+
+// editorsStop starts a Delve that listens, and speaks the Debug Adapter Protocol with it, as VS Code does.
+func editorsStop(t *testing.T, cmd *exec.Cmd, request, configuration string) spot {
 	screen, address := bufio.NewScanner(must(cmd.StdoutPipe())), ""
 	must(0, cmd.Start())
 	defer cmd.Wait()
@@ -107,23 +113,31 @@ func TestAnEditorAttachesAndGetsTheStop(t *testing.T) {
 	must(0, connection.SetDeadline(time.Now().Add(2*time.Minute)))
 	answers := bufio.NewReader(connection)
 	ask := func(command, arguments, awaited string) (answer []byte) {
-		request := fmt.Sprintf(`{"seq":1,"type":"request","command":%q,"arguments":{%s}}`, command, arguments)
+		request := fmt.Sprintf(`{"seq":1,"type":"request","command":%q,"arguments":%s}`, command, arguments)
 		fmt.Fprintf(connection, "Content-Length: %d\r\n\r\n%s", len(request), request)
 		for length := 0; !strings.Contains(string(answer), awaited); {
 			must(fmt.Sscanf(must(answers.ReadString('\n')), "Content-Length: %d", &length))
 			answer = make([]byte, len("\r\n")+length)
-			must(io.ReadFull(answers, answer))
+			if must(io.ReadFull(answers, answer)); strings.Contains(string(answer), `"success":false`) {
+				t.Fatalf("%s", answer)
+			}
 		}
 		return answer
 	}
-	ask("initialize", `"pathFormat":"path","linesStartAt1":true,"columnsStartAt1":true`, `"initialize"`)
-	ask("attach", `"mode":"remote"`, `"attach"`)
+	ask("initialize", `{"pathFormat":"path","linesStartAt1":true,"columnsStartAt1":true}`, `"initialize"`)
+	ask(request, configuration, `"`+request+`"`)
 	var stopped struct{ Body struct{ ThreadID int } }
-	must(0, json.Unmarshal(ask("configurationDone", "", `"stopped"`), &stopped))
-	_, line, _ := strings.Cut(markedLine(t, "panic"), ":")
-	if frame := ask("stackTrace", fmt.Sprintf(`"threadId":%d,"levels":1`, stopped.Body.ThreadID), `"stackTrace"`); !strings.Contains(string(frame), `raft.go"},"line":`+line) {
-		t.Errorf("%s", frame)
+	must(0, json.Unmarshal(ask("configurationDone", "{}", `"stopped"`), &stopped))
+	var stack struct {
+		Body struct {
+			StackFrames []struct {
+				Source struct{ Path string }
+				Line   int
+			}
+		}
 	}
+	must(0, json.Unmarshal(ask("stackTrace", fmt.Sprintf(`{"threadId":%d,"levels":1}`, stopped.Body.ThreadID), `"stackTrace"`), &stack))
+	return spot{stack.Body.StackFrames[0].Source.Path, stack.Body.StackFrames[0].Line}
 }
 
 func TestDebugRefusesWhatItCannotDo(t *testing.T) {

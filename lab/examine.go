@@ -110,7 +110,7 @@ func (e examiner) examine(ctx context.Context, suites []suite) {
 	}
 	e.out.progress("building your Raft as a core")
 	core := filepath.Join(e.overlay.work, "my-raft")
-	err := e.overlay.buildCore(ctx, core, false)
+	err := e.overlay.buildCore(ctx, core)
 	if core = shellWord(core); err == nil {
 		err = e.check(ctx, core, parts)
 	}

@@ -237,17 +237,21 @@ func (o *overlay) goCommand(ctx context.Context, verb string, args ...string) *e
 	return cmd
 }
 
+func (o *overlay) buildFlags(dir string) []string {
+	if o.purpose != forDelve {
+		return []string{"-ldflags=-s -w"}
+	}
+	flags := []string{"-ldflags=-compressdwarf=false"}
+	for _, own := range joined(o.lab.ownDirs(), dir) {
+		flags = append(flags, "-gcflags=./"+own+"=-N -l")
+	}
+	return flags
+}
+
 // build compiles the tests of one package, and returns the program's path.
 func (o *overlay) build(ctx context.Context, dir string) (string, error) {
 	program := filepath.Join(o.work, strings.ReplaceAll(dir, "/", "-")+".test")
-	args := []string{"-ldflags=-s -w"}
-	if o.purpose == forDelve {
-		args = []string{"-ldflags=-compressdwarf=false"}
-		for _, own := range joined(o.lab.ownDirs(), dir) {
-			args = append(args, "-gcflags=./"+own+"=-N -l")
-		}
-	}
-	output, err := o.goCommand(ctx, "test", append(args, "-c", "-vet=off", "-o", program, "./"+dir)...).CombinedOutput()
+	output, err := o.goCommand(ctx, "test", append(o.buildFlags(dir), "-c", "-vet=off", "-o", program, "./"+dir)...).CombinedOutput()
 	if err != nil {
 		return "", o.buildError(dir, output)
 	}

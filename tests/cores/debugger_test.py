@@ -143,6 +143,19 @@ class Python(Case):
         self.assertNotIn("become_leader", (self.folder / "a.json").read_text())
         self.assertIn("--source", self.raftarium("explain", "a.raftrec", "--source", "missing", code=1))
 
+    def test_a_launcher_gets_no_debugger_and_its_command_plays(self) -> None:
+        (self.folder / "a.scenario").write_text("nodes 1\ncampaign n1\n")
+        (self.folder / "my core").write_text("#!/bin/sh\nwhile read -r call; do echo {}; done\n")
+        (self.folder / "my core").chmod(0o755)
+        (self.folder / "old.py").write_text("import sys\nfor call in sys.stdin: print({}, flush=True)\n")
+        for core in ("sh 'my core'", "/bin/sh 'my core'", "'./my core'", "sh 'my core' a.py", "env A=b './my core'", "python3 -S old.py"):
+            words = ("core", "calls", "a.scenario", "--core", core, "--out", self.calls)
+            way = json.loads(self.raftarium(*words, "--json"))
+            self.assertEqual((way["debugger"], way["vs_code"]), (None, None), core)
+            self.assertIn(f"To play them, run:\n  {way['command']}\n", self.raftarium(*words))
+            played = subprocess.check_output(["sh", "-c", way["command"]], cwd=self.folder, stdin=subprocess.DEVNULL, text=True)
+            self.assertEqual(played, "{}\n{}\n")
+
 
 class Delve(Case):
     def test_it_stops_in_etcds_raft_at_the_vote_that_elects(self) -> None:

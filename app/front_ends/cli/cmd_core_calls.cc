@@ -66,20 +66,22 @@ Result<Exit> core_calls_command(const Arguments& arguments) {
                      {"node", node.value},
                      {"event", session.position().events},
                      {"calls", count},
-                     {"debugger", way.debugger},
+                     {"debugger", json::text_or_null(way.debugger)},
                      {"command", json::verbatim(way.command)},
                      {"hint", way.hint.english()},
                      {"vs_code", way.vs_code.empty() ? nullptr : json::verbatim(way.vs_code)}}
             .text());
     return Exit::kOk;
   }
+  const std::string purpose = way.debugger.empty() ? "play them" : "stop there in " + way.debugger;
   print_one_line(out + " has " + counted(count, "call") + " to " + name +
                  ", from its start to event " + std::to_string(session.position().events) +
-                 ". To stop there in " + way.debugger + ", run:");
+                 ". To " + purpose + ", run:");
   print_one_line("  " + way.command);
   print_one_line(way.hint.english());
-  if (arguments.has("--vs-code") && !way.vs_code.empty())
-    print("\nFor VS Code, put this into .vscode/launch.json:\n" + way.vs_code);
+  if (!arguments.has("--vs-code")) return Exit::kOk;
+  print(way.vs_code.empty() ? "\nRaftarium has no launch.json for this command.\n"
+                            : "\nFor VS Code, put this into .vscode/launch.json:\n" + way.vs_code);
   return Exit::kOk;
 }
 

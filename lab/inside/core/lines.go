@@ -2,7 +2,7 @@
 
 package main
 
-// Names the student's lines that send, save or take the lock in one call, and stops a debugger there.
+// Names the student's lines that send, save or take the lock in one call, and stops a debugger in that call.
 
 import (
 	"os"
@@ -20,8 +20,15 @@ type place struct {
 
 var (
 	places   *[]place // set during a call that asks for its lines
-	stopping bool     // a debugger should stop when the student's code takes its lock
+	stopping bool     // a debugger should stop at the student's next statement
 )
+
+// stopsHere is called before each of the student's statements, which has its own breakpoint. Our files
+// are not on the disk, so an editor could not show one here. `core calls` looks for this function's name.
+func stopsHere() (stops bool) {
+	stops, stopping = stopping, false
+	return stops
+}
 
 // notePlaces adds the student's lines on the stack. The innermost one has done `did`.
 func notePlaces(did string) {

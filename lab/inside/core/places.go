@@ -54,10 +54,6 @@ func (w *lockWatch) Locking() {
 func (w *lockWatch) Locked() {
 	runtime.Callers(2, w.takenAt[:])
 	notePlaces("locked")
-	if stopping {
-		stopping = false
-		runtime.Breakpoint() // step out twice, and you are in your code
-	}
 }
 
 func (w *lockWatch) Unlocking() {}

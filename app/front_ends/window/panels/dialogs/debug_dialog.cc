@@ -41,7 +41,9 @@ void draw_debug_dialog(PanelContext& c, DialogBox& box) {
     box.paragraph(
         tr("The command is the one that the recording names. Run it only if you know it."),
         colored(box.type().body, box.theme().warn));
-  draw_text_to_copy(c, box, "debug.command", tr("In a terminal, with {1}", way.debugger),
+  draw_text_to_copy(c, box, "debug.command",
+                    way.debugger.empty() ? std::string(tr("In a terminal, without a debugger"))
+                                         : tr("In a terminal, with {1}", way.debugger),
                     way.command);
   box.paragraph(way.hint, box.type().small);
   if (!way.vs_code.empty())
