@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/checking/small_cases/judge.h"
+#include "app/checking/small_cases/leader_judge.h"
 #include "app/simulation/cluster/boot.h"
 #include "app/simulation/own_core/output_summary.h"
 #include "kv/command.h"
@@ -233,6 +234,7 @@ const Case& Cluster::call(raft::NodeId id, Case one, std::string line) {
   const Case& done = run_.emplace_back(std::move(one));
   std::optional<Breach> breach =
       halt ? cause_of_halt(done).value_or(*halt) : judge_node(*this, done);
+  if (!breach) breach = judge_leader(*this, done);
   if (!breach && judge_ != nullptr) breach = judge_(*this, done);
   if (breach) accuse(done, *std::move(breach));
   compact_after(done);

@@ -2,6 +2,7 @@
 
 #include "app/checking/small_cases/follower_stories.h"
 #include "app/checking/small_cases/judge.h"
+#include "app/checking/small_cases/reply_groups.h"
 #include "app/checking/small_cases/voter_stories.h"
 
 namespace small_cases {
@@ -32,6 +33,7 @@ std::vector<Group> groups() {
        .builds_on = {"election", "one-vote", "newer-term"},
        .stories = vote_order_stories,
        .counts = gets_vote_request},
+      candidate_group(),
       {.name = "small-vote-logs",
        .title = phrase("a voter compares any two small logs correctly"),
        .part = "2AB",
@@ -46,6 +48,7 @@ std::vector<Group> groups() {
        .builds_on = {"election", "newer-term", "write", "catch-up", "conflict"},
        .stories = append_stories,
        .counts = gets_leaders_request},
+      leader_group(),
       {.name = "small-restarts",
        .title = phrase("a node stores each vote and entry before it replies"),
        .part = "2AC",
@@ -62,6 +65,7 @@ std::vector<Group> groups() {
        .stories = snapshot_stories,
        .counts = meets_snapshot,
        .judge = judge_stored},
+      compacting_leader_group(),
   };
 }
 
