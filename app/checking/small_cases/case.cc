@@ -98,6 +98,10 @@ raft::Index common_end(const NodeState& one, const NodeState& other) {
   return {static_cast<std::uint64_t>(differs.first - one.log->begin())};
 }
 
+std::pair<raft::Term, raft::Index> last_entry_of(const NodeState& node) {
+  return {node.term_at(node.last()), node.last()};
+}
+
 bool is_from_leader(const Sent& sent) {
   const MessageType type = sent.message.type;
   return type == MessageType::kAppend || type == MessageType::kHeartbeat ||

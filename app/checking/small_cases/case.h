@@ -11,6 +11,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "app/simulation/own_core/answer.h"
@@ -48,6 +49,9 @@ struct NodeState {
 
 // Returns the highest index up to which both logs have the same entries.
 raft::Index common_end(const NodeState& one, const NodeState& other);
+
+// The more up to date a log is, the greater is this pair (§5.4.1).
+std::pair<raft::Term, raft::Index> last_entry_of(const NodeState& node);
 
 struct Sent;
 using SentPtr = std::shared_ptr<const Sent>;

@@ -135,6 +135,15 @@ void play_outdated(Cluster& cluster, const std::vector<SentPtr>& requests) {
   for (const SentPtr& request : requests) cluster.deliver(request);
 }
 
+// Makes the receiver a candidate in the leader's term. With pre-vote, it stays in its own term.
+void make_rival(Cluster& cluster) {
+  while (!cluster[kReceiver].leads() && cluster[kReceiver].term < cluster[kSender].term) {
+    const Case& one = cluster.campaign(kReceiver);
+    if (one.after.term == one.before.term) break;
+  }
+  cluster.take(kReceiver, kSender);
+}
+
 struct AppendPlan {
   bool commits_first =
       false;  // the leader commits with the third node before the receiver hears it
@@ -144,13 +153,7 @@ struct AppendPlan {
 
 void play_appends(Cluster& cluster, const LogPair& pair, AppendPlan plan) {
   SendersTerm term(cluster, pair);
-  if (plan.rival && !cluster[kReceiver].leads()) {
-    // With pre-vote, the receiver stays in its term.
-    for (auto t = cluster[kReceiver].term; t < cluster[kSender].term; ++t.value) {
-      if (cluster[kReceiver].term < cluster[kSender].term) cluster.campaign(kReceiver);
-    }
-    cluster.take(kReceiver, kSender);
-  }
+  if (plan.rival) make_rival(cluster);
   if (plan.commits_first) {
     cluster.propose(kSender);
     commit_all(cluster, kSender, {kThird}, false);
@@ -165,6 +168,13 @@ void play_appends(Cluster& cluster, const LogPair& pair, AppendPlan plan) {
   pass_on(cluster, kReceiver, kSender);
   cluster.propose(kSender);
   play_outdated(cluster, term.hold());
+}
+
+// An election shows whether the receiver has shortened its log in memory, too.
+void play_vote_after_conflict(Cluster& cluster) {
+  SendersTerm term(cluster, {{1, 1, 1, 1}, {2}});
+  bring_up_to_date(cluster, term, false);
+  ask_each_other(cluster);
 }
 
 void play_restart_after_append(Cluster& cluster, const LogPair& pair) {
@@ -203,17 +213,20 @@ void play_snapshot(Cluster& cluster, const LogPair& pair, std::size_t through, A
   grow(cluster, kSender, {base + through});
   compact(cluster, kSender, {kThird}, {base + through});
   term.hold();
+  make_rival(cluster);
   SentPtr snapshot = term.await_snapshot();
   if (!snapshot && !has_log_of(cluster, kReceiver, kSender)) {
     cluster.propose(kSender);
     snapshot = term.await_snapshot();
   }
+  // A leader may keep entries that its host has dropped.
+  if (!snapshot && through > pair.common())
+    cluster.give_up(words::phrase("the leader sends no snapshot"));
   if (next == AfterSnapshot::kOutdated) return play_outdated(cluster, {snapshot});
   cluster.deliver(snapshot);
   if (next == AfterSnapshot::kRestart) cluster.restart(kReceiver);
   if (next != AfterSnapshot::kVotes) return finish_snapshot(cluster, term);
-  ask_for_vote(cluster, kSender, kReceiver);
-  ask_for_vote(cluster, kReceiver, kSender);
+  ask_each_other(cluster);
 }
 
 // Slow appends with `overtaking` entries arrive just before a snapshot that covers two of them. At
@@ -241,6 +254,17 @@ void play_overtaken_snapshot(Cluster& cluster, std::size_t overtaking) {
   term.repeat_all();
 }
 
+// Gives all nodes a snapshot, so that an entry's index is no longer its place in the log.
+void begin_after_snapshot(Cluster& cluster) {
+  if (cluster[kReceiver].snapshot.value > 0) return;
+  elect(cluster, kSender, {kThird});
+  cluster.propose(kSender);
+  commit_all(cluster, kSender, {kReceiver, kThird}, true);
+  compact(cluster, kSender, {kReceiver, kThird}, cluster[kSender].last());
+  commit_all(cluster, kSender, {kReceiver, kThird}, true);
+  if (!cluster.stopped()) cluster.begin_story();
+}
+
 }  // namespace
 
 std::vector<Story> append_stories(Depth depth) {
@@ -259,6 +283,7 @@ std::vector<Story> append_stories(Depth depth) {
                          depth == Depth::kThorough ? pair.size() <= 3 : at_edge});
     }
   }
+  stories.push_back({play_vote_after_conflict});
   return stories;
 }
 
@@ -295,6 +320,18 @@ std::vector<Story> snapshot_stories(Depth depth) {
   for (std::size_t overtaking = 1; overtaking <= 3; ++overtaking)
     stories.push_back(
         {[overtaking](Cluster& cluster) { play_overtaken_snapshot(cluster, overtaking); }});
+  const std::vector<LogPair> some{{{1, 1}, {1}}, {{1, 1}, {1, 2}}, {{2}, {1, 1}}};
+  for (const LogPair& pair : depth == Depth::kThorough ? log_pairs(depth) : some) {
+    stories.push_back({[pair](Cluster& cluster) {
+      begin_after_snapshot(cluster);
+      arrange(cluster, pair);
+      ask_each_other(cluster);
+    }});
+    stories.push_back({[pair](Cluster& cluster) {
+      begin_after_snapshot(cluster);
+      play_appends(cluster, pair, {});
+    }});
+  }
   for (const AfterSnapshot next :
        {AfterSnapshot::kVotes, AfterSnapshot::kRestart, AfterSnapshot::kOutdated})
     add({{1, 1, 1}, {}}, 2, next);

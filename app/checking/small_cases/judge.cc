@@ -73,10 +73,6 @@ Index agreed_end(const NodeState& node, const NodeState& leader, const raft::Mes
   return end;
 }
 
-std::pair<raft::Term, Index> last_entry_of(const NodeState& node) {
-  return {node.term_at(node.last()), node.last()};
-}
-
 // ---------------------------------------------------------------- terms
 
 std::optional<Breach> judge_older_request(const Case& one) {
@@ -84,7 +80,8 @@ std::optional<Breach> judge_older_request(const Case& one) {
   const SentPtr reply = reply_in(one);
   const bool agrees =
       reply && (vote_given_by(*reply) != raft::kNoNode ||
-                (acknowledges_entries(*reply) && reply->message.index > one.after.commit));
+                (reply->message.type == MessageType::kAppendReply && !reply->message.reject &&
+                 reply->message.index > one.after.commit));
   // A snapshot holds only committed entries, whoever sends it.
   const bool writes =
       one.after.snapshot == one.before.snapshot &&

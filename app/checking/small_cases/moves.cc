@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
-#include <tuple>
+#include <utility>
 
 namespace small_cases {
 namespace {
@@ -229,7 +229,7 @@ void compact(Cluster& cluster, NodeId leader, const Nodes& followers, raft::Inde
 void level(Cluster& cluster) {
   const auto rank = [&cluster](NodeId id) {
     const NodeState& node = cluster[id];
-    return std::tuple(node.term_at(node.last()), node.last(), node.leads());
+    return std::pair(last_entry_of(node), node.leads());
   };
   NodeId best = kN1;
   for (const NodeId node : cluster.members()) {

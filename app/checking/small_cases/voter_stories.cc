@@ -74,7 +74,9 @@ void ask_for_vote(Cluster& cluster, NodeId candidate, NodeId voter) {
   const SentPtr first = request_in_term(cluster, candidate, voter, unused_term(cluster));
   if (!first) return;
   if (cluster.deliver(first).after.term < first->message.term) end_lease(cluster, voter);
-  cluster.deliver(first);
+  if (cluster.deliver(first).after.term < first->message.term && !cluster[voter].leads() &&
+      last_entry_of(first->sender) >= last_entry_of(cluster[voter]))
+    cluster.give_up(words::phrase("a voter does not take over the candidate's term"));
   const raft::Term term = unused_term(cluster);
   const SentPtr second = request_in_term(cluster, candidate, voter, term);
   cluster.deliver(request_in_term(cluster, kThird, voter, term));
@@ -82,8 +84,13 @@ void ask_for_vote(Cluster& cluster, NodeId candidate, NodeId voter) {
   cluster.deliver(second);
 }
 
+void ask_each_other(Cluster& cluster) {
+  ask_for_vote(cluster, kSender, kReceiver);
+  ask_for_vote(cluster, kReceiver, kSender);
+}
+
 std::vector<Story> vote_order_stories(Depth depth) {
-  const std::size_t length = depth == Depth::kThorough ? 4 : 3;
+  const std::size_t length = depth == Depth::kThorough ? 4 : 2;
   std::vector<Story> stories;
   std::vector<std::vector<std::size_t>> orders{{0}, {2}, {kReceiverStands}};
   for (std::size_t i = 0; i < orders.size(); ++i) {
@@ -95,6 +102,14 @@ std::vector<Story> vote_order_stories(Depth depth) {
       orders.back().push_back(step);
     }
   }
+  // A refusal, a repeated request or an old one must not free the vote, and a new term does so
+  // once.
+  stories.push_back({[](Cluster& cluster) {
+    play_vote_order(cluster, {0, 1, 1, 0, 1, 3, 0, 1, 2});
+  }});
+  stories.push_back({[](Cluster& cluster) {
+    play_vote_order(cluster, {0, kReceiverStands, 0, 2, 2, 3});
+  }});
   return stories;
 }
 
@@ -105,8 +120,7 @@ std::vector<Story> vote_log_stories(Depth depth) {
     if (pair.size() == 0 || (depth == Depth::kDefault && pair.receiver < pair.sender)) continue;
     stories.push_back({[pair](Cluster& cluster) {
                          arrange(cluster, pair);
-                         ask_for_vote(cluster, kSender, kReceiver);
-                         ask_for_vote(cluster, kReceiver, kSender);
+                         ask_each_other(cluster);
                        },
                        depth == Depth::kThorough && pair.size() <= 2});
   }

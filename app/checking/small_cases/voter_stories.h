@@ -15,5 +15,7 @@ std::vector<Story> vote_log_stories(Depth depth);
 
 // The candidate asks in a new term, and in the next one after the third node. No reply arrives.
 void ask_for_vote(Cluster& cluster, raft::NodeId candidate, raft::NodeId voter);
+// The sender asks the receiver, and then the receiver asks the sender.
+void ask_each_other(Cluster& cluster);
 
 }  // namespace small_cases
