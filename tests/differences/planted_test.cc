@@ -254,6 +254,14 @@ TEST(CoreCheck, OpensTheReplyThatCompletedTheMajorityDespiteALongElectionTimeout
   }
 }
 
+TEST(CoreCheck, EndsARunWhoseMessagesMultiply) {
+  const core_check::Outcome outcome =
+      checked("write", {{"if progress.next <= self.last:", "for _ in range(3000):"}});
+  EXPECT_TRUE(outcome.checked && !outcome.holds);
+  EXPECT_TRUE(outcome.why.starts_with("n1 sends more than 2000 messages in one tick"))
+      << outcome.why;
+}
+
 Changes with_heartbeats(const std::string& sends, const std::string& takes) {
   return {{"commit=min(self.commit, progress.match)", "commit=" + sends},
           {R"(self.commit = max(self.commit, m["commit"]))", takes}};

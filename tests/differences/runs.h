@@ -27,12 +27,12 @@ inline std::string text_of(const std::string& below) {
   return *files::read_file(in_source_tree(below), 1U << 20U);
 }
 
-// A copy of raft.py in which each first text is replaced by the second.
+// A copy of a core in which each first text is replaced by the second.
 class Core {
  public:
-  explicit Core(const Changes& changes = {}) {
+  explicit Core(const Changes& changes = {}, const std::string& source = "assets/cores/raft.py") {
     static int copies = 0;
-    std::string text = text_of("assets/cores/raft.py");
+    std::string text = text_of(source);
     for (const auto& [right, wrong] : changes) {
       const std::size_t at = text.find(right);
       EXPECT_TRUE(at != std::string::npos && at == text.rfind(right)) << right;

@@ -1,6 +1,7 @@
 #include "app/checking/core_check/play.h"
 
 #include <algorithm>
+#include <map>
 #include <string_view>
 #include <utility>
 
@@ -10,6 +11,7 @@
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/execution.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"
 #include "raft/quorum.h"
@@ -47,6 +49,7 @@ class Watcher : public session::Listener {
 
   void on_fact(const sim::Fact& fact) override {
     resignation.on_fact(fact);
+    if (fact.kind == sim::FactKind::kSend) count_message(fact);
     const auto* note = std::get_if<kv::Note>(&fact.detail);
     const bool differs = note != nullptr && note->kind == kv::NoteKind::kDiffers;
     if (!first && (differs || fact.kind == sim::FactKind::kHalt)) {
@@ -77,9 +80,29 @@ class Watcher : public session::Listener {
   Phrase refusal;
   std::optional<Trouble> unused_majority;  // the vote with which a candidate should have won
   ResignationWatch resignation;
+  bool flooded = false;  // the messages multiply, so that the run would never end
 
  private:
+  void count_message(const sim::Fact& fact) {
+    constexpr std::uint64_t kMostInATick = 2000;
+    if (fact.at - counted_since_ >= sim::ticks(1)) {
+      counted_since_ = fact.at;
+      sent_.clear();
+    }
+    if (++sent_[fact.node] <= kMostInATick) return;
+    flooded = true;
+    if (first) return;
+    first = Trouble{phrase("{1} sends more than {2} messages in one tick; after a reply, send "
+                           "again only if something has changed",
+                           fact.node, kMostInATick),
+                    fact.event,
+                    {},
+                    fact.node};
+  }
+
   std::size_t majority_;
+  sim::Instant counted_since_;
+  std::map<raft::NodeId, std::uint64_t> sent_;
 };
 
 // Skips the differences whose evidence was complete before the event `since`.
@@ -98,7 +121,10 @@ std::optional<Trouble> await_missing_commit(session::Session& session) {
   const sim::NodeView* leader = session.view().node(session.view().leader);
   if (leader == nullptr || leader->commit >= leader->last) return std::nullopt;
   const std::uint64_t failed_at = session.position().events;
-  session.tick(sim::ticks((check::kHeartbeatsToCommit + 1) * leader->options.heartbeat_tick));
+  const std::uint64_t ticks = (check::kHeartbeatsToCommit + 1) * leader->options.heartbeat_tick;
+  constexpr std::uint64_t kMostEvents = 5000;  // the messages may multiply
+  session.run(session.position().at + sim::ticks(ticks),
+              [&] { return session.position().events < failed_at + kMostEvents; });
   std::optional<Trouble> found = first_difference(session, true, failed_at);
   if (found && (found->difference != kMissingCommit || found->event > failed_at)) found.reset();
   return found;
@@ -161,9 +187,11 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
   Outcome out;
   for (const scenario::Statement& statement : script.statements) {
     line_began = session.position().events;
-    const Status done = session.execute(statement);
-    if (done) continue;
-    const LineMessage message = message_for(behaviour, statement, done.error(), watcher);
+    const std::optional<Status> done =
+        session::Execution(statement).go_on(session, [&watcher] { return !watcher.flooded; });
+    if (!done) break;
+    if (*done) continue;
+    const LineMessage message = message_for(behaviour, statement, done->error(), watcher);
     failed = Trouble{message.text, session.position().events};
     out.checked = message.checked;
     out.timed_out = std::holds_alternative<scenario::Until>(statement.what);

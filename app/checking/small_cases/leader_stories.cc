@@ -285,6 +285,11 @@ void play_replaced_entries(Cluster& cluster, std::uint64_t entries, bool late) {
   for (int tick = 0; tick < kTicksToHeedReply; ++tick) cluster.tick(kN1);
 }
 
+Story story_of_replaced_entries(std::uint64_t entries, bool late) {
+  return {.play = [=](Cluster& cluster) { play_replaced_entries(cluster, entries, late); },
+          .nodes = 5};
+}
+
 Story story_of_reign(std::size_t nodes, const ReignPlan& plan) {
   return {.play = [plan](Cluster& cluster) { Reign(cluster, plan).play(); }, .nodes = nodes};
 }
@@ -322,16 +327,13 @@ std::vector<Story> all_leader_stories() {
     }
   }
   for (std::uint64_t entries = 2; entries <= 4; ++entries) {
-    for (const bool late : {false, true}) {
-      stories.push_back(
-          {.play = [=](Cluster& cluster) { play_replaced_entries(cluster, entries, late); },
-           .nodes = 5});
-    }
+    for (const bool late : {false, true})
+      stories.push_back(story_of_replaced_entries(entries, late));
   }
   return stories;
 }
 
-// Five processes are too costly for the default. The behaviour late-acknowledgement has them.
+// Each size of cluster costs new processes, so the default leaves four nodes to commit-by-majority.
 std::vector<Story> leader_stories(Depth depth) {
   using enum Traffic;
   if (depth == Depth::kThorough) return all_leader_stories();
@@ -348,8 +350,9 @@ std::vector<Story> leader_stories(Depth depth) {
       stories.push_back(story_of_reign(3, {logs, kRepliesReversed, 1, upset}));
   }
   for (const Traffic traffic : {kDoubled, kOnlyLastRequest})
-    stories.push_back(story_of_reign(4, {{}, traffic}));
-  stories.push_back(story_of_reign(4, {{0, 1, 3}, kLate}));
+    stories.push_back(story_of_reign(5, {{}, traffic}));
+  stories.push_back(story_of_reign(5, {{0, 1, 3}, kLate}));
+  for (const bool late : {false, true}) stories.push_back(story_of_replaced_entries(2, late));
   return stories;
 }
 
