@@ -32,7 +32,16 @@ func (p *player) described(m *mistake) *finding {
 // These mistakes let a server read beyond its log, or give the service the wrong entries.
 var damaging = []topic{snapshots, lostEntry, wrongCommit, wrongLog}
 
-func (p *player) diagnose(r result) (d diagnosis) {
+// diagnose puts a value or a message first on which the lines of the cause depend, if it was out of place.
+func (p *player) diagnose(r result) diagnosis {
+	d := p.diagnoseByRules(r)
+	if d.cause != nil && d.cause.root != nil {
+		d.possible, d.possibleFirst = p.described(d.cause.root), true
+	}
+	return d
+}
+
+func (p *player) diagnoseByRules(r result) (d diagnosis) {
 	s := r.retelling
 	end, ended := p.explainEnd(r)
 	if ended {

@@ -154,19 +154,29 @@ func (t *teller) checkIgnoredTerm(s *server, next *message) {
 	}
 	// A candidate that has won meanwhile need not read the other replies.
 	if m := r.rpc; m.replyTerm > s.term && (m.kind == "vote") == (next.kind == "vote") {
-		t.keepRisk(t.mistakeAt(r, oldLeader, replyClue(m, r), "%s gets a reply of term %d to %s, but goes on in term %d; take the newer term, and "+
-			"become a follower (figure 2)", s.name, m.replyTerm, m.handler(), s.term))
+		t.ignoresTerm(s, r, replyClue(m, r), m.replyTerm, m.handler())
 	}
 	s.entered.newer = nil
 }
 
+func (t *teller) ignoresTerm(s *server, r *record, where clue, term int, request string) {
+	t.keepRisk(t.mistakeAt(r, oldLeader, where, "%s gets a reply of term %d to %s, but goes on in term %d; take the newer term, and "+
+		"become a follower (figure 2)", s.name, term, request, s.term))
+}
+
 // checkTermOfReply is called when a handler has returned.
 func (t *teller) checkTermOfReply(s *server, m *message) {
-	switch before := t.arrived[m].term; {
-	case t.term == "" || m.reply.Held || s.termFell != nil:
-	case m.granted == 1 && t.termIn(s.state) < m.term:
+	if t.term != "" && !m.reply.Held && s.termFell == nil {
+		t.checkAnsweredTerm(s, m, t.arrived[m].term, t.termIn(s.state))
+	}
+}
+
+// checkAnsweredTerm takes the server's terms before and after it has handled the request.
+func (t *teller) checkAnsweredTerm(s *server, m *message, before, after int) {
+	switch {
+	case m.granted == 1 && after < m.term:
 		t.broken(oldLeader, t.clueIn(m, ""), "%s accepts %s of term %d, but stays in term %d; take the newer term first (figure 2)",
-			s.name, m.handler(), m.term, t.termIn(s.state))
+			s.name, m.handler(), m.term, after)
 	case m.granted != 1 && m.term < before && m.replyTerm != unknown && m.replyTerm <= m.term:
 		t.deviates(oldLeader, t.clueIn(m, ""), "%s is in term %d, but its reply to %s of term %d has term %d; the sender needs the newer term to "+
 			"step down (figure 2)", s.name, before, m.handler(), m.term, m.replyTerm)

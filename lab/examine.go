@@ -258,9 +258,9 @@ func (e examiner) report(source string, h hint, title, why string, proven bool, 
 	why = ownHalt.ReplaceAllString(why, "$1")
 	again = ownCommand() + " core && " + raftariumName() + " " + again
 	lab := e.overlay.lab
-	f := finding{what: title + ": " + why, places: lab.placesOf(h.clue), topic: h.topics[0]}
+	f := finding{what: title + ": " + why, places: lab.locate(h.clue).places, guess: true, topic: h.topics[0]}
 	if match := namedLine.FindStringSubmatch(why); match != nil && exists(lab.path(lab.raft), match[1]) {
-		f.places, h.topics = []string{lab.raft + "/" + match[0]}, nil
+		f.places, f.guess, h.topics = []string{lab.raft + "/" + match[0]}, false, nil
 	} else if strings.Contains(why, "applyCh") {
 		f.places, h.topics = lab.sendsToApplyChannel(), []topic{applying}
 	}
@@ -271,7 +271,7 @@ func (e examiner) report(source string, h hint, title, why string, proven bool, 
 			return
 		}
 	}
-	explained := finding{what: why + " (n1 is server 0)", places: f.places}
+	explained := finding{what: why + " (n1 is server 0)", places: f.places, guess: f.guess}
 	// What fails the lab's tests tends to fail behaviours of any topic. But a wrong step says more than a symptom.
 	isWrongStep := proven && !strings.Contains(why, " halts")
 	explains := func(c *cause) bool { return len(c.Fails) > 0 && (c.gravity > symptom || !isWrongStep) }

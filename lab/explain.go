@@ -20,6 +20,10 @@ type finding struct {
 	rule    string
 	mistake *mistake // nil unless a rule has found it
 	stack   []spot   // of a crash
+	guess   bool     // see location
+	basis   string
+	inputs  []string // the values that the first line reads, each with its writer
+	root    *mistake // an earlier step that may have led to it
 }
 
 var (
@@ -82,7 +86,7 @@ func (p *player) explainEnd(r result) (finding, bool) {
 		}
 	}
 	if p.lab.tiny && r.retelling.stall != nil {
-		return p.describe(r.retelling.stall), true
+		return p.lab.explainWait(p.describe(r.retelling.stall)), true
 	}
 	return finding{}, false
 }
@@ -102,7 +106,9 @@ func (p *player) explainStall(r result) (finding, bool) {
 }
 
 func (p *player) describe(m *mistake) finding {
-	return finding{fmt.Sprintf("at %.3f s, %s", time.Duration(m.time).Seconds(), m.what), p.lab.placesOf(m.clue), m.topic, m.rule, m, nil}
+	l := p.lab.locate(m.clue)
+	return finding{what: fmt.Sprintf("at %.3f s, %s", seconds(m.time), m.what), places: l.places, guess: l.guess, basis: l.basis, topic: m.topic,
+		rule: m.rule, mistake: m, root: p.lab.rootOfMistake(m)}
 }
 
 // A goroutine is one block of a dump of stacks.
@@ -226,14 +232,14 @@ func (p *player) explainCrash(r result) (finding, bool) {
 		head, _, _ := strings.Cut(exit.Text, "\n")
 		_, callers, _ := strings.Cut(exit.Text, "\nos.Exit(")
 		if all := p.lab.goroutinesIn(head + "\n" + callers); len(all) > 0 && all[0].inside {
-			return p.crashIn(all[0], serverName(exit.Server)+" ends the program with os.Exit or log.Fatal"), true
+			return p.crashIn(r, all[0], serverName(exit.Server)+" ends the program with os.Exit or log.Fatal"), true
 		}
 	}
 	prints := allPrints(r)
 	for _, mark := range []string{"\npanic: ", "\nfatal error: "} {
 		if _, dump, found := strings.Cut(prints, mark); found {
 			if all := p.lab.goroutinesIn(dump); len(all) > 0 && len(all[0].places) > 0 {
-				return p.crashIn(all[0], "your code panics"), true
+				return p.crashIn(r, all[0], "your code panics"), true
 			}
 		}
 	}
@@ -241,12 +247,12 @@ func (p *player) explainCrash(r result) (finding, bool) {
 }
 
 // crashIn names the caller first if a helper has only done what it was told.
-func (p *player) crashIn(g goroutine, what string) finding {
+func (p *player) crashIn(r result, g goroutine, what string) finding {
 	places := p.lab.source().placesIn(g.stack)
 	if len(places) == 0 || p.lab.source().functionAt(g.stack[0]) == nil {
 		places = innermost(g.places)
 	}
-	return finding{what: what, places: places, topic: crashing, stack: g.stack}
+	return p.lab.explainScene(finding{what: what, places: places, topic: crashing, stack: g.stack}, r.retelling.crashes[g.id])
 }
 
 func (p *player) explainHang(limit *record) (finding, bool) {

@@ -57,6 +57,7 @@ type mistake struct {
 	clue    clue
 	gravity gravity
 	at      *record
+	root    *mistake // an earlier step that may have led to it
 }
 
 func (t *teller) mistakeAt(r *record, about topic, c clue, format string, args ...any) *mistake {
@@ -64,7 +65,7 @@ func (t *teller) mistakeAt(r *record, about topic, c clue, format string, args .
 	if remark := t.origin.remark(); remark != "" {
 		what += "; " + remark
 	}
-	return &mistake{r.Time, about, format + t.workAt(r), what, c, symptom, r}
+	return &mistake{r.Time, about, format + t.workAt(r), what, c, symptom, r, nil}
 }
 
 func (t *teller) mistakeNow(about topic, c clue, format string, args ...any) *mistake {

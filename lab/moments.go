@@ -6,6 +6,7 @@ package main
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 )
 
@@ -27,6 +28,9 @@ func (t *teller) momentOf(kind string) *record {
 func (t *teller) siteOf(kind string) *record {
 	path := map[string]string{"term": cmp.Or(t.term, "term"), "vote": cmp.Or(t.vote, "vote"), "commit": t.commit, "append": t.now.Log, "truncate": t.now.Log}[kind]
 	ran, field := t.ran[t.now.Goroutine], plain(path)
+	if t.now.turn != nil && field != "" {
+		return cmp.Or(writeFor(clue{at: t.now, cuts: kind == "truncate"}, regexp.MustCompile(exactly(field))), t.now)
+	}
 	for _, mustCut := range []bool{kind == "truncate", false} {
 		for i := len(ran) - 1; i >= 0 && t.now.Time-ran[i].Time < longestReaction; i-- {
 			if one := t.sites[ran[i].ID]; slices.Contains(one.fields, field) && !one.ofMessage && (one.cuts || !mustCut) {
@@ -38,6 +42,9 @@ func (t *teller) siteOf(kind string) *record {
 }
 
 func (s source) momentOf(m *mistake) *record {
+	if m.clue.isAboutTurn() {
+		return s.lab.momentInTurn(m.clue)
+	}
 	if m.clue.lost == notLost && m.clue.reads == "" {
 		return cmp.Or(s.lastWrite(m.clue), m.clue.at, m.at)
 	}

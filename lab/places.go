@@ -27,6 +27,13 @@ type clue struct {
 	unshared bool      // that statement is a candidate's vote, which has no place in the helper that frees the vote
 	answers  bool      // the code that gets the reply to the stack's call is meant
 
+	// Only in TinyKV. If `at` belongs to a turn, tiny_places.go finds the lines among those that ran in it.
+	fills  string // a pattern of fields; the line that gives one to the Ready is meant
+	omits  string // a type of message; the reason why none was built is meant
+	skips  bool   // the reason why `field` was not written is meant, even if it was written for another purpose
+	beside *clue  // its first line is named, too
+
+	guess   bool   // the run does not show that these lines are at fault
 	handler string // a pattern of the function's plain name
 	stack   []spot // otherwise, where the record was made. Without both, any function is meant
 	exact   bool   // the stack's first line is meant, even in a wrapper
@@ -55,24 +62,65 @@ func exactly(path string) string {
 	return "^(" + strings.Join(names[max(0, len(names)-2):], "|") + ")$"
 }
 
-func (lab *folder) placesOf(c clue) (places []string) {
+func guessed(c clue) clue {
+	c.guess = true
+	return c
+}
+
+// A location is where a clue points.
+type location struct {
+	places []string
+	guess  bool   // they were found by names in the source, or the run leaves a doubt
+	basis  string // what they did in the run; only in TinyKV
+}
+
+// guessMark follows guessed lines wherever they are printed.
+const guessMark = " (a guess)"
+
+func listPlaces(places []string, guess bool) string {
+	if guess && len(places) > 0 {
+		return strings.Join(places, ", ") + guessMark
+	}
+	return strings.Join(places, ", ")
+}
+
+func (lab *folder) locate(c clue) (l location) {
 	const most = 4
-	s := lab.source()
-	for _, find := range []func(clue) []string{s.aroundRestart, s.builders, s.counters, s.appliers, s.readers, s.writers, s.replyReaders, s.assignments} {
-		if places = find(c); len(places) > 0 {
-			break
+	if c.isAboutTurn() {
+		l = lab.locateInTurn(c)
+	} else {
+		l = lab.source().locate(c)
+	}
+	l.places = joined(nil, l.places...)
+	if l.places = l.places[:min(most, len(l.places))]; c.beside != nil {
+		more := lab.locate(*c.beside).places
+		l.places = joined(l.places, more[:min(1, len(more))]...)
+	}
+	l.guess = (l.guess || c.guess) && len(l.places) > 0
+	return l
+}
+
+// locate calls each line a guess unless a record has it: as a write, on its stack, or as the handler of its request.
+func (s source) locate(c clue) location {
+	type finder struct {
+		find  func(clue) []string
+		guess bool
+	}
+	for _, f := range []finder{{s.aroundRestart, true}, {s.builders, true}, {s.counters, true}, {s.appliers, true}, {s.readers, true},
+		{s.writers, false}, {s.replyReaders, true}, {s.assignments, true}} {
+		if places := f.find(c); len(places) > 0 {
+			return location{places: places, guess: f.guess}
 		}
 	}
-	if line := s.lineOf(c); len(places) == 0 && line != "" {
-		return []string{line}
+	line := s.lineOf(c)
+	if line == "" {
+		return location{}
 	}
-	var distinct []string
-	for _, place := range places {
-		if !slices.Contains(distinct, place) && len(distinct) < most {
-			distinct = append(distinct, place)
-		}
+	l := location{places: []string{line}, guess: c.handler != "" && (c.at == nil || c.at.Kind != "arrival") || c.handler == "" && c.field != ""}
+	if c.exact = true; s.lab.tiny { // a short function may be more than a wrapper
+		l.places = append(l.places, s.lineOf(c))
 	}
-	return distinct
+	return l
 }
 
 // decidesNothing reports whether a function only does what its caller has decided, like a setter.
@@ -294,6 +342,11 @@ func (s source) lineOf(c clue) string {
 	}
 }
 
+func isSwitch(statement ast.Stmt) bool {
+	_, is := statement.(*ast.SwitchStmt)
+	return is
+}
+
 // unwrapped also skips the course's functions.
 func (s source) unwrapped(c clue) clue {
 	const longestWrapper = 2
@@ -301,7 +354,7 @@ func (s source) unwrapped(c clue) clue {
 		c.stack = c.stack[1:]
 	}
 	if len(c.stack) > 1 && s.functionAt(c.stack[1]) != nil && !c.exact {
-		if f := s.functionAt(c.stack[0]); f != nil && (len(f.Body.List) <= longestWrapper || calls(f, "Call") && decidesNothing(f) && f.Type.Results != nil) {
+		if f := s.functionAt(c.stack[0]); f != nil && (len(f.Body.List) <= longestWrapper && !slices.ContainsFunc(f.Body.List, isSwitch) || calls(f, "Call") && decidesNothing(f) && f.Type.Results != nil) {
 			c.stack = c.stack[1:]
 		}
 	}

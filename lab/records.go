@@ -53,9 +53,10 @@ type record struct {
 	// In a build for Delve: how many statements have run, and which of them has led to this record (or 0).
 	Steps, Step int
 
-	node  int      // the server's number
-	whole []entry  // start and state: the whole slice
-	rpc   *message // for all kinds that have a message's id
+	node  int       // the server's number
+	whole []entry   // start and state: the whole slice
+	rpc   *message  // for all kinds that have a message's id
+	turn  *peerTurn // TinyKV: the turn in which it was made, or nil
 }
 
 var numberedName = regexp.MustCompile(`^(.*?)-?(\d{1,3})$`)

@@ -57,24 +57,39 @@ func (t *teller) confirmations(s *server, index int) (count int) {
 
 // checkFirstMatch is called for each request of a leader, and looks at the first one to each follower.
 func (t *teller) checkFirstMatch(s *server, m *message) {
-	way := link{s.number, m.to}
-	old := t.raised[way]
-	if old.Index == 0 || old.Term == s.term || m.call.Held {
+	if m.call.Held || !t.hasOldMatch(s, m.to) {
 		return
 	}
-	delete(t.raised, way)
-	switch index := s.state.Fields.get(t.match[m.to]); {
+	where := clue{field: "^next", ran: t.nextSet, misses: true, stack: m.call.Stack}
+	if t.nextSet == nil && s.elected != nil {
+		where = countingClue(s.elected, t.now)
+	}
+	t.checkOutlivedMatch(s, m.to, s.state.Fields.get(t.match[m.to]), where)
+}
+
+func (t *teller) hasOldMatch(s *server, follower int) bool {
+	old := t.raised[link{s.number, follower}]
+	return old.Index != 0 && old.Term != s.term
+}
+
+// checkOutlivedMatch takes a new leader's matchIndex. REQUIRES: hasOldMatch.
+func (t *teller) checkOutlivedMatch(s *server, follower, index int, where clue) {
+	old := t.raised[link{s.number, follower}]
+	delete(t.raised, link{s.number, follower})
+	switch {
 	case index != old.Index:
 		t.resetsMatches = true
 	// Some leaders begin with one of these values, where the paper has 0.
 	case index != s.log.base && index != s.commit && index != s.log.last():
-		where := clue{field: "^next", ran: t.nextSet, misses: true, stack: m.call.Stack}
-		if t.nextSet == nil && s.elected != nil {
-			where = countingClue(s.elected, t.now)
-		}
-		s.oldMatch = t.mistakeNow(noMajority, where, "%s is elected in term %d, and still has the matchIndex %d for server %d from term %d; a new "+
-			"leader sets every matchIndex to 0 (figure 2)", s.name, s.term, index, m.to, old.Term)
+		s.oldMatch = t.mistakeNow(noMajority, where, "%s is elected in term %d, and still has the matchIndex %d for %s from term %d; a new "+
+			"leader sets every matchIndex to 0 (figure 2)", s.name, s.term, index, t.nameOf(follower), old.Term)
 		t.outlived = cmp.Or(t.outlived, s.oldMatch)
+	}
+}
+
+func (t *teller) judgeOutlivedMatch() {
+	if t.outlived != nil && !t.resetsMatches {
+		t.keepRisk(t.outlived)
 	}
 }
 
@@ -100,7 +115,11 @@ func (t *teller) checkMatches(s *server, r *record) {
 		}
 		t.disagreeing++
 		if t.wrongMatch == nil && index > s.commit {
-			t.wrongMatch = t.blameMatch(s, follower, index, r)
+			term := s.term
+			if m := t.answered[r.Goroutine]; m != nil && m.to == follower && m.granted != 0 {
+				term = m.term
+			}
+			t.wrongMatch = t.blameMatch(s, follower, index, term, t.clueAt(r, "^match"))
 		}
 	}
 }
@@ -125,19 +144,18 @@ func (t *teller) checkNext(s *server, r *record) {
 	}
 }
 
-// blameMatch returns nil if the value does no harm.
-func (t *teller) blameMatch(s *server, follower, index int, r *record) *mistake {
-	where := t.clueAt(r, "^match")
-	if m := t.answered[r.Goroutine]; m != nil && m.term < s.term && m.to == follower && m.granted != 0 {
-		return t.mistakeNow(lateReply, where, "%s leads term %d, and sets the matchIndex of server %d to %d after a reply of term %d; ignore a "+
-			"reply to a request of an older term (§5.1)", s.name, s.term, follower, index, m.term)
+// blameMatch takes the term of the reply that has raised a matchIndex. It returns nil if the value does no harm.
+func (t *teller) blameMatch(s *server, follower, index, term int, where clue) *mistake {
+	if term < s.term {
+		return t.mistakeNow(lateReply, where, "%s leads term %d, and sets the matchIndex of %s to %d after a reply of term %d; ignore a "+
+			"reply to a request of an older term (§5.1)", s.name, s.term, t.nameOf(follower), index, term)
 	}
 	other := t.servers[follower]
 	if e, held := s.log.at(index); !held || e.Term != s.term || other == nil || other.log.covers(index, e.Term) {
 		return nil
 	}
-	return t.mistakeNow(noMajority, where, "%s sets the matchIndex of server %d to %d, but that server lacks the entry; take the value from the "+
-		"request: prevLogIndex + len(entries) (figure 2)", s.name, follower, index)
+	return t.mistakeNow(noMajority, where, "%s sets the matchIndex of %s to %d, but that server lacks the entry; take the value from the "+
+		"request: prevLogIndex + len(entries) (figure 2)", s.name, t.nameOf(follower), index)
 }
 
 // judgeMatches is called at the end. It reports whether the field is a matchIndex.
@@ -145,9 +163,7 @@ func (t *teller) judgeMatches() bool {
 	if len(t.match) == 0 || t.disagreeing > 10*t.agreeing {
 		return false
 	}
-	if t.outlived != nil && !t.resetsMatches {
-		t.keepRisk(t.outlived)
-	}
+	t.judgeOutlivedMatch()
 	// One step may set the matchIndex and commit. Then the first is the cause.
 	if m := t.wrongMatch; m != nil && (t.mistake == nil || m.time <= t.mistake.time) {
 		t.mistake, m.gravity = m, harm

@@ -171,7 +171,13 @@ func printDetail(out *console, label, text string) { out.line("  %-17s %s", labe
 func printFinding(out *console, label string, f finding) {
 	printDetail(out, label, f.what)
 	if len(f.places) > 0 {
-		printDetail(out, "look at", strings.Join(f.places, ", "))
+		printDetail(out, "look at", listPlaces(f.places, f.guess))
+	}
+	if len(f.places) > 0 && f.basis != "" {
+		printDetail(out, "in this run", f.basis)
+	}
+	for _, input := range f.inputs {
+		printDetail(out, "it depends on", input)
 	}
 }
 

@@ -23,6 +23,7 @@ type retelling struct {
 	unknown  []string   // what was not recognised, such as "the log"
 	flaws    []*flaw    // of TinyKV, in a detailed run
 	coverage
+	crashes map[int]*crashScene // of TinyKV, by goroutine
 }
 
 // interpret takes the records of a run. Only detailed ones make a trace.
@@ -111,12 +112,21 @@ type teller struct {
 	label        string
 	servers      map[int]*server
 	peers        int
+	tiny         bool
 	now          *record
 }
 
 func newTeller(s *retelling, lab *folder) *teller {
-	return &teller{retelling: s, rules: newRules(), causes: newCauses(), replies: newReplies(), timers: newTimers(), sites: lab.sites,
+	return &teller{retelling: s, rules: newRules(), causes: newCauses(), replies: newReplies(), timers: newTimers(), sites: lab.sites, tiny: lab.tiny,
 		askingOffset: unknown, snapshotRules: newSnapshotRules(), ran: map[int][]*record{}, servers: map[int]*server{}}
+}
+
+// nameOf returns "server 2", or the name of TinyKV's peer with that number.
+func (t *teller) nameOf(number int) string {
+	if t.tiny {
+		return t.servers[number].name
+	}
+	return fmt.Sprint("server ", number)
 }
 
 // add tells an event of a server, and returns its id.

@@ -20,6 +20,11 @@ type site struct {
 	cuts      bool     // it takes the start of a slice
 	ofMessage bool     // it changes a request or a reply
 	timer     string   // the field, if the statement may reset a timer
+
+	// Only in TinyKV, where the node is any statement, a case or a function.
+	node     ast.Node
+	function *ast.FuncDecl
+	set      *token.FileSet
 }
 
 var (
@@ -114,7 +119,7 @@ func (s *site) describe(statement ast.Stmt) {
 	}
 }
 
-func eachStatement(file *ast.File, visit func(ast.Stmt)) {
+func eachStatement(file ast.Node, visit func(ast.Stmt)) {
 	ast.Inspect(file, func(node ast.Node) bool {
 		var list []ast.Stmt
 		switch node := node.(type) {
@@ -184,6 +189,8 @@ func (o *overlay) markSites() {
 	helper := siteHelper
 	if o.purpose == forDelve {
 		helper = delveHelper
+	} else if o.lab.tiny {
+		helper = trailHelper
 	}
 	for _, dir := range o.lab.ownDirs() {
 		set, files := o.lab.parse(dir)
@@ -201,11 +208,16 @@ func (o *overlay) markSitesIn(name string, set *token.FileSet, file *ast.File) (
 	eachStatement(file, func(statement ast.Stmt) {
 		at := set.PositionFor(statement.Pos(), false)
 		s := site{spot: spot{name, at.Line}}
-		if s.describe(statement); len(s.fields) > 0 {
+		if s.describe(statement); len(s.fields) > 0 && !o.lab.tiny {
 			calls[at.Offset] = fmt.Sprintf("labRan(%d, %t); ", len(o.lab.sites), s.timer != "")
 			o.lab.sites = append(o.lab.sites, s)
 		}
 	})
+	for _, declaration := range file.Decls {
+		if f, ok := declaration.(*ast.FuncDecl); ok && f.Body != nil && o.lab.tiny {
+			o.markTrail(calls, set, f)
+		}
+	}
 	if o.purpose == forDelve {
 		markSteps(calls, set, file)
 	}

@@ -70,8 +70,8 @@ func (t *teller) withheld(s *server) *mistake {
 	return nil
 }
 
-// endlessTies finds candidates that keep starting their elections together.
-func (t *teller) endlessTies() *mistake {
+// endlessTies finds candidates that keep starting their elections together. The clue points at their timeout.
+func (t *teller) endlessTies(where clue) *mistake {
 	const leastTies = 4
 	var last *message
 	var tied []int // terms
@@ -85,7 +85,7 @@ func (t *teller) endlessTies() *mistake {
 	if len(tied) < leastTies || 2*len(tied) <= last.term-tied[0] {
 		return nil
 	}
-	return t.mistakeAt(last.call, noElection, clue{handler: "rand.*time|rand.*elect|elect.*time|^ticker$", at: last.call}, "the votes are split in %d terms, "+
+	return t.mistakeAt(last.call, noElection, where, "the votes are split in %d terms, "+
 		"and nobody has led since; draw a new random timeout for each election, from a wide range (§5.2)", len(tied))
 }
 
@@ -100,6 +100,16 @@ func (t *teller) isOverdue(d debt, reached int) bool {
 }
 
 func (t *teller) noteAnswer(s *server, m *message) {
+	t.noteSearch(s, m)
+	last, carried := m.lastEntry()
+	accepted := carried && m.granted != 0 && m.term == s.term && m.replyTerm <= m.term
+	if accepted && last.Term == s.term && last.Index > s.commit && 2*(t.confirmations(s, last.Index)+1) > t.peers {
+		s.owes.commit.owe(t.now, last.Index, s.commit)
+	}
+}
+
+// noteSearch is called for each reply that reaches a leader.
+func (t *teller) noteSearch(s *server, m *message) {
 	way := search{link{s.number, m.to}, m.call.Count > 0}
 	a := t.attempts[way]
 	switch {
@@ -108,9 +118,6 @@ func (t *teller) noteAnswer(s *server, m *message) {
 		delete(t.attempts, way)
 		if other := t.attempts[search{way.link, true}]; other != nil && m.index >= other.last.index {
 			delete(t.attempts, search{way.link, true})
-		}
-		if last, carried := m.lastEntry(); carried && last.Term == s.term && last.Index > s.commit && 2*(t.confirmations(s, last.Index)+1) > t.peers {
-			s.owes.commit.owe(t.now, last.Index, s.commit)
 		}
 	case a == nil || a.term != m.term:
 		t.attempts[way] = &attempt{term: m.term, last: m, at: t.now.Time, repeated: 1}
@@ -143,7 +150,7 @@ func (t *teller) checkProgress() {
 			t.stall = cmp.Or(t.stall, t.overdueStep(s), t.withheld(s))
 		}
 	}
-	if ties := t.endlessTies(); ties != nil {
+	if ties := t.endlessTies(clue{handler: "rand.*time|rand.*elect|elect.*time|^ticker$"}); ties != nil {
 		t.suspect(ties)
 	}
 }
@@ -161,14 +168,14 @@ func (t *teller) endlessSearch(s *server, way search) *mistake {
 	own, held := t.servers[follower].log.at(m.index)
 	switch {
 	case a.repeated >= leastRefusals && held && own.Term == m.entryTerm:
-		return t.mistakeAt(m.reply, wrongLog, t.clueIn(m, ""), "server %d has refused %d times what follows entry %d, although it has that entry (figure 2)",
-			follower, a.repeated, m.index)
+		return t.mistakeAt(m.reply, wrongLog, t.clueIn(m, ""), "%s has refused %d times what follows entry %d, although it has that entry (figure 2)",
+			t.nameOf(follower), a.repeated, m.index)
 	case a.repeated >= leastRefusals:
-		return t.mistakeAt(m.back, slowSearch, where, "server %d has refused %d times what follows entry %d, and %s, the leader of term %d, does not go "+
-			"back to an earlier entry (§5.3)", follower, a.repeated, m.index, s.name, a.term)
+		return t.mistakeAt(m.back, slowSearch, where, "%s has refused %d times what follows entry %d, and %s, the leader of term %d, does not go "+
+			"back to an earlier entry (§5.3)", t.nameOf(follower), a.repeated, m.index, s.name, a.term)
 	case a.single >= leastSteps:
-		return t.mistakeAt(m.back, slowSearch, where, "%s has gone back %d times by a single entry, and has not reached the log of server %d yet; "+
-			"go back by a whole term at once (end of §5.3)", s.name, a.single, follower)
+		return t.mistakeAt(m.back, slowSearch, where, "%s has gone back %d times by a single entry, and has not reached the log of %s yet; "+
+			"go back by a whole term at once (end of §5.3)", s.name, a.single, t.nameOf(follower))
 	}
 	return nil
 }

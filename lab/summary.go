@@ -109,9 +109,9 @@ func (t *tally) firstCause() (what, where string) {
 	if len(t.Causes) > 0 {
 		switch first := t.Causes[0]; {
 		case len(first.Fails) > 0 || parts == nil:
-			parts, where = slices.Insert(parts, 0, first.What), strings.Join(first.Places, ", ")
+			parts, where = slices.Insert(parts, 0, first.What), listPlaces(first.Places, first.Guess)
 		case len(first.MayFail) > 0:
-			parts, where = append(parts, "a possible cause: "+first.What), strings.Join(first.Places, ", ")
+			parts, where = append(parts, "a possible cause: "+first.What), listPlaces(first.Places, first.Guess)
 		}
 	}
 	return strings.Join(parts, " | "), where

@@ -25,7 +25,7 @@ var knownMessages = []knownMessage{
 func (p *player) explainMessage(message string) (finding, bool) {
 	for _, known := range knownMessages {
 		if known.words.MatchString(message) && !p.lab.tiny {
-			return finding{what: known.what, places: p.lab.placesOf(known.clue), topic: known.topic, rule: known.what}, true
+			return finding{what: known.what, places: p.lab.locate(known.clue).places, guess: true, topic: known.topic, rule: known.what}, true
 		}
 	}
 	return finding{}, false

@@ -24,6 +24,7 @@ type testRow struct {
 type cause struct {
 	What      string   `json:"what"`
 	Places    []string `json:"look_at"`
+	Guess     bool     `json:"look_at_is_guess,omitempty"`
 	Finding   bool     `json:"finding"` // no test of the lab fails for it
 	Test      string   `json:"first_in"`
 	Seed      int      `json:"seed,omitempty"`
@@ -112,7 +113,7 @@ func (t *tally) known(f finding) *cause {
 
 func (t *tally) causeOf(f finding, test string, seed int) (c *cause, isNew bool) {
 	if c = t.known(f); c == nil {
-		c = &cause{What: f.what, Places: append([]string{}, f.places...), Test: test, Seed: seed, Fails: []string{}, Unnoticed: []string{}, Checks: []string{}}
+		c = &cause{What: f.what, Places: append([]string{}, f.places...), Guess: f.guess, Test: test, Seed: seed, Fails: []string{}, Unnoticed: []string{}, Checks: []string{}}
 		t.Causes, isNew = append(t.Causes, c), true
 	}
 	if f.mistake == nil {
@@ -132,7 +133,7 @@ func (c *cause) where() string {
 	if len(c.Places) == 0 {
 		return ""
 	}
-	return ", at " + c.Places[0]
+	return ", at " + listPlaces(c.Places[:1], c.Guess)
 }
 
 func (t *tally) conclude(o options, err error) {

@@ -61,31 +61,40 @@ func newTimers() timers {
 
 // checkTimer is called when a handler has returned.
 func (t *teller) checkTimer(s *server, m *message) {
-	before := t.arrived[m]
+	var fields []string
+	for _, r := range t.ran[t.now.Goroutine] {
+		if field := t.sites[r.ID].timer; field != "" {
+			fields = append(fields, field)
+		}
+	}
+	t.checkResets(s, m, t.arrived[m], fields)
+}
+
+// checkResets takes the fields that the request's handler has reset, and that may be timers.
+func (t *teller) checkResets(s *server, m *message, before arrival, fields []string) {
 	accepted := m.kind != "vote" && m.kind != "snapshot" && m.granted == 1
-	refused := m.granted == 0 && t.term != "" && (m.term < before.term || m.kind == "vote" && m.term == before.term) && s.role != "leader" && !before.leads
+	refused := m.granted == 0 && (t.term != "" || t.tiny) && (m.term < before.term || m.kind == "vote" && m.term == before.term) && s.role != "leader" && !before.leads
 	if accepted {
 		t.accepted++
 	}
-	resets := slices.ContainsFunc(t.ran[t.now.Goroutine], func(r *record) bool { return t.sites[r.ID].timer != "" })
+	resets := len(fields) > 0
 	switch {
 	case m.kind != "vote" && m.term == s.term:
 		t.noteHeartbeat(s, m, resets)
 	case m.kind == "vote" && m.granted == 1 && resets:
 		t.resettingGrants++
 	case m.kind == "vote" && m.granted == 1 && t.quietGrant == nil:
-		t.quietGrant = t.mistakeNow(timerReset, t.clueIn(m, exactly(t.vote)), "%s grants its vote to server %d, but does not reset its election timer; "+
-			"so it may disturb the election that it has just voted in (figure 2)", s.name, m.call.node)
+		t.quietGrant = t.mistakeNow(timerReset, t.clueIn(m, exactly(cmp.Or(t.vote, "vote"))), "%s grants its vote to %s, but does not reset its election timer; "+
+			"so it may disturb the election that it has just voted in (figure 2)", s.name, t.nameOf(m.call.node))
 	}
-	for _, r := range t.ran[t.now.Goroutine] {
-		switch field := t.sites[r.ID].timer; {
-		case field == "":
+	for _, field := range fields {
+		switch {
 		case accepted:
 			t.resets[field]++
 		case refused && t.refusals[field] == nil:
 			t.order = append(t.order, field)
-			t.refusals[field] = t.mistakeNow(timerReset, t.clueIn(m, exactly(field)), "%s refuses %s from server %d, but resets its election timer; "+
-				"reset it only for the current leader, or when you grant a vote (figure 2)", s.name, m.handler(), m.call.node)
+			t.refusals[field] = t.mistakeNow(timerReset, t.clueIn(m, exactly(field)), "%s refuses %s from %s, but resets its election timer; "+
+				"reset it only for the current leader, or when you grant a vote (figure 2)", s.name, m.handler(), t.nameOf(m.call.node))
 		}
 	}
 }

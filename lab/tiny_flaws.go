@@ -12,6 +12,7 @@ package main
 import (
 	"fmt"
 	"go/ast"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -124,7 +125,7 @@ func (t *tinyTeller) studentsStack(stack []spot, unflushed bool) []spot {
 
 func (t *tinyTeller) flawClue(p *peer, r *record) clue {
 	c := clue{stack: t.studentsStack(r.Stack, r.Held), exact: true, at: r}
-	if written := t.clueAt(r, r.Log); t.detailed && r.Log != "" && t.sourceOnce().lastWrite(written) != nil {
+	if written := t.clueAt(r, r.Log); r.turn != nil && r.Log != "" && writeFor(written, regexp.MustCompile(r.Log)) != nil {
 		return written
 	}
 	return c

@@ -23,6 +23,7 @@ import (
 // A peer is one member of the region. If TinyKV uses its id again, that is another peer.
 type peer struct {
 	*server
+	peerMemory
 	id, store             int
 	up, removed           bool
 	voted                 clue // the line that last set its vote
@@ -67,6 +68,7 @@ type tinyTeller struct {
 	*teller
 	flawBook
 	answers
+	turnBook
 	byID      map[int]*peer
 	all       []*peer
 	working   map[int]*peer // by goroutine
@@ -79,7 +81,7 @@ type tinyTeller struct {
 }
 
 func tellTinyKV(s *retelling, lab *folder, records []record) {
-	t := &tinyTeller{teller: newTeller(s, lab), byID: map[int]*peer{}, working: map[int]*peer{}, wires: map[[2]*peer]*wire{},
+	t := &tinyTeller{teller: newTeller(s, lab), turnBook: newTurnBook(lab), byID: map[int]*peer{}, working: map[int]*peer{}, wires: map[[2]*peer]*wire{},
 		proposing: map[int]*proposal{}, callbacks: map[int]*proposal{}}
 	t.commit, t.isRead, t.sourceOnce = "committed", true, sync.OnceValue(lab.source)
 	t.noteUnchecked(records)
@@ -96,8 +98,9 @@ func tellTinyKV(s *retelling, lab *folder, records []record) {
 		if r.Kind == "cleanup" {
 			break
 		}
-		t.tell(r)
+		t.tellInTurn(r)
 	}
+	t.judgeExchanges()
 	for _, p := range t.all {
 		t.checkCallbacks(p)
 	}
@@ -161,8 +164,6 @@ func (t *tinyTeller) remark(text string, more ...any) {
 
 func (t *tinyTeller) tell(r *record) {
 	switch r.Kind {
-	case "ran":
-		t.noteSite(r)
 	case "start":
 		if id := r.Fields.get("peer"); t.peerOf(id).removed {
 			t.addPeer(id)
@@ -172,7 +173,6 @@ func (t *tinyTeller) tell(r *record) {
 		if p := t.peerOf(r.Fields.get("peer")); p.up {
 			t.follow(p, r)
 		}
-		delete(t.ran, r.Goroutine)
 	case "send", "loss", "arrival":
 		if kind := tinyTypes[r.Method]; kind != "" {
 			t.message(kind, t.peerOf(r.Fields.get("from")), t.peerOf(r.Fields.get("to")), r)

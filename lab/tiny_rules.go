@@ -3,6 +3,8 @@ package main
 // The rules that only TinyKV needs. Those about logs and commits are in rules.go.
 
 import (
+	"cmp"
+	"regexp"
 	"slices"
 	"time"
 )
@@ -17,12 +19,10 @@ type proposal struct {
 	answer  *record // nil while the callback is not done
 	passed  int64   // when the peer applied a later request of a client; 0 until then
 	stale   bool    // the peer has applied another entry at its index
-	ran     []*record
+	dropped *record // the write that has taken it from the peer's proposals, or else the Ready that has applied its entry
 }
 
-const proposalsField = "^proposals$"
-
-func inFunction(name, field string) clue { return clue{handler: "^" + name + "$", field: field} }
+var proposalsName = regexp.MustCompile("^proposals$")
 
 func isRequest(e entry) bool {
 	return slices.Contains([]string{"put", "get", "delete", "snap"}, e.Command)
@@ -78,10 +78,7 @@ func (t *tinyTeller) checkGrant(p, candidate *peer, term int) {
 // checkStored compares a restarted peer with what it was.
 func (t *tinyTeller) checkStored(p *peer, old server) {
 	if e, held := old.log.at(old.commit); old.commit > p.log.last() || held && !p.log.covers(e.Index, e.Term) {
-		where := inFunction("append", "^lastindex$")
-		if !held {
-			where = inFunction("applysnapshot", "")
-		}
+		where := guessed(t.clueAt(t.now, "^entries$"))
 		t.broken(lostEntry, where, "%s restarts without entry %d, which it has committed; save the entries, the snapshot and both states of each Ready", p.name, old.commit)
 	}
 	// A store does not load a peer that has had no snapshot yet.
@@ -89,7 +86,7 @@ func (t *tinyTeller) checkStored(p *peer, old server) {
 		p.voteTerm = 0
 	}
 	if p.term < p.voteTerm || p.term == p.voteTerm && p.now.vote == 0 && p.voteLost == nil {
-		where := inFunction("savereadystate", "^hardstate$")
+		where := guessed(t.clueAt(t.now, "^vote$"))
 		p.voteLost = &where
 		t.risked(lostVote, where, "%s restarts and has forgotten its vote for peer %d in term %d; save the HardState of each Ready, and read it back in newRaft",
 			p.name, p.votedFor, p.voteTerm)
@@ -122,8 +119,8 @@ func (t *tinyTeller) followProposals(p *peer, before raftLog, r *record) {
 		if first, known := t.committed[one.entry.Index]; known {
 			one.stale = first.Term != one.entry.Term
 		}
-		if one.ran == nil && slices.ContainsFunc(t.ran[r.Goroutine], func(ran *record) bool { return slices.Contains(t.sites[ran.ID].fields, "proposals") }) {
-			one.ran = t.ran[r.Goroutine]
+		if r.turn != nil && (one.dropped == nil || one.dropped.Kind != "wrote") {
+			one.dropped = cmp.Or(writeFor(clue{at: r, cuts: true}, proposalsName), one.dropped, r)
 		}
 		for index := max(one.entry.Index, p.log.base) + 1; index <= p.applied && one.passed == 0; index++ {
 			if e, _ := p.log.at(index); isRequest(e) {
@@ -134,9 +131,10 @@ func (t *tinyTeller) followProposals(p *peer, before raftLog, r *record) {
 }
 
 func (one *proposal) clue() clue {
-	c := inFunction("handleraftready", proposalsField)
-	c.ran = one.ran
-	return c
+	if one.dropped == nil {
+		return clue{}
+	}
+	return clue{at: one.dropped, field: proposalsName.String()}
 }
 
 // checkCallbacks is called when the peer stops, or the run ends. Until then it may still answer.

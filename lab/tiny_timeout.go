@@ -5,6 +5,7 @@ package main
 // applied, and why has the request no answer?
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -31,6 +32,9 @@ func (t *tinyTeller) explainTimeout(lab *folder, message string, stuck *record) 
 			}
 		}
 	}
+	if m := t.whyNothingIsSent(); m != nil {
+		return m
+	}
 	var leader *peer
 	for _, p := range t.all {
 		if p.up && p.role == "leader" && (leader == nil || p.term > leader.term) {
@@ -40,7 +44,7 @@ func (t *tinyTeller) explainTimeout(lab *folder, message string, stuck *record) 
 	if leader == nil || t.now.Time-leader.since < settlingTime {
 		return t.whyNoLeader(leader)
 	}
-	if m := t.whyNotCommitted(leader); m != nil {
+	if m := cmp.Or(t.whyNoMembers(leader), t.whyNotCreated(leader), t.whyNotCommitted(leader)); m != nil {
 		return m
 	}
 	if m := t.whyNotApplied(leader); m != nil {
@@ -49,32 +53,62 @@ func (t *tinyTeller) explainTimeout(lab *folder, message string, stuck *record) 
 	if message == "request timeout" {
 		return t.whyNotAnswered(leader)
 	}
-	return t.whyAnyoneIsBehind(leader)
+	return cmp.Or(t.whyAnyoneIsBehind(leader), t.whyNoTransfer(leader))
 }
 
-func (t *tinyTeller) whyNoLeader(young *peer) *mistake {
-	var newest *peer
+func timeOfTurn(u *peerTurn) int64 {
+	if u == nil {
+		return -1
+	}
+	return u.begin.Time
+}
+
+func laterTurn(a, b *peerTurn) *peerTurn {
+	if timeOfTurn(b) > timeOfTurn(a) {
+		return b
+	}
+	return a
+}
+
+func (t *tinyTeller) isRecent(u *peerTurn) bool {
+	return u != nil && t.now.Time-u.begin.Time < 3*settlingTime/2
+}
+
+func (t *tinyTeller) ifRecent(u *peerTurn) *peerTurn {
+	if !t.isRecent(u) {
+		return nil
+	}
+	return u
+}
+
+func (t *tinyTeller) recentlyHandled(kind string, from, to *peer) *peerTurn {
+	return t.ifRecent(t.lastHandled[exchangeKey{kind, from.id, to.id}])
+}
+
+func (t *tinyTeller) recentlyBuilt(kind string, from, to *peer) *draft {
+	if d := t.lastBuilt[exchangeKey{kind, from.id, to.id}]; d != nil && t.isRecent(d.by.turn) {
+		return d
+	}
+	return nil
+}
+
+// whyNothingIsSent finds messages that stay in a peer's Raft, or vanish on the way to the network.
+func (t *tinyTeller) whyNothingIsSent() *mistake {
 	for _, p := range t.all {
-		if p.up && (newest == nil || p.term > newest.term || p.term == newest.term && p.role == "candidate") {
-			newest = p
+		d, u := p.unsent, p.unsentIn
+		if !p.up || d == nil || u == nil || t.now.Time-d.by.Time < 2*settlingTime || t.byID[d.to] == nil || !t.byID[d.to].up {
+			continue
 		}
+		where := readyClue(u.begin, "messages")
+		if t.lab.routeIn(u.end).first(makesReady) != nil {
+			filler := where
+			where = guessed(u.clue(""))
+			where.beside = &filler
+		}
+		return t.mistakeNow(noReplication, where, "%s has queued %s at %.3f s, but has sent nothing since; each message must go into a Ready, "+
+			"and from there to the transport", p.name, d.method, seconds(d.by.Time))
 	}
-	switch {
-	case newest == nil:
-		return t.mistakeNow(noElection, inFunction("newraft", ""), "there is no leader, because no peer runs")
-	case young != nil:
-		return t.mistakeNow(noElection, clue{handler: "heartbeat", field: "^electionelapsed$"}, "there was no leader for most of the time: %s has led term %d "+
-			"only for %.1f s", young.name, young.term, seconds(t.now.Time-young.since))
-	case t.now.Time-newest.since > 2*settlingTime:
-		return t.mistakeNow(noElection, inFunction("tick", "^electionelapsed$"), "there is no leader, and no peer has started an election for %.1f s",
-			seconds(t.now.Time-newest.since))
-	}
-	reachable := slices.DeleteFunc(slices.Clone(newest.voters), func(id int) bool { p := t.byID[id]; return p == nil || !p.up || t.isCut(newest, p) })
-	if needed := len(newest.voters)/2 + 1; len(reachable) < needed {
-		return t.mistakeNow(noElection, inFunction("removenode", ""), "there is no leader: %s needs %d votes of the peers %v, but only %v can answer; "+
-			"the others are stopped, removed or cut off", newest.name, needed, newest.voters, reachable)
-	}
-	return t.mistakeNow(noElection, clue{handler: "voteresp"}, "there is no leader: the elections go on up to term %d, and nobody wins one", newest.term)
+	return nil
 }
 
 func (t *tinyTeller) followersOf(leader *peer) (followers []*peer) {
@@ -84,32 +118,6 @@ func (t *tinyTeller) followersOf(leader *peer) (followers []*peer) {
 		}
 	}
 	return followers
-}
-
-// whyBehind explains why a follower lacks an entry. The result is a sentence's second half.
-func (t *tinyTeller) whyBehind(leader, p *peer) (topic, clue, string) {
-	matched := p.log.last()
-	for ; matched > max(p.commit, leader.log.base); matched-- {
-		if e, _ := p.log.at(matched); leader.log.covers(matched, e.Term) {
-			break
-		}
-	}
-	w := t.wireOf(leader, p)
-	sent := w.lastSnapshot
-	switch needs := fmt.Sprintf("%s has the leader's log up to entry %d, and the leader has dropped its entries up to %d", p.name, matched, leader.now.truncated); {
-	case t.now.Time-w.lastArrival > settlingTime:
-		return noReplication, clue{handler: "^sendheartbeat$"}, fmt.Sprintf("no message of the leader has reached %s for %.1f s", p.name, seconds(t.now.Time-w.lastArrival))
-	case matched >= leader.now.truncated:
-		return noReplication, inFunction("handleappendentries", ""), fmt.Sprintf("%s has the leader's log only up to entry %d, although messages reach it", p.name, matched)
-	case sent == nil || sent.Fields.get("term") != leader.term || sent.Fields.get("index") <= matched:
-		return snapshots, clue{handler: "^(try)?sendsnap|^sendappend$"}, "a snapshot never arrives: " + needs + ", but it sends no snapshot"
-	case w.snapshotLost:
-		return snapshots, clue{handler: "^(try)?sendsnap|^sendappend$"}, fmt.Sprintf("a snapshot never arrives: %s. The snapshot of %.3f s was lost, and it sends no other",
-			needs, seconds(sent.Time))
-	default:
-		return snapshots, inFunction("handlesnapshot", ""), fmt.Sprintf("a snapshot is never installed: %s. It sent a snapshot up to entry %d at %.3f s, and %s "+
-			"has not taken it", needs, sent.Fields.get("index"), seconds(sent.Time), p.name)
-	}
 }
 
 func (t *tinyTeller) whyNotCommitted(leader *peer) *mistake {
@@ -122,30 +130,92 @@ func (t *tinyTeller) whyNotCommitted(leader *peer) *mistake {
 		return nil
 	}
 	if e.Term != leader.term {
-		return t.mistakeNow(olderTerm, inFunction("becomeleader", ""), "entry %d is not committed: it is of term %d, and %s has appended no entry of its own term %d",
+		return t.mistakeNow(olderTerm, besideWrite(leader.values["State"]), "entry %d is not committed: it is of term %d, and %s has appended no entry of its own term %d",
 			e.Index, e.Term, leader.name, leader.term)
 	}
 	followers := t.followersOf(leader)
 	lagging := slices.DeleteFunc(slices.Clone(followers), func(p *peer) bool { return p.log.covers(e.Index, e.Term) })
 	holders, needed := 1+len(followers)-len(lagging), len(leader.voters)/2+1
 	switch {
+	case len(leader.voters) == 0: // its Prs cannot be read
+		return t.mistakeNow(noReplication, clue{}, "entry %d is not committed by its leader %s", e.Index, leader.name)
 	case holders >= needed:
-		return t.mistakeNow(noReplication, clue{handler: "append.*resp", field: "^(committed|match)$"}, "entry %d is not committed, although %d of %d peers hold it; "+
-			"check how %s follows their replies", e.Index, holders, len(leader.voters), leader.name)
+		return t.whyNotCounted(leader, e, needed).after("entry %d is not committed, although %d of %d peers hold it: ", e.Index, holders, len(leader.voters))
 	case len(followers)+1 < needed:
-		return t.mistakeNow(noElection, inFunction("tick", "^electionelapsed$"), "entry %d is not committed: its leader %s reaches %d of the %d peers that it needs, "+
+		return t.mistakeNow(noElection, t.successorClue(leader), "entry %d is not committed: its leader %s reaches %d of the %d peers that it needs, "+
 			"and no other peer has become leader", e.Index, leader.name, len(followers)+1, needed)
 	}
-	about, where, why := t.whyBehind(leader, lagging[0])
-	return t.mistakeNow(about, where, "entry %d is not committed: %d of the %d peers that it needs hold it, and %s", e.Index, holders, needed, why)
+	return t.whyBehind(leader, lagging[0]).after("entry %d is not committed: %d of the %d peers that it needs hold it, and ", e.Index, holders, needed)
+}
+
+// after puts some words before a mistake's sentence.
+func (m *mistake) after(format string, args ...any) *mistake {
+	m.what = fmt.Sprintf(format, args...) + m.what
+	return m
+}
+
+// successorClue is for a leader without a majority. It may also count a peer that has left.
+func (t *tinyTeller) successorClue(leader *peer) clue {
+	for _, p := range t.all {
+		if p.up && t.isCut(leader, p) && !t.isRecent(p.timeout) {
+			return guessed(t.idleClue(p))
+		}
+	}
+	return guessed(leader.values["Prs.len"].clue())
+}
+
+// whyNotCounted is for an entry that a majority holds.
+func (t *tinyTeller) whyNotCounted(leader *peer, e entry, needed int) *mistake {
+	var uncounted *peer
+	var last valueWrite
+	counted := 1
+	for _, p := range t.followersOf(leader) {
+		path, _ := t.progressPaths(p.id)
+		if w := leader.values[path]; w.value >= e.Index {
+			if counted++; w.order > last.order {
+				last = w
+			}
+		} else if p.log.covers(e.Index, e.Term) {
+			uncounted = p
+		}
+	}
+	if counted < needed && uncounted != nil {
+		return t.whyBehind(leader, uncounted)
+	}
+	last = cmp.Or(last, leader.values["entries.last"])
+	if members := leader.values["Prs.len"]; members.order > last.order || last.by == nil {
+		return t.mistakeNow(noReplication, besideWrite(members), "%s has not counted again since its members changed", leader.name)
+	}
+	m := t.mistakeNow(noReplication, last.by.turn.clue("^committed$"), "%s knows that, but does not raise committed", leader.name)
+	if own, _ := t.progressPaths(leader.id); leader.value(own) != unknown && leader.value(own) < e.Index {
+		m.what += fmt.Sprintf("; its own Match is only %d", leader.value(own))
+	}
+	return m
 }
 
 func (t *tinyTeller) whyNotApplied(p *peer) *mistake {
-	if p.applied >= p.commit || t.now.Time-p.lastApply < settlingTime {
+	u := p.latestOf["ready"]
+	if p.applied >= p.commit || t.now.Time-p.lastApply < settlingTime || u == nil {
 		return nil
 	}
-	return t.mistakeNow(applying, clue{handler: "^advance$", field: "^applied$"}, "entry %d is committed, but %s has not applied it; check nextEnts, "+
-		"HasReady and Advance", p.applied+1, p.name)
+	where, filler := guessed(u.clue("^applied$")), readyClue(u.begin, "committed")
+	if where.beside = &filler; t.lab.routeIn(u.end).first(makesReady) == nil {
+		where = filler
+	}
+	return t.mistakeNow(applying, where, "entry %d is committed, but %s has not applied it; check nextEnts, HasReady and Advance", p.applied+1, p.name)
+}
+
+// whyNoTransfer finds a peer that is asked to take over, and does not.
+func (t *tinyTeller) whyNoTransfer(leader *peer) *mistake {
+	for _, p := range t.followersOf(leader) {
+		if u := p.latestOf["MsgTimeoutNow"]; u != nil && u.begin.Time > leader.since {
+			return t.mistakeNow(noElection, u.withoutMessage("MsgRequestVote"), "%s gets MsgTimeoutNow, but starts no election", p.name)
+		}
+	}
+	if w := leader.values["leadTransferee"]; w.value > 0 && w.value != leader.id {
+		return t.mistakeNow(noElection, guessed(w.clue()), "%s wants to hand over to peer %d, but no MsgTimeoutNow reaches that peer", leader.name, w.value)
+	}
+	return nil
 }
 
 func (t *tinyTeller) whyNotAnswered(leader *peer) *mistake {
@@ -159,13 +229,29 @@ func (t *tinyTeller) whyNotAnswered(leader *peer) *mistake {
 	case one == nil || one.peer == nil || t.now.Time-one.at > 2*settlingTime:
 		return nil
 	case one.answer == nil && one.entry.Index == 0:
-		return t.mistakeNow(lostCallback, inFunction("proposeraftcommand", ""), "a callback is never answered: %s has taken a request, but has neither "+
+		return t.mistakeNow(lostCallback, one.peer.latestOf["request"].clue("^entries$"), "a callback is never answered: %s has taken a request, but has neither "+
 			"appended nor refused it", one.peer.name)
 	case one.answer != nil && one.answer.Text != "":
-		return t.mistakeNow(lostCallback, clue{stack: one.answer.Stack}, "%s leads and is up to date, but the client's last attempt, at %s, got %s",
+		return t.mistakeNow(lostCallback, guessed(clue{stack: one.answer.Stack, at: one.answer}), "%s leads and is up to date, but the client's last attempt, at %s, got %s",
 			leader.name, one.peer.name, oneLine(one.answer.Text))
 	}
 	return nil
+}
+
+// whyCommitIsUnknown is for a follower that holds all committed entries.
+func (t *tinyTeller) whyCommitIsUnknown(leader, p *peer) *mistake {
+	const lead = "%s holds entry %d, which the leader has committed, but "
+	var last *peerTurn
+	for _, kind := range []string{"append", "heartbeat"} {
+		u := t.lastHandled[exchangeKey{kind, leader.id, p.id}]
+		if last = laterTurn(last, u); u != nil && u.got.commit > p.commit {
+			return t.mistakeNow(noReplication, u.clue("^committed$"), lead+"stays at committed = %d after %s with Commit = %d", p.name, leader.commit, p.commit, u.work, u.got.commit)
+		}
+	}
+	if last == nil {
+		return nil
+	}
+	return t.mistakeNow(noReplication, guessed(last.got.clue("^commit$")), lead+"no message tells it so", p.name, leader.commit)
 }
 
 // whyAnyoneIsBehind is for a test that waits for a value on one store.
@@ -174,8 +260,9 @@ func (t *tinyTeller) whyAnyoneIsBehind(leader *peer) *mistake {
 		if e, _ := leader.log.at(leader.commit); t.now.Time-p.lastApply < settlingTime {
 			continue
 		} else if p.log.last() < leader.commit || e.Index > 0 && !p.log.covers(e.Index, e.Term) {
-			about, where, why := t.whyBehind(leader, p)
-			return t.mistakeNow(about, where, "%s", why)
+			return t.whyBehind(leader, p)
+		} else if p.commit < leader.commit && t.now.Time-leader.lastCommit > settlingTime/4 {
+			return t.whyCommitIsUnknown(leader, p)
 		}
 		if m := t.whyNotApplied(p); m != nil {
 			return m

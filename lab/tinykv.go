@@ -53,8 +53,8 @@ var tinyHooks = []hook{
 	{tinyTests, "NodeSimulator", "AddFilter", "$0 defer labFilters(${a});"},
 	{tinyTests, "NodeSimulator", "ClearFilters", "$0 defer labFilters(nil);"},
 	{tinyTests, "Cluster", "Shutdown", "$0 labShutsDown();"},
-	{tinyStore, "peerMsgHandler", "HandleMsg", "$0 defer labHandles(${r}, &${a})();"},
-	{tinyStore, "peerMsgHandler", "HandleRaftReady", "$0 defer labHandles(${r}, nil)();"},
+	{tinyStore, "peerMsgHandler", "HandleMsg", "$0 defer labTurnEnds(labHandles(${r}, &${a}), labTurnBegins(${r}, &${a}));"},
+	{tinyStore, "peerMsgHandler", "HandleRaftReady", "$0 defer labTurnEnds(labHandles(${r}, nil), labTurnBegins(${r}, nil));"},
 	{tinyStore + "/message", "Callback", "Done", "$0 labAnswers(${r}, ${a});"},
 }
 
@@ -111,6 +111,10 @@ func (o *overlay) hookTinyKV() error {
 	o.put(tinyTests+"/lab_harness.go", "tinykv/harness.go")
 	o.put(tinyStore+"/lab_store.go", "tinykv/store.go")
 	o.put(tinyStore+"/message/lab_callback.go", "tinykv/callback.go")
+	o.put(tapeDir+"/trail.go", "tape/trail.go")
+	o.put(o.lab.raft+"/lab_made.go", "tinykv/made.go")
+	o.put(tinyStore+"/lab_turns.go", "tinykv/turns.go")
+	o.put(tinyStore+"/lab_values.go", "tinykv/values.go")
 	for _, dir := range []string{"raft", tinyStore, tinyStore + "/message", tinyTests, tinyEngines} {
 		o.avoidNamesIn(dir)
 	}

@@ -126,6 +126,8 @@ func (w *wireReader) record(r *record) {
 			r.Method = w.word()
 		case "text":
 			r.Text = w.text()
+		case "route":
+			r.Text = w.word()
 		case "stack":
 			r.Stack = w.stack()
 		case "list":

@@ -76,8 +76,8 @@ func (r *Raft) toOthers(do func(peer uint64)) {
 func (r *Raft) Tick() {
 	if r.State == StateLeader {
 		r.toOthers(r.sendAppend)
-	} else if r.electionElapsed++; r.electionElapsed > r.timeout && Mistake != "no-election" {
-		r.Term, r.Vote, r.State, r.votes, r.electionElapsed, r.timeout = r.Term+1, r.id, StateCandidate, 1, 0, 10+rand.Intn(10) // wrong: no-election
+	} else if r.electionElapsed++; r.electionElapsed > r.timeout && Mistake != "no-election" { // wrong: no-election
+		r.Term, r.Vote, r.State, r.votes, r.electionElapsed, r.timeout = r.Term+1, r.id, StateCandidate, 1, 0, 10+rand.Intn(10)
 		last := r.RaftLog.last()
 		r.toOthers(func(peer uint64) {
 			r.send(pb.Message{MsgType: pb.MessageType_MsgRequestVote, To: peer, Index: last.Index, LogTerm: last.Term})
@@ -105,8 +105,8 @@ func (r *Raft) sendAppend(peer uint64) {
 	r.send(pb.Message{MsgType: pb.MessageType_MsgAppend, To: peer, Index: prev, LogTerm: tail[0].Term, Entries: slices.Clone(tail[1:]), Commit: r.RaftLog.committed})
 }
 
-func (r *Raft) sendSnapshot(peer uint64) { // wrong: no-snapshot
-	if Mistake == "no-snapshot" {
+func (r *Raft) sendSnapshot(peer uint64) {
+	if Mistake == "no-snapshot" { // wrong: no-snapshot
 		r.send(pb.Message{MsgType: pb.MessageType_MsgAppend, To: peer, Index: r.RaftLog.last().Index, LogTerm: r.RaftLog.last().Term})
 		return
 	}
@@ -180,8 +180,8 @@ func (r *Raft) handleAppendResponse(m pb.Message) {
 		return
 	}
 	p := r.Prs[m.From]
-	if !m.Reject && Mistake != "no-commit" {
-		p.Match = max(p.Match, m.Index) // wrong: no-commit
+	if !m.Reject && Mistake != "no-commit" { // wrong: no-commit
+		p.Match = max(p.Match, m.Index)
 	}
 	p.Next = max(p.Match, m.Index) + 1
 	holders := 1
@@ -195,9 +195,9 @@ func (r *Raft) handleAppendResponse(m pb.Message) {
 	}
 }
 
-func (r *Raft) handleSnapshot(m pb.Message) { // wrong: snapshot-ignored
+func (r *Raft) handleSnapshot(m pb.Message) {
 	l, at := r.RaftLog, m.Snapshot.Metadata
-	if at.Index > l.committed && Mistake != "snapshot-ignored" {
+	if at.Index > l.committed && Mistake != "snapshot-ignored" { // wrong: snapshot-ignored
 		rest := []pb.Entry{{Index: at.Index, Term: at.Term}}
 		if at.Index <= l.last().Index && l.from(at.Index)[0].Term == at.Term {
 			rest = l.from(at.Index)
