@@ -14,11 +14,13 @@ import (
 const rpcTimeout = 15 * tickLength
 
 type network struct {
-	calls   uint64 // the id of the latest call; each life of a server begins elsewhere
-	waiting map[uint64]chan []byte
-	outbox  []message
-	skipped time.Duration // time that does not count towards rpcTimeout; see campaign
-	shift   int           // 1 if the student calls the first entry 0
+	calls     uint64 // the id of the latest call; each life of a server begins elsewhere
+	waiting   map[uint64]chan []byte
+	outbox    []message
+	skipped   time.Duration // time that does not count towards rpcTimeout; see campaign
+	skipBegan int64
+	skipEnds  *time.Timer // nil unless time is being skipped
+	shift     int         // 1 if the student calls the first entry 0
 
 	vote, leader inTerm
 	asked        int            // the last term in which it asked for votes
@@ -62,19 +64,22 @@ func (s *server) send(to int, method string, args, reply any) bool {
 	m := s.describe(method, args, request)
 	m.From, m.To, m.RPC = s.id, to, rpc{id, method, request}
 	s.waiting[id], s.outbox = back, append(s.outbox, m)
+	if s.skipEnds != nil && len(s.outbox) == 1 {
+		s.skipEnds.Reset(time.Millisecond - s.skipLength()%time.Millisecond)
+	}
 	defer delete(s.waiting, id)
 	timeout := time.NewTimer(rpcTimeout)
 	defer timeout.Stop()
-	for skipped := s.skipped; ; skipped = s.skipped {
+	for skipped := s.skippedSoFar(); ; skipped = s.skippedSoFar() {
 		select {
 		case answer := <-back:
 			labrpc.Unmarshall(answer, reply)
 			return true
 		case <-timeout.C:
-			if s.skipped == skipped {
+			if s.skippedSoFar() == skipped {
 				return false
 			}
-			timeout.Reset(s.skipped - skipped)
+			timeout.Reset(s.skippedSoFar() - skipped)
 		}
 	}
 }

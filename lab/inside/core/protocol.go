@@ -68,6 +68,7 @@ type call struct {
 	Disk, Data   []byte
 	Message      message
 	Lines, Stop  bool
+	Quick        bool // see skipUntilRequest
 }
 
 type ready struct {
@@ -118,7 +119,7 @@ func (s *server) answer(c call) answer {
 	case "propose":
 		s.propose(c.Data)
 	case "campaign":
-		s.campaign()
+		s.campaign(c.Quick)
 	case "compact":
 		s.compact(c.Snapshot.Metadata)
 	case "advance":

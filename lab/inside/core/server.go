@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"runtime"
 	"time"
 
 	raft "MODULE/RAFT"
@@ -181,15 +182,37 @@ func (s *server) propose(data []byte) {
 // The labs have no call for this, so the server's clock runs until its timeout. No time passes in
 // the network meanwhile, so open calls still get their replies. But a server may wait for those calls
 // before its next election, so they do fail if it takes long.
-func (s *server) campaign() {
+func (s *server) campaign(quick bool) {
 	if s.leadsIn != 0 {
 		return
 	}
 	asks := func() bool { return len(s.outbox) > 0 }
-	for end := s.skipped + 2*time.Second; s.skipped < end && !asks(); {
+	end := s.skipped + 2*time.Second
+	if quick && !asks() {
+		s.skipUntilRequest(end - s.skipped)
+	}
+	for s.skipped < end && !asks() {
 		s.skipped += await(time.Millisecond, asks)
 	}
 	await(8*time.Second, asks)
+}
+
+// skipUntilRequest ends with the millisecond in which the server sends. It does not poll, because the small
+// cases start hundreds of elections. Goroutines then run in another order, so recorded runs must go on polling.
+func (s *server) skipUntilRequest(longest time.Duration) {
+	s.skipBegan, s.skipEnds = runtime.LabNow(), time.NewTimer(longest)
+	<-s.skipEnds.C
+	settle()
+	s.skipped, s.skipEnds = s.skippedSoFar(), nil
+}
+
+func (n *network) skipLength() time.Duration { return time.Duration(runtime.LabNow() - n.skipBegan) }
+
+func (n *network) skippedSoFar() time.Duration {
+	if n.skipEnds == nil {
+		return n.skipped
+	}
+	return n.skipped + n.skipLength().Truncate(time.Millisecond)
 }
 
 func (s *server) compact(at position) {
