@@ -91,6 +91,11 @@ void MembershipChecks::on_fact(const sim::Fact& fact, const Model& model, Findin
     case FactKind::kSnapshot:
       node.by_snapshot = true;
       node.changes.clear();
+      // An own core has no separate fact for the snapshot's members.
+      if (!fact.config.voters.empty()) {
+        node.config = fact.config;
+        node.source = source_of(fact);
+      }
       return;
     case FactKind::kConfig:
       return configured(fact, node, findings);

@@ -161,7 +161,8 @@ void Cluster::State::tell_core(NodeId id, const raft::Event& event) {
   fact.cause = cause;
   if (fact.kind == FactKind::kAppend)
     fact.entries = entries_of(slot, event.index, event.other_index);
-  if (fact.kind == FactKind::kConfig) fact.config = slot.server->raft().status().config;
+  if (fact.kind == FactKind::kConfig || fact.kind == FactKind::kSnapshot)
+    fact.config = slot.server->raft().status().config;
   slot.last_fact = tell(fact);
 }
 
