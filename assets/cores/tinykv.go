@@ -109,6 +109,19 @@ type node struct {
 	*raft.RawNode
 	storage *storage
 	open    raft.Ready
+	applied uint64
+	change  uint64 // the log has no change of members after this index
+}
+
+// noteChanges must see all entries that are stored.
+func (n *node) noteChanges(entries []pb.Entry) {
+	for _, entry := range entries {
+		if entry.EntryType == pb.EntryType_EntryConfChange {
+			n.change = entry.Index
+		} else if entry.Index <= n.change {
+			n.change = entry.Index - 1 // that change is overwritten
+		}
+	}
 }
 
 // The lab's peers name the members in the storage's ConfState, and the tests of part 2A in Config.peers.
@@ -161,7 +174,9 @@ func newNode(c call, config *raft.Config, confState []uint64) (*node, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &node{RawNode: rawNode, storage: disk}, nil
+	n := &node{RawNode: rawNode, storage: disk, applied: c.Applied}
+	n.noteChanges(c.Entries)
+	return n, nil
 }
 
 func (n *node) do(c call) error {
@@ -177,6 +192,10 @@ func (n *node) do(c call) error {
 	case "transfer":
 		n.TransferLeader(c.To)
 	case "change":
+		// A solution may leave this rule to its peers, which do not run here.
+		if n.change > n.applied {
+			return errors.New("tinykv.go: an earlier change of members is not applied yet")
+		}
 		return n.ProposeConfChange(c.Change)
 	case "apply_change":
 		n.ApplyConfChange(c.Change)
@@ -212,6 +231,10 @@ func (n *node) takeReady() (*ready, error) {
 		if err := n.storage.ApplySnapshot(n.open.Snapshot); err != nil {
 			return nil, err
 		}
+	}
+	n.noteChanges(n.open.Entries)
+	for _, entry := range n.open.CommittedEntries {
+		n.applied = entry.Index
 	}
 	return r, n.storage.Append(n.open.Entries)
 }

@@ -88,6 +88,11 @@ MISTAKES = [
     Mistake("transfer-late", "send it what it lacks", ("if self.progress[to].match == self.last:", "if True:")),
     Mistake("transfer-again", "does not hand over to n3", ("if to not in self.progress:", "if to not in self.progress or self.transferee:")),
     Mistake("transfer-self", "it waits for itself", ("if to not in self.progress:", "self.transferee = to\n        if to not in self.progress:")),
+    Mistake("members", "count n4", ("self.voters.add(node)", "pass")),
+    Mistake("one-change", "refuse a change", ("entry_type=1)\n        self.last_change = self.last", "entry_type=1)")),
+    Mistake("inherited-change", "a new leader must look", ("self.last_change = self.last  #", "#")),
+    Mistake("snapshot-members", "take the members from", ('self.voters = set(metadata["conf_state"]["nodes"])', "pass")),
+    Mistake("restart-members", "may have five members", ('max(self.saved["commit"], self.applied)', "self.applied")),
 ]
 
 

@@ -50,6 +50,11 @@ class TinyKv(unittest.TestCase):
         self.assertEqual([answer["error"] for answer in answers if "error" in answer],
                          ["snapshot 0", "not yet", "snapshot 3", "snapshot 3", "not yet", "snapshot 5"])
 
+    def test_a_change_waits_until_the_one_before_it_is_applied(self) -> None:
+        for applied, refused in ((0, True), (1, False)):
+            answers = self.answers("conf-state", start(entries=[{"EntryType": 1, "Index": 1}], applied=applied), {"call": "change"})
+            self.assertEqual("error" in answers[1], refused)
+
 
 if __name__ == "__main__":
     if not shutil.which("go"):
