@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "app/simulation/session/own_program.h"
+
 namespace fuzz {
 namespace {
 
@@ -23,6 +25,15 @@ std::uint64_t next_number(std::string_view& bytes) {
 
 constexpr int kSignalExit = 128;
 
+FirstDifference first_difference_in(const session::Session& session) {
+  for (const check::Difference& found : session::differences_of(session)) {
+    if (found.suspicion) continue;
+    return {std::string(found.name), found.text.english() + " (" + std::string(found.cite) + ")",
+            found.node, found.at};
+  }
+  return {};
+}
+
 }  // namespace
 
 std::string encode_report(const Played& run, bool with_recording) {
@@ -33,7 +44,11 @@ std::string encode_report(const Played& run, bool with_recording) {
   if (outcome.property) out += check::property_name(*outcome.property);
   out += "\n" + std::to_string(outcome.event) + "\n" + std::to_string(outcome.at.millis) + "\n" +
          text + "\n";
-  if (with_recording && outcome.exit != session::Exit::kOk) {
+  const FirstDifference first = first_difference_in(run.session);
+  out += first.name + "\n" + first.text + "\n";
+  for (const std::uint64_t number : {first.node.value, first.at.at.millis, first.at.events})
+    out += std::to_string(number) + "\n";
+  if (with_recording && (outcome.exit != session::Exit::kOk || !first.name.empty())) {
     out += session::encode_recording(run.session.recording());
   }
   return out;
@@ -41,7 +56,7 @@ std::string encode_report(const Played& run, bool with_recording) {
 
 SeedReport decode_report(std::string_view bytes, int signal) {
   SeedReport report;
-  const bool whole = std::count(bytes.begin(), bytes.end(), '\n') >= 5;
+  const bool whole = std::count(bytes.begin(), bytes.end(), '\n') >= 10;
   if (signal != 0 || !whole) {
     report.outcome.exit = static_cast<session::Exit>(kSignalExit + signal);
     report.outcome.text = "the program died of signal " + std::to_string(signal);
@@ -52,6 +67,10 @@ SeedReport decode_report(std::string_view bytes, int signal) {
   report.outcome.event = next_number(bytes);
   report.outcome.at = {next_number(bytes)};
   report.outcome.text = next_line(bytes);
+  report.difference.name = next_line(bytes);
+  report.difference.text = next_line(bytes);
+  report.difference.node = {next_number(bytes)};
+  report.difference.at = {{next_number(bytes)}, next_number(bytes)};
   report.recording = bytes;
   return report;
 }

@@ -8,9 +8,18 @@
 
 namespace fuzz {
 
+// The first step in which an own core has differed from Raft's rules. Suspicions do not count.
+struct FirstDifference {
+  std::string name{};  // empty if there is none
+  std::string text{};
+  raft::NodeId node{};
+  sim::Position at{};
+};
+
 struct SeedReport {
   Outcome outcome;
-  std::string recording;  // only set if the run failed and a recording was asked for
+  FirstDifference difference{};
+  std::string recording{};  // only set if the run failed or differed, and one was asked for
 };
 
 std::string encode_report(const Played& run, bool with_recording);

@@ -8,6 +8,7 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/step_command.h"
 #include "app/front_ends/cli/system.h"
 #include "app/simulation/own_core/answer.h"
 #include "app/simulation/own_core/program.h"
@@ -141,6 +142,8 @@ class Findings {
       progress_.hide();
       message("seed " + std::to_string(campaign_.seed(number)) + ": " + report.outcome.text);
     }
+    // The pool hands over the seeds in order, so the number of workers does not matter.
+    if (!report.difference.name.empty() && differing_++ == 0) tell_difference(number, report);
     progress_.show("fuzzing: " + std::to_string(seeds_) + " of " + std::to_string(campaign_.count) +
                    " seeds, " + counted(failures_, "failure"));
     return !failed || (problem_.empty() && campaign_.keep_going);
@@ -151,10 +154,14 @@ class Findings {
     if (campaign_.json) {
       json::Object summary{{"seeds", seeds_}, {"failures", failures_}};
       if (undecided_ != 0) summary.add("undecided", undecided_);
+      if (differing_ != 0) summary.add("differing", differing_).add("difference", difference_);
       print_line_now(summary.text());
     } else {
       print_line_now(counted(seeds_, "seed") + ", " + counted(failures_, "failure") +
-                     (undecided_ == 0 ? "" : ", " + std::to_string(undecided_) + " undecided"));
+                     (undecided_ == 0 ? "" : ", " + std::to_string(undecided_) + " undecided") +
+                     (differing_ == 0 ? ""
+                                      : "; your core differs from Raft's rules in " +
+                                            counted(differing_, "seed")));
     }
     return problem_.empty() ? first_ : fail(Exit::kFile, problem_);
   }
@@ -205,11 +212,34 @@ class Findings {
     print_line_now("  once more: " + command);
   }
 
+  // Readers take each line of JSON before the last, and each "seed N:", for a failure.
+  void tell_difference(std::uint64_t number, const fuzz::SeedReport& report) {
+    const fuzz::FirstDifference& first = report.difference;
+    const RunSpec spec = campaign_.run(number);
+    const std::string file = keep(number, report);
+    if (campaign_.json) {
+      difference_.add_with_text("seed", spec.seed);
+      difference_.add("name", first.name).add("node", first.node.value);
+      difference_.add("event", first.at.events).add("text", first.text);
+      difference_.add("file", json::text_or_null(file)).add("command", fuzz::command_of(spec));
+      return;
+    }
+    progress_.hide();
+    print_line_now("first difference, in seed " + std::to_string(spec.seed) + " at tick " +
+                   sim::short_text({first.at.at.millis}) + ", event " +
+                   std::to_string(first.at.events) + ": " + first.text);
+    print_line_now(file.empty()
+                       ? "  save it: " + fuzz::command_of(spec) + " --out failures"
+                       : "  see it: " + command_for_step(file, first.at.events, spec.core));
+  }
+
   const Campaign& campaign_;
   StatusLine progress_;
   std::uint64_t seeds_ = 0;
   std::uint64_t failures_ = 0;
   std::uint64_t undecided_ = 0;
+  std::uint64_t differing_ = 0;  // the seeds in which an own core differs from Raft's rules
+  json::Object difference_;
   Exit first_ = Exit::kOk;
   std::string problem_;  // why a recording could not be written; empty if all were
 };

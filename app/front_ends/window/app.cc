@@ -250,7 +250,10 @@ Status App::open_by_name(const std::string& path, const session::Target& at,
     return lecture_.open(path);
   }
   RAFT_TRY(files_.open_recording(path, at));
-  return core.empty() ? ok() : cores_.allow(core);
+  if (core.empty()) return ok();
+  // `core check` and `fuzz` print such a command, to show the lines that ran in this event.
+  if (std::holds_alternative<session::AtEvent>(at)) state_.shown.open(Show::kStep);
+  return cores_.allow(core);
 }
 
 void App::practise(std::uint64_t level) {
