@@ -9,6 +9,7 @@
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/statement.h"
+#include "app/simulation/session/halts.h"
 #include "app/simulation/session/run_scenario.h"
 
 namespace explain {
@@ -17,8 +18,12 @@ using words::phrase;
 using words::Phrase;
 
 Failure failure_of(const check::Violation& violation) {
-  const Phrase brief = phrase(
-      "{1} is violated", Phrase::of_key(std::string(check::words_of(violation.property).title)));
+  const sim::NodeId halted = session::halted_node(violation);
+  const Phrase brief =
+      halted != raft::kNoNode
+          ? phrase("{1} has halted", halted)
+          : phrase("{1} is violated",
+                   Phrase::of_key(std::string(check::words_of(violation.property).title)));
   return {violation.event, brief, {brief, {violation.text}, HeadlineTopic::kFailure}};
 }
 

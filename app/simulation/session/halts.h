@@ -17,4 +17,12 @@ std::optional<check::Violation> violation_of_halt(const sim::Fact& halt,
                                                   const sim::ClusterView& view,
                                                   const std::vector<check::Violation>& found);
 
+// Returns the node if the violation comes from violation_of_halt(), and else 0. Every other
+// violation of liveness says when the wait began.
+inline sim::NodeId halted_node(const check::Violation& violation) {
+  const bool halt =
+      violation.property == check::Property::kLiveness && violation.earlier.text.empty();
+  return halt ? violation.later.node : sim::NodeId{};
+}
+
 }  // namespace session
