@@ -161,7 +161,7 @@ func TestEachBehaviourHasAMistake(t *testing.T) {
 	output, _ := raftarium(t, "core", "check", "--lab", "--only", "unknown", "my-raft")
 	_, names, _ := strings.Cut(strings.TrimSpace(output), "--only expects one of ")
 	for _, name := range strings.Split(names, ", ") {
-		if !slices.ContainsFunc(caughtMistakes, func(c caughtMistake) bool { return c.behaviour == name }) {
+		if !strings.HasPrefix(name, "small-") && !slices.ContainsFunc(caughtMistakes, func(c caughtMistake) bool { return c.behaviour == name }) {
 			t.Errorf("no mistake proves the behaviour %q", name)
 		}
 	}

@@ -116,7 +116,7 @@ class CoreCheck(unittest.TestCase):
         run = self.run_check((), "--only", "unknown")
         self.assertEqual(run.returncode, 1)
         names = run.stderr.partition("--only expects one of ")[2].strip().split(", ")
-        self.assertEqual(set(names), {mistake.behaviour for mistake in MISTAKES})
+        self.assertEqual({name for name in names if not name.startswith("small-")}, {mistake.behaviour for mistake in MISTAKES})
 
     def test_each_mistake_fails_its_behaviour(self) -> None:
         for name, says, changes, alone in MISTAKES:
@@ -131,7 +131,7 @@ class CoreCheck(unittest.TestCase):
     def test_a_later_part_does_not_pass_without_a_leader(self) -> None:
         first, *rest = self.lines(4, NEVER_LEADS, "--part", "2AC")
         self.assertEqual((first["name"], first["part"]), ("alone", "2AA"))
-        self.assertEqual([line["why"] for line in rest], ["not checked: first mend what fails in alone"] * 3)
+        self.assertEqual({line["why"] for line in rest}, {"not checked: first mend what fails in alone"})
 
     @at_night
     def test_one_cause_is_reported_once(self) -> None:

@@ -1,10 +1,13 @@
 raftarium_library(core_check COLD
   behaviour.cc
+  case_run.cc
   causes.cc
   play.cc
   resignation.cc
+  suite.cc
+  summary.cc
   ${CMAKE_CURRENT_BINARY_DIR}/scenarios.cc)
-target_link_libraries(core_check PUBLIC session own)
+target_link_libraries(core_check PUBLIC session own small_cases)
 # The scenarios become a part of the program.
 file(GLOB scenarios CONFIGURE_DEPENDS scenarios/*.scenario)
 add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/scenarios.cc

@@ -35,13 +35,16 @@ std::optional<std::string> Causes::failed_basis(const Behaviour& behaviour) cons
   return std::nullopt;
 }
 
-std::optional<std::string> Causes::add(const Behaviour& behaviour, const Outcome& outcome) {
+std::optional<std::string> Causes::add(const Behaviour& behaviour, const Outcome& outcome,
+                                       const std::optional<std::string>& same_as) {
   if (outcome.holds) return std::nullopt;
   std::optional<std::string> earlier = failed_basis(behaviour);
   if (!outcome.checked) return earlier;
   const std::string cause = without_details(outcome.cause);
   if (const auto same = by_cause_.find(cause); same != by_cause_.end()) {
     earlier = same->second;
+  } else if (same_as) {
+    earlier = same_as;
   } else if (outcome.breaks_rule) {
     earlier.reset();  // a new kind of wrong step is a finding, whatever else is missing
   }

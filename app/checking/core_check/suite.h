@@ -37,6 +37,7 @@ struct Row {
   words::Phrase suspicion{};  // it fails nothing
   std::string stopped_by{};   // the row whose failure explains why this one is not checked
   std::string difference{};   // the name of the broken rule, if it has one
+  words::Phrase rule{};       // for a behaviour: what that rule demands
   bool timed_out = false;
   std::uint64_t event = 0;  // the deciding event of its run
   raft::NodeId node{};      // the node whose code decides there; 0 if that is not known
@@ -85,7 +86,8 @@ class Suite {
 // The verdict on these rows has two sentences. The first says how many small cases were tried, and
 // how much was left out. It is empty if there is no group.
 words::Phrase cases_summary_of(const std::vector<Row>& rows);
-// The second says how many behaviours hold, and whether a group fails.
+// The second says how many behaviours hold, and whether a group fails. It is empty if there is no
+// behaviour.
 words::Phrase summary_of(const std::vector<Row>& rows);
 
 }  // namespace core_check

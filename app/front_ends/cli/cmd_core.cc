@@ -1,184 +1,208 @@
 // raftarium core check: tests a user's own Raft program against the rules of Raft.
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <filesystem>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "app/checking/core_check/causes.h"
-#include "app/checking/core_check/play.h"
+#include "app/checking/core_check/suite.h"
+#include "app/explaining/step/own_lines.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/step_command.h"
 #include "app/front_ends/cli/system.h"
 #include "app/support/characters/json_writer.h"
+#include "app/support/files/whole_file.h"
 #include "os/paths.h"
 
 namespace cli {
 namespace {
 
-using core_check::Behaviour;
-using core_check::Outcome;
+using CheckRow = core_check::Row;
 
-// What became of one behaviour.
-struct Row {
-  const Behaviour& behaviour;
-  const Outcome& outcome;
-  std::optional<std::string> stopped_by;  // an earlier behaviour whose failure explains this one
-  std::string recording;
+bool row_holds(const CheckRow& row) { return row.verdict == core_check::Verdict::kHolds; }
+bool row_fails(const CheckRow& row) { return row.verdict == core_check::Verdict::kFails; }
 
-  bool fails() const { return !outcome.holds && outcome.checked && !stopped_by; }
-  std::string why() const {
-    return stopped_by ? "not checked: first mend what fails in " + *stopped_by : outcome.why;
-  }
+// The paths of the files that show a failure. At most one is set.
+struct SavedFailure {
+  std::string recording{}, calls{};
 };
 
-std::string json_line(const Row& row) {
-  const Outcome& outcome = row.outcome;
-  json::Object line{{"name", row.behaviour.name},
-                    {"part", row.behaviour.part},
-                    {"holds", outcome.holds},
-                    {"text", row.behaviour.title},
-                    {"why", json::text_or_null(row.why())},
-                    {"event", outcome.holds ? nullptr : json::Value(outcome.event)},
-                    {"recording", json::text_or_null(row.recording)}};
-  if (!outcome.holds && !row.fails()) line.add("checked", false);
-  if (row.fails() && outcome.timed_out) line.add("timed_out", true);
-  if (row.fails() && !outcome.difference.empty()) line.add("difference", outcome.difference);
-  if (!outcome.suspicion.empty()) line.add("suspicion", outcome.suspicion);
+void add_small_cases(json::Object& line, const CheckRow& row) {
+  line.add("cases", row.cases);
+  line.add("not_checked", json::list_of(row.left_out, [](const core_check::LeftOut& one) {
+             return json::Object{{"situations", one.situations}, {"why", one.why.english()}};
+           }));
+  if (!row_fails(row)) return;
+  line.add("smallest", json::list_of(row.smallest, [](const auto& one) { return one.english(); }));
+}
+
+std::string json_line(const CheckRow& row, const SavedFailure& saved) {
+  const bool has_event = !row_holds(row) && !row.scenario.empty();
+  json::Object line{{"name", row.name},
+                    {"part", row.part},
+                    {"holds", row_holds(row)},
+                    {"text", row.title.english()},
+                    {"why", json::text_or_null(row.why.english())},
+                    {"event", has_event ? json::Value(row.event) : nullptr},
+                    {"recording", json::text_or_null(saved.recording)}};
+  if (!row_holds(row) && !row_fails(row)) line.add("checked", false);
+  if (row_fails(row) && row.timed_out) line.add("timed_out", true);
+  if (row_fails(row) && !row.difference.empty()) line.add("difference", row.difference);
+  if (!row.suspicion.empty()) line.add("suspicion", row.suspicion.english());
+  if (row_fails(row) && !row.rule.empty()) line.add("rule", row.rule.english());
+  if (row_fails(row) && row.node != raft::kNoNode) line.add("node", row.node.value);
+  if (row.is_group()) add_small_cases(line, row);
+  if (!saved.calls.empty()) line.add("calls", saved.calls);
   return line.text();
 }
 
-std::string plain_line(const Row& row) {
-  const std::string& part = row.behaviour.part;
-  std::string out = row.fails() ? "FAILS  " : "?      ";
-  if (row.outcome.holds) out = "holds  ";
-  out += part;
-  out.append(part.size() < 5 ? 5 - part.size() : 1, ' ');
-  out += row.behaviour.title;
-  const std::string suspicion =
-      row.outcome.suspicion.empty() || row.outcome.why.starts_with(row.outcome.suspicion)
-          ? ""
-          : "; a suspicion: " + row.outcome.suspicion;
-  if (row.outcome.holds) return out + suspicion;
-  if (row.stopped_by) return out + ": " + row.why();
-  out += ": " + row.outcome.why + suspicion;
-  if (row.recording.empty()) return out;
-  return out + "; see it: raftarium " + row.recording +
-         " --at event:" + std::to_string(row.outcome.event);
-}
-
-struct Counts {
-  std::size_t hold = 0;
-  std::size_t fail = 0;
-  std::size_t unchecked = 0;
-};
-
-std::string summary(const Counts& counts) {
-  std::string out = std::to_string(counts.hold) + " of " +
-                    std::to_string(counts.hold + counts.fail + counts.unchecked) +
-                    " behaviours hold";
-  if (counts.unchecked > 0)
-    out += ", and " + std::to_string(counts.unchecked) + " could not be checked";
-  if (counts.fail > 0) out += "; begin with the first that fails, since others build on it";
+std::string plain_line(const CheckRow& row) {
+  std::string out = row_fails(row) ? "FAILS  " : "?      ";
+  if (row_holds(row)) out = "holds  ";
+  out += row.part;
+  out.append(row.part.size() < 5 ? 5 - row.part.size() : 1, ' ');
+  out += row.title.english();
+  if (row.is_group() && row_holds(row)) out += " (" + counted(row.cases, "small case") + ")";
+  const std::string why = row.why.english(), suspicion = row.suspicion.english();
+  if (!row_holds(row)) out += ": " + why;
+  if (row.stopped_by.empty() && !why.starts_with(suspicion)) out += "; a suspicion: " + suspicion;
   return out;
 }
 
-Result<std::vector<Behaviour>> chosen_behaviours(std::vector<Behaviour> behaviours,
-                                                 const Arguments& arguments) {
-  if (const auto part = arguments.value("--part")) {
-    std::erase_if(behaviours, [&part](const Behaviour& one) { return one.part != *part; });
-    if (behaviours.empty()) {
-      return Error{Code::kInvalidArgument, arguments.has("--lab")
-                                               ? "with --lab, --part expects 3A, 3B, 3C or 3D"
-                                               : "--part expects 2AA, 2AB, 2AC, 2C or 3A"};
-    }
+void print_below_row(const std::string& text) { print_line_now("            " + text); }
+
+Result<std::vector<std::size_t>> chosen_rows(const std::vector<CheckRow>& rows,
+                                             const Arguments& arguments) {
+  const auto part = arguments.value("--part"), name = arguments.value("--only");
+  std::vector<std::size_t> chosen;
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (part && rows[i].part != *part) continue;
+    names.push_back(rows[i].name);
+    if (!name || rows[i].name == *name) chosen.push_back(i);
   }
-  const auto name = arguments.value("--only");
-  if (!name) return behaviours;
-  std::string names;
-  for (const Behaviour& one : behaviours) {
-    if (one.name == *name) return std::vector{one};
-    names += (names.empty() ? "" : ", ") + one.name;
-  }
-  return Error{Code::kInvalidArgument, "--only expects one of " + names};
+  if (!chosen.empty()) return chosen;
+  if (!names.empty())
+    return Error{Code::kInvalidArgument, "--only expects one of " + joined(names, ", ")};
+  return Error{Code::kInvalidArgument, arguments.has("--lab")
+                                           ? "with --lab, --part expects 3A, 3B, 3C or 3D"
+                                           : "--part expects 2AA, 2AB, 2AC, 2C or 3A"};
 }
 
-// Plays behaviours, and prints a line for each.
-class CoreChecker {
+// Lets the suite check rows, and prints each.
+class SuitePrinter {
  public:
-  CoreChecker(std::string command, std::string folder, bool json)
-      : command_(std::move(command)), folder_(std::move(folder)), json_(json) {}
+  SuitePrinter(core_check::Suite& suite, const Arguments& arguments, std::string folder)
+      : suite_(suite),
+        arguments_(arguments),
+        command_(arguments.rest().front()),
+        folder_(std::move(folder)) {}
 
-  Result<Exit> run(const std::vector<Behaviour>& chosen, const std::vector<Behaviour>& course) {
+  Exit run(const std::vector<std::size_t>& chosen) {
     for (std::size_t i = 0; i < chosen.size() && !interrupt_.came(); ++i) {
-      const Behaviour& behaviour = chosen[i];
-      const auto outcome =
-          play(behaviour, std::to_string(i + 1) + " of " + std::to_string(chosen.size()));
+      const auto played =
+          check(chosen[i], std::to_string(i + 1) + " of " + std::to_string(chosen.size()));
       if (interrupt_.came()) break;
-      if (!outcome) return fail(Exit::kUsage, outcome.error());
-      if (!outcome->answers) {
-        return fail(Exit::kFile, "'" + command_ + "' does not answer as a core: " + outcome->why +
-                                     "; a copy of skeleton.py does (docs/own-core.md)");
+      if (!played) {
+        return fail(played.error().code == Code::kIo ? Exit::kFile : Exit::kUsage, played.error());
       }
-      Status reported = outcome->checked ? ok() : report_failed_basis(behaviour, course);
-      if (reported) reported = report(behaviour, *outcome);
+      Status reported = report_failed_basis(chosen[i]);
+      if (reported) reported = report(suite_.rows()[chosen[i]], *played);
       if (!reported) return fail(Exit::kFile, reported.error());
     }
-    if (!json_ && !interrupt_.came()) print_line(summary(counts_));
-    return counts_.fail == 0 ? Exit::kOk : Exit::kViolated;
+    for (const auto& line : {cases_summary_of(reported_), summary_of(reported_)}) {
+      if (!line.empty() && !arguments_.has("--json") && !interrupt_.came())
+        print_line(line.english());
+    }
+    return std::any_of(reported_.begin(), reported_.end(), row_fails) ? Exit::kViolated : Exit::kOk;
   }
 
  private:
-  Result<Outcome> play(const Behaviour& behaviour, const std::string& label) {
-    played_.insert(behaviour.name);
-    progress_.show(label + ": " + behaviour.title);
-    auto outcome = core_check::play(behaviour, command_, [this] { return !interrupt_.came(); });
+  Result<std::optional<session::Session>> check(std::size_t row, const std::string& label) {
+    const std::string title = suite_.rows()[row].title.english();
+    progress_.show(label + ": " + title);
+    std::uint64_t shown = 0;
+    auto played = suite_.check(row, [&](std::uint64_t cases) {
+      if (std::exchange(shown, cases) != cases)
+        progress_.show(label + ", " + counted(cases, "case") + ": " + title);
+      return !interrupt_.came();
+    });
     progress_.hide();
-    return outcome;
+    return played;
   }
 
-  // Plays what the behaviour builds on, even if the user has not chosen it. Otherwise a core that
-  // elects nobody would pass every later part.
-  Status report_failed_basis(const Behaviour& behaviour, const std::vector<Behaviour>& course) {
-    const std::vector<std::string>& bases = behaviour.builds_on;
-    for (const Behaviour& basis : course) {
-      if (causes_.failed_basis(behaviour)) break;
-      if (played_.contains(basis.name) || std::count(bases.begin(), bases.end(), basis.name) == 0)
-        continue;
-      const auto outcome = play(basis, "an earlier behaviour");
-      if (interrupt_.came() || !outcome) break;
-      if (outcome->checked && !outcome->holds) return report(basis, *outcome);
+  // Plays what the row builds on, even if the user has not chosen it. Otherwise a core that elects
+  // nobody would pass every later part.
+  Status report_failed_basis(std::size_t row) {
+    while (const std::optional<std::size_t> basis = suite_.untried_basis(row)) {
+      const auto played = check(*basis, "an earlier behaviour");
+      if (!played) break;
+      if (row_fails(suite_.rows()[*basis])) return report(suite_.rows()[*basis], *played);
     }
     return ok();
   }
 
-  Status report(const Behaviour& behaviour, const Outcome& outcome) {
-    Row row{behaviour, outcome, causes_.add(behaviour, outcome), {}};
-    if (outcome.holds) {
-      ++counts_.hold;
+  Result<SavedFailure> save(const CheckRow& row, const std::optional<session::Session>& played) {
+    if (!row_fails(row) || folder_.empty()) return SavedFailure{};
+    const std::string path =
+        os::text_of(std::filesystem::path(folder_) / (row.name + (played ? ".raftrec" : ".calls")));
+    RAFT_TRY(played ? played->save(path) : files::write_file(path, row.calls));
+    return played ? SavedFailure{.recording = path} : SavedFailure{.calls = path};
+  }
+
+  Status report(const CheckRow& row, const std::optional<session::Session>& played) {
+    reported_.push_back(row);
+    RAFT_TRY_ASSIGN(const SavedFailure saved, save(row, played));
+    if (arguments_.has("--json")) {
+      print_line_now(json_line(row, saved));
+    } else if (row.is_group()) {
+      print_group(row, saved);
     } else {
-      ++(row.fails() ? counts_.fail : counts_.unchecked);
+      print_line_now(plain_line(row) + (saved.recording.empty() ? "" : "; " + see_it(row, saved)));
     }
-    if (row.fails() && !folder_.empty()) {
-      row.recording = os::text_of(std::filesystem::path(folder_) / (behaviour.name + ".raftrec"));
-      RAFT_TRY(outcome.session->save(row.recording));
-    }
-    print_line_now((json_ ? json_line : plain_line)(row));
     return ok();
   }
 
+  std::string see_it(const CheckRow& row, const SavedFailure& saved) const {
+    return "see it: " + command_for_step(saved.recording, row.event, command_);
+  }
+
+  void print_group(const CheckRow& row, const SavedFailure& saved) const {
+    print_line_now(plain_line(row));
+    if (!row.stopped_by.empty()) return;
+    if (!row_fails(row)) {
+      for (const core_check::LeftOut& one : row.left_out) {
+        print_below_row("not checked in " + counted(one.situations, "situation") + ": " +
+                        one.why.english());
+      }
+      return;
+    }
+    for (const words::Phrase& line : row.smallest) print_below_row(line.english());
+    if (!saved.recording.empty()) print_below_row(see_it(row, saved));
+    if (!saved.calls.empty()) {
+      print_below_row("Step cannot show this case, but your debugger can: " +
+                      step::way_to_debugger(command_, saved.calls).command);
+    }
+    std::vector<std::string> again{"raftarium", "core", "check", command_, "--only", row.name};
+    for (const char* option : {"--lab", "--thorough"}) {
+      if (arguments_.has(option)) again.emplace_back(option);
+    }
+    again.insert(again.end(), {"--out", folder_.empty() ? "failures" : folder_});
+    print_below_row((folder_.empty() ? "save it: " : "check it again: ") + step::shell_line(again));
+  }
+
+  core_check::Suite& suite_;
+  const Arguments& arguments_;
   std::string command_;
   std::string folder_;
-  bool json_;
   Interrupt interrupt_;  // delays Ctrl+C until the processes of the user's program have ended
   StatusLine progress_;
-  Counts counts_;
-  core_check::Causes causes_;
-  std::set<std::string> played_;
+  std::vector<CheckRow> reported_;
 };
 
 }  // namespace
@@ -191,11 +215,12 @@ Result<Exit> core_check_command(const Arguments& arguments) {
   }
   RAFT_TRY_ASSIGN(const std::string folder, arguments.path("--out", "folder"));
   if (!folder.empty()) RAFT_TRY(make_folder(folder));
-  const std::vector<Behaviour> course = core_check::all(
-      arguments.has("--lab") ? core_check::Course::kMit : core_check::Course::kTinyKv);
-  const auto chosen = chosen_behaviours(course, arguments);
+  core_check::Suite suite(
+      command, arguments.has("--lab") ? core_check::Course::kMit : core_check::Course::kTinyKv,
+      arguments.has("--thorough"));
+  const auto chosen = chosen_rows(suite.rows(), arguments);
   if (!chosen) return fail(Exit::kUsage, chosen.error().message);
-  return CoreChecker(command, folder, arguments.has("--json")).run(*chosen, course);
+  return SuitePrinter(suite, arguments, folder).run(*chosen);
 }
 
 }  // namespace cli

@@ -272,9 +272,11 @@ constexpr std::array kCoreCheckOptions = {
     OptionSpec{"--lab", "", "check only what the labs of MIT's 6.5840 ask for"},
     OptionSpec{"--part", "P",
                "check only this part: 2AA, 2AB, 2AC, 2C or 3A; with --lab, 3A to 3D"},
-    OptionSpec{"--only", "NAME", "check only this behaviour, such as late-append"},
-    OptionSpec{"--out", "DIR", "save a recording of each failing behaviour in this folder"},
-    OptionSpec{"--json", "", "print a line of JSON per behaviour"},
+    OptionSpec{"--only", "NAME",
+               "check only this behaviour or group of small cases, such as late-append"},
+    OptionSpec{"--thorough", "", "try all small cases, which takes minutes"},
+    OptionSpec{"--out", "DIR", "save a recording of each failure in this folder"},
+    OptionSpec{"--json", "", "print a line of JSON per behaviour and per group of small cases"},
 };
 
 constexpr std::array kCoreCallsOptions = {
