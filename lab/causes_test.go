@@ -195,7 +195,7 @@ func TestTheFirstThingSaidIsTheCause(t *testing.T) {
 		{"no-commit-index", "TestBackUp3B", "still has LeaderCommit 0"},
 		{"anyone-appends", "TestHeartbeatMeetsConflict3B", "although it does not lead"},
 		{"ignores-snapshot-reply heartbeats-apart", "TestSnapshots3D", "has acknowledged the snapshot .* again and again"},
-		{"same-timeout", "TestTwoServers3A", "the votes are split in"},
+		{"same-timeout", "TestTwoServers3A", "split votes in"},
 		{"few-votes", "TestPartitions3C", "with 2 of 5 votes"},
 		{"keeps-conflict", "TestHeartbeatMeetsConflict3B", "does not have that entry afterwards"},
 		{"erases-snapshot", "TestSnapshots3D", "without its snapshot"},

@@ -85,7 +85,7 @@ func (t *teller) endlessTies(where clue) *mistake {
 	if len(tied) < leastTies || 2*len(tied) <= last.term-tied[0] {
 		return nil
 	}
-	return t.mistakeAt(last.call, noElection, where, "the votes are split in %d terms, "+
+	return t.mistakeAt(last.call, noElection, where, "there are split votes in %d terms, "+
 		"and nobody has led since; draw a new random timeout for each election, from a wide range (§5.2)", len(tied))
 }
 

@@ -115,7 +115,7 @@ func (lab *folder) writerIn(r *record, field *regexp.Regexp, misses bool) eviden
 	}
 	decider := slices.IndexFunc(callers, func(frame *site) bool { return !decidesNothing(frame.function) })
 	switch {
-	case decider < 0 || filepath.Dir(callers[decider].file) != filepath.Dir(s.file):
+	case decider < 0 || parameterOf(s.function, "Message") != "" || filepath.Dir(callers[decider].file) != filepath.Dir(s.file):
 	case decidesNothing(s.function) && !misses && isCopy(e.lines[0].part):
 		e.lines, e.did = slices.Insert(e.lines, 0, callers[decider].whole()), "called the second, which wrote the value"
 	default:
