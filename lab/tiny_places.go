@@ -106,7 +106,9 @@ func (lab *folder) writerIn(r *record, field *regexp.Regexp, misses bool) eviden
 	}
 	s := &lab.sites[r.ID]
 	callers := slices.DeleteFunc(lab.framesOf(r.Stack), func(frame *site) bool { return frame.function == s.function })
-	e.writer = s.valueFor(field)
+	// During a call, another goroutine may have made the change.
+	_, isCall := s.node.(*ast.ExprStmt)
+	e.writer, e.guess = s.valueFor(field), isCall && !mentions(s.node, "delete", "copy", "clear")
 	if e.lines = e.withSources(e.writer); misses {
 		e.lines, e.did = e.lines[:1], "made the change after which that was so"
 	}
@@ -219,6 +221,10 @@ func (w route) handlerOf(u *peerTurn) *site {
 	inRaft := func(s *site) bool { return filepath.Dir(s.file) == w.lab.path(w.lab.raft) }
 	switch {
 	case u.got != nil:
+		// Step may run again within the turn, for a message of the peer's own. So the case for this type is the better start.
+		if s := w.last(func(s *site) bool { return inRaft(s) && s.isCase() && mentions(s.node, "MessageType_"+u.work) }); s != nil {
+			return w.handlerInCase(s)
+		}
 		if entry := w.first(func(s *site) bool { return s.isEntry() && inRaft(s) && parameterOf(s.function, "Message") != "" }); entry != nil {
 			return w.handlerFrom(entry)
 		}
@@ -294,7 +300,7 @@ func (lab *folder) momentInTurn(c clue) *record {
 	}
 	first := e.lines[0].site
 	step := e.steps[first]
-	if _, isCase := first.node.(*ast.CaseClause); isCase || first.isEntry() {
+	if first.isCase() || first.isEntry() {
 		step++ // these have no step of their own
 	}
 	return &record{Time: c.at.Time, Goroutine: c.at.Goroutine, Step: step, Steps: step}

@@ -3,6 +3,7 @@ package main
 // Answers questions about the statements that have run in one turn of a TinyKV peer.
 
 import (
+	"cmp"
 	"encoding/binary"
 	"go/ast"
 	"slices"
@@ -46,6 +47,11 @@ func (s *site) whole() codeLine {
 }
 
 func (s *site) isEntry() bool { return s.node == ast.Node(s.function) }
+
+func (s *site) isCase() bool {
+	_, is := s.node.(*ast.CaseClause)
+	return is
+}
 
 // siteOf returns nil unless the node has run.
 func (w route) siteOf(node ast.Node) *site {
@@ -190,6 +196,27 @@ func (w route) handlerFrom(entry *site) *site {
 	return found
 }
 
+// handlerInCase goes on to the function that gets the message, or that does all the case's work.
+func (w route) handlerInCase(clause *site) *site {
+	var next *site
+	body := clause.node.(*ast.CaseClause).Body
+	for _, s := range w.sites {
+		if s.function != clause.function || !encloses(clause.node, s.node) {
+			continue
+		}
+		_, isCall := s.node.(*ast.ExprStmt)
+		eachOwn(s.node, func(call *ast.CallExpr) {
+			if next = cmp.Or(w.receiverOf(s, call), next); isCall && len(body) == 1 && s.node == ast.Node(body[0]) {
+				next = cmp.Or(next, w.callee(s, call))
+			}
+		})
+	}
+	if next == nil {
+		return clause
+	}
+	return w.handlerFrom(next)
+}
+
 // receiverOf returns the function to which a call hands its caller's message, or nil. One that only tests or prints it does not count.
 func (w route) receiverOf(from *site, call *ast.CallExpr) *site {
 	name := parameterOf(from.function, "Message")
@@ -232,9 +259,10 @@ func (w route) skipped(start *site, wanted func(ast.Node) bool) codeLine {
 }
 
 func (k *skipSearch) leadsThere(node ast.Node) bool {
+	leads := func(function ast.Expr) bool { return k.leading[lastName(function)] }
 	return contains(node, func(inner ast.Node) bool {
 		call, isCall := inner.(*ast.CallExpr)
-		return k.wanted(inner) || isCall && k.leading[lastName(call.Fun)]
+		return k.wanted(inner) || isCall && (leads(call.Fun) || slices.ContainsFunc(call.Args, leads))
 	})
 }
 
