@@ -55,9 +55,12 @@ class SendersTerm {
         std::reverse(requests.begin(), requests.end());
       }
       deliver(requests);
-      const bool has_all = has_log_of(cluster_, kReceiver, kSender);
-      if (!has_all || cluster_[kReceiver].last() > cluster_[kSender].last()) reply();
-      if (has_all) return true;
+      if (has_log_of(cluster_, kReceiver, kSender)) {
+        if (cluster_[kReceiver].last() == cluster_[kSender].last()) return true;
+        // The receiver's reply must not pass for an acknowledgement of this entry.
+        cluster_.propose(kSender);
+      }
+      reply();
     }
     return false;
   }
@@ -66,6 +69,14 @@ class SendersTerm {
   void add_entry() {
     cluster_.propose(kSender);
     deliver(hold());
+  }
+
+  // The leader compacts its log while the receiver hears nothing.
+  void compact_unheard(raft::Index through) {
+    compact(cluster_, kSender, {kThird}, through);
+    // Some cores drop the entries only when they add the next one.
+    cluster_.propose(kSender);
+    hold();
   }
 
   // Delivers requests and replies until the leader sends a snapshot, which it returns.
@@ -211,8 +222,7 @@ void play_snapshot(Cluster& cluster, const LogPair& pair, std::size_t through, A
   const std::uint64_t base = cluster.base().value;
   cluster.propose(kSender);
   grow(cluster, kSender, {base + through});
-  compact(cluster, kSender, {kThird}, {base + through});
-  term.hold();
+  term.compact_unheard({base + through});
   make_rival(cluster);
   SentPtr snapshot = term.await_snapshot();
   if (!snapshot && !has_log_of(cluster, kReceiver, kSender)) {
@@ -243,8 +253,7 @@ void play_overtaken_snapshot(Cluster& cluster, std::size_t overtaking) {
     for (const SentPtr& request : term.hold()) slow.push_back(request);
   }
   if (cluster.stopped()) return;
-  compact(cluster, kSender, {kThird}, raft::previous_index(cluster[kSender].last()));
-  term.hold();
+  term.compact_unheard(raft::previous_index(cluster[kSender].last()));
   const SentPtr snapshot = term.await_snapshot();
   term.deliver(slow);
   cluster.deliver(snapshot);

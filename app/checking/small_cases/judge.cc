@@ -372,10 +372,8 @@ bool has_learnt_commit(const Cluster& cluster, const Case& one, Index commit) {
 
 std::optional<Breach> judge_follower_commit(const Cluster& cluster, const Case& one) {
   const NodeState& node = one.after;
-  // A commit index beyond the log commits each entry as it arrives.
-  const Index commit = std::min(node.commit, node.last());
-  if (node.leads() || commit <= std::min(one.before.commit, one.before.last()) ||
-      has_learnt_commit(cluster, one, commit))
+  const Index commit = node.commit;
+  if (node.leads() || commit <= one.before.commit || has_learnt_commit(cluster, one, commit))
     return std::nullopt;
   if (one.received && is_from_leader(*one.received)) {
     const Sent& heard = *one.received;
