@@ -14,6 +14,17 @@ Error has_no_call() {
   return {Code::kUnavailable, "the protocol of one's own program has no call for it"};
 }
 
+// A Ready without writes takes no time. If each `advance` brings it again, the event never ends.
+bool repeats_ready_for_ever(const Step& step, const OwnReady& ready) {
+  constexpr int kMostRepeats = 1000;
+  if (ready.hard_state || !ready.entries.empty() || ready.disk) return false;
+  const Step* earlier = step.before;
+  for (int repeats = 0; repeats < kMostRepeats; ++repeats, earlier = earlier->before) {
+    if (earlier == nullptr || earlier->answer != step.answer) return false;
+  }
+  return true;
+}
+
 }  // namespace
 
 std::unique_ptr<kv::Core> OwnCore::start(std::shared_ptr<Program> program, Votes told_votes,
@@ -118,6 +129,8 @@ std::shared_ptr<const OwnReady> OwnCore::ask(const Call& what) {
   std::string wrong = answer ? "" : answer.error().message;
   if (answer && answer->ready) {
     wrong = open_ == nullptr ? fault_in(*answer->ready) : "has a Ready, though one is open";
+    if (wrong.empty() && repeats_ready_for_ever(*step, *answer->ready))
+      wrong = "has the same Ready again and again; leave out 'ready' when nothing is new";
   }
   if (!wrong.empty()) {
     // An invalid answer often results from a broken rule of Raft, so report that rule too.
