@@ -15,6 +15,7 @@ type diagnosis struct {
 	possible *finding // a wrong step, although nothing shows that it made the test fail
 	// The possible cause is of a kind that leads to this symptom, or there is no other cause.
 	possibleFirst bool
+	byFlaw        bool // it is a flaw in what a peer of TinyKV stores
 }
 
 func (d diagnosis) likeliest() *finding {
@@ -35,7 +36,7 @@ var damaging = []topic{snapshots, lostEntry, wrongCommit, wrongLog}
 // diagnose puts a value or a message first on which the lines of the cause depend, if it was out of place.
 func (p *player) diagnose(r result) diagnosis {
 	d := p.diagnoseByRules(r)
-	if d.cause != nil && d.cause.root != nil {
+	if d.cause != nil && d.cause.root != nil && !(d.byFlaw && d.possible.mistake.time <= d.cause.root.time) {
 		d.possible, d.possibleFirst = p.described(d.cause.root), true
 	}
 	return d
@@ -64,7 +65,7 @@ func (p *player) diagnoseByRules(r result) (d diagnosis) {
 		m.gravity = harm
 		return diagnosis{cause: p.described(m), after: &end}
 	} else if m != nil {
-		d.possible, d.possibleFirst = p.described(m), true
+		d.possible, d.possibleFirst, d.byFlaw = p.described(m), true, true
 		return d
 	}
 	// A suspect comes after the risks, and before the deviations.

@@ -91,6 +91,7 @@ func (t *teller) workAt(r *record) string {
 }
 
 func (s *retelling) keep(m *mistake) {
+	s.harms = withFirst(s.harms, m)
 	if s.mistake == nil || m.time < s.mistake.time {
 		s.mistake, m.gravity = m, harm
 	}

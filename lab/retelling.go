@@ -9,19 +9,21 @@ import (
 )
 
 type retelling struct {
-	events   []event
-	end      int64      // when the test was done with its last cluster
-	mistake  *mistake   // the first broken rule that did harm
-	risks    []*mistake // the first breach of each rule that may do harm later; many solutions pass with one
-	stall    *mistake   // what the cluster was waiting for when the run ended
-	suspects []*mistake // the first of each kind of step that correct code may take, too; they count if the test fails
-	lagging  *mistake   // a lastApplied that never followed its snapshot; it counts if applying fails
-	deadlock bool       // some server never releases its lock
-	restarts bool       // some server has restarted
-	detailed bool       // otherwise it has no events, and its mistakes have no lines
-	unread   string     // why nothing was checked; empty if the records were read
-	unknown  []string   // what was not recognised, such as "the log"
-	flaws    []*flaw    // of TinyKV, in a detailed run
+	events     []event
+	end        int64      // when the test was done with its last cluster
+	mistake    *mistake   // the first broken rule that did harm
+	risks      []*mistake // the first breach of each rule that may do harm later; many solutions pass with one
+	stall      *mistake   // what the cluster was waiting for when the run ended
+	suspects   []*mistake // the first of each kind of step that correct code may take, too; they count if the test fails
+	lagging    *mistake   // a lastApplied that never followed its snapshot; it counts if applying fails
+	deadlock   bool       // some server never releases its lock
+	restarts   bool       // some server has restarted
+	detailed   bool       // otherwise it has no events, and its mistakes have no lines
+	unread     string     // why nothing was checked; empty if the records were read
+	unknown    []string   // what was not recognised, such as "the log"
+	flaws      []*flaw    // of TinyKV, in a detailed run
+	harms      []*mistake // the first breach of each rule that did harm
+	lostCommit bool       // in TinyKV, some leader has lacked a committed entry
 	coverage
 	crashes map[int]*crashScene // of TinyKV, by goroutine
 }

@@ -38,7 +38,7 @@ func (t *tinyTeller) checkAnswersOf(p *peer) {
 func (t *tinyTeller) checkAnswer(one *proposal) {
 	p, own, weight := one.peer, one.entry, risky
 	report := func(weight, format string, args ...any) {
-		t.addFlaw(p, weight, t.mistakeAt(one.answer, wrongAnswer, clue{stack: one.answer.Stack, at: one.answer}, format, args...))
+		t.addFlaw(p, weight, t.mistakeAt(one.answer, wrongAnswer, clue{stack: one.answer.Stack, exact: true, at: one.answer}, format, args...))
 	}
 	if one.writes() {
 		weight = harmful

@@ -84,6 +84,7 @@ func tellTinyKV(s *retelling, lab *folder, records []record) {
 	t := &tinyTeller{teller: newTeller(s, lab), turnBook: newTurnBook(lab), byID: map[int]*peer{}, working: map[int]*peer{}, wires: map[[2]*peer]*wire{},
 		proposing: map[int]*proposal{}, callbacks: map[int]*proposal{}}
 	t.commit, t.isRead, t.sourceOnce = "committed", true, sync.OnceValue(lab.source)
+	t.appliedIn = map[[2]int]*peerTurn{}
 	t.noteUnchecked(records)
 	var stuck *record
 	for i := range records {
@@ -104,6 +105,8 @@ func tellTinyKV(s *retelling, lab *folder, records []record) {
 	for _, p := range t.all {
 		t.checkCallbacks(p)
 	}
+	lab.locateParting(t.parting)
+	s.setAsideHarmless()
 }
 
 // peerOf returns the latest peer with this id.
@@ -220,6 +223,9 @@ func (t *tinyTeller) start(p *peer, r *record) {
 	t.recognised("the commit index", now.committed != unknown && now.applied != unknown)
 	p.store, p.up, p.state, p.now, p.since, p.snapshot = r.Fields.get("store"), true, r, now, r.Time, 0
 	p.term, p.log = now.term, raftLog{max(0, now.truncated, r.Kept-1), r.Entries}
+	if skipped := p.log.base - old.log.base; len(r.Entries) == 0 && now.lastIndex > p.log.base && now.lastIndex <= old.log.last() && skipped >= 0 {
+		p.log.entries = slices.Clip(old.log.entries[skipped : now.lastIndex-old.log.base]) // its Raft leaves the saved entries on the disk
+	}
 	p.commit = max(0, min(now.committed, p.log.last()))
 	p.applied = max(0, min(now.applied, p.commit))
 	if t.working[r.Goroutine] = p; len(t.all) == 1 {
@@ -289,7 +295,9 @@ func (t *tinyTeller) follow(p *peer, r *record) {
 		s.applied, p.lastApply = applied, r.Time
 	}
 	if now.applied > max(p.now.applied, now.snapshot, now.truncated) {
-		p.lastProgress = r.Time
+		if p.lastProgress = r.Time; t.detailed {
+			t.appliedIn[[2]int{p.id, now.applied}] = r.turn
+		}
 	}
 	if _, held := s.log.at(now.truncated); held && now.truncated > p.now.truncated {
 		t.add(s, "compact", "index", now.truncated, "entry_term", now.truncatedTerm)

@@ -39,6 +39,11 @@ func (t *tinyTeller) checkRole(p *peer, r *record) {
 		t.broken(twoLeaders, t.clueAt(r, "^state$"), "%s becomes leader of term %d, but %s leads that term; check how it counts votes (§5.2)", p.name, p.term, other.name)
 	}
 	t.leaders[p.term] = p.server
+	for _, other := range t.all {
+		if e, known := t.committed[other.commit]; known && !p.log.covers(e.Index, e.Term) {
+			t.lostCommit = true
+		}
+	}
 }
 
 // checkOwnVote looks at the field Vote. Some solutions also set it to the leader, which is no vote.
@@ -87,7 +92,9 @@ func (t *tinyTeller) checkStored(p *peer, old server) {
 	}
 	if p.term < p.voteTerm || p.term == p.voteTerm && p.now.vote == 0 && p.voteLost == nil {
 		where := guessed(t.clueAt(t.now, "^vote$"))
-		p.voteLost = &where
+		if p.voteLost = &where; t.hasBadDisk {
+			return
+		}
 		t.risked(lostVote, where, "%s restarts and has forgotten its vote for peer %d in term %d; save the HardState of each Ready, and read it back in newRaft",
 			p.name, p.votedFor, p.voteTerm)
 	}

@@ -22,9 +22,10 @@ var (
 
 // A labAnswer says that a write has succeeded.
 type labAnswer struct {
-	key   string
-	hash  uint64 // 0 for a delete
-	stack tape.Stack
+	key    string
+	hash   uint64 // 0 for a delete
+	stack  tape.Stack
+	missed int // the moment at which the disk was first seen without it; 0 until then
 }
 
 // labAnswered is called for each answer without an error.
@@ -32,7 +33,7 @@ func labAnswered(cb *message.Callback, request *raft_cmdpb.RaftCmdRequest, answe
 	if len(request.Requests) != 1 {
 		return
 	}
-	labInStep(func(s *labStore) {
+	labInTurn(func(s *labStore) {
 		one, here, responses := request.Requests[0], labBlame{stack: tape.Here()}, labResponses.in(answer)
 		kind := strings.ToLower(one.CmdType.String())
 		switch txn := labCallbackTxn.in(cb); {
@@ -45,11 +46,14 @@ func labAnswered(cb *message.Callback, request *raft_cmdpb.RaftCmdRequest, answe
 		case kind == "snap" && txn.Kind() == reflect.Pointer && txn.IsNil():
 			s.report(labAnswering, labFlawOf(labHint, here, "answers a snap before it has set the callback's Txn"))
 		}
+		if s.answer != nil && s.answer.missed != 0 {
+			return
+		}
 		if key, puts := labKeyIn(one, labPutFamily, labPutKey); puts {
 			value, _ := labPutValue.value(one).([]byte)
-			s.answers = append(s.answers, labAnswer{key, labHashOf(key, value), here.stack})
+			s.answer = &labAnswer{key: key, hash: labHashOf(key, value), stack: here.stack}
 		} else if key, deletes := labKeyIn(one, labDeleteFamily, labDeleteKey); deletes {
-			s.answers = append(s.answers, labAnswer{key, 0, here.stack})
+			s.answer = &labAnswer{key: key, stack: here.stack}
 		}
 	})
 }
@@ -62,12 +66,14 @@ func labKeyIn(request any, family, key *labField) (string, bool) {
 
 // checkAnswers finds a write that all peers leave out alike. It looks at the last answer, since that may overwrite the others.
 func (s *labStore) checkAnswers() *labFlaw {
-	if len(s.answers) == 0 {
+	a := s.answer
+	if a == nil {
 		return nil
 	}
-	a := s.answers[len(s.answers)-1]
-	if s.answers = s.answers[:0]; s.kv.data[a.key] == a.hash {
+	if w := s.kv.writes[a.key]; s.kv.data[a.key] == a.hash || a.missed != 0 && w != nil && w.moment > a.missed {
+		s.answer = nil
 		return nil
 	}
-	return labFlawOf(labHint, s.blameKey(s.kv, a.key, labBlame{stack: a.stack}), "has answered a write to the key %q, but its disk does not have that change", a.key)
+	a.missed = labNextMoment()
+	return labFlawOf(labLasting, s.blameKey(s.kv, a.key, labBlame{stack: a.stack}), "has answered a write to the key %q, but its disk does not have that change", a.key)
 }

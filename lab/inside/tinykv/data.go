@@ -19,8 +19,9 @@ type labDataState struct {
 	compared        int // the AppliedIndex at the last comparison
 	installing      int // so many snapshots wait for the region worker
 	installingSince int64
-	mayReinstall    bool // it has got a snapshot that it does not need, and a worker may install that at any time
-	answers         []labAnswer
+	mayReinstall    bool       // it has got a snapshot that it does not need, and a worker may install that at any time
+	needless        *labFlaw   // about the first such snapshot that was older than its data
+	answer          *labAnswer // the last write that it has answered, until its disk has that
 }
 
 // A labSample has the data of the first peer that was seen at an applied index.
@@ -41,7 +42,7 @@ func (s *labStore) compareData() {
 	index, from, key := disk.applied, s.compared, disk.lastKey
 	s.compared, disk.lastKey = index, ""
 	// A peer that applies entries again has newer data than its index says, until it has caught up.
-	if index == 0 || index < disk.mostApplied || s.offered < disk.mostApplied && s.hasRepeated || disk.clearing || labRun.dataDiffer {
+	if index == 0 || index < disk.mostApplied || s.offered < disk.mostApplied && (s.hasRepeated || s.logIsLost) || disk.clearing || labRun.dataDiffer {
 		return
 	}
 	if key != "" && s.installing == 0 && !s.hasSnapshot && !s.mayReinstall {
@@ -85,7 +86,11 @@ func (s *labStore) checkProgress(key string, from int) *labFlaw {
 		return nil
 	}
 	labRun.stateLags = true
-	return labFlawOf(labRisk, s.blameKey(s.kv, labApplyStateKey, s.kv.writerOf(key)), "has written the data of entry %d, but the AppliedIndex on its disk is %d", index, applied)
+	blame := s.blameKey(s.kv, labApplyStateKey, s.kv.flusherOf(key))
+	if blame.kind != labUnflushed && labAppliedIndex.number(s.handler.peerStorage) < index {
+		blame = blame.omitting().unlessWritten("applyState.AppliedIndex")
+	}
+	return labFlawOf(labDormant, blame, "has written the data of entry %d, but the AppliedIndex on its disk is %d", index, applied)
 }
 
 func labValueIn(view *badger.Txn, key []byte) []byte {
@@ -120,23 +125,28 @@ func labShown(value []byte) string {
 func (s *labStore) dataFlaw(sample *labSample) *labFlaw {
 	view := s.kv.db.NewTransaction(false)
 	key := labFirstDifference(view, &sample.view)
-	return labFlawOf(labHarm, s.blameData(sample.peer, string(key)), "has applied up to entry %d after this Ready, and its data differ from those that peer %d had "+
+	f := labFlawOf(labHarm, s.blameData(sample.peer, string(key)), "has applied up to entry %d after this Ready, and its data differ from those that peer %d had "+
 		"at that entry: the key %q is %s here, and was %s there", sample.index, sample.peer.id, key, labShown(labValueIn(view, key)), labShown(labValueIn(&sample.view, key)))
+	f.sample = []int{sample.peer.id, sample.index}
+	return f
 }
 
 // blameData names the later of the two peers' writes to the key. Either that write is wrong, or the other peer has left it out.
 func (s *labStore) blameData(other *labStore, key string) labBlame {
 	if s.installing > 0 {
-		return labBlame{stack: s.returns["ApplySnapshot"].stack, remark: "the region worker has not installed the snapshot's data"}
+		return s.missingInLast("ApplySnapshot").saying("the region worker has not installed the snapshot's data")
 	}
 	for _, p := range []*labStore{s, other} {
-		if blame, lost := p.lostWrite(p.kv, key, 0); lost && !p.inStep {
+		if f := p.needless; f != nil {
+			return f.blame.saying(fmt.Sprintf("before that, peer %d %s", p.id, fmt.Sprintf(f.format, f.args...)))
+		}
+		if blame, lost := p.lostWrite(p.kv, key, 0); lost && (!p.inTurn || labRun.staged[labStagedKey{p.goroutine, key}].moment < p.turnBegan) {
 			return blame
 		}
 	}
 	for _, p := range []*labStore{s, other} {
 		if w, own := p.kv.writes[key], labRun.staged[labStagedKey{p.goroutine, key}]; w != nil && w.worker && own != nil && own.moment > p.returns["ApplySnapshot"].moment {
-			return labBlame{stack: p.returns["ApplySnapshot"].stack, remark: fmt.Sprintf("peer %d wrote the key before the region worker had installed its snapshot", p.id)}
+			return p.missingInLast("ApplySnapshot").saying(fmt.Sprintf("peer %d wrote the key before the region worker had installed its snapshot", p.id))
 		}
 	}
 	writer := s
@@ -148,9 +158,9 @@ func (s *labStore) blameData(other *labStore, key string) labBlame {
 	case w == nil:
 		return labBlame{}
 	case w.worker:
-		return labBlame{stack: writer.returns["ApplySnapshot"].stack, remark: fmt.Sprintf("the region worker of peer %d changed the key last", writer.id)}
+		return writer.missingInLast("ApplySnapshot").saying(fmt.Sprintf("the region worker of peer %d changed the key last", writer.id))
 	case writer != s && w.applied <= s.snapshot.index:
-		return labBlame{stack: s.returns["ApplySnapshot"].stack, remark: "its snapshot should have changed that key"}
+		return s.missingInLast("ApplySnapshot").saying("its snapshot should have changed that key")
 	}
-	return labBlame{stack: w.stack, remark: fmt.Sprintf("peer %d changed the key at this line", writer.id)}
+	return labBlame{stack: w.stack, kind: labOneSided, remark: fmt.Sprintf("peer %d changed the key last", writer.id)}
 }

@@ -76,13 +76,14 @@ func (m labMembers) equals(other labMembers) bool {
 
 // A labWrite is the last change to a key.
 type labWrite struct {
-	stack   tape.Stack // where the key was put into its batch, or written without one
-	flush   tape.Stack // where it was written
-	disk    *labDisk   // nil while it is only in a batch
-	moment  int
-	applied int // the disk's AppliedIndex at that moment
-	deletes bool
-	worker  bool // it is part of the installation of a snapshot
+	stack     tape.Stack // where the key was put into its batch, or written without one
+	flush     tape.Stack // where it was written
+	disk      *labDisk   // nil while it is only in a batch
+	moment    int
+	applied   int // the disk's AppliedIndex at that moment
+	deletes   bool
+	goroutine uint64
+	worker    bool // it is part of the installation of a snapshot
 }
 
 // A labDisk is one database. A store has one for Raft, and one for its data.
@@ -174,7 +175,7 @@ func labNoteStyle(appliesInWorker, writesApart bool) {
 	labRun.appliesInWorker = labRun.appliesInWorker || appliesInWorker
 	labRun.writesApart = labRun.writesApart || writesApart
 	if labRun.appliesInWorker {
-		labLeaveOut("the region and the AppliedIndex in memory: another goroutine applies the entries", labSavedRegion, labApplyMemory)
+		labLeaveOut("the region and the AppliedIndex in memory: another goroutine applies the entries", labSavedRegion, labCompacting)
 	}
 	if labRun.appliesInWorker && labRun.writesApart {
 		labLeaveOut("the peers' data: another goroutine writes them, and not together with the apply state", labSameData, labSavedProgress)
@@ -241,6 +242,6 @@ func (d *labDisk) noteWriters(changes []badger.Change, installs bool) {
 			w = &labWrite{stack: here}
 		}
 		w.flush, w.disk, w.moment, w.applied, w.deletes, w.worker = here, d, moment, d.applied, c.Value == nil, installs
-		d.writes[key.key], labRun.staged[key] = w, w
+		w.goroutine, d.writes[key.key], labRun.staged[key] = key.goroutine, w, w
 	}
 }

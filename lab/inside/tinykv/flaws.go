@@ -25,30 +25,38 @@ const (
 	labSavedVote
 	labSavedState
 	labSavedProgress
-	labApplyMemory
+	labCompacting
 	labSavedRegion
 	labSameData
 	labAnswering
+	labAnsweredWrite
 	labRemoval
 	labChecks
 )
 
 // What a flaw proves. The launcher explains these words.
-const labHarm, labStored, labRisk, labOrder, labHint = "harm", "stored", "risk", "order", "hint"
+const (
+	labHarm, labStored, labRisk, labDormant, labOrder = "harm", "stored", "risk", "dormant", "order"
+	labHint, labLasting, labAtRestart                 = "hint", "lasting", "restart"
+)
+
+// The kinds of blame. The launcher explains these, too.
+const labUnflushed, labOmitted, labFills, labOneSided = "unflushed", "omitted", "fills", "one-sided"
 
 // A labBlame says which line is meant.
 type labBlame struct {
 	stack tape.Stack
-	// A pattern of fields. The statement that last wrote one is meant. With a stack, it counts only if it ran in this step.
-	field     string
-	unflushed bool   // the stack has filled a batch, and the function that owns the batch is meant
-	remark    string // what happened at the line
+	// A path in the peer's memory. The statement that last wrote it is meant. With a stack, it counts only if it ran in this turn.
+	field  string
+	kind   string // empty if the stack's line has produced the wrong value
+	remark string // what happened at the line
 }
 
 type labFlaw struct {
 	weight, format string
 	args           []any
 	blame          labBlame
+	sample         []int  // the other peer and the applied index, if their data differ
 	panicsIn       string // the course's functions that panic when they meet it
 }
 
@@ -93,9 +101,8 @@ func (s *labStore) report(check labCheck, f *labFlaw) {
 		if f.blame.remark != "" {
 			text += "; " + f.blame.remark
 		}
-		if f.blame.unflushed {
-			r.Number("held", 1)
-		}
+		r.Word("server", f.blame.kind)
+		r.List("list", f.sample)
 		r.Word("method", f.weight+" "+rule)
 		r.Text("text", text)
 		r.Word("log", f.blame.field)
@@ -127,10 +134,18 @@ func labSplits() {
 	labLeaveOut("what the peers store after the first split")
 }
 
-func labWriterOf(fields string) labBlame { return labBlame{field: "^(" + fields + ")$"} }
+func labWriterOf(path string) labBlame { return labBlame{field: path} }
+func labFillerOf(part string) labBlame { return labBlame{field: part, kind: labFills} }
 
-func (b labBlame) unlessWritten(fields string) labBlame {
-	b.field = labWriterOf(fields).field
+func (b labBlame) unlessWritten(path string) labBlame {
+	b.field = path
+	return b
+}
+
+func (b labBlame) omitting() labBlame {
+	if b.kind == "" {
+		b.kind = labOmitted
+	}
 	return b
 }
 
@@ -145,14 +160,24 @@ type labReturn struct {
 	moment, result int
 }
 
-// returnOf blames the return of the first of these functions that has run in this step, or else the end of the step.
+// returnOf blames the return of the first of these functions that has run in this turn, or else the end of the turn.
 func (s *labStore) returnOf(functions ...string) labBlame {
 	for _, function := range functions {
-		if r := s.returns[function]; r.moment > s.stepBegan {
+		if r := s.returns[function]; r.moment > s.turnBegan {
 			return labBlame{stack: r.stack}
 		}
 	}
 	return labBlame{stack: tape.Here()}
+}
+
+// missingIn is for a statement that one of these functions lacks.
+func (s *labStore) missingIn(functions ...string) labBlame {
+	return s.returnOf(functions...).omitting()
+}
+
+// missingInLast is the same for a function that may have run in an earlier turn.
+func (s *labStore) missingInLast(function string) labBlame {
+	return labBlame{stack: s.returns[function].stack}.omitting()
 }
 
 // lostWrite finds a change to a key that the peer has made after a moment, and that has not reached this disk.
@@ -161,7 +186,7 @@ func (s *labStore) lostWrite(d *labDisk, key string, since int) (labBlame, bool)
 	case w == nil || w.moment < since || w.disk == d:
 		return labBlame{}, false
 	case w.disk == nil:
-		return labBlame{stack: w.stack, unflushed: true, remark: "the change is in a WriteBatch that nobody has written"}, true
+		return labBlame{stack: w.stack, kind: labUnflushed, remark: "the change is in a WriteBatch that nobody has written"}, true
 	default:
 		return labBlame{stack: w.flush, remark: "the change went to the other engine"}.orStaging(w), true
 	}
@@ -179,19 +204,27 @@ func (b labBlame) orStaging(w *labWrite) labBlame {
 	return b
 }
 
-// blameKey explains a wrong key on the disk by what this step has done with it.
+// blameKey explains a wrong key on the disk by what this turn has done with it.
 func (s *labStore) blameKey(d *labDisk, key string, untouched labBlame) labBlame {
-	if blame, lost := s.lostWrite(d, key, s.stepBegan); lost {
+	if blame, lost := s.lostWrite(d, key, s.turnBegan); lost {
 		return blame
 	}
 	switch w := d.writes[key]; {
-	case w == nil || w.moment < s.stepBegan:
-		return untouched.saying("nothing has written that key for this Ready")
+	case w == nil || w.moment < s.turnBegan:
+		return untouched.omitting().saying("nothing has written that key for this Ready")
 	case w.deletes:
 		return labBlame{stack: w.stack, remark: "the key is deleted, and not set again afterwards"}
 	default:
-		return labBlame{stack: w.stack, remark: "a write saves the value as it is when it goes into the batch"}
+		return labBlame{stack: w.stack}
 	}
+}
+
+// flusherOf blames the line that wrote the key's batch.
+func (d *labDisk) flusherOf(key string) labBlame {
+	if w := d.writes[key]; w != nil {
+		return labBlame{stack: w.flush}
+	}
+	return labBlame{}
 }
 
 func (d *labDisk) writerOf(key string) labBlame {

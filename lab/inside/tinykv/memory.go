@@ -13,12 +13,13 @@ import (
 
 // labLogState has fields of the RaftLog from earlier moments.
 type labLogState struct {
-	stabledBefore, appliedBefore int // when this step began
+	stabledBefore, appliedBefore int // when this turn began
 	stabledAfter                 int // after the last Ready
 	appliedAtStart               int
-	pending                      int    // the index of pendingSnapshot when this step began
-	keptSnapshot                 bool   // pendingSnapshot was still set after the last Ready
-	image                        []byte // the whole struct when this step began
+	pending                      int      // the index of pendingSnapshot when this turn began
+	keptSnapshot                 bool     // pendingSnapshot was still set after the last Ready
+	wrongEnd                     labBlame // the last return of LastIndex with a wrong result
+	image                        []byte   // the whole struct when this turn began
 }
 
 func (s *labStore) logBytes() []byte {
@@ -36,10 +37,10 @@ func (s *labStore) rememberLog() {
 // checkLoaded compares a new peer with its disk. A peer that is alone has already started an election.
 func (s *labStore) checkLoaded() *labFlaw {
 	r, disk := s.node, s.raft.hard
-	inRaft, inLog := labBlame{stack: labRun.made["newRaft"]}, labBlame{stack: labRun.made["newLog"]}
+	inRaft, inLog := labBlame{stack: labRun.made["newRaft"]}.omitting(), labBlame{stack: labRun.made["newLog"]}.omitting()
 	switch last := labLastOf(labEntries.entries(r.RaftLog)); {
-	case int(r.Term) < disk.term || int(r.Term) == disk.term && disk.vote != 0 && int(r.Vote) != disk.vote:
-		return labFlawOf(labRisk, inRaft, "starts with term %d and Vote %d, but its disk has term %d and Vote %d; take both from InitialState", r.Term, r.Vote, disk.term, disk.vote)
+	case int(r.Term) < disk.term:
+		return labFlawOf(labRisk, inRaft, "starts in term %d, but its disk has term %d; take the HardState from InitialState", r.Term, disk.term)
 	case last > s.base.index && last < s.last().index:
 		return labFlawOf(labHarm, inLog, "starts with a log up to entry %d, but its disk has entries up to %d", last, s.last().index)
 	}
@@ -47,14 +48,14 @@ func (s *labStore) checkLoaded() *labFlaw {
 }
 
 // end returns the index at which the Raft's log ends. Some solutions keep only new entries in memory.
-func (s *labStore) end() (least, most int) {
+func (s *labStore) end() int {
 	log := s.node.RaftLog
 	last, pending := labLastOf(labEntries.entries(log)), labSnapshot.number(log)
-	least = max(last, pending, s.base.index, s.truncated)
+	least := max(last, pending, s.base.index, s.truncated)
 	if last > max(s.base.index, s.truncated) || pending > s.base.index {
-		return least, least
+		return least
 	}
-	return least, max(least, s.last().index)
+	return max(least, s.last().index)
 }
 
 // checkResult checks LastIndex and Term. It waits while the peer changes its log or its storage.
@@ -64,15 +65,16 @@ func (s *labStore) checkResult(function string, index, result int, problem error
 		!bytes.Equal(s.image, s.logBytes()) {
 		return nil
 	}
-	least, most := s.end()
-	if entries := labEntries.entries(log); len(entries) > 1 && (labLastOf(entries) < least || labEntryAt(entries, int(entries[1].Index)) != &entries[1]) {
+	end := s.end()
+	if entries := labEntries.entries(log); len(entries) > 1 && (labLastOf(entries) < end || labEntryAt(entries, int(entries[1].Index)) != &entries[1]) {
 		return nil // the entries themselves are wrong
 	}
 	if function == "LastIndex" {
-		if result >= least && result <= most {
+		if result == end {
 			return nil
 		}
-		return labFlawOf(labHint, labBlame{stack: tape.Here()}, "gets %d from LastIndex, but its log ends at entry %d, if the snapshot counts", result, most)
+		s.wrongEnd = labBlame{stack: tape.Here()}
+		return labFlawOf(labHint, s.wrongEnd, "gets %d from LastIndex, but its log ends at entry %d, if the snapshot counts", result, end)
 	}
 	term := 0
 	if e := labEntryAt(labEntries.entries(log), index); index == s.pending {

@@ -37,10 +37,11 @@ type labHanded struct {
 
 	open, advanced           bool // the latest Ready has not been passed to Advance, or has just been
 	hasSnapshot, hasHadReady bool
-	readyEntries             int   // how many the latest Ready has had to save
-	hasOffered               bool  // some Ready has had committed entries
-	hasRepeated              bool  // committed entries were handed out a second time
-	idleSince                int64 // since when work has waited for a Ready; 0 if none waits
+	readyEntries             int      // how many the latest Ready has had to save
+	hasOffered               bool     // some Ready has had committed entries
+	hasRepeated              bool     // committed entries were handed out a second time
+	idleSince                int64    // since when work has waited for a Ready; 0 if none waits
+	short                    labBlame // set if a Ready has had fewer entries to apply than were committed
 	early                    *labPromise
 }
 
@@ -88,11 +89,9 @@ func (s *labStore) takeSnapshot(ready *raft.Ready) *labFlaw {
 	case at.index <= 0 || at == s.snapshot && at.index != s.snapshotDone:
 		return nil
 	case at == s.snapshot && s.keptSnapshot:
-		s.mayReinstall, s.logIsLost = true, true
-		return labFlawOf(labHint, labBlame{stack: s.returns["Advance"].stack}, "gets the snapshot up to entry %d in a second Ready; clear pendingSnapshot", at.index)
+		return s.takeNeedless(s.missingInLast("Advance"), "gets the snapshot up to entry %d in a second Ready; clear pendingSnapshot", at.index)
 	case at.index < s.applied:
-		s.mayReinstall, s.logIsLost = true, true
-		return labFlawOf(labHint, labWriterOf("pendingsnapshot|snapshot"), "takes a snapshot up to entry %d, although it has applied entry %d; "+
+		return s.takeNeedless(labWriterOf("pendingSnapshot"), "takes a snapshot up to entry %d, although it has applied entry %d; "+
 			"ignore a snapshot that ends at or before the commit index", at.index, s.applied)
 	}
 	// A Raft may keep the entries after the snapshot. Those that it hands out no second time must stay on the disk.
@@ -111,16 +110,29 @@ func (s *labStore) takeSnapshot(ready *raft.Ready) *labFlaw {
 	return nil
 }
 
+// takeNeedless is for a snapshot that the peer may ignore. If it installs that one, its log and data go back.
+func (s *labStore) takeNeedless(blame labBlame, format string, args ...any) *labFlaw {
+	s.mayReinstall, s.logIsLost = true, true
+	labLeaveOut("the log on the disk of a peer that got an old snapshot in a Ready")
+	if s.needless == nil {
+		s.needless = labFlawOf(labHint, blame, format, args...)
+	}
+	return labFlawOf(labHint, blame, format, args...)
+}
+
 func (s *labStore) isHanded(e *eraftpb.Entry) bool {
 	return e != nil && e.Term != 0 && s.entry(int(e.Index)).term == int(e.Term)
 }
 
 // sourceOf blames the helper whose result the Ready has passed on, or else Ready itself.
 func (s *labStore) sourceOf(helper string, entries int) labBlame {
-	if s.returns[helper].result == entries {
-		return s.returnOf(helper, "Ready")
+	if r := s.returns[helper]; r.moment > s.turnBegan && r.result == entries {
+		return labBlame{stack: r.stack}
 	}
-	return s.returnOf("Ready")
+	if helper == "nextEnts" {
+		return labFillerOf("committed")
+	}
+	return labFillerOf("entries")
 }
 
 // lacksSnapshot finds a snapshot that the Raft has taken, and that no Ready has had.
@@ -128,13 +140,16 @@ func (s *labStore) lacksSnapshot() *labFlaw {
 	if s.pending <= max(s.snapshot.index, s.applied) {
 		return nil
 	}
-	return labFlawOf(labHarm, s.returnOf("Ready"), "has taken a snapshot up to entry %d, but its Ready has no snapshot; pass pendingSnapshot on in Ready", s.pending)
+	return labFlawOf(labHarm, labFillerOf("snapshot"), "has taken a snapshot up to entry %d, but its Ready has no snapshot; pass pendingSnapshot on in Ready", s.pending)
 }
 
 func (s *labStore) takeEntries(entries []eraftpb.Entry) *labFlaw {
 	for i := range entries {
 		e := &entries[i]
 		index := int(e.Index)
+		if s.base.index == labInitialIndex && index > 0 && index < s.base.index && int(e.Term) > s.base.term {
+			return s.entryBeforeStart(e)
+		}
 		if index <= s.base.index || e.Term == 0 {
 			continue
 		}
@@ -145,6 +160,14 @@ func (s *labStore) takeEntries(entries []eraftpb.Entry) *labFlaw {
 		s.raft.touched, s.endIsOpen = append(s.raft.touched, index), false
 	}
 	return nil
+}
+
+func (s *labStore) entryBeforeStart(e *eraftpb.Entry) *labFlaw {
+	blame := labWriterOf("entries")
+	if s.logIsLost = true; s.wrongEnd != (labBlame{}) {
+		blame = s.wrongEnd.saying("LastIndex must count the storage's snapshot")
+	}
+	return labFlawOf(labHarm, blame, "gives the index %d to an entry of term %d, but a region's log begins after entry %d", e.Index, e.Term, labInitialIndex)
 }
 
 // missingEntry explains why no Ready has had this entry. The log on the disk is then no longer compared.
@@ -185,6 +208,12 @@ func (s *labStore) checkStabled() *labFlaw {
 }
 
 func (s *labStore) takeCommitted(entries []eraftpb.Entry) (f *labFlaw) {
+	short := s.short
+	if tape.Detailed && max(s.offered, labLastOf(entries), s.appliedBefore) < labCommitted.number(s.node.RaftLog) {
+		s.short = s.sourceOf("nextEnts", len(entries))
+	} else if len(entries) > 0 {
+		s.short = labBlame{}
+	}
 	if len(entries) == 0 {
 		return nil
 	}
@@ -193,12 +222,12 @@ func (s *labStore) takeCommitted(entries []eraftpb.Entry) (f *labFlaw) {
 		switch {
 		case first != s.appliedBefore+1:
 			return s.sourceOf("nextEnts", len(entries))
-		case s.appliedBefore == s.appliedAtStart && !s.hasOffered && s.snapshot.index == 0:
-			return labBlame{stack: labRun.made["newRaft"]}
+		case first > s.offered && short != labBlame{}:
+			return short.omitting()
 		case s.hasSnapshot:
-			return labBlame{stack: s.returns["handleSnapshot"].stack}
-		case s.appliedBefore == s.appliedAtStart:
-			return labBlame{stack: s.returns["Advance"].stack}
+			return labWriterOf("pendingSnapshot").omitting()
+		case s.appliedBefore == s.appliedAtStart && s.hasOffered:
+			return s.missingInLast("Advance")
 		}
 		return labWriterOf("applied")
 	}
@@ -215,6 +244,7 @@ func (s *labStore) takeCommitted(entries []eraftpb.Entry) (f *labFlaw) {
 	}
 	for i := range entries {
 		labRun.commands[int(entries[i].Index)] = entries[i].Data
+		s.noteCompaction(entries[i].Data)
 	}
 	s.offered, s.hasOffered = last, true
 	return f
@@ -234,7 +264,7 @@ func (s *labStore) firstSkipped(next int) int {
 func (s *labStore) checkWaiting() *labFlaw {
 	log, work := s.node.RaftLog, ""
 	switch outbox, asked := labOutbox.in(s.node), s.returns["HasReady"]; {
-	case s.open || asked.moment < s.stepBegan || asked.result == 1:
+	case s.open || asked.moment < s.turnBegan || asked.result == 1:
 	case labSnapshot.number(log) > max(s.snapshot.index, s.applied):
 		work = "a snapshot to install"
 	case labLastOf(labEntries.entries(log)) > s.last().index:
@@ -249,7 +279,7 @@ func (s *labStore) checkWaiting() *labFlaw {
 	} else if s.idleSince == 0 {
 		s.idleSince = runtime.LabNow()
 	} else if runtime.LabNow()-s.idleSince > int64(time.Second) {
-		return labFlawOf(labHint, s.returnOf("HasReady"), "has had %s for a second, but HasReady returns false", work)
+		return labFlawOf(labLasting, s.returnOf("HasReady"), "has had %s for a second, but HasReady returns false", work)
 	}
 	return nil
 }
@@ -277,7 +307,7 @@ func LabSends(envelope *raft_serverpb.RaftMessage) {
 		m.MsgType != eraftpb.MessageType_MsgRequestVoteResponse && m.MsgType != eraftpb.MessageType_MsgAppendResponse {
 		return
 	}
-	inStep := labInStep(func(s *labStore) {
+	inTurn := labInTurn(func(s *labStore) {
 		// Later messages may have overtaken the reply, before the Ready was made.
 		if s.early != nil || m.Term != s.node.Term || s.handler.stopped {
 			return
@@ -299,7 +329,7 @@ func LabSends(envelope *raft_serverpb.RaftMessage) {
 			early.stack, s.early = tape.Here(), &early
 		}
 	})
-	if !inStep {
+	if !inTurn {
 		badger.Watch(func() {
 			if len(labRun.working) > 0 && !labRun.hasSplit {
 				labLeaveOut("that nothing is sent before it is saved: the messages are not sent in HandleRaftReady")
@@ -331,6 +361,7 @@ func (s *labStore) checkSent() *labFlaw {
 	}
 	s.early = nil
 	switch {
+	case s.logIsLost || s.flaws[labSavedLog] != "":
 	case p.isKeptBy(s.raft.hard) && s.hasSaved(p.entry):
 		what, number := "accepts an append of term", p.term
 		if p.vote != 0 {
@@ -342,9 +373,9 @@ func (s *labStore) checkSent() *labFlaw {
 			"Save a Ready before you send its messages", what, number)
 	case !s.advanced:
 	case !p.isKeptBy(s.hard):
-		return labFlawOf(labRisk, s.returnOf("Ready"), "replies in term %d with Vote %d, but the last HardState of its Readys has term %d and Vote %d; "+
+		return labFlawOf(labDormant, labFillerOf("hardstate"), "replies in term %d with Vote %d, but the last HardState of its Readys has term %d and Vote %d; "+
 			"a Ready must have the HardState whenever that has changed", p.term, s.node.Vote, s.hard.term, s.hard.vote)
-	case !s.logIsLost && p.entry.index > s.base.index && s.entry(p.entry.index).labPosition != p.entry:
+	case p.entry.index > s.base.index && s.entry(p.entry.index).labPosition != p.entry:
 		return s.missingEntry(p.entry.index, s.readyEntries)
 	}
 	return nil

@@ -18,8 +18,9 @@ var (
 )
 
 type labRegionState struct {
-	members labMembers // in PeerStorage, after the last Ready
-	removed bool
+	members     labMembers // in PeerStorage, after the last Ready
+	keptVersion bool       // it has changed its peers without a new ConfVer
+	removed     bool
 }
 
 func labLength(v reflect.Value) int {
@@ -56,9 +57,9 @@ func (s *labStore) checkRegion() *labFlaw {
 		!changed && !s.hasSnapshot && now.equals(disk) && s.flaws[labSavedRegion] == "" {
 		return nil
 	}
-	setter := s.returnOf().unlessWritten("confver|peers|region")
+	setter := s.missingIn().unlessWritten("region")
 	if s.hasSnapshot {
-		setter = s.returnOf("ApplySnapshot", "SaveReadyState")
+		setter = s.missingIn("ApplySnapshot", "SaveReadyState")
 	}
 	switch {
 	case len(now.peers) > 0 && !slices.Contains(now.peers, s.id): // it is about to be destroyed
@@ -74,8 +75,9 @@ func (s *labStore) checkRegion() *labFlaw {
 	case !now.equals(disk) && s.kv.applied >= s.offered:
 		return labFlawOf(labStored, s.blameKey(s.kv, labRegionKey, setter), "has the peers %v with ConfVer %d in its region, but %v with ConfVer %d on its disk",
 			now.peers, now.version, disk.peers, disk.version)
-	case changed && now.version == before.version:
-		return labFlawOf(labHint, setter, "changes its region's peers from %v to %v, but ConfVer stays %d", before.peers, now.peers, now.version)
+	case now.version == before.version && (changed || s.keptVersion):
+		s.keptVersion = true
+		return labFlawOf(labLasting, setter, "changes its region's peers from %v to %v, but ConfVer stays %d", before.peers, now.peers, now.version)
 	case !tape.Detailed:
 		return nil
 	}
@@ -92,13 +94,13 @@ func (s *labStore) checkStoreMeta(setter labBlame) *labFlaw {
 		return nil
 	}
 	if s.hasSnapshot {
-		setter = s.returnOf().unlessWritten("regions")
+		setter = s.missingIn().unlessWritten("storeMeta.regions")
 	}
 	if region := regions.MapIndex(key); region.Kind() == reflect.Pointer && labIsNot(labMetaVersion.number(region.Interface()), s.members.version) {
-		return labFlawOf(labHint, setter, "has a region with ConfVer %d, but storeMeta.regions still has the old one", s.members.version).thatPanicsIn("checkSnapshot destroyPeer")
+		return labFlawOf(labLasting, setter, "has a region with ConfVer %d, but storeMeta.regions still has the old one", s.members.version).thatPanicsIn("checkSnapshot destroyPeer")
 	}
 	if ranges.CanInt() && ranges.Int() == 0 {
-		return labFlawOf(labHint, setter, "has a region, but storeMeta.regionRanges lacks it").thatPanicsIn("destroyPeer")
+		return labFlawOf(labLasting, setter, "has a region, but storeMeta.regionRanges lacks it").thatPanicsIn("destroyPeer")
 	}
 	return nil
 }
@@ -116,11 +118,11 @@ func (s *labStore) checkVoters(setter labBlame) *labFlaw {
 		return nil
 	}
 	if s.hasSnapshot {
-		setter = labBlame{stack: s.returns["handleSnapshot"].stack}
-	} else if max(s.returns["addNode"].moment, s.returns["removeNode"].moment) > s.stepBegan {
-		setter = s.returnOf("addNode", "removeNode")
+		setter = s.missingInLast("handleSnapshot")
+	} else if max(s.returns["addNode"].moment, s.returns["removeNode"].moment) > s.turnBegan {
+		setter = s.missingIn("addNode", "removeNode")
 	}
-	return labFlawOf(labHint, setter, "has the peers %v in its region, but %v in the Prs of its Raft", s.members.peers, voters)
+	return labFlawOf(labLasting, setter, "has the peers %v in its region, but %v in the Prs of its Raft", s.members.peers, voters)
 }
 
 func (s *labStore) checkRemoved() *labFlaw {
@@ -128,11 +130,7 @@ func (s *labStore) checkRemoved() *labFlaw {
 		return nil
 	}
 	if s.kv.applied > 0 {
-		blame := s.kv.writerOf(labApplyStateKey)
-		if w := s.kv.writes[labApplyStateKey]; w != nil {
-			blame.stack = w.flush
-		}
-		return labFlawOf(labRisk, blame, "writes its apply state after it was destroyed, so the next peer on its store finds the AppliedIndex %d without a log; "+
+		return labFlawOf(labRisk, s.kv.flusherOf(labApplyStateKey), "writes its apply state after it was destroyed, so the next peer on its store finds the AppliedIndex %d without a log; "+
 			"return as soon as the peer is stopped", s.kv.applied).thatPanicsIn("NewPeerStorage")
 	}
 	if !s.kv.tombstone && len(s.kv.members.peers) > 0 {

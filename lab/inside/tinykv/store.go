@@ -174,7 +174,7 @@ func labHandles(d *peerMsgHandler, msg *message.Msg) func() {
 		return func() {}
 	}
 	labLook("start", d, true)
-	labBeginStep(d, msg == nil)
+	labBeforeTurn(d, msg == nil)
 	kind, proposes := "ready", false
 	if msg != nil {
 		kind = "state"
@@ -189,7 +189,7 @@ func labHandles(d *peerMsgHandler, msg *message.Msg) func() {
 	labSetBusy([2]int64{runtime.LabNow(), int64(d.Meta.Id)})
 	return func() {
 		labSetBusy([2]int64{})
-		labEndStep()
+		labAfterTurn()
 		if labLook(kind, d, proposes); d.stopped {
 			tape.Write("removed", func(r *tape.Record) bool {
 				r.Number("id", int(d.Meta.Id))

@@ -2,7 +2,7 @@
 
 package raftstore
 
-// Runs the comparisons at the right moments of a peer's steps. A step handles one message, or one Ready.
+// Runs the comparisons at the right moments of a peer's turns. A turn handles one message, or one Ready.
 // All of this state belongs to the lock of badger.Watch.
 
 import (
@@ -17,10 +17,10 @@ import (
 
 var labRun struct {
 	stores  map[*raft.Raft]*labStore // nil if its disks cannot be found
-	working map[uint64]*labStore     // by goroutine: the peer of its latest step
+	working map[uint64]*labStore     // by goroutine: the peer of its latest turn
 	disks   map[*badger.DB]*labDisk
 	staged  map[labStagedKey]*labWrite
-	made    map[string]tape.Stack // the latest returns outside a step, such as that of newRaft
+	made    map[string]tape.Stack // the latest returns outside a turn, such as that of newRaft
 	moment  int
 
 	commands map[int][]byte // the data of the committed entries
@@ -32,7 +32,7 @@ var labRun struct {
 	said    map[string]bool
 }
 
-// labNextMoment orders writes, returns and steps.
+// labNextMoment orders writes, returns and turns.
 func labNextMoment() int {
 	labRun.moment++
 	return labRun.moment
@@ -47,8 +47,8 @@ type labStore struct {
 	flaws    [labChecks]string
 
 	goroutine       uint64
-	inStep, inReady bool
-	stepBegan       int
+	inTurn, inReady bool
+	turnBegan       int
 	returns         map[string]labReturn
 
 	labHanded
@@ -99,7 +99,7 @@ func labNewStore(d *peerMsgHandler) *labStore {
 	return s
 }
 
-func labBeginStep(d *peerMsgHandler, isReady bool) {
+func labBeforeTurn(d *peerMsgHandler, isReady bool) {
 	badger.Watch(func() {
 		if labRun.hasSplit {
 			return
@@ -115,15 +115,15 @@ func labBeginStep(d *peerMsgHandler, isReady bool) {
 		if id := runtime.LabGoroutine(); id != s.goroutine {
 			s.goroutine, labRun.working[id] = id, s
 		}
-		s.handler, s.inStep, s.inReady, s.stepBegan = d, true, isReady, labNextMoment()
+		s.handler, s.inTurn, s.inReady, s.turnBegan = d, true, isReady, labNextMoment()
 		s.rememberLog()
 	})
 }
 
-// labInStep calls `look` if this goroutine is in a step of a peer that is checked.
-func labInStep(look func(*labStore)) (called bool) {
+// labInTurn calls `look` if this goroutine is in a turn of a peer that is checked.
+func labInTurn(look func(*labStore)) (called bool) {
 	badger.Watch(func() {
-		if s := labRun.working[runtime.LabGoroutine()]; s != nil && s.inStep && !labRun.hasSplit {
+		if s := labRun.working[runtime.LabGoroutine()]; s != nil && s.inTurn && !labRun.hasSplit {
 			look(s)
 			called = true
 		}
@@ -131,15 +131,16 @@ func labInStep(look func(*labStore)) (called bool) {
 	return called
 }
 
-func labEndStep() {
-	labInStep(func(s *labStore) {
-		if s.inStep = false; s.handler.stopped {
+func labAfterTurn() {
+	labInTurn(func(s *labStore) {
+		if s.inTurn = false; s.handler.stopped {
 			s.removed = true
 			s.report(labRemoval, s.checkRemoved())
 			return
 		}
 		if tape.Detailed {
-			s.report(labAnswering, s.checkAnswers())
+			s.report(labAnswering, nil)
+			s.report(labAnsweredWrite, s.checkAnswers())
 		}
 		if s.inReady {
 			s.afterReady()
@@ -154,23 +155,23 @@ func (s *labStore) afterReady() {
 	if s.open {
 		return // until it calls Advance, the peer may still be saving
 	}
-	s.report(labSending, s.checkSent())
 	if s.advanced {
 		s.report(labSavedState, s.checkSavedState())
 		s.report(labSavedLog, s.checkSavedLog())
 		s.report(labSavedVote, s.checkSavedVote())
 		s.report(labSavedRegion, s.checkRegion())
-		s.report(labApplyMemory, s.checkApplyMemory())
+		s.report(labCompacting, s.checkCompacting())
 	}
+	s.report(labSending, s.checkSent())
 	s.compareData()
 	s.advanced, s.hasSnapshot = false, false
 	s.stabledAfter, s.keptSnapshot = labStabled.number(s.node.RaftLog), labSnapshot.number(s.node.RaftLog) > 0
 }
 
 func (labWatcher) Ready(node *raft.Raft, ready *raft.Ready) {
-	labInStep(func(s *labStore) {
+	labInTurn(func(s *labStore) {
 		if node == s.node {
-			if s.noteReturn("Ready", 0); !s.inReady { // the peer takes a Ready right after a message
+			if !s.inReady { // the peer takes a Ready right after a message
 				s.inReady = true
 				s.rememberLog()
 			}
@@ -197,7 +198,7 @@ func (labWatcher) Returned(function string, log *raft.RaftLog, argument, result 
 	badger.Watch(func() {
 		switch s := labRun.working[runtime.LabGoroutine()]; {
 		case labRun.hasSplit:
-		case s == nil || !s.inStep:
+		case s == nil || !s.inTurn:
 			labRun.made[function] = tape.Here()
 		case log == nil:
 			s.noteReturn(function, result)

@@ -20,12 +20,12 @@ var _ *badger.Txn
 func (d *PeerStorage) ApplySnapshot(s *pb.Snapshot) {
 	d.Keys, d.applyState.TruncatedState, d.applyState.last = s.Keys, s.Metadata, s.Metadata
 	if raft.Mistake != "no-last-index" {
-		d.raftState.LastIndex = s.Metadata.Index
+		d.raftState.LastIndex = s.Metadata.Index // wrong: no-last-index
 	}
 	d.raftState.LastTerm = s.Metadata.Term
 	d.install()
 	d.write(applyStateKey)
-} // wrong: no-last-index
+}
 
 type proposal struct {
 	index, term uint64

@@ -18,7 +18,7 @@ func logKey(index uint64) []byte           { return binary.BigEndian.AppendUint6
 
 var raftStateKey, applyStateKey, regionStateKey = regionKey(2, 2), regionKey(2, 3), regionKey(3, 1)
 
-type hardState struct{ Term, Vote, Commit uint64 }
+type hardState = struct{ Term, Vote, Commit uint64 }
 
 // A PeerStorage writes the course's keys. It outlives a restart, so it never reads them back.
 type PeerStorage struct {
@@ -59,7 +59,7 @@ func NewDisk() *Disk {
 // stage adds the value that a key has in memory.
 func (d *PeerStorage) stage(batch *engines.WriteBatch, key []byte) {
 	switch name, isData := strings.CutPrefix(string(key), "default_"); {
-	case isData && slices.Contains(d.Keys, name):
+	case isData && name != "" && slices.Contains(d.Keys, name):
 		batch.SetCF("default", []byte(name), key)
 	case slices.Equal(key, applyStateKey):
 		state := &d.applyState
