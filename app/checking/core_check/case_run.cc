@@ -38,10 +38,13 @@ bool carries(const sim::MessageView& flying, const Sent& sent) {
     return flying.chunks > 0 && flying.term == wanted.term && flying.snapshot->index == index;
   }
   const raft::Message* const held = flying.message;
-  return held != nullptr && held->type == wanted.type && held->term == wanted.term &&
-         held->index == wanted.index && held->log_term == wanted.log_term &&
-         held->commit == wanted.commit && held->reject == wanted.reject &&
-         held->entries.size() == wanted.entries.size();
+  if (held == nullptr || held->type != wanted.type || held->term != wanted.term ||
+      held->reject != wanted.reject)
+    return false;
+  // The view of a refusal describes the refused append, whatever the core has written into it.
+  return held->reject ||
+         (held->index == wanted.index && held->log_term == wanted.log_term &&
+          held->commit == wanted.commit && held->entries.size() == wanted.entries.size());
 }
 
 bool is_in_state(const sim::NodeView& node, const small_cases::NodeState& state) {
@@ -194,7 +197,11 @@ class CaseRepeater {
         if (!deliver(*one.received)) return false;
         break;
       case Call::kTick:
-        tick(one.node());
+        if (ticks_ahead_[one.node()] > 0 && at_ != failure_.deciding) {
+          --ticks_ahead_[one.node()];
+        } else {
+          tick(one.node());
+        }
         break;
       case Call::kCampaign:
         played_.act("campaign " + node);
@@ -258,8 +265,10 @@ class CaseRepeater {
   }
 
   std::optional<std::uint64_t> wait_for(const Sent& sent) {
-    for (std::uint64_t ticks = 0; ticks < small_cases::kElectionTick && !find(sent); ++ticks)
+    for (std::uint64_t ticks = 0; ticks < small_cases::kElectionTick && !find(sent); ++ticks) {
       tick(sent.message.from);
+      ++ticks_ahead_[sent.message.from];
+    }
     return find(sent);
   }
 
@@ -321,6 +330,7 @@ class CaseRepeater {
   PlayedText& played_;
   std::size_t at_ = 0;  // the position in the failure's run
   raft::NodeId ticking_;
+  std::map<raft::NodeId, std::uint64_t> ticks_ahead_;  // ticks that the failure's run did not need
   std::set<raft::NodeId> started_;
   std::map<const Sent*, std::uint64_t> ids_;  // of the messages in flight, except for snapshots
 };
