@@ -1,4 +1,5 @@
-// A candidate gets one kind of reply from each voter, in every order.
+// A candidate gets one kind of reply from each voter, in every order. Only n1 ever leads, so no
+// voter has a newer log.
 #include <algorithm>
 #include <cstdint>
 #include <map>
@@ -62,7 +63,7 @@ class Candidacy {
 
   // A voter refuses if it has voted for itself.
   void make_rival(raft::NodeId voter, raft::Term term) {
-    Nodes others = voters_;
+    Nodes others = nodes_between(2, cluster_.size());
     std::erase(others, voter);
     stand_in(cluster_, voter, others, term);
     if (cluster_[voter].term != term)
@@ -153,7 +154,8 @@ std::vector<Story> candidate_stories(Depth depth) {
   std::vector<Story> stories;
   const auto add = [&stories](std::size_t nodes, const Ballots& ballots) {
     stories.push_back({.play = [ballots](Cluster& cluster) { Candidacy(cluster, ballots).play(); },
-                       .nodes = nodes});
+                       .nodes = nodes,
+                       .equal_logs = false});
   };
   if (depth == Depth::kThorough) {
     for (std::size_t nodes = 2; nodes <= 5; ++nodes) {

@@ -21,8 +21,9 @@ enum class Depth : std::uint8_t { kDefault, kThorough };
 // Leads the nodes through some small cases. It begins with fresh processes, or after level().
 struct Story {
   std::function<void(Cluster&)> play{};
-  bool fresh = false;     // it needs empty logs, and so pays for new processes
-  std::size_t nodes = 0;  // 0: as many as the group has. Another number needs new processes, too
+  bool fresh = false;      // it needs empty logs, and so pays for new processes
+  std::size_t nodes = 0;   // 0: as many as the group has. Another number needs new processes, too
+  bool equal_logs = true;  // false spares level(), which a core without replication cannot finish
 };
 
 struct Group {

@@ -75,7 +75,9 @@ class Reign {
     if (first_reply_) hand_over({first_reply_});
     if (plan_.upset == Upset::kReelected) exchange();
     hand_over(replies_to(cluster_, kN2, {first_request_}));
-    if (leads()) expect_progress();
+    const Upset what = plan_.upset;
+    if (what == Upset::kNone || what == Upset::kReelected || what == Upset::kCompacts)
+      expect_progress();
   }
 
  private:
@@ -219,8 +221,9 @@ class Reign {
     get_ahead();
     const raft::Index last = cluster_[kN1].last();
     const auto waits = [&] { return leads() && cluster_[kN1].commit < last; };
-    if (cluster_[kN1].term_at(last) != cluster_[kN1].term) return;
-    const Case* stuck = nullptr;  // the first reply to entries since the log of n2 last changed
+    if (leads() && cluster_[kN1].term_at(last) != cluster_[kN1].term)
+      return cluster_.give_up(words::phrase("a leader does not take a command"));
+    const Case* stuck = nullptr;  // n2's reply when its log last grew, or else its first one
     std::uint64_t ticks = 0;
     for (std::uint64_t round = 1; ticks < kMostTicks && waits(); ++round) {
       bool is_quiet = true;
@@ -245,7 +248,10 @@ class Reign {
       cluster_.propose(kN1);
       for (const raft::NodeId follower : with_n2_) cluster_.tick(follower);
     }
-    if (!waits() || stuck == nullptr) return;
+    if (!leads()) return cluster_.give_up(words::phrase("a leader steps down too early"));
+    if (!waits()) return;
+    if (stuck == nullptr)
+      return cluster_.give_up(words::phrase("a follower does not get the leader's log"));
     cluster_.accuse(
         *stuck, {"no-progress", "§5.3",
                  words::phrase("{1} does not commit entry {2}, although a majority answers it for "
@@ -414,7 +420,7 @@ Group compacting_leader_group() {
               "a leader with a snapshot commits correctly, however the replies arrive"),
           .part = "2C",
           .lab_part = "3D",
-          .builds_on = {"catch-up", "conflict", "compaction", "snapshot"},
+          .builds_on = {"catch-up", "conflict", "vote-survives", "compaction", "snapshot"},
           .stories = compacting_leader_stories,
           .counts = is_followers_reply,
           .judge = judge_stored};

@@ -128,7 +128,7 @@ class GroupTrial final : public Trial {
   void prepare_next(Cluster& cluster, std::size_t story) const {
     if (story + 1 == stories_.size() || stories_[story + 1].fresh) return;
     cluster.resume();
-    level(cluster);
+    if (stories_[story + 1].equal_logs) level(cluster);
   }
 
   void leave_out(const words::Phrase& reason, std::size_t stories) {
