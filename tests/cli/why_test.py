@@ -151,8 +151,10 @@ class Why(CliCase):
         self.assertIsNone(self.ask(recording, "violated")["needs"])
         self.assertEqual(self.ask(recording, "violated", "--core", core, "--out", short)["needs"], STALE_NEEDS)
         self.assertEqual(self.run_cli("run", short, "--core", core).exit, 0)
-        for other in (self.path("missing"), shlex.join([sys.executable, "-c", "pass"])):
-            self.assertIn("stopped early, because your core failed", self.ask(recording, "violated", "--core", other)["answer"])
+        changed = shlex.join([sys.executable, "-S", os.path.join(ROOT, "tests", "cores", "planted.py"), "quiet"])
+        for other, words in ((self.path("missing"), "stopped early, because your core failed"), (changed, "no longer gives the answers"),
+                             (shlex.join([sys.executable, "-c", "pass"]), "no longer gives the answers")):
+            self.assertIn(words, self.ask(recording, "violated", "--core", other)["answer"])
 
         # This core never answers, so the search is still running when Ctrl+C comes.
         silent = shlex.join([sys.executable, "-c", "import sys; open(sys.argv[1], 'w'); sys.stdin.read()", self.path("started")])

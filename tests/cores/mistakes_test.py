@@ -57,7 +57,7 @@ MISTAKES = [
             ("[progress.next - self.first:]", "[progress.next - self.first:][:1]",
              "progress.next = self.last + 1", "progress.next = min(progress.next, self.last) + 1",
              " and self.term_at(index) == self.term", "")),
-    Mistake("earlier-terms", "begins with an empty entry", ('self.append("")', "pass")),
+    Mistake("earlier-terms", "begins with a no-op", ('self.append("")', "pass")),
     Mistake("late-append", "your n2's log ends at 2 after this append; the reference core's ends at 3",
             (' and self.term_at(index) != entry["term"]', "")),
     Mistake("refusal-keeps-timer", "not when you refuse one", ("        if granted:\n", "        self.elapsed = 0\n        if granted:\n"), AT_NIGHT),

@@ -12,10 +12,12 @@
 #include <vector>
 
 #include "app/explaining/explain/trace_run.h"
+#include "app/explaining/step/findings.h"
 #include "app/explaining/step/own_calls.h"
 #include "app/explaining/step/source_folder.h"
 #include "app/simulation/own_core/line_report.h"
 #include "app/simulation/session/link.h"
+#include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/files/scratch_folder.h"
 #include "app/support/files/whole_file.h"
@@ -109,6 +111,30 @@ class OwnLinesTest : public testing::Test {
   std::optional<session::Session> session_;
   LineFinder finder_;
 };
+
+TEST_F(OwnLinesTest, AtADifferenceTheDecidingFunctionComesFirstAndNoLitLineIsFolded) {
+  const struct {
+    const char *right, *wrong, *function;
+  } mistakes[] = {{"[len(self.voters) // 2]", "[0]", "advance_commit"},
+                  {"{self.id: self.last}", "{self.id: 0}", "advance_commit"},
+                  {"> len(self.voters)", ">= len(self.voters)", "count_vote"},
+                  {"progress.match = max(progress.match, m[\"index\"])", "progress.match = 9",
+                   "handle_append_response"}};
+  for (const auto& mistake : mistakes) {
+    write_core(mistake.right, mistake.wrong);
+    play("nodes 2\nnetwork perfect\ncampaign n1\ntick 30\n");
+    const std::vector<check::Difference> all = session::differences_of(*session_);
+    ASSERT_FALSE(all.empty()) << mistake.wrong;
+    ASSERT_TRUE(session_->seek(session::AtEvent{all[0].at.events}));
+    const Listing listing =
+        LineFinder()
+            .latest(*session_, all[0].node, folder_, 6, blame_of_latest(*session_, all))
+            .listing;
+    EXPECT_EQ(listing.functions.at(0).name, mistake.function) << mistake.wrong;
+    EXPECT_THAT(rows_of(listing.lines), Contains(HasSubstr(mistake.wrong)));
+    EXPECT_THAT(rows_of(listing.lines), Not(Contains(HasSubstr("also ran"))));
+  }
+}
 
 TEST_F(OwnLinesTest, ARefusalOpensAtItsHandler) {
   write_core(kGoesBack, "");

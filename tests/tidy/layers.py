@@ -26,7 +26,7 @@ SIMULATION = (*FACT_WORDS, "files", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers", "experiment")
 PRESENTING = (*SESSION, "drawn", "lesson", "scene", "class_picture", "explain", "why", "step", "exercises", "story", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
-WINDOW = (*HOST, "explore", "script", "progress", "puzzle", "wall", "network", "window")
+WINDOW = (*HOST, "core_check", "explore", "script", "progress", "puzzle", "wall", "network", "window")
 # Each folder sees itself and these.
 SEES = {
     "raft": (),

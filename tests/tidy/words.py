@@ -29,6 +29,10 @@ ACTION_ROW = re.compile(r"^ *\{Action::k\w+, Menu::k(\w+), (.*),\n(.*\}),$", re.
 MISTAKES = "raft/mistakes.cc"
 MISTAKE_ROW = re.compile(r'^ *\{"[a-z-]+",\s*"((?:\\.|[^"\\\n])*)"\}', re.M)
 
+# The title and the comments of each behaviour of `core check`, which Step shows.
+BEHAVIOURS = "app/checking/core_check/scenarios"
+BEHAVIOUR_COMMENT = re.compile(r"# (?!Builds on: )(?:\d[A-Z]+: |not checked: )?(.*)")
+
 
 def unescaped(literal):
     return literal.replace('\\"', '"').replace("\\\\", "\\")
@@ -80,6 +84,13 @@ def calls(path):
 
 def used(root):
     """(path, line, text) of every text that is handed to tr() or phrase(), and of every reason to halt."""
+    for path in files(root, ".scenario", below=(BEHAVIOURS,)):
+        for line, text in enumerate(read(root, path).split("\n"), 1):
+            if comment := BEHAVIOUR_COMMENT.search(text):
+                yield path, line, comment.group(1)
+                # After a suspicion, the message of a wait comes without its advice.
+                if text.startswith(("until ", "never ")) and "# not checked: " not in text:
+                    yield path, line, re.split(r"[;:]| \(", comment.group(1))[0]
     for path in files(root, ".cc", ".h", below=("app", "kv", "raft")):
         text = without_comments(read(root, path))
         for match in calls(path).finditer(text):

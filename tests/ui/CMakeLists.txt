@@ -90,6 +90,7 @@ raftarium_test(ui_together_test
   random_script_test.cc
   random_test.cc
   kept_folder_test.cc
+  core_checks_test.cc
   core_loop_test.cc
   scenario_file_test.cc
   restartable.cc

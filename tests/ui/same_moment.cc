@@ -84,7 +84,7 @@ void settle(Harness& h) {
 std::string misfit_of_shown(Harness& h) {
   App& app = h.app();
   const Shown& shown = h.state().shown;
-  const bool visits = shown.has(Show::kProof) || shown.has(Show::kTrial);
+  const bool visits = shown.has(Show::kProof) || shown.has(Show::kTrial) || shown.has(Show::kCheck);
   const std::pair<const char*, bool> agreements[] = {
       {"lesson", shown.has(Show::kLesson) == (app.guide().lesson() != nullptr)},
       {"puzzle", shown.has(Show::kPuzzle) == (app.puzzling().puzzle() != nullptr)},

@@ -31,6 +31,7 @@ constexpr std::array<WayTo, static_cast<std::size_t>(Show::kCount)> kWaysTo = {{
     {Show::kStory, "Story", Action::kStoryMode, nullptr, "story.try"},
     {Show::kProof, "Proof", Action::kSetUpMode, nullptr, "button.proof.keep"},
     {Show::kTrial, "Trial", Action::kStoryMode, nullptr, "button.view.story"},
+    {Show::kCheck, "Check", Action::kStepMode},
     {Show::kLesson, "Lesson", {}, "lessons/06-leader-in-the-minority.md", "lesson.next"},
     {Show::kPuzzle, "Puzzle", {}, "puzzles/01-polite-voter.md", "puzzle.hint"},
     {Show::kComparison, "Comparison", Action::kCompare, nullptr, "compare.stage.A"},
@@ -175,12 +176,18 @@ class PairWalker {
       return "";
     }
     if (way.show == Show::kGame) open_room();
+    if (way.show == Show::kCheck && !may_show(h_.state(), way.show)) return h_.state().notice;
     const std::string why = app.why_off(*way.action);
     h_.state().notice.clear();
     app.perform(*way.action);
     if (!why.empty()) return h_.state().notice;
     h_.frame(2);
     if (way.show == Show::kProof) app.setting_up().show_proof("Proof", "nodes 3\ntick 3\n");
+    if (way.show == Show::kCheck) {
+      // core_checks_test.cc opens real checks. Here any run will do.
+      app.files().visit(started());
+      h_.state().shown.open(Show::kCheck);
+    }
     if (way.show == Show::kTrial && !asks()) app.story().try_as_learner();
     h_.frame(2);
     return "";
@@ -254,7 +261,7 @@ TEST(ShownTable, NoWayLeadsToThingsThatExcludeEachOther) {
       modes += shown.has(mode) ? 1 : 0;
     EXPECT_EQ(modes, 1);
     for (const Show on_run :
-         {Show::kProof, Show::kLesson, Show::kPuzzle, Show::kComparison, Show::kGame})
+         {Show::kProof, Show::kCheck, Show::kLesson, Show::kPuzzle, Show::kComparison, Show::kGame})
       EXPECT_FALSE(shown.hides_run() && shown.has(on_run));
     EXPECT_NE(shown.hides_run(), shown.why_not(Use::kRun).empty());
     EXPECT_FALSE(shown.has(Show::kStep) && (shown.has(Show::kLesson) || shown.has(Show::kPuzzle)));

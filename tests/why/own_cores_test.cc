@@ -163,7 +163,8 @@ TEST(WhyWithOwnCores, TheSearchNamesACoreThatHasChanged) {
   ASSERT_TRUE(session::program_of(run)->allow(claims::planted_core("quiet")));
   const WayOn way = find_way_on(run, answer_about(run, "not committed 2"));
   EXPECT_EQ(way.can_happen, std::nullopt);
-  EXPECT_TRUE(has(way.text.english(), "it did not repeat itself")) << way.text.english();
+  EXPECT_TRUE(has(way.text.english(), "no longer gives the answers")) << way.text.english();
+  EXPECT_FALSE(has(way.text.english(), "failed"));
 }
 
 TEST(WhyInTraces, WhatATraceLacksIsNotReported) {

@@ -2,6 +2,7 @@ raftarium_library(core_check COLD
   behaviour.cc
   case_run.cc
   causes.cc
+  course_of.cc
   play.cc
   resignation.cc
   suite.cc

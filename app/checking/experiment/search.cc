@@ -128,6 +128,7 @@ bool Search::has_core_failed() {
     if (call.failure.empty() || (!call.not_repeated && checked_calls_ > recorded_calls_)) continue;
     finding_.failed_node = call.node;
     finding_.failure = call.failure;
+    finding_.core_differs = call.not_repeated;
     return true;
   }
   return false;

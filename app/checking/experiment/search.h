@@ -52,6 +52,7 @@ struct Finding {
   std::uint64_t permille = 0;  // an estimate of the progress, which never falls
   sim::NodeId failed_node{};   // kCoreFailed
   std::string failure{};
+  bool core_differs = false;  // it has not repeated an answer of the run, as after a repair
 
   bool depends_on_timing() const { return seeds_with_outcome < seeds; }
   // Returns the steps that a sentence may blame: the search is complete, and no replay without one

@@ -4,6 +4,7 @@ raftarium_library(step COLD
   changes.cc
   debugger_way.cc
   delivery.cc
+  findings.cc
   input.cc
   lab_way.cc
   links.cc
@@ -12,6 +13,7 @@ raftarium_library(step COLD
   own_functions.cc
   own_lines.cc
   own_listing.cc
+  own_ranking.cc
   ready_words.cc
   recorder.cc
   reference.cc

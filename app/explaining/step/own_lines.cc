@@ -12,6 +12,7 @@
 #include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/own_calls.h"
 #include "app/explaining/step/own_listing.h"
+#include "app/simulation/own_core/answer.h"
 #include "app/simulation/own_core/line_replay.h"
 #include "os/files.h"
 #include "os/paths.h"
@@ -189,7 +190,8 @@ struct LineFinder::State {
     return replay ? &*replay : nullptr;
   }
 
-  OwnLines lines_of(const Calls& made, const std::string& folder, std::size_t rows);
+  OwnLines lines_of(const Calls& made, const std::string& folder, std::size_t rows, Blame blame);
+  WrongCall wrong_call(const own::Step& call, Blame blame);
 
   std::shared_ptr<own::Program> program;
   std::string command;
@@ -199,8 +201,21 @@ struct LineFinder::State {
   bool edited = false;  // the program has changed since it was first asked
 };
 
-OwnLines LineFinder::State::lines_of(const Calls& made, const std::string& folder,
-                                     std::size_t rows) {
+// REQUIRES: the lines of the call are known, and so those of the calls before it.
+WrongCall LineFinder::State::wrong_call(const own::Step& call, Blame blame) {
+  constexpr std::uint64_t kMostCompared = 5000;
+  WrongCall wrong{blame};
+  if (blame == Blame::kNone) return wrong;
+  const Result<own::Answer> answer = own::read_answer(call.answer, {});
+  wrong.did_nothing = answer && answer->ready == nullptr;
+  for (const own::Step* one = call.before;
+       one != nullptr && call.number - one->number <= kMostCompared; one = one->before)
+    ++wrong.earlier[&replay->lines_of(*one, std::nullopt)->report];
+  return wrong;
+}
+
+OwnLines LineFinder::State::lines_of(const Calls& made, const std::string& folder, std::size_t rows,
+                                     Blame blame) {
   using Kind = own::CallLines::Kind;
   own::LineReplay::Deadline deadline;
   if (patience) deadline = std::chrono::steady_clock::now() + *patience;
@@ -248,7 +263,7 @@ OwnLines LineFinder::State::lines_of(const Calls& made, const std::string& folde
         changed));
   }
   if (functions.empty()) return reader.lack();
-  Listing listing = listing_of(std::move(functions), other, rows);
+  Listing listing = listing_of(std::move(functions), other, rows, wrong_call(call, blame));
   words::Phrase caption = listing.complete
                               ? words::phrase("The lit lines ran in this event")
                               : words::phrase("The lit lines ran; others are not reported");
@@ -270,7 +285,7 @@ bool LineFinder::look_ahead(const session::Session& session) {
 }
 
 OwnLines LineFinder::latest(const session::Session& session, raft::NodeId node,
-                            const std::string& folder, std::size_t rows) {
+                            const std::string& folder, std::size_t rows, Blame blame) {
   const auto& program = session.cluster().config().program;
   if (program == nullptr) return without_lines(words::phrase("This run uses the built-in core."));
   own::LineReplay* const replay = state_->replay_for(program);
@@ -287,7 +302,7 @@ OwnLines LineFinder::latest(const session::Session& session, raft::NodeId node,
         NoLines::kNeedsCommand);
   }
   if (replay->refresh()) state_->edited = true;
-  return state_->lines_of(*calls, folder, rows);
+  return state_->lines_of(*calls, folder, rows, blame);
 }
 
 OwnLines LineFinder::latest(const explain::TraceRun& trace, const std::string& folder,

@@ -64,6 +64,14 @@ struct OwnLines {
   bool pending = false;  // with kNone: the time of wait_at_most() was too short, so ask again
 };
 
+// What is wrong in an event. If anything is, the listing begins with the deciding function, and
+// folds no line that ran.
+enum class Blame : std::uint8_t {
+  kNone,
+  kDecision,
+  kProgress,  // a leader's `match` or `next`
+};
+
 // It may keep a process of the user's program between calls. Always use it with the same run.
 class LineFinder {
  public:
@@ -75,7 +83,7 @@ class LineFinder {
   // These are about the latest event. They read only files below `folder`, and fold the listing to
   // about `rows` lines. They start a process only if the user has given its command.
   OwnLines latest(const session::Session& session, raft::NodeId node, const std::string& folder,
-                  std::size_t rows);
+                  std::size_t rows, Blame blame = Blame::kNone);
   OwnLines latest(const explain::TraceRun& trace, const std::string& folder, std::size_t rows);
 
   // The first lines of a node take as long as repeating its calls. A window should therefore call

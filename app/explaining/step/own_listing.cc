@@ -72,7 +72,7 @@ RanFunction summary_of(const SourceFunction& function) {
 // `main`, which is usually the last function that the root has called.
 class Folder {
  public:
-  Folder(std::vector<SourceFunction> functions, std::size_t rows)
+  Folder(std::vector<SourceFunction> functions, std::size_t rows, const WrongCall& wrong)
       : functions_(std::move(functions)), rows_(rows) {
     complete_ = std::all_of(functions_.begin(), functions_.end(),
                             [](const SourceFunction& one) { return one.reported.line != 0; });
@@ -82,7 +82,14 @@ class Folder {
       root_ = main_ = &functions_.back();
     }
     root_->open = main_->open = true;
-    if (complete_) {
+    ordered_ = {root_};
+    if (main_ != root_) ordered_.push_back(main_);
+    for (SourceFunction& function : functions_) {
+      if (&function != root_ && &function != main_) ordered_.push_back(&function);
+    }
+    if (wrong.blame != Blame::kNone) {
+      show_wrong_call(wrong);
+    } else if (complete_) {
       show_what_ran();
     } else {
       show_known_lines();
@@ -91,12 +98,8 @@ class Folder {
 
   Listing listing() const {
     Listing out{.file = main_->reported.file, .complete = complete_};
-    std::vector<const SourceFunction*> ordered{root_}, closed;
-    if (main_ != root_) ordered.push_back(main_);
-    for (const SourceFunction& function : functions_) {
-      if (&function != root_ && &function != main_) ordered.push_back(&function);
-    }
-    for (const SourceFunction* function : ordered) {
+    std::vector<const SourceFunction*> closed;
+    for (const SourceFunction* function : ordered_) {
       out.functions.push_back(summary_of(*function));
       if (!function->open) {
         closed.push_back(function);
@@ -225,6 +228,19 @@ class Folder {
     show_around(*main_, kAll);
   }
 
+  // The order is a guess, so each line that ran is shown, even if the listing must scroll.
+  void show_wrong_call(const WrongCall& wrong) {
+    if (complete_) ordered_ = ranked_functions(functions_, *main_, wrong);
+    main_ = ordered_.front();
+    for (SourceFunction& function : functions_) {
+      function.open = true;
+      for (FunctionLine& line : function.lines) {
+        // A core that names only single lines may have gone wrong in any other.
+        line.shown = line.ran || !complete_ || (&function == main_ && main_ != root_ && line.code);
+      }
+    }
+  }
+
   void show_known_lines() {
     for (FunctionLine& line : main_->lines) line.shown = line.ran;
     show_around(*main_, 3);
@@ -233,6 +249,7 @@ class Folder {
   }
 
   std::vector<SourceFunction> functions_;
+  std::vector<SourceFunction*> ordered_;
   std::size_t rows_;
   bool complete_ = true;
   SourceFunction* root_ = nullptr;
@@ -242,8 +259,9 @@ class Folder {
 }  // namespace
 
 Listing listing_of(std::vector<SourceFunction> functions, const std::vector<CallFunctions>& other,
-                   std::size_t rows) {
-  Listing listing = Folder(std::move(functions), rows - std::min(rows, other.size())).listing();
+                   std::size_t rows, const WrongCall& wrong) {
+  Listing listing =
+      Folder(std::move(functions), rows - std::min(rows, other.size()), wrong).listing();
   for (const CallFunctions& call : other) {
     std::vector<const SourceFunction*> all;
     for (const SourceFunction& function : call.functions) {

@@ -7,6 +7,7 @@
 
 #include "app/explaining/step/own_functions.h"
 #include "app/explaining/step/own_lines.h"
+#include "app/explaining/step/own_ranking.h"
 
 namespace step {
 
@@ -19,6 +20,6 @@ struct CallFunctions {
 // The listing is about `functions`. Each of the event's `other` calls gets a fold. The caption is
 // left empty. REQUIRES: `functions` is not empty.
 Listing listing_of(std::vector<SourceFunction> functions, const std::vector<CallFunctions>& other,
-                   std::size_t rows);
+                   std::size_t rows, const WrongCall& wrong = {});
 
 }  // namespace step

@@ -61,6 +61,10 @@ Phrase search_end_words(const Finding& finding) {
     case SearchState::kNoProgram:
       return phrase("a recording starts no program, so the search needs the command of your core");
     case SearchState::kCoreFailed:
+      if (finding.core_differs)
+        return phrase(
+            "no search is possible, because your core no longer gives the answers of this run; if "
+            "you have changed it, play the run again");
       return phrase("the search stopped early, because your core failed at {1}: {2}",
                     finding.failed_node, finding.failure);
     case SearchState::kRunning:

@@ -337,6 +337,11 @@ WayOn search_with_own_core(const session::Session& session, const Answer& answer
   // A node that does not repeat itself restarts, so what was found is a way of another program.
   const own::Step* failed = copy->failure();
   if (failed == nullptr || (found && !failed->not_repeated)) return way_of(std::move(found));
+  if (failed->not_repeated)
+    return {{},
+            {},
+            phrase("Your core no longer gives the answers of this run, so no search is possible. "
+                   "If you have changed it, play the run again.")};
   return {{},
           {},
           phrase("The search stopped, because your core failed at {1}: {2}", failed->node,

@@ -5,6 +5,7 @@
 
 #include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/account.h"
+#include "app/explaining/step/findings.h"
 #include "app/explaining/step/stops.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/arguments.h"
@@ -153,8 +154,10 @@ Result<Exit> explain_run(const Arguments& arguments, session::Session& session) 
   if (account && account->input.to.client != 0) (void)session.check_linearizability();
   std::optional<step::HitFinder> finder;
   if (account && session.cluster().config().program) finder = searched_run(session, {});
+  const step::Blame blame =
+      finder ? step::blame_of_latest(session, finder->differences()) : step::Blame::kNone;
   RAFT_TRY_ASSIGN(Sourced source,
-                  account ? source_asked_for(arguments, session, *account) : Sourced());
+                  account ? source_asked_for(arguments, session, *account, blame) : Sourced());
   return show_account(arguments, std::move(account), session.violations(),
                       finder ? &*finder : nullptr, nullptr, std::move(source));
 }

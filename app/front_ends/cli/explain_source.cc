@@ -80,7 +80,7 @@ std::string why_no_source(const step::OwnLines& lines) {
 }  // namespace
 
 Result<Sourced> source_asked_for(const Arguments& arguments, const session::Session& session,
-                                 const step::Account& account) {
+                                 const step::Account& account, step::Blame blame) {
   if (!arguments.has("--source")) return Sourced();
   RAFT_TRY_ASSIGN(const std::string folder, source_folder(arguments));
   const auto& program = session.cluster().config().program;
@@ -89,7 +89,7 @@ Result<Sourced> source_asked_for(const Arguments& arguments, const session::Sess
   if (const auto core = arguments.value("--core"))
     RAFT_TRY(or_usage_error(program->allow(*core), "--core: "));
   const raft::NodeId node = account.nodes.empty() ? raft::kNoNode : account.nodes.front().node;
-  step::OwnLines lines = step::LineFinder().latest(session, node, folder, kSourceRows);
+  step::OwnLines lines = step::LineFinder().latest(session, node, folder, kSourceRows, blame);
   const std::string& run = arguments.rest().front();
   if (lines.lack == step::NoLines::kHasLines && files::ending_of(run) == ".raftrec" &&
       is_newer_file(folder + "/" + lines.listing.file, run))

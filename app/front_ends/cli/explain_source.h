@@ -14,7 +14,7 @@ namespace cli {
 // start the program of a recording. Errors: kInvalidArgument for a wrong option.
 using Sourced = std::optional<step::OwnLines>;
 Result<Sourced> source_asked_for(const Arguments& arguments, const session::Session& session,
-                                 const step::Account& account);
+                                 const step::Account& account, step::Blame blame);
 Result<Sourced> source_asked_for(const Arguments& arguments, const explain::TraceRun& trace);
 
 json::Object source_json(const step::OwnLines& lines);

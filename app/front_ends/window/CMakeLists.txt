@@ -16,9 +16,11 @@ raftarium_library(ui
   hall_actions.cc
   welcome.cc
   actions/asking.cc
+  actions/check_job.cc
   actions/choosing.cc
   actions/commands.cc
   actions/console_words.cc
+  actions/core_checking.cc
   actions/core_loop.cc
   actions/drawing_file.cc
   actions/exercising.cc
@@ -183,7 +185,7 @@ if(CMAKE_UNITY_BUILD)
     PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 endif()
 target_link_libraries(ui
-  PUBLIC choosing drawn explore exporter explain why step script host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
+  PUBLIC choosing core_check drawn explore exporter explain why step script host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
   PRIVATE exercise_files os ui_texts raftarium::stb $<TARGET_NAME_IF_EXISTS:network>)
 
 if(RAFTARIUM_UI AND NOT EMSCRIPTEN)

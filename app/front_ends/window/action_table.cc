@@ -9,6 +9,7 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/action_reasons.h"
+#include "app/front_ends/window/actions/core_checking.h"
 #include "app/front_ends/window/actions/core_loop.h"
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
@@ -80,6 +81,19 @@ void ask_when_to_stop(App& app) {
 void build_again(App& app) {
   if (!app.core_loop().may_run()) return ask_for_core(app);
   app.core_loop().again();
+}
+
+void check_core(App& app) {
+  if (!app.cores().runs()) return ask_for_core(app);
+  begin_stepping(app);
+  app.core_checking().list_open = true;
+  app.state().step.stops_open = false;
+  if (app.state().tabbed) app.state().step.tab = StepTab::kChecks;
+  app.core_checking().start();
+}
+
+std::string why_no_checks_run(App& app) {
+  return app.core_checking().stage() == CoreChecking::Stage::kRuns ? "" : tr("No check is running");
 }
 
 void begin_new_scenario(App& app) {
@@ -276,7 +290,7 @@ void escape(App& app) {
     app.asking().close();
   } else if (app.playback().comparison() != nullptr) {
     app.playback().end_comparison();
-  } else if (app.setting_up().close()) {
+  } else if (app.setting_up().close() || app.core_checking().close()) {
     state.console.error.clear();
   } else if (state.shown.has(Show::kDemo) &&
              (state.shown.sets_up() || state.selected.kind == scene::Target::Kind::kNone)) {
@@ -403,6 +417,14 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = ask_for_core, .why_off = why_no_own_core, .use = Use::kOtherRun}},
     {Action::kBuildAgain, Menu::kNone, "session.build_again", "Run your core again", "", 0, false, "Replay this run with the current version of your program", "The whole scenario runs, and your position stays.",
      OnWindow{.act = build_again, .why_off = why_not_again, .use = Use::kRun}},
+    {Action::kCheckCore, Menu::kNone, "checks.start", "Check your core", "", 0, false, "Try the behaviours and the small cases with your program", "",
+     OnWindow{.act = check_core, .why_off = why_not_again, .needs = Needs::kActing, .use = Use::kRun, .opens = Show::kStep}},
+    {Action::kStopChecks, Menu::kNone, "checks.stop", "Stop checking your core", "", 0, false, "Stop, and keep the verdicts so far", "",
+     OnWindow{.act = [](App& app) { app.core_checking().stop(); }, .why_off = why_no_checks_run}},
+    {Action::kEditCheck, Menu::kNone, "checks.edit", "Edit a copy", "", 0, false, "Make this check your own scenario", "",
+     OnWindow{.act = [](App& app) { app.core_checking().edit_copy(); }, .within = Show::kCheck}},
+    {Action::kLeaveCheck, Menu::kNone, "checks.back", "Back to my run", "", 0, false, "Close this check, and return to your own run and text", "",
+     OnWindow{.act = [](App& app) { app.core_checking().close(); }, .within = Show::kCheck}},
     {Action::kCompare, Menu::kNone, "session.compare", "Compare with another branch", "V", 'V', false, "This branch and another side by side, at the same tick", "Again: the next branch; Esc ends it.",
      OnWindow{.act = [](App& app) { app.playback().compare_with_next(); }, .why_off = why_one_branch, .needs = Needs::kActing, .use = Use::kRun, .opens = Show::kComparison}, kAfterLine},
     {Action::kFirstDifference, Menu::kNone, "compare.first", "Go to the first difference", "N", 'N', false, "While comparing two branches: go to where they first differ", "",

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/explaining/explain/first_start.h"
+#include "app/front_ends/window/actions/core_checking.h"
 #include "app/front_ends/window/actions/core_loop.h"
 #include "app/front_ends/window/actions/diagnosing.h"
 #include "app/front_ends/window/actions/lecture_editor.h"
@@ -58,7 +59,8 @@ scene::Box room_above_lesson(Layout& layout) {
 LayoutWishes wishes_of_state(const UiState& state) {
   LayoutWishes wishes;
   wishes.logs = state.logs_open;
-  wishes.banner = state.shown.has(Show::kProof) || state.shown.has(Show::kTrial);
+  wishes.banner = state.shown.has(Show::kProof) || state.shown.has(Show::kTrial) ||
+                  (state.shown.has(Show::kCheck) && !state.shown.has(Show::kStep));
   wishes.faults = state.faults_open;
   wishes.both = state.stage_view == StageView::kBoth;
   wishes.demo = state.shown.has(Show::kDemo);
@@ -117,6 +119,9 @@ App::App(session::Session& session)
       searching_(session, state_, files_),
       cores_(session, state_, files_, [this](const Waiting& waiting) { return wait(waiting); }),
       core_loop_(std::make_unique<CoreLoop>(session, state_, playback_, *scripting_, cores_)),
+      core_checking_(
+          std::make_unique<CoreChecking>(session, state_, playback_, files_, *core_loop_,
+                                         [this](const Waiting& waiting) { return wait(waiting); })),
       scenario_file_(std::make_unique<ScenarioFile>(state_, files_, *scripting_)) {
   stepping_.read_lines_from(*scripting_);
   commands_.perform_with([this](Action action) { perform(action); });
@@ -166,7 +171,7 @@ bool App::watches_files() {
 }
 
 bool App::look_at_files() {
-  return guide_.reload() || scenario_file_->look() || core_loop_->look();
+  return guide_.reload() || scenario_file_->look() || core_loop_->look() || core_checking_->look();
 }
 
 Work& App::shown_work() {
@@ -252,7 +257,10 @@ Status App::open_by_name(const std::string& path, const session::Target& at,
   RAFT_TRY(files_.open_recording(path, at));
   if (core.empty()) return ok();
   // `core check` and `fuzz` print such a command, to show the lines that ran in this event.
-  if (std::holds_alternative<session::AtEvent>(at)) state_.shown.open(Show::kStep);
+  if (std::holds_alternative<session::AtEvent>(at)) {
+    state_.shown.open(Show::kStep);
+    if (!kInBrowser) state_.step.folder = source_folder_of(core, "");
+  }
   return cores_.allow(core);
 }
 
@@ -329,6 +337,7 @@ void App::frame(double seconds) {
   diagnosing_->work();
   cores_.follow();
   core_loop_->follow(seconds);
+  core_checking_->follow();
   scenario_file_->follow(seconds);
   if (auto chosen = choosing_.follow()) out_.push_back(*std::move(chosen));
   files_.pulse();
@@ -396,6 +405,7 @@ void App::draw_panels() {
   scripting_->look();
   Run& run = playback_.run();
   const words::ServerNumbers numbers(run.first_server());
+  stepping_.note_failed_check(core_checking_->failure_here() != nullptr);
   stepping_.follow();
   asking_.follow();
   // Drop the result of the history check if the user has rewound to an earlier event.
@@ -476,7 +486,8 @@ void App::draw_panels() {
                         &exporting_,
                         &audience_,
                         scripting_.get(),
-                        diagnosing_.get()};
+                        diagnosing_.get(),
+                        core_checking_.get()};
   };
   if (state_.presenter.size.x > 0) draw_wall(context, wishes);
   PanelContext c = context(layout);

@@ -34,6 +34,7 @@
 
 namespace ui {
 
+class CoreChecking;
 class CoreLoop;
 class LectureEditor;
 class ScenarioFile;
@@ -69,7 +70,8 @@ class App {
   bool moving() const;
   // True if an idle window must call look_at_files() a few times a second.
   bool watches_files();
-  // Returns true if another program has changed a file, so that a frame is due.
+  // Returns true if another program has changed a file, or a check has news, so that a frame is
+  // due.
   bool look_at_files();
 
   // Performs an action. If the action is disabled, shows the reason below the stage.
@@ -131,6 +133,7 @@ class App {
   Searching& searching() { return searching_; }
   OwnCores& cores() { return cores_; }
   CoreLoop& core_loop() { return *core_loop_; }
+  CoreChecking& core_checking() { return *core_checking_; }
   ScenarioFile& scenario_file() { return *scenario_file_; }
 
  private:
@@ -173,6 +176,7 @@ class App {
   Searching searching_;
   OwnCores cores_;
   std::unique_ptr<CoreLoop> core_loop_;
+  std::unique_ptr<CoreChecking> core_checking_;
   std::unique_ptr<ScenarioFile> scenario_file_;
   Welcome welcome_{*this};
   std::unique_ptr<Diagnosing> diagnosing_;

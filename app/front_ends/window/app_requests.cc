@@ -1,6 +1,7 @@
 // Passes each request from a panel to the part of the window that handles it.
 #include <filesystem>
 
+#include "app/front_ends/window/actions/core_checking.h"
 #include "app/front_ends/window/actions/core_loop.h"
 #include "app/front_ends/window/actions/debugging.h"
 #include "app/front_ends/window/actions/lecture_editor.h"
@@ -208,6 +209,11 @@ struct Handler {
     // If the dialog is still open, focus its field again so that the user can fix a typo.
     DialogState& dialog = app.state().dialog;
     dialog.fresh = dialog.fresh || dialog.open == Dialog::kOwnCore;
+  }
+
+  void operator()(const OpenCheck& ask) { app.core_checking().open(ask.name); }
+  void operator()(const ChooseCourse& ask) {
+    app.core_checking().choose(ask.lab ? core_check::Course::kMit : core_check::Course::kTinyKv);
   }
 
   void operator()(const Redraw& ask) {

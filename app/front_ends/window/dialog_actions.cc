@@ -92,6 +92,7 @@ void ask_for_own_sheet(App& app) {
 }
 
 void open_story(App& app) {
+  if (app.state().shown.has(Show::kCheck)) app.files().come_back();
   if (!app.state().shown.has(Show::kProof)) return app.story().enter();
   auto proof = app.setting_up().draft_of_proof();
   if (proof) return app.story().enter_with(*std::move(proof));

@@ -59,6 +59,9 @@ func (s *server) answerWithLines(c call) answer {
 		places = &[]place{}
 	}
 	a := s.answer(c)
+	if c.Course {
+		a.Course = "6.5840"
+	}
 	a.Lines, places = places, nil
 	if c.Lines && c.Call == "step" {
 		slices.Reverse(*a.Lines)

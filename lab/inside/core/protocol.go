@@ -69,6 +69,7 @@ type call struct {
 	Message      message
 	Lines, Stop  bool
 	Quick        bool // see skipUntilRequest
+	Course       bool
 }
 
 type ready struct {
@@ -98,6 +99,7 @@ type answer struct {
 	Status *status  `json:"status,omitempty"`
 	Error  string   `json:"error,omitempty"`
 	Lines  *[]place `json:"lines,omitempty"`
+	Course string   `json:"course,omitempty"`
 }
 
 // stop ends the process. Raftarium then halts the node, and shows this sentence.

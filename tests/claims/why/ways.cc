@@ -160,16 +160,27 @@ void add_way_claims(WhyBook& book) {
                           "a trace cannot be played again, so no experiment can find the cause"})
     book.claim(key, [](const Said&, Reading& r) { return r.source->is_trace; });
   book.states_nothing(
-      {"Why is a property violated?", "violation of {1}", "besides, {1}", "{1} if you {2}",
+      {"Why is a property violated?",
+       "violation of {1}",
+       "besides, {1}",
+       "{1} if you {2}",
        "{1}, and then {2}",
        "A recording starts no program. To search for such a run, give the command of your core.",
        "A trace cannot go on, so there is no search for such a run.",
+       "Your core no longer gives the answers of this run, so no search is possible. If you have "
+       "changed it, play the run again.",
        "The search stopped, because your core failed at {1}: {2}",
        "The search gave up. There may still be a run in which it happens.",
-       "Why is entry {1} not committed?", "Why has {1} not applied entry {2}?",
-       "Why is there no leader?", "Why does {1} not lead?", "Why has r{1} no answer?",
-       "Why is {1} behind?", "Where does {1}'s term come from?", "Where does {1}'s vote come from?",
-       "Where does {1}'s commit index come from?", "Where does {1}'s value of {2} come from?"});
+       "Why is entry {1} not committed?",
+       "Why has {1} not applied entry {2}?",
+       "Why is there no leader?",
+       "Why does {1} not lead?",
+       "Why has r{1} no answer?",
+       "Why is {1} behind?",
+       "Where does {1}'s term come from?",
+       "Where does {1}'s vote come from?",
+       "Where does {1}'s commit index come from?",
+       "Where does {1}'s value of {2} come from?"});
 }
 
 }  // namespace claims

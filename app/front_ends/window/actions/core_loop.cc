@@ -58,6 +58,14 @@ std::string CoreLoop::command_of_run() const {
   return shown ? session::program_of(session_)->command() : "";
 }
 
+bool CoreLoop::shows_check() const { return state_.shown.has(Show::kCheck); }
+
+// The run must not change under a dialog, or in a mode that does not show it.
+bool CoreLoop::may_begin_round() const {
+  return state_.dialog.open == Dialog::kNone && !state_.shown.hides_run() &&
+         (shows_check() || scripting_.why_read_only().empty());
+}
+
 bool CoreLoop::may_run() const {
   return !command_of_run().empty() && (cores_.runs() || allowed_.contains(command_of_run()));
 }
@@ -114,10 +122,20 @@ void CoreLoop::watch(const StartCore& wish) {
 
 // A recording's command is not watched until the user lets that very run use it.
 void CoreLoop::follow_run() {
+  const std::shared_ptr<own::Program>& program = session::program_of(session_);
+  const bool is_open = shows_check();
+  const bool is_back = std::exchange(check_was_open_, is_open) && program != nullptr &&
+                       (program == own_program_.lock() || program == played_.lock());
+  if (!is_open) own_program_ = program;
   if (std::exchange(openings_, playback_.openings()) != playback_.openings()) {
-    attempts_ = 0;
-    build_.reset();
-    state_.core.loop = {};
+    // A build and its errors outlast the way into a check, and the way back.
+    const bool stays = is_open || is_back;
+    if (!stays || !outdated_) state_.core.loop = {};
+    if (!stays) {
+      attempts_ = 0;
+      build_.reset();
+      missed_round_ = false;
+    }
   }
   const std::string command = cores_.runs() ? command_of_run() : "";
   if (command.empty()) state_.core.watched.clear();
@@ -125,6 +143,8 @@ void CoreLoop::follow_run() {
   watch_.reset();
   saved_.clear();
   unplayed_.clear();
+  outdated_ = false;
+  ++builds_;
   if (command.empty()) return;
   // A command from the command line is allowed, too.
   const StartCore& wish = allowed_.try_emplace(command, StartCore{command}).first->second;
@@ -136,6 +156,7 @@ bool CoreLoop::look() {
   if (!watch_ || build_ != nullptr) return false;
   const std::vector<std::string> saved = watch_->look();
   saved_.insert(saved_.end(), saved.begin(), saved.end());
+  outdated_ = outdated_ || !saved.empty();
   look_in_ = watch_->settles() ? files::kSettlesWithin : files::kLookEvery;
   return watch_->settles() || !saved.empty();
 }
@@ -151,10 +172,11 @@ void CoreLoop::follow(double seconds) {
   if (state_.core.loop.stage != LoopStage::kIdle) report_run();
   look_in_ -= seconds;
   if (look_in_ <= 0) look();
-  // The run must not change under a dialog, or in a mode that does not show it.
-  if (saved_.empty() || state_.dialog.open != Dialog::kNone || state_.shown.hides_run() ||
-      !scripting_.why_read_only().empty())
-    return;
+  if (missed_round_ && !is_outdated() && !shows_check() && may_begin_round()) {
+    missed_round_ = false;
+    show_error(state_, replay(watched_command_));
+  }
+  if (saved_.empty() || !may_begin_round()) return;
   unplayed_.insert(unplayed_.end(), saved_.begin(), saved_.end());
   saved_.clear();
   if (!allowed_[watched_command_].build.empty() || !needs_build(watched_command_, unplayed_))
@@ -176,6 +198,7 @@ void CoreLoop::again() {
 
 void CoreLoop::begin_round(const std::string& command) {
   round_ = allowed_.at(command);
+  outdated_ = true;
   from_dialog_ = false;
   build_.reset();
   if (round_.build.empty()) return (void)play(round_.command);
@@ -232,6 +255,15 @@ Status CoreLoop::play(const std::string& command) {
     report(std::move(broken));
     return started;
   }
+  outdated_ = false;
+  ++builds_;
+  missed_round_ = shows_check();
+  if (!shows_check()) return replay(command);
+  report({});  // CoreChecking plays the open check again
+  return ok();
+}
+
+Status CoreLoop::replay(const std::string& command) {
   const script::Verdict* before = last_verdict(scripting_);
   failed_before_ =
       before != nullptr ? before->exit != session::Exit::kOk : has_unexpected_violation(session_);

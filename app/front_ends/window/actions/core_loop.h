@@ -45,7 +45,16 @@ class CoreLoop {
   // Looks at the source now, and returns true if a file has changed.
   bool look();
 
+  // The command that the shown run may start, or an empty string.
+  const std::string& command() const { return watched_command_; }
+  // True from a save of the source until its build has started without an error.
+  bool is_outdated() const { return outdated_ || (watch_ && watch_->settles()); }
+  // Counts those builds.
+  std::uint64_t builds() const { return builds_; }
+
  private:
+  bool shows_check() const;
+  bool may_begin_round() const;
   std::string command_of_run() const;
   void follow_run();
   void watch(const StartCore& wish);
@@ -53,6 +62,7 @@ class CoreLoop {
   void follow_build();
   Status use(const StartCore& wish);
   Status play(const std::string& command);
+  Status replay(const std::string& command);
   void report_run();
   void report(CoreState::Loop loop);
 
@@ -75,6 +85,12 @@ class CoreLoop {
   std::weak_ptr<own::Program> played_;  // the program of the last round
   bool failed_before_ = false, differed_before_ = false;
   std::uint64_t openings_ = 0, outcomes_ = 0;
+  std::uint64_t builds_ = 0;
+  bool outdated_ = false;
+  bool check_was_open_ = false;
+  // The program of the user's own run. It has missed the rounds during an open check.
+  std::weak_ptr<own::Program> own_program_;
+  bool missed_round_ = false;
 };
 
 }  // namespace ui

@@ -59,7 +59,8 @@ void OwnCores::follow() {
   const auto& program = session::program_of(session_);
   if (!lacks_program(&session_)) state_.core.asked = false;
   if (program == followed_.lock()) return;
-  const bool rerun = state_.core.loop.stage != CoreState::Loop::Stage::kIdle;
+  const bool rerun =
+      state_.core.loop.stage != CoreState::Loop::Stage::kIdle || state_.shown.has(Show::kCheck);
   followed_ = program;
   if (program == nullptr) return;
   wait_for(*program);

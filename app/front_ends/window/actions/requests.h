@@ -144,6 +144,13 @@ struct StartCore {
   std::string folder{};  // has the source; empty: it follows from the command
 };
 
+struct OpenCheck {
+  std::string name;  // of a row of CoreChecking
+};
+struct ChooseCourse {
+  bool lab = false;  // as with `core check --lab`
+};
+
 // Lets Step read the source files below the folder.
 struct ChooseSource {
   std::string folder;
@@ -208,7 +215,7 @@ using AnyRequest =
                  StartCore, ChooseSource, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene,
                  OpenRoom, GiveHome, Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose,
                  Practise, AnswerProblem, CloseProblem, ChangeMark, KeepFolder, StopKeeping,
-                 InScript, InStory, EditLecture>;
+                 InScript, InStory, EditLecture, OpenCheck, ChooseCourse>;
 
 // A struct instead of an alias, so that the variant's copy, move and destructor are compiled only
 // once, and not again in each panel.

@@ -58,6 +58,7 @@ const ScriptJob* Scripting::State::rerun() {
 
 std::string Scripting::State::why_fixed() const {
   if (is_traced()) return playback.run().why_not(Needs::kActing);
+  if (ui.shown.has(Show::kCheck)) return ui.shown.why_not(Use::kCommand);
   if (files.set_aside() != nullptr) return tr("Keep this run first, or press Esc");
   return ui.shown.has(Show::kGame) ? tr("End the class's game first") : "";
 }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/explaining/explain/trace_run.h"
+#include "app/explaining/step/findings.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/actions/shown_tick.h"
 #include "app/front_ends/window/state/playback.h"
@@ -162,10 +163,12 @@ void Stepping::follow_source() {
   const step::NodeAccount* const part = shown_part();
   SourceBasis now{basis(), part == nullptr ? raft::kNoNode : part->node, step.folder,
                   step.source_rows, !lacks_program(&session_)};
+  if (!is_traced()) now.blame = step::blame_of_latest(session_, hits_.differences());
+  if (check_fails_here_ && now.blame == step::Blame::kNone) now.blame = step::Blame::kDecision;
   if (source_basis_ == now && !own_lines_->pending) return;
   step.unfolded.clear();
   own_lines_ = is_traced() ? finder_.latest(*playback_.run().trace(), now.folder, now.rows)
-                           : finder_.latest(session_, now.node, now.folder, now.rows);
+                           : finder_.latest(session_, now.node, now.folder, now.rows, now.blame);
   trace_names_lines_ = trace_names_lines_ || own_lines_->lack != step::NoLines::kNone;
   source_basis_ = std::move(now);
 }

@@ -30,6 +30,8 @@ class Stepping {
   // Call it once, before the first frame.
   void read_lines_from(Scripting& scripting) { scripting_ = &scripting; }
 
+  // Call it before follow(), with true if the position is at the cause of a failed check.
+  void note_failed_check(bool here) { check_fails_here_ = here; }
   // Call it each frame, before the panels are drawn.
   void follow();
   bool busy() const;
@@ -116,10 +118,11 @@ class Stepping {
     std::string folder;
     std::size_t rows = 0;
     bool may_run = false;
+    step::Blame blame = step::Blame::kNone;
     bool operator==(const SourceBasis&) const = default;
   };
   std::optional<SourceBasis> source_basis_;
-  bool trace_names_lines_ = false, looks_ahead_ = false;
+  bool trace_names_lines_ = false, looks_ahead_ = false, check_fails_here_ = false;
   std::optional<std::size_t> played_to_;  // the line of a trace that played in the last frame
   // A jump to a stop that waits for the search, and the moment at which the user asked for it.
   struct Jump {

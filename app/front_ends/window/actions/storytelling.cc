@@ -102,7 +102,7 @@ void Storytelling::show() {
 }
 
 void Storytelling::open_mode() {
-  if (state_.shown.has(Show::kProof)) files_.come_back();
+  if (state_.shown.has(Show::kProof) || state_.shown.has(Show::kCheck)) files_.come_back();
   guide_.close();
   playback_.stand();
   origin_ = {playback_.runs(), session_.work(), session_.tip()};

@@ -31,6 +31,7 @@ class Asking;
 class Audience;
 class Changes;
 class Classroom;
+class CoreChecking;
 class Diagnosing;
 class Exporting;
 class Learning;
@@ -84,6 +85,7 @@ struct PanelContext {
   Audience* audience = nullptr;                       // likewise
   Scripting* scripting = nullptr;                     // likewise
   Diagnosing* diagnosing = nullptr;                   // likewise
+  CoreChecking* core_checking = nullptr;              // likewise
 
   // A callback for a button, which puts the request into `out`.
   std::function<void()> sends(Request request) const;

@@ -5,7 +5,9 @@
 #include <variant>
 
 #include "app/explaining/script/inquiry.h"
+#include "app/front_ends/window/actions/core_checking.h"
 #include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/panels/pages/core_checks.h"
 #include "app/front_ends/window/panels/stage_headline.h"
 #include "app/pictures/scene/simple_logs.h"
 #include "app/simulation/analysis/nodes.h"
@@ -74,6 +76,7 @@ bool is_scenario_empty(const PanelContext& c) {
 }
 
 ShownVerdict shown_verdict(const PanelContext& c) {
+  if (c.core_checking->opened() != nullptr) return verdict_of_open_check(c);
   const Scripting& scripting = *c.scripting;
   const script::Outcome* outcome = scripting.outcome();
   const bool has_verdict = outcome != nullptr && outcome->run.verdict &&

@@ -1,4 +1,5 @@
 #include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/panels/pages/core_checks.h"
 #include "app/front_ends/window/panels/pages/step.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/panels/script/script.h"
@@ -34,6 +35,7 @@ void draw_window(PanelContext& c) {
   }
   if (const std::string* title = c.setting_up->proof_title()) draw_proof_bar(c, *title);
   if (c.state.shown.has(Show::kTrial)) draw_trial_bar(c);
+  if (c.state.shown.has(Show::kCheck) && c.layout.banner.h > 0) draw_check_bar(c);
   // If the editor went out of sight during typing, the next letters would be shortcuts.
   if (c.layout.tabbed && editor_has_keys(c.gui)) c.state.step.tab = StepTab::kScenario;
   if (c.layout.has_script) draw_step_side(c);

@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "app/front_ends/window/actions/core_checking.h"
 #include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/actions/recovering.h"
 #include "app/front_ends/window/actions/scenario_file.h"
@@ -451,6 +452,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   session::Session session = *std::move(started);
   const imgui::Context context;
   App app(session);
+  app.core_checking().start_by_itself();
   use_mac_keys(os::kMacOs);
   const LoadedSettings kept = load_settings();
   app.look().adopt(kept.settings);

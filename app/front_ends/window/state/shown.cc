@@ -23,7 +23,7 @@ constexpr Shows kLists{Show::kLessonList, Show::kPuzzleList};
 constexpr Shows kGuides{Show::kLesson, Show::kPuzzle};
 constexpr Shows kForAClass{Show::kDemo, Show::kNotes};
 constexpr Shows kGoWithTheRun =
-    joined({kHideTheRun, kGuides, {Show::kProof, Show::kTrial, Show::kComparison}});
+    joined({kHideTheRun, kGuides, {Show::kProof, Show::kTrial, Show::kCheck, Show::kComparison}});
 
 struct ShowRow {
   Show show = Show::kWatch;
@@ -36,12 +36,13 @@ struct ShowRow {
 constexpr std::array<ShowRow, static_cast<std::size_t>(Show::kCount)> kShowRows = {{
     {.show = Show::kWatch, .closes = kOtherModes},
     {.show = Show::kStep, .closes = joined({kOtherModes, kLists}), .missing = tr_later("Switch to Step first")},
-    {.show = Show::kSetUp, .closes = joined({kOtherModes, kLists, {Show::kProof}}), .missing = tr_later("Switch to Draw logs first")},
-    {.show = Show::kPractice, .closes = joined({kOtherModes, kLists, {Show::kProof}})},
+    {.show = Show::kSetUp, .closes = joined({kOtherModes, kLists, {Show::kProof, Show::kCheck}}), .missing = tr_later("Switch to Draw logs first")},
+    {.show = Show::kPractice, .closes = joined({kOtherModes, kLists, {Show::kProof, Show::kCheck}})},
     // Story opens the lesson for editing.
-    {.show = Show::kStory, .closes = joined({kOtherModes, kLists, {Show::kLesson, Show::kTrial, Show::kProof}}), .missing = tr_later("Switch to Story first")},
+    {.show = Show::kStory, .closes = joined({kOtherModes, kLists, {Show::kLesson, Show::kTrial, Show::kProof, Show::kCheck}}), .missing = tr_later("Switch to Story first")},
     {.show = Show::kProof, .closes = kGoWithTheRun, .missing = tr_later("Click Show me in Draw logs first")},
     {.show = Show::kTrial},
+    {.show = Show::kCheck, .closes = kGoWithTheRun, .missing = tr_later("No check of your core is open")},
     {.show = Show::kLesson, .closes = joined({kGoWithTheRun, kLists}), .covers = {Show::kStep}, .missing = tr_later("No lesson is open")},
     {.show = Show::kPuzzle, .closes = joined({kGoWithTheRun, kLists}), .covers = {Show::kStep}, .missing = tr_later("No puzzle is open")},
     {.show = Show::kComparison, .closes = kLists, .covers = kOtherModes, .missing = tr_later("No two branches are compared")},
@@ -88,7 +89,9 @@ constexpr auto kRefusals = std::to_array<Refusal>({
     {.in = {Show::kStory}, .shows = {Show::kComparison}, .uses = {Use::kRun, Use::kPageDown, Use::kOptions, Use::kCaption, Use::kOtherRun},
      .why = tr_later("Story does not change the run. Go back to Watch for that")},
     {.in = {Show::kStory}, .shows = {Show::kGame}, .why = tr_later("Go back to Watch first")},
-    {.in = {Show::kProof}, .uses = {Use::kOtherRun}, .why = tr_later("Keep this run first, or press Esc")},
+    {.in = {Show::kProof}, .shows = {Show::kCheck}, .uses = {Use::kOtherRun}, .why = tr_later("Keep this run first, or press Esc")},
+    {.in = {Show::kCheck}, .shows = {Show::kGame}, .uses = {Use::kOtherRun}, .why = tr_later("Go back to your own run first")},
+    {.in = {Show::kCheck}, .uses = {Use::kCommand, Use::kUndo, Use::kOptions, Use::kCaption}, .why = tr_later("A check is read-only. Edit a copy, or go back to your run")},
     {.in = kGuides, .shows = {Show::kStep}, .why = tr_later("Step would give answers away. Close the lesson or puzzle first")},
     {.in = kGuides, .shows = kDrawnLogs, .why = kCloseTheGuide},
     {.in = kGuides, .uses = {Use::kQuestion}, .why = kFindItYourself},
@@ -98,7 +101,7 @@ constexpr auto kRefusals = std::to_array<Refusal>({
     {.in = kForAClass, .shows = {Show::kStep, Show::kStory}, .uses = {Use::kLookInside}, .why = tr_later("Leave demo mode and the notes first")},
     {.in = {Show::kDemo}, .shows = joined({kLists, {Show::kComparison}}), .why = tr_later("Leave demo mode first")},
     {.in = {Show::kComparison}, .shows = kOtherModes, .uses = {Use::kCommand}, .why = tr_later("two branches are compared: Esc first, then act")},
-    {.in = {Show::kGame}, .shows = kHideTheRun, .why = tr_later("End the class's game first")},
+    {.in = {Show::kGame}, .shows = joined({kHideTheRun, {Show::kCheck}}), .why = tr_later("End the class's game first")},
     {.in = joined({kForAClass, kHideTheRun, {Show::kComparison}}), .uses = {Use::kQuestion, Use::kQuestionAfterLesson},
      .why = tr_later("This view has no room for an answer")},
 });

@@ -19,6 +19,7 @@ enum class Show : std::uint8_t {
   // What a run can come with. These close when another run opens.
   kProof,  // a run that proves an answer of Draw logs or Practice; the user's run waits
   kTrial,  // a story that is played as a lesson; the user's run waits
+  kCheck,  // a behaviour or a small case with the user's core; the user's run waits
   kLesson,
   kPuzzle,
   kComparison,

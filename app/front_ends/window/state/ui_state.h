@@ -249,6 +249,7 @@ enum class StepTab : std::uint8_t {
   kEvent,
   kNode,
   kScenario,
+  kChecks,
   kStops,
   kLogs,
   kSource

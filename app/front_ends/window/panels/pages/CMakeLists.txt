@@ -25,6 +25,7 @@ target_sources(ui PRIVATE
   node.cc
   node_disk.cc
   node_tables.cc
+  core_checks.cc
   core_round.cc
   own_core.cc
   request_list.cc

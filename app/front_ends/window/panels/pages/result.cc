@@ -6,8 +6,10 @@
 #include <vector>
 
 #include "app/explaining/script/inquiry.h"
+#include "app/front_ends/window/actions/core_checking.h"
 #include "app/front_ends/window/actions/diagnosing.h"
 #include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/panels/pages/core_checks.h"
 #include "app/front_ends/window/panels/pages/core_round.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/drawings/result_marks.h"
@@ -171,6 +173,13 @@ void draw_result_of_checks(PanelContext& c, Column& page) {
 
 void draw_result(PanelContext& c, Column& page) {
   draw_core_loop(c, page);
+  if (const core_check::Row* const check = c.core_checking->opened()) {
+    draw_check_result(c, page);
+    const script::Explanation* const explanation = c.diagnosing->explanation();
+    if (check->verdict != core_check::Verdict::kFails || explanation == nullptr) return;
+    page.rule();
+    return draw_explanation(c, page, *explanation);
+  }
   const script::Outcome* outcome = c.scripting->outcome();
   const bool has_verdict =
       outcome != nullptr && outcome->run.verdict && outcome->run.verdict->began;

@@ -2,9 +2,13 @@
 #include <algorithm>
 #include <array>
 
+#include "app/explaining/step/findings.h"
+#include "app/front_ends/window/actions/core_checking.h"
+#include "app/front_ends/window/panels/pages/core_checks.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/step.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/session/halts.h"
 
 namespace ui {
 namespace {
@@ -47,16 +51,21 @@ void draw_rule_and_deed(Column& card, const check::Difference& difference, scene
               change_to(value.actual, colored(type.subtitle, color)));
 }
 
-void draw_difference_card(Column& page, const check::Difference& difference, std::size_t number,
-                          std::size_t of) {
+void draw_difference_card(Column& page, const step::EqualDifferences& equal, std::size_t of) {
+  const check::Difference& difference = *equal.first;
   const scene::Color color = difference.suspicion ? page.theme().warn : page.theme().danger;
   const std::string title = difference.suspicion ? tr("Your core may differ from Raft's rules")
                                                  : tr("Your core differs from Raft's rules");
   page.gap(Gap::kMedium);
   page.card(finding_paint(color), [&](Column& card) {
     card.between({}, [&](Column& left) { left.text(title, colored(card.type().heading, color)); },
-                 {piece::label(tr("{1} of {2}", number, of), card.type().small)});
+                 {piece::label(tr("{1} of {2}", equal.number, of), card.type().small)});
     draw_rule_and_deed(card, difference, color);
+    if (!equal.other_peers.empty()) {
+      card.gap(Gap::kSmall);
+      card.text(tr("It does the same for {1}.", words::names(equal.other_peers)),
+                card.type().small);
+    }
     if (difference.evidence.events == difference.at.events) return;
     card.gap(Gap::kSmall);
     card.text(tr("In this run, {1}. Event {2} has the proof.", difference.text.text(),
@@ -79,14 +88,18 @@ void draw_way_to_difference(PanelContext& c, Column& page, const check::Differen
   });
 }
 
-void draw_violation_card(PanelContext& c, Column& page, const check::Violation& violation) {
+void draw_violation_card(PanelContext& c, Column& page, const check::Violation& violation,
+                         std::ptrdiff_t more) {
   const explain::PropertyWords property = explain::words_of(violation.property);
   page.gap(Gap::kMedium);
   page.card(finding_paint(page.theme().danger), [&](Column& card) {
-    card.text(tr("“{1}” is violated", tr(property.title)),
+    const raft::NodeId halted = session::halted_node(violation);
+    card.text(halted != raft::kNoNode ? tr("{1} has halted", words::names({halted}))
+                                      : tr("“{1}” is violated", tr(property.title)),
               colored(card.type().heading, card.theme().danger));
     card.gap(Gap::kTight);
     card.text(violation.text.capitalised().text(), card.type().body);
+    if (more > 0) card.text(tr("and {1} more", more), card.type().small);
     card.gap(Gap::kTight);
     card.line({piece::touchable(
         "step.checks",
@@ -99,6 +112,16 @@ void draw_violation_card(PanelContext& c, Column& page, const check::Violation& 
   });
 }
 
+void draw_failed_check_card(Column& page, const core_check::Row& check) {
+  page.gap(Gap::kMedium);
+  page.card(finding_paint(page.theme().danger), [&](Column& card) {
+    card.text(tr("The check fails here"), colored(card.type().heading, card.theme().danger));
+    card.gap(Gap::kTight);
+    card.text(check.why.capitalised().text(), card.type().body);
+    draw_small_case(card, check);
+  });
+}
+
 }  // namespace
 
 void draw_step_findings(PanelContext& c, Column& page) {
@@ -106,16 +129,27 @@ void draw_step_findings(PanelContext& c, Column& page) {
   constexpr std::size_t kMost = 3;
   const std::uint64_t event = c.view.position.events;
   const std::vector<check::Difference>& all = c.stepping->hits().differences();
-  std::size_t number{}, differences{}, violations{};
-  for (const check::Difference& one : all) {
-    ++number;
-    if (one.at.events == event && ++differences <= kMost)
-      draw_difference_card(page, one, number, all.size());
+  const step::EventDifferences found = step::differences_at(all, event);
+  // A small case names its own rule, and a difference would only repeat it.
+  const core_check::Row* const check = c.core_checking->failure_here();
+  if (check != nullptr && (check->is_group() || found.here.empty())) {
+    draw_failed_check_card(page, *check);
+  } else if (found.here.empty() && !all.empty()) {
+    draw_way_to_difference(c, page, all.front());
+  } else {
+    for (std::size_t i = 0; i < std::min(found.here.size(), kMost); ++i)
+      draw_difference_card(page, found.here[i], found.in_run);
   }
-  if (differences == 0 && !all.empty()) draw_way_to_difference(c, page, all.front());
   if (c.checks.violations == nullptr) return;
-  for (const check::Violation& one : *c.checks.violations) {
-    if (c.run.event_of(one) == event && ++violations <= kMost) draw_violation_card(c, page, one);
+  const std::vector<check::Violation>& violations = *c.checks.violations;
+  std::size_t cards = 0;
+  for (auto one = violations.begin(); one != violations.end() && cards < kMost; ++one) {
+    const auto is_like = [&](const check::Violation& other) {
+      return other.property == one->property && c.run.event_of(other) == event;
+    };
+    if (!is_like(*one) || std::any_of(violations.begin(), one, is_like)) continue;
+    draw_violation_card(c, page, *one, std::count_if(one + 1, violations.end(), is_like));
+    ++cards;
   }
 }
 

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/panels/bar.h"
+#include "app/front_ends/window/panels/pages/core_checks.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/drawings/tab_bar.h"
 #include "app/front_ends/window/panels/pages/result.h"
@@ -61,6 +62,7 @@ std::vector<PageTab> step_tabs(const PanelContext& c) {
   offer(tr_later("Node"), StepTab::kNode);
   offer(tr_later("Source"), StepTab::kSource, c.stepping->shows_source() && c.layout.source.h == 0);
   offer(tr_later("Scenario"), StepTab::kScenario, !c.layout.has_script);
+  offer(tr_later("Checks"), StepTab::kChecks, !c.layout.has_script && has_core_checks(c));
   offer(tr_later("Stops"), StepTab::kStops, !c.layout.has_script);
   offer(tr_later("Logs"), StepTab::kLogs,
         (c.layout.logs_aside || c.layout.narrow) && !c.layout.class_stage);
@@ -147,6 +149,8 @@ void draw_step_pane(PanelContext& c, scene::Box rest) {
       return draw_selected(c, rest);
     case StepTab::kScenario:
       return draw_script(c, rest);
+    case StepTab::kChecks:
+      return draw_core_checks(c, rest);
     case StepTab::kStops:
       return draw_scrolling(c, "stops", rest, draw_stop_list);
     case StepTab::kSource:

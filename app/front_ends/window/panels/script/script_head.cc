@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 
+#include "app/front_ends/window/actions/core_checking.h"
 #include "app/front_ends/window/panels/bar.h"
 #include "app/front_ends/window/panels/menu_bar.h"
 #include "app/front_ends/window/panels/script/script_pane.h"
@@ -131,6 +132,18 @@ ScriptBanner file_banner(const PanelContext& c) {
            {"script.keep", {.label = tr("Keep mine")}, AnswerChangedFile{false}}}};
 }
 
+ScriptBanner check_banner(const core_check::Row& check) {
+  const ScriptBanner::Choice back{
+      "script.back",
+      {.label = tr("Go back"), .key = "Esc", .tip = {tr(info(Action::kLeaveCheck).what)}},
+      Action::kLeaveCheck};
+  return {tr(check.is_group() ? "Small case" : "Behaviour"),
+          {{"script.edit_check",
+            {.label = tr("Edit a copy"), .tip = {tr(info(Action::kEditCheck).what)}},
+            Action::kEditCheck},
+           back}};
+}
+
 ScriptBanner change_banner(const Scripting& scripting) {
   if (const std::optional<ScriptTrial>& trial = scripting.trial()) {
     return {trial->kind == ScriptTrial::Kind::kSeed
@@ -199,6 +212,8 @@ bool script_button(Surface& s, const std::string& name, scene::Point right_middl
 }
 
 void draw_script_head(PanelContext& c, scene::Box& rest) {
+  if (const core_check::Row* const check = c.core_checking->opened())
+    return draw_script_banner(c, "###script_check", check_banner(*check), rest);
   draw_script_title(c, cut_top(rest, c.layout.tabbed ? 35 : 41));
   draw_script_banner(c, "###script_file", file_banner(c), rest);
   draw_script_banner(c, "###script_change", change_banner(*c.scripting), rest);

@@ -1,4 +1,4 @@
-// The parts of the tab Result and of the fold Other seeds that need coordinates.
+// The parts of the tab Result and of the folds below the editor that need coordinates.
 #pragma once
 
 #include <cstdint>
@@ -7,6 +7,10 @@
 
 #include "app/explaining/script/trials.h"
 #include "app/front_ends/window/widgets/column.h"
+
+namespace core_check {
+enum class Verdict : std::uint8_t;
+}
 
 namespace ui::result_marks {
 
@@ -23,5 +27,10 @@ Piece at_right(Piece sample, Piece piece);
 // the seed that was clicked, or 0.
 std::uint64_t draw_seed_tiles(Column& page, const std::vector<script::Trial>& seeds,
                               std::uint64_t shown);
+
+// The sign before a check's title, whose lines have this height.
+Piece check_sign(core_check::Verdict verdict, float height);
+// A bar with a cell for each check. It shows both the progress and the verdicts.
+Piece check_strip(std::vector<core_check::Verdict> verdicts);
 
 }  // namespace ui::result_marks

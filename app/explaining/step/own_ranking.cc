@@ -1,0 +1,88 @@
+#include "app/explaining/step/own_ranking.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <limits>
+#include <string_view>
+#include <tuple>
+
+namespace step {
+namespace {
+
+// Counts the earlier calls in which this line of the function ran. Line 0 stands for any line.
+std::int64_t earlier_runs(const WrongCall& call, const own::ReportedFunction& function,
+                          std::size_t line) {
+  std::size_t runs = 0;
+  for (const auto& [report, calls] : call.earlier) {
+    for (const own::ReportedFunction& one : *report) {
+      if (one.line != function.line || (!one.name.empty() && one.name != function.name)) continue;
+      if (line == 0 || std::count(one.ran.begin(), one.ran.end(), line) > 0) runs += calls;
+    }
+  }
+  return static_cast<std::int64_t>(runs);
+}
+
+// True if the function ends by handing a value to its caller, which then acts on it.
+bool only_computes(const SourceFunction& function) {
+  for (auto line = function.lines.rbegin(); line != function.lines.rend(); ++line) {
+    const std::string_view text =
+        std::string_view(line->text)
+            .substr(std::min(line->text.find_first_not_of(' '), line->text.size()));
+    if (line->ran && text.starts_with("return ") && !text.starts_with("return  ")) return true;
+  }
+  return function.is_tiny();
+}
+
+bool skips_code(const SourceFunction& function) {
+  return std::any_of(function.lines.begin() + 1, function.lines.end(),
+                     [](const FunctionLine& line) { return line.code && !line.ran; });
+}
+
+std::int64_t runs_of_rarest_line(const WrongCall& call, const SourceFunction& function,
+                                 const std::vector<SourceFunction>& all) {
+  std::int64_t least = std::numeric_limits<std::int64_t>::max();
+  for (const std::size_t line : function.reported.ran) {
+    const auto is_called_here = [&](const SourceFunction& other) {
+      return other.reported.depth == function.reported.depth + 1 &&
+             other.reported.called_at == line && !only_computes(other);
+    };
+    // A line that only passes the work on has not set the wrong value.
+    if (call.blame == Blame::kProgress && std::any_of(all.begin(), all.end(), is_called_here))
+      continue;
+    least = std::min(least, earlier_runs(call, function.reported, line));
+  }
+  return least;
+}
+
+}  // namespace
+
+std::vector<SourceFunction*> ranked_functions(std::vector<SourceFunction>& functions,
+                                              const SourceFunction& handler,
+                                              const WrongCall& call) {
+  enum class Tier : std::uint8_t { kRaised, kGaveUp, kActs, kComputes, kOutside };
+  std::vector<std::tuple<Tier, std::int64_t, std::int64_t, std::size_t, SourceFunction*>> ranks;
+  bool inside = false;  // the functions that the handler has called follow it
+  for (SourceFunction& function : functions) {
+    const own::ReportedFunction& reported = function.reported;
+    inside = &function == &handler || (inside && reported.depth > handler.reported.depth);
+    Tier tier = &function != &handler && only_computes(function) ? Tier::kComputes : Tier::kActs;
+    if (!inside) tier = Tier::kOutside;
+    if (!reported.raised.empty()) tier = Tier::kRaised;
+    const bool decides = tier == Tier::kActs && call.blame == Blame::kDecision;
+    // If nothing came of the call, the innermost function that skipped code has given up.
+    if (decides && call.did_nothing && skips_code(function)) {
+      ranks.emplace_back(Tier::kGaveUp, -static_cast<std::int64_t>(reported.depth), 0, 0,
+                         &function);
+      continue;
+    }
+    // Of two rare paths, that of a function which has often gone another way says more.
+    ranks.emplace_back(tier, runs_of_rarest_line(call, function, functions),
+                       decides ? -earlier_runs(call, reported, 0) : 0, reported.depth, &function);
+  }
+  std::sort(ranks.begin(), ranks.end());
+  std::vector<SourceFunction*> ranked;
+  for (const auto& rank : ranks) ranked.push_back(std::get<SourceFunction*>(rank));
+  return ranked;
+}
+
+}  // namespace step
