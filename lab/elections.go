@@ -103,8 +103,12 @@ func (t *teller) checkUncountedVotes(s *server) {
 	if e == nil || e.won == nil || e.request.term != s.term-1 || s.entered.heard >= s.term || t.now.Time-e.won.Time < longestHesitation {
 		return
 	}
-	t.keepRisk(t.mistakeAt(e.won, noElection, countingClue(e.request, e.won), "%s has %d of %d votes in term %d, and does not lead; count each vote "+
-		"when it arrives (§5.2)", s.name, e.timely+1, t.peers, e.request.term))
+	t.keepRisk(t.uncountedVotes(s, e))
+}
+
+func (t *teller) uncountedVotes(s *server, e *election) *mistake {
+	return t.mistakeAt(e.won, noElection, countingClue(e.request, e.won), "%s has %d of %d votes in term %d, and does not lead; count each vote "+
+		"when it arrives (§5.2)", s.name, e.timely+1, t.peers, e.request.term)
 }
 
 func (t *teller) checkLeader(s *server, m *message) {
@@ -175,7 +179,11 @@ func (t *teller) checkTermOfReply(s *server, m *message) {
 func (t *teller) checkAnsweredTerm(s *server, m *message, before, after int) {
 	switch {
 	case m.granted == 1 && after < m.term:
-		t.broken(oldLeader, t.clueIn(m, ""), "%s accepts %s of term %d, but stays in term %d; take the newer term first (figure 2)",
+		where := t.clueIn(m, "")
+		if t.tiny { // the new term is the job of the handler, or of Step before it
+			where.field, where.skips, where.guess = "^term$", true, true
+		}
+		t.broken(oldLeader, where, "%s accepts %s of term %d, but stays in term %d; take the newer term first (figure 2)",
 			s.name, m.handler(), m.term, after)
 	case m.granted != 1 && m.term < before && m.replyTerm != unknown && m.replyTerm <= m.term:
 		t.deviates(oldLeader, t.clueIn(m, ""), "%s is in term %d, but its reply to %s of term %d has term %d; the sender needs the newer term to "+

@@ -74,7 +74,7 @@ func (lab *folder) describeInputs(scene *crashScene, inputs []string) (lines []s
 			return parts[len(parts)-1] == name && slices.Contains(inputs, parts[0]) && w.value != unknown
 		})
 		// Messages and entries have fields with these names, too.
-		if i < 0 || len(lines) == most || slices.Contains([]string{"term", "id"}, name) {
+		if i < 0 || len(lines) == most || name == "id" || strings.HasSuffix(all[i].path, ".Term") || all[i].path == "Term" {
 			continue
 		}
 		onlyLeadsOn := name == "prs" && (slices.Contains(inputs, "match") || slices.Contains(inputs, "next")) && all[i].by.turn.work == "start"

@@ -57,6 +57,7 @@ func (t *tinyTeller) campaigns(u *peerTurn) {
 func (t *tinyTeller) takesLead(u *peerTurn, progress []int) {
 	p := u.peer
 	t.checkElection(p.server)
+	t.unelected = nil
 	t.messages = append(t.messages, ownMessage(u, "append"))
 	for ; len(progress) > 0; progress = progress[3:] {
 		other, match := t.byID[progress[0]], progress[1]
@@ -123,7 +124,9 @@ func (t *tinyTeller) takeReply(u *peerTurn, from *peer, was arrival) {
 	case isVote && e != nil && asked == nil:
 		e.unclear = true
 	case isVote && e != nil && tinyRoles[get("role")] == "candidate":
-		t.noteVoteReply(p.server, asked)
+		if t.noteVoteReply(p.server, asked); e.won == u.end && p.role != "leader" && p.term == e.request.term && t.peers > 0 {
+			t.unelected = t.uncountedVotes(p.server, e)
+		}
 	case !isVote && asked != nil && was.leads && t.detailed:
 		t.noteSearch(p.server, asked)
 	}
@@ -131,7 +134,7 @@ func (t *tinyTeller) takeReply(u *peerTurn, from *peer, was arrival) {
 	if waits := isVote && p.role == "candidate" && got.reject == 1 || !isVote && p.role == "leader"; waits && got.term > p.term && t.peers > 0 {
 		t.ignoresTerm(p.server, u.end, u.clue(""), got.term, strings.TrimSuffix(got.method, "Response"))
 	}
-	if match := get("newMatch"); get("notable") == 1 && get("match") != unknown && match > get("match") && match >= p.commit && t.logsAreKnown() {
+	if match := get("newMatch"); get("notable") == 1 && get("match") != unknown && match > get("match") && match >= p.commit && from.up && t.logsAreKnown() {
 		if m := t.blameMatch(p.server, from.number, match, cmp.Or(got.term, p.term), u.clue("^match$")); m != nil {
 			t.keepRisk(m)
 		}
@@ -142,6 +145,7 @@ func (t *tinyTeller) takeReply(u *peerTurn, from *peer, was arrival) {
 func (t *tinyTeller) judgeExchanges() {
 	t.judgeTimers()
 	t.judgeOutlivedMatch()
+	t.suspectOddities()
 	t.recognised("the election timer", t.timerMoves || len(t.candidates) == 0)
 }
 

@@ -163,7 +163,8 @@ func (w route) inputsOf(lines []codeLine) (fields []string) {
 		eachOwn(line.part, func(node ast.Node) {
 			switch node := node.(type) {
 			case *ast.SelectorExpr:
-				if name, isGetter := strings.CutPrefix(node.Sel.Name, "Get"); isGetter || !slices.Contains(methods, ast.Expr(node)) {
+				// A field `state` of the student's is not the skeleton's State.
+				if name, isGetter := strings.CutPrefix(node.Sel.Name, "Get"); name != "state" && (isGetter || !slices.Contains(methods, ast.Expr(node))) {
 					fields = joined(fields, plain(name))
 				}
 			case *ast.Ident:

@@ -148,6 +148,9 @@ func (t *tinyTeller) whyNobodyWins(newest *peer) *mistake {
 	if i := slices.IndexFunc(t.risks, func(m *mistake) bool { return m.topic == noElection }); i >= 0 {
 		return t.risks[i]
 	}
+	if t.unelected != nil {
+		return t.unelected
+	}
 	if t.now.Time-timeOfTurn(best.timeout) > clientsPatience-settlingTime {
 		return t.mistakeNow(noElection, t.idleClue(best), lead+"%s has the newest log, but starts no election", best.name)
 	}
@@ -166,6 +169,9 @@ func (t *tinyTeller) whyNobodyWins(newest *peer) *mistake {
 			return t.mistakeNow(noElection, u.withoutMessage("MsgRequestVoteResponse"), lead+"%s does not answer the request of %s for its vote", voter.name, best.name)
 		case u.reply().odd != nil:
 			return u.reply().odd.mistake
+		case u.reply().reject == 1 && u.wrote("Term") != nil && u.wrote("Vote") == nil && u.vote != 0:
+			return t.mistakeNow(noElection, besideWrite(*u.wrote("Term")), lead+"%s keeps its old vote in the new term %d, and refuses %s; a new term frees the vote (figure 2)",
+				voter.name, u.got.term, best.name)
 		case u.reply().reject == 1:
 			where := u.clue("^vote$")
 			where.skips = true

@@ -35,6 +35,11 @@ func (k *oddityCheck) note(about topic, path, format string, args ...any) *oddit
 	where := p.values[path].clue()
 	if other := cmp.Or(k.u.wrote("entries.first"), k.u.wrote("entries.len"), k.u.wrote(pendingPath), k.u.wrote("State")); other != nil && k.u.wrote(path) == nil {
 		where = besideWrite(*other)
+	} else if k.u.wrote(path) == nil { // it was right when it was written
+		where.guess = true
+	}
+	if (path == "applied" || path == "stabled") && k.u.wrote(path) == nil && p.values[path].by.turn.work == "start" && k.u.work == "ready" {
+		where = k.u.clue(exactly(path))
 	}
 	o := &oddity{mistake: k.mistakeNow(about, where, "%s "+format, append([]any{p.name}, args...)...), key: path + format, field: partsOfPath(path)[0]}
 	k.found = append(k.found, o)
@@ -225,6 +230,17 @@ func (t *tinyTeller) entryTerm(p *peer, index int) (term int, known bool) {
 func (t *tinyTeller) lacksEntryOf(p, leader *peer, index int) bool {
 	term, known := t.entryTerm(leader, index)
 	return known && !p.log.covers(index, term)
+}
+
+// suspectOddities offers those that are left at the end, for a failure that nothing else explains.
+func (t *tinyTeller) suspectOddities() {
+	for _, p := range t.all {
+		for _, o := range p.odd {
+			if !o.passes && t.stall == nil && len(t.crashes) == 0 {
+				t.suspect(o.mistake)
+			}
+		}
+	}
 }
 
 // oddityBehind returns the earliest oddity on which the lines of a turn depend, or nil.

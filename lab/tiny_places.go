@@ -54,6 +54,10 @@ func (lab *folder) evidenceFor(c clue) evidence {
 	if s := w.last(func(s *site) bool { return slices.ContainsFunc(s.fields, field.MatchString) }); s != nil && !c.counts {
 		return evidence{route: w, lines: w.withSources(s.valueFor(field)), did: "wrote the value"}
 	}
+	advance := w.first(func(s *site) bool { return s.function.Name.Name == "Advance" })
+	if advance != nil && slices.ContainsFunc([]string{"applied", "stabled"}, field.MatchString) {
+		return evidence{route: w, lines: []codeLine{cmp.Or(w.skipped(advance, assigns(field)), advance.whole())}, did: "ran, and nothing wrote the value", guess: true}
+	}
 	return w.omission(u, "the write", assigns(field))
 }
 
@@ -219,10 +223,15 @@ func (w route) fillerOfReady(u *peerTurn, part *regexp.Regexp) evidence {
 // handlerOf returns where the work of a turn was really done, or nil.
 func (w route) handlerOf(u *peerTurn) *site {
 	inRaft := func(s *site) bool { return filepath.Dir(s.file) == w.lab.path(w.lab.raft) }
-	switch {
+	caseFor := func(types ...string) *site {
+		return w.last(func(s *site) bool { return inRaft(s) && s.isCase() && mentions(s.node, types...) })
+	}
+	switch own := caseFor("MessageType_MsgHup", "MessageType_MsgBeat", "MessageType_MsgPropose"); {
+	case u.got == nil && u.work != "ready" && own != nil:
+		return w.handlerInCase(own)
 	case u.got != nil:
 		// Step may run again within the turn, for a message of the peer's own. So the case for this type is the better start.
-		if s := w.last(func(s *site) bool { return inRaft(s) && s.isCase() && mentions(s.node, "MessageType_"+u.work) }); s != nil {
+		if s := caseFor("MessageType_" + u.work); s != nil {
 			return w.handlerInCase(s)
 		}
 		if entry := w.first(func(s *site) bool { return s.isEntry() && inRaft(s) && parameterOf(s.function, "Message") != "" }); entry != nil {
@@ -244,6 +253,14 @@ func (w route) handlerOf(u *peerTurn) *site {
 // unbuilt explains why a turn has built no message of a type. A function that could have built it is nearest to the reason.
 func (w route) unbuilt(u *peerTurn, kind string) evidence {
 	wanted := func(node ast.Node) bool { return setsType(node, kind) }
+	made := w.last(func(s *site) (makes bool) {
+		eachOwn(s.node, func(node ast.Node) { makes = makes || wanted(node) })
+		return makes
+	})
+	if made != nil && !slices.ContainsFunc(u.built, func(d *draft) bool { return "MessageType_"+d.method == kind }) {
+		end := w.last(func(s *site) bool { return s.function == made.function })
+		return evidence{route: w, lines: []codeLine{end.whole()}, did: "ended the function that began the message, which was never queued"}
+	}
 	if nearest := w.last(func(s *site) bool {
 		return s.isEntry() && contains(s.node, wanted) && parameterOf(s.function, "Message") == ""
 	}); nearest != nil {
@@ -266,11 +283,19 @@ func (w route) omission(u *peerTurn, what string, wanted func(ast.Node) bool) ev
 	}
 	if wanted != nil {
 		if skip := w.skipped(handler, wanted); skip.site != nil {
-			// A Ready has many jobs, so any of its conditions may have skipped such a write for a good reason.
-			return evidence{route: w, lines: slices.Concat([]codeLine{skip}, w.lastVerdict(func(s *site) bool { return s.node == skip.part }), []codeLine{handler.whole()}), did: "skipped " + what, guess: u.work == "ready"}
+			// A Ready has many jobs, and a distant function has its own. Their conditions may skip such a step for a good reason.
+			isFar := skip.function != handler.function && !calls(handler.function, skip.function.Name.Name)
+			return evidence{route: w, lines: slices.Concat([]codeLine{skip}, w.lastVerdict(func(s *site) bool { return s.node == skip.part }), []codeLine{handler.whole()}), did: "skipped " + what, guess: u.work == "ready" || isFar}
 		}
 	}
-	return evidence{route: w, lines: []codeLine{handler.whole()}, did: "began the code that ran"}
+	e := evidence{route: w, lines: []codeLine{handler.whole()}, did: "began the code that ran"}
+	for i := len(w.sites) - 1; i >= 0 && wanted != nil; i-- {
+		// The step may as well be missing in another function that has run and knows it.
+		if s := w.sites[i]; s.isEntry() && s.function != handler.function && contains(s.node, wanted) {
+			e.lines, e.guess = append(e.lines, cmp.Or(w.skipped(s, wanted), s.whole())), true
+		}
+	}
+	return e
 }
 
 func (lab *folder) placeOfLine(line codeLine) string {

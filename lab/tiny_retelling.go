@@ -96,6 +96,9 @@ func tellTinyKV(s *retelling, lab *folder, records []record) {
 			s.stall = t.explainTimeout(lab, r.Text, stuck)
 			break
 		}
+		if r.Kind == "limit" && t.standsStill() {
+			s.stall = t.explainTimeout(lab, "", nil)
+		}
 		if r.Kind == "cleanup" {
 			break
 		}

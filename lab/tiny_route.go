@@ -196,10 +196,18 @@ func (w route) handlerFrom(entry *site) *site {
 	return found
 }
 
+func onlyPrints(statement ast.Stmt) bool {
+	if e, ok := statement.(*ast.ExprStmt); ok {
+		call, isCall := e.X.(*ast.CallExpr)
+		return isCall && printName.MatchString(lastName(call.Fun))
+	}
+	return false
+}
+
 // handlerInCase goes on to the function that gets the message, or that does all the case's work.
 func (w route) handlerInCase(clause *site) *site {
 	var next *site
-	body := clause.node.(*ast.CaseClause).Body
+	body := slices.DeleteFunc(slices.Clone(clause.node.(*ast.CaseClause).Body), onlyPrints)
 	for _, s := range w.sites {
 		if s.function != clause.function || !encloses(clause.node, s.node) {
 			continue

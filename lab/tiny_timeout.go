@@ -32,7 +32,7 @@ func (t *tinyTeller) explainTimeout(lab *folder, message string, stuck *record) 
 			}
 		}
 	}
-	if m := t.whyNothingIsSent(); m != nil {
+	if m := cmp.Or(t.whyNothingIsSent(), t.whySnapshotWaits()); m != nil {
 		return m
 	}
 	var leader *peer
@@ -54,6 +54,31 @@ func (t *tinyTeller) explainTimeout(lab *folder, message string, stuck *record) 
 		return t.whyNotAnswered(leader)
 	}
 	return cmp.Or(t.whyAnyoneIsBehind(leader), t.whyNoTransfer(leader))
+}
+
+// standsStill reports whether all peers still work, but none has applied an entry for a long time.
+func (t *tinyTeller) standsStill() bool {
+	return len(t.all) > 0 && !slices.ContainsFunc(t.all, func(p *peer) bool {
+		return t.now.Time-p.lastProgress < clientsPatience || p.up && !t.isRecent(p.latestOf["tick"])
+	})
+}
+
+// whySnapshotWaits finds a snapshot that a Raft has taken, and that has not reached the storage.
+func (t *tinyTeller) whySnapshotWaits() *mistake {
+	for _, p := range t.all {
+		u := p.restored
+		if !p.up || u == nil || p.restoredIn == nil || p.now.truncated == unknown || p.now.truncated >= u.got.index || t.now.Time-u.begin.Time < settlingTime {
+			continue
+		}
+		const lead = "a snapshot is never installed: %s has taken one up to entry %d at %.3f s, but "
+		if _, hasField := p.values[pendingPath]; hasField && u.wrote(pendingPath) == nil {
+			return t.mistakeNow(snapshots, besideWrite(*u.wrote("committed")), lead+"has not set pendingSnapshot", p.name, u.got.index, seconds(u.begin.Time))
+		}
+		where, storage := guessed(readyClue(p.restoredIn.begin, "snapshot")), p.restoredIn.clue("^truncatedstate$")
+		where.beside = &storage
+		return t.mistakeNow(snapshots, where, lead+"its TruncatedState is still at %d", p.name, u.got.index, seconds(u.begin.Time), p.now.truncated)
+	}
+	return nil
 }
 
 func timeOfTurn(u *peerTurn) int64 {
@@ -126,6 +151,9 @@ func (t *tinyTeller) whyNotCommitted(leader *peer) *mistake {
 	for next, more := e, held; more && e.Term != leader.term; next, more = leader.log.at(next.Index + 1) {
 		e = next
 	}
+	if own, known := t.entryTerm(leader, leader.log.last()); !held && known && own != leader.term && t.logsAreKnown() && t.isRecent(leader.latestOf["request"]) {
+		return t.mistakeNow(noReplication, leader.latestOf["request"].clue("^entries$"), "%s takes requests as leader of term %d, but appends no entry", leader.name, leader.term)
+	}
 	if !held || t.now.Time-leader.lastCommit < settlingTime {
 		return nil
 	}
@@ -141,6 +169,8 @@ func (t *tinyTeller) whyNotCommitted(leader *peer) *mistake {
 		return t.mistakeNow(noReplication, clue{}, "entry %d is not committed by its leader %s", e.Index, leader.name)
 	case holders >= needed:
 		return t.whyNotCounted(leader, e, needed).after("entry %d is not committed, although %d of %d peers hold it: ", e.Index, holders, len(leader.voters))
+	case len(followers)+1 < needed && slices.ContainsFunc(t.all, func(p *peer) bool { return p.up && p.term > leader.term }):
+		return t.whyNoLeader(nil)
 	case len(followers)+1 < needed:
 		return t.mistakeNow(noElection, t.successorClue(leader), "entry %d is not committed: its leader %s reaches %d of the %d peers that it needs, "+
 			"and no other peer has become leader", e.Index, leader.name, len(followers)+1, needed)
@@ -189,6 +219,8 @@ func (t *tinyTeller) whyNotCounted(leader *peer, e entry, needed int) *mistake {
 	m := t.mistakeNow(noReplication, last.by.turn.clue("^committed$"), "%s knows that, but does not raise committed", leader.name)
 	if own, _ := t.progressPaths(leader.id); leader.value(own) != unknown && leader.value(own) < e.Index {
 		m.what += fmt.Sprintf("; its own Match is only %d", leader.value(own))
+		appender := leader.latestOf["request"].clue("^match$")
+		m.clue.guess, m.clue.beside = true, &appender
 	}
 	return m
 }

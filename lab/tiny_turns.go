@@ -59,6 +59,7 @@ type peerTurn struct {
 	begin, end *record
 	got        *draft // for a message; its field `by` is nil if the run does not show who built it
 	writes     []valueWrite
+	vote       int // the peer's Vote before the turn
 	lastWrite  *record
 	built      []*draft
 	odd        []*oddity // what was odd about the peer in this turn
@@ -78,6 +79,7 @@ type peerMemory struct {
 
 	// The latest turns of some kinds.
 	deposed, leadersTick, timerReset *peerTurn
+	restored, restoredIn             *peerTurn // it has taken a snapshot, and the Ready after that
 }
 
 // An exchangeKey names the messages of one kind from one peer to another, by their ids.
@@ -95,6 +97,7 @@ type turnBook struct {
 	lastHandled map[exchangeKey]*peerTurn
 	requests    map[letter]*message // by their reply
 	progress    map[int][2]string   // by id: the paths of Match and Next
+	unelected   *mistake            // since the last leader, a candidate has had a majority in vain
 	timerMoves  bool                // some peer's electionElapsed has been other than 0
 }
 
@@ -159,7 +162,7 @@ func (t *tinyTeller) beginLife(p *peer, start *peerTurn) {
 }
 
 func (t *tinyTeller) beginTurn(p *peer, r *record) {
-	u := &peerTurn{peer: p, work: r.Method, begin: r, odd: p.odd}
+	u := &peerTurn{peer: p, work: r.Method, begin: r, odd: p.odd, vote: p.now.vote}
 	if len(r.List) > 0 {
 		got := letterOf(r.Method, r.List)
 		if u.got = t.drafts[got]; u.got == nil {
@@ -178,8 +181,12 @@ func (t *tinyTeller) endTurn(u *peerTurn, r *record) {
 		t.lastHandled[exchangeKey{u.got.kind(), u.got.from, u.peer.id}] = u
 	}
 	switch p := u.peer; {
-	case u.work == "ready" && p.unsent != nil:
-		p.unsentIn = cmp.Or(p.unsentIn, u)
+	case u.work == "ready":
+		if p.restoredIn = cmp.Or(p.restoredIn, u); p.unsent != nil {
+			p.unsentIn = cmp.Or(p.unsentIn, u)
+		}
+	case u.work == "MsgSnapshot" && u.wrote("committed") != nil && !p.oldLog.covers(u.got.index, u.got.logTerm):
+		p.restored, p.restoredIn = u, nil
 	case u.work == "tick" && p.role == "leader":
 		p.leadersTick = u
 	case r.Fields.get("newTimer") < r.Fields.get("timer"):

@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"time"
 	"unsafe"
 
 	"MODULE/kv/raftstore/message"
@@ -97,6 +98,10 @@ type labWatch struct {
 	values, now []int // the numbers of labValueNames, and then those of labAppendProgress
 	outbox      int
 	records     int // in this turn
+
+	period  int64
+	repeats map[[10]int]int // in this period: how often each message has come
+	hasNews bool            // since the last Ready, some turn was no repetition
 }
 
 var (
@@ -167,10 +172,35 @@ func (w *labWatch) compare(site int) {
 		}
 		return true
 	})
-	for i := w.outbox; i < len(outbox); i++ {
+	for i := w.outbox; i < len(outbox) && site != labNoSite; i++ {
 		labRecordBuilt(&outbox[i])
 	}
 	w.values, w.now, w.outbox, w.records = w.now, w.values, len(outbox), w.records+1
+}
+
+// isRepetition reports whether a turn need not be followed. Two peers may exchange the same request and refusal millions of times.
+func (w *labWatch) isRepetition(m *eraftpb.Message, isReady bool) (repeated bool) {
+	const period, mostRepeats = int64(250 * time.Millisecond), 50
+	if isReady {
+		repeated, w.hasNews = !w.hasNews && w.values != nil, false
+		return repeated
+	}
+	if m != nil {
+		key := [10]int{int(m.MsgType)}
+		copy(key[2:], labLetterOf(m))
+		if all, _ := labProgressOf(w.d.RaftGroup.Raft); all[m.From] != nil {
+			key[1] = int(all[m.From].Next)
+		}
+		runtime.LabUnseen(func() {
+			if now := runtime.LabNow() / period; now != w.period || w.repeats == nil {
+				w.period, w.repeats = now, map[[10]int]int{}
+			}
+			w.repeats[key]++
+		})
+		repeated = w.repeats[key] > mostRepeats
+	}
+	w.hasNews = w.hasNews || !repeated
+	return repeated
 }
 
 func labRecordBuilt(m *eraftpb.Message) {
@@ -211,9 +241,11 @@ func labTurnBegins(d *peerMsgHandler, msg *message.Msg) (t labTurn) {
 		}
 	}
 	if t.before = labGlanceAt(d.RaftGroup.Raft, t.m); tape.Detailed {
-		t.recordBegin()
 		t.watch = labWatchOf(d.RaftGroup)
-		t.watch.d, t.watch.records = d, 0
+		if t.watch.d, t.watch.records = d, 0; t.watch.isRepetition(t.m, msg == nil) {
+			return labTurn{}
+		}
+		t.recordBegin()
 		t.watch.compare(labNoSite)
 		t.watch.Open()
 	}
