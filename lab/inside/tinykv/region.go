@@ -75,7 +75,7 @@ func (s *labStore) checkRegion() *labFlaw {
 	case !now.equals(disk) && s.kv.applied >= s.offered:
 		return labFlawOf(labStored, s.blameKey(s.kv, labRegionKey, setter), "has the peers %v with ConfVer %d in its region, but %v with ConfVer %d on its disk",
 			now.peers, now.version, disk.peers, disk.version)
-	case now.version == before.version && (changed || s.keptVersion):
+	case now.version == before.version && (changed && len(before.peers) > 0 || s.keptVersion):
 		s.keptVersion = true
 		return labFlawOf(labLasting, setter, "changes its region's peers from %v to %v, but ConfVer stays %d", before.peers, now.peers, now.version)
 	case !tape.Detailed:
