@@ -58,8 +58,10 @@ Phrase message_words(const raft::Message& m) {
     case MessageType::kSnapshot:
       return phrase("a snapshot up to {1}:{2}, sent in term {3}", m.snapshot->index,
                     m.snapshot->term, m.term);
+    case MessageType::kHeartbeatReply:
+      return phrase("a reply to a heartbeat in term {1}", m.term);
     default:
-      return phrase("a {1} of term {2}", raft::scenario_name(m.type), m.term);
+      return phrase("a {1} message of term {2}", raft::scenario_name(m.type), m.term);
   }
 }
 

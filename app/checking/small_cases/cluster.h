@@ -75,6 +75,10 @@ class Cluster {
   // Forgets give_up(), so that the nodes can be prepared for the next story.
   void resume() { given_up_ = {}; }
 
+  // Lets the labs' core skip to its election timeout. That is faster, but it may wake goroutines in
+  // another order than a run does.
+  void hurry() { hurries_ = true; }
+
  private:
   struct Node {
     Mirror mirror{};
@@ -97,6 +101,8 @@ class Cluster {
   std::vector<Node> nodes_;
   std::deque<Case> run_;
   Case nothing_;
+  bool hurries_ = false;
+  bool is_lab_ = false;  // a message had the field `rpc`
   std::vector<SentPtr> in_flight_;
   raft::Index base_;
   std::size_t story_began_ = 0;  // a position in run_

@@ -50,6 +50,7 @@ class SendersTerm {
   bool catch_up(bool reversed) {
     for (int round = 0; round < kMostRounds && goes_on(); ++round) {
       std::vector<SentPtr> requests = hold();
+      if (requests.empty()) break;
       if (reversed && round < kReversedRounds) {
         for (const SentPtr& later : hold()) requests.push_back(later);
         std::reverse(requests.begin(), requests.end());
@@ -84,6 +85,7 @@ class SendersTerm {
     for (int round = 0;
          round < kMostRounds && goes_on() && !has_log_of(cluster_, kReceiver, kSender); ++round) {
       const std::vector<SentPtr> requests = hold();
+      if (requests.empty()) break;
       for (const SentPtr& request : requests) {
         if (request->message.snapshot) return request;
       }
@@ -114,7 +116,10 @@ class SendersTerm {
 
   void reply() {
     std::vector<SentPtr> replies = cluster_.take(kReceiver, kSender);
-    if (replies.empty()) replies = cluster_.tick(kReceiver).sent;
+    if (replies.empty()) {
+      cluster_.tick(kReceiver);
+      replies = cluster_.take(kReceiver, kSender);
+    }
     deliver(replies);
   }
 

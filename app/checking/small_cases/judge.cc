@@ -267,6 +267,12 @@ std::optional<Breach> judge_log(const Cluster& cluster, const Case& one) {
   }
   const Index wrong = raft::next_index(agreed_end(after, *leader, request));
   if (kept == after.last() || wrong > after.last()) return std::nullopt;
+  if (request.snapshot) {
+    return Breach{"snapshot-keeps-conflict", "§7",
+                  phrase("{1} keeps entry {2}:{3} after a snapshot that conflicts with its log; "
+                         "drop the whole log then",
+                         after.id, wrong, after.term_at(wrong))};
+  }
   return accepted_mismatch(before, one.received)
       .value_or(Breach{"log-differs", "§5.3",
                        phrase("{1} takes entries from {2}, and then holds an entry {3}:{4} that "
@@ -388,6 +394,12 @@ std::optional<Breach> judge_follower_commit(const Cluster& cluster, const Case& 
     if (auto breach = accepted_mismatch(one.before, one.received);
         breach && reply && !reply->message.reject)
       return breach;
+  }
+  if (commit > node.last()) {
+    return Breach{"commits-too-much", "§5.3",
+                  phrase("{1} raises its commit index to {2}, but its stored log ends at index "
+                         "{3}; commit only entries that you have compared",
+                         node.id, commit, node.last())};
   }
   return Breach{
       "commits-too-much", "§5.3",

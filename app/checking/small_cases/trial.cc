@@ -102,6 +102,7 @@ class GroupTrial final : public Trial {
     const std::size_t story = next_++;
     if (!cluster_ || cluster_->stopped() || stories_[story].fresh || is_worn()) {
       cluster_ = new_cluster(story);
+      cluster_->hurry();
       first_ = story;
     }
     const std::size_t begun = cluster_->run().size();
