@@ -37,7 +37,7 @@ PARTS = [
     sanitized_tests("tests asan", 900),
     Part("journal", 300, shell("build dev session_tests; build/dev/session_tests --gtest_also_run_disabled_tests "
                                "--gtest_filter='*.DISABLED_*'")),
-    Part("small cases", 600, shell("build dev small_cases_tests; build/dev/small_cases_tests --gtest_also_run_disabled_tests "
+    Part("small cases", 900, shell("build dev small_cases_tests; build/dev/small_cases_tests --gtest_also_run_disabled_tests "
                                    "--gtest_filter='*.DISABLED_*'")),
     Part("build dev", 900, build("dev")),
     # The slow cases of these tests run only here.

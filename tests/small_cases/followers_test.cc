@@ -90,7 +90,7 @@ TEST(SmallCaseRules, DISABLED_RareMistakesAndAHangAreCaught) {
       {"small-appends", "acknowledges-too-much", "an append",
        "self.written = min(self.written, index - 1)", "pass"},
       {"small-appends", "commits-too-much", "an append", R"(min(m["commit"], match))", "match"},
-      {"small-appends", "sends-wrong-commit", "gets from", "self.first:], commit=self.commit)",
+      {"small-appends", "sends-high-commit", "gets from", "self.first:], commit=self.commit)",
        "self.first:], commit=self.last)"},
       {"small-appends", "applies-out-of-order", "gets from", R"(max(self.commit, m["commit"]))",
        "m['commit']"},

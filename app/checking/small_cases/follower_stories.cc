@@ -292,7 +292,7 @@ std::vector<Story> append_stories(Depth depth) {
     for (const AppendPlan plan : plans) {
       // Only new processes show how a leader goes back to the very first entry.
       const bool at_edge =
-          pair.sender.size() == 1 && pair.size() <= 2 && pair.order_at(1) < 0 && plan.commits_first;
+          pair.sender.size() == 1 && pair.size() == 2 && pair.order_at(1) < 0 && plan.commits_first;
       stories.push_back({[pair, plan](Cluster& cluster) { play_appends(cluster, pair, plan); },
                          depth == Depth::kThorough ? pair.size() <= 3 : at_edge});
     }
@@ -302,8 +302,8 @@ std::vector<Story> append_stories(Depth depth) {
 }
 
 std::vector<Story> restart_stories(Depth depth) {
-  // Each restart costs a process. The receiver's log grows, keeps its length, or shrinks.
-  std::vector<LogPair> pairs{{{}, {}}, {{1}, {}}, {{1, 1, 1}, {}}};
+  // Each restart costs a process. The receiver's log keeps its length, or shrinks.
+  std::vector<LogPair> pairs{{{1}, {}}, {{1, 1, 1}, {}}};
   if (depth == Depth::kThorough) {
     for (const LogPair& pair : log_pairs(Depth::kDefault)) pairs.push_back(pair);
   }

@@ -384,7 +384,7 @@ std::optional<Breach> judge_follower_commit(const Cluster& cluster, const Case& 
   if (one.received && is_from_leader(*one.received)) {
     const Sent& heard = *one.received;
     if (heard.message.commit >= commit && heard.committed < commit) {
-      return Breach{"sends-wrong-commit", "§5.3",
+      return Breach{"sends-high-commit", "§5.3",
                     phrase("{1} sends the commit index {2}, but has committed only up to index {3}",
                            heard.sender.id, heard.message.commit, heard.committed),
                     one.received};

@@ -103,6 +103,8 @@ void arrange(Cluster& cluster, const LogPair& pair) {
     }
     if (std::min(one, other) > 0) {
       grow(cluster, leader, at(std::min(one, other)));
+      // A reply would let the leader commit, so it gets one only if it waits for that.
+      pass_on(cluster, leader, follower);
       replicate(cluster, leader, follower);
     }
     grow(cluster, leader, at(std::max(one, other)));

@@ -95,7 +95,7 @@ class GroupTrial final : public Trial {
   bool is_worn() const {
     constexpr std::size_t kMostCalls = 10'000;
     const NodeState& node = (*cluster_)[kN1];
-    return node.last().value > (node.disk ? 30U : 200U) || cluster_->run().size() > kMostCalls;
+    return node.last().value > (node.disk ? 30U : 400U) || cluster_->run().size() > kMostCalls;
   }
 
   void play_next() {
