@@ -358,7 +358,8 @@ std::optional<CaseRun> run_of_case(const small_cases::Failure& failure, const st
   const std::optional<std::uint64_t> event = CaseRepeater(failure, played).repeat(patience);
   session::Session& session = played.session();
   if (!event || !session.seek(session::AtEvent{*event})) return std::nullopt;
-  session.note(small_cases::why(failure).english());
+  // The caption must stay true when the run is played again with a mended core.
+  session.note("core check found: " + small_cases::why(failure).english());
   session.set_about(title, "");
   if (!session.seek(session::AtEnd{})) return std::nullopt;
   return CaseRun{played.text(), std::move(session), *event};

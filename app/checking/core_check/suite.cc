@@ -122,13 +122,14 @@ Verdict verdict_of(const Outcome& outcome) {
 }  // namespace
 
 struct Suite::State {
-  // A behaviour and a group have other words for the same mistake, so Causes cannot compare them.
-  std::optional<std::string> reported_by_other_kind(std::size_t place) const {
-    const Outcome& outcome = entries[place].result->outcome;
-    if (verdict_of(outcome) != Verdict::kFails || outcome.difference.empty()) return std::nullopt;
+  // Groups and behaviours have other words for one mistake, so Causes cannot compare them. A group
+  // uses most of the core, so it waits for any earlier mistake that is proven.
+  std::optional<std::string> likely_cause(std::size_t place) const {
+    const std::string& difference = entries[place].result->outcome.difference;
     for (std::size_t i = 0; i < place; ++i) {
-      if (rows[i].verdict == Verdict::kFails && rows[i].group != rows[place].group &&
-          entries[i].result->outcome.difference == outcome.difference)
+      if (rows[i].verdict != Verdict::kFails) continue;
+      const bool same = !difference.empty() && entries[i].result->outcome.difference == difference;
+      if (rows[place].group ? same || !rows[i].timed_out : same && rows[i].group)
         return rows[i].name;
     }
     return std::nullopt;
@@ -141,8 +142,7 @@ struct Suite::State {
       if (!result) continue;
       Row& row = rows[i] = result->row;
       row.verdict = verdict_of(result->outcome);
-      const auto earlier =
-          causes.add(entries[i].behaviour, result->outcome, reported_by_other_kind(i));
+      const auto earlier = causes.add(entries[i].behaviour, result->outcome, likely_cause(i));
       if (!earlier) continue;
       row.verdict = Verdict::kNotChecked;
       row.stopped_by = *earlier;
@@ -201,7 +201,7 @@ Result<std::optional<session::Session>> Suite::check(std::size_t row, const Prog
                   entry.group ? check_group(entry, state_->depth, state_->command, patience, tried)
                               : check_behaviour(entry, state_->command, patience));
   Status answers = result.outcome.answers ? ok() : Status(state_->no_core(result.outcome));
-  if (wanted && entry.group && result.row.cases == 0 && !state_->has_answered)
+  if (wanted && entry.group && !result.outcome.holds && !state_->has_answered)
     answers = state_->check_that_it_answers(patience);
   if (!patience()) return Error{Code::kUnavailable, "the check was cancelled"};
   RAFT_TRY(answers);
