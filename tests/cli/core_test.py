@@ -1,6 +1,7 @@
 """raftarium core check: a program of one's own, asked for what every core must do."""
 import json
 import os
+import shlex
 import signal
 import subprocess
 import sys
@@ -17,14 +18,60 @@ def command(core):
     return f"'{os.path.realpath(sys.executable)}' -S '{os.path.abspath(os.path.join(CORES, core))}'"
 
 
+def planted(name):
+    return f"{command('../../tests/cores/planted.py')} {name}"
+
+
+def printed_command(output, label):
+    program, *arguments = shlex.split(output.partition(label + ": ")[2].splitlines()[0])
+    assert program == "raftarium", output
+    return arguments
+
+
 class CoreTest(CliCase):
+    def test_a_failed_small_case_leads_to_its_line_and_can_be_checked_again(self):
+        with open(os.path.join(CORES, "raft.py"), encoding="utf-8") as file:
+            right = file.read()
+        wrong = 'm["index"] >= self.last'
+        source = self.write("my raft.py", right.replace('(m["log_term"], m["index"]) >= (self.term_at(self.last), self.last)', wrong))
+        result = self.run_cli("core", "check", command(source), "--only", "small-vote-logs", "--out", self.path("it's out"))
+        self.assertEqual(result.exit, 4, result.out + result.err)
+        for words in ("(§5.4.1)", "before: log [", "the sender: log [", "a vote request of term", "tried: 0 of 1 groups hold"):
+            self.assertIn(words, result.out)
+        opening = printed_command(result.out, "see it")
+        # The window opens its file before it looks for a display.
+        self.check(2, "display", *opening)
+        self.assertIn(wrong, self.run_cli("explain", *opening, "--source", self.folder.name).out)
+        self.assertEqual(self.run_cli("core", "calls", *opening, "--out", self.path("n.calls")).exit, 0)
+        with open(self.path("n.calls"), encoding="utf-8") as file:
+            self.assertEqual(json.loads(file.readlines()[-1])["message"]["msg_type"], 5)
+        os.remove(source)
+        self.assertEqual(self.run_cli("replay", opening[0], "--verify").exit, 0)
+        self.write("my raft.py", right)
+        self.assertEqual(self.run_cli(*printed_command(result.out, "check it again")).exit, 0)
+
+    def test_a_campaign_prints_and_saves_its_first_difference(self):
+        campaign = ("fuzz", "--seeds", "1..2", "--ticks", "40", "--profile", "calm", "--core", planted("match-without-acknowledgement"),
+                    "--out", self.path("my out"))
+        result = self.run_cli(*campaign, "--jobs", "2", "--json")
+        summary = json.loads(result.out)
+        first = summary["difference"]
+        self.assertEqual((result.exit, summary["failures"], first["name"]), (0, 0, "match-unacknowledged"))
+        result = self.run_cli(*campaign, "--jobs", "1")
+        self.assertEqual((result.exit, result.out.count("first difference")), (0, 1))
+        self.assertIn(f"event {first['event']}: {first['text']}", result.out)
+        opening = printed_command(result.out, "see it")
+        self.assertEqual(opening[0], first["file"])
+        self.assertIn(first["name"], self.run_cli("explain", *opening, "--json").out)
+
     def test_a_whole_core_has_all_behaviours(self):
         result = self.run_cli("core", "check", command("raft.py"), "--json", "--out", self.path("out"))
         lines = [json.loads(line) for line in result.out.splitlines()]
         self.assertEqual(result.exit, 0, result.out)
         self.assertGreaterEqual(len(lines), 20)
         for line in lines:
-            self.assertEqual(list(line), ["name", "part", "holds", "text", "why", "event", "recording"])
+            self.assertEqual(list(line), ["name", "part", "holds", "text", "why", "event", "recording"]
+                             + (["cases", "not_checked"] if line["name"].startswith("small-") else []))
             self.assertEqual([line["holds"], line["why"], line["event"], line["recording"]], [True, None, None, None])
         parts = [line["part"] for line in lines]
         self.assertEqual(parts, sorted(parts))

@@ -140,7 +140,7 @@ class CoreCheck(unittest.TestCase):
             run = self.run_check(changes)
             self.assertEqual(run.returncode, 4)
             self.assertEqual(run.stdout.count("FAILS"), 1, run.stdout)
-            self.assertIn("0 of 35 behaviours hold, and 34 could not be checked", run.stdout)
+            self.assertIn("0 of 40 behaviours hold, and 39 could not be checked", run.stdout)
 
     def test_a_matching_snapshot_may_be_installed_with_the_later_entries(self) -> None:
         keeps = ("            rest = self.log[index + 1 - self.first:] if self.term_at(index) == metadata['term'] else []\n"

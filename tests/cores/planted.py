@@ -23,9 +23,8 @@ CHANGES = {
     "commits-alone": ("[len(self.voters) // 2]", "[0]"),
     "forgets-itself": ("| {self.id: self.last}", "| {self.id: 0 if self.progress else self.last}"),
     "heartbeat-commits-too-much": ("commit=min(self.commit, progress.match)", "commit=self.commit"),
-    "match-without-acknowledgement": ('            progress.next = max(progress.match, m["index"]) + 1\n',
-                                      '            progress.match = max(progress.match, m["index"])\n'
-                                      '            progress.next = progress.match + 1\n'),
+    "match-without-acknowledgement": ('progress.match = max(progress.match, m["index"])',
+                                      'progress.match = max(progress.match, m["index"], progress.next - 1)'),
 }
 
 

@@ -48,7 +48,7 @@ class BesideTheNativeProgram(unittest.TestCase):
 
     def test_the_example_core_holds_all_behaviours(self):
         code, output, _, _ = self.node[LINES.index('core check "python3 assets/cores/raft.py"')]
-        self.assertEqual((code, output.splitlines()[-1]), (0, "35 of 35 behaviours hold"))
+        self.assertEqual((code, output.splitlines()[-1]), (0, "40 of 40 behaviours hold"))
 
 
 class ThePackage(unittest.TestCase):

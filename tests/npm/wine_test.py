@@ -66,7 +66,7 @@ class UnderWine(unittest.TestCase):
         for core in (r'python3 "C:\My Raft\assets\cores\raft.py"', r"python C:\My Raft\assets\cores\raft.py"):
             self.assertEqual(windows("run", r"assets\demo.scenario", "--json", "--core", core), digests)
         code, output = windows("core", "check", r"python3 .\assets\cores\raft.py")
-        self.assertEqual((code, output.splitlines()[-1]), (0, "35 of 35 behaviours hold"))
+        self.assertEqual((code, output.splitlines()[-1]), (0, "40 of 40 behaviours hold"))
 
 
 if __name__ == "__main__":

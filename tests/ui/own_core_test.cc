@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "app/explaining/explain/failure.h"
 #include "app/explaining/explain/forecast.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/state/program.h"
@@ -131,6 +132,23 @@ TEST(OwnCore, WhatARecordingNamesIsNeverStartedUnseen) {
     h.app().perform(Action::kEscape);
     h.frame(3);
   }
+}
+
+TEST(OwnCore, AnEventOfARecordingOpensInStepIfItsProgramIsGiven) {
+  const std::string path = recorded(played("campaign n1\ntick 3\n", small_core()));
+  Harness h(started());
+  ASSERT_TRUE(h.app().open_file(path, session::AtEvent{3}));
+  EXPECT_FALSE(h.state().shown.has(Show::kStep));
+  ASSERT_TRUE(h.app().open_file(path, session::AtEvent{3}, small_core()));
+  h.frame(3);
+  EXPECT_TRUE(h.state().shown.has(Show::kStep));
+  EXPECT_EQ(h.view().position.events, 3U);
+}
+
+TEST(OwnCore, TheHeadlineOfACrashNamesTheHaltAndNotLiveness) {
+  const session::Session run = played("nodes 1\n", "false");
+  ASSERT_EQ(run.violations().size(), 1U);
+  EXPECT_EQ(explain::failure_of(run.violations().front()).brief.english(), "n1 has halted");
 }
 
 TEST(OwnCore, APlayingRecordingStopsAtItsEndAndSaysWhy) {
