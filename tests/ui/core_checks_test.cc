@@ -142,6 +142,11 @@ TEST_F(CoreChecks, AFailedSmallCaseOpensAtItsEvent) {
   EXPECT_TRUE(w.h().draws("small cases: " + std::to_string(checks().opened()->cases) + " tried"));
   EXPECT_EQ(first_function(), "handle_request_vote");
   EXPECT_EQ(scripting().outcome()->run.verdict->end, w.app().session().tip());
+  save(right);
+  EXPECT_TRUE(w.h().draws("You still see the last run."));
+  stop_after("small-vote-logs");
+  EXPECT_EQ(scripting().text(), bytes_of("a.scenario"));
+  EXPECT_TRUE(w.state().notice.starts_with("This holds now")) << w.state().notice;
 }
 
 TEST_F(CoreChecks, ARecordingStartsNoCheck) {

@@ -126,8 +126,11 @@ void CoreChecking::take(CheckNews news) {
     return;
   }
   // The verdict must stay that of the shown run, even if the core does not repeat itself.
-  if (!news.recording.empty() && opened() == &rows()[news.place] && wanted_.empty() &&
-      news.recording != kept_[news.place].recording) {
+  std::string& recording = kept_[news.place].recording;
+  const bool has_no_run = news.row[0].scenario.empty();
+  const bool has_other_run = has_no_run || (!news.recording.empty() && news.recording != recording);
+  if (has_other_run) recording = std::move(news.recording);
+  if (has_other_run && opened() == &rows()[news.place] && wanted_.empty()) {
     wanted_ = opened_;
     reopens_ = true;
   }
@@ -139,7 +142,6 @@ void CoreChecking::take(CheckNews news) {
     row.title = std::move(listed.title);
     row.group = listed.group;
   }
-  if (!news.recording.empty()) kept_[news.place].recording = std::move(news.recording);
 }
 
 // --- The work
@@ -182,8 +184,8 @@ void CoreChecking::check_behind_waiting_screen() {
   constexpr std::chrono::milliseconds kDrawEvery{100};
   std::chrono::steady_clock::time_point drawn;
   bool goes_on = true;
-  const auto wants_more = [&] {
-    const std::optional<std::size_t> wanted = place_of(wanted_);
+  const auto wants_more = [&, only = wanted_] {
+    const std::optional<std::size_t> wanted = place_of(only);
     if (wanted && rows()[*wanted].verdict != RowVerdict::kNotTried) goes_on = false;
     if (!goes_on || std::chrono::steady_clock::now() - drawn < kDrawEvery) return goes_on;
     const std::size_t all = rows().size(), done = all - count(RowVerdict::kNotTried);

@@ -174,7 +174,12 @@ void CoreLoop::follow(double seconds) {
   if (look_in_ <= 0) look();
   if (missed_round_ && !is_outdated() && !shows_check() && may_begin_round()) {
     missed_round_ = false;
-    show_error(state_, replay(watched_command_));
+    // This round reports nothing, so that the news about the check stays.
+    std::string news = state_.notice;
+    const Status played = replay(watched_command_);
+    report({});
+    if (state_.notice.empty()) state_.notice = std::move(news);
+    show_error(state_, played);
   }
   if (saved_.empty() || !may_begin_round()) return;
   unplayed_.insert(unplayed_.end(), saved_.begin(), saved_.end());

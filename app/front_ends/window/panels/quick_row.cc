@@ -132,10 +132,28 @@ void draw_more_actions(PanelContext& c, Surface& s, const scene::Box& box,
   if (chosen >= 0) c.out.push_back(requests[static_cast<std::size_t>(chosen)]);
 }
 
+// A check takes no commands, so the row has the two ways to a run that does.
+float draw_ways_out_of_check(PanelContext& c, Surface& s, const scene::Box& room) {
+  const QuickSpacing spacing;
+  float x = room.x;
+  for (const Action action : {Action::kEditCheck, Action::kLeaveCheck}) {
+    const std::string label = tr(info(action).label);
+    const scene::Box box{std::round(x), room.y,
+                         std::floor(bar_label_width(s, label) + spacing.padding()), room.h};
+    draw_bar_frame(s, box);
+    if (bar_part(s, "quick." + std::string(info(action).name), box,
+                 {.label = label, .tip = bar_tip(action)}))
+      c.out.emplace_back(action);
+    x = box.right() + spacing.gap({});
+  }
+  return x;
+}
+
 }  // namespace
 
 float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room) {
   if (c.view.nodes.empty()) return room.x;
+  if (c.state.shown.has(Show::kCheck)) return draw_ways_out_of_check(c, s, room);
   const bool steps = c.state.shown.has(Show::kStep);
   const float more = steps ? std::round(bar_label_width(s, tr("More"))) + 37 : 0;
   const presenting::BarOffers offers = presenting::bar_offers(c.view, c.state.selected_node());

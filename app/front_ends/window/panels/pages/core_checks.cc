@@ -141,13 +141,10 @@ void draw_checks_control(const PanelContext& c, Column& page) {
                   : check_link(c, page, Action::kCheckCore, label)});
 }
 
-// A tab has no head with the summary, and the editor with its way back is out of sight.
+// A tab has no head with the summary.
 void draw_checks_head(const PanelContext& c, Column& page) {
   if (!c.layout.has_script) {
-    page.line({piece::text(core_checks_summary(c), page.type().heading), piece::fill(),
-               c.state.shown.has(Show::kCheck)
-                   ? check_link(c, page, Action::kLeaveCheck, tr("Back to my run"))
-                   : piece::none()});
+    page.text(core_checks_summary(c), page.type().heading);
     page.gap(Gap::kSmall);
   }
   draw_checks_control(c, page);
@@ -188,6 +185,7 @@ void draw_core_checks(PanelContext& c, scene::Box box) {
   Column page(s, margin, Gap::kTight);
   if (has_core) {
     if (!fixes_head) draw_checks_head(c, page);
+    page.gap(Gap::kSmall);
     draw_check_rows(c, page);
   } else {
     page.text(tr("A recording starts no program. Give its command to check it."),
@@ -249,9 +247,7 @@ void draw_check_result(PanelContext& c, Column& page) {
     buttons.push_back(piece::button("check.cause", {.label = tr("Go to the cause")},
                                     c.sends(OpenCheck{row.name})));
   }
-  buttons.push_back(
-      piece::button("check.back", {.label = tr("Back to my run")}, c.sends(Action::kLeaveCheck)));
-  page.flow(buttons);
+  if (!buttons.empty()) page.flow(buttons);
 }
 
 void draw_check_bar(PanelContext& c) {

@@ -127,6 +127,10 @@ void draw_failed_check_card(Column& page, const core_check::Row& check) {
 void draw_step_findings(PanelContext& c, Column& page) {
   // One event can break many things, and the first ones explain the rest.
   constexpr std::size_t kMost = 3;
+  if (const core_check::Row* const open = c.core_checking->opened();
+      open != nullptr && open->verdict == core_check::Verdict::kNotTried)
+    return page.paragraph(tr("You still see the last run."),
+                          colored(page.type().body, page.theme().warn));
   const std::uint64_t event = c.view.position.events;
   const std::vector<check::Difference>& all = c.stepping->hits().differences();
   const step::EventDifferences found = step::differences_at(all, event);

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "app/front_ends/window/actions/core_checking.h"
 #include "app/front_ends/window/panels/bar.h"
 #include "app/front_ends/window/panels/pages/core_checks.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
@@ -30,9 +31,12 @@ void draw_account(PanelContext& c, Column& page) {
   const step::Account* const account = c.stepping->account();
   if (account == nullptr) return page.paragraph(c.stepping->why_no_account(), page.type().soft);
   const step::NodeAccount* const node = c.stepping->shown_part();
+  // A phone has room for a few lines, and the user has just asked why the check fails.
+  const bool fault_first = c.layout.narrow && c.core_checking->failure_here() != nullptr;
+  if (fault_first) draw_step_findings(c, page);
   draw_step_input(c, page, *account);
   draw_involved(c, page, *account);
-  draw_step_findings(c, page);
+  if (!fault_first) draw_step_findings(c, page);
   if (node == nullptr)
     return page.paragraph(tr("No node takes part in this event."), page.type().soft);
   // The built-in core's rules say what it did. The reference's only say what another would do.

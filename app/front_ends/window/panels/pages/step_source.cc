@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/step/findings.h"
+#include "app/front_ends/window/actions/core_checking.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/step.h"
 
@@ -25,21 +27,50 @@ void draw_code_line(Column& page, const ListedLine& line) {
   const scene::Box row = page.picture(line_height(type.code));
   if (lit) drawing::draw_lit_line(page.surface(), row);
   Column(page.surface(), {row.x, row.y}, row.w)
-      .line({piece::right_aligned(std::to_string(line.number), type.small_code, kWidestLineNumber),
+      .line({piece::right_aligned(line.number == 0 ? "" : std::to_string(line.number),
+                                  type.small_code, kWidestLineNumber),
              piece::space(Gap::kNone),
              piece::text(text, with_face(style_of_line(page, line), text)), piece::fill(),
              piece::label(line.remark.text(), type.small)});
+}
+
+// The mistake may be at the end of a long line, so that end gets rows of its own.
+void draw_whole_code_line(Column& page, const ListedLine& line) {
+  const scene::Style style = with_face(page.type().code, line.text);
+  const auto& list = page.surface().list();
+  const std::string indent = line.text.substr(0, line.text.find_first_not_of(' '));
+  const float room = page.width() - list.width(kWidestLineNumber + indent + "    ", style);
+  std::vector<std::string> rows = wrapped(list.measure(), line.text.substr(indent.size()),
+                                          std::max(room, page.width() / 3), style);
+  const float remark = list.width(line.remark.text(), page.type().small);
+  if (rows.empty() || (remark > 0 && list.width(rows.back(), style) + remark > room))
+    rows.emplace_back();
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    draw_code_line(page,
+                   {line.kind, i == 0 ? line.number : 0, indent + (i == 0 ? "" : " ") + rows[i],
+                    i + 1 == rows.size() ? line.remark : words::Phrase()});
+  }
+}
+
+bool is_event_blamed(const PanelContext& c) {
+  return c.core_checking->failure_here() != nullptr ||
+         (c.run.session() != nullptr &&
+          step::blame_of_latest(*c.run.session(), c.stepping->hits().differences()) !=
+              step::Blame::kNone);
 }
 
 // `name` names the fold, and tells where it stands.
 void draw_listed_lines(PanelContext& c, Column& page, const std::vector<ListedLine>& lines,
                        const std::string& name) {
   std::set<std::string>& unfolded = c.state.step.unfolded;
+  const bool wraps = is_event_blamed(c);
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const ListedLine& line = lines[i];
     const std::string fold = name + ":" + std::to_string(i);
     if (line.kind == ListedLine::Kind::kHead && i > 0) page.gap(Gap::kMedium);
-    if (line.kind != ListedLine::Kind::kFold) {
+    if (wraps && line.kind == ListedLine::Kind::kRan) {
+      draw_whole_code_line(page, line);
+    } else if (line.kind != ListedLine::Kind::kFold) {
       draw_code_line(page, line);
     } else if (unfolded.contains(fold)) {
       draw_listed_lines(c, page, line.folded, fold);
@@ -112,6 +143,10 @@ void draw_step_source(PanelContext& c, const scene::Box& box) {
   const auto rows = static_cast<std::size_t>(
       std::max(kLeastRows, (box.h - kAroundLines) / line_height(page.type().code)));
   if (std::exchange(c.state.step.source_rows, rows) != rows) c.out.emplace_back(Unfinished{});
+  // The deciding function of another event is at the top again.
+  const auto event = static_cast<int>(c.view.position.events);
+  if (std::exchange(*ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("event")), event) != event)
+    ImGui::SetScrollY(0);
   const step::Account* const account = c.stepping->account();
   const step::OwnLines* const lines = c.stepping->own_lines();
   if (account == nullptr || lines == nullptr) {
