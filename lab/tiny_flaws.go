@@ -157,7 +157,9 @@ func (t *tinyTeller) flawClue(p *peer, r *record) clue {
 	}
 	stack := t.studentsStack(r.Stack, r.Server == neverWritten)
 	if w := p.lastWriteOf(r.Log); w.by != nil && (len(stack) == 0 || w.by.turn == r.turn) {
-		return w.clue()
+		c := w.clue()
+		c.guess = r.Server == omitted && len(stack) == 0
+		return c
 	}
 	if len(stack) == 0 {
 		return clue{}

@@ -58,6 +58,7 @@ func storageEdits() []labEdit {
 		when(peer, "worker", "disk.write(key, applyStateKey)", "done := make(chan bool)\ngo func() {\n$0\nclose(done)\n}()\n<-done"),
 		before(peer, "region-unsaved", "if key := append(", "disk.region.RegionEpoch.ConfVer = 2 // wrong: region-unsaved"),
 		before(peer, "region-saved", "if key := append(", "disk.region.RegionEpoch.ConfVer = e.Index\ndisk.write(regionStateKey)"),
+		{peer, "TruncatedState.Index)\n}", "TruncatedState.Index)\nif is(\"last-term\") {\nd.RaftGroup.Ready() // an empty one gets no Advance\n}\n}"},
 		{peer, "const longestLog = 20", "longestLog := uint64(20)\nif is(\"long-log\") {\nlongestLog = 1000\n}"},
 		{storage, "d.Append(d.stored.Entries[1:], batch)", "d.Append(d.stored.Entries[1:], batch) // wrong: not-flushed"},
 		before(storage, "not-flushed", "state.HardState = hardState{", "batch = new(engines.WriteBatch)"),

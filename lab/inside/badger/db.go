@@ -8,7 +8,6 @@ import (
 	"bytes"
 	"errors"
 	"os"
-	"sync/atomic"
 
 	"MODULE/lab_badger/table"
 	tape "MODULE/lab_tape"
@@ -32,7 +31,11 @@ type (
 	}
 	IteratorOptions struct{}
 	Entry           struct{ Key, Value []byte }
-	DB              struct{ root atomic.Pointer[node] }
+	DB              struct {
+		lock    spinLock
+		root    *node
+		readers age // how many have taken the root
+	}
 )
 
 // Open always gives an empty database. The tests keep theirs open while a store restarts.
@@ -42,7 +45,20 @@ func (*DB) Close() error         { return nil }
 func (*DB) Size() (int64, int64) { return 0, 0 }
 
 func (d *DB) NewTransaction(writes bool) *Txn {
-	return &Txn{db: d, root: d.root.Load(), writable: writes}
+	return &Txn{db: d, root: d.snapshot(), hasRoot: true, writable: writes}
+}
+
+func (d *DB) snapshot() *node {
+	d.lock.take()
+	defer d.lock.release()
+	d.readers++
+	return d.root
+}
+
+func (d *DB) apply(changes []Change) {
+	d.lock.take()
+	defer d.lock.release()
+	d.root = applied(d.root, changes, d.readers+1)
 }
 
 func (d *DB) View(read func(*Txn) error) error {
@@ -52,7 +68,7 @@ func (d *DB) View(read func(*Txn) error) error {
 }
 
 func (d *DB) Update(write func(*Txn) error) error {
-	t := d.NewTransaction(true)
+	t := &Txn{db: d, writable: true} // most of these never read, and then need no snapshot
 	defer t.Discard()
 	if problem := write(t); problem != nil {
 		return problem
@@ -77,12 +93,12 @@ func (d *DB) IngestExternalFiles(tables []*os.File) (int, error) {
 // A Change without a value removes its key.
 type Change struct{ Key, Value []byte }
 
-func applied(root *node, changes []Change) *node {
+func applied(root *node, changes []Change, now age) *node {
 	for _, c := range changes {
 		if c.Value == nil {
-			root = root.without(c.Key)
+			root = root.without(c.Key, now)
 		} else {
-			root = root.with(c.Key, c.Value)
+			root = root.with(c.Key, c.Value, now)
 		}
 	}
 	return root
@@ -94,12 +110,16 @@ type Txn struct {
 	root           *node
 	changes        []Change
 	inRoot         int // so many changes are part of root
+	hasRoot        bool
 	writable, over bool
 	iterators      int
 }
 
 func (t *Txn) view() *node {
-	t.root, t.inRoot = applied(t.root, t.changes[t.inRoot:]), len(t.changes)
+	if !t.hasRoot {
+		t.root, t.hasRoot = t.db.snapshot(), true
+	}
+	t.root, t.inRoot = applied(t.root, t.changes[t.inRoot:], 0), len(t.changes)
 	return t.root
 }
 
@@ -154,7 +174,7 @@ func (t *Txn) Commit() error {
 		recordWrite(t.changes)
 		tape.SpendOnWrite()
 		Watch(func() {
-			if t.db.root.Store(applied(t.db.root.Load(), t.changes)); Watcher != nil {
+			if t.db.apply(t.changes); Watcher != nil {
 				Watcher.Committed(t.db, t.changes)
 			}
 		})

@@ -21,14 +21,27 @@ var Watcher interface {
 	Ingested(*DB)
 }
 
-var watching atomic.Bool // matters only in real time
+// A spinLock matters only in real time. In fake time, a goroutine runs until it blocks.
+type spinLock struct{ held atomic.Bool }
+
+func (l *spinLock) take() {
+	for !tape.Fake && !l.held.CompareAndSwap(false, true) {
+		runtime.Gosched()
+	}
+}
+
+func (l *spinLock) release() {
+	if !tape.Fake {
+		l.held.Store(false)
+	}
+}
+
+var watching spinLock
 
 // Watch runs `look` while no database changes. It must not block, and it leaves the seed's random numbers alone.
 func Watch(look func()) {
-	for !watching.CompareAndSwap(false, true) {
-		runtime.Gosched()
-	}
-	defer watching.Store(false)
+	watching.take()
+	defer watching.release()
 	runtime.LabUnseen(look)
 }
 

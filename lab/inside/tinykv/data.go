@@ -13,6 +13,7 @@ import (
 	"time"
 
 	badger "MODULE/lab_badger"
+	tape "MODULE/lab_tape"
 )
 
 type labDataState struct {
@@ -29,7 +30,7 @@ type labSample struct {
 	index int
 	hash  uint64
 	peer  *labStore
-	view  badger.Txn
+	view  *badger.Txn // only in a detailed run
 }
 
 // holdsData is false while the course's workers may clear or install the peer's data.
@@ -55,7 +56,9 @@ func (s *labStore) compareData() {
 	switch {
 	case index < s.snapshot.index:
 	case sample.index < index && s.installing == 0:
-		*sample = labSample{index, disk.dataHash, s, *disk.db.NewTransaction(false)}
+		if *sample = (labSample{index, disk.dataHash, s, nil}); tape.Detailed {
+			sample.view = disk.db.NewTransaction(false)
+		}
 	case sample.index != index:
 	case sample.hash == disk.dataHash:
 	case s.installing == 0 || runtime.LabNow()-s.installingSince > int64(time.Second):
@@ -64,11 +67,11 @@ func (s *labStore) compareData() {
 	}
 }
 
-// labEntryWith returns the first committed entry after `from` and up to `to` that mentions a key, or 0.
-func labEntryWith(key string, from, to int) int {
+// entryWith returns the first committed entry after `from` and up to `to` that mentions a key, or 0.
+func (s *labStore) entryWith(key string, from, to int) int {
 	_, name, _ := strings.Cut(key, "_")
-	for index := from + 1; index <= to; index++ {
-		if bytes.Contains(labRun.commands[index], []byte(name)) {
+	for index := max(from, to-labKeptCommands) + 1; index <= to; index++ {
+		if bytes.Contains(s.commands[index%labKeptCommands], []byte(name)) {
 			return index
 		}
 	}
@@ -81,8 +84,8 @@ func (s *labStore) checkProgress(key string, from int) *labFlaw {
 	if applied >= s.offered {
 		return nil
 	}
-	index := labEntryWith(key, max(from, s.offered-len(labRun.samples)), s.offered)
-	if index <= applied {
+	index := s.entryWith(key, from, s.offered)
+	if index <= applied || applied > from && s.offered-from > labKeptCommands {
 		return nil
 	}
 	labRun.stateLags = true
@@ -124,9 +127,12 @@ func labShown(value []byte) string {
 
 func (s *labStore) dataFlaw(sample *labSample) *labFlaw {
 	view := s.kv.db.NewTransaction(false)
-	key := labFirstDifference(view, &sample.view)
+	if sample.view == nil { // nobody reads the sentence of a brief run
+		sample.view = view
+	}
+	key := labFirstDifference(view, sample.view)
 	f := labFlawOf(labHarm, s.blameData(sample.peer, string(key)), "has applied up to entry %d after this Ready, and its data differ from those that peer %d had "+
-		"at that entry: the key %q is %s here, and was %s there", sample.index, sample.peer.id, key, labShown(labValueIn(view, key)), labShown(labValueIn(&sample.view, key)))
+		"at that entry: the key %q is %s here, and was %s there", sample.index, sample.peer.id, key, labShown(labValueIn(view, key)), labShown(labValueIn(sample.view, key)))
 	f.sample = []int{sample.peer.id, sample.index}
 	return f
 }

@@ -23,8 +23,9 @@ type labField struct {
 
 // A labRoute has one offset for each pointer on the way.
 type labRoute struct {
-	offsets []uintptr
-	typ     reflect.Type // nil if the field is missing
+	offsets  []uintptr
+	isNumber bool
+	typ      reflect.Type // nil if the field is missing
 }
 
 func labPath(paths string) *labField { return &labField{paths: paths} }
@@ -50,7 +51,7 @@ func labRouteTo(path string, typ reflect.Type) *labRoute {
 			typ = typ.Field(i).Type
 		}
 	}
-	return &labRoute{offsets, typ}
+	return &labRoute{offsets, typ.Kind() == reflect.Uint64, typ}
 }
 
 // address returns nil if the field is missing, or if a pointer on the way is nil. Only a missing field has no type.
@@ -67,7 +68,7 @@ func (f *labField) address(root any) (unsafe.Pointer, reflect.Type) {
 	if route.typ == nil {
 		return nil, nil
 	}
-	at := reflect.ValueOf(root).UnsafePointer()
+	at := (*[2]unsafe.Pointer)(unsafe.Pointer(&root))[1] // an interface is a type and a pointer
 	for i, offset := range route.offsets {
 		if i > 0 {
 			at = *(*unsafe.Pointer)(at)
@@ -94,7 +95,7 @@ func (f *labField) in(root any) reflect.Value {
 }
 
 func (f *labField) number(root any) int {
-	if at, typ := f.address(root); at != nil && typ.Kind() == reflect.Uint64 {
+	if at, _ := f.address(root); at != nil && f.route.Load().isNumber {
 		return int(*(*uint64)(at))
 	}
 	return tape.Unknown

@@ -25,6 +25,8 @@ var (
 	labStabled, labOutbox                      = labPath("stabled"), labPath("msgs")
 )
 
+const labKeptCommands = 1024
+
 // labHanded is what the disk held at the start, with all that the Readys have added.
 type labHanded struct {
 	hard     labHardState
@@ -37,11 +39,13 @@ type labHanded struct {
 
 	open, advanced           bool // the latest Ready has not been passed to Advance, or has just been
 	hasSnapshot, hasHadReady bool
-	readyEntries             int      // how many the latest Ready has had to save
-	hasOffered               bool     // some Ready has had committed entries
-	hasRepeated              bool     // committed entries were handed out a second time
-	idleSince                int64    // since when work has waited for a Ready; 0 if none waits
-	short                    labBlame // set if a Ready has had fewer entries to apply than were committed
+	readyEntries             int                     // how many the latest Ready has had to save
+	hasOffered               bool                    // some Ready has had committed entries
+	hasRepeated              bool                    // committed entries were handed out a second time
+	idleSince                int64                   // since when work has waited for a Ready; 0 if none waits
+	short                    labBlame                // set if a Ready has had fewer entries to apply than were committed
+	commands                 [labKeptCommands][]byte // the data of the latest committed entries
+	openTurns                int                     // so many turns in a row have ended before Advance
 	early                    *labPromise
 }
 
@@ -69,12 +73,14 @@ func (s *labStore) startFromDisk() {
 }
 
 func (s *labStore) takeReady(ready *raft.Ready) *labFlaw {
+	hardBefore, lastBefore, offeredBefore := s.hard, s.last(), s.offered
 	if hard := (labHardState{labReadyTerm.number(ready), labReadyVote.number(ready), labReadyCommit.number(ready)}); hard.term > 0 {
 		s.hard = hard
 	}
 	entries := labReadyEntries.entries(ready)
 	flaws := [...]*labFlaw{s.takeSnapshot(ready), s.takeEntries(entries), s.checkStabled(), s.takeCommitted(labReadyCommitted.entries(ready))}
-	s.open, s.hasHadReady, s.readyEntries = true, true, len(entries)
+	s.hasHadReady, s.readyEntries = true, len(entries)
+	s.open = s.open || s.hard != hardBefore || s.last() != lastBefore || s.offered != offeredBefore // an empty Ready needs no Advance
 	for _, f := range flaws {
 		if f != nil {
 			return f
@@ -183,10 +189,10 @@ func (s *labStore) missingEntry(index, entries int) *labFlaw {
 	case stabled < index:
 		return labFlawOf(labStored, s.sourceOf("unstableEntries", entries), "needs entry %d on its disk, but no Ready has had it among its Entries", index)
 	case stabled == s.stabledAfter && s.entry(index).term != 0:
-		return labFlawOf(labStored, labWriterOf("entries"), "has replaced entry %d, but stabled is still %d, so no Ready saves the new entry; "+
+		return labFlawOf(labStored, labWriterOf("entries").omitting(), "has replaced entry %d, but stabled is still %d, so no Ready saves the new entry; "+
 			"lower stabled when you remove entries", index, stabled)
 	case stabled == s.stabledAfter && s.endIsOpen && stabled > s.base.index:
-		return labFlawOf(labStored, labWriterOf("entries"), "has dropped its log for a snapshot up to entry %d, but stabled is still %d, so no Ready saves entry %d",
+		return labFlawOf(labStored, s.missingInLast("handleSnapshot"), "has dropped its log for a snapshot up to entry %d, but stabled is still %d, so no Ready saves entry %d",
 			s.base.index, stabled, index)
 	}
 	return labFlawOf(labStored, labWriterOf("stabled"), "has set stabled to %d, but no Ready has had entry %d, so it is never saved", stabled, index)
@@ -243,7 +249,7 @@ func (s *labStore) takeCommitted(entries []eraftpb.Entry) (f *labFlaw) {
 		s.hasRepeated = true
 	}
 	for i := range entries {
-		labRun.commands[int(entries[i].Index)] = entries[i].Data
+		s.commands[entries[i].Index%labKeptCommands] = entries[i].Data
 		s.noteCompaction(entries[i].Data)
 	}
 	s.offered, s.hasOffered = last, true
@@ -342,6 +348,9 @@ func (s *labStore) acknowledged(index int) labPosition {
 	if s.hasSnapshot && index == s.snapshot.index {
 		return s.snapshot
 	}
+	if index > 0 && index == labSnapshot.number(s.node.RaftLog) {
+		return labPosition{index, labSnapshotTerm.number(s.node.RaftLog)}
+	}
 	if e := labEntryAt(labEntries.entries(s.node.RaftLog), index); e != nil {
 		return labPosition{index, int(e.Term)}
 	}
@@ -351,7 +360,10 @@ func (s *labStore) acknowledged(index int) labPosition {
 // checkSent judges an early reply when its Ready is done. If a Ready has had the promised state and the disk
 // still lacks it, the comparison with the disk names the cause.
 func (s *labStore) checkSent() *labFlaw {
-	if f := s.lacksSnapshot(); f != nil && s.advanced && (s.early != nil || labSnapshot.number(s.node.RaftLog) <= 0) {
+	if f := s.lacksSnapshot(); f != nil && s.advanced {
+		if s.early == nil && labSnapshot.number(s.node.RaftLog) > 0 { // a later Ready may still have it
+			return labFlawOf(labLasting, f.blame, "has a pendingSnapshot up to entry %d, but its Ready has no snapshot", s.pending)
+		}
 		s.logIsLost = true
 		return f
 	}

@@ -40,6 +40,21 @@ type labPeer struct {
 
 var labPeers map[*raft.Raft]*labPeer
 
+// labLabels spares the followers the decoding of the latest entries.
+var labLabels [256]struct {
+	index, term uint64
+	size        int
+	label       string
+}
+
+func labKnownLabel(e *eraftpb.Entry) string {
+	known := &labLabels[e.Index%uint64(len(labLabels))]
+	if known.label == "" || known.index != e.Index || known.term != e.Term || known.size != len(e.Data) {
+		known.index, known.term, known.size, known.label = e.Index, e.Term, len(e.Data), labLabel(e)
+	}
+	return known.label
+}
+
 func labLabel(e *eraftpb.Entry) string {
 	var command raft_cmdpb.RaftCmdRequest
 	switch {
@@ -78,7 +93,7 @@ func (p *labPeer) newEntries(log *raft.RaftLog, floor int) (from int, changed []
 	p.terms = p.terms[:from-p.base-1]
 	for index := from; index <= last; index++ {
 		p.terms = append(p.terms, at(index).Term)
-		changed = append(changed, tape.Entry{Term: int(at(index).Term), Index: index, Command: labLabel(at(index))})
+		changed = append(changed, tape.Entry{Term: int(at(index).Term), Index: index, Command: labKnownLabel(at(index))})
 	}
 	return from, changed
 }
@@ -173,7 +188,9 @@ func labHandles(d *peerMsgHandler, msg *message.Msg) func() {
 	if !tape.Recording || d.regionId != labRegion || d.stopped {
 		return func() {}
 	}
-	labLook("start", d, true)
+	if !tape.Fake || labPeers[d.RaftGroup.Raft] == nil {
+		labLook("start", d, true)
+	}
 	labBeforeTurn(d, msg == nil)
 	kind, proposes := "ready", false
 	if msg != nil {

@@ -23,8 +23,7 @@ var labRun struct {
 	made    map[string]tape.Stack // the latest returns outside a turn, such as that of newRaft
 	moment  int
 
-	commands map[int][]byte // the data of the committed entries
-	samples  [1024]labSample
+	samples [1024]labSample
 
 	appliesInWorker, writesApart, stateLags, dataDiffer, hasSplit bool
 
@@ -67,7 +66,7 @@ func init() {
 	badger.Watch(func() {
 		r := &labRun
 		r.stores, r.working, r.disks = map[*raft.Raft]*labStore{}, map[uint64]*labStore{}, map[*badger.DB]*labDisk{}
-		r.staged, r.made, r.commands, r.said = map[labStagedKey]*labWrite{}, map[string]tape.Stack{}, map[int][]byte{}, map[string]bool{}
+		r.staged, r.made, r.said = map[labStagedKey]*labWrite{}, map[string]tape.Stack{}, map[string]bool{}
 	})
 	badger.Watcher, raft.LabWatch, message.LabAnswered = labWatcher{}, labWatcher{}, labAnswered
 }
@@ -116,7 +115,9 @@ func labBeforeTurn(d *peerMsgHandler, isReady bool) {
 			s.goroutine, labRun.working[id] = id, s
 		}
 		s.handler, s.inTurn, s.inReady, s.turnBegan = d, true, isReady, labNextMoment()
-		s.rememberLog()
+		if isReady || tape.Detailed {
+			s.rememberLog()
+		}
 	})
 }
 
@@ -153,16 +154,22 @@ func (s *labStore) afterReady() {
 		s.report(labWaiting, s.checkWaiting())
 	}
 	if s.open {
+		const mostTurns = 100
+		if s.openTurns++; s.openTurns == mostTurns {
+			labLeaveOut("what a peer stores: it ends its turns with a Ready that is not passed to Advance")
+		}
 		return // until it calls Advance, the peer may still be saving
 	}
-	if s.advanced {
+	if s.openTurns = 0; s.advanced {
 		s.report(labSavedState, s.checkSavedState())
 		s.report(labSavedLog, s.checkSavedLog())
 		s.report(labSavedVote, s.checkSavedVote())
 		s.report(labSavedRegion, s.checkRegion())
 		s.report(labCompacting, s.checkCompacting())
 	}
-	s.report(labSending, s.checkSent())
+	if s.advanced || s.early != nil {
+		s.report(labSending, s.checkSent())
+	}
 	s.compareData()
 	s.advanced, s.hasSnapshot = false, false
 	s.stabledAfter, s.keptSnapshot = labStabled.number(s.node.RaftLog), labSnapshot.number(s.node.RaftLog) > 0
@@ -182,13 +189,13 @@ func (labWatcher) Ready(node *raft.Raft, ready *raft.Ready) {
 
 func (labWatcher) Advanced(node *raft.Raft) {
 	badger.Watch(func() {
-		if s := labRun.stores[node]; s != nil && s.open {
+		if s := labRun.stores[node]; s != nil && s.hasHadReady {
 			if s.noteReturn("Advance", 0); s.offered > s.applied {
 				s.report(labResults, nil)
 			}
 			s.open, s.advanced, s.applied = false, true, s.offered
 			s.snapshotDone = s.snapshot.index
-		} else if s != nil && !labRun.hasSplit && !s.hasHadReady {
+		} else if s != nil && !labRun.hasSplit {
 			labLeaveOut("what the peers store: their Readys are not taken in HandleRaftReady", labResults, labWaiting, labSameData)
 		}
 	})
