@@ -138,8 +138,8 @@ void watch_group(const char* name, MessageType type, Depth depth) {
   group.judge = note_meeting;
   const Tally tally = tally_of(group, differences_test::Core().command(), depth);
   EXPECT_TRUE(tally.holds()) << name;
-  EXPECT_EQ(tally.finished, tally.stories) << summary(tally).english();
-  testing::Test::RecordProperty(name, summary(tally).english());
+  EXPECT_EQ(tally.finished, tally.stories) << name;
+  testing::Test::RecordProperty(name, static_cast<int>(tally.tried));
   std::erase_if(met(), [type](const Meeting& one) { return one.type != type; });
 }
 

@@ -117,6 +117,20 @@ TEST(SmallCaseRules, AFollowerMayRelyOnTheHabitsOfItsLeader) {
   EXPECT_EQ(tally.finished, tally.stories);
 }
 
+TEST(SmallCaseRules, ARequestThatWaitsForATickIsJudgedToo) {
+  Changes changes{{"    def step(self, message: Json) -> None:",
+                   "    inbox = []\n    def step(self, m): self.inbox.append(m)\n    def "
+                   "handle(self, message):"},
+                  {"self.clock += 1",
+                   "self.clock += 1\n        while self.inbox: self.handle(self.inbox.pop(0))"}};
+  EXPECT_TRUE(tally_of(group_named("small-votes"), Core(changes).command()).holds());
+  changes.emplace_back("granted = free and complete", "granted = free");
+  const Tally tally = tally_of(group_named("small-vote-logs"), Core(changes).command());
+  ASSERT_TRUE(tally.failure);
+  EXPECT_EQ(tally.failure->breach.rule, "vote-for-older-log");
+  EXPECT_EQ(tally.failure->run[tally.failure->deciding].call, Call::kTick);
+}
+
 TEST(SmallCaseTrials, ACrashThatNeedsEarlierStoriesIsConfirmedWithThem) {
   const Core core(Changes{
       {"granted = free and complete", "granted = free and complete; assert self.term < 4"}});
@@ -135,8 +149,10 @@ TEST(SmallCaseTrials, AFailureThatDoesNotComeAgainIsNotChecked) {
   const Tally tally = tally_of(group_named("small-votes"), core.command() + " '" + mark + "'");
   std::filesystem::remove(mark);
   EXPECT_FALSE(tally.failure);
-  EXPECT_EQ(tally.finished + 1, tally.stories);
-  EXPECT_NE(summary(tally).english().find("did not repeat this failure"), std::string::npos);
+  EXPECT_FALSE(tally.holds());
+  ASSERT_EQ(tally.not_checked.size(), 1U);
+  EXPECT_NE(tally.not_checked.front().why.english().find("did not repeat this failure"),
+            std::string::npos);
 }
 
 TEST(SmallCaseTrials, ACoreThatElectsNobodyNeitherHoldsNorFails) {

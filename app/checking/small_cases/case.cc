@@ -51,6 +51,7 @@ Phrase message_words(const raft::Message& m) {
       return phrase("an append of term {1} with {2} after {3}:{4} and commit index {5}", m.term,
                     entries_text(m.entries), m.index, m.log_term, m.commit);
     case MessageType::kAppendReply:
+      if (!m.reject && m.index.value == 0) return phrase("an acknowledgement in term {1}", m.term);
       return m.reject ? phrase("a refusal in term {1}", m.term)
                       : phrase("an acknowledgement up to entry {1} in term {2}", m.index, m.term);
     case MessageType::kHeartbeat:
@@ -115,6 +116,19 @@ bool asks_for_vote(const Sent& sent) {
          sent.sender.role == raft::Role::kCandidate;
 }
 
+bool is_reply_to(const raft::Message& message, const Sent& request) {
+  return message.to == request.sender.id && raft::is_reply(message.type) &&
+         !raft::is_reply(request.message.type) &&
+         (request.message.type == MessageType::kVote) == (message.type == MessageType::kVoteReply);
+}
+
+SentPtr reply_in(const Case& one, const Sent& request) {
+  for (auto sent = one.sent.rbegin(); sent != one.sent.rend(); ++sent) {
+    if (is_reply_to((*sent)->message, request)) return *sent;
+  }
+  return nullptr;
+}
+
 Phrase why(const Failure& failure) {
   const Breach& breach = failure.breach;
   return breach.cite.empty() ? breach.text : phrase("{1} ({2})", breach.text, breach.cite);
@@ -122,10 +136,11 @@ Phrase why(const Failure& failure) {
 
 std::vector<Phrase> describe(const Case& one) {
   std::vector<Phrase> lines{phrase("{1} before: {2}", one.node(), state_words(one.before))};
-  if (one.received) {
-    const NodeState& sender = one.received->sender;
-    lines.push_back(phrase("{1}, the sender: {2}", sender.id, state_words(sender)));
-  }
+  const SentPtr heard = one.sent.empty() ? one.received : one.sent.front()->cause;
+  if (heard)
+    lines.push_back(phrase("{1}, the sender: {2}", heard->sender.id, state_words(heard->sender)));
+  if (heard && !one.received)
+    lines.push_back(call_words({.call = Call::kStep, .received = heard, .before = one.before}));
   lines.push_back(call_words(one));
   if (one.answers.size() < one.calls.size()) {
     lines.push_back(phrase("the program of {1} does not answer", one.node()));

@@ -58,7 +58,7 @@ using SentPtr = std::shared_ptr<const Sent>;
 struct Sent {
   raft::Message message{};  // `from` is always set, and `context` holds the core's JSON
   NodeState sender{};       // just after the call in which it sent the message
-  SentPtr cause{};          // the message that the sender got in that call, if any
+  SentPtr cause{};  // the message that the sender got in that call, or just before that tick
   // The sender's commit index. A core may send it before its status shows it.
   raft::Index committed{};
 };
@@ -85,6 +85,11 @@ struct Case {
 
   raft::NodeId node() const { return before.id; }
 };
+
+// Whether the message has the receiver and the type of a reply to this request.
+bool is_reply_to(const raft::Message& message, const Sent& request);
+// Returns the last such message of the case, or null.
+SentPtr reply_in(const Case& one, const Sent& request);
 
 // A rule of Raft that a core has broken.
 struct Breach {

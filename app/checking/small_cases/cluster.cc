@@ -120,7 +120,28 @@ const Case& Cluster::deliver(SentPtr sent) {
   lose(sent);
   const raft::Message& message = sent->message;
   if (message.snapshot) nodes_[message.to.value - 1].mirror.offered = sent;
-  return call(message.to, {.call = Call::kStep, .received = sent}, own::call_step(message));
+  return await_reply(
+      call(message.to, {.call = Call::kStep, .received = sent}, own::call_step(message)));
+}
+
+// Some cores handle a message, or send its reply, only at their next tick.
+const Case& Cluster::await_reply(const Case& step) {
+  constexpr int kMostTicks = 3;
+  if (stopped() || reply_in(step, *step.received)) return step;
+  const Sent& request = *step.received;
+  const bool is_due = (is_from_leader(request) || asks_for_vote(request)) &&
+                      request.message.term >= step.before.term;
+  const int ticks = is_due ? kMostTicks : static_cast<int>(replies_at_ticks_);
+  for (int i = 0; i < ticks; ++i) {
+    awaited_ = &step;
+    const Case& later = tick(step.node());
+    awaited_ = nullptr;
+    if (!reply_in(later, request)) continue;
+    replies_at_ticks_ = true;
+    return later;
+  }
+  if (is_due) nodes_[step.node().value - 1].unanswered = step.received;
+  return step;
 }
 
 SentPtr Cluster::take_one(raft::NodeId from, raft::NodeId to) {
@@ -209,9 +230,36 @@ void Cluster::send(Case& one, raft::Message message) {
     if (index.value == 0 || index > sender.last()) return;
     message.snapshot = snapshot_of(sender, index);
   }
+  const SentPtr cause = awaited_ != nullptr ? awaited_->received : one.received;
+  if (const SentPtr& open = nodes_[sender.id.value - 1].unanswered;
+      open && is_reply_to(message, *open) && !message.reject &&
+      message.term == open->message.term &&
+      !(cause && is_reply_to(message, *cause) && cause->message.term == message.term)) {
+    give_up(phrase("a reply comes so late that its request is not known"));
+  }
   one.sent.push_back(
-      std::make_shared<const Sent>(Sent{std::move(message), sender, one.received, committed}));
+      std::make_shared<const Sent>(Sent{std::move(message), sender, cause, committed}));
   in_flight_.push_back(one.sent.back());
+}
+
+void Cluster::judge(const Case& one) {
+  // A step and the tick that brings its reply are judged as one case, unless a timer has fired.
+  if (awaited_ != nullptr && reply_in(one, *awaited_->received) &&
+      std::none_of(one.sent.begin(), one.sent.end(), [](const SentPtr& sent) {
+        return !raft::is_reply(sent->message.type) && !is_from_leader(*sent);
+      })) {
+    Case whole = one;
+    whole.received = awaited_->received;
+    whole.before = awaited_->before;
+    const bool acts_now = one.before.term != one.after.term || one.before.vote != one.after.vote ||
+                          one.before.log != one.after.log;
+    if (auto breach = judge_node(*this, whole))
+      return accuse(acts_now ? one : *awaited_, *std::move(breach));
+  }
+  for (const Judge rules : {Judge{judge_node}, Judge{judge_leader}, judge_}) {
+    if (rules == nullptr) continue;
+    if (auto breach = rules(*this, one)) return accuse(one, *std::move(breach));
+  }
 }
 
 const Case& Cluster::call(raft::NodeId id, Case one, std::string line) {
@@ -236,11 +284,8 @@ const Case& Cluster::call(raft::NodeId id, Case one, std::string line) {
   one.after = state;
   for (raft::Message& message : messages) send(one, std::move(message));
   const Case& done = run_.emplace_back(std::move(one));
-  std::optional<Breach> breach =
-      halt ? cause_of_halt(done).value_or(*halt) : judge_node(*this, done);
-  if (!breach) breach = judge_leader(*this, done);
-  if (!breach && judge_ != nullptr) breach = judge_(*this, done);
-  if (breach) accuse(done, *std::move(breach));
+  if (halt) accuse(done, cause_of_halt(done).value_or(*halt));
+  if (!stopped()) judge(done);
   compact_after(done);
   return done;
 }

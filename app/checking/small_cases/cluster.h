@@ -50,6 +50,8 @@ class Cluster {
   const Case& propose_compaction(raft::NodeId node, raft::Index index);
   const Case& restart(raft::NodeId id);
   // A message may arrive any number of times. It is then no longer in flight. Null does nothing.
+  // A node that leaves a request unanswered gets a few ticks. If it replies at one, that case is
+  // returned.
   const Case& deliver(SentPtr sent);
 
   // Removes the messages in flight on this link, and returns them, oldest first.
@@ -85,12 +87,15 @@ class Cluster {
     std::optional<own::Process> process{};
     own::Numbers numbers = own::Numbers::kTinyKv;
     std::uint64_t starts = 0;
+    SentPtr unanswered{};  // the last request to which it has not replied
   };
 
   const Case& call(raft::NodeId id, Case one, std::string line);
   std::optional<Breach> ask(Node& node, Case& one, std::string line,
                             std::vector<raft::Message>& messages);
   const Case& propose_data(raft::NodeId node, const std::string& data);
+  const Case& await_reply(const Case& step);
+  void judge(const Case& one);
   void compact_after(const Case& one);
   void send(Case& one, raft::Message message);
   raft::SnapshotPtr snapshot_of(const NodeState& state, raft::Index index) const;
@@ -101,6 +106,8 @@ class Cluster {
   std::vector<Node> nodes_;
   std::deque<Case> run_;
   Case nothing_;
+  const Case* awaited_ = nullptr;  // the step whose reply the current tick may bring
+  bool replies_at_ticks_ = false;
   bool hurries_ = false;
   bool is_lab_ = false;  // a message had the field `rpc`
   std::vector<SentPtr> in_flight_;

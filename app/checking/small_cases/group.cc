@@ -69,14 +69,4 @@ std::vector<Group> groups() {
   };
 }
 
-words::Phrase summary(const Tally& tally) {
-  words::Phrase out =
-      tally.tried == 1 ? phrase("1 small case") : phrase("{1} small cases", tally.tried);
-  for (const NotChecked& left : tally.not_checked) {
-    out = phrase("{1}; not checked in {2} of {3} situations: {4}", out, left.stories, tally.stories,
-                 left.why);
-  }
-  return out;
-}
-
 }  // namespace small_cases

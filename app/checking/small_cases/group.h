@@ -54,13 +54,13 @@ struct Tally {
   std::size_t finished = 0;  // the stories that were played to their end
   std::vector<NotChecked> not_checked{};
   std::optional<Failure> failure{};
+  bool unconfirmed = false;  // a rule was broken, but not again in new processes
 
   // If there is no failure either, the group was not checked.
-  bool holds() const { return !failure && tried > 0 && 2 * finished > stories; }
+  bool holds() const {
+    return !failure && !unconfirmed && tried > 0 && 4 * finished >= 3 * stories;
+  }
 };
-
-// "412 small cases", and then what was not checked, if anything.
-words::Phrase summary(const Tally& tally);
 
 class Trial {
  public:

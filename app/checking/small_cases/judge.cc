@@ -16,18 +16,7 @@ using words::phrase;
 // ---------------------------------------------------------------- what the run shows
 
 // Returns the node's reply to the message of this case, or null.
-SentPtr reply_in(const Case& one) {
-  if (!one.received) return nullptr;
-  const bool to_vote = one.received->message.type == MessageType::kVote;
-  // A core that replies late may first send a reply to an earlier request.
-  for (auto sent = one.sent.rbegin(); sent != one.sent.rend(); ++sent) {
-    const raft::Message& reply = (*sent)->message;
-    if (reply.to == one.received->sender.id && raft::is_reply(reply.type) &&
-        to_vote == (reply.type == MessageType::kVoteReply))
-      return *sent;
-  }
-  return nullptr;
-}
+SentPtr own_reply(const Case& one) { return one.received ? reply_in(one, *one.received) : nullptr; }
 
 // Returns the node for which the sender votes with this message, if any.
 raft::NodeId vote_given_by(const Sent& sent) {
@@ -77,7 +66,7 @@ Index agreed_end(const NodeState& node, const NodeState& leader, const raft::Mes
 
 std::optional<Breach> judge_older_request(const Case& one) {
   const raft::Message& request = one.received->message;
-  const SentPtr reply = reply_in(one);
+  const SentPtr reply = own_reply(one);
   const bool agrees =
       reply && (vote_given_by(*reply) != raft::kNoNode ||
                 (reply->message.type == MessageType::kAppendReply && !reply->message.reject &&
@@ -107,7 +96,7 @@ std::optional<Breach> judge_term(const Cluster& /*cluster*/, const Case& one) {
   const raft::Message& request = one.received->message;
   if (request.term.value == 0) return std::nullopt;
   if (request.term < one.before.term) return judge_older_request(one);
-  const SentPtr reply = reply_in(one);
+  const SentPtr reply = own_reply(one);
   const bool agrees = reply && !reply->message.reject;
   // A node that has a leader may turn a candidate away, and keep its term (thesis §4.2.3).
   if (agrees && after.term < request.term) {
@@ -163,8 +152,24 @@ std::optional<Breach> judge_one_vote(const Cluster& cluster, const Case& one) {
   return std::nullopt;
 }
 
+// A node may refuse any vote for an election timeout after it has had a leader, or has started
+// (§6).
+bool may_hold_lease(const Cluster& cluster, raft::NodeId node) {
+  std::uint64_t ticks = 0;
+  for (auto one = cluster.run().rbegin(); one != cluster.run().rend(); ++one) {
+    if (one->node() != node) continue;
+    if (one->before.leads() || one->call == Call::kStart ||
+        (one->received && is_from_leader(*one->received)))
+      break;
+    const bool times_out =
+        one->after.term > one->before.term && one->after.role == raft::Role::kCandidate;
+    if (one->call == Call::kTick && (++ticks == kElectionTick || times_out)) return false;
+  }
+  return true;
+}
+
 std::optional<Breach> judge_compared_logs(const Cluster& cluster, const Case& one) {
-  const SentPtr reply = reply_in(one);
+  const SentPtr reply = own_reply(one);
   if (!reply || !asks_for_vote(*one.received)) return std::nullopt;
   const raft::Message& request = one.received->message;
   const NodeState& voter = one.before;
@@ -180,7 +185,8 @@ std::optional<Breach> judge_compared_logs(const Cluster& cluster, const Case& on
     return std::nullopt;
   const bool is_free = same_term && voter.vote == raft::kNoNode && voter.leader == raft::kNoNode &&
                        voter.role == raft::Role::kFollower;
-  if (!grants && (!is_free || leader_in_term(cluster, request.term) != nullptr))
+  if (!grants && (!is_free || may_hold_lease(cluster, voter.id) ||
+                  leader_in_term(cluster, request.term) != nullptr))
     return std::nullopt;
   if (grants == (std::pair(request.log_term, request.index) >= mine)) {
     return Breach{
@@ -297,31 +303,30 @@ std::optional<Breach> untrue_acknowledgement(const SentPtr& reply, const NodeSta
   return breach;
 }
 
-// What a reply's index means is between a core's followers and its leaders. So where the leader
-// shows its `match`, a doubtful reply counts only once the leader has believed it.
+// What a reply's index means is between a core's followers and its leaders. So a doubtful
+// reply counts only once the leader has believed it, as its `match` or its commit index shows.
 std::optional<Breach> judge_acknowledgement(const Cluster& cluster, const Case& one) {
   if (!one.received) return std::nullopt;
   const raft::Message& message = one.received->message;
   if (one.after.leads()) {
     const auto now = one.after.progress.find(message.from);
-    if (now == one.after.progress.end() ||
-        now->second.match <= common_end(cluster[message.from], one.after))
-      return std::nullopt;
-    return untrue_acknowledgement(one.received, one.after);
+    const bool matches = now != one.after.progress.end() &&
+                         now->second.match > common_end(cluster[message.from], one.after);
+    const bool commits =
+        one.after.commit > one.before.commit && !cluster.majority_has(one.after, one.after.commit);
+    return matches || commits ? untrue_acknowledgement(one.received, one.after) : std::nullopt;
   }
-  const SentPtr reply = reply_in(one);
+  const SentPtr reply = own_reply(one);
   if (!reply || !acknowledges_entries(*reply)) return std::nullopt;
   const NodeState* leader = leader_in_term(cluster, message.term);
   if (leader == nullptr) return std::nullopt;
-  const bool echoes =
-      reply->message.index == (message.snapshot ? message.snapshot->index : end_of_append(message));
-  const bool is_plain = echoes ? !message.entries.empty() && message.index >= one.before.commit
-                               : leader->progress.empty() && reply->message.log_term.value == 0;
+  const bool is_plain = reply->message.index == end_of_append(message) &&
+                        !message.entries.empty() && message.index >= one.before.commit;
   return is_plain ? untrue_acknowledgement(reply, *leader) : std::nullopt;
 }
 
 bool refuses_fitting_append(const Case& one) {
-  const SentPtr reply = reply_in(one);
+  const SentPtr reply = own_reply(one);
   if (!reply || !reply->message.reject) return false;
   const raft::Message& append = one.received->message;
   const Index common = common_end(one.before, one.received->sender);
@@ -390,7 +395,7 @@ std::optional<Breach> judge_follower_commit(const Cluster& cluster, const Case& 
                     one.received};
     }
     if (auto breach = heartbeat_commits_too_much(one)) return breach;
-    const SentPtr reply = reply_in(one);
+    const SentPtr reply = own_reply(one);
     if (auto breach = accepted_mismatch(one.before, one.received);
         breach && reply && !reply->message.reject)
       return breach;

@@ -105,6 +105,21 @@ std::optional<Breach> judge_counted_commit(const Cluster& cluster, const Case& o
   // §5.4.2 allows a leader to commit an older entry that every node has.
   if (holders.size() == cluster.size() || was_committed_before(cluster, one)) return std::nullopt;
   if (!are_most_nodes(cluster, holders)) {
+    // We cannot read an index that a core keeps in a field of its own.
+    Nodes unclear = heard_since_term(cluster, node.id, node.term, [&node](const Sent& sent) {
+      const raft::Message& reply = sent.message;
+      return reply.type == raft::MessageType::kAppendReply && !reply.reject &&
+             reply.term == node.term && (reply.index.value == 0 || reply.index >= node.commit) &&
+             sent.sender.last() >= node.commit && common_end(sent.sender, node) < node.commit;
+    });
+    std::erase(unclear, node.id);
+    if (!unclear.empty()) {
+      return Breach{
+          "commits-without-majority", "§5.3",
+          phrase("{1} commits entry {2}, where {3} has another entry; either {3} acknowledges "
+                 "entries that it has not compared, or {1} counts its reply for too much",
+                 node.id, node.commit, unclear.front())};
+    }
     return Breach{"commits-without-majority", "§5.3",
                   phrase("{1} commits entry {2}, which it knows only on {3}, of {4} nodes; a reply "
                          "confirms only the entries of its own request, in this term",

@@ -109,6 +109,9 @@ void arrange(Cluster& cluster, const LogPair& pair) {
     }
     grow(cluster, leader, at(std::max(one, other)));
   }
+  if (has_log_of(cluster, kSender, kReceiver) != (pair.common() == pair.receiver.size()) ||
+      has_log_of(cluster, kReceiver, kSender) != (pair.common() == pair.sender.size()))
+    cluster.give_up(words::phrase("two nodes do not get the intended logs"));
 }
 
 }  // namespace small_cases

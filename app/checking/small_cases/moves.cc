@@ -18,6 +18,12 @@ void lose_messages_of(Cluster& cluster, NodeId node) {
   for (const NodeId to : cluster.members()) cluster.take(node, to);
 }
 
+void pass_on_replies(Cluster& cluster, NodeId from, NodeId to) {
+  for (const SentPtr& sent : cluster.take(from, to)) {
+    if (raft::is_reply(sent->message.type)) cluster.deliver(sent);
+  }
+}
+
 // The running nodes besides this one, and as many more as it needs for a majority.
 Nodes running_peers(const Cluster& cluster, NodeId node) {
   Nodes peers;
@@ -40,13 +46,9 @@ bool canvass(Cluster& cluster, NodeId node, const Nodes& voters,
       if (done()) break;
       cluster.take(voter, node);
       for (const SentPtr& request : cluster.take(node, voter)) {
-        if (is_from_leader(*request)) continue;
-        // Some cores reply only at a tick.
-        if (cluster.deliver(request).sent.empty()) cluster.tick(voter);
+        if (!is_from_leader(*request)) cluster.deliver(request);
       }
-      for (const SentPtr& reply : cluster.take(voter, node)) {
-        if (raft::is_reply(reply->message.type)) cluster.deliver(reply);
-      }
+      pass_on_replies(cluster, voter, node);
     }
   }
   return done();
@@ -67,7 +69,7 @@ void depose(Cluster& cluster, NodeId leader) {
     if (!cluster[leader].leads() || cluster[peer].term <= cluster[leader].term) continue;
     cluster.take(peer, leader);
     for (const SentPtr& request : next_requests(cluster, leader, peer)) cluster.deliver(request);
-    pass_on(cluster, peer, leader);
+    pass_on_replies(cluster, peer, leader);
   }
   for (std::uint64_t i = 0; i <= 2 * kElectionTick && cluster[leader].leads(); ++i)
     cluster.tick(leader);
@@ -145,9 +147,7 @@ void elect(Cluster& cluster, NodeId node, const Nodes& voters) {
   for (int attempt = 0; attempt < kAttempts; ++attempt) {
     if (!stand_in(cluster, node, voters, {highest_term(cluster).value + 1})) break;
     if (canvass(cluster, node, voters, [&] { return cluster[node].leads(); })) return;
-    for (const NodeId voter : voters) {
-      if (cluster[voter].term < cluster[node].term) end_lease(cluster, voter);
-    }
+    for (const NodeId voter : voters) end_lease(cluster, voter);
   }
   cluster.give_up(phrase("a candidate that could win is not elected"));
 }

@@ -113,6 +113,7 @@ class GroupTrial final : public Trial {
     prepare_next(*cluster_, story);
     if (cluster_->breach()) {
       if (confirm(story)) return;
+      tally_.unconfirmed = true;
       left_out = phrase("new processes did not repeat this failure: {1}", cluster_->breach()->text);
     }
     if (left_out.empty()) {

@@ -71,12 +71,20 @@ void play_late_rival(Cluster& cluster) {
 }  // namespace
 
 void ask_for_vote(Cluster& cluster, NodeId candidate, NodeId voter) {
-  const SentPtr first = request_in_term(cluster, candidate, voter, unused_term(cluster));
-  if (!first) return;
-  if (cluster.deliver(first).after.term < first->message.term) end_lease(cluster, voter);
-  if (cluster.deliver(first).after.term < first->message.term && !cluster[voter].leads() &&
-      last_entry_of(first->sender) >= last_entry_of(cluster[voter]))
-    cluster.give_up(words::phrase("a voter does not take over the candidate's term"));
+  SentPtr first;
+  for (const bool after_lease : {false, true}) {
+    first = request_in_term(cluster, candidate, voter, unused_term(cluster));
+    if (!first) return;
+    cluster.deliver(first);
+    const NodeState& asked = cluster.deliver(first).after;
+    const bool deserves = last_entry_of(first->sender) >= last_entry_of(asked);
+    if (asked.term >= first->message.term && (!deserves || asked.vote == candidate)) break;
+    if (!after_lease) {
+      end_lease(cluster, voter);
+    } else if (deserves && !asked.leads() && !asked.may_have_cut) {
+      cluster.give_up(words::phrase("{1} does not vote for {2}", voter, candidate));
+    }
+  }
   const raft::Term term = unused_term(cluster);
   const SentPtr second = request_in_term(cluster, candidate, voter, term);
   cluster.deliver(request_in_term(cluster, kThird, voter, term));
