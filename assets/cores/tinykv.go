@@ -78,6 +78,7 @@ type answer struct {
 	Ready  *ready   `json:"ready,omitempty"`
 	Status *status  `json:"status,omitempty"`
 	Error  string   `json:"error,omitempty"`
+	Excuse string   `json:"excuse,omitempty"`
 	Lines  *[]place `json:"lines,omitempty"`
 }
 
@@ -192,10 +193,6 @@ func (n *node) do(c call) error {
 	case "transfer":
 		n.TransferLeader(c.To)
 	case "change":
-		// A solution may leave this rule to its peers, which do not run here.
-		if n.change > n.applied {
-			return errors.New("tinykv.go: an earlier change of members is not applied yet")
-		}
 		return n.ProposeConfChange(c.Change)
 	case "apply_change":
 		n.ApplyConfChange(c.Change)
@@ -327,6 +324,9 @@ func main() {
 		if c.Call == "start" {
 			n, err = start(c)
 		} else {
+			if c.Call == "change" && n.change > n.applied {
+				a.Excuse = "your package raft may leave it to your peers to refuse a second change of members, and they do not run here"
+			}
 			err = n.do(c)
 		}
 		if err != nil {

@@ -129,6 +129,12 @@ class CoreCheck(unittest.TestCase):
                 self.assertIn(says, failed[0]["why"])
                 self.assertGreater(failed[0]["event"], 0)
 
+    def test_a_failure_after_a_call_with_an_excuse_is_not_checked(self) -> None:
+        excuse = ("    answer: Json = {}\n", "    answer = {'excuse': 'the server does that'} if name == 'change' else {}\n")
+        self.assertTrue(self.lines(0, excuse, "--only", "one-change")[0]["holds"])
+        line, = self.lines(0, (*excuse, "self.last_change > self.applied", "False"), "--only", "one-change")
+        self.assertIn("not checked: the server does that; n1 appends a change", line["why"])
+
     def test_a_later_part_does_not_pass_without_a_leader(self) -> None:
         first, *rest = self.lines(4, NEVER_LEADS, "--part", "2AC")
         self.assertEqual((first["name"], first["part"]), ("alone", "2AA"))

@@ -5,7 +5,7 @@ Those in CORRECT keep every rule of Raft, and no check may accuse them. Put `tin
 
 import sys
 
-from second_core import APPEND, APPEND_REPLY, CANDIDATE, FOLLOWER, LEADER, SNAPSHOT, VOTE, VOTE_REPLY, Message, Server, main
+from second_core import APPEND, APPEND_REPLY, CANDIDATE, LEADER, SNAPSHOT, VOTE, VOTE_REPLY, Message, Server, main
 
 HEARTBEAT, HEARTBEAT_REPLY, TIMEOUT_NOW = 8, 9, 12
 
@@ -166,7 +166,7 @@ class Silent(Server):
 
 
 class Sticky(Server):
-    """A follower ignores vote requests for the shortest election timeout after it has heard a leader (§6), except in a transfer."""
+    """A node ignores vote requests while it leads, or has heard a leader within an election timeout (§6), except in a transfer."""
 
     loyal_for = 0
     invited = False
@@ -187,7 +187,7 @@ class Sticky(Server):
         super().post(to, kind, **fields, **(dict(invited=True) if kind == VOTE and self.invited else {}))
 
     def on_step(self, call):
-        loyal = self.state == FOLLOWER and self.leader_id and self.loyal_for > 0
+        loyal = self.state == LEADER or self.leader_id and self.loyal_for > 0
         if call.message.msg_type != VOTE or call.message.invited or not loyal:
             super().on_step(call)
 

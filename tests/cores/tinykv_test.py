@@ -50,10 +50,10 @@ class TinyKv(unittest.TestCase):
         self.assertEqual([answer["error"] for answer in answers if "error" in answer],
                          ["snapshot 0", "not yet", "snapshot 3", "snapshot 3", "not yet", "snapshot 5"])
 
-    def test_a_change_waits_until_the_one_before_it_is_applied(self) -> None:
-        for applied, refused in ((0, True), (1, False)):
+    def test_only_a_second_change_of_members_has_an_excuse(self) -> None:
+        for applied, excused in ((0, True), (1, False)):
             answers = self.answers("conf-state", start(entries=[{"EntryType": 1, "Index": 1}], applied=applied), {"call": "change"})
-            self.assertEqual("error" in answers[1], refused)
+            self.assertEqual("excuse" in answers[1], excused)
 
 
 if __name__ == "__main__":

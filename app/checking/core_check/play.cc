@@ -9,6 +9,7 @@
 #include "app/simulation/checks/majorities.h"
 #include "app/simulation/checks/reference_differences.h"
 #include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/own_core/excuse.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/execution.h"
@@ -249,6 +250,11 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
     }
   }
   if (!trouble) trouble = failed;
+  if (const std::string excuse = own::first_excuse(*program);
+      trouble && out.checked && !excuse.empty()) {
+    trouble->why = phrase("not checked: {1}", phrase("{1}; {2}", excuse, trouble->why));
+    out.checked = false;
+  }
   out.suspicion = out.suspected.english();
   out.holds = !trouble;
   out.answers = std::any_of(program->steps().begin(), program->steps().end(),

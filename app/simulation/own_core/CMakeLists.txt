@@ -8,6 +8,7 @@ raftarium_library(own
   base64.cc
   compare_with.cc
   core.cc
+  excuse.cc
   line_replay.cc
   line_report.cc
   output_summary.cc
