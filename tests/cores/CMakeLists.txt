@@ -6,6 +6,12 @@ add_test(NAME cores.etcd
 set_tests_properties(cores.etcd PROPERTIES SKIP_RETURN_CODE 77)
 add_test(NAME cores.mistakes
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/mistakes_test.py $<TARGET_FILE:raftarium>)
+add_test(NAME cores.styles
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/styles_test.py $<TARGET_FILE:raftarium>)
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  add_test(NAME cores.mutants
+    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/mutants_test.py $<TARGET_FILE:raftarium>)
+endif()
 add_test(NAME cores.first_stop
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/first_stop_test.py $<TARGET_FILE:raftarium>)
 add_test(NAME cores.tinykv

@@ -42,6 +42,11 @@ class Etcd(CoreCase):
         self.assertRegex(run.stdout, r"\n(\d+) of \1 behaviours hold\n$")
 
     @at_night
+    def test_nor_does_the_thorough_check(self) -> None:
+        run = subprocess.run([RAFTARIUM, "core", "check", *self.command, "--thorough"], stdout=subprocess.PIPE, text=True)
+        self.assertEqual(run.returncode, 0, run.stdout)
+
+    @at_night
     def test_campaigns_show_no_difference(self) -> None:
         tests = Path(RAFTARIUM).with_name("differences_tests")
         environment = {**os.environ, "RAFTARIUM_CORE": self.command[0], "RAFTARIUM_SEEDS": "10"}
