@@ -91,6 +91,11 @@ func TestDelveStopsInTinyKV(t *testing.T) {
 		`(?s:.*)\(dlv\) \d+\n(?s:.*)had the same trace`, strings.Fields(options)...)
 }
 
+func TestAfterATimeoutDelveStopsAtTheStepThatMatters(t *testing.T) {
+	t.Setenv("MISTAKE", "no-snapshot")
+	expectInDelve(t, minikvPath, "print r.RaftLog.committed > 50", `(?m)^> .*\.sendSnapshot\(\)(?s:.*)\(dlv\) true`, "-run", "TestSnapshot2C", "-seed", "1")
+}
+
 func TestAnEditorAttachesAndGetsTheStop(t *testing.T) {
 	t.Setenv("MISTAKE", "panic")
 	cmd := debugCommandIn(t, minilabPath, "-run", "BackUp", "-seed", "1", "-listen", "0")

@@ -7,7 +7,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
@@ -46,7 +45,7 @@ var (
 	// The core halts with a sentence of ours if it sees a mistake that Raftarium cannot see.
 	ownHalt = regexp.MustCompile(`^n\d+ halts: .*it printed: (?:.* […/] )?(server \d+ [a-z])`)
 	// With these words a core halts if lab.go cannot adapt the student's Raft.
-	misfit = regexp.MustCompile(`lab\.go does not (?:recognise|find) [^;"]*`)
+	misfit = regexp.MustCompile(`lab\.go does not (?:recognise|find) [^;"]*(?:; use the names of figure 2|; rename it)?`)
 )
 
 // partsOf returns the letters of the lab's parts that the tests belong to.
@@ -111,7 +110,7 @@ func (e examiner) examine(ctx context.Context, suites []suite) {
 	e.out.progress("building your Raft as a core")
 	core := filepath.Join(e.overlay.work, "my-raft")
 	err := e.overlay.buildCore(ctx, core)
-	if core = shellWord(core); err == nil {
+	if err == nil {
 		err = e.check(ctx, core, parts)
 	}
 	switch {
@@ -127,108 +126,12 @@ func (e examiner) examine(ctx context.Context, suites []suite) {
 	}
 }
 
-// A behaviour is a line of `core check --json`.
-type behaviour struct {
-	Name, Part, Text, Why, Difference string
-	Holds                             bool
-	Checked                           *bool
-	TimedOut                          bool `json:"timed_out"`
-}
-
-// check returns an error if there is no verdict.
-func (e examiner) check(ctx context.Context, core string, parts []string) error {
-	begin := time.Now()
-	var all []behaviour
-	var last string // part
-	for _, part := range parts {
-		e.out.progress("core check: part %s", part)
-		var complaint bytes.Buffer
-		cmd := raftariumCommand(ctx, "core", "check", "--lab", "--json", "--part", "3"+part, core)
-		cmd.Dir, cmd.Stderr = e.overlay.work, &complaint
-		output, _ := cmd.Output()
-		if ctx.Err() == context.DeadlineExceeded && len(all) > 0 {
-			e.leaveOut("core check from part 3"+part+" on", outOfTime)
-			parts = parts[:slices.Index(parts, part)]
-			break
-		} else if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if why := misfit.FindString(string(output) + complaint.String()); why != "" {
-			return fmt.Errorf("%s", why)
-		}
-		if len(output) == 0 {
-			return fmt.Errorf("raftarium core check gives no result: %s", complaint.String())
-		}
-		for decoder := json.NewDecoder(bytes.NewReader(output)); decoder.More(); {
-			var b behaviour
-			if err := decoder.Decode(&b); err != nil {
-				return fmt.Errorf("the output of raftarium core check cannot be read: %w", err)
-			}
-			// A part repeats a failure of an earlier one that it builds on.
-			if !slices.ContainsFunc(all, func(other behaviour) bool { return other.Name == b.Name }) {
-				all = append(all, b)
-			}
-		}
-		last = part
-		if i := slices.IndexFunc(all, behaviour.blocks); i >= 0 && e.tally.passes(part) {
-			return fmt.Errorf("lab.go seems to misread your RPCs, because the tests pass and “%s” fails", all[i].Text)
-		} else if i >= 0 {
-			break // later parts would report the same again
-		}
-	}
-	holding := len(slices.DeleteFunc(slices.Clone(all), func(b behaviour) bool { return !b.Holds }))
-	failing := slices.DeleteFunc(slices.Clone(all), func(b behaviour) bool { return !b.fails() })
-	summary := fmt.Sprintf("%d of %d behaviours hold", holding, len(all))
-	if unchecked := len(all) - holding - len(failing); unchecked > 0 {
-		summary += fmt.Sprintf(", and %d could not be checked", unchecked)
-	}
-	if last != parts[len(parts)-1] {
-		summary += "; the parts after 3" + last + " build on these, and are left out"
-	}
-	e.out.line("%-*s %s (%.1f s)", nameWidth, "core check", summary, time.Since(begin).Seconds())
-	e.reportUnchecked(all)
-	for _, b := range failing {
-		e.report("core check", hintFor(b.Name, b.Difference, b.Why), fmt.Sprintf("“%s” fails", b.Text), b.Why, b.proves(), "core check --lab --part "+b.Part+" --out failures ./my-raft")
-	}
-	return nil
-}
-
-// reportUnchecked gives the names and the reason. It points at no line, since nothing is known to be wrong.
-func (e examiner) reportUnchecked(all []behaviour) {
-	var reasons []string
-	titles := map[string][]string{}
-	for _, b := range all {
-		if why := strings.TrimPrefix(b.Why, "not checked: "); !b.Holds && !b.fails() {
-			reasons, titles[why] = joined(reasons, why), append(titles[why], "“"+b.Text+"”")
-		}
-	}
-	for _, why := range reasons {
-		e.tally.LeftOut = append(e.tally.LeftOut, "core check could not check "+strings.Join(titles[why], ", ")+": "+why)
-		printDetail(e.out, "not checked", abridged(titles[why])+": "+why)
-	}
-}
-
-func (b behaviour) fails() bool { return !b.Holds && b.Checked == nil }
-
-// proves reports whether the failure shows a mistake. Correct code may be slower than a scenario waits.
-// Only the test of the timer has no other way to fail than by waiting. And no candidate needs seconds to count its votes.
-func (b behaviour) proves() bool {
-	// A follower may commit beyond a request if those entries are from the same leader. And it may refuse a late request.
-	if b.Difference == "append-refused" && !b.blocks() || b.Difference == "commits-too-much" && !strings.Contains(b.Name, "conflict") {
-		return false
-	}
-	return !b.TimedOut || b.Difference == "majority-not-leading" || b.Name == "refusal-keeps-timer" && strings.Contains(b.Why, "reset the timer")
-}
-
-// blocks reports whether a cluster cannot even elect a leader, or replicate an entry.
-func (b behaviour) blocks() bool { return b.fails() && (b.Name == "election" || b.Name == "write") }
-
 var campaignFailure = regexp.MustCompile(`(?m)^seed (\d+): (?:([a-z-]+) at tick )?.*`)
 
 func (e examiner) campaign(ctx context.Context, core string) {
 	begin := time.Now()
 	e.out.progress("a campaign of %d seeds with random faults", campaignSeeds)
-	cmd := raftariumCommand(ctx, "fuzz", "--seeds", fmt.Sprint("1..", campaignSeeds), "--jobs", strconv.Itoa(e.jobs), "--core", core)
+	cmd := raftariumCommand(ctx, "fuzz", "--seeds", fmt.Sprint("1..", campaignSeeds), "--jobs", strconv.Itoa(e.jobs), "--core", shellWord(core))
 	cmd.Dir = e.overlay.work
 	output, err := cmd.CombinedOutput()
 	match := campaignFailure.FindStringSubmatch(string(output))
@@ -254,11 +157,12 @@ func (e examiner) campaign(ctx context.Context, core string) {
 }
 
 // report prints a failure as a finding, unless an earlier cause explains it, or it is only a suspicion.
-func (e examiner) report(source string, h hint, title, why string, proven bool, again string) {
+func (e examiner) report(source string, h hint, title, why string, proven bool, again string, smallest ...string) {
 	why = ownHalt.ReplaceAllString(why, "$1")
 	again = ownCommand() + " core && " + raftariumName() + " " + again
 	lab := e.overlay.lab
-	f := finding{what: title + ": " + why, places: lab.locate(h.clue).places, guess: true, topic: h.topics[0]}
+	where := lab.locate(h.clue)
+	f := finding{what: title + ": " + why, places: where.places, guess: where.guess || h.clue.ran == nil, topic: h.topics[0]}
 	if match := namedLine.FindStringSubmatch(why); match != nil && exists(lab.path(lab.raft), match[1]) {
 		f.places, f.guess, h.topics = []string{lab.raft + "/" + match[0]}, false, nil
 	} else if strings.Contains(why, "applyCh") {
@@ -281,13 +185,16 @@ func (e examiner) report(source string, h hint, title, why string, proven bool, 
 	}
 	if proven && !doubtful.MatchString(why) {
 		c, _ := e.tally.causeOf(f, source, 0)
-		c.Checks, c.Next = append(c.Checks, title), again
+		c.Checks, c.Next, c.Smallest = append(c.Checks, title), again, smallest
 		printDetail(e.out, "finding", title+", which the lab's tests did not notice")
 		printFinding(e.out, "what went wrong", explained)
 	} else {
 		e.tally.Suspicions = append(e.tally.Suspicions, title+": "+explained.what)
 		printDetail(e.out, "only a suspicion", title+", but correct code can fail in this way, too")
 		printFinding(e.out, "what happened", explained)
+	}
+	if len(smallest) > 0 {
+		printDetail(e.out, "smallest case", strings.Join(smallest, "\n"+strings.Repeat(" ", detailColumn)))
 	}
 	printDetail(e.out, "see the run", again)
 }

@@ -166,8 +166,7 @@ func TestOneCauseIsReportedOnce(t *testing.T) {
 }
 
 func TestCoreCheckAndTheCampaignEndTheCommand(t *testing.T) {
-	raftarium(t, "--version")
-	t.Setenv(commandVariable, shellWord(os.Getenv("RAFTARIUM")))
+	withRaftarium(t)
 	src := copyOfMinilab(t, func(_, text string) string { return lateAndSnapshotEdits.Replace(text) })
 	expectRun(t, src, exitPasses, "campaign                         passes 6 seeds", "test", "-run", "3D", "-seeds", "1", "-strict")
 	t.Setenv("MISTAKE", "old-vote")

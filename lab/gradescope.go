@@ -91,8 +91,11 @@ func (o classOptions) points(v *verdict) []gradedTest {
 	}
 	for _, c := range v.Run.Causes {
 		if c.Finding {
-			output += "\n" + c.What + c.where()
+			output += "\n" + strings.Join(append([]string{c.What + c.where()}, c.Smallest...), "\n  ")
 		}
+	}
+	if v.Run.SmallCases > 0 {
+		output += "\n" + counted(v.Run.SmallCases, "small case") + " tried"
 	}
 	for _, what := range v.Run.LeftOut {
 		output += "\nLeft out: " + what

@@ -1,6 +1,7 @@
 package main
 
-// Says where to look for what `core check` and the campaign report. These lines are a guess from the source.
+// Says where to look for what `core check` and the campaign report. These lines are a guess from the
+// source, unless core_lines.go finds them in the run.
 
 import (
 	"slices"
@@ -16,6 +17,7 @@ type hint struct {
 const (
 	voteHandler, appendHandler, snapshotHandler = "vote", "append", ".snap"
 	voteField, commitField                      = `^voted?(for|to)?(id)?$`, `^commit(t?ed)?(index|idx|id)?$`
+	termField                                   = `^(current)?term$`
 	timerField                                  = `time|elect|heard|deadline|beat|last(recv|recei|contact|active)`
 )
 
@@ -65,7 +67,7 @@ var wrongSteps = []wrongStep{{"by counting", hint{[]topic{olderTerm}, commitHint
 // By the names of Raftarium's differences from Raft's rules.
 var differenceHints = map[string]hint{
 	"vote-for-older-log": logCheckHint, "vote-refused": {[]topic{noElection}, logCheckHint.clue}, "vote-not-kept": votingHint,
-	"own-vote-not-stored":      {[]topic{lostVote}, clue{field: "^(current)?term$"}},
+	"own-vote-not-stored":      {[]topic{lostVote}, clue{field: termField}},
 	"majority-not-leading":     {[]topic{noElection}, clue{counts: true, reads: grantedField}},
 	"needless-election":        {[]topic{timerReset}, clue{handler: appendHandler}},
 	"append-accepted":          {[]topic{wrongLog}, clue{handler: appendHandler, reads: prevTermName.String()}},
@@ -77,6 +79,31 @@ var differenceHints = map[string]hint{
 	"snapshot-again":         {[]topic{snapshots}, clue{builds: ".", request: "snapshot"}},
 	"majority-not-committed": {[]topic{noReplication}, commitHint.clue},
 }
+
+var (
+	termHint    = hint{[]topic{oldLeader, twoLeaders}, clue{reads: "^term$"}}
+	sendingHint = hint{[]topic{wrongRequest}, clue{builds: "commit", request: "append"}}
+
+	// By the names of the small cases' rules, where no difference has that name.
+	smallCaseHints = map[string]hint{
+		"obeys-older-term": termHint, "keeps-older-term": termHint, "does-not-follow": termHint, "newer-term-in-reply-ignored": termHint,
+		"votes-twice": votingHint, "refuses-free-vote": differenceHints["vote-refused"], "vote-not-stored": hints["vote-survives"],
+		"accepts-mismatch": differenceHints["append-accepted"], "refuses-fitting-append": differenceHints["append-accepted"],
+		"removes-entry": appendHint, "log-differs": appendHint, "acknowledges-too-much": appendHint,
+		"snapshot-removes-entry": snapshotHint, "installs-old-snapshot": snapshotHint, "installs-unknown-snapshot": snapshotHint,
+		"append-differs-from-log": differenceHints["wrong-previous-term"], "sends-high-commit": sendingHint, "sends-wrong-commit": sendingHint,
+		"leads-without-majority": countingHint, "commits-old-term": {[]topic{olderTerm}, commitHint.clue}, "no-progress": hints["catch-up"],
+		"term-goes-back":         {termHint.topics, clue{field: termField}},
+		"term-not-stored":        {[]topic{lostVote}, clue{lost: lostSomewhere, field: termField}},
+		"names-wrong-last-entry": {sendingHint.topics, clue{builds: lastLogField, request: "vote"}},
+	}
+
+	// A step that breaks one of these rules has written a wrong value to that field.
+	wronglyWritten = map[string]string{
+		"match-unacknowledged": "^match", "term-goes-back": termField,
+		"commits-too-much": commitField, "commits-old-term": commitField, "removes-entry": logField, "leader-changes-log": logField,
+	}
+)
 
 // hintFor takes the name of a behaviour or a property. A wrong step says more than that name.
 func hintFor(name, difference, why string) hint {

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-const nameWidth = 32
+const nameWidth, detailColumn = 32, 20
 
 // playAndReport plays the test as the options ask, and prints the result.
 func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, err error) {
@@ -166,7 +166,9 @@ func (p *player) playOne(ctx context.Context, row *testRow, out *console) (passe
 	return true, p.writeRun(p.traceFile(r.seed), r.retelling)
 }
 
-func printDetail(out *console, label, text string) { out.line("  %-17s %s", label+":", text) }
+func printDetail(out *console, label, text string) {
+	out.line("%-*s %s", detailColumn-1, "  "+label+":", text)
+}
 
 func printFinding(out *console, label string, f finding) {
 	printDetail(out, label, f.what)

@@ -34,6 +34,7 @@ type cause struct {
 	Checks    []string `json:"fails_in_raftarium"`
 	MayFail   []string `json:"may_fail,omitempty"` // it is a possible cause of these tests' failures
 	Next      string   `json:"next,omitempty"`     // the command that leads to it
+	Smallest  []string `json:"smallest_case,omitempty"`
 
 	topics  []topic
 	gravity gravity
@@ -47,7 +48,8 @@ type tally struct {
 	Findings    int        `json:"findings"`
 	Tests       []*testRow `json:"tests"`
 	Causes      []*cause   `json:"causes"`
-	Suspicions  []string   `json:"suspicions,omitempty"` // from core check and the campaign
+	Suspicions  []string   `json:"suspicions,omitempty"`  // from core check and the campaign
+	SmallCases  int        `json:"small_cases,omitempty"` // how many were tried
 	NotChecked  []string   `json:"not_recognised"`
 	LeftOut     []string   `json:"left_out"`
 	NotPlayed   []string   `json:"not_played,omitempty"` // until the end: all chosen tests

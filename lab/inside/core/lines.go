@@ -9,6 +9,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+
+	tape "MODULE/lab_tape"
 )
 
 // A place is a line that is known to have run. Step asks for them, in a process of its own.
@@ -57,6 +59,9 @@ func notePlaces(did string) {
 func (s *server) answerWithLines(c call) answer {
 	if places, stopping = nil, c.Stop && inDebugger(); c.Lines {
 		places = &[]place{}
+	}
+	if c.Stop {
+		tape.Write("stop", nil) // for the launcher's core_lines.go
 	}
 	a := s.answer(c)
 	if c.Course {

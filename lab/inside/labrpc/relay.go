@@ -134,7 +134,7 @@ func init() {
 	}
 	_ = syscall.Close(1)
 	_, _ = syscall.Dup(2) // takes the lowest free number, which is 1
-	for name, value := range map[string]string{"LAB_ANSWERS": strconv.Itoa(answers), "LAB_SEED": "1", "LAB_LIMIT": "", "LAB_RECORD": "", "LAB_HOLD": "",
+	for name, value := range map[string]string{"LAB_ANSWERS": strconv.Itoa(answers), "LAB_SEED": "1", "LAB_LIMIT": "", "LAB_RECORD": os.Getenv("LAB_CORE_RECORD"), "LAB_HOLD": "",
 		"GOMAXPROCS": "1", "GOGC": "off", "GOMEMLIMIT": "1GiB", "GODEBUG": "asyncpreemptoff=1,gcstoptheworld=1,randautoseed=1,tracebacklabels=0"} {
 		_ = os.Setenv(name, value)
 	}
