@@ -61,10 +61,11 @@ func TestAHandInRunsAsAnotherUserWhoCannotWriteTheResults(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 	// This stands in for the first program that works on the hand-in.
-	a.addProgram("lab/bin/go", "#!/bin/sh\ncd $HOME/../..\necho $(id -u) $(id -G) $STAFF_ONLY $(find results submission lab/bin -writable) >$HOME/seen\nexit 1\n")
+	a.addProgram("lab/bin/go", "#!/bin/sh\ntest -r raft1/test.go -a ! -w . -a ! . -ef $HOME/../../submission && cd $HOME/../.. || exit 1\necho $(id -u) $(id -G) $STAFF_ONLY $(find results submission lab/bin -writable) >$HOME/seen\nexit 1\n")
 	must(0, os.Mkdir(a.path("lab/home"), 0o755))
 	must(0, os.Chown(a.path("lab/home"), 61234, 61234))
 	must(0, os.Chmod(a.path("results"), 0o777))
+	writeCopy(a.path("lab/course"), minilabPath, unchanged)
 	got := a.grade()
 	if seen, _ := os.ReadFile(a.path("lab/home/seen")); string(seen) != "61234 61234 results/hand-ins/submission/traces\n" {
 		t.Errorf("%q, and %+v", seen, got)

@@ -28,6 +28,7 @@ type classOptions struct {
 	shard, shards   int
 	timeout         time.Duration
 	gradescope      bool
+	course          string   // empty: the hand-in's own tests are played
 	uid             int      // 0: the students' code runs with our own rights
 	passed          []string // the options for `test`
 }
@@ -41,6 +42,7 @@ func parseClassOptions(args []string, messages io.Writer) (o classOptions, err e
 	flags.DurationVar(&o.timeout, "timeout", 30*time.Minute, "give up on a hand-in after this real `time`")
 	flags.BoolVar(&o.gradescope, "gradescope", false, "take FOLDER as one hand-in, and always write results.json, within 8 minutes and 768 MB")
 	flags.IntVar(&o.uid, "uid", 0, "as root on Linux: run the students' code as the user and group with this `number`, who must be able to write to $HOME")
+	flags.StringVar(&o.course, "course", "", "with -gradescope: take the tests and the tester from the labs in this `folder`")
 	shard := flags.String("shard", "1/1", "test only every N-th hand-in, starting with the I-th: `I/N`")
 	if err = flags.Parse(args); err == nil && flags.NArg() > 0 {
 		o.folder = flags.Arg(0)
@@ -60,6 +62,8 @@ func parseClassOptions(args []string, messages io.Writer) (o classOptions, err e
 		return o, errors.New("-shard expects I/N with I from 1 to N, such as 2/8")
 	case o.timeout <= 0:
 		return o, errors.New("-timeout must be more than 0")
+	case o.course != "" && !o.gradescope:
+		return o, errors.New("-course works only with -gradescope; for a class, copy the course's tests into each hand-in")
 	case isGiven(flags, "uid") && (o.uid < 1 || o.uid > math.MaxInt32):
 		return o, errors.New("-uid expects the number of a user other than root, such as 65534")
 	case o.uid != 0 && o.asStudent(context.Background(), "sh", "-c", `test -w "$HOME"`).Run() != nil:
@@ -201,6 +205,13 @@ func (o classOptions) test(ctx context.Context, h handIn) (*verdict, error) {
 	if o.uid != 0 { // that user gets a folder of its own, which we never read or write
 		traces = o.fileOf(h, "traces")
 		if err := errors.Join(os.Mkdir(traces, 0o755), os.Chown(traces, o.uid, o.uid)); err != nil {
+			return nil, err
+		}
+	}
+	if o.course != "" && h.src != "" {
+		h.src, err = o.withCourseTests(h.src)
+		defer os.RemoveAll(h.src)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -104,12 +104,17 @@ func TestGradescopeGetsItsFileWhateverTheHandInHolds(t *testing.T) {
 	two, none := must(filepath.EvalSymlinks(t.TempDir())), t.TempDir()
 	writeCopy(two+"/6.5840/src", minilabPath, unchanged)
 	_, _ = os.Mkdir(two+"/report", 0o755), os.WriteFile(none+"/raft.go", nil, 0o644)
-	if got := forGradescope(t, exitPasses, two, "-run", "3A|3B", "-seeds", "2"); got.Score != 2 || got.Tests[0].Output != "2 seeds played" {
+	// The hand-in has a test of its own, and a damaged tester.
+	must(0, os.WriteFile(two+"/6.5840/src/raft1/own_test.go", []byte("package raft\nimport \"testing\"\nfunc TestOwn3A(t *testing.T) {}\n"), 0o644))
+	must(0, os.WriteFile(two+"/6.5840/src/raft1/test.go", []byte("package raft\n"), 0o644))
+	course := copyOfMinilab(t, replacing("go rf.ticker()", ""))
+	if got := forGradescope(t, exitPasses, two, "-run", "3A|3B", "-seeds", "2", "-course", course); got.Score != 2 || got.Tests[0].Output != "2 seeds played" {
 		t.Errorf("two folders: %+v", got)
 	}
 	broken := copyOfMinilab(t, replacing("rf.currentTerm++", "rf.currentTrem++"))
 	for says, got := range map[string]gradescopeFile{
 		"holds no labs":       forGradescope(t, exitPasses, none),
+		"-course: ":           forGradescope(t, exitCannotRun, two, "-course", none),
 		"does not build":      forGradescope(t, exitPasses, broken),
 		"there is no folder":  forGradescope(t, exitCannotRun, none+"/missing"),
 		"must be more than 0": forGradescope(t, exitCannotRun, two, "-seeds", "0"),

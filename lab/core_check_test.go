@@ -16,6 +16,13 @@ func withRaftarium(t *testing.T) {
 	t.Setenv(commandVariable, shellWord(os.Getenv("RAFTARIUM")))
 }
 
+// checkOnly saves time: `core check` then tries one behaviour or group.
+func checkOnly(t *testing.T, name string) {
+	raftarium(t, "--version")
+	script := `if [ "$2" = check ]; then set -- "$@" --only ` + name + `; fi; exec "$RAFTARIUM" "$@"`
+	t.Setenv(commandVariable, "sh -c "+shellWord(script)+" sh")
+}
+
 func TestAMisspeltFieldIsNamed(t *testing.T) {
 	for paths, want := range map[string]string{
 		"Term PrevLogIndex PrevLogTrem LeaderCommit": "like PrevLogTerm in",
@@ -27,24 +34,25 @@ func TestAMisspeltFieldIsNamed(t *testing.T) {
 			t.Errorf("%s: %s", paths, got)
 		}
 	}
-	withRaftarium(t)
+	checkOnly(t, "heartbeat")
 	expectRun(t, editedCopy(t, minilabPath, labEdit{"raft1/raft.go", "PrevLogTerm", "PrevLogTrem"}), exitPasses,
 		"does not find a field like PrevLogTerm in the arguments of Raft.AppendEntries", "test", "-run", "3A", "-seeds", "1", "-strict")
 }
 
 func TestAFailureOfCoreCheckHasItsOwnNameAndLine(t *testing.T) {
-	withRaftarium(t)
+	checkOnly(t, "complete-log")
 	src := editedCopy(t, minilabPath,
 		labEdit{"raft1/raft.go", "rf.lastIndex()+1, 0", `rf.lastIndex()+1, map[string]int{"match": rf.commitIndex}[mistake] // wrong: match`},
-		labEdit{"raft1/raft.go", `|| mistake == "no-log-check"`, `|| mistake == "longer" && args.LastLogIndex > rf.lastIndex() && args.LastLogIndex < 5`})
+		labEdit{"raft1/raft.go", `|| mistake == "no-log-check"`, `|| mistake == "longer" && args.LastLogIndex > rf.lastIndex()`})
 	t.Setenv("MISTAKE", "match")
 	got := tallyOf(t, src, "-run", "3B", "-seeds", "1")
 	if got.Findings != 1 || !strings.HasPrefix(got.Causes[0].What, "“matchIndex rises only") || firstLine(got.Causes[0].Places) != markedLineIn(t, src, "match") {
 		t.Errorf("%s", got.json())
 	}
 
-	// Only a small case meets this mistake. It costs no point without -strict.
+	// The lab's test does not meet this mistake. It costs no point without -strict.
 	t.Setenv("MISTAKE", "longer")
+	checkOnly(t, "small-vote-logs")
 	results, file, stored := t.TempDir(), gradescopeFile{}, verdict{}
 	expectRun(t, results, exitPasses, "passes: 0 failed seeds, 1 finding", "class", src, "-run", "3B", "-seeds", "1", "-o", ".")
 	for name, text := range filesIn(results) {
@@ -53,6 +61,9 @@ func TestAFailureOfCoreCheckHasItsOwnNameAndLine(t *testing.T) {
 		}
 	}
 	must(0, json.Unmarshal(must(os.ReadFile(results+"/results.json")), &file))
+	if len(stored.Run.Causes) == 0 {
+		t.Fatal(file.Output)
+	}
 	c := stored.Run.Causes[0]
 	if file.Score != 1 || stored.Run.SmallCases == 0 || len(c.Smallest) < 4 || firstLine(c.Places) != markedLine(t, "no-log-check") {
 		t.Errorf("%s", stored.Run.json())
@@ -74,5 +85,13 @@ func TestRowsBeforeTheDeadlineCountAndTheRestIsLeftOut(t *testing.T) {
 	err := e.check(ctx, "core", []string{"A", "B"})
 	if left := fmt.Sprint(e.tally.LeftOut); err != nil || e.tally.SmallCases != 7 || !strings.Contains(left, "from part 3A on") || !strings.Contains(left, "2 situations of “votes”: nobody asks") {
 		t.Errorf("%v, %s", err, e.tally.json())
+	}
+}
+
+func TestADifferenceInTheCampaignIsASuspicion(t *testing.T) {
+	t.Setenv(commandVariable, "echo 'first difference, in seed 3 at tick 5, event 77: n1 has raised its match'")
+	e := examiner{overlay: &overlay{lab: &folder{}}, tally: newTally(), out: &console{results: io.Discard}}
+	if e.campaign(context.Background(), "core"); len(e.tally.Causes) != 0 || !strings.Contains(fmt.Sprint(e.tally.Suspicions), "seed 3 differs from Raft's rules: n1 has raised") {
+		t.Errorf("%s", e.tally.json())
 	}
 }

@@ -48,7 +48,7 @@ func (e examiner) hintFromRun(ctx context.Context, core string, b behaviour) hin
 	if other, named := smallCaseHints[b.Difference]; named && b.Cases != nil {
 		h = other
 	} else if _, named := differenceHints[b.Difference]; !named && b.Cases != nil {
-		h = hint{[]topic{topic(b.Difference)}, clue{field: "."}}
+		h = hint{[]topic{topic(b.Name + " " + b.Difference)}, clue{field: "."}}
 	}
 	field := wronglyWritten[b.Difference]
 	if field == "" && b.Cases == nil {

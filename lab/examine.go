@@ -95,7 +95,7 @@ func (e examiner) shareOfBudget(ctx context.Context, suites []suite) time.Durati
 	if _, _, obstacle := e.scope(ctx, suites); obstacle != "" || e.testsOnly {
 		return 0
 	}
-	return min(e.budget/3, max(e.budget/20, 25*time.Second))
+	return min(e.budget/3, max(e.budget/20, 25*time.Second, min(e.budget/4, 100*time.Second)))
 }
 
 const outOfTime = "the time is up; give more with -budget"
@@ -127,6 +127,11 @@ func (e examiner) examine(ctx context.Context, suites []suite) {
 }
 
 var campaignFailure = regexp.MustCompile(`(?m)^seed (\d+): (?:([a-z-]+) at tick )?.*`)
+var campaignDifference = regexp.MustCompile(`(?m)^first difference, in seed (\d+) [^:]*: (.*)`)
+
+func fuzzAgain(seed string) string {
+	return "fuzz --seeds " + seed + ".." + seed + " --out failures --core ./my-raft"
+}
 
 func (e examiner) campaign(ctx context.Context, core string) {
 	begin := time.Now()
@@ -147,12 +152,15 @@ func (e examiner) campaign(ctx context.Context, core string) {
 		e.leaveOut("the campaign's verdict", "no seed fails, but Raftarium could not decide whether all histories are linearizable")
 	case match == nil:
 		e.out.line("%-*s passes %d seeds (%.1f s)", nameWidth, "campaign", campaignSeeds, time.Since(begin).Seconds())
+		if differs := campaignDifference.FindStringSubmatch(string(output)); differs != nil && len(e.tally.Causes) == 0 {
+			e.report("campaign", hint{[]topic{""}, noClue}, "seed "+differs[1]+" differs from Raft's rules", differs[2], false, fuzzAgain(differs[1]))
+		}
 	case len(e.tally.Causes) > 0:
 		e.out.line("%-*s seed %s fails, perhaps for a cause above; mend those first (%.1f s)", nameWidth, "campaign", match[1], time.Since(begin).Seconds())
 	default:
 		e.out.line("%-*s seed %s fails (%.1f s)", nameWidth, "campaign", match[1], time.Since(begin).Seconds())
 		_, why, _ := strings.Cut(match[0], ": ")
-		e.report("campaign", hintFor(cmp.Or(match[2], "liveness"), "", why), "seed "+match[1]+" fails", why, match[2] != "", fmt.Sprintf("fuzz --seeds %[1]s..%[1]s --out failures --core ./my-raft", match[1]))
+		e.report("campaign", hintFor(cmp.Or(match[2], "liveness"), "", why), "seed "+match[1]+" fails", why, match[2] != "", fuzzAgain(match[1]))
 	}
 }
 

@@ -166,12 +166,13 @@ func TestOneCauseIsReportedOnce(t *testing.T) {
 }
 
 func TestCoreCheckAndTheCampaignEndTheCommand(t *testing.T) {
-	withRaftarium(t)
+	checkOnly(t, "snapshot")
 	src := copyOfMinilab(t, func(_, text string) string { return lateAndSnapshotEdits.Replace(text) })
 	expectRun(t, src, exitPasses, "campaign                         passes 6 seeds", "test", "-run", "3D", "-seeds", "1", "-strict")
 	t.Setenv("MISTAKE", "old-vote")
+	withRaftarium(t)
 	got := tallyOf(t, src, "-run", "3A", "-seeds", "1")
-	if got.Findings != 1 || got.Causes[0].Test != "core check" || !strings.HasSuffix(got.Causes[0].Places[0], "(campaign)") || len(got.LeftOut) != 1 {
+	if got.Findings != 1 || got.Causes[0].Test != "core check" || !strings.HasSuffix(got.Causes[0].Places[0], "(campaign)") || len(got.LeftOut) != 2 { // the candidates' small cases, and the campaign
 		t.Errorf("%s", got.json())
 	}
 }

@@ -131,6 +131,9 @@ func (o classOptions) reportToGradescope(h handIn, v *verdict, out *console) err
 	if within, err := filepath.Rel(o.folder, h.src); err == nil && within != "." {
 		output = "The labs are in " + within + ".\n" + output
 	}
+	if o.course == "" && len(v.Run.Tests) > 0 {
+		output += "\nThese are the tests that the hand-in holds."
+	}
 	if err := o.writeResults(o.points(v), output, v.Seconds); err != nil {
 		return err
 	}

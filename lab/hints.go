@@ -90,7 +90,7 @@ var (
 		"votes-twice": votingHint, "refuses-free-vote": differenceHints["vote-refused"], "vote-not-stored": hints["vote-survives"],
 		"accepts-mismatch": differenceHints["append-accepted"], "refuses-fitting-append": differenceHints["append-accepted"],
 		"removes-entry": appendHint, "log-differs": appendHint, "acknowledges-too-much": appendHint,
-		"snapshot-removes-entry": snapshotHint, "installs-old-snapshot": snapshotHint, "installs-unknown-snapshot": snapshotHint,
+		"snapshot-keeps-conflict": snapshotHint, "snapshot-removes-entry": snapshotHint, "installs-old-snapshot": snapshotHint, "installs-unknown-snapshot": snapshotHint,
 		"append-differs-from-log": differenceHints["wrong-previous-term"], "sends-high-commit": sendingHint, "sends-wrong-commit": sendingHint,
 		"leads-without-majority": countingHint, "commits-old-term": {[]topic{olderTerm}, commitHint.clue}, "no-progress": hints["catch-up"],
 		"term-goes-back":         {termHint.topics, clue{field: termField}},

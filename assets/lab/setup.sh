@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Gradescope runs this once, as root, when it builds the autograder. Put these at the top of your zip file:
 #   setup.sh, run_autograder, lab.go
-#   course/      optional: the labs as you hand them out, so that no hand-in waits for Go's library to compile
+#   course/      the labs as you hand them out; their tests replace those of each hand-in
 #   raftarium    optional: the program for Linux, which adds `core check` and the campaign
 set -euo pipefail
 umask 022
