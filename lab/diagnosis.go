@@ -39,6 +39,9 @@ func (p *player) diagnose(r result) diagnosis {
 	if d.cause != nil && d.cause.root != nil && !(d.byFlaw && d.possible.mistake.time <= d.cause.root.time) {
 		d.possible, d.possibleFirst = p.described(d.cause.root), true
 	}
+	if p.lab.tiny && d.possibleFirst && d.cause != nil && d.cause.mistake != nil { // its lines may be right, and only have had a wrong input
+		d.cause.guess = len(d.cause.places) > 0
+	}
 	return d
 }
 

@@ -82,6 +82,27 @@ func (w route) definitions(in *site, name *ast.Ident) (values []codeLine) {
 	return values
 }
 
+// writesPeer reports whether a statement assigns such a field of its receiver, directly or through a local name for a
+// part of it. A message, a Ready or a new struct may have a field of the same name.
+func (w route) writesPeer(s *site, field *regexp.Regexp) bool {
+	return len(s.fields) > 0 && assigned(s.node, func(target ast.Expr) bool {
+		const mostAliases = 3
+		root := rootOf(target)
+		for i := 0; i < mostAliases && root != nil && !isReceiver(s.function, root); i++ {
+			all := w.definitions(s, root)
+			if root = nil; len(all) > 0 && all[len(all)-1].function == s.function {
+				root = rootOf(bare(all[len(all)-1].part.(ast.Expr)))
+			}
+		}
+		return isNamed(field)(target) && root != nil && isReceiver(s.function, root)
+	}) != nil
+}
+
+// isReceiver also accepts the r of a function such as stepLeader(r *Raft, m pb.Message).
+func isReceiver(f *ast.FuncDecl, name *ast.Ident) bool {
+	return f.Recv != nil && name.Obj != nil && name.Obj.Decl == f.Recv.List[0] || name.Name == parameterOf(f, "Raft")
+}
+
 // sourceOf returns the line from which an expression has merely copied its value, perhaps with a constant added.
 func (w route) sourceOf(value codeLine) codeLine {
 	e, _ := value.part.(ast.Expr)
@@ -119,8 +140,8 @@ func (w route) filler(kind string, field *regexp.Regexp, counts func(*site) bool
 			return false
 		}
 		isLocal := func(target ast.Expr) bool {
-			root, receiver := rootOf(target), s.function.Recv
-			return slices.ContainsFunc(selected(target), field.MatchString) && root != nil && (receiver == nil || root.Obj == nil || root.Obj.Decl != receiver.List[0])
+			root := rootOf(target)
+			return slices.ContainsFunc(selected(target), field.MatchString) && root != nil && !isReceiver(s.function, root)
 		}
 		eachOwn(s.node, func(literal *ast.CompositeLit) {
 			if value := keyIn(literal, field); lastName(literal.Type) == kind && value != nil {

@@ -118,7 +118,13 @@ func (t *tinyTeller) whyLeadersChange(u *peerTurn) *mistake {
 	const lead = "no leader lasts: "
 	old, term := u.peer, u.end.Fields.get("term")
 	if u.got == nil || u.got.term <= term {
-		return t.mistakeNow(noElection, u.clue("^state$"), lead+"%s gave up term %d when it %s, without having seen a higher term", old.name, term, u.occasion())
+		// A correct leader may step down when it hears no majority.
+		for _, p := range t.followersOf(old) {
+			if beat := t.lastHandled[exchangeKey{"heartbeat", old.id, p.id}]; u.got == nil && beat != nil && beat.got.term == term && beat.end.Fields.get("term") <= term && beat.reply() == nil {
+				return t.mistakeNow(noElection, beat.withoutMessage("MsgHeartbeatResponse"), lead+"%s does not answer the heartbeats of %s, which then steps down", p.name, old.name)
+			}
+		}
+		return t.mistakeNow(noElection, guessed(u.clue("^state$")), lead+"%s gave up term %d when it %s, without having seen a higher term", old.name, term, u.occasion())
 	}
 	rival := t.peerOf(u.got.from)
 	beat := t.lastBuilt[exchangeKey{"append", old.id, rival.id}] // some leaders send these as heartbeats
@@ -126,7 +132,7 @@ func (t *tinyTeller) whyLeadersChange(u *peerTurn) *mistake {
 	case t.needlessElections > 1:
 		return t.needless
 	case len(old.voters) > 0 && !slices.Contains(old.voters, rival.id):
-		return t.mistakeNow(noElection, old.values["Prs.len"].clue(), lead+"%s has deposed %s, whose Prs does not hold it", rival.name, old.name)
+		return t.mistakeNow(noElection, guessed(old.values["Prs.len"].clue()), lead+"%s has deposed %s, whose Prs does not hold it", rival.name, old.name)
 	case t.lastBuilt[exchangeKey{"heartbeat", old.id, rival.id}] == nil && (beat == nil || beat.by.turn.work != "tick"):
 		return t.mistakeNow(noElection, old.leadersTick.withoutMessage("MsgHeartbeat"), lead+"%s has sent no heartbeats to %s, which then deposed it", old.name, rival.name)
 	}

@@ -51,8 +51,8 @@ func (lab *folder) evidenceFor(c clue) evidence {
 		return lab.writerIn(r, field, c.misses)
 	}
 	// A statement that writes the old value again changes nothing, and so has no record.
-	if s := w.last(func(s *site) bool { return slices.ContainsFunc(s.fields, field.MatchString) }); s != nil && !c.counts {
-		return evidence{route: w, lines: w.withSources(s.valueFor(field)), did: "wrote the value"}
+	if s := w.last(func(s *site) bool { return w.writesPeer(s, field) }); s != nil && !c.counts {
+		return evidence{route: w, lines: w.withSources(s.valueFor(field)), did: "wrote the value, which stayed as it was"}
 	}
 	advance := w.first(func(s *site) bool { return s.function.Name.Name == "Advance" })
 	if advance != nil && slices.ContainsFunc([]string{"applied", "stabled"}, field.MatchString) {
@@ -114,7 +114,7 @@ func (lab *folder) writerIn(r *record, field *regexp.Regexp, misses bool) eviden
 	_, isCall := s.node.(*ast.ExprStmt)
 	e.writer, e.guess = s.valueFor(field), isCall && !mentions(s.node, "delete", "copy", "clear")
 	if e.lines = e.withSources(e.writer); misses {
-		e.lines, e.did = e.lines[:1], "made the change after which that was so"
+		e.lines, e.did = e.lines[:1], "changed a related value; either that change is wrong, or another must go with it"
 	}
 	if field.MatchString("vote") {
 		e.lines = append(e.lines[:1], e.lastVerdict(func(other *site) bool { return other.function == s.function })...)
@@ -164,7 +164,7 @@ func (w route) firstValue(field *regexp.Regexp, misses bool) evidence {
 	if skip := w.skipped(maker, assigns(field)); skip.site != nil {
 		e.lines, e.did = slices.Insert(e.lines, 0, skip), "skipped the write"
 	} else if value.site == nil {
-		e.lines, e.did = []codeLine{maker.whole()}, "began the code that ran, and no statement wrote the value"
+		e.lines, e.did = []codeLine{maker.whole()}, "led into the code that made the peer, and nothing there wrote the value"
 		if log := w.first(func(s *site) bool { return resultOf(s.function) == "RaftLog" }); log != nil && !slices.ContainsFunc([]string{"prs", "vote", "term"}, field.MatchString) {
 			e.lines = append(e.lines, log.whole())
 		}
@@ -288,7 +288,7 @@ func (w route) omission(u *peerTurn, what string, wanted func(ast.Node) bool) ev
 			return evidence{route: w, lines: slices.Concat([]codeLine{skip}, w.lastVerdict(func(s *site) bool { return s.node == skip.part }), []codeLine{handler.whole()}), did: "skipped " + what, guess: u.work == "ready" || isFar}
 		}
 	}
-	e := evidence{route: w, lines: []codeLine{handler.whole()}, did: "began the code that ran"}
+	e := evidence{route: w, lines: []codeLine{handler.whole()}, did: "led into the code that dealt with it"}
 	for i := len(w.sites) - 1; i >= 0 && wanted != nil; i-- {
 		// The step may as well be missing in another function that has run and knows it.
 		if s := w.sites[i]; s.isEntry() && s.function != handler.function && contains(s.node, wanted) {

@@ -60,7 +60,6 @@ var (
 type wire struct {
 	flying       []*record
 	lastArrival  int64
-	lastSnapshot *record // that was sent
 	snapshotLost bool
 }
 
@@ -358,7 +357,7 @@ func (t *tinyTeller) send(kind string, from, to *peer, w *wire, r *record) {
 	fields := []any{"message", r.ID, "type", kind, "to", to.number, "message_term", cmp.Or(get("term"), unknown)}
 	switch kind {
 	case "snapshot":
-		w.lastSnapshot, w.snapshotLost = r, false
+		w.snapshotLost = false
 		fallthrough
 	case "vote":
 		fields = append(fields, "index", get("index"), "entry_term", get("logTerm"))

@@ -8,6 +8,7 @@ import (
 	"go/ast"
 	"go/token"
 	"slices"
+	"strings"
 )
 
 const trailHelper = `//go:build lab
@@ -24,12 +25,7 @@ func labRan(site int, done bool) {
 `
 
 // typeName returns the T in *pb.T.
-func typeName(e ast.Expr) string {
-	if pointer, ok := e.(*ast.StarExpr); ok {
-		e = pointer.X
-	}
-	return lastName(e)
-}
+func typeName(e ast.Expr) string { return strings.TrimPrefix(typeWithoutPackage(e), "*") }
 
 // resultOf returns the name of the first result's type.
 func resultOf(f *ast.FuncDecl) string {

@@ -240,12 +240,15 @@ func (t *tinyTeller) whyNotApplied(p *peer) *mistake {
 // whyNoTransfer finds a peer that is asked to take over, and does not.
 func (t *tinyTeller) whyNoTransfer(leader *peer) *mistake {
 	for _, p := range t.followersOf(leader) {
-		if u := p.latestOf["MsgTimeoutNow"]; u != nil && u.begin.Time > leader.since {
+		if u := p.latestOf["MsgTimeoutNow"]; u != nil && u.begin.Time > leader.since && u.wrote("Term") == nil {
+			if u.got.term < u.end.Fields.get("term") {
+				return t.mistakeNow(noElection, guessed(u.got.clue("^term$")), "%s is in term %d, and ignores MsgTimeoutNow with Term = %d", p.name, p.term, u.got.term)
+			}
 			return t.mistakeNow(noElection, u.withoutMessage("MsgRequestVote"), "%s gets MsgTimeoutNow, but starts no election", p.name)
 		}
 	}
 	if w := leader.values["leadTransferee"]; w.value > 0 && w.value != leader.id {
-		return t.mistakeNow(noElection, guessed(w.clue()), "%s wants to hand over to peer %d, but no MsgTimeoutNow reaches that peer", leader.name, w.value)
+		return t.mistakeNow(noElection, guessed(w.clue()), "%s wants to hand over to peer %d, but that peer does not take over", leader.name, w.value)
 	}
 	return nil
 }

@@ -271,11 +271,7 @@ func (t *tinyTeller) lastWriter(p *peer, field string) clue {
 	return clue{at: last.by, field: field}
 }
 
-// builderOf points at the line that has given a field to the message that a record sends.
-func (t *tinyTeller) builderOf(send *record, field string) clue {
-	return t.drafts[letterIn(send)].clue(field)
-}
-
+// clue points at the line that has given a field to the message.
 func (d *draft) clue(field string) clue {
 	if d == nil || d.by == nil {
 		return clue{}
