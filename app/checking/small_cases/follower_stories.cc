@@ -108,6 +108,16 @@ class SendersTerm {
     }
   }
 
+  // The snapshot arrives again at once, and after each earlier request. A receiver that has lost or
+  // lowered its commit index takes it for a new one.
+  void repeat_snapshot(const SentPtr& snapshot) {
+    std::vector<SentPtr> requests{snapshot};
+    for (const SentPtr& request : earlier_) requests.insert(requests.end(), {request, snapshot});
+    for (const SentPtr& request : requests) {
+      for (const SentPtr& reply : cluster_.deliver(request).sent) cluster_.lose(reply);
+    }
+  }
+
  private:
   static constexpr int kMostRounds = 24;
   static constexpr int kReversedRounds = 4;
@@ -239,7 +249,10 @@ void play_snapshot(Cluster& cluster, const LogPair& pair, std::size_t through, A
     cluster.give_up(words::phrase("the leader sends no snapshot"));
   if (next == AfterSnapshot::kOutdated) return play_outdated(cluster, {snapshot});
   cluster.deliver(snapshot);
-  if (next == AfterSnapshot::kRestart) cluster.restart(kReceiver);
+  if (next == AfterSnapshot::kRestart) {
+    cluster.restart(kReceiver);
+    term.repeat_snapshot(snapshot);
+  }
   if (next != AfterSnapshot::kVotes) return finish_snapshot(cluster, term);
   ask_each_other(cluster);
 }
