@@ -74,7 +74,7 @@ void add_failed_case(RowResult& result, const small_cases::Failure& failure,
   row.why = small_cases::why(failure);
   row.difference = failure.breach.rule;
   row.node = deciding.node();
-  row.smallest = small_cases::describe(deciding);
+  row.smallest = small_cases::describe(failure);
   const bool ended = deciding.answers.size() < deciding.calls.size();
   outcome.cause = ended ? row.why.english() : row.difference;
   std::optional<CaseRun> run = run_of_case(failure, row.title.english(), command, patience);

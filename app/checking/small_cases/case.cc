@@ -157,4 +157,13 @@ std::vector<Phrase> describe(const Case& one) {
   return lines;
 }
 
+std::vector<Phrase> describe(const Failure& failure) {
+  std::vector<Phrase> lines = describe(failure.run[failure.deciding]);
+  const Case& last = failure.run.back();
+  if (last.received && last.received == failure.breach.blames &&
+      !raft::is_reply(last.received->message.type))
+    lines.push_back(phrase("{1}, the receiver: {2}", last.node(), state_words(last.before)));
+  return lines;
+}
+
 }  // namespace small_cases

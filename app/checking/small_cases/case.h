@@ -111,5 +111,7 @@ struct Failure {
 words::Phrase why(const Failure& failure);
 // One line each for the node with its log, the sender with its log, the message, and the answer.
 std::vector<words::Phrase> describe(const Case& one);
+// Describes the deciding case. If its request did the harm, it adds the node that got it.
+std::vector<words::Phrase> describe(const Failure& failure);
 
 }  // namespace small_cases

@@ -223,7 +223,7 @@ class Reign {
     const auto waits = [&] { return leads() && cluster_[kN1].commit < last; };
     if (leads() && cluster_[kN1].term_at(last) != cluster_[kN1].term)
       return cluster_.give_up(words::phrase("a leader does not take a command"));
-    const Case* stuck = nullptr;  // n2's reply when its log last grew, or else its first one
+    const Case* stuck = nullptr;  // n2's reply when it last got nearer to `last`, or its first
     std::uint64_t ticks = 0;
     for (std::uint64_t round = 1; ticks < kMostTicks && waits(); ++round) {
       bool is_quiet = true;
@@ -237,7 +237,7 @@ class Reign {
           const Case& one = cluster_.deliver(reply);
           is_quiet = false;
           const bool is_news = reply->message.type == raft::MessageType::kAppendReply &&
-                               common_end(cluster_[kN1], reply->sender) > had;
+                               common_end(cluster_[kN1], reply->sender) > had && had < last;
           if (follower == kN2 && (stuck == nullptr || is_news)) stuck = &one;
         }
       }
