@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -42,12 +43,21 @@ func TestAMisspeltFieldIsNamed(t *testing.T) {
 func TestAFailureOfCoreCheckHasItsOwnNameAndLine(t *testing.T) {
 	checkOnly(t, "complete-log")
 	src := editedCopy(t, minilabPath,
+		labEdit{"raft1/raft.go", "time.Now(), true\n", "time.Now(), true; if reply.Term = rf.currentTerm; mistake == \"unsaved\" { return }\n"},
 		labEdit{"raft1/raft.go", "rf.lastIndex()+1, 0", `rf.lastIndex()+1, map[string]int{"match": rf.commitIndex}[mistake] // wrong: match`},
 		labEdit{"raft1/raft.go", `|| mistake == "no-log-check"`, `|| mistake == "longer" && args.LastLogIndex > rf.lastIndex()`})
 	t.Setenv("MISTAKE", "match")
 	got := tallyOf(t, src, "-run", "3B", "-seeds", "1")
 	if got.Findings != 1 || !strings.HasPrefix(got.Causes[0].What, "“matchIndex rises only") || firstLine(got.Causes[0].Places) != markedLineIn(t, src, "match") {
 		t.Errorf("%s", got.json())
+	}
+
+	t.Setenv("MISTAKE", "unsaved")
+	checkOnly(t, "small-restarts")
+	e := examiner{overlay: must(makeOverlay(must(folderAt(src)), t.TempDir(), inFakeTime)), tally: newTally(), out: &console{results: io.Discard}}
+	e.examine(context.Background(), must(e.overlay.lab.suites(regexp.MustCompile("3C"))))
+	if len(e.tally.Causes) != 1 || firstLine(e.tally.Causes[0].Places) != markedLine(t, "vote-twice") {
+		t.Errorf("%s", e.tally.json())
 	}
 
 	// The lab's test does not meet this mistake. It costs no point without -strict.

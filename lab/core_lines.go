@@ -4,6 +4,7 @@ package main
 // records the statements that change a field.
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -12,7 +13,8 @@ import (
 	"time"
 )
 
-// sitesOfFailure returns the sites that ran in the call that failed. It returns nil if that cannot be played.
+// sitesOfFailure returns the sites that ran in the call that failed; for a lost value, those after its last
+// save. It returns nil if that cannot be played.
 func (e examiner) sitesOfFailure(ctx context.Context, core string, b behaviour) (ran []*record) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
@@ -37,6 +39,8 @@ func (e examiner) sitesOfFailure(ctx context.Context, core string, b behaviour) 
 	for i := begin + 1; begin >= 0 && i < len(records) && ctx.Err() == nil; i++ {
 		if records[i].Kind == "ran" {
 			ran = append(ran, &records[i])
+		} else if records[i].Kind == "save" && leftUnsaved[b.Difference] != "" {
+			ran = nil
 		}
 	}
 	return ran
@@ -50,7 +54,7 @@ func (e examiner) hintFromRun(ctx context.Context, core string, b behaviour) hin
 	} else if _, named := differenceHints[b.Difference]; !named && b.Cases != nil {
 		h = hint{[]topic{topic(b.Name + " " + b.Difference)}, clue{field: "."}}
 	}
-	field := wronglyWritten[b.Difference]
+	field := cmp.Or(wronglyWritten[b.Difference], leftUnsaved[b.Difference])
 	if field == "" && b.Cases == nil {
 		return h
 	}

@@ -98,6 +98,8 @@ var (
 		"names-wrong-last-entry": {sendingHint.topics, clue{builds: lastLogField, request: "vote"}},
 	}
 
+	// A step that breaks one of these may have written that field after its last save.
+	leftUnsaved = map[string]string{"vote-not-stored": voteField, "term-not-stored": termField}
 	// A step that breaks one of these rules has written a wrong value to that field.
 	wronglyWritten = map[string]string{
 		"match-unacknowledged": "^match", "term-goes-back": termField,

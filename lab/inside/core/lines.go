@@ -55,6 +55,11 @@ func notePlaces(did string) {
 	}
 }
 
+func noteSave() {
+	notePlaces("wrote")
+	tape.Write("save", nil)
+}
+
 // answerWithLines puts the place last that Step should open at: for a message, its handler.
 func (s *server) answerWithLines(c call) answer {
 	if places, stopping = nil, c.Stop && inDebugger(); c.Lines {

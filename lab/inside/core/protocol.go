@@ -146,7 +146,7 @@ func (s *server) answer(c call) answer {
 func main() {
 	const callsPerCollection = 500
 	in, out, s := json.NewDecoder(labrpc.Calls), json.NewEncoder(labrpc.Answers), new(server)
-	labrpc.AfterSave = func() { notePlaces("wrote") }
+	labrpc.AfterSave = noteSave
 	runtime.LabSteps = stopsHere
 	quiet := len(os.Args) > 1 && inDebugger() // thousands of earlier answers would only fill the terminal
 	for calls := 1; ; calls++ {
