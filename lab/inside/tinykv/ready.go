@@ -237,7 +237,7 @@ func (s *labStore) takeCommitted(entries []eraftpb.Entry) (f *labFlaw) {
 		}
 		return labWriterOf("applied")
 	}
-	switch committed, skipped := labCommitted.number(s.node.RaftLog), s.firstSkipped(first); {
+	switch committed, skipped := labCommitted.number(s.node.RaftLog), s.firstSkipped(s.offered, first); {
 	case committed != tape.Unknown && last > committed:
 		f = labFlawOf(labRisk, s.sourceOf("nextEnts", len(entries)), "gets entry %d among the CommittedEntries of a Ready, but has committed only up to entry %d", last, committed)
 	case skipped != 0:
@@ -252,13 +252,29 @@ func (s *labStore) takeCommitted(entries []eraftpb.Entry) (f *labFlaw) {
 		s.commands[entries[i].Index%labKeptCommands] = entries[i].Data
 		s.noteCompaction(entries[i].Data)
 	}
-	s.offered, s.hasOffered = last, true
+	if s.offered, s.hasOffered = last, true; f == nil || f.weight == labHint {
+		if gap := s.gapIn(entries); gap != nil {
+			return gap
+		}
+	}
 	return f
 }
 
-// firstSkipped returns an entry before `next` that was never handed out, or 0. An empty entry may be left out.
-func (s *labStore) firstSkipped(next int) int {
-	for index := max(s.offered, s.kv.applied) + 1; index < next; index++ {
+func (s *labStore) gapIn(committed []eraftpb.Entry) *labFlaw {
+	reached := int(committed[0].Index)
+	for i := range committed {
+		index := int(committed[i].Index)
+		if skipped := s.firstSkipped(reached, index); skipped != 0 {
+			return labFlawOf(labHarm, labWriterOf("entries").omitting(), "never applies entry %d: the CommittedEntries of its Ready jump from entry %d to %d", skipped, reached, index)
+		}
+		reached = max(reached, index)
+	}
+	return nil
+}
+
+// firstSkipped returns an entry between two others that was never handed out, or 0. An empty entry may be left out.
+func (s *labStore) firstSkipped(last, next int) int {
+	for index := max(last, s.kv.applied) + 1; index < next; index++ {
 		if e := s.entry(index); e.term == 0 || e.data != 0 {
 			return index
 		}

@@ -101,7 +101,7 @@ func (d *PeerStorage) Append(entries []pb.Entry, batch *engines.WriteBatch) {
 			_ = batch.SetMeta(logKey(e.Index), engines.Message{2: e.Term, 3: e.Index, 4: e.Data})
 		}
 	}
-	if len(entries) > 0 {
+	if len(entries) > 0 && entries[len(entries)-1].Index > d.applyState.TruncatedState.Index {
 		last := entries[len(entries)-1]
 		d.raftState.LastIndex, d.raftState.LastTerm = last.Index, last.Term
 	}
