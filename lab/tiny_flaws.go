@@ -39,6 +39,8 @@ const (
 	fillsReady   = "fills"     // the line that fills this part of the Ready is meant
 )
 
+const appliedIndexPath = "applyState.AppliedIndex"
+
 // No test can fail for a mistake of this topic.
 const writeOrder topic = "order of writes"
 
@@ -250,7 +252,9 @@ func (p *player) fatalFlaw(s *retelling, end finding) (m *mistake, certain bool)
 	}
 	for _, f := range s.flaws {
 		sleeps := f.weight == dormant && f.matters == f.time && !s.hasSnapshot && !p.testsSnapshots()
-		if (len(end.places) == 0 || end.guess) && !sleeps && !f.mended && (f.isProven() || f.weight == lastingHint) {
+		// Without a saved AppliedIndex, the snapshot for which the test waits is never made.
+		withholdsSnapshot := f.weight == dormant && f.at.Log == appliedIndexPath && end.mistake != nil && p.testsSnapshots() && !s.hasSnapshot
+		if (len(end.places) == 0 || end.guess || withholdsSnapshot) && !sleeps && !f.mended && (f.isProven() || f.weight == lastingHint) {
 			return f.mistake, false
 		}
 	}
