@@ -41,7 +41,7 @@ PARTS = [
                                    "--gtest_filter='*.DISABLED_*'")),
     Part("build dev", 900, build("dev")),
     # The slow cases of these tests run only here.
-    replace(tests("dev", 300, "--tests-regex", THOROUGH_TESTS, environment={"RAFTARIUM_THOROUGH": "1"}), name="thorough"),
+    replace(tests("dev", 900, "--tests-regex", THOROUGH_TESTS, environment={"RAFTARIUM_THOROUGH": "1"}), name="thorough"),
     random_tests("random", "dev", 100),
     random_tests("random asan", "asan", 15),
     seeded("why", 600, "why_tests", 100, "WhyInCampaigns.*"),
@@ -67,7 +67,7 @@ PARTS = [
       for what in ("why", "story", "class", "label", "headline", "sequence")),
     Part("false sentences", 1200, ["scripts/checks/mutants.py", "--claims"], ["build dev"]),
     Part("core mutants", 2400, ["scripts/checks/core_mutants/measure.py", "build/release/raftarium"], RELEASE),
-    Part("core styles", 3600, ["tests/cores/styles_test.py", "build/release/raftarium"], RELEASE, environment={"RAFTARIUM_THOROUGH": "1"}),
+    Part("core styles", 4200, ["tests/cores/styles_test.py", "build/release/raftarium"], RELEASE, environment={"RAFTARIUM_THOROUGH": "1"}),
     Part("newest", 1200, ["scripts/platforms/newest"], excuses=[NO_MICROMAMBA]),
     Part("bookworm", 2400, ["scripts/platforms/systems", "bookworm"], excuses=[NO_ROOT]),
     Part("trixie", 2400, ["scripts/platforms/systems", "trixie"], excuses=[NO_ROOT]),

@@ -42,7 +42,7 @@ class Etcd(CoreCase):
         self.assertRegex(run.stdout, r"\n(\d+) of \1 behaviours hold\n$")
 
     @at_night
-    def test_nor_does_the_thorough_check(self) -> None:
+    def test_the_thorough_check_accuses_it_of_nothing(self) -> None:
         run = subprocess.run([RAFTARIUM, "core", "check", *self.command, "--thorough"], stdout=subprocess.PIPE, text=True)
         self.assertEqual(run.returncode, 0, run.stdout)
 

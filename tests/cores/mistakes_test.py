@@ -31,7 +31,7 @@ class Mistake(NamedTuple):
 
 MISTAKES = [
     Mistake("alone", "a majority of one", ("self.count_vote(self.id, True)", "self.votes[self.id] = True")),
-    Mistake("alone", "the same Ready again and again", ("if self.written < self.last:", "if True:")),
+    Mistake("alone", "the same Ready again and again", ("if self.written < self.last:", "if self.log:")),
     Mistake("election", "does not count them", ('self.count_vote(m["from"], not m["reject"])', "pass")),
     Mistake("majority", "your n1 leads term 1 with the votes of n1 n2 alone", ("self.voters) > len(", "self.voters) >= len(")),
     Mistake("majority", "three of four", ("2 * len(nodes & self.voters) > len(self.voters)", "nodes == self.voters")),
@@ -89,7 +89,7 @@ MISTAKES = [
     Mistake("transfer-late", "send it what it lacks", ("if self.progress[to].match == self.last:", "if True:")),
     Mistake("transfer-again", "does not hand over to n3", ("if to not in self.progress:", "if to not in self.progress or self.transferee:")),
     Mistake("transfer-self", "it waits for itself", ("if to not in self.progress:", "self.transferee = to\n        if to not in self.progress:")),
-    Mistake("members", "count n4", ("self.voters.add(node)", "pass")),
+    Mistake("members", "held by n1 n2 alone", ("self.voters.add(node)", "pass")),
     Mistake("one-change", "refuse a change", ("entry_type=1)\n        self.last_change = self.last", "entry_type=1)")),
     Mistake("inherited-change", "a new leader must look", ("self.last_change = self.last  #", "#")),
     Mistake("snapshot-members", "take the members from", ('self.voters = set(metadata["conf_state"]["nodes"])', "pass")),

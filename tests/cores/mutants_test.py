@@ -32,7 +32,7 @@ class Measure(unittest.TestCase):
         self.assertIn("1 UNEXPLAINED", self.measure(1, "last_change > applied => True", "--row", "members", listed=""))
 
     def test_a_list_that_is_out_of_date_is_an_error(self) -> None:
-        for listed, says in ((f"== liveness: nobody leads\n{NEVER_LEADS}", "1 CAUGHT BUT LISTED"),
+        for listed, says in ((f"== allowed: nobody leads\n{NEVER_LEADS}", "1 ACCUSED"),
                              ("== same: it is gone\ntick: a => b", "raft.txt:2: the core no longer has this mutant"),
                              (f"== unsafe: two nodes lead\n{NEVER_LEADS}", "The kinds are")):
             self.assertIn(says, self.measure(1, NEVER_LEADS, "--row", "alone", listed=listed))

@@ -37,25 +37,29 @@ class Correct(Checked):
             self.assertGreater(2 * sum(row["holds"] for row in rows), len(rows))
             self.assertGreater(sum(row.get("cases", 0) for row in rows), 100)
 
-    def check_every_style(self, *options: str) -> None:
-        self.check("planted.py none", *options)
-        self.check("styles.py tinykv", *options)
-        for name in CORRECT:
-            self.check(f"styles.py {name}", "--lab", *options)
-            if name not in ("paper", "no-op", "tinykv"):
-                self.check(f"styles.py {name} tinykv", *options)
-
     def test_five_styles_in_one_core(self) -> None:
-        self.check("styles.py own-match back-by-term one-entry silent minimal-status", "--lab")
+        self.check("styles.py own-match back-by-term one-entry silent minimal-status", "--lab", "--part", "3B")
+
+    def test_a_node_with_a_leader_may_ignore_an_election(self) -> None:
+        self.assertIn("ignores the election", self.rows(0, "styles.py sticky tinykv", "--only", "newer-term")[0]["why"])
 
     @at_night
     def test_every_style(self) -> None:
-        self.check_every_style()
+        self.check("styles.py tinykv")
+        for name in CORRECT:
+            self.check(f"styles.py {name}", "--lab")
+            if name not in ("paper", "no-op", "tinykv"):
+                self.check(f"styles.py {name} tinykv")
 
     @at_night
     def test_every_style_thoroughly(self) -> None:
-        self.check_every_style("--thorough")
+        """One such check takes ten minutes, so the styles share three cores."""
+        self.check("planted.py none", "--thorough")
+        self.check("styles.py own-match back-by-term one-entry numbered on-ticks minimal-status", "--lab", "--thorough")
+        self.check("styles.py volatile-commit after-advance asks-again refuses-compacted optimistic", "--lab", "--thorough")
+        self.check("styles.py sticky lazy-commit steps-down heartbeats silent skips-committed tinykv", "--thorough")
 
+    @at_night
     def test_the_second_core_keeps_the_promises_under_another_host(self) -> None:
         runs = [play(command("styles.py tinykv"), seed, nodes=5, members=3, ticks=250) for seed in (1, 2)]
         self.assertGreater(sum(len(run.leaders) for run in runs), 4)

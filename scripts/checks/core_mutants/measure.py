@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures `core check` with mistakes that nobody chose. It changes each rule of two correct cores, and sees which mutants pass.
 
-Each mutant that passes needs a reason in tests/cores/survivors. The exit code is 1 if one has none, or if a reason is out of date."""
+Each mutant that passes needs a reason in tests/cores/survivors. The exit code is 1 if one has none, or if a correct one fails."""
 
 import argparse
 import gc
@@ -19,6 +19,7 @@ from trial import Trial
 ROOT = Path(__file__).resolve().parents[3]
 # There is no kind for a mutant that can break a safety property. That one needs a new check.
 KINDS = ("same", "allowed", "liveness")
+IF_CAUGHT = {"same": "ACCUSED", "allowed": "ACCUSED", "liveness": "now caught"}
 
 
 class Core(NamedTuple):
@@ -63,7 +64,7 @@ def measure(server: ForkServer, name: str, options: argparse.Namespace) -> Count
     for mutant in chosen:
         row = trial.first_failure(mutant, rows)
         if row:
-            verdict = "CAUGHT BUT LISTED" if mutant.name in survivors else "caught"
+            verdict = IF_CAUGHT[survivors[mutant.name]] if mutant.name in survivors else "caught"
         else:
             verdict = survivors.get(mutant.name, "UNEXPLAINED")
         counts[verdict] += 1
@@ -91,9 +92,11 @@ def main() -> int:
             counts += measure(server, name, options)
     if counts["UNEXPLAINED"]:
         print(f"Read each unexplained mutant. Add a check if it can break a safety property, or else a reason in {options.survivors}.")
-    if counts["CAUGHT BUT LISTED"]:
-        print("A listed mutant fails. If it is a correct core, mend the check that accuses it. Otherwise remove it from the list.")
-    return 0 if counts and set(counts) <= {"caught", *KINDS} else 1
+    if counts["ACCUSED"]:
+        print("A mutant that is listed as correct fails. Mend the check that accuses it, or remove it from the list if it is wrong.")
+    if counts["now caught"]:
+        print("Remove the mutants that are now caught from the list.")
+    return 0 if counts and set(counts) <= {"caught", "now caught", *KINDS} else 1
 
 
 if __name__ == "__main__":
