@@ -79,7 +79,7 @@ class CoreTest(CliCase):
 
     def test_the_skeleton_learns_where_to_begin(self):
         folder = self.path("out")
-        result = self.run_cli("core", "check", command("skeleton.py"), "--out", folder)
+        result = self.run_cli("core", "check", command("skeleton.py"), "--part", "2AA", "--out", folder)
         self.assertEqual(result.exit, 4, result.err)
         first, *_, last = result.out.splitlines()
         self.assertIn("FAILS  2AA  a node that is alone elects itself: n1 refuses: campaign() is still to be written", first)
@@ -89,6 +89,11 @@ class CoreTest(CliCase):
         # It opens where neither the program nor its language is.
         state = self.run_cli("replay", recording, "--verify", "--json")
         self.assertEqual(state.exit, 0, state.err)
+
+    def test_a_failed_behaviour_says_how_to_save_it(self):
+        result = self.run_cli("core", "check", command("skeleton.py"), "--only", "alone")
+        self.assertEqual(self.run_cli(*printed_command(result.out, "save it"), cwd=self.folder.name).exit, 4)
+        self.assertEqual(os.listdir(self.path("failures")), ["alone.raftrec"])
 
     def test_what_is_no_core_gets_one_sentence(self):
         self.check(2, "'no-such-program' cannot be started", "core", "check", "no-such-program")

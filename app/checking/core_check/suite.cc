@@ -75,6 +75,7 @@ void add_failed_case(RowResult& result, const small_cases::Failure& failure,
   row.difference = failure.breach.rule;
   row.node = deciding.node();
   row.smallest = small_cases::describe(failure);
+  row.smallest.push_back(phrase("entries are written as index:term"));
   const bool ended = deciding.answers.size() < deciding.calls.size();
   outcome.cause = ended ? row.why.english() : row.difference;
   std::optional<CaseRun> run = run_of_case(failure, row.title.english(), command, patience);
@@ -157,8 +158,9 @@ struct Suite::State {
   }
 
   Error no_core(const Outcome& outcome) const {
-    return {Code::kIo, "'" + command + "' does not answer as a core: " + outcome.why +
-                           "; a copy of skeleton.py does (docs/own-core.md)"};
+    return {Code::kIo,
+            "'" + command + "' does not answer as a core: " + outcome.why +
+                "; check the command, or begin with a copy of skeleton.py (docs/own-core.md)"};
   }
 
   std::string command;

@@ -162,8 +162,11 @@ class SuitePrinter {
       print_line_now(json_line(row, saved));
     } else if (row.is_group()) {
       print_group(row, saved);
+    } else if (row_fails(row)) {
+      print_line_now(plain_line(row) + "; " +
+                     (folder_.empty() ? once_more(row) : see_it(row, saved)));
     } else {
-      print_line_now(plain_line(row) + (saved.recording.empty() ? "" : "; " + see_it(row, saved)));
+      print_line_now(plain_line(row));
     }
     return ok();
   }
@@ -188,12 +191,16 @@ class SuitePrinter {
       print_below_row("Step cannot show this case, but your debugger can: " +
                       step::way_to_debugger(command_, saved.calls).command);
     }
+    print_below_row(once_more(row));
+  }
+
+  std::string once_more(const CheckRow& row) const {
     std::vector<std::string> again{"raftarium", "core", "check", command_, "--only", row.name};
     for (const char* option : {"--lab", "--thorough"}) {
       if (arguments_.has(option)) again.emplace_back(option);
     }
     again.insert(again.end(), {"--out", folder_.empty() ? "failures" : folder_});
-    print_below_row((folder_.empty() ? "save it: " : "check it again: ") + step::shell_line(again));
+    return (folder_.empty() ? "save it: " : "check it again: ") + step::shell_line(again);
   }
 
   core_check::Suite& suite_;
