@@ -266,7 +266,7 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
     out.node = trouble->node;
     out.difference = trouble->difference;
     out.event = trouble->event;
-    session.note(out.why);
+    session.note("core check found: " + out.why);
   }
   out.session = std::move(session);
   return out;
