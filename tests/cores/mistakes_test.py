@@ -31,7 +31,7 @@ class Mistake(NamedTuple):
 
 MISTAKES = [
     Mistake("alone", "a majority of one", ("self.count_vote(self.id, True)", "self.votes[self.id] = True")),
-    Mistake("alone", "the same Ready again and again", ("if self.written < self.last:", "if self.log:")),
+    Mistake("write", "the same Ready again and again", ("if self.written < self.last:", "if self.log:")),
     Mistake("election", "does not count them", ('self.count_vote(m["from"], not m["reject"])', "pass")),
     Mistake("majority", "your n1 leads term 1 with the votes of n1 n2 alone", ("self.voters) > len(", "self.voters) >= len(")),
     Mistake("majority", "three of four", ("2 * len(nodes & self.voters) > len(self.voters)", "nodes == self.voters")),
