@@ -192,9 +192,17 @@ func (core plantedCore) catches(t *testing.T, c caughtMistake) {
 	}
 }
 
+// partIfShort returns the options that keep a short test to one part. The long tests check all parts.
+func partIfShort(part string) []string {
+	if testing.Short() {
+		return []string{"--part", part}
+	}
+	return nil
+}
+
 func (core plantedCore) holdsWithHarmlessChanges(t *testing.T) {
-	for _, harmless := range []string{"new-term-resets", "empty-snapshot"} { // etcd does the first, too
-		if failed, unchecked := core.check(t, harmless); failed != nil || unchecked != nil {
+	for harmless, part := range map[string]string{"new-term-resets": "3A", "empty-snapshot": "3D"} { // etcd does the first, too
+		if failed, unchecked := core.check(t, harmless, partIfShort(part)...); failed != nil || unchecked != nil {
 			t.Errorf("%s: failed: %v; not checked: %v", harmless, failed, unchecked)
 		}
 	}
@@ -208,7 +216,7 @@ func (core plantedCore) leavesMissedSituationsUnchecked(t *testing.T) {
 			t.Errorf("%s: failed: %v; not checked: %v", mistake, failed, unchecked)
 		}
 	}
-	expect("check-quorum", "n1 stepped down when it heard no majority")
+	expect("check-quorum", "n1 stepped down when it heard no majority", partIfShort("3D")...)
 	expect("never-trims", "n2 sends n4 no snapshot", "--only", "compaction")
 }
 

@@ -44,6 +44,10 @@ func TestCorrectCodeHoldsAsACoreWithTheSameOutputEachTime(t *testing.T) {
 		if err != nil || !strings.Contains(first, says) {
 			t.Fatalf("%v: %v\n%s", args, err, first)
 		}
+		if args[0] == "core" && testing.Short() { // one part shows that the output repeats
+			args = append(args, "--part", "3A")
+			first, _ = raftarium(t, args...)
+		}
 		for i := 1; i < setting("LAB_REPEATS", 2); i++ {
 			if again, _ := raftarium(t, args...); again != first {
 				t.Fatalf("%v, first:\n%s\nthen:\n%s", args, first, again)
