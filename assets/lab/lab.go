@@ -34,6 +34,8 @@ import (
 	"html"
 	"io"
 	"io/fs"
+	"maps"
+	"math"
 	"net/netip"
 	"os"
 	"os/exec"
@@ -47,6 +49,7 @@ import (
 	"sort"
 	"strconv"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 	"unicode"
@@ -362,6 +365,7 @@ type share struct {
 	started, ended int // seeds
 	spent          time.Duration
 	unknown        []string
+	coverage
 }
 
 func (s *share) isNamed(part string) bool { return strings.Contains(s.test, part) }
@@ -443,6 +447,7 @@ func (s *share) count(ctx context.Context, t turn, out *console) error {
 	case t.failed:
 		s.reportFailure(ctx, t.result, s.row, "", out)
 	case !s.testsOnly:
+		s.include(t.retelling.coverage)
 		s.unknown = joined(s.unknown, t.retelling.unknown...)
 		return s.reportUnnoticed(ctx, catch{unnoticed: []result{t.result}}, out)
 	}
@@ -492,6 +497,7 @@ func playWithin(ctx context.Context, players []*player, deadline time.Time, out 
 		if s.row.Passes = s.row.Seeds > 0 && !s.failed(); s.row.Passes {
 			s.reportPass(s.row, s.spent, out)
 			s.reportUnknown(s.unknown, out)
+			s.reportCoverage(s.coverage, out)
 		} else if s.failed() {
 			out.line("%-*s fails%s", nameWidth, s.test, s.failureCounts(s.row, s.spent))
 		}
@@ -584,6 +590,8 @@ type classOptions struct {
 	shard, shards   int
 	timeout         time.Duration
 	gradescope      bool
+	course          string   // empty: the hand-in's own tests are played
+	uid             int      // 0: the students' code runs with our own rights
 	passed          []string // the options for `test`
 }
 
@@ -595,6 +603,8 @@ func parseClassOptions(args []string, messages io.Writer) (o classOptions, err e
 	flags.StringVar(&o.results, "o", "lab-results", "write the results to this `folder`; a second run skips the hand-ins that are done")
 	flags.DurationVar(&o.timeout, "timeout", 30*time.Minute, "give up on a hand-in after this real `time`")
 	flags.BoolVar(&o.gradescope, "gradescope", false, "take FOLDER as one hand-in, and always write results.json, within 8 minutes and 768 MB")
+	flags.IntVar(&o.uid, "uid", 0, "as root on Linux: run the students' code as the user and group with this `number`, who must be able to write to $HOME")
+	flags.StringVar(&o.course, "course", "", "with -gradescope: take the tests and the tester from the labs in this `folder`")
 	shard := flags.String("shard", "1/1", "test only every N-th hand-in, starting with the I-th: `I/N`")
 	if err = flags.Parse(args); err == nil && flags.NArg() > 0 {
 		o.folder = flags.Arg(0)
@@ -614,6 +624,12 @@ func parseClassOptions(args []string, messages io.Writer) (o classOptions, err e
 		return o, errors.New("-shard expects I/N with I from 1 to N, such as 2/8")
 	case o.timeout <= 0:
 		return o, errors.New("-timeout must be more than 0")
+	case o.course != "" && !o.gradescope:
+		return o, errors.New("-course works only with -gradescope; for a class, copy the course's tests into each hand-in")
+	case isGiven(flags, "uid") && (o.uid < 1 || o.uid > math.MaxInt32):
+		return o, errors.New("-uid expects the number of a user other than root, such as 65534")
+	case o.uid != 0 && o.asStudent(context.Background(), "sh", "-c", `test -w "$HOME"`).Run() != nil:
+		return o, fmt.Errorf("-uid needs root's rights, Linux's program setpriv, and a $HOME that user %d can write to", o.uid)
 	}
 	for _, f := range shared {
 		switch {
@@ -731,6 +747,15 @@ func writeWhole(name string, data []byte) error {
 	return os.Rename(file.Name(), name)
 }
 
+// asStudent prepares a command with the rights of -uid. Go's own way to drop them would not compile on Windows.
+func (o classOptions) asStudent(ctx context.Context, program string, args ...string) *exec.Cmd {
+	if o.uid == 0 {
+		return exec.CommandContext(ctx, program, args...)
+	}
+	rights := []string{fmt.Sprint("--reuid=", o.uid), fmt.Sprint("--regid=", o.uid), "--clear-groups", "--no-new-privs", "--inh-caps=-all", program}
+	return exec.CommandContext(ctx, "setpriv", append(rights, args...)...)
+}
+
 // test runs `lab.go test` as a process, so that nothing that a hand-in does can end the class.
 func (o classOptions) test(ctx context.Context, h handIn) (*verdict, error) {
 	v, begin := &verdict{Fingerprint: o.fingerprint(h), Run: newTally()}, time.Now()
@@ -738,10 +763,24 @@ func (o classOptions) test(ctx context.Context, h handIn) (*verdict, error) {
 	if err = errors.Join(err, os.RemoveAll(o.fileOf(h, "")), os.MkdirAll(o.fileOf(h, ""), 0o755)); err != nil {
 		return nil, err
 	}
+	traces := o.fileOf(h, "")
+	if o.uid != 0 { // that user gets a folder of its own, which we never read or write
+		traces = o.fileOf(h, "traces")
+		if err := errors.Join(os.Mkdir(traces, 0o755), os.Chown(traces, o.uid, o.uid)); err != nil {
+			return nil, err
+		}
+	}
+	if o.course != "" && h.src != "" {
+		h.src, err = o.withCourseTests(h.src)
+		defer os.RemoveAll(h.src)
+		if err != nil {
+			return nil, err
+		}
+	}
 	limited, cancel := context.WithTimeout(ctx, o.timeout)
 	defer cancel()
 	var text, object bytes.Buffer
-	cmd := exec.CommandContext(limited, program, append([]string{"test", "-json", fmt.Sprint("-j=", o.jobs), "-trace", o.fileOf(h, "")}, o.passed...)...)
+	cmd := o.asStudent(limited, program, append([]string{"test", "-json", fmt.Sprint("-j=", o.jobs), "-trace", traces}, o.passed...)...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = h.src, &object, &text
 	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(os.Interrupt) }, 20*time.Second
 	if o.gradescope {
@@ -788,7 +827,9 @@ func testClass(ctx context.Context, args []string, out *console) (passes bool, e
 	if err != nil {
 		return false, err
 	}
-	out.line("This runs the students' code with your rights. Use an account or a container that has nothing to lose.")
+	if o.uid == 0 {
+		out.line("This runs the students' code with your rights. Use an account or a container that has nothing to lose.")
+	}
 	verdicts := make([]*verdict, len(all))
 	for i := o.shard - 1; i < len(all); i += o.shards {
 		label, note := fmt.Sprintf("%d of %d: %s", i+1, len(all), oneLine(all[i].name)), " (from an earlier run)"
@@ -866,17 +907,17 @@ func oneLine(text string) string {
 
 const coreDir = "lab_core"
 
-func parseCoreOptions(args []string, messages io.Writer) (program string, debug bool, err error) {
+func parseCoreOptions(args []string, messages io.Writer) (program string, err error) {
 	flags := newFlags("core", messages)
 	flags.StringVar(&program, "o", "my-raft", "write the program to this `file`")
-	flags.BoolVar(&debug, "debug", false, "build it for Delve: with symbols, and without optimisation")
+	flags.Bool("debug", false, "changes nothing: Delve can stop in every core")
 	if err := flags.Parse(args); err != nil {
-		return "", false, err
+		return "", err
 	}
 	if flags.NArg() > 0 {
-		return "", false, fmt.Errorf("%q is not an option; to name the program, write -o %s", flags.Arg(0), flags.Arg(0))
+		return "", fmt.Errorf("%q is not an option; to name the program, write -o %s", flags.Arg(0), flags.Arg(0))
 	}
-	return program, debug, nil
+	return program, nil
 }
 
 func (o *overlay) addCore() error {
@@ -895,22 +936,19 @@ func (o *overlay) addCore() error {
 	return o.save()
 }
 
-func (o *overlay) buildCore(ctx context.Context, program string, debug bool) error {
+func (o *overlay) buildCore(ctx context.Context, program string) error {
 	if err := o.addCore(); err != nil {
 		return err
 	}
-	how := "-ldflags=-s -w"
-	if debug {
-		how = "-gcflags=./...=-N -l"
-	}
-	if output, err := o.goCommand(ctx, "build", "-buildvcs=false", how, "-o", program, "./"+coreDir).CombinedOutput(); err != nil {
+	args := append(o.buildFlags(o.lab.raft), "-buildvcs=false", "-o", program, "./"+coreDir)
+	if output, err := o.goCommand(ctx, "build", args...).CombinedOutput(); err != nil {
 		return o.buildError(o.lab.raft, output)
 	}
 	return nil
 }
 
 func buildCore(ctx context.Context, args []string, out *console) error {
-	program, debug, err := parseCoreOptions(args, os.Stderr)
+	program, err := parseCoreOptions(args, os.Stderr)
 	if err != nil {
 		return err
 	}
@@ -921,13 +959,13 @@ func buildCore(ctx context.Context, args []string, out *console) error {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		return fmt.Errorf("%s is a folder; name a file with -o", program)
 	}
-	o, err := prepare(inFakeTime)
+	o, err := prepare(forDelve)
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(o.work)
 	out.progress("building %s (the first build takes up to a minute)", o.lab.raft)
-	if err := o.buildCore(ctx, path, debug); err != nil {
+	if err := o.buildCore(ctx, path); err != nil {
 		return err
 	}
 	if !strings.Contains(program, "/") {
@@ -939,6 +977,293 @@ func buildCore(ctx context.Context, args []string, out *console) error {
 	printDetail(out, "break it by hand", "raftarium --core "+command)
 	printDetail(out, "break it by seeds", "raftarium fuzz --seeds 1..20 --core "+command)
 	return nil
+}
+
+// ---- core_check.go
+
+// Runs `raftarium core check --lab`, and reports its behaviours and its small cases.
+
+// A behaviour is a line of `core check --json`. A group of small cases has such a line, too.
+type behaviour struct {
+	Name, Part, Text, Why string
+	Difference, Rule      string // the name of the rule that is broken, and its sentence
+	Holds                 bool
+	Checked               *bool
+	TimedOut              bool `json:"timed_out"`
+
+	Recording, Calls string // a failure has one of these files
+	Event, Node      int
+
+	Cases      *int // how many were tried; only a group has this and the fields below
+	Smallest   []string
+	NotChecked []struct {
+		Situations int
+		Why        string
+	} `json:"not_checked"`
+}
+
+// checkPart returns the lines that were printed before the time was up.
+func (e examiner) checkPart(ctx context.Context, core, part string) (rows []behaviour, err error) {
+	var complaint bytes.Buffer
+	cmd := raftariumCommand(ctx, "core", "check", "--lab", "--json", "--part", "3"+part, "--out", "failures", shellWord(core))
+	cmd.Dir, cmd.Stderr = e.overlay.work, &complaint
+	output, _ := cmd.Output()
+	if why := misfit.FindString(string(output) + complaint.String()); why != "" {
+		return nil, fmt.Errorf("%s", why)
+	}
+	if len(output) == 0 && ctx.Err() == nil {
+		return nil, fmt.Errorf("raftarium core check gives no result: %s", complaint.String())
+	}
+	for decoder := json.NewDecoder(bytes.NewReader(output)); decoder.More(); {
+		var b behaviour
+		if err := decoder.Decode(&b); err != nil {
+			return nil, fmt.Errorf("the output of raftarium core check cannot be read: %w", err)
+		}
+		rows = append(rows, b)
+	}
+	const exitViolated = 4
+	if code := cmd.ProcessState.ExitCode(); ctx.Err() == nil && code != 0 && code != exitViolated {
+		e.leaveOut("the rest of core check's part 3"+part, oneLine(fmt.Sprint("it has ended with ", cmd.ProcessState, " ", complaint.String())))
+	}
+	return rows, nil
+}
+
+// check returns an error if there is no verdict.
+func (e examiner) check(ctx context.Context, core string, parts []string) error {
+	begin := time.Now()
+	var all []behaviour
+	note := ""
+	for _, part := range parts {
+		e.out.progress("core check: part %s", part)
+		rows, err := e.checkPart(ctx, core, part)
+		if err != nil {
+			return err
+		}
+		for _, b := range rows {
+			// A part repeats a failure of an earlier one that it builds on.
+			if !slices.ContainsFunc(all, func(other behaviour) bool { return other.Name == b.Name }) {
+				all = append(all, b)
+			}
+		}
+		blocking := slices.IndexFunc(all, behaviour.blocks)
+		if blocking >= 0 && e.tally.passes(part) {
+			return fmt.Errorf("lab.go seems to misread your RPCs, because the tests pass and “%s” fails", all[blocking].Text)
+		}
+		if ctx.Err() == context.DeadlineExceeded && len(all) > 0 {
+			e.leaveOut("the rest of core check and its small cases, from part 3"+part+" on", outOfTime)
+			break
+		} else if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if blocking >= 0 && part != parts[len(parts)-1] { // later parts would report the same again
+			note = "; the parts after 3" + part + " build on these, and are left out"
+			break
+		}
+	}
+	var behaviours, groups []behaviour
+	for _, b := range all {
+		if b.Cases == nil {
+			behaviours = append(behaviours, b)
+		} else {
+			groups, e.tally.SmallCases = append(groups, b), e.tally.SmallCases+*b.Cases
+		}
+	}
+	e.out.line("%-*s %s%s (%.1f s)", nameWidth, "core check", howManyHold(behaviours, "behaviours"), note, time.Since(begin).Seconds())
+	e.reportRows(ctx, core, behaviours)
+	if groups != nil {
+		e.out.line("%-*s %d tried; %s", nameWidth, "small cases", e.tally.SmallCases, howManyHold(groups, "groups"))
+		e.reportRows(ctx, core, groups)
+	} else if ctx.Err() == nil {
+		e.leaveOut("the small cases", "your Raftarium has tried none; it may be older than this lab.go")
+	}
+	return nil
+}
+
+func howManyHold(rows []behaviour, noun string) string {
+	holding, unchecked := 0, 0
+	for _, b := range rows {
+		if b.Holds {
+			holding++
+		} else if !b.fails() {
+			unchecked++
+		}
+	}
+	summary := fmt.Sprintf("%d of %d %s hold", holding, len(rows), noun)
+	if unchecked > 0 {
+		summary += fmt.Sprintf(", and %d could not be checked", unchecked)
+	}
+	return summary
+}
+
+func (e examiner) reportRows(ctx context.Context, core string, rows []behaviour) {
+	e.reportUnchecked(rows)
+	for _, b := range rows {
+		if !b.fails() {
+			continue
+		}
+		// A scenario may fail at a wrong step that has nothing to do with its title.
+		title := cmp.Or(strings.TrimSuffix(b.Rule, "."), b.Text)
+		e.report("core check", e.hintFromRun(ctx, core, b), "“"+title+"” fails", b.Why, b.proves(),
+			"core check --lab --only "+b.Name+" --out failures ./my-raft", b.Smallest...)
+	}
+}
+
+// reportUnchecked gives the names and the reason. It points at no line, since nothing is known to be wrong.
+func (e examiner) reportUnchecked(all []behaviour) {
+	var reasons []string
+	titles := map[string][]string{}
+	add := func(why, title string) { reasons, titles[why] = joined(reasons, why), append(titles[why], title) }
+	for _, b := range all {
+		if !b.Holds && !b.fails() {
+			add(strings.TrimPrefix(b.Why, "not checked: "), "“"+b.Text+"”")
+			continue
+		}
+		for _, some := range b.NotChecked {
+			add(some.Why, counted(some.Situations, "situation")+" of “"+b.Text+"”")
+		}
+	}
+	for _, why := range reasons {
+		e.tally.LeftOut = append(e.tally.LeftOut, "core check could not check "+strings.Join(titles[why], ", ")+": "+why)
+		printDetail(e.out, "not checked", abridged(titles[why])+": "+why)
+	}
+}
+
+func (b behaviour) fails() bool { return !b.Holds && b.Checked == nil }
+
+// proves reports whether the failure shows a mistake. Correct code may be slower than a scenario waits.
+// Only the test of the timer has no other way to fail than by waiting. And no candidate needs seconds to count its votes.
+func (b behaviour) proves() bool {
+	if b.Cases != nil { // the small cases judge by what Raft allows, but they do not wait for ever either
+		return b.Difference != "no-progress"
+	}
+	// A follower may commit beyond a request if those entries are from the same leader. And it may refuse a late request.
+	if b.Difference == "append-refused" && !b.blocks() || b.Difference == "commits-too-much" && !strings.Contains(b.Name, "conflict") {
+		return false
+	}
+	return !b.TimedOut || b.Difference == "majority-not-leading" || b.Name == "refusal-keeps-timer" && strings.Contains(b.Why, "reset the timer")
+}
+
+// blocks reports whether a cluster cannot even elect a leader, or replicate an entry.
+func (b behaviour) blocks() bool { return b.fails() && (b.Name == "election" || b.Name == "write") }
+
+// ---- core_lines.go
+
+// Finds the student's line for a failure of `core check`. The core plays that node's calls once more, and
+// records the statements that change a field.
+
+// sitesOfFailure returns the sites that ran in the call that failed; for a lost value, those after its last
+// save. It returns nil if that cannot be played.
+func (e examiner) sitesOfFailure(ctx context.Context, core string, b behaviour) (ran []*record) {
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	defer cancel()
+	calls := b.Calls
+	if calls == "" {
+		calls = b.Recording + ".calls"
+		write := raftariumCommand(ctx, "core", "calls", b.Recording, "--at", fmt.Sprint("event:", b.Event), "--node", fmt.Sprint("n", b.Node), "--out", calls)
+		if write.Dir = e.overlay.work; b.Node == 0 || write.Run() != nil {
+			return nil
+		}
+	}
+	file, err := os.CreateTemp(e.overlay.work, "records")
+	if err != nil {
+		return nil
+	}
+	defer file.Close()
+	play := exec.CommandContext(ctx, core, calls)
+	play.Dir, play.Env, play.ExtraFiles = e.overlay.work, append(os.Environ(), "LAB_CORE_RECORD="+detailed), []*os.File{nil, file}
+	_ = play.Run() // the last call may end the core
+	records, _ := readRecords(file.Name())
+	begin := slices.IndexFunc(records, func(r record) bool { return r.Kind == "stop" })
+	for i := begin + 1; begin >= 0 && i < len(records) && ctx.Err() == nil; i++ {
+		if records[i].Kind == "ran" {
+			ran = append(ran, &records[i])
+		} else if records[i].Kind == "save" && leftUnsaved[b.Difference] != "" {
+			ran = nil
+		}
+	}
+	return ran
+}
+
+// hintFromRun is sure of a line only if no other one has written the wrong field in that call.
+func (e examiner) hintFromRun(ctx context.Context, core string, b behaviour) hint {
+	h := hintFor(b.Name, b.Difference, b.Why)
+	if other, named := smallCaseHints[b.Difference]; named && b.Cases != nil {
+		h = other
+	} else if _, named := differenceHints[b.Difference]; !named && b.Cases != nil {
+		h = hint{[]topic{topic(b.Name + " " + b.Difference)}, clue{field: "."}}
+	}
+	field := cmp.Or(wronglyWritten[b.Difference], leftUnsaved[b.Difference])
+	if field == "" && b.Cases == nil {
+		return h
+	}
+	source, ran := e.overlay.lab.source(), e.sitesOfFailure(ctx, core, b)
+	written := clue{field: field, ran: ran, cuts: field == logField}
+	if last := source.lastWrite(written); last != nil {
+		others := slices.DeleteFunc(slices.Clone(ran), func(r *record) bool { return r.ID == last.ID })
+		written.guess = source.lastWrite(clue{field: field, ran: others}) != nil
+		return hint{h.topics, written}
+	}
+	if ran == nil && h.clue.field == "." {
+		return hint{h.topics, noClue}
+	}
+	if h.clue.ran, h.clue.guess = ran, true; ran != nil && h.clue.handler == "" && h.clue.reads != "" {
+		h.clue.stack = ran[len(ran)-1].Stack // the search begins in a function that has run
+	}
+	return h
+}
+
+// ---- course.go
+
+// With -course, a hand-in is graded by the course's tests, and not by those that it brings along.
+
+func isTestFile(file string) bool { return strings.HasSuffix(file, "_test.go") }
+
+// isOfTester leaves out the Persister, to which students add methods.
+func (lab *folder) isOfTester(file string) bool {
+	if name, _ := lab.short(file); lab.tiny {
+		return isTestFile(file) || strings.HasPrefix(name, tinyTests+"/")
+	}
+	return strings.HasSuffix(file, ".go") && !lab.isStudents(file) && filepath.Base(file) != "persister.go"
+}
+
+// copyFiles follows no link below `from`, and skips hidden folders.
+func copyFiles(to, from string, wanted func(file string) bool) error {
+	return fs.WalkDir(os.DirFS(from), ".", func(name string, entry fs.DirEntry, err error) error {
+		source, target := filepath.Join(from, name), filepath.Join(to, name)
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir() && name != "." && entry.Name()[0] == '.':
+			return fs.SkipDir
+		case !entry.Type().IsRegular() || !wanted(source):
+			return nil
+		}
+		text, err := os.ReadFile(source)
+		return errors.Join(err, os.MkdirAll(filepath.Dir(target), 0o755), os.WriteFile(target, text, 0o644))
+	})
+}
+
+func (o classOptions) courseLabs() (*folder, error) {
+	if dir, _ := filepath.Abs(o.course); labsBelow(dir) != "" {
+		return folderAt(labsBelow(dir))
+	}
+	return nil, fmt.Errorf("-course: %s holds no labs", o.course)
+}
+
+// withCourseTests copies a hand-in. The caller removes the returned folder, also after an error.
+func (o classOptions) withCourseTests(src string) (string, error) {
+	course, err := o.courseLabs()
+	if err != nil {
+		return "", err
+	}
+	to, err := os.MkdirTemp("", "hand-in")
+	if err != nil {
+		return "", err
+	}
+	if o.uid != 0 {
+		err = errors.Join(os.Chown(to, -1, o.uid), os.Chmod(to, 0o750))
+	}
+	return to, errors.Join(err, copyFiles(to, src, func(file string) bool { return !isTestFile(file) }), copyFiles(to, course.src, course.isOfTester))
 }
 
 // ---- debug.go
@@ -1223,6 +1548,7 @@ type diagnosis struct {
 	possible *finding // a wrong step, although nothing shows that it made the test fail
 	// The possible cause is of a kind that leads to this symptom, or there is no other cause.
 	possibleFirst bool
+	byFlaw        bool // it is a flaw in what a peer of TinyKV stores
 }
 
 func (d diagnosis) likeliest() *finding {
@@ -1240,7 +1566,19 @@ func (p *player) described(m *mistake) *finding {
 // These mistakes let a server read beyond its log, or give the service the wrong entries.
 var damaging = []topic{snapshots, lostEntry, wrongCommit, wrongLog}
 
-func (p *player) diagnose(r result) (d diagnosis) {
+// diagnose puts a value or a message first on which the lines of the cause depend, if it was out of place.
+func (p *player) diagnose(r result) diagnosis {
+	d := p.diagnoseByRules(r)
+	if d.cause != nil && d.cause.root != nil && !(d.byFlaw && d.possible.mistake.time <= d.cause.root.time) {
+		d.possible, d.possibleFirst = p.described(d.cause.root), true
+	}
+	if p.lab.tiny && d.possibleFirst && d.cause != nil && d.cause.mistake != nil { // its lines may be right, and only have had a wrong input
+		d.cause.guess = len(d.cause.places) > 0
+	}
+	return d
+}
+
+func (p *player) diagnoseByRules(r result) (d diagnosis) {
 	s := r.retelling
 	end, ended := p.explainEnd(r)
 	if ended {
@@ -1259,10 +1597,19 @@ func (p *player) diagnose(r result) (d diagnosis) {
 	case ended:
 		d.cause, d.after = &end, nil
 	}
+	if m, certain := p.fatalFlaw(s, end); certain {
+		m.gravity = harm
+		return diagnosis{cause: p.described(m), after: &end}
+	} else if m != nil {
+		d.possible, d.possibleFirst, d.byFlaw = p.described(m), true, true
+		return d
+	}
 	// A suspect comes after the risks, and before the deviations.
 	others := slices.Concat(s.brokenRules(), s.suspects)
 	slices.SortStableFunc(others, func(a, b *mistake) int { return int(b.gravity - a.gravity) })
-	couldFail := func(m *mistake) bool { return s.restarts || m.topic != lostVote && m.topic != lostEntry }
+	couldFail := func(m *mistake) bool {
+		return m.topic != writeOrder && (s.restarts || m.topic != lostVote && m.topic != lostEntry)
+	}
 	damages := slices.IndexFunc(others, func(m *mistake) bool { return couldFail(m) && slices.Contains(damaging, m.topic) })
 	switch first := slices.IndexFunc(others, couldFail); {
 	case damages >= 0 && (end.topic == crashing || end.topic == applying):
@@ -1299,7 +1646,7 @@ func (p *player) mark(r *result) {
 		label := "A rule is broken: "
 		if m == s.stall && p.lab.tiny {
 			label = "Why the test waits: "
-		} else if slices.Contains(s.suspects, m) {
+		} else if slices.Contains(s.suspects, m) || p.lab.tiny && m.gravity == symptom {
 			label = "A possible cause: "
 		}
 		s.addRemark(m.time, label+m.what, source.momentOf(m))
@@ -1444,8 +1791,12 @@ func (t *teller) checkUncountedVotes(s *server) {
 	if e == nil || e.won == nil || e.request.term != s.term-1 || s.entered.heard >= s.term || t.now.Time-e.won.Time < longestHesitation {
 		return
 	}
-	t.keepRisk(t.mistakeAt(e.won, noElection, countingClue(e.request, e.won), "%s has %d of %d votes in term %d, and does not lead; count each vote "+
-		"when it arrives (§5.2)", s.name, e.timely+1, t.peers, e.request.term))
+	t.keepRisk(t.uncountedVotes(s, e))
+}
+
+func (t *teller) uncountedVotes(s *server, e *election) *mistake {
+	return t.mistakeAt(e.won, noElection, countingClue(e.request, e.won), "%s has %d of %d votes in term %d, and does not lead; count each vote "+
+		"when it arrives (§5.2)", s.name, e.timely+1, t.peers, e.request.term)
 }
 
 func (t *teller) checkLeader(s *server, m *message) {
@@ -1495,19 +1846,33 @@ func (t *teller) checkIgnoredTerm(s *server, next *message) {
 	}
 	// A candidate that has won meanwhile need not read the other replies.
 	if m := r.rpc; m.replyTerm > s.term && (m.kind == "vote") == (next.kind == "vote") {
-		t.keepRisk(t.mistakeAt(r, oldLeader, replyClue(m, r), "%s gets a reply of term %d to %s, but goes on in term %d; take the newer term, and "+
-			"become a follower (figure 2)", s.name, m.replyTerm, m.handler(), s.term))
+		t.ignoresTerm(s, r, replyClue(m, r), m.replyTerm, m.handler())
 	}
 	s.entered.newer = nil
 }
 
+func (t *teller) ignoresTerm(s *server, r *record, where clue, term int, request string) {
+	t.keepRisk(t.mistakeAt(r, oldLeader, where, "%s gets a reply of term %d to %s, but goes on in term %d; take the newer term, and "+
+		"become a follower (figure 2)", s.name, term, request, s.term))
+}
+
 // checkTermOfReply is called when a handler has returned.
 func (t *teller) checkTermOfReply(s *server, m *message) {
-	switch before := t.arrived[m].term; {
-	case t.term == "" || m.reply.Held || s.termFell != nil:
-	case m.granted == 1 && t.termIn(s.state) < m.term:
-		t.broken(oldLeader, t.clueIn(m, ""), "%s accepts %s of term %d, but stays in term %d; take the newer term first (figure 2)",
-			s.name, m.handler(), m.term, t.termIn(s.state))
+	if t.term != "" && !m.reply.Held && s.termFell == nil {
+		t.checkAnsweredTerm(s, m, t.arrived[m].term, t.termIn(s.state))
+	}
+}
+
+// checkAnsweredTerm takes the server's terms before and after it has handled the request.
+func (t *teller) checkAnsweredTerm(s *server, m *message, before, after int) {
+	switch {
+	case m.granted == 1 && after < m.term:
+		where := t.clueIn(m, "")
+		if t.tiny { // the new term is the job of the handler, or of Step before it
+			where.field, where.skips, where.guess = "^term$", true, true
+		}
+		t.broken(oldLeader, where, "%s accepts %s of term %d, but stays in term %d; take the newer term first (figure 2)",
+			s.name, m.handler(), m.term, after)
 	case m.granted != 1 && m.term < before && m.replyTerm != unknown && m.replyTerm <= m.term:
 		t.deviates(oldLeader, t.clueIn(m, ""), "%s is in term %d, but its reply to %s of term %d has term %d; the sender needs the newer term to "+
 			"step down (figure 2)", s.name, before, m.handler(), m.term, m.replyTerm)
@@ -1522,6 +1887,68 @@ func (t *teller) isElected() bool {
 		}
 	}
 	return false
+}
+
+// ---- ending.go
+
+// Tells what has ended a run from what only looks like its end.
+
+// dropShutdown forgets that the tester cuts off and kills the servers while it cleans up. A server that
+// is down owes nothing, so those crashes would hide what the test has waited for.
+func (c *cluster) dropShutdown() {
+	const longestShutdown = int64(20 * time.Millisecond)
+	from := len(c.records)
+	for ; from > 0; from-- {
+		if r := c.records[from-1]; c.end-r.Time > longestShutdown || r.Kind == "start" || r.Kind == "wait" {
+			break
+		}
+	}
+	if last := c.records[from:]; slices.ContainsFunc(last, func(r *record) bool { return r.Kind == "crash" }) {
+		kept := slices.DeleteFunc(last, func(r *record) bool { return r.Kind == "crash" || r.Kind == "links" })
+		c.records = c.records[:from+len(kept)]
+	}
+}
+
+// fatalPanic returns the goroutine whose panic has ended the run, and Go's report from the panic's text on.
+func (r *result) fatalPanic(lab *folder) (g goroutine, report string) {
+	_, report, _ = strings.Cut("\n"+allPrints(*r), "\npanic: ")
+	if all := lab.goroutinesIn(report); len(all) > 0 {
+		return all[0], report
+	}
+	return goroutine{}, ""
+}
+
+// dropSurvivedPanics forgets each panic that was recovered, or that still waited in a deferred call when
+// the test ended. If the test hangs instead, such a panic may well be the reason.
+func (r *result) dropSurvivedPanics(lab *folder) {
+	if lastRecord(r.records, "panic") == nil || lastRecord(r.records, "limit") != nil {
+		return
+	}
+	fatal, report := r.fatalPanic(lab)
+	for i := range r.records {
+		one := &r.records[i]
+		if text, _, _ := strings.Cut(one.Text, "\n"); one.Kind != "panic" || one.Goroutine == fatal.id && strings.Contains(report, text) {
+			continue
+		}
+		one.Kind = ""
+		// In TinyKV, a panic first records the peers that are stuck.
+		for k := i - 1; k >= 0 && r.records[k].Kind == "stuck" && r.records[k].Goroutine == one.Goroutine; k-- {
+			r.records[k].Kind = ""
+		}
+	}
+	r.records = slices.DeleteFunc(r.records, func(one record) bool { return one.Kind == "" })
+}
+
+// failsAtAnySpeed reports whether a failed run shows a mistake that no slow or fast machine excuses.
+func (p *player) failsAtAnySpeed(r result) bool {
+	_, crashes := p.explainCrash(r)
+	_, locksUp := p.explainDeadlock(r)
+	if crashes || locksUp || r.retelling.mistake != nil {
+		return true
+	}
+	// TinyKV's own code panics when it finds a store damaged, and its tests exit when they read a wrong value.
+	fatal, report := r.fatalPanic(p.lab)
+	return p.lab.tiny && (report != "" && !fatal.test && !givesUp.MatchString(report) || lastWords.MatchString(p.testersMessage(r)))
 }
 
 // ---- examine.go
@@ -1556,7 +1983,7 @@ var (
 	// The core halts with a sentence of ours if it sees a mistake that Raftarium cannot see.
 	ownHalt = regexp.MustCompile(`^n\d+ halts: .*it printed: (?:.* […/] )?(server \d+ [a-z])`)
 	// With these words a core halts if lab.go cannot adapt the student's Raft.
-	misfit = regexp.MustCompile(`lab\.go does not (?:recognise|find) [^;"]*`)
+	misfit = regexp.MustCompile(`lab\.go does not (?:recognise|find) [^;"]*(?:; use the names of figure 2|; rename it)?`)
 )
 
 // partsOf returns the letters of the lab's parts that the tests belong to.
@@ -1606,7 +2033,7 @@ func (e examiner) shareOfBudget(ctx context.Context, suites []suite) time.Durati
 	if _, _, obstacle := e.scope(ctx, suites); obstacle != "" || e.testsOnly {
 		return 0
 	}
-	return min(e.budget/3, max(e.budget/20, 25*time.Second))
+	return min(e.budget/3, max(e.budget/20, 25*time.Second, min(e.budget/4, 100*time.Second)))
 }
 
 const outOfTime = "the time is up; give more with -budget"
@@ -1620,8 +2047,8 @@ func (e examiner) examine(ctx context.Context, suites []suite) {
 	}
 	e.out.progress("building your Raft as a core")
 	core := filepath.Join(e.overlay.work, "my-raft")
-	err := e.overlay.buildCore(ctx, core, false)
-	if core = shellWord(core); err == nil {
+	err := e.overlay.buildCore(ctx, core)
+	if err == nil {
 		err = e.check(ctx, core, parts)
 	}
 	switch {
@@ -1637,108 +2064,17 @@ func (e examiner) examine(ctx context.Context, suites []suite) {
 	}
 }
 
-// A behaviour is a line of `core check --json`.
-type behaviour struct {
-	Name, Part, Text, Why, Difference string
-	Holds                             bool
-	Checked                           *bool
-	TimedOut                          bool `json:"timed_out"`
-}
-
-// check returns an error if there is no verdict.
-func (e examiner) check(ctx context.Context, core string, parts []string) error {
-	begin := time.Now()
-	var all []behaviour
-	var last string // part
-	for _, part := range parts {
-		e.out.progress("core check: part %s", part)
-		var complaint bytes.Buffer
-		cmd := raftariumCommand(ctx, "core", "check", "--lab", "--json", "--part", "3"+part, core)
-		cmd.Dir, cmd.Stderr = e.overlay.work, &complaint
-		output, _ := cmd.Output()
-		if ctx.Err() == context.DeadlineExceeded && len(all) > 0 {
-			e.leaveOut("core check from part 3"+part+" on", outOfTime)
-			parts = parts[:slices.Index(parts, part)]
-			break
-		} else if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if why := misfit.FindString(string(output) + complaint.String()); why != "" {
-			return fmt.Errorf("%s", why)
-		}
-		if len(output) == 0 {
-			return fmt.Errorf("raftarium core check gives no result: %s", complaint.String())
-		}
-		for decoder := json.NewDecoder(bytes.NewReader(output)); decoder.More(); {
-			var b behaviour
-			if err := decoder.Decode(&b); err != nil {
-				return fmt.Errorf("the output of raftarium core check cannot be read: %w", err)
-			}
-			// A part repeats a failure of an earlier one that it builds on.
-			if !slices.ContainsFunc(all, func(other behaviour) bool { return other.Name == b.Name }) {
-				all = append(all, b)
-			}
-		}
-		last = part
-		if i := slices.IndexFunc(all, behaviour.blocks); i >= 0 && e.tally.passes(part) {
-			return fmt.Errorf("lab.go seems to misread your RPCs, because the tests pass and “%s” fails", all[i].Text)
-		} else if i >= 0 {
-			break // later parts would report the same again
-		}
-	}
-	holding := len(slices.DeleteFunc(slices.Clone(all), func(b behaviour) bool { return !b.Holds }))
-	failing := slices.DeleteFunc(slices.Clone(all), func(b behaviour) bool { return !b.fails() })
-	summary := fmt.Sprintf("%d of %d behaviours hold", holding, len(all))
-	if unchecked := len(all) - holding - len(failing); unchecked > 0 {
-		summary += fmt.Sprintf(", and %d could not be checked", unchecked)
-	}
-	if last != parts[len(parts)-1] {
-		summary += "; the parts after 3" + last + " build on these, and are left out"
-	}
-	e.out.line("%-*s %s (%.1f s)", nameWidth, "core check", summary, time.Since(begin).Seconds())
-	e.reportUnchecked(all)
-	for _, b := range failing {
-		e.report("core check", hintFor(b.Name, b.Difference, b.Why), fmt.Sprintf("“%s” fails", b.Text), b.Why, b.proves(), "core check --lab --part "+b.Part+" --out failures ./my-raft")
-	}
-	return nil
-}
-
-// reportUnchecked gives the names and the reason. It points at no line, since nothing is known to be wrong.
-func (e examiner) reportUnchecked(all []behaviour) {
-	var reasons []string
-	titles := map[string][]string{}
-	for _, b := range all {
-		if why := strings.TrimPrefix(b.Why, "not checked: "); !b.Holds && !b.fails() {
-			reasons, titles[why] = joined(reasons, why), append(titles[why], "“"+b.Text+"”")
-		}
-	}
-	for _, why := range reasons {
-		e.tally.LeftOut = append(e.tally.LeftOut, "core check could not check "+strings.Join(titles[why], ", ")+": "+why)
-		printDetail(e.out, "not checked", abridged(titles[why])+": "+why)
-	}
-}
-
-func (b behaviour) fails() bool { return !b.Holds && b.Checked == nil }
-
-// proves reports whether the failure shows a mistake. Correct code may be slower than a scenario waits.
-// Only the test of the timer has no other way to fail than by waiting. And no candidate needs seconds to count its votes.
-func (b behaviour) proves() bool {
-	// A follower may commit beyond a request if those entries are from the same leader. And it may refuse a late request.
-	if b.Difference == "append-refused" && !b.blocks() || b.Difference == "commits-too-much" && !strings.Contains(b.Name, "conflict") {
-		return false
-	}
-	return !b.TimedOut || b.Difference == "majority-not-leading" || b.Name == "refusal-keeps-timer" && strings.Contains(b.Why, "reset the timer")
-}
-
-// blocks reports whether a cluster cannot even elect a leader, or replicate an entry.
-func (b behaviour) blocks() bool { return b.fails() && (b.Name == "election" || b.Name == "write") }
-
 var campaignFailure = regexp.MustCompile(`(?m)^seed (\d+): (?:([a-z-]+) at tick )?.*`)
+var campaignDifference = regexp.MustCompile(`(?m)^first difference, in seed (\d+) [^:]*: (.*)`)
+
+func fuzzAgain(seed string) string {
+	return "fuzz --seeds " + seed + ".." + seed + " --out failures --core ./my-raft"
+}
 
 func (e examiner) campaign(ctx context.Context, core string) {
 	begin := time.Now()
 	e.out.progress("a campaign of %d seeds with random faults", campaignSeeds)
-	cmd := raftariumCommand(ctx, "fuzz", "--seeds", fmt.Sprint("1..", campaignSeeds), "--jobs", strconv.Itoa(e.jobs), "--core", core)
+	cmd := raftariumCommand(ctx, "fuzz", "--seeds", fmt.Sprint("1..", campaignSeeds), "--jobs", strconv.Itoa(e.jobs), "--core", shellWord(core))
 	cmd.Dir = e.overlay.work
 	output, err := cmd.CombinedOutput()
 	match := campaignFailure.FindStringSubmatch(string(output))
@@ -1754,23 +2090,27 @@ func (e examiner) campaign(ctx context.Context, core string) {
 		e.leaveOut("the campaign's verdict", "no seed fails, but Raftarium could not decide whether all histories are linearizable")
 	case match == nil:
 		e.out.line("%-*s passes %d seeds (%.1f s)", nameWidth, "campaign", campaignSeeds, time.Since(begin).Seconds())
+		if differs := campaignDifference.FindStringSubmatch(string(output)); differs != nil && len(e.tally.Causes) == 0 {
+			e.report("campaign", hint{[]topic{""}, noClue}, "seed "+differs[1]+" differs from Raft's rules", differs[2], false, fuzzAgain(differs[1]))
+		}
 	case len(e.tally.Causes) > 0:
 		e.out.line("%-*s seed %s fails, perhaps for a cause above; mend those first (%.1f s)", nameWidth, "campaign", match[1], time.Since(begin).Seconds())
 	default:
 		e.out.line("%-*s seed %s fails (%.1f s)", nameWidth, "campaign", match[1], time.Since(begin).Seconds())
 		_, why, _ := strings.Cut(match[0], ": ")
-		e.report("campaign", hintFor(cmp.Or(match[2], "liveness"), "", why), "seed "+match[1]+" fails", why, match[2] != "", fmt.Sprintf("fuzz --seeds %[1]s..%[1]s --out failures --core ./my-raft", match[1]))
+		e.report("campaign", hintFor(cmp.Or(match[2], "liveness"), "", why), "seed "+match[1]+" fails", why, match[2] != "", fuzzAgain(match[1]))
 	}
 }
 
 // report prints a failure as a finding, unless an earlier cause explains it, or it is only a suspicion.
-func (e examiner) report(source string, h hint, title, why string, proven bool, again string) {
+func (e examiner) report(source string, h hint, title, why string, proven bool, again string, smallest ...string) {
 	why = ownHalt.ReplaceAllString(why, "$1")
 	again = ownCommand() + " core && " + raftariumName() + " " + again
 	lab := e.overlay.lab
-	f := finding{what: title + ": " + why, places: lab.placesOf(h.clue), topic: h.topics[0]}
+	where := lab.locate(h.clue)
+	f := finding{what: title + ": " + why, places: where.places, guess: where.guess || h.clue.ran == nil, topic: h.topics[0]}
 	if match := namedLine.FindStringSubmatch(why); match != nil && exists(lab.path(lab.raft), match[1]) {
-		f.places, h.topics = []string{lab.raft + "/" + match[0]}, nil
+		f.places, f.guess, h.topics = []string{lab.raft + "/" + match[0]}, false, nil
 	} else if strings.Contains(why, "applyCh") {
 		f.places, h.topics = lab.sendsToApplyChannel(), []topic{applying}
 	}
@@ -1781,7 +2121,7 @@ func (e examiner) report(source string, h hint, title, why string, proven bool, 
 			return
 		}
 	}
-	explained := finding{what: why + " (n1 is server 0)", places: f.places}
+	explained := finding{what: why + " (n1 is server 0)", places: f.places, guess: f.guess}
 	// What fails the lab's tests tends to fail behaviours of any topic. But a wrong step says more than a symptom.
 	isWrongStep := proven && !strings.Contains(why, " halts")
 	explains := func(c *cause) bool { return len(c.Fails) > 0 && (c.gravity > symptom || !isWrongStep) }
@@ -1791,13 +2131,16 @@ func (e examiner) report(source string, h hint, title, why string, proven bool, 
 	}
 	if proven && !doubtful.MatchString(why) {
 		c, _ := e.tally.causeOf(f, source, 0)
-		c.Checks, c.Next = append(c.Checks, title), again
+		c.Checks, c.Next, c.Smallest = append(c.Checks, title), again, smallest
 		printDetail(e.out, "finding", title+", which the lab's tests did not notice")
 		printFinding(e.out, "what went wrong", explained)
 	} else {
 		e.tally.Suspicions = append(e.tally.Suspicions, title+": "+explained.what)
 		printDetail(e.out, "only a suspicion", title+", but correct code can fail in this way, too")
 		printFinding(e.out, "what happened", explained)
+	}
+	if len(smallest) > 0 {
+		printDetail(e.out, "smallest case", strings.Join(smallest, "\n"+strings.Repeat(" ", detailColumn)))
 	}
 	printDetail(e.out, "see the run", again)
 }
@@ -1950,18 +2293,25 @@ type finding struct {
 	rule    string
 	mistake *mistake // nil unless a rule has found it
 	stack   []spot   // of a crash
+	guess   bool     // see location
+	basis   string
+	inputs  []string // the values that the first line reads, each with its writer
+	root    *mistake // an earlier step that may have led to it
 }
 
 var (
-	testLog   = regexp.MustCompile(`^\s+(\w+\.go:\d+: .*)`)
-	fatalLine = regexp.MustCompile(`^(?:Fatal: |panic: |fatal error: )`)
-	logPrefix = regexp.MustCompile(`^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? `)
+	testLog    = regexp.MustCompile(`^\s+(\w+\.go:\d+: .*)`)
+	fatalLine  = regexp.MustCompile(`^(?:Fatal: |panic: |fatal error: )`)
+	colourCode = regexp.MustCompile(`\x1b\[[0-9;]*[A-Za-z]`)
+	lastWords  = regexp.MustCompile(`apply error|\[fatal]`)
+	logPrefix  = regexp.MustCompile(`^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? `)
 )
 
 // testersMessage returns why the test says it failed.
 func (p *player) testersMessage(r result) string {
-	message, last := "", ""
+	message, last, begun := "", "", false // begun: `last` is from the current write
 	for _, line := range r.prints {
+		line.text, begun = colourCode.ReplaceAllString(line.text, ""), begun && line.continues
 		if fatalLine.MatchString(line.text) {
 			text, _, _ := strings.Cut(line.text, " [recovered")
 			return oneLine(strings.TrimPrefix(text, "Fatal: "))
@@ -1975,8 +2325,8 @@ func (p *player) testersMessage(r result) string {
 			return oneLine(message)
 		}
 		// In real time, the servers may print more before log.Fatal has ended the program.
-		if strings.TrimSpace(line.text) != "" && !strings.Contains(last, "apply error") {
-			last = logPrefix.ReplaceAllString(line.text, "")
+		if strings.TrimSpace(line.text) != "" && !begun && !lastWords.MatchString(last) {
+			last, begun = logPrefix.ReplaceAllString(line.text, ""), true
 		}
 	}
 	switch {
@@ -2009,7 +2359,7 @@ func (p *player) explainEnd(r result) (finding, bool) {
 		}
 	}
 	if p.lab.tiny && r.retelling.stall != nil {
-		return p.describe(r.retelling.stall), true
+		return p.lab.explainWait(p.describe(r.retelling.stall)), true
 	}
 	return finding{}, false
 }
@@ -2029,7 +2379,9 @@ func (p *player) explainStall(r result) (finding, bool) {
 }
 
 func (p *player) describe(m *mistake) finding {
-	return finding{fmt.Sprintf("at %.3f s, %s", time.Duration(m.time).Seconds(), m.what), p.lab.placesOf(m.clue), m.topic, m.rule, m, nil}
+	l := p.lab.locate(m.clue)
+	return finding{what: fmt.Sprintf("at %.3f s, %s", seconds(m.time), m.what), places: l.places, guess: l.guess, basis: l.basis, topic: m.topic,
+		rule: m.rule, mistake: m, root: p.lab.rootOfMistake(m)}
 }
 
 // A goroutine is one block of a dump of stacks.
@@ -2153,14 +2505,14 @@ func (p *player) explainCrash(r result) (finding, bool) {
 		head, _, _ := strings.Cut(exit.Text, "\n")
 		_, callers, _ := strings.Cut(exit.Text, "\nos.Exit(")
 		if all := p.lab.goroutinesIn(head + "\n" + callers); len(all) > 0 && all[0].inside {
-			return p.crashIn(all[0], serverName(exit.Server)+" ends the program with os.Exit or log.Fatal"), true
+			return p.crashIn(r, all[0], serverName(exit.Server)+" ends the program with os.Exit or log.Fatal"), true
 		}
 	}
 	prints := allPrints(r)
 	for _, mark := range []string{"\npanic: ", "\nfatal error: "} {
 		if _, dump, found := strings.Cut(prints, mark); found {
 			if all := p.lab.goroutinesIn(dump); len(all) > 0 && len(all[0].places) > 0 {
-				return p.crashIn(all[0], "your code panics"), true
+				return p.crashIn(r, all[0], "your code panics"), true
 			}
 		}
 	}
@@ -2168,12 +2520,12 @@ func (p *player) explainCrash(r result) (finding, bool) {
 }
 
 // crashIn names the caller first if a helper has only done what it was told.
-func (p *player) crashIn(g goroutine, what string) finding {
+func (p *player) crashIn(r result, g goroutine, what string) finding {
 	places := p.lab.source().placesIn(g.stack)
 	if len(places) == 0 || p.lab.source().functionAt(g.stack[0]) == nil {
 		places = innermost(g.places)
 	}
-	return finding{what: what, places: places, topic: crashing, stack: g.stack}
+	return p.lab.explainScene(finding{what: what, places: places, topic: crashing, stack: g.stack}, r.retelling.crashes[g.id])
 }
 
 func (p *player) explainHang(limit *record) (finding, bool) {
@@ -2193,6 +2545,7 @@ func (p *player) reportFailure(ctx context.Context, r result, row *testRow, coun
 	d, file := r.diagnosis, p.traceFile(r.seed)
 	row.Message, row.next = p.testersMessage(r), p.printsCommand(r.seed)
 	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, row.Message, counts)
+	row.Suspicion = row.Suspicion && !p.failsAtAnySpeed(r)
 	if p.reportUnread(r, out); row.Suspicion {
 		printDetail(out, "only a suspicion", p.suspicion())
 	}
@@ -2226,6 +2579,7 @@ func (p *player) printDiagnosis(d diagnosis, r result, out *console) {
 	case !d.possibleFirst:
 		printDetail(out, "what went wrong", "no rule that lab.go checks was broken; start from the test's message and your prints")
 		printUnknown(out, r.retelling.unknown)
+		p.reportCoverage(coverage{unchecked: r.retelling.unchecked}, out)
 	}
 	if d.after != nil {
 		printFinding(out, "after that", *d.after)
@@ -2693,8 +3047,11 @@ func (o classOptions) points(v *verdict) []gradedTest {
 	}
 	for _, c := range v.Run.Causes {
 		if c.Finding {
-			output += "\n" + c.What + c.where()
+			output += "\n" + strings.Join(append([]string{c.What + c.where()}, c.Smallest...), "\n  ")
 		}
+	}
+	if v.Run.SmallCases > 0 {
+		output += "\n" + counted(v.Run.SmallCases, "small case") + " tried"
 	}
 	for _, what := range v.Run.LeftOut {
 		output += "\nLeft out: " + what
@@ -2730,6 +3087,9 @@ func (o classOptions) reportToGradescope(h handIn, v *verdict, out *console) err
 	if within, err := filepath.Rel(o.folder, h.src); err == nil && within != "." {
 		output = "The labs are in " + within + ".\n" + output
 	}
+	if o.course == "" && len(v.Run.Tests) > 0 {
+		output += "\nThese are the tests that the hand-in holds."
+	}
 	if err := o.writeResults(o.points(v), output, v.Seconds); err != nil {
 		return err
 	}
@@ -2739,7 +3099,8 @@ func (o classOptions) reportToGradescope(h handIn, v *verdict, out *console) err
 
 // ---- hints.go
 
-// Says where to look for what `core check` and the campaign report. These lines are a guess from the source.
+// Says where to look for what `core check` and the campaign report. These lines are a guess from the
+// source, unless core_lines.go finds them in the run.
 
 // A hint says where to look for what Raftarium reports, and which causes may explain it.
 type hint struct {
@@ -2750,6 +3111,7 @@ type hint struct {
 const (
 	voteHandler, appendHandler, snapshotHandler = "vote", "append", ".snap"
 	voteField, commitField                      = `^voted?(for|to)?(id)?$`, `^commit(t?ed)?(index|idx|id)?$`
+	termField                                   = `^(current)?term$`
 	timerField                                  = `time|elect|heard|deadline|beat|last(recv|recei|contact|active)`
 )
 
@@ -2799,7 +3161,7 @@ var wrongSteps = []wrongStep{{"by counting", hint{[]topic{olderTerm}, commitHint
 // By the names of Raftarium's differences from Raft's rules.
 var differenceHints = map[string]hint{
 	"vote-for-older-log": logCheckHint, "vote-refused": {[]topic{noElection}, logCheckHint.clue}, "vote-not-kept": votingHint,
-	"own-vote-not-stored":      {[]topic{lostVote}, clue{field: "^(current)?term$"}},
+	"own-vote-not-stored":      {[]topic{lostVote}, clue{field: termField}},
 	"majority-not-leading":     {[]topic{noElection}, clue{counts: true, reads: grantedField}},
 	"needless-election":        {[]topic{timerReset}, clue{handler: appendHandler}},
 	"append-accepted":          {[]topic{wrongLog}, clue{handler: appendHandler, reads: prevTermName.String()}},
@@ -2811,6 +3173,33 @@ var differenceHints = map[string]hint{
 	"snapshot-again":         {[]topic{snapshots}, clue{builds: ".", request: "snapshot"}},
 	"majority-not-committed": {[]topic{noReplication}, commitHint.clue},
 }
+
+var (
+	termHint    = hint{[]topic{oldLeader, twoLeaders}, clue{reads: "^term$"}}
+	sendingHint = hint{[]topic{wrongRequest}, clue{builds: "commit", request: "append"}}
+
+	// By the names of the small cases' rules, where no difference has that name.
+	smallCaseHints = map[string]hint{
+		"obeys-older-term": termHint, "keeps-older-term": termHint, "does-not-follow": termHint, "newer-term-in-reply-ignored": termHint,
+		"votes-twice": votingHint, "refuses-free-vote": differenceHints["vote-refused"], "vote-not-stored": hints["vote-survives"],
+		"accepts-mismatch": differenceHints["append-accepted"], "refuses-fitting-append": differenceHints["append-accepted"],
+		"removes-entry": appendHint, "log-differs": appendHint, "acknowledges-too-much": appendHint,
+		"snapshot-keeps-conflict": snapshotHint, "snapshot-removes-entry": snapshotHint, "installs-old-snapshot": snapshotHint, "installs-unknown-snapshot": snapshotHint,
+		"append-differs-from-log": differenceHints["wrong-previous-term"], "sends-high-commit": sendingHint, "sends-wrong-commit": sendingHint,
+		"leads-without-majority": countingHint, "commits-old-term": {[]topic{olderTerm}, commitHint.clue}, "no-progress": hints["catch-up"],
+		"term-goes-back":         {termHint.topics, clue{field: termField}},
+		"term-not-stored":        {[]topic{lostVote}, clue{lost: lostSomewhere, field: termField}},
+		"names-wrong-last-entry": {sendingHint.topics, clue{builds: lastLogField, request: "vote"}},
+	}
+
+	// A step that breaks one of these may have written that field after its last save.
+	leftUnsaved = map[string]string{"vote-not-stored": voteField, "term-not-stored": termField}
+	// A step that breaks one of these rules has written a wrong value to that field.
+	wronglyWritten = map[string]string{
+		"match-unacknowledged": "^match", "term-goes-back": termField,
+		"commits-too-much": commitField, "commits-old-term": commitField, "removes-entry": logField, "leader-changes-log": logField,
+	}
+)
 
 // hintFor takes the name of a behaviour or a property. A wrong step says more than that name.
 func hintFor(name, difference, why string) hint {
@@ -2840,6 +3229,7 @@ type catch struct {
 	failures  []result // the shortest first
 	unnoticed []result // passing runs; each is the first that breaks one of its rules
 	unknown   []string // what a passing run did not recognise
+	coverage
 }
 
 // firstRecording says how a run is recorded before anything is known about it. One in real time cannot be played again.
@@ -2855,6 +3245,7 @@ func (p *player) firstRecording() string {
 
 func (c *catch) notePass(r result) {
 	c.unknown = joined(c.unknown, r.retelling.unknown...)
+	c.include(r.retelling.coverage)
 	isNew := func(m *mistake) bool {
 		return !slices.ContainsFunc(c.unnoticed, func(earlier result) bool { return earlier.retelling.breach(m.rule) != nil })
 	}
@@ -3609,6 +4000,7 @@ const (
 	applying      topic = "applying"
 	crashing      topic = "crash"
 	lostCallback  topic = "callback"
+	wrongAnswer   topic = "answer"
 	endlessLoop   topic = "endless loop"
 	noElection    topic = "election"
 	noReplication topic = "replication"
@@ -3632,6 +4024,7 @@ type mistake struct {
 	clue    clue
 	gravity gravity
 	at      *record
+	root    *mistake // an earlier step that may have led to it
 }
 
 func (t *teller) mistakeAt(r *record, about topic, c clue, format string, args ...any) *mistake {
@@ -3639,7 +4032,7 @@ func (t *teller) mistakeAt(r *record, about topic, c clue, format string, args .
 	if remark := t.origin.remark(); remark != "" {
 		what += "; " + remark
 	}
-	return &mistake{r.Time, about, format + t.workAt(r), what, c, symptom, r}
+	return &mistake{r.Time, about, format + t.workAt(r), what, c, symptom, r, nil}
 }
 
 func (t *teller) mistakeNow(about topic, c clue, format string, args ...any) *mistake {
@@ -3665,6 +4058,7 @@ func (t *teller) workAt(r *record) string {
 }
 
 func (s *retelling) keep(m *mistake) {
+	s.harms = withFirst(s.harms, m)
 	if s.mistake == nil || m.time < s.mistake.time {
 		s.mistake, m.gravity = m, harm
 	}
@@ -3784,6 +4178,9 @@ func (t *teller) momentOf(kind string) *record {
 func (t *teller) siteOf(kind string) *record {
 	path := map[string]string{"term": cmp.Or(t.term, "term"), "vote": cmp.Or(t.vote, "vote"), "commit": t.commit, "append": t.now.Log, "truncate": t.now.Log}[kind]
 	ran, field := t.ran[t.now.Goroutine], plain(path)
+	if t.now.turn != nil && field != "" {
+		return cmp.Or(writeFor(clue{at: t.now, cuts: kind == "truncate"}, regexp.MustCompile(exactly(field))), t.now)
+	}
 	for _, mustCut := range []bool{kind == "truncate", false} {
 		for i := len(ran) - 1; i >= 0 && t.now.Time-ran[i].Time < longestReaction; i-- {
 			if one := t.sites[ran[i].ID]; slices.Contains(one.fields, field) && !one.ofMessage && (one.cuts || !mustCut) {
@@ -3795,6 +4192,9 @@ func (t *teller) siteOf(kind string) *record {
 }
 
 func (s source) momentOf(m *mistake) *record {
+	if m.clue.isAboutTurn() {
+		return s.lab.momentInTurn(m.clue)
+	}
 	if m.clue.lost == notLost && m.clue.reads == "" {
 		return cmp.Or(s.lastWrite(m.clue), m.clue.at, m.at)
 	}
@@ -3960,6 +4360,27 @@ func readRequest(method string, fields numbers, hasEntries bool) (r request) {
 		r.kind = "heartbeat"
 	}
 	return r
+}
+
+// misfitOf says why a core cannot read a request.
+func misfitOf(method string, r request) string {
+	wanted := map[string]int{"Term": r.term}
+	switch r.kind {
+	case "vote":
+		wanted["LastLogIndex"], wanted["LastLogTerm"] = r.index, r.entryTerm
+	case "append":
+		wanted["PrevLogIndex"], wanted["PrevLogTerm"], wanted["LeaderCommit"] = r.index, r.entryTerm, r.commit
+	}
+	var missing []string
+	for name, value := range wanted {
+		if value == unknown {
+			missing = append(missing, name)
+		}
+	}
+	if sort.Strings(missing); missing == nil {
+		return "lab.go does not recognise " + method + " by its name as RequestVote, AppendEntries or InstallSnapshot; rename it"
+	}
+	return "lab.go does not find a field like " + strings.Join(missing, " or ") + " in the arguments of " + method + "; use the names of figure 2"
 }
 
 // ---- options.go
@@ -4369,17 +4790,21 @@ func (o *overlay) goCommand(ctx context.Context, verb string, args ...string) *e
 	return cmd
 }
 
+func (o *overlay) buildFlags(dir string) []string {
+	if o.purpose != forDelve {
+		return []string{"-ldflags=-s -w"}
+	}
+	flags := []string{"-ldflags=-compressdwarf=false"}
+	for _, own := range joined(o.lab.ownDirs(), dir) {
+		flags = append(flags, "-gcflags=./"+own+"=-N -l")
+	}
+	return flags
+}
+
 // build compiles the tests of one package, and returns the program's path.
 func (o *overlay) build(ctx context.Context, dir string) (string, error) {
 	program := filepath.Join(o.work, strings.ReplaceAll(dir, "/", "-")+".test")
-	args := []string{"-ldflags=-s -w"}
-	if o.purpose == forDelve {
-		args = []string{"-ldflags=-compressdwarf=false"}
-		for _, own := range joined(o.lab.ownDirs(), dir) {
-			args = append(args, "-gcflags=./"+own+"=-N -l")
-		}
-	}
-	output, err := o.goCommand(ctx, "test", append(args, "-c", "-vet=off", "-o", program, "./"+dir)...).CombinedOutput()
+	output, err := o.goCommand(ctx, "test", append(o.buildFlags(dir), "-c", "-vet=off", "-o", program, "./"+dir)...).CombinedOutput()
 	if err != nil {
 		return "", o.buildError(dir, output)
 	}
@@ -4468,6 +4893,13 @@ type clue struct {
 	unshared bool      // that statement is a candidate's vote, which has no place in the helper that frees the vote
 	answers  bool      // the code that gets the reply to the stack's call is meant
 
+	// Only in TinyKV. If `at` belongs to a turn, tiny_places.go finds the lines among those that ran in it.
+	fills  string // a pattern of fields; the line that gives one to the Ready is meant
+	omits  string // a type of message; the reason why none was built is meant
+	skips  bool   // the reason why `field` was not written is meant, even if it was written for another purpose
+	beside *clue  // its first line is named, too
+
+	guess   bool   // the run does not show that these lines are at fault
 	handler string // a pattern of the function's plain name
 	stack   []spot // otherwise, where the record was made. Without both, any function is meant
 	exact   bool   // the stack's first line is meant, even in a wrapper
@@ -4496,24 +4928,65 @@ func exactly(path string) string {
 	return "^(" + strings.Join(names[max(0, len(names)-2):], "|") + ")$"
 }
 
-func (lab *folder) placesOf(c clue) (places []string) {
+func guessed(c clue) clue {
+	c.guess = true
+	return c
+}
+
+// A location is where a clue points.
+type location struct {
+	places []string
+	guess  bool   // they were found by names in the source, or the run leaves a doubt
+	basis  string // what they did in the run; only in TinyKV
+}
+
+// guessMark follows guessed lines wherever they are printed.
+const guessMark = " (a guess)"
+
+func listPlaces(places []string, guess bool) string {
+	if guess && len(places) > 0 {
+		return strings.Join(places, ", ") + guessMark
+	}
+	return strings.Join(places, ", ")
+}
+
+func (lab *folder) locate(c clue) (l location) {
 	const most = 4
-	s := lab.source()
-	for _, find := range []func(clue) []string{s.aroundRestart, s.builders, s.counters, s.appliers, s.readers, s.writers, s.replyReaders, s.assignments} {
-		if places = find(c); len(places) > 0 {
-			break
+	if c.isAboutTurn() {
+		l = lab.locateInTurn(c)
+	} else {
+		l = lab.source().locate(c)
+	}
+	l.places = joined(nil, l.places...)
+	if l.places = l.places[:min(most, len(l.places))]; c.beside != nil {
+		more := lab.locate(*c.beside).places
+		l.places = joined(l.places, more[:min(1, len(more))]...)
+	}
+	l.guess = (l.guess || c.guess) && len(l.places) > 0
+	return l
+}
+
+// locate calls each line a guess unless a record has it: as a write, on its stack, or as the handler of its request.
+func (s source) locate(c clue) location {
+	type finder struct {
+		find  func(clue) []string
+		guess bool
+	}
+	for _, f := range []finder{{s.aroundRestart, true}, {s.builders, true}, {s.counters, true}, {s.appliers, true}, {s.readers, true},
+		{s.writers, false}, {s.replyReaders, true}, {s.assignments, true}} {
+		if places := f.find(c); len(places) > 0 {
+			return location{places: places, guess: f.guess}
 		}
 	}
-	if line := s.lineOf(c); len(places) == 0 && line != "" {
-		return []string{line}
+	line := s.lineOf(c)
+	if line == "" {
+		return location{}
 	}
-	var distinct []string
-	for _, place := range places {
-		if !slices.Contains(distinct, place) && len(distinct) < most {
-			distinct = append(distinct, place)
-		}
+	l := location{places: []string{line}, guess: c.handler != "" && (c.at == nil || c.at.Kind != "arrival") || c.handler == "" && c.field != ""}
+	if c.exact = true; s.lab.tiny { // a short function may be more than a wrapper
+		l.places = append(l.places, s.lineOf(c))
 	}
-	return distinct
+	return l
 }
 
 // decidesNothing reports whether a function only does what its caller has decided, like a setter.
@@ -4735,6 +5208,11 @@ func (s source) lineOf(c clue) string {
 	}
 }
 
+func isSwitch(statement ast.Stmt) bool {
+	_, is := statement.(*ast.SwitchStmt)
+	return is
+}
+
 // unwrapped also skips the course's functions.
 func (s source) unwrapped(c clue) clue {
 	const longestWrapper = 2
@@ -4742,7 +5220,7 @@ func (s source) unwrapped(c clue) clue {
 		c.stack = c.stack[1:]
 	}
 	if len(c.stack) > 1 && s.functionAt(c.stack[1]) != nil && !c.exact {
-		if f := s.functionAt(c.stack[0]); f != nil && (len(f.Body.List) <= longestWrapper || calls(f, "Call") && decidesNothing(f) && f.Type.Results != nil) {
+		if f := s.functionAt(c.stack[0]); f != nil && (len(f.Body.List) <= longestWrapper && !slices.ContainsFunc(f.Body.List, isSwitch) || calls(f, "Call") && decidesNothing(f) && f.Type.Results != nil) {
 			c.stack = c.stack[1:]
 		}
 	}
@@ -5122,6 +5600,7 @@ func (p *player) retell(r *result, detailed bool) {
 			r.diagnosis = diagnosis{}
 		}
 	}()
+	r.dropSurvivedPanics(p.lab)
 	if r.retelling = p.lab.interpret(r.records, detailed); detailed {
 		p.mark(r)
 	}
@@ -5160,8 +5639,9 @@ func (p *player) followClock(beats *os.File, process *os.Process) (elapsed time.
 // Splits a run's output into lines, each with its time on the test's clock.
 
 type printed struct {
-	at   time.Duration // on the test's clock; 0 in real time
-	text string        // one line
+	at        time.Duration // on the test's clock; 0 in real time
+	text      string        // one line
+	continues bool          // the same write has printed the line before it; false in real time
 }
 
 // A tail keeps the end of what is written. A loop may print without end.
@@ -5186,6 +5666,7 @@ type printReader struct {
 	begin, now uint64
 	line       []byte
 	lineAt     time.Duration
+	continues  bool
 }
 
 func (p *printReader) Write(output []byte) (int, error) {
@@ -5219,8 +5700,8 @@ func (p *printReader) addText(c byte) {
 		p.line = append(p.line, c)
 		return
 	}
-	p.each(printed{p.lineAt, string(p.line)})
-	p.line = p.line[:0]
+	p.each(printed{p.lineAt, string(p.line), p.continues})
+	p.line, p.continues = p.line[:0], p.left > 0
 }
 
 func splitPrints(output []byte) (prints []printed) {
@@ -5287,9 +5768,10 @@ type record struct {
 	// In a build for Delve: how many statements have run, and which of them has led to this record (or 0).
 	Steps, Step int
 
-	node  int      // the server's number
-	whole []entry  // start and state: the whole slice
-	rpc   *message // for all kinds that have a message's id
+	node  int       // the server's number
+	whole []entry   // start and state: the whole slice
+	rpc   *message  // for all kinds that have a message's id
+	turn  *peerTurn // TinyKV: the turn in which it was made, or nil
 }
 
 var numberedName = regexp.MustCompile(`^(.*?)-?(\d{1,3})$`)
@@ -5340,6 +5822,9 @@ func clustersOf(records []record) (clusters []*cluster) {
 			}
 		}
 		if r.Kind == "network" || r.Kind == "cleanup" {
+			for _, c := range current {
+				c.dropShutdown()
+			}
 			current = nil
 		}
 		if _, known := names[r.Server]; !known {
@@ -5456,24 +5941,39 @@ func (t *teller) confirmations(s *server, index int) (count int) {
 
 // checkFirstMatch is called for each request of a leader, and looks at the first one to each follower.
 func (t *teller) checkFirstMatch(s *server, m *message) {
-	way := link{s.number, m.to}
-	old := t.raised[way]
-	if old.Index == 0 || old.Term == s.term || m.call.Held {
+	if m.call.Held || !t.hasOldMatch(s, m.to) {
 		return
 	}
-	delete(t.raised, way)
-	switch index := s.state.Fields.get(t.match[m.to]); {
+	where := clue{field: "^next", ran: t.nextSet, misses: true, stack: m.call.Stack}
+	if t.nextSet == nil && s.elected != nil {
+		where = countingClue(s.elected, t.now)
+	}
+	t.checkOutlivedMatch(s, m.to, s.state.Fields.get(t.match[m.to]), where)
+}
+
+func (t *teller) hasOldMatch(s *server, follower int) bool {
+	old := t.raised[link{s.number, follower}]
+	return old.Index != 0 && old.Term != s.term
+}
+
+// checkOutlivedMatch takes a new leader's matchIndex. REQUIRES: hasOldMatch.
+func (t *teller) checkOutlivedMatch(s *server, follower, index int, where clue) {
+	old := t.raised[link{s.number, follower}]
+	delete(t.raised, link{s.number, follower})
+	switch {
 	case index != old.Index:
 		t.resetsMatches = true
 	// Some leaders begin with one of these values, where the paper has 0.
 	case index != s.log.base && index != s.commit && index != s.log.last():
-		where := clue{field: "^next", ran: t.nextSet, misses: true, stack: m.call.Stack}
-		if t.nextSet == nil && s.elected != nil {
-			where = countingClue(s.elected, t.now)
-		}
-		s.oldMatch = t.mistakeNow(noMajority, where, "%s is elected in term %d, and still has the matchIndex %d for server %d from term %d; a new "+
-			"leader sets every matchIndex to 0 (figure 2)", s.name, s.term, index, m.to, old.Term)
+		s.oldMatch = t.mistakeNow(noMajority, where, "%s is elected in term %d, and still has the matchIndex %d for %s from term %d; a new "+
+			"leader sets every matchIndex to 0 (figure 2)", s.name, s.term, index, t.nameOf(follower), old.Term)
 		t.outlived = cmp.Or(t.outlived, s.oldMatch)
+	}
+}
+
+func (t *teller) judgeOutlivedMatch() {
+	if t.outlived != nil && !t.resetsMatches {
+		t.keepRisk(t.outlived)
 	}
 }
 
@@ -5499,7 +5999,11 @@ func (t *teller) checkMatches(s *server, r *record) {
 		}
 		t.disagreeing++
 		if t.wrongMatch == nil && index > s.commit {
-			t.wrongMatch = t.blameMatch(s, follower, index, r)
+			term := s.term
+			if m := t.answered[r.Goroutine]; m != nil && m.to == follower && m.granted != 0 {
+				term = m.term
+			}
+			t.wrongMatch = t.blameMatch(s, follower, index, term, t.clueAt(r, "^match"))
 		}
 	}
 }
@@ -5524,19 +6028,18 @@ func (t *teller) checkNext(s *server, r *record) {
 	}
 }
 
-// blameMatch returns nil if the value does no harm.
-func (t *teller) blameMatch(s *server, follower, index int, r *record) *mistake {
-	where := t.clueAt(r, "^match")
-	if m := t.answered[r.Goroutine]; m != nil && m.term < s.term && m.to == follower && m.granted != 0 {
-		return t.mistakeNow(lateReply, where, "%s leads term %d, and sets the matchIndex of server %d to %d after a reply of term %d; ignore a "+
-			"reply to a request of an older term (§5.1)", s.name, s.term, follower, index, m.term)
+// blameMatch takes the term of the reply that has raised a matchIndex. It returns nil if the value does no harm.
+func (t *teller) blameMatch(s *server, follower, index, term int, where clue) *mistake {
+	if term < s.term {
+		return t.mistakeNow(lateReply, where, "%s leads term %d, and sets the matchIndex of %s to %d after a reply of term %d; ignore a "+
+			"reply to a request of an older term (§5.1)", s.name, s.term, t.nameOf(follower), index, term)
 	}
 	other := t.servers[follower]
 	if e, held := s.log.at(index); !held || e.Term != s.term || other == nil || other.log.covers(index, e.Term) {
 		return nil
 	}
-	return t.mistakeNow(noMajority, where, "%s sets the matchIndex of server %d to %d, but that server lacks the entry; take the value from the "+
-		"request: prevLogIndex + len(entries) (figure 2)", s.name, follower, index)
+	return t.mistakeNow(noMajority, where, "%s sets the matchIndex of %s to %d, but that server lacks the entry; take the value from the "+
+		"request: prevLogIndex + len(entries) (figure 2)", s.name, t.nameOf(follower), index)
 }
 
 // judgeMatches is called at the end. It reports whether the field is a matchIndex.
@@ -5544,9 +6047,7 @@ func (t *teller) judgeMatches() bool {
 	if len(t.match) == 0 || t.disagreeing > 10*t.agreeing {
 		return false
 	}
-	if t.outlived != nil && !t.resetsMatches {
-		t.keepRisk(t.outlived)
-	}
+	t.judgeOutlivedMatch()
 	// One step may set the matchIndex and commit. Then the first is the cause.
 	if m := t.wrongMatch; m != nil && (t.mistake == nil || m.time <= t.mistake.time) {
 		t.mistake, m.gravity = m, harm
@@ -5574,7 +6075,7 @@ func (t *teller) isTimely(m *message) bool {
 
 // ---- report.go
 
-const nameWidth = 32
+const nameWidth, detailColumn = 32, 20
 
 // playAndReport plays the test as the options ask, and prints the result.
 func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, err error) {
@@ -5591,6 +6092,7 @@ func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, 
 			return false, err
 		}
 		row.Seeds, all.unnoticed, all.unknown = row.Seeds+c.played, append(all.unnoticed, c.unnoticed...), joined(all.unknown, c.unknown...)
+		all.include(c.coverage)
 		for _, r := range c.failures {
 			if r, err = p.inDetail(ctx, r, out); err != nil {
 				return false, err
@@ -5608,6 +6110,7 @@ func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, 
 		}
 	}
 	p.reportPass(row, time.Since(begin), out)
+	p.reportCoverage(all.coverage, out)
 	return true, p.reportUnnoticed(ctx, all, out)
 }
 
@@ -5714,6 +6217,7 @@ func (p *player) playOne(ctx context.Context, row *testRow, out *console) (passe
 	out.line("%-*s %s %d passes", nameWidth, p.test, p.unit(), r.seed)
 	wanted := p.trace != "" || p.page != ""
 	if !p.testsOnly {
+		p.reportCoverage(r.retelling.coverage, out)
 		err = p.reportUnnoticed(ctx, catch{unnoticed: []result{r}, unknown: r.retelling.unknown}, out)
 	} else if m := r.firstStop(); wanted {
 		// The test did not notice a broken rule, but the student asked what happened in this run.
@@ -5728,12 +6232,20 @@ func (p *player) playOne(ctx context.Context, row *testRow, out *console) (passe
 	return true, p.writeRun(p.traceFile(r.seed), r.retelling)
 }
 
-func printDetail(out *console, label, text string) { out.line("  %-17s %s", label+":", text) }
+func printDetail(out *console, label, text string) {
+	out.line("%-*s %s", detailColumn-1, "  "+label+":", text)
+}
 
 func printFinding(out *console, label string, f finding) {
 	printDetail(out, label, f.what)
 	if len(f.places) > 0 {
-		printDetail(out, "look at", strings.Join(f.places, ", "))
+		printDetail(out, "look at", listPlaces(f.places, f.guess))
+	}
+	if len(f.places) > 0 && f.basis != "" {
+		printDetail(out, "in this run", f.basis)
+	}
+	for _, input := range f.inputs {
+		printDetail(out, "it depends on", input)
 	}
 }
 
@@ -6038,18 +6550,23 @@ func (t *teller) checkRestoredVote(s *server, before, r *record) {
 // that sends AppendEntries leads, whatever its fields are called.
 
 type retelling struct {
-	events   []event
-	end      int64      // when the test was done with its last cluster
-	mistake  *mistake   // the first broken rule that did harm
-	risks    []*mistake // the first breach of each rule that may do harm later; many solutions pass with one
-	stall    *mistake   // what the cluster was waiting for when the run ended
-	suspects []*mistake // the first of each kind of step that correct code may take, too; they count if the test fails
-	lagging  *mistake   // a lastApplied that never followed its snapshot; it counts if applying fails
-	deadlock bool       // some server never releases its lock
-	restarts bool       // some server has restarted
-	detailed bool       // otherwise it has no events, and its mistakes have no lines
-	unread   string     // why nothing was checked; empty if the records were read
-	unknown  []string   // what was not recognised, such as "the log"
+	events     []event
+	end        int64      // when the test was done with its last cluster
+	mistake    *mistake   // the first broken rule that did harm
+	risks      []*mistake // the first breach of each rule that may do harm later; many solutions pass with one
+	stall      *mistake   // what the cluster was waiting for when the run ended
+	suspects   []*mistake // the first of each kind of step that correct code may take, too; they count if the test fails
+	lagging    *mistake   // a lastApplied that never followed its snapshot; it counts if applying fails
+	deadlock   bool       // some server never releases its lock
+	restarts   bool       // some server has restarted
+	detailed   bool       // otherwise it has no events, and its mistakes have no lines
+	unread     string     // why nothing was checked; empty if the records were read
+	unknown    []string   // what was not recognised, such as "the log"
+	flaws      []*flaw    // of TinyKV, in a detailed run
+	harms      []*mistake // the first breach of each rule that did harm
+	lostCommit bool       // in TinyKV, some leader has lacked a committed entry
+	coverage
+	crashes map[int]*crashScene // of TinyKV, by goroutine
 }
 
 // interpret takes the records of a run. Only detailed ones make a trace.
@@ -6138,12 +6655,21 @@ type teller struct {
 	label        string
 	servers      map[int]*server
 	peers        int
+	tiny         bool
 	now          *record
 }
 
 func newTeller(s *retelling, lab *folder) *teller {
-	return &teller{retelling: s, rules: newRules(), causes: newCauses(), replies: newReplies(), timers: newTimers(), sites: lab.sites,
+	return &teller{retelling: s, rules: newRules(), causes: newCauses(), replies: newReplies(), timers: newTimers(), sites: lab.sites, tiny: lab.tiny,
 		askingOffset: unknown, snapshotRules: newSnapshotRules(), ran: map[int][]*record{}, servers: map[int]*server{}}
+}
+
+// nameOf returns "server 2", or the name of TinyKV's peer with that number.
+func (t *teller) nameOf(number int) string {
+	if t.tiny {
+		return t.servers[number].name
+	}
+	return fmt.Sprint("server ", number)
 }
 
 // add tells an event of a server, and returns its id.
@@ -6694,6 +7220,11 @@ type site struct {
 	cuts      bool     // it takes the start of a slice
 	ofMessage bool     // it changes a request or a reply
 	timer     string   // the field, if the statement may reset a timer
+
+	// Only in TinyKV, where the node is any statement, a case or a function.
+	node     ast.Node
+	function *ast.FuncDecl
+	set      *token.FileSet
 }
 
 var (
@@ -6788,7 +7319,7 @@ func (s *site) describe(statement ast.Stmt) {
 	}
 }
 
-func eachStatement(file *ast.File, visit func(ast.Stmt)) {
+func eachStatement(file ast.Node, visit func(ast.Stmt)) {
 	ast.Inspect(file, func(node ast.Node) bool {
 		var list []ast.Stmt
 		switch node := node.(type) {
@@ -6858,6 +7389,8 @@ func (o *overlay) markSites() {
 	helper := siteHelper
 	if o.purpose == forDelve {
 		helper = delveHelper
+	} else if o.lab.tiny {
+		helper = trailHelper
 	}
 	for _, dir := range o.lab.ownDirs() {
 		set, files := o.lab.parse(dir)
@@ -6875,11 +7408,16 @@ func (o *overlay) markSitesIn(name string, set *token.FileSet, file *ast.File) (
 	eachStatement(file, func(statement ast.Stmt) {
 		at := set.PositionFor(statement.Pos(), false)
 		s := site{spot: spot{name, at.Line}}
-		if s.describe(statement); len(s.fields) > 0 {
+		if s.describe(statement); len(s.fields) > 0 && !o.lab.tiny {
 			calls[at.Offset] = fmt.Sprintf("labRan(%d, %t); ", len(o.lab.sites), s.timer != "")
 			o.lab.sites = append(o.lab.sites, s)
 		}
 	})
+	for _, declaration := range file.Decls {
+		if f, ok := declaration.(*ast.FuncDecl); ok && f.Body != nil && o.lab.tiny {
+			o.markTrail(calls, set, f)
+		}
+	}
 	if o.purpose == forDelve {
 		markSteps(calls, set, file)
 	}
@@ -7341,8 +7879,8 @@ func (t *teller) withheld(s *server) *mistake {
 	return nil
 }
 
-// endlessTies finds candidates that keep starting their elections together.
-func (t *teller) endlessTies() *mistake {
+// endlessTies finds candidates that keep starting their elections together. The clue points at their timeout.
+func (t *teller) endlessTies(where clue) *mistake {
 	const leastTies = 4
 	var last *message
 	var tied []int // terms
@@ -7356,7 +7894,7 @@ func (t *teller) endlessTies() *mistake {
 	if len(tied) < leastTies || 2*len(tied) <= last.term-tied[0] {
 		return nil
 	}
-	return t.mistakeAt(last.call, noElection, clue{handler: "rand.*time|rand.*elect|elect.*time|^ticker$", at: last.call}, "the votes are split in %d terms, "+
+	return t.mistakeAt(last.call, noElection, where, "there are split votes in %d terms, "+
 		"and nobody has led since; draw a new random timeout for each election, from a wide range (§5.2)", len(tied))
 }
 
@@ -7371,6 +7909,16 @@ func (t *teller) isOverdue(d debt, reached int) bool {
 }
 
 func (t *teller) noteAnswer(s *server, m *message) {
+	t.noteSearch(s, m)
+	last, carried := m.lastEntry()
+	accepted := carried && m.granted != 0 && m.term == s.term && m.replyTerm <= m.term
+	if accepted && last.Term == s.term && last.Index > s.commit && 2*(t.confirmations(s, last.Index)+1) > t.peers {
+		s.owes.commit.owe(t.now, last.Index, s.commit)
+	}
+}
+
+// noteSearch is called for each reply that reaches a leader.
+func (t *teller) noteSearch(s *server, m *message) {
 	way := search{link{s.number, m.to}, m.call.Count > 0}
 	a := t.attempts[way]
 	switch {
@@ -7379,9 +7927,6 @@ func (t *teller) noteAnswer(s *server, m *message) {
 		delete(t.attempts, way)
 		if other := t.attempts[search{way.link, true}]; other != nil && m.index >= other.last.index {
 			delete(t.attempts, search{way.link, true})
-		}
-		if last, carried := m.lastEntry(); carried && last.Term == s.term && last.Index > s.commit && 2*(t.confirmations(s, last.Index)+1) > t.peers {
-			s.owes.commit.owe(t.now, last.Index, s.commit)
 		}
 	case a == nil || a.term != m.term:
 		t.attempts[way] = &attempt{term: m.term, last: m, at: t.now.Time, repeated: 1}
@@ -7414,7 +7959,7 @@ func (t *teller) checkProgress() {
 			t.stall = cmp.Or(t.stall, t.overdueStep(s), t.withheld(s))
 		}
 	}
-	if ties := t.endlessTies(); ties != nil {
+	if ties := t.endlessTies(clue{handler: "rand.*time|rand.*elect|elect.*time|^ticker$"}); ties != nil {
 		t.suspect(ties)
 	}
 }
@@ -7432,14 +7977,14 @@ func (t *teller) endlessSearch(s *server, way search) *mistake {
 	own, held := t.servers[follower].log.at(m.index)
 	switch {
 	case a.repeated >= leastRefusals && held && own.Term == m.entryTerm:
-		return t.mistakeAt(m.reply, wrongLog, t.clueIn(m, ""), "server %d has refused %d times what follows entry %d, although it has that entry (figure 2)",
-			follower, a.repeated, m.index)
+		return t.mistakeAt(m.reply, wrongLog, t.clueIn(m, ""), "%s has refused %d times what follows entry %d, although it has that entry (figure 2)",
+			t.nameOf(follower), a.repeated, m.index)
 	case a.repeated >= leastRefusals:
-		return t.mistakeAt(m.back, slowSearch, where, "server %d has refused %d times what follows entry %d, and %s, the leader of term %d, does not go "+
-			"back to an earlier entry (§5.3)", follower, a.repeated, m.index, s.name, a.term)
+		return t.mistakeAt(m.back, slowSearch, where, "%s has refused %d times what follows entry %d, and %s, the leader of term %d, does not go "+
+			"back to an earlier entry (§5.3)", t.nameOf(follower), a.repeated, m.index, s.name, a.term)
 	case a.single >= leastSteps:
-		return t.mistakeAt(m.back, slowSearch, where, "%s has gone back %d times by a single entry, and has not reached the log of server %d yet; "+
-			"go back by a whole term at once (end of §5.3)", s.name, a.single, follower)
+		return t.mistakeAt(m.back, slowSearch, where, "%s has gone back %d times by a single entry, and has not reached the log of %s yet; "+
+			"go back by a whole term at once (end of §5.3)", s.name, a.single, t.nameOf(follower))
 	}
 	return nil
 }
@@ -7573,9 +8118,9 @@ func (t *tally) firstCause() (what, where string) {
 	if len(t.Causes) > 0 {
 		switch first := t.Causes[0]; {
 		case len(first.Fails) > 0 || parts == nil:
-			parts, where = slices.Insert(parts, 0, first.What), strings.Join(first.Places, ", ")
+			parts, where = slices.Insert(parts, 0, first.What), listPlaces(first.Places, first.Guess)
 		case len(first.MayFail) > 0:
-			parts, where = append(parts, "a possible cause: "+first.What), strings.Join(first.Places, ", ")
+			parts, where = append(parts, "a possible cause: "+first.What), listPlaces(first.Places, first.Guess)
 		}
 	}
 	return strings.Join(parts, " | "), where
@@ -7606,7 +8151,7 @@ var knownMessages = []knownMessage{
 func (p *player) explainMessage(message string) (finding, bool) {
 	for _, known := range knownMessages {
 		if known.words.MatchString(message) && !p.lab.tiny {
-			return finding{what: known.what, places: p.lab.placesOf(known.clue), topic: known.topic, rule: known.what}, true
+			return finding{what: known.what, places: p.lab.locate(known.clue).places, guess: true, topic: known.topic, rule: known.what}, true
 		}
 	}
 	return finding{}, false
@@ -7631,6 +8176,7 @@ type testRow struct {
 type cause struct {
 	What      string   `json:"what"`
 	Places    []string `json:"look_at"`
+	Guess     bool     `json:"look_at_is_guess,omitempty"`
 	Finding   bool     `json:"finding"` // no test of the lab fails for it
 	Test      string   `json:"first_in"`
 	Seed      int      `json:"seed,omitempty"`
@@ -7640,6 +8186,7 @@ type cause struct {
 	Checks    []string `json:"fails_in_raftarium"`
 	MayFail   []string `json:"may_fail,omitempty"` // it is a possible cause of these tests' failures
 	Next      string   `json:"next,omitempty"`     // the command that leads to it
+	Smallest  []string `json:"smallest_case,omitempty"`
 
 	topics  []topic
 	gravity gravity
@@ -7653,7 +8200,8 @@ type tally struct {
 	Findings    int        `json:"findings"`
 	Tests       []*testRow `json:"tests"`
 	Causes      []*cause   `json:"causes"`
-	Suspicions  []string   `json:"suspicions,omitempty"` // from core check and the campaign
+	Suspicions  []string   `json:"suspicions,omitempty"`  // from core check and the campaign
+	SmallCases  int        `json:"small_cases,omitempty"` // how many were tried
 	NotChecked  []string   `json:"not_recognised"`
 	LeftOut     []string   `json:"left_out"`
 	NotPlayed   []string   `json:"not_played,omitempty"` // until the end: all chosen tests
@@ -7719,7 +8267,7 @@ func (t *tally) known(f finding) *cause {
 
 func (t *tally) causeOf(f finding, test string, seed int) (c *cause, isNew bool) {
 	if c = t.known(f); c == nil {
-		c = &cause{What: f.what, Places: append([]string{}, f.places...), Test: test, Seed: seed, Fails: []string{}, Unnoticed: []string{}, Checks: []string{}}
+		c = &cause{What: f.what, Places: append([]string{}, f.places...), Guess: f.guess, Test: test, Seed: seed, Fails: []string{}, Unnoticed: []string{}, Checks: []string{}}
 		t.Causes, isNew = append(t.Causes, c), true
 	}
 	if f.mistake == nil {
@@ -7739,7 +8287,7 @@ func (c *cause) where() string {
 	if len(c.Places) == 0 {
 		return ""
 	}
-	return ", at " + c.Places[0]
+	return ", at " + listPlaces(c.Places[:1], c.Guess)
 }
 
 func (t *tally) conclude(o options, err error) {
@@ -7846,31 +8394,40 @@ func newTimers() timers {
 
 // checkTimer is called when a handler has returned.
 func (t *teller) checkTimer(s *server, m *message) {
-	before := t.arrived[m]
+	var fields []string
+	for _, r := range t.ran[t.now.Goroutine] {
+		if field := t.sites[r.ID].timer; field != "" {
+			fields = append(fields, field)
+		}
+	}
+	t.checkResets(s, m, t.arrived[m], fields)
+}
+
+// checkResets takes the fields that the request's handler has reset, and that may be timers.
+func (t *teller) checkResets(s *server, m *message, before arrival, fields []string) {
 	accepted := m.kind != "vote" && m.kind != "snapshot" && m.granted == 1
-	refused := m.granted == 0 && t.term != "" && (m.term < before.term || m.kind == "vote" && m.term == before.term) && s.role != "leader" && !before.leads
+	refused := m.granted == 0 && (t.term != "" || t.tiny) && (m.term < before.term || m.kind == "vote" && m.term == before.term) && s.role != "leader" && !before.leads
 	if accepted {
 		t.accepted++
 	}
-	resets := slices.ContainsFunc(t.ran[t.now.Goroutine], func(r *record) bool { return t.sites[r.ID].timer != "" })
+	resets := len(fields) > 0
 	switch {
 	case m.kind != "vote" && m.term == s.term:
 		t.noteHeartbeat(s, m, resets)
 	case m.kind == "vote" && m.granted == 1 && resets:
 		t.resettingGrants++
 	case m.kind == "vote" && m.granted == 1 && t.quietGrant == nil:
-		t.quietGrant = t.mistakeNow(timerReset, t.clueIn(m, exactly(t.vote)), "%s grants its vote to server %d, but does not reset its election timer; "+
-			"so it may disturb the election that it has just voted in (figure 2)", s.name, m.call.node)
+		t.quietGrant = t.mistakeNow(timerReset, t.clueIn(m, exactly(cmp.Or(t.vote, "vote"))), "%s grants its vote to %s, but does not reset its election timer; "+
+			"so it may disturb the election that it has just voted in (figure 2)", s.name, t.nameOf(m.call.node))
 	}
-	for _, r := range t.ran[t.now.Goroutine] {
-		switch field := t.sites[r.ID].timer; {
-		case field == "":
+	for _, field := range fields {
+		switch {
 		case accepted:
 			t.resets[field]++
 		case refused && t.refusals[field] == nil:
 			t.order = append(t.order, field)
-			t.refusals[field] = t.mistakeNow(timerReset, t.clueIn(m, exactly(field)), "%s refuses %s from server %d, but resets its election timer; "+
-				"reset it only for the current leader, or when you grant a vote (figure 2)", s.name, m.handler(), m.call.node)
+			t.refusals[field] = t.mistakeNow(timerReset, t.clueIn(m, exactly(field)), "%s refuses %s from %s, but resets its election timer; "+
+				"reset it only for the current leader, or when you grant a vote (figure 2)", s.name, m.handler(), t.nameOf(m.call.node))
 		}
 	}
 }
@@ -7910,6 +8467,1961 @@ func (t *teller) checkIdle(s *server, now int64) {
 		"election timer must run whenever it does not lead (§5.2)", s.name, seconds(now-s.active.Time)))
 }
 
+// ---- tiny_answers.go
+
+// Checks that a callback that reports success answers its own entry.
+
+// answers holds what these rules remember.
+type answers struct {
+	successes []*proposal // they wait for the next look at their peer
+	written   int         // the highest index of a write whose client has been answered
+}
+
+func (one *proposal) writes() bool { return one.kind == "put" || one.kind == "delete" }
+
+func (t *tinyTeller) noteAnswer(one *proposal, r *record) {
+	if one.answer = r; r.Text != "" || one.kind == "" {
+		return
+	}
+	// The client may end the test before the peer's step ends, so an answer is judged at once if its entry is decided.
+	if _, decided := t.committed[one.entry.Index]; decided {
+		t.checkAnswer(one)
+	} else {
+		t.successes = append(t.successes, one)
+	}
+}
+
+// checkAnswersOf is called after a step of the peer, which may have committed more.
+func (t *tinyTeller) checkAnswersOf(p *peer) {
+	waiting := t.successes[:0]
+	for _, one := range t.successes {
+		if one.peer == p {
+			t.checkAnswer(one)
+		} else {
+			waiting = append(waiting, one)
+		}
+	}
+	t.successes = waiting
+}
+
+func (t *tinyTeller) checkAnswer(one *proposal) {
+	p, own, weight := one.peer, one.entry, risky
+	report := func(weight, format string, args ...any) {
+		t.addFlaw(p, weight, t.mistakeAt(one.answer, wrongAnswer, clue{stack: one.answer.Stack, exact: true, at: one.answer}, format, args...))
+	}
+	if one.writes() {
+		weight = harmful
+	}
+	switch first, decided := t.committed[own.Index]; {
+	case p.now.committed == unknown:
+	case decided && first.Term != own.Term:
+		report(weight, "%s reports success for the %s that it proposed as entry %d of term %d, but the committed entry %d is of term %d; "+
+			"compare both the index and the term of a proposal", p.name, one.kind, own.Index, own.Term, own.Index, first.Term)
+	case one.writes() && !decided && own.Index > p.now.committed:
+		report(risky, "%s reports success for the %s that it proposed as entry %d, but has committed only up to entry %d; "+
+			"answer a request when its own entry is applied", p.name, one.kind, own.Index, p.now.committed)
+	case one.writes():
+		t.written = max(t.written, own.Index)
+	case !decided && p.now.committed < one.mustSee:
+		report(onlyHint, "%s answers a %s while it has committed only up to entry %d, although the write in entry %d was answered before that request came",
+			p.name, one.kind, p.now.committed, one.mustSee)
+	}
+}
+
+// ---- tiny_crashes.go
+
+// Leads from a panic or a stall in a TinyKV peer to the values that the line has read, and to their writers.
+
+// A crashScene is a peer at the moment at which its goroutine panics, or ends the program.
+type crashScene struct {
+	turn   *peerTurn
+	values map[string]valueWrite
+}
+
+func (t *tinyTeller) noteCrash(u *peerTurn, r *record) {
+	if t.crashes == nil {
+		t.crashes = map[int]*crashScene{}
+	}
+	t.findOddities(u)
+	t.crashes[r.Goroutine] = &crashScene{u, maps.Clone(u.peer.values)}
+}
+
+// explainScene adds to the finding of a crash. The scene may be nil.
+func (lab *folder) explainScene(f finding, scene *crashScene) finding {
+	if scene == nil {
+		return f
+	}
+	frames := lab.framesOf(f.stack)
+	if len(frames) == 0 {
+		return f
+	}
+	u := scene.turn
+	inputs := lab.routeIn(cmp.Or(u.end, u.lastWrite)).inputsOf([]codeLine{frames[0].whole()})
+	if f.root = oddityBehind(u, inputs, true); f.root != nil {
+		f.root = cmp.Or(lab.rootOfMistake(f.root), f.root)
+	}
+	f.basis = fmt.Sprintf("it stopped here when %s %s", u.peer.name, u.occasion())
+	if got := u.got; got != nil {
+		f.basis += fmt.Sprintf(" (Term %d, Index %d, LogTerm %d, Commit %d, entries: %d)", got.term, got.index, got.logTerm, got.commit, got.count)
+	}
+	f.basis += "; the cause may lie earlier"
+	f.inputs = lab.describeInputs(scene, inputs)
+	return f
+}
+
+// explainWait adds the values that the first line of a stall has read. It leaves out those that have changed since.
+func (lab *folder) explainWait(f finding) finding {
+	if c := f.mistake.clue; c.isAboutTurn() && c.at.turn.work != "start" {
+		if e := lab.evidenceFor(c); len(e.lines) > 0 && !e.lines[0].isEntry() {
+			f.inputs = lab.describeInputs(&crashScene{c.at.turn, c.at.turn.peer.values}, e.inputsOf(e.lines[:1]))
+		}
+	}
+	return f
+}
+
+// describeInputs names the first few values with their writers.
+func (lab *folder) describeInputs(scene *crashScene, inputs []string) (lines []string) {
+	const most = 4
+	var all []valueWrite
+	for _, w := range scene.values {
+		all = append(all, w)
+	}
+	slices.SortFunc(all, func(a, b valueWrite) int { return cmp.Compare(b.order, a.order) })
+	for _, name := range inputs {
+		i := slices.IndexFunc(all, func(w valueWrite) bool {
+			parts := partsOfPath(w.path)
+			if got := scene.turn.got; got != nil && strings.HasPrefix(w.path, "Prs[") && !strings.HasPrefix(w.path, fmt.Sprintf("Prs[%d]", got.from)) {
+				return false
+			}
+			return parts[len(parts)-1] == name && slices.Contains(inputs, parts[0]) && w.value != unknown
+		})
+		// Messages and entries have fields with these names, too.
+		if i < 0 || len(lines) == most || name == "id" || strings.HasSuffix(all[i].path, ".Term") || all[i].path == "Term" {
+			continue
+		}
+		onlyLeadsOn := name == "prs" && (slices.Contains(inputs, "match") || slices.Contains(inputs, "next")) && all[i].by.turn.work == "start"
+		if end := scene.turn.end; onlyLeadsOn || end != nil && all[i].by.Time > end.Time {
+			continue
+		}
+		line := fmt.Sprint(all[i].path, " = ", all[i].value)
+		if owner, _, _ := strings.Cut(all[i].path, "."); scene.values[owner+".first"].value > 0 {
+			line = fmt.Sprintf("%s from index %d to %d", owner, scene.values[owner+".first"].value, scene.values[owner+".last"].value)
+		} else if length, counts := scene.values[owner+".len"]; counts {
+			line = fmt.Sprintf("len(%s) = %d", owner, length.value)
+		}
+		if e := lab.evidenceFor(all[i].clue()); e.writer.site != nil {
+			line += fmt.Sprintf(", written at %.3f s by %s", seconds(all[i].by.Time), lab.placeOfLine(e.writer))
+		} else if all[i].by.turn.work == "start" {
+			line += ", since the peer started"
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// ---- tiny_exchanges.go
+
+// Hands TinyKV's messages to the rules of elections.go, replies.go, timers.go and stalls.go, as
+// exchanges.go does for 6.5840. A finding may rest only on notable turns, since a brief record has no others.
+
+const tinyTimer = "electionelapsed"
+
+func (t *tinyTeller) applySharedRules(u *peerTurn) {
+	p, get := u.peer, u.end.Fields.get
+	was := arrival{u.begin.Time, get("term"), p.oldLog, tinyRoles[get("role")] == "leader"}
+	t.timerMoves = t.timerMoves || get("timer") != 0
+	if u.got != nil && t.byID[u.got.from] != nil && u.got.from != p.id {
+		p.entered.heard = max(p.entered.heard, u.got.term)
+		if from := t.byID[u.got.from]; strings.HasSuffix(u.got.kind(), "-reply") {
+			t.takeReply(u, from, was)
+		} else if u.got.kind() != "" {
+			t.takeRequest(u, from, was)
+		}
+	}
+	switch progress := u.end.List[u.end.Kept:]; {
+	case p.role == "candidate" && p.term > was.term:
+		t.campaigns(u)
+	case p.role == "leader" && !was.leads:
+		t.takesLead(u, progress)
+	case p.role != "leader" && was.leads:
+		for p.deposed = u; len(progress) > 0; progress = progress[3:] {
+			if other := t.byID[progress[0]]; other != nil && other != p {
+				t.raised[link{p.number, other.number}] = entry{Term: was.term, Index: progress[1]}
+			}
+		}
+	}
+}
+
+// ownMessage stands for all requests of one kind that a turn sends.
+func ownMessage(u *peerTurn, kind string) *message {
+	return &message{request: request{kind: kind, term: u.peer.term}, call: u.end}
+}
+
+func (t *tinyTeller) campaigns(u *peerTurn) {
+	p := u.peer
+	if t.peers > 0 {
+		t.checkUncountedVotes(p.server)
+	}
+	if u.work == "tick" { // a leader may also ask it to take over
+		p.timeout = u
+		t.checkNeedlessElection(p.server)
+	}
+	t.candidates[[2]int{p.number, p.term}], t.elections[p.number], p.oldMatch = true, &election{request: ownMessage(u, "vote")}, nil
+}
+
+func (t *tinyTeller) takesLead(u *peerTurn, progress []int) {
+	p := u.peer
+	t.checkElection(p.server)
+	t.unelected = nil
+	t.messages = append(t.messages, ownMessage(u, "append"))
+	for ; len(progress) > 0; progress = progress[3:] {
+		other, match := t.byID[progress[0]], progress[1]
+		if other == nil || !t.hasOldMatch(p.server, other.number) {
+			continue
+		}
+		// Some leaders begin at the start of their log, or at its end before their empty entry.
+		if isUsual := match <= p.now.truncated+1 || match == p.log.last()-1; !isUsual || match != t.raised[link{p.number, other.number}].Index {
+			t.checkOutlivedMatch(p.server, other.number, match, besideWrite(p.values["State"]))
+		}
+	}
+}
+
+// exchangeIn returns the request that a turn has handled, with its reply.
+func (t *tinyTeller) exchangeIn(u *peerTurn, from *peer) *message {
+	got := u.got
+	call := &record{Time: u.begin.Time, Method: got.method, node: from.number}
+	if got.by != nil {
+		call.Time = got.by.Time + 1 // it follows the reply that the leader was handling, although no time has passed
+	}
+	if len(got.ends) > 0 {
+		call.Count, call.Entries = got.count, got.ends
+	}
+	m := &message{request: request{got.kind(), got.term, got.index, got.logTerm, got.commit}, call: call, arrival: u.begin, reply: u.end,
+		to: u.peer.number, replyTerm: unknown, granted: unknown}
+	if u.end.Kept > 0 {
+		reply := letterOf(u.end.Method, u.end.List)
+		if m.replyTerm, m.granted, t.requests[reply] = cmp.Or(reply.term, unknown), 1-reply.reject, m; reply.term > got.term {
+			m.granted = 0
+		}
+	}
+	return m
+}
+
+func (t *tinyTeller) takeRequest(u *peerTurn, from *peer, was arrival) {
+	p, get := u.peer, u.end.Fields.get
+	if u.got.term == 0 || u.got.kind() == "vote" && !t.candidates[[2]int{from.number, u.got.term}] {
+		return // it may be a pre-vote
+	}
+	m := t.exchangeIn(u, from)
+	if m.kind == "vote" {
+		t.messages = append(t.messages, m)
+	}
+	if get("notable") == 0 || m.granted == unknown {
+		return
+	}
+	t.checkAnsweredTerm(p.server, m, was.term, p.now.term)
+	switch {
+	case get("newTimer") != get("timer"):
+		t.checkResets(p.server, m, was, []string{tinyTimer})
+	case get("timer") != 0: // otherwise a reset would not show
+		t.checkResets(p.server, m, was, nil)
+	}
+}
+
+func (t *tinyTeller) takeReply(u *peerTurn, from *peer, was arrival) {
+	p, got, get := u.peer, u.got, u.end.Fields.get
+	isVote, asked := got.kind() == "vote-reply", t.requests[got.letter]
+	if asked != nil {
+		own := *asked // several requests may have had equal replies
+		asked, own.back = &own, u.end
+	}
+	switch e := t.elections[p.number]; {
+	case isVote && e != nil && asked == nil:
+		e.unclear = true
+	case isVote && e != nil && tinyRoles[get("role")] == "candidate":
+		if t.noteVoteReply(p.server, asked); e.won == u.end && p.role != "leader" && p.term == e.request.term && t.peers > 0 {
+			t.unelected = t.uncountedVotes(p.server, e)
+		}
+	case !isVote && asked != nil && was.leads && t.detailed:
+		t.noteSearch(p.server, asked)
+	}
+	// After a change of members, the course's code drops the messages of strangers.
+	if waits := isVote && p.role == "candidate" && got.reject == 1 || !isVote && p.role == "leader"; waits && got.term > p.term && t.peers > 0 {
+		t.ignoresTerm(p.server, u.end, u.clue(""), got.term, strings.TrimSuffix(got.method, "Response"))
+	}
+	if match := get("newMatch"); get("notable") == 1 && get("match") != unknown && match > get("match") && match >= p.commit && from.up && t.logsAreKnown() {
+		if m := t.blameMatch(p.server, from.number, match, cmp.Or(got.term, p.term), u.clue("^match$")); m != nil {
+			t.keepRisk(m)
+		}
+	}
+}
+
+// judgeExchanges is called at the end.
+func (t *tinyTeller) judgeExchanges() {
+	t.judgeTimers()
+	t.judgeOutlivedMatch()
+	t.suspectOddities()
+	t.recognised("the election timer", t.timerMoves || len(t.candidates) == 0)
+}
+
+func (t *tinyTeller) logsAreKnown() bool { return !slices.Contains(t.unknown, "the log") }
+
+// ---- tiny_flaws.go
+
+// Turns the flaws that inside/tinykv has found in a peer's memory, Readys and disk into mistakes, and decides
+// which of them explains a failed run. Their records are:
+//
+//	flaw       the check Count of the peer ID has a new result. Method is its weight and its rule, or empty if all is well
+//	           again. Text is the sentence. Stack, Log (a path in the peer's memory) and Server (the kind of blame) say
+//	           which line is meant, and To names the course's functions that panic over it
+//	unchecked  Text says what is not checked. The checks in List do not fit this solution, and their flaws do not count
+//	snapshot   a Ready has a snapshot
+
+// What a flaw proves.
+const (
+	harmful    = "harm"    // entries or data are lost
+	onDisk     = "stored"  // it does harm if the peer restarts before a later write mends it
+	risky      = "risk"    // it may do harm
+	dormant    = "dormant" // it may do harm, but only after a restart or in a snapshot
+	outOfOrder = "order"   // only a crash within a Ready would show it, and the tests have none
+	// The others are no findings, because correct code may do the same. They count only if the test fails.
+	onlyHint    = "hint"    // it must fail right there
+	lastingHint = "lasting" // it may also fail later, while the flaw lasts
+	restartHint = "restart" // it must fail at a restart with the flaw
+)
+
+// Kinds of blame. Without one, the line has produced the wrong value.
+const (
+	neverWritten = "unflushed" // the line has filled a batch, and the batch's owner has not written it
+	omitted      = "omitted"   // a statement is missing, so the line is a guess
+	oneSided     = "one-sided" // only one of two peers has made this write; List has the other peer and their applied index
+	fillsReady   = "fills"     // the line that fills this part of the Ready is meant
+)
+
+const appliedIndexPath = "applyState.AppliedIndex"
+
+// No test can fail for a mistake of this topic.
+const writeOrder topic = "order of writes"
+
+type flaw struct {
+	*mistake
+	peer     *peer
+	check    int
+	weight   string
+	panicsIn []string
+	matters  int64 // when it appeared, or when its peer last stopped with it
+	mended   bool
+}
+
+type flawBook struct {
+	sourceOnce func() source
+	withdrawn  []int // checks
+	standing   []*flaw
+	parting    parting
+	appliedIn  map[[2]int]*peerTurn // by a peer's id and applied index
+	hasBadDisk bool                 // some flaw may explain what a restarted peer has lost
+}
+
+// noteUnchecked reads ahead, because a solution's style may show only after its first flaw.
+func (t *tinyTeller) noteUnchecked(records []record) {
+	for i := 0; i < len(records) && records[i].Kind != "cleanup"; i++ {
+		if r := &records[i]; r.Kind == "unchecked" {
+			t.unchecked, t.withdrawn = joined(t.unchecked, r.Text), joined(t.withdrawn, r.List...)
+		}
+	}
+}
+
+func (t *tinyTeller) tellFlaw(r *record) {
+	p := t.peerOf(r.ID)
+	t.standing = slices.DeleteFunc(t.standing, func(f *flaw) bool {
+		f.mended = f.peer == p && f.check == r.Count
+		return f.mended
+	})
+	weight, rule, _ := strings.Cut(r.Method, " ")
+	if weight == "" || slices.Contains(t.withdrawn, r.Count) {
+		return
+	}
+	m := t.mistakeNow(topic(fmt.Sprint("storage ", r.Count)), t.flawClue(p, r), "%s %s", p.name, r.Text)
+	if m.rule = rule; r.Server == oneSided {
+		t.parting = parting{m, r.turn, t.appliedIn[[2]int(r.List)]}
+	}
+	// One wrong step often shows in several comparisons. The first is the closest to its cause.
+	if i := slices.IndexFunc(t.standing, func(f *flaw) bool { return f.peer == p && f.time == r.Time && f.weight == onDisk }); i >= 0 && (weight == onDisk || weight == risky || weight == dormant) {
+		m = t.standing[i].mistake
+	}
+	f := t.addFlaw(p, weight, m)
+	f.check, f.panicsIn, t.standing = r.Count, strings.Fields(r.To), append(t.standing, f)
+}
+
+func (t *tinyTeller) addFlaw(p *peer, weight string, m *mistake) *flaw {
+	f := &flaw{mistake: m, peer: p, weight: weight, matters: m.time}
+	switch weight {
+	case harmful:
+		t.keep(m)
+	case outOfOrder:
+		m.topic = writeOrder
+		t.keepRisk(m)
+		return f
+	case onDisk, risky, dormant:
+		t.hasBadDisk = t.hasBadDisk || m.topic != wrongAnswer
+		t.keepRisk(m)
+	}
+	if t.detailed {
+		t.flaws = append(t.flaws, f)
+	}
+	return f
+}
+
+// stopWithFlaws is called when the test stops a peer's store. The peer's next life starts from that disk.
+func (t *tinyTeller) stopWithFlaws(p *peer) {
+	t.standing = slices.DeleteFunc(t.standing, func(f *flaw) bool {
+		if f.peer != p {
+			return false
+		}
+		if f.matters = t.now.Time; f.weight == onDisk {
+			t.keep(f.mistake)
+		}
+		return true
+	})
+}
+
+// The course's own functions in the student's files. They only do what their callers have decided.
+var coursesHelpers = []string{"ClearMeta", "clearMeta", "ScheduleCompactLog", "Send", "sendRaftMessage"}
+
+func takesBatch(f *ast.FuncDecl) bool {
+	return slices.ContainsFunc(f.Type.Params.List, func(p *ast.Field) bool { return typeWithoutPackage(p.Type) == "*WriteBatch" })
+}
+
+// studentsStack begins at the student's own line. For a batch that was never written, that is a line of the batch's owner.
+func (t *tinyTeller) studentsStack(stack []spot, unflushed bool) []spot {
+	for i, at := range stack {
+		if f := t.sourceOnce().functionAt(at); f != nil && !slices.Contains(coursesHelpers, f.Name.Name) && !(unflushed && takesBatch(f)) {
+			return stack[i:]
+		}
+	}
+	return nil
+}
+
+// lastWriteOf returns the last change to a value of the peer, or to any part of it.
+func (p *peer) lastWriteOf(path string) (last valueWrite) {
+	for _, w := range p.values {
+		if (w.path == path || strings.HasPrefix(w.path, path+".")) && w.order > last.order {
+			last = w
+		}
+	}
+	return last
+}
+
+func (t *tinyTeller) flawClue(p *peer, r *record) clue {
+	if r.Server == fillsReady {
+		return readyClue(r, r.Log)
+	}
+	stack := t.studentsStack(r.Stack, r.Server == neverWritten)
+	if w := p.lastWriteOf(r.Log); w.by != nil && (len(stack) == 0 || w.by.turn == r.turn) {
+		c := w.clue()
+		c.guess = r.Server == omitted && len(stack) == 0
+		return c
+	}
+	if len(stack) == 0 {
+		return clue{}
+	}
+	c := clue{stack: stack, exact: true, at: r, guess: r.Server == omitted}
+	if r.Server == neverWritten {
+		c.beside = &clue{stack: t.studentsStack(r.Stack, false), exact: true}
+	} else if len(stack) > 1 {
+		c.beside = &clue{stack: stack[1:], exact: true}
+	}
+	if c.guess && r.Log != "" {
+		c.stack = []spot{cmp.Or(t.assignmentOn(stack, plain(r.Log)), stack[0])}
+	}
+	return c
+}
+
+// assignmentOn finds a statement that should have set the field, in the functions of a stack.
+func (t *tinyTeller) assignmentOn(stack []spot, field string) spot {
+	for _, at := range stack {
+		for _, s := range t.sites {
+			if slices.Contains(s.fields, field) && t.sourceOnce().functionAt(s.spot) == t.sourceOnce().functionAt(at) {
+				return s.spot
+			}
+		}
+	}
+	return spot{}
+}
+
+// A wrong vote or count fails a test only through one of its consequences.
+var (
+	wrongDecisions = []topic{secondVote, lostVote, olderLog, lateVote, lateReply, noMajority, olderTerm}
+	consequences   = []topic{twoLeaders, truncation, wrongCommit}
+)
+
+// A peer that applies an entry after this time has got over a flaw.
+const sameTurn = int64(100 * time.Millisecond)
+
+func (f *flaw) isSurvived() bool { return f.peer.lastProgress > f.matters+sameTurn }
+func (f *flaw) isProven() bool   { return f.gravity >= risk }
+
+// isSurvivedRestart reports whether a peer has restarted with this mistake on its disk, and nothing is known to be lost.
+func (s *retelling) isSurvivedRestart(m *mistake) bool {
+	return slices.ContainsFunc(s.flaws, func(f *flaw) bool { return f.mistake == m && f.weight == onDisk }) &&
+		!slices.ContainsFunc(s.flaws, func(f *flaw) bool { return f.weight == harmful || f.rule == m.rule && !f.isSurvived() }) &&
+		!slices.ContainsFunc(s.harms, func(other *mistake) bool { return other.topic == lostEntry })
+}
+
+// setAsideHarmless lets such mistakes and wrong decisions count as risks, if the run shows no consequence. Real code often has
+// several mistakes, and these must not hide the one that has failed the test.
+func (s *retelling) setAsideHarmless() {
+	if s.lostCommit || slices.ContainsFunc(s.harms, func(m *mistake) bool { return slices.Contains(consequences, m.topic) }) {
+		return
+	}
+	for s.mistake != nil && (slices.Contains(wrongDecisions, s.mistake.topic) || s.isSurvivedRestart(s.mistake)) {
+		first := s.mistake
+		s.harms = slices.DeleteFunc(s.harms, func(m *mistake) bool { return m.rule == first.rule })
+		s.mistake, first.gravity = nil, risk
+		if s.keepRisk(first); len(s.harms) > 0 {
+			s.keep(s.harms[0])
+		}
+	}
+}
+
+// fatalFlaw returns the flaw that best explains why a run has failed, or nil. That is a flaw over which the course's code
+// has panicked, or else the first after which its peer has applied nothing more. If the end of the run shows no
+// certain line, the first flaw that has lasted until then will do.
+func (p *player) fatalFlaw(s *retelling, end finding) (m *mistake, certain bool) {
+	const mostSurvived = 2 // a hint that peers have got over more often explains nothing
+	counts, crashed := map[string]int{}, ""
+	if len(s.flaws) > 0 && len(end.stack) > 0 {
+		if f := p.lab.source().functionAt(end.stack[0]); f != nil {
+			crashed = f.Name.Name
+		}
+	}
+	for _, f := range s.flaws {
+		if !f.mended && slices.Contains(f.panicsIn, crashed) {
+			return f.mistake, true
+		}
+		if f.isSurvived() {
+			counts[f.rule]++
+		}
+	}
+	for _, f := range s.flaws {
+		isHarmless := counts[f.rule] > mostSurvived || f.mended && s.end > f.matters+sameTurn || f.weight == restartHint && f.matters == f.time || len(f.panicsIn) > 0
+		if !f.isSurvived() && !f.peer.removed && f.weight != dormant && (f.isProven() || !isHarmless) {
+			return f.mistake, false
+		}
+	}
+	for _, f := range s.flaws {
+		sleeps := f.weight == dormant && f.matters == f.time && !s.hasSnapshot && !p.testsSnapshots()
+		// Without a saved AppliedIndex, the snapshot for which the test waits is never made.
+		withholdsSnapshot := f.weight == dormant && f.at.Log == appliedIndexPath && end.mistake != nil && p.testsSnapshots() && !s.hasSnapshot
+		if (len(end.places) == 0 || end.guess || withholdsSnapshot) && !sleeps && !f.mended && (f.isProven() || f.weight == lastingHint) {
+			return f.mistake, false
+		}
+	}
+	return nil, false
+}
+
+// coverage says what the passing seeds of one test could not show.
+type coverage struct {
+	unchecked           []string
+	isRead, hasSnapshot bool
+}
+
+func (c *coverage) include(other coverage) {
+	c.unchecked, c.isRead, c.hasSnapshot = joined(c.unchecked, other.unchecked...), c.isRead || other.isRead, c.hasSnapshot || other.hasSnapshot
+}
+
+func (p *player) testsSnapshots() bool { return strings.Contains(p.test, "Snapshot") }
+
+func (p *player) reportCoverage(c coverage, out *console) {
+	if c.isRead && !c.hasSnapshot && p.testsSnapshots() {
+		c.unchecked = joined(c.unchecked, "sending and installing snapshots: no peer got one in "+p.test)
+	}
+	for _, what := range c.unchecked {
+		if !slices.Contains(p.tally.LeftOut, what) {
+			p.tally.LeftOut = append(p.tally.LeftOut, what)
+			printDetail(out, "not checked", what)
+		}
+	}
+}
+
+// ---- tiny_flow.go
+
+// Follows a value back through the statements of a route: to a variable's assignment, a caller's argument, or a function's result.
+
+// assigned returns the value that a statement gives to a target that fits, or nil.
+func assigned(statement ast.Node, fits func(target ast.Expr) bool) (value ast.Expr) {
+	eachOwn(statement, func(node ast.Node) {
+		switch node := node.(type) {
+		case *ast.AssignStmt:
+			if i := slices.IndexFunc(node.Lhs, fits); i >= 0 {
+				value = node.Rhs[min(i, len(node.Rhs)-1)]
+			}
+		case *ast.IncDecStmt:
+			if fits(node.X) {
+				value = node.X
+			}
+		case *ast.RangeStmt:
+			if node.Key != nil && fits(node.Key) || node.Value != nil && fits(node.Value) {
+				value = node.X
+			}
+		case *ast.ValueSpec:
+			if i := slices.IndexFunc(node.Names, func(name *ast.Ident) bool { return fits(name) }); i >= 0 && len(node.Values) > 0 {
+				value = node.Values[min(i, len(node.Values)-1)]
+			}
+		}
+	})
+	return value
+}
+
+func isNamed(field *regexp.Regexp) func(ast.Expr) bool {
+	return func(target ast.Expr) bool { return slices.ContainsFunc(written(target), field.MatchString) }
+}
+
+// keyIn returns the value of such a field in a literal, or nil.
+func keyIn(literal *ast.CompositeLit, field *regexp.Regexp) ast.Expr {
+	for _, element := range literal.Elts {
+		if pair, ok := element.(*ast.KeyValueExpr); ok && field.MatchString(plain(lastName(pair.Key))) {
+			return pair.Value
+		}
+	}
+	return nil
+}
+
+// definitions returns the values that a variable or a parameter has been given, the latest last.
+func (w route) definitions(in *site, name *ast.Ident) (values []codeLine) {
+	if name.Obj == nil {
+		return nil
+	}
+	var parameters []*ast.Object
+	for _, field := range in.function.Type.Params.List {
+		for _, one := range field.Names {
+			parameters = append(parameters, one.Obj)
+		}
+	}
+	position := slices.Index(parameters, name.Obj)
+	isIt := func(target ast.Expr) bool {
+		for element, ok := target.(*ast.IndexExpr); ok; element, ok = target.(*ast.IndexExpr) {
+			target = element.X
+		}
+		other, ok := target.(*ast.Ident)
+		return ok && other.Obj == name.Obj
+	}
+	for _, s := range w.sites {
+		if value := assigned(s.node, isIt); value != nil {
+			values = append(values, codeLine{s, value})
+		}
+		eachOwn(s.node, func(call *ast.CallExpr) {
+			if position >= 0 && position < len(call.Args) && lastName(call.Fun) == in.function.Name.Name && w.order[s.node] < w.order[in.function] {
+				values = []codeLine{{s, call.Args[position]}}
+			}
+		})
+	}
+	return values
+}
+
+// writesPeer reports whether a statement assigns such a field of its receiver, directly or through a local name for a
+// part of it. A message, a Ready or a new struct may have a field of the same name.
+func (w route) writesPeer(s *site, field *regexp.Regexp) bool {
+	return len(s.fields) > 0 && assigned(s.node, func(target ast.Expr) bool {
+		const mostAliases = 3
+		root := rootOf(target)
+		for i := 0; i < mostAliases && root != nil && !isReceiver(s.function, root); i++ {
+			all := w.definitions(s, root)
+			if root = nil; len(all) > 0 && all[len(all)-1].function == s.function {
+				root = rootOf(bare(all[len(all)-1].part.(ast.Expr)))
+			}
+		}
+		return isNamed(field)(target) && root != nil && isReceiver(s.function, root)
+	}) != nil
+}
+
+// isReceiver also accepts the r of a function such as stepLeader(r *Raft, m pb.Message).
+func isReceiver(f *ast.FuncDecl, name *ast.Ident) bool {
+	return f.Recv != nil && name.Obj != nil && name.Obj.Decl == f.Recv.List[0] || name.Name == parameterOf(f, "Raft")
+}
+
+// sourceOf returns the line from which an expression has merely copied its value, perhaps with a constant added.
+func (w route) sourceOf(value codeLine) codeLine {
+	e, _ := value.part.(ast.Expr)
+	switch e := bare(e).(type) {
+	case *ast.BinaryExpr:
+		if _, constant := e.Y.(*ast.BasicLit); constant {
+			return w.sourceOf(codeLine{value.site, e.X})
+		}
+	case *ast.Ident:
+		if all := w.definitions(value.site, e); len(all) > 0 {
+			return all[len(all)-1]
+		}
+	case *ast.CallExpr:
+		if entry := w.callee(value.site, e); entry != nil && filepath.Dir(entry.file) == filepath.Dir(value.file) {
+			if exit := w.exitOf(entry.function); exit != nil && len(exit.node.(*ast.ReturnStmt).Results) > 0 {
+				return codeLine{exit, exit.node.(*ast.ReturnStmt).Results[0]}
+			}
+		}
+	}
+	return codeLine{}
+}
+
+// withSources returns a line, and those that its value has come through.
+func (w route) withSources(value codeLine) (lines []codeLine) {
+	for ; value.site != nil && !slices.Contains(lines, value); value = w.sourceOf(value) {
+		lines = append(lines, value)
+	}
+	return lines
+}
+
+// filler returns the line that has last given a field to a struct of this type, or else the literal that leaves the field out.
+func (w route) filler(kind string, field *regexp.Regexp, counts func(*site) bool) (found codeLine) {
+	w.last(func(s *site) bool {
+		if !counts(s) {
+			return false
+		}
+		isLocal := func(target ast.Expr) bool {
+			root := rootOf(target)
+			return slices.ContainsFunc(selected(target), field.MatchString) && root != nil && !isReceiver(s.function, root)
+		}
+		eachOwn(s.node, func(literal *ast.CompositeLit) {
+			if value := keyIn(literal, field); lastName(literal.Type) == kind && value != nil {
+				found = codeLine{s, value}
+			} else if lastName(literal.Type) == kind {
+				found = codeLine{s, literal}
+			}
+		})
+		if value := assigned(s.node, isLocal); value != nil {
+			found = codeLine{s, value}
+		}
+		return found.site != nil
+	})
+	return found
+}
+
+// lastVerdict returns where the last function has ended that one of these statements has asked for a yes or no.
+func (w route) lastVerdict(asks func(*site) bool) []codeLine {
+	var exit *site
+	for _, s := range w.sites {
+		_, unused := s.node.(*ast.ExprStmt)
+		eachOwn(s.node, func(call *ast.CallExpr) {
+			entry := w.callee(s, call)
+			if !unused && asks(s) && entry != nil && entry.function.Recv != nil && resultOf(entry.function) != "" && mentions(entry.function.Type.Results, "bool") {
+				exit = w.exitOf(entry.function)
+			}
+		})
+	}
+	if exit == nil {
+		return nil
+	}
+	return []codeLine{exit.whole()}
+}
+
+// inputsOf returns the plain names of the fields on which some lines depend, the nearest first.
+func (w route) inputsOf(lines []codeLine) (fields []string) {
+	queue := slices.Clone(lines)
+	for i := 0; i < len(queue); i++ {
+		line, methods := queue[i], []ast.Expr{}
+		eachOwn(line.part, func(node ast.Node) {
+			switch node := node.(type) {
+			case *ast.SelectorExpr:
+				// A field `state` of the student's is not the skeleton's State.
+				if name, isGetter := strings.CutPrefix(node.Sel.Name, "Get"); name != "state" && (isGetter || !slices.Contains(methods, ast.Expr(node))) {
+					fields = joined(fields, plain(name))
+				}
+			case *ast.Ident:
+				queue = joined(queue, w.definitions(line.site, node)...)
+			case *ast.CallExpr:
+				methods = append(methods, node.Fun)
+				if entry := w.callee(line.site, node); entry != nil && w.exitOf(entry.function) != nil {
+					queue = joined(queue, w.exitOf(entry.function).whole())
+				}
+			}
+		})
+		if test, ok := conditionAround(line.function, line.node).(*ast.IfStmt); ok {
+			queue = joined(queue, codeLine{cmp.Or(w.siteOf(test), line.site), test.Cond})
+		}
+	}
+	return fields
+}
+
+// ---- tiny_lagging.go
+
+// Explains why a TinyKV leader and one follower make no progress. It follows their last messages, and
+// stops at the first turn that has not done its part.
+
+// commonPrefix returns the index up to which a follower has the leader's log.
+func commonPrefix(leader, p *peer) int {
+	matched := p.log.last()
+	for ; matched > max(p.commit, leader.log.base); matched-- {
+		if e, _ := p.log.at(matched); leader.log.covers(matched, e.Term) {
+			break
+		}
+	}
+	return matched
+}
+
+// lastChance returns the leader's latest turn that should have sent a follower what it lacks, or nil.
+func (t *tinyTeller) lastChance(leader, p *peer) *peerTurn {
+	if sent := t.recentlyBuilt("append", leader, p); sent != nil {
+		return sent.by.turn
+	}
+	return cmp.Or(t.recentlyHandled("heartbeat-reply", p, leader), t.recentlyHandled("append-reply", p, leader))
+}
+
+func (t *tinyTeller) whyBehind(leader, p *peer) *mistake {
+	if silence := t.now.Time - t.wireOf(leader, p).lastArrival; silence > settlingTime {
+		where := leader.leadersTick.withoutMessage("MsgHeartbeat")
+		if t.recentlyBuilt("heartbeat", leader, p) != nil {
+			where = clue{} // a filter of the test may drop them
+		}
+		return t.mistakeNow(noReplication, where, "no message of the leader has reached %s for %.1f s", p.name, seconds(silence))
+	}
+	m := cmp.Or(t.whyNoSnapshot(leader, p), t.whyRefused(leader, p), t.whyNoEntries(leader, p))
+	for _, d := range []*draft{t.recentlyBuilt("snapshot", leader, p), t.recentlyBuilt("append", leader, p), t.lastBuilt[exchangeKey{"append-reply", p.id, leader.id}]} {
+		if d != nil && d.odd != nil && d.odd.field == "" {
+			m.root = cmp.Or(m.root, d.odd.mistake)
+		}
+	}
+	return m
+}
+
+// whyNoSnapshot returns nil unless the leader has gone back so far that it must send a snapshot, or has sent one.
+func (t *tinyTeller) whyNoSnapshot(leader, p *peer) *mistake {
+	_, nextPath := t.progressPaths(p.id)
+	matched, w, key := commonPrefix(leader, p), t.wireOf(leader, p), exchangeKey{"snapshot", leader.id, p.id}
+	sent, taken, chance := t.lastBuilt[key], t.lastHandled[key], t.lastChance(leader, p)
+	isUseful := sent != nil && sent.term == leader.term && sent.index > matched
+	needs := fmt.Sprintf("%s has the leader's log up to entry %d, and the leader has dropped its entries up to %d", p.name, matched, leader.now.truncated)
+	switch {
+	case isUseful && taken != nil && taken.got.index > matched && taken.got.term == leader.term:
+		return t.mistakeNow(snapshots, taken.clue("^pendingsnapshot$"), "a snapshot is never installed: %s. It sent a snapshot up to entry %d at %.3f s, and %s "+
+			"has not taken it", needs, taken.got.index, seconds(taken.begin.Time), p.name)
+	case leader.value(nextPath) > leader.now.truncated:
+		if !isUseful || t.recentlyBuilt("append", leader, p) != nil || chance == nil {
+			return nil
+		}
+	case matched >= leader.now.truncated && t.isRecent(taken):
+		where := taken.withoutMessage("MsgAppendResponse")
+		if reply := taken.reply(); reply != nil {
+			where = guessed(reply.clue("^(index|reject)$"))
+		}
+		return t.mistakeNow(snapshots, where, "%s has all up to entry %d, but the leader does not learn that, and keeps sending it snapshots", p.name, matched)
+	case matched >= leader.now.truncated || chance == nil:
+		return nil
+	}
+	if isUseful && w.snapshotLost {
+		return t.mistakeNow(snapshots, chance.withoutMessage("MsgSnapshot"), "a snapshot never arrives: %s. The snapshot of %.3f s was lost, and it sends no other",
+			needs, seconds(sent.by.Time))
+	} else if isUseful {
+		return t.mistakeNow(snapshots, guessed(sent.clue("^snapshot$")), "a snapshot never arrives: %s. It built one at %.3f s", needs, seconds(sent.by.Time))
+	}
+	return t.mistakeNow(snapshots, chance.withoutMessage("MsgSnapshot"), "a snapshot never arrives: %s, but it sends no snapshot", needs)
+}
+
+// whyRefused returns nil unless the follower keeps refusing.
+func (t *tinyTeller) whyRefused(leader, p *peer) *mistake {
+	for _, withEntries := range []bool{true, false} {
+		way := search{link{leader.number, p.number}, withEntries}
+		m := t.endlessSearch(leader.server, way)
+		if m == nil {
+			continue
+		}
+		asked := t.attempts[way].last
+		refusal := asked.reply.turn.reply()
+		switch {
+		case m.topic == wrongLog:
+			m.clue = refusal.clue("^reject$")
+		case asked.index <= p.commit && p.commit > 0:
+			m = t.mistakeAt(asked.reply, wrongLog, refusal.clue("^reject$"), "%s keeps refusing what follows entry %d, although it has committed all up to entry %d",
+				p.name, asked.index, p.commit)
+		case refusal != nil && refusal.index >= asked.index:
+			hint := refusal.clue("^index$")
+			m.what += fmt.Sprintf("; the refusal has Index = %d", refusal.index)
+			m.clue.beside = &hint
+		}
+		return m
+	}
+	return nil
+}
+
+func (t *tinyTeller) whyNoEntries(leader, p *peer) *mistake {
+	matched := commonPrefix(leader, p)
+	matchPath, _ := t.progressPaths(p.id)
+	u, beat, chance := t.recentlyHandled("append", leader, p), t.recentlyHandled("heartbeat", leader, p), t.lastChance(leader, p)
+	because := func(where clue, why string) *mistake {
+		return t.mistakeNow(noReplication, where, "%s has the leader's log up to entry %d of %d, "+why, p.name, matched, leader.log.last())
+	}
+	taken := t.recentlyHandled("append-reply", p, leader)
+	switch {
+	case u == nil && t.recentlyBuilt("append", leader, p) == nil && chance != nil:
+		return because(chance.withoutMessage("MsgAppend"), "and its replies reach the leader, which sends it no MsgAppend")
+	case u == nil && beat != nil && beat.reply() == nil:
+		return because(beat.withoutMessage("MsgHeartbeatResponse"), "and does not answer heartbeats")
+	case u == nil:
+		return because(clue{}, "and no MsgAppend reaches it")
+	case u.reply() == nil:
+		return because(u.withoutMessage("MsgAppendResponse"), "and does not answer MsgAppend")
+	case u.reply().reject == 1:
+		return because(guessed(u.reply().clue("^reject$")), "and refuses MsgAppend")
+	case u.got.index+u.got.count > matched:
+		return because(u.clue("^entries$"), "although it accepts further entries")
+	case taken != nil && taken.got.reject == 0 && taken.got.index > leader.value(matchPath):
+		return because(taken.clue("^match$"), "and acknowledges it, but the leader does not raise its Match that far")
+	case u.got.index == matched && matched < leader.log.last():
+		return because(u.got.clue("^entries$"), "and the leader's MsgAppend has no entries")
+	}
+	return because(guessed(taken.clue("^next$")), "although messages reach it")
+}
+
+// whyNotCreated finds a new member whose store never makes the peer. The course's code does that only for a heartbeat with Commit 0.
+func (t *tinyTeller) whyNotCreated(leader *peer) *mistake {
+	for _, id := range leader.voters {
+		p := t.byID[id]
+		if p == nil || p.state != nil || len(t.sides) > 0 {
+			continue
+		}
+		if beat := t.recentlyBuilt("heartbeat", leader, p); beat != nil && beat.commit != 0 {
+			return t.mistakeNow(noReplication, beat.clue("^commit$"), "%s is never created: the leader's heartbeats to it have Commit = %d, and a store "+
+				"creates a peer only for a heartbeat with Commit = 0", p.name, beat.commit)
+		}
+	}
+	return nil
+}
+
+// ---- tiny_leaderless.go
+
+// Answers the first question of tiny_timeout.go: why is there no leader?
+
+// whyNoLeader takes a leader that has only just been elected, or nil.
+func (t *tinyTeller) whyNoLeader(young *peer) *mistake {
+	var newest *peer
+	for _, p := range t.all {
+		if p.up && (newest == nil || p.term > newest.term || p.term == newest.term && p.role == "candidate") {
+			newest = p
+		}
+	}
+	if newest == nil {
+		return t.mistakeNow(noElection, clue{}, "there is no leader, because no peer runs")
+	}
+	if m := t.whyNoMembers(newest); m != nil {
+		return m
+	}
+	if deposed := t.lastDeposed(); deposed != nil {
+		return t.whyLeadersChange(deposed)
+	}
+	if ties := t.endlessTies(t.timeoutClue()); ties != nil {
+		return ties
+	}
+	switch {
+	case young != nil:
+		return t.mistakeNow(noElection, clue{}, "there was no leader for most of the time: %s has led term %d only for %.1f s", young.name, young.term,
+			seconds(t.now.Time-young.since))
+	case t.now.Time-newest.since > 2*settlingTime:
+		return t.mistakeNow(noElection, t.idleClue(newest), "there is no leader, and no peer has started an election for %.1f s", seconds(t.now.Time-newest.since))
+	}
+	reachable := slices.DeleteFunc(slices.Clone(newest.voters), func(id int) bool { p := t.byID[id]; return p == nil || !p.up || t.isCut(newest, p) })
+	if needed := len(newest.voters)/2 + 1; len(reachable) < needed && len(newest.voters) > 0 {
+		return t.mistakeNow(noElection, t.removalClue(newest), "there is no leader: %s needs %d votes of the peers %v, but only %v can answer; "+
+			"the others are stopped, removed or cut off", newest.name, needed, newest.voters, reachable)
+	}
+	return t.whyNobodyWins(newest)
+}
+
+func (t *tinyTeller) whyNoMembers(p *peer) *mistake {
+	i := slices.IndexFunc(p.odd, func(o *oddity) bool { return o.topic == noElection })
+	asks := func(other *peer) bool { return t.recentlyBuilt("vote", p, other) != nil } // it may list its peers in a field of its own
+	if i < 0 || slices.ContainsFunc(t.all, asks) {
+		return nil
+	}
+	return p.odd[i].mistake
+}
+
+// removalClue points at the code that has proposed the removal of a voter that `p` still counts on.
+func (t *tinyTeller) removalClue(p *peer) clue {
+	for _, id := range p.voters {
+		if gone := t.byID[id]; gone != nil && gone.removed {
+			return guessed(gone.latestOf["request"].clue(""))
+		}
+	}
+	return clue{}
+}
+
+// idleClue points at what keeps resetting the timer, or else at the tick that starts no election.
+func (t *tinyTeller) idleClue(p *peer) clue {
+	if u := p.timerReset; t.isRecent(u) && u.work != "tick" {
+		return u.clue(exactly(tinyTimer))
+	}
+	where := cmp.Or(t.ifRecent(p.timerReset), p.latestOf["tick"]).clue("")
+	where.counts = where.at != nil
+	return where
+}
+
+// timeoutClue points at the statement that has written what the last candidate compares its electionElapsed with.
+func (t *tinyTeller) timeoutClue() clue {
+	var u *peerTurn
+	for _, p := range t.all {
+		u = laterTurn(u, p.timeout)
+	}
+	if u == nil {
+		return clue{}
+	}
+	w := t.lab.routeIn(u.end)
+	var limits []string
+	for _, s := range w.sites {
+		eachOwn(s.node, func(test *ast.BinaryExpr) {
+			if mentions(test.X, "electionElapsed") != mentions(test.Y, "electionElapsed") && strings.ContainsAny(test.Op.String(), "<=>") {
+				eachOwn(test, func(field *ast.SelectorExpr) {
+					if name := field.Sel.Name; name != "electionElapsed" && u.peer.value(name) != unknown {
+						limits = append(limits, plain(name))
+					}
+				})
+			}
+		})
+	}
+	if limits == nil {
+		return guessed(u.clue(""))
+	}
+	field := "^(" + strings.Join(limits, "|") + ")$"
+	isLimit := func(name string) bool { return slices.Contains(limits, name) }
+	if w.last(func(s *site) bool { return slices.ContainsFunc(s.fields, isLimit) }) != nil {
+		return u.clue(field)
+	}
+	return t.lastWriter(u.peer, field)
+}
+
+// lastDeposed returns the turn in which a leader has recently stepped down, or nil.
+func (t *tinyTeller) lastDeposed() (last *peerTurn) {
+	for _, p := range t.all {
+		last = laterTurn(last, p.deposed)
+	}
+	return t.ifRecent(last)
+}
+
+func (t *tinyTeller) whyLeadersChange(u *peerTurn) *mistake {
+	const lead = "no leader lasts: "
+	old, term := u.peer, u.end.Fields.get("term")
+	if u.got == nil || u.got.term <= term {
+		// A correct leader may step down when it hears no majority.
+		for _, p := range t.followersOf(old) {
+			if beat := t.lastHandled[exchangeKey{"heartbeat", old.id, p.id}]; u.got == nil && beat != nil && beat.got.term == term && beat.end.Fields.get("term") <= term && beat.reply() == nil {
+				return t.mistakeNow(noElection, beat.withoutMessage("MsgHeartbeatResponse"), lead+"%s does not answer the heartbeats of %s, which then steps down", p.name, old.name)
+			}
+		}
+		return t.mistakeNow(noElection, guessed(u.clue("^state$")), lead+"%s gave up term %d when it %s, without having seen a higher term", old.name, term, u.occasion())
+	}
+	rival := t.peerOf(u.got.from)
+	beat := t.lastBuilt[exchangeKey{"append", old.id, rival.id}] // some leaders send these as heartbeats
+	switch {
+	case t.needlessElections > 1:
+		return t.needless
+	case len(old.voters) > 0 && !slices.Contains(old.voters, rival.id):
+		return t.mistakeNow(noElection, guessed(old.values["Prs.len"].clue()), lead+"%s has deposed %s, whose Prs does not hold it", rival.name, old.name)
+	case t.lastBuilt[exchangeKey{"heartbeat", old.id, rival.id}] == nil && (beat == nil || beat.by.turn.work != "tick"):
+		return t.mistakeNow(noElection, old.leadersTick.withoutMessage("MsgHeartbeat"), lead+"%s has sent no heartbeats to %s, which then deposed it", old.name, rival.name)
+	}
+	return t.mistakeNow(noElection, guessed(rival.timeout.clue("")), lead+"%s has deposed %s, the leader of term %d", rival.name, old.name, term)
+}
+
+func (t *tinyTeller) lastEntryOf(p *peer) entry {
+	term, _ := t.entryTerm(p, p.log.last())
+	return entry{Term: term, Index: p.log.last()}
+}
+
+// whyNobodyWins follows the last election of the peer with the best log, since any peer may vote for it.
+func (t *tinyTeller) whyNobodyWins(newest *peer) *mistake {
+	const lead = "there is no leader: "
+	best := slices.MaxFunc(append(t.followersOf(newest), newest), func(a, b *peer) int {
+		one, other := t.lastEntryOf(a), t.lastEntryOf(b)
+		return cmp.Or(cmp.Compare(one.Term, other.Term), cmp.Compare(one.Index, other.Index), cmp.Compare(timeOfTurn(a.timeout), timeOfTurn(b.timeout)))
+	})
+	if i := slices.IndexFunc(t.risks, func(m *mistake) bool { return m.topic == noElection }); i >= 0 {
+		return t.risks[i]
+	}
+	if t.unelected != nil {
+		return t.unelected
+	}
+	if t.now.Time-timeOfTurn(best.timeout) > clientsPatience-settlingTime {
+		return t.mistakeNow(noElection, t.idleClue(best), lead+"%s has the newest log, but starts no election", best.name)
+	}
+	if len(best.voters) == 1 {
+		return t.mistakeNow(noElection, guessed(best.timeout.clue("^state$")), lead+"%s is the only voter, but does not lead with its own vote", best.name)
+	}
+	for _, voter := range t.followersOf(best) {
+		key := exchangeKey{"vote", best.id, voter.id}
+		switch asked, u := t.lastBuilt[key], t.lastHandled[key]; {
+		case asked == nil && best.timeout != nil:
+			return t.mistakeNow(noElection, best.timeout.withoutMessage("MsgRequestVote"), lead+"%s is a candidate, but does not ask %s for its vote", best.name, voter.name)
+		case asked != nil && asked.odd != nil:
+			return asked.odd.mistake
+		case u == nil || u.got.term <= u.end.Fields.get("term"): // it may have voted already
+		case u.reply() == nil:
+			return t.mistakeNow(noElection, u.withoutMessage("MsgRequestVoteResponse"), lead+"%s does not answer the request of %s for its vote", voter.name, best.name)
+		case u.reply().odd != nil:
+			return u.reply().odd.mistake
+		case u.reply().reject == 1 && u.wrote("Term") != nil && u.wrote("Vote") == nil && u.vote != 0:
+			return t.mistakeNow(noElection, besideWrite(*u.wrote("Term")), lead+"%s keeps its old vote in the new term %d, and refuses %s; a new term frees the vote (figure 2)",
+				voter.name, u.got.term, best.name)
+		case u.reply().reject == 1:
+			where := u.clue("^vote$")
+			where.skips = true
+			return t.mistakeNow(noElection, where, lead+"%s refuses %s its vote in the new term %d, although that log is at least as up to date (§5.4.1)",
+				voter.name, best.name, u.got.term)
+		}
+	}
+	return t.mistakeNow(noElection, guessed(best.latestOf["MsgRequestVoteResponse"].clue("")), lead+"the elections go on up to term %d, and nobody wins one", newest.term)
+}
+
+// ---- tiny_names.go
+
+// Our files join the student's packages, which may declare names such as max or slices. This file renames ours.
+
+const ownBuiltins = `//go:build lab && go1.21
+
+package %s
+
+import labcmp "cmp"
+
+func lab_min[T labcmp.Ordered](least T, others ...T) T {
+	for _, one := range others {
+		if one < least {
+			least = one
+		}
+	}
+	return least
+}
+
+func lab_max[T labcmp.Ordered](most T, others ...T) T {
+	for _, one := range others {
+		if one > most {
+			most = one
+		}
+	}
+	return most
+}
+`
+
+// avoidNamesIn is called when the overlay has all of our files for this package.
+func (o *overlay) avoidNamesIn(dir string) {
+	taken := map[string]bool{}
+	for _, name := range o.goFiles(dir) {
+		if file, err := parser.ParseFile(token.NewFileSet(), name, nil, 0); err == nil {
+			for declared := range file.Scope.Objects {
+				taken[declared] = true
+			}
+		}
+	}
+	packageName := ""
+	for name, text := range o.texts {
+		if filepath.Dir(name) != o.lab.path(dir) || exists(name) {
+			continue
+		}
+		if file, err := parser.ParseFile(token.NewFileSet(), name, text, 0); err == nil {
+			o.texts[name], packageName = withOwnNames(text, file, taken), file.Name.Name
+		}
+	}
+	if packageName != "" && (taken["min"] || taken["max"]) {
+		o.texts[o.lab.path(dir+"/lab_builtins.go")] = fmt.Sprintf(ownBuiltins, packageName)
+	}
+}
+
+// withOwnNames puts lab_ before min, max and the names of imports, if they are taken.
+func withOwnNames(text string, file *ast.File, taken map[string]bool) string {
+	renamed, added := map[string]bool{"min": taken["min"], "max": taken["max"]}, map[token.Pos]string{}
+	for _, spec := range file.Imports {
+		name := path.Base(strings.Trim(spec.Path.Value, `"`))
+		prefix := "lab_" + name + " "
+		if spec.Name != nil {
+			name, prefix = spec.Name.Name, "lab_"
+		}
+		if renamed[name] = taken[name]; taken[name] {
+			added[spec.Pos()] = prefix
+		}
+	}
+	for _, use := range file.Unresolved {
+		if renamed[use.Name] {
+			added[use.Pos()] = "lab_"
+		}
+	}
+	return withAdditions(text, file, added)
+}
+
+// ---- tiny_oddities.go
+
+// Notes the values and messages of TinyKV that are out of place. Correct code may have some of them, so an
+// oddity is never a finding. It is the possible cause of a failure whose lines depend on it.
+
+type oddity struct {
+	*mistake
+	key    string // the same as long as it lasts
+	field  string // the plain name that a line must depend on; empty: any line may suffer
+	passes bool   // correct code may have it until the next Ready
+}
+
+// An oddityCheck looks at a peer after one turn.
+type oddityCheck struct {
+	*tinyTeller
+	u     *peerTurn
+	found []*oddity
+}
+
+// note keeps the oddity that the peer has had before, if any. A new one is blamed on the write of `path`, or else on
+// the change of the log that has left that value behind.
+func (k *oddityCheck) note(about topic, path, format string, args ...any) *oddity {
+	p := k.u.peer
+	if i := slices.IndexFunc(p.odd, func(o *oddity) bool { return o.key == path+format }); i >= 0 {
+		k.found = append(k.found, p.odd[i])
+		return p.odd[i]
+	}
+	where := p.values[path].clue()
+	if other := cmp.Or(k.u.wrote("entries.first"), k.u.wrote("entries.len"), k.u.wrote(pendingPath), k.u.wrote("State")); other != nil && k.u.wrote(path) == nil {
+		where = besideWrite(*other)
+	} else if k.u.wrote(path) == nil { // it was right when it was written
+		where.guess = true
+	}
+	if (path == "applied" || path == "stabled") && k.u.wrote(path) == nil && p.values[path].by.turn.work == "start" && k.u.work == "ready" {
+		where = k.u.clue(exactly(path))
+	}
+	o := &oddity{mistake: k.mistakeNow(about, where, "%s "+format, append([]any{p.name}, args...)...), key: path + format, field: partsOfPath(path)[0]}
+	k.found = append(k.found, o)
+	return o
+}
+
+const pendingPath, truncatedPath = "pendingSnapshot.Metadata.Index", "applyState.TruncatedState.Index"
+
+func (t *tinyTeller) findOddities(u *peerTurn) {
+	if len(u.writes) == 0 {
+		return
+	}
+	p, k := u.peer, oddityCheck{tinyTeller: t, u: u}
+	floor := max(p.value(truncatedPath), p.value(pendingPath))
+	if p.value("Prs.len") == 0 && floor > 0 {
+		o := k.note(noElection, "Prs.len", knowsNoMembers)
+		o.field, o.clue.misses = "", o.clue.misses || u.work == "start"
+	}
+	if floor != unknown && p.value("entries.len") != unknown {
+		last := max(floor, p.value("entries.last"))
+		if p.value("entries.len") == 0 && p.value(pendingPath) == unknown { // the stored entries may be on the disk alone
+			last = max(last, p.value("raftState.LastIndex"))
+		}
+		k.checkIndexes(floor, last)
+		k.checkOffsets()
+		k.checkProgressValues(last)
+		if u.end != nil {
+			k.checkConflict()
+			k.checkDrafts()
+		}
+	}
+	p.odd, u.odd = k.found, joined(u.odd, k.found...)
+}
+
+const knowsNoMembers = "knows no members, because its Prs is empty; take them from the ConfState of the storage, or of a snapshot"
+
+func (k *oddityCheck) checkIndexes(floor, last int) {
+	p := k.u.peer
+	for _, path := range []string{"committed", "applied", "stabled"} {
+		switch value := p.value(path); {
+		case value == unknown:
+		case value > last || value < 0:
+			k.note(wrongLog, path, "has %s = %d, but its log ends at entry %d", path, uint64(value), last)
+		case value < floor:
+			k.note(snapshots, path, "has %s = %d, but its log begins after entry %d", path, value, floor).passes = true
+		case path == "committed" && value < p.commit:
+			k.note(wrongCommit, path, "lowers committed from %d to %d; it only rises (figure 2)", p.commit, value)
+		case path == "applied" && value > p.value("committed") && p.value("committed") >= max(floor, p.commit):
+			k.note(applying, path, "has applied = %d, but has committed only up to entry %d", value, p.value("committed"))
+		}
+	}
+	switch count, first, end := p.value("entries.len"), p.value("entries.first"), p.value("entries.last"); {
+	case first <= 0: // none, or a placeholder without an index
+	case end-first+1 != count:
+		k.note(wrongLog, "entries.len", "holds %d entries from index %d to index %d, so some are missing or doubled", count, first, end).field = ""
+	case end < floor:
+		k.note(snapshots, "entries.len", "keeps the entries %d to %d, although its snapshot ends at entry %d", first, end, floor).passes = true
+	case first > floor+1:
+		k.note(snapshots, "entries.first", "holds entries from index %d on, but has compacted its log only up to entry %d", first, floor).passes = true
+	}
+}
+
+var offsetName = regexp.MustCompile(`(?i)^\w*(first|offset|dummy|start|base)\w*$`)
+
+// An offsetGuess is about a field of the student's that seems to say where the entries begin.
+type offsetGuess struct {
+	path     string
+	distance int // from the first entry's index, when the log first had one
+}
+
+func (k *oddityCheck) checkOffsets() {
+	p := k.u.peer
+	first := p.value("entries.first")
+	if first <= 0 {
+		return
+	}
+	if k.offsets == nil {
+		k.offsets = []offsetGuess{}
+		for _, path := range p.paths {
+			if distance := first - p.value(path); offsetName.MatchString(path) && (distance == 0 || distance == 1) {
+				k.offsets = append(k.offsets, offsetGuess{path, distance})
+			}
+		}
+	}
+	for _, g := range k.offsets {
+		if value := p.value(g.path); first-value != g.distance {
+			k.note(wrongLog, g.path, "has %s = %d, but its entries begin at index %d; earlier in the run, that would have meant %d", g.path, value, first, first-g.distance).passes = true
+		}
+	}
+}
+
+func (k *oddityCheck) checkProgressValues(last int) {
+	p := k.u.peer
+	for _, id := range p.voters {
+		other := k.byID[id]
+		if p.role != "leader" || other == nil || other == p {
+			continue
+		}
+		matchPath, nextPath := k.progressPaths(id)
+		if next := p.value(nextPath); next != unknown && (next < 1 || next > last+1) {
+			k.note(slowSearch, nextPath, "has Next = %d for %s, outside its log, which ends at entry %d", uint64(next), other.name, last).passes = true
+		}
+		match := p.value(matchPath)
+		if e, held := p.log.at(match); match > last || match > other.log.last() || held && !other.log.covers(match, e.Term) {
+			o := k.note(noMajority, matchPath, "has Match = %d for %s, which lacks the leader's entry at that index", match, other.name)
+			if got := k.u.got; o.at == k.now && got != nil && got.odd != nil {
+				o.mistake = got.odd.mistake
+			}
+		}
+	}
+}
+
+// checkConflict finds replaced entries that no Ready will hand to the storage. That lasts for the peer's life.
+func (k *oddityCheck) checkConflict() {
+	const words = "replaces entry %d, but leaves stabled at %d; lower it, or the new entry is never saved"
+	p := k.u.peer
+	stabled := p.value("stabled")
+	old, had := p.oldLog.at(stabled)
+	now, has := p.log.at(stabled)
+	if had && has && old.Term != now.Term || slices.ContainsFunc(p.odd, func(o *oddity) bool { return o.key == "stabled"+words }) {
+		k.note(lostEntry, "stabled", words, stabled, stabled).field = ""
+	}
+}
+
+// checkDrafts compares the messages of a turn with the logs.
+func (k *oddityCheck) checkDrafts() {
+	p := k.u.peer
+	for _, d := range k.u.built {
+		if field, what := k.faultOf(p, d); what != "" {
+			d.odd = &oddity{mistake: k.mistakeNow(wrongRequest, d.clue("^"+field+"$"), "%s builds %s for peer %d %s", p.name, d.method, d.to, what)}
+			// Many solutions do not read these two in every message.
+			if d.odd.rule += field; field == "term" || field == "commit" {
+				d.odd.field = field
+			}
+		}
+	}
+}
+
+// faultOf returns the field of a message that is wrong, and the end of a sentence.
+func (k *oddityCheck) faultOf(p *peer, d *draft) (field, what string) {
+	kind, to := d.kind(), k.byID[d.to]
+	truth, known := k.entryTerm(p, d.index)
+	switch {
+	case kind == "" || to == nil:
+	case d.from != p.id:
+		return "from", fmt.Sprintf("with From = %d", d.from)
+	case kind == "vote" && p.role == "candidate" && d.index != p.log.last():
+		return "index", fmt.Sprintf("with Index = %d, but its log ends at entry %d (§5.4.1)", d.index, p.log.last())
+	case (kind == "vote" || kind == "append") && known && d.logTerm != truth:
+		return "logterm", fmt.Sprintf("with LogTerm = %d, but entry %d has term %d", d.logTerm, d.index, truth)
+	case kind == "append" && len(d.ends) > 0 && (d.ends[0].Index != d.index+1 || d.ends[1].Index != d.index+d.count):
+		return "entries", fmt.Sprintf("whose entries should have the indexes %d to %d, but the first has %d, and the last %d", d.index+1, d.index+d.count, d.ends[0].Index, d.ends[1].Index)
+	case kind == "snapshot" && d.index == 0:
+		return "snapshot", "with an empty snapshot; the storage may not have one ready yet"
+	case kind == "heartbeat" && k.lacksEntryOf(to, p, d.commit):
+		return "commit", fmt.Sprintf("with Commit = %d, but that peer lacks the entry; send at most its Match, or let it check its log", d.commit)
+	case d.term < min(p.term, k.u.end.Fields.get("term")):
+		return "term", fmt.Sprintf("with Term = %d, although it is in term %d", d.term, p.term)
+	case kind == "append-reply" && d.reject == 0 && d.term == to.term && to.role == "leader" && k.u.got != nil && k.u.got.term == d.term:
+		return k.faultOfAcknowledgement(p, to, d)
+	}
+	return "", ""
+}
+
+func (k *oddityCheck) faultOfAcknowledgement(p, leader *peer, d *draft) (field, what string) {
+	switch got := k.u.got; {
+	case got.kind() == "append" && got.index > p.commit && !p.oldLog.covers(got.index, got.logTerm):
+		return "reject", fmt.Sprintf("that accepts entries, although it lacks the previous one, %d of term %d (figure 2)", got.index, got.logTerm)
+	case d.index > leader.log.last() || k.lacksEntryOf(p, leader, d.index):
+		return "index", fmt.Sprintf("that acknowledges entry %d, although it lacks the leader's entry at that index", d.index)
+	case got.kind() != "heartbeat" && d.index < min(got.index+got.count, p.log.last()) && d.index != p.commit:
+		return "index", fmt.Sprintf("with Index = %d, although it has accepted all up to entry %d", d.index, got.index+got.count)
+	}
+	return "", ""
+}
+
+// entryTerm also knows the entries that the peer has compacted.
+func (t *tinyTeller) entryTerm(p *peer, index int) (term int, known bool) {
+	if e, held := p.log.at(index); held {
+		return e.Term, true
+	}
+	if e, known := t.committed[index]; known && index <= p.commit {
+		return e.Term, true
+	}
+	return p.now.truncatedTerm, index == p.now.truncated && index > 0
+}
+
+func (t *tinyTeller) lacksEntryOf(p, leader *peer, index int) bool {
+	term, known := t.entryTerm(leader, index)
+	return known && !p.log.covers(index, term)
+}
+
+// suspectOddities offers those that are left at the end, for a failure that nothing else explains.
+func (t *tinyTeller) suspectOddities() {
+	for _, p := range t.all {
+		for _, o := range p.odd {
+			if !o.passes && t.stall == nil && len(t.crashes) == 0 {
+				t.suspect(o.mistake)
+			}
+		}
+	}
+}
+
+// oddityBehind returns the earliest oddity on which the lines of a turn depend, or nil.
+func oddityBehind(u *peerTurn, inputs []string, crashed bool) *mistake {
+	var found []*mistake
+	for _, o := range u.odd {
+		if (o.field == "" || slices.Contains(inputs, o.field)) && (crashed || !o.passes || u.begin.Time-o.time > settlingTime) {
+			found = append(found, o.mistake)
+		}
+	}
+	if got := u.got; got != nil && got.odd != nil && (got.odd.field == "" || slices.Contains(inputs, got.odd.field)) {
+		found = append(found, got.odd.mistake)
+	}
+	if len(found) == 0 {
+		return nil
+	}
+	return slices.MinFunc(found, func(a, b *mistake) int { return cmp.Compare(a.time, b.time) })
+}
+
+// rootOfMistake goes back from oddity to oddity. It returns nil if nothing odd has led to the mistake.
+func (lab *folder) rootOfMistake(m *mistake) (root *mistake) {
+	for seen := []*mistake{m}; ; seen = append(seen, m) {
+		if m.root != nil {
+			root, m = m.root, m.root
+		}
+		at := cmp.Or(m.clue.at, m.at)
+		if at == nil || at.turn == nil {
+			return root
+		}
+		var inputs []string
+		if m.clue.isAboutTurn() {
+			e := lab.evidenceFor(m.clue)
+			inputs = e.inputsOf(e.lines)
+		}
+		earlier := oddityBehind(at.turn, inputs, false)
+		if earlier == nil || slices.Contains(seen, earlier) || earlier.time > m.time {
+			return root
+		}
+		root, m = earlier, earlier
+	}
+}
+
+// ---- tiny_parting.go
+
+// When two peers of TinyKV have different data, this file finds the condition at which their Readys went different ways.
+
+// A parting is such a difference, with the turns in which the two peers reached its applied index.
+type parting struct {
+	*mistake
+	one, other *peerTurn
+}
+
+// locateParting is called when both turns are over. The write to the key stays as the second line.
+func (lab *folder) locateParting(p parting) {
+	if p.mistake == nil {
+		return
+	}
+	write := p.clue
+	p.clue.guess = true // the other peer may be the one that is wrong
+	if p.one == nil || p.other == nil {
+		return
+	}
+	one, other := lab.routeIn(p.one.end), lab.routeIn(p.other.end)
+	for _, frame := range lab.framesOf(write.stack) {
+		condition := one.last(func(s *site) bool {
+			test, isIf := s.node.(*ast.IfStmt)
+			return isIf && s.function == frame.function && s.line <= frame.line && other.siteOf(test) != nil && len(test.Body.List) > 0 &&
+				(one.siteOf(test.Body.List[0]) == nil) != (other.siteOf(test.Body.List[0]) == nil)
+		})
+		if condition != nil {
+			p.clue.stack, p.clue.beside = []spot{condition.spot}, &write
+			p.what += ", and the two went different ways at the first line below"
+			return
+		}
+	}
+}
+
+// ---- tiny_places.go
+
+// Finds the lines for a clue about TinyKV. All of them have run in the clue's turn.
+
+// Evidence is what a turn shows about a clue.
+type evidence struct {
+	route
+	lines  []codeLine
+	did    string // what those lines have done
+	guess  bool
+	writer codeLine // the one of them that has changed the value, if any
+}
+
+// isAboutTurn is false for a clue that has its own stack and asks for nothing else.
+func (c clue) isAboutTurn() bool {
+	return c.at != nil && c.at.turn != nil && (len(c.stack) == 0 || c.field != "" || c.builds != "" || c.counts || c.answers || c.reads != "")
+}
+
+func (lab *folder) evidenceFor(c clue) evidence {
+	u := c.at.turn
+	w := lab.routeIn(cmp.Or(u.end, u.lastWrite))
+	switch {
+	case c.builds != "":
+		return lab.builderIn(c.at, regexp.MustCompile(c.builds))
+	case c.fills != "":
+		return w.fillerOfReady(u, regexp.MustCompile(c.fills))
+	case c.omits != "":
+		return w.unbuilt(u, c.omits)
+	case c.counts:
+		c.field = "^state$"
+	case c.field == "":
+		return w.omission(u, "", nil)
+	}
+	field := regexp.MustCompile(c.field)
+	if u.work == "start" {
+		return w.firstValue(field, c.misses)
+	}
+	if c.skips {
+		return w.omission(u, "the write", assigns(field))
+	}
+	if r := writeFor(c, field); r != nil {
+		return lab.writerIn(r, field, c.misses)
+	}
+	// A statement that writes the old value again changes nothing, and so has no record.
+	if s := w.last(func(s *site) bool { return w.writesPeer(s, field) }); s != nil && !c.counts {
+		return evidence{route: w, lines: w.withSources(s.valueFor(field)), did: "wrote the value, which stayed as it was"}
+	}
+	advance := w.first(func(s *site) bool { return s.function.Name.Name == "Advance" })
+	if advance != nil && slices.ContainsFunc([]string{"applied", "stabled"}, field.MatchString) {
+		return evidence{route: w, lines: []codeLine{cmp.Or(w.skipped(advance, assigns(field)), advance.whole())}, did: "ran, and nothing wrote the value", guess: true}
+	}
+	return w.omission(u, "the write", assigns(field))
+}
+
+func (s *site) valueFor(field *regexp.Regexp) codeLine {
+	if value := assigned(s.node, isNamed(field)); value != nil {
+		return codeLine{s, value}
+	}
+	return s.whole()
+}
+
+func assigns(field *regexp.Regexp) func(ast.Node) bool {
+	return func(node ast.Node) bool {
+		statement, ok := node.(ast.Stmt)
+		return ok && mayWrite(statement) && assigned(node, isNamed(field)) != nil
+	}
+}
+
+// setsType reports whether a node gives this type to a message.
+func setsType(node ast.Node, name string) bool {
+	isIt := func(e ast.Expr) bool { return lastName(e) == name }
+	switch node := node.(type) {
+	case *ast.KeyValueExpr:
+		return isIt(node.Value)
+	case *ast.AssignStmt:
+		return slices.ContainsFunc(node.Rhs, isIt)
+	case *ast.CallExpr:
+		return slices.ContainsFunc(node.Args, isIt)
+	}
+	return false
+}
+
+// writeFor returns the last change of the field in the clue's turn, or nil. For a truncation it is the first.
+func writeFor(c clue, field *regexp.Regexp) (found *record) {
+	if c.at.Kind == "wrote" {
+		return c.at
+	}
+	for _, w := range c.at.turn.writes {
+		if w.fits(field) && (found == nil || !c.cuts) {
+			found = w.by
+		}
+	}
+	return found
+}
+
+// writerIn names the caller first if a helper has only done what it was told.
+func (lab *folder) writerIn(r *record, field *regexp.Regexp, misses bool) evidence {
+	e := evidence{route: lab.routeIn(r), did: "wrote the value"}
+	if r.ID < 0 {
+		return e
+	}
+	s := &lab.sites[r.ID]
+	callers := slices.DeleteFunc(lab.framesOf(r.Stack), func(frame *site) bool { return frame.function == s.function })
+	// During a call, another goroutine may have made the change.
+	_, isCall := s.node.(*ast.ExprStmt)
+	e.writer, e.guess = s.valueFor(field), isCall && !mentions(s.node, "delete", "copy", "clear")
+	if e.lines = e.withSources(e.writer); misses {
+		e.lines, e.did = e.lines[:1], "changed a related value; either that change is wrong, or another must go with it"
+	}
+	if field.MatchString("vote") {
+		e.lines = append(e.lines[:1], e.lastVerdict(func(other *site) bool { return other.function == s.function })...)
+	}
+	decider := slices.IndexFunc(callers, func(frame *site) bool { return !decidesNothing(frame.function) })
+	switch {
+	case decider < 0 || parameterOf(s.function, "Message") != "" || filepath.Dir(callers[decider].file) != filepath.Dir(s.file):
+	case decidesNothing(s.function) && !misses && isCopy(e.lines[0].part):
+		e.lines, e.did = slices.Insert(e.lines, 0, callers[decider].whole()), "called the second, which wrote the value"
+	default:
+		e.lines = append(e.lines, callers[decider].whole())
+	}
+	return e
+}
+
+// isCopy reports whether a value is written as it is, without any computing.
+func isCopy(value ast.Node) bool {
+	switch value.(type) {
+	case *ast.Ident, *ast.BasicLit:
+		return true
+	}
+	return false
+}
+
+// firstValue searches the statements that have made the RawNode. If the value `misses` something, a skipped write comes first.
+func (w route) firstValue(field *regexp.Regexp, misses bool) evidence {
+	e := evidence{route: w, did: "wrote the value"}
+	var value codeLine
+	w.last(func(s *site) bool {
+		eachOwn(s.node, func(literal *ast.CompositeLit) {
+			if part := keyIn(literal, field); part != nil {
+				value = codeLine{s, part}
+			}
+		})
+		if slices.ContainsFunc(s.fields, field.MatchString) {
+			value = s.valueFor(field)
+		}
+		return value.site != nil
+	})
+	if e.lines, e.writer = w.withSources(value), value; len(w.sites) == 0 || value.site != nil && !misses {
+		return e
+	}
+	maker := cmp.Or(w.first(func(s *site) bool { return resultOf(s.function) == "Raft" }), w.sites[0])
+	if value.site != nil {
+		maker = w.siteOf(value.function)
+	}
+	if skip := w.skipped(maker, assigns(field)); skip.site != nil {
+		e.lines, e.did = slices.Insert(e.lines, 0, skip), "skipped the write"
+	} else if value.site == nil {
+		e.lines, e.did = []codeLine{maker.whole()}, "led into the code that made the peer, and nothing there wrote the value"
+		if log := w.first(func(s *site) bool { return resultOf(s.function) == "RaftLog" }); log != nil && !slices.ContainsFunc([]string{"prs", "vote", "term"}, field.MatchString) {
+			e.lines = append(e.lines, log.whole())
+		}
+	}
+	return e
+}
+
+func (lab *folder) builderIn(r *record, field *regexp.Regexp) evidence {
+	w, frames := lab.routeIn(r), lab.framesOf(r.Stack)
+	line := w.filler("Message", field, func(s *site) bool {
+		onStack := slices.ContainsFunc(frames, func(frame *site) bool { return frame.function == s.function })
+		return (onStack || resultOf(s.function) == "Message") && w.order[s.node] > w.order[s.function]
+	})
+	if line.site == nil && len(frames) > 0 {
+		line = frames[0].whole()
+	}
+	lines := w.withSources(line)
+	if field.MatchString("reject") && len(lines) > 0 {
+		choice := lines[len(lines)-1]
+		if test, ok := conditionAround(choice.function, choice.node).(*ast.IfStmt); ok {
+			choice = codeLine{cmp.Or(w.siteOf(test), choice.site), test}
+		}
+		verdict := w.lastVerdict(func(s *site) bool { return s.function == choice.function })
+		return evidence{route: w, lines: append([]codeLine{choice}, verdict...), did: "chose the answer"}
+	}
+	if len(lines) > 1 && isCopy(line.part) { // the next line has chosen the value
+		lines[0], lines[1] = lines[1], lines[0]
+		return evidence{route: w, lines: lines, did: "chose the value for the message"}
+	}
+	if own := slices.IndexFunc(frames, func(frame *site) bool { return frame.function == line.function }); own >= 0 && own+1 < len(frames) && decidesNothing(line.function) {
+		lines = append(lines, frames[own+1].whole())
+	}
+	return evidence{route: w, lines: lines, did: "built the message"}
+}
+
+func makesReady(s *site) bool { return resultOf(s.function) == "Ready" }
+
+func (w route) fillerOfReady(u *peerTurn, part *regexp.Regexp) evidence {
+	entry := w.first(makesReady)
+	if entry == nil {
+		if asked := w.last(func(s *site) bool { return s.function.Name.Name == "HasReady" }); asked != nil {
+			return evidence{route: w, lines: []codeLine{asked.whole()}, did: "ended HasReady, and no Ready was taken"}
+		}
+		return w.omission(u, "", nil)
+	}
+	line := cmp.Or(w.filler("Ready", part, makesReady), w.exitOf(entry.function).whole())
+	literal, isLiteral := line.part.(*ast.CompositeLit)
+	if _, isValue := line.part.(ast.Expr); !isValue || isLiteral && (lastName(literal.Type) == "Ready" || len(literal.Elts) == 0) {
+		if skip := w.skipped(entry, assigns(part)); skip.site != nil {
+			return evidence{route: w, lines: append([]codeLine{skip}, w.withSources(line)...), did: "skipped that part of the Ready"}
+		}
+	}
+	return evidence{route: w, lines: w.withSources(line), did: "filled the Ready"}
+}
+
+// handlerOf returns where the work of a turn was really done, or nil.
+func (w route) handlerOf(u *peerTurn) *site {
+	inRaft := func(s *site) bool { return filepath.Dir(s.file) == w.lab.path(w.lab.raft) }
+	caseFor := func(types ...string) *site {
+		return w.last(func(s *site) bool { return inRaft(s) && s.isCase() && mentions(s.node, types...) })
+	}
+	switch own := caseFor("MessageType_MsgHup", "MessageType_MsgBeat", "MessageType_MsgPropose"); {
+	case u.got == nil && u.work != "ready" && own != nil:
+		return w.handlerInCase(own)
+	case u.got != nil:
+		// Step may run again within the turn, for a message of the peer's own. So the case for this type is the better start.
+		if s := caseFor("MessageType_" + u.work); s != nil {
+			return w.handlerInCase(s)
+		}
+		if entry := w.first(func(s *site) bool { return s.isEntry() && inRaft(s) && parameterOf(s.function, "Message") != "" }); entry != nil {
+			return w.handlerFrom(entry)
+		}
+		return nil
+	case u.work == "tick":
+		if s := cmp.Or(w.first(func(s *site) bool { return inRaft(s) && len(s.fields) > 0 }), w.first(func(s *site) bool { return s.function.Name.Name == "tick" }), w.first(inRaft)); s != nil {
+			return w.siteOf(s.function)
+		}
+	case u.work == "request":
+		if entry := w.first(func(s *site) bool { return parameterOf(s.function, "Callback") != "" }); entry != nil {
+			return entry
+		}
+	}
+	return w.first((*site).isEntry)
+}
+
+// unbuilt explains why a turn has built no message of a type. A function that could have built it is nearest to the reason.
+func (w route) unbuilt(u *peerTurn, kind string) evidence {
+	wanted := func(node ast.Node) bool { return setsType(node, kind) }
+	made := w.last(func(s *site) (makes bool) {
+		eachOwn(s.node, func(node ast.Node) { makes = makes || wanted(node) })
+		return makes
+	})
+	if made != nil && !slices.ContainsFunc(u.built, func(d *draft) bool { return "MessageType_"+d.method == kind }) {
+		end := w.last(func(s *site) bool { return s.function == made.function })
+		return evidence{route: w, lines: []codeLine{end.whole()}, did: "ended the function that began the message, which was never queued"}
+	}
+	if nearest := w.last(func(s *site) bool {
+		return s.isEntry() && contains(s.node, wanted) && parameterOf(s.function, "Message") == ""
+	}); nearest != nil {
+		if skip := w.skipped(nearest, wanted); skip.site != nil {
+			return evidence{route: w, lines: []codeLine{skip}, did: "skipped the message"}
+		}
+	}
+	return w.omission(u, "the message", wanted)
+}
+
+// omission names the condition that has skipped a wanted statement, and the code that has handled the turn.
+func (w route) omission(u *peerTurn, what string, wanted func(ast.Node) bool) evidence {
+	handler := w.handlerOf(u)
+	if handler == nil {
+		dropped := w.last(func(s *site) bool {
+			_, returns := s.node.(*ast.ReturnStmt)
+			return returns
+		})
+		return evidence{route: w, lines: w.withSources(dropped.whole()), did: "dropped the message before it reached your Raft", guess: true}
+	}
+	if wanted != nil {
+		if skip := w.skipped(handler, wanted); skip.site != nil {
+			// A Ready has many jobs, and a distant function has its own. Their conditions may skip such a step for a good reason.
+			isFar := skip.function != handler.function && !calls(handler.function, skip.function.Name.Name)
+			return evidence{route: w, lines: slices.Concat([]codeLine{skip}, w.lastVerdict(func(s *site) bool { return s.node == skip.part }), []codeLine{handler.whole()}), did: "skipped " + what, guess: u.work == "ready" || isFar}
+		}
+	}
+	e := evidence{route: w, lines: []codeLine{handler.whole()}, did: "led into the code that dealt with it"}
+	for i := len(w.sites) - 1; i >= 0 && wanted != nil; i-- {
+		// The step may as well be missing in another function that has run and knows it.
+		if s := w.sites[i]; s.isEntry() && s.function != handler.function && contains(s.node, wanted) {
+			e.lines, e.guess = append(e.lines, cmp.Or(w.skipped(s, wanted), s.whole())), true
+		}
+	}
+	return e
+}
+
+func (lab *folder) placeOfLine(line codeLine) string {
+	return fmt.Sprintf("%s (%s)", lab.place(line.file, line.set.PositionFor(line.part.Pos(), false).Line), line.function.Name.Name)
+}
+
+func (lab *folder) locateInTurn(c clue) (l location) {
+	e, u := lab.evidenceFor(c), c.at.turn
+	for i, line := range e.lines {
+		if !slices.ContainsFunc(e.lines[:i], func(earlier codeLine) bool { return earlier.function == line.function }) {
+			l.places = append(l.places, lab.placeOfLine(line))
+		}
+	}
+	subject := "the first line"
+	if len(l.places) == 1 {
+		subject = "this line"
+	}
+	l.guess, l.basis = e.guess, fmt.Sprintf("when %s %s at %.3f s, %s %s", u.peer.name, u.occasion(), seconds(c.at.Time), subject, e.did)
+	return l
+}
+
+// momentInTurn returns a record for the first line of a clue.
+func (lab *folder) momentInTurn(c clue) *record {
+	e := lab.evidenceFor(c)
+	if len(e.lines) == 0 || c.at.Steps == 0 || e.steps[e.lines[0].site] == 0 {
+		return c.at
+	}
+	first := e.lines[0].site
+	step := e.steps[first]
+	if first.isCase() || first.isEntry() {
+		step++ // these have no step of their own
+	}
+	return &record{Time: c.at.Time, Goroutine: c.at.Goroutine, Step: step, Steps: step}
+}
+
+// ---- tiny_results.go
+
+// Lets the skeleton's functions report what they return, and the course's WriteBatch what goes into it.
+// A function that the student has renamed, or given other types, is left alone.
+
+const tinyEngines = "kv/util/engine_util"
+
+// A resultHook puts a call at the start of a function. In the call, $0 is the receiver, and the parameters and results follow.
+type resultHook struct {
+	function string // with its receiver's type
+	types    string // of the parameters and results, without their packages; empty if the call uses none
+	call     string
+}
+
+func returnHooks(functions ...string) (hooks []resultHook) {
+	for _, function := range functions {
+		hooks = append(hooks, resultHook{function, "", fmt.Sprintf("defer labReturns(%q)", lastPart(function))})
+	}
+	return hooks
+}
+
+var readyHooks = []resultHook{
+	{"*RawNode.Ready", "Ready", "defer labReady($0, &$1)"},
+	{"*RawNode.Advance", "", "defer labAdvanced($0)"},
+}
+
+var resultHooks = map[string][]resultHook{
+	"raft": slices.Concat(readyHooks, []resultHook{
+		{"*RawNode.HasReady", "bool", "defer labHasReady(&$1)"},
+		{"*RaftLog.LastIndex", "uint64", "defer labLastIndex($0, &$1)"},
+		{"*RaftLog.Term", "uint64 uint64 error", "defer labTerm($0, $1, &$2, &$3)"},
+		{"*RaftLog.nextEnts", "[]Entry", `defer labReturnsEntries("nextEnts", &$1)`},
+		{"*RaftLog.unstableEntries", "[]Entry", `defer labReturnsEntries("unstableEntries", &$1)`},
+	}, returnHooks("newRaft", "newLog", "*Raft.handleSnapshot", "*Raft.addNode", "*Raft.removeNode")),
+	tinyStore: returnHooks("*PeerStorage.SaveReadyState", "*PeerStorage.Append", "*PeerStorage.ApplySnapshot", "*peerMsgHandler.ScheduleCompactLog"),
+	tinyEngines: {
+		{"*WriteBatch.SetMeta", "[]byte Message error", "labStages($1)"},
+		{"*WriteBatch.DeleteMeta", "[]byte", "labStages($1)"},
+		{"*WriteBatch.SetCF", "string []byte []byte", "labStagesData($1, $2)"},
+		{"*WriteBatch.DeleteCF", "string []byte", "labStagesData($1, $2)"},
+	},
+}
+
+func typeWithoutPackage(e ast.Expr) string {
+	if slice, ok := e.(*ast.ArrayType); ok && slice.Len == nil {
+		return "[]" + typeWithoutPackage(slice.Elt)
+	}
+	if pointer, ok := e.(*ast.StarExpr); ok {
+		return "*" + typeWithoutPackage(pointer.X)
+	}
+	return lastName(e)
+}
+
+// into returns the text with the call in this function. All line numbers stay, and so does the text before the function.
+func (h resultHook) into(text string, file *ast.File, f *ast.FuncDecl) (string, bool) {
+	var names, kinds []string
+	added := map[token.Pos]string{}
+	for _, list := range []*ast.FieldList{f.Recv, f.Type.Params, f.Type.Results} {
+		for i := 0; list != nil && i < len(list.List); i++ {
+			field, name := list.List[i], "_"
+			for _, one := range field.Names {
+				names, kinds = append(names, one.Name), append(kinds, typeWithoutPackage(field.Type))
+			}
+			if len(field.Names) > 0 {
+				continue
+			}
+			if list == f.Type.Results && h.types != "" {
+				name = fmt.Sprint("labResult", i)
+				if added[field.Pos()] = name + " "; !list.Opening.IsValid() {
+					added[field.Pos()], added[field.End()] = "("+name+" ", ")"
+				}
+			}
+			names, kinds = append(names, name), append(kinds, typeWithoutPackage(field.Type))
+		}
+	}
+	call := h.call
+	for i, name := range names {
+		if name != "_" {
+			call = strings.ReplaceAll(call, fmt.Sprint("$", i), name)
+		}
+	}
+	if strings.Contains(call, "$") || h.types != "" && strings.Join(kinds[1:], " ") != h.types {
+		return text, false
+	}
+	added[f.Body.Lbrace+1] = " " + call + ";"
+	return withAdditions(text, file, added), true
+}
+
+// withAdditions inserts texts at positions of the parsed file.
+func withAdditions(text string, file *ast.File, added map[token.Pos]string) string {
+	var positions []token.Pos
+	for at := range added {
+		positions = append(positions, at)
+	}
+	slices.Sort(positions)
+	slices.Reverse(positions)
+	for _, at := range positions {
+		text = text[:at-file.FileStart] + added[at] + text[at-file.FileStart:]
+	}
+	return text
+}
+
+// addResultHooks returns those that fit.
+func (o *overlay) addResultHooks(name string, hooks []resultHook) (added []resultHook) {
+	file, err := parser.ParseFile(token.NewFileSet(), name, o.read(name), parser.SkipObjectResolution)
+	if err != nil || strings.HasSuffix(name, "_test.go") {
+		return nil // the compiler reports the error
+	}
+	for i := len(file.Decls) - 1; i >= 0; i-- {
+		f, isFunction := file.Decls[i].(*ast.FuncDecl)
+		if !isFunction || f.Body == nil {
+			continue
+		}
+		function := f.Name.Name
+		if f.Recv.NumFields() == 1 {
+			function = typeWithoutPackage(f.Recv.List[0].Type) + "." + function
+		}
+		if k := slices.IndexFunc(hooks, func(h resultHook) bool { return h.function == function }); k >= 0 {
+			if text, fits := hooks[k].into(o.read(name), file, f); fits {
+				o.texts[name], added = text, append(added, hooks[k])
+			}
+		}
+	}
+	return added
+}
+
+// watchStorage adds the comparisons of memory, Readys and disks.
+func (o *overlay) watchStorage() {
+	var added []resultHook
+	for dir, hooks := range resultHooks {
+		for _, file := range o.goFiles(dir) {
+			added = append(added, o.addResultHooks(file, hooks)...)
+		}
+	}
+	const results = "raft/lab_results.go"
+	o.put(results, "tinykv/results.go")
+	o.texts[o.lab.path(results)] += fmt.Sprintf("\nconst LabSeesReadys = %t\n", len(joined(added, readyHooks...)) == len(added))
+	o.put(tinyEngines+"/lab_batch.go", "tinykv/batch.go")
+	for _, name := range []string{"fields", "watcher", "flaws", "disk", "memory", "ready", "saved", "region", "data", "answers"} {
+		o.put(tinyStore+"/lab_"+name+".go", "tinykv/"+name+".go")
+	}
+}
+
 // ---- tiny_retelling.go
 
 // Retells the records of TinyKV's first region in Raft's terms. Their kinds are:
@@ -7922,10 +10434,13 @@ func (t *teller) checkIdle(s *server, now int64) {
 //	links                List has the stores on both sides of a partition, each with a 0 after it
 //	data alone           a write has data, but no apply state
 //	stuck, panic         a peer's goroutine has been busy for Count nanoseconds, and a goroutine panics with Text
+//
+// tiny_flaws.go has the kinds that are about storage.
 
 // A peer is one member of the region. If TinyKV uses its id again, that is another peer.
 type peer struct {
 	*server
+	peerMemory
 	id, store             int
 	up, removed           bool
 	voted                 clue // the line that last set its vote
@@ -7936,6 +10451,7 @@ type peer struct {
 	since                 int64         // when it took its role
 	snapshot              int           // the index of the last snapshot that its Raft has taken
 	lastCommit, lastApply int64         // when those indexes last rose
+	lastProgress          int64         // when it last applied an entry, even if its log cannot be read
 	asked                 *record       // the request for a vote that it is handling
 	proposals             []*proposal
 }
@@ -7961,12 +10477,14 @@ var (
 type wire struct {
 	flying       []*record
 	lastArrival  int64
-	lastSnapshot *record // that was sent
 	snapshotLost bool
 }
 
 type tinyTeller struct {
 	*teller
+	flawBook
+	answers
+	turnBook
 	byID      map[int]*peer
 	all       []*peer
 	working   map[int]*peer // by goroutine
@@ -7979,9 +10497,11 @@ type tinyTeller struct {
 }
 
 func tellTinyKV(s *retelling, lab *folder, records []record) {
-	t := &tinyTeller{teller: newTeller(s, lab), byID: map[int]*peer{}, working: map[int]*peer{}, wires: map[[2]*peer]*wire{},
+	t := &tinyTeller{teller: newTeller(s, lab), turnBook: newTurnBook(lab), byID: map[int]*peer{}, working: map[int]*peer{}, wires: map[[2]*peer]*wire{},
 		proposing: map[int]*proposal{}, callbacks: map[int]*proposal{}}
-	t.commit = "committed"
+	t.commit, t.isRead, t.sourceOnce = "committed", true, sync.OnceValue(lab.source)
+	t.appliedIn = map[[2]int]*peerTurn{}
+	t.noteUnchecked(records)
 	var stuck *record
 	for i := range records {
 		r := &records[i]
@@ -7992,14 +10512,20 @@ func tellTinyKV(s *retelling, lab *folder, records []record) {
 			s.stall = t.explainTimeout(lab, r.Text, stuck)
 			break
 		}
+		if r.Kind == "limit" && t.standsStill() {
+			s.stall = t.explainTimeout(lab, "", nil)
+		}
 		if r.Kind == "cleanup" {
 			break
 		}
-		t.tell(r)
+		t.tellInTurn(r)
 	}
+	t.judgeExchanges()
 	for _, p := range t.all {
 		t.checkCallbacks(p)
 	}
+	lab.locateParting(t.parting)
+	s.setAsideHarmless()
 }
 
 // peerOf returns the latest peer with this id.
@@ -8060,8 +10586,6 @@ func (t *tinyTeller) remark(text string, more ...any) {
 
 func (t *tinyTeller) tell(r *record) {
 	switch r.Kind {
-	case "ran":
-		t.noteSite(r)
 	case "start":
 		if id := r.Fields.get("peer"); t.peerOf(id).removed {
 			t.addPeer(id)
@@ -8071,16 +10595,15 @@ func (t *tinyTeller) tell(r *record) {
 		if p := t.peerOf(r.Fields.get("peer")); p.up {
 			t.follow(p, r)
 		}
-		delete(t.ran, r.Goroutine)
 	case "send", "loss", "arrival":
 		if kind := tinyTypes[r.Method]; kind != "" {
 			t.message(kind, t.peerOf(r.Fields.get("from")), t.peerOf(r.Fields.get("to")), r)
 		}
 	case "propose":
-		t.latest = &proposal{at: r.Time}
+		t.latest = &proposal{at: r.Time, kind: r.Method, mustSee: t.written}
 		t.proposing[r.Goroutine], t.callbacks[r.ID] = t.latest, t.latest
 	case "answer":
-		t.callbacks[r.ID].answer = r
+		t.noteAnswer(t.callbacks[r.ID], r)
 		delete(t.callbacks, r.ID)
 	case "removed":
 		if p := t.peerOf(r.ID); p.up {
@@ -8089,11 +10612,16 @@ func (t *tinyTeller) tell(r *record) {
 	case "crash":
 		for _, p := range t.all {
 			if p.store == r.ID && p.up {
+				t.stopWithFlaws(p)
 				t.stop(p, "the test stops its store")
 			}
 		}
 	case "links":
 		t.tellSides(r.List)
+	case "flaw":
+		t.tellFlaw(r)
+	case "snapshot":
+		t.hasSnapshot = true
 	case "data alone":
 		t.checkWrite(r)
 	}
@@ -8114,6 +10642,9 @@ func (t *tinyTeller) start(p *peer, r *record) {
 	t.recognised("the commit index", now.committed != unknown && now.applied != unknown)
 	p.store, p.up, p.state, p.now, p.since, p.snapshot = r.Fields.get("store"), true, r, now, r.Time, 0
 	p.term, p.log = now.term, raftLog{max(0, now.truncated, r.Kept-1), r.Entries}
+	if skipped := p.log.base - old.log.base; len(r.Entries) == 0 && now.lastIndex > p.log.base && now.lastIndex <= old.log.last() && skipped >= 0 {
+		p.log.entries = slices.Clip(old.log.entries[skipped : now.lastIndex-old.log.base]) // its Raft leaves the saved entries on the disk
+	}
 	p.commit = max(0, min(now.committed, p.log.last()))
 	p.applied = max(0, min(now.applied, p.commit))
 	if t.working[r.Goroutine] = p; len(t.all) == 1 {
@@ -8156,6 +10687,7 @@ func (t *tinyTeller) follow(p *peer, r *record) {
 	if now.snapshot > p.snapshot {
 		p.snapshot, s.applied = now.snapshot, max(s.applied, now.snapshot)
 		t.install(s, now.snapshot, now.snapshotTerm)
+		t.hasSnapshot = true
 	}
 	if r.Kept > s.log.last()+1 { // its Raft has taken a snapshot without pendingSnapshot
 		s.applied = max(s.applied, r.Kept-1)
@@ -8181,11 +10713,17 @@ func (t *tinyTeller) follow(p *peer, r *record) {
 		t.add(s, "apply", "applied", applied, "entries", s.log.entries[max(0, s.applied-s.log.base):max(0, applied-s.log.base)])
 		s.applied, p.lastApply = applied, r.Time
 	}
+	if now.applied > max(p.now.applied, now.snapshot, now.truncated) {
+		if p.lastProgress = r.Time; t.detailed {
+			t.appliedIn[[2]int{p.id, now.applied}] = r.turn
+		}
+	}
+	if _, held := s.log.at(now.truncated); held && now.truncated > p.now.truncated {
+		t.add(s, "compact", "index", now.truncated, "entry_term", now.truncatedTerm)
+	}
 	p.now, p.asked = now, nil
 	t.followProposals(p, before, r)
-	if r.Kind == "ready" {
-		t.checkReady(p, r)
-	}
+	t.checkAnswersOf(p)
 }
 
 func (t *tinyTeller) wireOf(from, to *peer) *wire {
@@ -8236,7 +10774,7 @@ func (t *tinyTeller) send(kind string, from, to *peer, w *wire, r *record) {
 	fields := []any{"message", r.ID, "type", kind, "to", to.number, "message_term", cmp.Or(get("term"), unknown)}
 	switch kind {
 	case "snapshot":
-		w.lastSnapshot, w.snapshotLost = r, false
+		w.snapshotLost = false
 		fallthrough
 	case "vote":
 		fields = append(fields, "index", get("index"), "entry_term", get("logTerm"))
@@ -8288,24 +10826,348 @@ func (t *tinyTeller) isCut(a, b *peer) bool {
 	})
 }
 
+// ---- tiny_route.go
+
+// Answers questions about the statements that have run in one turn of a TinyKV peer.
+
+// A route has each site that has run, in the order of the last time that it did.
+type route struct {
+	lab   *folder
+	sites []*site
+	order map[ast.Node]int // from 1
+	steps map[*site]int    // in a build for Delve
+}
+
+// routeIn takes a record of the kind wrote or turned, or nil.
+func (lab *folder) routeIn(r *record) route {
+	w := route{lab: lab, order: map[ast.Node]int{}, steps: map[*site]int{}}
+	if r == nil {
+		return w
+	}
+	for rest := []byte(r.Text); len(rest) > 0; {
+		id, size := binary.Varint(rest)
+		step, more := binary.Varint(rest[size:])
+		one := &lab.sites[id]
+		w.sites, rest = append(w.sites, one), rest[size+more:]
+		w.order[one.node], w.steps[one] = len(w.sites), r.Count+int(step)
+	}
+	return w
+}
+
+// A codeLine is a part of a site, such as one field of a literal. The zero value stands for none.
+type codeLine struct {
+	*site
+	part ast.Node
+}
+
+func (s *site) whole() codeLine {
+	if s == nil {
+		return codeLine{}
+	}
+	return codeLine{s, s.node}
+}
+
+func (s *site) isEntry() bool { return s.node == ast.Node(s.function) }
+
+func (s *site) isCase() bool {
+	_, is := s.node.(*ast.CaseClause)
+	return is
+}
+
+// siteOf returns nil unless the node has run.
+func (w route) siteOf(node ast.Node) *site {
+	if w.order[node] == 0 {
+		return nil
+	}
+	return w.sites[w.order[node]-1]
+}
+
+func (w route) last(is func(*site) bool) *site {
+	for i := len(w.sites) - 1; i >= 0; i-- {
+		if is(w.sites[i]) {
+			return w.sites[i]
+		}
+	}
+	return nil
+}
+
+func (w route) first(is func(*site) bool) *site {
+	if i := slices.IndexFunc(w.sites, is); i >= 0 {
+		return w.sites[i]
+	}
+	return nil
+}
+
+// eachOwn visits the nodes of one type that a statement evaluates itself, and so not those in its blocks.
+func eachOwn[T ast.Node](statement ast.Node, visit func(T)) {
+	if clause, ok := statement.(*ast.CaseClause); ok {
+		for _, e := range clause.List {
+			eachOwn(e, visit)
+		}
+		return
+	}
+	ast.Inspect(statement, func(node ast.Node) bool {
+		if one, ok := node.(T); ok {
+			visit(one)
+		}
+		_, block := node.(*ast.BlockStmt)
+		return !block
+	})
+}
+
+func mentions(statement ast.Node, names ...string) (found bool) {
+	eachOwn(statement, func(name *ast.Ident) { found = found || slices.Contains(names, name.Name) })
+	return found
+}
+
+func encloses(outer, inner ast.Node) bool {
+	return outer.Pos() <= inner.Pos() && inner.End() <= outer.End()
+}
+
+// callee returns the entry of the function that a call in `from` has reached, or nil. Of several with its name, that is the next to run.
+func (w route) callee(from *site, call *ast.CallExpr) *site {
+	return w.first(func(s *site) bool {
+		return s.isEntry() && s.function.Name.Name == lastName(call.Fun) && s.function != from.function && w.order[s.node] > w.order[from.node]
+	})
+}
+
+// exitOf returns the return statement at which a function has last ended, or nil.
+func (w route) exitOf(f *ast.FuncDecl) *site {
+	return w.last(func(s *site) bool {
+		_, returns := s.node.(*ast.ReturnStmt)
+		return returns && s.function == f && w.order[s.node] > w.order[f]
+	})
+}
+
+// framesOf returns the student's statements on a stack, the innermost first.
+func (lab *folder) framesOf(stack []spot) (frames []*site) {
+	for _, at := range stack {
+		var inner *site
+		for i := range lab.sites {
+			if s := &lab.sites[i]; s.file == at.file && s.line <= at.line && at.line <= s.set.PositionFor(s.node.End(), false).Line &&
+				(inner == nil || encloses(inner.node, s.node)) {
+				inner = s
+			}
+		}
+		if inner != nil {
+			frames = joined(frames, inner)
+		}
+	}
+	return frames
+}
+
+// parameterOf returns the name of the function's parameter of this type, or "".
+func parameterOf(f *ast.FuncDecl, kind string) string {
+	for _, field := range f.Type.Params.List {
+		if typeName(field.Type) == kind && len(field.Names) > 0 {
+			return field.Names[0].Name
+		}
+	}
+	return ""
+}
+
+// bare returns the x in &x, *x and (x).
+func bare(e ast.Expr) ast.Expr {
+	switch e := e.(type) {
+	case *ast.UnaryExpr:
+		return bare(e.X)
+	case *ast.StarExpr:
+		return bare(e.X)
+	case *ast.ParenExpr:
+		return bare(e.X)
+	}
+	return e
+}
+
+// dispatches reports whether a statement chooses by a message's type, or is a switch on the role.
+func dispatches(node ast.Node) bool {
+	switch node := node.(type) {
+	case *ast.SwitchStmt:
+		return mentions(node, "MsgType", "GetMsgType", "State") || slices.ContainsFunc(node.Body.List, func(clause ast.Stmt) bool { return dispatches(clause) })
+	case *ast.IfStmt, *ast.CaseClause:
+		return mentions(node, "MsgType", "GetMsgType")
+	}
+	return false
+}
+
+// handlerFrom follows a message from a function's entry, through all that only pass it on. It returns the
+// entry of the function that has dealt with it, or a case, or the switch that has no case for it.
+func (w route) handlerFrom(entry *site) *site {
+	f, found, passesOn := entry.function, entry, entry.function.Name.Name == "Step" || len(entry.function.Body.List) == 1
+	var choice *ast.SwitchStmt
+	for _, s := range w.sites {
+		if s.function != f {
+			continue
+		}
+		if node, ok := s.node.(*ast.SwitchStmt); ok && dispatches(node) {
+			choice, found = node, s
+		} else if clause, ok := s.node.(*ast.CaseClause); ok && choice != nil && slices.Contains(choice.Body.List, ast.Stmt(clause)) {
+			found = s
+		}
+		passesOn = passesOn || dispatches(s.node)
+		eachOwn(s.node, func(call *ast.CallExpr) {
+			if next := w.receiverOf(s, call); next != nil && passesOn {
+				found = next
+			}
+		})
+	}
+	if found != entry && found.isEntry() {
+		return w.handlerFrom(found)
+	}
+	return found
+}
+
+func onlyPrints(statement ast.Stmt) bool {
+	if e, ok := statement.(*ast.ExprStmt); ok {
+		call, isCall := e.X.(*ast.CallExpr)
+		return isCall && printName.MatchString(lastName(call.Fun))
+	}
+	return false
+}
+
+// handlerInCase goes on to the function that gets the message, or that does all the case's work.
+func (w route) handlerInCase(clause *site) *site {
+	var next *site
+	body := slices.DeleteFunc(slices.Clone(clause.node.(*ast.CaseClause).Body), onlyPrints)
+	for _, s := range w.sites {
+		if s.function != clause.function || !encloses(clause.node, s.node) {
+			continue
+		}
+		_, isCall := s.node.(*ast.ExprStmt)
+		eachOwn(s.node, func(call *ast.CallExpr) {
+			if next = cmp.Or(w.receiverOf(s, call), next); isCall && len(body) == 1 && s.node == ast.Node(body[0]) {
+				next = cmp.Or(next, w.callee(s, call))
+			}
+		})
+	}
+	if next == nil {
+		return clause
+	}
+	return w.handlerFrom(next)
+}
+
+// receiverOf returns the function to which a call hands its caller's message, or nil. One that only tests or prints it does not count.
+func (w route) receiverOf(from *site, call *ast.CallExpr) *site {
+	name := parameterOf(from.function, "Message")
+	if !slices.ContainsFunc(call.Args, func(e ast.Expr) bool { return lastName(bare(e)) == name }) || name == "" || printName.MatchString(lastName(call.Fun)) {
+		return nil
+	}
+	next := w.callee(from, call)
+	if after := w.order[from.node]; next == nil && after < len(w.sites) && w.sites[after].isEntry() {
+		next = w.sites[after] // a variable holds the function
+	}
+	_, unused := from.node.(*ast.ExprStmt)
+	if next == nil || w.order[next.node] <= w.order[from.function] || !unused && resultOf(next.function) != "error" {
+		return nil
+	}
+	return next
+}
+
+// A skipSearch finds the condition that has kept a wanted statement from running.
+type skipSearch struct {
+	route
+	wanted  func(ast.Node) bool
+	leading map[string]bool // the names of the functions that hold or call such a statement
+	seen    map[*site]bool
+	found   codeLine // the one that has run last
+}
+
+// skipped searches a function or a case, and all that it has called.
+func (w route) skipped(start *site, wanted func(ast.Node) bool) codeLine {
+	const deepestCall = 4
+	k := &skipSearch{route: w, wanted: wanted, leading: map[string]bool{}, seen: map[*site]bool{}}
+	for depth := 0; depth < deepestCall; depth++ {
+		for i := range w.lab.sites {
+			if s := &w.lab.sites[i]; s.isEntry() && k.leadsThere(s.node) {
+				k.leading[s.function.Name.Name] = true
+			}
+		}
+	}
+	k.inside(start)
+	return k.found
+}
+
+func (k *skipSearch) leadsThere(node ast.Node) bool {
+	leads := func(function ast.Expr) bool { return k.leading[lastName(function)] }
+	return contains(node, func(inner ast.Node) bool {
+		call, isCall := inner.(*ast.CallExpr)
+		return k.wanted(inner) || isCall && (leads(call.Fun) || slices.ContainsFunc(call.Args, leads))
+	})
+}
+
+func (k *skipSearch) offer(line codeLine) {
+	if line.site != nil && !dispatches(line.part) && (k.found.site == nil || k.order[line.node] >= k.order[k.found.node]) {
+		k.found = line
+	}
+}
+
+// inside searches a site that has run.
+func (k *skipSearch) inside(s *site) {
+	if s == nil || k.seen[s] {
+		return
+	}
+	k.seen[s] = true
+	eachOwn(s.node, func(call *ast.CallExpr) { k.inside(k.callee(s, call)) })
+	switch node := s.node.(type) {
+	case *ast.CaseClause:
+		k.among(node.Body, codeLine{})
+	case *ast.SwitchStmt:
+		for _, clause := range node.Body.List {
+			k.among([]ast.Stmt{clause}, s.whole())
+		}
+	default:
+		eachOwn(node, func(block *ast.BlockStmt) { k.among(block.List, codeLine{s, conditionAround(node, block)}) })
+	}
+}
+
+// conditionAround returns the innermost `if` of a statement that holds a node, or else the statement.
+func conditionAround(statement, inner ast.Node) ast.Node {
+	found := statement
+	ast.Inspect(statement, func(node ast.Node) bool {
+		if test, ok := node.(*ast.IfStmt); ok && encloses(test, inner) {
+			found = test
+		}
+		return true
+	})
+	return found
+}
+
+// among searches a block. If none of it has run, `guard` has decided that.
+func (k *skipSearch) among(block []ast.Stmt, guard codeLine) {
+	for _, statement := range block {
+		s := k.siteOf(statement)
+		switch leads := k.leadsThere(statement); {
+		case s == nil && leads:
+			k.offer(guard)
+			return
+		case leads:
+			k.inside(s)
+		}
+		if s != nil { // it may be the one that has left the block
+			end := k.last(func(inner *site) bool { return inner.function == s.function && encloses(statement, inner.node) })
+			guard = codeLine{end, conditionAround(statement, end.node)}
+		}
+	}
+}
+
 // ---- tiny_rules.go
 
 // The rules that only TinyKV needs. Those about logs and commits are in rules.go.
 
 // A proposal is a request that a peer has taken.
 type proposal struct {
-	at     int64
-	peer   *peer
-	entry  entry   // its index is 0 unless the peer has appended it
-	answer *record // nil while the callback is not done
-	passed int64   // when the peer applied a later request of a client; 0 until then
-	stale  bool    // the peer has applied another entry at its index
-	ran    []*record
+	at      int64
+	peer    *peer
+	kind    string  // such as "put"; empty for a request about the region itself
+	mustSee int     // the index of the last write that was answered before it came
+	entry   entry   // its index is 0 unless the peer has appended it
+	answer  *record // nil while the callback is not done
+	passed  int64   // when the peer applied a later request of a client; 0 until then
+	stale   bool    // the peer has applied another entry at its index
+	dropped *record // the write that has taken it from the peer's proposals, or else the Ready that has applied its entry
 }
 
-const proposalsField = "^proposals$"
-
-func inFunction(name, field string) clue { return clue{handler: "^" + name + "$", field: field} }
+var proposalsName = regexp.MustCompile("^proposals$")
 
 func isRequest(e entry) bool {
 	return slices.Contains([]string{"put", "get", "delete", "snap"}, e.Command)
@@ -8322,6 +11184,11 @@ func (t *tinyTeller) checkRole(p *peer, r *record) {
 		t.broken(twoLeaders, t.clueAt(r, "^state$"), "%s becomes leader of term %d, but %s leads that term; check how it counts votes (§5.2)", p.name, p.term, other.name)
 	}
 	t.leaders[p.term] = p.server
+	for _, other := range t.all {
+		if e, known := t.committed[other.commit]; known && !p.log.covers(e.Index, e.Term) {
+			t.lostCommit = true
+		}
+	}
 }
 
 // checkOwnVote looks at the field Vote. Some solutions also set it to the leader, which is no vote.
@@ -8361,10 +11228,7 @@ func (t *tinyTeller) checkGrant(p, candidate *peer, term int) {
 // checkStored compares a restarted peer with what it was.
 func (t *tinyTeller) checkStored(p *peer, old server) {
 	if e, held := old.log.at(old.commit); old.commit > p.log.last() || held && !p.log.covers(e.Index, e.Term) {
-		where := inFunction("append", "^lastindex$")
-		if !held {
-			where = inFunction("applysnapshot", "")
-		}
+		where := guessed(t.clueAt(t.now, "^entries$"))
 		t.broken(lostEntry, where, "%s restarts without entry %d, which it has committed; save the entries, the snapshot and both states of each Ready", p.name, old.commit)
 	}
 	// A store does not load a peer that has had no snapshot yet.
@@ -8372,28 +11236,12 @@ func (t *tinyTeller) checkStored(p *peer, old server) {
 		p.voteTerm = 0
 	}
 	if p.term < p.voteTerm || p.term == p.voteTerm && p.now.vote == 0 && p.voteLost == nil {
-		where := inFunction("savereadystate", "^hardstate$")
-		p.voteLost = &where
+		where := guessed(t.clueAt(t.now, "^vote$"))
+		if p.voteLost = &where; t.hasBadDisk {
+			return
+		}
 		t.risked(lostVote, where, "%s restarts and has forgotten its vote for peer %d in term %d; save the HardState of each Ready, and read it back in newRaft",
 			p.name, p.votedFor, p.voteTerm)
-	}
-}
-
-// checkReady compares the peer's storage with the snapshot that it has just applied.
-func (t *tinyTeller) checkReady(p *peer, r *record) {
-	where := func(field string) clue {
-		c := inFunction("applysnapshot", field)
-		c.ran = t.ran[r.Goroutine]
-		return c
-	}
-	switch now := p.now; {
-	case p.snapshot == 0 || now.snapshot != unknown:
-	case now.truncated != unknown && now.truncated < p.snapshot:
-		t.broken(snapshots, where("^truncatedstate$"), "%s has handled the Ready with a snapshot up to entry %d, but its TruncatedState is still at %d; "+
-			"pass the snapshot on in Ready, and set the state in ApplySnapshot", p.name, p.snapshot, now.truncated)
-	case now.lastIndex != unknown && now.lastIndex < p.snapshot:
-		t.broken(snapshots, where("^last(index|term)$"), "%s has applied a snapshot up to entry %d, but the LastIndex of its RaftLocalState is %d; "+
-			"a snapshot sets that, too", p.name, p.snapshot, now.lastIndex)
 	}
 }
 
@@ -8402,7 +11250,7 @@ func (t *tinyTeller) checkWrite(r *record) {
 	if p := t.working[r.Goroutine]; p != nil {
 		name = p.name
 	}
-	t.risked(applying, clue{stack: r.Stack}, "%s writes an entry's data without the apply state; after a crash between the two writes, it would "+
+	t.risked(writeOrder, clue{stack: r.Stack}, "%s writes an entry's data without the apply state; after a crash between the two writes, it would "+
 		"apply entries again. Put both into one WriteBatch", name)
 }
 
@@ -8411,7 +11259,7 @@ func (t *tinyTeller) followProposals(p *peer, before raftLog, r *record) {
 	if one := t.proposing[r.Goroutine]; one != nil {
 		delete(t.proposing, r.Goroutine)
 		one.peer = p
-		if e, _ := p.log.at(p.log.last()); p.log.last() == before.last()+1 && p.role == "leader" && isRequest(e) {
+		if e, _ := p.log.at(p.log.last()); p.log.last() == before.last()+1 && p.role == "leader" && one.kind != "" && e.Command != "noop" {
 			one.entry, p.proposals = e, append(p.proposals, one)
 		}
 	}
@@ -8423,8 +11271,8 @@ func (t *tinyTeller) followProposals(p *peer, before raftLog, r *record) {
 		if first, known := t.committed[one.entry.Index]; known {
 			one.stale = first.Term != one.entry.Term
 		}
-		if one.ran == nil && slices.ContainsFunc(t.ran[r.Goroutine], func(ran *record) bool { return slices.Contains(t.sites[ran.ID].fields, "proposals") }) {
-			one.ran = t.ran[r.Goroutine]
+		if r.turn != nil && (one.dropped == nil || one.dropped.Kind != "wrote") {
+			one.dropped = cmp.Or(writeFor(clue{at: r, cuts: true}, proposalsName), one.dropped, r)
 		}
 		for index := max(one.entry.Index, p.log.base) + 1; index <= p.applied && one.passed == 0; index++ {
 			if e, _ := p.log.at(index); isRequest(e) {
@@ -8435,9 +11283,10 @@ func (t *tinyTeller) followProposals(p *peer, before raftLog, r *record) {
 }
 
 func (one *proposal) clue() clue {
-	c := inFunction("handleraftready", proposalsField)
-	c.ran = one.ran
-	return c
+	if one.dropped == nil {
+		return clue{}
+	}
+	return clue{at: one.dropped, field: proposalsName.String()}
 }
 
 // checkCallbacks is called when the peer stops, or the run ends. Until then it may still answer.
@@ -8455,6 +11304,130 @@ func (t *tinyTeller) checkCallbacks(p *peer) {
 		m.time = one.passed
 		t.keepRisk(m)
 	}
+}
+
+// ---- tiny_sites.go
+
+// In TinyKV each statement and each function of the student's is a site. The calls do nothing unless
+// the run is detailed. inside/tape/trail.go takes them.
+
+const trailHelper = `//go:build lab
+
+package %s
+
+import labtape %q
+
+func labRan(site int, done bool) {
+	if labtape.Detailed {
+		labtape.Passes(site, done)
+	}
+}
+`
+
+// typeName returns the T in *pb.T.
+func typeName(e ast.Expr) string { return strings.TrimPrefix(typeWithoutPackage(e), "*") }
+
+// resultOf returns the name of the first result's type.
+func resultOf(f *ast.FuncDecl) string {
+	if f.Type.Results.NumFields() == 0 {
+		return ""
+	}
+	return typeName(f.Type.Results.List[0].Type)
+}
+
+// mayWrite reports whether a statement may itself change more than a local variable.
+func mayWrite(statement ast.Stmt) bool {
+	isShared := func(target ast.Expr) bool {
+		_, local := target.(*ast.Ident)
+		return !local
+	}
+	switch statement := statement.(type) {
+	case *ast.AssignStmt:
+		return slices.ContainsFunc(statement.Lhs, isShared)
+	case *ast.IncDecStmt:
+		return isShared(statement.X)
+	case *ast.ExprStmt:
+		call, isCall := statement.X.(*ast.CallExpr)
+		return isCall && lastName(call.Fun) != "panic" // nothing may follow a panic that ends a function
+	case *ast.LabeledStmt:
+		return mayWrite(statement.Stmt)
+	}
+	return false
+}
+
+// statementsInHead returns those between a keyword and its brace. They may be nil.
+func statementsInHead(node ast.Node) []ast.Stmt {
+	switch node := node.(type) {
+	case *ast.IfStmt:
+		return []ast.Stmt{node.Init}
+	case *ast.SwitchStmt:
+		return []ast.Stmt{node.Init}
+	case *ast.ForStmt:
+		return []ast.Stmt{node.Init, node.Post}
+	}
+	return nil
+}
+
+// markTrail adds the calls for one function, by offset.
+func (o *overlay) markTrail(calls map[int]string, set *token.FileSet, f *ast.FuncDecl) {
+	insert := func(at token.Pos, format string, args ...any) {
+		calls[set.PositionFor(at, false).Offset] += fmt.Sprintf(format, args...)
+	}
+	number := func(node ast.Node) int {
+		at := set.PositionFor(node.Pos(), false)
+		s := site{spot: spot{at.Filename, at.Line}, node: node, function: f, set: set}
+		if statement, ok := node.(ast.Stmt); ok && mayWrite(statement) {
+			s.describe(statement)
+		}
+		o.lab.sites = append(o.lab.sites, s)
+		return len(o.lab.sites) - 1
+	}
+	if makesRawNode(f) {
+		insert(f.Body.Lbrace+1, " defer labMakes()();")
+		ast.Inspect(f.Body, func(node ast.Node) bool {
+			if exit, ok := node.(*ast.ReturnStmt); ok && len(exit.Results) == f.Type.Results.NumFields() {
+				insert(exit.Results[0].Pos(), " labMade(")
+				insert(exit.Results[0].End(), ")")
+			}
+			_, nested := node.(*ast.FuncLit)
+			return !nested
+		})
+	}
+	insert(f.Body.Lbrace+1, " labRan(%d, false);", number(f))
+	eachStatement(f, func(statement ast.Stmt) {
+		switch statement := statement.(type) {
+		case *ast.CommClause, *ast.EmptyStmt:
+		case *ast.CaseClause:
+			insert(statement.Colon+1, " labRan(%d, false);", number(statement))
+		default:
+			id := number(statement)
+			if insert(statement.Pos(), "labRan(%d, false); ", id); mayWrite(statement) {
+				insert(statement.End(), "; labRan(%d, true)", id)
+			}
+		}
+	})
+	ast.Inspect(f, func(node ast.Node) bool {
+		for _, statement := range statementsInHead(node) {
+			if mayWrite(statement) {
+				id := number(statement)
+				insert(statement.Pos(), "func() { labRan(%d, false); ", id)
+				insert(statement.End(), "; labRan(%d, true) }()", id)
+			}
+		}
+		return true
+	})
+}
+
+// makesRawNode reports whether a function of the package raft returns a *RawNode.
+func makesRawNode(f *ast.FuncDecl) bool {
+	if resultOf(f) != "RawNode" || f.Recv != nil {
+		return false
+	}
+	pointer, ok := f.Type.Results.List[0].Type.(*ast.StarExpr)
+	if ok {
+		_, ok = pointer.X.(*ast.Ident)
+	}
+	return ok
 }
 
 // ---- tiny_timeout.go
@@ -8483,6 +11456,9 @@ func (t *tinyTeller) explainTimeout(lab *folder, message string, stuck *record) 
 			}
 		}
 	}
+	if m := cmp.Or(t.whyNothingIsSent(), t.whySnapshotWaits()); m != nil {
+		return m
+	}
 	var leader *peer
 	for _, p := range t.all {
 		if p.up && p.role == "leader" && (leader == nil || p.term > leader.term) {
@@ -8492,7 +11468,7 @@ func (t *tinyTeller) explainTimeout(lab *folder, message string, stuck *record) 
 	if leader == nil || t.now.Time-leader.since < settlingTime {
 		return t.whyNoLeader(leader)
 	}
-	if m := t.whyNotCommitted(leader); m != nil {
+	if m := cmp.Or(t.whyNoMembers(leader), t.whyNotCreated(leader), t.whyNotCommitted(leader)); m != nil {
 		return m
 	}
 	if m := t.whyNotApplied(leader); m != nil {
@@ -8501,32 +11477,87 @@ func (t *tinyTeller) explainTimeout(lab *folder, message string, stuck *record) 
 	if message == "request timeout" {
 		return t.whyNotAnswered(leader)
 	}
-	return t.whyAnyoneIsBehind(leader)
+	return cmp.Or(t.whyAnyoneIsBehind(leader), t.whyNoTransfer(leader))
 }
 
-func (t *tinyTeller) whyNoLeader(young *peer) *mistake {
-	var newest *peer
+// standsStill reports whether all peers still work, but none has applied an entry for a long time.
+func (t *tinyTeller) standsStill() bool {
+	return len(t.all) > 0 && !slices.ContainsFunc(t.all, func(p *peer) bool {
+		return t.now.Time-p.lastProgress < clientsPatience || p.up && !t.isRecent(p.latestOf["tick"])
+	})
+}
+
+// whySnapshotWaits finds a snapshot that a Raft has taken, and that has not reached the storage.
+func (t *tinyTeller) whySnapshotWaits() *mistake {
 	for _, p := range t.all {
-		if p.up && (newest == nil || p.term > newest.term || p.term == newest.term && p.role == "candidate") {
-			newest = p
+		u := p.restored
+		if !p.up || u == nil || p.restoredIn == nil || p.now.truncated == unknown || p.now.truncated >= u.got.index || t.now.Time-u.begin.Time < settlingTime {
+			continue
 		}
+		const lead = "a snapshot is never installed: %s has taken one up to entry %d at %.3f s, but "
+		if _, hasField := p.values[pendingPath]; hasField && u.wrote(pendingPath) == nil {
+			return t.mistakeNow(snapshots, besideWrite(*u.wrote("committed")), lead+"has not set pendingSnapshot", p.name, u.got.index, seconds(u.begin.Time))
+		}
+		where, storage := guessed(readyClue(p.restoredIn.begin, "snapshot")), p.restoredIn.clue("^truncatedstate$")
+		where.beside = &storage
+		return t.mistakeNow(snapshots, where, lead+"its TruncatedState is still at %d", p.name, u.got.index, seconds(u.begin.Time), p.now.truncated)
 	}
-	switch {
-	case newest == nil:
-		return t.mistakeNow(noElection, inFunction("newraft", ""), "there is no leader, because no peer runs")
-	case young != nil:
-		return t.mistakeNow(noElection, clue{handler: "heartbeat", field: "^electionelapsed$"}, "there was no leader for most of the time: %s has led term %d "+
-			"only for %.1f s", young.name, young.term, seconds(t.now.Time-young.since))
-	case t.now.Time-newest.since > 2*settlingTime:
-		return t.mistakeNow(noElection, inFunction("tick", "^electionelapsed$"), "there is no leader, and no peer has started an election for %.1f s",
-			seconds(t.now.Time-newest.since))
+	return nil
+}
+
+func timeOfTurn(u *peerTurn) int64 {
+	if u == nil {
+		return -1
 	}
-	reachable := slices.DeleteFunc(slices.Clone(newest.voters), func(id int) bool { p := t.byID[id]; return p == nil || !p.up || t.isCut(newest, p) })
-	if needed := len(newest.voters)/2 + 1; len(reachable) < needed {
-		return t.mistakeNow(noElection, inFunction("removenode", ""), "there is no leader: %s needs %d votes of the peers %v, but only %v can answer; "+
-			"the others are stopped, removed or cut off", newest.name, needed, newest.voters, reachable)
+	return u.begin.Time
+}
+
+func laterTurn(a, b *peerTurn) *peerTurn {
+	if timeOfTurn(b) > timeOfTurn(a) {
+		return b
 	}
-	return t.mistakeNow(noElection, clue{handler: "voteresp"}, "there is no leader: the elections go on up to term %d, and nobody wins one", newest.term)
+	return a
+}
+
+func (t *tinyTeller) isRecent(u *peerTurn) bool {
+	return u != nil && t.now.Time-u.begin.Time < 3*settlingTime/2
+}
+
+func (t *tinyTeller) ifRecent(u *peerTurn) *peerTurn {
+	if !t.isRecent(u) {
+		return nil
+	}
+	return u
+}
+
+func (t *tinyTeller) recentlyHandled(kind string, from, to *peer) *peerTurn {
+	return t.ifRecent(t.lastHandled[exchangeKey{kind, from.id, to.id}])
+}
+
+func (t *tinyTeller) recentlyBuilt(kind string, from, to *peer) *draft {
+	if d := t.lastBuilt[exchangeKey{kind, from.id, to.id}]; d != nil && t.isRecent(d.by.turn) {
+		return d
+	}
+	return nil
+}
+
+// whyNothingIsSent finds messages that stay in a peer's Raft, or vanish on the way to the network.
+func (t *tinyTeller) whyNothingIsSent() *mistake {
+	for _, p := range t.all {
+		d, u := p.unsent, p.unsentIn
+		if !p.up || d == nil || u == nil || t.now.Time-d.by.Time < 2*settlingTime || t.byID[d.to] == nil || !t.byID[d.to].up {
+			continue
+		}
+		where := readyClue(u.begin, "messages")
+		if t.lab.routeIn(u.end).first(makesReady) != nil {
+			filler := where
+			where = guessed(u.clue(""))
+			where.beside = &filler
+		}
+		return t.mistakeNow(noReplication, where, "%s has queued %s at %.3f s, but has sent nothing since; each message must go into a Ready, "+
+			"and from there to the transport", p.name, d.method, seconds(d.by.Time))
+	}
+	return nil
 }
 
 func (t *tinyTeller) followersOf(leader *peer) (followers []*peer) {
@@ -8538,66 +11569,112 @@ func (t *tinyTeller) followersOf(leader *peer) (followers []*peer) {
 	return followers
 }
 
-// whyBehind explains why a follower lacks an entry. The result is a sentence's second half.
-func (t *tinyTeller) whyBehind(leader, p *peer) (topic, clue, string) {
-	matched := p.log.last()
-	for ; matched > max(p.commit, leader.log.base); matched-- {
-		if e, _ := p.log.at(matched); leader.log.covers(matched, e.Term) {
-			break
-		}
-	}
-	w := t.wireOf(leader, p)
-	sent := w.lastSnapshot
-	switch needs := fmt.Sprintf("%s has the leader's log up to entry %d, and the leader has dropped its entries up to %d", p.name, matched, leader.now.truncated); {
-	case t.now.Time-w.lastArrival > settlingTime:
-		return noReplication, clue{handler: "^sendheartbeat$"}, fmt.Sprintf("no message of the leader has reached %s for %.1f s", p.name, seconds(t.now.Time-w.lastArrival))
-	case matched >= leader.now.truncated:
-		return noReplication, inFunction("handleappendentries", ""), fmt.Sprintf("%s has the leader's log only up to entry %d, although messages reach it", p.name, matched)
-	case sent == nil || sent.Fields.get("term") != leader.term || sent.Fields.get("index") <= matched:
-		return snapshots, clue{handler: "^(try)?sendsnap|^sendappend$"}, "a snapshot never arrives: " + needs + ", but it sends no snapshot"
-	case w.snapshotLost:
-		return snapshots, clue{handler: "^(try)?sendsnap|^sendappend$"}, fmt.Sprintf("a snapshot never arrives: %s. The snapshot of %.3f s was lost, and it sends no other",
-			needs, seconds(sent.Time))
-	default:
-		return snapshots, inFunction("handlesnapshot", ""), fmt.Sprintf("a snapshot is never installed: %s. It sent a snapshot up to entry %d at %.3f s, and %s "+
-			"has not taken it", needs, sent.Fields.get("index"), seconds(sent.Time), p.name)
-	}
-}
-
 func (t *tinyTeller) whyNotCommitted(leader *peer) *mistake {
 	// An entry of an older term commits only with one of the leader's own.
 	e, held := leader.log.at(leader.commit + 1)
 	for next, more := e, held; more && e.Term != leader.term; next, more = leader.log.at(next.Index + 1) {
 		e = next
 	}
+	if own, known := t.entryTerm(leader, leader.log.last()); !held && known && own != leader.term && t.logsAreKnown() && t.isRecent(leader.latestOf["request"]) {
+		return t.mistakeNow(noReplication, leader.latestOf["request"].clue("^entries$"), "%s takes requests as leader of term %d, but appends no entry", leader.name, leader.term)
+	}
 	if !held || t.now.Time-leader.lastCommit < settlingTime {
 		return nil
 	}
 	if e.Term != leader.term {
-		return t.mistakeNow(olderTerm, inFunction("becomeleader", ""), "entry %d is not committed: it is of term %d, and %s has appended no entry of its own term %d",
+		return t.mistakeNow(olderTerm, besideWrite(leader.values["State"]), "entry %d is not committed: it is of term %d, and %s has appended no entry of its own term %d",
 			e.Index, e.Term, leader.name, leader.term)
 	}
 	followers := t.followersOf(leader)
 	lagging := slices.DeleteFunc(slices.Clone(followers), func(p *peer) bool { return p.log.covers(e.Index, e.Term) })
 	holders, needed := 1+len(followers)-len(lagging), len(leader.voters)/2+1
 	switch {
+	case len(leader.voters) == 0: // its Prs cannot be read
+		return t.mistakeNow(noReplication, clue{}, "entry %d is not committed by its leader %s", e.Index, leader.name)
 	case holders >= needed:
-		return t.mistakeNow(noReplication, clue{handler: "append.*resp", field: "^(committed|match)$"}, "entry %d is not committed, although %d of %d peers hold it; "+
-			"check how %s follows their replies", e.Index, holders, len(leader.voters), leader.name)
+		return t.whyNotCounted(leader, e, needed).after("entry %d is not committed, although %d of %d peers hold it: ", e.Index, holders, len(leader.voters))
+	case len(followers)+1 < needed && slices.ContainsFunc(t.all, func(p *peer) bool { return p.up && p.term > leader.term }):
+		return t.whyNoLeader(nil)
 	case len(followers)+1 < needed:
-		return t.mistakeNow(noElection, inFunction("tick", "^electionelapsed$"), "entry %d is not committed: its leader %s reaches %d of the %d peers that it needs, "+
+		return t.mistakeNow(noElection, t.successorClue(leader), "entry %d is not committed: its leader %s reaches %d of the %d peers that it needs, "+
 			"and no other peer has become leader", e.Index, leader.name, len(followers)+1, needed)
 	}
-	about, where, why := t.whyBehind(leader, lagging[0])
-	return t.mistakeNow(about, where, "entry %d is not committed: %d of the %d peers that it needs hold it, and %s", e.Index, holders, needed, why)
+	return t.whyBehind(leader, lagging[0]).after("entry %d is not committed: %d of the %d peers that it needs hold it, and ", e.Index, holders, needed)
+}
+
+// after puts some words before a mistake's sentence.
+func (m *mistake) after(format string, args ...any) *mistake {
+	m.what = fmt.Sprintf(format, args...) + m.what
+	return m
+}
+
+// successorClue is for a leader without a majority. It may also count a peer that has left.
+func (t *tinyTeller) successorClue(leader *peer) clue {
+	for _, p := range t.all {
+		if p.up && t.isCut(leader, p) && !t.isRecent(p.timeout) {
+			return guessed(t.idleClue(p))
+		}
+	}
+	return guessed(leader.values["Prs.len"].clue())
+}
+
+// whyNotCounted is for an entry that a majority holds.
+func (t *tinyTeller) whyNotCounted(leader *peer, e entry, needed int) *mistake {
+	var uncounted *peer
+	var last valueWrite
+	counted := 1
+	for _, p := range t.followersOf(leader) {
+		path, _ := t.progressPaths(p.id)
+		if w := leader.values[path]; w.value >= e.Index {
+			if counted++; w.order > last.order {
+				last = w
+			}
+		} else if p.log.covers(e.Index, e.Term) {
+			uncounted = p
+		}
+	}
+	if counted < needed && uncounted != nil {
+		return t.whyBehind(leader, uncounted)
+	}
+	last = cmp.Or(last, leader.values["entries.last"])
+	if members := leader.values["Prs.len"]; members.order > last.order || last.by == nil {
+		return t.mistakeNow(noReplication, besideWrite(members), "%s has not counted again since its members changed", leader.name)
+	}
+	m := t.mistakeNow(noReplication, last.by.turn.clue("^committed$"), "%s knows that, but does not raise committed", leader.name)
+	if own, _ := t.progressPaths(leader.id); leader.value(own) != unknown && leader.value(own) < e.Index {
+		m.what += fmt.Sprintf("; its own Match is only %d", leader.value(own))
+		appender := leader.latestOf["request"].clue("^match$")
+		m.clue.guess, m.clue.beside = true, &appender
+	}
+	return m
 }
 
 func (t *tinyTeller) whyNotApplied(p *peer) *mistake {
-	if p.applied >= p.commit || t.now.Time-p.lastApply < settlingTime {
+	u := p.latestOf["ready"]
+	if p.applied >= p.commit || t.now.Time-p.lastApply < settlingTime || u == nil {
 		return nil
 	}
-	return t.mistakeNow(applying, clue{handler: "^advance$", field: "^applied$"}, "entry %d is committed, but %s has not applied it; check nextEnts, "+
-		"HasReady and Advance", p.applied+1, p.name)
+	where, filler := guessed(u.clue("^applied$")), readyClue(u.begin, "committed")
+	if where.beside = &filler; t.lab.routeIn(u.end).first(makesReady) == nil {
+		where = filler
+	}
+	return t.mistakeNow(applying, where, "entry %d is committed, but %s has not applied it; check nextEnts, HasReady and Advance", p.applied+1, p.name)
+}
+
+// whyNoTransfer finds a peer that is asked to take over, and does not.
+func (t *tinyTeller) whyNoTransfer(leader *peer) *mistake {
+	for _, p := range t.followersOf(leader) {
+		if u := p.latestOf["MsgTimeoutNow"]; u != nil && u.begin.Time > leader.since && u.wrote("Term") == nil {
+			if u.got.term < u.end.Fields.get("term") {
+				return t.mistakeNow(noElection, guessed(u.got.clue("^term$")), "%s is in term %d, and ignores MsgTimeoutNow with Term = %d", p.name, p.term, u.got.term)
+			}
+			return t.mistakeNow(noElection, u.withoutMessage("MsgRequestVote"), "%s gets MsgTimeoutNow, but starts no election", p.name)
+		}
+	}
+	if w := leader.values["leadTransferee"]; w.value > 0 && w.value != leader.id {
+		return t.mistakeNow(noElection, guessed(w.clue()), "%s wants to hand over to peer %d, but that peer does not take over", leader.name, w.value)
+	}
+	return nil
 }
 
 func (t *tinyTeller) whyNotAnswered(leader *peer) *mistake {
@@ -8611,13 +11688,29 @@ func (t *tinyTeller) whyNotAnswered(leader *peer) *mistake {
 	case one == nil || one.peer == nil || t.now.Time-one.at > 2*settlingTime:
 		return nil
 	case one.answer == nil && one.entry.Index == 0:
-		return t.mistakeNow(lostCallback, inFunction("proposeraftcommand", ""), "a callback is never answered: %s has taken a request, but has neither "+
+		return t.mistakeNow(lostCallback, one.peer.latestOf["request"].clue("^entries$"), "a callback is never answered: %s has taken a request, but has neither "+
 			"appended nor refused it", one.peer.name)
 	case one.answer != nil && one.answer.Text != "":
-		return t.mistakeNow(lostCallback, clue{stack: one.answer.Stack}, "%s leads and is up to date, but the client's last attempt, at %s, got %s",
+		return t.mistakeNow(lostCallback, guessed(clue{stack: one.answer.Stack, at: one.answer}), "%s leads and is up to date, but the client's last attempt, at %s, got %s",
 			leader.name, one.peer.name, oneLine(one.answer.Text))
 	}
 	return nil
+}
+
+// whyCommitIsUnknown is for a follower that holds all committed entries.
+func (t *tinyTeller) whyCommitIsUnknown(leader, p *peer) *mistake {
+	const lead = "%s holds entry %d, which the leader has committed, but "
+	var last *peerTurn
+	for _, kind := range []string{"append", "heartbeat"} {
+		u := t.lastHandled[exchangeKey{kind, leader.id, p.id}]
+		if last = laterTurn(last, u); u != nil && u.got.commit > p.commit {
+			return t.mistakeNow(noReplication, u.clue("^committed$"), lead+"stays at committed = %d after %s with Commit = %d", p.name, leader.commit, p.commit, u.work, u.got.commit)
+		}
+	}
+	if last == nil {
+		return nil
+	}
+	return t.mistakeNow(noReplication, guessed(last.got.clue("^commit$")), lead+"no message tells it so", p.name, leader.commit)
 }
 
 // whyAnyoneIsBehind is for a test that waits for a value on one store.
@@ -8626,14 +11719,332 @@ func (t *tinyTeller) whyAnyoneIsBehind(leader *peer) *mistake {
 		if e, _ := leader.log.at(leader.commit); t.now.Time-p.lastApply < settlingTime {
 			continue
 		} else if p.log.last() < leader.commit || e.Index > 0 && !p.log.covers(e.Index, e.Term) {
-			about, where, why := t.whyBehind(leader, p)
-			return t.mistakeNow(about, where, "%s", why)
+			return t.whyBehind(leader, p)
+		} else if p.commit < leader.commit && t.now.Time-leader.lastCommit > settlingTime/4 {
+			return t.whyCommitIsUnknown(leader, p)
 		}
 		if m := t.whyNotApplied(p); m != nil {
 			return m
 		}
 	}
 	return nil
+}
+
+// ---- tiny_turns.go
+
+// Follows each turn of a TinyKV peer, and which statement has written each of its values. The records are:
+//
+//	turn    the peer ID begins one; Method is its work, and List the message
+//	wrote   the site ID has changed values. List has Kept pairs of a value's number and its content, and then
+//	        id, Match and Next of each peer, if those have changed. The first of a life has the names in Fields
+//	built   that statement has queued a message; Entries are its first and its last one
+//	turned  the turn is over. Method and the first Kept numbers of List are its reply; after a change of
+//	        role, the peers' progress follows
+//
+// In wrote and turned, Text is the route so far. A brief record has only turn and turned, and few of them.
+
+// A letter is a message of TinyKV. Equal letters are taken for the same message.
+type letter struct {
+	method                                                string
+	from, to, term, index, logTerm, commit, reject, count int
+}
+
+func letterOf(method string, n []int) letter {
+	return letter{method, n[0], n[1], n[2], n[3], n[4], n[5], n[6], n[7]}
+}
+
+// letterIn reads a record of the network.
+func letterIn(r *record) letter {
+	get := r.Fields.get
+	return letter{r.Method, get("from"), get("to"), get("term"), get("index"), get("logTerm"), get("commit"), get("reject"), get("count")}
+}
+
+func (l letter) kind() string { return tinyTypes[l.method] }
+
+// A draft is a message that a peer has queued.
+type draft struct {
+	letter
+	by   *record // the write that has queued it
+	ends []entry
+	odd  *oddity
+}
+
+type valueWrite struct {
+	path  string // such as "committed", "entries.last" or "Prs[2].Next"
+	value int
+	order int // among the writes of its peer
+	by    *record
+}
+
+// A peerTurn is one call of HandleMsg or HandleRaftReady.
+type peerTurn struct {
+	peer       *peer
+	work       string // "ready", "tick", "request", "start", "other", or the type of a message
+	begin, end *record
+	got        *draft // for a message; its field `by` is nil if the run does not show who built it
+	writes     []valueWrite
+	vote       int // the peer's Vote before the turn
+	lastWrite  *record
+	built      []*draft
+	odd        []*oddity // what was odd about the peer in this turn
+}
+
+// A peerMemory is about one life of a peer.
+type peerMemory struct {
+	paths      []string
+	values     map[string]valueWrite
+	writeCount int
+	latestOf   map[string]*peerTurn // by work
+	unsent     *draft               // the first message that it has built since it last sent one
+	unsentIn   *peerTurn            // the Ready after that
+	oldLog     raftLog              // before this turn
+	odd        []*oddity
+	timeout    *peerTurn // the tick that has started its last election
+
+	// The latest turns of some kinds.
+	deposed, leadersTick, timerReset *peerTurn
+	restored, restoredIn             *peerTurn // it has taken a snapshot, and the Ready after that
+}
+
+// An exchangeKey names the messages of one kind from one peer to another, by their ids.
+type exchangeKey struct {
+	kind     string
+	from, to int
+}
+
+type turnBook struct {
+	lab         *folder
+	offsets     []offsetGuess
+	open        map[int]*peerTurn // by goroutine
+	drafts      map[letter]*draft
+	lastBuilt   map[exchangeKey]*draft
+	lastHandled map[exchangeKey]*peerTurn
+	requests    map[letter]*message // by their reply
+	progress    map[int][2]string   // by id: the paths of Match and Next
+	unelected   *mistake            // since the last leader, a candidate has had a majority in vain
+	timerMoves  bool                // some peer's electionElapsed has been other than 0
+}
+
+func newTurnBook(lab *folder) turnBook {
+	return turnBook{lab: lab, open: map[int]*peerTurn{}, drafts: map[letter]*draft{}, lastBuilt: map[exchangeKey]*draft{}, lastHandled: map[exchangeKey]*peerTurn{},
+		requests: map[letter]*message{}, progress: map[int][2]string{}}
+}
+
+func (b *turnBook) progressPaths(id int) (match, next string) {
+	if _, known := b.progress[id]; !known {
+		b.progress[id] = [2]string{fmt.Sprintf("Prs[%d].Match", id), fmt.Sprintf("Prs[%d].Next", id)}
+	}
+	return b.progress[id][0], b.progress[id][1]
+}
+
+func (m *peerMemory) value(path string) int {
+	if w, known := m.values[path]; known {
+		return w.value
+	}
+	return unknown
+}
+
+// tellInTurn tells any record, and links it to the turn in which it was made.
+func (t *tinyTeller) tellInTurn(r *record) {
+	if r.Kind == "turn" {
+		t.beginTurn(t.peerOf(r.ID), r)
+	}
+	u, events := t.open[r.Goroutine], len(t.events)
+	if r.turn = u; r.Kind == "start" {
+		r.turn = &peerTurn{work: "start", begin: r}
+	}
+	switch t.tell(r); {
+	case r.Kind == "start":
+		t.beginLife(t.peerOf(r.Fields.get("peer")), r.turn)
+	case u == nil || u.peer.values == nil:
+	case r.Kind == "wrote":
+		t.noteWrites(u, r)
+	case r.Kind == "built":
+		d := &draft{letter: letterOf(r.Method, r.List), by: u.lastWrite, ends: r.Entries}
+		if u.built, t.drafts[d.letter] = append(u.built, d), d; d.kind() != "" && d.to != u.peer.id {
+			t.lastBuilt[exchangeKey{d.kind(), u.peer.id, d.to}], u.peer.unsent = d, cmp.Or(u.peer.unsent, d)
+		}
+	case r.Kind == "send":
+		if u.peer.unsent, u.peer.unsentIn = nil, nil; len(t.events) > events && t.drafts[letterIn(r)] != nil {
+			t.setSource(len(t.events), clue{stack: t.drafts[letterIn(r)].by.Stack})
+		}
+	case r.Kind == "panic" || r.Kind == "exit":
+		t.noteCrash(u, r)
+	case r.Kind == "turned":
+		t.endTurn(u, r)
+	}
+}
+
+func (t *tinyTeller) beginLife(p *peer, start *peerTurn) {
+	start.peer = p
+	p.peerMemory = peerMemory{values: map[string]valueWrite{}, latestOf: map[string]*peerTurn{"start": start}}
+	p.entered, p.beats, p.oldMatch = termEntry{}, heartbeats{}, nil
+	delete(t.elections, p.number)
+	for _, other := range t.all {
+		delete(t.raised, link{p.number, other.number})
+	}
+}
+
+func (t *tinyTeller) beginTurn(p *peer, r *record) {
+	u := &peerTurn{peer: p, work: r.Method, begin: r, odd: p.odd, vote: p.now.vote}
+	if len(r.List) > 0 {
+		got := letterOf(r.Method, r.List)
+		if u.got = t.drafts[got]; u.got == nil {
+			u.got = &draft{letter: got}
+		}
+	}
+	t.open[r.Goroutine], p.oldLog = u, p.log
+}
+
+func (t *tinyTeller) endTurn(u *peerTurn, r *record) {
+	delete(t.open, r.Goroutine)
+	if u.end = r; !u.peer.up || t.crashes[r.Goroutine] != nil {
+		return
+	}
+	if u.peer.latestOf[u.work] = u; u.got != nil {
+		t.lastHandled[exchangeKey{u.got.kind(), u.got.from, u.peer.id}] = u
+	}
+	switch p := u.peer; {
+	case u.work == "ready":
+		if p.restoredIn = cmp.Or(p.restoredIn, u); p.unsent != nil {
+			p.unsentIn = cmp.Or(p.unsentIn, u)
+		}
+	case u.work == "MsgSnapshot" && u.wrote("committed") != nil && !p.oldLog.covers(u.got.index, u.got.logTerm):
+		p.restored, p.restoredIn = u, nil
+	case u.work == "tick" && p.role == "leader":
+		p.leadersTick = u
+	case r.Fields.get("newTimer") < r.Fields.get("timer"):
+		p.timerReset = u
+	}
+	if t.detailed {
+		t.findOddities(u)
+	}
+	t.applySharedRules(u)
+}
+
+func (t *tinyTeller) noteWrites(u *peerTurn, r *record) {
+	p, into := u.peer, u
+	if r.Fields.shape != nil {
+		into = p.latestOf["start"]
+		p.paths, r.turn, into.end = r.Fields.paths, into, r
+	}
+	note := func(path string, value int) {
+		if old, known := p.values[path]; !known || old.value != value {
+			p.writeCount++
+			p.values[path] = valueWrite{path, value, p.writeCount, r}
+			into.writes = append(into.writes, p.values[path])
+		}
+	}
+	for i := 0; i < r.Kept && p.paths != nil; i++ {
+		note(p.paths[r.List[2*i]], r.List[2*i+1])
+	}
+	for rest := r.List[2*r.Kept:]; len(rest) > 0; rest = rest[3:] {
+		match, next := t.progressPaths(rest[0])
+		note(match, rest[1])
+		note(next, rest[2])
+	}
+	if u.lastWrite = r; into != u {
+		t.findOddities(into)
+		u.odd = p.odd
+	}
+}
+
+// partsOfPath returns the plain names by which a pattern may mean a value. Term and Vote alone are those of Raft.
+func partsOfPath(path string) []string {
+	parts := strings.Split(strings.ToLower(strings.ReplaceAll(path, "_", "")), ".")
+	if strings.HasPrefix(path, "Prs[") {
+		return parts[1:]
+	}
+	if last := parts[len(parts)-1]; len(parts) > 1 && slices.Contains([]string{"term", "vote", "len", "first", "last"}, last) {
+		return parts[:len(parts)-1]
+	}
+	return parts
+}
+
+func (w valueWrite) fits(pattern *regexp.Regexp) bool {
+	return slices.ContainsFunc(partsOfPath(w.path), pattern.MatchString)
+}
+
+// clue points at the statement. It points nowhere for a value that is not watched.
+func (w valueWrite) clue() clue {
+	if w.by == nil {
+		return clue{}
+	}
+	return clue{at: w.by, field: "^(" + strings.Join(partsOfPath(w.path), "|") + ")$"}
+}
+
+// besideWrite points at a statement beside which another one is missing.
+func besideWrite(w valueWrite) clue {
+	c := w.clue()
+	c.misses = true
+	return c
+}
+
+// lastWriter points at the statement that has last changed such a value of the peer.
+func (t *tinyTeller) lastWriter(p *peer, field string) clue {
+	var last valueWrite
+	pattern := regexp.MustCompile(field)
+	for _, w := range p.values {
+		if w.fits(pattern) && w.order > last.order {
+			last = w
+		}
+	}
+	if last.by == nil {
+		return clue{}
+	}
+	return clue{at: last.by, field: field}
+}
+
+// clue points at the line that has given a field to the message.
+func (d *draft) clue(field string) clue {
+	if d == nil || d.by == nil {
+		return clue{}
+	}
+	return clue{at: d.by, builds: field}
+}
+
+// readyClue points at the line that fills a part of the Ready in a record's turn, such as "snapshot".
+func readyClue(r *record, part string) clue { return clue{at: r, fills: "^" + part} }
+
+// clue points at the statement that has written the field in this turn, or else at the reason why none has.
+func (u *peerTurn) clue(field string) clue {
+	if u == nil {
+		return clue{}
+	}
+	return clue{at: u.begin, field: field}
+}
+
+// withoutMessage points at the reason why the turn has built no message of this type.
+func (u *peerTurn) withoutMessage(method string) clue {
+	c := u.clue("")
+	c.omits = "MessageType_" + method
+	return c
+}
+
+// reply returns the turn's answer to its message, or nil.
+func (u *peerTurn) reply() *draft {
+	if i := slices.IndexFunc(u.built, func(d *draft) bool { return d.to == u.got.from && strings.HasSuffix(d.kind(), "-reply") }); i >= 0 {
+		return u.built[i]
+	}
+	return nil
+}
+
+// wrote returns the turn's last write of a value, or nil.
+func (u *peerTurn) wrote(path string) *valueWrite {
+	for i := len(u.writes) - 1; i >= 0; i-- {
+		if u.writes[i].path == path {
+			return &u.writes[i]
+		}
+	}
+	return nil
+}
+
+// occasion completes "while peer 1 …".
+func (u *peerTurn) occasion() string {
+	if u.got != nil {
+		return fmt.Sprintf("handled %s from peer %d", u.work, u.got.from)
+	}
+	return map[string]string{"ready": "handled a Ready", "tick": "handled a tick", "request": "took a request", "start": "started", "other": "handled a message"}[u.work]
 }
 
 // ---- tinykv.go
@@ -8681,8 +12092,8 @@ var tinyHooks = []hook{
 	{tinyTests, "NodeSimulator", "AddFilter", "$0 defer labFilters(${a});"},
 	{tinyTests, "NodeSimulator", "ClearFilters", "$0 defer labFilters(nil);"},
 	{tinyTests, "Cluster", "Shutdown", "$0 labShutsDown();"},
-	{tinyStore, "peerMsgHandler", "HandleMsg", "$0 defer labHandles(${r}, &${a})();"},
-	{tinyStore, "peerMsgHandler", "HandleRaftReady", "$0 defer labHandles(${r}, nil)();"},
+	{tinyStore, "peerMsgHandler", "HandleMsg", "$0 defer labTurnEnds(labHandles(${r}, &${a}), labTurnBegins(${r}, &${a}));"},
+	{tinyStore, "peerMsgHandler", "HandleRaftReady", "$0 defer labTurnEnds(labHandles(${r}, nil), labTurnBegins(${r}, nil));"},
 	{tinyStore + "/message", "Callback", "Done", "$0 labAnswers(${r}, ${a});"},
 }
 
@@ -8734,10 +12145,18 @@ func (o *overlay) hookTinyKV() error {
 		}
 	}
 	o.replaceBadger()
+	o.watchStorage()
 	o.put(tapeDir+"/costs.go", "tape/costs.go")
 	o.put(tinyTests+"/lab_harness.go", "tinykv/harness.go")
 	o.put(tinyStore+"/lab_store.go", "tinykv/store.go")
 	o.put(tinyStore+"/message/lab_callback.go", "tinykv/callback.go")
+	o.put(tapeDir+"/trail.go", "tape/trail.go")
+	o.put(o.lab.raft+"/lab_made.go", "tinykv/made.go")
+	o.put(tinyStore+"/lab_turns.go", "tinykv/turns.go")
+	o.put(tinyStore+"/lab_values.go", "tinykv/values.go")
+	for _, dir := range []string{"raft", tinyStore, tinyStore + "/message", tinyTests, tinyEngines} {
+		o.avoidNamesIn(dir)
+	}
 	return nil
 }
 
@@ -9070,6 +12489,8 @@ func (w *wireReader) record(r *record) {
 			r.Method = w.word()
 		case "text":
 			r.Text = w.text()
+		case "route":
+			r.Text = w.word()
 		case "stack":
 			r.Stack = w.stack()
 		case "list":
@@ -9127,7 +12548,6 @@ import (
 	"bytes"
 	"errors"
 	"os"
-	"sync/atomic"
 
 	"MODULE/lab_badger/table"
 	tape "MODULE/lab_tape"
@@ -9151,7 +12571,11 @@ type (
 	}
 	IteratorOptions struct{}
 	Entry           struct{ Key, Value []byte }
-	DB              struct{ root atomic.Pointer[node] }
+	DB              struct {
+		lock    spinLock
+		root    *node
+		readers age // how many have taken the root
+	}
 )
 
 // Open always gives an empty database. The tests keep theirs open while a store restarts.
@@ -9161,7 +12585,20 @@ func (*DB) Close() error         { return nil }
 func (*DB) Size() (int64, int64) { return 0, 0 }
 
 func (d *DB) NewTransaction(writes bool) *Txn {
-	return &Txn{db: d, root: d.root.Load(), writable: writes}
+	return &Txn{db: d, root: d.snapshot(), hasRoot: true, writable: writes}
+}
+
+func (d *DB) snapshot() *node {
+	d.lock.take()
+	defer d.lock.release()
+	d.readers++
+	return d.root
+}
+
+func (d *DB) apply(changes []Change) {
+	d.lock.take()
+	defer d.lock.release()
+	d.root = applied(d.root, changes, d.readers+1)
 }
 
 func (d *DB) View(read func(*Txn) error) error {
@@ -9171,7 +12608,7 @@ func (d *DB) View(read func(*Txn) error) error {
 }
 
 func (d *DB) Update(write func(*Txn) error) error {
-	t := d.NewTransaction(true)
+	t := &Txn{db: d, writable: true} // most of these never read, and then need no snapshot
 	defer t.Discard()
 	if problem := write(t); problem != nil {
 		return problem
@@ -9180,6 +12617,9 @@ func (d *DB) Update(write func(*Txn) error) error {
 }
 
 func (d *DB) IngestExternalFiles(tables []*os.File) (int, error) {
+	if Watcher != nil {
+		defer Watch(func() { Watcher.Ingested(d) })
+	}
 	return len(tables), d.Update(func(t *Txn) error {
 		for _, file := range tables {
 			if problem := table.Read(file, t.Set); problem != nil {
@@ -9190,15 +12630,15 @@ func (d *DB) IngestExternalFiles(tables []*os.File) (int, error) {
 	})
 }
 
-// A change without a value removes its key.
-type change struct{ key, value []byte }
+// A Change without a value removes its key.
+type Change struct{ Key, Value []byte }
 
-func applied(root *node, changes []change) *node {
+func applied(root *node, changes []Change, now age) *node {
 	for _, c := range changes {
-		if c.value == nil {
-			root = root.without(c.key)
+		if c.Value == nil {
+			root = root.without(c.Key, now)
 		} else {
-			root = root.with(c.key, c.value)
+			root = root.with(c.Key, c.Value, now)
 		}
 	}
 	return root
@@ -9208,14 +12648,18 @@ func applied(root *node, changes []change) *node {
 type Txn struct {
 	db             *DB
 	root           *node
-	changes        []change
+	changes        []Change
 	inRoot         int // so many changes are part of root
+	hasRoot        bool
 	writable, over bool
 	iterators      int
 }
 
 func (t *Txn) view() *node {
-	t.root, t.inRoot = applied(t.root, t.changes[t.inRoot:]), len(t.changes)
+	if !t.hasRoot {
+		t.root, t.hasRoot = t.db.snapshot(), true
+	}
+	t.root, t.inRoot = applied(t.root, t.changes[t.inRoot:], 0), len(t.changes)
 	return t.root
 }
 
@@ -9235,7 +12679,7 @@ func (t *Txn) add(key, value []byte) error {
 	}
 	problem := t.refuses(key)
 	if problem == nil {
-		t.changes = append(t.changes, change{bytes.Clone(key), value})
+		t.changes = append(t.changes, Change{bytes.Clone(key), value})
 	}
 	return problem
 }
@@ -9269,9 +12713,11 @@ func (t *Txn) Commit() error {
 	if t.Discard(); len(t.changes) > 0 {
 		recordWrite(t.changes)
 		tape.SpendOnWrite()
-		for old := t.db.root.Load(); !t.db.root.CompareAndSwap(old, applied(old, t.changes)); {
-			old = t.db.root.Load()
-		}
+		Watch(func() {
+			if t.db.apply(t.changes); Watcher != nil {
+				Watcher.Committed(t.db, t.changes)
+			}
+		})
 	}
 	return nil
 }
@@ -9344,12 +12790,26 @@ import (
 	"hash/crc32"
 )
 
-// A node is part of a treap that never changes: a write copies its path. So a root is a snapshot.
+// A node is part of a treap. A write copies the nodes of its path that a reader may hold, so a root is a snapshot.
 // Ranks come from the keys, and no random number is drawn.
 type node struct {
 	key, value  []byte
 	rank        uint32
+	age         age
 	left, right *node
+}
+
+// An age lasts until the next reader takes the root. With the age 0, a write copies every node.
+type age uint32
+
+// own returns a node that may be changed in this age.
+func (n *node) own(now age) *node {
+	if now != 0 && n.age == now {
+		return n
+	}
+	fresh := *n
+	fresh.age = now
+	return &fresh
 }
 
 func rankOf(key []byte) uint32 {
@@ -9371,86 +12831,126 @@ func (n *node) find(key []byte) *node {
 	return n
 }
 
-// with returns a fresh root, which the caller may still change.
-func (n *node) with(key, value []byte) *node {
+// with returns a root that the caller may still change.
+func (n *node) with(key, value []byte, now age) *node {
 	if n == nil {
-		return &node{key: key, value: value, rank: rankOf(key)}
+		return &node{key: key, value: value, rank: rankOf(key), age: now}
 	}
-	top := *n
+	top := n.own(now)
 	switch order := bytes.Compare(key, n.key); {
 	case order == 0:
 		top.value = value
 	case order < 0:
-		child := n.left.with(key, value)
+		child := n.left.with(key, value, now)
 		if top.left = child; child.rank > top.rank {
-			top.left, child.right = child.right, &top
+			top.left, child.right = child.right, top
 			return child
 		}
 	default:
-		child := n.right.with(key, value)
+		child := n.right.with(key, value, now)
 		if top.right = child; child.rank > top.rank {
-			top.right, child.left = child.left, &top
+			top.right, child.left = child.left, top
 			return child
 		}
 	}
-	return &top
+	return top
 }
 
-func (n *node) without(key []byte) *node {
+func (n *node) without(key []byte, now age) *node {
 	if n == nil {
 		return n
 	}
 	order := bytes.Compare(key, n.key)
 	if order == 0 {
-		return join(n.left, n.right)
+		return join(n.left, n.right, now)
 	}
-	top := *n
+	top := n.own(now)
 	if order < 0 {
-		top.left = n.left.without(key)
+		top.left = n.left.without(key, now)
 	} else {
-		top.right = n.right.without(key)
+		top.right = n.right.without(key, now)
 	}
-	return &top
+	return top
 }
 
-func join(low, high *node) *node {
+func join(low, high *node, now age) *node {
 	switch {
 	case low == nil:
 		return high
 	case high == nil:
 		return low
 	case low.rank > high.rank:
-		top := *low
-		top.right = join(low.right, high)
-		return &top
+		top := low.own(now)
+		top.right = join(low.right, high, now)
+		return top
 	}
-	top := *high
-	top.left = join(low, high.left)
-	return &top
+	top := high.own(now)
+	top.left = join(low, high.left, now)
+	return top
 }
 `,
 	"badger/watch.go": `//` + `go:build lab && go1.21
 
 package badger
 
-// A store only stops between two Readys, so no test sees a write that leaves data without their apply state.
+// Shows the writes to the recorder.
 
 import (
 	"bytes"
 	"runtime"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	tape "MODULE/lab_tape"
 )
 
-func isData(c change) bool {
-	return slices.ContainsFunc([]string{"default_", "write_", "lock_"}, func(family string) bool { return bytes.HasPrefix(c.key, []byte(family)) })
+// Watcher is set by the package raftstore, if the run is recorded. Its methods are called within Watch.
+var Watcher interface {
+	Staged(key string)
+	Committed(*DB, []Change)
+	Ingested(*DB)
+}
+
+// A spinLock matters only in real time. In fake time, a goroutine runs until it blocks.
+type spinLock struct{ held atomic.Bool }
+
+func (l *spinLock) take() {
+	for !tape.Fake && !l.held.CompareAndSwap(false, true) {
+		runtime.Gosched()
+	}
+}
+
+func (l *spinLock) release() {
+	if !tape.Fake {
+		l.held.Store(false)
+	}
+}
+
+var watching spinLock
+
+// Watch runs ` + "`" + `look` + "`" + ` while no database changes. It must not block, and it leaves the seed's random numbers alone.
+func Watch(look func()) {
+	watching.take()
+	defer watching.release()
+	runtime.LabUnseen(look)
+}
+
+// Stage notes that a key goes into one of the course's batches.
+func Stage(prefix string, key []byte) {
+	if tape.Detailed && Watcher != nil {
+		Watch(func() { Watcher.Staged(prefix + string(key)) })
+	}
+}
+
+// IsData reports whether the key belongs to one of the course's column families.
+func (c Change) IsData() bool {
+	return bytes.HasPrefix(c.Key, []byte("default_")) || bytes.HasPrefix(c.Key, []byte("write_")) || bytes.HasPrefix(c.Key, []byte("lock_"))
 }
 
 // The key is two bytes, the region's id in eight, and a third byte.
-func isApplyState(c change) bool {
-	return len(c.key) == 11 && c.key[0] == 1 && c.key[1] == 2 && c.key[10] == 3
+func isApplyState(c Change) bool {
+	return len(c.Key) == 11 && c.Key[0] == 1 && c.Key[1] == 2 && c.Key[10] == 3
 }
 
 // byStudent leaves out the course's workers, which install and clear the data of snapshots.
@@ -9468,13 +12968,14 @@ func byStudent() (found bool) {
 
 var reported bool
 
-func recordWrite(changes []change) {
-	if !tape.Recording || !slices.ContainsFunc(changes, isData) || slices.ContainsFunc(changes, isApplyState) {
+// recordWrite finds data without their apply state. No test sees that, because a store only stops between two Readys.
+func recordWrite(changes []Change) {
+	if !tape.Recording || reported || !slices.ContainsFunc(changes, Change.IsData) || slices.ContainsFunc(changes, isApplyState) {
 		return
 	}
 	stack := tape.Here()
 	runtime.LabUnseen(func() {
-		if !reported && byStudent() {
+		if byStudent() {
 			reported = true
 			tape.Write("data alone", func(r *tape.Record) bool {
 				r.Stack(stack)
@@ -9488,13 +12989,15 @@ func recordWrite(changes []change) {
 
 package main
 
-// Names the student's lines that send, save or take the lock in one call, and stops a debugger there.
+// Names the student's lines that send, save or take the lock in one call, and stops a debugger in that call.
 
 import (
 	"os"
 	"runtime"
 	"slices"
 	"strings"
+
+	tape "MODULE/lab_tape"
 )
 
 // A place is a line that is known to have run. Step asks for them, in a process of its own.
@@ -9506,8 +13009,15 @@ type place struct {
 
 var (
 	places   *[]place // set during a call that asks for its lines
-	stopping bool     // a debugger should stop when the student's code takes its lock
+	stopping bool     // a debugger should stop at the student's next statement
 )
+
+// stopsHere is called before each of the student's statements, which has its own breakpoint. Our files
+// are not on the disk, so an editor could not show one here. ` + "`" + `core calls` + "`" + ` looks for this function's name.
+func stopsHere() (stops bool) {
+	stops, stopping = stopping, false
+	return stops
+}
 
 // notePlaces adds the student's lines on the stack. The innermost one has done ` + "`" + `did` + "`" + `.
 func notePlaces(did string) {
@@ -9532,12 +13042,23 @@ func notePlaces(did string) {
 	}
 }
 
+func noteSave() {
+	notePlaces("wrote")
+	tape.Write("save", nil)
+}
+
 // answerWithLines puts the place last that Step should open at: for a message, its handler.
 func (s *server) answerWithLines(c call) answer {
 	if places, stopping = nil, c.Stop && inDebugger(); c.Lines {
 		places = &[]place{}
 	}
+	if c.Stop {
+		tape.Write("stop", nil) // for the launcher's core_lines.go
+	}
 	a := s.answer(c)
+	if c.Course {
+		a.Course = "6.5840"
+	}
 	a.Lines, places = places, nil
 	if c.Lines && c.Call == "step" {
 		slices.Reverse(*a.Lines)
@@ -9573,11 +13094,13 @@ import (
 const rpcTimeout = 15 * tickLength
 
 type network struct {
-	calls   uint64 // the id of the latest call; each life of a server begins elsewhere
-	waiting map[uint64]chan []byte
-	outbox  []message
-	skipped time.Duration // time that does not count towards rpcTimeout; see campaign
-	shift   int           // 1 if the student calls the first entry 0
+	calls     uint64 // the id of the latest call; each life of a server begins elsewhere
+	waiting   map[uint64]chan []byte
+	outbox    []message
+	skipped   time.Duration // time that does not count towards rpcTimeout; see campaign
+	skipBegan int64
+	skipEnds  *time.Timer // nil unless time is being skipped
+	shift     int         // 1 if the student calls the first entry 0
 
 	vote, leader inTerm
 	asked        int            // the last term in which it asked for votes
@@ -9621,19 +13144,22 @@ func (s *server) send(to int, method string, args, reply any) bool {
 	m := s.describe(method, args, request)
 	m.From, m.To, m.RPC = s.id, to, rpc{id, method, request}
 	s.waiting[id], s.outbox = back, append(s.outbox, m)
+	if s.skipEnds != nil && len(s.outbox) == 1 {
+		s.skipEnds.Reset(time.Millisecond - s.skipLength()%time.Millisecond)
+	}
 	defer delete(s.waiting, id)
 	timeout := time.NewTimer(rpcTimeout)
 	defer timeout.Stop()
-	for skipped := s.skipped; ; skipped = s.skipped {
+	for skipped := s.skippedSoFar(); ; skipped = s.skippedSoFar() {
 		select {
 		case answer := <-back:
 			labrpc.Unmarshall(answer, reply)
 			return true
 		case <-timeout.C:
-			if s.skipped == skipped {
+			if s.skippedSoFar() == skipped {
 				return false
 			}
-			timeout.Reset(s.skipped - skipped)
+			timeout.Reset(s.skippedSoFar() - skipped)
 		}
 	}
 }
@@ -9659,6 +13185,7 @@ func isAtMost(held labrpc.Entry, index int) bool {
 }
 
 func (s *server) describe(method string, args any, request []byte) message {
+	const fieldsOfAVote = 4
 	fields := numbersOf(args)
 	carried, hasEntries := labrpc.Entries(args)
 	r := readRequest(method, fields, hasEntries)
@@ -9668,6 +13195,8 @@ func (s *server) describe(method string, args any, request []byte) message {
 	case r.kind == "" && r.term != unknown && r.index != unknown && !hasEntries:
 		m.Type, m.Index = "MsgPreVote", max(0, r.index)
 		return m
+	case r.kind == "vote" && r.entryTerm == unknown && len(fields.paths) >= fieldsOfAVote && s.last() > 0:
+		stop("%s", misfitOf(method, r)) // with fewer fields it is really missing, and Raftarium judges the votes
 	case r.kind == "vote" && r.index != unknown:
 		if r.term >= s.term {
 			s.vote, s.asked = inTerm{s.id, r.term}, r.term
@@ -9700,7 +13229,7 @@ func (s *server) describe(method string, args any, request []byte) message {
 			}
 		}
 	default:
-		stop("lab.go does not recognise the fields of %s; a core needs those of the paper's figure 2", method)
+		stop("%s", misfitOf(method, r))
 	}
 	if r.kind != "vote" {
 		s.sentIn = max(s.sentIn, r.term)
@@ -9841,10 +13370,6 @@ func (w *lockWatch) Locking() {
 func (w *lockWatch) Locked() {
 	runtime.Callers(2, w.takenAt[:])
 	notePlaces("locked")
-	if stopping {
-		stopping = false
-		runtime.Breakpoint() // step out twice, and you are in your code
-	}
 }
 
 func (w *lockWatch) Unlocking() {}
@@ -9928,6 +13453,8 @@ type call struct {
 	Disk, Data   []byte
 	Message      message
 	Lines, Stop  bool
+	Quick        bool // see skipUntilRequest
+	Course       bool
 }
 
 type ready struct {
@@ -9957,6 +13484,7 @@ type answer struct {
 	Status *status  ` + "`" + `json:"status,omitempty"` + "`" + `
 	Error  string   ` + "`" + `json:"error,omitempty"` + "`" + `
 	Lines  *[]place ` + "`" + `json:"lines,omitempty"` + "`" + `
+	Course string   ` + "`" + `json:"course,omitempty"` + "`" + `
 }
 
 // stop ends the process. Raftarium then halts the node, and shows this sentence.
@@ -9978,7 +13506,7 @@ func (s *server) answer(c call) answer {
 	case "propose":
 		s.propose(c.Data)
 	case "campaign":
-		s.campaign()
+		s.campaign(c.Quick)
 	case "compact":
 		s.compact(c.Snapshot.Metadata)
 	case "advance":
@@ -10003,7 +13531,8 @@ func (s *server) answer(c call) answer {
 func main() {
 	const callsPerCollection = 500
 	in, out, s := json.NewDecoder(labrpc.Calls), json.NewEncoder(labrpc.Answers), new(server)
-	labrpc.AfterSave = func() { notePlaces("wrote") }
+	labrpc.AfterSave = noteSave
+	runtime.LabSteps = stopsHere
 	quiet := len(os.Args) > 1 && inDebugger() // thousands of earlier answers would only fill the terminal
 	for calls := 1; ; calls++ {
 		var c call
@@ -10262,6 +13791,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"runtime"
 	"time"
 
 	raft "MODULE/RAFT"
@@ -10435,15 +13965,37 @@ func (s *server) propose(data []byte) {
 // The labs have no call for this, so the server's clock runs until its timeout. No time passes in
 // the network meanwhile, so open calls still get their replies. But a server may wait for those calls
 // before its next election, so they do fail if it takes long.
-func (s *server) campaign() {
+func (s *server) campaign(quick bool) {
 	if s.leadsIn != 0 {
 		return
 	}
 	asks := func() bool { return len(s.outbox) > 0 }
-	for end := s.skipped + 2*time.Second; s.skipped < end && !asks(); {
+	end := s.skipped + 2*time.Second
+	if quick && !asks() {
+		s.skipUntilRequest(end - s.skipped)
+	}
+	for s.skipped < end && !asks() {
 		s.skipped += await(time.Millisecond, asks)
 	}
 	await(8*time.Second, asks)
+}
+
+// skipUntilRequest ends with the millisecond in which the server sends. It does not poll, because the small
+// cases start hundreds of elections. Goroutines then run in another order, so recorded runs must go on polling.
+func (s *server) skipUntilRequest(longest time.Duration) {
+	s.skipBegan, s.skipEnds = runtime.LabNow(), time.NewTimer(longest)
+	<-s.skipEnds.C
+	settle()
+	s.skipped, s.skipEnds = s.skippedSoFar(), nil
+}
+
+func (n *network) skipLength() time.Duration { return time.Duration(runtime.LabNow() - n.skipBegan) }
+
+func (n *network) skippedSoFar() time.Duration {
+	if n.skipEnds == nil {
+		return n.skipped
+	}
+	return n.skipped + n.skipLength().Truncate(time.Millisecond)
 }
 
 func (s *server) compact(at position) {
@@ -11816,7 +15368,7 @@ func init() {
 	}
 	_ = syscall.Close(1)
 	_, _ = syscall.Dup(2) // takes the lowest free number, which is 1
-	for name, value := range map[string]string{"LAB_ANSWERS": strconv.Itoa(answers), "LAB_SEED": "1", "LAB_LIMIT": "", "LAB_RECORD": "", "LAB_HOLD": "",
+	for name, value := range map[string]string{"LAB_ANSWERS": strconv.Itoa(answers), "LAB_SEED": "1", "LAB_LIMIT": "", "LAB_RECORD": os.Getenv("LAB_CORE_RECORD"), "LAB_HOLD": "",
 		"GOMAXPROCS": "1", "GOGC": "off", "GOMEMLIMIT": "1GiB", "GODEBUG": "asyncpreemptoff=1,gcstoptheworld=1,randautoseed=1,tracebacklabels=0"} {
 		_ = os.Setenv(name, value)
 	}
@@ -12777,6 +16329,100 @@ func init() {
 	}
 }
 `,
+	"tape/trail.go": `//` + `go:build lab && go1.21
+
+package tape
+
+// In a detailed run of TinyKV, each statement of the student's reports that it runs. The launcher's
+// tiny_sites.go adds those calls, and tiny_route.go reads the result.
+
+import (
+	"encoding/binary"
+	"runtime"
+	"sync/atomic"
+)
+
+type footprint struct{ site, step int }
+
+// A Trail holds the statements that one goroutine has run for one piece of work.
+type Trail struct {
+	Wrote func(site int) // is called after each statement that may have changed a value
+
+	goroutine uint64
+	outer     *Trail
+	firstStep int
+	prints    []footprint
+	seen      []bool // by site; all false between two calls of shorten
+	spelled   []byte
+}
+
+// Each store has one goroutine for its peers, so few trails are open at once.
+var trails [1 << 12]atomic.Pointer[Trail]
+
+func trailSlot() *atomic.Pointer[Trail] { return &trails[runtime.LabGoroutine()%uint64(len(trails))] }
+
+// OpenTrail returns nil if the goroutine has none.
+func OpenTrail() *Trail {
+	if t := trailSlot().Load(); t != nil && t.goroutine == runtime.LabGoroutine() {
+		return t
+	}
+	return nil
+}
+
+func (t *Trail) Open() {
+	t.goroutine, t.outer, t.firstStep, t.prints = runtime.LabGoroutine(), OpenTrail(), steps, t.prints[:0]
+	trailSlot().Store(t)
+}
+
+func (t *Trail) Close() { trailSlot().CompareAndSwap(t, t.outer) }
+
+// Passes is called before each statement, and again after one that may write.
+func Passes(site int, done bool) {
+	const longest = 1 << 14
+	switch t := OpenTrail(); {
+	case t == nil:
+	case !done:
+		if t.prints = append(t.prints, footprint{site, steps - t.firstStep}); len(t.prints) > longest {
+			t.shorten()
+		}
+	case t.Wrote != nil:
+		t.Wrote(site)
+	}
+}
+
+// shorten keeps only the last time that each statement has run.
+func (t *Trail) shorten() {
+	first := len(t.prints)
+	for i := first - 1; i >= 0; i-- {
+		one := t.prints[i]
+		for len(t.seen) <= one.site {
+			t.seen = append(t.seen, false)
+		}
+		if !t.seen[one.site] {
+			first--
+			t.seen[one.site], t.prints[first] = true, one
+		}
+	}
+	t.prints = append(t.prints[:0], t.prints[first:]...)
+	for _, one := range t.prints {
+		t.seen[one.site] = false
+	}
+}
+
+// Trail adds the statements so far. Most work takes one of a few routes, so the route is a word.
+func (r *Record) Trail(t *Trail) {
+	t.shorten()
+	t.spelled = t.spelled[:0]
+	for _, one := range t.prints {
+		t.spelled = binary.AppendVarint(binary.AppendVarint(t.spelled, int64(one.site)), int64(one.step))
+	}
+	r.Word("route", string(t.spelled))
+	r.Number("count", t.firstStep)
+}
+
+// This runs after the init of steps.go, and replaces its choice.
+func init() { runtime.LabRuns = Passes }
+`,
 	"tape/watch.go": `//` + `go:build lab && go1.21
 
 package tape
@@ -12962,45 +16608,956 @@ func (dc *DaemonClnt) memSize() uint64 {
 	return stats.HeapAlloc
 }
 `,
-	"tinykv/callback.go": `//` + `go:build lab && go1.21
+	"tinykv/answers.go": `//` + `go:build lab && go1.21
 
-package message
+package raftstore
+
+// Compares a callback's answer with its request. A test stops at such an answer, so only a detailed run looks at them.
 
 import (
+	"reflect"
+	"strings"
+
+	"MODULE/kv/raftstore/message"
 	"MODULE/proto/pkg/raft_cmdpb"
 
 	tape "MODULE/lab_tape"
 )
 
-var labOpen struct {
-	count   int
-	numbers map[*Callback]int
+var (
+	labResponses, labResponseType, labCallbackTxn = labPath("Responses"), labPath("CmdType"), labPath("Txn")
+	labPutFamily, labPutKey, labPutValue          = labPath("Put.Cf"), labPath("Put.Key"), labPath("Put.Value")
+	labDeleteFamily, labDeleteKey                 = labPath("Delete.Cf"), labPath("Delete.Key")
+)
+
+// A labAnswer says that a write has succeeded.
+type labAnswer struct {
+	key    string
+	hash   uint64 // 0 for a delete
+	stack  tape.Stack
+	missed int // the moment at which the disk was first seen without it; 0 until then
 }
 
-// LabProposes records that a peer takes a request with this callback.
-func LabProposes(cb *Callback) {
-	tape.Write("propose", func(r *tape.Record) bool {
-		if labOpen.numbers == nil {
-			labOpen.numbers = map[*Callback]int{}
+// labAnswered is called for each answer without an error.
+func labAnswered(cb *message.Callback, request *raft_cmdpb.RaftCmdRequest, answer *raft_cmdpb.RaftCmdResponse) {
+	if len(request.Requests) != 1 {
+		return
+	}
+	labInTurn(func(s *labStore) {
+		one, here, responses := request.Requests[0], labBlame{stack: tape.Here()}, labResponses.in(answer)
+		kind := strings.ToLower(one.CmdType.String())
+		switch txn := labCallbackTxn.in(cb); {
+		case answer.GetHeader() == nil:
+			s.report(labAnswering, labFlawOf(labHint, here, "answers a %s without a Header", kind))
+		case labLength(responses) != 1:
+			s.report(labAnswering, labFlawOf(labHint, here, "answers one %s with %d Responses", kind, labLength(responses)))
+		case labResponseType.value(responses.Index(0).Interface()) != any(one.CmdType):
+			s.report(labAnswering, labFlawOf(labHint, here, "answers a %s with a response of the type %v", kind, labResponseType.value(responses.Index(0).Interface())))
+		case kind == "snap" && txn.Kind() == reflect.Pointer && txn.IsNil():
+			s.report(labAnswering, labFlawOf(labHint, here, "answers a snap before it has set the callback's Txn"))
 		}
-		labOpen.count++
-		labOpen.numbers[cb] = labOpen.count
+		if s.answer != nil && s.answer.missed != 0 {
+			return
+		}
+		if key, puts := labKeyIn(one, labPutFamily, labPutKey); puts {
+			value, _ := labPutValue.value(one).([]byte)
+			s.answer = &labAnswer{key: key, hash: labHashOf(key, value), stack: here.stack}
+		} else if key, deletes := labKeyIn(one, labDeleteFamily, labDeleteKey); deletes {
+			s.answer = &labAnswer{key: key, stack: here.stack}
+		}
+	})
+}
+
+func labKeyIn(request any, family, key *labField) (string, bool) {
+	prefix, _ := family.value(request).(string)
+	name, found := key.value(request).([]byte)
+	return prefix + "_" + string(name), found
+}
+
+// checkAnswers finds a write that all peers leave out alike. It looks at the last answer, since that may overwrite the others.
+func (s *labStore) checkAnswers() *labFlaw {
+	a := s.answer
+	if a == nil {
+		return nil
+	}
+	if w := s.kv.writes[a.key]; s.kv.data[a.key] == a.hash || a.missed != 0 && w != nil && w.moment > a.missed {
+		s.answer = nil
+		return nil
+	}
+	a.missed = labNextMoment()
+	return labFlawOf(labLasting, s.blameKey(s.kv, a.key, labBlame{stack: a.stack}), "has answered a write to the key %q, but its disk does not have that change", a.key)
+}
+`,
+	"tinykv/batch.go": `//` + `go:build lab && go1.21
+
+package engine_util
+
+import badger "MODULE/lab_badger"
+
+// labStages is called when a key is put into a WriteBatch.
+func labStages(key []byte) { badger.Stage("", key) }
+
+func labStagesData(family string, key []byte) { badger.Stage(family+"_", key) }
+`,
+	"tinykv/callback.go": `//` + `go:build lab && go1.21
+
+package message
+
+import (
+	"strings"
+
+	"MODULE/proto/pkg/raft_cmdpb"
+
+	tape "MODULE/lab_tape"
+)
+
+type labRequest struct {
+	number  int
+	request *raft_cmdpb.RaftCmdRequest
+}
+
+var labOpen struct {
+	count    int
+	requests map[*Callback]labRequest
+}
+
+// LabAnswered is set by the package raftstore. It gets the answers without an error, in a detailed run.
+var LabAnswered func(*Callback, *raft_cmdpb.RaftCmdRequest, *raft_cmdpb.RaftCmdResponse)
+
+// LabProposes records that a peer takes a request with this callback.
+func LabProposes(cb *Callback, request *raft_cmdpb.RaftCmdRequest) {
+	tape.Write("propose", func(r *tape.Record) bool {
+		if labOpen.requests == nil {
+			labOpen.requests = map[*Callback]labRequest{}
+		}
+		if labOpen.count++; cb != nil {
+			labOpen.requests[cb] = labRequest{labOpen.count, request}
+		}
 		r.Number("id", labOpen.count)
+		if len(request.Requests) > 0 {
+			r.Word("method", strings.ToLower(request.Requests[0].CmdType.String()))
+		}
 		return true
 	})
 }
 
 func labAnswers(cb *Callback, answer *raft_cmdpb.RaftCmdResponse) {
+	if answer == nil && cb != nil {
+		answer = cb.Resp
+	}
+	var open labRequest
+	problem := answer.GetHeader().GetError()
 	tape.Write("answer", func(r *tape.Record) bool {
-		number, open := labOpen.numbers[cb]
-		delete(labOpen.numbers, cb)
-		r.Number("id", number)
-		if problem := answer.GetHeader().GetError(); problem != nil {
+		open = labOpen.requests[cb]
+		delete(labOpen.requests, cb)
+		r.Number("id", open.number)
+		if problem != nil {
 			r.Text("text", "an error: "+problem.GetMessage())
+		} else if answer == nil {
+			r.Text("text", "no response")
 		}
 		r.Stack(tape.Here())
-		return open
+		return open.number != 0
 	})
+	if tape.Detailed && open.number != 0 && answer != nil && problem == nil {
+		LabAnswered(cb, open.request, answer)
+	}
+}
+`,
+	"tinykv/data.go": `//` + `go:build lab && go1.21
+
+package raftstore
+
+// Checks that peers with the same applied index have the same data. Each disk keeps a hash of its data, so the
+// keys are only searched when two hashes differ.
+
+import (
+	"bytes"
+	"fmt"
+	"runtime"
+	"strings"
+	"time"
+
+	badger "MODULE/lab_badger"
+	tape "MODULE/lab_tape"
+)
+
+type labDataState struct {
+	compared        int // the AppliedIndex at the last comparison
+	installing      int // so many snapshots wait for the region worker
+	installingSince int64
+	mayReinstall    bool       // it has got a snapshot that it does not need, and a worker may install that at any time
+	needless        *labFlaw   // about the first such snapshot that was older than its data
+	answer          *labAnswer // the last write that it has answered, until its disk has that
+}
+
+// A labSample has the data of the first peer that was seen at an applied index.
+type labSample struct {
+	index int
+	hash  uint64
+	peer  *labStore
+	view  *badger.Txn // only in a detailed run
+}
+
+// holdsData is false while the course's workers may clear or install the peer's data.
+func (s *labStore) holdsData() bool {
+	return s.installing == 0 && !s.removed && !s.kv.tombstone && s.kv.applied > 0 && !s.kv.clearing
+}
+
+func (s *labStore) compareData() {
+	disk := s.kv
+	index, from, key := disk.applied, s.compared, disk.lastKey
+	s.compared, disk.lastKey = index, ""
+	// A peer that applies entries again has newer data than its index says, until it has caught up.
+	if index == 0 || index < disk.mostApplied || s.offered < disk.mostApplied && (s.hasRepeated || s.logIsLost) || disk.clearing || labRun.dataDiffer {
+		return
+	}
+	if key != "" && s.installing == 0 && !s.hasSnapshot && !s.mayReinstall {
+		s.report(labSavedProgress, s.checkProgress(key, from))
+	}
+	if labRun.stateLags && !labRun.appliesInWorker {
+		index = s.offered
+	}
+	sample := &labRun.samples[index%len(labRun.samples)]
+	switch {
+	case index < s.snapshot.index:
+	case sample.index < index && s.installing == 0:
+		if *sample = (labSample{index, disk.dataHash, s, nil}); tape.Detailed {
+			sample.view = disk.db.NewTransaction(false)
+		}
+	case sample.index != index:
+	case sample.hash == disk.dataHash:
+	case s.installing == 0 || runtime.LabNow()-s.installingSince > int64(time.Second):
+		labRun.dataDiffer = true
+		s.report(labSameData, s.dataFlaw(sample))
+	}
+}
+
+// entryWith returns the first committed entry after ` + "`" + `from` + "`" + ` and up to ` + "`" + `to` + "`" + ` that mentions a key, or 0.
+func (s *labStore) entryWith(key string, from, to int) int {
+	_, name, _ := strings.Cut(key, "_")
+	for index := max(from, to-labKeptCommands) + 1; index <= to; index++ {
+		if bytes.Contains(s.commands[index%labKeptCommands], []byte(name)) {
+			return index
+		}
+	}
+	return 0
+}
+
+// checkProgress finds data that are ahead of the AppliedIndex. For entries that change no data, that index may lag.
+func (s *labStore) checkProgress(key string, from int) *labFlaw {
+	applied := s.kv.applied
+	if applied >= s.offered {
+		return nil
+	}
+	index := s.entryWith(key, from, s.offered)
+	if index <= applied || applied > from && s.offered-from > labKeptCommands {
+		return nil
+	}
+	labRun.stateLags = true
+	blame := s.blameKey(s.kv, labApplyStateKey, s.kv.flusherOf(key))
+	if blame.kind != labUnflushed && labAppliedIndex.number(s.handler.peerStorage) < index {
+		blame = blame.omitting().unlessWritten("applyState.AppliedIndex")
+	}
+	return labFlawOf(labDormant, blame, "has written the data of entry %d, but the AppliedIndex on its disk is %d", index, applied)
+}
+
+func labValueIn(view *badger.Txn, key []byte) []byte {
+	item, missing := view.Get(key)
+	if missing != nil {
+		return nil
+	}
+	value, _ := item.Value()
+	return value
+}
+
+func labFirstDifference(one, other *badger.Txn) []byte {
+	for _, view := range []*badger.Txn{one, other} {
+		i := view.NewIterator(badger.DefaultIteratorOptions)
+		for i.Rewind(); i.Valid(); i.Next() {
+			key := i.Item().Key()
+			if a, b := labValueIn(one, key), labValueIn(other, key); (badger.Change{Key: key}).IsData() && (!bytes.Equal(a, b) || (a == nil) != (b == nil)) {
+				return key
+			}
+		}
+	}
+	return nil
+}
+
+func labShown(value []byte) string {
+	if value == nil {
+		return "missing"
+	}
+	return fmt.Sprintf("%.40q", value)
+}
+
+func (s *labStore) dataFlaw(sample *labSample) *labFlaw {
+	view := s.kv.db.NewTransaction(false)
+	if sample.view == nil { // nobody reads the sentence of a brief run
+		sample.view = view
+	}
+	key := labFirstDifference(view, sample.view)
+	f := labFlawOf(labHarm, s.blameData(sample.peer, string(key)), "has applied up to entry %d after this Ready, and its data differ from those that peer %d had "+
+		"at that entry: the key %q is %s here, and was %s there", sample.index, sample.peer.id, key, labShown(labValueIn(view, key)), labShown(labValueIn(sample.view, key)))
+	f.sample = []int{sample.peer.id, sample.index}
+	return f
+}
+
+// blameData names the later of the two peers' writes to the key. Either that write is wrong, or the other peer has left it out.
+func (s *labStore) blameData(other *labStore, key string) labBlame {
+	if s.installing > 0 {
+		return s.missingInLast("ApplySnapshot").saying("the region worker has not installed the snapshot's data")
+	}
+	for _, p := range []*labStore{s, other} {
+		if f := p.needless; f != nil {
+			return f.blame.saying(fmt.Sprintf("before that, peer %d %s", p.id, fmt.Sprintf(f.format, f.args...)))
+		}
+		if blame, lost := p.lostWrite(p.kv, key, 0); lost && (!p.inTurn || labRun.staged[labStagedKey{p.goroutine, key}].moment < p.turnBegan) {
+			return blame
+		}
+	}
+	for _, p := range []*labStore{s, other} {
+		if w, own := p.kv.writes[key], labRun.staged[labStagedKey{p.goroutine, key}]; w != nil && w.worker && own != nil && own.moment > p.returns["ApplySnapshot"].moment {
+			return p.missingInLast("ApplySnapshot").saying(fmt.Sprintf("peer %d wrote the key before the region worker had installed its snapshot", p.id))
+		}
+	}
+	writer := s
+	if mine, theirs := s.kv.writes[key], other.kv.writes[key]; mine == nil || theirs != nil && theirs.applied > mine.applied {
+		writer = other
+	}
+	w := writer.kv.writes[key]
+	switch {
+	case w == nil:
+		return labBlame{}
+	case w.worker:
+		return writer.missingInLast("ApplySnapshot").saying(fmt.Sprintf("the region worker of peer %d changed the key last", writer.id))
+	case writer != s && w.applied <= s.snapshot.index:
+		return s.missingInLast("ApplySnapshot").saying("its snapshot should have changed that key")
+	}
+	return labBlame{stack: w.stack, kind: labOneSided, remark: fmt.Sprintf("peer %d changed the key last", writer.id)}
+}
+`,
+	"tinykv/disk.go": `//` + `go:build lab && go1.21
+
+package raftstore
+
+// Follows what each database holds of the first region, write by write. A detailed run also notes who wrote each key.
+
+import (
+	"encoding/binary"
+	"hash/crc32"
+	"runtime"
+	"slices"
+	"strings"
+
+	badger "MODULE/lab_badger"
+	tape "MODULE/lab_tape"
+)
+
+// The course's keys for the first region.
+const (
+	labRegionID      = "\x00\x00\x00\x00\x00\x00\x00\x01"
+	labLogPrefix     = "\x01\x02" + labRegionID + "\x01"
+	labRaftStateKey  = "\x01\x02" + labRegionID + "\x02"
+	labApplyStateKey = "\x01\x02" + labRegionID + "\x03"
+	labRegionPrefix  = "\x01\x03"
+	labRegionKey     = labRegionPrefix + labRegionID + "\x01"
+)
+
+// The course starts a region as if it had a snapshot up to this entry.
+const labInitialIndex = 5
+
+func labLogKey(index int) string {
+	return string(binary.BigEndian.AppendUint64([]byte(labLogPrefix), uint64(index)))
+}
+
+// A labProto holds the first fields of a protobuf message, by their numbers.
+type labProto [6]struct {
+	number int
+	bytes  []byte
+}
+
+// labDecode stops at anything that it cannot read. It passes each nested message to ` + "`" + `visit` + "`" + `, which may be nil.
+func labDecode(rest []byte, visit func(field int, nested []byte)) (fields labProto) {
+	const isNumber, isBytes = 0, 2
+	for len(rest) > 1 {
+		field, kind := int(rest[0]>>3), rest[0]&7
+		value, size := binary.Uvarint(rest[1:])
+		if size <= 0 || field >= len(fields) || kind != isNumber && (kind != isBytes || value > uint64(len(rest)-1-size)) {
+			break
+		}
+		if fields[field].number, rest = int(value), rest[1+size:]; kind == isBytes {
+			if fields[field].bytes, rest = rest[:value], rest[value:]; visit != nil {
+				visit(field, fields[field].bytes)
+			}
+		}
+	}
+	return fields
+}
+
+type (
+	labHardState struct{ term, vote, commit int }
+	labPosition  struct{ index, term int }
+	// A labDigest stands for an entry. Its term is 0 if there is none.
+	labDigest struct {
+		labPosition
+		data uint32
+	}
+	labMembers struct {
+		version int
+		peers   []int // sorted
+	}
+)
+
+func (m labMembers) equals(other labMembers) bool {
+	return m.version == other.version && slices.Equal(m.peers, other.peers)
+}
+
+// A labWrite is the last change to a key.
+type labWrite struct {
+	stack     tape.Stack // where the key was put into its batch, or written without one
+	flush     tape.Stack // where it was written
+	disk      *labDisk   // nil while it is only in a batch
+	moment    int
+	applied   int // the disk's AppliedIndex at that moment
+	deletes   bool
+	goroutine uint64
+	worker    bool // it is part of the installation of a snapshot
+}
+
+// A labDisk is one database. A store has one for Raft, and one for its data.
+type labDisk struct {
+	db   *badger.DB
+	peer *labStore // the latest that has used it
+
+	hard    labHardState
+	last    labPosition
+	log     map[int]labDigest
+	touched []int // the entries that were written or deleted since they were last compared
+
+	applied, mostApplied int
+	truncated            labPosition
+	members              labMembers
+	tombstone            bool
+
+	data     map[string]uint64 // a hash of each key with its value
+	dataHash uint64            // their sum
+	lastKey  string            // that was changed since the data were last compared
+
+	clearing bool // a worker installs a snapshot that the peer might have ignored
+
+	writes map[string]*labWrite
+}
+
+type labStagedKey struct {
+	goroutine uint64
+	key       string
+}
+
+func labDiskOf(db *badger.DB) *labDisk {
+	if labRun.disks[db] == nil {
+		labRun.disks[db] = &labDisk{db: db, log: map[int]labDigest{}, data: map[string]uint64{}, writes: map[string]*labWrite{}}
+	}
+	return labRun.disks[db]
+}
+
+func (labWatcher) Staged(key string) {
+	labRun.staged[labStagedKey{runtime.LabGoroutine(), key}] = &labWrite{stack: tape.Here(), moment: labNextMoment()}
+}
+
+func (labWatcher) Ingested(db *badger.DB) {
+	if s := labDiskOf(db).peer; s != nil {
+		s.installing, s.kv.clearing, s.kv.lastKey = max(0, s.installing-1), false, ""
+	}
+}
+
+func (labWatcher) Committed(db *badger.DB, changes []badger.Change) {
+	if labRun.hasSplit {
+		return
+	}
+	d, inWorker := labDiskOf(db), labRun.working[runtime.LabGoroutine()] == nil
+	hasData, hasState := false, false
+	for _, c := range changes {
+		switch key := c.Key; {
+		case c.IsData():
+			hasData = true
+			d.setData(string(key), c.Value)
+		case len(key) == len(labLogPrefix)+8 && string(key[:len(labLogPrefix)]) == labLogPrefix:
+			if d.setEntry(int(binary.BigEndian.Uint64(key[len(labLogPrefix):])), c.Value); inWorker && c.Value != nil {
+				labLeaveOut("the log and the RaftLocalState on the disk: another goroutine saves the Readys", labSavedLog, labSavedVote, labSavedState, labSending)
+			}
+		case string(key) == labRaftStateKey:
+			state := labDecode(c.Value, nil)
+			hard := labDecode(state[1].bytes, nil)
+			d.hard, d.last = labHardState{hard[1].number, hard[2].number, hard[3].number}, labPosition{state[2].number, state[3].number}
+		case string(key) == labApplyStateKey:
+			state := labDecode(c.Value, nil)
+			truncated := labDecode(state[2].bytes, nil)
+			hasState, d.applied, d.truncated = true, state[1].number, labPosition{truncated[1].number, truncated[2].number}
+			d.mostApplied = max(d.mostApplied, d.applied)
+		case string(key) == labRegionKey:
+			d.setRegion(c.Value)
+		case strings.HasPrefix(string(key), labRegionPrefix):
+			labSplits()
+		}
+	}
+	d.clearing = d.clearing || inWorker && hasData && !hasState && d.peer != nil && d.peer.mayReinstall
+	installs := inWorker && !hasState && (d.peer == nil || !d.peer.holdsData())
+	labNoteStyle(inWorker && hasState && d.applied > labInitialIndex, hasData && !hasState && !installs)
+	if tape.Detailed {
+		d.noteWriters(changes, installs)
+	}
+}
+
+// labNoteStyle leaves out the comparisons that do not fit the way in which a solution applies its entries.
+func labNoteStyle(appliesInWorker, writesApart bool) {
+	labRun.appliesInWorker = labRun.appliesInWorker || appliesInWorker
+	labRun.writesApart = labRun.writesApart || writesApart
+	if labRun.appliesInWorker {
+		labLeaveOut("the region and the AppliedIndex in memory: another goroutine applies the entries", labSavedRegion, labCompacting)
+	}
+	if labRun.appliesInWorker && labRun.writesApart {
+		labLeaveOut("the peers' data: another goroutine writes them, and not together with the apply state", labSameData, labSavedProgress)
+	}
+}
+
+func (d *labDisk) setData(key string, value []byte) {
+	old, hash := d.data[key], uint64(0)
+	if value == nil {
+		delete(d.data, key)
+	} else {
+		hash = labHashOf(key, value)
+		d.data[key] = hash
+	}
+	if hash != old {
+		d.dataHash, d.lastKey = d.dataHash+hash-old, key
+	}
+}
+
+// labHashOf is FNV-1a, with a last step that keeps the sums of similar pairs apart.
+func labHashOf(key string, value []byte) uint64 {
+	const prime = 1099511628211
+	hash := uint64(len(key))
+	for i := 0; i < len(key); i++ {
+		hash = (hash ^ uint64(key[i])) * prime
+	}
+	for _, b := range value {
+		hash = (hash ^ uint64(b)) * prime
+	}
+	return (hash ^ hash>>29) * prime
+}
+
+func (d *labDisk) setEntry(index int, value []byte) {
+	if d.touched = append(d.touched, index); value == nil {
+		delete(d.log, index)
+		return
+	}
+	e := labDecode(value, nil)
+	d.log[index] = labDigest{labPosition{e[3].number, e[2].number}, crc32.ChecksumIEEE(e[4].bytes)}
+}
+
+func (d *labDisk) setRegion(value []byte) {
+	const tombstone, peersField = 2, 5
+	var peers []int
+	state := labDecode(value, nil)
+	region := labDecode(state[2].bytes, func(field int, nested []byte) {
+		if field == peersField {
+			peers = append(peers, labDecode(nested, nil)[1].number)
+		}
+	})
+	slices.Sort(peers)
+	d.members, d.tombstone = labMembers{labDecode(region[4].bytes, nil)[1].number, peers}, state[1].number == tombstone
+	if startKey, endKey := region[2].bytes, region[3].bytes; len(startKey)+len(endKey) > 0 {
+		labSplits()
+	}
+}
+
+func (d *labDisk) noteWriters(changes []badger.Change, installs bool) {
+	here, moment := tape.Here(), labNextMoment()
+	for _, c := range changes {
+		key := labStagedKey{runtime.LabGoroutine(), string(c.Key)}
+		w := labRun.staged[key]
+		if w == nil || w.disk != nil && w.moment != moment {
+			w = &labWrite{stack: here}
+		}
+		w.flush, w.disk, w.moment, w.applied, w.deletes, w.worker = here, d, moment, d.applied, c.Value == nil, installs
+		w.goroutine, d.writes[key.key], labRun.staged[key] = key.goroutine, w, w
+	}
+}
+`,
+	"tinykv/fields.go": `//` + `go:build lab && go1.21
+
+package raftstore
+
+// Reads the skeleton's private fields by their names, because the student may have changed or removed any of them.
+
+import (
+	"reflect"
+	"strings"
+	"sync/atomic"
+	"unsafe"
+
+	"MODULE/proto/pkg/eraftpb"
+
+	tape "MODULE/lab_tape"
+)
+
+// A labField is a path such as "a.b", or several with | between them. Its roots are pointers of one type.
+type labField struct {
+	paths string
+	route atomic.Pointer[labRoute]
+}
+
+// A labRoute has one offset for each pointer on the way.
+type labRoute struct {
+	offsets  []uintptr
+	isNumber bool
+	typ      reflect.Type // nil if the field is missing
+}
+
+func labPath(paths string) *labField { return &labField{paths: paths} }
+
+func labRouteTo(path string, typ reflect.Type) *labRoute {
+	var offsets []uintptr
+	follow := func() {
+		if typ.Kind() == reflect.Pointer {
+			typ, offsets = typ.Elem(), append(offsets, 0)
+		}
+	}
+	for _, name := range strings.Split(path, ".") {
+		if follow(); typ.Kind() != reflect.Struct {
+			return new(labRoute)
+		}
+		field, found := typ.FieldByName(name)
+		if !found {
+			return new(labRoute)
+		}
+		for _, i := range field.Index {
+			follow()
+			offsets[len(offsets)-1] += typ.Field(i).Offset
+			typ = typ.Field(i).Type
+		}
+	}
+	return &labRoute{offsets, typ.Kind() == reflect.Uint64, typ}
+}
+
+// address returns nil if the field is missing, or if a pointer on the way is nil. Only a missing field has no type.
+func (f *labField) address(root any) (unsafe.Pointer, reflect.Type) {
+	route := f.route.Load()
+	if route == nil {
+		for _, path := range strings.Split(f.paths, "|") {
+			if route = labRouteTo(path, reflect.TypeOf(root)); route.typ != nil {
+				break
+			}
+		}
+		f.route.Store(route)
+	}
+	if route.typ == nil {
+		return nil, nil
+	}
+	at := (*[2]unsafe.Pointer)(unsafe.Pointer(&root))[1] // an interface is a type and a pointer
+	for i, offset := range route.offsets {
+		if i > 0 {
+			at = *(*unsafe.Pointer)(at)
+		}
+		if at == nil {
+			break
+		}
+		at = unsafe.Add(at, offset)
+	}
+	return at, route.typ
+}
+
+func (f *labField) existsIn(root any) bool {
+	_, typ := f.address(root)
+	return typ != nil
+}
+
+// in returns an invalid value if the field cannot be read.
+func (f *labField) in(root any) reflect.Value {
+	if at, typ := f.address(root); at != nil {
+		return reflect.NewAt(typ, at).Elem()
+	}
+	return reflect.Value{}
+}
+
+func (f *labField) number(root any) int {
+	if at, _ := f.address(root); at != nil && f.route.Load().isNumber {
+		return int(*(*uint64)(at))
+	}
+	return tape.Unknown
+}
+
+var labEntriesType = reflect.TypeOf([]eraftpb.Entry{})
+
+func (f *labField) entries(root any) []eraftpb.Entry {
+	if at, typ := f.address(root); at != nil && typ == labEntriesType {
+		return *(*[]eraftpb.Entry)(at)
+	}
+	return nil
+}
+
+// value returns nil if the field cannot be read.
+func (f *labField) value(root any) any {
+	if v := f.in(root); v.IsValid() {
+		return v.Interface()
+	}
+	return nil
+}
+
+// labIsNot reports whether a number could be read, and differs from the expected one.
+func labIsNot(number, expected int) bool { return number != tape.Unknown && number != expected }
+
+// labEntryAt returns nil if the entries have none with this index. It counts from the end, since the first may be a placeholder.
+func labEntryAt(entries []eraftpb.Entry, index int) *eraftpb.Entry {
+	if i := len(entries) - 1 - (labLastOf(entries) - index); i >= 0 && i < len(entries) && int(entries[i].Index) == index {
+		return &entries[i]
+	}
+	return nil
+}
+
+// labLastOf returns the last index, or 0.
+func labLastOf(entries []eraftpb.Entry) int {
+	if len(entries) == 0 {
+		return 0
+	}
+	return int(entries[len(entries)-1].Index)
+}
+`,
+	"tinykv/flaws.go": `//` + `go:build lab && go1.21
+
+package raftstore
+
+// A flaw is a difference between a peer's memory, its Readys and its disk. To record all three would take too long,
+// so they are compared here, and only the flaws are recorded. The launcher's tiny_flaws.go reads them.
+
+import (
+	"fmt"
+	"runtime"
+
+	tape "MODULE/lab_tape"
+)
+
+// A labCheck is a group of rules. A peer has at most one flaw for each, since the others would follow from it.
+type labCheck int
+
+const (
+	labLoading labCheck = iota
+	labResults
+	labHandingOut
+	labWaiting
+	labSending
+	labSavedLog
+	labSavedVote
+	labSavedState
+	labSavedProgress
+	labCompacting
+	labSavedRegion
+	labSameData
+	labAnswering
+	labAnsweredWrite
+	labRemoval
+	labChecks
+)
+
+// What a flaw proves. The launcher explains these words.
+const (
+	labHarm, labStored, labRisk, labDormant, labOrder = "harm", "stored", "risk", "dormant", "order"
+	labHint, labLasting, labAtRestart                 = "hint", "lasting", "restart"
+)
+
+// The kinds of blame. The launcher explains these, too.
+const labUnflushed, labOmitted, labFills, labOneSided = "unflushed", "omitted", "fills", "one-sided"
+
+// A labBlame says which line is meant.
+type labBlame struct {
+	stack tape.Stack
+	// A path in the peer's memory. The statement that last wrote it is meant. With a stack, it counts only if it ran in this turn.
+	field  string
+	kind   string // empty if the stack's line has produced the wrong value
+	remark string // what happened at the line
+}
+
+type labFlaw struct {
+	weight, format string
+	args           []any
+	blame          labBlame
+	sample         []int  // the other peer and the applied index, if their data differ
+	panicsIn       string // the course's functions that panic when they meet it
+}
+
+// labFlawOf takes a sentence that begins after the peer's name.
+func labFlawOf(weight string, blame labBlame, format string, args ...any) *labFlaw {
+	return &labFlaw{weight: weight, format: format, args: args, blame: blame}
+}
+
+func (f *labFlaw) thatPanicsIn(functions string) *labFlaw {
+	f.panicsIn = functions
+	return f
+}
+
+// labPanicking reports whether a panic runs the deferred calls. The peer's work is then only half done.
+func labPanicking() bool {
+	var callers [24]uintptr
+	for frames, more := runtime.CallersFrames(callers[:runtime.Callers(2, callers[:])]), true; more; {
+		var frame runtime.Frame
+		if frame, more = frames.Next(); frame.Function == "runtime.gopanic" {
+			return true
+		}
+	}
+	return false
+}
+
+// report records the result of a check, if it has changed. Without a flaw, ` + "`" + `f` + "`" + ` is nil.
+func (s *labStore) report(check labCheck, f *labFlaw) {
+	rule := ""
+	if f != nil {
+		rule = f.format
+	}
+	if rule == s.flaws[check] || labRun.leftOut[check] || labPanicking() {
+		return
+	}
+	s.flaws[check] = rule
+	tape.Write("flaw", func(r *tape.Record) bool {
+		r.Number("id", s.id)
+		if r.Number("count", int(check)); f == nil {
+			return true
+		}
+		text := fmt.Sprintf(f.format, f.args...)
+		if f.blame.remark != "" {
+			text += "; " + f.blame.remark
+		}
+		r.Word("server", f.blame.kind)
+		r.List("list", f.sample)
+		r.Word("method", f.weight+" "+rule)
+		r.Text("text", text)
+		r.Word("log", f.blame.field)
+		r.Word("to", f.panicsIn)
+		r.Stack(f.blame.stack)
+		return true
+	})
+}
+
+// labLeaveOut says once what is not checked, and why. What these checks have reported so far does not count.
+func labLeaveOut(what string, checks ...labCheck) {
+	if labRun.said[what] {
+		return
+	}
+	labRun.said[what] = true
+	var numbers []int
+	for _, check := range checks {
+		labRun.leftOut[check], numbers = true, append(numbers, int(check))
+	}
+	tape.Write("unchecked", func(r *tape.Record) bool {
+		r.Text("text", what)
+		r.List("list", numbers)
+		return true
+	})
+}
+
+func labSplits() {
+	labRun.hasSplit = true
+	labLeaveOut("what the peers store after the first split")
+}
+
+func labWriterOf(path string) labBlame { return labBlame{field: path} }
+func labFillerOf(part string) labBlame { return labBlame{field: part, kind: labFills} }
+
+func (b labBlame) unlessWritten(path string) labBlame {
+	b.field = path
+	return b
+}
+
+func (b labBlame) omitting() labBlame {
+	if b.kind == "" {
+		b.kind = labOmitted
+	}
+	return b
+}
+
+func (b labBlame) saying(remark string) labBlame {
+	b.remark = remark
+	return b
+}
+
+// A labReturn is the latest return from one of the skeleton's functions.
+type labReturn struct {
+	stack          tape.Stack
+	moment, result int
+}
+
+// returnOf blames the return of the first of these functions that has run in this turn, or else the end of the turn.
+func (s *labStore) returnOf(functions ...string) labBlame {
+	for _, function := range functions {
+		if r := s.returns[function]; r.moment > s.turnBegan {
+			return labBlame{stack: r.stack}
+		}
+	}
+	return labBlame{stack: tape.Here()}
+}
+
+// missingIn is for a statement that one of these functions lacks.
+func (s *labStore) missingIn(functions ...string) labBlame {
+	return s.returnOf(functions...).omitting()
+}
+
+// missingInLast is the same for a function that may have run in an earlier turn.
+func (s *labStore) missingInLast(function string) labBlame {
+	return labBlame{stack: s.returns[function].stack}.omitting()
+}
+
+// lostWrite finds a change to a key that the peer has made after a moment, and that has not reached this disk.
+func (s *labStore) lostWrite(d *labDisk, key string, since int) (labBlame, bool) {
+	switch w := labRun.staged[labStagedKey{s.goroutine, key}]; {
+	case w == nil || w.moment < since || w.disk == d:
+		return labBlame{}, false
+	case w.disk == nil:
+		return labBlame{stack: w.stack, kind: labUnflushed, remark: "the change is in a WriteBatch that nobody has written"}, true
+	default:
+		return labBlame{stack: w.flush, remark: "the change went to the other engine"}.orStaging(w), true
+	}
+}
+
+// orStaging prefers the line that chose the batch, if the rest of that batch belongs where it went.
+func (b labBlame) orStaging(w *labWrite) labBlame {
+	own := labRaftStateKey
+	if w.disk.peer != nil && w.disk == w.disk.peer.kv {
+		own = labApplyStateKey
+	}
+	if other := w.disk.writes[own]; other != nil && other.moment == w.moment {
+		b.stack = w.stack
+	}
+	return b
+}
+
+// blameKey explains a wrong key on the disk by what this turn has done with it.
+func (s *labStore) blameKey(d *labDisk, key string, untouched labBlame) labBlame {
+	if blame, lost := s.lostWrite(d, key, s.turnBegan); lost {
+		return blame
+	}
+	switch w := d.writes[key]; {
+	case w == nil || w.moment < s.turnBegan:
+		return untouched.omitting().saying("nothing has written that key for this Ready")
+	case w.deletes:
+		return labBlame{stack: w.stack, remark: "the key is deleted, and not set again afterwards"}
+	default:
+		return labBlame{stack: w.stack}
+	}
+}
+
+// flusherOf blames the line that wrote the key's batch.
+func (d *labDisk) flusherOf(key string) labBlame {
+	if w := d.writes[key]; w != nil {
+		return labBlame{stack: w.flush}
+	}
+	return labBlame{}
+}
+
+func (d *labDisk) writerOf(key string) labBlame {
+	if w := d.writes[key]; w != nil {
+		return labBlame{stack: w.stack}
+	}
+	return labBlame{}
 }
 `,
 	"tinykv/harness.go": `//` + `go:build lab && go1.21
@@ -13024,6 +17581,7 @@ import (
 
 func (network *MockTransport) Send(envelope *raft_serverpb.RaftMessage) error {
 	raftstore.LabMessage("send", envelope)
+	raftstore.LabSends(envelope)
 	tape.SpendOnMessage()
 	problem := network.labSend(envelope)
 	if problem != nil {
@@ -13090,6 +17648,917 @@ func init() {
 	}
 }
 `,
+	"tinykv/made.go": `//` + `go:build lab && go1.21
+
+package raft
+
+// Keeps the statements that have made a RawNode, since they have written its first values.
+
+import tape "MODULE/lab_tape"
+
+// LabMade is set by the package raftstore.
+var LabMade = func(*RawNode, *tape.Trail) {}
+
+func labMakes() (done func()) {
+	trail := new(tape.Trail)
+	trail.Open()
+	return trail.Close
+}
+
+func labMade(node *RawNode) *RawNode {
+	if tape.Detailed {
+		LabMade(node, tape.OpenTrail())
+	}
+	return node
+}
+`,
+	"tinykv/memory.go": `//` + `go:build lab && go1.21
+
+package raftstore
+
+// Checks what a peer's Raft has loaded from the disk, and what its RaftLog returns.
+
+import (
+	"bytes"
+	"unsafe"
+
+	tape "MODULE/lab_tape"
+)
+
+// labLogState has fields of the RaftLog from earlier moments.
+type labLogState struct {
+	stabledBefore, appliedBefore int // when this turn began
+	stabledAfter                 int // after the last Ready
+	appliedAtStart               int
+	pending                      int      // the index of pendingSnapshot when this turn began
+	keptSnapshot                 bool     // pendingSnapshot was still set after the last Ready
+	wrongEnd                     labBlame // the last return of LastIndex with a wrong result
+	image                        []byte   // the whole struct when this turn began
+}
+
+func (s *labStore) logBytes() []byte {
+	return unsafe.Slice((*byte)(unsafe.Pointer(s.node.RaftLog)), unsafe.Sizeof(*s.node.RaftLog))
+}
+
+func (s *labStore) rememberLog() {
+	log := s.node.RaftLog
+	s.stabledBefore, s.appliedBefore, s.pending = labStabled.number(log), labApplied.number(log), labSnapshot.number(log)
+	if tape.Detailed {
+		s.image = append(s.image[:0], s.logBytes()...)
+	}
+}
+
+// checkLoaded compares a new peer with its disk. A peer that is alone has already started an election.
+func (s *labStore) checkLoaded() *labFlaw {
+	r, disk := s.node, s.raft.hard
+	inRaft, inLog := labBlame{stack: labRun.made["newRaft"]}.omitting(), labBlame{stack: labRun.made["newLog"]}.omitting()
+	switch last := labLastOf(labEntries.entries(r.RaftLog)); {
+	case int(r.Term) < disk.term:
+		return labFlawOf(labRisk, inRaft, "starts in term %d, but its disk has term %d; take the HardState from InitialState", r.Term, disk.term)
+	case last > s.base.index && last < s.last().index:
+		return labFlawOf(labHarm, inLog, "starts with a log up to entry %d, but its disk has entries up to %d", last, s.last().index)
+	}
+	return nil
+}
+
+// end returns the index at which the Raft's log ends. Some solutions keep only new entries in memory.
+func (s *labStore) end() int {
+	log := s.node.RaftLog
+	last, pending := labLastOf(labEntries.entries(log)), labSnapshot.number(log)
+	least := max(last, pending, s.base.index, s.truncated)
+	if last > max(s.base.index, s.truncated) || pending > s.base.index {
+		return least
+	}
+	return max(least, s.last().index)
+}
+
+// checkResult checks LastIndex and Term. It waits while the peer changes its log or its storage.
+func (s *labStore) checkResult(function string, index, result int, problem error) *labFlaw {
+	log := s.node.RaftLog
+	if _, typ := labEntries.address(log); typ != labEntriesType || s.inReady || s.logIsLost || s.flaws[labSavedLog]+s.flaws[labSavedState] != "" ||
+		!bytes.Equal(s.image, s.logBytes()) {
+		return nil
+	}
+	end := s.end()
+	if entries := labEntries.entries(log); len(entries) > 1 && (labLastOf(entries) < end || labEntryAt(entries, int(entries[1].Index)) != &entries[1]) {
+		return nil // the entries themselves are wrong
+	}
+	if function == "LastIndex" {
+		if result == end {
+			return nil
+		}
+		s.wrongEnd = labBlame{stack: tape.Here()}
+		return labFlawOf(labHint, s.wrongEnd, "gets %d from LastIndex, but its log ends at entry %d, if the snapshot counts", result, end)
+	}
+	term := 0
+	if e := labEntryAt(labEntries.entries(log), index); index == s.pending {
+		term = labSnapshotTerm.number(log)
+	} else if e != nil && index > max(s.pending, labTruncated.number(s.handler.peerStorage)) {
+		term = int(e.Term)
+	} else if index > s.pending && index == labTruncated.number(s.handler.peerStorage) {
+		term = labTruncatedTerm.number(s.handler.peerStorage)
+	}
+	if term <= 0 || term == result && problem == nil {
+		return nil
+	}
+	var got any = result
+	if problem != nil {
+		got = "an error"
+	}
+	return labFlawOf(labHint, labBlame{stack: tape.Here()}, "gets %v from Term(%d), but its log or its snapshot has term %d there", got, index, term)
+}
+`,
+	"tinykv/ready.go": `//` + `go:build lab && go1.21
+
+package raftstore
+
+// Follows what a peer's Readys hand out, and compares that with its Raft. It also checks that a peer has saved
+// what its messages promise.
+
+import (
+	"hash/crc32"
+	"runtime"
+	"time"
+
+	"MODULE/proto/pkg/eraftpb"
+	"MODULE/proto/pkg/raft_serverpb"
+	"MODULE/raft"
+
+	badger "MODULE/lab_badger"
+	tape "MODULE/lab_tape"
+)
+
+var (
+	labReadyTerm, labReadyVote, labReadyCommit = labPath("Term"), labPath("Vote"), labPath("Commit")
+	labReadyEntries, labReadyCommitted         = labPath("Entries"), labPath("CommittedEntries|Committed")
+	labReadySnapshot, labReadySnapshotTerm     = labPath("Snapshot.Metadata.Index"), labPath("Snapshot.Metadata.Term")
+	labStabled, labOutbox                      = labPath("stabled"), labPath("msgs")
+)
+
+const labKeptCommands = 1024
+
+// labHanded is what the disk held at the start, with all that the Readys have added.
+type labHanded struct {
+	hard     labHardState
+	base     labPosition
+	log      []labDigest // the entries after base
+	snapshot labPosition
+	// The last committed entry of the latest Ready, and of the latest that was passed to Advance.
+	offered, applied int
+	snapshotDone     int // the index of the last snapshot that was passed to Advance
+
+	open, advanced           bool // the latest Ready has not been passed to Advance, or has just been
+	hasSnapshot, hasHadReady bool
+	readyEntries             int                     // how many the latest Ready has had to save
+	hasOffered               bool                    // some Ready has had committed entries
+	hasRepeated              bool                    // committed entries were handed out a second time
+	idleSince                int64                   // since when work has waited for a Ready; 0 if none waits
+	short                    labBlame                // set if a Ready has had fewer entries to apply than were committed
+	commands                 [labKeptCommands][]byte // the data of the latest committed entries
+	openTurns                int                     // so many turns in a row have ended before Advance
+	early                    *labPromise
+}
+
+func (h *labHanded) last() labPosition {
+	if len(h.log) == 0 {
+		return h.base
+	}
+	return h.log[len(h.log)-1].labPosition
+}
+
+func (h *labHanded) entry(index int) labDigest {
+	if i := index - h.base.index - 1; i >= 0 && i < len(h.log) {
+		return h.log[i]
+	}
+	return labDigest{}
+}
+
+func (s *labStore) startFromDisk() {
+	s.hard, s.base, s.offered, s.applied = s.raft.hard, s.kv.truncated, s.kv.applied, s.kv.applied
+	for index := s.base.index + 1; index <= s.raft.last.index && s.raft.log[index].index == index; index++ {
+		s.log = append(s.log, s.raft.log[index])
+	}
+	s.raft.touched, s.kv.lastKey, s.compared = nil, "", s.kv.applied
+	s.stabledAfter, s.appliedAtStart, s.truncated = labStabled.number(s.node.RaftLog), labApplied.number(s.node.RaftLog), s.kv.truncated.index
+}
+
+func (s *labStore) takeReady(ready *raft.Ready) *labFlaw {
+	hardBefore, lastBefore, offeredBefore := s.hard, s.last(), s.offered
+	if hard := (labHardState{labReadyTerm.number(ready), labReadyVote.number(ready), labReadyCommit.number(ready)}); hard.term > 0 {
+		s.hard = hard
+	}
+	entries := labReadyEntries.entries(ready)
+	flaws := [...]*labFlaw{s.takeSnapshot(ready), s.takeEntries(entries), s.checkStabled(), s.takeCommitted(labReadyCommitted.entries(ready))}
+	s.hasHadReady, s.readyEntries = true, len(entries)
+	s.open = s.open || s.hard != hardBefore || s.last() != lastBefore || s.offered != offeredBefore // an empty Ready needs no Advance
+	for _, f := range flaws {
+		if f != nil {
+			return f
+		}
+	}
+	return nil
+}
+
+func (s *labStore) takeSnapshot(ready *raft.Ready) *labFlaw {
+	at := labPosition{labReadySnapshot.number(ready), labReadySnapshotTerm.number(ready)}
+	switch {
+	case at.index <= 0 || at == s.snapshot && at.index != s.snapshotDone:
+		return nil
+	case at == s.snapshot && s.keptSnapshot:
+		return s.takeNeedless(s.missingInLast("Advance"), "gets the snapshot up to entry %d in a second Ready; clear pendingSnapshot", at.index)
+	case at.index < s.applied:
+		return s.takeNeedless(labWriterOf("pendingSnapshot"), "takes a snapshot up to entry %d, although it has applied entry %d; "+
+			"ignore a snapshot that ends at or before the commit index", at.index, s.applied)
+	}
+	// A Raft may keep the entries after the snapshot. Those that it hands out no second time must stay on the disk.
+	var kept []labDigest
+	memory := labEntries.entries(s.node.RaftLog)
+	for index := at.index + 1; s.isHanded(labEntryAt(memory, index)); index++ {
+		kept = append(kept, s.entry(index))
+	}
+	if s.mayBeKnown = at.index == s.applied; !s.mayBeKnown {
+		s.installing, s.installingSince = s.installing+1, runtime.LabNow()
+	}
+	s.mayReinstall = s.mayReinstall || s.mayBeKnown
+	s.base, s.log, s.snapshot, s.hasSnapshot, s.offered, s.applied = at, kept, at, true, at.index, at.index
+	s.endIsOpen = true
+	tape.Write("snapshot", nil)
+	return nil
+}
+
+// takeNeedless is for a snapshot that the peer may ignore. If it installs that one, its log and data go back.
+func (s *labStore) takeNeedless(blame labBlame, format string, args ...any) *labFlaw {
+	s.mayReinstall, s.logIsLost = true, true
+	labLeaveOut("the log on the disk of a peer that got an old snapshot in a Ready")
+	if s.needless == nil {
+		s.needless = labFlawOf(labHint, blame, format, args...)
+	}
+	return labFlawOf(labHint, blame, format, args...)
+}
+
+func (s *labStore) isHanded(e *eraftpb.Entry) bool {
+	return e != nil && e.Term != 0 && s.entry(int(e.Index)).term == int(e.Term)
+}
+
+// sourceOf blames the helper whose result the Ready has passed on, or else Ready itself.
+func (s *labStore) sourceOf(helper string, entries int) labBlame {
+	if r := s.returns[helper]; r.moment > s.turnBegan && r.result == entries {
+		return labBlame{stack: r.stack}
+	}
+	if helper == "nextEnts" {
+		return labFillerOf("committed")
+	}
+	return labFillerOf("entries")
+}
+
+// lacksSnapshot finds a snapshot that the Raft has taken, and that no Ready has had.
+func (s *labStore) lacksSnapshot() *labFlaw {
+	if s.pending <= max(s.snapshot.index, s.applied) {
+		return nil
+	}
+	return labFlawOf(labHarm, labFillerOf("snapshot"), "has taken a snapshot up to entry %d, but its Ready has no snapshot; pass pendingSnapshot on in Ready", s.pending)
+}
+
+func (s *labStore) takeEntries(entries []eraftpb.Entry) *labFlaw {
+	for i := range entries {
+		e := &entries[i]
+		index := int(e.Index)
+		if s.base.index == labInitialIndex && index > 0 && index < s.base.index && int(e.Term) > s.base.term {
+			return s.entryBeforeStart(e)
+		}
+		if index <= s.base.index || e.Term == 0 {
+			continue
+		}
+		if last := s.last().index; index > last+1 {
+			return s.missingEntry(last+1, len(entries))
+		}
+		s.log = append(s.log[:index-s.base.index-1], labDigest{labPosition{index, int(e.Term)}, crc32.ChecksumIEEE(e.Data)})
+		s.raft.touched, s.endIsOpen = append(s.raft.touched, index), false
+	}
+	return nil
+}
+
+func (s *labStore) entryBeforeStart(e *eraftpb.Entry) *labFlaw {
+	blame := labWriterOf("entries")
+	if s.logIsLost = true; s.wrongEnd != (labBlame{}) {
+		blame = s.wrongEnd.saying("LastIndex must count the storage's snapshot")
+	}
+	return labFlawOf(labHarm, blame, "gives the index %d to an entry of term %d, but a region's log begins after entry %d", e.Index, e.Term, labInitialIndex)
+}
+
+// missingEntry explains why no Ready has had this entry. The log on the disk is then no longer compared.
+func (s *labStore) missingEntry(index, entries int) *labFlaw {
+	s.logIsLost = true
+	if f := s.lacksSnapshot(); f != nil {
+		return f
+	}
+	memory, stabled := labEntries.entries(s.node.RaftLog), s.stabledBefore
+	switch {
+	case len(memory) > 0 && labEntryAt(memory, index) == nil:
+		return labFlawOf(labHarm, labWriterOf("entries"), "has a log up to entry %d, but entry %d is not in its place, and no snapshot covers it", labLastOf(memory), index)
+	case stabled < index:
+		return labFlawOf(labStored, s.sourceOf("unstableEntries", entries), "needs entry %d on its disk, but no Ready has had it among its Entries", index)
+	case stabled == s.stabledAfter && s.entry(index).term != 0:
+		return labFlawOf(labStored, labWriterOf("entries").omitting(), "has replaced entry %d, but stabled is still %d, so no Ready saves the new entry; "+
+			"lower stabled when you remove entries", index, stabled)
+	case stabled == s.stabledAfter && s.endIsOpen && stabled > s.base.index:
+		return labFlawOf(labStored, s.missingInLast("handleSnapshot"), "has dropped its log for a snapshot up to entry %d, but stabled is still %d, so no Ready saves entry %d",
+			s.base.index, stabled, index)
+	}
+	return labFlawOf(labStored, labWriterOf("stabled"), "has set stabled to %d, but no Ready has had entry %d, so it is never saved", stabled, index)
+}
+
+// checkStabled finds an entry that counts as saved, although no Ready has had it.
+func (s *labStore) checkStabled() *labFlaw {
+	memory, first := labEntries.entries(s.node.RaftLog), 0
+	for index := min(s.stabledBefore, labLastOf(memory)); index > max(s.base.index, s.pending, s.truncated); index-- {
+		if e := labEntryAt(memory, index); e == nil || e.Term == 0 || s.isHanded(e) {
+			break
+		}
+		first = index
+	}
+	if first == 0 {
+		return nil
+	}
+	return s.missingEntry(first, 0)
+}
+
+func (s *labStore) takeCommitted(entries []eraftpb.Entry) (f *labFlaw) {
+	short := s.short
+	if tape.Detailed && max(s.offered, labLastOf(entries), s.appliedBefore) < labCommitted.number(s.node.RaftLog) {
+		s.short = s.sourceOf("nextEnts", len(entries))
+	} else if len(entries) > 0 {
+		s.short = labBlame{}
+	}
+	if len(entries) == 0 {
+		return nil
+	}
+	first, last := int(entries[0].Index), labLastOf(entries)
+	blame := func() labBlame {
+		switch {
+		case first != s.appliedBefore+1:
+			return s.sourceOf("nextEnts", len(entries))
+		case first > s.offered && short != labBlame{}:
+			return short.omitting()
+		case s.hasSnapshot:
+			return labWriterOf("pendingSnapshot").omitting()
+		case s.appliedBefore == s.appliedAtStart && s.hasOffered:
+			return s.missingInLast("Advance")
+		}
+		return labWriterOf("applied")
+	}
+	switch committed, skipped := labCommitted.number(s.node.RaftLog), s.firstSkipped(s.offered, first); {
+	case committed != tape.Unknown && last > committed:
+		f = labFlawOf(labRisk, s.sourceOf("nextEnts", len(entries)), "gets entry %d among the CommittedEntries of a Ready, but has committed only up to entry %d", last, committed)
+	case skipped != 0:
+		if f = s.lacksSnapshot(); f == nil {
+			f = labFlawOf(labHarm, blame(), "never applies entry %d: it has applied up to entry %d, and the next CommittedEntries begin at %d", skipped, s.offered, first)
+		}
+	case first <= s.applied:
+		f = labFlawOf(labHint, blame(), "gets entry %d among the CommittedEntries of a Ready, although it has applied up to entry %d", first, s.applied)
+		s.hasRepeated = true
+	}
+	for i := range entries {
+		s.commands[entries[i].Index%labKeptCommands] = entries[i].Data
+		s.noteCompaction(entries[i].Data)
+	}
+	if s.offered, s.hasOffered = last, true; f == nil || f.weight == labHint {
+		if gap := s.gapIn(entries); gap != nil {
+			return gap
+		}
+	}
+	return f
+}
+
+func (s *labStore) gapIn(committed []eraftpb.Entry) *labFlaw {
+	reached := int(committed[0].Index)
+	for i := range committed {
+		index := int(committed[i].Index)
+		if skipped := s.firstSkipped(reached, index); skipped != 0 {
+			return labFlawOf(labHarm, labWriterOf("entries").omitting(), "never applies entry %d: the CommittedEntries of its Ready jump from entry %d to %d", skipped, reached, index)
+		}
+		reached = max(reached, index)
+	}
+	return nil
+}
+
+// firstSkipped returns an entry between two others that was never handed out, or 0. An empty entry may be left out.
+func (s *labStore) firstSkipped(last, next int) int {
+	for index := max(last, s.kv.applied) + 1; index < next; index++ {
+		if e := s.entry(index); e.term == 0 || e.data != 0 {
+			return index
+		}
+	}
+	return 0
+}
+
+// checkWaiting finds work for which HasReady has been false for a second.
+func (s *labStore) checkWaiting() *labFlaw {
+	log, work := s.node.RaftLog, ""
+	switch outbox, asked := labOutbox.in(s.node), s.returns["HasReady"]; {
+	case s.open || asked.moment < s.turnBegan || asked.result == 1:
+	case labSnapshot.number(log) > max(s.snapshot.index, s.applied):
+		work = "a snapshot to install"
+	case labLastOf(labEntries.entries(log)) > s.last().index:
+		work = "entries to save"
+	case min(labCommitted.number(log), s.last().index) > max(s.offered, labApplied.number(log)):
+		work = "committed entries to apply"
+	case labLength(outbox) > 0:
+		work = "messages to send"
+	}
+	if work == "" {
+		s.idleSince = 0
+	} else if s.idleSince == 0 {
+		s.idleSince = runtime.LabNow()
+	} else if runtime.LabNow()-s.idleSince > int64(time.Second) {
+		return labFlawOf(labLasting, s.returnOf("HasReady"), "has had %s for a second, but HasReady returns false", work)
+	}
+	return nil
+}
+
+// A labPromise is a reply that Raft allows only after a write: a granted vote, or an accepted append.
+// A leader may send its entries while it saves them, and a refusal promises nothing.
+type labPromise struct {
+	term, vote int
+	entry      labPosition
+	stack      tape.Stack
+}
+
+func (p *labPromise) isKeptBy(hard labHardState) bool {
+	return hard.term > p.term || hard.term == p.term && (p.vote == 0 || hard.vote == p.vote)
+}
+
+func (s *labStore) hasSaved(e labPosition) bool {
+	return e.term == 0 || s.raft.log[e.index].term == e.term && e.index <= s.raft.last.index || e.index <= max(s.kv.applied, s.kv.truncated.index)
+}
+
+// LabSends is called before the network gets a message.
+func LabSends(envelope *raft_serverpb.RaftMessage) {
+	m := envelope.GetMessage()
+	if !tape.Recording || m == nil || m.Reject || envelope.RegionId != labRegion ||
+		m.MsgType != eraftpb.MessageType_MsgRequestVoteResponse && m.MsgType != eraftpb.MessageType_MsgAppendResponse {
+		return
+	}
+	inTurn := labInTurn(func(s *labStore) {
+		// Later messages may have overtaken the reply, before the Ready was made.
+		if s.early != nil || m.Term != s.node.Term || s.handler.stopped {
+			return
+		}
+		p := labPromise{term: int(m.Term)}
+		if m.MsgType == eraftpb.MessageType_MsgAppendResponse {
+			p.entry = s.acknowledged(int(m.Index))
+		} else if p.vote = int(m.To); s.node.Vote != m.To {
+			return
+		}
+		if s.hasSaved(p.entry) {
+			p.entry = labPosition{}
+		}
+		if s.promised.term < p.term || p.vote != 0 {
+			s.promised = p
+		}
+		if p.entry.index != 0 || !p.isKeptBy(s.raft.hard) {
+			early := p
+			early.stack, s.early = tape.Here(), &early
+		}
+	})
+	if !inTurn {
+		badger.Watch(func() {
+			if len(labRun.working) > 0 && !labRun.hasSplit {
+				labLeaveOut("that nothing is sent before it is saved: the messages are not sent in HandleRaftReady")
+			}
+		})
+	}
+}
+
+func (s *labStore) acknowledged(index int) labPosition {
+	if s.hasSnapshot && index == s.snapshot.index {
+		return s.snapshot
+	}
+	if index > 0 && index == labSnapshot.number(s.node.RaftLog) {
+		return labPosition{index, labSnapshotTerm.number(s.node.RaftLog)}
+	}
+	if e := labEntryAt(labEntries.entries(s.node.RaftLog), index); e != nil {
+		return labPosition{index, int(e.Term)}
+	}
+	return s.entry(index).labPosition
+}
+
+// checkSent judges an early reply when its Ready is done. If a Ready has had the promised state and the disk
+// still lacks it, the comparison with the disk names the cause.
+func (s *labStore) checkSent() *labFlaw {
+	if f := s.lacksSnapshot(); f != nil && s.advanced {
+		if s.early == nil && labSnapshot.number(s.node.RaftLog) > 0 { // a later Ready may still have it
+			return labFlawOf(labLasting, f.blame, "has a pendingSnapshot up to entry %d, but its Ready has no snapshot", s.pending)
+		}
+		s.logIsLost = true
+		return f
+	}
+	p := s.early
+	if p == nil {
+		return nil
+	}
+	s.early = nil
+	switch {
+	case s.logIsLost || s.flaws[labSavedLog] != "":
+	case p.isKeptBy(s.raft.hard) && s.hasSaved(p.entry):
+		what, number := "accepts an append of term", p.term
+		if p.vote != 0 {
+			what = "grants its vote in term"
+		} else if p.entry.index != 0 {
+			what, number = "acknowledges entry", p.entry.index
+		}
+		return labFlawOf(labOrder, labBlame{stack: p.stack}, "%s %d before it has saved that; after a crash it would have forgotten its promise. "+
+			"Save a Ready before you send its messages", what, number)
+	case !s.advanced:
+	case !p.isKeptBy(s.hard):
+		return labFlawOf(labDormant, labFillerOf("hardstate"), "replies in term %d with Vote %d, but the last HardState of its Readys has term %d and Vote %d; "+
+			"a Ready must have the HardState whenever that has changed", p.term, s.node.Vote, s.hard.term, s.hard.vote)
+	case p.entry.index > s.base.index && s.entry(p.entry.index).labPosition != p.entry:
+		return s.missingEntry(p.entry.index, s.readyEntries)
+	}
+	return nil
+}
+`,
+	"tinykv/region.go": `//` + `go:build lab && go1.21
+
+package raftstore
+
+// Compares the four places that hold a peer's region: its PeerStorage, its disk, its Raft and the store's storeMeta.
+
+import (
+	"reflect"
+	"slices"
+
+	tape "MODULE/lab_tape"
+)
+
+var (
+	labRegionVersion, labRegionPeers = labPath("region.RegionEpoch.ConfVer"), labPath("region.Peers")
+	labMetaRegions, labMetaRanges    = labPath("ctx.storeMeta.regions"), labPath("ctx.storeMeta.regionRanges.length")
+	labMetaVersion, labPeerID        = labPath("RegionEpoch.ConfVer"), labPath("Id")
+)
+
+type labRegionState struct {
+	members     labMembers // in PeerStorage, after the last Ready
+	keptVersion bool       // it has changed its peers without a new ConfVer
+	removed     bool
+}
+
+func labLength(v reflect.Value) int {
+	if v.Kind() != reflect.Slice {
+		return 0
+	}
+	return v.Len()
+}
+
+// readMembers reads the peers only if the region may have changed.
+func (s *labStore) readMembers() (changed bool) {
+	storage := s.handler.peerStorage
+	version := labRegionVersion.number(storage)
+	if version == s.members.version && !tape.Detailed && !s.hasSnapshot && s.members.equals(s.kv.members) {
+		return false
+	}
+	now, peers := labMembers{version: version}, labRegionPeers.in(storage)
+	for i := 0; i < labLength(peers) && peers.Index(i).Kind() == reflect.Pointer; i++ {
+		now.peers = append(now.peers, labPeerID.number(peers.Index(i).Interface()))
+	}
+	slices.Sort(now.peers)
+	changed, s.members = !now.equals(s.members), now
+	return changed
+}
+
+func (s *labStore) checkRegion() *labFlaw {
+	if labRun.leftOut[labSavedRegion] {
+		return nil
+	}
+	before, disk := s.members, s.kv.members
+	changed := s.readMembers()
+	now := s.members
+	if now.version == tape.Unknown || s.installing > 0 || len(now.peers) == 0 && s.snapshot.index == 0 ||
+		!changed && !s.hasSnapshot && now.equals(disk) && s.flaws[labSavedRegion] == "" {
+		return nil
+	}
+	setter := s.missingIn().unlessWritten("region")
+	if s.hasSnapshot {
+		setter = s.missingIn("ApplySnapshot", "SaveReadyState")
+	}
+	switch {
+	case len(now.peers) > 0 && !slices.Contains(now.peers, s.id): // it is about to be destroyed
+		return nil
+	case disk.version > now.version || len(now.peers) == 0:
+		if !s.hasSnapshot {
+			setter = s.kv.writerOf(labRegionKey)
+		}
+		return labFlawOf(labRisk, setter, "has the peers %v with ConfVer %d on its disk, but the region of its PeerStorage has %v with ConfVer %d",
+			disk.peers, disk.version, now.peers, now.version)
+	case len(disk.peers) == 0 || s.kv.tombstone:
+		return labFlawOf(labStored, s.blameKey(s.kv, labRegionKey, setter), "has no RegionLocalState in the state Normal on its disk, so its store would restart without it")
+	case !now.equals(disk) && s.kv.applied >= s.offered:
+		return labFlawOf(labStored, s.blameKey(s.kv, labRegionKey, setter), "has the peers %v with ConfVer %d in its region, but %v with ConfVer %d on its disk",
+			now.peers, now.version, disk.peers, disk.version)
+	case now.version == before.version && (changed && len(before.peers) > 0 || s.keptVersion):
+		s.keptVersion = true
+		return labFlawOf(labLasting, setter, "changes its region's peers from %v to %v, but ConfVer stays %d", before.peers, now.peers, now.version)
+	case !tape.Detailed:
+		return nil
+	}
+	if f := s.checkStoreMeta(setter); f != nil {
+		return f
+	}
+	return s.checkVoters(setter)
+}
+
+// checkStoreMeta takes no lock, which is safe only in fake time.
+func (s *labStore) checkStoreMeta(setter labBlame) *labFlaw {
+	regions, ranges, key := labMetaRegions.in(s.handler), labMetaRanges.in(s.handler), reflect.ValueOf(uint64(labRegion))
+	if !tape.Fake || regions.Kind() != reflect.Map || regions.Type().Key() != key.Type() {
+		return nil
+	}
+	if s.hasSnapshot {
+		setter = s.missingIn().unlessWritten("storeMeta.regions")
+	}
+	if region := regions.MapIndex(key); region.Kind() == reflect.Pointer && labIsNot(labMetaVersion.number(region.Interface()), s.members.version) {
+		return labFlawOf(labLasting, setter, "has a region with ConfVer %d, but storeMeta.regions still has the old one", s.members.version).thatPanicsIn("checkSnapshot destroyPeer")
+	}
+	if ranges.CanInt() && ranges.Int() == 0 {
+		return labFlawOf(labLasting, setter, "has a region, but storeMeta.regionRanges lacks it").thatPanicsIn("destroyPeer")
+	}
+	return nil
+}
+
+// checkVoters allows a Raft to leave itself out of Prs.
+func (s *labStore) checkVoters(setter labBlame) *labFlaw {
+	voters := []int{s.id}
+	progress, known := labProgressOf(s.node)
+	for id := range progress {
+		if int(id) != s.id {
+			voters = append(voters, int(id))
+		}
+	}
+	if slices.Sort(voters); !known || slices.Equal(voters, s.members.peers) || !s.hasOffered && s.snapshot.index == 0 {
+		return nil
+	}
+	if s.hasSnapshot {
+		setter = s.missingInLast("handleSnapshot")
+	} else if max(s.returns["addNode"].moment, s.returns["removeNode"].moment) > s.turnBegan {
+		setter = s.missingIn("addNode", "removeNode")
+	}
+	return labFlawOf(labLasting, setter, "has the peers %v in its region, but %v in the Prs of its Raft", s.members.peers, voters)
+}
+
+func (s *labStore) checkRemoved() *labFlaw {
+	if s.kv.peer != s || s.raft.last.index > 0 { // the store has a new peer already, or the peer is only marked as stopped
+		return nil
+	}
+	if s.kv.applied > 0 {
+		return labFlawOf(labRisk, s.kv.flusherOf(labApplyStateKey), "writes its apply state after it was destroyed, so the next peer on its store finds the AppliedIndex %d without a log; "+
+			"return as soon as the peer is stopped", s.kv.applied).thatPanicsIn("NewPeerStorage")
+	}
+	if !s.kv.tombstone && len(s.kv.members.peers) > 0 {
+		return labFlawOf(labRisk, s.kv.writerOf(labRegionKey), "overwrites its tombstone after it was destroyed; return as soon as the peer is stopped")
+	}
+	return nil
+}
+`,
+	"tinykv/results.go": `//` + `go:build lab && go1.21
+
+package raft
+
+// The skeleton's functions defer these calls. So the recorder learns what they return, and at which line.
+
+import (
+	"MODULE/proto/pkg/eraftpb"
+
+	tape "MODULE/lab_tape"
+)
+
+// LabWatch is set by the package raftstore, if the run is recorded.
+var LabWatch interface {
+	Ready(*Raft, *Ready)
+	Advanced(*Raft)
+	// Returned is only for a detailed run. The result is an index, a term, a number of entries, or 1 for true.
+	Returned(function string, log *RaftLog, argument, result int, problem error)
+}
+
+func labReady(node *RawNode, ready *Ready) {
+	if LabWatch != nil {
+		LabWatch.Ready(node.Raft, ready)
+	}
+}
+
+func labAdvanced(node *RawNode) {
+	if LabWatch != nil {
+		LabWatch.Advanced(node.Raft)
+	}
+}
+
+func labResult(function string, log *RaftLog, argument, result uint64, problem error) {
+	if tape.Detailed && LabWatch != nil {
+		LabWatch.Returned(function, log, int(argument), int(result), problem)
+	}
+}
+
+func labReturns(function string) { labResult(function, nil, 0, 0, nil) }
+
+func labHasReady(has *bool) {
+	result := uint64(0)
+	if *has {
+		result = 1
+	}
+	labResult("HasReady", nil, 0, result, nil)
+}
+
+func labReturnsEntries(function string, entries *[]eraftpb.Entry) {
+	labResult(function, nil, 0, uint64(len(*entries)), nil)
+}
+
+func labLastIndex(log *RaftLog, index *uint64) { labResult("LastIndex", log, 0, *index, nil) }
+
+func labTerm(log *RaftLog, index uint64, term *uint64, problem *error) {
+	labResult("Term", log, index, *term, *problem)
+}
+`,
+	"tinykv/saved.go": `//` + `go:build lab && go1.21
+
+package raftstore
+
+// Compares the log and both states on a peer's disk with what its Readys have handed out. If they differ, the states
+// in PeerStorage show whether the value was never set, or never written.
+
+import (
+	"MODULE/proto/pkg/raft_cmdpb"
+
+	tape "MODULE/lab_tape"
+)
+
+var (
+	labLastTerm, labAppliedIndex = labPath("raftState.LastTerm"), labPath("applyState.AppliedIndex")
+	labCompactIndex              = labPath("AdminRequest.CompactLog.CompactIndex")
+	labSavedTerm, labVoteToSave  = labPath("raftState.HardState.Term"), labPath("raftState.HardState.Vote")
+)
+
+type labSaved struct {
+	truncated  int        // the highest index that its TruncatedState has had
+	compaction labBlame   // what it did with its apply state at that time
+	toCompact  int        // the index of the last CompactLog that it has committed
+	promised   labPromise // the latest term and vote that it has told another peer
+	logIsLost  bool       // the Readys have left out an entry, so nobody knows what the disk should hold
+	endIsOpen  bool       // no entries have followed the last snapshot, so older ones after it may stay or go
+	mayBeKnown bool       // the last snapshot ends at the applied index, so the peer may ignore it
+}
+
+func (s *labStore) checkSavedLog() *labFlaw {
+	disk, last := s.raft, s.last()
+	if s.logIsLost {
+		disk.touched = disk.touched[:0]
+		return nil
+	}
+	// A wrong entry stays in the list, until it is right or no longer needed.
+	wrong := 0
+	for _, index := range disk.touched {
+		if e := s.entry(index); index > s.truncated && e.term != 0 && e != disk.log[index] && (wrong == 0 || index < wrong) {
+			wrong = index
+		}
+	}
+	if disk.touched = disk.touched[:0]; wrong != 0 {
+		disk.touched = append(disk.touched, wrong)
+		return s.wrongEntry(wrong)
+	}
+	if disk.last == last || last.index <= labInitialIndex || s.endIsOpen && disk.last.index > last.index && disk.log[last.index+1].term != 0 {
+		return nil
+	}
+	storage, has, setter := s.handler.peerStorage, "has saved a log", "Append"
+	if s.endIsOpen {
+		has, setter = "has applied a snapshot", "ApplySnapshot"
+	}
+	blame := s.blameKey(disk, labRaftStateKey, s.missingIn("SaveReadyState"))
+	if disk.last.index != last.index {
+		if labIsNot(labLastIndex.number(storage), last.index) {
+			blame = s.missingIn(setter, "SaveReadyState").unlessWritten("raftState.LastIndex")
+		}
+		return labFlawOf(labStored, blame, "%s up to entry %d, but the LastIndex of its RaftLocalState is %d on the disk", has, last.index, disk.last.index)
+	}
+	if labIsNot(labLastTerm.number(storage), last.term) {
+		blame = s.missingIn(setter, "SaveReadyState").unlessWritten("raftState.LastTerm")
+	}
+	return labFlawOf(labRisk, blame, "%s up to entry %d of term %d, but the LastTerm of its RaftLocalState is %d on the disk", has, last.index, last.term, disk.last.term)
+}
+
+func (s *labStore) wrongEntry(index int) *labFlaw {
+	key, found := labLogKey(index), s.raft.log[index]
+	blame := s.blameKey(s.raft, key, s.missingIn("Append", "SaveReadyState"))
+	if w := s.raft.writes[key]; w != nil && w.deletes && w.goroutine != s.goroutine {
+		blame = labBlame{stack: s.returns["ScheduleCompactLog"].stack, remark: "the log was compacted beyond the TruncatedState"}
+	}
+	if found.term == 0 {
+		return labFlawOf(labStored, blame, "has had entry %d in a Ready, but its disk lacks that entry", index)
+	}
+	return labFlawOf(labStored, blame, "has had entry %d of term %d in a Ready, but its disk has another entry there, with index %d and term %d",
+		index, s.entry(index).term, found.index, found.term)
+}
+
+// checkSavedVote lets a peer save a term late, as long as no reply has relied on it. The commit index need not be saved at all.
+func (s *labStore) checkSavedVote() *labFlaw {
+	disk, storage := s.raft.hard, s.handler.peerStorage
+	if disk == s.hard {
+		return nil
+	}
+	blame := s.blameKey(s.raft, labRaftStateKey, s.missingIn("SaveReadyState"))
+	if labIsNot(labSavedTerm.number(storage), s.hard.term) || labIsNot(labVoteToSave.number(storage), s.hard.vote) {
+		blame = s.missingIn("SaveReadyState").unlessWritten("raftState.HardState")
+	}
+	switch {
+	case s.flaws[labSavedLog] != "":
+	case !s.promised.isKeptBy(disk) && s.promised.isKeptBy(s.hard):
+		return labFlawOf(labDormant, blame, "has had a HardState with term %d and Vote %d in a Ready, but its disk has term %d and Vote %d",
+			s.hard.term, s.hard.vote, disk.term, disk.vote).thatPanicsIn("InitialState")
+	case disk == labHardState{} && s.kv.applied > 0:
+		return labFlawOf(labDormant, blame, "has an empty HardState on its disk; a Ready without a HardState means that nothing has changed").thatPanicsIn("InitialState")
+	case disk.commit < min(s.kv.applied, s.hard.commit):
+		return labFlawOf(labAtRestart, blame, "has applied entry %d, but the commit index on its disk is %d", s.kv.applied, disk.commit)
+	}
+	return nil
+}
+
+// checkSavedState checks the RaftApplyState. It may be written late, as long as the disk has all entries after it.
+func (s *labStore) checkSavedState() *labFlaw {
+	disk, storage := s.kv, s.handler.peerStorage
+	memory := labPosition{labTruncated.number(storage), labTruncatedTerm.number(storage)}
+	if memory.index > s.truncated {
+		s.compaction = s.blameKey(disk, labApplyStateKey, labWriterOf("applyState.TruncatedState"))
+	}
+	s.truncated = max(s.truncated, memory.index, disk.truncated.index)
+	if f := s.checkSavedSnapshot(memory); f != nil {
+		return f
+	}
+	at, next := disk.truncated, disk.truncated.index+1
+	switch term := s.entry(at.index).term; {
+	case s.logIsLost || s.installing > 0:
+	case at.index > max(s.offered, disk.mostApplied):
+		return labFlawOf(labStored, s.truncator(), "has compacted its log up to entry %d, but has applied only up to entry %d", at.index, disk.applied)
+	case term != 0 && term != at.term:
+		return labFlawOf(labRisk, s.truncator(), "has term %d in its TruncatedState, but entry %d is of term %d", at.term, at.index, term)
+	case next <= s.truncated && s.raft.log[next].term == 0:
+		blame := s.compaction
+		if memory.index < s.truncated || labRun.appliesInWorker {
+			blame = s.truncator().saying("a TruncatedState must never go back")
+		}
+		return labFlawOf(labStored, blame, "has deleted entry %d, but the TruncatedState on its disk is at %d, so a restart needs that entry", next, at.index)
+	case disk.applied > max(s.last().index, s.offered, s.raft.last.index):
+		return labFlawOf(labStored, disk.writerOf(labApplyStateKey).unlessWritten("applyState.AppliedIndex"), "has the AppliedIndex %d on its disk, but its log ends at entry %d",
+			disk.applied, s.last().index)
+	}
+	return nil
+}
+
+func (s *labStore) truncator() labBlame {
+	return s.kv.writerOf(labApplyStateKey).unlessWritten("applyState.TruncatedState")
+}
+
+// checkSavedSnapshot lets the states wait for a worker that still installs the data.
+func (s *labStore) checkSavedSnapshot(memory labPosition) *labFlaw {
+	disk, at := s.kv, s.snapshot
+	if at.index == 0 || s.logIsLost || s.mayBeKnown || !s.hasSnapshot && s.flaws[labSavedState] == "" {
+		return nil
+	}
+	lags := func(p labPosition) bool { return p.index < at.index || p.index == at.index && p.term != at.term }
+	setter, applied := s.missingIn("ApplySnapshot", "SaveReadyState"), labAppliedIndex.number(s.handler.peerStorage)
+	switch {
+	case memory.index != tape.Unknown && lags(memory):
+		return labFlawOf(labStored, setter.unlessWritten("applyState.TruncatedState"), "has handled the Ready with a snapshot up to entry %d of term %d, "+
+			"but its TruncatedState is at entry %d of term %d", at.index, at.term, memory.index, memory.term)
+	case s.installing > 0 && applied >= at.index:
+	case disk.applied < at.index && applied != tape.Unknown && applied < at.index:
+		return labFlawOf(labStored, setter.unlessWritten("applyState.AppliedIndex"), "has applied a snapshot up to entry %d, but its AppliedIndex is %d", at.index, applied)
+	case disk.applied < at.index || lags(disk.truncated):
+		return labFlawOf(labStored, s.blameKey(disk, labApplyStateKey, setter), "has applied a snapshot up to entry %d, but the RaftApplyState on its disk has "+
+			"the AppliedIndex %d and is truncated at %d", at.index, disk.applied, disk.truncated.index)
+	}
+	return nil
+}
+
+func (s *labStore) noteCompaction(data []byte) {
+	if !tape.Detailed {
+		return
+	}
+	if request := new(raft_cmdpb.RaftCmdRequest); request.Unmarshal(data) == nil {
+		s.toCompact = max(s.toCompact, labCompactIndex.number(request))
+	}
+}
+
+// checkCompacting finds why a log is never trimmed. The course decides by PeerStorage's AppliedIndex when to do that.
+func (s *labStore) checkCompacting() *labFlaw {
+	storage := s.handler.peerStorage
+	if applied := labAppliedIndex.number(storage); applied != tape.Unknown && applied < s.kv.applied {
+		return labFlawOf(labLasting, s.kv.writerOf(labApplyStateKey).omitting(), "has the AppliedIndex %d on its disk, but %d in its PeerStorage", s.kv.applied, applied)
+	}
+	if s.kv.truncated.index < s.toCompact {
+		return labFlawOf(labLasting, s.blameKey(s.kv, labApplyStateKey, s.missingIn()).omitting().unlessWritten("applyState.TruncatedState"),
+			"has applied a CompactLog up to entry %d, but the TruncatedState on its disk is at %d", s.toCompact, s.kv.truncated.index)
+	}
+	return nil
+}
+`,
 	"tinykv/store.go": `//` + `go:build lab && go1.21
 
 package raftstore
@@ -13098,12 +18567,10 @@ package raftstore
 // declares, and calls nothing that the student has written.
 
 import (
-	"reflect"
 	"runtime"
 	"slices"
 	"strconv"
 	"strings"
-	"unsafe"
 
 	"MODULE/kv/raftstore/message"
 	"MODULE/proto/pkg/eraftpb"
@@ -13113,40 +18580,6 @@ import (
 
 	tape "MODULE/lab_tape"
 )
-
-// A labField finds a private field by its names. The student may have changed or removed it.
-type labField struct {
-	names []string
-	steps [][]int
-}
-
-func labPath(path string) *labField { return &labField{names: strings.Split(path, ".")} }
-
-// in returns an invalid value if the field is missing.
-func (f *labField) in(root any) reflect.Value {
-	v := reflect.ValueOf(root)
-	for i, name := range f.names {
-		if v = reflect.Indirect(v); v.Kind() != reflect.Struct {
-			return reflect.Value{}
-		}
-		if i == len(f.steps) {
-			field, _ := v.Type().FieldByName(name)
-			f.steps = append(f.steps, field.Index)
-		}
-		if f.steps[i] == nil {
-			return reflect.Value{}
-		}
-		v = v.FieldByIndex(f.steps[i])
-	}
-	return v
-}
-
-func (f *labField) number(root any) int {
-	if v := f.in(root); v.IsValid() && v.CanUint() {
-		return int(v.Uint())
-	}
-	return tape.Unknown
-}
 
 var (
 	labCommitted, labApplied, labEntries = labPath("committed"), labPath("applied"), labPath("entries")
@@ -13168,6 +18601,21 @@ type labPeer struct {
 
 var labPeers map[*raft.Raft]*labPeer
 
+// labLabels spares the followers the decoding of the latest entries.
+var labLabels [256]struct {
+	index, term uint64
+	size        int
+	label       string
+}
+
+func labKnownLabel(e *eraftpb.Entry) string {
+	known := &labLabels[e.Index%uint64(len(labLabels))]
+	if known.label == "" || known.index != e.Index || known.term != e.Term || known.size != len(e.Data) {
+		known.index, known.term, known.size, known.label = e.Index, e.Term, len(e.Data), labLabel(e)
+	}
+	return known.label
+}
+
 func labLabel(e *eraftpb.Entry) string {
 	var command raft_cmdpb.RaftCmdRequest
 	switch {
@@ -13186,11 +18634,10 @@ func labLabel(e *eraftpb.Entry) string {
 // newEntries returns the index from which the log differs from the records, and the entries from there on.
 // The index is 0 if nothing has changed. Entries up to ` + "`" + `floor` + "`" + ` may be placeholders.
 func (p *labPeer) newEntries(log *raft.RaftLog, floor int) (from int, changed []tape.Entry) {
-	field := labEntries.in(log)
-	if !field.IsValid() || field.Type() != reflect.TypeOf([]eraftpb.Entry{}) || field.Len() == 0 {
+	entries := labEntries.entries(log)
+	if len(entries) == 0 {
 		return 0, nil
 	}
-	entries := *(*[]eraftpb.Entry)(unsafe.Pointer(field.UnsafeAddr()))
 	last := int(entries[len(entries)-1].Index)
 	at := func(index int) *eraftpb.Entry { return &entries[len(entries)-1-(last-index)] }
 	known := func(index int) bool { return index <= p.base+len(p.terms) && p.terms[index-p.base-1] == at(index).Term }
@@ -13207,9 +18654,15 @@ func (p *labPeer) newEntries(log *raft.RaftLog, floor int) (from int, changed []
 	p.terms = p.terms[:from-p.base-1]
 	for index := from; index <= last; index++ {
 		p.terms = append(p.terms, at(index).Term)
-		changed = append(changed, tape.Entry{Term: int(at(index).Term), Index: index, Command: labLabel(at(index))})
+		changed = append(changed, tape.Entry{Term: int(at(index).Term), Index: index, Command: labKnownLabel(at(index))})
 	}
 	return from, changed
+}
+
+// labProgressOf returns false if the student has given Prs another type.
+func labProgressOf(r *raft.Raft) (map[uint64]*raft.Progress, bool) {
+	progress, known := any(r.Prs).(map[uint64]*raft.Progress)
+	return progress, known
 }
 
 // labRole returns 0 to 2, from follower to leader. Some solutions add a role for pre-votes, which counts as follower.
@@ -13246,9 +18699,9 @@ func labLook(kind string, d *peerMsgHandler, always bool) {
 			out.Number("kept", from)
 			out.Entries(entries)
 		}
-		if len(r.Prs) != len(p.voters) || slices.ContainsFunc(p.voters, func(id int) bool { return r.Prs[uint64(id)] == nil }) {
+		if progress, _ := labProgressOf(r); len(progress) != len(p.voters) || slices.ContainsFunc(p.voters, func(id int) bool { return progress[uint64(id)] == nil }) {
 			p.voters, changed = p.voters[:0], true
-			for id := range r.Prs {
+			for id := range progress {
 				p.voters = append(p.voters, int(id))
 			}
 			slices.Sort(p.voters)
@@ -13296,7 +18749,10 @@ func labHandles(d *peerMsgHandler, msg *message.Msg) func() {
 	if !tape.Recording || d.regionId != labRegion || d.stopped {
 		return func() {}
 	}
-	labLook("start", d, true)
+	if !tape.Fake || labPeers[d.RaftGroup.Raft] == nil {
+		labLook("start", d, true)
+	}
+	labBeforeTurn(d, msg == nil)
 	kind, proposes := "ready", false
 	if msg != nil {
 		kind = "state"
@@ -13305,12 +18761,13 @@ func labHandles(d *peerMsgHandler, msg *message.Msg) func() {
 			LabMessage("arrival", data)
 		case *message.MsgRaftCmd:
 			proposes = true
-			message.LabProposes(data.Callback)
+			message.LabProposes(data.Callback, data.Request)
 		}
 	}
 	labSetBusy([2]int64{runtime.LabNow(), int64(d.Meta.Id)})
 	return func() {
 		labSetBusy([2]int64{})
+		labAfterTurn()
 		if labLook(kind, d, proposes); d.stopped {
 			tape.Write("removed", func(r *tape.Record) bool {
 				r.Number("id", int(d.Meta.Id))
@@ -13353,6 +18810,691 @@ func LabStuck(least int64) {
 		r.Text("text", tape.Stacks(true))
 		return true
 	})
+}
+`,
+	"tinykv/turns.go": `//` + `go:build lab && go1.21
+
+package raftstore
+
+// Records each turn of a peer: one message, tick, request or Ready. The launcher's tiny_turns.go reads this.
+
+import (
+	"reflect"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+	"unsafe"
+
+	"MODULE/kv/raftstore/message"
+	"MODULE/proto/pkg/eraftpb"
+	"MODULE/proto/pkg/raft_serverpb"
+	"MODULE/raft"
+
+	tape "MODULE/lab_tape"
+)
+
+// labOffsetInRaft returns -1 unless Raft has a field of this type. An empty name stands for any.
+func labOffsetInRaft(name string, like any) int {
+	t := reflect.TypeOf((*raft.Raft)(nil)).Elem()
+	for i := 0; i < t.NumField(); i++ {
+		if field := t.Field(i); (name == "" || field.Name == name) && field.Type == reflect.TypeOf(like) {
+			return int(field.Offset)
+		}
+	}
+	return -1
+}
+
+var (
+	labTimerOffset  = labOffsetInRaft("electionElapsed", 0)
+	labOutboxOffset = labOffsetInRaft("", []eraftpb.Message{})
+)
+
+func labOutboxOf(r *raft.Raft) []eraftpb.Message {
+	if labOutboxOffset < 0 {
+		return nil
+	}
+	return *(*[]eraftpb.Message)(unsafe.Add(unsafe.Pointer(r), labOutboxOffset))
+}
+
+// labAppendProgress appends each peer's id, Match and Next, in the order of the ids.
+func labAppendProgress(list []int, r *raft.Raft) []int {
+	start := len(list)
+	all, _ := labProgressOf(r)
+	runtime.LabUnseen(func() {
+		for id, progress := range all {
+			at := start
+			for at < len(list) && list[at] < int(id) {
+				at += 3
+			}
+			if progress != nil {
+				list = slices.Insert(list, at, int(id), int(progress.Match), int(progress.Next))
+			}
+		}
+	})
+	return list
+}
+
+// A labGlance is what even a brief run reads before and after a turn.
+type labGlance struct{ term, role, timer, match, outbox int }
+
+func labGlanceAt(r *raft.Raft, m *eraftpb.Message) labGlance {
+	g := labGlance{int(r.Term), labRole(r), 0, tape.Unknown, len(labOutboxOf(r))}
+	if labTimerOffset >= 0 {
+		g.timer = *(*int)(unsafe.Add(unsafe.Pointer(r), labTimerOffset))
+	}
+	if m != nil && r.State == raft.StateLeader {
+		all, _ := labProgressOf(r)
+		if progress := all[m.From]; progress != nil {
+			g.match = int(progress.Match)
+		}
+	}
+	return g
+}
+
+// labLetterOf returns the numbers of the launcher's type letter.
+func labLetterOf(m *eraftpb.Message) []int {
+	index, term, reject := m.Index, m.LogTerm, 0
+	if about := m.GetSnapshot().GetMetadata(); m.MsgType == eraftpb.MessageType_MsgSnapshot {
+		index, term = about.GetIndex(), about.GetTerm()
+	}
+	if m.Reject {
+		reject = 1
+	}
+	return []int{int(m.From), int(m.To), int(m.Term), int(index), int(term), int(m.Commit), reject, len(m.Entries)}
+}
+
+// A labWatch follows the memory of one life of a peer, in a detailed run.
+type labWatch struct {
+	tape.Trail
+	made        *tape.Trail
+	d           *peerMsgHandler
+	values, now []int // the numbers of labValueNames, and then those of labAppendProgress
+	outbox      int
+	records     int // in this turn
+
+	period  int64
+	repeats map[[10]int]int // in this period: how often each message has come
+	hasNews bool            // since the last Ready, some turn was no repetition
+}
+
+var (
+	labWatches    map[*raft.RawNode]*labWatch
+	labValueNames labNames
+	labReadValues labReader
+)
+
+func labWatchOf(node *raft.RawNode) (w *labWatch) {
+	tape.Write("", func(*tape.Record) bool {
+		if labWatches == nil {
+			labWatches = map[*raft.RawNode]*labWatch{}
+			labReadValues = labValueNames.readerOf(reflect.TypeOf((*peerMsgHandler)(nil)).Elem(), "", nil)
+		}
+		if w = labWatches[node]; w == nil {
+			w = new(labWatch)
+			labWatches[node], w.Wrote = w, w.compare
+		}
+		return false
+	})
+	return w
+}
+
+func init() {
+	raft.LabMade = func(node *raft.RawNode, trail *tape.Trail) {
+		if w := labWatchOf(node); w.made == nil {
+			w.made = trail
+		}
+	}
+}
+
+// This site stands for code that is not followed.
+const labNoSite = -1
+
+// compare records the values that a statement has changed, and the messages that it has built.
+func (w *labWatch) compare(site int) {
+	const mostRecords = 20000 // an endless loop must not fill the disk
+	r, fixed := w.d.RaftGroup.Raft, len(labValueNames)
+	if w.records > mostRecords && site != labNoSite {
+		return
+	}
+	if w.now = labAppendProgress(labReadValues(unsafe.Pointer(w.d), w.now[:0]), r); slices.Equal(w.now, w.values) {
+		return
+	}
+	var changes []int
+	for i, value := range w.now[:fixed] {
+		if w.values == nil || value != w.values[i] {
+			changes = append(changes, i, value)
+		}
+	}
+	pairs := len(changes) / 2
+	if w.values == nil || !slices.Equal(w.now[fixed:], w.values[fixed:]) {
+		changes = append(changes, w.now[fixed:]...)
+	}
+	stack, outbox := tape.Here(), labOutboxOf(r)
+	tape.Write("wrote", func(out *tape.Record) bool {
+		out.Number("id", site)
+		out.Number("kept", pairs)
+		out.List("list", changes)
+		if w.values == nil {
+			out.Fields(strings.Join(labValueNames, " "), w.now[:fixed]...)
+		}
+		if site != labNoSite {
+			out.Stack(stack)
+			out.Trail(&w.Trail)
+		} else if w.values == nil && w.made != nil {
+			out.Trail(w.made)
+		}
+		return true
+	})
+	for i := w.outbox; i < len(outbox) && site != labNoSite; i++ {
+		labRecordBuilt(&outbox[i])
+	}
+	w.values, w.now, w.outbox, w.records = w.now, w.values, len(outbox), w.records+1
+}
+
+// isRepetition reports whether a turn need not be followed. Two peers may exchange the same request and refusal millions of times.
+func (w *labWatch) isRepetition(m *eraftpb.Message, isReady bool) (repeated bool) {
+	const period, mostRepeats = int64(250 * time.Millisecond), 50
+	if isReady {
+		repeated, w.hasNews = !w.hasNews && w.values != nil, false
+		return repeated
+	}
+	if m != nil {
+		key := [10]int{int(m.MsgType)}
+		copy(key[2:], labLetterOf(m))
+		if all, _ := labProgressOf(w.d.RaftGroup.Raft); all[m.From] != nil {
+			key[1] = int(all[m.From].Next)
+		}
+		runtime.LabUnseen(func() {
+			if now := runtime.LabNow() / period; now != w.period || w.repeats == nil {
+				w.period, w.repeats = now, map[[10]int]int{}
+			}
+			w.repeats[key]++
+		})
+		repeated = w.repeats[key] > mostRepeats
+	}
+	w.hasNews = w.hasNews || !repeated
+	return repeated
+}
+
+func labRecordBuilt(m *eraftpb.Message) {
+	tape.Write("built", func(out *tape.Record) bool {
+		out.Word("method", m.MsgType.String())
+		out.List("list", labLetterOf(m))
+		if count := len(m.Entries); count > 0 && !reflect.ValueOf(m.Entries[0]).IsZero() && !reflect.ValueOf(m.Entries[count-1]).IsZero() {
+			first, last := m.Entries[0], m.Entries[count-1]
+			out.Entries([]tape.Entry{{Term: int(first.Term), Index: int(first.Index)}, {Term: int(last.Term), Index: int(last.Index)}})
+		}
+		return true
+	})
+}
+
+type labTurn struct {
+	d      *peerMsgHandler // nil if the turn is not recorded
+	work   string
+	m      *eraftpb.Message
+	before labGlance
+	watch  *labWatch
+}
+
+// labTurnBegins takes no message for a Ready.
+func labTurnBegins(d *peerMsgHandler, msg *message.Msg) (t labTurn) {
+	if !tape.Recording || d.regionId != labRegion || d.stopped {
+		return t
+	}
+	if t.d, t.work = d, "ready"; msg != nil {
+		switch data := msg.Data.(type) {
+		case *raft_serverpb.RaftMessage:
+			t.work, t.m = "other", data.GetMessage()
+		case *message.MsgRaftCmd:
+			t.work = "request"
+		case nil:
+			t.work = "tick"
+		default:
+			t.work = "other"
+		}
+	}
+	if t.before = labGlanceAt(d.RaftGroup.Raft, t.m); tape.Detailed {
+		t.watch = labWatchOf(d.RaftGroup)
+		if t.watch.d, t.watch.records = d, 0; t.watch.isRepetition(t.m, msg == nil) {
+			return labTurn{}
+		}
+		t.recordBegin()
+		t.watch.compare(labNoSite)
+		t.watch.Open()
+	}
+	return t
+}
+
+func (t *labTurn) recordBegin() {
+	tape.Write("turn", func(out *tape.Record) bool {
+		if out.Number("id", int(t.d.Meta.Id)); t.m == nil {
+			out.Word("method", t.work)
+		} else {
+			out.Word("method", t.m.MsgType.String())
+			out.List("list", labLetterOf(t.m))
+		}
+		return true
+	})
+}
+
+// isNotable reports whether a rule may need the turn. Most turns only replicate entries, and a brief record leaves those out.
+func (t *labTurn) isNotable(after labGlance) bool {
+	m, before := t.m, t.before
+	switch {
+	case after.term != before.term || after.role != before.role:
+		return true
+	case m == nil:
+		return false
+	case int(m.Term) != before.term || m.MsgType == eraftpb.MessageType_MsgRequestVote || m.MsgType == eraftpb.MessageType_MsgRequestVoteResponse:
+		return true
+	case t.d.RaftGroup.Raft.State == raft.StateLeader:
+		return after.match > before.match && (m.Reject || after.match != int(m.Index) || m.MsgType != eraftpb.MessageType_MsgAppendResponse)
+	}
+	return before.timer != 0 && (after.timer != before.timer || len(m.Entries) == 0)
+}
+
+// labTurnEnds takes the result of labHandles, which records the peer's new state.
+func labTurnEnds(handled func(), t labTurn) {
+	if t.watch != nil {
+		t.watch.Close()
+		t.watch.compare(labNoSite)
+	}
+	if handled(); t.d == nil {
+		return
+	}
+	r := t.d.RaftGroup.Raft
+	after, notable := labGlanceAt(r, t.m), 0
+	if t.isNotable(after) {
+		notable = 1
+	}
+	if t.watch == nil && notable == 0 {
+		return
+	} else if t.watch == nil {
+		t.recordBegin()
+	}
+	tape.Write("turned", func(out *tape.Record) bool {
+		out.Fields("notable term role timer match newTimer newMatch", notable, t.before.term, t.before.role, t.before.timer, t.before.match, after.timer, after.match)
+		var list []int
+		for i, outbox := t.before.outbox, labOutboxOf(r); t.m != nil && i < len(outbox) && list == nil; i++ {
+			if name := outbox[i].MsgType.String(); outbox[i].To == t.m.From && strings.HasSuffix(name, "Response") {
+				out.Word("method", name)
+				list = labLetterOf(&outbox[i])
+			}
+		}
+		if out.Number("kept", len(list)); after.role != t.before.role {
+			list = labAppendProgress(list, r)
+		}
+		if out.List("list", list); t.watch != nil {
+			out.Trail(&t.watch.Trail)
+		}
+		return true
+	})
+}
+`,
+	"tinykv/values.go": `//` + `go:build lab && go1.21
+
+package raftstore
+
+// Reads all numbers of a peer's memory, the student's own fields included. A detailed run compares them
+// after each statement, so it finds the writer of a value however that statement is spelled.
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"unsafe"
+
+	"MODULE/proto/pkg/eraftpb"
+
+	tape "MODULE/lab_tape"
+)
+
+// A labReader appends the numbers of the value at an address. Behind a nil pointer they are unknown.
+type labReader func(at unsafe.Pointer, values []int) []int
+
+func labNumberReader(read func(unsafe.Pointer) int) labReader {
+	return func(at unsafe.Pointer, values []int) []int {
+		if at == nil {
+			return append(values, tape.Unknown)
+		}
+		return append(values, read(at))
+	}
+}
+
+func labReadEnds(at unsafe.Pointer, values []int) []int {
+	if at == nil || len(*(*[]eraftpb.Entry)(at)) == 0 {
+		return append(values, 0, tape.Unknown, tape.Unknown, tape.Unknown)
+	}
+	entries := *(*[]eraftpb.Entry)(at)
+	last := &entries[len(entries)-1]
+	return append(values, len(entries), int(entries[0].Index), int(last.Index), int(last.Term))
+}
+
+// labNames collects the paths of the numbers, such as "applyState.TruncatedState.Index".
+type labNames []string
+
+// readerOf returns nil for a type without numbers. A slice or a map counts as its length.
+func (n *labNames) readerOf(t reflect.Type, path string, outer []reflect.Type) labReader {
+	var read func(unsafe.Pointer) int
+	switch t.Kind() {
+	case reflect.Int, reflect.Uint, reflect.Int64, reflect.Uint64:
+		read = func(at unsafe.Pointer) int { return *(*int)(at) }
+	case reflect.Int32, reflect.Uint32:
+		read = func(at unsafe.Pointer) int { return int(*(*int32)(at)) }
+	case reflect.Bool, reflect.Int8, reflect.Uint8:
+		read = func(at unsafe.Pointer) int { return int(*(*uint8)(at)) }
+	case reflect.Map:
+		read, path = func(at unsafe.Pointer) int { return len(*(*map[int]int)(at)) }, path+".len"
+	case reflect.Slice:
+		if t.Elem() == reflect.TypeOf(eraftpb.Entry{}) {
+			*n = append(*n, path+".len", path+".first", path+".last", path+".endTerm")
+			return labReadEnds
+		}
+		read, path = func(at unsafe.Pointer) int { return len(*(*[]struct{})(at)) }, path+".len"
+	case reflect.Pointer:
+		return labThroughPointer(n.readerOf(t.Elem(), path, outer))
+	case reflect.Struct:
+		return n.readerOfFields(t, path, outer)
+	default:
+		return nil
+	}
+	*n = append(*n, path)
+	return labNumberReader(read)
+}
+
+func labThroughPointer(inner labReader) labReader {
+	if inner == nil {
+		return nil
+	}
+	return func(at unsafe.Pointer, values []int) []int {
+		if at != nil {
+			at = *(*unsafe.Pointer)(at)
+		}
+		return inner(at, values)
+	}
+}
+
+// These fields only lead to the values, so they are no part of a path.
+var labHolders = []string{"peer", "RaftGroup", "Raft", "RaftLog", "peerStorage"}
+
+// labIsWatched leaves out what other goroutines change, such as the engines.
+func labIsWatched(owner reflect.Type, path, field string) bool {
+	switch home := owner.PkgPath(); {
+	case strings.HasPrefix(field, "XXX_"):
+		return false
+	case path == "raftState" || path == "applyState":
+		return true
+	case home == "MODULE/kv/raftstore":
+		return slices.Contains(labHolders, field) || slices.Contains([]string{"proposals", "raftState", "applyState", "region"}, field)
+	default:
+		return home == "" || home == "MODULE/raft" || strings.Contains(home, "/proto/")
+	}
+}
+
+func (n *labNames) readerOfFields(t reflect.Type, path string, outer []reflect.Type) labReader {
+	var readers []labReader
+	var offsets []uintptr
+	for i := 0; i < t.NumField() && !slices.Contains(outer, t); i++ {
+		field, inner := t.Field(i), path
+		if !labIsWatched(t, path, field.Name) {
+			continue
+		}
+		if !slices.Contains(labHolders, field.Name) {
+			inner = strings.TrimPrefix(path+"."+field.Name, ".")
+		}
+		if t.Name() == "RawNode" && inner != path { // it may repeat the names of Raft's fields
+			inner = "RawNode." + inner
+		}
+		if read := n.readerOf(field.Type, inner, append(slices.Clip(outer), t)); read != nil {
+			readers, offsets = append(readers, read), append(offsets, field.Offset)
+		}
+	}
+	if readers == nil {
+		return nil
+	}
+	return func(at unsafe.Pointer, values []int) []int {
+		for i, read := range readers {
+			if at == nil {
+				values = read(nil, values)
+			} else {
+				values = read(unsafe.Add(at, offsets[i]), values)
+			}
+		}
+		return values
+	}
+}
+`,
+	"tinykv/watcher.go": `//` + `go:build lab && go1.21
+
+package raftstore
+
+// Runs the comparisons at the right moments of a peer's turns. A turn handles one message, or one Ready.
+// All of this state belongs to the lock of badger.Watch.
+
+import (
+	"runtime"
+
+	"MODULE/kv/raftstore/message"
+	"MODULE/raft"
+
+	badger "MODULE/lab_badger"
+	tape "MODULE/lab_tape"
+)
+
+var labRun struct {
+	stores  map[*raft.Raft]*labStore // nil if its disks cannot be found
+	working map[uint64]*labStore     // by goroutine: the peer of its latest turn
+	disks   map[*badger.DB]*labDisk
+	staged  map[labStagedKey]*labWrite
+	made    map[string]tape.Stack // the latest returns outside a turn, such as that of newRaft
+	moment  int
+
+	samples [1024]labSample
+
+	appliesInWorker, writesApart, stateLags, dataDiffer, hasSplit bool
+
+	leftOut [labChecks]bool
+	said    map[string]bool
+}
+
+// labNextMoment orders writes, returns and turns.
+func labNextMoment() int {
+	labRun.moment++
+	return labRun.moment
+}
+
+// A labStore is what the comparisons know about one life of a peer.
+type labStore struct {
+	id       int
+	handler  *peerMsgHandler
+	node     *raft.Raft
+	raft, kv *labDisk
+	flaws    [labChecks]string
+
+	goroutine       uint64
+	inTurn, inReady bool
+	turnBegan       int
+	returns         map[string]labReturn
+
+	labHanded
+	labLogState
+	labSaved
+	labDataState
+	labRegionState
+}
+
+type labWatcher struct{}
+
+func init() {
+	if !tape.Recording {
+		return
+	}
+	badger.Watch(func() {
+		r := &labRun
+		r.stores, r.working, r.disks = map[*raft.Raft]*labStore{}, map[uint64]*labStore{}, map[*badger.DB]*labDisk{}
+		r.staged, r.made, r.said = map[labStagedKey]*labWrite{}, map[string]tape.Stack{}, map[string]bool{}
+	})
+	badger.Watcher, raft.LabWatch, message.LabAnswered = labWatcher{}, labWatcher{}, labAnswered
+}
+
+var labRaftEngine, labKvEngine = labPath("Engines.Raft"), labPath("Engines.Kv")
+
+func labNewStore(d *peerMsgHandler) *labStore {
+	if _, known := labProgressOf(d.RaftGroup.Raft); !known {
+		labLeaveOut("members and majorities: Prs has another type than in the skeleton")
+	}
+	raftDB, _ := labRaftEngine.value(d.peerStorage).(*badger.DB)
+	kvDB, _ := labKvEngine.value(d.peerStorage).(*badger.DB)
+	if raftDB == nil || kvDB == nil {
+		labLeaveOut("what the peers store: PeerStorage lacks the skeleton's field Engines")
+		return nil
+	}
+	if !raft.LabSeesReadys || !labReadyEntries.existsIn((*raft.Ready)(nil)) || !labReadyCommitted.existsIn((*raft.Ready)(nil)) ||
+		!labReadySnapshot.existsIn((*raft.Ready)(nil)) || !labReadyTerm.existsIn((*raft.Ready)(nil)) {
+		labLeaveOut("what the peers store: the type Ready, or RawNode's Ready or Advance, differs from the skeleton's")
+		return nil
+	}
+	if !labRegionVersion.existsIn(d.peerStorage) || !labLastIndex.existsIn(d.peerStorage) || !labAppliedIndex.existsIn(d.peerStorage) {
+		labLeaveOut("some states in memory: PeerStorage lacks one of the skeleton's fields region, raftState and applyState")
+	}
+	s := &labStore{id: int(d.Meta.Id), handler: d, node: d.RaftGroup.Raft, raft: labDiskOf(raftDB), kv: labDiskOf(kvDB), returns: map[string]labReturn{}}
+	s.raft.peer, s.kv.peer = s, s
+	s.startFromDisk()
+	s.report(labLoading, s.checkLoaded())
+	return s
+}
+
+func labBeforeTurn(d *peerMsgHandler, isReady bool) {
+	badger.Watch(func() {
+		if labRun.hasSplit {
+			return
+		}
+		s, known := labRun.stores[d.RaftGroup.Raft]
+		if !known {
+			s = labNewStore(d)
+			labRun.stores[d.RaftGroup.Raft] = s
+		}
+		if s == nil {
+			return
+		}
+		if id := runtime.LabGoroutine(); id != s.goroutine {
+			s.goroutine, labRun.working[id] = id, s
+		}
+		s.handler, s.inTurn, s.inReady, s.turnBegan = d, true, isReady, labNextMoment()
+		if isReady || tape.Detailed {
+			s.rememberLog()
+		}
+	})
+}
+
+// labInTurn calls ` + "`" + `look` + "`" + ` if this goroutine is in a turn of a peer that is checked.
+func labInTurn(look func(*labStore)) (called bool) {
+	badger.Watch(func() {
+		if s := labRun.working[runtime.LabGoroutine()]; s != nil && s.inTurn && !labRun.hasSplit {
+			look(s)
+			called = true
+		}
+	})
+	return called
+}
+
+func labAfterTurn() {
+	labInTurn(func(s *labStore) {
+		if s.inTurn = false; s.handler.stopped {
+			s.removed = true
+			s.report(labRemoval, s.checkRemoved())
+			return
+		}
+		if tape.Detailed {
+			s.report(labAnswering, nil)
+			s.report(labAnsweredWrite, s.checkAnswers())
+		}
+		if s.inReady {
+			s.afterReady()
+		}
+	})
+}
+
+func (s *labStore) afterReady() {
+	if tape.Detailed {
+		s.report(labWaiting, s.checkWaiting())
+	}
+	if s.open {
+		const mostTurns = 100
+		if s.openTurns++; s.openTurns == mostTurns {
+			labLeaveOut("what a peer stores: it ends its turns with a Ready that is not passed to Advance")
+		}
+		return // until it calls Advance, the peer may still be saving
+	}
+	if s.openTurns = 0; s.advanced {
+		s.report(labSavedState, s.checkSavedState())
+		s.report(labSavedLog, s.checkSavedLog())
+		s.report(labSavedVote, s.checkSavedVote())
+		s.report(labSavedRegion, s.checkRegion())
+		s.report(labCompacting, s.checkCompacting())
+	}
+	if s.advanced || s.early != nil {
+		s.report(labSending, s.checkSent())
+	}
+	s.compareData()
+	s.advanced, s.hasSnapshot = false, false
+	s.stabledAfter, s.keptSnapshot = labStabled.number(s.node.RaftLog), labSnapshot.number(s.node.RaftLog) > 0
+}
+
+func (labWatcher) Ready(node *raft.Raft, ready *raft.Ready) {
+	labInTurn(func(s *labStore) {
+		if node == s.node {
+			if !s.inReady { // the peer takes a Ready right after a message
+				s.inReady = true
+				s.rememberLog()
+			}
+			s.report(labHandingOut, s.takeReady(ready))
+		}
+	})
+}
+
+func (labWatcher) Advanced(node *raft.Raft) {
+	badger.Watch(func() {
+		if s := labRun.stores[node]; s != nil && s.hasHadReady {
+			if s.noteReturn("Advance", 0); s.offered > s.applied {
+				s.report(labResults, nil)
+			}
+			s.open, s.advanced, s.applied = false, true, s.offered
+			s.snapshotDone = s.snapshot.index
+		} else if s != nil && !labRun.hasSplit {
+			labLeaveOut("what the peers store: their Readys are not taken in HandleRaftReady", labResults, labWaiting, labSameData)
+		}
+	})
+}
+
+func (labWatcher) Returned(function string, log *raft.RaftLog, argument, result int, problem error) {
+	badger.Watch(func() {
+		switch s := labRun.working[runtime.LabGoroutine()]; {
+		case labRun.hasSplit:
+		case s == nil || !s.inTurn:
+			labRun.made[function] = tape.Here()
+		case log == nil:
+			s.noteReturn(function, result)
+		case log == s.node.RaftLog:
+			if f := s.checkResult(function, argument, result, problem); f != nil {
+				s.report(labResults, f)
+			}
+		}
+	})
+}
+
+// labReturns is deferred by the skeleton's functions of this package.
+func labReturns(function string) {
+	if tape.Detailed {
+		labWatcher{}.Returned(function, nil, 0, 0, nil)
+	}
+}
+
+func (s *labStore) noteReturn(function string, result int) {
+	if tape.Detailed {
+		s.returns[function] = labReturn{tape.Here(), labNextMoment(), result}
+	}
 }
 `,
 	"y/y.go": `//` + `go:build lab && go1.21
@@ -13499,6 +19641,27 @@ func readRequest(method string, fields numbers, hasEntries bool) (r request) {
 		r.kind = "heartbeat"
 	}
 	return r
+}
+
+// misfitOf says why a core cannot read a request.
+func misfitOf(method string, r request) string {
+	wanted := map[string]int{"Term": r.term}
+	switch r.kind {
+	case "vote":
+		wanted["LastLogIndex"], wanted["LastLogTerm"] = r.index, r.entryTerm
+	case "append":
+		wanted["PrevLogIndex"], wanted["PrevLogTerm"], wanted["LeaderCommit"] = r.index, r.entryTerm, r.commit
+	}
+	var missing []string
+	for name, value := range wanted {
+		if value == unknown {
+			missing = append(missing, name)
+		}
+	}
+	if sort.Strings(missing); missing == nil {
+		return "lab.go does not recognise " + method + " by its name as RequestVote, AppendEntries or InstallSnapshot; rename it"
+	}
+	return "lab.go does not find a field like " + strings.Join(missing, " or ") + " in the arguments of " + method + "; use the names of figure 2"
 }
 `,
 }
