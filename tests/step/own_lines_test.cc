@@ -134,6 +134,9 @@ TEST_F(OwnLinesTest, AtADifferenceTheDecidingFunctionComesFirstAndNoLitLineIsFol
     EXPECT_THAT(rows_of(listing.lines), Contains(HasSubstr(mistake.wrong)));
     EXPECT_THAT(rows_of(listing.lines), Not(Contains(HasSubstr("also ran"))));
   }
+  ASSERT_TRUE(session_->seek(session::AtEvent{1}));
+  session_->note("a caption of the user");
+  EXPECT_EQ(blame_of_latest(*session_, {}), Blame::kNone);
 }
 
 TEST_F(OwnLinesTest, ARefusalOpensAtItsHandler) {

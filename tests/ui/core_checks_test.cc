@@ -107,7 +107,9 @@ TEST_F(CoreChecks, ASaveDropsAllVerdictsAndChecksTheFailedOnesFirst) {
   checks().start_by_itself();
   save("def (\n");
   EXPECT_EQ(checks().count(Verdict::kNotTried), checks().rows().size());
-  EXPECT_TRUE(w.h().draws("waiting for the build"));
+  EXPECT_EQ(checks().stage(), Stage::kAwaitsBuild);
+  checks().open("alone");
+  EXPECT_EQ(checks().wanted(), "");
   save(right);
   stop_after("alone");  // otherwise this row would be the first
   EXPECT_EQ(row("one-vote").verdict, Verdict::kHolds);
@@ -171,6 +173,11 @@ TEST_F(CoreChecks, FramesGoOnWhileACoreHangsAndStopGivesNoVerdict) {
   open("nodes 1\n", command());
   ASSERT_TRUE(w.h().click("checks.start"));
   while (!std::filesystem::exists(mark) && checks().stage() == Stage::kRuns) w.h().frame();
+  ASSERT_TRUE(w.h().click("check:alone"));
+  EXPECT_EQ(checks().wanted(), "alone");
+  ASSERT_TRUE(w.h().click("script.text"));
+  w.h().type("#");
+  EXPECT_EQ(checks().wanted(), "") << "typing takes the click back";
   ASSERT_TRUE(w.h().click("checks.stop"));
   EXPECT_EQ(checks().stage(), Stage::kRests);
   EXPECT_EQ(checks().count(Verdict::kNotTried), checks().rows().size());

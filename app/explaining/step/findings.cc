@@ -38,9 +38,12 @@ Blame blame_of_latest(const session::Session& session, const std::vector<check::
   for (const check::Violation& one : session.violations()) {
     if (one.event == event) return Blame::kDecision;
   }
-  // The recording of a failed check has its verdict as a caption at the deciding event.
+  // The recording of a failed check has a title, and its verdict as a caption at the deciding
+  // event. A user's own run has no title.
   for (const session::Mark& mark : session.marks()) {
-    if (mark.kind == session::MarkKind::kNote && mark.at.events == event) return Blame::kDecision;
+    if (mark.kind == session::MarkKind::kNote && mark.at.events == event &&
+        !session.recording().title.empty())
+      return Blame::kDecision;
   }
   return Blame::kNone;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <limits>
+#include <string>
 #include <string_view>
 #include <tuple>
 
@@ -38,17 +39,37 @@ bool skips_code(const SourceFunction& function) {
                      [](const FunctionLine& line) { return line.code && !line.ran; });
 }
 
+bool passes_work_on(const SourceFunction& function, std::size_t line,
+                    const std::vector<SourceFunction>& all) {
+  return std::any_of(all.begin(), all.end(), [&](const SourceFunction& other) {
+    return other.reported.depth == function.reported.depth + 1 &&
+           other.reported.called_at == line && !only_computes(other);
+  });
+}
+
+// True if an `if` has let the function itself do something that only `runs` earlier calls did.
+bool acts_on_condition(const WrongCall& call, const SourceFunction& function, std::int64_t runs,
+                       const std::vector<SourceFunction>& all) {
+  std::size_t condition = std::string::npos;  // the indentation of an `if` just above
+  for (const FunctionLine& line : function.lines) {
+    const std::size_t indent = line.text.find_first_not_of(' ');
+    if (!line.code || indent == std::string::npos) continue;
+    const std::string_view text = std::string_view(line.text).substr(indent);
+    if (line.ran && indent > condition && !text.starts_with("return") &&
+        !passes_work_on(function, line.number, all) &&
+        earlier_runs(call, function.reported, line.number) == runs)
+      return true;
+    condition = text.starts_with("if ") ? indent : std::string::npos;
+  }
+  return false;
+}
+
 std::int64_t runs_of_rarest_line(const WrongCall& call, const SourceFunction& function,
                                  const std::vector<SourceFunction>& all) {
   std::int64_t least = std::numeric_limits<std::int64_t>::max();
   for (const std::size_t line : function.reported.ran) {
-    const auto is_called_here = [&](const SourceFunction& other) {
-      return other.reported.depth == function.reported.depth + 1 &&
-             other.reported.called_at == line && !only_computes(other);
-    };
     // A line that only passes the work on has not set the wrong value.
-    if (call.blame == Blame::kProgress && std::any_of(all.begin(), all.end(), is_called_here))
-      continue;
+    if (call.blame == Blame::kProgress && passes_work_on(function, line, all)) continue;
     least = std::min(least, earlier_runs(call, function.reported, line));
   }
   return least;
@@ -60,7 +81,8 @@ std::vector<SourceFunction*> ranked_functions(std::vector<SourceFunction>& funct
                                               const SourceFunction& handler,
                                               const WrongCall& call) {
   enum class Tier : std::uint8_t { kRaised, kGaveUp, kActs, kComputes, kOutside };
-  std::vector<std::tuple<Tier, std::int64_t, std::int64_t, std::size_t, SourceFunction*>> ranks;
+  std::vector<std::tuple<Tier, std::int64_t, bool, std::int64_t, std::size_t, SourceFunction*>>
+      ranks;
   bool inside = false;  // the functions that the handler has called follow it
   for (SourceFunction& function : functions) {
     const own::ReportedFunction& reported = function.reported;
@@ -71,12 +93,14 @@ std::vector<SourceFunction*> ranked_functions(std::vector<SourceFunction>& funct
     const bool decides = tier == Tier::kActs && call.blame == Blame::kDecision;
     // If nothing came of the call, the innermost function that skipped code has given up.
     if (decides && call.did_nothing && skips_code(function)) {
-      ranks.emplace_back(Tier::kGaveUp, -static_cast<std::int64_t>(reported.depth), 0, 0,
+      ranks.emplace_back(Tier::kGaveUp, -static_cast<std::int64_t>(reported.depth), false, 0, 0,
                          &function);
       continue;
     }
-    // Of two rare paths, that of a function which has often gone another way says more.
-    ranks.emplace_back(tier, runs_of_rarest_line(call, function, functions),
+    // Of two equally rare paths, prefer the function that has acted on a condition, and then the
+    // one that has often gone another way.
+    const std::int64_t runs = runs_of_rarest_line(call, function, functions);
+    ranks.emplace_back(tier, runs, decides && !acts_on_condition(call, function, runs, functions),
                        decides ? -earlier_runs(call, reported, 0) : 0, reported.depth, &function);
   }
   std::sort(ranks.begin(), ranks.end());

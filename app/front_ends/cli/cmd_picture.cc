@@ -5,8 +5,10 @@
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/window/window.h"
+#include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/session/folder_boot.h"
+#include "app/simulation/session/own_program.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
 
@@ -95,6 +97,9 @@ Result<Exit> shot_command(const Arguments& arguments) {
   std::string text;
   Opened opened = open_run_or_folder(file, target, arguments.value("--core").value_or(""), &text);
   if (!opened.session) return opened.exit;
+  const auto& program = session::program_of(*opened.session);
+  if (const auto core = arguments.value("--core"); core && program && !program->may_run())
+    RAFT_TRY(or_usage_error(program->allow(*core), "--core: "));
   return exit_of(ui::render_window_png(*opened.session, options, out, {text, file}), opened.exit);
 }
 

@@ -165,7 +165,7 @@ constexpr std::array kShotOptions = {
                "ring (default), sequence, both, history, step, tick, set-up, points, story, demo "
                "or notes"},
     OptionSpec{"--lang", "L", "the window's language: en (default) or zh"},
-    OptionSpec{"--core", "CMD", "for a scenario: run this program, your own Raft, in each node"},
+    OptionSpec{"--core", "CMD", "your own Raft: it plays a scenario, and Step shows its lines"},
 };
 
 constexpr std::array kCheckOptions = {

@@ -250,7 +250,12 @@ void CoreChecking::choose(core_check::Course course) {
 void CoreChecking::open(const std::string& name) {
   follow_core();
   const std::optional<std::size_t> place = place_of(name);
+  if (!reopens_) wanted_.clear();
   if (!place || !may_show(state_, Show::kCheck)) return;
+  if (outdated_ && !loop_.busy()) {
+    state_.notice = tr("A check can open only when your core builds and starts.");
+    return;
+  }
   wanted_ = name;
   reopens_ = false;
   if (rows()[*place].verdict == RowVerdict::kNotTried && !(current_ && current_->place == *place))

@@ -15,7 +15,7 @@ using words::tr;
 using Clock = std::chrono::steady_clock;
 
 // The waiting screen appears only if an answer takes longer than this.
-constexpr std::chrono::milliseconds kSoon{500};
+constexpr std::chrono::milliseconds kSoon{1000};
 
 // Checks that the program starts, before the current run is discarded. Does not check the program's
 // answers.

@@ -12,6 +12,7 @@
 #include "app/front_ends/window/platform/png.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/puzzle_run.h"
+#include "app/front_ends/window/state/source_watch.h"
 #include "app/front_ends/window/state/story_start.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
@@ -85,6 +86,9 @@ Status render(session::Session& session, const ShotOptions& options, const std::
     enter_story_for_shot(app.story(), options.view == "story");
   }
   if (shows_step(options)) shown.open(Show::kStep);
+  // Nobody can choose a folder in a picture.
+  if (app.cores().runs())
+    app.state().step.folder = source_folder_of(session::program_of(session)->command(), "");
   if (options.view == "set-up") {
     if (std::string why = shown.why_not(Show::kSetUp); !why.empty())
       return Error{Code::kInvalidArgument, std::move(why)};

@@ -159,7 +159,11 @@ bool has_core_checks(const PanelContext& c) {
 std::string core_checks_summary(const PanelContext& c) {
   const CoreChecking& checks = *c.core_checking;
   if (checks.stage() == CheckStage::kNoCore) return tr("not started");
-  if (checks.stage() == CheckStage::kAwaitsBuild) return tr("waiting for the build");
+  if (checks.stage() == CheckStage::kAwaitsBuild) {
+    const CoreState::Loop& loop = c.state.core.loop;
+    return loop.stage == CoreState::Loop::Stage::kBroken ? loop.title.text()
+                                                         : tr("waiting for the build");
+  }
   const std::size_t all = checks.rows().size(), done = all - checks.count(CheckVerdict::kNotTried),
                     failed = checks.count(CheckVerdict::kFails),
                     held = checks.count(CheckVerdict::kHolds);
@@ -237,7 +241,8 @@ void draw_check_result(PanelContext& c, Column& page) {
   result_marks::draw_title(page, verdict_of_open_check(c).words);
   page.paragraph(row.title.capitalised().text(), page.type().soft);
   draw_check_details(page, row, result_marks::lead_style(page));
-  if (row.verdict == CheckVerdict::kNotTried)
+  if (row.verdict == CheckVerdict::kNotTried &&
+      c.state.core.loop.stage != CoreState::Loop::Stage::kBroken)
     page.text(tr("You still see the last run."), page.type().soft);
   Pieces buttons;
   if (!row.stopped_by.empty()) {

@@ -45,10 +45,11 @@ void draw_whole_code_line(Column& page, const ListedLine& line) {
   const float remark = list.width(line.remark.text(), page.type().small);
   if (rows.empty() || (remark > 0 && list.width(rows.back(), style) + remark > room))
     rows.emplace_back();
-  for (std::size_t i = 0; i < rows.size(); ++i) {
-    draw_code_line(page,
-                   {line.kind, i == 0 ? line.number : 0, indent + (i == 0 ? "" : " ") + rows[i],
-                    i + 1 == rows.size() ? line.remark : words::Phrase()});
+  for (const std::string& row : rows) {
+    ListedLine part{.kind = line.kind, .text = indent + " " + row};
+    if (&row == &rows.front()) part = {line.kind, line.number, indent + row};
+    if (&row == &rows.back()) part.remark = line.remark;
+    draw_code_line(page, part);
   }
 }
 

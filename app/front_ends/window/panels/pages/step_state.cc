@@ -85,12 +85,20 @@ void draw_peer_table(const PanelContext& c, Column& page, const step::NodeAccoun
   }
 }
 
-std::string fields_words(const std::vector<step::Field>& fields) {
-  std::string text;
-  for (const step::Field& field : fields)
-    text += (text.empty() ? "" : ", ") + short_value(field.name) + " " +
-            short_value(field.value.shown().text());
-  return text;
+// A row ends only between two fields: one that ended with "reject" would read as a refusal.
+void draw_sent_fields(Column& page, const std::vector<step::Field>& fields) {
+  const scene::Style style = page.type().small_code;
+  std::string row;
+  for (const step::Field& field : fields) {
+    const std::string text = short_value(field.name) + " " +
+                             short_value(field.value.shown().text()) +
+                             (&field == &fields.back() ? "" : ",");
+    const std::string longer = row.empty() ? text : row + " " + text;
+    const bool fits = page.surface().list().width(longer, with_face(style, longer)) <= page.width();
+    if (!fits) page.text(row, with_face(style, row));
+    row = fits ? longer : text;
+  }
+  page.text(row, with_face(style, row));
 }
 
 }  // namespace
@@ -129,13 +137,12 @@ void draw_step_outgoing(PanelContext& c, Column& page, const step::NodeAccount& 
   draw_step_section(c, page, tr("What {1} sends", words::names({node.node})));
   for (std::size_t i = 0; i < std::min(node.outgoing.size(), kMost); ++i) {
     const step::Outgoing& message = node.outgoing[i];
-    const std::string fields = fields_words(message.fields);
     page.gap(Gap::kTight);
     page.line({piece::text(message.title.text(), page.type().body), piece::fill(),
                message.end
                    ? link_to_event(c, page, "step.arrival:" + std::to_string(i), *message.end)
                    : piece::none()});
-    page.text(fields, with_face(page.type().small_code, fields));
+    draw_sent_fields(page, message.fields);
   }
   if (node.outgoing.size() > kMost)
     page.text(tr("and {1} more", node.outgoing.size() - kMost), page.type().faint);

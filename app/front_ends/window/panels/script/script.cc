@@ -119,7 +119,11 @@ void draw_script(PanelContext& c, scene::Box box) {
   if (box.h >= kLeastForFolds) draw_script_folds(c, pane, box);
   if (c.layout.has_script && has_core_checks(c)) draw_checks_fold(c, pane, box);
   draw_run_banner(c, pane, box);
+  const std::uint64_t edits = c.scripting->edits();
   draw_script_editor(c, pane, box);
+  // A check that was clicked earlier must not take the editor away from a user who types.
+  if (edits != c.scripting->edits() && !c.core_checking->wanted().empty())
+    c.out.emplace_back(OpenCheck{});
 }
 
 void draw_step_side(PanelContext& c) {
