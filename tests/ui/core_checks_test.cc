@@ -151,6 +151,24 @@ TEST_F(CoreChecks, AFailedSmallCaseOpensAtItsEvent) {
   EXPECT_TRUE(w.state().notice.starts_with("This holds now")) << w.state().notice;
 }
 
+TEST_F(CoreChecks, ASaveGivesTheRecordingOfACheckTheVerdictOfItsRow) {
+  const std::string wrong = replaced(right, "            self.become_leader()", "            pass");
+  write("raft.py", wrong);
+  const auto run = core_check::Suite(command(), core_check::Course::kTinyKv).check(0, {});
+  ASSERT_TRUE((*run)->save(w.folder() + "a.raftrec"));
+  ASSERT_TRUE(w.app().open_file(w.folder() + "a.raftrec", session::AtEvent{1}, command()));
+  w.h().settle();
+  EXPECT_EQ(w.app().stepping().own_lines()->lack, step::NoLines::kHasLines);
+  save(wrong + "# not yet\n");
+  stop_after("alone");
+  EXPECT_TRUE(w.h().draws("This check fails"));
+  perform(Action::kLeaveCheck);
+  EXPECT_FALSE(w.h().draws("Passes"));
+  save(right);
+  stop_after("alone");
+  EXPECT_TRUE(w.h().draws("This check holds"));
+}
+
 TEST_F(CoreChecks, ARecordingStartsNoCheck) {
   begin_with(right);
   ASSERT_TRUE(w.app().files().save(w.folder() + "a.raftrec"));

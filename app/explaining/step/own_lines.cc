@@ -222,7 +222,11 @@ OwnLines LineFinder::State::lines_of(const Calls& made, const std::string& folde
   const own::Step& call = main_call(made);
   for (const own::Step* one : made) {
     if (own::kind_of_call(*one) == "advance" && one != &call) continue;
-    if (replay->lines_of(*one, deadline) == nullptr) return lines_pending();
+    if (replay->lines_of(*one, deadline) != nullptr) continue;
+    if (one->failure.empty()) return lines_pending();
+    return {.why = words::phrase("Your program gave no answer to this call, and is trying it "
+                                 "again. If it hangs, no lines appear: debug this event."),
+            .pending = true};
   }
   const own::CallLines* found = replay->lines_of(call, deadline);
   const bool silent = found->kind == Kind::kNotReported ||

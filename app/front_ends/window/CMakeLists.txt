@@ -32,6 +32,7 @@ raftarium_library(ui
   actions/message_actions.cc
   actions/node_actions.cc
   actions/own_cores.cc
+  actions/recorded_check.cc
   actions/recovering.cc
   actions/scenario_file.cc
   actions/scenario_spares.cc

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/front_ends/window/actions/core_loop.h"
+#include "app/front_ends/window/actions/recorded_check.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -95,6 +96,14 @@ void CoreChecking::forget_verdicts() {
     wanted_ = opened_;
     reopens_ = true;
   }
+  if (const auto recorded = recorded_check(session_, state_, course_);
+      recorded && wanted_.empty()) {
+    if (recorded->course != course_) choose(recorded->course);
+    wanted_ = recorded->name;
+    reopens_ = true;
+    // `core check` records only failures.
+    if (const auto place = place_of(wanted_)) kept_[*place].failed_before = true;
+  }
   due_ = due_ || by_itself_ || !wanted_.empty();
 }
 
@@ -125,6 +134,11 @@ void CoreChecking::take(CheckNews news) {
     current_ = Current{news.place, news.cases};
     return;
   }
+  // The failure that the user is reading stays, even if an earlier row turns out to share its
+  // cause.
+  if (opened() == &rows()[news.place] && opened()->verdict == RowVerdict::kFails &&
+      !news.row[0].stopped_by.empty())
+    return;
   // The verdict must stay that of the shown run, even if the core does not repeat itself.
   std::string& recording = kept_[news.place].recording;
   const bool has_no_run = news.row[0].scenario.empty();
@@ -157,6 +171,8 @@ void CoreChecking::follow() {
 // A row that has failed in an earlier job is checked again, since it may explain later failures.
 CheckOrder CoreChecking::order() const {
   CheckOrder order{.command = command_, .first = {wanted_}};
+  if (const auto recorded = recorded_check(session_, state_, course_))
+    order.first.push_back(recorded->name);
   if (knows_course_) order.course = course_;
   for (std::size_t i = 0; i < kept_.size(); ++i) {
     const core_check::Row& row = rows()[i];
@@ -278,6 +294,8 @@ void CoreChecking::open_wanted() {
   close();
   if (rows()[*place].verdict == RowVerdict::kHolds)
     state_.notice = tr("This holds now: {1}", rows()[*place].title.text());
+  if (recorded_check(session_, state_))
+    state_.notice = tr("{1} {2}", tr("This recording shows your old core."), state_.notice);
 }
 
 Status CoreChecking::show(std::size_t place) {

@@ -7,6 +7,7 @@
 
 #include "app/explaining/script/outcome.h"
 #include "app/front_ends/window/actions/own_cores.h"
+#include "app/front_ends/window/actions/recorded_check.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/state/playback.h"
 #include "os/paths.h"
@@ -269,6 +270,10 @@ Status CoreLoop::play(const std::string& command) {
 }
 
 Status CoreLoop::replay(const std::string& command) {
+  if (cores_.there() && recorded_check(session_, state_)) {
+    report({});
+    return session::program_of(session_)->allow(command);
+  }
   const script::Verdict* before = last_verdict(scripting_);
   failed_before_ =
       before != nullptr ? before->exit != session::Exit::kOk : has_unexpected_violation(session_);

@@ -102,8 +102,11 @@ void draw_check_rows(const PanelContext& c, Column& page) {
   if (c.state.in_browser && checks.count(CheckVerdict::kNotTried) < rows.size())
     page.text(tr("This page does not notice a save. Check again after each change."),
               page.type().faint);
-  for (std::size_t i = 0; i < rows.size(); ++i) {
-    if (comes_first(i)) draw_check_row(c, page, i);
+  for (const bool fails : {true, false}) {
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      if (comes_first(i) && (rows[i].verdict == CheckVerdict::kFails) == fails)
+        draw_check_row(c, page, i);
+    }
   }
   const char* const course = checks.course() == core_check::Course::kMit ? "6.5840" : "TinyKV";
   std::string part;

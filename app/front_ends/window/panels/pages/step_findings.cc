@@ -134,10 +134,10 @@ void draw_step_findings(PanelContext& c, Column& page) {
   const std::uint64_t event = c.view.position.events;
   const std::vector<check::Difference>& all = c.stepping->hits().differences();
   const step::EventDifferences found = step::differences_at(all, event);
-  // A small case names its own rule, and a difference would only repeat it.
+  // A small case names its own rule, and a difference or a violation would only repeat it.
   const core_check::Row* const check = c.core_checking->failure_here();
   if (check != nullptr && (check->is_group() || found.here.empty())) {
-    draw_failed_check_card(page, *check);
+    return draw_failed_check_card(page, *check);
   } else if (found.here.empty() && !all.empty()) {
     draw_way_to_difference(c, page, all.front());
   } else {
