@@ -155,8 +155,9 @@ TEST_F(CoreChecks, ASaveGivesTheRecordingOfACheckTheVerdictOfItsRow) {
   const std::string wrong = replaced(right, "            self.become_leader()", "            pass");
   write("raft.py", wrong);
   const auto run = core_check::Suite(command(), core_check::Course::kTinyKv).check(0, {});
+  const session::AtEvent campaign{(*run)->branch(0).commands.back().at.events + 1};
   ASSERT_TRUE((*run)->save(w.folder() + "a.raftrec"));
-  ASSERT_TRUE(w.app().open_file(w.folder() + "a.raftrec", session::AtEvent{1}, command()));
+  ASSERT_TRUE(w.app().open_file(w.folder() + "a.raftrec", campaign, command()));
   w.h().settle();
   EXPECT_EQ(w.app().stepping().own_lines()->lack, step::NoLines::kHasLines);
   save(wrong + "# not yet\n");
@@ -225,6 +226,7 @@ TEST_F(CoreChecks, EqualDifferencesShareOneCard) {
   EXPECT_EQ(std::count_if(texts.begin(), texts.end(),
                           [](const auto& one) { return one.text.starts_with("Yours rises to 1"); }),
             1);
+  EXPECT_TRUE(w.h().draws("Your core differs"));
   EXPECT_TRUE(w.h().draws("It does the same for n3 n4 n5."));
   EXPECT_EQ(first_function(), "become_leader");
 }

@@ -7,6 +7,7 @@
 #include "app/explaining/script/inquiry.h"
 #include "app/front_ends/window/actions/core_checking.h"
 #include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/actions/stepping.h"
 #include "app/front_ends/window/panels/pages/core_checks.h"
 #include "app/front_ends/window/panels/stage_headline.h"
 #include "app/pictures/scene/simple_logs.h"
@@ -24,7 +25,17 @@ ShownVerdict verdict_of_scenario(const PanelContext& c, const script::Verdict& v
   ShownVerdict shown{
       .kind = ShownVerdict::Kind::kFails, .brief = tr("Fails"), .opens_result = true};
   words::Phrase text;
-  if (verdict.exit == session::Exit::kOk) {
+  const auto& differences = c.stepping->hits().differences();
+  const auto proven = std::find_if(differences.begin(), differences.end(),
+                                   [](const auto& one) { return !one.suspicion; });
+  if (verdict.exit == session::Exit::kOk && c.state.shown.has(Show::kStep) &&
+      proven != differences.end()) {
+    text = phrase("your core differs");
+    shown.brief = tr("Differs");
+    shown.detail = tr("No line of the scenario fails.");
+    shown.opens_result = false;
+    shown.go_there.emplace(GoToEvent{proven->at.events});
+  } else if (verdict.exit == session::Exit::kOk) {
     shown.kind = ShownVerdict::Kind::kPasses;
     text = phrase("passes");
     shown.brief = text.capitalised().text();

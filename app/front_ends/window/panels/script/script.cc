@@ -89,13 +89,17 @@ void draw_script_folds(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
 
 // The list gives way to the other folds, so that the editor keeps some lines.
 void draw_checks_fold(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
-  constexpr float kShare = 0.42F;
+  constexpr float kTopShare = 0.54F;
+  // Its top stays put when a click opens a check, and the fold below it goes away.
+  const float top = std::floor(c.layout.script.y + c.layout.script.h * kTopShare);
   CoreChecking& checks = *c.core_checking;
   const bool shows_check = c.state.shown.has(Show::kCheck);
   const bool gives_way = c.state.step.stops_open || (pane.seeds_open == true && !shows_check);
   const bool open =
       checks.list_open.value_or(checks.stage() != CoreChecking::Stage::kNoCore) && !gives_way;
-  if (open) draw_core_checks(c, cut_bottom(rest, std::floor(rest.h * kShare)));
+  if (open)
+    draw_core_checks(c,
+                     cut_bottom(rest, std::max(1.0F, std::min(rest.bottom() - top, rest.h / 2))));
   if (!draw_script_fold(c,
                         {.name = "checks",
                          .title = tr("Checks"),
