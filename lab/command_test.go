@@ -110,7 +110,7 @@ func TestTheTestersMessageIsFound(t *testing.T) {
 	for output, want := range map[string]string{
 		"=== RUN TestX\nmy own print\n    test.go:258: commit index=2 differs\n--- FAIL: TestX\nFAIL": "test.go:258: commit index=2 differs",
 		"Fatal: one(7) failed to reach agreement\n        /src/test.go:9\n--- FAIL: TestX":            "one(7) failed to reach agreement",
-		"2009/11/10 23:00:01 apply error: \x1b[31mred":                                                `apply error: \u001b[31mred`,
+		"2009/11/10 23:00:01 apply error: \x1b[31mred\x1b[2J":                                         `apply error: red\u001b[2J`,
 		"apply error: index 2\nmy own print":                                                          "apply error: index 2",
 	} {
 		if got := new(player).testersMessage(result{prints: splitPrints([]byte(output))}); got != want {

@@ -61,7 +61,8 @@ func (p *player) failsAtAnySpeed(r result) bool {
 	if crashes || locksUp || r.retelling.mistake != nil {
 		return true
 	}
-	// TinyKV's own code panics when it finds a store damaged, and its tests exit when they read a wrong value.
+	// TinyKV's own code panics when it finds a store damaged, and its tests exit or panic when they read a wrong value.
 	fatal, report := r.fatalPanic(p.lab)
-	return p.lab.tiny && (report != "" && !fatal.test && !givesUp.MatchString(report) || lastWords.MatchString(p.testersMessage(r)))
+	readsWrong := strings.HasPrefix(report, "expected value ") || lastWords.MatchString(p.testersMessage(r))
+	return p.lab.tiny && (report != "" && !fatal.test && !givesUp.MatchString(report) || readsWrong)
 }

@@ -27,6 +27,7 @@ func TestSplitCrashes(t *testing.T) { TestSnapshot2C(t) }
 func TestSplitIsDamaged(t *testing.T) { go panic("meta corruption"); time.Sleep(time.Second) }
 func TestSplitIsLate(t *testing.T) { start().put("a"); panic("find no region") }
 func TestSplitReads(t *testing.T) { fmt.Print("\033[0;31m[fatal] a read is wrong\nexpected: a\n\033[0m\n"); os.Exit(255) }
+func TestSplitGets(t *testing.T) { panic("expected value a") }
 func TestExits(t *testing.T) { fmt.Println("earlier"); fmt.Print("\nthe first line\nthe second\n"); os.Exit(1) }
 `
 
@@ -44,6 +45,7 @@ func TestTheRealEndOfARunIsReported(t *testing.T) {
 		{"TestSplitIsDamaged", "", `meta corruption.*\n  what went wrong`},
 		{"TestSplitIsLate", "", `find no region.*\n  only a suspicion`},
 		{"TestSplitReads", "", `fails: \[fatal] a read is wrong \(.*\n  what went wrong`},
+		{"TestSplitGets", "", `expected value a.*\n  what went wrong`},
 		{"TestExits", "", `fails: the first line \(`},
 	} {
 		t.Setenv("MISTAKE", c.mistake)

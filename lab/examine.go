@@ -174,7 +174,7 @@ func (e examiner) report(source string, h hint, title, why string, proven bool, 
 	if match := namedLine.FindStringSubmatch(why); match != nil && exists(lab.path(lab.raft), match[1]) {
 		f.places, f.guess, h.topics = []string{lab.raft + "/" + match[0]}, false, nil
 	} else if strings.Contains(why, "applyCh") {
-		f.places, h.topics = lab.sendsToApplyChannel(), []topic{applying}
+		f.places, f.guess, h.topics = lab.sendsToApplyChannel(), true, []topic{applying}
 	}
 	for _, c := range e.tally.Causes {
 		if c == e.tally.known(f) || slices.ContainsFunc(h.topics, func(one topic) bool { return slices.Contains(c.topics, one) }) {

@@ -29,7 +29,7 @@ type finding struct {
 var (
 	testLog    = regexp.MustCompile(`^\s+(\w+\.go:\d+: .*)`)
 	fatalLine  = regexp.MustCompile(`^(?:Fatal: |panic: |fatal error: )`)
-	colourCode = regexp.MustCompile(`\x1b\[[0-9;]*[A-Za-z]`)
+	colourCode = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 	lastWords  = regexp.MustCompile(`apply error|\[fatal]`)
 	logPrefix  = regexp.MustCompile(`^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? `)
 )

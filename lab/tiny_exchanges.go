@@ -132,7 +132,7 @@ func (t *tinyTeller) takeReply(u *peerTurn, from *peer, was arrival) {
 	}
 	// After a change of members, the course's code drops the messages of strangers.
 	if waits := isVote && p.role == "candidate" && got.reject == 1 || !isVote && p.role == "leader"; waits && got.term > p.term && t.peers > 0 {
-		t.ignoresTerm(p.server, u.end, u.clue(""), got.term, strings.TrimSuffix(got.method, "Response"))
+		t.ignoresTerm(p.server, u.end, guessed(u.clue("^term$")), got.term, strings.TrimSuffix(got.method, "Response"))
 	}
 	if match := get("newMatch"); get("notable") == 1 && get("match") != unknown && match > get("match") && match >= p.commit && from.up && t.logsAreKnown() {
 		if m := t.blameMatch(p.server, from.number, match, cmp.Or(got.term, p.term), u.clue("^match$")); m != nil {

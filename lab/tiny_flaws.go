@@ -144,13 +144,8 @@ func (t *tinyTeller) studentsStack(stack []spot, unflushed bool) []spot {
 }
 
 // lastWriteOf returns the last change to a value of the peer, or to any part of it.
-func (p *peer) lastWriteOf(path string) (last valueWrite) {
-	for _, w := range p.values {
-		if (w.path == path || strings.HasPrefix(w.path, path+".")) && w.order > last.order {
-			last = w
-		}
-	}
-	return last
+func (p *peer) lastWriteOf(path string) valueWrite {
+	return p.lastWriteThat(func(w valueWrite) bool { return w.path == path || strings.HasPrefix(w.path, path+".") })
 }
 
 func (t *tinyTeller) flawClue(p *peer, r *record) clue {

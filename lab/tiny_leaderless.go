@@ -103,7 +103,7 @@ func (t *tinyTeller) timeoutClue() clue {
 	if w.last(func(s *site) bool { return slices.ContainsFunc(s.fields, isLimit) }) != nil {
 		return u.clue(field)
 	}
-	return t.lastWriter(u.peer, field)
+	return u.peer.lastWriter(field)
 }
 
 // lastDeposed returns the turn in which a leader has recently stepped down, or nil.

@@ -76,8 +76,10 @@ func TestTheLinesOfTinyKVComeFromTheRun(t *testing.T) {
 			t.Setenv("MISTAKE", c.mistake)
 			_, text := report(t, p, c.test)
 			want := regexp.MustCompile(c.says + `.*\n  look at: +` + markedLineIn(t, src, c.mistake) + ` .*\n  in this run: +when peer`)
-			if found := want.FindString(text); found == "" || strings.Contains(found, guessMark) {
-				t.Fatalf("want %s in:\n%s", want, text)
+			// These two are planted in Step, so their handler must not be named as certain.
+			guess := c.mistake == "timer-runs-on" || c.mistake == "newer-term-ignored"
+			if found := want.FindString(text); found == "" || strings.Contains(found, guessMark) != guess || c.mistake == "newer-term-ignored" && !strings.Contains(found, "(Step)") {
+				t.Fatalf("want %s with guess = %t in:\n%s", want, guess, text)
 			}
 		})
 	}

@@ -288,11 +288,11 @@ func (w route) omission(u *peerTurn, what string, wanted func(ast.Node) bool) ev
 			return evidence{route: w, lines: slices.Concat([]codeLine{skip}, w.lastVerdict(func(s *site) bool { return s.node == skip.part }), []codeLine{handler.whole()}), did: "skipped " + what, guess: u.work == "ready" || isFar}
 		}
 	}
-	e := evidence{route: w, lines: []codeLine{handler.whole()}, did: "led into the code that dealt with it"}
+	// No statement shows where the step belongs. It may as well be missing in Step, or in another function that has run and knows it.
+	e := evidence{route: w, lines: []codeLine{handler.whole()}, did: "led into the code that dealt with it", guess: true}
 	for i := len(w.sites) - 1; i >= 0 && wanted != nil; i-- {
-		// The step may as well be missing in another function that has run and knows it.
 		if s := w.sites[i]; s.isEntry() && s.function != handler.function && contains(s.node, wanted) {
-			e.lines, e.guess = append(e.lines, cmp.Or(w.skipped(s, wanted), s.whole())), true
+			e.lines = append(e.lines, cmp.Or(w.skipped(s, wanted), s.whole()))
 		}
 	}
 	return e

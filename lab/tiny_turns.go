@@ -256,15 +256,19 @@ func besideWrite(w valueWrite) clue {
 	return c
 }
 
-// lastWriter points at the statement that has last changed such a value of the peer.
-func (t *tinyTeller) lastWriter(p *peer, field string) clue {
-	var last valueWrite
-	pattern := regexp.MustCompile(field)
-	for _, w := range p.values {
-		if w.fits(pattern) && w.order > last.order {
+func (m *peerMemory) lastWriteThat(fits func(valueWrite) bool) (last valueWrite) {
+	for _, w := range m.values {
+		if fits(w) && w.order > last.order {
 			last = w
 		}
 	}
+	return last
+}
+
+// lastWriter points at the statement that has last changed such a value of the peer.
+func (m *peerMemory) lastWriter(field string) clue {
+	pattern := regexp.MustCompile(field)
+	last := m.lastWriteThat(func(w valueWrite) bool { return w.fits(pattern) })
 	if last.by == nil {
 		return clue{}
 	}
@@ -315,7 +319,7 @@ func (u *peerTurn) wrote(path string) *valueWrite {
 	return nil
 }
 
-// occasion completes "while peer 1 …".
+// occasion completes "when peer 1 …".
 func (u *peerTurn) occasion() string {
 	if u.got != nil {
 		return fmt.Sprintf("handled %s from peer %d", u.work, u.got.from)

@@ -1946,9 +1946,10 @@ func (p *player) failsAtAnySpeed(r result) bool {
 	if crashes || locksUp || r.retelling.mistake != nil {
 		return true
 	}
-	// TinyKV's own code panics when it finds a store damaged, and its tests exit when they read a wrong value.
+	// TinyKV's own code panics when it finds a store damaged, and its tests exit or panic when they read a wrong value.
 	fatal, report := r.fatalPanic(p.lab)
-	return p.lab.tiny && (report != "" && !fatal.test && !givesUp.MatchString(report) || lastWords.MatchString(p.testersMessage(r)))
+	readsWrong := strings.HasPrefix(report, "expected value ") || lastWords.MatchString(p.testersMessage(r))
+	return p.lab.tiny && (report != "" && !fatal.test && !givesUp.MatchString(report) || readsWrong)
 }
 
 // ---- examine.go
@@ -2112,7 +2113,7 @@ func (e examiner) report(source string, h hint, title, why string, proven bool, 
 	if match := namedLine.FindStringSubmatch(why); match != nil && exists(lab.path(lab.raft), match[1]) {
 		f.places, f.guess, h.topics = []string{lab.raft + "/" + match[0]}, false, nil
 	} else if strings.Contains(why, "applyCh") {
-		f.places, h.topics = lab.sendsToApplyChannel(), []topic{applying}
+		f.places, f.guess, h.topics = lab.sendsToApplyChannel(), true, []topic{applying}
 	}
 	for _, c := range e.tally.Causes {
 		if c == e.tally.known(f) || slices.ContainsFunc(h.topics, func(one topic) bool { return slices.Contains(c.topics, one) }) {
@@ -2302,7 +2303,7 @@ type finding struct {
 var (
 	testLog    = regexp.MustCompile(`^\s+(\w+\.go:\d+: .*)`)
 	fatalLine  = regexp.MustCompile(`^(?:Fatal: |panic: |fatal error: )`)
-	colourCode = regexp.MustCompile(`\x1b\[[0-9;]*[A-Za-z]`)
+	colourCode = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 	lastWords  = regexp.MustCompile(`apply error|\[fatal]`)
 	logPrefix  = regexp.MustCompile(`^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? `)
 )
@@ -8747,7 +8748,7 @@ func (t *tinyTeller) takeReply(u *peerTurn, from *peer, was arrival) {
 	}
 	// After a change of members, the course's code drops the messages of strangers.
 	if waits := isVote && p.role == "candidate" && got.reject == 1 || !isVote && p.role == "leader"; waits && got.term > p.term && t.peers > 0 {
-		t.ignoresTerm(p.server, u.end, u.clue(""), got.term, strings.TrimSuffix(got.method, "Response"))
+		t.ignoresTerm(p.server, u.end, guessed(u.clue("^term$")), got.term, strings.TrimSuffix(got.method, "Response"))
 	}
 	if match := get("newMatch"); get("notable") == 1 && get("match") != unknown && match > get("match") && match >= p.commit && from.up && t.logsAreKnown() {
 		if m := t.blameMatch(p.server, from.number, match, cmp.Or(got.term, p.term), u.clue("^match$")); m != nil {
@@ -8903,13 +8904,8 @@ func (t *tinyTeller) studentsStack(stack []spot, unflushed bool) []spot {
 }
 
 // lastWriteOf returns the last change to a value of the peer, or to any part of it.
-func (p *peer) lastWriteOf(path string) (last valueWrite) {
-	for _, w := range p.values {
-		if (w.path == path || strings.HasPrefix(w.path, path+".")) && w.order > last.order {
-			last = w
-		}
-	}
-	return last
+func (p *peer) lastWriteOf(path string) valueWrite {
+	return p.lastWriteThat(func(w valueWrite) bool { return w.path == path || strings.HasPrefix(w.path, path+".") })
 }
 
 func (t *tinyTeller) flawClue(p *peer, r *record) clue {
@@ -9483,7 +9479,7 @@ func (t *tinyTeller) timeoutClue() clue {
 	if w.last(func(s *site) bool { return slices.ContainsFunc(s.fields, isLimit) }) != nil {
 		return u.clue(field)
 	}
-	return t.lastWriter(u.peer, field)
+	return u.peer.lastWriter(field)
 }
 
 // lastDeposed returns the turn in which a leader has recently stepped down, or nil.
@@ -10236,11 +10232,11 @@ func (w route) omission(u *peerTurn, what string, wanted func(ast.Node) bool) ev
 			return evidence{route: w, lines: slices.Concat([]codeLine{skip}, w.lastVerdict(func(s *site) bool { return s.node == skip.part }), []codeLine{handler.whole()}), did: "skipped " + what, guess: u.work == "ready" || isFar}
 		}
 	}
-	e := evidence{route: w, lines: []codeLine{handler.whole()}, did: "led into the code that dealt with it"}
+	// No statement shows where the step belongs. It may as well be missing in Step, or in another function that has run and knows it.
+	e := evidence{route: w, lines: []codeLine{handler.whole()}, did: "led into the code that dealt with it", guess: true}
 	for i := len(w.sites) - 1; i >= 0 && wanted != nil; i-- {
-		// The step may as well be missing in another function that has run and knows it.
 		if s := w.sites[i]; s.isEntry() && s.function != handler.function && contains(s.node, wanted) {
-			e.lines, e.guess = append(e.lines, cmp.Or(w.skipped(s, wanted), s.whole())), true
+			e.lines = append(e.lines, cmp.Or(w.skipped(s, wanted), s.whole()))
 		}
 	}
 	return e
@@ -11980,15 +11976,19 @@ func besideWrite(w valueWrite) clue {
 	return c
 }
 
-// lastWriter points at the statement that has last changed such a value of the peer.
-func (t *tinyTeller) lastWriter(p *peer, field string) clue {
-	var last valueWrite
-	pattern := regexp.MustCompile(field)
-	for _, w := range p.values {
-		if w.fits(pattern) && w.order > last.order {
+func (m *peerMemory) lastWriteThat(fits func(valueWrite) bool) (last valueWrite) {
+	for _, w := range m.values {
+		if fits(w) && w.order > last.order {
 			last = w
 		}
 	}
+	return last
+}
+
+// lastWriter points at the statement that has last changed such a value of the peer.
+func (m *peerMemory) lastWriter(field string) clue {
+	pattern := regexp.MustCompile(field)
+	last := m.lastWriteThat(func(w valueWrite) bool { return w.fits(pattern) })
 	if last.by == nil {
 		return clue{}
 	}
@@ -12039,7 +12039,7 @@ func (u *peerTurn) wrote(path string) *valueWrite {
 	return nil
 }
 
-// occasion completes "while peer 1 …".
+// occasion completes "when peer 1 …".
 func (u *peerTurn) occasion() string {
 	if u.got != nil {
 		return fmt.Sprintf("handled %s from peer %d", u.work, u.got.from)
@@ -17134,7 +17134,7 @@ func (d *labDisk) setData(key string, value []byte) {
 	}
 }
 
-// labHashOf is FNV-1a, with a last step that keeps the sums of similar pairs apart.
+// labHashOf works like FNV-1a, with a last step that keeps the sums of similar pairs apart.
 func labHashOf(key string, value []byte) uint64 {
 	const prime = 1099511628211
 	hash := uint64(len(key))
@@ -17792,7 +17792,7 @@ var (
 	labReadyTerm, labReadyVote, labReadyCommit = labPath("Term"), labPath("Vote"), labPath("Commit")
 	labReadyEntries, labReadyCommitted         = labPath("Entries"), labPath("CommittedEntries|Committed")
 	labReadySnapshot, labReadySnapshotTerm     = labPath("Snapshot.Metadata.Index"), labPath("Snapshot.Metadata.Term")
-	labStabled, labOutbox                      = labPath("stabled"), labPath("msgs")
+	labStabled                                 = labPath("stabled")
 )
 
 const labKeptCommands = 1024
@@ -17890,10 +17890,11 @@ func (s *labStore) takeSnapshot(ready *raft.Ready) *labFlaw {
 func (s *labStore) takeNeedless(blame labBlame, format string, args ...any) *labFlaw {
 	s.mayReinstall, s.logIsLost = true, true
 	labLeaveOut("the log on the disk of a peer that got an old snapshot in a Ready")
+	f := labFlawOf(labHint, blame, format, args...)
 	if s.needless == nil {
-		s.needless = labFlawOf(labHint, blame, format, args...)
+		s.needless = f
 	}
-	return labFlawOf(labHint, blame, format, args...)
+	return f
 }
 
 func (s *labStore) isHanded(e *eraftpb.Entry) bool {
@@ -18055,7 +18056,7 @@ func (s *labStore) firstSkipped(last, next int) int {
 // checkWaiting finds work for which HasReady has been false for a second.
 func (s *labStore) checkWaiting() *labFlaw {
 	log, work := s.node.RaftLog, ""
-	switch outbox, asked := labOutbox.in(s.node), s.returns["HasReady"]; {
+	switch asked := s.returns["HasReady"]; {
 	case s.open || asked.moment < s.turnBegan || asked.result == 1:
 	case labSnapshot.number(log) > max(s.snapshot.index, s.applied):
 		work = "a snapshot to install"
@@ -18063,7 +18064,7 @@ func (s *labStore) checkWaiting() *labFlaw {
 		work = "entries to save"
 	case min(labCommitted.number(log), s.last().index) > max(s.offered, labApplied.number(log)):
 		work = "committed entries to apply"
-	case labLength(outbox) > 0:
+	case len(labOutboxOf(s.node)) > 0:
 		work = "messages to send"
 	}
 	if work == "" {
@@ -18247,7 +18248,7 @@ func (s *labStore) checkRegion() *labFlaw {
 		return nil
 	case disk.version > now.version || len(now.peers) == 0:
 		if !s.hasSnapshot {
-			setter = s.kv.writerOf(labRegionKey)
+			setter = s.kv.writerOf(labRegionKey).omitting() // that write is right if only SetRegion is missing
 		}
 		return labFlawOf(labRisk, setter, "has the peers %v with ConfVer %d on its disk, but the region of its PeerStorage has %v with ConfVer %d",
 			disk.peers, disk.version, now.peers, now.version)

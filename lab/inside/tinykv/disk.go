@@ -195,7 +195,7 @@ func (d *labDisk) setData(key string, value []byte) {
 	}
 }
 
-// labHashOf is FNV-1a, with a last step that keeps the sums of similar pairs apart.
+// labHashOf works like FNV-1a, with a last step that keeps the sums of similar pairs apart.
 func labHashOf(key string, value []byte) uint64 {
 	const prime = 1099511628211
 	hash := uint64(len(key))

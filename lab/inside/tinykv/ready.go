@@ -22,7 +22,7 @@ var (
 	labReadyTerm, labReadyVote, labReadyCommit = labPath("Term"), labPath("Vote"), labPath("Commit")
 	labReadyEntries, labReadyCommitted         = labPath("Entries"), labPath("CommittedEntries|Committed")
 	labReadySnapshot, labReadySnapshotTerm     = labPath("Snapshot.Metadata.Index"), labPath("Snapshot.Metadata.Term")
-	labStabled, labOutbox                      = labPath("stabled"), labPath("msgs")
+	labStabled                                 = labPath("stabled")
 )
 
 const labKeptCommands = 1024
@@ -120,10 +120,11 @@ func (s *labStore) takeSnapshot(ready *raft.Ready) *labFlaw {
 func (s *labStore) takeNeedless(blame labBlame, format string, args ...any) *labFlaw {
 	s.mayReinstall, s.logIsLost = true, true
 	labLeaveOut("the log on the disk of a peer that got an old snapshot in a Ready")
+	f := labFlawOf(labHint, blame, format, args...)
 	if s.needless == nil {
-		s.needless = labFlawOf(labHint, blame, format, args...)
+		s.needless = f
 	}
-	return labFlawOf(labHint, blame, format, args...)
+	return f
 }
 
 func (s *labStore) isHanded(e *eraftpb.Entry) bool {
@@ -285,7 +286,7 @@ func (s *labStore) firstSkipped(last, next int) int {
 // checkWaiting finds work for which HasReady has been false for a second.
 func (s *labStore) checkWaiting() *labFlaw {
 	log, work := s.node.RaftLog, ""
-	switch outbox, asked := labOutbox.in(s.node), s.returns["HasReady"]; {
+	switch asked := s.returns["HasReady"]; {
 	case s.open || asked.moment < s.turnBegan || asked.result == 1:
 	case labSnapshot.number(log) > max(s.snapshot.index, s.applied):
 		work = "a snapshot to install"
@@ -293,7 +294,7 @@ func (s *labStore) checkWaiting() *labFlaw {
 		work = "entries to save"
 	case min(labCommitted.number(log), s.last().index) > max(s.offered, labApplied.number(log)):
 		work = "committed entries to apply"
-	case labLength(outbox) > 0:
+	case len(labOutboxOf(s.node)) > 0:
 		work = "messages to send"
 	}
 	if work == "" {

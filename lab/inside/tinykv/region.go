@@ -66,7 +66,7 @@ func (s *labStore) checkRegion() *labFlaw {
 		return nil
 	case disk.version > now.version || len(now.peers) == 0:
 		if !s.hasSnapshot {
-			setter = s.kv.writerOf(labRegionKey)
+			setter = s.kv.writerOf(labRegionKey).omitting() // that write is right if only SetRegion is missing
 		}
 		return labFlawOf(labRisk, setter, "has the peers %v with ConfVer %d on its disk, but the region of its PeerStorage has %v with ConfVer %d",
 			disk.peers, disk.version, now.peers, now.version)
