@@ -153,7 +153,7 @@ class Why(CliCase):
         self.assertEqual(self.run_cli("run", short, "--core", core).exit, 0)
         changed = shlex.join([sys.executable, "-S", os.path.join(ROOT, "tests", "cores", "planted.py"), "quiet"])
         for other, words in ((self.path("missing"), "stopped early, because your core failed"), (changed, "no longer gives the answers"),
-                             (shlex.join([sys.executable, "-c", "pass"]), "no longer gives the answers")):
+                             (shlex.join([sys.executable, "-c", "pass"]), "and now it ended")):
             self.assertIn(words, self.ask(recording, "violated", "--core", other)["answer"])
 
         # This core never answers, so the search is still running when Ctrl+C comes.

@@ -47,8 +47,8 @@ class BesideTheNativeProgram(unittest.TestCase):
                 self.assertEqual((done.returncode, done.stderr), (0, ""))
 
     def test_the_example_core_holds_all_behaviours(self):
-        code, output, _, _ = self.node[LINES.index('core check "python3 assets/cores/raft.py" --part 2AA')]
-        self.assertEqual((code, output.splitlines()[-1]), (0, "11 of 11 behaviours hold"))
+        code, output, _, _ = self.node[LINES.index('core check "python3 assets/cores/raft.py"')]
+        self.assertEqual((code, output.splitlines()[-1]), (0, "40 of 40 behaviours hold"))
 
 
 class ThePackage(unittest.TestCase):

@@ -65,8 +65,8 @@ class UnderWine(unittest.TestCase):
         digests = native("run", "assets/demo.scenario", "--json", "--core", "python3 assets/cores/raft.py")
         for core in (r'python3 "C:\My Raft\assets\cores\raft.py"', r"python C:\My Raft\assets\cores\raft.py"):
             self.assertEqual(windows("run", r"assets\demo.scenario", "--json", "--core", core), digests)
-        code, output = windows("core", "check", r"python3 .\assets\cores\raft.py", "--part", "2AA")
-        self.assertEqual((code, output.splitlines()[-1]), (0, "11 of 11 behaviours hold"))
+        code, output = windows("core", "check", r"python3 .\assets\cores\raft.py")
+        self.assertEqual((code, output.splitlines()[-1]), (0, "40 of 40 behaviours hold"))
 
 
 if __name__ == "__main__":

@@ -169,45 +169,11 @@ std::optional<Trouble> earlier_violation(const session::Session& session,
                  first.event};
 }
 
-}  // namespace
-
-Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
-                     const own::Patience& patience) {
-  RAFT_TRY_ASSIGN(scenario::Script script,
-                  scenario::parse_script(behaviour.scenario, behaviour.name));
-  RAFT_TRY_ASSIGN(const auto program, own::Program::of_command(command));
-  program->set_patience(patience);
-  script.config.program = program;
-  RAFT_TRY_ASSIGN(session::Session session, session::Session::start(std::move(script.config)));
-  session.set_about(behaviour.title, "");
-
-  Watcher watcher(session.view().nodes.size());
-  session.set_listener(&watcher);
-  std::optional<Trouble> failed;
-  std::uint64_t line_began = 0;
-  Outcome out;
-  for (const scenario::Statement& statement : script.statements) {
-    line_began = session.position().events;
-    const std::optional<Status> done =
-        session::Execution(statement).go_on(session, [&watcher] { return !watcher.flooded; });
-    if (!done) break;
-    if (*done) continue;
-    const LineMessage message = message_for(behaviour, statement, done->error(), watcher);
-    failed = Trouble{message.text, session.position().events};
-    out.checked = message.checked;
-    out.timed_out = std::holds_alternative<scenario::Until>(statement.what);
-    out.cause = (watcher.refusal.empty() ? failed->why : watcher.refusal).english();
-    if (out.checked && !watcher.refusal.empty())
-      failed->why = phrase("{1}; {2}", watcher.refusal, failed->why);
-    if (out.timed_out && watcher.unused_majority) {
-      failed->event = watcher.unused_majority->event;
-      failed->node = watcher.unused_majority->node;
-    }
-    break;
-  }
-  (void)session::conclude(session, behaviour.name);
-  session.set_listener(nullptr);
-
+// Chooses what explains the run best, and notes its kind in `out`. `failed` is the scenario's line
+// that has failed, if any.
+std::optional<Trouble> first_trouble(session::Session& session, const Watcher& watcher,
+                                     std::optional<Trouble> failed, std::uint64_t line_began,
+                                     Outcome& out) {
   std::optional<Trouble> trouble = watcher.first;
   // The watcher's sentence about the same event also gives the reference core's reason.
   std::optional<Trouble> proven = first_difference(session, false);
@@ -249,9 +215,53 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
       trouble->why = phrase("{1}; {2}", trouble->why, failed->why);
     }
   }
-  if (!trouble) trouble = failed;
+  return trouble ? trouble : failed;
+}
+
+}  // namespace
+
+Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
+                     const own::Patience& patience) {
+  RAFT_TRY_ASSIGN(scenario::Script script,
+                  scenario::parse_script(behaviour.scenario, behaviour.name));
+  RAFT_TRY_ASSIGN(const auto program, own::Program::of_command(command));
+  program->set_patience(patience);
+  script.config.program = program;
+  RAFT_TRY_ASSIGN(session::Session session, session::Session::start(std::move(script.config)));
+  session.set_about(behaviour.title, "");
+
+  Watcher watcher(session.view().nodes.size());
+  session.set_listener(&watcher);
+  std::optional<Trouble> failed;
+  std::uint64_t line_began = 0;
+  std::uint64_t excused_from = 0;  // no event before this one has an excuse
+  Outcome out;
+  for (const scenario::Statement& statement : script.statements) {
+    line_began = session.position().events;
+    if (own::first_excuse(*program).empty()) excused_from = line_began;
+    const std::optional<Status> done =
+        session::Execution(statement).go_on(session, [&watcher] { return !watcher.flooded; });
+    if (!done) break;
+    if (*done) continue;
+    const LineMessage message = message_for(behaviour, statement, done->error(), watcher);
+    failed = Trouble{message.text, session.position().events};
+    out.checked = message.checked;
+    out.timed_out = std::holds_alternative<scenario::Until>(statement.what);
+    out.cause = (watcher.refusal.empty() ? failed->why : watcher.refusal).english();
+    if (out.checked && !watcher.refusal.empty())
+      failed->why = phrase("{1}; {2}", watcher.refusal, failed->why);
+    if (out.timed_out && watcher.unused_majority) {
+      failed->event = watcher.unused_majority->event;
+      failed->node = watcher.unused_majority->node;
+    }
+    break;
+  }
+  (void)session::conclude(session, behaviour.name);
+  session.set_listener(nullptr);
+
+  std::optional<Trouble> trouble = first_trouble(session, watcher, failed, line_began, out);
   if (const std::string excuse = own::first_excuse(*program);
-      trouble && out.checked && !excuse.empty()) {
+      trouble && out.checked && !excuse.empty() && trouble->event >= excused_from) {
     trouble->why = phrase("not checked: {1}", phrase("{1}; {2}", excuse, trouble->why));
     out.checked = false;
   }
@@ -266,7 +276,9 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
     out.node = trouble->node;
     out.difference = trouble->difference;
     out.event = trouble->event;
+    RAFT_TRY(session.seek(session::AtEvent{out.event}));
     session.note("core check found: " + out.why);
+    RAFT_TRY(session.seek(session::AtEnd{}));
   }
   out.session = std::move(session);
   return out;

@@ -179,7 +179,6 @@ Suite::Suite(std::string command, Course course, bool thorough)
   for (const Behaviour& behaviour : behaviours) entries.push_back({behaviour});
   for (const small_cases::Group& group : small_cases::groups()) {
     SuiteEntry entry = entry_of_group(group, course, behaviours);
-    if (entry.behaviour.part.empty()) continue;
     const auto next_part = std::find_if(entries.begin(), entries.end(), [&](const auto& other) {
       return other.behaviour.part > entry.behaviour.part;
     });

@@ -56,7 +56,10 @@ words::Phrase summary_of(const std::vector<Row>& rows) {
       phrase("{1} of {2} behaviours hold", behaviours.hold, behaviours.all), behaviours);
   if (behaviours.fail > 0)
     return phrase("{1}; begin with the first that fails, since others build on it", out);
-  return count_rows(rows, true).fail > 0 ? phrase("a small case fails, although {1}", out) : out;
+  const RowCounts groups = count_rows(rows, true);
+  if (groups.fail > 0) return phrase("a small case fails, although {1}", out);
+  if (groups.unchecked > 0) return phrase("{1}; not all groups of small cases were checked", out);
+  return out;
 }
 
 }  // namespace core_check

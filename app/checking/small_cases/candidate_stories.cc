@@ -31,8 +31,8 @@ class Candidacy {
   Candidacy(Cluster& cluster, Ballots ballots)
       : cluster_(cluster),
         ballots_(std::move(ballots)),
-        voters_(
-            nodes_between(2, std::max(ballots_.size() + 1, raft::majority_of(cluster.size())))) {}
+        voters_(nodes_between(
+            2, std::max<std::size_t>(ballots_.size() + 1, raft::majority_of(cluster.size())))) {}
 
   void play() {
     if (cluster_[kN1].leads()) stand(cluster_, kN1, voters_);

@@ -155,7 +155,8 @@ void bring_up_to_date(Cluster& cluster, SendersTerm& term, bool reversed) {
   replicate(cluster, kSender, kReceiver);
 }
 
-// The receiver leaves the term, and then gets a request that it would have accepted.
+// The receiver leaves the term, and then gets a request that it would have accepted. With pre-vote
+// it may be unable to leave, and the case cannot occur.
 void play_outdated(Cluster& cluster, const std::vector<SentPtr>& requests) {
   if (!stand_in(cluster, kReceiver, {kThird}, {cluster[kSender].term.value + 1})) return;
   for (const SentPtr& request : requests) cluster.deliver(request);

@@ -62,10 +62,8 @@ std::optional<Breach> judge_right_to_lead(const Cluster& cluster, const Case& on
     }
   }
   for (const SentPtr& sent : one.sent) {
-    using enum raft::MessageType;
+    if (!is_from_leader(*sent)) continue;
     const raft::Message& message = sent->message;
-    if (message.type != kAppend && message.type != kHeartbeat && message.type != kSnapshot)
-      continue;
     // A request that was made in an older term may still leave.
     if (message.term != one.after.term || has_led(message.term)) continue;
     if (are_most_nodes(cluster, supporters_of(cluster, one.node(), message.term))) continue;

@@ -137,7 +137,8 @@ class GroupTrial final : public Trial {
     std::vector<NotChecked>& all = tally_.not_checked;
     auto found = std::find_if(all.begin(), all.end(),
                               [&](const NotChecked& one) { return one.why.key() == reason.key(); });
-    if (found == all.end()) found = all.insert(found, {reason});
+    // A short verdict shows only the first reason, which must be a failure if there was one.
+    if (found == all.end()) found = all.insert(cluster_->breach() ? all.begin() : found, {reason});
     found->stories += stories;
   }
 

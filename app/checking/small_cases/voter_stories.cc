@@ -50,10 +50,12 @@ void play_vote_order(Cluster& cluster, const std::vector<std::size_t>& order) {
 void play_late_rival(Cluster& cluster) {
   elect(cluster, kThird, {kSender});
   const raft::Term term = unused_term(cluster);
-  if (!stand_in(cluster, kThird, {kReceiver, kSender}, {term.value + 1})) return;
+  if (!stand_in(cluster, kThird, {kReceiver, kSender}, {term.value + 1}))
+    return cluster.give_up(words::phrase("{1} does not start an election", kThird));
   const SentPtr to_voter = vote_request(cluster, kThird, kReceiver);
   const SentPtr to_winner = vote_request(cluster, kThird, kSender);
-  if (!stand_in(cluster, kSender, {kReceiver}, cluster[kThird].term)) return;
+  if (!stand_in(cluster, kSender, {kReceiver}, cluster[kThird].term))
+    return cluster.give_up(words::phrase("{1} does not start an election", kSender));
   cluster.take(kReceiver, kSender);
   const SentPtr winning = vote_request(cluster, kSender, kReceiver);
   cluster.deliver(winning);

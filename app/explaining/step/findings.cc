@@ -39,7 +39,7 @@ Blame blame_of_latest(const session::Session& session, const std::vector<check::
     if (one.event == event) return Blame::kDecision;
   }
   // The recording of a failed check has a title, and its verdict as a caption at the deciding
-  // event. A user's own run has no title.
+  // event. A caption in a story counts, too, which only changes the order of the functions.
   for (const session::Mark& mark : session.marks()) {
     if (mark.kind == session::MarkKind::kNote && mark.at.events == event &&
         !session.recording().title.empty())

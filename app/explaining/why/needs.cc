@@ -64,7 +64,8 @@ Phrase search_end_words(const Finding& finding) {
       if (finding.core_differs)
         return phrase(
             "no search is possible, because your core no longer gives the answers of this run; if "
-            "you have changed it, play the run again");
+            "you have changed it, play the run again ({1})",
+            finding.failure);
       return phrase("the search stopped early, because your core failed at {1}: {2}",
                     finding.failed_node, finding.failure);
     case SearchState::kRunning:

@@ -341,7 +341,8 @@ WayOn search_with_own_core(const session::Session& session, const Answer& answer
     return {{},
             {},
             phrase("Your core no longer gives the answers of this run, so no search is possible. "
-                   "If you have changed it, play the run again.")};
+                   "If you have changed it, play the run again ({1}).",
+                   failed->failure)};
   return {{},
           {},
           phrase("The search stopped, because your core failed at {1}: {2}", failed->node,

@@ -147,7 +147,7 @@ void add_search_claims(CauseBook& book) {
   for (const char* key :
        {"a recording starts no program, so the search needs the command of your core",
         "no search is possible, because your core no longer gives the answers of this run; if you "
-        "have changed it, play the run again",
+        "have changed it, play the run again ({1})",
         "the search stopped early, because your core failed at {1}: {2}"})
     book.claim(key, [](const Said&, const Causes& c) { return c.run.config.program != nullptr; });
 }

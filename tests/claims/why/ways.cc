@@ -167,8 +167,8 @@ void add_way_claims(WhyBook& book) {
        "{1}, and then {2}",
        "A recording starts no program. To search for such a run, give the command of your core.",
        "A trace cannot go on, so there is no search for such a run.",
-       "Your core no longer gives the answers of this run, so no search is possible. If you have "
-       "changed it, play the run again.",
+       ("Your core no longer gives the answers of this run, so no search is possible. If you have "
+        "changed it, play the run again ({1})."),
        "The search stopped, because your core failed at {1}: {2}",
        "The search gave up. There may still be a run in which it happens.",
        "Why is entry {1} not committed?",
