@@ -165,6 +165,7 @@ func (w route) firstValue(field *regexp.Regexp, misses bool) evidence {
 		e.lines, e.did = slices.Insert(e.lines, 0, skip), "skipped the write"
 	} else if value.site == nil {
 		e.lines, e.did = []codeLine{maker.whole()}, "led into the code that made the peer, and nothing there wrote the value"
+		e.guess = true // its caller may have passed too little
 		if log := w.first(func(s *site) bool { return resultOf(s.function) == "RaftLog" }); log != nil && !slices.ContainsFunc([]string{"prs", "vote", "term"}, field.MatchString) {
 			e.lines = append(e.lines, log.whole())
 		}
