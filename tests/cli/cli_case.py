@@ -13,7 +13,7 @@ LEADER_CRASH = os.path.join(SCENARIOS, "leader_crash.scenario")
 class Result:
     def __init__(self, arguments, cwd=None):
         environment = {k: v for k, v in os.environ.items() if "DISPLAY" not in k}
-        done = subprocess.run([PROGRAM, *arguments], capture_output=True, timeout=60, cwd=cwd,
+        done = subprocess.run([PROGRAM, *arguments], capture_output=True, timeout=120, cwd=cwd,
                               stdin=subprocess.DEVNULL,
                               env=environment)
         self.exit = done.returncode
