@@ -9,6 +9,8 @@ add_test(NAME cores.mistakes
 add_test(NAME cores.styles
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/styles_test.py $<TARGET_FILE:raftarium>)
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  # scripts/checks/core_mutants links its own copy, so that it can measure any program. This one shows a compiler's error early.
+  add_library(core_relay OBJECT relay.c)
   add_test(NAME cores.mutants
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/mutants_test.py $<TARGET_FILE:raftarium>)
 endif()
