@@ -1,6 +1,6 @@
 package main
 
-// Tells what has ended a run from what only looks like its end.
+// Finds why a run ended. It ignores survived panics and the tester's clean-up.
 
 import (
 	"slices"

@@ -172,7 +172,8 @@ func TestCoreCheckAndTheCampaignEndTheCommand(t *testing.T) {
 	t.Setenv("MISTAKE", "old-vote")
 	withRaftarium(t)
 	got := tallyOf(t, src, "-run", "3A", "-seeds", "1")
-	if got.Findings != 1 || got.Causes[0].Test != "core check" || !strings.HasSuffix(got.Causes[0].Places[0], "(campaign)") || len(got.LeftOut) != 2 { // the candidates' small cases, and the campaign
+	if got.Findings != 1 || got.Causes[0].Test != "core check" || !strings.HasSuffix(got.Causes[0].Places[0], "(campaign)") || got.SmallCases == 0 ||
+		len(got.LeftOut) != 2 || !strings.HasPrefix(got.LeftOut[0], "core check could not check") { // the candidates' small cases, and the campaign
 		t.Errorf("%s", got.json())
 	}
 }

@@ -1891,7 +1891,7 @@ func (t *teller) isElected() bool {
 
 // ---- ending.go
 
-// Tells what has ended a run from what only looks like its end.
+// Finds why a run ended. It ignores survived panics and the tester's clean-up.
 
 // dropShutdown forgets that the tester cuts off and kills the servers while it cleans up. A server that
 // is down owes nothing, so those crashes would hide what the test has waited for.

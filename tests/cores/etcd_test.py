@@ -45,6 +45,7 @@ class Etcd(CoreCase):
     def test_the_thorough_check_accuses_it_of_nothing(self) -> None:
         run = subprocess.run([RAFTARIUM, "core", "check", *self.command, "--thorough"], stdout=subprocess.PIPE, text=True)
         self.assertEqual(run.returncode, 0, run.stdout)
+        self.assertRegex(run.stdout, r"\d{5} small cases were tried: (\d+) of \1 groups hold")
 
     @at_night
     def test_campaigns_show_no_difference(self) -> None:

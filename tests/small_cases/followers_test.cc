@@ -68,6 +68,12 @@ TEST(SmallCaseRules, CommonMistakesAreCaught) {
   });
 }
 
+TEST(SmallCaseRules, ACoreWhoseReadysNeverEndFails) {
+  expect_caught(
+      {{"small-votes", "halts", "vote request", "self.messages = []\n        return ready",
+        "self.messages = [m for m in self.messages if m.get('reject')]\n        return ready"}});
+}
+
 // This takes too long for CI, so scripts/night runs it.
 TEST(SmallCaseRules, DISABLED_RareMistakesAndAHangAreCaught) {
   expect_caught({

@@ -215,6 +215,24 @@ TEST_F(CoreChecks, APageChecksBehindTheWaitingScreenAndACoreNamesItsCourse) {
   EXPECT_TRUE(w.h().draws("6.5840, part 3A"));
 }
 
+TEST_F(CoreChecks, ACoreThatDidNotStartIsAskedForItsCourseAgain) {
+  const std::string start = "        raft = run(Raft, request)\n";
+  write("raft.py.starts", "yes");
+  begin_with(replaced(right, start,
+                      start + "        if open(__file__ + '.starts').read() != 'yes': sys.exit(1)\n"
+                              "        answer['course'] = 'course' in request and '6.5840'\n"));
+  write("raft.py.starts", "no");
+  checks().start();
+  stop_after("election");
+  ASSERT_NE(checks().problem(), "");
+  EXPECT_TRUE(w.h().draws("stopped by an error"));
+
+  write("raft.py.starts", "yes");
+  checks().start();
+  stop_after("election");
+  EXPECT_TRUE(w.h().draws("6.5840, part 3A"));
+}
+
 TEST_F(CoreChecks, EqualDifferencesShareOneCard) {
   write("raft.py",
         replaced(right, "self.last + 1) for", "self.last + 1, match=self.last + 1) for"));

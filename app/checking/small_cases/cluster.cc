@@ -15,9 +15,9 @@ namespace small_cases {
 
 using words::phrase;
 
-Cluster::Cluster(std::vector<std::string> command, std::size_t nodes, Judge judge,
+Cluster::Cluster(std::vector<std::string> command, std::size_t nodes, Judge rules,
                  own::Patience patience)
-    : command_(std::move(command)), judge_(judge), patience_(std::move(patience)), nodes_(nodes) {
+    : command_(std::move(command)), judge_(rules), patience_(std::move(patience)), nodes_(nodes) {
   for (std::size_t i = 0; i < nodes; ++i) nodes_[i].mirror.state.id = {i + 1};
 }
 
@@ -209,6 +209,10 @@ std::optional<Breach> Cluster::ask(Node& node, Case& one, std::string line,
     if (!answer->ready) return std::nullopt;
   }
   node.process.reset();
+  // Readys that differ may be real work, such as a long log that is applied entry by entry.
+  const std::vector<std::string>& answers = one.answers;
+  if (answers.size() > 1 && answers.back() == answers[answers.size() - 2])
+    return halts("it has the same Ready again and again; leave out 'ready' when nothing is new");
   give_up(phrase("each advance is answered with another Ready"));
   return std::nullopt;
 }

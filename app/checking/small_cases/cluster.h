@@ -28,8 +28,8 @@ using Judge = std::optional<Breach> (*)(const Cluster& cluster, const Case& one)
 class Cluster {
  public:
   // A node's process starts at its first call, so a node that only counts as a member is free.
-  // `judge` may be null.
-  Cluster(std::vector<std::string> command, std::size_t nodes, Judge judge, own::Patience patience);
+  // `rules` may be null.
+  Cluster(std::vector<std::string> command, std::size_t nodes, Judge rules, own::Patience patience);
 
   std::size_t size() const { return nodes_.size(); }
   const NodeState& operator[](raft::NodeId node) const {

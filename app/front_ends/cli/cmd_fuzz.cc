@@ -212,7 +212,8 @@ class Findings {
     print_line_now("  once more: " + command);
   }
 
-  // Readers take each line of JSON before the last, and each "seed N:", for a failure.
+  // Scripts count a failure for each line of JSON before the summary, and for each line that begins
+  // with "seed N:". So a difference uses neither form.
   void tell_difference(std::uint64_t number, const fuzz::SeedReport& report) {
     const fuzz::FirstDifference& first = report.difference;
     const RunSpec spec = campaign_.run(number);

@@ -1,6 +1,7 @@
 """Finds a row of `core check` that fails for a mutant, with as little work as possible.
 
-A row repeats itself. So it can only fail if the mutant answers one of the correct core's calls differently, and that is cheap to try."""
+A row makes the same calls in every run. So it can only fail if the mutant answers one of the correct core's calls differently,
+and that is cheap to try."""
 
 import io
 import json
@@ -108,7 +109,9 @@ class Trial:
             if code in (FAILED, NO_ANSWER):
                 catches[row.name] += 1
                 return row.name
-            floods += code == OUT_OF_TIME
+            if code == OUT_OF_TIME:
+                floods += 1
+                print(f"not checked: {row.name} ran out of time for {mutant.name}", flush=True)
             if floods == 2:
                 break  # it sends ever more messages, and counts as passing
         return None

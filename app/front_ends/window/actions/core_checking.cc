@@ -125,7 +125,8 @@ void CoreChecking::follow_core() {
 
 void CoreChecking::take(CheckNews news) {
   if (news.kind == CheckNews::Kind::kCourse) {
-    knows_course_ = true;
+    // TinyKV is only the default, which a program that fails at its start gets, too.
+    if (news.course == core_check::Course::kMit) knows_course_ = true;
     if (news.course != course_) list(news.course);
     return;
   }

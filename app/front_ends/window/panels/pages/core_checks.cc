@@ -164,12 +164,12 @@ std::string core_checks_summary(const PanelContext& c) {
   if (checks.stage() == CheckStage::kNoCore) return tr("not started");
   if (checks.stage() == CheckStage::kAwaitsBuild) {
     const CoreState::Loop& loop = c.state.core.loop;
-    return loop.stage == CoreState::Loop::Stage::kBroken ? loop.title.text()
-                                                         : tr("waiting for the build");
+    return loop.stage == CoreState::Loop::Stage::kBroken ? loop.title.text() : tr("not built yet");
   }
   const std::size_t all = checks.rows().size(), done = all - checks.count(CheckVerdict::kNotTried),
                     failed = checks.count(CheckVerdict::kFails),
                     held = checks.count(CheckVerdict::kHolds);
+  if (done == 0 && !checks.problem().empty()) return tr("stopped by an error");
   if (done == 0 && checks.stage() == CheckStage::kRests) return tr("not started");
   const std::string rest =
       done < all ? tr("{1} of {2} done", done, all) : tr("{1} of {2} hold", held, all);
