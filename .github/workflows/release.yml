@@ -1,4 +1,4 @@
-# For a tag such as v0.4.0: publishes the downloads, the browser edition, the npm package and the Debian package, as a release and a site.
+# For a tag such as v0.5.0: publishes the downloads, the browser edition, the npm package and the Debian package, as a release and a site.
 # The jobs that may write run none of the project's code. docs/building.md names the settings that the site needs.
 name: Release
 
