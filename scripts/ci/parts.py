@@ -47,6 +47,8 @@ TEST_EXCUSES = (
     Excuse(r"^room\.addresses", "this machine allows no network of its own", "unshare --map-root-user --net true"),
     Excuse(r"^NewFileTest\.", "root may write everywhere", "test $EUID != 0"),
     Excuse(r"AJournalStaysOneThatCanBeRead", "it needs a gigabyte, so scripts/night runs it"),
+    Excuse(r"^SmallCase.*(RareMistakesAndAHangAreCaught|ThoroughMeetsEveryStateWithEveryMessage)",
+           "it takes minutes, so scripts/night runs it"),
 )
 
 
