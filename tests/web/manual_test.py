@@ -66,6 +66,17 @@ class Reader(Visit):
             self.tap(".md-search-result__link[href$='#exit-codes']")
             self.user.wait("location.pathname.endsWith('formats.html')")
 
+    def test_it_has_the_font_logo_and_menu_of_the_lessons(self):
+        look = """[[...document.querySelectorAll('.bar nav a')].map((one) => [one.textContent, one.href, getComputedStyle(one).fontSize]),
+                   document.querySelector('.bar .home use').getBBox().width, getComputedStyle(document.querySelector('h1')).fontFamily]"""
+        self.visit(LESSON, "mouse", (1440, 900))
+        of_lesson = self.user.get(look)
+        for page in ("index.html", "source/index.html"):
+            self.user.browser.call("navigate", {"url": f"{SERVER}/manual/{page}"})
+            self.user.wait("[...document.fonts].some((one) => one.family.includes('Inter') && one.status === 'loaded')")
+            self.assertEqual(self.user.get(look), of_lesson)
+            self.assertEqual(self.user.get("document.querySelector('.bar [aria-current]').textContent"), "Manual")
+
     def test_the_search_finds_other_forms_of_a_word(self):
         self.assertNotIn("projectors", (MANUAL / "teaching.html").read_text(encoding="utf-8"))
         self.visit(LESSON, "mouse", (1440, 900))

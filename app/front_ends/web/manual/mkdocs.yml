@@ -5,12 +5,11 @@ theme:
   name: material
   custom_dir: theme
   font: false  # it would come from another host
-  logo: raftarium.svg
   favicon: raftarium.svg
   features: [navigation.sections]
 extra:
   generator: false
-extra_css: [manual.css]
+extra_css: [site.css, manual.css]
 markdown_extensions:
   - tables
   - pymdownx.superfences

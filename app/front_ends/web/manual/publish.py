@@ -1,6 +1,7 @@
 """Makes the site's manual with MkDocs: publish.py OUT, where OUT is the folder `manual` of the site.
 
 docs/README.md gives the order. A file outside docs/ comes along if a page links to it.
+The menu, logo, fonts and colours are those of the lessons, so pack.py must have written the site.
 """
 
 import itertools
@@ -14,7 +15,9 @@ import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-ROOT = HERE.parents[3]
+sys.path.insert(0, str(HERE.parent))
+from pack import ROOT, page_fonts, text_of  # noqa: E402
+
 CONTENTS = "docs/README.md"
 CODE_OR_LINK = re.compile(r"`[^`]*`|\]\((?![a-z]+:|#)([^)\s]+)\)")
 FENCE = re.compile(r" *(```+)")
@@ -83,6 +86,28 @@ def navigation() -> list[object]:
               for group in groups)]
 
 
+def part_of(text: str, pattern: str) -> str:
+    found = re.search(pattern, text, re.S)
+    if not found:
+        sys.exit(f"The manual takes its look from the lessons' pages, but nothing there matches {pattern}")
+    return found[1]
+
+
+def add_look_of_lessons(theme: Path, site: Path) -> None:
+    """Writes the files that main.html and mkdocs.yml name."""
+    menu = part_of((site / "lessons/index.html").read_text(encoding="utf-8"), r'<header class="bar">(<nav>.*?</nav>)')
+    current = ' aria-current="page"'
+    menu = menu.replace(current, "").replace('manual/index.html"', f'manual/index.html"{current}')
+    logo = part_of(text_of("icons.svg"), r'(<symbol id="i-logo".*?</symbol>)')
+    (theme / "menu.html").write_text(f"<svg hidden>{logo}</svg>" + menu.replace('href="../', 'href="{{ base_url }}/../'), encoding="utf-8")
+    style = part_of(text_of("page.css"), r"\A(.*)/\* The manual takes the rules above")
+    for number, (name, font) in enumerate(page_fonts().items()):
+        family, weight = name.split(":")
+        (theme / f"font-{number}.woff").write_bytes(font)
+        style += f'@font-face {{ font-family: "{family}"; font-weight: {weight}; font-display: swap; src: url(font-{number}.woff); }}\n'
+    (theme / "site.css").write_text(style, encoding="utf-8")
+
+
 def with_heads_in_cells(table: re.Match[str]) -> str:
     """A phone shows the cells of a row below each other, so each needs its column's head."""
     heads = itertools.cycle(re.sub(r"<.*?>", "", head).replace('"', "&quot;") for head in re.findall(r"<th>(.*?)</th>", table[0]))
@@ -107,6 +132,7 @@ def main(out: Path) -> int:
         copy_pages(folder / "docs")
         shutil.copytree(HERE / "theme", folder / "theme")
         shutil.copy(ROOT / "assets/desktop/raftarium.svg", folder / "theme")
+        add_look_of_lessons(folder / "theme", out.parent)
         settings = (HERE / "mkdocs.yml").read_text(encoding="utf-8") + f"nav: {json.dumps(navigation())}\n"
         (folder / "mkdocs.yml").write_text(settings, encoding="utf-8")
         done = subprocess.run(["mkdocs", "build", "--strict", "--site-dir", out], cwd=folder, capture_output=True, text=True, check=False)
