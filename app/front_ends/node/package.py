@@ -37,7 +37,7 @@ def contents(built: Path) -> dict[str, bytes]:
             (HERE / "lib", "*.js", "lib"),
             (ROOT / "build/node_modules/ws", "LICENSE package.json index.js lib/*.js", "lib/node_modules/ws"),
             (ROOT, "lessons/**/*.* puzzles/**/*.*", "share/raftarium"),
-            (ROOT / "assets", "*.scenario *.jsonl cores/*.py cores/*.go lab/*", "share/raftarium/examples"),
+            (ROOT / "assets", "*.scenario examples/*.scenario *.jsonl cores/*.py cores/*.go lab/*", "share/raftarium/examples"),
             (ROOT / "docs", "*.md", "docs")):
         for pattern in patterns.split():
             found = sorted(source.glob(pattern))
