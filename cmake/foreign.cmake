@@ -29,6 +29,11 @@ endfunction()
 function(stb_from_headers folder)
   file(GENERATE OUTPUT ${PROJECT_BINARY_DIR}/stb.c CONTENT
 "#define STB_IMAGE_IMPLEMENTATION
+#define STBI_ONLY_PNG
+#define STBI_ONLY_JPEG
+#define STBI_ONLY_GIF
+#define STBI_ONLY_BMP
+#define STBI_NO_FAILURE_STRINGS
 #include <stb/stb_image.h>
 #define STB_IMAGE_WRITE_IMPLEMENTATION
 #include <stb/stb_image_write.h>
@@ -59,6 +64,8 @@ endfunction()
 
 # What both the browser edition and the downloads compile. SOURCES/headers has the libraries that are headers alone.
 function(common_from_sources sources)
+  # We read lists of files and settings from the sources, and another version has other ones.
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scripts/sources.txt)
   foreach(library nlohmann_json::nlohmann_json raftarium::xxhash)
     add_library(${library} INTERFACE IMPORTED GLOBAL)
     target_include_directories(${library} INTERFACE ${sources}/headers)
@@ -71,8 +78,6 @@ function(common_from_sources sources)
   c_files_in(files ${sources}/zlib adler32 compress crc32 deflate infback inffast inflate inftrees trees uncompr zutil)
   foreign_library(zlib ZLIB::ZLIB ${files})
   target_include_directories(zlib SYSTEM PUBLIC ${sources}/zlib)
-  # Since Xcode 16.3, this version takes a Mac for one of the 1990s, and would define fdopen as NULL.
-  target_compile_definitions(zlib PRIVATE $<$<BOOL:${APPLE}>:fdopen=fdopen>)
 
   foreign_library(md4c PkgConfig::MD4C ${sources}/md4c/src/md4c.c)
   target_include_directories(md4c SYSTEM PUBLIC ${sources}/md4c/src)

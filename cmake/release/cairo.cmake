@@ -32,10 +32,6 @@ configure_file(${sources}/libpng/scripts/pnglibconf.h.prebuilt ${made}/png/pngli
 foreign_library(png raftarium::png ${files})
 target_include_directories(png SYSTEM PUBLIC ${sources}/libpng ${made}/png)
 target_compile_definitions(png PRIVATE PNG_ARM_NEON_OPT=0)
-if(APPLE)
-  # Otherwise this version includes fp.h, which only the Macs of the 1990s had.
-  target_compile_options(png PRIVATE -include math.h)
-endif()
 target_link_libraries(png PUBLIC ZLIB::ZLIB)
 
 c_files_in(files ${sources}/freetype/src base/ftbase base/ftbbox base/ftbitmap base/ftdebug base/ftfstype base/ftglyph base/ftinit

@@ -17,20 +17,22 @@ target_include_directories(qrcodegen SYSTEM PUBLIC ${sources}/qr-code-generator/
 
 include(${CMAKE_CURRENT_LIST_DIR}/cairo.cmake)
 
-set(files connection daemon internal memorypool mhd_compat mhd_itc mhd_mono_clock mhd_send mhd_sockets mhd_str mhd_threads
-  reason_phrase response sysfdsetsize)
+set(files connection daemon internal memorypool mhd_compat mhd_itc mhd_mono_clock mhd_panic mhd_send mhd_sockets mhd_str mhd_threads
+  reason_phrase response sysfdsetsize tsearch)
 if(WIN32)
-  list(APPEND files tsearch)
   file(READ ${sources}/libmicrohttpd/w32/common/MHD_config.h config)
   string(REPLACE "__forceinline" "inline" config "${config}")
-  string(REGEX REPLACE "#define (BAUTH_SUPPORT|DAUTH_SUPPORT|UPGRADE_SUPPORT) 1" "" config "${config}")
+  string(REGEX REPLACE "#define (BAUTH_SUPPORT|COOKIE_SUPPORT|DAUTH_SUPPORT|UPGRADE_SUPPORT) 1" "" config "${config}")
   file(WRITE ${made}/MHD_config.h.new "${config}\n#define HAVE_SNPRINTF 1\n#define HAVE_STDBOOL_H 1\n#undef bool\n#undef true\n#undef false\n")
   configure_file(${made}/MHD_config.h.new ${PROJECT_BINARY_DIR}/microhttpd/MHD_config.h COPYONLY)
 endif()
 c_files_in(files ${sources}/libmicrohttpd/src/microhttpd ${files})
 foreign_library(microhttpd raftarium::microhttpd ${files})
 target_include_directories(microhttpd SYSTEM PUBLIC ${sources}/libmicrohttpd/src/include PRIVATE ${PROJECT_BINARY_DIR}/microhttpd)
-target_compile_definitions(microhttpd PRIVATE BUILDING_MHD_LIB NDEBUG)
+# Its own tsearch() serves on every system, and must not replace the C library's for other libraries.
+target_compile_definitions(microhttpd PRIVATE tsearch=MHD_tsearch tfind=MHD_tfind tdelete=MHD_tdelete)
+# Its own makefile passes these; MHD_config.h does not have them.
+target_compile_options(microhttpd PRIVATE -DBUILDING_MHD_LIB -DNDEBUG -D_GNU_SOURCE -fno-strict-aliasing)
 target_link_libraries(microhttpd PRIVATE Threads::Threads $<$<BOOL:${WIN32}>:ws2_32>)
 
 set(files context egl_context init input monitor osmesa_context vulkan window)

@@ -29,8 +29,13 @@ prepare_source() {
         perl make_perl_groups.pl >perl_groups.cc && python3 -BS make_unicode_casefold.py >unicode_casefold.cc &&
         python3 -BS make_unicode_groups.py >unicode_groups.cc
       ;;
-    # sqlite3.c is the one file that everybody compiles. A Mac's disk ignores case, so VERSION would replace the header <version>.
-    sqlite3) ./configure --disable-tcl --disable-shared && make sqlite3.c && rm VERSION ;;
+    sqlite3)
+      # sqlite3.c is the one file that everybody compiles. SQL that we never use would make the page larger. Both the parser's
+      # generator and the compiler must know what is left out. A Mac's disk ignores case, so VERSION would replace <version>.
+      local -a unused=(SQLITE_OMIT_{ALTERTABLE,ANALYZE,REINDEX,WINDOWFUNC})
+      ./configure --disable-tcl --disable-shared CFLAGS=-O0 && make sqlite3.c "OPTS=$(printf -- '-D%s ' "${unused[@]}")" &&
+        printf '#define %s 1\n' "${unused[@]}" | cat - sqlite3.c >smaller.c && mv smaller.c sqlite3.c && rm VERSION
+      ;;
     mingw-w64) rm -rf mingw-w64-* ;; # only its notices are needed
     # A Mac without a graphics card, such as a virtual one, has only Apple's software renderer.
     glfw) perl -pi -e 's|addAttrib\(NSOpenGLPFAAccelerated\);|// Changed for Raftarium: a software renderer will do.|' src/nsgl_context.m ;;
@@ -61,15 +66,17 @@ ensure_sources() {
       ar p "$folder.archive" data.tar.xz | tar -xJf - -C "$folder"
     fi
     (cd "$folder" && prepare_source "$name") >"$folder.log" 2>&1 || die 2 "$name could not be prepared; see $folder.log"
+    # With the archive's old dates, the objects of an earlier version would seem up to date.
+    touch "$folder" && find "$folder" -type f -exec touch -r "$folder" {} +
     echo "$hash $recipe" >"$folder/.sha256"
   done
 }
 
 ensure_web_sources() {
   local sources=$root/build/web/sources
-  ensure_sources "$sources" unicode-data imgui md4c protobuf qr-code-generator re2 sqlite3 zlib
+  ensure_sources "$sources" unicode-data imgui md4c protobuf qr-code-generator re2 sqlite3 stb zlib
   mkdir -p "$sources/headers"
-  ln -sfn /usr/include/{xxhash.h,nlohmann,stb} "$sources/headers/"
+  ln -sfn /usr/include/{xxhash.h,nlohmann} ../stb "$sources/headers/"
 }
 
 # What the downloads of all systems need, in build/pinned.
@@ -85,11 +92,12 @@ ensure_release_sources() {
 configure_microhttpd() {
   local folder=$root/build/$1/microhttpd
   shift
-  [[ -f $folder/MHD_config.h ]] && return 0
+  [[ $folder/MHD_config.h -nt $root/build/pinned/libmicrohttpd/.sha256 ]] && return 0
   say "Configuring libmicrohttpd"
+  rm -rf "$folder"
   mkdir -p "$folder"
   (cd "$folder" && "$root/build/pinned/libmicrohttpd/configure" "$@" --disable-{https,curl,doc,examples,nls} \
-    --disable-{bauth,dauth,postprocessor,httpupgrade,shared}) >"$folder.log" 2>&1 ||
+    --disable-{bauth,dauth,cookie,postprocessor,httpupgrade,shared}) >"$folder.log" 2>&1 ||
     die 2 "libmicrohttpd could not be configured; see $folder.log"
 }
 

@@ -36,9 +36,10 @@ FACES = {
 }
 CHINESE = "truetype/wqy/wqy-microhei.ttc"
 # Debian's packages with parts that are in the page.
-INSIDE = ["emscripten", "libimgui-dev", "libmd4c-dev", "libprotobuf-dev", "libre2-dev", "libsqlite3-dev", "libstb-dev",
-          "libxxhash-dev", "nlohmann-json3-dev", "unicode-data", "zlib1g-dev", "fonts-inter", "fonts-jetbrains-mono",
-          "fonts-wqy-microhei"]
+INSIDE = ["emscripten", "libimgui-dev", "libprotobuf-dev", "libre2-dev", "libxxhash-dev", "nlohmann-json3-dev", "unicode-data",
+          "fonts-inter", "fonts-jetbrains-mono", "fonts-wqy-microhei"]
+# These libraries are newer than the installed packages, so their licences come from their sources.
+NEWER = {"md4c": "LICENSE.md", "sqlite3": "LICENSE.md", "stb": "LICENSE", "zlib": "LICENSE"}
 SCRIPTS = ["program", "arriving", "terminal", "frames", "keeping", "slide", "page", "room", "input", "embedding", "loading",
            "patching", "live", "reading", "list", "start"]
 STYLES = ["page", "article", "start", "list"]
@@ -96,6 +97,8 @@ def licences() -> str:
     text += "\nParts of these packages of Debian are in this page; their licences follow.\n"
     for package in INSIDE:
         text += f"\n=== {package}\n\n" + Path(f"/usr/share/doc/{package}/copyright").read_text(encoding="utf-8")
+    for name, file in NEWER.items():
+        text += f"\n=== {name}\n\n" + (ROOT / "build/web/sources" / name / file).read_text(encoding="utf-8")
     return text.replace("</", "< /")
 
 
