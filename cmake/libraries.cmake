@@ -18,7 +18,11 @@ endmacro()
 
 if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 12) OR
    (CMAKE_CXX_COMPILER_ID MATCHES "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 14))
-  missing("g++ 12 or clang++ 14, or a later one (this is ${CMAKE_CXX_COMPILER_VERSION}; the variable CXX names another)" g++)
+  # CMake remembers the compiler, and reads CXX only without its cache.
+  message(FATAL_ERROR "Raftarium needs g++ 12 or clang++ 14, or a later one, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
+    "Install a newer compiler, and name it in CXX. For example:\n"
+    "  rm \"${CMAKE_BINARY_DIR}/CMakeCache.txt\" && CXX=g++-12 scripts/run\n"
+    "Or use Raftarium's download, which needs no build: see docs/downloads.md.")
 endif()
 
 need_package(pkg-config pkg-config PkgConfig)

@@ -48,6 +48,17 @@ job_count() {
   echo $((cores < fit ? cores : fit))
 }
 
+# An old CMake cannot read our presets, so it would stop before the build's own checks. A missing one is left to set-up.
+refuse_old_cmake() {
+  local found needed
+  command -v cmake >/dev/null || return 0
+  found=$(cmake --version | sed -n 's/^cmake[0-9]* version //p')
+  needed=$(sed -n 's/^cmake_minimum_required(VERSION \(.*\))/\1/p' "$root/CMakeLists.txt")
+  [[ $(printf '%s\n' "$needed" "$found" | sort -t. -k1,1n -k2,2n | sed -n 1p) == "$needed" ]] ||
+    die 2 "Raftarium needs CMake $needed or later, but $(command -v cmake) is $found. Put a newer one from cmake.org/download on the PATH." \
+      "Or use Raftarium's download, which needs no build: see docs/downloads.md."
+}
+
 # configure PRESET: only where it is due; ninja itself notices changed CMakeLists.txt.
 configure() {
   local preset=$1 dir=$root/build/$1
@@ -57,6 +68,7 @@ configure() {
     rm -rf "$dir/CMakeCache.txt" "$dir/CMakeFiles"
   fi
   if [[ ! -f $dir/build.ninja || $root/CMakePresets.json -nt $dir/build.ninja ]]; then
+    refuse_old_cmake
     (cd "$root" && cmake --preset "$preset") >&2
   fi
 }

@@ -282,6 +282,30 @@ class SetUp(unittest.TestCase):
         self.assertEqual(done.returncode, 2)
         self.assertIn("scripts/setup imgui FILE", done.stderr)
 
+    def refusal_of_run(self, command="scripts/run", **environment):
+        for name in ("CMakeLists.txt", "CMakePresets.json"):
+            shutil.copy(SCRIPTS.parent / name, self.root)
+        shutil.copytree(SCRIPTS.parent / "cmake", self.root / "cmake", dirs_exist_ok=True)
+        done = subprocess.run(command, shell=True, cwd=self.root, capture_output=True, text=True, check=False,
+                              env={"PATH": f"{self.root}/bin:{os.environ['PATH']}", "RAFTARIUM_SKIP_SETUP": "1", **environment})
+        self.assertNotEqual(done.returncode, 0)
+        return done.stderr
+
+    def test_run_refuses_an_old_cmake_and_names_the_download(self):
+        old = ("2.8.12", "3.9.6", "3.22.1", "3.24.4")
+        for version in (*old, "3.25.0", "3.31.6", "4.0.0-rc1"):
+            self.program("cmake", f'[ "$1" != --version ] || exec echo cmake version {version}; echo configuring; exit 1')
+            refusal = rf"Raftarium needs CMake 3.25 or later, but .* is {version}\. .*docs/downloads.md\."
+            self.assertRegex(self.refusal_of_run(), f"^{refusal if version in old else 'configuring'}$")
+
+    def test_run_refuses_an_old_compiler_and_its_advice_leads_to_another(self):
+        for name, version in (("old", 11), ("g++-12", 10)):
+            self.program(name, f'exec c++ -U__GNUC__ -D__GNUC__={version} -U__clang_major__ -D__clang_major__={version} "$@"')
+        said = self.refusal_of_run(CXX="old")
+        self.assertRegex(" ".join(said.split()), r"needs g\+\+ 12 .*/old is 11\..*docs/downloads.md")
+        advice = next(line for line in said.splitlines() if "CXX=" in line)
+        self.assertIn("/g++-12 is 10.", " ".join(self.refusal_of_run(advice).split()))
+
     def configure(self, manager, *options):
         """What CMake says, on one line."""
         done = subprocess.run(["cmake", "-S", SCRIPTS.parent, "-B", self.root / manager, "-G", "Ninja", *options],
