@@ -75,7 +75,7 @@ class ReaderTest(unittest.TestCase):
                    FAILED, FAILED, PASSED, night=True)
 
     def test_other_hosts_and_the_system_need_a_mark(self):
-        for text in ("sudo true", "true && rsync a b", "scripts/run", "raftarium --room 'https://HOST/desk'"):
+        for text in ("sudo true", "true && rsync a b", "scripts/run", "raftarium --room 'https://example.org/desk'"):
             self.assertEqual(self.reader.without_running(Command(1, text))[0], FAILED)
 
     def test_wrong_marks_and_hidden_commands_fail(self):
