@@ -104,3 +104,12 @@ raftarium_test(ui_together_test
   ways_test.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/tab_state.cc
   LIBS ui_harness pages network)
+
+# Follows the manual's tutorials, and draws their pictures.
+raftarium_test(tutorials_test
+  PRECOMPILED tests/ui/harness.h
+  tutorials/page.cc
+  tutorials/reader.cc
+  tutorials/screen.cc
+  tutorials/tutorials_test.cc
+  LIBS ui_harness)
