@@ -11,7 +11,7 @@ from night_results import SAVED, Results
 from parts import NO_MICROMAMBA, Excuse, Part, build, shell, tests
 
 RELEASE = ["build release"]
-THOROUGH_TESTS = r"^(cores\.(mistakes|etcd)|smoke\.keyboards|StoryMode\.Clicks.*)$"
+THOROUGH_TESTS = r"^(cores\.(mistakes|etcd)|smoke\.keyboards|StoryMode\.Clicks.*|Manual/Tutorial\..*)$"
 NO_ROOT = Excuse("", "only root can install a system into a folder", "test $EUID = 0 && unshare --mount --pid --fork true")
 
 
@@ -79,6 +79,8 @@ PARTS = [
     Part("npm", 1800, ["scripts/checks/npm-test", "--night"], excuses=[NO_MICROMAMBA]),
     *(Part(name, 1500, ["scripts/checks/lab", "--night", "build/release/raftarium"], [*RELEASE, "build dev"], environment={"LAB_GO": go},
            excuses=[NO_MICROMAMBA]) for name, go in (("lab", "1.26"), ("lab oldest go", "1.22"))),
+    *(Part(f"{what} {age}", 600, ["scripts/checks/tool-versions", what, age, "build/release/raftarium"], RELEASE, excuses=[NO_MICROMAMBA])
+      for what in ("films", "debuggers") for age in ("oldest", "newest")),
     Part("campaign", 3600, ["scripts/checks/campaign", "20000"], RELEASE),
     Part("apply campaign", 600, ["build/release/raftarium", "fuzz", "--profile", "apply", "--seeds", "1..2000", "--keep-going"], RELEASE),
 ]

@@ -114,6 +114,14 @@ ensure_conda() {
   echo "$*" >"$folder/.wanted"
 }
 
+# use_from_conda PACKAGE VERSION: puts it first on the PATH. Skips the check if it cannot be fetched for lack of micromamba.
+use_from_conda() {
+  local folder=$root/build/tools/$1-$2
+  [[ -f $folder/.wanted ]] || command -v micromamba >/dev/null || skip "This needs micromamba, which installs $1 $2 from conda-forge."
+  ensure_conda "$1-$2" "$1=$2"
+  PATH=$folder/bin:$PATH
+}
+
 # ensure_compiler windows|linux|macos: the last one only compiles sources, and cannot link a window.
 ensure_compiler() {
   case $1 in

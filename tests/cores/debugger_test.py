@@ -164,7 +164,8 @@ class Delve(Case):
                        env={**os.environ, "GOPATH": str(GO_PACKAGES), "GO111MODULE": "off"})
         core = shlex.quote(str(program))
         stop, term, role = self.debug(self.way(core)["command"], "(dlv) ", "print r.Term", "print r.state")
-        self.assertIn("> go.etcd.io/etcd/raft.(*raft).Step()", stop)
+        # A newer Delve prints the breakpoint's number.
+        self.assertRegex(stop, r"> (\[Breakpoint \d+\] )?go\.etcd\.io/etcd/raft\.\(\*raft\)\.Step\(\)")
         self.assertIn("\n2\n", term)
         self.assertIn("StateCandidate", role)
         self.check_it_only_plays(core)

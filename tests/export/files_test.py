@@ -553,4 +553,4 @@ cat >/dev/null; echo "$@" >"${{word#file:}}"
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])
+    unittest.main(argv=[sys.argv[0], *sys.argv[3:]])
