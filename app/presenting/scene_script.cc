@@ -285,7 +285,8 @@ class_picture::SharedExhibit card_before(const lesson::Playlist& playlist, std::
 Result<story::Outline> picture_outline(const lesson::Playlist& playlist, std::size_t number) {
   const lesson::Scene& scene = playlist.scenes[number];
   const std::string path = lesson::path_of(playlist, scene);
-  RAFT_TRY(files::read_image(path));
+  const auto image = files::read_image(path);
+  if (!image && image.error().code != files::kOtherPictureFormat) return image.error();
   lesson::Block picture;
   picture.kind = lesson::BlockKind::kPicture;
   picture.code = os::text_of(std::filesystem::path(path).filename());
@@ -302,8 +303,7 @@ Result<OpenedScene> open_scene(const lesson::Playlist& playlist, std::size_t num
   const std::string path = lesson::path_of(playlist, scene);
   if (scene.is_picture()) {
     // While this is kept, the file is not decoded again.
-    const auto image = files::read_image(path);
-    RAFT_TRY(image);
+    [[maybe_unused]] const auto image = files::read_image(path);
     RAFT_TRY_ASSIGN(story::Outline outline, picture_outline(playlist, number));
     return open_without_run(std::move(outline));
   }

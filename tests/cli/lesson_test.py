@@ -78,7 +78,7 @@ class Lessons(CliCase):
                 self.assertIn("FALSE", result.out)
 
     def test_pictures(self):
-        for where, message in [("nothing.png", "there is no picture"), ("01-tiny.md", "is not a PNG or JPEG picture"),
+        for where, message in [("nothing.png", "there is no picture"), ("01-tiny.md", "is not a PNG, JPEG, GIF or BMP picture"),
                                ("../../secret.png", "must be in the lesson's folder")]:
             with self.subTest(where):
                 shutil.copy(os.path.join(TINY, "01-tiny.md"), self.english)
@@ -90,6 +90,17 @@ class Lessons(CliCase):
                 line = text.count("\n") + 3
                 self.assertIn(f"{self.english}:{line}: ", result.err)
                 self.assertIn(message, result.err)
+
+    def test_a_picture_in_another_format_says_how_to_convert_it(self):
+        self.write("lessons/p.png", b"P6 1 1 255 \xff\0\0")
+        for path, advice in ((self.english, "export it as PNG"), (self.chinese, "导出为 PNG")):
+            with open(path, "w", encoding="utf-8") as file:
+                file.write("---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\n![a red dot](p.png)\n")
+            status, out, _ = self.play("\n\n", path, "--text")
+            self.assertEqual(status, 0)
+            self.assertIn("a red dot", out)
+            self.assertIn("".join(advice.split()), "".join(out.split()))
+        self.assertRegex(self.lesson_check(7, self.english).err, r"01-tiny.md:8: .*p.png is not .* export it as PNG\n")
 
     def test_a_block_that_differs_in_one_language(self):
         self.edit(self.chinese, "put x 1", "put x 2")

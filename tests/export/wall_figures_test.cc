@@ -10,10 +10,13 @@
 #include "app/export/story_film.h"
 #include "app/pictures/class_picture/exhibit.h"
 #include "app/presenting/lecture.h"
+#include "app/presenting/own_lecture/scene_files.h"
 #include "app/presenting/slide_check.h"
 #include "app/support/files/image.h"
 #include "app/support/files/scratch_folder.h"
 #include "app/support/files/whole_file.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/playlist_lines.h"
 #include "app/teaching/lesson/wall_figures.h"
 #include "app/teaching/story/document/document.h"
 #include "app/teaching/story/document/step_form.h"
@@ -260,6 +263,59 @@ TEST_F(WallFigures, APhotoIsTurnedUprightAndADamagedFileIsNamed) {
   EXPECT_GT(turned.rgba.front(), 200);
   std::filesystem::resize_file(path("sites.png"), 50);
   EXPECT_THAT(files::read_image(path("sites.png")).error().message, HasSubstr("sites.png: "));
+}
+
+TEST_F(WallFigures, OnlyFourFormatsAreDecodedWhateverTheFileIsCalled) {
+  using namespace std::string_literals;
+  const std::uint8_t red[] = {255, 0, 0};
+  const float bright_red[] = {1, 0, 0};
+  stbi_write_png(path("png.tga").c_str(), 1, 1, 3, red, 0);
+  stbi_write_jpg(path("jpeg.tga").c_str(), 1, 1, 3, red, 95);
+  stbi_write_bmp(path("bmp.tga").c_str(), 1, 1, 3, red);
+  ASSERT_TRUE(files::write_file(
+      path("gif.tga"), "GIF89a\1\0\1\0\x80\0\0\xFF\0\0\0\0\0,\0\0\0\0\1\0\1\0\0\2\2D\1\0;"s));
+  for (const char* name : {"png.tga", "jpeg.tga", "bmp.tga", "gif.tga"}) {
+    const auto pixels = files::read_pixels(path(name));
+    ASSERT_TRUE(pixels) << name;
+    EXPECT_THAT(pixels->rgba, ElementsAre(testing::Gt(250), 0, 0, 255)) << name;
+  }
+  stbi_write_tga(path("tga.png").c_str(), 1, 1, 3, red);
+  stbi_write_hdr(path("hdr.png").c_str(), 1, 1, 3, bright_red);
+  ASSERT_TRUE(files::write_file(path("ppm.png"), "P6 1 1 255 \xFF\0\0"s));
+  for (const char* name : {"tga.png", "hdr.png", "ppm.png"}) {
+    const auto pixels = files::read_pixels(path(name));
+    ASSERT_FALSE(pixels || files::read_image(path(name))) << name;
+    EXPECT_EQ(pixels.error().code, files::kOtherPictureFormat) << name;
+  }
+}
+
+constexpr const char* kGreyDotAsPpm = "P6 1 1 255 xxx";
+
+TEST_F(WallFigures, APictureInAnotherFormatShowsItsDescriptionAndHowToConvertIt) {
+  ASSERT_TRUE(files::write_file(path("sites.png"), kGreyDotAsPpm));
+  for (const auto& [language, advice] : {std::pair(words::Language::kEnglish, "export"),
+                                         std::pair(words::Language::kChinese, "导出")}) {
+    const words::LanguageScope scope(language);
+    const auto both =
+        testing::AllOf(HasSubstr("Three sites"), HasSubstr(advice), Not(HasSubstr("figures-")));
+    const Sight sight = presses()[kPicture].sight;
+    expect_no_flaw(sight);
+    EXPECT_THAT(drawn(sight).text(), both);
+    EXPECT_THAT(host::phone_picture(sight, {}).sentence, both);
+    EXPECT_THAT(drawn(lecture_of("1 sites.png Three sites\n1 a.md\n").show({})).text(), both);
+    EXPECT_THAT(lesson::load_playlist(path("a.playlist"))->warnings,
+                ElementsAre(HasSubstr(advice), HasSubstr(advice)));
+  }
+  EXPECT_EQ(lesson::first_lesson_problem(path("a.md")), "");
+}
+
+TEST_F(WallFigures, APictureInAnotherFormatSurvivesAnEditAndACopy) {
+  ASSERT_TRUE(files::write_file(path("sites.png"), kGreyDotAsPpm));
+  story::Document document(text, path("a.md"));
+  ASSERT_TRUE(document.join_with_next(0));
+  EXPECT_THAT(document.text(), HasSubstr("![Three sites](sites.png)"));
+  ASSERT_TRUE(copy_story_parts(path("copy"), document.text(), path("a.md")));
+  EXPECT_EQ(*files::read_file(path("copy/sites.png"), files::kMostImageBytes), kGreyDotAsPpm);
 }
 
 TEST_F(WallFigures, APhoneGetsEvenALargePicture) {

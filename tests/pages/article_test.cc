@@ -33,6 +33,20 @@ TEST(Html, ListsNestAndNodesAreMarked) {
             "fn1</li></ol></li><li><strong>b</strong></li></ul><p>c</p>");
 }
 
+TEST(Html, APictureHasTheTypeOfItsContentOrSaysHowToConvertIt) {
+  using namespace std::string_literals;
+  const auto shown = [](const std::string& bytes) {
+    std::ofstream(testing::TempDir() + "dot.png", std::ios::binary) << bytes;
+    return prose_html(must(lesson::parse_markdown("![A dot](dot.png)", "f.md")),
+                      testing::TempDir() + "f.md");
+  };
+  EXPECT_TRUE(shown("GIF89a\1\0\1\0\x80\0\0\xFF\0\0\0\0\0,\0\0\0\0\1\0\1\0\0\2\2D\1\0;"s)
+                  .starts_with("<img alt=\"A dot\" src=\"data:image/gif;"));
+  EXPECT_EQ(shown("P6 1 1 255 xxx"),
+            "<p>A dot</p><p class=\"quote\">dot.png is not a PNG, JPEG, GIF or BMP picture. Open "
+            "it in a picture editor, and export it as PNG</p>");
+}
+
 TEST(Html, ATableHasAHeaderAndAlignedCells) {
   EXPECT_EQ(html_of("| a | b |\n|---|--:|\n| *c* | <d |\n"),
             "<div class=\"table written\" tabindex=\"0\"><table><tr><th>a</th><th "

@@ -34,7 +34,7 @@ SEES = {
     "os": ("raft",),
     "storage": ("raft", "kv", "os"),
     "characters": (),
-    "files": ("raft", "os", "characters"),
+    "files": ("raft", "os", "characters", "words"),
     "interact": ("raft", "characters"),
     "own_core": ("raft", "kv", "os", "characters"),
     "cluster": (*CORE, "own_core"),

@@ -8,6 +8,7 @@
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
 #include "app/front_ends/window/platform/png.h"
 #include "app/front_ends/window/state/lesson_run.h"
+#include "app/support/words/tr.h"
 #include "app/teaching/progress/file_store.h"
 #include "app/teaching/progress/text.h"
 #include "tests/source_tree.h"
@@ -225,6 +226,26 @@ TEST(GuideFits, AHintShowsItsPictureInFrontOfItsBackground) {
   for (std::size_t i = 0; i < drawn.rgba.size(); i += 4)
     count += drawn.rgba[i] == 10 && drawn.rgba[i + 1] == 250 ? 1 : 0;
   EXPECT_NEAR(count, 40 * 20, 60);
+}
+
+TEST(GuideFits, APictureInAnotherFormatSaysHowToConvertItInTheWindowsLanguage) {
+  std::ofstream(testing::TempDir() + "/a-ppm.png") << "P6 1 1 255 xxx";
+  Harness h(started(), 1024, 768);
+  open_lesson_with(h, "![Greydot](a-ppm.png)\n");
+  const auto shows = [&h](const char* wanted) {
+    std::vector<Fonts::Drawn> drawn;
+    h.frame(2);
+    h.app().gui().fonts->watch(&drawn);
+    h.frame();
+    h.app().gui().fonts->watch(nullptr);
+    std::string all;
+    for (const Fonts::Drawn& piece : drawn) all += piece.text;
+    return all.find(wanted) != std::string::npos;
+  };
+  EXPECT_TRUE(shows("Greydot") && shows("export"));
+  const words::LanguageScope restore(words::language());
+  h.state().language = words::Language::kChinese;
+  EXPECT_TRUE(shows("Greydot") && shows("导出为"));
 }
 
 TEST(GuideFits, AWallsPictureFillsTheStageAndALearnerCanUnfoldIt) {

@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "app/simulation/own_core/base64.h"
+#include "app/support/files/image.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
@@ -47,7 +48,11 @@ std::string picture_html(const Block& block, const std::string& file) {
   const auto path = lesson::picture_path(file, block.code);
   const auto bytes = path ? files::read_file(*path, kMostBytes) : path;
   if (!bytes) return element("p", "", inline_html(block.text));
-  const std::string type = bytes->starts_with("\x89PNG") ? "png" : "jpeg";
+  const auto format = files::picture_format(*bytes, block.code);
+  if (!format)
+    return element("p", "", inline_html(block.text)) +
+           text_in("p", "quote", format.error().message);
+  const std::string type(*format);
   return "<img" + attribute("alt", lesson::plain(block.text)) +
          attribute("src", "data:image/" + type + ";base64," + own::base64(*bytes)) + ">";
 }

@@ -16,7 +16,7 @@ namespace class_picture {
 struct Stage;
 
 struct Exhibit {
-  std::variant<NodeCloseUp, MessageCloseUp, Listing, Illustration, NewRunCard> shown;
+  std::variant<NodeCloseUp, MessageCloseUp, Listing, Illustration, UnreadPicture, NewRunCard> shown;
   bool operator==(const Exhibit&) const = default;
 };
 

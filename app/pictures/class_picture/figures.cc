@@ -5,6 +5,7 @@
 
 #include "app/pictures/class_picture/small_cluster.h"
 #include "app/pictures/class_picture/stage.h"
+#include "app/pictures/class_picture/text_block.h"
 #include "app/pictures/scene/parts.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/characters/unicode.h"
@@ -186,6 +187,31 @@ void draw_on(const Stage& stage, const Illustration& picture) {
 
 std::vector<std::string> described(const Illustration& picture, const Content& /*content*/) {
   return {words::tr("The slide shows a picture: {1}", picture.description)};
+}
+
+float least_height(const UnreadPicture& /*picture*/, bool narrow) { return narrow ? 360 : 240; }
+
+void draw_on(const Stage& stage, const UnreadPicture& picture) {
+  constexpr float kAround = 24;
+  const Brush& brush = stage.brush;
+  const Box room = stage.box.inset(kAround);
+  TextBlock description, advice;
+  float height = 0;
+  for (int size = 32; size > 0; size -= 2) {
+    description = {brush, picture.description, room.w, real(size), Font::kStrong};
+    advice = {brush, picture.advice, room.w, real(size), Font::kPlain};
+    height = description.height() + kAround + advice.height();
+    if (height <= room.h) break;
+  }
+  const float top = centre_of(room).y - height / 2;
+  brush.box({stage.box.x, top - kAround, stage.box.w, height + 2 * kAround}, 12,
+            brush.colours().plate);
+  description.draw(brush, {room.x, top}, brush.colours().ink);
+  advice.draw(brush, {room.x, top + height - advice.height()}, brush.colours().second_ink);
+}
+
+std::vector<std::string> described(const UnreadPicture& picture, const Content& /*content*/) {
+  return {words::tr("{1}.", picture.description), words::tr("{1}.", picture.advice)};
 }
 
 }  // namespace class_picture

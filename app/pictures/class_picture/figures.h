@@ -34,4 +34,14 @@ float least_height(const Illustration& picture, bool narrow);
 void draw_on(const Stage& stage, const Illustration& picture);
 std::vector<std::string> described(const Illustration& picture, const Content& content);
 
+// Stands in for a picture whose format we do not read.
+struct UnreadPicture {
+  std::string description{};
+  std::string advice{};  // how to convert it
+  bool operator==(const UnreadPicture&) const = default;
+};
+float least_height(const UnreadPicture& picture, bool narrow);
+void draw_on(const Stage& stage, const UnreadPicture& picture);
+std::vector<std::string> described(const UnreadPicture& picture, const Content& content);
+
 }  // namespace class_picture

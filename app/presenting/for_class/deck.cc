@@ -10,6 +10,7 @@
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/node_names.h"
+#include "app/teaching/lesson/picture_advice.h"
 #include "app/teaching/lesson/wall_figures.h"
 
 namespace presenting {
@@ -19,16 +20,20 @@ using class_picture::Exhibit;
 using class_picture::SharedExhibit;
 using story::SceneKind;
 
-// A figure that cannot be shown leaves the stage to the cluster. `lesson check` reports it.
+// A figure that is missing, damaged or too large leaves the stage to the cluster. `lesson check`
+// reports it.
 SharedExhibit exhibit_of_figure(const lesson::Block& figure, const story::Outline& outline) {
   if (figure.kind == lesson::BlockKind::kPicture) {
     const auto path = lesson::picture_path(outline.file, figure.code);
     const auto image = path ? files::read_image(*path) : path.error();
+    const std::string description = figure.text.empty() ? figure.code : lesson::plain(figure.text);
+    if (!image && image.error().code == files::kOtherPictureFormat)
+      return SharedExhibit(Exhibit{class_picture::UnreadPicture{
+          description, lesson::advice_to_convert(figure, outline.file)}});
     if (!image) return {};
     const files::Pixels& size = (*image)->pixels;
     return SharedExhibit(Exhibit{class_picture::Illustration{
-        *image, static_cast<float>(size.width) / static_cast<float>(size.height),
-        figure.text.empty() ? figure.code : lesson::plain(figure.text)}});
+        *image, static_cast<float>(size.width) / static_cast<float>(size.height), description}});
   }
   // Nobody could read more than this.
   constexpr std::size_t kMostLines = 3 * lesson::kMostCodeLines, kMostBytes = 4096;

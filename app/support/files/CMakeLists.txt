@@ -15,7 +15,7 @@ target_compile_definitions(files PRIVATE RAFTARIUM_SHARE="${CMAKE_INSTALL_FULL_D
 target_link_libraries(files PUBLIC raft PRIVATE characters os ZLIB::ZLIB)
 
 raftarium_library(images image.cc)
-target_link_libraries(images PUBLIC raft PRIVATE files raftarium::stb)
+target_link_libraries(images PUBLIC raft PRIVATE files words raftarium::stb)
 
 # scripts/release writes the pack.
 if(RAFTARIUM_PACK)

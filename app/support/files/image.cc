@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "app/support/files/whole_file.h"
+#include "app/support/words/tr.h"
 
 namespace files {
 namespace {
@@ -70,6 +71,10 @@ Pixels upright(Pixels stored, std::size_t orientation) {
 }
 
 Result<Pixels> decode_pixels(const std::string& bytes, const std::string& path) {
+  // A system's stb has more decoders, and a stranger's file must not reach them. None of them takes
+  // a file that begins like one of our formats.
+  RAFT_TRY(picture_format(bytes, path));
+  const Error damaged{Code::kCorruption, path + ": the picture is damaged"};
   const auto* data = reinterpret_cast<const stbi_uc*>(bytes.data());
   const int size = static_cast<int>(bytes.size());
   Pixels out;
@@ -77,14 +82,14 @@ Result<Pixels> decode_pixels(const std::string& bytes, const std::string& path) 
   // Read the header first, so that a picture that is too large is never decoded.
   if (stbi_info_from_memory(data, size, &out.width, &out.height, &channels) == 0 ||
       out.width == 0 || out.height == 0)
-    return Error{Code::kCorruption, path + ": is not a PNG or JPEG picture"};
+    return damaged;
   if (out.width > kMostImageSide || out.height > kMostImageSide) {
     return Error{Code::kInvalidArgument,
                  path + ": has " + std::to_string(out.width) + "x" + std::to_string(out.height) +
                      " pixels; a picture may have " + std::to_string(kMostImageSide) + " each way"};
   }
   stbi_uc* pixels = stbi_load_from_memory(data, size, &out.width, &out.height, &channels, 4);
-  if (pixels == nullptr) return Error{Code::kCorruption, path + ": the picture is damaged"};
+  if (pixels == nullptr) return damaged;
   out.rgba.assign(pixels, pixels + pixel_offset(out, 0, out.height));
   stbi_image_free(pixels);
   return upright(std::move(out), is_jpeg(bytes) ? orientation_of(bytes) : 1);
@@ -137,6 +142,16 @@ std::shared_ptr<const Image> encode_image(Pixels pixels, int jpeg_quality) {
 }
 
 }  // namespace
+
+Result<std::string_view> picture_format(std::string_view bytes, const std::string& name) {
+  if (bytes.starts_with("\x89PNG")) return std::string_view("png");
+  if (is_jpeg(bytes)) return std::string_view("jpeg");
+  if (bytes.starts_with("GIF8")) return std::string_view("gif");
+  if (bytes.starts_with("BM")) return std::string_view("bmp");
+  return Error{kOtherPictureFormat, words::tr("{1} is not a PNG, JPEG, GIF or BMP picture. Open it "
+                                              "in a picture editor, and export it as PNG",
+                                              name)};
+}
 
 Result<Pixels> read_pixels(const std::string& path) {
   RAFT_TRY_ASSIGN(const std::string bytes, read_file(path, kMostImageBytes));

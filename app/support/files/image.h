@@ -1,10 +1,11 @@
-// Reads PNG and JPEG files. Display lists and their back ends share the result.
+// Reads PNG, JPEG, GIF and BMP files. Display lists and their back ends share the result.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "raft/result.h"
@@ -14,12 +15,18 @@ namespace files {
 inline constexpr std::size_t kMostImageBytes = 8U << 20U;
 inline constexpr int kMostImageSide = 4096;  // pixels
 
+// The code of the error for a file in any other format. Its message says how to convert the file.
+inline constexpr Code kOtherPictureFormat = Code::kVersion;
+
+// Returns "png", "jpeg", "gif" or "bmp". Only the content counts; `name` is for the error.
+Result<std::string_view> picture_format(std::string_view bytes, const std::string& name);
+
 struct Pixels {
   int width = 0, height = 0;
   std::vector<std::uint8_t> rgba{};  // the top row comes first
 };
 // Turns a photo upright, if its camera has noted how it was held. Errors name the file: it is
-// missing, is no picture, is damaged, or is too large.
+// missing, has another format, is damaged, or is too large.
 Result<Pixels> read_pixels(const std::string& path);
 
 // A picture for slides. It is opaque, on white, and at most 2560 pixels each way.

@@ -12,6 +12,7 @@ raftarium_library(lesson COLD
   markdown.cc
   node_names.cc
   parse.cc
+  picture_advice.cc
   play.cc
   playlist.cc
   playlist_lines.cc

@@ -7,10 +7,12 @@
 #include "app/simulation/session/scenario_run.h"
 #include "app/support/characters/meant.h"
 #include "app/support/files/file_stamp.h"
+#include "app/support/files/image.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/picture_advice.h"
 #include "app/teaching/lesson/playlist_lines.h"
 #include "os/paths.h"
 
@@ -96,6 +98,15 @@ std::string problem_with_steps(const std::string& path, const Scene& scene) {
   return words::tr("{1}: no step is left to show. Check step and omit in the playlist", scene.file);
 }
 
+std::string first_advice_to_convert(const std::string& file) {
+  const Loaded loaded = load_lesson(file);
+  if (!loaded.parsed.lesson) return "";
+  for (const Block* block : pictures_of(*loaded.parsed.lesson)) {
+    if (std::string advice = advice_to_convert(*block, file); !advice.empty()) return advice;
+  }
+  return "";
+}
+
 // Finds and checks the scene's file, and gives the scene a title. Returns a warning, or "".
 Result<std::string> complete_scene(const std::string& playlist, const PlaylistLine& line,
                                    Scene& scene) {
@@ -109,6 +120,10 @@ Result<std::string> complete_scene(const std::string& playlist, const PlaylistLi
   // The lists of lectures load the shipped playlists, and must not wait for their pictures.
   const bool trusted = comes_along(file) && files::stamp_of_file(file).exists;
   if (const Status usable = trusted ? ok() : check_scene_file(file); !usable) {
+    if (scene.is_picture() && usable.error().code == files::kOtherPictureFormat) {
+      if (scene.title.empty()) scene.title = name_of(file);
+      return usable.error().message;
+    }
     if (!scene.is_picture() || usable.error().code != Code::kNotFound) {
       return Error{usable.error().code == Code::kNotFound ? Code::kNotFound : Code::kIo,
                    at_line(playlist, scene.line, usable.error().message)};
@@ -123,8 +138,9 @@ Result<std::string> complete_scene(const std::string& playlist, const PlaylistLi
   if (scene.title.empty()) scene.title = name_of(file);
   if (trusted && comes_along(playlist)) return std::string();
   if (!is_lesson) return first_run_problem(file, scene);
-  const std::string problem = trusted ? "" : first_lesson_problem(file);
-  return problem.empty() ? problem_with_steps(file, scene) : problem;
+  std::string problem = trusted ? "" : first_lesson_problem(file);
+  if (problem.empty()) problem = problem_with_steps(file, scene);
+  return problem.empty() && !trusted ? first_advice_to_convert(file) : problem;
 }
 
 }  // namespace

@@ -229,7 +229,9 @@ std::string first_lesson_problem(const std::string& path) {
   for (const Block* block : pictures_of(*loaded.parsed.lesson)) {
     const Result<std::string> picture = picture_path(path, block->code);
     if (!picture) return picture.error().message;
-    if (const Status fits = check_scene_file(*picture); !fits) return fits.error().message;
+    // A picture in another format does not keep the lesson out of a lecture.
+    const Status fits = check_scene_file(*picture);
+    if (!fits && fits.error().code != files::kOtherPictureFormat) return fits.error().message;
   }
   if (const auto& disks = loaded.parsed.lesson->disk_images) {
     const Result<std::string> first = files::named_by(path, *disks + "/n1.sqlite");

@@ -12,6 +12,7 @@
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/goal_words.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/picture_advice.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/task_done.h"
 #include "app/teaching/lesson/terminal_text.h"
@@ -188,7 +189,7 @@ class TextPlayer {
     for (; told_ < walk_.shown_parts(); ++told_) {
       if (const auto* blocks = std::get_if<Prose>(&step.parts[told_])) {
         line("");
-        lines(for_terminal(blocks->blocks, width_));
+        print_blocks(blocks->blocks);
       } else if (const auto* slider = std::get_if<Slider>(&step.parts[told_])) {
         line("");
         lines(for_terminal(*slider, width_));
@@ -284,7 +285,15 @@ class TextPlayer {
     for (const Hint* hint : all) {
       line("");
       line(words_.hint);
-      lines(for_terminal(hint->blocks, width_));
+      print_blocks(hint->blocks);
+    }
+  }
+
+  void print_blocks(const std::vector<Block>& blocks) {
+    lines(for_terminal(blocks, width_));
+    for (const Block& block : blocks) {
+      const std::string advice = advice_to_convert(block, walk_.lesson().file);
+      if (!advice.empty()) lines(wrapped("[" + advice + "]", width_));
     }
   }
 

@@ -16,9 +16,11 @@ const Pictures::Shown& Pictures::find(const std::string& path) {
   std::error_code none;
   const auto written = std::filesystem::last_write_time(path, none);
   Entry& entry = entries_[path];
-  const bool known = entry.shown.image != nullptr || !entry.shown.problem.empty();
+  const bool known = entry.shown.image != nullptr ||
+                     (!entry.shown.problem.empty() && entry.language == words::language());
   if (known && entry.written == written) return entry.shown;
   entry.written = written;
+  entry.language = words::language();
   auto image = read_picture(path);
   if (image) {
     images_.push_back(std::make_unique<const Image>(*std::move(image)));

@@ -1,4 +1,4 @@
-// Pictures beside a lesson: PNG or JPEG files, drawn as textures.
+// Pictures beside a lesson, drawn as textures.
 #pragma once
 
 #include <filesystem>
@@ -9,6 +9,7 @@
 
 #include "app/front_ends/window/widgets/rasteriser.h"
 #include "app/pictures/scene/display_list.h"
+#include "app/support/words/tr.h"
 #include "raft/result.h"
 
 namespace ui {
@@ -31,6 +32,7 @@ class Pictures {
   struct Entry {
     std::filesystem::file_time_type written{};
     Shown shown;
+    words::Language language{};  // of the problem
   };
   std::map<std::string, Entry> entries_;  // by path
   std::vector<std::unique_ptr<const Image>> images_;
