@@ -81,6 +81,7 @@ PARTS = [
            excuses=[NO_MICROMAMBA]) for name, go in (("lab", "1.26"), ("lab oldest go", "1.22"))),
     *(Part(f"{what} {age}", 600, ["scripts/checks/tool-versions", what, age, "build/release/raftarium"], RELEASE, excuses=[NO_MICROMAMBA])
       for what in ("films", "debuggers") for age in ("oldest", "newest")),
+    Part("commands", 1200, ["scripts/checks/commands"], RELEASE, excuses=[NO_MICROMAMBA]),
     Part("campaign", 3600, ["scripts/checks/campaign", "20000"], RELEASE),
     Part("apply campaign", 600, ["build/release/raftarium", "fuzz", "--profile", "apply", "--seeds", "1..2000", "--keep-going"], RELEASE),
 ]
