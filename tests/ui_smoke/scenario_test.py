@@ -14,14 +14,23 @@ TEXT = b"nodes 3\r\ncampaign n1\r\ntick 4\r\nput x 1\r\ntick 4\r\nexpect value n
 CHANGED = TEXT.replace(b" 1\r", b" 2\r")
 
 
+def stop_the_checks(window):
+    """The window checks each version of the core by itself, and draws the progress. It is not idle before the checks end."""
+    if "checks.stop" in window.dump()["widgets"]:
+        window.click("checks.stop")
+    window.wait_for("the end of the core's checks", lambda dump: "checks.stop" not in dump["widgets"])
+
+
 def mend_the_core(window):
     window.wait_for("the failed run", lambda dump: dump["state"]["tick"] == 8 and not node(dump, 1)["kv"])
+    stop_the_checks(window)
     window.wait_for_rest()
     (window.folder / "raft.py").write_text(RIGHT, encoding="utf-8")
     window.wait_for("the new verdict", lambda dump: dump["notice"] == "The scenario holds now")
 
 
 def save_by_renaming(window):
+    stop_the_checks(window)
     window.wait_for_rest()
     (window.folder / "next").write_bytes(CHANGED)
     (window.folder / "next").replace(window.folder / "a.scenario")
