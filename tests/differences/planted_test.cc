@@ -222,7 +222,8 @@ TEST(Differences, FailCoreCheckUnlessTheyAreSuspicions) {
   EXPECT_EQ(refused.why, "n3 has refused 28 appends, and n1 has not gone back (figure 2)");
   const core_check::Outcome timer = outcome_of(planted("timer-runs-on"));
   EXPECT_TRUE(timer.holds);
-  EXPECT_NE(timer.suspicion.find("kept arriving"), std::string::npos) << timer.suspicion;
+  EXPECT_NE(timer.suspected.english().find("kept arriving"), std::string::npos)
+      << timer.suspected.english();
 }
 
 core_check::Outcome checked(std::string_view name, const Changes& changes) {

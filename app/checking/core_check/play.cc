@@ -265,7 +265,6 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
     trouble->why = phrase("not checked: {1}", phrase("{1}; {2}", excuse, trouble->why));
     out.checked = false;
   }
-  out.suspicion = out.suspected.english();
   out.holds = !trouble;
   out.answers = std::any_of(program->steps().begin(), program->steps().end(),
                             [](const own::Step& step) { return step.number > 1; });

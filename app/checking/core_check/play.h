@@ -21,14 +21,14 @@ struct Outcome {
   // property was violated. If none of these happened, it describes the failed expectation. It is
   // empty if the behaviour holds.
   std::string why;
-  std::string difference;         // the name of the difference or suspicion that `why` begins with
-  std::string cause;              // the part of `why` that does not depend on the behaviour, if any
-  std::string suspicion;          // the first difference that rests on waiting; it fails nothing
-  bool breaks_rule = false;       // the core took a wrong step; otherwise something did not happen
-  bool timed_out = false;         // nothing is wrong but that the scenario has waited in vain
-  std::uint64_t event = 0;        // the event at which that happened
-  raft::NodeId node;              // whose code decides in that event; 0 if that is not known
-  words::Phrase said, suspected;  // `why` and `suspicion`, for any language
+  std::string difference;    // the name of the difference or suspicion that `why` begins with
+  std::string cause;         // the part of `why` that does not depend on the behaviour, if any
+  bool breaks_rule = false;  // the core took a wrong step; otherwise something did not happen
+  bool timed_out = false;    // nothing is wrong but that the scenario has waited in vain
+  std::uint64_t event = 0;   // the event at which that happened
+  raft::NodeId node;         // whose code decides in that event; 0 if that is not known
+  words::Phrase said;        // `why`, for any language
+  words::Phrase suspected;   // the first difference that rests on waiting; it fails nothing
   // True if the program answered any request after the first. If not, every behaviour will fail.
   bool answers = false;
   std::optional<session::Session> session;  // positioned where the run stopped

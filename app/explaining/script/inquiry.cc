@@ -10,6 +10,7 @@
 #include "app/explaining/why/breaches.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/simulation/session/halts.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/printed.h"
 
@@ -30,12 +31,7 @@ Phrase property_title(check::Property property) {
 
 raft::NodeId node_of_failed_core(const session::Session& session,
                                  const check::Violation& violation) {
-  if (violation.property != check::Property::kLiveness || !session::program_of(session)) return {};
-  for (const session::Milestone& one : session.milestones()) {
-    if (one.kind == session::MilestoneKind::kHalt && one.at.events == violation.event)
-      return one.node;
-  }
-  return {};
+  return session::program_of(session) ? session::halted_node(violation) : raft::kNoNode;
 }
 
 Inquiry::Inquiry(const session::Recording& recording, const Run& run)
