@@ -141,7 +141,8 @@ TEST_F(StoryFields, TheStageShowsThePressThatIsEditedAndAClickPointsInIt) {
   EXPECT_THAT(words_in("###stage"), testing::HasSubstr("By these rules"));
   choose(5);
   press({"node:n1"});
-  EXPECT_THAT(document().text(), testing::HasSubstr("show count, show only, node n1\n"));
+  EXPECT_THAT(document().text(),
+              testing::HasSubstr("show count, show only, node n1, show nodes\n"));
   press({"story.span:5", "story.remove_slide:1"});
   EXPECT_FALSE(story().typed.has_wall());
   h.wheel("story.step_title", -3);

@@ -1,6 +1,7 @@
 // The mode Story, Share, and marks on the tape.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <thread>
 
@@ -120,7 +121,7 @@ TEST_F(StoryMode, TheMouseSplitsMovesAndTrimsAndUndoTakesItBack) {
   h.key('M');
   EXPECT_EQ(document().steps(), 11U) << h.state().notice;
   press({"node:n3", "story.trim", "story.span:2", "story.trim"});
-  EXPECT_EQ(document().focus_of(0), "node n3");
+  EXPECT_EQ(document().focus_of(0), "node n3, show nodes");
   EXPECT_EQ(document().played()->trimmed.at(0).from, document().played()->span_of(0).to);
   EXPECT_TRUE(h.draws("step 2 · trimmed, without a slide"));
   for (int i = 0; i < 4; ++i) h.key('Z', true);
@@ -331,6 +332,23 @@ TEST(StoryFits, StepsAndQuestions) {
                              return steps ? "###story_steps" : "###story_ask";
                            });
   }
+}
+
+TEST_F(StoryMode, EachClickOnANodeTurnsItsHighlightOnOrOffBesideAnEntry) {
+  play_lost_write();
+  press({"mode:Story", "story.span:4", "entry:n1:1"});
+  Storytelling& telling = h.app().story();
+  const auto picture = [&] { return telling.view().content(telling.press()); };
+  for (const raft::NodeId node : {raft::NodeId{1}, raft::NodeId{2}, raft::NodeId{4}}) {
+    for (const int highlights : {1, 0, 1}) {
+      press({"node:n" + std::to_string(node.value)});
+      const std::vector<raft::NodeId> lit = picture().highlighted_nodes;
+      EXPECT_EQ(std::count(lit.begin(), lit.end(), node), highlights) << document().focus_of(3);
+      EXPECT_FALSE(picture().highlights.empty());
+    }
+  }
+  EXPECT_EQ(picture().highlighted_nodes.size(), 3U);
+  EXPECT_FALSE(document().has_errors());
 }
 
 }  // namespace

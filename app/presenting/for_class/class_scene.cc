@@ -232,6 +232,7 @@ class_picture::Content ClassScene::cluster_at(std::size_t number, session::Sessi
   subject.only_named_links = subject.only_named_links && session.position() == goal.cue.at;
   class_picture::Content content = content_of(stage, subject);
   add_shown_values(stage.view(), subject, content);
+  if (shows_value(goal.cue.focus, "nodes")) content.highlighted_nodes = subject.pointed.nodes;
   if (subject.form != Form::kRing && !subject.only_terms)
     name_entries(stage.view(), goal.cue.text, content);
   if (goal.cue.slides > 1) class_picture::keep_for_slide(content, goal.cue.slide);

@@ -259,9 +259,9 @@ Result<FocusItem> read_focus_item(std::string_view text) {
     wrong = "there is no panel '" + characters::shortened(rest, 40) + "'; there is";
     for (const std::string_view panel : kPanels) wrong += " " + std::string(panel);
   } else if (word == "show") {
-    constexpr std::array<std::string_view, 13> kValues = {
+    constexpr std::array<std::string_view, 14> kValues = {
         "commit", "match",    "vote",    "timer",   "held",    "count", "only",
-        "terms",  "election", "message", "members", "timeout", "term"};
+        "terms",  "election", "message", "members", "timeout", "term",  "nodes"};
     item.kind = FocusKind::kShow;
     item.panel = std::string(rest);
     if (std::find(kValues.begin(), kValues.end(), rest) != kValues.end()) return item;
@@ -281,7 +281,7 @@ Result<FocusItem> read_focus_item(std::string_view text) {
       return item;
     }
     wrong =
-        "show expects commit, match, vote, timer, timeout, held, count, election, members, "
+        "show expects commit, match, vote, timer, timeout, held, count, election, members, nodes, "
         "message, key NAME, premise COUNT, term, only or terms";
   } else {
     wrong = "expected node nX, link nX->nY, log INDEX, panel NAME or show VALUE, found '" +

@@ -14,6 +14,7 @@
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/drafting/draft.h"
+#include "raft/node_name.h"
 
 namespace ui {
 
@@ -265,17 +266,32 @@ void Storytelling::trim_here() {
   edit([&](story::Document& story) { return story.trim(span); });
 }
 
+// A focus may name a node that has no highlight, such as a leader. A click must give it one.
 void Storytelling::toggle_focus(const std::string& item) {
+  static constexpr std::string_view kShowNodes = "show nodes";
+  const auto is_node = [](std::string_view one) { return one.starts_with("node "); };
+  bool lacks_highlight = is_node(item);
+  if (view_.deck() != nullptr) {
+    const class_picture::Content content = view_.content(press());
+    for (const raft::NodeId node : content.highlighted_nodes) {
+      if (item == "node " + raft::node_name(node)) lacks_highlight = false;
+    }
+  }
   edit([&](story::Document& story) {
     const std::size_t line = line_of_focus();
     const std::string old = story.focus_of(step_, line);
+    std::vector<std::string_view> items = lesson::split_at_commas(old);
+    const bool showed_nodes = std::erase(items, kShowNodes) > 0;
+    const bool had = std::erase(items, item) > 0;
+    const bool adds = !had || (lacks_highlight && !showed_nodes);
+    if (adds) items.push_back(item);
+    if ((adds && is_node(item)) ||
+        (showed_nodes && std::any_of(items.begin(), items.end(), is_node)))
+      items.push_back(kShowNodes);
     std::string focus;
-    bool had = false;
-    for (const std::string_view one : lesson::split_at_commas(old)) {
-      had = had || one == item;
-      if (one != item && !one.empty()) focus += (focus.empty() ? "" : ", ") + std::string(one);
+    for (const std::string_view one : items) {
+      if (!one.empty()) focus += (focus.empty() ? "" : ", ") + std::string(one);
     }
-    if (!had) focus += (focus.empty() ? "" : ", ") + item;
     return story.set_focus_of(step_, focus, line);
   });
 }
