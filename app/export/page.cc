@@ -69,8 +69,10 @@ Result<std::string> read_program_page() {
   constexpr std::uint64_t kMostPageBytes = 64u << 20;
   const std::string path = program_page_path();
   if (path.empty())
-    return Error{Code::kIo,
-                 "the page with the program is not here: scripts/web in the source tree builds it"};
+    return Error{
+        Code::kIo,
+        "this needs the browser edition, raftarium.html: run scripts/web in the source folder (and "
+        "install again), or use a download of Raftarium; --html works without it"};
   return files::read_file(path, kMostPageBytes);
 }
 

@@ -1,11 +1,14 @@
 """Every text format as people save and type it: the same result as the clean file, or the cause."""
 import os
 import re
+import shutil
 import subprocess
 import unittest
+from pathlib import Path
 
 from cli_case import LEADER_CRASH, PROGRAM, CliCase
 
+ROOT = Path(__file__).resolve().parents[2]
 TRACES = os.path.join(os.path.dirname(os.path.abspath(__file__)), os.pardir, "check", "traces")
 
 SCENARIO = 'seed 7\nnodes 3\nuntil leader any\nput x "é 语 😀"\n\n# done\ntick 30\n'
@@ -205,6 +208,23 @@ class Texts(CliCase):
         self.check(2, "nothing.md", "export", self.path("nothing.md"), "--article", out)
         self.assertFalse(os.path.exists(out))
 
+    def test_a_program_without_the_browser_edition_says_how_to_get_it(self):
+        os.mkdir(self.path("bin"))
+        alone = shutil.copy(PROGRAM, self.path("bin"))
+        for source, option in ((LEADER_CRASH, "--app"), (ROOT / "lessons/01-first-election.md", "--article")):
+            done = subprocess.run([alone, "export", source, option, self.path("out.html")], capture_output=True, text=True, check=False)
+            self.assertEqual(done.returncode, 2, done.stderr)
+            self.assertRegex(done.stderr, r"\A.*run scripts/web .* or use a download.*--html works without it\n\Z")
+            self.assertFalse(os.path.exists(self.path("out.html")))
+
+    def test_each_example_of_the_window_is_listed_and_copied(self):
+        listed = [line.split()[0] for line in self.run_cli("example").out.splitlines()]
+        self.assertIn("old-leader.scenario", listed)
+        for file in (ROOT / "assets/examples").iterdir():
+            self.assertIn(file.name, listed)
+            self.assertEqual(self.run_cli("example", file.name, cwd=self.folder.name).exit, 0)
+            self.assertEqual(Path(self.path(file.name)).read_bytes(), file.read_bytes())
+
     def test_a_link_in_a_file(self):
         """As a mail program, a shortcut of Windows and a redirected shell have it."""
         path, state = self.record()
@@ -216,6 +236,8 @@ class Texts(CliCase):
                 shown = self.run_cli("replay", self.write(name, data), "--state")
                 self.assertEqual(shown.exit, 0, shown.err)
                 self.assertIn(state["digest"], shown.out)
+        drawn = self.run_cli("shot", self.path("a.txt"), self.path("a.png"), "--size", "1024x768")
+        self.assertEqual(drawn.exit, 0, drawn.err)
         self.check(2, "the link is cut or damaged", "replay", self.write("a.txt", link[:len(link) // 2]))
         self.check(2, "holds a link among other words", "replay", self.write("a.txt", f"Look:\n\n<{link}>\n\nBye"))
         for enclosed in ("<" + link + ">", link + "."):

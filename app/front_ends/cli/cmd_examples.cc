@@ -1,7 +1,7 @@
 // raftarium example and raftarium lab: the files that come with the program, wherever it is
 // installed.
 #include <algorithm>
-#include <array>
+#include <cctype>
 #include <filesystem>
 #include <functional>
 
@@ -9,6 +9,7 @@
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
 #include "app/simulation/own_core/process.h"
+#include "app/simulation/scenario/examples.h"
 #include "app/support/files/program_files.h"
 #include "app/support/files/whole_file.h"
 
@@ -16,21 +17,33 @@ namespace cli {
 namespace {
 
 struct Example {
-  std::string_view folder, name, about;
+  std::string folder, name, about;
 };
-constexpr Example kLab{"lab/", "lab.go", "plays the tests of 6.5840 or TinyKV in fake time"};
-constexpr std::array kExamples = {
-    Example{"", "demo.scenario", "a scenario with a crash and a partition"},
-    Example{"", "own-raft.jsonl", "a trace, as your own Raft could print it"},
-    Example{"cores/", "skeleton.py", "the start of a core of your own"},
-    Example{"cores/", "raft.py", "a complete core in Python"},
-    Example{"cores/", "tinykv.go", "makes a core of a solution of TinyKV's lab"},
-    Example{"cores/", "etcd.go", "makes a core of etcd's Raft"},
-    Example{"cores/", "trace.go", "writes a trace from a Raft in Go"},
-    kLab,
-    Example{"lab/", "setup.sh", "prepares Gradescope for lab.go"},
-    Example{"lab/", "run_autograder", "grades one hand-in on Gradescope"},
-};
+
+Example lab_example() {
+  return {"lab/", "lab.go", "plays the tests of 6.5840 or TinyKV in fake time"};
+}
+
+std::vector<Example> all_examples() {
+  std::vector<Example> all = {
+      {"", "demo.scenario", "a scenario with a crash and a partition"},
+      {"", "own-raft.jsonl", "a trace, as your own Raft could print it"},
+      {"cores/", "skeleton.py", "the start of a core of your own"},
+      {"cores/", "raft.py", "a complete core in Python"},
+      {"cores/", "tinykv.go", "makes a core of a solution of TinyKV's lab"},
+      {"cores/", "etcd.go", "makes a core of etcd's Raft"},
+      {"cores/", "trace.go", "writes a trace from a Raft in Go"},
+      lab_example(),
+      {"lab/", "setup.sh", "prepares Gradescope for lab.go"},
+      {"lab/", "run_autograder", "grades one hand-in on Gradescope"},
+  };
+  for (const scenario::ShippedExample& one : scenario::kShippedExamples) {
+    std::string about = one.title;
+    about[0] = static_cast<char>(std::tolower(about[0]));
+    all.push_back({"examples/", std::string(one.name) + ".scenario", about});
+  }
+  return all;
+}
 
 constexpr std::uint64_t kMostExampleBytes = 16 << 20;
 
@@ -61,7 +74,7 @@ build "$folder/lab"
 )sh";
 
 Result<std::string> example_path(const Example& example) {
-  const std::string name = std::string(example.folder) + std::string(example.name);
+  const std::string name = example.folder + example.name;
   std::string path = files::program_file("assets/" + name, "examples/" + name);
   if (path.empty()) return file_error("examples/" + name + " is missing; install Raftarium again");
   return path;
@@ -70,13 +83,14 @@ Result<std::string> example_path(const Example& example) {
 }  // namespace
 
 Result<Exit> example_command(const Arguments& arguments) {
+  const std::vector<Example> examples = all_examples();
   std::vector<std::string_view> names;
-  for (const Example& example : kExamples) names.push_back(example.name);
+  for (const Example& example : examples) names.push_back(example.name);
   if (arguments.rest().empty()) {
-    constexpr std::size_t kColumn = 16;
-    for (const Example& example : kExamples) {
-      print_line(std::string(example.name) + std::string(kColumn - example.name.size(), ' ') +
-                 std::string(example.about));
+    std::size_t column = 0;
+    for (const std::string_view one : names) column = std::max(column, one.size() + 2);
+    for (const Example& example : examples) {
+      print_line(example.name + std::string(column - example.name.size(), ' ') + example.about);
     }
     return Exit::kOk;
   }
@@ -90,7 +104,7 @@ Result<Exit> example_command(const Arguments& arguments) {
   std::error_code ignored;
   if (std::filesystem::exists(out, ignored))
     return file_error(out + ": exists already; add another name for the copy");
-  RAFT_TRY_ASSIGN(const std::string path, example_path(kExamples[static_cast<std::size_t>(place)]));
+  RAFT_TRY_ASSIGN(const std::string path, example_path(examples[static_cast<std::size_t>(place)]));
   RAFT_TRY_ASSIGN(const std::string bytes,
                   or_file_error(files::read_file(path, kMostExampleBytes)));
   RAFT_TRY(or_file_error(files::write_file(out, bytes)));
@@ -99,7 +113,7 @@ Result<Exit> example_command(const Arguments& arguments) {
 }
 
 Result<Exit> lab_command(const Arguments& arguments) {
-  RAFT_TRY_ASSIGN(const std::string path, example_path(kLab));
+  RAFT_TRY_ASSIGN(const std::string path, example_path(lab_example()));
   if (!own::backslash_escapes())
     return file_error(
         "Go has no fake time on Windows; run this in WSL, which `wsl --install` sets up");

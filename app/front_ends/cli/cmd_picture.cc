@@ -8,6 +8,7 @@
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/session/folder_boot.h"
+#include "app/simulation/session/link_file.h"
 #include "app/simulation/session/own_program.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
@@ -18,7 +19,7 @@ namespace {
 [[maybe_unused]] bool is_trace(const std::string& path) {
   // An interaction file (.txt) is shown as a trace, too.
   const std::string ending = files::ending_of(path);
-  return ending == ".jsonl" || ending == ".txt";
+  return ending == ".jsonl" || (ending == ".txt" && !session::holds_link(path));
 }
 
 [[maybe_unused]] bool names_folder(const std::string& path) {
