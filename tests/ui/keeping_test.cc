@@ -409,5 +409,18 @@ TEST_F(Keeping, ABrowsersTabGetsItsModeDrawingAndStoryBack) {
   EXPECT_EQ(draft().drawing(), drawing);
 }
 
+// The program looks for unsaved work before its first frame sets the language.
+TEST_F(Keeping, TheOffersFollowTheLanguage) {
+  const words::LanguageScope restores(words::language());
+  edit_lesson("mine.md");
+  w.app().story().toggle_focus("node n4");
+  w.wait_a_second();
+  w.restart();
+  ASSERT_FALSE(offered().empty());
+  w.state().language = words::Language::kChinese;
+  w.h().frame(2);
+  EXPECT_EQ(w.state().dialog.spares.front().detail, "刚才");
+}
+
 }  // namespace
 }  // namespace ui

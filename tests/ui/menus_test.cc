@@ -108,5 +108,23 @@ TEST(Menus, ACrashedNodeOffersWhatAppliesAndAClickFindsIt) {
   EXPECT_TRUE(h.state().console.echo.starts_with("partition {n2}")) << h.state().console.echo;
 }
 
+TEST(Header, EachWordExplainsItselfUnderTheMouse) {
+  Harness h(with_leader());
+  h.frame(2);
+  std::set<std::string> tips;
+  for (const Fonts::Drawn& text : h.drawn()) {
+    if (text.pane != "###header") continue;
+    imgui::add_pointer({text.left + 3, 22});
+    h.frame(2);
+    ASSERT_TRUE(h.app().gui().tip) << text.text;
+    tips.insert(h.app().gui().tip->what);
+  }
+  // The name, five menus, four modes, and term, leader, commit, tick and seed.
+  EXPECT_EQ(tips.size(), 15U);
+  ASSERT_TRUE(h.click("mode:Step"));
+  h.frame(2);
+  EXPECT_FALSE(h.app().gui().tip);
+}
+
 }  // namespace
 }  // namespace ui

@@ -377,5 +377,24 @@ TEST(Tour, EveryStepDrawsInEveryWindow) {
   }
 }
 
+TEST(SettingsOfTheWindow, ThePictureOfDemoModeFollowsItsOwnSwitch) {
+  Harness h(with_leader(), 1024, 768);
+  const auto demo_is_dark = [&h] {
+    h.app().perform(Action::kDemo);
+    h.frame(3);
+    const bool dark = *h.picture().at(3, 300) < 128;
+    h.app().perform(Action::kDemo);
+    h.frame(3);
+    return dark;
+  };
+  h.app().perform(Action::kDark);
+  EXPECT_FALSE(demo_is_dark());
+  h.key(',', true);
+  ASSERT_TRUE(h.click("settings.dark_picture"));
+  ASSERT_TRUE(h.click("settings.theme:Light"));
+  ASSERT_TRUE(h.click("dialog.no"));
+  EXPECT_TRUE(demo_is_dark());
+}
+
 }  // namespace
 }  // namespace ui

@@ -3,6 +3,7 @@
 
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/session/link.h"
+#include "app/support/files/whole_file.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -52,6 +53,27 @@ TEST(Sharing, TimeKeepsItsSpeedForThoseWhoHaveSlowedItDown) {
   h.state().speed = kFirstSpeed - 1;
   h.frame(60);
   EXPECT_LT(h.view().position.at.millis, 1000U);
+}
+
+TEST(Sharing, ALinkWithoutAnAddressSaysHowToOpenItAndHowToGetOne) {
+  Harness h(with_leader(), 1280, 720);
+  h.app().perform(Action::kCopyLink);
+  h.frame(2);
+  EXPECT_TRUE(std::string(ImGui::GetClipboardText()).starts_with("#r="));
+  EXPECT_TRUE(h.draws("Copied. Run raftarium \"LINK\", or set an address in Settings"));
+  h.state().page_address = "https://example.org/";
+  h.app().perform(Action::kCopyLink);
+  EXPECT_TRUE(std::string(ImGui::GetClipboardText()).starts_with("https://example.org/#r="));
+}
+
+TEST(Sharing, ALinkInATextFileOpensAsItsRun) {
+  Harness h(started());
+  const session::Session sent = with_leader();
+  const std::string path = testing::TempDir() + "shared-link.txt";
+  ASSERT_TRUE(files::write_file(path, session::link_to("", sent.recording(), sent.position(), "")));
+  ASSERT_TRUE(h.app().open_file(path));
+  h.settle();
+  EXPECT_EQ(h.session().position(), sent.position());
 }
 
 }  // namespace

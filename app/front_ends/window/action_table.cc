@@ -495,7 +495,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnNode{.page = NodePage::kMembers, .words = {tr_later("Add another node"), tr_later("Add another node")}, .command = add_node, .why_off = why_no_room, .any_node = true}, kAfterLine},
     {Action::kMode, Menu::kView, "view.modes", "Mode", "", 0, false, "Choose what the window is for", "",
      OnWindow{.act = open_submenu<Menu::kMode>}},
-    {Action::kWatchMode, Menu::kMode, "view.watch", "Watch", "Ctrl+1", key::k1, true, "The ring and the logs get the room", "",
+    {Action::kWatchMode, Menu::kMode, "view.watch", "Watch", "Ctrl+1", key::k1, true, "Watch the cluster run, and act on it", "",
      OnWindow{.act = [](App& app) { app.state().shown.open(Show::kWatch); }, .on = [](const UiState& state) { return state.shown.has(Show::kWatch); }, .opens = Show::kWatch}},
     {Action::kStepMode, Menu::kMode, "view.step", "Step", "Ctrl+2", key::k1 + 1, true, "See how a node handles each event", "",
      OnWindow{.act = begin_stepping, .on = [](const UiState& state) { return state.shown.has(Show::kStep); }, .opens = Show::kStep}},
@@ -587,9 +587,9 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.state().details = !app.state().details; }, .on = [](const UiState& state) { return state.details; }, .use = Use::kRun}},
     {Action::kLegend, Menu::kView, "view.legend", "Legend", "K", 'K', false, "What the marks of the logs are", "",
      OnWindow{.act = [](App& app) { app.state().legend = !app.state().legend; }, .on = [](const UiState& state) { return state.legend; }, .use = Use::kRun}},
-    {Action::kDark, Menu::kView, "view.dark", "Dark", "", 0, false, "Dark theme", "",
-     OnWindow{.act = [](App& app) { app.state().theme = &scene::dark_theme(); app.state().demo.dark = true; }, .on = [](const UiState& state) { return state.theme == &scene::dark_theme(); }}, kAfterLine},
-    {Action::kLight, Menu::kView, "view.light", "Light", "", 0, false, "Light theme", "",
+    {Action::kDark, Menu::kView, "view.dark", "Dark window", "", 0, false, "Dark theme", "The picture of demo mode has its own switch in Settings.",
+     OnWindow{.act = [](App& app) { app.state().theme = &scene::dark_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::dark_theme(); }}, kAfterLine},
+    {Action::kLight, Menu::kView, "view.light", "Light window", "", 0, false, "Light theme", "",
      OnWindow{.act = [](App& app) { app.state().theme = &scene::light_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::light_theme(); }}},
     {Action::kProjector, Menu::kView, "view.projector", "Projector", "", 0, false, "Projector theme: larger, stronger lines", "",
      OnWindow{.act = [](App& app) { app.state().theme = &scene::projector_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::projector_theme(); }}},
@@ -723,9 +723,9 @@ void copy_link_with(App& app, const std::string& sentence) {
         tr("This run is too long for a link ({1} characters): save it as a file", link.size()));
   }
   ImGui::SetClipboardText(link.c_str());
-  app.state().notice = page.empty() ? tr("Copied. Append it to the address of a Raftarium page, or "
-                                         "name that page in the settings")
-                                    : tr("The link to this moment is copied");
+  app.state().notice = page.empty()
+                           ? tr("Copied. Run raftarium \"LINK\", or set an address in Settings")
+                           : tr("The link to this moment is copied");
 }
 
 std::string key_of(const ActionInfo& row) {

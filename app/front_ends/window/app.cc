@@ -24,6 +24,7 @@
 #include "app/presenting/wrong_file.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/session/link.h"
+#include "app/simulation/session/link_file.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
 
@@ -151,6 +152,7 @@ Status App::prepare(float width, float height) {
     state_.notice.clear();
     guide_.speak();
     lecture_.speak();
+    if (state_.dialog.open == Dialog::kRecover) find_spares(leaving_, state_);
   }
   return look_.prepare(width, height);
 }
@@ -238,7 +240,7 @@ Status App::open_by_name(const std::string& path, const session::Target& at,
   const std::string ending = files::ending_of(path);
   if (ending == ".scenario") return files_.open_scenario(path, at, core);
   if (ending == ".jsonl") return files_.open_trace(path, at);
-  if (ending == ".txt") return files_.open_interaction(path, at);
+  if (ending == ".txt" && !session::holds_link(path)) return files_.open_interaction(path, at);
   if (ending == drawn::kSavedEnding) {
     if (std::string why = state_.shown.why_not(Show::kSetUp); !why.empty())
       return Error{Code::kInvalidArgument, std::move(why)};

@@ -191,7 +191,7 @@ void draw_demo(PanelContext& c) {
     return;
   }
   if (c.layout.class_picture) {
-    const bool dark = c.state.demo.dark && !c.gui.picture && c.gui.theme == &scene::dark_theme();
+    const bool dark = c.state.demo.dark && !c.gui.picture;
     draw_class_view(c, c.layout.stage, dark ? scene::dark_theme() : scene::projector_theme());
   } else {
     draw_stage(c);

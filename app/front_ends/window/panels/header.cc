@@ -21,6 +21,7 @@ using scene::Style;
 // One figure in the header: term, leader or commit.
 struct HeaderFigure {
   std::string label, value;
+  std::string about;  // for the tooltip
   bool term = false;
   bool lacks_leader = false;  // a click asks why
   bool wordy = false;         // the value has words, and so gets smaller letters
@@ -36,8 +37,10 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
                             ? lacks_term(*leader)
                             : std::all_of(c.view.nodes.begin(), c.view.nodes.end(), lacks_term);
   std::vector<HeaderFigure> facts = {
-      {tr("term"), scene::figure_text(c.view.term.value, termless), !termless},
-      {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text(), false,
+      {tr("term"), scene::figure_text(c.view.term.value, termless),
+       tr("The highest term of any node. Each election begins a new term."), !termless},
+      {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text(),
+       tr("The leader takes the writes, and copies its log to the followers"), false,
        c.view.leader == raft::kNoNode && c.asking->why_not().empty()}};
   if (leader != nullptr && leader->unknown.running) facts.back().label = scene::role_label(*leader);
   const scene::Leadership leadership = scene::leadership_of(c.view);
@@ -50,10 +53,14 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
   const bool covered =
       std::any_of(c.view.nodes.begin(), c.view.nodes.end(),
                   [](const sim::NodeView& node) { return node.unknown.commit.is_covered(); });
-  facts.push_back({tr("commit"), scene::figure_text(commit, covered ? sim::Untold::covered()
-                                                                    : sim::Untold(!commit_told))});
+  facts.push_back(
+      {tr("commit"),
+       scene::figure_text(commit, covered ? sim::Untold::covered() : sim::Untold(!commit_told)),
+       tr("The log is committed up to this index. Some nodes may not know that yet.")});
   const std::string also = scene::leader_names(c.view, c.view.leader);
-  if (!several && !also.empty()) facts.push_back({tr("other leader"), also});
+  if (!several && !also.empty())
+    facts.push_back(
+        {tr("other leader"), also, tr("Another node still believes that it is the leader")});
   return facts;
 }
 
@@ -92,6 +99,13 @@ float draw_modes(PanelContext& c, Surface& s, float left) {
   const int before = place_of_mode(c.state.shown);
   if (const int chosen = segmented(s, "mode", x, 7, names, before, 30); chosen != before)
     c.out.emplace_back(kActions[static_cast<std::size_t>(chosen)]);
+  float at = x;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    const ActionInfo& row = info(kActions[i]);
+    const float w = segment_width(s, names[i]);
+    explain_in_header(s, {at, 7, w, 30}, {tr(row.what), key_of(row)});
+    at += w;
+  }
   return x + wide + 12;
 }
 
@@ -100,6 +114,59 @@ float least_verdict_width(const PanelContext& c, Surface& s, const ShownVerdict&
   const bool is_plain_pass =
       verdict.kind == ShownVerdict::Kind::kPasses && !verdict.is_old && !c.scripting->trial();
   return is_plain_pass ? 28 : verdict_width(s, verdict);
+}
+
+void explain_between(Surface& s, float left, float right, const std::string& about) {
+  explain_in_header(s, {left, 8, right - left, 28}, {about});
+}
+
+// Draws the tick at the right edge, with the seed or the file's name, since a browser has no title
+// bar for them. The header is taken up to `left`. Returns where the other figures must end.
+float draw_name_and_tick(const PanelContext& c, Surface& s, float left) {
+  const scene::Theme& t = s.t();
+  const bool dense = c.layout.tabbed;
+  constexpr float kRoomForName = 1600;
+  const bool named = s.w() >= kRoomForName;
+  const Style word{.size = 14, .color = t.ink2, .anchor = Anchor::kEnd};
+  float right = s.w() - (dense ? 16.0f : 24.0f);
+  const std::string seed = std::to_string(c.view.config.seed);
+  const Style seed_style{.size = 14, .color = t.ink, .face = Face::kMono, .anchor = Anchor::kEnd};
+  if (named && !c.run.file().empty()) {
+    const std::string shown =
+        scene::shortened(s.list().measure(), split_path(c.run.file()).rest, 200, word);
+    s.list().text(right, 28, shown, word);
+    explain_between(s, right - s.list().width(shown, word), right,
+                    tr("This run comes from {1}", c.run.file()));
+    right -= s.list().width(shown, word) + (dense ? 18.0f : 30.0f);
+  } else if (named) {
+    const float seed_end = right;
+    const std::string shown = scene::shortened(s.list().measure(), seed, 90, seed_style);
+    s.list().text(right, 28, shown, seed_style);
+    right -= s.list().width(shown, seed_style) + 8;
+    s.list().text(right, 28, tr("seed"), word);
+    explain_between(
+        s, right - s.list().width(tr("seed"), word), seed_end,
+        tr("The seed decides all that is random. The same seed and commands give the same run."));
+    right -= s.list().width(tr("seed"), word) + (dense ? 18.0f : 30.0f);
+  }
+  const Style tick{
+      .size = 18, .color = t.ink, .face = Face::kMono, .weight = 600, .anchor = Anchor::kEnd};
+  const std::string now = sim::screen_text(c.view.position.at);
+  s.list().text(right, 28.4f, now, tick);
+  const float tick_end = right;
+  // Leave room for a few digits, so that the other figures stay put.
+  right -=
+      std::max(s.list().width(now, tick), c.layout.narrow ? 0 : s.list().width("00.000", tick)) + 8;
+  // On a phone, leave out the word "tick" to make room for the menus.
+  const float tick_w = s.list().width(tr("tick"), word);
+  if (right - tick_w > left) {
+    s.list().text(right, 28, tr("tick"), word);
+    right -= tick_w + 16;
+  }
+  explain_between(
+      s, right + 8, tick_end,
+      tr("The time since the run began. Heartbeats and election timeouts are counted in ticks."));
+  return right;
 }
 
 }  // namespace
@@ -115,6 +182,7 @@ void draw_header(PanelContext& c) {
   const bool switch_shown = shows_modes(c);
   if (!c.layout.narrow && !(dense && switch_shown))
     x = s.list().text(46, 27.5f, "Raftarium", {.size = 16, .color = t.ink, .weight = 600});
+  explain_between(s, 12, x, tr("Raftarium lets you see, step through and break Raft"));
   const float gap_between = c.layout.narrow ? 11 : dense ? 15 : 24;
   x = draw_menus(c, s,
                  x + (c.layout.narrow || (dense && switch_shown) ? 6.0F
@@ -126,40 +194,7 @@ void draw_header(PanelContext& c) {
   x = draw_modes(c, s, x);
   if (c.state.shown.hides_run()) return;  // the figures are those of a run
 
-  // The figures stand at the right edge. A browser has no title bar for the seed or the file's
-  // name.
-  constexpr float kRoomForName = 1600;
-  const bool named = s.w() >= kRoomForName;
-  const Style word{.size = 14, .color = t.ink2, .anchor = Anchor::kEnd};
-  float right = s.w() - (dense ? 16.0f : 24.0f);
-  const std::string seed = std::to_string(c.view.config.seed);
-  const Style seed_style{.size = 14, .color = t.ink, .face = Face::kMono, .anchor = Anchor::kEnd};
-  if (named && !c.run.file().empty()) {
-    const std::string shown =
-        scene::shortened(s.list().measure(), split_path(c.run.file()).rest, 200, word);
-    s.list().text(right, 28, shown, word);
-    right -= s.list().width(shown, word) + (dense ? 18.0f : 30.0f);
-  } else if (named) {
-    const std::string shown = scene::shortened(s.list().measure(), seed, 90, seed_style);
-    s.list().text(right, 28, shown, seed_style);
-    right -= s.list().width(shown, seed_style) + 8;
-    s.list().text(right, 28, tr("seed"), word);
-    right -= s.list().width(tr("seed"), word) + (dense ? 18.0f : 30.0f);
-  }
-  const Style tick{
-      .size = 18, .color = t.ink, .face = Face::kMono, .weight = 600, .anchor = Anchor::kEnd};
-  const std::string now = sim::screen_text(c.view.position.at);
-  s.list().text(right, 28.4f, now, tick);
-  // Leave room for a few digits, so that the other figures stay put.
-  right -=
-      std::max(s.list().width(now, tick), c.layout.narrow ? 0 : s.list().width("00.000", tick)) + 8;
-  // On a phone, leave out the word "tick" to make room for the menus.
-  const float tick_w = s.list().width(tr("tick"), word);
-  if (right - tick_w > x) {
-    s.list().text(right, 28, tr("tick"), word);
-    right -= tick_w + 16;
-  }
-
+  const float right = draw_name_and_tick(c, s, x);
   std::vector<HeaderFigure> facts = status_of(c);
   const Style label{.size = 14, .color = t.ink2},
       value{.size = 18, .color = t.ink, .face = Face::kMono, .weight = 600};
@@ -181,10 +216,13 @@ void draw_header(PanelContext& c) {
   float at = right - total() - (dense ? 4.0F : 12.0F);
   if (has_verdict) draw_verdict(c, s, verdict, at - gap, at - gap - x + 4);
   for (const HeaderFigure& fact : facts) {
+    const float words_w =
+        s.list().width(fact.label, label) + s.list().width(fact.value, style_of(fact));
+    const scene::Box box{at - 6, 8, words_w + 20, 28};
     if (fact.lacks_leader) {
-      const float w =
-          s.list().width(fact.label, label) + s.list().width(fact.value, style_of(fact));
-      offer_no_leader(c, s, {at - 6, 8, w + 20, 28});
+      offer_no_leader(c, s, box);
+    } else {
+      explain_in_header(s, box, {fact.about});
     }
     at = s.list().text(at, 28, fact.label, label) + 8;
     if (fact.term) {

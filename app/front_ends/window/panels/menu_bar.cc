@@ -16,13 +16,16 @@ namespace {
 
 struct MenuTitle {
   Menu which;
-  const char *label, *id;
+  const char *label, *id, *about;
 };
-constexpr MenuTitle kMenus[] = {{Menu::kFile, tr_later("File"), "menu.file"},
-                                {Menu::kSession, tr_later("Session"), "menu.session"},
-                                {Menu::kView, tr_later("View"), "menu.view"},
-                                {Menu::kLesson, tr_later("Lesson"), "menu.lesson"},
-                                {Menu::kHelp, tr_later("Help"), "menu.help"}};
+constexpr MenuTitle kMenus[] = {
+    {Menu::kFile, tr_later("File"), "menu.file", tr_later("Open, save and share runs")},
+    {Menu::kSession, tr_later("Session"), "menu.session",
+     tr_later("Move through time, and act on the cluster")},
+    {Menu::kView, tr_later("View"), "menu.view",
+     tr_later("Choose what the window shows, and how it looks")},
+    {Menu::kLesson, tr_later("Lesson"), "menu.lesson", tr_later("Lessons, puzzles and lectures")},
+    {Menu::kHelp, tr_later("Help"), "menu.help", tr_later("The manual and the keys")}};
 
 // Each with the action that opens it.
 constexpr std::pair<Menu, Action> kSubmenus[] = {{Menu::kRecent, Action::kRecent},
@@ -85,18 +88,27 @@ MenuItem menu_item_of(const PanelContext& c, const ActionInfo& row) {
   return item;
 }
 
+void explain_in_header(Surface& s, const scene::Box& box, const Tip& tip) {
+  const ImVec2 now = ImGui::GetIO().MousePos, clicked = ImGui::GetIO().MouseClickedPos[0];
+  const bool has_moved = now.x != clicked.x || now.y != clicked.y;
+  Touch touch;
+  touch.hovered = has_moved && ImGui::IsWindowHovered() && box.contains(s.mouse());
+  s.tip("header:" + tip.what, touch, tip);
+}
+
 // While a menu is open, hovering over another title opens that menu.
 float draw_menus(PanelContext& c, Surface& s, float x, float gap) {
   std::optional<std::pair<const char*, float>> wanted;  // the menu to open, and its left edge
   Menu open = Menu::kNone;
-  for (const auto& [which, label, id] : kMenus) {
+  for (const auto& [which, label, id, about] : kMenus) {
     if (ImGui::IsPopupOpen(id)) open = which;
   }
-  for (const auto& [which, label, id] : kMenus) {
+  for (const auto& [which, label, id, about] : kMenus) {
     const std::string word = tr(label);
     const float w = s.list().width(word, {.size = 14});
     const scene::Box box{x - gap / 2, 8, w + gap, 28};
     const Touch touch = s.touch(std::string("menu:") + label, box);
+    explain_in_header(s, box, {tr(about)});
     const bool over = box.contains(s.mouse());
     if (touch.hovered || open == which)
       s.list().rect({box.x + 2, box.y, box.w - 4, box.h}, 6, {.fill = s.t().select});
@@ -115,7 +127,7 @@ float draw_menus(PanelContext& c, Surface& s, float x, float gap) {
     c.state.menu_at = s.at(wanted->second, 42);
     ImGui::OpenPopup(wanted->first);
   }
-  for (const auto& [which, label, id] : kMenus) draw_menu(c, which, id, "");
+  for (const auto& [which, label, id, about] : kMenus) draw_menu(c, which, id, "");
   return x;
 }
 

@@ -72,6 +72,8 @@ Piece language_choice(const PanelContext& c, std::string name) {
 void draw_settings(PanelContext& c, DialogBox& box) {
   UiState& state = c.state;
   box.row(tr("Theme"), "", {theme_choice(c, "settings.theme")});
+  box.row(tr("Dark picture in demo mode"), tr("until Raftarium ends"),
+          {piece::toggle("settings.dark_picture", state.demo.dark)});
   box.row(tr("Language"), "", {language_choice(c, "settings.language")});
   draw_size_row(c, box);
   box.row(tr("Reduced motion"), tr("messages go in steps, nothing pulses"),
