@@ -12,8 +12,6 @@ from cli_case import SCENARIOS, CliCase
 
 ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
 OLD_LEADER = os.path.join(ROOT, "assets", "examples", "old-leader.scenario")
-with open(os.path.join(ROOT, "docs", "step.md"), encoding="utf-8") as page:
-    BLOCKS = dict(re.findall(r"```(\w+)\n(.*?)```", page.read(), re.DOTALL))
 
 
 class Explain(CliCase):
@@ -21,10 +19,6 @@ class Explain(CliCase):
         result = self.run_cli("explain", file, "--json", *options)
         self.assertEqual(result.exit, 0, result.err)
         return json.loads(result.out)
-
-    def test_the_example_of_the_manual(self):
-        result = self.run_cli(*shlex.split(BLOCKS["sh"].splitlines()[0], comments=True)[1:], cwd=ROOT)
-        self.assertIn(BLOCKS["text"], re.sub(r"\.cc:\d+", ".cc:N", result.out))
 
     def test_programs_get_entries_in_the_released_form(self):
         self.assertEqual(self.account(OLD_LEADER, "--at", "event:513")["input"]["fields"]["entries"], "6·3")
@@ -46,7 +40,7 @@ class Explain(CliCase):
         self.assertEqual(len(tick["events"] + tick["other_events"]), tick["to"]["event"] - tick["from"]["event"])
 
     def test_a_tick_as_text_and_its_wrong_uses(self):
-        result = self.run_cli(*shlex.split(BLOCKS["sh"].splitlines()[2], comments=True)[1:], cwd=ROOT)
+        result = self.run_cli("explain", OLD_LEADER, "--tick", "--at", "4")
         self.assertRegex(result.out, r"^tick 3.000 to 4.000: (.|\n)*what changed on n")
         for wrong in (["--at", "0"], ["--at", "9999"], ["--hits", "leader"], ["--source", "."]):
             self.assertEqual(self.run_cli("explain", OLD_LEADER, "--tick", *wrong).exit, 1, wrong)

@@ -2,7 +2,6 @@
 import json
 import os
 import random
-import re
 import shlex
 import sys
 import unittest
@@ -10,8 +9,6 @@ import unittest
 from cli_case import SCENARIOS, CliCase
 
 ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
-with open(os.path.join(ROOT, "docs", "logs.md"), encoding="utf-8") as page:
-    TEXTS = re.findall(r"```text\n(.*?)```", page.read(), re.DOTALL)
 FIGURE_8 = "S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3\n"
 BOOTS = "boot n1 log=1,3\nboot n2 log=1\nboot n3 log=2\n"
 
@@ -21,9 +18,6 @@ class Logs(CliCase):
         result = self.run_cli("logs", self.write("logs.txt", data), "--json", *options)
         self.assertEqual(result.exit, 0, result.err)
         return json.loads(result.out)
-
-    def test_the_example_of_the_manual(self):
-        self.assertEqual(self.run_cli("logs", self.write("logs.txt", TEXTS[0])).out, TEXTS[1])
 
     def test_json(self):
         answers = self.answers(FIGURE_8)

@@ -13,8 +13,7 @@ from cli_case import PROGRAM, SCENARIOS, CliCase
 
 ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
 with open(os.path.join(ROOT, "docs", "why.md"), encoding="utf-8") as page:
-    BLOCKS = dict(re.findall(r"```(\w+)\n(.*?)```", page.read(), re.DOTALL)[::-1])  # the first block of each kind
-CUT = BLOCKS["scenario"]
+    CUT, BROKEN = re.findall(r"```scenario\n(.*?)```", page.read(), re.DOTALL)
 BLAME, STALE, IDLE_MISTAKE = (os.path.join(ROOT, "tests", "why", "runs", name + ".scenario") for name in ("blame", "stale", "wrong-title"))
 STALE_NEEDS = ["campaign n1", "put x 1", "partition {n3}", "put x 2", "get x read=local via n3"]
 
@@ -34,10 +33,8 @@ class Why(CliCase):
         example = os.path.join(ROOT, "assets", "examples", "lost-append.scenario")
         self.assertRegex(self.run_cli("why", example, "not committed 4").out, r"because you dropped it, and now n5's append m\d+ is on its way")
 
-    def test_the_example_of_the_manual(self):
-        self.write("cut.scenario", CUT)
-        result = self.run_cli(*shlex.split(BLOCKS["sh"])[1:], cwd=self.folder.name)
-        self.assertTrue(result.out.startswith(BLOCKS["text"]), result.out)
+    def test_the_written_run_ends_with_the_missing_commit(self):
+        self.ask(self.write("cut.scenario", CUT), "not committed 2", "--out", self.path("healed.scenario"))
         self.passes("healed.scenario", "expect committed 2:1")
 
     def test_json(self):
@@ -105,12 +102,8 @@ class Why(CliCase):
         scenario = self.write("a.scenario", 'put "a b" "\\x1b[2J{1}"\nuntil converged\n')
         self.assertIn('n1 has "a b" = "\\x1b[2J{1}"', self.run_cli("why", scenario, 'value n1 "a b"').out.replace("\\x1B", "\\x1b"))
 
-    def test_the_manuals_violation(self):
-        with open(os.path.join(ROOT, "docs", "why.md"), encoding="utf-8") as page:
-            blocks = dict(re.findall(r"```(\w+)\n(.*?)```", page.read().split("## What a violation needs")[1], re.DOTALL)[::-1])
-        self.write("broken.scenario", blocks["scenario"])
-        result = self.run_cli(*shlex.split(blocks["sh"])[1:], cwd=self.folder.name)
-        self.assertTrue(result.out.startswith(blocks["text"]), result.out)
+    def test_the_written_run_ends_with_the_violation(self):
+        self.ask(self.write("broken.scenario", BROKEN), "violated", "--out", self.path("short.scenario"))
         self.passes("short.scenario", "expect violation leader-completeness")
 
     def test_only_an_experiment_names_a_cause(self):

@@ -9,19 +9,29 @@ from page import ROOT
 from terminal import Terminal
 
 LABS = ROOT / "lab/testdata"
-# For each need, the folders to copy, and their names in the reader's folder.
+TINYKV = ROOT / "tests/cores/tinykv"
+# For each need, what to copy, and their names in the reader's folder.
 STAND_INS = {
     "lab": {".": LABS / "minilab"},
     "tinykv": {".": LABS / "minikv"},
+    "tinykv-raft": {"go.mod": TINYKV / "go.mod", "raft/raft.go": TINYKV / "raft.go", "proto/pkg/eraftpb/eraftpb.go": TINYKV / "eraftpb.go"},
+    "my_raft.py": {"my_raft.py": ROOT / "assets/cores/raft.py"},
+    "handed-in": {"handed-in/ana.json": ROOT / "tests/commands/answers.json"},
     "hand-ins": {"hand-ins/ana/src": LABS / "minilab"},
     "course": {"course/src": LABS / "minilab"},
 }
 
 
-def copy_source(folder: Path) -> None:
-    for name in subprocess.check_output(["git", "ls-files", "-z"], cwd=ROOT, text=True).split("\0")[:-1]:
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        shutil.copy(ROOT / name, folder / name, follow_symlinks=False)
+def copy(source: Path, target: Path) -> None:
+    target.parent.mkdir(parents=True, exist_ok=True)
+    if source.is_dir():
+        shutil.copytree(source, target, dirs_exist_ok=True)
+    else:
+        shutil.copy(source, target, follow_symlinks=False)
+
+
+def source_files() -> dict[str, Path]:
+    return {name: ROOT / name for name in subprocess.check_output(["git", "ls-files", "-z"], cwd=ROOT, text=True).split("\0")[:-1]}
 
 
 class Needs:
@@ -40,8 +50,6 @@ class Needs:
         if name not in self.provided:
             self.provided.add(name)
             folder = self.terminal.current_folder()
-            if name == "source":
-                copy_source(folder)
-            for place, source in STAND_INS.get(name, {}).items():
-                shutil.copytree(source, folder / place, dirs_exist_ok=True)
+            for place, source in (source_files() if name == "source" else STAND_INS[name]).items():
+                copy(source, folder / place)
         return True

@@ -2,7 +2,6 @@
 
 import contextlib
 import functools
-import json
 import os
 import signal
 import subprocess
@@ -68,8 +67,7 @@ class Terminal:
             if self.dump.exists():
                 os.killpg(process.pid, signal.SIGINT)
                 code = process.wait(HUNG_SECONDS)
-                notice = json.loads(self.dump.read_bytes())["notice"]
-                return Outcome(0 if code == 128 + signal.SIGINT else code, self.printed() + notice, "window")
+                return Outcome(0 if code == 128 + signal.SIGINT else code, self.printed(), "window")
             if ROOM_IS_OPEN in self.printed():
                 os.killpg(process.pid, signal.SIGINT)
                 return Outcome(process.wait(HUNG_SECONDS), self.printed(), "room")

@@ -27,7 +27,7 @@ class TinyKv(unittest.TestCase):
         for source, package in ((STAND_IN / "raft.go", "raft"), (STAND_IN / "eraftpb.go", "proto/pkg/eraftpb"), (CORES / "tinykv.go", "core")):
             (lab / package).mkdir(parents=True)
             shutil.copy(source, lab / package)
-        (lab / "go.mod").write_text("module github.com/pingcap-incubator/tinykv\n\ngo 1.13\n")
+        shutil.copy(STAND_IN / "go.mod", lab)
         cls.program = lab / "core/core"
         environment = {**os.environ, "GO111MODULE": "on", "CGO_ENABLED": "0"}
         subprocess.run(["go", "build", "-o", cls.program, "./core"], cwd=lab, env=environment, check=True)

@@ -37,6 +37,15 @@ def changelog_problems(root: Path) -> list[Problem]:
             if version not in ("0.1.0", "0.2.0") and first != "### When you upgrade"]
 
 
+def version_problems(root: Path) -> list[Problem]:
+    """The changelog's newest version and the README's downloads are those of the program."""
+    version = re.findall(r"^project\(\w+ VERSION ([\d.]+)", read(root, "CMakeLists.txt"), re.M)[0]
+    named = {"CHANGELOG.md": re.findall(r"^## ([\d.]+)$", read(root, "CHANGELOG.md"), re.M)[:1],
+             "README.md": re.findall(r"raftarium[-_](\d+\.\d+\.\d+)", read(root, "README.md"))}
+    return [Problem(path, 1, f"it names the version {other}, but CMakeLists.txt has {version}")
+            for path, others in named.items() for other in sorted(set(others) - {version})]
+
+
 def check(root: Path) -> list[Problem]:
     pages = {path: read(root, path) for path in files(root, ".md", below=("docs",))}
     listed = {CONTENTS, *(f"docs/{link}" for link in LINK.findall(pages[CONTENTS]))}
@@ -44,4 +53,4 @@ def check(root: Path) -> list[Problem]:
                 if path not in listed and not text.startswith(MOVED)]
     if (lines := read(root, "README.md").count("\n")) > MOST_README_LINES:
         problems.append(Problem("README.md", 1, f"{lines} lines, more than {MOST_README_LINES}"))
-    return problems + lost_addresses(root) + changelog_problems(root)
+    return problems + lost_addresses(root) + changelog_problems(root) + version_problems(root)
