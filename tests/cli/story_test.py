@@ -39,13 +39,13 @@ class StoryTest(CliCase):
         lines = [line for line in messy.splitlines() if line.startswith(("seed", "tick")) or line in stale["commands"]]
         self.assertEqual(self.run_cli("run", self.write("short.scenario", "\n".join(lines) + "\n")).exit, 5)
 
-    def test_the_commands_of_the_manual_and_the_help_work_as_printed(self):
+    def test_each_kind_of_draft_is_a_lesson_and_the_example_of_the_help_works(self):
         self.run_cli("run", MESSY, "--record", self.path("run.raftrec"))
         before = Path(self.path("run.raftrec")).read_bytes()
         shutil.copy(self.record()[0], self.path("crash.raftrec"))
-        manual = (ROOT / "docs/story.md").read_text(encoding="utf-8")
-        commands = re.findall(r"raftarium (story \w+\.raftrec.*)", manual + self.ok("story", "--help"))
-        self.assertEqual(len(commands), 5)
+        commands = ["story run.raftrec", "story run.raftrec --point 3 --out stale.md", "story run.raftrec --point 3 --put-back 4 --out longer.md",
+                    "story run.raftrec --everything --lang zh --out all.md",
+                    *re.findall(r"raftarium (story \w+\.raftrec.*)", self.ok("story", "--help"))]
         printed = [self.ok(*shlex.split(command, comments=True)) for command in commands]
         self.assertIn("".join(f"     {line}\n" for line in STALE_READ), printed[0])
         self.assertNotIn("pause n2", Path(self.path("stale.md")).read_text())

@@ -10,7 +10,7 @@ ROOT = Path(__file__).resolve().parents[2]
 PIECE = re.compile(r"^(?P<mark><!-- test: [^\n]*)"
                    r"|^ *(?P<fence>`{3,})(?P<language>\w*)[^`\n]*\n(?P<block>.*?)^ *(?P=fence)$"
                    r"|(?P<prose>(?:^(?! *```[^`\n]*$|<!-- test: )[^\n]+\n?)+)", re.M | re.S)
-MARK = re.compile(r"<!-- test: (?:`([^`]+)` )?(?:(output|slow|run|only a name)|(save as|exits with|needs|not run:) (\S.*)) -->")
+MARK = re.compile(r"<!-- test: (?:`([^`]+)` )?(?:(output|slow|run)|(save as|exits with|needs|not run:) (\S.*)) -->")
 CODE = re.compile(r"(?<!`)(`+)(?!`)(.+?)(?<!`)\1(?!`)", re.S)
 # Code in a sentence is a command if it begins with one of these programs.
 PROGRAM = re.compile(r"(?:[A-Z_]+=\S* )*(?:raftarium|go|python3?|npm|npx|cmake|make|git|sudo|ssh|curl|chmod|xattr|brew|winget|ffmpeg|sqlite3|"
@@ -97,8 +97,8 @@ def mark_commands(line: int, words: str, kind: str, value: str, commands: list[C
     if not chosen:
         raise WrongPage(f"{line}: this mark fits no whole command in what follows it")
     for command in chosen:
-        if kind in ("run", "only a name"):
-            command.whole = kind == "run"
+        if kind == "run":
+            command.whole = True
         elif kind == "slow":
             command.slow = True
         elif kind == "exits with":
@@ -119,6 +119,8 @@ def steps_of(text: str, names: set[str]) -> list[Command | File]:
         if piece["mark"]:
             if not (mark := MARK.fullmatch(piece["mark"])):
                 raise WrongPage(f"{line}: this is none of the marks in tests/commands/README.md")
+            if not re.match(r"\n(\n|<!-- test: |$)", text[piece.end():]):
+                raise WrongPage(f"{line}: leave an empty line after this mark, so that no renderer joins it with the text")
             marks.append((line, mark[1] or "", mark[2] or mark[3], mark[4]))
             continue
         block = textwrap.dedent(piece["block"] or "")

@@ -80,7 +80,8 @@ class ReaderTest(unittest.TestCase):
 
     def test_wrong_marks_and_hidden_commands_fail(self):
         for page in (block("true", "not run"), block("true", "`gone` slow"), block("1", "output", language="text"), "<!-- test: slow -->\n",
-                     "Text <!-- test: slow -->\n", block("raftarium --help", language="bash"), block("echo 'open")):
+                     "Text <!-- test: slow -->\n", block("raftarium --help", language="bash"), block("echo 'open"),
+                     "<!-- test: slow -->\n`echo 1`\n"):
             self.check(page, FAILED)
 
     def test_a_new_page_joins(self):
