@@ -35,7 +35,7 @@ class Files(unittest.TestCase):
 
     def test_the_released_addresses_work_here_too(self):
         for page, *names in released_addresses(Path.cwd())[1:]:
-            text = TEXTS[MANUAL / f"{Path(page).stem}.html"]
+            text = TEXTS[MANUAL / f"{Path(page).stem.replace('README', 'index')}.html"]
             self.assertEqual([name for name in names if f'id="{name}"' not in text and 'id="moved"' not in text], [], page)
 
 
