@@ -1,7 +1,11 @@
 // The result of an operation that may fail: a value, or an Error with a message for the user.
 #pragma once
 
+#include <cstdlib>
+#include <memory>
+#include <new>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <variant>
 
@@ -19,24 +23,92 @@ struct Error {
   std::string message;  // one sentence, lower case, no period; names the file/field/value at fault
 };
 
+namespace raft::detail {
+
+[[noreturn, gnu::cold, gnu::noinline]] inline void wrong_side_of_result() {
+#ifdef __cpp_exceptions
+  throw std::bad_variant_access();
+#else
+  std::abort();
+#endif
+}
+[[gnu::cold, gnu::noinline]] inline void destroy_error(Error& error) { error.~Error(); }
+
+}  // namespace raft::detail
+
+// Asking for the value of an error, or the error of a value, throws std::bad_variant_access. The
+// class holds a union, because a std::variant compiles over a hundred functions for each T.
 template <class T>
 class [[nodiscard]] Result {
  public:
-  Result(T value) : v_(std::move(value)) {}
+  Result(T value) : value_(std::move(value)), has_value_(true) {}
   // gnu::cold makes the compiler spend little time and space on paths that lead to an error.
-  [[gnu::cold, gnu::noinline]] Result(const Error& error) : v_(error) {}
-  [[gnu::cold, gnu::noinline]] Result(Error&& error) : v_(std::move(error)) {}
-  bool has_value() const { return v_.index() == 0; }
-  explicit operator bool() const { return has_value(); }
-  T& operator*() & { return std::get<0>(v_); }
-  const T& operator*() const& { return std::get<0>(v_); }
-  T&& operator*() && { return std::get<0>(std::move(v_)); }
-  T* operator->() { return &std::get<0>(v_); }
-  const T* operator->() const { return &std::get<0>(v_); }
-  const Error& error() const { return std::get<1>(v_); }
+  [[gnu::cold, gnu::noinline]] Result(const Error& error) : error_(error) {}
+  [[gnu::cold, gnu::noinline]] Result(Error&& error) : error_(std::move(error)) {}
+
+  Result(const Result& other) requires(std::is_copy_constructible_v<T>) { construct(other); }
+  Result(Result&& other) noexcept(std::is_nothrow_move_constructible_v<T>) {
+    construct(std::move(other));
+  }
+  Result& operator=(const Result& other) requires(std::is_copy_assignable_v<T>) {
+    if (this != &other) *this = Result(other);
+    return *this;
+  }
+  // If moving a T throws here, the program ends: the old contents may already be gone.
+  Result& operator=(Result&& other) noexcept requires(std::is_move_assignable_v<T>) {
+    if (this == &other) return *this;
+    if (has_value_ && other.has_value_) {
+      value_ = std::move(other.value_);
+    } else {
+      destroy();
+      construct(std::move(other));
+    }
+    return *this;
+  }
+  ~Result() { destroy(); }
+
+  bool has_value() const { return has_value_; }
+  explicit operator bool() const { return has_value_; }
+  T& operator*() & { return *operator->(); }
+  const T& operator*() const& { return *operator->(); }
+  T&& operator*() && { return std::move(*operator->()); }
+  T* operator->() {
+    if (!has_value_) raft::detail::wrong_side_of_result();
+    return std::addressof(value_);
+  }
+  const T* operator->() const {
+    if (!has_value_) raft::detail::wrong_side_of_result();
+    return std::addressof(value_);
+  }
+  const Error& error() const {
+    if (has_value_) raft::detail::wrong_side_of_result();
+    return error_;
+  }
 
  private:
-  std::variant<T, Error> v_;
+  template <class Other>
+  void construct(Other&& other) {
+    has_value_ = other.has_value_;
+    if (has_value_) {
+      ::new (std::addressof(value_)) Stored(std::forward<Other>(other).value_);
+    } else {
+      ::new (&error_) Error(std::forward<Other>(other).error_);
+    }
+  }
+  void destroy() {
+    if (has_value_) {
+      value_.~Stored();
+    } else {
+      raft::detail::destroy_error(error_);
+    }
+  }
+
+  using Stored = std::remove_const_t<T>;
+  union {
+    Stored value_;
+    Error error_;
+  };
+  bool has_value_ = false;
 };
 
 using Status = Result<std::monostate>;

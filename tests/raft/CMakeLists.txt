@@ -12,6 +12,7 @@ raftarium_test(raft_tests
   read_test.cc
   ready_test.cc
   replication_test.cc
+  result_test.cc
   robustness_test.cc
   safety_test.cc
   snapshot_test.cc
