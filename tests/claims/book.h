@@ -72,12 +72,31 @@ class Tally {
   std::vector<std::string> false_claims_;
 };
 
+// A test of what a sentence says. std::function compiles some thirty functions for each lambda, and
+// there are thousands of claims. So a lambda that captures nothing is kept as a plain function.
+template <class Scene>
+class ClaimOn {
+ public:
+  template <class Test>
+  ClaimOn(Test test) {  // NOLINT: meant to convert
+    if constexpr (requires { +test; }) {
+      test_ = +test;
+    } else {
+      test_ = std::move(test);
+    }
+  }
+  bool operator()(const Said& said, Scene& scene) const { return test_(said, scene); }
+
+ private:
+  std::function<bool(const Said&, Scene&)> test_;
+};
+
 // `Scene` holds the run and what the sentence is about. A claim gets its own copy, and may change
 // it for the clauses inside: there "it" may mean another node.
 template <class Scene>
 class Book : public Tally {
  public:
-  using Claim = std::function<bool(const Said&, Scene&)>;
+  using Claim = ClaimOn<Scene>;
 
   void claim(std::string_view key, Claim claim) {
     add_template(key);

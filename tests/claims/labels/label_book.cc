@@ -36,7 +36,7 @@ void LabelBook::claim(const std::string& place, const std::string& pattern, Clai
 
 void LabelBook::states_nothing(const std::string& place,
                                std::initializer_list<const char*> patterns) {
-  for (const char* pattern : patterns) claims_[place].emplace_back(pattern, nullptr);
+  for (const char* pattern : patterns) claims_[place].emplace_back(pattern, std::nullopt);
 }
 
 bool LabelBook::knows(const std::string& place, const std::string& label) const {
@@ -61,8 +61,8 @@ bool LabelBook::check(const std::string& place, const std::string& label, Glance
   meet(place + ": " + found->first);
   v.resize(5);
   try {
-    if (!found->second(Said(words::phrase("{1}{2}{3}{4}{5}", v[0], v[1], v[2], v[3], v[4])),
-                       glance))
+    if (!(*found->second)(Said(words::phrase("{1}{2}{3}{4}{5}", v[0], v[1], v[2], v[3], v[4])),
+                          glance))
       fails("false");
   } catch (const std::logic_error& error) {
     fails(std::string("unreadable (") + error.what() + ")");

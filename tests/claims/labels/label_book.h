@@ -5,6 +5,7 @@
 #include <functional>
 #include <initializer_list>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -16,7 +17,7 @@ namespace claims {
 
 class LabelBook : public Tally {
  public:
-  using Claim = std::function<bool(const Said&, Glance&)>;
+  using Claim = ClaimOn<Glance>;
 
   // The first pattern that fits a label counts.
   void claim(const std::string& place, const std::string& pattern, Claim test);
@@ -29,7 +30,7 @@ class LabelBook : public Tally {
   void check_sentences(const std::string& place, const std::string& text, Glance& glance);
 
  private:
-  std::map<std::string, std::vector<std::pair<std::string, Claim>>> claims_;
+  std::map<std::string, std::vector<std::pair<std::string, std::optional<Claim>>>> claims_;
 };
 
 }  // namespace claims
