@@ -46,6 +46,7 @@ class StoryTest(CliCase):
         commands = ["story run.raftrec", "story run.raftrec --point 3 --out stale.md", "story run.raftrec --point 3 --put-back 4 --out longer.md",
                     "story run.raftrec --everything --lang zh --out all.md",
                     *re.findall(r"raftarium (story \w+\.raftrec.*)", self.ok("story", "--help"))]
+        self.assertEqual(len(commands), 5)
         printed = [self.ok(*shlex.split(command, comments=True)) for command in commands]
         self.assertIn("".join(f"     {line}\n" for line in STALE_READ), printed[0])
         self.assertNotIn("pause n2", Path(self.path("stale.md")).read_text())

@@ -9,7 +9,7 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
-HUNG_SECONDS = 3000
+HUNG_SECONDS = 800  # less than ctest allows, so that the command is named
 # A network that has only its own loopback. No command reaches another host, and no port is taken.
 OWN_NETWORK = ["unshare", "--map-root-user", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"]
 # Each command gets a new shell, which takes over the folder and the exported variables of the last one.
