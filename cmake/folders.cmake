@@ -17,6 +17,19 @@ function(raftarium_precompiled name)
   target_link_libraries(${name} PRIVATE raftarium_warnings ${arg_LIBS})
 endfunction()
 
+# Each file costs some seconds for the templates that all use. So the small folders that match one of these patterns are compiled
+# together. None of these files takes longer than a large folder, such as `panels/pages`.
+set(joined_folders
+  "app/checking/drawn"
+  "app/export"
+  "app/front_ends/window/(learning|platform)"
+  "app/front_ends/window/panels/(dialogs|lessons)"
+  "app/front_ends/window/panels/(lecture_editor|script|set_up|story)"
+  "app/front_ends/window/panels/pages"
+  "app/presenting/(acting|for_class|live|own_lecture)"
+  "app/teaching/story/(document|drafting)"
+  "app/teaching/story/(played|points|questions|telling)")
+
 # raftarium_units(TARGET [MOST_SOURCES count]): makes one file of each of its folders, or several if the folder has more sources.
 function(raftarium_units target)
   cmake_parse_arguments(arg "" "MOST_SOURCES" "" ${ARGN})
@@ -33,9 +46,14 @@ function(raftarium_units target)
       set_source_files_properties(${source} TARGET_DIRECTORY ${target} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
       continue()
     endif()
-    # A folder `drawings` is small, and belongs to the panels beside it.
-    string(REGEX REPLACE "(/drawings)?/[^/]+$" "" folder ${source})
+    cmake_path(GET source PARENT_PATH folder)
     file(RELATIVE_PATH unit ${PROJECT_SOURCE_DIR} ${folder})
+    foreach(pattern ${joined_folders})
+      if(unit MATCHES "^${pattern}")
+        set(unit ${pattern})
+        break()
+      endif()
+    endforeach()
     string(MAKE_C_IDENTIFIER ${unit} unit)
     if(arg_MOST_SOURCES)
       list(APPEND seen_in_${unit} ${source})
@@ -50,15 +68,15 @@ endfunction()
 raftarium_precompiled(simulation_header OPTIONS ${options_HOT}
   HEADERS app/simulation/cluster/command.h app/simulation/cluster/fact.h app/simulation/cluster/view.h)
 raftarium_precompiled(pictures_header OPTIONS ${options_WARM} HEADERS app/pictures/scene/display_list.h app/simulation/session/session.h)
-raftarium_precompiled(cold_header OPTIONS ${options_COLD} HEADERS app/simulation/session/session.h)
+raftarium_precompiled(cold_header OPTIONS ${options_COLD} HEADERS app/simulation/session/session.h app/support/words/tr.h)
 if(TARGET ui)
   raftarium_precompiled(window_header OPTIONS ${options_COLD} LIBS raftarium::imgui
-    HEADERS app/front_ends/window/panels/panels.h app/simulation/session/session.h)
+    HEADERS app/front_ends/window/panels/panels.h app/presenting/sight.h app/simulation/session/session.h app/teaching/lesson/walkthrough.h)
 endif()
 # These include none of those headers, and should not be compiled again when one changes.
 set(below_the_headers characters words files own interact room wall)
 # The answers are reworded often, and each of their sources compiles in a moment.
-set(most_sources_of_why 1)
+set(most_sources_of_why 3)
 
 # A part of a library becomes a target of its own, because CMake joins only sources that have the same options.
 function(add_to_group group heat library path)

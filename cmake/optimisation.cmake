@@ -17,6 +17,11 @@ if(NOT RAFTARIUM_BUNDLES)
   list(APPEND options_WARM ${cheaper} $<$<CXX_COMPILER_ID:GNU>:-fno-tree-vrp -fno-ipa-vrp -fno-ipa-sra -fno-partial-inlining>)
 endif()
 
+# `app` reports failures as a Result, and catches nothing. So it needs no code that cleans up after an exception.
+foreach(heat HOT WARM COLD)
+  list(APPEND options_${heat} -fno-exceptions)
+endforeach()
+
 # take_sources(OUT LIBRARY PATH): removes from the library its sources below PATH, and returns them. The library keeps those that
 # are generated or have options of their own.
 function(take_sources out library path)
@@ -73,7 +78,7 @@ optimise(window COLD ui ui_window wall)
 if(NOT RAFTARIUM_BUNDLES)
   # With the options of a group, these can use its precompiled header.
   optimise(pictures WARM drawn)
-  optimise(cold COLD why step script story exercises exercise_files network)
+  optimise(cold COLD why step script story shortening choosing exercises exercise_files network)
 endif()
 # The linker keeps the first copy of a template that it finds, so the fastest code comes first.
 finish_groups(simulation pictures window cold)

@@ -179,6 +179,12 @@ story::Scene lead_in_to(story::Scene scene) {
   return scene;
 }
 
+class_picture::Content content_of_card(const class_picture::SharedExhibit& card) {
+  class_picture::Content content;
+  content.exhibit = card;
+  return content;
+}
+
 }  // namespace
 
 Slides::Slides(const Options& options, scene::Point size)
@@ -247,7 +253,7 @@ bool Slides::has_exhibit(std::size_t page) const {
 
 std::vector<std::string> Slides::description(session::Session& session, std::size_t page) {
   using class_picture::description_of, class_picture::Form;
-  if (page == 0 && deck_ && card_) return description_of({.exhibit = card_}, Form::kRing);
+  if (page == 0 && deck_ && card_) return description_of(content_of_card(card_), Form::kRing);
   if (page == 0) return {};
   if (!deck_) return description_of(content_now(session, page), Form::kFreePlay);
   return description_of(deck_->scene().content(page - 1), deck_->scene().needs(page - 1).form);
@@ -260,7 +266,7 @@ void Slides::draw_for_class(const scene::Pen& pen, session::Session& session, st
       static_cast<float>(before_ + page) /
       static_cast<float>(std::max<std::size_t>(all_ == 0 ? pages() : all_, 2) - 1);
   if (page == 0 && card_) {
-    class_picture::draw(pen, frame, {{.exhibit = card_}, {}, {.progress = progress}});
+    class_picture::draw(pen, frame, {content_of_card(card_), {}, {.progress = progress}});
     return;
   }
   if (page == 0) return draw_class_title(pen, frame, *outline_, shows_goal_, progress);

@@ -49,7 +49,8 @@ std::string fields_text(const drawn::Node& node, const std::vector<std::string>&
 }
 
 class_picture::Content drawn_content(const DrawnLogs& logs, const std::vector<std::string>& names) {
-  class_picture::Content content{.islands = {{}}};
+  class_picture::Content content;
+  content.islands = {{}};
   // Named rows are one node's log before and after a message.
   const bool one_node = !logs.names.empty();
   for (std::size_t place = 0; place < logs.drawing.size(); ++place) {

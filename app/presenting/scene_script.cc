@@ -312,7 +312,8 @@ Result<OpenedScene> open_scene(const lesson::Playlist& playlist, std::size_t num
     std::vector<Press>& presses = opened.script.presses;
     Press first = presses.front();
     first.is_card = true;
-    first.sight.content = {.exhibit = card};
+    first.sight.content = {};
+    first.sight.content.exhibit = card;
     first.sight.words = {};
     presses.insert(presses.begin(), std::move(first));
   }

@@ -100,4 +100,6 @@ void check_answers(session::Session& session) {
   session.follow_history(kSteps);
 }
 
+RAFTARIUM_COMPILE_HERE(Stage);
+
 }  // namespace presenting

@@ -10,6 +10,7 @@
 #include "app/explaining/explain/gone_entries.h"
 #include "app/pictures/scene/tick_shares.h"
 #include "app/presenting/marks.h"
+#include "app/simulation/cluster/compiled_once.h"
 #include "app/simulation/session/session.h"
 #include "app/teaching/lesson/cover.h"
 
@@ -34,6 +35,8 @@ struct RunNow {
 
 class Stage {
  public:
+  RAFTARIUM_COMPILED_ONCE(Stage);
+
   // Call before each picture. The cost is proportional to the number of new facts.
   void show(const RunNow& run, const lesson::Covers& covers, Pointed pointed);
   void show(session::Session& session, const lesson::Covers& covers = {}, Pointed pointed = {});

@@ -10,7 +10,8 @@ namespace class_picture {
 namespace {
 
 Content three_nodes(Role first, std::uint64_t last) {
-  Content content{.islands = {{.nodes = {{1}, {2}, {3}}}}};
+  Content content;
+  content.islands = {{.nodes = {{1}, {2}, {3}}}};
   for (std::uint64_t id = 1; id <= 3; ++id) {
     content.nodes.push_back({.id = {id},
                              .name = "n" + std::to_string(id),

@@ -7,7 +7,8 @@ namespace class_picture {
 namespace {
 
 Content cluster_of(std::uint64_t nodes, const std::vector<Stretch>& stretches) {
-  Content content{.islands = {{}}};
+  Content content;
+  content.islands = {{}};
   for (std::uint64_t id = 1; id <= nodes; ++id) {
     const Log log{.last = stretches.back().last,
                   .stretches = stretches,

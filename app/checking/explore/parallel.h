@@ -16,20 +16,12 @@ void in_parallel(std::size_t threads, std::size_t count, const Work& work) {
   const auto take = [&](std::size_t thread) {
     for (std::size_t i = next++; i < count; i = next++) work(thread, i);
   };
-  // Stops and joins the other threads, even if this thread runs out of memory.
-  struct Others {
-    ~Others() {
-      next = count;
-      for (std::thread& other : threads) other.join();
-    }
-    std::atomic<std::size_t>& next;
-    std::size_t count = 0;
-    std::vector<std::thread> threads{};
-  } others{next, count};
+  std::vector<std::thread> others;
   for (std::size_t thread = 1; thread < std::min(threads, count); ++thread) {
-    others.threads.emplace_back(take, thread);
+    others.emplace_back(take, thread);
   }
   take(0);
+  for (std::thread& other : others) other.join();
 }
 
 }  // namespace explore

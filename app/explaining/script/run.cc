@@ -10,4 +10,6 @@ std::size_t line_of_event(const std::vector<Line>& lines, std::uint64_t event) {
   return 0;
 }
 
+RAFTARIUM_COMPILE_HERE(Verdict);
+
 }  // namespace script

@@ -11,6 +11,7 @@
 
 #include "app/explaining/explain/failure.h"
 #include "app/explaining/explain/line_parts.h"
+#include "app/simulation/cluster/compiled_once.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/words/phrase.h"
 
@@ -40,6 +41,8 @@ struct Line {
 };
 
 struct Verdict {
+  RAFTARIUM_COMPILED_ONCE(Verdict);
+
   // These three are what `raftarium run` reports.
   session::Exit exit = session::Exit::kOk;
   std::string message{}, note{};

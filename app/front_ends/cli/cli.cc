@@ -2,10 +2,8 @@
 
 #include <cstdio>
 #include <cstdlib>
-#include <exception>
 #include <filesystem>
 #include <iostream>
-#include <new>
 
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/generate.h"
@@ -91,27 +89,6 @@ Exit run_words(const std::vector<std::string>& words) {
   return run_spec(commands().front(), words);
 }
 
-// Handles std::bad_alloc in noexcept functions and in other threads.
-[[noreturn]] void terminate() {
-  try {
-    if (std::current_exception()) std::rethrow_exception(std::current_exception());
-  } catch (const std::bad_alloc&) {
-    std::_Exit(tell_no_memory());
-  } catch (...) {
-    std::abort();
-  }
-  std::abort();
-}
-
-Exit run_within_memory(const std::vector<std::string>& words) {
-  std::set_terminate(terminate);
-  try {
-    return run_words(words);
-  } catch (const std::bad_alloc&) {
-    return static_cast<Exit>(tell_no_memory());
-  }
-}
-
 }  // namespace
 
 int tell_no_memory() {
@@ -123,7 +100,7 @@ int tell_no_memory() {
 }
 
 int run(const std::vector<std::string>& arguments) {
-  const Exit exit = run_within_memory(arguments);
+  const Exit exit = run_words(arguments);
   std::cout.flush();
   if (!std::cout && exit == Exit::kOk) {
     return static_cast<int>(fail(Exit::kFile, "standard output cannot be written"));

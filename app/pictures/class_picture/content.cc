@@ -48,4 +48,7 @@ bool Content::is_cut(NodeId from, NodeId to) const {
          island_of(from) != island_of(to);
 }
 
+RAFTARIUM_COMPILE_HERE(Content);
+bool Content::operator==(const Content&) const = default;
+
 }  // namespace class_picture

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/simulation/cluster/compiled_once.h"
 #include "app/support/characters/table_cells.h"
 #include "app/support/words/phrase.h"
 #include "raft/types.h"
@@ -171,6 +172,8 @@ class SharedExhibit {
 };
 
 struct Content {
+  RAFTARIUM_COMPILED_ONCE(Content);
+
   std::vector<Node> nodes{};
   std::vector<Message> messages{};
   std::vector<Island> islands{};                  // a whole network is one island
@@ -188,7 +191,7 @@ struct Content {
   bool numbers = false;     // shows each node's commit and applied index
   words::Phrase warning{};  // a mistake or a violation, which gives a red frame
   SharedExhibit exhibit{};  // the stage shows it in place of the cluster
-  bool operator==(const Content&) const = default;
+  bool operator==(const Content&) const;
 
   const Node* node(NodeId id) const;  // null if there is none
   // Returns the number of islands for an unknown node.

@@ -302,7 +302,8 @@ std::vector<class_picture::Island> islands_for_class(const sim::ClusterView& vie
 
 Content content_of(const Stage& stage, const Subject& subject) {
   const sim::ClusterView& view = stage.view();
-  Content content{.numbers = subject.numbers && subject.form != Form::kRing};
+  Content content;
+  content.numbers = subject.numbers && subject.form != Form::kRing;
   content.nodes.reserve(view.nodes.size());
   for (const sim::NodeView& node : view.nodes)
     content.nodes.push_back(node_of(stage, node, subject));

@@ -2,12 +2,7 @@
 
 namespace sim {
 
-Command::Command() = default;
-Command::Command(const Command&) = default;
-Command::Command(Command&&) noexcept = default;
-Command& Command::operator=(const Command&) = default;
-Command& Command::operator=(Command&&) noexcept = default;
-Command::~Command() = default;
+RAFTARIUM_COMPILE_HERE(Command);
 
 bool Command::operator==(const Command& other) const {
   return static_cast<const AnyCommand&>(*this) == static_cast<const AnyCommand&>(other);

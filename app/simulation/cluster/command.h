@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/simulation/cluster/compiled_once.h"
 #include "app/simulation/cluster/network.h"
 #include "app/simulation/cluster/time.h"
 #include "raft/conf_change.h"
@@ -166,12 +167,7 @@ using AnyCommand =
 // once.
 struct Command : AnyCommand {
   using AnyCommand::AnyCommand;
-  Command();
-  Command(const Command&);
-  Command(Command&&) noexcept;
-  Command& operator=(const Command&);
-  Command& operator=(Command&&) noexcept;
-  ~Command();
+  RAFTARIUM_COMPILED_ONCE(Command);
   bool operator==(const Command&) const;
 };
 

@@ -239,4 +239,6 @@ std::vector<OptionValue> option_values(const ClusterConfig& config, raft::NodeId
   return out;
 }
 
+RAFTARIUM_COMPILE_HERE(ClusterConfig);
+
 }  // namespace sim

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "app/simulation/cluster/boot.h"
+#include "app/simulation/cluster/compiled_once.h"
 #include "app/simulation/cluster/time.h"
 #include "raft/config.h"
 #include "raft/result.h"
@@ -56,6 +57,8 @@ struct NodeOptions {
 };
 
 struct ClusterConfig {
+  RAFTARIUM_COMPILED_ONCE(ClusterConfig);
+
   std::uint64_t seed = 1;
   std::uint64_t nodes = 5;  // 1 to kMaxNodes
   // The model version whose rules the run follows. It is not part of any digest.

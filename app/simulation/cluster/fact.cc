@@ -173,4 +173,6 @@ void NodeObserver::observe(const raft::Event& event) {
   state_->tell_core(node_, event);
 }
 
+RAFTARIUM_COMPILE_HERE(Fact);
+
 }  // namespace sim

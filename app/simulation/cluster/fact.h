@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "app/simulation/cluster/command.h"
+#include "app/simulation/cluster/compiled_once.h"
 #include "app/simulation/cluster/time.h"
 #include "kv/note.h"
 #include "raft/message.h"
@@ -92,6 +93,8 @@ using Detail = std::variant<std::monostate, Loss, Ending, DiskLost, DiskFault, k
                             TriesAgain>;
 
 struct Fact {
+  RAFTARIUM_COMPILED_ONCE(Fact);
+
   std::uint64_t id = 0;     // from 1
   std::uint64_t cause = 0;  // id of the fact that led to this one; 0: none
   std::uint64_t event = 0;  // the number of the event in which it happened

@@ -194,4 +194,8 @@ const NodeView* ClusterView::node(NodeId id) const {
   return nullptr;
 }
 
+RAFTARIUM_COMPILE_HERE(NodeView);
+
+RAFTARIUM_COMPILE_HERE(ClusterView);
+
 }  // namespace sim

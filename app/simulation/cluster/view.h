@@ -10,6 +10,7 @@
 
 #include "app/simulation/cluster/chunked.h"
 #include "app/simulation/cluster/command.h"
+#include "app/simulation/cluster/compiled_once.h"
 #include "app/simulation/cluster/config.h"
 #include "app/simulation/cluster/fact.h"
 #include "app/simulation/cluster/time.h"
@@ -107,6 +108,8 @@ struct Unknown {
 };
 
 struct NodeView {
+  RAFTARIUM_COMPILED_ONCE(NodeView);
+
   NodeId id;
   NodeState state = NodeState::kUp;
   // Why the node is halted, why its disk is unreadable, or what disk problem it has while it runs.
@@ -258,6 +261,8 @@ struct LinkView {
 };
 
 struct ClusterView {
+  RAFTARIUM_COMPILED_ONCE(ClusterView);
+
   Position position;
   ClusterConfig config;
   std::string network_preset;                  // empty once the user has changed a link

@@ -424,4 +424,6 @@ Result<LoadedRecording> decode_recording(std::string_view bytes, std::string_vie
   return Reader(bytes, source).run();
 }
 
+RAFTARIUM_COMPILE_HERE(Recording);
+
 }  // namespace session

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/simulation/cluster/cluster.h"
+#include "app/simulation/cluster/compiled_once.h"
 #include "app/simulation/cluster/config.h"
 #include "app/simulation/cluster/time.h"
 #include "app/simulation/scenario/statement.h"
@@ -84,6 +85,8 @@ using DiskImages = std::vector<std::string>;
 inline constexpr std::uint64_t kMaxImagesBytes = 128ull << 20;
 
 struct Recording {
+  RAFTARIUM_COMPILED_ONCE(Recording);
+
   sim::ClusterConfig config;  // `rules` is the recorded model version, even if unsupported
   DiskImages disk_images;
   std::string title;

@@ -83,6 +83,11 @@ std::string filled(std::string_view text, std::span<const std::string> values) {
   return out;
 }
 
+TrArgument::TrArgument(const std::string& value)
+    : text(value) {}  // NOLINT(modernize-pass-by-value)
+TrArgument::TrArgument(std::string_view value) : text(value) {}
+TrArgument::TrArgument(const char* value) : text(value) {}
+
 std::string tr_filled(std::string_view english, std::initializer_list<TrArgument> arguments) {
   std::vector<std::string> values;
   values.reserve(arguments.size());

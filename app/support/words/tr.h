@@ -43,11 +43,11 @@ std::string_view translation(std::string_view english);
 
 // A value for {1}, {2}, …: a text or a whole number.
 struct TrArgument {
-  TrArgument(std::string value) : text(std::move(value)) {}  // NOLINT: meant to convert
-  TrArgument(std::string_view value) : text(value) {}        // NOLINT
-  TrArgument(const char* value) : text(value) {}             // NOLINT
+  TrArgument(const std::string& value);  // NOLINT: meant to convert
+  TrArgument(std::string_view value);    // NOLINT
+  TrArgument(const char* value);         // NOLINT
   template <std::integral T>
-  TrArgument(T value) : text(std::to_string(value)) {}  // NOLINT
+  [[gnu::noinline]] TrArgument(T value) : text(std::to_string(value)) {}  // NOLINT
   std::string text;
 };
 std::string tr_filled(std::string_view english, std::initializer_list<TrArgument> arguments);

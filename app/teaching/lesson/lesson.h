@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/simulation/cluster/compiled_once.h"
 #include "app/simulation/cluster/config.h"
 #include "app/simulation/scenario/statement.h"
 #include "app/teaching/lesson/front_matter.h"
@@ -155,6 +156,8 @@ struct WayIn {
 enum class Medium : std::uint8_t { kWindow, kPage };
 
 struct Lesson {
+  RAFTARIUM_COMPILED_ONCE(Lesson);
+
   std::string file;  // the path to show in errors
   std::string title;
   std::string goal;

@@ -306,4 +306,6 @@ Parsed parse_lesson(std::string_view text, const std::string& file, Medium mediu
   return LessonReader(normalised(text), file, medium).read();
 }
 
+RAFTARIUM_COMPILE_HERE(Lesson);
+
 }  // namespace lesson

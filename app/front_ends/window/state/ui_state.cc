@@ -175,4 +175,6 @@ void forget_run(UiState& state) {
   state.console.echo.clear();
 }
 
+RAFTARIUM_COMPILE_HERE(UiState);
+
 }  // namespace ui

@@ -28,6 +28,7 @@
 #include "app/pictures/scene/theme.h"
 #include "app/presenting/headliner.h"
 #include "app/simulation/cluster/command.h"
+#include "app/simulation/cluster/compiled_once.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/words/phrase.h"
 #include "app/support/words/tr.h"
@@ -343,6 +344,8 @@ inline constexpr int kFirstSpeed = 3;  // an index into kSpeeds
 inline constexpr double kLargestScale = 3;
 
 struct UiState {
+  RAFTARIUM_COMPILED_ONCE(UiState);
+
   const scene::Theme* theme = &scene::dark_theme();
   double scale = 1;             // the scale that the user chose
   double room = kLargestScale;  // the largest scale that fits the window
