@@ -85,7 +85,7 @@ class Why(CliCase):
         self.assertEqual(self.run_cli("run", self.path("way.scenario"), "--core", core).exit, 0)
 
     def test_a_second_vote_is_named_once(self):
-        self.assertEqual(self.run_cli("example", "own-raft.jsonl").exit, 0)
+        self.assertEqual(self.run_cli("example", "own-raft.jsonl", self.path("own-raft.jsonl")).exit, 0)
         answer = self.ask(self.path("own-raft.jsonl"), "vote n3")["answer"]
         self.assertEqual(answer.count("n3 gave its vote in term 2 to n2 and to n1"), 1)
 
