@@ -156,7 +156,7 @@ class Cases(SlideCases):
 
     def test_a_typed_scenario_runs_survives_a_reload_and_is_downloaded(self) -> None:
         user = self.user
-        self.start("?lang=en")
+        self.start("?play&lang=en")
         self.pause()
         self.addCleanup(user.get, "(localStorage.removeItem('raftarium.scenario'), true)")  # type: ignore[attr-defined]
         user.click("menu:File")
