@@ -179,13 +179,7 @@ Phrase text_of(const Answer& answer) {
   Phrase text = sentence(answer.reason);
   for (auto clause = answer.breaches.rbegin(); clause != answer.breaches.rend(); ++clause)
     text = phrase("{1} {2}", sentence(*clause), text);
-  // A second vote is both a violation and a difference, in the same words.
-  const auto says_difference = [&answer](const Phrase& breach) {
-    return breach.english().ends_with(answer.difference->text.english());
-  };
-  if (answer.difference &&
-      std::none_of(answer.breaches.begin(), answer.breaches.end(), says_difference))
-    text = phrase("{1} {2}", sentence(answer.difference->text), text);
+  if (answer.difference) text = phrase("{1} {2}", sentence(answer.difference->text), text);
   for (const Phrase& clause : answer.more) text = phrase("{1} {2}", text, sentence(clause));
   return text;
 }
