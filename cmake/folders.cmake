@@ -18,7 +18,7 @@ function(raftarium_precompiled name)
 endfunction()
 
 # Each file costs some seconds for the templates that all use. So the small folders that match one of these patterns are compiled
-# together. None of these files takes longer than a large folder, such as `panels/pages`.
+# together. Keep each file under half a minute, because an edit compiles all of it again.
 set(joined_folders
   "app/checking/drawn"
   "app/export"

@@ -73,7 +73,7 @@ class Tally {
 };
 
 // A test of what a sentence says. std::function compiles some thirty functions for each lambda, and
-// there are thousands of claims. So a lambda that captures nothing is kept as a plain function.
+// there are over a thousand claims. So a lambda that captures nothing becomes a plain function.
 template <class Scene>
 class ClaimOn {
  public:
