@@ -8,7 +8,7 @@ from typing import Sequence
 import parts
 from ci import sanitized_tests
 from night_results import SAVED, Results
-from parts import NO_MICROMAMBA, Excuse, Part, build, shell, tests
+from parts import NO_MICROMAMBA, NO_OWN_NETWORK, Excuse, Part, build, shell, tests
 
 RELEASE = ["build release"]
 THOROUGH_TESTS = r"^(cores\.(mistakes|etcd)|smoke\.keyboards|StoryMode\.Clicks.*|Manual/Tutorial\..*)$"
@@ -81,7 +81,7 @@ PARTS = [
            excuses=[NO_MICROMAMBA]) for name, go in (("lab", "1.26"), ("lab oldest go", "1.22"))),
     *(Part(f"{what} {age}", 600, ["scripts/checks/tool-versions", what, age, "build/release/raftarium"], RELEASE, excuses=[NO_MICROMAMBA])
       for what in ("films", "debuggers") for age in ("oldest", "newest")),
-    Part("commands", 1200, ["scripts/checks/commands"], RELEASE, excuses=[NO_MICROMAMBA]),
+    Part("commands", 1200, ["scripts/checks/commands"], RELEASE, excuses=[NO_MICROMAMBA, NO_OWN_NETWORK]),
     Part("campaign", 3600, ["scripts/checks/campaign", "20000"], RELEASE),
     Part("apply campaign", 600, ["build/release/raftarium", "fuzz", "--profile", "apply", "--seeds", "1..2000", "--keep-going"], RELEASE),
 ]

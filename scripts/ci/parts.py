@@ -40,11 +40,13 @@ class Excuse:
 
 
 NO_MICROMAMBA = Excuse("", "this machine has no micromamba", "command -v micromamba")
+NO_OWN_NETWORK = Excuse(r"^room\.addresses|^commands", "this machine allows no network of its own", "unshare --map-root-user --net true")
 TEST_EXCUSES = (
     Excuse(r"^smoke\.(wayland|covered)", "this system has no GLFW 3.4 or no Weston",
            "pkg-config --atleast-version=3.4 glfw3 && command -v weston"),
     Excuse(r"^cli\.files|\.kill", "this machine allows no mounts", "unshare --map-root-user --mount true"),
-    Excuse(r"^room\.addresses", "this machine allows no network of its own", "unshare --map-root-user --net true"),
+    NO_OWN_NETWORK,
+    Excuse(r"^cli\.texts", "Raftarium is installed here with its page", "test ! -e /usr/local/share/raftarium/raftarium.html"),
     Excuse(r"^NewFileTest\.", "root may write everywhere", "test $EUID != 0"),
     Excuse(r"AJournalStaysOneThatCanBeRead", "it needs a gigabyte, so scripts/night runs it"),
     Excuse(r"^SmallCase.*(RareMistakesAndAHangAreCaught|ThoroughMeetsEveryStateWithEveryMessage)",

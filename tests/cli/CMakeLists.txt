@@ -5,6 +5,7 @@ foreach(name analysis class cli core disk exercises explain explore failed fault
             $<TARGET_FILE:raftarium> ${PROJECT_SOURCE_DIR}/tests/scenarios
             ${PROJECT_SOURCE_DIR}/tests/hostile)
 endforeach()
+set_tests_properties(cli.texts PROPERTIES ENVIRONMENT INSTALLED_PAGE=${CMAKE_INSTALL_FULL_DATADIR}/raftarium/raftarium.html)
 add_test(NAME cli.golden
   COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/checks/golden --binary $<TARGET_FILE:raftarium>)
 # A few of the deaths of scripts/checks/kill-files, which tries as many as one likes.

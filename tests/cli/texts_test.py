@@ -208,6 +208,7 @@ class Texts(CliCase):
         self.check(2, "nothing.md", "export", self.path("nothing.md"), "--article", out)
         self.assertFalse(os.path.exists(out))
 
+    @unittest.skipIf(os.path.exists(os.environ.get("INSTALLED_PAGE", "")), "every copy of the program finds the installed page")
     def test_a_program_without_the_browser_edition_says_how_to_get_it(self):
         os.mkdir(self.path("bin"))
         alone = shutil.copy(PROGRAM, self.path("bin"))

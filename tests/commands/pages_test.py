@@ -6,7 +6,7 @@ from collections import Counter
 from pathlib import Path
 
 from page import ROOT, pages_for_users
-from reader import FAILED, FORM, NIGHT, NOT_RUN, PASSED, new_reader
+from reader import FAILED, FORM, NIGHT, NOT_RUN, PASSED, SKIPPED, new_reader
 
 
 def main() -> int:
@@ -23,8 +23,10 @@ def main() -> int:
             for verdict, report in reader.follow(page, (ROOT / page).read_text(encoding="utf-8")):
                 counts[verdict] += 1
                 print(f"{verdict}: {report}", flush=True)
-    print(", ".join(f"{counts[verdict]} {verdict.lower()}" for verdict in (PASSED, FAILED, NIGHT, NOT_RUN, FORM)))
-    return 1 if counts[FAILED] else 0
+    print(", ".join(f"{counts[verdict]} {verdict.lower()}" for verdict in (PASSED, FAILED, SKIPPED, NIGHT, NOT_RUN, FORM)))
+    if counts[FAILED]:
+        return 1
+    return 77 if counts[SKIPPED] else 0
 
 
 if __name__ == "__main__":

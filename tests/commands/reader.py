@@ -23,6 +23,7 @@ from window import Display  # noqa: E402
 NEVER = re.compile(r"(?<![\w.-])(sudo|apt|apt-get|dnf|brew|winget|pip3?|npm|npx|ssh|scp|rsync|curl|wget|sbatch|docker|systemctl|"
                    r"git (clone|fetch|pull|push)|go (get|install)|scripts/\S+)(?!\S)|--room\W+http")
 PASSED, FAILED, NIGHT, NOT_RUN, FORM = "passed", "FAILED", "left to the night", "not run", "only named"
+SKIPPED = "skipped"  # the page wants it to run, but this machine cannot run it
 
 
 @dataclass
@@ -57,10 +58,10 @@ class Reader:
             verdict = NOT_RUN, command.why_not_run
         elif NEVER.search(without_comment(command.text)):
             verdict = FAILED, "it may reach another host or change this system: mark it as not run"
-        elif re.search(r"--(listen|room)[ =](?!127\.0\.0\.1:)", command.text) and not has_own_network():
-            verdict = NOT_RUN, "this machine allows no network of its own, and a test listens only on loopback"
         elif (command.slow or command.needs) and not self.night:
             verdict = NIGHT, ", ".join(command.needs) or "slow"
+        elif re.search(r"--(listen|room)[ =](?!127\.0\.0\.1:)", command.text) and not has_own_network():
+            verdict = SKIPPED, "this machine allows no network of its own, and a test listens only on loopback"
         else:
             return None
         problem = self.options.problem_of(command.text)

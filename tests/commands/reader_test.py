@@ -6,9 +6,10 @@ import tempfile
 import unittest
 from dataclasses import replace
 from pathlib import Path
+from unittest import mock
 
 from page import ROOT, Command, pages_for_users
-from reader import FAILED, FORM, NIGHT, NOT_RUN, PASSED, new_reader
+from reader import FAILED, FORM, NIGHT, NOT_RUN, PASSED, SKIPPED, new_reader
 
 FOLDER = Path(sys.argv.pop(1))
 
@@ -77,6 +78,11 @@ class ReaderTest(unittest.TestCase):
     def test_other_hosts_and_the_system_need_a_mark(self):
         for text in ("sudo true", "true && rsync a b", "scripts/run", "raftarium --room 'https://example.org/desk'"):
             self.assertEqual(self.reader.without_running(Command(1, text))[0], FAILED)
+
+    def test_a_room_on_all_addresses_is_skipped_without_a_network_of_its_own(self):
+        with mock.patch("reader.has_own_network", return_value=False):
+            self.assertEqual(self.reader.without_running(Command(1, "raftarium room --listen 0.0.0.0:8080"))[0], SKIPPED)
+            self.assertIsNone(self.reader.without_running(Command(1, "raftarium room --listen 127.0.0.1:0")))
 
     def test_wrong_marks_and_hidden_commands_fail(self):
         for page in (block("true", "not run"), block("true", "`gone` slow"), block("1", "output", language="text"), "<!-- test: slow -->\n",
