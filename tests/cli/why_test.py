@@ -84,6 +84,13 @@ class Why(CliCase):
         self.assertIs(answer["can_happen"], True)
         self.assertEqual(self.run_cli("run", self.path("way.scenario"), "--core", core).exit, 0)
 
+    def test_a_second_vote_is_named_once(self):
+        self.assertEqual(self.run_cli("example", "own-raft.jsonl", self.path("own-raft.jsonl")).exit, 0)
+        found = self.ask(self.path("own-raft.jsonl"), "vote n3")
+        self.assertEqual(found["answer"].count("n3 gave its vote in term 2 to n2 and to n1"), 1)
+        self.assertIn("violated vote-once", found["answer"])
+        self.assertEqual(found["difference"]["name"], "second-vote")
+
     def test_a_trace_keeps_its_names_and_says_what_it_lacks(self):
         trace = self.write("lab.jsonl", '{"tick":0,"node":0,"kind":"start","term":0,"role":"follower","first_server":0}\n'
                            '{"tick":0,"node":1,"kind":"start","term":0,"role":"follower"}\n'

@@ -170,6 +170,7 @@ Result<Answer> answer(const explain::TraceRun& trace, const Question& question) 
     cause.text = trace.words(*trace.fact(cause.fact)).what;
   });
   add_difference(moment, trace.differences(), found);
+  name_second_vote_once(trace, found);
   return found;
 }
 

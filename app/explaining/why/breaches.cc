@@ -34,6 +34,14 @@ const check::Violation* first_violation(const session::Session& session) {
   return nullptr;
 }
 
+const check::Violation* first_violation(const explain::TraceRun& trace) {
+  for (const check::Violation& violation : trace.report().violations) {
+    const bool past = violation.later.id != 0 && violation.later.id <= trace.position();
+    if (past && violation.property != check::Property::kLiveness) return &violation;
+  }
+  return nullptr;
+}
+
 void add_violation(const check::Violation& violation, sim::Position at, Answer& answer) {
   answer.breaches.push_back(violation_words(violation));
   answer.events.push_back(violation_event(violation, at));
@@ -79,11 +87,18 @@ void add_breaches(const session::Session& session, const std::optional<raft::Mis
 }
 
 void add_breaches(const explain::TraceRun& trace, Answer& answer) {
-  for (const check::Violation& violation : trace.report().violations) {
-    const std::uint64_t line = violation.later.id;
-    if (line != 0 && line <= trace.position() && violation.property != check::Property::kLiveness)
-      return add_violation(violation, {violation.at, line}, answer);
-  }
+  if (const check::Violation* first = first_violation(trace))
+    add_violation(*first, {first->at, first->later.id}, answer);
+}
+
+void name_second_vote_once(const explain::TraceRun& trace, Answer& answer) {
+  const check::Violation* first = first_violation(trace);
+  if (first == nullptr || first->property != check::Property::kVoteOnce || !answer.difference)
+    return;
+  Difference& difference = *answer.difference;
+  if (difference.name != "second-vote" || difference.cause.at.events != first->later.id) return;
+  difference.text = violation_words(*first);
+  answer.breaches.clear();
 }
 
 }  // namespace why
