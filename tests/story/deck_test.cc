@@ -1,4 +1,6 @@
 // The draft of a point, its close-ups, and what a draft of everything leaves out.
+#include <gmock/gmock.h>
+
 #include <filesystem>
 
 #include "app/pictures/class_picture/exhibit.h"
@@ -121,6 +123,18 @@ TEST(PointDeck, ReportsItsProgressAndCanBeCancelled) {
   EXPECT_EQ(draft(run.recording(), {.progress = stop, .point = &point}).error().code,
             Code::kUnavailable);
   EXPECT_EQ(draft(run_of("tick 30").recording(), {.point = &point}).error().code, Code::kNotFound);
+}
+
+TEST(PointDeck, SaysThatARefusedCandidateIsAFollowerAgain) {
+  const Document refused_by_three = deck_of(
+      "seed 104\ntick 27\ncrash n5\ntick 3\nput c 3\ntick 50\ncrash n2\ntick 1\nrestart n5\n"
+      "tick 1\ncampaign n5\ntick 40\n");
+  EXPECT_THAT(text_under(refused_by_three, "n5 is refused, because its log is behind"),
+              testing::HasSubstr("It is a follower again."));
+  const Document refused_by_one = deck_of(deck_scenario("points/refused-candidate"));
+  EXPECT_THAT(
+      text_under(refused_by_one, "n3 is refused, because its log is behind"),
+      testing::EndsWith("from n2. A node refuses a candidate whose log is behind its own."));
 }
 
 TEST(PointDeck, ACloseUpFollowsTheEndOfItsStep) {

@@ -274,6 +274,14 @@ TEST(Points, AViolationIsPreselectedBeforeALaterPoint) {
             "stale-read* handover minority-fails");
 }
 
+TEST(Points, TheRepairAfterALostWriteIsOfferedButGetsNoCardBesideIt) {
+  const std::string lines = kThreeLed + "partition {n1};put x 2 via n1;tick 40;heal;tick 10";
+  const std::string cards = front_cards(lines);
+  EXPECT_NE(cards.find("lost-write*"), std::string::npos) << cards;
+  EXPECT_EQ(cards.find(point_kind_name(kLogRepair)), std::string::npos) << cards;
+  EXPECT_NE(first_of_kind(points_in(run_of_lines(lines)), kLogRepair), nullptr);
+}
+
 TEST(Points, ARunInWhichNothingIsDoneHasNoPoint) {
   EXPECT_EQ(front_cards("tick 40"), "");
   EXPECT_EQ(front_cards("crash n2;tick 3"), "");

@@ -236,6 +236,9 @@ void add_no_winner_claims(StoryBook& book) {
   book.claim("It gets no vote from {1}.", [](const Said& said, Reading& r) {
     return refuse(r, said.nodes(1), r.memory->node, raft::Reason::kLogOlder);
   });
+  book.claim("It is a follower again.", [](const Said&, Reading& r) {
+    return r.node(r.memory->node).role == sim::RoleName::kFollower;
+  });
   book.claim("The votes of term {1} are split",
              [](const Said& said, Reading& r) { return is_split(r, said.number(1)); });
   book.claim("{1} gets no vote from {2}, because a node has only one vote in each term.",

@@ -298,6 +298,7 @@ void add_answer_claims(StoryBook& book) {
                        "An entry in the leader's log is not enough: a majority must store it.",
                        "A majority is enough, so the leader need not wait for all nodes.",
                        "A leader does not refuse a request just because some nodes are away.",
+                       "It is the leader's job to take the requests of clients.",
                        "A leader does not wait for all nodes, but only for a majority.",
                        "Only a safe read waits until a majority has confirmed the leader."});
 }

@@ -147,6 +147,14 @@ std::vector<Contender> contenders_of(const Watch& watch) {
   return best;
 }
 
+// The repair that removes a lost write would have the same commands and the same picture.
+bool retells_loss(const Point& point, const std::vector<Contender>& likelier) {
+  return point.kind == kLogRepair &&
+         std::any_of(likelier.begin(), likelier.end(), [&point](const Contender& one) {
+           return one.point().kind == kLostWrite && one.point().write == point.write;
+         });
+}
+
 // Keeps the likeliest point of each kind, and a few others that the teacher may have meant instead.
 std::vector<Contender> without_echoes(const std::vector<Contender>& all) {
   std::vector<Contender> kept;
@@ -162,7 +170,7 @@ std::vector<Contender> without_echoes(const std::vector<Contender>& all) {
           one.intention != all.front().intention ||
           std::tie(a.node, a.nodes, a.write, a.read) == std::tie(b.node, b.nodes, b.write, b.read);
     }
-    one.is_repetition = earlier > 0;
+    one.is_repetition = earlier > 0 || retells_loss(one.point(), kept);
     if (!is_echo && earlier < kMostOfKind) kept.push_back(one);
   }
   std::stable_sort(kept.begin(), kept.end(), is_likelier);

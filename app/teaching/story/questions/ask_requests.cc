@@ -67,6 +67,7 @@ void ask_about_a_client(Asker& asker) {
   int worth = done ? 5 : 8;
   if (done && !reach.is_joint() && reach.voters.have == reach.voters.of) {
     if (passage.has_had(News::kAnswer)) return;
+    choices[1].reason = phrase("It is the leader's job to take the requests of clients.");
     worth = 0;
   }
   const std::string name = request_name(*request);

@@ -253,8 +253,12 @@ StepWords no_winner_step(const Passage& passage, const Headline& candidacy) {
   const auto taken = refusers_of(passage, candidacy, raft::Reason::kAlreadyVoted);
   if (!stricter.empty()) {
     point.title = phrase("{1} is refused, because its log is behind", node.id);
-    point.text = then(phrase("It gets no vote from {1}.", one_of(stricter)),
-                      phrase("A node refuses a candidate whose log is behind its own."));
+    point.text = phrase("It gets no vote from {1}.", one_of(stricter));
+    // Once a majority has refused it, the picture no longer shows it as a candidate.
+    if (node.role == sim::RoleName::kFollower)
+      point.text = then(point.text, phrase("It is a follower again."));
+    point.text =
+        then(point.text, phrase("A node refuses a candidate whose log is behind its own."));
     point.focus = refusal_focus(passage, node.id, stricter);
   } else if (!taken.empty() && !trial) {
     point.title = phrase("{1} asks for votes, but has no majority", node.id);
