@@ -1,5 +1,6 @@
 // The panels of lessons, puzzles and lectures, and the tour fit every screen.
 #include <gtest/gtest.h>
+#include <imgui_internal.h>
 
 #include <algorithm>
 #include <fstream>
@@ -54,6 +55,13 @@ void open_lesson_with(Harness& h, const std::string& step) {
                          "minutes: 1\n---\n## The only step\n\n"
                       << step;
   open_and_draw(h, path);
+}
+
+TEST(GuideFits, NoTimePassesInAHeader) {
+  Harness h(started());
+  open_lesson_with(h, "```raft\nseed 3\nnodes 3\n```\n\nThree nodes.\n");
+  EXPECT_TRUE(h.draws("The lesson prepares the cluster"));
+  EXPECT_FALSE(h.draws("Time passes"));
 }
 
 constexpr const char* kLongQuestion =
@@ -190,6 +198,14 @@ void open_lecture_with_hands(Harness& h) {
   h.key(key::kPageDown);
   h.state().presenter.hands = "123 45";
   h.state().presenter.bars = true;
+}
+
+TEST(GuideFits, TheHandsNeedNoScrollbarOnALaptop) {
+  Harness h(started(), 1280, 720);
+  open_lecture_with_hands(h);
+  ASSERT_TRUE(shows(h, "###notes_status"));
+  ASSERT_TRUE(h.has("notes.hands"));
+  EXPECT_FALSE(ImGui::FindWindowByName("###notes_status")->ScrollbarY);
 }
 
 TEST(GuideFits, TheLecturersScreen) {

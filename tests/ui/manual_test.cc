@@ -42,6 +42,8 @@ TEST(Manual, NoMarkupIsLeftInItsText) {
         EXPECT_FALSE(text.starts_with("|") || text.find("<a id") != std::string::npos ||
                      block.kind == lesson::BlockKind::kPicture)
             << page.file << ": " << text;
+        for (const lesson::Span& span : block.text)
+          EXPECT_TRUE(span.link.empty() || span.emphasis) << "a link looks like text: " << text;
       }
     }
   }

@@ -60,10 +60,32 @@ TEST(Sharing, ALinkWithoutAnAddressSaysHowToOpenItAndHowToGetOne) {
   h.app().perform(Action::kCopyLink);
   h.frame(2);
   EXPECT_TRUE(std::string(ImGui::GetClipboardText()).starts_with("#r="));
-  EXPECT_TRUE(h.draws("Copied. Run raftarium \"LINK\", or set an address in Settings"));
+  EXPECT_TRUE(h.draws("Copied. Paste it into File > Open"));
+  const std::string link = ImGui::GetClipboardText();
+  h.app().perform(Action::kOpen);
+  h.frame(3);
+  h.state().dialog.path = link;
+  h.frame(2);
+  EXPECT_TRUE(h.draws("Press Enter to open this link."));
+  h.key(key::kEscape);
   h.state().page_address = "https://example.org/";
   h.app().perform(Action::kCopyLink);
   EXPECT_TRUE(std::string(ImGui::GetClipboardText()).starts_with("https://example.org/#r="));
+}
+
+TEST(Sharing, SettingsWarnOfAnAddressThatNoBrowserOpens) {
+  Harness h(started());
+  h.app().perform(Action::kSettings);
+  for (const auto& [address, is_wrong] :
+       {std::pair{"", false}, {"https://example.org/", false}, {"example.org", true}}) {
+    h.state().page_address = address;
+    h.frame(3);
+    const std::vector<Fonts::Drawn> texts = h.drawn();
+    const bool warns = std::any_of(texts.begin(), texts.end(), [](const Fonts::Drawn& one) {
+      return one.text.starts_with("A browser opens a link only");
+    });
+    EXPECT_EQ(warns, is_wrong) << address;
+  }
 }
 
 TEST(Sharing, ALinkInATextFileOpensAsItsRun) {

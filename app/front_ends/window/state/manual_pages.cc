@@ -59,6 +59,8 @@ ManualPage read_page(const files::Embedded& file) {
   for (lesson::Block& block : *blocks) {
     if (sections.empty() || (block.kind == lesson::BlockKind::kHeading && block.level <= 2))
       sections.push_back({lesson::plain(block.text), {}});
+    // A link's words are often a title. Its button stands below the section.
+    for (lesson::Span& span : block.text) span.emphasis = span.emphasis || !span.link.empty();
     sections.back().blocks.push_back(std::move(block));
   }
   return {std::string(file.name), std::move(sections)};

@@ -87,7 +87,7 @@ constexpr auto kRefusals = std::to_array<Refusal>({
     {.in = {Show::kSetUp}, .uses = {Use::kPageDown}, .why = kNoRunYet},
     {.in = {Show::kPractice}, .uses = {Use::kUndo, Use::kOptions, Use::kSaving}, .why = kNoRunYet},
     {.in = {Show::kStory}, .shows = {Show::kComparison}, .uses = {Use::kRun, Use::kPageDown, Use::kOptions, Use::kCaption, Use::kOtherRun},
-     .why = tr_later("Story does not change the run. Go back to Watch for that")},
+     .why = tr_later("This does not work in Story. Go back to Watch first")},
     {.in = {Show::kStory}, .shows = {Show::kGame}, .why = tr_later("Go back to Watch first")},
     {.in = {Show::kProof}, .shows = {Show::kCheck}, .uses = {Use::kOtherRun}, .why = tr_later("Keep this run first, or press Esc")},
     {.in = {Show::kCheck}, .shows = {Show::kGame}, .uses = {Use::kOtherRun}, .why = tr_later("Go back to your own run first")},

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/simulation/session/folder_boot.h"
+#include "app/simulation/session/link.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/playlist_lines.h"
 #include "os/paths.h"
@@ -154,6 +155,11 @@ std::string file_dialog_verb(const DialogState& dialog) {
   return chooses_folder(dialog) ? tr("Choose") : tr("Save");
 }
 
+std::string instead_of_files(const DialogState& dialog) {
+  return session::is_link(dialog.path) ? tr("Press Enter to open this link.")
+                                       : tr("Nothing here can be opened.");
+}
+
 // Draws the list. Returns the path of the row selected with the arrow keys, or "".
 std::string draw_file_list(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
@@ -164,7 +170,7 @@ std::string draw_file_list(PanelContext& c, DialogBox& box) {
       box.pick_list({.count = rows.size(),
                      .name = [](std::size_t i) { return "dialog.file:" + std::to_string(i); },
                      .row = [&](Column& row, std::size_t i) { draw_file_row(row, rows[i]); },
-                     .empty = nothing && !saving ? tr("Nothing here can be opened.") : "",
+                     .empty = nothing && !saving ? instead_of_files(dialog) : "",
                      .optional = true});
   if (clicked && saving && rows[*clicked].kind != FileKind::kFolder) {
     propose(dialog, rows[*clicked].path);  // one click must not overwrite a file

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/classroom/room/wire.h"
 #include "app/front_ends/window/learning/learning.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/state/settings.h"
@@ -86,6 +87,11 @@ void draw_settings(PanelContext& c, DialogBox& box) {
   box.field(
       tr("The address of the page that links lead to"),
       {piece::input("settings.page", state.page_address, {.hint = "https://example.org/raft/"})});
+  if (!state.page_address.empty() && !room::is_page_address(state.page_address)) {
+    box.text(tr("A browser opens a link only if its address begins with https:// or http://, and "
+                "has no blanks."),
+             colored(box.type().body, box.theme().warn));
+  }
   const std::string path = settings_path();
   box.text(path.empty() ? tr("Settings cannot be saved: there is no home folder")
                         : tr("kept in {1}", path),

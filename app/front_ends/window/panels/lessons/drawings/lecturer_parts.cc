@@ -188,7 +188,8 @@ void draw_lecture_status(PanelContext& c, const scene::Box& box,
   } else if (asked != nullptr) {
     add_votes(c, column, *asked);
   }
-  column.scroll_if_needed();
+  // This pane has no margins, so a needless scrollbar would cover the last count.
+  s.content(column.used().bottom());
 }
 
 void draw_lecture_scenes(PanelContext& c, const scene::Box& box,
