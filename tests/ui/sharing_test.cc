@@ -64,7 +64,7 @@ TEST(Sharing, ALinkWithoutAnAddressSaysHowToOpenItAndHowToGetOne) {
   const std::string link = ImGui::GetClipboardText();
   h.app().perform(Action::kOpen);
   h.frame(3);
-  h.state().dialog.path = link;
+  h.replace(link);
   h.frame(2);
   EXPECT_TRUE(h.draws("Press Enter to open this link."));
   h.key(key::kEscape);

@@ -12,7 +12,6 @@
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/simulation/scenario/print.h"
-#include "app/simulation/scenario/script_errors.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/goal_words.h"
 #include "app/teaching/lesson/lesson.h"
@@ -40,9 +39,8 @@ std::vector<const Part*> lesson_parts(const lesson::Lesson& lesson) {
 
 // The first command that a beginner can read, in words.
 std::string first_deed(const lesson::Commands& commands) {
-  bool acts = false;
+  bool acts = commands.statements.empty();  // then the block has only header lines
   for (const scenario::Statement& statement : commands.statements) {
-    acts = acts || scenario::is_only_for_header(statement);
     const auto* command = std::get_if<sim::Command>(&statement.what);
     if (command == nullptr) continue;
     if (std::string words = explain::command_words(*command); !words.empty()) return words;
