@@ -174,6 +174,12 @@ TEST(DraftTruth, ANewMembersRunTellsBothCrashesAndGivesNothingAway) {
   EXPECT_EQ(story.text_of(crash + 1), "n1 has appended it as entry 4, but has not committed it.");
 }
 
+TEST(DraftTruth, AHealthyClustersAnswersDoNotSpeakOfNodesThatAreAway) {
+  const Document story = drafted(run_of("campaign n1\ntick 8\nput x 1\ntick 8\n"), 99);
+  ASSERT_FALSE(asked(story, "What does the client get?").options.empty()) << story.text();
+  EXPECT_EQ(story.text().find("are away"), std::string::npos) << story.text();
+}
+
 TEST(DraftTruth, ANodeThatReturnsDeposesTheLeaderOnlyWithoutPreVote) {
   const Document story = drafted(run_of_file("pre-vote.scenario"), 99);
   EXPECT_EQ(answer_of(asked(story, "n1 and n4 can talk again. What does n1 do?")).text,
