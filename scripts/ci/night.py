@@ -32,7 +32,7 @@ PARTS = [
     Part("daily", 3000, build("daily")),
     Part("build clang", 2400, build("clang")),
     tests("clang", 600),
-    Part("digests", 300, ["scripts/checks/digests", "build/release/raftarium", "build/clang/raftarium"], [*RELEASE, "build clang"]),
+    Part("digests", 300, shell("build clang raftarium; scripts/checks/digests build/release/raftarium build/clang/raftarium"), RELEASE),
     Part("build asan", 540, build("asan")),
     sanitized_tests("tests asan", 900),
     Part("journal", 300, shell("build dev session_tests; build/dev/session_tests --gtest_also_run_disabled_tests "
