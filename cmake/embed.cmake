@@ -12,15 +12,17 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
   return()
 endif()
 
+# With the suffix sv, a text brings its length. clang stops counting the characters of a constant after a fixed number of steps.
 set(rows "")
 foreach(name IN LISTS FILES)
   file(READ ${FOLDER}/${name} text)
-  string(APPEND rows "      {\"${name}\", R\"embedded(${text})embedded\"},\n")
+  string(APPEND rows "      {\"${name}\", R\"embedded(${text})embedded\"sv},\n")
 endforeach()
 file(WRITE ${OUT} "// Made by cmake/embed.cmake.
 #include \"${HEADER}\"
 
 std::span<const files::Embedded> ${FUNCTION}() {
+  using std::string_view_literals::operator\"\"sv;
   static constexpr ::files::Embedded kAll[] = {
 ${rows}  };
   return kAll;
