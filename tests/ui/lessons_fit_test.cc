@@ -202,10 +202,14 @@ void open_lecture_with_hands(Harness& h) {
 
 TEST(GuideFits, TheHandsNeedNoScrollbarOnALaptop) {
   Harness h(started(), 1280, 720);
-  open_lecture_with_hands(h);
-  ASSERT_TRUE(shows(h, "###notes_status"));
+  open_and_draw(h, in_source_tree("lessons/lecture.playlist"));
+  ASSERT_TRUE(h.click("notes.scene:5"));
+  h.settle();
+  h.key(key::kPageDown);
+  h.settle();
+  h.frame(3);
   ASSERT_TRUE(h.has("notes.hands"));
-  EXPECT_FALSE(ImGui::FindWindowByName("###notes_status")->ScrollbarY);
+  EXPECT_EQ(ImGui::FindWindowByName("###notes_status")->ScrollMax.y, 0);
 }
 
 TEST(GuideFits, TheLecturersScreen) {
