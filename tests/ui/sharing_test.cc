@@ -82,7 +82,7 @@ TEST(Sharing, SettingsWarnOfAnAddressThatNoBrowserOpens) {
     h.frame(3);
     const std::vector<Fonts::Drawn> texts = h.drawn();
     const bool warns = std::any_of(texts.begin(), texts.end(), [](const Fonts::Drawn& one) {
-      return one.text.starts_with("A browser opens a link only");
+      return one.text.starts_with("For other people's browsers");
     });
     EXPECT_EQ(warns, is_wrong) << address;
   }

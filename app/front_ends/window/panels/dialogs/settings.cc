@@ -88,8 +88,8 @@ void draw_settings(PanelContext& c, DialogBox& box) {
       tr("The address of the page that links lead to"),
       {piece::input("settings.page", state.page_address, {.hint = "https://example.org/raft/"})});
   if (!state.page_address.empty() && !room::is_page_address(state.page_address)) {
-    box.text(tr("A browser opens a link only if its address begins with https:// or http://, and "
-                "has no blanks."),
+    box.text(tr("For other people's browsers, the address must begin with https:// or http://, and "
+                "have no blanks."),
              colored(box.type().body, box.theme().warn));
   }
   const std::string path = settings_path();
