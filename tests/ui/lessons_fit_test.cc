@@ -57,11 +57,15 @@ void open_lesson_with(Harness& h, const std::string& step) {
   open_and_draw(h, path);
 }
 
-TEST(GuideFits, NoTimePassesInAHeader) {
-  Harness h(started());
-  open_lesson_with(h, "```raft\nseed 3\nnodes 3\n```\n\nThree nodes.\n");
-  EXPECT_TRUE(h.draws("The lesson prepares the cluster"));
-  EXPECT_FALSE(h.draws("Time passes"));
+TEST(GuideFits, TimePassesOnlyInABlockThatMovesIt) {
+  for (const auto& [lines, said] :
+       {std::pair{"seed 3\nnodes 3", "The lesson prepares the cluster"},
+        {"seed 3\nexpect linearizable", "The lesson checks the cluster"},
+        {"tick 2\nexpect linearizable", "Time passes"}}) {
+    Harness h(started());
+    open_lesson_with(h, std::string("```raft\n") + lines + "\n```\n\nThe cluster.\n");
+    EXPECT_TRUE(h.draws(said)) << lines;
+  }
 }
 
 constexpr const char* kLongQuestion =

@@ -60,17 +60,23 @@ TEST(Sharing, ALinkWithoutAnAddressSaysHowToOpenItAndHowToGetOne) {
   h.app().perform(Action::kCopyLink);
   h.frame(2);
   EXPECT_TRUE(std::string(ImGui::GetClipboardText()).starts_with("#r="));
-  EXPECT_TRUE(h.draws("Copied. Paste it into File > Open"));
-  const std::string link = ImGui::GetClipboardText();
-  h.app().perform(Action::kOpen);
-  h.frame(3);
-  h.replace(link);
-  h.frame(2);
-  EXPECT_TRUE(h.draws("Press Enter to open this link."));
-  h.key(key::kEscape);
+  EXPECT_TRUE(h.draws("Copied. To open it: raftarium \"LINK\""));
   h.state().page_address = "https://example.org/";
   h.app().perform(Action::kCopyLink);
   EXPECT_TRUE(std::string(ImGui::GetClipboardText()).starts_with("https://example.org/#r="));
+}
+
+TEST(Sharing, ALinkThatIsPastedIntoOpenOpensAsItsRun) {
+  Harness h(started());
+  const session::Session sent = with_leader();
+  h.app().perform(Action::kOpen);
+  h.frame(3);
+  h.replace(session::link_to("", sent.recording(), sent.position(), ""));
+  h.frame(2);
+  EXPECT_TRUE(h.draws("Press Enter to open this link."));
+  h.key(key::kEnter);
+  h.settle();
+  EXPECT_EQ(h.session().position(), sent.position());
 }
 
 TEST(Sharing, SettingsWarnOfAnAddressThatNoBrowserOpens) {

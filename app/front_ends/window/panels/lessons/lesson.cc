@@ -37,16 +37,28 @@ std::vector<const Part*> lesson_parts(const lesson::Lesson& lesson) {
   return out;
 }
 
+template <class... Kinds>
+bool block_has(const lesson::Commands& block) {
+  return std::any_of(block.statements.begin(), block.statements.end(), [](const auto& statement) {
+    return (std::holds_alternative<Kinds>(statement.what) || ...);
+  });
+}
+
 // The first command that a beginner can read, in words.
 std::string first_deed(const lesson::Commands& commands) {
-  bool acts = commands.statements.empty();  // then the block has only header lines
   for (const scenario::Statement& statement : commands.statements) {
     const auto* command = std::get_if<sim::Command>(&statement.what);
     if (command == nullptr) continue;
     if (std::string words = explain::command_words(*command); !words.empty()) return words;
-    acts = true;
   }
-  return acts ? tr("The lesson prepares the cluster") : tr("Time passes");
+  if (!block_has<sim::Command>(commands)) {
+    if (block_has<scenario::Tick, scenario::Step, scenario::Until, scenario::Never>(commands))
+      return tr("Time passes");
+    if (block_has<scenario::Expect, scenario::ExpectNoViolations, scenario::ExpectLinearizable,
+                  scenario::ExpectViolation>(commands))
+      return tr("The lesson checks the cluster");
+  }
+  return tr("The lesson prepares the cluster");
 }
 
 class LessonPane {
