@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <csignal>
+#include <cstdlib>
 #include <string_view>
 #include <thread>
 
@@ -11,7 +12,23 @@
 
 namespace os {
 
+namespace {
+
+// GLFW 3.4 tries Wayland first. Where nothing leads to Wayland, its library would print an error.
+void skip_absent_wayland() {
+#ifdef GLFW_PLATFORM_X11
+  for (const char* const name : {"XDG_RUNTIME_DIR", "WAYLAND_DISPLAY", "WAYLAND_SOCKET"}) {
+    // NOLINTNEXTLINE(concurrency-mt-unsafe): nothing sets them
+    if (std::getenv(name) != nullptr) return;
+  }
+  glfwInitHint(GLFW_PLATFORM, GLFW_PLATFORM_X11);
+#endif
+}
+
+}  // namespace
+
 bool start_glfw() {
+  skip_absent_wayland();
   struct sigaction explain {};
   struct sigaction before {};
   explain.sa_handler = [](int) {
