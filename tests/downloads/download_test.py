@@ -53,6 +53,12 @@ def run(*words, program=None, **options):
     return done.returncode, done.stdout + done.stderr
 
 
+def quoted_for_this_system(result):
+    """A printed command has the quotes of the system's shell, and cmd.exe knows only double quotes."""
+    code, output, errors, files = result
+    return code, output, re.sub(r"--core '([^']*)'", r'--core "\1"', errors) if ON_WINDOWS else errors, files
+
+
 class InTerminal:
     """A command in a terminal of its own."""
 
@@ -93,7 +99,7 @@ class CommandLine(unittest.TestCase):
         ours, theirs = (lines.play(program, new_folder(), PATIENCE, chosen) for program in (NATIVE, DOWNLOAD.command))
         for line, expected, found in zip(chosen, ours, theirs, strict=True):
             with self.subTest(line):
-                self.assertEqual(expected, found)
+                self.assertEqual(quoted_for_this_system(expected), found)
 
     def test_every_export_works_without_a_file_beside_the_program(self):
         folder = new_folder()
