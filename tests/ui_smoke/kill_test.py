@@ -48,8 +48,9 @@ def missing_in(binary: str, recording: str, shown: dict[str, Any], environment: 
     """What of the state that was shown the recording does not have at that moment."""
     missing: list[str] = []
     # Behind an event, or some time later; a tick stands before what was commanded at it.
+    # The last command may have begun a new branch, which is saved before the window shows it.
     for at in (f"event:{shown['event']}", f"tick:{shown['tick']}"):
-        back = subprocess.run([binary, "replay", recording, "--at", at, "--state", "--log-tail", "20"],
+        back = subprocess.run([binary, "replay", recording, "--branch", shown["branch"], "--at", at, "--state", "--log-tail", "20"],
                               env=environment, capture_output=True, text=True, check=False)
         kept = json.loads(back.stdout) if back.stdout else {"event": back.stderr.strip()}
         missing = [name for name, value in shown.items() if kept.get(name) != value]
