@@ -62,9 +62,11 @@ class UnderWine(unittest.TestCase):
 
     def test_python3_is_found_as_python_and_gives_the_same_digests(self):
         self.assertFalse((WINDOWS / "python3.exe").exists())
-        digests = native("run", "assets/demo.scenario", "--json", "--core", "python3 assets/cores/raft.py")
+        code, digests = native("run", "assets/demo.scenario", "--json", "--core", "python3 assets/cores/raft.py")
         for core in (r'python3 "C:\My Raft\assets\cores\raft.py"', r"python C:\My Raft\assets\cores\raft.py"):
-            self.assertEqual(windows("run", r"assets\demo.scenario", "--json", "--core", core), digests)
+            # The advice repeats the core's command, in the quotes of cmd.exe.
+            expected = digests.replace("'python3 assets/cores/raft.py'", '"' + core.replace('"', '""') + '"')
+            self.assertEqual(windows("run", r"assets\demo.scenario", "--json", "--core", core), (code, expected))
         code, output = windows("core", "check", r"python3 .\assets\cores\raft.py")
         self.assertEqual((code, output.splitlines()[-1]), (0, "40 of 40 behaviours hold"))
 
