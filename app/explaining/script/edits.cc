@@ -40,10 +40,7 @@ Result<InsertedEffect> effect_of_lines(const std::vector<std::string>& lines,
       if (std::get_if<sim::Request>(command) != nullptr) ++effect.requests;
       if (first) effect.begins_with_set = std::get_if<sim::SetOption>(command) != nullptr;
       first = false;
-      effect.changes_run |= command != nullptr || std::holds_alternative<scenario::Tick>(what) ||
-                            std::holds_alternative<scenario::Step>(what) ||
-                            std::holds_alternative<scenario::Until>(what) ||
-                            std::holds_alternative<scenario::Never>(what);
+      effect.changes_run |= command != nullptr || scenario::moves_time(statement);
     }
   }
   return effect;

@@ -228,10 +228,8 @@ void Inquiry::explain_refusal() {
   Reason& reason = explanation_.reasons.front();
   reason.title = phrase("Line {1} cannot be carried out", verdict_.line);
   reason.clauses = verdict_.failure.headline.next;
-  const auto* command = std::get_if<sim::Command>(&failed.what);
-  const Phrase plain = command != nullptr && failed.unresolved.empty()
-                           ? refusal_words(*command, replay_->view())
-                           : Phrase();
+  const sim::Command* command = scenario::known_command(failed);
+  const Phrase plain = command != nullptr ? refusal_words(*command, replay_->view()) : Phrase();
   if (!plain.empty()) reason.clauses = {plain};
   const bool may_need_leader =
       !failed.unresolved.empty() ||

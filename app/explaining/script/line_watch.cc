@@ -18,10 +18,7 @@ using words::Phrase;
 
 namespace {
 
-template <class... Kinds>
-bool is_statement_of(const scenario::Statement& statement) {
-  return (std::holds_alternative<Kinds>(statement.what) || ...);
-}
+using scenario::is_statement_of;
 
 Phrase request_result(const sim::RequestView& request) {
   const std::string name = "r" + std::to_string(request.id);
@@ -235,9 +232,9 @@ Phrase result_of_failure(const scenario::Statement& statement,
     return part_result(*part, session.view());
   if (const std::string place = statement.place.text() + ": "; error.starts_with(place))
     error.remove_prefix(place.size());
-  if (const auto* command = std::get_if<sim::Command>(&statement.what)) {
-    const Phrase plain =
-        statement.unresolved.empty() ? refusal_words(*command, session.view()) : Phrase();
+  if (is_statement_of<sim::Command>(statement)) {
+    const sim::Command* command = scenario::known_command(statement);
+    const Phrase plain = command != nullptr ? refusal_words(*command, session.view()) : Phrase();
     return plain.empty() ? phrase("not possible: {1}", error) : plain;
   }
   const Violations& violations = session.violations();

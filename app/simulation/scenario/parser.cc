@@ -131,6 +131,7 @@ ParsedWords parse_words(std::string_view line, const sim::ClusterView* view, std
 }
 
 Result<std::vector<Statement>> resolve(const Statement& statement, const sim::ClusterView& view) {
+  if (statement.unresolved.empty()) return std::vector{statement};
   ParsedWords parsed = parse_words(statement.unresolved, &view);
   if (parsed.error) {
     return Error{Code::kUnavailable, statement.place.text() + ": " + parsed.error->message +

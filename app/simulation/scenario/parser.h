@@ -33,7 +33,7 @@ struct ParsedWords {
 };
 ParsedWords parse_words(std::string_view line, const sim::ClusterView* view,
                         std::string_view file = "console", std::uint64_t line_number = 1);
-// Returns what the statement's unresolved line means now. Errors: kUnavailable, with its place.
+// Returns what the statement means now, resolved or not. Errors: kUnavailable, with its place.
 Result<std::vector<Statement>> resolve(const Statement& statement, const sim::ClusterView& view);
 
 // Like parse_line(), but a line without a statement is an error.

@@ -63,4 +63,16 @@ struct Statement {
   std::string unresolved{};
 };
 
+template <class... Kinds>
+bool is_statement_of(const Statement& statement) {
+  return (std::holds_alternative<Kinds>(statement.what) || ...);
+}
+
+// True for `tick`, `step`, `until` and `never`.
+bool moves_time(const Statement& statement);
+// True for every form of `expect`.
+bool is_expectation(const Statement& statement);
+// Returns null if the statement is no command, or if its command is only an example.
+const sim::Command* known_command(const Statement& statement);
+
 }  // namespace scenario

@@ -92,12 +92,8 @@ void Narrator::on_violation(const check::Violation& violation) {
 }
 
 void Narrator::on_done(const scenario::Statement& statement, const sim::Position& at, bool done) {
-  const bool expectation = std::holds_alternative<scenario::Expect>(statement.what) ||
-                           std::holds_alternative<scenario::ExpectNoViolations>(statement.what) ||
-                           std::holds_alternative<scenario::ExpectLinearizable>(statement.what) ||
-                           std::holds_alternative<scenario::ExpectViolation>(statement.what) ||
-                           std::holds_alternative<scenario::Until>(statement.what) ||
-                           std::holds_alternative<scenario::Never>(statement.what);
+  const bool expectation = scenario::is_expectation(statement) ||
+                           scenario::is_statement_of<scenario::Until, scenario::Never>(statement);
   if (done && expectation) line(at.at, "ok ", scenario::print(statement));
   if (!done) line(at.at, "FAILED ", scenario::print(statement));
 }

@@ -25,15 +25,13 @@ std::string as_one_step(const std::string& scenario) {
   for (const std::string_view line : lesson::lines_of(scenario)) {
     const std::optional<scenario::Statement> statement = scenario::parse_line(line).statement;
     if (!statement) continue;
-    const auto is = [&]<class... Kinds>(const Kinds&...) {
-      return (std::holds_alternative<Kinds>(statement->what) || ...);
-    };
     const auto* command = std::get_if<sim::Command>(&statement->what);
-    const bool header = is(scenario::Seed{}, scenario::Nodes{}, scenario::Rules{},
-                           scenario::DiskImages{}, sim::Boot{}) ||
+    const bool header = scenario::is_statement_of<scenario::Seed, scenario::Nodes, scenario::Rules,
+                                                  scenario::DiskImages, sim::Boot>(*statement) ||
                         (command != nullptr && std::holds_alternative<sim::SetOption>(*command));
     if (!header && std::exchange(in_header, false)) text += "```\n\n```raft\n";
-    if (!is(scenario::Say{}, scenario::Bookmark{})) text += std::string(line) + "\n";
+    if (!scenario::is_statement_of<scenario::Say, scenario::Bookmark>(*statement))
+      text += std::string(line) + "\n";
   }
   return text + "```\n";
 }
