@@ -334,6 +334,17 @@ TEST(DrawnForms, WhatIsAmbiguousIsRefused) {
   }
 }
 
+TEST(DrawnForms, ACrashThatNamesNoNodeIsNotDrawnAsACrashOfTheFirst) {
+  for (const auto& [lines, down] :
+       {std::pair{"crash all", 3}, {"crash n2\ncrash followers", 3}, {"crash leader", 0}}) {
+    const Drawing drawing = drawn_as(std::string("nodes 3\nboot n1 term=1 log=1\n") + lines);
+    EXPECT_EQ(
+        std::count_if(drawing.begin(), drawing.end(), [](const auto& node) { return node.down; }),
+        down)
+        << lines;
+  }
+}
+
 TEST(DrawnForms, TheAnswersToFilesOfUsers) {
   const Answers open = answers_for(drawn_as(text_in("no_terms_given.txt")));
   EXPECT_EQ(open.occurrence.can, true);

@@ -9,6 +9,7 @@
 #include "app/checking/drawn/text/matching.h"
 #include "app/checking/drawn/text/node_names.h"
 #include "app/checking/drawn/text/row_values.h"
+#include "app/simulation/cluster/view.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/characters/lines.h"
 #include "raft/node_name.h"
@@ -21,17 +22,33 @@ bool is_boot_line(std::string_view line) {
   return line.starts_with("boot ") || line.starts_with("boot\t");
 }
 
+// What a line such as `crash followers` needs to know. In a drawing, nobody leads.
+sim::ClusterView nodes_of(const Drawing& drawing) {
+  sim::ClusterView view;
+  for (std::size_t place = 0; place < drawing.size(); ++place) {
+    sim::NodeView& node = view.nodes.emplace_back();
+    node.id = id_of(place);
+    node.role = sim::RoleName::kFollower;
+    node.state = drawing[place].down ? sim::NodeState::kDown : sim::NodeState::kUp;
+  }
+  return view;
+}
+
 // If the scenario does nothing but crash nodes and set options, those nodes are drawn as down.
 Drawing drawing_of_script(const scenario::Script& script) {
   Drawing drawing = drawing_of(script.config);
-  for (const scenario::Statement& statement : script.statements) {
-    const auto* command = std::get_if<sim::Command>(&statement.what);
-    if (command != nullptr && std::holds_alternative<sim::SetOption>(*command)) continue;
-    const auto* crash = command == nullptr ? nullptr : std::get_if<sim::Crash>(command);
-    if (crash == nullptr || crash->at != sim::CrashPoint::kNow ||
-        crash->node.value > drawing.size())
-      return all_up(std::move(drawing));
-    drawing[static_cast<std::size_t>(crash->node.value - 1)].down = true;
+  for (const scenario::Statement& written : script.statements) {
+    const auto meant = scenario::resolve(written, nodes_of(drawing));
+    if (!meant) return all_up(std::move(drawing));
+    for (const scenario::Statement& statement : *meant) {
+      const sim::Command* command = scenario::known_command(statement);
+      if (std::get_if<sim::SetOption>(command) != nullptr) continue;
+      const auto* crash = std::get_if<sim::Crash>(command);
+      if (crash == nullptr || crash->at != sim::CrashPoint::kNow ||
+          crash->node.value > drawing.size())
+        return all_up(std::move(drawing));
+      drawing[static_cast<std::size_t>(crash->node.value - 1)].down = true;
+    }
   }
   return drawing;
 }
