@@ -29,6 +29,15 @@ TEST(Reading, TheNextLeaderComesWithinThreeSecondsAndTheOldOneCanComeBack) {
   EXPECT_TRUE(reader.shows("task-0", "Crash n2"));
 }
 
+TEST(Reading, AnOpeningThatCrashesTheLeaderNamesTheNodeThatLeads) {
+  std::string text = text_of("lessons/01-first-election.md");
+  const std::string named = "\ncrash n2\n";
+  text.replace(text.find(named), named.size(), "\ncrash leader\n");
+  Reader reader(text, "lessons/01-first-election");
+  ASSERT_EQ(reader.frame.parts["sentence"], "n2 leads term 1.");
+  EXPECT_TRUE(reader.shows("task-0", "Crash n2"));
+}
+
 TEST(Reading, ATapOnANodeOpensItsCloseUp) {
   Reader reader = first_lesson();
   const std::string svg = reader.frame.picture;

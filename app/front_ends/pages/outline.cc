@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/explaining/explain/sentences.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/verdict.h"
@@ -23,15 +24,22 @@ void add_stretch(Section& section, const sim::Command* command) {
 }
 
 // Each command begins a stretch, which includes the time that passes after the command.
-Status play_by_hand(Section& section, std::span<const scenario::Statement> statements) {
+Status play_resolved(Section& section, const scenario::Statement& statement) {
   session::Session& run = *section.run;
-  for (const scenario::Statement& statement : statements) {
-    const sim::Position before = run.position();
-    RAFT_TRY(run.execute(statement));
-    const auto* command = std::get_if<sim::Command>(&statement.what);
-    if (command != nullptr || (section.stretches.empty() && run.position() != before))
-      add_stretch(section, command);
-    if (!section.stretches.empty()) section.stretches.back().end = run.position();
+  const sim::Position before = run.position();
+  RAFT_TRY(run.execute(statement));
+  const auto* command = std::get_if<sim::Command>(&statement.what);
+  if (command != nullptr || (section.stretches.empty() && run.position() != before))
+    add_stretch(section, command);
+  if (!section.stretches.empty()) section.stretches.back().end = run.position();
+  return ok();
+}
+
+// An opening may say `crash leader`. Its button names the node that leads then.
+Status play_by_hand(Section& section, std::span<const scenario::Statement> statements) {
+  for (const scenario::Statement& written : statements) {
+    RAFT_TRY_ASSIGN(const auto meant, scenario::resolve(written, section.run->view()));
+    for (const scenario::Statement& statement : meant) RAFT_TRY(play_resolved(section, statement));
   }
   return ok();
 }
