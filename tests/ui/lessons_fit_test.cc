@@ -61,6 +61,7 @@ TEST(GuideFits, TimePassesOnlyInABlockThatMovesIt) {
   for (const auto& [lines, said] :
        {std::pair{"seed 3\nnodes 3", "The lesson prepares the cluster"},
         {"seed 3\nexpect linearizable", "The lesson checks the cluster"},
+        {"seed 3\nbookmark \"here\"", "The lesson adds a note"},
         {"tick 2\nexpect linearizable", "Time passes"}}) {
     Harness h(started());
     open_lesson_with(h, std::string("```raft\n") + lines + "\n```\n\nThe cluster.\n");

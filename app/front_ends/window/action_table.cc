@@ -349,7 +349,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = make_short_film, .why_off = why_not_in_browser, .needs = Needs::kSaving, .use = Use::kRun}},
     {Action::kCopySlide, Menu::kNone, "story.copy_slide", "Copy this slide", "", 0, false, "Put the step's slide on the clipboard, as a picture", "",
      OnWindow{.act = [](App& app) { app.exporting().copy_slide(); }, .why_off = [](App& app) { return app.exporting().why_no_slide(); }, .use = Use::kSharing, .within = Show::kStory}},
-    {Action::kCopyLink, Menu::kFile, "file.copy_link", "Copy link", "", 0, false, "Copy an address that shows this run at this moment", "Nothing is sent to anybody. A browser needs a site's address in the link. If it has none, enter one in Settings.",
+    {Action::kCopyLink, Menu::kFile, "file.copy_link", "Copy link", "", 0, false, "Copy an address that shows this run at this moment", "Nothing is sent to anybody. A browser needs a site's address in the link. If the link has none, enter one in Settings.",
      OnWindow{.act = copy_link, .needs = Needs::kSaving, .use = Use::kRun}},
     {Action::kCopyLinkSaying, Menu::kFile, "file.copy_link_saying", "Copy link with a sentence…", "", 0, false, "Copy a link that also says what to look at", "",
      OnWindow{.act = ask_for_link_sentence, .needs = Needs::kSaving, .use = Use::kRun}},

@@ -89,7 +89,7 @@ void draw_settings(PanelContext& c, DialogBox& box) {
       {piece::input("settings.page", state.page_address, {.hint = "https://example.org/raft/"})});
   if (!state.page_address.empty() && !room::is_page_address(state.page_address)) {
     box.text(tr("For other people's browsers, the address must begin with https:// or http://, and "
-                "have no blanks or quotes."),
+                "have no blanks, quotes, angle brackets or backslashes."),
              colored(box.type().body, box.theme().warn));
   }
   const std::string path = settings_path();

@@ -37,13 +37,6 @@ std::vector<const Part*> lesson_parts(const lesson::Lesson& lesson) {
   return out;
 }
 
-template <class... Kinds>
-bool block_has(const lesson::Commands& block) {
-  return std::any_of(block.statements.begin(), block.statements.end(), [](const auto& statement) {
-    return (std::holds_alternative<Kinds>(statement.what) || ...);
-  });
-}
-
 // The first command that a beginner can read, in words.
 std::string first_deed(const lesson::Commands& commands) {
   for (const scenario::Statement& statement : commands.statements) {
@@ -51,12 +44,14 @@ std::string first_deed(const lesson::Commands& commands) {
     if (command == nullptr) continue;
     if (std::string words = explain::command_words(*command); !words.empty()) return words;
   }
-  if (!block_has<sim::Command>(commands)) {
-    if (block_has<scenario::Tick, scenario::Step, scenario::Until, scenario::Never>(commands))
-      return tr("Time passes");
-    if (block_has<scenario::Expect, scenario::ExpectNoViolations, scenario::ExpectLinearizable,
-                  scenario::ExpectViolation>(commands))
-      return tr("The lesson checks the cluster");
+  const auto has = [&commands](bool (*is)(const scenario::Statement&)) {
+    return std::any_of(commands.statements.begin(), commands.statements.end(), is);
+  };
+  if (!has(scenario::is_statement_of<sim::Command>)) {
+    if (has(scenario::moves_time)) return tr("Time passes");
+    if (has(scenario::is_expectation)) return tr("The lesson checks the cluster");
+    if (has(scenario::is_statement_of<scenario::Say, scenario::Bookmark>))
+      return tr("The lesson adds a note");
   }
   return tr("The lesson prepares the cluster");
 }
