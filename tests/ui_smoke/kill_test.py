@@ -59,6 +59,13 @@ def missing_in(binary: str, recording: str, shown: dict[str, Any], environment: 
     return missing
 
 
+def opens_on_its_branch(binary: str, recording: str, shown: str, environment: dict[str, str]) -> bool:
+    """The active branch is the one that was shown, or the newest, which the last command may have begun."""
+    listed = subprocess.run([binary, "branches", recording], env=environment, capture_output=True, text=True, check=True)
+    lines = listed.stdout.splitlines()
+    return lines[-1].startswith("* ") or any(line.startswith(f"* {shown},") for line in lines)
+
+
 def die_once(binary: str, display: Display, rng: random.Random, number: int) -> tuple[int, bool]:
     """(events shown, whether anything is lost)"""
     with scratch() as folder:
@@ -80,6 +87,8 @@ def die_once(binary: str, display: Display, rng: random.Random, number: int) -> 
             print(f"death {number}: {len(found)} sessions left behind: {listed.stdout.strip()}", flush=True)
             return shown["event"], True
         lost = missing_in(binary, found[0]["file"], shown, environment)
+        if not opens_on_its_branch(binary, found[0]["file"], shown["branch"], environment):
+            lost.append("the active branch")
         print(f"death {number}: {shown['event']} events and {found[0]['commands']} commands shown, "
               f"lost: {', '.join(lost) or 'nothing'}", flush=True)
         return shown["event"], bool(lost)
