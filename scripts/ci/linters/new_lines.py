@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Iterator
 
 # A commit of main that has passed CI's lint, so its lines need no second look. Move it forward when linting gets slow.
-BASE = "1b82cfd98f968263455c84f50313b25e00d2c6df"
+BASE = "d78a5ef0f52448e9e29d724b8c469bd549eba604"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20
 
