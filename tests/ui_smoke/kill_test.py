@@ -15,6 +15,9 @@ from typing import Any
 
 from window import Display, Failure, Window, scratch
 
+# Random commands seldom begin one, so every second run starts with these.
+BEGIN_A_BRANCH = ["tick 7.5", "put old 1", "back 3", "put new 1"]
+
 
 def next_line(rng: random.Random, number: int) -> str:
     node = rng.randint(1, 5)
@@ -28,15 +31,15 @@ def enter(window: Window, line: str) -> None:
     window.xdotool("key", "Return")
 
 
-def use(window: Window, rng: random.Random) -> None:
-    """One command after the other, each once the window has answered the one before, until a random moment."""
+def use(window: Window, rng: random.Random, first: list[str]) -> None:
+    """The `first` commands and then random ones, each once the window has answered the one before, until a random moment."""
     window.wait_for("the window", lambda dump: len(dump["state"]["nodes"]) == 5)
     window.key("Escape")  # the welcome screen
     for _ in range(rng.randint(0, 6)):
         window.key("equal")  # faster
     window.tap("slash")
-    for number in range(1, rng.randint(1, 6)):
-        frame, line = window.dump()["frame"], next_line(rng, number)
+    for line in first + [next_line(rng, number) for number in range(1, rng.randint(1, 6))]:
+        frame = window.dump()["frame"]
         enter(window, line)
         # It takes one key a frame.
         window.wait_for(line, lambda dump, last=frame + len(line) + 2: dump["frame"] >= last)
@@ -75,7 +78,7 @@ def die_once(binary: str, display: Display, rng: random.Random, number: int) -> 
         settings.write_text("[window]\nwidth = 800\nheight = 600\n", encoding="utf-8")
         window = Window(binary, [], display, folder)
         try:
-            use(window, rng)
+            use(window, rng, BEGIN_A_BRANCH if number % 2 == 0 else [])
         finally:
             window.close()
         shown = window.dump()["state"]
