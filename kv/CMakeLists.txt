@@ -6,6 +6,7 @@ raftarium_core_library(kv
   server_reads.cc
   server_snapshot.cc
   snapshot.cc
+  snapshot_receiver.cc
   snapshot_sender.cc
   state_machine.cc)
 target_link_libraries(${library} PUBLIC Raftarium::raft PRIVATE ZLIB::ZLIB)

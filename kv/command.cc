@@ -5,8 +5,11 @@
 namespace kv {
 namespace {
 
+constexpr std::uint8_t kWholeAppend = 9;  // stands for Op::kAppend with Command::whole
+
 void put_command(std::string& out, const Command& command) {
-  out.push_back(static_cast<char>(command.op));
+  const bool whole = command.op == Op::kAppend && command.whole;
+  out.push_back(static_cast<char>(whole ? kWholeAppend : static_cast<std::uint8_t>(command.op)));
   put_number(out, command.client);
   if (command.client != 0) {
     put_number(out, command.sequence);
@@ -40,7 +43,9 @@ void put_command(std::string& out, const Command& command) {
 
 Command take_command(ByteReader& in, bool part_of_batch) {
   Command command;
-  const std::uint8_t op = in.byte();
+  std::uint8_t op = in.byte();
+  command.whole = op == kWholeAppend;
+  if (command.whole) op = static_cast<std::uint8_t>(Op::kAppend);
   const auto last = static_cast<std::uint8_t>(part_of_batch ? Op::kScan : Op::kCompact);
   if (op < static_cast<std::uint8_t>(Op::kPut) || op > last) {
     in.fail("is of an unknown kind");
@@ -89,12 +94,14 @@ Command take_command(ByteReader& in, bool part_of_batch) {
 constexpr std::uint8_t kHasValue = 1;
 constexpr std::uint8_t kHasRows = 2;
 constexpr std::uint8_t kHasParts = 4;
+constexpr std::uint8_t kTooLarge = 8;  // stands alone
 
 void put_output(std::string& out, const Output& output) {
   unsigned flags = 0;
   if (output.has_value) flags |= kHasValue;
   if (!output.rows.empty()) flags |= kHasRows;
   if (!output.parts.empty()) flags |= kHasParts;
+  if (output.too_large) flags |= kTooLarge;
   out.push_back(static_cast<char>(flags));
   if (output.has_value) put_optional(out, output.value);
   if (!output.rows.empty()) {
@@ -113,7 +120,8 @@ void put_output(std::string& out, const Output& output) {
 Output take_output(ByteReader& in, bool part_of_batch) {
   Output output;
   const std::uint8_t flags = in.byte();
-  if (flags > (kHasValue | kHasRows | kHasParts)) in.fail("has unknown flags");
+  if (flags > kTooLarge) in.fail("has unknown flags");
+  output.too_large = flags == kTooLarge;
   output.has_value = (flags & kHasValue) != 0;
   if (output.has_value) output.value = in.optional(kMaxValueBytes);
   if ((flags & kHasRows) != 0) {

@@ -45,6 +45,9 @@ struct Command {
   std::uint64_t session_limit = 0;
   std::vector<Command> ops{};   // batch: operations on keys, without sessions
   raft::Index compact_index{};  // compact: the last entry to drop
+  // append: refuse a result beyond kMaxValueBytes. Entries from before model 8 lack this flag, and
+  // every node must still cut their result.
+  bool whole = false;
   bool operator==(const Command&) const = default;
 };
 
@@ -61,6 +64,7 @@ struct Output {
   std::optional<std::string> value{};                       // nullopt: the key is absent
   std::vector<std::pair<std::string, std::string>> rows{};  // scan: the rows, ordered by key
   std::vector<Output> parts{};                              // batch: one for each operation
+  bool too_large = false;  // append: the value would exceed kMaxValueBytes, so nothing has changed
   bool operator==(const Output&) const = default;
 };
 

@@ -3,6 +3,7 @@
 // user's program returns an error for those that its protocol lacks.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -61,6 +62,10 @@ class Core {
   virtual std::uint64_t rules() const = 0;
   // Returns a hash of the state that status() omits but that affects the future. Digests use it.
   virtual std::uint64_t hidden_state() const = 0;
+
+  // Returns the last committed entry that the log has. A damaged log lacks committed entries, and
+  // may need a snapshot for them.
+  raft::Index held_commit() const { return std::min(commit(), last_index()); }
 
   // The user's program reports no rules.
   virtual void watch(raft::RuleWatcher* /*watcher*/) {}

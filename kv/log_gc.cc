@@ -109,7 +109,9 @@ raft::Index Server::compactable(raft::Index wanted, raft::Index applied) const {
 Result<bool> Server::maintain() {
   if (!maintenance_due_ || !halted_.empty()) return false;
   maintenance_due_ = false;
-  if (disk_is_full_) return false;  // the waiting writes come first
+  // On a full disk the waiting writes come first. Only deleting rows may make room for them.
+  const bool deletes = store_->compacted_rows() > 0 && !receiver_.has_bad_chunks();
+  if (disk_is_full_ && !(deletes && raft::rule::kFullDiskDeletesRows.in(node_->rules()))) return false;
   const auto written = [this](const Status& done) -> Result<bool> {
     if (done) return true;
     if (done.error().code == Code::kUnavailable)
@@ -119,7 +121,7 @@ Result<bool> Server::maintain() {
   };
   // Drop the entries that were kept for a snapshot transfer, once it no longer needs them.
   if (const raft::Index through = compactable(compact_goal_, applied_);
-      through >= store_->first_index()) {
+      through >= store_->first_index() && !disk_is_full_) {
     does(Rule::kDropsKeptEntries, through.value);
     ApplyWrite write;
     write.applied = applied_;
@@ -133,19 +135,12 @@ Result<bool> Server::maintain() {
     }
     return wrote;
   }
-  if (store_->compacted_rows() > 0 && !staged_is_bad_) {
+  if (deletes) {
     does(Rule::kDeletesRows, store_->compacted_rows());
     return written(store_->delete_compacted(kRowsPerPiece));
   }
-  // Drop staged chunks that are damaged or no longer needed.
-  const auto& staged = store_->staged();
-  if (!staged) staged_is_bad_ = false;
-  const bool in_use = verified_ != nullptr || unwritten_install_ != nullptr;
-  const bool over = staged && arrived_.empty() && !in_use &&
-                    staged->id.index <= std::min(applied_, held_commit());
-  if (staged && (over || staged_is_bad_)) {
+  if (receiver_.gives_up_chunks(as_receiver(), unwritten_install_ != nullptr)) {
     does(Rule::kDropsChunks);
-    staged_is_bad_ = false;
     return written(store_->discard_staged());
   }
   return false;

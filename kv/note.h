@@ -41,6 +41,8 @@ enum class NoteKind : std::uint8_t {
   kAppliesAgain,   // entry: it asks again to apply entries up to here; they are skipped
   kHasNoCall,      // the protocol has no call for the command
   kAppliesAtOnce,  // so it ignores `apply-latency`
+  // Options that do not fit together.
+  kReadsSafely,  // peer: that node would not keep its lease, so it asks a majority for each read
 };
 
 // A point where a user's own core deviates from Raft's rules (kv/difference.h).

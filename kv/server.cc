@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "kv/built_in_core.h"
-#include "raft/assert.h"
 #include "raft/rules.h"
 
 namespace kv {
@@ -27,6 +26,7 @@ Result<Server> Server::open(Options options, std::unique_ptr<Store> store, raft:
   Server server({}, std::move(node), std::move(store));
   server.options_ = options.server;
   server.election_tick_ = options.raft.election_tick;
+  server.sender_.set_rules(options.raft.rules);
   server.machine_ = StateMachine(std::move(rows), std::move(sessions));
   server.applied_ = server.store_->applied();
   server.compact_goal_ = raft::previous_index(server.store_->first_index());
@@ -61,12 +61,13 @@ void Server::tick() {
   if (raft::rule::kStalledLeaderStepsDown.in(node_->rules())) watch_disk();
   node_->tick();
   maintenance_due_ = true;
+  if (!reads_.empty()) expire_lost_reads();
   collect_log();
   if (node_->role() != raft::Role::kLeader) return sender_.stop(*store_);
   if (sender_.idle()) return;
   // Wait this long for a silent follower, since it may be restarting.
   const std::uint64_t patience = 5 * election_tick_;
-  sender_.tick(*store_, node_->status(), options_.snapshot, compact_goal_, patience);
+  sender_.tick(*store_, node_->status(), options_.snapshot, compact_goal_, patience, election_tick_);
   report_transfers();
 }
 
@@ -118,6 +119,10 @@ void Server::request(Ticket ticket, const Header& header, const Command& command
   } else if (answer.error == ErrorKind::kNone) {
     Command proposed = command;
     if (proposed.client != 0) proposed.session_limit = options_.session_limit;
+    if (raft::rule::kOversizeAppendIsRefused.in(node_->rules())) {
+      proposed.whole = proposed.op == Op::kAppend;
+      for (Command& part : proposed.ops) part.whole = part.op == Op::kAppend;
+    }
     if (check_limits(proposed) && node_->propose(encode(proposed))) {
       return remember(ticket, proposed);
     }
@@ -164,7 +169,7 @@ void Server::answer(raft::Index index, raft::Term term, const Output& output) {
     const Pending pending = pending_.front();
     pending_.pop_front();
     if (pending.index == index && pending.term == term) {
-      answers_.push_back({pending.ticket, ErrorKind::kNone, raft::kNoNode, output, index});
+      give_result(pending.ticket, output, index);
     } else {
       answer_unapplied(pending);
     }
@@ -182,8 +187,12 @@ void Server::answer_unapplied(const Pending& pending) {
     return refuse_stale(pending.ticket);
   }
   const Result<Output> output = decode_output(session->second.result);
-  answers_.push_back({pending.ticket, ErrorKind::kNone, raft::kNoNode, output ? *output : Output{},
-                      session->second.index});
+  give_result(pending.ticket, output ? *output : Output{}, session->second.index);
+}
+
+void Server::give_result(Ticket ticket, const Output& output, raft::Index index) {
+  const ErrorKind error = output.too_large ? ErrorKind::kTooLarge : ErrorKind::kNone;
+  answers_.push_back({ticket, error, raft::kNoNode, output, index});
 }
 
 void Server::refuse_stale(Ticket ticket) {
@@ -193,15 +202,12 @@ void Server::refuse_stale(Ticket ticket) {
 // ---------------------------------------------------------------- the Ready loop
 
 bool Server::has_work() const {
-  if (halted_.empty() && late_snapshot_ && node_->takes_calls()) return true;
   const bool can_apply = !to_apply_.empty() && !unwritten_apply_ && unwritten_install_ == nullptr;
-  return halted_.empty() && (node_->has_ready() || can_apply || verified_by_);
+  return halted_.empty() && (node_->has_ready() || can_apply || receiver_.needs_round(*node_));
 }
 
 Result<Round> Server::persist_ready() {
-  if (late_snapshot_ && node_->takes_calls()) {
-    hand_over_snapshot(*std::exchange(late_snapshot_, std::nullopt));
-  }
+  if (receiver_.needs_round(*node_)) receiver_.hand_over_late(as_receiver());
   raft::Ready ready = node_->ready();
   take_read_states(ready.read_states);
   Round round;
@@ -209,28 +215,22 @@ Result<Round> Server::persist_ready() {
   if (watcher_ != nullptr) watcher_->took(ready, round.number);
   round.messages = std::move(ready.messages);
   start_transfers(round.messages);
-  std::vector<ChunkAnswer> owed;
-  if (verified_by_) {
-    // The core has either taken the snapshot, or did not need it.
-    ChunkReply reply = *std::exchange(verified_by_, std::nullopt);
-    const bool taken = ready.snapshot || held_commit() >= verified_->index;
-    reply.verdict = taken ? ChunkVerdict::kInstalled : ChunkVerdict::kNotNeeded;
-    owed.push_back({reply, nullptr});
-  }
-  // A new commit index alone causes no transaction. It is written with the next one
-  // (docs/storage.md).
-  if (ready.must_sync || ready.snapshot != nullptr) {
+  SnapshotReceiver::Decided received;
+  if (ready.snapshot != nullptr || receiver_.is_deciding()) received = receiver_.decided(*node_, ready);
+  std::vector<ChunkAnswer>& owed = received.answers;
+  // A new commit index alone causes no transaction. It is written with the next one.
+  const std::optional<raft::HardState> hard_state = hard_state_writer_.to_store(ready, node_->rules());
+  const bool writes = raft::needs_write(ready);
+  if (writes) {
     // Merge this write with those that did not fit on the disk earlier.
     if (!unwritten_log_) unwritten_log_.emplace();
-    if (ready.hard_state) unwritten_log_->hard_state = ready.hard_state;
+    if (hard_state) unwritten_log_->hard_state = hard_state;
     if (auto disk = node_->take_disk()) unwritten_log_->core_disk = std::move(disk);
     std::vector<raft::EntryPtr>& entries = unwritten_log_->entries;
     if (ready.snapshot) {
-      RAFT_ASSERT(verified_ && verified_->index == ready.snapshot->index);
-      unwritten_log_->snapshot = verified_;
+      unwritten_log_->snapshot = received.install;
       unwritten_install_ = ready.snapshot;
       entries.clear();
-      ++installing_;
     }
     if (!ready.entries.empty()) {
       const raft::Index first = ready.entries.front()->index;
@@ -238,10 +238,8 @@ Result<Round> Server::persist_ready() {
       entries.insert(entries.end(), ready.entries.begin(), ready.entries.end());
     }
   }
-  verified_.reset();
   answer_reads();
   if (!ready.committed_entries.empty()) take_committed(ready.committed_entries, round);
-  const bool writes = ready.must_sync || ready.snapshot != nullptr;
   // Most rounds only send heartbeats or their replies. They wait for nothing, so they end here.
   if (!unwritten_log_ && outstanding_.empty() && owed.empty() &&
       ready.messages_after_sync.empty()) {
@@ -366,16 +364,10 @@ void Server::finish_rounds() {
     }
     const Outstanding done = std::move(first);
     outstanding_.pop_front();
-    if (done.installs) --installing_;
+    if (done.installs) receiver_.installed();
     if (watcher_ != nullptr) watcher_->finished(done.number);
     if (done.of_raft) node_->persisted(done.id);
-    for (const ChunkAnswer& answer : done.chunks) {
-      if (answer.snapshot) {
-        chunk_staged(answer);
-      } else {
-        send_chunk_answer(answer.reply);
-      }
-    }
+    for (const ChunkAnswer& answer : done.chunks) receiver_.durable(as_receiver(), answer);
   }
 }
 
@@ -411,7 +403,7 @@ void Server::release_deferred(raft::Index last) {
 
 std::vector<std::pair<Ticket, raft::Index>> Server::awaiting_apply() const {
   std::vector<std::pair<Ticket, raft::Index>> waiting;
-  const raft::Index commit = held_commit();
+  const raft::Index commit = node_->held_commit();
   if (commit <= applied_) return waiting;
   for (const Pending& pending : pending_) {
     if (pending.index > commit) continue;

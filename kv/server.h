@@ -17,10 +17,12 @@
 #include "kv/command.h"
 #include "kv/core.h"
 #include "kv/past_state.h"
+#include "kv/snapshot_receiver.h"
 #include "kv/snapshot_sender.h"
 #include "kv/state_machine.h"
 #include "kv/store.h"
 #include "kv/watcher.h"
+#include "raft/hard_state_writer.h"
 
 namespace kv {
 
@@ -34,6 +36,7 @@ enum class ErrorKind : std::uint8_t {
   kEpochNotMatch,  // the request's conf_ver is not the configuration's
   kStoreNotMatch,  // the request names another node
   kDropped,        // Raft did not take the proposal
+  kTooLarge,       // an append would exceed kMaxValueBytes; no attempt of it has any effect
 };
 
 struct Answer {
@@ -119,12 +122,7 @@ class ServerState {
     raft::Term term;                 // the read is refused if the term or the leader changes
     raft::NodeId leader;
     std::optional<raft::Index> index;
-  };
-  // A reply to a chunk that waits for the disk. Until it is sent, `reply.term` is the chunk's term.
-  struct ChunkAnswer {
-    ChunkReply reply;
-    raft::SnapshotPtr snapshot;
-    raft::Context said{};  // SnapshotChunk::said
+    std::uint64_t ticks = 0;  // how long it has waited for another node's answer
   };
   // A Ready whose write, or an earlier one, is not durable yet.
   struct Outstanding {
@@ -157,17 +155,9 @@ class ServerState {
   std::uint64_t log_bytes_ = 0;
   bool maintenance_due_ = false;
   SnapshotSender sender_;
-  std::vector<ChunkPtr> arrived_;  // snapshot chunks that are not on the disk yet
-  std::vector<ReplyPtr> chunk_replies_;
+  SnapshotReceiver receiver_;
   std::vector<Note> notes_;
-  // A complete and checked snapshot that was passed to the core. The core decides whether to
-  // install it.
-  std::shared_ptr<const SnapshotWrite> verified_;
-  std::optional<ChunkReply> verified_by_;     // the reply to send once the core has decided
-  std::optional<ChunkAnswer> late_snapshot_;  // complete, but the core takes no calls yet
-  raft::Term staged_term_;                    // the term of the last chunk staged since the start
-  bool staged_is_bad_ = false;    // the staged chunks are damaged; maintain() drops them
-  std::uint64_t installing_ = 0;  // installs that are not durable
+  raft::HardStateWriter hard_state_writer_;
   std::deque<Pending> pending_;   // in the order of proposal: by term, then by index
   std::map<Ticket, Read> reads_;
   std::vector<Answer> answers_;
@@ -259,18 +249,18 @@ class Server : private ServerState {
   // messages; the core gets MsgSnap when the last chunk is verified.
   void receive(const SnapshotChunk& chunk);
   void receive(const ChunkReply& reply);
-  bool has_chunk() const { return halted_.empty() && !arrived_.empty(); }
+  bool has_chunk() const { return halted_.empty() && receiver_.has_chunk(); }
   // Puts the oldest chunk that has arrived on the disk, in one transaction. Errors as above.
   Result<Round> stage_chunk();
   std::vector<ChunkPtr> take_chunks() { return sender_.take_chunks(); }
-  std::vector<ReplyPtr> take_chunk_replies() { return std::exchange(chunk_replies_, {}); }
+  std::vector<ReplyPtr> take_chunk_replies() { return receiver_.take_replies(); }
   // Returns the nodes to which a snapshot transfer has started since the last call.
   std::vector<raft::NodeId> take_transfers_begun() { return sender_.take_begun(); }
   // Returns the notes of the core and the server since the last call.
   std::vector<Note> take_notes();
   // False if the four calls above would return nothing. It does not know of a user's program's
   // notes.
-  bool has_news() const { return sender_.has_news() || !chunk_replies_.empty() || !notes_.empty(); }
+  bool has_news() const { return sender_.has_news() || receiver_.has_replies() || !notes_.empty(); }
   const SnapshotSender& snapshots() const { return sender_; }
   // The source of snapshots for the user's program. The owner keeps it across a crash.
   const std::shared_ptr<const PastState>& past() const { return past_; }
@@ -327,10 +317,12 @@ class Server : private ServerState {
   void ask_for_index(Ticket ticket, Read read, std::optional<raft::ReadMode> mode);
   void take_read_states(const std::vector<raft::ReadState>& states);
   void answer_reads();
+  void expire_lost_reads();
   void take_committed(const std::vector<raft::EntryPtr>& entries, Round& round);
   void apply_change(const raft::Entry& entry, ApplyWrite& write);
   void remember(Ticket ticket, const Command& command);
   bool is_settled(const Pending& pending, raft::Index index, raft::Term term) const;
+  void give_result(Ticket ticket, const Output& output, raft::Index index);
   void answer(raft::Index index, raft::Term term, const Output& output);
   void answer_covered(raft::Index index, raft::Term term);
   bool knows_outcome(const Pending& pending, raft::Index covered) const;
@@ -341,14 +333,9 @@ class Server : private ServerState {
   void start_transfers(std::vector<raft::Message>& messages);
   void report_transfers();
   void pump_transfers();
-  raft::Index held_commit() const;
-  void answer_chunk(const SnapshotChunk& chunk, ChunkVerdict verdict);
-  void send_chunk_answer(ChunkReply reply);
-  void chunk_staged(const ChunkAnswer& answer);
-  void hand_over_snapshot(const ChunkAnswer& answer);
-  void step_snapshot(raft::NodeId from, raft::Term term, const raft::SnapshotPtr& snapshot,
-                     const raft::Context& said);
-  bool verify_staged(const raft::Snapshot& snapshot);
+  SnapshotReceiver::Node as_receiver() { return {*node_, *store_, applied_, *this, watcher_, notes_}; }
+  // Queues a reply to a chunk until all writes so far are durable. Returns the round's number.
+  std::uint64_t answer_when_durable(ChunkAnswer answer, bool wrote);
   Status take_over_installed(const SnapshotWrite& write);
   void drop_deferred(raft::Index covered);
   // Log GC (kv/log_gc.cc).

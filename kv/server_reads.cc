@@ -1,5 +1,6 @@
 // Reads without a log entry (thesis section 6.4). The core provides a read index, and the server
 // answers once it has applied that index.
+#include <iterator>
 #include <utility>
 
 #include "kv/server.h"
@@ -32,6 +33,18 @@ void Server::take_read_states(const std::vector<raft::ReadState>& states) {
     for (auto& [ticket, read] : reads_) {
       if (!read.index && std::to_string(ticket) == state.context) read.index = state.index;
     }
+  }
+}
+
+// A follower's request for a read index may get lost, and nothing repeats it. The follower forgets
+// the read when its client has long given up. A leader's own reads end with its term.
+void Server::expire_lost_reads() {
+  constexpr std::uint64_t kElectionTimeouts = 20;
+  if (!raft::rule::kLostReadExpires.in(node_->rules())) return;
+  for (auto at = reads_.begin(); at != reads_.end();) {
+    Read& read = at->second;
+    const bool waits = !read.index && read.leader != node_->id();
+    at = waits && ++read.ticks > kElectionTimeouts * election_tick_ ? reads_.erase(at) : std::next(at);
   }
 }
 

@@ -1,44 +1,12 @@
-// How a server receives snapshots, and how it connects the core to the transfers that
-// kv/snapshot_sender.h sends.
+// Connects a server's core, rounds and requests to the snapshots that it sends and receives
+// (kv/snapshot_sender.h, kv/snapshot_receiver.h).
 #include <algorithm>
 #include <utility>
 
 #include "kv/server.h"
-#include "raft/assert.h"
 #include "raft/rules.h"
 
 namespace kv {
-namespace {
-
-SnapshotId id_of(const SnapshotChunk& chunk) {
-  return {chunk.snapshot->index, chunk.snapshot->term, chunk.count};
-}
-
-// True if the chunk's numbers and size fit its snapshot. A valid checksum does not prove that.
-bool makes_sense(const SnapshotChunk& chunk) {
-  if (chunk.number == 0 || chunk.number > chunk.count || chunk.snapshot->index.value == 0) {
-    return false;
-  }
-  const Result<StreamInfo> info = decode_stream_info(chunk.snapshot->data);
-  if (!info || info->chunks() != chunk.count) return false;
-  const bool last = chunk.number == chunk.count;
-  return last ? chunk.data.size() == info->bytes - (chunk.count - 1) * info->chunk_bytes
-              : chunk.data.size() == info->chunk_bytes;
-}
-
-bool has(const StagedSnapshot& staged, std::uint64_t number) {
-  return std::binary_search(staged.numbers.begin(), staged.numbers.end(), number);
-}
-
-// Returns the highest n such that the chunks 1 to n are all staged.
-std::uint64_t through(const StagedSnapshot& staged) {
-  std::uint64_t count = 0;
-  while (count < staged.numbers.size() && staged.numbers[count] == count + 1) ++count;
-  return count;
-}
-
-}  // namespace
-
 // ---------------------------------------------------------------- sending
 
 // Replaces each MsgSnap with a transfer in chunks.
@@ -101,158 +69,41 @@ std::vector<Note> Server::take_notes() {
 
 void Server::receive(const SnapshotChunk& chunk) {
   if (!halted_.empty()) return;
-  if (asks(Rule::kChunkDamaged, chunk.checksum != checksum_of(chunk))) {
-    return answer_chunk(chunk, ChunkVerdict::kDamaged);
+  if (std::optional<ChunkAnswer> answer = receiver_.receive(as_receiver(), chunk)) {
+    answer_when_durable(*std::move(answer), false);
+    finish_rounds();
   }
-  const bool stale = asks(Rule::kChunkStale, chunk.term < node_->term(), chunk.term.value);
-  if (stale || !makes_sense(chunk)) return answer_chunk(chunk, ChunkVerdict::kNotNeeded);
-  // During an install, ignore chunks. The reply is sent when the install is durable.
-  if (asks(Rule::kChunkDuringInstall, installing_ > 0 || verified_by_)) return;
-  // Mistake snapshot-replaces-log: a late copy of what was installed is received once more.
-  const bool again = node_->mistakes().has(raft::Mistake::kSnapshotReplacesLog) &&
-                     chunk.snapshot->index >= applied_;
-  const raft::Index covered = chunk.snapshot->index;
-  if (asks(Rule::kSnapshotNotNeeded, covered <= held_commit() && !again, covered.value)) {
-    // A program of the user's own answers for itself. If it takes no calls now, it will be asked
-    // again.
-    if (node_->built_in() == nullptr && chunk.number == 1 && node_->takes_calls()) {
-      step_snapshot(chunk.from, chunk.term, chunk.snapshot, chunk.said);
-    }
-    return answer_chunk(chunk, ChunkVerdict::kInstalled);
-  }
-  const auto& staged = store_->staged();
-  // A late chunk of an older snapshot must not replace a newer one from the same leader. A leader
-  // of a later term may replace any snapshot, even with an older one.
-  const bool late = chunk.term < staged_term_ || (chunk.term == staged_term_ && staged &&
-                                                  staged->id.index > chunk.snapshot->index);
-  if (asks(Rule::kChunkOvertaken, late)) return answer_chunk(chunk, ChunkVerdict::kNotNeeded);
-  if (asks(Rule::kChunksBeingDropped, staged_is_bad_)) return;
-  const bool known = staged && staged->id == id_of(chunk) && has(*staged, chunk.number);
-  if (asks(Rule::kChunkKnown, known, chunk.number))
-    return answer_chunk(chunk, ChunkVerdict::kStaged);
-  does(Rule::kStoresChunk, chunk.number, chunk.count);
-  arrived_.push_back(std::make_shared<const SnapshotChunk>(chunk));
 }
-
-void Server::step_snapshot(raft::NodeId from, raft::Term term, const raft::SnapshotPtr& snapshot,
-                           const raft::Context& said) {
-  (void)node_->step({.type = raft::MessageType::kSnapshot,
-                     .to = node_->id(),
-                     .from = from,
-                     .term = term,
-                     .snapshot = snapshot,
-                     .context = said});
-}
-
-// Returns the last committed entry that the log has. A damaged log lacks committed entries, and may
-// need a snapshot for them.
-raft::Index Server::held_commit() const { return std::min(node_->commit(), node_->last_index()); }
 
 Result<Round> Server::stage_chunk() {
-  RAFT_ASSERT(has_chunk());
-  const ChunkPtr chunk = arrived_.front();
-  arrived_.erase(arrived_.begin());
+  const ChunkPtr chunk = receiver_.take_chunk();
   Round round;
   // This round must not overtake a write that waits for disk space. The sender will resend.
-  if (unwritten_log_) return round;
-  // The install reads the staged chunks, so a chunk of another snapshot must not replace them.
-  if (verified_ && verified_->id() != id_of(*chunk)) return round;
-  const Status staged = store_->stage_chunk(id_of(*chunk), chunk->number, chunk->data);
-  if (found_no_room(staged)) {
+  if (chunk == nullptr || unwritten_log_) return round;
+  const Result<ChunkAnswer> answer = receiver_.stage(as_receiver(), *chunk);
+  if (found_no_room(answer ? ok() : Status(answer.error()))) {
     // The sender will resend the chunk.
     notes_.push_back({.kind = NoteKind::kNoRoomForChunk, .chunk = chunk->number});
     return round;
   }
-  if (!staged) {
+  if (!answer) {
     halt("its disk did not take a chunk of a snapshot");
-    return staged.error();
+    return answer.error();
   }
-  staged_term_ = chunk->term;
-  round.number = next_round_++;
+  round.number = answer_when_durable(*answer, true);
   round.wrote = true;
   round.chunk = chunk->number;
   round.chunks = chunk->count;
-  ChunkReply reply{node_->id(),
-                   chunk->from,
-                   chunk->term,
-                   chunk->transfer,
-                   ChunkVerdict::kStaged,
-                   chunk->number,
-                   through(*store_->staged())};
-  Outstanding waits;
-  waits.number = round.number;
-  waits.wrote = true;
-  waits.of_raft = false;
-  waits.chunks.push_back({reply, chunk->snapshot, chunk->said});
-  outstanding_.push_back(std::move(waits));
   return round;
 }
 
-// Sends most replies at once. Only kStaged waits until earlier writes are durable.
-void Server::answer_chunk(const SnapshotChunk& chunk, ChunkVerdict verdict) {
-  ChunkReply reply{node_->id(), chunk.from, chunk.term, chunk.transfer, verdict, chunk.number, 0};
-  if (verdict != ChunkVerdict::kStaged) return send_chunk_answer(reply);
-  reply.through = through(*store_->staged());
-  Outstanding waits;
+std::uint64_t Server::answer_when_durable(ChunkAnswer answer, bool wrote) {
+  Outstanding& waits = outstanding_.emplace_back();
   waits.number = next_round_++;
+  waits.wrote = wrote;
   waits.of_raft = false;
-  waits.chunks.push_back({reply, chunk.snapshot, chunk.said});
-  outstanding_.push_back(std::move(waits));
-  finish_rounds();
-}
-
-void Server::send_chunk_answer(ChunkReply reply) {
-  reply.term = node_->term();
-  chunk_replies_.push_back(std::make_shared<const ChunkReply>(reply));
-}
-
-// Called when a chunk is durable. After the last chunk, the core gets the snapshot.
-void Server::chunk_staged(const ChunkAnswer& answer) {
-  const ChunkReply& reply = answer.reply;
-  const auto& staged = store_->staged();
-  const raft::Snapshot& snapshot = *answer.snapshot;
-  const bool current =
-      staged && staged->id.index == snapshot.index && staged->id.term == snapshot.term;
-  send_chunk_answer(reply);
-  if (!current || verified_by_ || installing_ > 0 || reply.term < node_->term()) return;
-  const std::uint64_t chunks = staged->id.chunks;
-  if (!asks(Rule::kSnapshotWhole, reply.through == chunks, reply.through, chunks)) return;
-  if (node_->takes_calls()) return hand_over_snapshot(answer);
-  late_snapshot_ = answer;
-}
-
-// Passes the snapshot to the core. The next Ready shows whether the core installs it.
-void Server::hand_over_snapshot(const ChunkAnswer& answer) {
-  const ChunkReply& reply = answer.reply;
-  if (!verify_staged(*answer.snapshot)) return;
-  verified_by_ = reply;
-  step_snapshot(reply.to, reply.term, answer.snapshot, answer.said);
-}
-
-// Reads the whole snapshot before the core gets it, so that a damaged one does not cause a failed
-// write. The install reads it again.
-bool Server::verify_staged(const raft::Snapshot& snapshot) {
-  auto write = std::make_shared<SnapshotWrite>();
-  write->index = snapshot.index;
-  write->term = snapshot.term;
-  write->config = snapshot.config;
-  const auto read = [&]() -> Status {
-    RAFT_TRY_ASSIGN(write->stream, decode_stream_info(snapshot.data));
-    StreamReader reader([](const std::string& /*key*/, const Row& /*row*/) { return ok(); },
-                        [](std::uint64_t /*client*/, const Session& /*session*/) { return ok(); });
-    RAFT_TRY(store_->read_staged([&](std::string_view chunk) { return reader.feed(chunk); }));
-    return reader.finish(write->stream);
-  };
-  if (const Status good = read(); asks(Rule::kSnapshotDamaged, !good)) {
-    // The state is unchanged. The next maintain() drops the chunks, and the sender later sends them
-    // again.
-    staged_is_bad_ = true;
-    notes_.push_back(
-        {.kind = NoteKind::kDoesNotInstall, .entry = snapshot.index, .why = good.error().message});
-    return false;
-  }
-  verified_ = std::move(write);
-  return true;
+  waits.chunks.push_back(std::move(answer));
+  return waits.number;
 }
 
 // Loads the installed snapshot from the disk into memory.
@@ -304,14 +155,20 @@ void Server::answer_covered(raft::Index index, raft::Term term) {
 }
 
 // True if the server can know whether the request is part of a snapshot through `covered`. Only the
-// client's session shows that. A missing session means that it is not, unless the table is full and
-// the session may have expired.
+// sessions show that. They expire in the order of the log, by limits that other leaders have
+// chosen. So a missing session proves something only if one from before the request survives.
 bool Server::knows_outcome(const Pending& pending, raft::Index covered) const {
   if (pending.index > covered || pending.reads) return true;
   if (pending.client == 0) return false;
   const auto session = sessions().find(pending.client);
-  if (session != sessions().end()) return session->second.sequence <= pending.sequence;
-  return options_.session_limit == 0 || sessions().size() < options_.session_limit;
+  const bool found = session != sessions().end();
+  if (found && session->second.sequence >= pending.sequence)
+    return session->second.sequence == pending.sequence;
+  if (!raft::rule::kOnlyOlderSessionProves.in(node_->rules()))
+    return found || options_.session_limit == 0 || sessions().size() < options_.session_limit;
+  return sessions().empty() ||
+         std::any_of(sessions().begin(), sessions().end(),
+                     [&pending](const auto& other) { return other.second.index < pending.index; });
 }
 
 }  // namespace kv

@@ -5,6 +5,7 @@
 
 #include "raft/assert.h"
 #include "raft/quorum.h"
+#include "raft/rules.h"
 
 namespace kv {
 namespace {
@@ -14,7 +15,7 @@ constexpr std::uint64_t kMakeBytesPerTick = 4 << 20;
 constexpr std::uint64_t kMakePiece = 64 << 10;
 // Ticks without an acknowledgement after which a chunk goes out again.
 constexpr std::uint64_t kResendTicks = 5;
-// A snapshot that nobody has asked for in so many ticks is dropped.
+// A snapshot that nobody asks for is kept for at least so many ticks.
 constexpr std::uint64_t kKeepTicks = 20;
 constexpr std::uint64_t kRetryTicks = 10;
 
@@ -88,6 +89,8 @@ void SnapshotSender::begin(raft::NodeId self, const raft::Message& message) {
   transfer.from = self;
   transfer.term = message.term;
   transfer.number = next_number_++;
+  // A restarted leader counts from 1 again, and must not mistake an old reply for a new one.
+  if (raft::rule::kTransferNumberHasTerm.in(rules_)) transfer.number += message.term.value << 32U;
   transfer.snapshot = made_->snapshot;
   transfer.said = message.context;
   transfer.info = made_->info;
@@ -132,35 +135,110 @@ bool SnapshotSender::send_next(raft::NodeId to, Transfer& transfer) {
   // Skip chunks that the receiver has stored in an earlier transfer of the same snapshot.
   if ((*chunk)->number <= transfer.through) return true;
   budget_ -= std::min<std::uint64_t>(budget_, (*chunk)->data.size());
-  transfer.out[(*chunk)->number] = {*chunk, now_};
+  transfer.out[(*chunk)->number] = {*chunk, now_ + kResendTicks};
   chunks_.push_back(*std::move(chunk));
   return true;
 }
 
+// Starts waiting transfers while a stream is free, in the order in which they were asked for.
+void SnapshotSender::start_next(std::uint64_t streams) {
+  std::vector<std::pair<std::uint64_t, raft::NodeId>> waiting;
+  for (const auto& [to, transfer] : transfers_) {
+    // Before model 8, the lowest id comes first.
+    const bool in_turn = raft::rule::kTransfersTakeTurns.in(rules_);
+    if (!transfer.started) waiting.emplace_back(in_turn ? transfer.number : 0, to);
+  }
+  std::sort(waiting.begin(), waiting.end());
+  std::uint64_t running = transfers_.size() - waiting.size();
+  for (const auto& [number, to] : waiting) {
+    if (streams > 0 && running++ >= streams) return;
+    Transfer& transfer = transfers_.at(to);
+    transfer.started = true;
+    transfer.heard = now_;
+    begun_.push_back(to);
+    note({.kind = NoteKind::kSendsSnapshot,
+          .peer = to,
+          .entry = transfer.snapshot->index,
+          .chunks = transfer.info.chunks()});
+  }
+}
+
+// True if the transfer may send a new chunk.
+bool SnapshotSender::has_room(const Transfer& transfer, std::uint64_t window) {
+  window = std::max<std::uint64_t>(window, 1);
+  return transfer.started && transfer.next <= transfer.info.chunks() &&
+         transfer.out.size() < window && transfer.next <= transfer.through + window;
+}
+
 void SnapshotSender::pump(const SnapshotLimits& limits) {
-  std::uint64_t running = 0;
-  for (const auto& [to, transfer] : transfers_) running += transfer.started ? 1 : 0;
+  start_next(limits.streams);
+  paces_ = limits.rate > 0 && raft::rule::kEveryChunkIsPaid.in(rules_);
+  if (paces_) return send_paced(limits);
   for (auto at = transfers_.begin(); at != transfers_.end();) {
     const raft::NodeId to = at->first;
     Transfer& transfer = (at++)->second;  // finish() may remove it
-    if (!transfer.started) {
-      if (limits.streams > 0 && running >= limits.streams) continue;
-      ++running;
-      transfer.started = true;
-      transfer.heard = now_;
-      begun_.push_back(to);
-      note({.kind = NoteKind::kSendsSnapshot,
-            .peer = to,
-            .entry = transfer.snapshot->index,
-            .chunks = transfer.info.chunks()});
-    }
-    const std::uint64_t window = std::max<std::uint64_t>(limits.window, 1);
-    while (transfer.next <= transfer.info.chunks() && transfer.out.size() < window &&
-           transfer.next <= transfer.through + window &&
+    transfer.paced = false;
+    // Before model 8, one tick's budget pays for a chunk of any size.
+    while (has_room(transfer, limits.window) &&
            (limits.rate == 0 || budget_ >= std::min(limits.rate, transfer.info.chunk_bytes))) {
       if (!send_next(to, transfer)) break;
     }
   }
+}
+
+// Sends the chunks that are due, new or not, while the budget pays for them in full. The transfer
+// that has waited longest goes first.
+void SnapshotSender::send_paced(const SnapshotLimits& limits) {
+  needed_ = 0;
+  while (true) {
+    auto first = transfers_.end();
+    for (auto at = transfers_.begin(); at != transfers_.end(); ++at) {
+      Transfer& transfer = at->second;
+      transfer.paced = has_room(transfer, limits.window) || due_again(transfer) != 0;
+      if (transfer.paced && (first == transfers_.end() || transfer.turn < first->second.turn))
+        first = at;
+    }
+    if (first == transfers_.end()) return;
+    Transfer& transfer = first->second;
+    const StreamInfo& info = transfer.info;
+    const std::uint64_t again = due_again(transfer);
+    const std::uint64_t number = again != 0 ? again : transfer.next;
+    // send_next() skips a chunk that the receiver has.
+    if (again != 0 || number > transfer.through) {
+      const std::uint64_t bytes = std::min(info.chunk_bytes, info.bytes - (number - 1) * info.chunk_bytes);
+      if (bytes > budget_) {
+        needed_ = bytes;
+        return;
+      }
+      if (again != 0) budget_ -= bytes;
+      transfer.turn = ++turns_;
+      transfer.awaits_until = now_ + kResendTicks;
+    }
+    if (again != 0) {
+      send_again(transfer, again);
+    } else {
+      send_next(first->first, transfer);
+    }
+  }
+}
+
+std::uint64_t SnapshotSender::due_again(const Transfer& transfer) const {
+  for (const auto& [number, sent] : transfer.out) {
+    if (sent.again <= now_) return number;
+  }
+  // All chunks are stored, but the install is not confirmed. That reply may be lost, so ask again.
+  const bool silent = now_ - std::max(transfer.heard, transfer.asked) >= kResendTicks;
+  return transfer.out.empty() && transfer.last && silent ? transfer.last->number : 0;
+}
+
+void SnapshotSender::send_again(Transfer& transfer, std::uint64_t number) {
+  if (transfer.out.empty()) {
+    transfer.asked = now_;
+    return chunks_.push_back(transfer.last);
+  }
+  Sent& sent = transfer.out.at(number);
+  sent.again = now_ + kResendTicks;
+  chunks_.push_back(sent.chunk);
 }
 
 void SnapshotSender::received(const ChunkReply& reply) {
@@ -171,11 +249,13 @@ void SnapshotSender::received(const ChunkReply& reply) {
     case ChunkVerdict::kDamaged: {
       const auto sent = transfer.out.find(reply.number);
       if (sent == transfer.out.end()) return;
-      sent->second.tick = now_;
-      chunks_.push_back(sent->second.chunk);
+      sent->second.again = now_;
+      if (!paces_) send_again(transfer, reply.number);
       return;
     }
     case ChunkVerdict::kNotNeeded:
+      if (made_ && made_->snapshot == transfer.snapshot)
+        made_->refused = raft::rule::kRefusedSnapshotIsReplaced.in(rules_);
       return finish(reply.from, NoteKind::kNotNeeded);
     case ChunkVerdict::kInstalled:
       return finish(reply.from, NoteKind::kSnapshotArrived);
@@ -183,7 +263,10 @@ void SnapshotSender::received(const ChunkReply& reply) {
       break;
   }
   const bool news = transfer.out.erase(reply.number) > 0 || reply.through > transfer.through;
-  if (news) transfer.heard = now_;
+  if (news) {
+    transfer.heard = now_;
+    transfer.paused_ticks = 0;
+  }
   transfer.through = std::max(transfer.through, reply.through);
   transfer.out.erase(transfer.out.begin(), transfer.out.upper_bound(transfer.through));
 }
@@ -201,11 +284,15 @@ void SnapshotSender::finish(raft::NodeId to, NoteKind how, const std::string& wh
 
 void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
                           const SnapshotLimits& limits, raft::Index wanted,
-                          std::uint64_t patience) {
+                          std::uint64_t patience, std::uint64_t election_tick) {
   ++now_;
+  if (made_ && std::exchange(made_->refused, false)) store.offer_snapshot(nullptr);
   if (maker_) make_some(store);
-  if (limits.rate > 0) {
-    // Unused budget is kept only up to the size of one chunk.
+  paces_ = limits.rate > 0 && raft::rule::kEveryChunkIsPaid.in(rules_);
+  if (paces_) {
+    // Unused budget is kept only for the chunk that waits for it.
+    budget_ = std::min(budget_, needed_) + limits.rate;
+  } else if (limits.rate > 0) {
     budget_ = std::min(budget_ + limits.rate, std::max(limits.rate, limits.chunk_bytes));
   }
   for (const auto& [id, progress] : leader.progress) {
@@ -235,7 +322,10 @@ void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
   }
   std::erase_if(behind_, is_gone);
   const auto in_use = [this](const auto& t) { return t.second.snapshot == made_->snapshot; };
-  if (made_ && now_ - made_->tick > kKeepTicks &&
+  // The core asks for a snapshot at a heartbeat's reply, and heartbeats may be far apart.
+  const bool outlasts = raft::rule::kSnapshotOutlastsHeartbeats.in(rules_);
+  const std::uint64_t keep = std::max(kKeepTicks, outlasts ? 2 * election_tick : 0);
+  if (made_ && now_ - made_->tick > keep &&
       std::none_of(transfers_.begin(), transfers_.end(), in_use)) {
     made_.reset();
     store.offer_snapshot(nullptr);
@@ -245,18 +335,14 @@ void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
 // Sends again what got no answer.
 void SnapshotSender::look_after(raft::NodeId to, Transfer& transfer, std::uint64_t patience) {
   if (!transfer.started) return;
-  if (now_ - transfer.heard > patience) return finish(to, NoteKind::kNotAnswered);
-  for (auto& [number, sent] : transfer.out) {
-    if (now_ - sent.tick < kResendTicks) continue;
-    sent.tick = now_;
-    chunks_.push_back(sent.chunk);
+  // A follower is not silent while it has nothing to answer.
+  if (transfer.paced && now_ > transfer.awaits_until) ++transfer.paused_ticks;
+  if (now_ - transfer.heard > patience + transfer.paused_ticks) return finish(to, NoteKind::kNotAnswered);
+  if (paces_) return;
+  for (const auto& [number, sent] : transfer.out) {
+    if (sent.again <= now_) send_again(transfer, number);
   }
-  // All chunks are stored, but the install is not confirmed. That reply may be lost, so ask again.
-  const bool silent = now_ - std::max(transfer.heard, transfer.asked) >= kResendTicks;
-  if (transfer.out.empty() && transfer.last && silent) {
-    transfer.asked = now_;
-    chunks_.push_back(transfer.last);
-  }
+  if (transfer.out.empty() && due_again(transfer) != 0) send_again(transfer, transfer.last->number);
 }
 
 void SnapshotSender::stop(Store& store) {
@@ -266,6 +352,7 @@ void SnapshotSender::stop(Store& store) {
   transfers_.clear();
   behind_.clear();
   chunks_.clear();
+  needed_ = 0;
   store.offer_snapshot(nullptr);
 }
 
@@ -296,6 +383,7 @@ std::vector<TransferStatus> SnapshotSender::transfers() const {
       status.buffered_bytes += transfer.last->data.size();
     }
     status.waiting = !transfer.started;
+    status.paced = transfer.paced;
     out.push_back(status);
   }
   return out;

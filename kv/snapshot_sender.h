@@ -36,11 +36,13 @@ struct TransferStatus {
   std::uint64_t count = 0;
   std::uint64_t buffered_bytes = 0;  // kept in memory for it
   bool waiting = false;              // it waits until fewer transfers run
+  bool paced = false;                // its next chunk waits until SnapshotLimits::rate allows it
   bool operator==(const TransferStatus&) const = default;
 };
 
 class SnapshotSender {
  public:
+  void set_rules(std::uint64_t rules) { rules_ = rules; }  // see raft::Config::rules
   // make() starts a snapshot of the view that `freeze` returns. It does nothing while one is being
   // made, or shortly after a failure.
   using Freeze = std::function<Result<std::unique_ptr<StateView>>()>;
@@ -53,9 +55,9 @@ class SnapshotSender {
   void received(const ChunkReply& reply);
   // Continues making the snapshot, resends unanswered chunks, and gives up on a follower that has
   // been silent for `patience` ticks. `wanted` is the index up to which the log should be
-  // compacted.
+  // compacted. A snapshot that nobody asks for is kept for two election timeouts, at least.
   void tick(Store& store, const raft::NodeStatus& leader, const SnapshotLimits& limits,
-            raft::Index wanted, std::uint64_t patience);
+            raft::Index wanted, std::uint64_t patience, std::uint64_t election_tick = 0);
   // Sends what windows, streams and rate allow.
   void pump(const SnapshotLimits& limits);
   // Ends everything: the node does not lead any more, or its state was replaced.
@@ -88,10 +90,11 @@ class SnapshotSender {
     raft::SnapshotPtr snapshot;
     StreamInfo info;
     std::uint64_t tick = 0;  // when it was ready
+    bool refused = false;    // a follower had no use for it, so that follower needs a newer one
   };
   struct Sent {
     ChunkPtr chunk;
-    std::uint64_t tick = 0;
+    std::uint64_t again = 0;  // the tick at which it is due once more
   };
   struct Transfer {
     raft::NodeId from;
@@ -109,6 +112,11 @@ class SnapshotSender {
     ChunkPtr last;                      // the last chunk, until all is installed
     std::uint64_t heard = 0;            // the tick of the last reply that showed progress
     std::uint64_t asked = 0;            // tick at which the last chunk went out again
+    // With a rate, transfers take turns. This is the value of `turns_` at its last chunk.
+    std::uint64_t turn = 0;
+    std::uint64_t awaits_until = 0;  // until this tick, a reply to its last chunk may still come
+    bool paced = false;              // see TransferStatus
+    std::uint64_t paused_ticks = 0;  // the ticks since `heard` in which it only waited for budget
   };
   // A follower that has received a snapshot and still lacks later entries.
   struct Behind {
@@ -118,6 +126,12 @@ class SnapshotSender {
 
   void make_some(Store& store);
   void look_after(raft::NodeId to, Transfer& transfer, std::uint64_t patience);
+  void start_next(std::uint64_t streams);
+  // Returns the number of a sent chunk that is due once more, or 0.
+  std::uint64_t due_again(const Transfer& transfer) const;
+  void send_again(Transfer& transfer, std::uint64_t number);
+  void send_paced(const SnapshotLimits& limits);
+  static bool has_room(const Transfer& transfer, std::uint64_t window);
   Result<ChunkPtr> next_chunk(raft::NodeId to, Transfer& transfer);
   bool send_next(raft::NodeId to, Transfer& transfer);
   // `how` is kSnapshotArrived, or the reason for the failure.
@@ -131,7 +145,11 @@ class SnapshotSender {
   std::uint64_t now_ = 0;       // own ticks
   std::uint64_t next_try_ = 0;  // tick before which nothing is made
   std::uint64_t next_number_ = 1;
+  std::uint64_t rules_ = raft::kNewestRules;
+  bool paces_ = false;        // there is a rate, so only send_paced() sends chunks
   std::uint64_t budget_ = 0;  // bytes that the rate still allows
+  std::uint64_t needed_ = 0;  // the size of the chunk that waits for more budget; 0: none
+  std::uint64_t turns_ = 0;
   std::vector<ChunkPtr> chunks_;
   std::vector<std::pair<raft::NodeId, bool>> reports_;
   std::vector<raft::NodeId> begun_;

@@ -123,6 +123,7 @@ Output StateMachine::execute(const Command& command, raft::Index index, ApplyWri
     }
     case Op::kAppend: {
       std::string value = exists ? found->second.value + command.value : command.value;
+      if (value.size() > kMaxValueBytes && command.whole) return {.too_large = true};
       if (value.size() > kMaxValueBytes) value.resize(kMaxValueBytes);
       store_row(value);
       return {true, std::move(value)};

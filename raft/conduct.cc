@@ -80,6 +80,7 @@ void append_bytes(const Message& message, const NodeNames& names, std::string& o
   append_number(message.log_term.value, out);
   append_number(message.index.value, out);
   append_number(message.commit.value, out);
+  append_number(message.commit_term.value, out);
   append_number(message.reject_hint.value, out);
   out.push_back(message.reject ? 1 : 0);
   append_text(message.context, out);

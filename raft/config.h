@@ -16,7 +16,7 @@ inline constexpr std::uint64_t kNoLimit = UINT64_MAX;
 // recorded run keeps the version that it started with. So when a rule changes, the code keeps the
 // old behaviour, too (rules.h). Versions below kOldestRules behave like kOldestRules.
 inline constexpr std::uint64_t kOldestRules = 5;
-inline constexpr std::uint64_t kNewestRules = 7;
+inline constexpr std::uint64_t kNewestRules = 8;
 
 // How a leader answers a ReadIndex request (thesis section 6.4). With kSafe it sends a heartbeat
 // and waits for a majority to answer. With kLease it answers at once with its commit index. That
@@ -96,6 +96,19 @@ struct Config {
   // Paper figure 2: reject every request of an older term, so that its sender learns the new term.
   // Off: ignore it, as etcd does.
   bool answer_old_terms = false;
+  // Vote requests and refusals carry the sender's commit index, as in raft-rs. A member that has
+  // missed the commit of a membership change learns of it that way. Off: only a leader passes on
+  // commits, as in etcd, and a change can then leave the cluster without a leader for ever.
+  bool votes_carry_commit = true;
+  // A member answers a leader of an older term if its own elections cannot spread its term. Off: it
+  // ignores that leader, as in etcd, and never catches up.
+  bool answer_leader_when_stuck = true;
+  // A core cannot see the settings of other members. If they differ, the caller says so here.
+  // Set this if another member has check_quorum on. That member ignores vote requests.
+  bool peer_checks_quorum = false;
+  // Set this if another member has check_quorum off, or a shorter election_tick. That member does
+  // not keep this member's lease, so lease reads are handled as kSafe.
+  bool peer_breaks_lease = false;
 };
 
 }  // namespace raft

@@ -109,7 +109,7 @@ std::uint64_t encoded_size(const Message& message) {
                         number_field(message.term.value) + number_field(message.log_term.value) +
                         number_field(message.index.value) + number_field(message.commit.value) +
                         (message.reject ? 2 : 0) + number_field(message.reject_hint.value) +
-                        bytes_field(message.context);
+                        bytes_field(message.context) + number_field(message.commit_term.value);
   for (const EntryPtr& entry : message.entries) bytes += nested_field(encoded_size(*entry));
   if (message.snapshot != nullptr) bytes += nested_field(encoded_size(*message.snapshot));
   return bytes;

@@ -43,7 +43,7 @@ struct Snapshot {
 using SnapshotPtr = std::shared_ptr<const Snapshot>;
 
 // The state that must be durable before a member answers (paper figure 2: currentTerm, votedFor).
-// `commit` is only a hint: it may be stale after a restart.
+// `commit` may be stale after a restart, but never older than the log's last write (raw_node.h).
 struct HardState {
   Term term;
   NodeId vote;
@@ -114,6 +114,7 @@ struct Message {
   // Extra data, such as kCampaignTransfer in a vote request, or the number of a read in a
   // heartbeat.
   Context context{};
+  Term commit_term{};  // in a vote request or refusal: the term of the entry `commit`
   bool operator==(const Message&) const = default;
 };
 

@@ -80,6 +80,8 @@ enum class Reason : std::uint8_t {
   kStillJoint,    // change refused: the joint configuration has to be left first
   kNotJoint,      // change refused: there is no joint configuration to leave
   kDiskStalled,   // stepped down: its disk finished no write for an election timeout
+  // A vote request or refusal of `peer` says that a change of members is committed.
+  kVoterSaid,
 };
 
 // The votes that a candidate has counted.

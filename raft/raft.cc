@@ -13,12 +13,14 @@ Raft::Raft(const Config& config, RaftLog log, ConfState members, const HardState
       term_(hard_state.term),
       vote_(hard_state.vote) {
   log_.set_apply_unstable(config_.apply_unstable);
+  log_.set_rules(config_.rules);
   load_members(std::move(members));
   restarted_ = term_.value > 0;
   durable_term_ = term_;
   reset(term_);
   told_soft_state_ = {leader_, role_};
   told_hard_state_ = {term_, vote_, log_.committed()};
+  commit_older_change();
 }
 
 Raft::Raft(const Raft& other, const Storage& storage, Observer* observer) : Raft(other) {
@@ -32,8 +34,15 @@ void Raft::reconfigure(const Config& config) {
   changed.id = config_.id;
   changed.applied = config_.applied;
   changed.rng = config_.rng;
+  const bool other_timeout = changed.election_tick != config_.election_tick;
+  if (other_timeout && rule::kNewElectionTickDrawsLimit.in(changed.rules)) limit_is_outdated_ = true;
+  // The answers so far are promises under the old settings.
+  const bool other_promise = other_timeout || changed.check_quorum != config_.check_quorum ||
+                             changed.peer_breaks_lease != config_.peer_breaks_lease;
+  if (other_promise && rule::kLeaseNeedsSteadySettings.in(changed.rules)) lease_.clear();
   config_ = changed;
   log_.set_apply_unstable(config_.apply_unstable);
+  log_.set_rules(config_.rules);
 }
 
 // Stops this member; the others continue without it. Only a broken disk or a deliberate mistake
@@ -109,6 +118,7 @@ std::vector<Message>& Raft::outbox_of(MessageType type, NodeId to) {
 void Raft::reset_timer() {
   timer_.elapsed = 0;
   timer_.limit = config_.election_tick + config_.rng.below(config_.election_tick);
+  limit_is_outdated_ = false;
 }
 
 // True if this node may become leader. It must be a voter, have no pending snapshot, have an
@@ -135,7 +145,7 @@ void Raft::tick() {
   if (!asks(Rule::kElectionTimeout, timer_.elapsed >= timer_.limit)) return;
   // A node that may not lead, such as a learner, ignores its timer. hup() checks the rest.
   if (asks(Rule::kTimeoutWithoutRight, !promotable())) return;
-  timer_.elapsed = 0;
+  rewind_timer();
   (void)hup(Reason::kElectionTimeout, usual_campaign());
 }
 
@@ -148,12 +158,14 @@ void Raft::tick_as_leader() {
     // Abort a transfer that has taken a whole election timeout, so that proposals are accepted
     // again (thesis section 3.10).
     if (asks(Rule::kTransferTimeout, transferee_ != kNoNode)) {
-      abort_transfer(Reason::kElectionTimeout);
+      give_up_transfer(Reason::kElectionTimeout);
     }
   }
   if (asks(Rule::kHeartbeatDue, heartbeat_elapsed_ >= config_.heartbeat_tick, heartbeat_elapsed_)) {
     heartbeat_elapsed_ = 0;
-    broadcast_heartbeat(reads_.newest());
+    // A lease counts from the heartbeat that a reply names, so no two may have the same number.
+    const bool numbered = lease_from_answers() && rule::kEachHeartbeatHasOwnNumber.in(config_.rules);
+    broadcast_heartbeat(numbered ? reads_.next_number() : reads_.newest());
   }
   if (ticks_ == may_commit_at_ && maybe_commit()) {
     release_held_reads();
@@ -173,9 +185,10 @@ Status Raft::step(const Message& message) {
   if (asks(Rule::kImpossibleMessage, !possible, message)) return possible;
   log_.follow_compaction();
   // Mistake: reset the timer on any message. Only the leader's messages and granted votes should.
-  if (asks(Rule::kAnyMessageResetsTimer, wrong(Mistake::kAnyMessageResetsTimer)))
-    timer_.elapsed = 0;
+  if (asks(Rule::kAnyMessageResetsTimer, wrong(Mistake::kAnyMessageResetsTimer))) rewind_timer();
   if (check_term(message)) RAFT_TRY(step_in_role(message));
+  if (message.commit_term.value > 0) [[unlikely]]
+    learn_of_change(message);
   if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
   return ok();
 }
@@ -233,9 +246,7 @@ void Raft::handle_older_term(const Message& message) {
       message.type == MessageType::kAppend || message.type == MessageType::kHeartbeat;
   const bool request =
       from_leader || message.type == MessageType::kVote || message.type == MessageType::kSnapshot;
-  // With check-quorum or pre-vote, this member's vote requests cannot make an old leader step down.
-  // So it must answer the leader, or it would be stuck alone in its higher term (as in etcd).
-  const bool must_answer = from_leader && (config_.check_quorum || config_.pre_vote);
+  const bool must_answer = from_leader && !can_spread_term(message.from);
   if (must_answer || message.type == MessageType::kPreVote ||
       (request && config_.answer_old_terms)) {
     return reject_older_term(message);
@@ -244,19 +255,27 @@ void Raft::handle_older_term(const Message& message) {
   report().older_term_ignored(message, request);
 }
 
-// Refuses a request of an older term. The reply carries only this member's term. The requester may
-// be leader of that term when the reply arrives. It would then mistake any index in the reply for
-// an answer to one of its new appends.
+// True if this member's next election makes that leader of an older term step down. Otherwise the
+// member must answer the leader, or it would be stuck alone in its higher term.
+bool Raft::can_spread_term(NodeId leader) const {
+  // A pre-vote raises no term, and a leader with check-quorum ignores vote requests.
+  if (config_.check_quorum || config_.pre_vote) return false;
+  if (!config_.answer_leader_when_stuck || !rule::kStuckMemberAnswersLeader.in(config_.rules)) {
+    return true;
+  }
+  return promotable() && is_voter(members_, leader) && !config_.peer_checks_quorum;
+}
+
+// Refuses a request of an older term. The reply has this member's term, but no index. The
+// requester may be leader of that term when the reply arrives. It would then mistake any index in
+// the reply for an answer to one of its new appends.
 void Raft::reject_older_term(const Message& request) {
-  const bool pre_vote = request.type == MessageType::kPreVote;
-  const bool vote = pre_vote || request.type == MessageType::kVote;
+  const bool vote = request.type == MessageType::kPreVote || request.type == MessageType::kVote;
   does(Rule::kAnswersOlderTerm, request);
   report().older_term_refused(request);
-  const MessageType reply = pre_vote ? MessageType::kPreVoteReply
-                            : vote   ? MessageType::kVoteReply
-                                     : MessageType::kAppendReply;
+  if (vote) return send_vote_refusal(request);
   // When etcd answers an old leader, it does not set `reject`.
-  send({.type = reply, .to = request.from, .reject = vote || config_.answer_old_terms});
+  send({.type = MessageType::kAppendReply, .to = request.from, .reject = config_.answer_old_terms});
 }
 
 void Raft::step_own(const Message& message) {

@@ -90,6 +90,7 @@ class Raft {
   const ProgressMap& progress() const { return progress_; }
   Progress* mutable_progress(NodeId peer) { return find_progress(progress_, peer); }
   NodeId transferee() const { return transferee_; }
+  bool holds_lease() const;
   const char* halted() const { return halted_; }
   NodeStatus status() const;
   void status(NodeStatus& out) const;
@@ -125,7 +126,14 @@ class Raft {
   void send(Message&& message);
   std::vector<Message>& outbox_of(MessageType type, NodeId to);
   bool waits_for_sync(MessageType type) const;
+  // reset_timer() draws a new limit for the election timer. rewind_timer() keeps the limit, unless
+  // election_tick has changed since it was drawn.
   void reset_timer();
+  void rewind_timer() {
+    timer_.elapsed = 0;
+    if (limit_is_outdated_) [[unlikely]]
+      reset_timer();
+  }
   void tick_as_leader();
   bool promotable() const;
   // Compares the message's term with this node's term (paper section 5.1). Returns true if the
@@ -134,6 +142,7 @@ class Raft {
   bool check_higher_term(const Message& message);
   void take_term(const Message& message);
   void handle_older_term(const Message& message);
+  bool can_spread_term(NodeId leader) const;
   void reject_older_term(const Message& request);
   bool leader_lease_holds() const;
   Status step_in_role(const Message& message);
@@ -155,6 +164,7 @@ class Raft {
   bool is_free_to_vote(const Message& request) const;
   void grant_vote(const Message& request);
   void refuse_vote(const Message& request, Reason reason);
+  void send_vote_refusal(const Message& request);
   void handle_vote_reply(const Message& message);
 
   // --- raft_follower.cc
@@ -209,19 +219,28 @@ class Raft {
   // --- raft_membership.cc
   void load_members(ConfState members);
   ConfState switch_to(Membership membership);
-  // Returns true, and reports the reason, if the change may not be appended now.
-  bool refuse_change(const ConfChange& change, EntryType type) const;
+  // Returns true, and reports the reason, if the change may not be appended now. `before` is the
+  // entry that has to be applied first.
+  bool refuse_change(const ConfChange& change, EntryType type, Index before) const;
   void leave_joint_if_due();
+  void commit_older_change();
+  // Adds this member's commit index to a vote request or refusal (Config::votes_carry_commit).
+  Message with_commit(Message message) const;
+  void learn_of_change(const Message& message);
 
   // --- raft_transfer.cc
   void handle_transfer(NodeId to);
   void send_timeout_now(NodeId to);
   void abort_transfer(Reason reason);
+  // Aborts the transfer, and goes on as leader.
+  void give_up_transfer(Reason reason);
 
   // --- raft_read.cc
   void handle_read_index(const Message& message, ReadMode mode);
   void start_read(Message request, ReadMode mode);
+  bool answer_if_alone(const Message& request);
   void release_held_reads();
+  void answer_reads(const std::vector<ReadQueue::Read>& confirmed);
   void confirm_reads(NodeId from, std::uint64_t number);
   void answer_read(const Message& request, Index index);
   // True if the leader tracks its lease. This does not depend on Config::read_mode, since a single
@@ -248,6 +267,7 @@ class Raft {
   NodeId leader_;
   Role role_ = Role::kFollower;
   Timer timer_;
+  bool limit_is_outdated_ = false;  // election_tick has changed since timer_.limit was drawn
   std::uint64_t heartbeat_elapsed_ = 0;
   Votes votes_;
   ProgressMap progress_;

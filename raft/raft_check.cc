@@ -11,7 +11,7 @@ namespace {
 // True if a number in the message is so large that adding to it could overflow.
 bool beyond_any_log(const Message& message) {
   std::uint64_t all = message.term.value | message.log_term.value | message.index.value |
-                      message.commit.value | message.reject_hint.value;
+                      message.commit.value | message.reject_hint.value | message.commit_term.value;
   if (message.snapshot != nullptr) {
     all |= message.snapshot->index.value | message.snapshot->term.value;
   }

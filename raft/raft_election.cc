@@ -152,7 +152,7 @@ void Raft::start_campaign(Campaign kind, Reason reason) {
                     .index = log_.last_index()};
     if (kind == Campaign::kTransfer) request.context = kCampaignTransfer;
     report().vote_requested(request);
-    send(std::move(request));
+    send(with_commit(std::move(request)));
   }
   // Mistake: its own vote counts before it is durable.
   if (wrong(Mistake::kOwnVoteNotDurable) && !pre) handle_vote_reply(own_vote);
@@ -197,7 +197,7 @@ void Raft::grant_vote(const Message& request) {
   report().about_to_vote(request);
   if (!pre) {
     vote_ = request.from;
-    timer_.elapsed = 0;
+    rewind_timer();
     if (!config_.any_term_resets_timer) reset_timer();
   }
   report().vote_granted(request);
@@ -210,11 +210,15 @@ void Raft::grant_vote(const Message& request) {
 }
 
 void Raft::refuse_vote(const Message& request, Reason reason) {
-  const bool pre = request.type == MessageType::kPreVote;
   report().vote_refused(request, reason);
-  send({.type = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply,
-        .to = request.from,
-        .reject = true});
+  send_vote_refusal(request);
+}
+
+void Raft::send_vote_refusal(const Message& request) {
+  const bool pre = request.type == MessageType::kPreVote;
+  send(with_commit({.type = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply,
+                    .to = request.from,
+                    .reject = true}));
 }
 
 void Raft::handle_vote_reply(const Message& message) {

@@ -49,7 +49,7 @@ void Raft::follow(const Message& message) {
     if (!config_.hand_out_own_messages) reset_timer();
     set_role(Role::kFollower, Reason::kLeaderHeard, message.from);
   }
-  timer_.elapsed = 0;
+  rewind_timer();
 }
 
 // The receiver of figure 2's AppendEntries. `append.index` and `append.log_term` are prevLogIndex
@@ -112,7 +112,7 @@ void Raft::commit_from_leader(Index commit, NodeId leader) {
   if (wrong(Mistake::kCommitWithoutFloor) && commit < before) return log_.lower_commit(commit);
   if (!higher) return;
   log_.commit_to(commit);
-  report().committed_by_leader(leader, before);
+  report().committed_by(leader, Reason::kLeaderSaid, before);
 }
 
 // Says that this log matches the leader's up to `index`. The reply leaves once that is durable.

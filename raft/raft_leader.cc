@@ -61,21 +61,24 @@ Status Raft::handle_proposal(const Message& message) {
     RAFT_TRY(may_propose());
     std::vector<EntryPtr> entries = message.entries;
     std::uint64_t bytes = 0;
+    Index pending = pending_change_;
     for (std::size_t i = 0; i < entries.size(); ++i) {
       if (entries[i]->type != EntryType::kNormal) {
         RAFT_TRY_ASSIGN(const ConfChange change,
                         decode_conf_change(entries[i]->type, entries[i]->data));
-        if (refuse_change(change, entries[i]->type)) {
+        if (refuse_change(change, entries[i]->type, pending)) {
           // Replace the refused change with an empty entry, so that the rest of the proposal goes
           // ahead.
           entries[i] = std::make_shared<const Entry>();
         } else {
-          pending_change_ = {log_.last_index().value + i + 1};
+          pending = {log_.last_index().value + i + 1};
         }
       }
       bytes += entries[i]->data.size();
     }
-    if (exceeds_uncommitted(bytes)) {
+    const bool dropped = exceeds_uncommitted(bytes);
+    if (!dropped || !rule::kDroppedChangeIsNotPending.in(config_.rules)) pending_change_ = pending;
+    if (dropped) {
       return drop_proposal(Reason::kTooMuchUncommitted,
                            "the proposal was dropped: too much waits to be applied");
     }

@@ -83,15 +83,15 @@ std::pair<Index, Term> RaftLog::find_conflict_by_term(Index index, Term term) co
   return {Index{0}, Term{0}};
 }
 
-bool RaftLog::has_unapplied_config_change() const {
-  for (Index i = next_index(applied_); i <= committed_; i = next_index(i)) {
-    if (entries_.contains(i) && entries_.at(i)->type != EntryType::kNormal) return true;
+Index RaftLog::last_change_in(Index after, Index through) const {
+  for (Index i = through; i > after; i = previous_index(i)) {
+    if (entries_.contains(i) && entries_.at(i)->type != EntryType::kNormal) return i;
   }
-  return false;
+  return {};
 }
 
 void RaftLog::push_back(EntryPtr entry) {
-  if (lost_end_ && LogEnd{entry->index, entry->term} >= *lost_end_) lost_end_.reset();
+  if (lost_end_ && ends_damage(*lost_end_, {entry->index, entry->term}, rules_)) lost_end_.reset();
   if (entry->index < tail_first_ || entry->term != tail_term_) {
     tail_first_ = entry->index;
     tail_term_ = entry->term;
@@ -122,7 +122,7 @@ void RaftLog::restore(SnapshotPtr snapshot) {
   handed_out_ = snapshot->index;
   // The old commit index can be higher than the snapshot's index only if the log is damaged.
   committed_ = std::max(committed_, snapshot->index);
-  if (lost_end_ && LogEnd{snapshot->index, snapshot->term} >= *lost_end_) lost_end_.reset();
+  if (lost_end_ && ends_damage(*lost_end_, {snapshot->index, snapshot->term}, rules_)) lost_end_.reset();
   pending_snapshot_ = std::move(snapshot);
   snapshot_handed_out_ = false;
 }

@@ -18,6 +18,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/config.h"
 #include "raft/entry_list.h"
 #include "raft/storage.h"
 
@@ -76,7 +77,11 @@ class RaftLog {
   // The last committed entry that the log has. It is below committed() only if the log is damaged.
   Index held_commit() const { return std::min(committed_, last_index()); }
   // True if a membership change is committed but not yet applied.
-  bool has_unapplied_config_change() const;
+  bool has_unapplied_config_change() const {
+    return last_change_in(applied_, committed_).value > 0;
+  }
+  // Returns the index of the last membership change in (after, through], or 0 if there is none.
+  Index last_change_in(Index after, Index through) const;
 
   // REQUIRES: entry->index == last_index() + 1.
   void push_back(EntryPtr entry);
@@ -122,6 +127,7 @@ class RaftLog {
   // Lets the core hand out committed entries before they are durable. This is safe only if the
   // caller writes each Ready before it applies it (Config::apply_unstable).
   void set_apply_unstable(bool apply_unstable) { apply_unstable_ = apply_unstable; }
+  void set_rules(std::uint64_t rules) { rules_ = rules; }  // see Config::rules
   // Drops the entries that storage has compacted.
   void follow_compaction() {
     if (storage_->first_index() > entries_.first_index()) drop_compacted();
@@ -153,6 +159,7 @@ class RaftLog {
   bool snapshot_handed_out_ = false;
   bool apply_unstable_ = false;
   std::optional<LogEnd> lost_end_;  // where the log ended before the disk was damaged
+  std::uint64_t rules_ = kNewestRules;
 };
 
 }  // namespace raft

@@ -30,14 +30,14 @@ Status Raft::propose_conf_change(const ConfChange& change, bool first_version) {
   return propose(EntryType::kConfChangeV2, encode_conf_change_v2(change));
 }
 
-bool Raft::refuse_change(const ConfChange& change, EntryType type) const {
+bool Raft::refuse_change(const ConfChange& change, EntryType type, Index before) const {
   if (!config_.conf_change_validation) return false;
   const bool joint = !members_.outgoing.empty();
   const char* why = nullptr;  // the reason, worded as in etcd's log line
   Reason reason = Reason::kPendingConfChange;
   // Mistake: do not wait for the previous change.
-  const bool pending = pending_change_ > log_.applied() && !wrong(Mistake::kSeveralChangesPending);
-  if (asks(Rule::kChangePending, pending, pending_change_)) {
+  const bool pending = before > log_.applied() && !wrong(Mistake::kSeveralChangesPending);
+  if (asks(Rule::kChangePending, pending, before)) {
     // With two changes pending, the old and the new majority might not overlap.
     why = "possible unapplied conf change at index";
   } else if (asks(Rule::kStillJoint, joint && !change.changes.empty())) {
@@ -66,6 +66,8 @@ ConfState Raft::switch_to(Membership membership) {
   does(Rule::kSwitchesMembers);
   report().members_changed();
   if (role_ != Role::kLeader) return members_;
+  // The answers so far may be a majority of the new voters, and no further answer may come.
+  if (rule::kNewMembersConfirmReads.in(config_.rules)) answer_reads(reads_.take_confirmed(members_));
   const Progress* own = find_progress(progress_, config_.id);
   if (asks(Rule::kLeaderRemoved, own == nullptr || own->is_learner)) {
     // The change has removed or demoted this leader, so it may step down (thesis section 4.2.2).
@@ -91,8 +93,8 @@ ConfState Raft::switch_to(Membership membership) {
 }
 
 // With auto_leave, the leader proposes to leave the joint configuration once it has applied the
-// change that began it. If a transfer blocks the proposal, the leader retries whenever it applies
-// entries.
+// change that began it. If a transfer blocks the proposal, the leader retries when it gives the
+// transfer up, and whenever it applies entries.
 void Raft::leave_joint_if_due() {
   if (role_ != Role::kLeader || !members_.auto_leave || log_.applied() < pending_change_) return;
   does(Rule::kLeavesJoint);
@@ -102,6 +104,51 @@ void Raft::leave_joint_if_due() {
                            Entry{{}, {}, EntryType::kConfChangeV2, {}})}})) {
     report().left_joint();
   }
+}
+
+// A leader appends a change only after it has applied the one before. So at the start, all changes
+// in the log but the last are committed, even if the stored commit index is lower.
+void Raft::commit_older_change() {
+  if (!config_.conf_change_validation || wrong(Mistake::kSeveralChangesPending) ||
+      wrong(Mistake::kChangeBeforeOwnCommit) ||
+      !rule::kOlderChangeCountsAsCommitted.in(config_.rules)) {
+    return;
+  }
+  const Index last = log_.last_change_in(log_.committed(), log_.last_index());
+  if (last.value == 0) return;
+  const Index older = log_.last_change_in(log_.committed(), previous_index(last));
+  if (older.value > 0) log_.commit_to(older);
+}
+
+Message Raft::with_commit(Message message) const {
+  if (config_.votes_carry_commit && rule::kVotesCarryCommit.in(config_.rules)) {
+    message.commit = log_.held_commit();
+    message.commit_term = log_.term_or_zero(message.commit);
+  }
+  return message;
+}
+
+// A member that has missed the commit of a change goes by the old members. It may then refuse every
+// candidate and never win itself, so no leader could bring the news. It learns of the commit from
+// a vote request or refusal instead. Other commits can wait for a leader.
+void Raft::learn_of_change(const Message& message) {
+  if (halted_ != nullptr || role_ == Role::kLeader) return;
+  // The sender of a pre-vote request is still in the term before.
+  const bool pre_vote = message.type == MessageType::kPreVote;
+  const Term senders{message.term.value - (pre_vote ? 1 : 0)};
+  const Index before = log_.committed();
+  const bool news = log_.matches(message.commit, message.commit_term) &&
+                    log_.last_change_in(before, message.commit).value > 0;
+  // While this member hears from a leader, it ignores higher terms, and that leader will tell it.
+  const bool ignored = senders > term_ && leader_lease_holds();
+  if (!asks(Rule::kLearnsOfChange, news && !ignored, message)) return;
+  // The commit may have happened in the sender's term. A leader of an older term may lack the
+  // entry, so this member must not follow one any more.
+  if (senders > term_) become_follower(senders, kNoNode, Reason::kHigherTermSeen, message.from);
+  log_.commit_to(message.commit);
+  report().committed_by(message.from, Reason::kVoterSaid, before);
+  // A candidate has asked the old members. It campaigns again once it has applied the change.
+  if (role_ != Role::kFollower) become_follower(term_, kNoNode, Reason::kVoterSaid, message.from);
 }
 
 }  // namespace raft

@@ -30,9 +30,8 @@ void Raft::handle_read_index(const Message& message, ReadMode mode) {
   }
   // Without a leader the request is lost: the reader must time out.
   if (asks(Rule::kReadWithoutLeader, role_ != Role::kLeader)) return;
-  const bool alone = members_.outgoing.empty() && members_.voters.size() == 1 &&
-                     members_.voters.front() == config_.id;
-  if (asks(Rule::kOnlyVoter, alone)) return answer_read(message, log_.committed());
+  // Before model 8, a single voter answers even if it has committed nothing in its term.
+  if (!rule::kLoneLeaderReadsAfterOwnCommit.in(config_.rules) && answer_if_alone(message)) return;
   // Mistake: answer before this leader has committed an entry of its own term.
   const bool early = !committed_in_own_term() && !wrong(Mistake::kReadBeforeOwnCommit);
   if (asks(Rule::kNoCommitInTerm, early)) {
@@ -43,18 +42,36 @@ void Raft::handle_read_index(const Message& message, ReadMode mode) {
   start_read(message, mode);
 }
 
+// Answers the read, and returns true, if this leader's own vote is a majority.
+bool Raft::answer_if_alone(const Message& request) {
+  const auto only_itself = [this](const std::vector<NodeId>& voters) {
+    return voters.size() == 1 && voters.front() == config_.id;
+  };
+  const bool joint_counts = rule::kLoneLeaderReadsAfterOwnCommit.in(config_.rules);
+  const bool alone = only_itself(members_.voters) &&
+                     (members_.outgoing.empty() || (joint_counts && only_itself(members_.outgoing)));
+  if (asks(Rule::kOnlyVoter, alone)) answer_read(request, log_.committed());
+  return alone;
+}
+
+// True if no other leader can commit anything before this leader's next tick.
+bool Raft::holds_lease() const {
+  if (role_ != Role::kLeader || !config_.check_quorum) return false;
+  if (config_.peer_breaks_lease && rule::kLeaseNeedsSteadySettings.in(config_.rules)) return false;
+  // In a transfer, voters ignore the lease. So do not use it once a transfer has started.
+  const bool given_up =
+      transferee_ != kNoNode || (lease_given_up_ && rule::kTransferEndsLease.in(config_.rules));
+  // Nodes tick at different times, so a follower's timeout may end up to one tick earlier.
+  const std::uint64_t now = rule::kLeaseEndsOneTickEarly.in(config_.rules) ? ticks_ + 1 : ticks_;
+  return !config_.lease_from_answers ||
+         (!given_up && lease_.holds(members_, config_.id, now, config_.election_tick));
+}
+
 void Raft::start_read(Message request, ReadMode mode) {
+  if (rule::kLoneLeaderReadsAfterOwnCommit.in(config_.rules) && answer_if_alone(request)) return;
   // Without check-quorum there is no lease, so a lease read is handled as a safe read.
-  if (mode == ReadMode::kLease && config_.check_quorum) {
-    // In a transfer, voters ignore the lease. So do not use it once a transfer has started.
-    const bool given_up =
-        transferee_ != kNoNode || (lease_given_up_ && rule::kTransferEndsLease.in(config_.rules));
-    // Nodes tick at different times, so a follower's timeout may end up to one tick earlier.
-    const std::uint64_t now = rule::kLeaseEndsOneTickEarly.in(config_.rules) ? ticks_ + 1 : ticks_;
-    const bool trusted =
-        !config_.lease_from_answers ||
-        (!given_up && lease_.holds(members_, config_.id, now, config_.election_tick));
-    if (asks(Rule::kLeaseHolds, trusted)) return answer_read(request, log_.committed());
+  if (mode == ReadMode::kLease && config_.check_quorum && asks(Rule::kLeaseHolds, holds_lease())) {
+    return answer_read(request, log_.committed());
   }
   // Record the commit index now, since the replies prove leadership only up to this moment.
   does(Rule::kAsksForConfirmation);
@@ -73,9 +90,11 @@ void Raft::confirm_reads(NodeId from, std::uint64_t number) {
   if (!wrong(Mistake::kLeaseFromReply)) lease_.answered(number, from);
   // Mistake: let a reply to an earlier heartbeat confirm the newest read.
   if (wrong(Mistake::kReadContextReused) && !reads_.empty()) number = reads_.newest();
-  for (const ReadQueue::Read& read : reads_.acknowledge(members_, number, from)) {
-    answer_read(read.request, read.index);
-  }
+  if (!reads_.empty()) answer_reads(reads_.acknowledge(members_, number, from));
+}
+
+void Raft::answer_reads(const std::vector<ReadQueue::Read>& confirmed) {
+  for (const ReadQueue::Read& read : confirmed) answer_read(read.request, read.index);
 }
 
 void Raft::answer_read(const Message& request, Index index) {

@@ -125,7 +125,7 @@ void Raft::persisted(const ReadyId& id) {
     // the election timer, so that the time spent on a slow disk does not count against the
     // election.
     const bool voted = done.stores_vote && done.id.term == term_ && role_ != Role::kLeader;
-    if (voted && rule::kStoredVoteResetsTimer.in(config_.rules)) timer_.elapsed = 0;
+    if (voted && rule::kStoredVoteResetsTimer.in(config_.rules)) rewind_timer();
     // Handle the node's own votes and acknowledgements. Those of older terms are ignored.
     for (std::size_t i = 0; i < done.to_self; ++i) {
       // Move the message out first, since handling it may grow the list.

@@ -30,8 +30,8 @@ void Raft::handle_transfer(NodeId to) {
     return;
   }
   if (asks(Rule::kTargetUnchanged, transferee_ == to, to)) return;
+  if (asks(Rule::kTargetIsLeader, to == config_.id)) return give_up_transfer(Reason::kTransferring);
   abort_transfer(Reason::kTransferring);
-  if (asks(Rule::kTargetIsLeader, to == config_.id)) return;
   // The transfer must finish within one election timeout.
   timer_.elapsed = 0;
   transferee_ = to;
@@ -56,6 +56,12 @@ void Raft::abort_transfer(Reason reason) {
   const NodeId was = transferee_;
   transferee_ = kNoNode;
   report().transfer_aborted(was, reason);
+}
+
+void Raft::give_up_transfer(Reason reason) {
+  abort_transfer(reason);
+  // The transfer has blocked all proposals, and an idle leader would not try this one again.
+  if (rule::kAbortedTransferLeavesJoint.in(config_.rules)) leave_joint_if_due();
 }
 
 // After a follower forgets its leader, it may grant votes and pre-votes despite check-quorum's

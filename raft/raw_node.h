@@ -7,6 +7,10 @@
 //   3. Then call persisted(ready.id).
 //   4. Apply ready.committed_entries, then call applied() with the last index.
 //
+// A hard state that changes only the commit index (must_sync is false) may be delayed, but never
+// dropped: the next write must store it. Otherwise a restarted member could campaign with outdated
+// members (docs/raft.md). hard_state_writer.h has this rule.
+//
 // driver.h has this loop. Several Readies may be outstanding at once. A leader counts its own
 // entry, and a candidate its own vote, only in persisted().
 #pragma once
@@ -166,7 +170,7 @@ class RawNode {
   // the caller cannot store entries. Observers see `reason`.
   void set_may_lead(bool may_lead, Reason reason);
   // Changes the settings of a running core. A new election_tick applies from the next timer reset.
-  // The fields id, applied and rng are ignored.
+  // A leader gives up its lease if a setting changes on which the lease rests. The fields id, applied and rng are ignored.
   void reconfigure(const Config& config);
   // Reports each rule that the core checks from now on (rule_check.h). Null ends that. A copy of
   // the core has no watcher.
@@ -184,6 +188,7 @@ class RawNode {
   // last_index().
   EntryPtr entry(Index index) const;
   Result<Term> term_at(Index index) const;
+  bool holds_lease() const;  // true if this node leads, and would answer a lease read at once
   NodeStatus status() const;
   // The same, but reuses the memory of the lists in `out`.
   void status(NodeStatus& out) const;

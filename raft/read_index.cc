@@ -13,16 +13,27 @@ std::uint64_t ReadQueue::add(Message request, Index index, NodeId leader) {
 
 std::vector<ReadQueue::Read> ReadQueue::acknowledge(const ConfState& config, std::uint64_t number,
                                                     NodeId from) {
-  const auto read = std::find_if(reads_.begin(), reads_.end(),
-                                 [number](const Read& r) { return r.number == number; });
-  if (read == reads_.end()) return {};
+  const auto end = std::partition_point(reads_.begin(), reads_.end(),
+                                        [number](const Read& r) { return r.number <= number; });
+  if (end == reads_.begin()) return {};
+  const auto read = end - 1;
   const bool known = std::any_of(read->acks.begin(), read->acks.end(),
                                  [from](const auto& ack) { return ack.first == from; });
   if (!known) read->acks.emplace_back(from, true);
   // Learners may acknowledge too, but only voters count. A joint configuration needs both
   // majorities.
   if (vote_result(config, read->acks) != VoteResult::kWon) return {};
-  const auto end = read + 1;
+  return take_before(end);
+}
+
+std::vector<ReadQueue::Read> ReadQueue::take_confirmed(const ConfState& config) {
+  const auto newest = std::find_if(reads_.rbegin(), reads_.rend(), [&config](const Read& read) {
+    return vote_result(config, read.acks) == VoteResult::kWon;
+  });
+  return take_before(newest.base());
+}
+
+std::vector<ReadQueue::Read> ReadQueue::take_before(std::vector<Read>::iterator end) {
   std::vector<Read> confirmed(std::make_move_iterator(reads_.begin()),
                               std::make_move_iterator(end));
   reads_.erase(reads_.begin(), end);
@@ -51,7 +62,9 @@ void Lease::renewed(NodeId from, std::uint64_t tick) {
 
 bool Lease::holds(const ConfState& config, NodeId self, std::uint64_t now,
                   std::uint64_t election_tick) const {
-  Votes fresh{{self, true}};
+  Votes fresh;
+  fresh.reserve(answers_.size() + 1);
+  fresh.emplace_back(self, true);
   for (const auto& [member, tick] : answers_) {
     if (member != self && now < tick + election_tick) fresh.emplace_back(member, true);
   }

@@ -25,17 +25,22 @@ class ReadQueue {
   // Queues a read at `index`, with the leader's own acknowledgement, and returns its number.
   // Numbers never repeat, so a reply to an older heartbeat cannot confirm a newer read.
   std::uint64_t add(Message request, Index index, NodeId leader);
-  // Returns a new number for a heartbeat that confirms no read.
+  // Returns a new number for a heartbeat that starts no read.
   std::uint64_t next_number() { return next_number_++; }
   // The newest read's number, 0 if there is none.
   std::uint64_t newest() const { return reads_.empty() ? 0 : reads_.back().number; }
-  // Records a member's reply to the heartbeat of read `number`. If that completes a majority,
-  // removes and returns this read and all earlier ones, oldest first.
+  // Records a member's reply to the heartbeat `number`, for the last read that was queued before
+  // it. If that completes a majority, removes and returns this read and all earlier ones, oldest
+  // first.
   std::vector<Read> acknowledge(const ConfState& config, std::uint64_t number, NodeId from);
+  // Removes and returns the reads that a majority of `config` has already confirmed.
+  std::vector<Read> take_confirmed(const ConfState& config);
   void clear() { reads_.clear(); }
   void append_conduct(const NodeNames& names, std::string& out) const;  // conduct.h
 
  private:
+  std::vector<Read> take_before(std::vector<Read>::iterator end);
+
   std::vector<Read> reads_;
   std::uint64_t next_number_ = 1;
 };

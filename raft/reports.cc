@@ -244,11 +244,11 @@ void Reports::appended_from(NodeId leader, Index first) const {
          .other_index = core_.log_.last_index()});
 }
 
-void Reports::committed_by_leader(NodeId leader, Index before) const {
+void Reports::committed_by(NodeId peer, Reason reason, Index before) const {
   if (core_.observer_ == nullptr) return;
   event({.kind = EventKind::kCommitAdvanced,
-         .reason = Reason::kLeaderSaid,
-         .peer = leader,
+         .reason = reason,
+         .peer = peer,
          .term = core_.term_,
          .index = core_.log_.committed(),
          .other_index = before});

@@ -45,7 +45,7 @@ class Reports {
   void conflict_removed(const Entry& theirs, Term own, NodeId leader) const;
   void cut_by_mistake(Index first, Term its_term) const;
   void appended_from(NodeId leader, Index first) const;
-  void committed_by_leader(NodeId leader, Index before) const;
+  void committed_by(NodeId peer, Reason reason, Index before) const;
   void snapshot_ignored(const Message& message, Reason reason) const;
   void about_to_restore(const Message& message) const;
   void restored(const Message& message) const;

@@ -80,6 +80,7 @@ enum class Rule : std::uint8_t {
   kSwitchesMembers,
   kLeaderRemoved,
   kLeavesJoint,
+  kLearnsOfChange,
   // --- Transfers
   kForwardsTransfer,
   kTransferWithoutLeader,

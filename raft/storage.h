@@ -8,6 +8,7 @@
 
 #include "raft/message.h"
 #include "raft/result.h"
+#include "raft/rules.h"
 
 namespace raft {
 
@@ -16,11 +17,19 @@ struct LogEnd {
   Index index;
   Term term;
   // The more up-to-date log compares as greater (paper section 5.4.1).
-  friend auto operator<=>(const LogEnd& a, const LogEnd& b) {
+  friend constexpr auto operator<=>(const LogEnd& a, const LogEnd& b) {
     return a.term != b.term ? a.term <=> b.term : a.index <=> b.index;
   }
   bool operator==(const LogEnd&) const = default;
 };
+
+// Decides when a damaged log is whole again, for the core and for the store. The log ended at
+// `lost`, and a leader has now sent the entry or snapshot `reached`. The log is whole at the lost
+// index, or with an entry of a higher term: that leader has no other of the lost entries.
+constexpr bool ends_damage(LogEnd lost, LogEnd reached, std::uint64_t rules) {
+  if (!rule::kDamageEndsAtLostIndex.in(rules)) return reached >= lost;
+  return reached.index >= lost.index || reached.term > lost.term;
+}
 
 struct InitialState {
   HardState hard_state;  // commit: max(stored commit, applied, snapshot index)

@@ -139,6 +139,7 @@ std::string encode(const Message& message) {
   proto.set_reject(message.reject);
   proto.set_reject_hint(message.reject_hint.value);
   proto.set_context(std::string(message.context));
+  proto.set_commit_term(message.commit_term.value);
   return bytes_of(proto);
 }
 
@@ -181,7 +182,8 @@ Result<Message> decode_message(std::string_view bytes) {
                   .commit = {proto.commit()},
                   .reject = proto.reject(),
                   .reject_hint = {proto.reject_hint()},
-                  .context = proto.context()};
+                  .context = proto.context(),
+                  .commit_term = {proto.commit_term()}};
   message.entries.reserve(static_cast<std::size_t>(proto.entries_size()));
   for (const eraft::Entry& entry : proto.entries()) {
     RAFT_TRY_ASSIGN(Entry value, entry_from(entry));

@@ -167,9 +167,12 @@ void NodeStore::after_failure(const Error& error) {
     // After a failed write or sync nobody knows what the disk holds.
     failure_ = error.message;
   }
-  // A commit can fail at its very end and still take effect, so read the state back.
-  if (Status read = read_state(*database_, ReadLog::kIfItEndsElsewhere);
-      !read && failure_.empty()) {
+  // A commit can fail at its very end and still take effect, so read the state back. A store that
+  // goes on keeps its damaged log: the rows after a mended one may be readable again, but the core
+  // does not have them.
+  const bool keeps = failure_.empty() && raft::rule::kFullDiskKeepsDamage.in(options_.rules);
+  const ReadLog how = keeps ? ReadLog::kUnlessDamaged : ReadLog::kIfItEndsElsewhere;
+  if (Status read = read_state(*database_, how); !read && failure_.empty()) {
     failure_ = read.error().message;
   }
 }
@@ -309,7 +312,7 @@ Status NodeStore::write_log(const kv::LogWrite& write) {
     }
     if (write.core_disk) RAFT_TRY(write_core_disk(database, *write.core_disk));
     end.last_checksum = chain;
-    if (damage_ && raft::LogEnd{end.last_index, end.last_term} < damage_->end) {
+    if (damage_ && !raft::ends_damage(damage_->end, {end.last_index, end.last_term}, options_.rules)) {
       // The lost entries are not all back yet, so keep the record of where the log ended.
       end.last_index = damage_->end.index;
       end.last_term = damage_->end.term;

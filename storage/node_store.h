@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "kv/store.h"
+#include "raft/config.h"
 #include "raft/entry_list.h"
 #include "raft/node_name.h"
 #include "storage/sim_disk.h"
@@ -72,6 +73,7 @@ class NodeStore : public kv::Store, private StoreState {
     // Mistake rot-truncates: a damaged entry is taken for the end of the log.
     bool rot_truncates = false;
     SqlWatcher* watcher = nullptr;  // see watch()
+    std::uint64_t rules = raft::kNewestRules;  // see raft::Config::rules
   };
 
   // Formats the disk for a new node with this configuration, an empty log and term 0. Everything is
@@ -134,8 +136,8 @@ class NodeStore : public kv::Store, private StoreState {
   // that is too long); kUnavailable if the disk is full. Nothing is changed then. kIo: whether it
   // was written is not known, and every later write is refused; the node must halt. In all cases
   // the log in memory is the database's.
-  // While the log is damaged, entries that follow log() mend rows in place; rows behind them stay
-  // until the log is as new as the lost one was.
+  // While the log is damaged, entries that follow log() mend rows in place; later rows stay until
+  // raft::ends_damage() says that the log is whole. No other call ends the damage.
   Status write_log(const kv::LogWrite& write) override;
   Status write_apply(const kv::ApplyWrite& write) override;
   std::uint64_t conf_version() const override;
@@ -183,8 +185,8 @@ class NodeStore : public kv::Store, private StoreState {
   Status check_identity(Database& database) const;
   // Reads hard state, meta and log and compares what they say of each other. With
   // kIfItEndsElsewhere the log in memory is kept if the database's ends at the same index with the
-  // same checksum.
-  enum class ReadLog : std::uint8_t { kAlways, kIfItEndsElsewhere };
+  // same checksum. kUnlessDamaged keeps a damaged log in memory, too.
+  enum class ReadLog : std::uint8_t { kAlways, kIfItEndsElsewhere, kUnlessDamaged };
   Status read_state(Database& database, ReadLog read_log_rows);
   Status read_log(Database& database, const StoredHardState& stored);
   Status read_staged_numbers(Database& database);

@@ -376,7 +376,8 @@ Status NodeStore::read_state(Database& database, ReadLog read_log_rows) {
   RAFT_TRY_ASSIGN(*meta_, choose_copy("meta", *meta_rows, notes_));
   hard_state_ = stored.hard_state;
   const bool same_end =
-      !damage_ && log_.last_index() == stored.last_index && last_checksum_ == stored.last_checksum;
+      damage_ ? read_log_rows == ReadLog::kUnlessDamaged
+              : log_.last_index() == stored.last_index && last_checksum_ == stored.last_checksum;
   if (read_log_rows == ReadLog::kAlways || !same_end) RAFT_TRY(read_log(database, stored));
   if ((meta_->applied > log_.last_index() && !damage_) || meta_->applied < meta_->truncated_index) {
     return corrupt("meta", "the applied index " + text(meta_->applied) + " is outside the log, " +

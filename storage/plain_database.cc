@@ -60,11 +60,16 @@ Result<std::string> rolled_back(std::string_view database, std::string_view jour
   return disk.contents(NodeStore::kFileName).value_or("");
 }
 
+void NewestMembers::add(std::uint64_t conf_version, const raft::ConfState& config) {
+  if (conf_version <= conf_version_) return;
+  conf_version_ = conf_version;
+  members_ = raft::ConfState{raft::voter_ids(config), {}, config.learners, {}, false};
+}
+
 std::optional<raft::ConfState> members_in(const std::string& folder, std::uint64_t nodes_most) {
   if (!register_sim_vfs()) return std::nullopt;
   const DiskGuard plain(nullptr);
-  std::optional<raft::ConfState> found;
-  std::uint64_t newest = 0;
+  NewestMembers newest;
   for (std::uint64_t node = 1; node <= nodes_most; ++node) {
     const std::string file =
         os::text_of(std::filesystem::path(folder) / NodeStore::file_name({node}));
@@ -76,14 +81,10 @@ std::optional<raft::ConfState> members_in(const std::string& folder, std::uint64
     auto rows = connection->prepare("SELECT conf_version, config FROM meta ORDER BY copy");
     if (!rows) continue;
     for (auto row = rows->step(); row && *row; row = rows->step()) {
-      auto config = decode_config(rows->bytes(1));
-      if (!config || rows->number(0) <= newest) continue;
-      newest = rows->number(0);
-      found = *std::move(config);
+      if (const auto config = decode_config(rows->bytes(1))) newest.add(rows->number(0), *config);
     }
   }
-  if (!found) return found;
-  return raft::ConfState{raft::voter_ids(*found), {}, found->learners, {}, false};
+  return newest.members();
 }
 
 }  // namespace storage

@@ -45,8 +45,20 @@ void stop_counting_memory();
 // Returns the database with the journal's transaction rolled back. Errors: kCorruption.
 Result<std::string> rolled_back(std::string_view database, std::string_view journal);
 
+// Finds the members with which a node starts if it has no database, but other nodes have.
+class NewestMembers {
+ public:
+  // Takes the members of one database. In a joint configuration, outgoing voters count as voters.
+  void add(std::uint64_t conf_version, const raft::ConfState& config);
+  const std::optional<raft::ConfState>& members() const { return members_; }
+
+ private:
+  std::uint64_t conf_version_ = 0;
+  std::optional<raft::ConfState> members_;
+};
+
 // Returns the members in the newest readable database of the folder, or nullopt if none is
-// readable. In a joint configuration, outgoing voters count as voters.
+// readable.
 std::optional<raft::ConfState> members_in(const std::string& folder, std::uint64_t nodes_most);
 
 }  // namespace storage

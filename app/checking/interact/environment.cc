@@ -87,6 +87,8 @@ Status Environment::open(Node& node) {
     config.lease_from_answers = false;
     config.requests_after_sync = false;
     config.any_term_resets_timer = true;
+    config.votes_carry_commit = false;
+    config.answer_leader_when_stuck = false;
   }
   config.applied = node.storage->newest.index();
   RAFT_TRY_ASSIGN(raft::RawNode core,

@@ -23,6 +23,8 @@ Phrase refusal_words(kv::ErrorKind refusal) {
       return phrase("the members are no longer those that it names");
     case kv::ErrorKind::kStoreNotMatch:
       return phrase("it was meant for another node");
+    case kv::ErrorKind::kTooLarge:
+      return phrase("the value would be longer than 1 MiB");
     case kv::ErrorKind::kNone:
     case kv::ErrorKind::kDropped:
       return {};

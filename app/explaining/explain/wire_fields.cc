@@ -59,7 +59,10 @@ constexpr std::array kMessage = {FormField{"msg_type", Says::kMessageType},
                                  FormField{"snapshot", Says::kFields, WireForm::kSnapshot},
                                  FormField{"reject", Says::kYesOrNo},
                                  FormField{"reject_hint"},
-                                 FormField{"context", Says::kBytes}};
+                                 FormField{"context", Says::kBytes},
+                                 FormField{},  // etcd uses the numbers 13 and 14
+                                 FormField{},
+                                 FormField{"commit_term"}};
 
 std::span<const FormField> fields_of(WireForm form) {
   switch (form) {
@@ -125,7 +128,7 @@ std::vector<WireField> read(std::string_view message, std::size_t begin, std::si
     WireField field{.begin = here()};
     const std::uint32_t tag = in.ReadTag();
     const auto number = static_cast<std::size_t>(WireFormatLite::GetTagFieldNumber(tag));
-    if (number == 0 || number > known.size()) return {};
+    if (number == 0 || number > known.size() || known[number - 1].name.empty()) return {};
     const FormField& named = known[number - 1];
     field.name = named.name;
     field.number = number;

@@ -105,6 +105,8 @@ constexpr auto kRules = [] {
      tr_later("In the paper a change counts once it is in the log. Here it counts once it is applied.")},
     {OF_CORE(kLeaderRemoved), kIfYes, tr_later("No voter any more? Then stop counting itself."), acts(6), kGoesOn, "thesis 4.2.2"},
     {OF_CORE(kLeavesJoint), kDeed, tr_later("Propose to leave the joint configuration."), acts(2), kGoesOn, "§6"},
+    {OF_CORE(kLearnsOfChange), kIfYes, tr_later("Has the sender committed a change of members? Then commit it, too."), acts(6), kGoesOn, "", "",
+     tr_later("In the paper a change counts once it is in the log, so no node needs this news.")},
 
     {OF_CORE(kForwardsTransfer), kIfYes, tr_later("A follower? Then pass the transfer on to the leader."), acts(5), kGoesOn, "thesis 3.10"},
     {OF_CORE(kTransferWithoutLeader), kIfYes, tr_later("No leader known? Then ignore the transfer."), ignores(7)},

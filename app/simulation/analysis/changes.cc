@@ -18,6 +18,7 @@ bool is_refusing(const kv::Note& note) {
     case kv::NoteKind::kRefuses:
     case kv::NoteKind::kAppliesAtOnce:
     case kv::NoteKind::kHasNoCall:
+    case kv::NoteKind::kReadsSafely:
       return true;
     default:
       return false;

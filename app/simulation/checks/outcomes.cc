@@ -13,11 +13,12 @@ using words::phrase;
 namespace {
 
 // Returns true if the request was refused before it reached any log. A "stale-command" refusal does
-// not count, because an earlier try of that request may have taken effect.
+// not count, because an earlier try of that request may have taken effect. The entry of a
+// "too-large" append is applied, but changes nothing.
 bool is_final_refusal(const sim::Ending& ending) {
   return ending.outcome == sim::Outcome::kDropped ||
          (ending.outcome == sim::Outcome::kRefused &&
-          ending.refusal != kv::ErrorKind::kStaleCommand);
+          ending.refusal != kv::ErrorKind::kStaleCommand && ending.refusal != kv::ErrorKind::kTooLarge);
 }
 
 std::string request_name(std::uint64_t id) { return "r" + std::to_string(id); }

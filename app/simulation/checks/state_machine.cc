@@ -87,6 +87,7 @@ void Replay::carry_out(const kv::Command& command, Index index) {
       return;
     case kv::Op::kAppend: {
       std::string value = before ? *before + command.value : command.value;
+      if (value.size() > kv::kMaxValueBytes && command.whole) return;
       if (value.size() > kv::kMaxValueBytes) value.resize(kv::kMaxValueBytes);
       return write(command.key, index, text(std::move(value)));
     }

@@ -38,6 +38,7 @@ struct Violation {
   bool ordered = false;
   // The earlier commands that break Raft's assumptions. They need not be its cause.
   std::vector<std::string> before{};
+  bool is_halt = false;  // liveness: a node has halted, as opposed to a time limit that has passed
   bool operator==(const Violation&) const = default;
 };
 

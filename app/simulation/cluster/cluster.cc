@@ -5,6 +5,7 @@
 #include "app/simulation/cluster/cluster_state.h"
 #include "raft/assert.h"
 #include "raft/node_name.h"
+#include "raft/rules.h"
 #include "storage/plain_database.h"
 
 namespace sim {
@@ -18,6 +19,17 @@ const NodeSlot& first_as_far(const std::vector<std::unique_ptr<NodeSlot>>& nodes
       return *other;
   }
   return slot;
+}
+
+// Does for simulated disks what storage::members_in() does for a folder.
+std::optional<raft::ConfState> members_on_disks(const std::vector<std::unique_ptr<NodeSlot>>& nodes) {
+  storage::NewestMembers newest;
+  for (const auto& slot : nodes) {
+    storage::SimDisk copy = slot->disk;  // opening a store may write
+    if (const auto store = storage::NodeStore::open(copy, {}))
+      newest.add((*store)->conf_version(), (*store)->config());
+  }
+  return newest.members();
 }
 
 }  // namespace
@@ -52,6 +64,9 @@ Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::strin
       slot.disk.put_file(storage::NodeStore::kFileName, databases[i - 1]);
     }
     if (!state->config.boots.empty()) RAFT_TRY(state->write_drawn_database(slot));
+  }
+  if (!databases.empty() && raft::rule::kImagesNameMembers.in(state->config.rules)) {
+    state->stored_members = members_on_disks(state->nodes);
   }
   for (auto& slot : state->nodes) {
     if (const Status booted = state->boot(*slot); !booted) {

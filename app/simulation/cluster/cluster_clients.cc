@@ -1,5 +1,6 @@
 // Clients send requests, follow leader hints, retry, and record the outcomes.
 #include <algorithm>
+#include <charconv>
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
@@ -70,6 +71,8 @@ std::string_view error_name(kv::ErrorKind kind) {
       return "store-not-match";
     case kv::ErrorKind::kDropped:
       return "dropped";
+    case kv::ErrorKind::kTooLarge:
+      return "too-large";
   }
   return "";
 }
@@ -221,10 +224,12 @@ void Cluster::State::note_passage(std::uint64_t id, std::uint64_t attempt, Passa
 // Passes a request that has arrived to the node's server.
 void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
   // Drop a late copy of an attempt that this node refused. The client may have seen the refusal,
-  // and a refused request must never take effect.
+  // and a refused request must never take effect. Likewise, an attempt that has taken effect must
+  // never be refused.
   const std::pair<std::uint64_t, std::uint64_t> attempt{message.traffic->request,
                                                         message.traffic->attempt};
-  if (slot.over.count(attempt) != 0) {
+  const auto done = slot.done.find(message.from.client);
+  if (slot.over.count(attempt) != 0 || (done != slot.done.end() && done->second == attempt)) {
     return lose(message, Loss::kCopyOfEnded);
   }
   // Also drop a copy of an attempt that is still open. The copy could take effect after the
@@ -237,10 +242,26 @@ void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
   const kv::Ticket ticket = slot.next_ticket++;
   slot.tickets[ticket] = {message.from, message.traffic->request, message.traffic->attempt};
   const ClientTraffic& asked = *message.traffic;
+  remark_on_lease(slot, asked);
   if (request(asked.request).request.operation == Operation::kReadIndex) {
     return slot.server->read_index(ticket, asked.header);
   }
   slot.server->request(ticket, asked.header, *asked.command, asked.way);
+}
+
+// Says once that the leader asks a majority, although the read was meant to use its lease.
+void Cluster::State::remark_on_lease(const NodeSlot& slot, const ClientTraffic& asked) {
+  const bool by_option = options_of(slot.id).read_mode == raft::ReadMode::kLease;
+  const bool wants_lease = asked.way == kv::ReadWay::kLease || (asked.way == kv::ReadWay::kUsual && by_option);
+  if (!wants_lease || said_reads_safely || !kv::is_read(asked.command->op) ||
+      slot.server->raft().role() != raft::Role::kLeader ||
+      !raft::rule::kLeaseNeedsSteadySettings.in(config.rules)) {
+    return;
+  }
+  const NodeId breaker = lease_breaker(slot.id);
+  if (breaker == raft::kNoNode) return;
+  said_reads_safely = true;
+  tell_note(slot, {.kind = kv::NoteKind::kReadsSafely, .peer = breaker}, cause);
 }
 
 void Cluster::State::send_answers(NodeSlot& slot) {
@@ -252,6 +273,9 @@ void Cluster::State::send_answers(NodeSlot& slot) {
     traffic->attempt = found->second.attempt;
     if (answer.error != kv::ErrorKind::kNone) {
       slot.over.emplace(traffic->request, traffic->attempt);
+    } else if (raft::rule::kCopiesOfDoneRequestsAreDropped.in(config.rules)) {
+      auto& done = slot.done[found->second.client.client];
+      done = std::max(done, {traffic->request, traffic->attempt});
     }
     if (watchers != nullptr)
       watchers->answered({slot.id, traffic->request, answer.error != kv::ErrorKind::kNone});
@@ -296,6 +320,11 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
     record.output = answer.output.value;
     record.rows = answer.output.rows;
     return finish(client, Outcome::kOk);
+  }
+  if (answer.error == kv::ErrorKind::kTooLarge) {
+    // The session holds this result, so it is the same for every attempt.
+    record.answered = message.from.node;
+    return finish(client, Outcome::kRefused, answer.error);
   }
   if (reply.attempt != open.attempt) return;  // a late refusal of an earlier attempt
   const bool header_wrong = answer.error == kv::ErrorKind::kEpochNotMatch ||
@@ -345,6 +374,10 @@ void Cluster::State::finish(Client& client, Outcome outcome, kv::ErrorKind refus
   fact.cause = cause;
   fact.message = record.id;
   fact.detail = Ending{outcome, refusal};
+  if (record.request.operation == Operation::kReadIndex && record.output) {
+    const std::string& index = *record.output;
+    std::from_chars(index.data(), index.data() + index.size(), fact.read_index.value);
+  }
   fact.text = ending_text({outcome, refusal});
   tell(fact);
   if (client.rng) think(client);

@@ -69,7 +69,9 @@ class Executor {
       if (single.type == raft::ConfChangeType::kRemoveNode) RAFT_TRY(check_exists(single.node));
     }
     for (const raft::ConfChangeSingle& single : command.change.changes) {
-      if (!state_.has_node(single.node)) RAFT_TRY(state_.boot(state_.add_node(single.node)));
+      if (state_.has_node(single.node)) continue;
+      RAFT_TRY(state_.boot(state_.add_node(single.node)));
+      if (!state_.config.program) reconfigure();  // its options may differ from the others'
     }
     state_.cause = 0;
     NodeSlot& slot = acting(leader);
@@ -366,6 +368,7 @@ class Executor {
                                                                       : kv::NoteKind::kHasNoCall);
     }
     RAFT_TRY(set_option(state_.config, command.node, command.key, command.value, last));
+    state_.said_reads_safely = false;
     if (state_.config.wire != wire) {
       for (auto& [id, message] : state_.messages) state_.put_on_wire(message);
     }

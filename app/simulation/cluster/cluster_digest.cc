@@ -65,6 +65,7 @@ void add(DigestBuilder& out, const raft::Message& m) {
   out.number(m.reject ? 1 : 0);
   out.number(m.reject_hint.value);
   out.text(m.context);
+  if (m.commit_term.value > 0) out.number(m.commit_term.value);  // only since model 8
   out.number(m.entries.size());
   for (const raft::EntryPtr& entry : m.entries) add(out, *entry);
 }

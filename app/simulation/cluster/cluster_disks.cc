@@ -6,6 +6,24 @@
 #include "raft/node_name.h"
 
 namespace sim {
+namespace {
+
+// False for a fault that the node must survive: a full disk, and rot in its log or in one copy of
+// its vote. A node with the user's program cannot repair its log.
+bool can_halt(const NodeSlot& slot, const DiskFault& fault, bool has_program) {
+  const auto rots = [&slot](storage::RotKind kind) {
+    return std::count_if(slot.disk.rots().begin(), slot.disk.rots().end(),
+                         [kind](const storage::Rot& rot) { return rot.kind == kind; });
+  };
+  if (fault.kind == DiskFaultKind::kRotLog) return has_program;
+  if (fault.kind == DiskFaultKind::kRotVote) return rots(storage::RotKind::kVote) > 1;
+  if (fault.kind == DiskFaultKind::kRotKv) return rots(storage::RotKind::kKv) > 0;
+  // A node that has lost its disk needs room for a new database.
+  const bool full = fault.kind == DiskFaultKind::kFull || fault.kind == DiskFaultKind::kFullAt;
+  return !full || !slot.server;
+}
+
+}  // namespace
 
 // Opens the node's database, or creates a new one. A node that lost its disk gets an empty database
 // and keeps its id.
@@ -14,6 +32,7 @@ Result<std::unique_ptr<storage::NodeStore>> Cluster::State::open_store(NodeSlot&
   const bool on_file = !slot.file.empty();
   NodeStore::Options options;
   options.rot_truncates = slot.mistakes.has(raft::Mistake::kRotTruncates);
+  options.rules = config.rules;
   if (watchers != nullptr) options.watcher = &watchers->of(slot.id);
   auto store = on_file ? NodeStore::open(slot.file, options) : NodeStore::open(slot.disk, options);
   if (!store && store.error().code == Code::kNotFound) {
@@ -128,14 +147,16 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
   return ok();
 }
 
-Detail Cluster::State::fault_behind_halt(const NodeSlot& slot, bool by_core) {
+Detail Cluster::State::fault_behind_halt(const NodeSlot& slot, bool by_core) const {
+  const bool has_program = config.program != nullptr;
   // `crash at=io` still cuts the disk's power after its trap has expired or was replaced.
   if (slot.disk.powered_off()) return DiskFault{slot.id, DiskFaultKind::kWriteError};
   for (const DiskFault& fault : slot.disk_faults_since_start) {
     // The core reads from the disk, but only the server writes to it.
-    if (!by_core || fault.kind == DiskFaultKind::kReadError) return fault;
+    if ((!by_core || fault.kind == DiskFaultKind::kReadError) && can_halt(slot, fault, has_program)) return fault;
   }
-  return slot.damage;
+  const auto* damage = std::get_if<DiskFault>(&slot.damage);
+  return damage == nullptr || can_halt(slot, *damage, has_program) ? slot.damage : Detail{};
 }
 
 // Reads the disk of a node that is down. It uses a copy, because recovery writes to the disk.

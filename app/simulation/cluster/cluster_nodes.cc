@@ -84,6 +84,14 @@ Status Cluster::State::boot(NodeSlot& slot) {
   return ok();
 }
 
+NodeId Cluster::State::lease_breaker(NodeId leader) const {
+  for (const auto& slot : nodes) {
+    const NodeOptions& other = options_of(slot->id);
+    if (!other.check_quorum || other.election_tick < options_of(leader).election_tick) return slot->id;
+  }
+  return raft::kNoNode;
+}
+
 raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   const NodeOptions& options = options_of(slot.id);
   raft::Config core;
@@ -109,6 +117,10 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   core.step_down_on_removal = options.step_down_on_removal;
   core.conf_change_validation = options.conf_change_validation;
   core.answer_old_terms = options.answer_old_terms;
+  core.peer_checks_quorum = std::any_of(nodes.begin(), nodes.end(), [this](const auto& other) {
+    return options_of(other->id).check_quorum;
+  });
+  core.peer_breaks_lease = lease_breaker(slot.id) != raft::kNoNode;
   core.mistakes = slot.mistakes;
   core.rng = rng_of(Stream::kCore, slot.id.value, slot.boots);
   return core;
@@ -326,7 +338,8 @@ void Cluster::State::work_off(NodeSlot& slot) {
       write.caused_round = round->number;
       write.installed = round->installed;
       if (round->last.value > 0) write.entries = entries_of(slot, round->first, round->last);
-      write.hard_state = {server.raft().term(), server.raft().vote(), {}};
+      const auto& store = static_cast<const storage::NodeStore&>(server.store());
+      write.hard_state = {server.raft().term(), server.raft().vote(), store.hard_state().commit};
       if (config.program) {
         // A user's program may report a newer term or vote than the disk holds, so read the disk.
         if (const auto stored = server.store().initial_state()) {
@@ -463,6 +476,7 @@ void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write,
   fact.entries = write.entries;
   fact.durable_term = write.hard_state.term;
   fact.durable_vote = write.hard_state.vote;
+  fact.durable_commit = write.hard_state.commit;
   fact.durable_applied = write.applied;
   // This kind tells the narration that the write has stored only the term and the vote.
   if (write.last.value == 0 && !write.installed) fact.core.kind = raft::EventKind::kDurable;

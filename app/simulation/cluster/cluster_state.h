@@ -206,6 +206,9 @@ struct NodeData {
   // The (request, attempt) pairs that this node refused, or that were open when it stopped. They
   // model closed connections. A connection stays closed, so the set survives a crash.
   std::set<std::pair<std::uint64_t, std::uint64_t>> over;
+  // By client, the last (request, attempt) that this node has answered with a result. That
+  // connection is closed, too. A client ignores replies to its earlier attempts' copies.
+  std::map<std::uint64_t, std::pair<std::uint64_t, std::uint64_t>> done;
   Instant role_since;
   raft::Role last_role = raft::Role::kFollower;
   struct Votes {
@@ -310,9 +313,10 @@ struct ClusterData {
   CommittedTerms committed;
   Requests requests;
   Digest finished;  // the sum of the digests of the requests that have an outcome
-  // The members found in real database files at boot. Nodes without a database start with them.
+  // The members found in the databases at boot. Nodes without a database start with them.
   std::optional<raft::ConfState> stored_members;
   bool owes_apply_remark = false;  // the first tick says that an own core ignores apply-latency
+  bool said_reads_safely = false;  // since the last `set`, a node has said that it uses no lease
   std::uint64_t next_fact = 1;
   std::uint64_t cause = 0;  // the fact that caused the current work
 };
@@ -389,6 +393,8 @@ struct Cluster::State : ClusterData {
   // Starts the node for the first time. Its initial writes are durable without any delay.
   Status boot(NodeSlot& node);
   raft::ConfState boot_configuration() const;
+  // Returns the first node that would not keep a lease of `leader`, or 0 if all would.
+  NodeId lease_breaker(NodeId leader) const;
   raft::Config core_config(const NodeSlot& node) const;
   kv::Server::Options server_options(const NodeSlot& node) const;
   Status start(NodeSlot& node, bool fresh);
@@ -423,7 +429,7 @@ struct Cluster::State : ClusterData {
   // Crashes the node if a `crash at=…` waits for this point. Returns true if the node crashed.
   bool spring(NodeSlot& node, CrashPoint moment);
   // Returns the injected fault that can explain why the node halts now, if there is one.
-  static Detail fault_behind_halt(const NodeSlot& node, bool by_core);
+  Detail fault_behind_halt(const NodeSlot& node, bool by_core) const;
   // Handles a failed disk call: the node crashes if the power went off, and halts otherwise.
   void disk_failed(NodeSlot& node, const std::string& reason);
   Status set_disk_fault(NodeSlot& node, const DiskFault& command);
@@ -484,6 +490,7 @@ struct Cluster::State : ClusterData {
   void client_timer(Client& client);
   void start_client_timer(Client& client, Duration wait);
   void serve(NodeSlot& node, const InFlight& message);
+  void remark_on_lease(const NodeSlot& node, const ClientTraffic& asked);
   void send_answers(NodeSlot& node);
   void reply_arrived(Client& client, const InFlight& message);
   // True if the reply says that the request's entry was replaced, and the client will ask again.

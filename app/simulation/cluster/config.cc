@@ -122,7 +122,7 @@ constexpr std::array kOptions = {
                                                        "a number of bytes, 0 for no limit")),
     core_only(number_option<&O::max_uncommitted_size, 0>("max-uncommitted-size",
                                                          "a number of bytes, 0 for no limit")),
-    core_only(number_option<&O::max_committed_size, 0>("max-committed-size", "a number of bytes")),
+    core_only(number_option<&O::max_committed_size, 0>("max-committed-size", "a number of bytes, 0 for no limit")),
     core_only(switch_option<&O::fast_backtracking>("fast-backtracking")),
     core_only({"read-mode", "safe or lease", set_read_mode,
                [](const O& o) {
@@ -232,10 +232,10 @@ std::vector<OptionValue> option_values(const ClusterConfig& config, raft::NodeId
   const std::uint64_t at = node.value == 0 ? 0 : node.value - 1;
   const NodeOptions options = at < config.options.size() ? config.options[at] : NodeOptions{};
   for (const Option& option : kOptions)
-    out.push_back({std::string(option.key), option.print(options)});
+    out.push_back({std::string(option.key), option.print(options), option.expects});
   if (node != raft::kNoNode) return out;
   for (const ClusterOption& option : kClusterOptions)
-    out.push_back({std::string(option.key), option.print(config)});
+    out.push_back({std::string(option.key), option.print(config), option.expects});
   return out;
 }
 

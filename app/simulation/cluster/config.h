@@ -98,6 +98,7 @@ Status set_option(ClusterConfig& config, raft::NodeId node, std::string_view key
 struct OptionValue {
   std::string key;
   std::string value;
+  std::string_view expects{};  // the allowed values in words, such as "safe or lease"
 };
 std::vector<OptionValue> option_values(const ClusterConfig& config, raft::NodeId node);
 

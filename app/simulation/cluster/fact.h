@@ -119,7 +119,8 @@ struct Fact {
   // For kDurable: the state on the disk. The log is durable up to core.index.
   raft::Term durable_term;
   raft::NodeId durable_vote;
-  raft::Index durable_applied;
+  raft::Index durable_commit, durable_applied;
+  raft::Index read_index;  // for the kRequest that ends a `read-index`: its answer
   // For kStart and kRestart: the entry just before the log that was read. Its index and term are 0
   // unless the log was compacted or a snapshot was installed.
   raft::Index base;

@@ -118,6 +118,7 @@ struct NodeView {
   struct LogDamage {  // the lost entries [first, end], which a leader has to send again
     raft::Index first, end;
     std::string text;  // the disk's error message
+    raft::Term end_term{};  // the term of the entry `end`
     bool operator==(const LogDamage&) const = default;
   };
   std::optional<LogDamage> damage;
@@ -135,6 +136,7 @@ struct NodeView {
   raft::VoteTally votes;             // candidates only
   std::uint64_t votes_arrived = 0;   // leaders only: how many votes it has received in this term
   NodeId transferee;
+  bool holds_lease = false;  // leaders only: it would answer a lease read at once
   Ratio clock{1, 1};
   const LogView* log = nullptr;
   const CommittedTerms* committed = nullptr;  // for the whole cluster; null if not tracked

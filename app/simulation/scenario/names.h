@@ -62,6 +62,6 @@ inline constexpr sim::Outcome kOutcomes[] = {sim::Outcome::kPending, sim::Outcom
                                              sim::Outcome::kRefused, sim::Outcome::kDropped,
                                              sim::Outcome::kUnknown};
 inline constexpr std::string_view kRefusalWords[] = {"not-leader", "stale-command",
-                                                     "epoch-not-match", "store-not-match"};
+                                                     "epoch-not-match", "store-not-match", "too-large"};
 
 }  // namespace scenario

@@ -193,7 +193,7 @@ class PredicateParser {
     for (const std::string_view reason : kRefusalWords) {
       if (c_.take(reason)) return std::string(reason);
     }
-    c_.fail_here("not-leader, stale-command, epoch-not-match or store-not-match");
+    c_.fail_here("not-leader, stale-command, epoch-not-match, store-not-match or too-large");
     return {};
   }
 

@@ -41,7 +41,7 @@ FactWindow::Compact::Compact(const sim::Fact& fact) : id(fact.id), event(fact.ev
   if (needs_more(fact)) {
     more =
         std::make_unique<More>(More{fact.core, fact.has_core, fact.entries, fact.detail, fact.text,
-                                    fact.durable_term, fact.durable_vote, fact.durable_applied});
+                                    fact.durable_term, fact.durable_vote, fact.durable_commit, fact.durable_applied, fact.read_index});
   }
   cause = fact.cause;
   at = fact.at;
@@ -75,7 +75,9 @@ sim::Fact FactWindow::Compact::fact() const {
     fact.text = more->text;
     fact.durable_term = more->durable_term;
     fact.durable_vote = more->durable_vote;
+    fact.durable_commit = more->durable_commit;
     fact.durable_applied = more->durable_applied;
+    fact.read_index = more->read_index;
   }
   fact.id = id;
   fact.cause = cause;

@@ -47,7 +47,7 @@ class FactWindow {
     std::string text;
     raft::Term durable_term;
     raft::NodeId durable_vote;
-    raft::Index durable_applied;
+    raft::Index durable_commit, durable_applied, read_index;
   };
   struct Compact {
     explicit Compact(const sim::Fact& fact);

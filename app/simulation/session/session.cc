@@ -309,6 +309,8 @@ void Session::set_listener(Listener* listener) {
   for (const sim::Fact& fact : start_facts(cluster())) listener->on_fact(fact);
 }
 
+void Session::watch(sim::Watchers& watchers) { state_->walk->world().watch(watchers); }
+
 Status Session::save(const std::string& path) const { return write_recording(path, recording()); }
 
 std::size_t Session::checkpoints() const { return state_->timeline.size(); }

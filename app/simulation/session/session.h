@@ -287,6 +287,10 @@ class Session {
   // Sets the listener, or null for none. The session does not own it.
   void set_listener(Listener* listener);
 
+  // Lets the watchers look inside the nodes until the session moves back in time. They must outlive
+  // the session.
+  void watch(sim::Watchers& watchers);
+
   // Writes the recording atomically.
   Status save(const std::string& path) const;
 

@@ -30,6 +30,7 @@ class World : private sim::FactSink {
   // Each of these runs one world event and its checks. After an error nothing has changed.
   Status execute(const sim::Command& command);
   void step();  // REQUIRES: cluster().has_next()
+  void watch(sim::Watchers& watchers) { cluster_.watch(watchers); }
   void advance_clock(sim::Instant at) { cluster_.advance_clock(at); }
 
   const sim::Cluster& cluster() const { return cluster_; }

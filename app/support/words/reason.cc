@@ -212,6 +212,8 @@ Phrase describe(const Event& event) {
                           event.peer)
                  : phrase("the leader {1} says that entries up to {2} are committed", event.peer,
                           event.index);
+    case Reason::kVoterSaid:
+      return phrase("{1} says that a change of members is committed", event.peer);
     case Reason::kOldTermNotCounted:
       return phrase(
           "entry {1} is on {2}, but its term {3} is not the leader's term {4}, so counting does "
@@ -307,6 +309,7 @@ std::string_view rule(const Event& event) {
     case Reason::kStillJoint:
     case Reason::kNotJoint:
     case Reason::kUnknownPeer:
+    case Reason::kVoterSaid:
       return "§6";
     case Reason::kLogUpToDate:
     case Reason::kLogOlder:

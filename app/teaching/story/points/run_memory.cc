@@ -31,10 +31,12 @@ PointFault present_fault(const sim::ClusterView& view, const sim::NodeView& node
   return stalls ? PointFault::kDisk : PointFault::kNone;
 }
 
-// Updates the key's value. Returns false for a cas that fails, and for a delete of nothing.
+// Updates the key's value. Returns false for a cas or an append that fails, and for a delete of
+// nothing.
 bool takes_effect(const kv::Command& write, std::optional<std::string>& value) {
   if (write.op == kv::Op::kDelete) return std::exchange(value, std::nullopt).has_value();
   if (write.op == kv::Op::kCas && value != write.expect) return false;
+  if (write.whole && value && value->size() + write.value.size() > kv::kMaxValueBytes) return false;
   if (write.op != kv::Op::kAppend || !value) value.emplace();
   *value += write.value;
   return true;
