@@ -246,7 +246,10 @@ void Raft::handle_older_term(const Message& message) {
       message.type == MessageType::kAppend || message.type == MessageType::kHeartbeat;
   const bool request =
       from_leader || message.type == MessageType::kVote || message.type == MessageType::kSnapshot;
-  const bool must_answer = from_leader && !can_spread_term(message.from);
+  // An election deposes no leader if it is a pre-vote, or if the leader has check-quorum.
+  const bool guarded = config_.check_quorum || config_.pre_vote ||
+                       (config_.peer_checks_quorum && rule::kStuckMemberAnswersLeader.in(config_.rules));
+  const bool must_answer = (from_leader && guarded) || ((from_leader || message.type == MessageType::kVote) && !can_spread_term(message.from));
   if (must_answer || message.type == MessageType::kPreVote ||
       (request && config_.answer_old_terms)) {
     return reject_older_term(message);
@@ -255,15 +258,13 @@ void Raft::handle_older_term(const Message& message) {
   report().older_term_ignored(message, request);
 }
 
-// True if this member's next election makes that leader of an older term step down. Otherwise the
-// member must answer the leader, or it would be stuck alone in its higher term.
-bool Raft::can_spread_term(NodeId leader) const {
-  // A pre-vote raises no term, and a leader with check-quorum ignores vote requests.
-  if (config_.check_quorum || config_.pre_vote) return false;
+// True if this member's next election would tell that node its term. Otherwise the member must
+// answer the node's requests of older terms, or it would be stuck alone in its higher term.
+bool Raft::can_spread_term(NodeId peer) const {
   if (!config_.answer_leader_when_stuck || !rule::kStuckMemberAnswersLeader.in(config_.rules)) {
     return true;
   }
-  return promotable() && is_voter(members_, leader) && !config_.peer_checks_quorum;
+  return promotable() && is_voter(members_, peer);
 }
 
 // Refuses a request of an older term. The reply has this member's term, but no index. The

@@ -2,6 +2,7 @@
 
 #include "app/checking/fuzz/healing.h"
 #include "app/checking/fuzz/nemesis.h"
+#include "app/checking/fuzz/swarm.h"
 #include "app/simulation/checks/earlier_faults.h"
 #include "app/simulation/own_core/program.h"
 #include "raft/assert.h"
@@ -18,6 +19,22 @@ std::string also_violated(const session::Session& session, const check::Violatio
       return "; it also violates " + std::string(check::property_name(other.property));
   }
   return "";
+}
+
+// Plays the run of a profile that has a plan, up to its healing or its first violation.
+session::Session play_plan(const RunSpec& spec, sim::Watchers* watchers) {
+  Plan plan = make_plan(spec);
+  if (!spec.core.empty()) plan.config.program = *own::Program::of_command(spec.core);
+  session::Session session = start_run(spec, plan.config, {}, watchers);
+  const auto must = [&](const sim::Command& command) {
+    const Status done = session.act(command);
+    RAFT_ASSERT(done.has_value());
+  };
+  must(sim::SetNetwork{plan.network});
+  if (spec.mistake) must(sim::SetMistake{*spec.mistake, true, {}});
+  must(plan.workload);
+  Nemesis(session, plan).run_until(sim::Instant{} + sim::ticks(spec.ticks));
+  return session;
 }
 
 }  // namespace
@@ -40,9 +57,9 @@ Outcome outcome_of(session::Session& session) {
 std::string command_of(const RunSpec& spec) {
   const std::string seed = std::to_string(spec.seed);
   std::string out = "raftarium fuzz --seeds " + seed + ".." + seed;
-  const std::uint64_t usual = spec.core.empty() ? kDefaultTicks : kDefaultTicksOfProgram;
-  if (spec.ticks != usual) out += " --ticks " + std::to_string(spec.ticks);
+  if (spec.ticks != usual_ticks(spec)) out += " --ticks " + std::to_string(spec.ticks);
   if (spec.profile != Profile::kAll) out += " --profile " + std::string(profile_name(spec.profile));
+  if (spec.rules != sim::kModelVersion) out += " --rules " + std::to_string(spec.rules);
   if (spec.mistake) out += " --mistake " + std::string(raft::mistake_name(*spec.mistake));
   if (spec.core.empty()) return out;
   out += " --core '";
@@ -50,26 +67,22 @@ std::string command_of(const RunSpec& spec) {
   return out + "'";
 }
 
-Played play(const RunSpec& spec) {
-  Plan plan = make_plan(spec);
-  if (!spec.core.empty()) plan.config.program = *own::Program::of_command(spec.core);
-  auto booted = session::Session::start(plan.config);
+session::Session start_run(const RunSpec& spec, const sim::ClusterConfig& config,
+                           session::DiskImages images, sim::Watchers* watchers) {
+  auto booted = session::Session::start(config, std::move(images));
   RAFT_ASSERT(booted.has_value());
   session::Session session = *std::move(booted);
   session.set_checkpoint_budget(0);  // a fuzzing run never seeks back
   session.keep_no_facts();
   session.set_about(spec.core.empty() ? command_of(spec) : "Seed " + std::to_string(spec.seed), "");
-  const auto must = [&](const sim::Command& command) {
-    const Status done = session.act(command);
-    RAFT_ASSERT(done.has_value());
-  };
-  must(sim::SetNetwork{plan.network});
-  if (spec.mistake) must(sim::SetMistake{*spec.mistake, true, {}});
-  must(plan.workload);
+  if (watchers != nullptr) session.watch(*watchers);
+  return session;
+}
 
-  const bool safe = Nemesis(session, plan).run_until(sim::Instant{} + sim::ticks(spec.ticks));
-  std::optional<std::string> missing;
-  if (safe) missing = heal_and_demand(session);
+Played play(const RunSpec& spec, sim::Watchers* watchers) {
+  session::Session session =
+      spec.profile == Profile::kSwarm ? play_swarm(spec, watchers) : play_plan(spec, watchers);
+  const std::optional<std::string> missing = heal_and_demand(session);
   Outcome outcome = outcome_of(session);
   if (missing && outcome.exit == session::Exit::kOk) {
     outcome = {session::Exit::kNoProgress, check::Property::kLiveness, session.position().events,

@@ -25,8 +25,12 @@ struct Played {
   session::Session session;  // stopped right after the violation, or at the end
 };
 
-// REQUIRES: spec.core is empty, or a valid command line.
-Played play(const RunSpec& spec);
+// REQUIRES: spec.core is empty, or a valid command line. The watchers, if any, outlive the result.
+Played play(const RunSpec& spec, sim::Watchers* watchers = nullptr);
+
+// Boots a session that keeps only what a campaign needs. REQUIRES: it can boot.
+session::Session start_run(const RunSpec& spec, const sim::ClusterConfig& config,
+                           session::DiskImages images, sim::Watchers* watchers);
 
 // Returns the command that repeats the run: "raftarium fuzz --seeds 7..7 --profile network".
 std::string command_of(const RunSpec& spec);

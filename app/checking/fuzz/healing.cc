@@ -4,9 +4,11 @@
 #include <variant>
 
 #include "app/checking/experiment/script.h"
+#include "app/checking/fuzz/assumptions.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/session/own_program.h"
+#include "raft/quorum.h"
 #include "raft/node_name.h"
 
 namespace fuzz {
@@ -21,13 +23,14 @@ constexpr sim::Duration kSlowestDisk{500};
 // The same for applying. With a small max-committed-size, each entry takes this long.
 constexpr sim::Duration kSlowestApply{100};
 
-// Returns true if a command made the node's disk lose stored data.
+// Returns true if a command made the node's disk lose stored data that no leader sends again.
 bool was_damaged(const session::Session& session, sim::NodeId node) {
   const auto commands = session.commands();
   return std::any_of(commands.begin(), commands.end(), [&](const auto& recorded) {
     const Result<sim::Command> command = scenario::parse_command(recorded.line);
     const auto* fault = command ? std::get_if<sim::DiskFault>(&*command) : nullptr;
-    return fault != nullptr && fault->node == node && experiment::damages_data(fault->kind);
+    return fault != nullptr && fault->node == node && experiment::damages_data(fault->kind) &&
+           fault->kind != sim::DiskFaultKind::kRotLog;
   });
 }
 
@@ -50,7 +53,8 @@ void write_once(session::Session& session) {
   try_to(session, write);
 }
 
-void mend_everything(session::Session& session) {
+// Leaves the nodes in `spared` as they are: down, halted, or with a faulty disk.
+void mend_everything(session::Session& session, std::uint16_t spared = 0) {
   try_to(session, sim::Heal{});
   try_to(session, sim::SetNetwork{"lan"});
   // Without fast backtracking, a follower could need as long as the whole run to catch up.
@@ -68,6 +72,8 @@ void mend_everything(session::Session& session) {
     if (node.options.apply_latency > kSlowestApply) {
       try_to(session, sim::SetOption{node.id, "apply-latency", sim::short_text(kSlowestApply)});
     }
+    if (node.state == sim::NodeState::kPaused && spared != 0) try_to(session, sim::Resume{node.id});
+    if ((spared & sim::node_bit(node.id)) != 0) continue;
     if (!node.disk_faults.empty()) {
       try_to(session, sim::DiskFault{node.id, sim::DiskFaultKind::kOk});
     }
@@ -84,17 +90,13 @@ void tidy_up(session::Session& session) {
   if (view.leader == raft::kNoNode) return;
   const raft::ConfState members = *view.members();
   if (!members.outgoing.empty() && !members.auto_leave) {
-    try_to(session, sim::Change{});
+    const sim::NodeView& leader = *view.node(view.leader);
+    if (leader.options.conf_change_validation || leader.applied == leader.last) try_to(session, sim::Change{});
     return;
   }
-  const auto is_in = [](const std::vector<sim::NodeId>& list, sim::NodeId node) {
-    return std::count(list.begin(), list.end(), node) != 0;
-  };
   std::vector<sim::NodeId> gone;
   for (const sim::NodeView& node : view.nodes) {
-    const bool member = is_in(members.voters, node.id) || is_in(members.outgoing, node.id) ||
-                        is_in(members.learners, node.id) || is_in(members.learners_next, node.id);
-    if (!member && node.state == sim::NodeState::kUp) gone.push_back(node.id);
+    if (!is_member(members, node.id) && node.state == sim::NodeState::kUp) gone.push_back(node.id);
   }
   for (const sim::NodeId node : gone) try_to(session, sim::Crash{node});
 }
@@ -148,16 +150,133 @@ std::optional<std::string> await_convergence(session::Session& session) {
   return std::nullopt;
 }
 
+// --- What the healing of the swarm adds
+
+// Ends the waits that began under the odd timing: long election timers and slow writes.
+void make_timely(session::Session& session) {
+  for (const sim::SetOption& option : timely_options(session.view())) try_to(session, option);
+  const std::vector<sim::NodeView> nodes = session.view().nodes;
+  for (const sim::NodeView& node : nodes) {
+    const std::uint64_t timeout = node.options.election_tick;
+    if (node.timer && node.timer->limit > 2 * timeout) try_to(session, sim::SetTimer{node.id, timeout});
+    if (node.disk_busy_until <= session.position().at + kLastWork) continue;
+    for (std::uint64_t i = 0; i < node.pending_epochs; ++i) try_to(session, sim::Sync{node.id});
+  }
+}
+
+// Returns the nodes that cannot work, if all nodes agree on the members and the rest is a majority.
+std::uint16_t broken_minority(const sim::ClusterView& view) {
+  const raft::ConfState& members = *view.members();
+  std::uint16_t broken = 0;
+  std::size_t sound = 0;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.config != members || !members.outgoing.empty()) return 0;
+    for (raft::Index i = node.last; i > node.applied && i >= node.first; i = raft::previous_index(i)) {
+      if (node.log->entry(i)->type != raft::EntryType::kNormal) return 0;
+    }
+    const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
+    if (!runs || node.trap || node.damage || !node.disk_faults.empty()) {
+      broken |= sim::node_bit(node.id);
+    } else if (raft::is_voter(members, node.id)) {
+      ++sound;
+    }
+  }
+  return 2 * sound > members.voters.size() ? broken : 0;
+}
+
+// A member that has not heard of a removal may still need the removed node, and a deposed leader
+// may have had members shut down. So the operator starts them again.
+void restart_if_needed(session::Session& session, std::uint16_t spared) {
+  const sim::ClusterView view = session.view();
+  for (const sim::NodeView& node : view.nodes) {
+    const bool needed = view.leader == raft::kNoNode || is_member(*view.members(), node.id);
+    if (needed && node.state == sim::NodeState::kDown && (spared & sim::node_bit(node.id)) == 0)
+      try_to(session, sim::Restart{node.id});
+  }
+}
+
+// Runs with an operator at hand until `missing_now` returns nothing, and returns its last answer.
+std::optional<std::string> await(session::Session& session, std::uint16_t spared,
+                                 const std::function<std::optional<std::string>()>& missing_now) {
+  std::uint64_t timeout = 0;
+  for (const sim::NodeView& node : session.view().nodes) timeout = std::max(timeout, node.options.election_tick);
+  const std::uint64_t patience = 200 * timeout;
+  for (std::uint64_t waited = 1;; ++waited) {
+    const std::optional<std::string> still = missing_now();
+    if (!still) return std::nullopt;
+    if (waited > patience) return *still + ", for " + std::to_string(patience) + " ticks";
+    tidy_up(session);
+    if (waited % (10 * timeout) == 0) restart_if_needed(session, spared);
+    if (!run_safely(session, session.position().at + kLook)) return std::nullopt;
+  }
+}
+
+// Repeats a write, and then a read, until each has succeeded.
+std::optional<std::string> await_service(session::Session& session, std::uint16_t spared) {
+  for (const sim::Operation operation : {sim::Operation::kPut, sim::Operation::kGet}) {
+    const bool writes = sim::is_write(operation);
+    std::uint64_t request = 0;
+    auto still = await(session, spared, [&]() -> std::optional<std::string> {
+      const sim::Outcome outcome = request == 0 ? sim::Outcome::kUnknown : session.cluster().request(request)->outcome;
+      if (outcome == sim::Outcome::kOk) return std::nullopt;
+      if (outcome != sim::Outcome::kPending && session.view().leader != raft::kNoNode) {
+        sim::Request again;
+        again.operation = operation;
+        again.key = "healed";
+        if (writes) again.value = "1";
+        again.via = session.view().leader;
+        if (session.act(again)) request = session.view().requests.size();
+      }
+      return std::string(writes ? "no write" : "no read") + " has succeeded with " +
+             (spared != 0 ? "a sound majority" : "all faults repaired");
+    });
+    if (still) return still;
+  }
+  return std::nullopt;
+}
+
+// First a sound majority must serve while the other nodes stay broken. Then all must converge.
+std::optional<std::string> heal_in_two_stages(session::Session& session) {
+  try_to(session, sim::Workload{});
+  if (const std::uint16_t spared = broken_minority(session.view())) {
+    mend_everything(session, spared);
+    make_timely(session);
+    if (auto still = await_service(session, spared)) return still;
+    if (first_violation(session) != nullptr) return std::nullopt;
+  }
+  mend_everything(session);
+  make_timely(session);
+  // An idle cluster must converge too, so the write comes afterwards.
+  const auto converge = [&] { return await(session, 0, [&] { return missing(session); }); };
+  if (auto still = converge()) return still;
+  if (first_violation(session) != nullptr) return std::nullopt;
+  if (auto still = await_service(session, 0)) return still;
+  return first_violation(session) == nullptr ? converge() : std::nullopt;
+}
+
 }  // namespace
+
+void expect_slow_progress(session::Session& session) {
+  if (!expects_slow_progress(session)) session.expect_violation({check::Property::kLiveness});
+}
+
+bool expects_slow_progress(const session::Session& session) {
+  const std::vector<session::Mark> marks = session.marks();
+  return std::any_of(marks.begin(), marks.end(), [](const session::Mark& mark) {
+    if (mark.kind != session::MarkKind::kExpectation) return false;
+    const auto expected = session::parse_expectation(mark.text);
+    return expected && expected->property == check::Property::kLiveness;
+  });
+}
 
 const check::Violation* first_violation(const session::Session& session) {
   for (const check::Violation& violation : session.violations()) {
-    if (!violation.expected) return &violation;
+    if (!violation.expected || violation.is_halt) return &violation;
   }
   return nullptr;
 }
 
-bool run_safely(session::Session& session, sim::Instant at) {
+bool run_safely(session::Session& session, sim::Instant at, const std::function<bool()>& enough) {
   std::size_t seen = 0;
   const auto violated = [&] {
     const std::size_t found = session.violations().size();
@@ -170,13 +289,24 @@ bool run_safely(session::Session& session, sim::Instant at) {
     if (*next >= at) break;
     if (!session.step_event()) break;
     if (violated()) return false;
+    if (enough && enough()) return true;
   }
   session.run_until(at);
   return true;
 }
 
 std::optional<std::string> heal_and_demand(session::Session& session) {
+  const bool slow = expects_slow_progress(session);
+  const auto halt = [&]() -> std::optional<std::string> {
+    const check::Violation* first = first_violation(session);
+    return slow && first != nullptr && first->is_halt ? std::optional(first->text.english()) : std::nullopt;
+  };
+  if (first_violation(session) != nullptr && !halt()) return std::nullopt;
   session.bookmark(kHealingBookmark);
+  if (slow) {
+    const std::optional<std::string> still = halt() ? std::nullopt : heal_in_two_stages(session);
+    return still ? still : halt();
+  }
   mend_everything(session);
   if (!run_safely(session, session.position().at + kLastWork)) return std::nullopt;
   try_to(session, sim::Workload{});
@@ -196,6 +326,7 @@ std::optional<std::string> failed_healing(session::Session& session) {
   const bool noted = healed && marks.back().kind == session::MarkKind::kNote &&
                      marks.back().at == session.position();
   if (!noted) return std::nullopt;
+  if (expects_slow_progress(session)) return marks.back().text;
   if (auto still = missing(session)) return still;
   return halt_by_mistake(session);
 }

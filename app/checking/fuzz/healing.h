@@ -2,6 +2,7 @@
 // Without this phase, endless faults would hide a cluster that is stuck for good.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -13,15 +14,24 @@ namespace fuzz {
 using session::kHealingBookmark;
 
 // Runs every event before `at`, then sets the time to `at`. Stops right after an event with an
-// unexpected violation. Returns false if the run has such a violation, new or old.
-bool run_safely(session::Session& session, sim::Instant at);
-// Returns the earliest unexpected violation, or null. Violations of linearizability appear only
-// after the session has run that check.
+// unexpected violation. Returns false if the run has such a violation, new or old. It also stops
+// when `enough`, if given, returns true.
+bool run_safely(session::Session& session, sim::Instant at, const std::function<bool()>& enough = {});
+
+// The time limits of the liveness check are for sane options. This expects them to pass, as a run
+// of the swarm must. Its healing then decides whether the cluster is stuck, and demands more.
+void expect_slow_progress(session::Session& session);
+bool expects_slow_progress(const session::Session& session);
+
+// Returns the earliest unexpected violation or unexplained halt, or null. Violations of
+// linearizability appear only after the session has run that check.
 const check::Violation* first_violation(const session::Session& session);
 
 // Sets the bookmark, repairs all faults and lets the clients finish. Then it requires a leader, the
-// same state on all nodes, and a successful write. Nodes whose disk lost data may stay halted.
+// same state on all nodes, and a successful write. Nodes whose disk lost data may stay halted,
+// unless that was rot in the log.
 // Returns one sentence about what is still missing, or about a node that a mistake has halted.
+// If slow progress is expected, an unexplained halt is returned in the same way.
 // Returns nullopt if nothing is missing, or if a property was violated.
 std::optional<std::string> heal_and_demand(session::Session& session);
 

@@ -10,7 +10,7 @@ namespace fuzz {
 namespace {
 
 constexpr std::array<std::string_view, kProfiles> kNames = {
-    "calm", "network", "disk", "clocks", "membership", "reads", "all", "apply"};
+    "calm", "network", "disk", "clocks", "membership", "reads", "all", "apply", "swarm"};
 
 using Weighted = std::pair<Trouble, std::uint64_t>;
 
@@ -44,6 +44,7 @@ std::vector<Weighted> troubles_of(Profile profile) {
               {&Nemesis::read_index, 4}};
     case Profile::kAll:
     case Profile::kApply:
+    case Profile::kSwarm:
       break;
   }
   return {};
@@ -61,6 +62,7 @@ class Planner {
         program_(!spec.core.empty()),
         rng_(spec.seed, static_cast<std::uint64_t>(Stream::kPlan)) {
     plan_.config.seed = spec.seed;
+    plan_.config.rules = spec.rules;
   }
 
   Plan make() {
@@ -208,6 +210,11 @@ std::optional<Profile> profile_of(std::string_view name) {
     if (kNames[i] == name) return static_cast<Profile>(i);
   }
   return std::nullopt;
+}
+
+std::uint64_t usual_ticks(const RunSpec& spec) {
+  if (spec.profile == Profile::kSwarm) return kDefaultTicksOfSwarm;
+  return spec.core.empty() ? kDefaultTicks : kDefaultTicksOfProgram;
 }
 
 Plan make_plan(const RunSpec& spec) { return Planner(spec).make(); }

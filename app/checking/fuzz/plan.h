@@ -27,8 +27,9 @@ enum class Profile : std::uint8_t {
   kReads,
   kAll,
   kApply,  // the faults of kAll, while applying takes time
+  kSwarm,  // it has no plan: see swarm.h
 };
-inline constexpr std::uint64_t kProfiles = 8;
+inline constexpr std::uint64_t kProfiles = 9;
 // `--profile each` takes only these first ones in turn, so that a seed keeps its run.
 inline constexpr std::uint64_t kProfilesInTurn = 7;
 // Returns the name on the command line, such as "network".
@@ -37,6 +38,7 @@ std::optional<Profile> profile_of(std::string_view name);
 
 inline constexpr std::uint64_t kDefaultTicks = 2000;
 inline constexpr std::uint64_t kDefaultTicksOfProgram = 500;  // a program is far slower
+inline constexpr std::uint64_t kDefaultTicksOfSwarm = 300;    // many short runs find more
 
 // Everything that decides a run.
 struct RunSpec {
@@ -45,7 +47,10 @@ struct RunSpec {
   Profile profile = Profile::kAll;
   std::optional<raft::Mistake> mistake;  // a deliberate bug in the core, switched on at tick 0
   std::string core{};  // the command of the user's program; empty: the built-in core
+  std::uint64_t rules = sim::kModelVersion;
 };
+// Returns the length of a run if the user gives none.
+std::uint64_t usual_ticks(const RunSpec& spec);
 
 class Nemesis;
 // A kind of fault, given as the function that injects it.
@@ -63,7 +68,7 @@ struct Plan {
   std::vector<sim::NodeId> fragile;
 };
 
-Plan make_plan(const RunSpec& spec);
+Plan make_plan(const RunSpec& spec);  // REQUIRES: the profile is not kSwarm
 
 // The fuzzer's random streams, which are separate from those of the cluster.
 enum class Stream : std::uint64_t { kPlan = 0xF0220001, kTroubles = 0xF0220002 };

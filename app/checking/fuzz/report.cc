@@ -36,7 +36,7 @@ FirstDifference first_difference_in(const session::Session& session) {
 
 }  // namespace
 
-std::string encode_report(const Played& run, bool with_recording) {
+std::string encode_report(const Played& run, bool with_recording, const Reached& reached) {
   const Outcome& outcome = run.outcome;
   std::string text = outcome.text;
   std::replace(text.begin(), text.end(), '\n', ' ');
@@ -48,6 +48,8 @@ std::string encode_report(const Played& run, bool with_recording) {
   out += first.name + "\n" + first.text + "\n";
   for (const std::uint64_t number : {first.node.value, first.at.at.millis, first.at.events})
     out += std::to_string(number) + "\n";
+  out += std::to_string(reached.size()) + "\n";
+  for (const auto& [name, count] : reached) out += name + "\n" + std::to_string(count) + "\n";
   if (with_recording && (outcome.exit != session::Exit::kOk || !first.name.empty())) {
     out += session::encode_recording(run.session.recording());
   }
@@ -56,7 +58,7 @@ std::string encode_report(const Played& run, bool with_recording) {
 
 SeedReport decode_report(std::string_view bytes, int signal) {
   SeedReport report;
-  const bool whole = std::count(bytes.begin(), bytes.end(), '\n') >= 10;
+  const bool whole = std::count(bytes.begin(), bytes.end(), '\n') >= 11;
   if (signal != 0 || !whole) {
     report.outcome.exit = static_cast<session::Exit>(kSignalExit + signal);
     report.outcome.text = "the program died of signal " + std::to_string(signal);
@@ -71,6 +73,10 @@ SeedReport decode_report(std::string_view bytes, int signal) {
   report.difference.text = next_line(bytes);
   report.difference.node = {next_number(bytes)};
   report.difference.at = {{next_number(bytes)}, next_number(bytes)};
+  for (std::uint64_t left = next_number(bytes); left > 0 && !bytes.empty(); --left) {
+    const std::string name(next_line(bytes));
+    report.reached[name] = next_number(bytes);
+  }
   report.recording = bytes;
   return report;
 }

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "app/checking/fuzz/campaign.h"
+#include "app/checking/fuzz/reached.h"
 
 namespace fuzz {
 
@@ -19,10 +20,11 @@ struct FirstDifference {
 struct SeedReport {
   Outcome outcome;
   FirstDifference difference{};
+  Reached reached{};
   std::string recording{};  // only set if the run failed or differed, and one was asked for
 };
 
-std::string encode_report(const Played& run, bool with_recording);
+std::string encode_report(const Played& run, bool with_recording, const Reached& reached = {});
 // Decodes the bytes from encode_report(). `signal` is the signal that killed the child, or 0. For a
 // killed child, the exit code is 128 plus the signal, as in a shell.
 SeedReport decode_report(std::string_view bytes, int signal);

@@ -26,12 +26,21 @@ struct Goal : experiment::Outcome {
   // script, and is played again after the script's end.
   bool healing = false;
 
+  bool slow = false;  // the run expects slow progress (healing.h), so only halts count for liveness
+  bool halts = false;  // and the failure is such a halt
+
+  bool counts(const check::Violation& one) const {
+    return !slow || one.property != check::Property::kLiveness || one.is_halt;
+  }
+  const check::Violation* first_in(const session::Session& session, bool of_property) const {
+    for (const check::Violation& one : session.violations()) {
+      if (counts(one) && (!of_property || one.property == property)) return &one;
+    }
+    return nullptr;
+  }
   const check::Violation* found_in(const session::Session& session) const {
-    const auto& all = session.violations();
-    const auto it = std::find_if(all.begin(), all.end(), [this](const check::Violation& one) {
-      return one.property == property;
-    });
-    return it == all.end() || (first && it != all.begin()) ? nullptr : &*it;
+    const check::Violation* found = first_in(session, !first);
+    return found != nullptr && found->property == property ? found : nullptr;
   }
 
   bool is_reached(session::Session& session) const {
@@ -41,17 +50,19 @@ struct Goal : experiment::Outcome {
 
   Seen look(Replay& replay) override {
     session::Session& session = replay.session();
-    if (session.violations().empty() || (!first && found_in(session) == nullptr))
-      return Seen::kNotYet;
+    if (first_in(session, !first) == nullptr) return Seen::kNotYet;
     // A violation before the healing phase is a different failure.
     return !healing && is_reached(session) ? Seen::kYes : Seen::kNo;
   }
 
   bool holds_at_end(Replay& replay) override {
     session::Session& session = replay.session();
+    if (slow && healing) expect_slow_progress(session);
     const auto missing = healing ? heal_and_demand(session) : std::nullopt;
-    if (!missing || property != check::Property::kLiveness || !session.violations().empty())
+    const check::Violation* other = first_in(session, false);
+    if (!missing || property != check::Property::kLiveness || (other != nullptr && !(slow && other->is_halt)))
       return is_reached(session);
+    if (halts != (other != nullptr)) return false;
     session.note(*missing);
     return true;
   }
@@ -236,17 +247,17 @@ std::optional<Goal> goal_of(session::Session& session) {
   const auto healing = healing_of(session);
   session.check_linearizability();
   const check::Violation* violation = first_violation(session);
-  if (violation == nullptr && !session.violations().empty()) {
-    violation = &session.violations().front();  // an expected violation can be shrunk too
-  }
   Goal goal;
+  goal.slow = expects_slow_progress(session) && (healing || violation != nullptr);
+  if (violation == nullptr) violation = goal.first_in(session, false);  // an expected one, too
   if (violation == nullptr) {
     if (!healing) return std::nullopt;
     goal.healing = true;
     return goal;
   }
   goal.property = violation->property;
-  goal.first = violation == &session.violations().front();
+  goal.halts = goal.slow && violation->is_halt;
+  goal.first = violation == goal.first_in(session, false);
   goal.healing = healing && violation->event > healing->events;
   return goal;
 }
@@ -284,10 +295,14 @@ Result<Shrunk> shrink(const session::Recording& recording, const ShrinkProgress&
   session::Session& smallest = shrinker.session();
   smallest.set_about(recording.title, recording.author);
   for (const session::Mark& mark : whole.marks()) {
-    if (mark.kind != session::MarkKind::kExpectation) continue;
+    // After a healing, the expectation is there already.
+    if (mark.kind != session::MarkKind::kExpectation || (goal->slow && goal->healing)) continue;
     if (const auto expected = session::parse_expectation(mark.text)) {
       smallest.expect_violation(*expected);
     }
+  }
+  if (goal->slow && !goal->healing) {
+    if (const auto halt = heal_and_demand(smallest)) smallest.note(*halt);
   }
   out.after = size_of(smallest);
   out.recording = smallest.recording();

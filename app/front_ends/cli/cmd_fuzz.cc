@@ -2,9 +2,11 @@
 #include <filesystem>
 #include <optional>
 
+#include "app/checking/fuzz/dice.h"
 #include "app/checking/fuzz/pool.h"
 #include "app/checking/fuzz/report.h"
 #include "app/checking/fuzz/shrink.h"
+#include "app/explaining/step/rules.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
@@ -34,11 +36,12 @@ struct Campaign {
   std::string folder;  // for the recordings of failures; empty: save none
   bool keep_going = false;
   bool json = false;
+  bool reached = false;  // count what the runs reach
 
   // What a child needs to know.
   void carry(session::Parcel& parcel) {
-    auto& [unused, ticks, profile, mistake, core] = spec;
-    parcel(ticks, profile, mistake, core, each_profile, first, step, folder);
+    auto& [unused, ticks, profile, mistake, core, rules] = spec;
+    parcel(ticks, profile, mistake, core, rules, each_profile, first, step, folder, reached);
   }
   std::uint64_t seed(std::uint64_t number) const { return first + step * number; }
   RunSpec run(std::uint64_t number) const {
@@ -57,7 +60,10 @@ Status play_seeds(session::Parcel& job, const session::Parent& parent) {
   Campaign campaign;
   campaign.carry(job);
   return fuzz::serve_pool(parent, [&](std::uint64_t number) {
-    return fuzz::encode_report(fuzz::play(campaign.run(number)), !campaign.folder.empty());
+    fuzz::ReachCounter counter;
+    const fuzz::Played run = fuzz::play(campaign.run(number), campaign.reached ? &counter : nullptr);
+    return fuzz::encode_report(run, !campaign.folder.empty(),
+                               campaign.reached ? counter.reached(run.session) : fuzz::Reached{});
   });
 }
 
@@ -80,24 +86,29 @@ Result<Campaign> read_campaign(const Arguments& arguments) {
   RAFT_TRY(read_seeds(arguments, out));
   RAFT_TRY_ASSIGN(const auto ticks, arguments.number("--ticks", 1, 10'000'000, " ticks"));
   out.spec.core = arguments.value("--core").value_or("");
-  out.spec.ticks =
-      ticks.value_or(out.spec.core.empty() ? fuzz::kDefaultTicks : fuzz::kDefaultTicksOfProgram);
   const auto given = arguments.value("--profile");
   out.each_profile = given == "each";
   if (given && !out.each_profile) {
     const auto profile = fuzz::profile_of(*given);
     if (!profile) {
       return bad_value("--profile",
-                       "calm, network, disk, clocks, membership, reads, all, apply or each",
+                       "calm, network, disk, clocks, membership, reads, all, apply, swarm or each",
                        *given);
     }
     out.spec.profile = *profile;
   }
+  out.spec.ticks = ticks.value_or(fuzz::usual_ticks(out.spec));
+  RAFT_TRY_ASSIGN(const auto rules, arguments.number("--rules", raft::kOldestRules, raft::kNewestRules, ""));
+  out.spec.rules = rules.value_or(raft::kNewestRules);
+  out.reached = arguments.has("--reached");
   RAFT_TRY_ASSIGN(out.spec.mistake, arguments.mistake());
   if (arguments.has("--core")) {
     if (out.spec.mistake) return usage_error("--mistake is for the built-in core, not for --core");
     if (out.spec.profile == fuzz::Profile::kApply)
       return usage_error("an own core applies at once, so use --profile all instead of apply");
+    if (out.spec.profile == fuzz::Profile::kSwarm)
+      return usage_error("the swarm is for the built-in core, so use --profile all or each");
+    if (out.reached) return usage_error("--reached is for the built-in core, not for --core");
     const auto program = own::Program::of_command(out.spec.core);
     if (!program) return usage_error("--core: " + program.error().message);
   }
@@ -122,6 +133,23 @@ std::string why_no_core(const std::string& command) {
   return answer ? answer->error : "its first answer " + answer.error().message;
 }
 
+// Prints how often each option, command and rule was reached, or returns that as JSON.
+json::List tell_reached(fuzz::Reached reached, const Campaign& campaign) {
+  json::List all;
+  const auto tell = [&](const std::string& kind, std::string_view name, const std::string& counted_as) {
+    const std::uint64_t count = reached[counted_as];
+    const bool explained = count == 0 && campaign.spec.profile == fuzz::Profile::kSwarm;
+    const std::string why = explained ? fuzz::why_out_of_reach(counted_as) : "";
+    all.add(json::Object{{"kind", kind}, {"name", name}, {"count", count}, {"reason", json::text_or_null(why)}});
+    if (campaign.json) return;
+    print_line_now(kind + " " + std::string(name) + ": " + (count == 0 ? "never" : std::to_string(count)) + (why.empty() ? "" : ", because " + why));
+  };
+  for (const sim::OptionValue& option : sim::option_values({}, raft::kNoNode)) tell("option", option.key, "option " + option.key);
+  for (const scenario::CommandRow* row : fuzz::cluster_commands()) tell("command", row->help.word, "command " + std::string(row->help.word));
+  for (const step::RuleInfo& info : step::rule_table()) tell("rule", info.name, std::visit([](auto rule) { return fuzz::counted_name(rule); }, info.rule));
+  return all;
+}
+
 // Prints each failure as it arrives, and the totals at the end.
 class Findings {
  public:
@@ -131,6 +159,7 @@ class Findings {
   bool take(std::uint64_t number, const fuzz::ChildResult& result) {
     const fuzz::SeedReport report = fuzz::decode_report(result.bytes, result.signal);
     ++seeds_;
+    for (const auto& [name, count] : report.reached) reached_[name] += count;
     const bool failed = report.outcome.exit != Exit::kOk;
     if (failed) {
       ++failures_;
@@ -151,8 +180,10 @@ class Findings {
 
   Exit finish() {
     progress_.hide();
+    const json::List reached = campaign_.reached ? tell_reached(reached_, campaign_) : json::List{};
     if (campaign_.json) {
       json::Object summary{{"seeds", seeds_}, {"failures", failures_}};
+      if (campaign_.reached) summary.add("reached", reached);
       if (undecided_ != 0) summary.add("undecided", undecided_);
       if (differing_ != 0) summary.add("differing", differing_).add("difference", difference_);
       print_line_now(summary.text());
@@ -241,6 +272,7 @@ class Findings {
   std::uint64_t undecided_ = 0;
   std::uint64_t differing_ = 0;  // the seeds in which an own core differs from Raft's rules
   json::Object difference_;
+  fuzz::Reached reached_;
   Exit first_ = Exit::kOk;
   std::string problem_;  // why a recording could not be written; empty if all were
 };

@@ -188,15 +188,16 @@ void LivenessChecks::see_logs_grow(const sim::NodeView& leader, sim::Instant now
   }
 }
 
-// Each snapshot chunk counts once, so a transfer that keeps restarting makes no progress.
+// Each snapshot chunk counts once, so a transfer that keeps restarting makes no progress. A
+// transfer that waits for snapshot-rate is as fast as it may be.
 void LivenessChecks::see_chunks_arrive(const sim::NodeView& leader, sim::Instant now,
                                        CatchUp& catch_up) {
   for (const kv::TransferStatus& transfer : leader.transfers) {
     if (transfer.to.value > catch_up.peers.size()) continue;
     CatchUp::Peer& known = catch_up.peers[transfer.to.value - 1];
     if (std::exchange(known.snapshot, transfer.index) != transfer.index) known.chunks = 0;
-    if (transfer.acked <= known.chunks) continue;
-    known.chunks = transfer.acked;
+    if (transfer.acked <= known.chunks && !transfer.paced) continue;
+    known.chunks = std::max(known.chunks, transfer.acked);
     known.changed = now;
     // Snapshot transfers that are queued also make progress, because their turn comes closer.
     for (const kv::TransferStatus& other : leader.transfers) {
@@ -216,7 +217,7 @@ bool LivenessChecks::has_open_request(sim::NodeId leader, sim::Instant at) const
 LivenessChecks::Situation::Node LivenessChecks::situation_of(const sim::NodeView& node,
                                                              bool quick_disk) {
   const bool up = node.state == sim::NodeState::kUp;
-  return {up && node.disk_faults.empty() && quick_disk && applies_quickly(node),
+  return {up && node.disk_faults.empty() && !node.damage && quick_disk && applies_quickly(node),
           up && node.role == sim::RoleName::kLeader, node.term.value, node.hears,
           node.options.election_tick};
 }
@@ -365,7 +366,12 @@ Phrase LivenessChecks::with_cause(Phrase text, const sim::ClusterView& view, Nod
     return end_of_log(*view.node(a)) < end_of_log(*view.node(b));
   });
   const raft::ConfState& known = view.node(newest)->config;
-  if (!known.voters.empty() && !is_majority(known, majority)) {
+  // If it can reach a majority of the members that it knows, one of them must bring it the news.
+  Nodes reachable = sim::node_bit(newest);
+  for (const sim::NodeView& other : view.nodes) {
+    if (is_healthy(situation_, sim::node_bit(newest) | sim::node_bit(other.id))) reachable |= sim::node_bit(other.id);
+  }
+  if (!known.voters.empty() && !is_majority(known, reachable)) {
     return phrase("{1}; {2} has their newest log, but has not applied the last change of members",
                   text, words::names({newest}));
   }
