@@ -6,6 +6,7 @@
 
 #include "app/checking/explore/defence.h"
 #include "app/simulation/checks/violation.h"
+#include "raft/config.h"
 #include "raft/mistakes.h"
 
 namespace explore {
@@ -65,6 +66,8 @@ struct Bounds {
   Properties ends = kEveryProperty;  // only a violation of these properties ends the search
   std::optional<Defence> refused;    // if set, the goal is to make a core apply this safety rule
   raft::MistakeSet mistakes;
+  // The model whose rules the nodes follow (raft/rules.h).
+  std::uint64_t rules = raft::kNewestRules;
   Shard shard;
   bool operator==(const Bounds&) const = default;
 };

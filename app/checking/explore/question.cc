@@ -66,6 +66,7 @@ Status make_ready(session::Session& session, Bounds& bounds) {
   bounds.pre_vote = first.options.pre_vote;
   bounds.single_entries = first.options.max_size_per_message == 0;
   bounds.mistakes = first.mistakes;
+  bounds.rules = session::rules_of(session);
   RAFT_TRY(session.act(sim::Heal{}));
   RAFT_TRY(session.act(sim::Hold{{}, {}}));
   for (const sim::NodeView& node : nodes) RAFT_TRY(start(session, node));

@@ -44,6 +44,7 @@ constexpr std::array kBounds = {
     Bound{"--transfers", &explore::Bounds::transfers, 0, explore::kMostOfAKind},
     Bound{"--compactions", &explore::Bounds::compactions, 0, explore::kMostOfAKind},
     Bound{"--reads", &explore::Bounds::reads, 0, explore::kMostReads},
+    Bound{"--rules", &explore::Bounds::rules, raft::kOldestRules, raft::kNewestRules},
 };
 
 Status read_bounds(const Arguments& arguments, explore::Bounds& out) {
@@ -111,6 +112,7 @@ std::string bounds_text(const explore::Bounds& bounds) {
   if (bounds.reads > 0) out += ", " + counted(bounds.reads, "read");
   if (bounds.single_entries) out += ", one entry a message";
   if (bounds.pre_vote) out += ", pre-vote";
+  if (bounds.rules != raft::kNewestRules) out += ", rules " + std::to_string(bounds.rules);
   const explore::Shard& shard = bounds.shard;
   if (shard.count == 1) return out;
   return out + ", shard " + std::to_string(shard.index + 1) + " of " + std::to_string(shard.count);
@@ -253,6 +255,11 @@ Result<Exit> explore_command(const Arguments& arguments) {
     RAFT_TRY_ASSIGN(const auto target, arguments.target());
     run = open_run(asked.from, target);
     if (!run.session) return run.exit;
+    const std::uint64_t rules = session::rules_of(*run.session);
+    if (arguments.has("--rules") && asked.question.bounds.rules != rules) {
+      return usage_error(asked.from + " plays under rules " + std::to_string(rules) +
+                         ", and a search from there keeps them; leave out --rules");
+    }
     RAFT_TRY(or_usage_error(explore::make_ready(*run.session, asked.question.bounds),
                             asked.from + ": "));
     asked.question.from = &*run.session;

@@ -257,6 +257,7 @@ constexpr std::array kExploreOptions = {
     OptionSpec{"--pre-vote", "", "a node asks whether it could win before it starts an election"},
     OptionSpec{"--single-entries", "", "send at most one entry in each append"},
     OptionSpec{"--mistake", "M", "switch on this classic mistake"},
+    OptionSpec{"--rules", "N", "follow the rules of this model, from 5 (default: the newest)"},
     OptionSpec{"--until", "PREDICATE", "find the shortest schedule that makes this true"},
     OptionSpec{"--from", "FILE",
                "start from this run; the limits for terms and entries count from there"},
