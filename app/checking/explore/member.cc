@@ -7,8 +7,8 @@
 #include "raft/assert.h"
 #include "raft/conduct.h"
 #include "raft/conf_change.h"
+#include "raft/follow_model.h"
 #include "raft/quorum.h"
-#include "raft/rules.h"
 
 namespace explore {
 
@@ -126,10 +126,7 @@ const raft::Storage& Member::storage() const {
 raft::Config Member::config() const {
   raft::Config config;
   config.id = id_;
-  config.rules = bounds_->rules;
-  config.requests_after_sync = raft::rule::kVoteRequestsWaitForDisk.in(config.rules);
-  config.any_term_resets_timer = !raft::rule::kHigherTermKeepsTimer.in(config.rules);
-  config.narrow_on_refusal = raft::rule::kRefusalNarrowsWindow.in(config.rules);
+  raft::follow_model(bounds_->rules, config);
   config.pre_vote = bounds_->pre_vote;
   if (bounds_->single_entries) config.max_size_per_message = 0;
   // This mistake has an effect only if the committed entries per Ready are limited.

@@ -5,6 +5,8 @@
 #include <charconv>
 #include <optional>
 
+#include "raft/follow_model.h"
+
 namespace interact {
 namespace {
 
@@ -112,6 +114,15 @@ Status set_option(NodeOptions& options, const Argument& argument) {
       if (!mistake) return invalid("there is no mistake '" + name + "'");
       core.mistakes.set(*mistake, true);
     }
+    return ok();
+  }
+  if (argument.key == "rules") {
+    RAFT_TRY_ASSIGN(const std::uint64_t rules, read_number(value));
+    if (rules < raft::kOldestRules || rules > raft::kNewestRules) {
+      return invalid("rules expects " + decimal(raft::kOldestRules) + " to " +
+                     decimal(raft::kNewestRules) + ", found '" + value + "'");
+    }
+    raft::follow_model(rules, core);
     return ok();
   }
   if (argument.key == "inflight") return set_number(core.max_inflight_messages);

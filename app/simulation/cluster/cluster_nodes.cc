@@ -5,6 +5,7 @@
 #include "app/simulation/cluster/cluster_state.h"
 #include "app/simulation/own_core/core.h"
 #include "raft/assert.h"
+#include "raft/follow_model.h"
 #include "raft/node_name.h"
 #include "raft/rules.h"
 
@@ -96,11 +97,7 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   const NodeOptions& options = options_of(slot.id);
   raft::Config core;
   core.id = slot.id;
-  core.rules = config.rules;
-  // For these three settings, model version 5 behaves like etcd, including etcd's weaknesses.
-  core.requests_after_sync = raft::rule::kVoteRequestsWaitForDisk.in(config.rules);
-  core.any_term_resets_timer = !raft::rule::kHigherTermKeepsTimer.in(config.rules);
-  core.narrow_on_refusal = raft::rule::kRefusalNarrowsWindow.in(config.rules);
+  raft::follow_model(config.rules, core);
   core.election_tick = options.election_tick;
   core.heartbeat_tick = options.heartbeat_tick;
   core.pre_vote = options.pre_vote;
