@@ -106,6 +106,7 @@ Member::Member(const Member& other, std::unique_ptr<Offer> offer, raft::Observer
       id_(other.id_),
       disk_(other.disk_),
       driver_(other.driver_),
+      hard_state_writer_(other.hard_state_writer_),
       applied_(other.applied_),
       history_(other.history_),
       goal_(other.goal_),
@@ -238,6 +239,7 @@ void Member::sync(Effects& out) {
 
 void Member::crash(Effects& out) {
   driver_.crash();
+  hard_state_writer_ = {};
   if (bounds_->lost_disks) disk_ = new_disk(*bounds_);
   applied_ = disk_.applied;
   history_.resize(applied_.value);
@@ -271,19 +273,25 @@ void Member::drain(Effects& out) {
   }
 }
 
-// As in the server, a new commit index alone starts no write, and the applied index goes to the
-// disk with the next write.
+// As in the server, the applied index goes to the disk with the next write.
 void Member::start_write(raft::Ready& ready) {
-  if (!ready.must_sync && ready.snapshot == nullptr) return;
+  const std::optional<raft::HardState> state = hard_state_writer_.to_store(ready, bounds_->rules);
+  if (!raft::needs_write(ready)) return;
   if (ready.snapshot != nullptr) install(*ready.snapshot);
   Write write;
   write.snapshot = ready.snapshot;
   if (offer_ != nullptr) write.compacted = raft::previous_index(offer_->first);
-  write.state = ready.hard_state;
+  write.state = state;
   write.entries = std::move(ready.entries);
   write.applied = applied_;
   write.members = core_.status().config;
   driver_.start_write(std::move(write));
+}
+
+std::optional<raft::HardState> Member::delayed_state() const {
+  raft::Ready next;
+  next.must_sync = true;
+  return raft::HardStateWriter(hard_state_writer_).to_store(next, bounds_->rules);
 }
 
 void Member::apply(const std::vector<raft::EntryPtr>& entries, Effects& out) {
@@ -408,6 +416,7 @@ void Member::append_conduct(const raft::NodeNames& names, bool settled, std::str
     append_number(state.commit.value, out);
   };
   append_state(disk_.state);
+  append_state(delayed_state().value_or(raft::HardState{}));
   append_number(disk_.applied.value, out);
   if (bounds_->changes > 0) append_voters(disk_.members, names, out);
   append_number(disk_.log.size(), out);

@@ -13,6 +13,7 @@
 #include "app/checking/explore/offer.h"
 #include "app/simulation/checks/violation.h"
 #include "raft/driver.h"
+#include "raft/hard_state_writer.h"
 #include "raft/memory_storage.h"
 #include "raft/raw_node.h"
 
@@ -104,6 +105,8 @@ class Member {
   bool checked(const std::function<Status()>& call, Effects& out);
   void drain(Effects& out);
   void start_write(raft::Ready& ready);
+  // Returns the hard state that has waited for a write, and that the next one will store.
+  std::optional<raft::HardState> delayed_state() const;
   void apply(const std::vector<raft::EntryPtr>& entries, Effects& out);
   static raft::Index compaction_in(const raft::Entry& entry);
   void compact_through(raft::Index index);
@@ -135,6 +138,7 @@ class Member {
   raft::NodeId id_;
   Disk disk_;
   Driver driver_;
+  raft::HardStateWriter hard_state_writer_;
   raft::Index applied_;
   std::string history_;           // the term of each applied entry, one byte each
   raft::Index goal_;              // compact the log up to here

@@ -17,6 +17,7 @@
 #include "app/checking/interact/safety.h"
 #include "app/checking/interact/state.h"
 #include "raft/driver.h"
+#include "raft/hard_state_writer.h"
 #include "raft/memory_storage.h"
 #include "raft/raw_node.h"
 
@@ -150,6 +151,7 @@ class Environment {
     // With as_server: the writes that are not durable yet, and the state machine on the disk.
     raft::Driver<ServerWrite> driver;
     State stored_state;
+    raft::HardStateWriter hard_state_writer;
   };
 
   Node& node(raft::NodeId id) { return nodes_[static_cast<std::size_t>(id.value - 1)]; }
