@@ -55,6 +55,14 @@ TEST(Cover, HasEveryWorldOfRandomSchedules) {
 
 TEST(Cover, HasEveryWorldAfterACrash) { expect_random_schedules_covered(with_pre_vote(1, 1, 0)); }
 
+// Here the requests and refusals of a pre-vote bring news of a committed change.
+TEST(Cover, HasEveryWorldWhenMembersChange) {
+  Bounds bounds = with_pre_vote(3, 1, 0);
+  bounds.nodes = 2;
+  bounds.changes = 1;
+  expect_random_schedules_covered(bounds);
+}
+
 TEST(Cover, DoesNotCoverWhatNeedsMoreCampaigns) {
   const Bounds bounds = with_pre_vote(1, 0, 1);
   const Limits limits;

@@ -5,6 +5,7 @@
 #include <set>
 #include <vector>
 
+#include "app/checking/explore/same.h"
 #include "app/checking/explore/world.h"
 
 namespace explore {
@@ -56,19 +57,12 @@ TEST(World, NodesThatChangePlacesAreTheSameWorld) {
 }
 
 // Such a message changes nothing at a member in any state in which it counts as spent.
-class SpentMessages : public testing::TestWithParam<bool> {};
-
-TEST_P(SpentMessages, DoNothing) {
-  Bounds bounds;
-  bounds.entries = 1;
-  bounds.pre_vote = GetParam();
-  if (bounds.pre_vote) bounds.campaigns = 2;
-  if (bounds.pre_vote) bounds.crashes = 0;
+void expect_spent_messages_do_nothing(const Bounds& bounds) {
   Atlas atlas(bounds, {}, false);
   Rules rules(bounds, {}, atlas);
   std::set<MemberNumber> members;
   walk(rules, [&](const World& world) {
-    members.insert(world.members.begin(), world.members.begin() + 3);
+    members.insert(world.members.begin(), world.members.begin() + bounds.nodes);
   });
   Desk desk(atlas);
   std::uint64_t spent = 0;
@@ -96,7 +90,49 @@ TEST_P(SpentMessages, DoNothing) {
   EXPECT_GT(spent, 1000u);
 }
 
-INSTANTIATE_TEST_SUITE_P(PreVote, SpentMessages, testing::Bool());
+TEST(SpentMessages, DoNothing) {
+  Bounds bounds;
+  bounds.entries = 1;
+  expect_spent_messages_do_nothing(bounds);
+}
+
+TEST(SpentMessages, DoNothingWithPreVote) {
+  Bounds bounds;
+  bounds.entries = 1;
+  bounds.pre_vote = true;
+  bounds.campaigns = 2;
+  bounds.crashes = 0;
+  expect_spent_messages_do_nothing(bounds);
+}
+
+// An old vote request can bring news of a change, and a member may answer an old leader.
+TEST(SpentMessages, DoNothingWhenMembersChange) {
+  Bounds bounds;
+  bounds.nodes = 2;
+  bounds.terms = 3;
+  bounds.changes = 1;
+  expect_spent_messages_do_nothing(bounds);
+}
+
+TEST(World, VoteRequestsDifferByTheirCommit) {
+  raft::Message request;
+  request.type = raft::MessageType::kVote;
+  request.from = {1};
+  request.to = {2};
+  request.term = {3};
+  request.commit = {1};
+  request.commit_term = {1};
+  raft::Message other_index = request;
+  other_index.commit = {2};
+  raft::Message other_term = request;
+  other_term.commit_term = {2};
+  Atlas atlas({}, {}, false);
+  const MessageNumber number = atlas.number_of(request);
+  for (const raft::Message& other : {other_index, other_term}) {
+    EXPECT_FALSE(same(request, other));
+    EXPECT_NE(*atlas.message_sums(number), *atlas.message_sums(atlas.number_of(other)));
+  }
+}
 
 std::set<std::uint64_t> all_worlds(const Bounds& bounds) {
   Atlas atlas(bounds, {}, false);

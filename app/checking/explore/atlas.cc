@@ -136,6 +136,7 @@ MessageNumber Atlas::number_of(const raft::Message& message) {
   facts.term = base_.of(message.term);
   facts.index = base_.of(message.index);
   facts.reject = message.reject;
+  facts.tells_commit = message.commit_term.value > 0;
   const auto number = static_cast<MessageNumber>(messages_.add(message));
   message_facts_.add(facts);
   message_sums_.add(sums.data(), sums.size());

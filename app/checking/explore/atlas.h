@@ -48,6 +48,7 @@ struct MessageFacts {
   std::uint8_t term = 0;
   std::uint8_t index = 0;
   bool reject = false;
+  bool tells_commit = false;  // a vote request or refusal that names a committed entry
 };
 
 // What a move does to one member.

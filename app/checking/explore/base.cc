@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "raft/quorum.h"
+
 namespace explore {
 namespace {
 
@@ -12,6 +14,17 @@ using raft::Term;
 Term term_at(const sim::NodeView& node, Index index) {
   if (index.value == 0) return {};
   return index < node.first ? node.snapshot_term : node.log->entry(index)->term;
+}
+
+// Returns Base::all_vote, as far as this node decides it.
+bool all_vote_for(const sim::NodeView& node, const std::vector<sim::NodeView>& nodes) {
+  for (Index i = std::max(node.first, raft::next_index(node.applied)); i <= node.last;
+       i = raft::next_index(i)) {
+    if (node.log->entry(i)->type != raft::EntryType::kNormal) return false;
+  }
+  const auto votes = [&](const sim::NodeView& one) { return raft::is_voter(node.config, one.id); };
+  return !node.damage && node.config.outgoing.empty() &&
+         std::all_of(nodes.begin(), nodes.end(), votes);
 }
 
 }  // namespace
@@ -45,6 +58,7 @@ Result<Base> base_of(session::Session& session) {
   for (const sim::NodeView& node : nodes) {
     lowest = std::min(lowest, node.term);
     highest = std::max(highest, node.term);
+    base.all_vote = base.all_vote && all_vote_for(node, nodes);
     for (Index i = raft::next_index(base.index); i <= node.last; i = raft::next_index(i)) {
       lowest = std::min(lowest, term_at(node, i));
     }

@@ -12,6 +12,8 @@ struct Base {
   raft::Term term;            // lower than every term that the search uses
   std::uint64_t last = 0;     // where the longest log ends, counted from `index`
   std::uint64_t highest = 0;  // the highest term, counted from `term`
+  // All nodes know all as voters, have undamaged logs, and have applied every change of members.
+  bool all_vote = true;
 
   std::uint8_t of(raft::Index at) const {
     return at > index ? static_cast<std::uint8_t>(at.value - index.value) : std::uint8_t{0};

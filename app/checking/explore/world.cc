@@ -4,6 +4,8 @@
 #include <cstddef>
 #include <cstring>
 
+#include "raft/rules.h"
+
 namespace explore {
 
 using check::Property;
@@ -35,7 +37,8 @@ Rules::Rules(const Bounds& bounds, const Base& base, Atlas& atlas)
       atlas_(atlas),
       desk_(atlas),
       most_terms_(base.highest + bounds.terms),
-      most_entries_(base.last + bounds.entries) {
+      most_entries_(base.last + bounds.entries),
+      members_vary_(bounds.changes > 0 || !base.all_vote) {
   using raft::Mistake;
   for (const Mistake mistake : {Mistake::kStaleVoteCounts, Mistake::kStaleAppendReplyCounts,
                                 Mistake::kMatchMayFall, Mistake::kTermLostOnRestart}) {
@@ -43,6 +46,11 @@ Rules::Rules(const Bounds& bounds, const Base& base, Atlas& atlas)
   }
   // Old messages also matter if the goal is a refusal, or if a node can lose its stored term.
   heeds_old_news_ = heeds_old_news_ || bounds.refused || bounds.lost_disks;
+  // A member answers if its own election cannot spread its term. It cannot campaign while it stores
+  // a snapshot, but that takes time only before a crash.
+  const bool may_be_stuck = members_vary_ || (bounds.compactions > 0 && bounds.crashes > 0);
+  answers_old_leaders_ =
+      bounds.pre_vote || (may_be_stuck && raft::rule::kStuckMemberAnswersLeader.in(bounds.rules));
 }
 
 World Rules::begin() {
@@ -227,13 +235,15 @@ void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, 
 // most once in a term.
 bool Rules::is_spent(const MessageFacts& message, const MemberFacts& to) const {
   if (message.term > to.durable_term || message.term == 0) return false;
+  // In any term and role, the receiver may learn from it that a change of members is committed.
+  if (message.tells_commit && members_vary_) return false;
   if (message.term < to.durable_term) {
-    // With pre-vote, a member replies to outdated messages of these types. They still have an
-    // effect, because the sender learns the newer term from the reply.
-    const bool has_answer = message.type == MessageType::kAppend ||
-                            message.type == MessageType::kHeartbeat ||
-                            message.type == MessageType::kPreVote;
-    return !bounds_.pre_vote || !has_answer;
+    // An outdated message still has an effect if the member replies, because the sender learns the
+    // newer term from the reply.
+    if (message.type == MessageType::kPreVote) return !bounds_.pre_vote;
+    const bool from_leader =
+        message.type == MessageType::kAppend || message.type == MessageType::kHeartbeat;
+    return !from_leader || !answers_old_leaders_;
   }
   if (message.type == MessageType::kVoteReply) return to.role != Role::kCandidate;
   if (message.type != MessageType::kAppendReply) return false;

@@ -166,7 +166,9 @@ class Rules {
   Desk desk_;
   std::uint64_t most_terms_ = 0;  // counted from Base::term
   std::uint64_t most_entries_ = 0;
-  bool heeds_old_news_ = false;  // messages from old terms can matter, so none is dropped
+  bool heeds_old_news_ = false;       // messages from old terms can matter, so none is dropped
+  bool members_vary_ = false;         // a node may be no voter, or may learn of a change of members
+  bool answers_old_leaders_ = false;  // a member may answer the leader of an older term
 };
 
 }  // namespace explore
