@@ -23,6 +23,21 @@ class ExploreTest(CliCase):
         self.assertEqual(told["end"], "whole")
         self.assertIn(f"{told['states']} states, depth {told['depth']}", result.out)
 
+    def test_older_rules_have_their_faults(self) -> None:
+        search = ("explore", "--nodes", "1", "--reads", "1", "--entries", "3", "--crashes", "1")
+        self.assertEqual(self.run_cli(*search).exit, 0)
+        out = self.path("stale.scenario")
+        result = self.run_cli(*search, "--rules", "7", "--out", out)
+        self.assertEqual((result.exit, result.err), (4, ""))
+        self.assertIn("linearizability breaks after", result.out)
+        self.assertEqual(self.run_cli("run", out).exit, 4)
+        self.check(1, "--rules expects 5 to ", "explore", "--rules", "4")
+        run = self.path("old.scenario")
+        with open(run, "w", encoding="utf-8") as file:
+            file.write("nodes 1\nrules 7\nuntil leader any\n")
+        self.assertIn(", rules 7: no violation", self.run_cli("explore", "--from", run, *SMALL).out)
+        self.check(1, "plays under rules 7, and a search from there keeps them", "explore", "--from", run, "--rules", "8")
+
     def test_shards_share_a_search(self) -> None:
         wrong = ("explore", "--mistake", "vote-without-log-check", "--crashes", "0")
         self.assertIn(4, [self.run_cli(*wrong, "--shard", f"{part}/3").exit for part in (1, 2, 3)])

@@ -74,6 +74,47 @@ TEST(Search, AViolationBesideTheGoalHasItsOwnSchedule) {
   EXPECT_EQ(play({bounds, nullptr, {}}, outcome.schedule).broken, outcome.broken);
 }
 
+Bounds with_a_read(std::uint64_t nodes, std::uint64_t entries, std::uint64_t changes) {
+  Bounds bounds = small(2, entries, 1);
+  bounds.nodes = nodes;
+  bounds.changes = changes;
+  bounds.reads = 1;
+  return bounds;
+}
+
+// After its only crash, the new leader gets the read before its first entry is durable.
+TEST(Search, FindsTheStaleReadOfASingleVoterUnderRules7) {
+  Bounds bounds = with_a_read(1, 3, 0);
+  bounds.rules = 7;
+  const Outcome outcome = search_with(bounds, 1);
+  ASSERT_EQ(outcome.broken, check::Property::kLinearizability);
+  const Played played = play({bounds, nullptr, {}}, outcome.schedule);
+  EXPECT_EQ(played.problem, "");
+  EXPECT_EQ(session::run_scenario_text(played.scenario, "found", {}).exit,
+            session::Exit::kViolated);
+}
+
+TEST(Search, OneAndTwoNodesHoldWithAReadAChangeAndACrash) {
+  for (const Bounds& bounds : {with_a_read(1, 3, 0), with_a_read(1, 5, 1), with_a_read(2, 3, 1)}) {
+    const Outcome outcome = search_with(bounds, 2);
+    EXPECT_EQ(outcome.end, End::kWhole) << bounds.nodes << " nodes, " << bounds.entries;
+  }
+}
+
+// A puzzle's solution has no move for a write after the last crash.
+TEST(Search, APuzzlesDisksDoNotWaitForAReadAfterTheLastCrash) {
+  Bounds bounds = with_a_read(1, 1, 0);
+  bounds.crashes = 0;
+  const auto goal = scenario::parse_predicate("commit n1 = 1");
+  EXPECT_EQ(search({bounds, nullptr, *goal}, {})->schedule.size(), 2U);
+  bounds.each_sync = true;
+  const Question question{bounds, nullptr, *goal};
+  const Outcome outcome = *search(question, {});
+  EXPECT_EQ(outcome.schedule.size(), 1U);
+  EXPECT_NE(play(question, outcome.schedule).scenario.find("sync n1\nsync n1\n"),
+            std::string::npos);
+}
+
 TEST(Search, TooLittleMemoryEndsIt) {
   Limits limits;
   limits.bytes = 1 << 20;

@@ -75,7 +75,7 @@ void expect_spent_messages_do_nothing(const Bounds& bounds) {
         continue;
       }
       // Of a member that may yet crash the writes under way count, too.
-      const Reaction& reaction = desk.act(member, MoveKind::kDeliver, message, false);
+      const Reaction& reaction = desk.act(member, MoveKind::kDeliver, message, Ahead::kCrash);
       const MemberFacts& after = atlas.facts(reaction.next);
       ++spent;
       EXPECT_EQ(reaction.messages, 0);

@@ -82,16 +82,17 @@ Atlas::Key Atlas::key_of(const std::string& bytes) {
 }
 
 MemberNumber Atlas::booted(raft::NodeId node) {
-  return number_of(Member(node, bounds_, nowhere_), bounds_.crashes == 0);
+  return number_of(Member(node, bounds_, nowhere_), bounds_.ahead(0, 0));
 }
 
 MemberNumber Atlas::going_on(const sim::Cluster& cluster, raft::NodeId node) {
-  return number_of(Member(cluster.core(node, nowhere_), bounds_, nowhere_), bounds_.crashes == 0);
+  return number_of(Member(cluster.core(node, nowhere_), bounds_, nowhere_), bounds_.ahead(0, 0));
 }
 
-MemberNumber Atlas::number_of(Member member, bool settled) {
+MemberNumber Atlas::number_of(Member member, Ahead ahead) {
+  const bool may_crash = ahead == Ahead::kCrash;
   std::string bytes;
-  member.append_conduct(names_.front(), settled, bytes);
+  member.append_conduct(names_.front(), may_crash, bytes);
   const Key key = key_of(bytes);
   {
     const std::lock_guard lock(mutex_);
@@ -101,7 +102,7 @@ MemberNumber Atlas::number_of(Member member, bool settled) {
   std::vector<std::uint64_t> sums(stride_);
   for (std::size_t i = 0; i < names_.size(); ++i) {
     bytes.clear();
-    member.append_conduct(names_[i], settled, bytes);
+    member.append_conduct(names_[i], may_crash, bytes);
     sums[i] = sum_of(bytes);
   }
   const MemberFacts facts = facts_of(member, base_);
@@ -144,19 +145,23 @@ MessageNumber Atlas::number_of(const raft::Message& message) {
   return number;
 }
 
-std::uint32_t Atlas::find_out(MemberNumber number, MoveKind kind, std::uint32_t with,
-                              bool settled) {
+std::uint32_t Atlas::find_out(MemberNumber number, std::optional<MoveKind> kind, std::uint32_t with,
+                              Ahead ahead) {
   Watch watch(bounds_.refused);
   Member member = members_[number]->clone(bounds_.refused ? &watch : nullptr);
   Effects effects;
   effects.heeded = bounds_.ends;
   const bool delivers = kind == MoveKind::kDeliver || kind == MoveKind::kDuplicate;
-  const bool done = member.act(kind, with, delivers ? &messages_[with] : nullptr, effects);
-  while ((settled || bounds_.sure_disks) && member.writes() > 0) member.sync(effects);
+  const bool done =
+      !kind || member.act(*kind, with, delivers ? &messages_[with] : nullptr, effects);
+  while (member.writes() > 0 &&
+         bounds_.durable_at_once(ahead, member.core().role() == raft::Role::kLeader)) {
+    member.sync(effects);
+  }
   Reaction reaction;
   reaction.defended = watch.seen();
   reaction.refused = !done;
-  reaction.next = number_of(std::move(member), settled);
+  reaction.next = number_of(std::move(member), ahead);
   reaction.broken = effects.broken ? small(static_cast<std::uint64_t>(*effects.broken) + 1) : 0;
   for (const raft::ReadState& read : effects.reads) {
     for (std::uint64_t which = 1; which <= kMostReads; ++which) {
@@ -181,10 +186,12 @@ std::uint64_t Atlas::bytes() const {
          reactions_.size() * sizeof(Reaction) + sent_.size() * 4 + reaction_numbers_.bytes();
 }
 
-const Reaction& Desk::act(MemberNumber member, MoveKind kind, std::uint32_t with, bool settled) {
+const Reaction& Desk::act(MemberNumber member, std::optional<MoveKind> kind, std::uint32_t with,
+                          Ahead ahead) {
   constexpr std::uint64_t kKinds = 16;
-  const std::uint64_t what = with * kKinds + static_cast<std::uint64_t>(kind) + 1;
-  const std::uint64_t key = std::uint64_t{member} << 32 | what << 1 | (settled ? 1 : 0);
+  const std::uint64_t what = with * kKinds + (kind ? static_cast<std::uint64_t>(*kind) + 2 : 1);
+  const std::uint64_t key =
+      std::uint64_t{member} << 32 | what << 2 | static_cast<std::uint64_t>(ahead);
   std::uint32_t number = known_.find(key);
   if (number != NumberMap::kNone) return atlas_.reactions_[number];
   {
@@ -192,7 +199,7 @@ const Reaction& Desk::act(MemberNumber member, MoveKind kind, std::uint32_t with
     number = atlas_.reaction_numbers_.find(key);
   }
   if (number == NumberMap::kNone) {
-    const std::uint32_t fresh = atlas_.find_out(member, kind, with, settled);
+    const std::uint32_t fresh = atlas_.find_out(member, kind, with, ahead);
     const std::lock_guard lock(atlas_.mutex_);
     number = atlas_.reaction_numbers_.find(key);
     if (number == NumberMap::kNone) {

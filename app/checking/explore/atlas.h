@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <unordered_map>
 #include <vector>
 
@@ -134,9 +135,10 @@ class Atlas {
     std::size_t operator()(const Key& key) const { return key.low; }
   };
 
-  // Makes the move on a copy of the member, and returns the number of the Reaction.
-  std::uint32_t find_out(MemberNumber member, MoveKind kind, std::uint32_t with, bool settled);
-  MemberNumber number_of(Member member, bool settled);
+  // Makes the move, if there is one, on a copy of the member. Returns the number of the Reaction.
+  std::uint32_t find_out(MemberNumber member, std::optional<MoveKind> kind, std::uint32_t with,
+                         Ahead ahead);
+  MemberNumber number_of(Member member, Ahead ahead);
   static Key key_of(const std::string& bytes);
 
   const Bounds bounds_;
@@ -162,9 +164,10 @@ class Atlas {
 class Desk {
  public:
   explicit Desk(Atlas& atlas) : atlas_(atlas) {}
-  // `with` is the move's argument. `settled` means that no more crashes can happen, so every write
-  // is durable at once.
-  const Reaction& act(MemberNumber member, MoveKind kind, std::uint32_t with, bool settled);
+  // Makes the move, if there is one; `with` is its argument. Then finishes the writes that are
+  // durable at once (Bounds::durable_at_once). `ahead` is what may still happen after the move.
+  const Reaction& act(MemberNumber member, std::optional<MoveKind> kind, std::uint32_t with,
+                      Ahead ahead);
 
  private:
   Atlas& atlas_;

@@ -46,6 +46,13 @@ struct Shard {
   bool operator==(const Shard&) const = default;
 };
 
+// What may still happen for which it matters when a write becomes durable.
+enum class Ahead : std::uint8_t {
+  kCrash,    // it can lose any node's write
+  kRead,     // no crash, but a read, which can reach a leader before its write is durable
+  kNothing,  // so every write is durable at once
+};
+
 struct Bounds {
   std::uint64_t nodes = 3;
   std::uint64_t terms = 2;              // the highest term that an election may start
@@ -59,10 +66,11 @@ struct Bounds {
   std::uint64_t compactions = 0;        // log compactions, which a leader proposes
   std::uint64_t reads = 0;              // ReadIndex requests to a leader
   bool pre_vote = false;
-  bool single_entries = false;       // no append carries more than one entry
-  bool sure_disks = false;           // every write is durable at once, even if a crash may follow
-  bool lost_disks = false;           // a crash erases the node's disk
-  bool each_sync = false;            // each disk write finishes in a move of its own
+  bool single_entries = false;  // no append carries more than one entry
+  bool sure_disks = false;      // every write is durable at once, even if a crash may follow
+  bool lost_disks = false;      // a crash erases the node's disk
+  // The slow disks of a puzzle: each write finishes in a move of its own, until the last crash.
+  bool each_sync = false;
   Properties ends = kEveryProperty;  // only a violation of these properties ends the search
   std::optional<Defence> refused;    // if set, the goal is to make a core apply this safety rule
   raft::MistakeSet mistakes;
@@ -70,6 +78,16 @@ struct Bounds {
   std::uint64_t rules = raft::kNewestRules;
   Shard shard;
   bool operator==(const Bounds&) const = default;
+
+  // Returns what is still ahead after this many crashes and reads.
+  Ahead ahead(std::uint64_t crashed, std::uint64_t read) const {
+    if (crashed < crashes) return Ahead::kCrash;
+    return read < reads && !sure_disks && !each_sync ? Ahead::kRead : Ahead::kNothing;
+  }
+  // True if a node's writes need no move to become durable. README.md gives the reasons.
+  bool durable_at_once(Ahead what, bool leads) const {
+    return sure_disks || what == Ahead::kNothing || (what == Ahead::kRead && !leads);
+  }
 };
 
 }  // namespace explore

@@ -153,11 +153,11 @@ class Cover::Walker {
 
   // What the member does if all its writes finish.
   const Reaction& settle(MemberNumber member) {
-    return desk_.act(member, MoveKind::kSync, 0, true);
+    return desk_.act(member, std::nullopt, 0, Ahead::kNothing);
   }
   // What it does if this request arrives before that.
   const Reaction& answer(MemberNumber member, MessageNumber request) {
-    return desk_.act(member, MoveKind::kDeliver, request, true);
+    return desk_.act(member, MoveKind::kDeliver, request, Ahead::kNothing);
   }
 
   // Like Rules::make, with the differences that the header names.

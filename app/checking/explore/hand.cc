@@ -38,7 +38,7 @@ Hand::Hand(session::Session& session, const Bounds& bounds, std::uint64_t crashe
 
 Status Hand::make(const Step& step) {
   RAFT_TRY(move(step));
-  if (settled()) store_all();
+  store_at_once();
   return ok();
 }
 
@@ -62,6 +62,7 @@ Status Hand::move(const Step& step) {
       return act(sim::Transfer{step.other});
     case MoveKind::kRead:
       RAFT_TRY(answer_clients());
+      ++reads_;
       return ask(step.node, sim::Operation::kGet, "");
     case MoveKind::kCompact:
       return act(sim::Compact{step.node, session_.view().node(step.node)->applied.value});
@@ -143,10 +144,14 @@ Status Hand::act(const sim::Command& command) {
   return ok();
 }
 
-// Makes all writes durable. Called when no more crashes can happen.
-void Hand::store_all() {
+void Hand::store_at_once() {
+  const Ahead ahead = bounds_.ahead(crashes_, reads_);
+  const auto leads = [this](raft::NodeId node) {
+    return session_.view().node(node)->role == sim::RoleName::kLeader;
+  };
   for (std::uint64_t node = 1; node <= bounds_.nodes; ++node) {
-    while (broken() == nullptr && act(sim::Sync{{node}})) {
+    while (broken() == nullptr && bounds_.durable_at_once(ahead, leads({node})) &&
+           act(sim::Sync{{node}})) {
     }
   }
 }

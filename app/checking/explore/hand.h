@@ -20,7 +20,7 @@ class Hand {
        std::uint64_t writes = 0);
 
   // Plays one move. A crashed node restarts at once, and a client's request is delivered at once.
-  // If no crash can lose the pending writes, they become durable. An error says where the
+  // Then the writes finish that are durable at once (Bounds). An error says where the
   // simulation behaved differently from the search.
   Status make(const Step& step);
   // Delivers the answers to clients that are still in flight.
@@ -36,13 +36,13 @@ class Hand {
   Status change(raft::NodeId member);
   Status deliver(const Step& step);
   Status act(const sim::Command& command);
-  void store_all();
-  bool settled() const { return bounds_.sure_disks || crashes_ == bounds_.crashes; }
+  void store_at_once();
 
   session::Session& session_;
   const Bounds& bounds_;
   std::uint64_t crashes_ = 0;
   std::uint64_t writes_ = 0;
+  std::uint64_t reads_ = 0;
   std::size_t violations_ = 0;  // violations that the run had before the first move
   std::string lines_;
 };

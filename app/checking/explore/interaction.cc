@@ -35,6 +35,8 @@ class Writer {
   bool make(const Step& step) {
     if (!act(step)) return false;
     settle(step.node);
+    // After the last crash or read, the writes of other nodes may finish, too.
+    for (std::uint64_t other = 1; other <= bounds_.nodes; ++other) settle({other});
     return true;
   }
   const std::string& text() const { return text_; }
@@ -51,6 +53,7 @@ class Writer {
       case MoveKind::kSync:
         return say("process-append-thread " + node);
       case MoveKind::kRead:
+        ++reads_;
         return say("read-index " + node + " " + read_name(step.other.value));
       case MoveKind::kTransfer:
         return say("transfer-leadership from=" + node + " to=" + number(step.other));
@@ -77,11 +80,8 @@ class Writer {
   }
 
   bool crash(raft::NodeId node) {
-    say("crash " + number(node));
-    say("restart " + number(node));
-    if (++crashes_ < bounds_.crashes) return true;
-    for (std::uint64_t other = 1; other <= bounds_.nodes; ++other) settle({other});
-    return true;
+    ++crashes_;
+    return say("crash " + number(node)) && say("restart " + number(node));
   }
 
   bool deliver(const raft::Message& message) {
@@ -97,10 +97,12 @@ class Writer {
     return false;
   }
 
-  // Handles all Readies of the node. If no more crashes can happen, finishes its writes too.
+  // Handles all Readies of the node. Finishes its writes, too, if they are durable at once.
   void settle(raft::NodeId node) {
     while (environment_.core(node).has_ready()) say("process-ready " + number(node));
-    if (crashes_ < bounds_.crashes || !environment_.has_append_work(node)) return;
+    const bool leads = environment_.core(node).role() == raft::Role::kLeader;
+    if (!bounds_.durable_at_once(bounds_.ahead(crashes_, reads_), leads)) return;
+    if (!environment_.has_append_work(node)) return;
     say("process-append-thread " + number(node));
     settle(node);
   }
@@ -118,6 +120,7 @@ class Writer {
   const Bounds& bounds_;
   interact::Environment environment_;
   std::uint64_t crashes_ = 0;
+  std::uint64_t reads_ = 0;
   std::string text_;
   std::string problem_;
 };

@@ -398,7 +398,7 @@ void Member::compare_changes(Index last_before, Effects& out) const {
   }
 }
 
-void Member::append_conduct(const raft::NodeNames& names, bool settled, std::string& out) const {
+void Member::append_conduct(const raft::NodeNames& names, bool may_crash, std::string& out) const {
   using raft::append_number;
   core_.append_conduct(names, out);
   if (offer_ != nullptr) {
@@ -409,29 +409,13 @@ void Member::append_conduct(const raft::NodeNames& names, bool settled, std::str
   append_number(applied_.value, out);
   out.push_back(static_cast<char>(names[ballot_.candidate.value]));
   append_number(ballot_.term.value, out);
-  if (settled) return;
-  const auto append_state = [&](const raft::HardState& state) {
-    append_number(state.term.value, out);
-    out.push_back(static_cast<char>(names[state.vote.value]));
-    append_number(state.commit.value, out);
-  };
-  append_state(disk_.state);
-  append_state(delayed_state().value_or(raft::HardState{}));
-  append_number(disk_.applied.value, out);
-  if (bounds_->changes > 0) append_voters(disk_.members, names, out);
-  append_number(disk_.log.size(), out);
-  for (Index i = disk_.log.first_index(); i < disk_.log.end_index(); i = raft::next_index(i)) {
-    raft::append_bytes(*disk_.log.at(i), names, out);
-  }
+  out.push_back(may_crash ? 1 : 0);
   append_number(writes(), out);
+  if (writes() > 0) append_number(disk_.state.term.value, out);
   for (const auto& [write, id, waiting] : driver_.pending()) {
-    out.push_back(write.state ? 1 : 0);
-    if (write.state) append_state(*write.state);
-    append_number(write.applied.value, out);
-    append_number(write.compacted.value, out);
     append_number(write.snapshot == nullptr ? 0 : write.snapshot->index.value, out);
+    out.push_back(write.staged ? 1 : 0);
     if (write.staged) raft::append_bytes(*write.staged, names, out);
-    if (bounds_->changes > 0) append_voters(write.members, names, out);
     append_number(write.entries.size(), out);
     for (const raft::EntryPtr& entry : write.entries) {
       append_number(entry->index.value, out);
@@ -442,6 +426,34 @@ void Member::append_conduct(const raft::NodeNames& names, bool settled, std::str
     append_number(waiting.size(), out);
     for (const Message& message : waiting) raft::append_bytes(message, names, out);
   }
+  if (may_crash) append_disk(names, out);
+}
+
+// Appends what a restart would find on the disk, now and after each further write.
+void Member::append_disk(const raft::NodeNames& names, std::string& out) const {
+  using raft::append_number;
+  const auto append_state = [&](const std::optional<raft::HardState>& state) {
+    out.push_back(state ? 1 : 0);
+    if (!state) return;
+    append_number(state->term.value, out);
+    out.push_back(static_cast<char>(names[state->vote.value]));
+    append_number(state->commit.value, out);
+  };
+  append_state(disk_.state);
+  append_number(disk_.applied.value, out);
+  if (bounds_->changes > 0) append_voters(disk_.members, names, out);
+  append_number(disk_.log.size(), out);
+  for (Index i = disk_.log.first_index(); i < disk_.log.end_index(); i = raft::next_index(i)) {
+    raft::append_bytes(*disk_.log.at(i), names, out);
+  }
+  for (const Driver::Pending& pending : driver_.pending()) {
+    const Write& write = pending.write;
+    append_state(write.state);
+    append_number(write.applied.value, out);
+    append_number(write.compacted.value, out);
+    if (bounds_->changes > 0) append_voters(write.members, names, out);
+  }
+  append_state(delayed_state());
 }
 
 }  // namespace explore

@@ -63,8 +63,8 @@ class Member {
   // Returns the index of the last client write that this leader has applied in its term, or 0.
   raft::Index answered() const;
   // Serializes into `out` all state that can affect later behaviour or a later check
-  // (raft/conduct.h). If `settled` is true, no more crashes can happen, so the disk is left out.
-  void append_conduct(const raft::NodeNames& names, bool settled, std::string& out) const;
+  // (raft/conduct.h). What only a restart would read is left out, unless `may_crash` is true.
+  void append_conduct(const raft::NodeNames& names, bool may_crash, std::string& out) const;
 
  private:
   struct Disk {
@@ -118,6 +118,7 @@ class Member {
   void look_at(const raft::Message& message, Effects& out);
   void voted(raft::Term term, raft::NodeId candidate, Effects& out);
   bool holds(raft::Index index, raft::Term term) const;
+  void append_disk(const raft::NodeNames& names, std::string& out) const;
 
   // The state before a call to the core. compare() checks that no value went backwards.
   struct Before {

@@ -110,13 +110,15 @@ void copy(const World& from, World& to) {
 
 bool Rules::make(const World& world, const Move& move, Next& out) {
   const bool is_crash = move.kind == MoveKind::kCrash;
-  const bool last_crash = is_crash && world.crashes + 1u == bounds_.crashes;
-  const bool settled = world.crashes == bounds_.crashes || last_crash;
+  const Ahead ahead = bounds_.ahead(world.crashes + (is_crash ? 1u : 0u),
+                                    world.reads + (move.kind == MoveKind::kRead ? 1u : 0u));
   // To the receiver a duplicate is a normal delivery, so both kinds share their cached reactions.
   const MoveKind act = move.kind == MoveKind::kDuplicate ? MoveKind::kDeliver : move.kind;
   if (move.syncs == 0 && move.kind != MoveKind::kDeliver) {
-    const Reaction& reaction = desk_.act(world.members[move.node], act, move.with, settled);
-    const bool same = reaction.next == world.members[move.node] && reaction.messages == 0;
+    const Reaction& reaction = desk_.act(world.members[move.node], act, move.with, ahead);
+    // A single voter answers a read at once, without a message or a change of its state.
+    const bool same =
+        reaction.next == world.members[move.node] && reaction.messages == 0 && reaction.reads == 0;
     if (reaction.refused || same) return false;
   }
   out.broken.reset();
@@ -127,17 +129,17 @@ bool Rules::make(const World& world, const Move& move, Next& out) {
   copy(world, next);
   for (std::uint8_t i = 0; i < move.syncs; ++i) {
     const MemberNumber member = next.members[move.syncs_at];
-    take_over(next, move.syncs_at, desk_.act(member, MoveKind::kSync, 0, false), out);
+    take_over(next, move.syncs_at, desk_.act(member, MoveKind::kSync, 0, Ahead::kCrash), out);
   }
   if (move.kind == MoveKind::kDeliver) take_away(next, move.with);
   count(next, move.kind, bounds_);
-  take_over(next, move.node, desk_.act(next.members[move.node], act, move.with, settled), out);
+  take_over(next, move.node, desk_.act(next.members[move.node], act, move.with, ahead), out);
   if (is_crash) ++next.crashes;
-  if (last_crash) {
-    // After the last crash no write can be lost, so finish all pending writes.
+  if (ahead != bounds_.ahead(world.crashes, world.reads)) {
+    // That was the last crash or the last read, so the other members' writes may finish, too.
     for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
       if (node == move.node) continue;
-      take_over(next, node, desk_.act(next.members[node], MoveKind::kSync, 0, true), out);
+      take_over(next, node, desk_.act(next.members[node], std::nullopt, 0, ahead), out);
     }
   }
   drop_spent(next);

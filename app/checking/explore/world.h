@@ -136,7 +136,7 @@ class Rules {
     }
     MemberNumber member = world.members[node];
     for (std::uint8_t syncs = 1; syncs <= facts.writes; ++syncs) {
-      const Reaction& reaction = desk_.act(member, MoveKind::kSync, 0, false);
+      const Reaction& reaction = desk_.act(member, MoveKind::kSync, 0, Ahead::kCrash);
       for (std::uint16_t i = 0; i < reaction.messages; ++i) {
         const MessageNumber message = atlas_.sent(reaction)[i];
         const auto to = static_cast<std::uint8_t>(atlas_.message_facts(message).to - 1);
