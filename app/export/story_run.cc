@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/presenting/scene_script.h"
+#include "app/simulation/session/older_rules.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/story/drafting/draft.h"
@@ -51,7 +52,7 @@ StoryRun play_recording_file(const std::string& path) {
 
 // A run that violates a property is worth showing, but one that stops early is not.
 StoryRun play_scenario_file(const std::string& path) {
-  const session::RunOutcome outcome = session::run_scenario(path, {});
+  const session::RunOutcome outcome = session::run_scene(path);
   if (!outcome.session || outcome.exit == Exit::kFailed) return {outcome.exit, {outcome.message}};
   return with_first_message(outcome.message, play_draft_of(outcome.session->recording(), path));
 }

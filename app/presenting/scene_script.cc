@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "app/pictures/class_picture/exhibit.h"
-#include "app/simulation/session/run_scenario.h"
+#include "app/simulation/session/older_rules.h"
 #include "app/support/files/image.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
@@ -111,7 +111,7 @@ Result<session::Session> read_run(const std::string& path) {
     if (!opened) return Error{opened.error().code, path + ": " + opened.error().message};
     return std::move(opened->session);
   }
-  session::RunOutcome outcome = session::run_scenario(path, {});
+  session::RunOutcome outcome = session::run_scene(path);
   if (!outcome.session) return Error{Code::kInvalidArgument, outcome.message};
   return *std::move(outcome.session);
 }

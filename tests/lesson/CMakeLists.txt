@@ -14,6 +14,7 @@ if(IS_DIRECTORY ${PROJECT_SOURCE_DIR}/lessons)
   add_test(NAME lesson.check COMMAND raftarium lesson check ${PROJECT_SOURCE_DIR}/lessons)
   file(GLOB_RECURSE playlists CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/lessons/*.playlist)
   add_test(NAME lesson.playlists COMMAND raftarium lesson check ${playlists})
+  set_tests_properties(lesson.check lesson.playlists PROPERTIES FAIL_REGULAR_EXPRESSION "fails under the rules of model")
   add_test(NAME lesson.rules
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/rules_test.py $<TARGET_FILE:raftarium> ${PROJECT_SOURCE_DIR})
 endif()

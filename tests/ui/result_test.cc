@@ -60,6 +60,27 @@ TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
   EXPECT_FALSE(h.has("result.without:7"));
 }
 
+TEST(ResultTab, SaysThatAScenarioPassesUnderOlderRules) {
+  Harness h(started(), 1440, 900);
+  open_in_result(h,
+                 "nodes 3\nset election-tick 200\ncampaign n1\nuntil converged\n"
+                 "set election-tick 10\ntick 50\ncrash n1\ntick 100\nexpect no leader\n");
+  EXPECT_TRUE(h.draws("Line 9 fails"));
+  EXPECT_TRUE(h.draws("This scenario passes with the line"));
+  h.app().scripting().type(0, 0, "rules 8\n");
+  finish_diagnosis(h);
+  EXPECT_TRUE(h.draws("Line 10 fails"));
+  EXPECT_FALSE(h.draws("This scenario passes with the line"));
+}
+
+TEST(ResultTab, SaysThatOlderRulesHaveKnownFaults) {
+  Harness h(started(), 1440, 900);
+  open_in_result(h,
+                 "rules 7\nnodes 1\nset sync-latency 3\nput x 1\nuntil result r1 = ok\ncrash n1\n"
+                 "restart n1\nuntil leader n1\nget x via n1\nuntil not result r2 = pending\n");
+  EXPECT_TRUE(h.draws("The rules of model 7 have known faults"));
+}
+
 TEST(ResultTab, AnEmptyScenarioIsNotSaidToPass) {
   Harness h(started(), 1440, 900);
   open_in_result(h, "# nothing yet\n");

@@ -1,5 +1,6 @@
 raftarium_library(experiment COLD
   PRECOMPILED app/simulation/session/session.h
+  known_faults.cc
   program_copy.cc
   replay.cc
   same_course.cc

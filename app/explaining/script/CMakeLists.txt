@@ -19,6 +19,7 @@ raftarium_library(script COLD
   live_text.cc
   mark_lines.cc
   missing_value.cc
+  older_run.cc
   part_reasons.cc
   option_words.cc
   parser_words.cc

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "app/checking/drawn/occurrence.h"
+#include "app/checking/experiment/known_faults.h"
 #include "app/checking/experiment/script.h"
 #include "app/explaining/explain/trace_run.h"
 #include "app/explaining/why/moment.h"
@@ -14,16 +15,6 @@ namespace why {
 namespace {
 
 constexpr std::size_t kMostMistakes = 3;
-
-// A node notices rot and misdirected writes, so those keep the guarantees.
-bool voids_guarantees(const session::RecordedCommand& recorded) {
-  const auto command =
-      scenario::parse_if<sim::Crash, sim::DiskFault, sim::SetMistake>(recorded.line);
-  if (!command) return false;
-  if (const auto* fault = std::get_if<sim::DiskFault>(&*command))
-    return fault->kind == sim::DiskFaultKind::kLie;
-  return experiment::breaks_assumptions(*command);
-}
 
 // A miss of liveness breaks no guarantee.
 const check::Violation* first_violation(const session::Session& session) {
@@ -62,7 +53,7 @@ bool keeps_rules(const session::Session& session) {
   const auto commands = session.commands();
   return !session::program_of(session) && first_violation(session) == nullptr &&
          drawn::warning_about_start(session.cluster().config()).empty() &&
-         std::none_of(commands.begin(), commands.end(), voids_guarantees);
+         std::none_of(commands.begin(), commands.end(), experiment::voids_guarantees);
 }
 
 void add_breaches(const session::Session& session, const std::optional<raft::MistakeSet>& acting,

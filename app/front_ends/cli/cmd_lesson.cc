@@ -9,6 +9,7 @@
 #include "app/front_ends/cli/system.h"
 #include "app/presenting/slide_check.h"
 #include "app/presenting/way_in.h"
+#include "app/simulation/session/older_rules.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/files/image.h"
@@ -70,11 +71,17 @@ struct Verdict {
   std::vector<std::string> notes;
 };
 
-// Checks the playlist file, but not the lessons that it lists.
+// Checks the playlist file, but not the lessons that it lists. Of its scenarios, it notes only
+// those that need older rules.
 void examine_playlist(Verdict& out) {
   const auto playlist = lesson::load_playlist(out.path);
   if (playlist) {
     out.notes = playlist->warnings;
+    for (const lesson::Scene& scene : playlist->scenes) {
+      if (files::ending_of(scene.file) != ".scenario") continue;
+      const session::RunOutcome run = session::run_scene(lesson::path_of(*playlist, scene));
+      if (run.note.ends_with(session::older_rules_note("scene"))) out.notes.push_back(run.note);
+    }
     return;
   }
   out.exit = playlist.error().code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile;
@@ -92,6 +99,7 @@ void examine_puzzle(puzzle::Parsed parsed, Verdict& out) {
   limits.threads = core_count();
   puzzle::Checked checked = puzzle::check_puzzle(*parsed.puzzle, limits);
   out.errors = std::move(checked.errors);
+  out.notes = std::move(checked.notes);
   out.shortest = std::move(checked.shortest);
   out.puzzle = std::move(parsed.puzzle);
 }

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "app/checking/experiment/known_faults.h"
 #include "app/checking/fuzz/healing.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
@@ -124,6 +125,9 @@ Result<Exit> replay_command(const Arguments& arguments) {
   if (!verdict.text.empty()) message(verdict.text);
   tell_start(*session, file);
   tell_rules(*session, file);
+  const words::Phrase faults =
+      experiment::known_faults_remark(*session, experiment::RulesFrom::kRecording);
+  if (!faults.empty()) message(faults.english());
   if (!print_as_json(arguments, *session, verdict.exit, verdict.text)) print_replayed(*session);
   return verdict.exit;
 }

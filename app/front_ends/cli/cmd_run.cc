@@ -1,4 +1,5 @@
 // raftarium run: plays a scenario, and prints a narration or JSON.
+#include "app/checking/experiment/known_faults.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/failed_run.h"
 #include "app/front_ends/cli/line_results.h"
@@ -70,6 +71,11 @@ Result<Exit> run_command(const Arguments& arguments) {
   if (!outcome.session) return outcome.exit;
   tell_rules(*outcome.session, onto.value_or(file));
   const bool has_failed = outcome.exit != Exit::kOk;
+  using enum experiment::RulesFrom;
+  const words::Phrase faults =
+      experiment::known_faults_remark(*outcome.session, onto ? kRecording : kScenario);
+  if (!faults.empty()) message(faults.english());
+  if (has_failed) tell_if_older_rules_pass(arguments, text, seed);
   if (!arguments.has("--json") && !arguments.has("--state") && !arguments.has("--lines")) {
     print_late_difference(*outcome.session);
     tell_cause(outcome);

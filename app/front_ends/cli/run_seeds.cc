@@ -1,4 +1,5 @@
 // raftarium run FILE --seeds A..B: prints a verdict for each seed.
+#include "app/checking/experiment/known_faults.h"
 #include "app/explaining/script/runner.h"
 #include "app/front_ends/cli/failed_run.h"
 #include "app/front_ends/cli/opened.h"
@@ -33,6 +34,7 @@ Result<Exit> run_seeds(const Arguments& arguments) {
   options.run.core = arguments.value("--core").value_or("");
   Exit first_exit = Exit::kOk;
   std::uint64_t failing = 0, first_failing = 0;
+  words::Phrase faults;
   for (std::uint64_t seed = seeds.first; seed <= seeds.second; ++seed) {
     options.run.seed = seed;
     script::Runner runner(text, options);
@@ -50,10 +52,13 @@ Result<Exit> run_seeds(const Arguments& arguments) {
     if (verdict.exit == Exit::kOk || ++failing > 1) continue;
     first_exit = verdict.exit;
     first_failing = seed;
+    faults = experiment::known_faults_remark(*runner.session(), experiment::RulesFrom::kScenario);
   }
   if (failing == 0) return Exit::kOk;
   message("it fails with " + std::to_string(failing) + " of " +
           counted(seeds.second - seeds.first + 1, "seed") + hint_to_ask(arguments, first_failing));
+  if (!faults.empty()) message(faults.english());
+  tell_if_older_rules_pass(arguments, text, first_failing);
   return first_exit;
 }
 

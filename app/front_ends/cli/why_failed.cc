@@ -1,6 +1,7 @@
 // raftarium why FILE failed: explains the first failing line of a scenario.
 #include <chrono>
 
+#include "app/checking/experiment/known_faults.h"
 #include "app/explaining/script/inquiry.h"
 #include "app/explaining/script/trial_words.h"
 #include "app/front_ends/cli/failed_run.h"
@@ -149,6 +150,10 @@ Result<Exit> why_failed(const Arguments& arguments) {
   // A violation comes before the line at which the run has stopped.
   const auto parts = verdict.violation ? std::vector<explain::LinePart>() : verdict.parts;
   if (!as_json) print_explanation(inquiry.explanation(), parts);
+  const words::Phrase faults =
+      experiment::known_faults_remark(*runner.session(), experiment::RulesFrom::kScenario);
+  if (!faults.empty()) message(faults.english());
+  tell_if_older_rules_pass(arguments, text, options.run.seed);
   Interrupt interrupt;
   script::Trials trials(text, options, runner.run(), runner.session()->recording(),
                         [&interrupt] { return !interrupt.came(); });

@@ -56,7 +56,7 @@ Status skip_preparation(Section& section) {
 
 Status add_opening(Outline& outline) {
   const lesson::Opening& opening = *outline.lesson.opening;
-  RAFT_TRY_ASSIGN(session::Session run, session::Session::start(opening.config));
+  RAFT_TRY_ASSIGN(session::Session run, lesson::boot_opening(outline.lesson));
   outline.opening_run = std::make_unique<session::Session>(std::move(run));
   Section section;
   section.run = outline.opening_run.get();

@@ -25,6 +25,7 @@ raftarium_library(session
   milestones.cc
   narration.cc
   next_set.cc
+  older_rules.cc
   own_program.cc
   printed.cc
   record_file.cc

@@ -1,5 +1,6 @@
 raftarium_library(lesson COLD
   blocks.cc
+  boot.cc
   compare.cc
   cover.cc
   deed.cc

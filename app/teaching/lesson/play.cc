@@ -2,8 +2,7 @@
 
 #include <utility>
 
-#include "app/simulation/session/disk_images.h"
-#include "app/support/files/named_file.h"
+#include "app/simulation/session/older_rules.h"
 #include "app/teaching/lesson/blocks.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/given_away.h"
@@ -28,6 +27,10 @@ class Check {
       : session_(session), lesson_(lesson), watcher_(watcher), given_away_(lesson) {}
 
   Checked run() && {
+    if (session::rules_of(session_) != lesson_.config.rules) {
+      out_.notes.push_back(at_line(lesson_.file, parts_of<Commands>(lesson_.steps).front()->line,
+                                   session::older_rules_note("lesson")));
+    }
     for (std::size_t i = 0; i < lesson_.steps.size(); ++i) {
       if (!run(i)) break;
     }
@@ -149,31 +152,16 @@ class Check {
   Checked out_;
 };
 
-Status check_opening(const Lesson& lesson) {
+Status check_opening(const Lesson& lesson, std::vector<std::string>& notes) {
   if (!lesson.opening) return ok();
-  RAFT_TRY_ASSIGN(session::Session session, session::Session::start(lesson.opening->config));
-  return play(session, lesson.opening->commands);
+  RAFT_TRY_ASSIGN(session::Session session, boot_opening(lesson));
+  const Commands& commands = lesson.opening->commands;
+  if (session::rules_of(session) != lesson.opening->config.rules)
+    notes.push_back(at_line(lesson.file, commands.line, session::older_rules_note("opening")));
+  return play(session, commands);
 }
 
 }  // namespace
-
-Result<session::Session> boot(const Lesson& lesson) {
-  sim::ClusterConfig config = lesson.config;
-  session::DiskImages images;
-  if (lesson.disk_images) {
-    RAFT_TRY_ASSIGN(const std::string folder, files::named_by(lesson.file, *lesson.disk_images));
-    RAFT_TRY_ASSIGN(images, session::read_disk_images(folder));
-    if (!lesson.nodes_given) config.nodes = images.size();
-    if (images.size() != config.nodes) {
-      return Error{Code::kInvalidArgument,
-                   lesson.file + ": the folder has databases of " + std::to_string(images.size()) +
-                       " nodes, the cluster has " + std::to_string(config.nodes)};
-    }
-  }
-  auto session = session::Session::start(config, std::move(images));
-  if (!session) return Error{session.error().code, lesson.file + ": " + session.error().message};
-  return session;
-}
 
 Result<session::Session> play_own_run(const Lesson& lesson) {
   RAFT_TRY_ASSIGN(session::Session session, boot(lesson));
@@ -222,7 +210,7 @@ Checked check_run(const Lesson& lesson) {
   auto session = boot(lesson);
   if (!session) return {{session.error().message}, {}};
   Checked checked = Check(*session, lesson, nullptr).run();
-  if (const Status opened = check_opening(lesson); !opened)
+  if (const Status opened = check_opening(lesson, checked.notes); !opened)
     checked.errors.push_back(opened.error().message);
   return checked;
 }

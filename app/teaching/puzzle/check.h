@@ -14,6 +14,7 @@ struct Checked {
   // A shortest solution, with one move per line. It is set only if the file has no solution, or a
   // longer one.
   std::string shortest;
+  std::vector<std::string> notes{};  // warnings
 };
 
 // The result does not depend on the number of threads. If the search needs more memory than

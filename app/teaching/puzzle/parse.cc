@@ -36,6 +36,7 @@ constexpr std::array kCounts = {
     Count{"transfers", &Bounds::transfers, 0, explore::kMostOfAKind},
     Count{"compactions", &Bounds::compactions, 0, explore::kMostOfAKind},
     Count{"reads", &Bounds::reads, 0, explore::kMostReads},
+    Count{"rules", &Bounds::rules, raft::kOldestRules, raft::kNewestRules},
 };
 constexpr std::uint64_t kMostMoves = 99;
 
@@ -139,6 +140,7 @@ class Reader {
     if (count != kCounts.end()) {
       if (const auto value = number_in(number, word, rest, count->least, count->most))
         out_.bounds.*count->field = *value;
+      if (word == "rules") out_.rules_given = true;
     } else if (word == "mistake") {
       const auto mistake = raft::mistake_of(name);
       if (!mistake) return complain(number, "there is no mistake '" + shown(rest) + "'");
@@ -158,8 +160,8 @@ class Reader {
     } else {
       complain(number,
                "expected nodes, elections, writes, crashes, duplicates, changes, transfers, "
-               "compactions, reads, disks, single-entries, pre-vote, mistake, boot, goal or "
-               "fewest, found '" +
+               "compactions, reads, disks, single-entries, pre-vote, mistake, boot, rules, goal "
+               "or fewest, found '" +
                    shown(word) + "'");
     }
   }
@@ -340,7 +342,7 @@ std::vector<std::string> differences(const Puzzle& original, const Puzzle& trans
   const bool same_rules =
       original.bounds == translation.bounds && original.boot == translation.boot &&
       original.goal.source == translation.goal.source && original.fewest == translation.fewest &&
-      original.proven == translation.proven;
+      original.proven == translation.proven && original.rules_given == translation.rules_given;
   if (!same_rules) differ("the block `puzzle` says other things");
   if (joined(original.before) != joined(translation.before))
     differ("the block `before` has other moves");

@@ -59,7 +59,7 @@ void draw_rules(PanelContext& c, Surface& s, float pad) {
   const float y = s.h() - 6;
   s.list().text(right, y, words, style);
   s.tip("rules", s.touch("rules", {right - w - 4, y - 14, w + 8, 19}, true, false),
-        {tr("An earlier version recorded this run, so it keeps that version's rules"),
+        {tr("This run was made for an earlier version, so it keeps that version's rules"),
          tr("A new run is played by today's rules, those of model {1}.", sim::kModelVersion), ""});
 }
 

@@ -28,9 +28,7 @@ std::vector<Span> trims_of(const Played& played) {
 
 Result<Played> play(lesson::Lesson lesson, const session::DiskImages& images,
                     const std::function<void(std::uint64_t)>& on_tick) {
-  RAFT_TRY_ASSIGN(session::Session booted, images.empty()
-                                               ? lesson::boot(lesson)
-                                               : session::Session::start(lesson.config, images));
+  RAFT_TRY_ASSIGN(session::Session booted, lesson::boot(lesson, images));
   Played played{std::move(lesson), std::move(booted)};
   session::Session& session = played.session;
   session.set_about(played.lesson.title, "");

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <vector>
 
+#include "app/checking/experiment/known_faults.h"
 #include "app/explaining/script/inquiry.h"
 #include "app/front_ends/window/actions/core_checking.h"
 #include "app/front_ends/window/actions/diagnosing.h"
@@ -77,6 +78,18 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
   draw_timed_events(c, page, "result.fault:", explanation.faults_title, explanation.faults, false);
   if (c.diagnosing->is_explaining())
     page.paragraph(tr("Playing the run again …"), page.type().faint);
+}
+
+void draw_remarks_about_rules(const PanelContext& c, Column& page) {
+  const session::Session* session = c.run.session();
+  if (session == nullptr) return;
+  for (const words::Phrase& remark :
+       {experiment::known_faults_remark(*session, experiment::RulesFrom::kScenario),
+        c.scripting->trial() ? words::Phrase() : c.diagnosing->older_rules_remark()}) {
+    if (remark.empty()) continue;
+    page.gap(Gap::kMedium);
+    page.accented([&](Column& hint) { hint.text(remark.text(), page.type().body); });
+  }
 }
 
 void draw_passed(const PanelContext& c, Column& page, const script::Outcome& outcome) {
@@ -166,6 +179,7 @@ void draw_result_of_checks(PanelContext& c, Column& page) {
     page.paragraph(why::sentence(clause).text(), result_marks::lead_style(page));
   page.flow({piece::button("result.violation", {.label = tr("Go there")},
                            c.sends(GoToEvent{failure.event}))});
+  draw_remarks_about_rules(c, page);
   draw_needs(c, page, *violation);
 }
 
@@ -192,6 +206,7 @@ void draw_result(PanelContext& c, Column& page) {
     draw_passed(c, page, *outcome);
   } else if (const script::Explanation* explanation = c.diagnosing->explanation()) {
     draw_explanation(c, page, *explanation);
+    draw_remarks_about_rules(c, page);
   }
   draw_dependence(c, page);
 }

@@ -1,0 +1,65 @@
+#include "app/checking/experiment/known_faults.h"
+
+#include <variant>
+
+#include "app/checking/experiment/script.h"
+#include "app/simulation/scenario/commands.h"
+#include "app/simulation/session/run_scenario.h"
+
+namespace experiment {
+namespace {
+
+using words::phrase;
+
+constexpr std::uint64_t kLastFaultyModel = 7;
+
+bool reads_locally(const session::RecordedCommand& recorded) {
+  const auto command = scenario::parse_if<sim::Request, sim::Workload>(recorded.line);
+  if (!command) return false;
+  const auto* request = std::get_if<sim::Request>(&*command);
+  const sim::ReadMode mode =
+      request != nullptr ? request->read : std::get<sim::Workload>(*command).options.read;
+  return mode == sim::ReadMode::kLocal;
+}
+
+bool is_explained(const session::Session& session, const check::Violation& violation) {
+  if (session.cluster().config().program) return true;
+  const bool wrong_answer = violation.property == check::Property::kLinearizability;
+  for (const session::RecordedCommand& command : session.commands()) {
+    if (command.at.events >= violation.event) break;
+    if (voids_guarantees(command) || (wrong_answer && reads_locally(command))) return true;
+  }
+  return false;
+}
+
+words::Phrase way_to_new_rules(RulesFrom from) {
+  if (from == RulesFrom::kOption) return phrase("leave out --rules");
+  const words::Phrase edit = phrase("change the line “rules” to “rules {1}”", sim::kModelVersion);
+  if (from == RulesFrom::kScenario) return edit;
+  return phrase("write a scenario with “raftarium replay FILE --scenario OUT”, and {1}", edit);
+}
+
+}  // namespace
+
+// A node notices rot and misdirected writes, so those keep the guarantees.
+bool voids_guarantees(const session::RecordedCommand& recorded) {
+  const auto command =
+      scenario::parse_if<sim::Crash, sim::DiskFault, sim::SetMistake>(recorded.line);
+  if (!command) return false;
+  if (const auto* fault = std::get_if<sim::DiskFault>(&*command))
+    return fault->kind == sim::DiskFaultKind::kLie;
+  return breaks_assumptions(*command);
+}
+
+words::Phrase known_faults_remark(const session::Session& session, RulesFrom from) {
+  const std::uint64_t rules = session::rules_of(session);
+  if (rules > kLastFaultyModel) return {};
+  const check::Violation* violation = session::first_unexpected(session.violations());
+  if (violation == nullptr || is_explained(session, *violation)) return {};
+  return phrase(
+      "The rules of model {1} have known faults, which may have caused this violation. To play the "
+      "new rules, {2}.",
+      rules, way_to_new_rules(from));
+}
+
+}  // namespace experiment
