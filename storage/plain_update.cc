@@ -46,4 +46,10 @@ void continue_change_counter(std::string_view old, std::string& image) {
   if (image != old) set_change_counter(image, std::max(own, before + 1));
 }
 
+std::string without_change_counter(std::string_view database) {
+  std::string copy(database);
+  if (copy.size() >= kCounterCopyPlace + kCounterBytes) set_change_counter(copy, 0);
+  return copy;
+}
+
 }  // namespace storage

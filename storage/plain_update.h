@@ -38,4 +38,7 @@ class UpdateLock {
 // the same one if nothing else differs.
 void continue_change_counter(std::string_view old, std::string& image);
 
+// Returns the database, or its first page, with a counter of 0.
+std::string without_change_counter(std::string_view database);
+
 }  // namespace storage

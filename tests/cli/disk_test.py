@@ -97,7 +97,9 @@ class DiskTest(CliCase):
             out = os.path.join(folder, node + ".sqlite")
             self.run_cli("disk", "extract", record, "--node", node, out)
         result = self.run_cli("disk", "boot", folder, "--state")
-        self.assertIn(result.exit, (4, 6), result.err)
+        self.assertEqual(result.exit, 4, result.err)
+        self.assertIn("These files do not belong together", result.err)
+        self.check(4, "do not belong together", "run", self.write("s.scenario", "disk-images disks\ntick\n"), "--state")
         self.assertEqual(result.err.count("\n"), 1, result.err)
 
     def test_scenario_with_disk_images(self):
@@ -149,6 +151,7 @@ class DiskTest(CliCase):
         told = json.loads(result.out)
         self.assertEqual((result.exit, told["ok"], len(told["problems"])), (2, False, 1))
         self.check(2, "the database of n2: ", "disk", "boot", folder)
+        self.check(2, "To start those nodes without their disks, put a copy of", "disk", "boot", folder)
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <chrono>
 #include <filesystem>
 #include <fstream>
 #include <memory>
@@ -13,11 +14,13 @@
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/folder_boot.h"
 #include "app/simulation/session/folder_keeper.h"
+#include "app/simulation/session/folder_repair.h"
 #include "app/simulation/session/next_set.h"
 #include "app/simulation/session/stored_set.h"
 #include "app/support/files/scratch_folder.h"
 #include "app/support/files/whole_file.h"
 #include "storage/node_store.h"
+#include "storage/plain_database.h"
 #include "storage/sim_vfs.h"
 #include "storage/sqlite.h"
 #include "tests/session/session_test.h"
@@ -70,6 +73,8 @@ class KeptFolderTest : public testing::Test {
     const std::string copy = scratch.path() + "/killed";
     std::filesystem::remove_all(copy);
     std::filesystem::copy(folder, copy);
+    for (const auto& file : std::filesystem::directory_iterator(folder))
+      std::filesystem::last_write_time(copy / file.path().filename(), file.last_write_time());
     return copy;
   }
   void fill(const DiskImages& images) const {
@@ -78,6 +83,41 @@ class KeptFolderTest : public testing::Test {
   }
   storage::Connection tool() const {
     return *storage::Connection::open(folder + "/n2.sqlite", storage::kSystemVfsName, false);
+  }
+  // SQLite's own lock would end as soon as this process closes the file anywhere.
+  storage::DatabaseLook lock_of_reader(std::size_t node) const {
+    return *storage::DatabaseLook::look(database_path(folder, node));
+  }
+  static std::string bytes_of(const std::string& path) {
+    const Result<std::string> bytes = files::read_file(path, 1 << 24);
+    return bytes ? *bytes : "unreadable";
+  }
+  // Copies a backup in. Like `cp -p`, it leaves a file that looks older than `next-set`.
+  void restore(const DiskImages& backup, const std::vector<std::size_t>& nodes) const {
+    for (const std::size_t node : nodes) {
+      ASSERT_TRUE(files::write_file(database_path(folder, node), backup[node - 1]));
+      date(database_path(folder, node), std::chrono::hours(-1));
+    }
+  }
+  static void date(const std::string& path, std::chrono::hours from_now) {
+    std::filesystem::last_write_time(path,
+                                     std::filesystem::file_time_type::clock::now() + from_now);
+  }
+  std::string trouble() const {
+    const std::optional<FolderTrouble> found = find_trouble(folder);
+    return found ? found->what.english() : "none";
+  }
+  RunOutcome run_on_files() const {
+    RunOptions options;
+    options.disk_directory = folder;
+    return run_scenario_text("tick 60\nappend x 3\ntick 30\n", "test", options);
+  }
+  void expect_nobody_replaces(const std::string& names) const {
+    const FolderContents before = contents_of_folder(folder);
+    EXPECT_TRUE(trouble().ends_with("another program has replaced " + names + ".")) << trouble();
+    EXPECT_NE(read_x(folder).find("move next-set out of the folder"), std::string::npos);
+    EXPECT_EQ(run_on_files().exit, Exit::kFile);
+    EXPECT_EQ(contents_of_folder(folder), before);
   }
   static constexpr const char* kValueOfX = "SELECT CAST(value AS INTEGER) FROM kv";
 
@@ -136,17 +176,209 @@ TEST_F(KeptFolderTest, ARunOnFilesContinuesFromTheWholeSet) {
   fill(databases_of(run_with("1")));
   const auto stop = [&] { return std::filesystem::exists(next_set_path(folder)) ? EIO : 0; };
   ASSERT_TRUE(FolderWriter::open(folder, stop)->write(databases_of(run_with("2"))));
-  RunOptions options;
-  options.disk_directory = folder;
-  ASSERT_EQ(run_scenario_text("tick 60\nappend x 3\ntick 30\n", "test", options).exit, Exit::kOk);
+  ASSERT_EQ(run_on_files().exit, Exit::kOk);
   EXPECT_EQ(read_x(folder), "23");
+}
+
+TEST_F(KeptFolderTest, NothingIsWrittenWhileAToolHoldsALock) {
+  fill(databases_of(run_with("1")));
+  int steps = 0;
+  auto writer = FolderWriter::open(folder, [&] { return ++steps, 0; });
+  const DiskImages next = databases_of(run_with("2"));
+  {
+    const storage::DatabaseLook reader = lock_of_reader(3);
+    EXPECT_EQ(writer->write(next).value().english(),
+              "Another program has locked n3.sqlite. Close it there.");
+    EXPECT_EQ(steps, 0);
+  }
+  ASSERT_FALSE(writer->write(next));
+  EXPECT_EQ(read_x(killed()), "2");
+  steps = 0;
+  ASSERT_FALSE(writer->write(next));
+  EXPECT_EQ(steps, 0) << "the files are up to date";
+}
+
+TEST_F(KeptFolderTest, TheLastSetOutlivesALockButReplacesNoBackup) {
+  const DiskImages backup = databases_of(run_with("1"));
+  const auto quit_under_lock = [&] {
+    fill(backup);
+    const storage::DatabaseLook reader = lock_of_reader(2);
+    FolderKeeper(folder, contents_of_folder(folder)).follow(run_with("2"));
+  };
+  quit_under_lock();
+  ASSERT_EQ(run_on_files().exit, Exit::kOk);
+  EXPECT_EQ(read_x(folder), "23");
+  EXPECT_FALSE(std::filesystem::exists(folder + "/set-aside"));
+
+  quit_under_lock();
+  restore(backup, {1, 2, 3});
+  expect_nobody_replaces("n1.sqlite, n3.sqlite");
+  EXPECT_EQ(*repair_folder(folder, FolderAnswer::kUseFiles), folder + "/set-aside");
+  EXPECT_EQ(read_x(folder), "1");
+  EXPECT_EQ(read_x(folder + "/set-aside"), "2");
+
+  quit_under_lock();
+  restore(backup, {3});
+  expect_nobody_replaces("n3.sqlite");
+  std::filesystem::create_directory(folder + "/set-aside");
+  EXPECT_EQ(*repair_folder(folder, FolderAnswer::kUseNextSet), folder + "/set-aside-2");
+  EXPECT_EQ(read_x(folder), "2");
+  EXPECT_TRUE(bytes_of(folder + "/set-aside-2/n3.sqlite") == backup[2]);
+}
+
+TEST_F(KeptFolderTest, ABackupSurvivesAnUpdateThatStoppedAtAnyStep) {
+  const DiskImages older = databases_of(run_with("0")), old = databases_of(run_with("1")),
+                   next = databases_of(run_with(std::string(9000, 'v')));
+  int asked = 0, copied = 0;
+  for (int stop_at = 0;; ++stop_at) {
+    SCOPED_TRACE(stop_at);
+    fill(old);
+    int steps = 0;
+    if (!FolderWriter::open(folder, [&] { return steps++ >= stop_at ? EIO : 0; })->write(next))
+      break;
+    if (!std::filesystem::exists(next_set_path(folder))) continue;
+    const std::string second = bytes_of(database_path(folder, 2));
+    restore(older, {1});
+    expect_nobody_replaces("n1.sqlite");
+    // This backup is the very file that the update was to replace.
+    restore(old, {1});
+    if (trouble() != "none") {
+      ++asked;
+      expect_nobody_replaces("n1.sqlite");
+    } else {
+      ++copied;
+      EXPECT_TRUE(second == old[1]);
+      ASSERT_TRUE(finish_next_set(folder));
+      EXPECT_TRUE(bytes_of(folder + "/set-aside/n1.sqlite") == old[0]);
+    }
+  }
+  EXPECT_GT(asked, 5);
+  EXPECT_GT(copied, 2);
+}
+
+TEST_F(KeptFolderTest, ANextSetOfVersion1OpensButLosesNoBackup) {
+  const DiskImages old = databases_of(run_with("1")), next = databases_of(run_with("2"));
+  std::string head = "raftarium-set 1", body;
+  for (const std::string& image : next) {
+    head += " " + std::to_string(image.size());
+    body += image;
+  }
+  fill({next[0], old[1], old[2]});
+  ASSERT_TRUE(files::write_file(next_set_path(folder), head + "\n" + body));
+  EXPECT_EQ(read_x(folder), "2");
+  date(database_path(folder, 3), std::chrono::hours(1));
+  expect_nobody_replaces("n3.sqlite");
+  restore(old, {1, 2, 3});
+  ASSERT_EQ(run_on_files().exit, Exit::kOk);
+  EXPECT_EQ(read_x(folder), "23");
+  EXPECT_EQ(read_x(folder + "/set-aside"), "1");
+}
+
+TEST_F(KeptFolderTest, ARemovedDatabaseIsWrittenAgainAtRestAndAtTheEnd) {
+  const Session run = run_with("1");
+  FolderKeeper keeper(folder, {});
+  keeper.follow(run);
+  settled(keeper);
+  std::filesystem::remove(database_path(folder, 2));
+  for (int tries = 0; tries < 3000 && keeper.report().restored == 0; ++tries)
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  EXPECT_EQ(read_x(killed()), "1");
+  std::filesystem::remove(database_path(folder, 3));
+  keeper.wait();
+  EXPECT_EQ(keeper.report().restored, 2u);
+  EXPECT_EQ(set_in(folder), hash_without_counters(databases_of(run)));
+}
+
+TEST_F(KeptFolderTest, ABackupThatIsCopiedInAtRestIsReportedAndStays) {
+  const DiskImages backup = databases_of(run_with("1"));
+  FolderKeeper keeper(folder, {});
+  keeper.follow(run_with("2"));
+  settled(keeper);
+  restore(backup, {1, 2, 3});
+  keeper.wait();
+  EXPECT_EQ(keeper.report().problem.english(),
+            "Another program has changed n1.sqlite. Move it out of the folder.");
+  EXPECT_EQ(read_x(folder), "1");
+}
+
+TEST_F(KeptFolderTest, AMinorityStartsWithoutItsDisksAndNoCommittedEntryIsLost) {
+  // n2 and n3 lack x=2. With two empty disks they could elect one of themselves.
+  Session run = run_with("1", 5);
+  play(run, {"crash n2", "crash n3", "put x 2", "tick 8", "expect result r2 = ok"});
+  fill(databases_of(run));
+  std::filesystem::remove(database_path(folder, 5));
+  std::filesystem::resize_file(database_path(folder, 4), 5000);
+  EXPECT_EQ(trouble(), "Missing or damaged: n4.sqlite, n5.sqlite.");
+  EXPECT_NE(read_x(folder).find("put a copy of n1.sqlite in the place of each"), std::string::npos);
+  ASSERT_TRUE(repair_folder(folder, FolderAnswer::kStartWithout));
+  EXPECT_EQ(bytes_of(folder + "/set-aside/n4.sqlite").size(), 5000u);
+  Session booted = *boot_folder(folder);
+  play(booted, {"crash n1", "campaign n2", "until leader any within 200", "get x", "tick 60"});
+  EXPECT_EQ(booted.view().requests[0].output, "2");
+  EXPECT_TRUE(booted.violations().empty());
+}
+
+TEST_F(KeptFolderTest, TheDatabaseOfAnyOneNodeMayBeMissingOrDamaged) {
+  const DiskImages images = databases_of(run_with("1"));
+  for (std::size_t node = 1; node <= images.size(); ++node) {
+    const std::string path = database_path(folder, node);
+    for (const char* damage : {"removed", "", "no database"}) {
+      SCOPED_TRACE(path + " " + damage);
+      fill(images);
+      std::filesystem::remove(path);
+      if (std::string_view(damage) != "removed") std::ofstream(path) << damage;
+      EXPECT_FALSE(boot_folder(folder));
+      EXPECT_EQ(trouble(), "Missing or damaged: " + file_names({path}) + ".");
+      ASSERT_TRUE(repair_folder(folder, FolderAnswer::kStartWithout));
+      EXPECT_EQ(read_x(folder), "1");
+    }
+  }
+}
+
+TEST_F(KeptFolderTest, TheMajorityIsThatOfTheNewestMembers) {
+  Session run = run_with("1");
+  play(run, {"change +n5", "tick 20", "change -n2", "tick 20", "put x 2", "tick 30"});
+  const auto lose = [&](const std::vector<std::size_t>& nodes) {
+    std::filesystem::remove_all(folder);
+    FolderKeeper(folder, {}).follow(run);
+    for (const std::size_t node : nodes) std::filesystem::remove(database_path(folder, node));
+    EXPECT_TRUE(repair_folder(folder, FolderAnswer::kStartWithout));
+  };
+  lose({1, 2, 4});
+  EXPECT_EQ(read_x(folder), "2");
+  lose({1, 5});
+  EXPECT_NE(read_x(folder).find("The other nodes are no majority"), std::string::npos);
+  EXPECT_FALSE(std::filesystem::exists(database_path(folder, 1)));
+}
+
+TEST_F(KeptFolderTest, DatabasesOfTwoRunsDoNotBelongTogether) {
+  for (const bool compacts : {false, true}) {
+    SCOPED_TRACE(compacts);
+    Session one = run_with("1"), other = run_with("2");
+    for (Session* run : {&one, &other}) {
+      if (compacts) play(*run, {"put y 1", "tick 8", "compact n1", "tick 8"});
+    }
+    fill(databases_of(one));
+    EXPECT_EQ(trouble(), "none");
+    restore(databases_of(other), {3});
+    const FolderContents before = contents_of_folder(folder);
+    EXPECT_TRUE(trouble().starts_with("These files do not belong together: ")) << trouble();
+    EXPECT_NE(trouble().find("n3.sqlite"), std::string::npos);
+    EXPECT_TRUE(find_mixed_databases(*boot_folder(folder)));
+    const RunOutcome refused = run_on_files();
+    EXPECT_EQ(refused.exit, Exit::kViolated);
+    EXPECT_NE(refused.message.find("do not belong together"), std::string::npos);
+    EXPECT_EQ(contents_of_folder(folder), before);
+    std::filesystem::remove(database_path(folder, 2));
+    EXPECT_EQ(find_trouble(folder).value().kind, FolderTrouble::Kind::kMixed);
+  }
 }
 
 TEST_F(KeptFolderTest, ADamagedOrNewerNextSetIsRefused) {
   fill(databases_of(run_with("1")));
   for (const char* text :
        {"", "raftarium-set 1\n", "raftarium-set 1 5\nabcd", "raftarium-set 1 -1\n",
-        "raftarium-set 1 2\nabc", "raftarium-set 1 2x\nab"}) {
+        "raftarium-set 1 2\nabc", "raftarium-set 1 2x\nab", "raftarium-set 2 2\n\nab"}) {
     std::ofstream(next_set_path(folder)) << text;
     EXPECT_NE(read_x(folder).find("next-set: is damaged"), std::string::npos) << text;
   }
@@ -220,6 +452,7 @@ TEST_F(KeptFolderTest, ClustersBootFromTheMiddleOfSnapshotsCrashesAndChanges) {
       play(run, {"append x a", "tick 1.37"});
       ASSERT_EQ(copier.copy(run.cluster()).english(), "");
       fill(images_of(copier.set()));
+      EXPECT_EQ(trouble(), "none");
       std::size_t answered = 0;
       for (const sim::RequestView& request : run.view().requests)
         answered += request.outcome == sim::Outcome::kOk ? 1 : 0;

@@ -58,6 +58,13 @@ TEST(DialogFits, Search) { expect_dialog_fits(Dialog::kSearch); }
 TEST(DialogFits, OwnCore) { expect_dialog_fits(Dialog::kOwnCore); }
 TEST(DialogFits, KeepFolder) { expect_dialog_fits(Dialog::kKeepFolder); }
 TEST(DialogFits, OfferFolder) { expect_dialog_fits(Dialog::kOfferFolder); }
+TEST(DialogFits, FolderTrouble) {
+  expect_dialog_fits(Dialog::kFolderTrouble, [](Harness& h) {
+    h.state().kept.troubled = h.state().dialog.path;
+    h.state().kept.question.what =
+        words::phrase("Missing or damaged: {1}.", std::string("n1.sqlite"));
+  });
+}
 TEST(DialogFits, HandIn) { expect_dialog_fits(Dialog::kHandIn); }
 TEST(DialogFits, Link) { expect_dialog_fits(Dialog::kLink); }
 TEST(DialogFits, Room) { expect_dialog_fits(Dialog::kRoom); }

@@ -16,6 +16,7 @@
 #include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/state/settings.h"
 #include "app/simulation/session/folder_boot.h"
+#include "storage/plain_database.h"
 #include "tests/source_tree.h"
 #include "tests/ui/restartable.h"
 
@@ -65,6 +66,23 @@ class KeptFolderInWindow : public testing::Test {
     std::filesystem::copy(folder, copy);
     auto run = session::boot_folder(copy);
     return run ? x_of(run->view()) : run.error().message;
+  }
+  void start_again() {
+    window.restart();
+    window.app().perform(Action::kEscape);
+    state().kept.start = folder;
+    window.app().begin_first_start();
+    h().frame(3);
+    if (state().dialog.open == Dialog::kRecover) window.app().perform(Action::kEscape);
+    h().frame(3);
+  }
+  void answer(const std::string& button) {
+    ASSERT_EQ(state().dialog.open, Dialog::kFolderTrouble);
+    window.app().files().forgive();
+    state().playing = false;
+    ASSERT_TRUE(h().click(button));
+    state().playing = false;
+    rest();
   }
   void SetUp() override {
     state().welcome_open = false;
@@ -247,6 +265,68 @@ TEST_F(KeptFolderInWindow, TheNextStartGoesOnUntilTheUserStops) {
   EXPECT_EQ(window.app().look().settings().start_folder, "");
   keep();  // they are this run's own, so nobody is asked
   EXPECT_EQ(x_in_folder(), "3");
+}
+
+TEST_F(KeptFolderInWindow, TheNextStartAsksBeforeAnUpdateReplacesABackup) {
+  keep();
+  const std::string backup = window.folder() + "backup";
+  std::filesystem::copy(folder, backup);
+  {
+    const storage::DatabaseLook tool = *storage::DatabaseLook::look(folder + "/n3.sqlite");
+    write("2");
+    EXPECT_NE(keeping().finish(h().session()), "");
+  }
+  std::filesystem::copy(backup, folder, std::filesystem::copy_options::overwrite_existing);
+  const session::FolderContents restored = session::contents_of_folder(folder);
+  start_again();
+  EXPECT_EQ(session::contents_of_folder(folder), restored);
+  answer("dialog.yes");
+  EXPECT_EQ(x_of(h().view()), "1");
+  EXPECT_EQ(state().kept.folder, folder);
+  EXPECT_EQ(x_of(session::boot_folder(folder + "/set-aside")->view()), "2");
+}
+
+TEST_F(KeptFolderInWindow, AnIdleWindowReportsARemovedDatabase) {
+  keep();
+  ASSERT_TRUE(window.app().watches_files());
+  EXPECT_FALSE(window.app().look_at_files());
+  std::filesystem::remove(folder + "/n2.sqlite");
+  for (int tries = 0; tries < 3000 && !window.app().look_at_files(); ++tries)
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  h().frame();
+  EXPECT_EQ(state().notice, "A database was removed from the folder, and is now written again");
+  EXPECT_EQ(x_in_folder(), "1");
+}
+
+TEST_F(KeptFolderInWindow, AMinorityStartsWithoutItsDisksOnlyIfTheUserAgrees) {
+  keep();
+  keeping().finish(h().session());
+  std::filesystem::remove(folder + "/n1.sqlite");
+  open(folder);
+  answer("dialog.no");
+  EXPECT_FALSE(std::filesystem::exists(folder + "/n1.sqlite"));
+  open(folder);
+  answer("dialog.yes");
+  EXPECT_EQ(state().opened, "my-cluster");
+  EXPECT_EQ(x_of(h().view()), "1");
+}
+
+TEST_F(KeptFolderInWindow, FilesOfTwoRunsOpenOnlyToLook) {
+  keep();
+  ASSERT_TRUE(window.app().files().start(2, 5));
+  write("2");
+  rest();
+  ASSERT_TRUE(window.app().files().save_database({3}, folder + "/n3.sqlite"));
+  const session::FolderContents mixed = session::contents_of_folder(folder);
+  start_again();
+  EXPECT_EQ(state().kept.question.kind, session::FolderTrouble::Kind::kMixed);
+  answer("folder.open_mixed");
+  EXPECT_EQ(state().opened, "my-cluster");
+  EXPECT_EQ(state().kept.folder, "");
+  state().kept.source = folder;
+  keep();
+  EXPECT_EQ(state().kept.occupied, folder);
+  EXPECT_EQ(session::contents_of_folder(folder), mixed);
 }
 
 TEST_F(KeptFolderInWindow, AStartFolderIsForgottenOnlyIfItWasDeleted) {

@@ -74,6 +74,37 @@ TEST(Welcome, EnterBeginsLessonZeroAndLettersDoNothing) {
   EXPECT_FALSE(h.app().look().settings().welcomed);
 }
 
+TEST(Welcome, LessonZeroIsClickedToItsEndWithTheButtonsOfItsTasks) {
+  const std::vector<std::vector<std::string>> tasks = {{"quick.write"},
+                                                       {"quick.crash"},
+                                                       {"quick.partition"},
+                                                       {"quick.heal"},
+                                                       {"quick.crash", "quick.write"}};
+  for (const bool chinese : {false, true}) {
+    const words::LanguageScope afterwards(words::Language::kEnglish);
+    Welcomed h;
+    if (chinese && !Fonts::find_han()) GTEST_SKIP() << "no Chinese font";
+    if (chinese) h.app().perform(Action::kChinese);
+    h.frame(2);
+    ASSERT_TRUE(h.click("welcome.learn"));
+    const LessonRun& run = *h.app().guide().lesson();
+    for (const std::vector<std::string>& buttons : tasks) {
+      ASSERT_TRUE(h.frames_until(9000, [&] { return !run.movement; }));
+      h.frame(2);
+      ASSERT_EQ(run.error, "");
+      ASSERT_EQ(run.walk().waits(), lesson::Waits::kGoal);
+      for (const std::string& button : buttons) ASSERT_TRUE(h.click(button)) << button;
+      ASSERT_TRUE(h.frames_until(9000, [&] {
+        return run.walk().waits() == lesson::Waits::kNothing && !run.movement;
+      })) << buttons.back();
+      h.frame(2);
+      ASSERT_TRUE(h.click("lesson.next"));
+    }
+    EXPECT_TRUE(h.frames_until(9000, [&] { return run.finished(); }));
+    EXPECT_EQ(h.view().requests.front().outcome, sim::Outcome::kOk);
+  }
+}
+
 TEST(Welcome, LearnGoesOnWhereTheLearnerWas) {
   Welcomed h;
   h.app().learning().memory().remember_step("02-split-vote", 3, 7, false);

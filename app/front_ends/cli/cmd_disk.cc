@@ -7,6 +7,7 @@
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/folder_boot.h"
+#include "app/simulation/session/folder_repair.h"
 #include "app/support/characters/json_writer.h"
 #include "storage/database_check.h"
 
@@ -96,13 +97,16 @@ Result<Exit> disk_boot_command(const Arguments& arguments) {
   config.seed = seed.value_or(config.seed);
   auto session = session::boot_folder(folder, config);
   if (!session) return fail(Exit::kFile, session.error());
+  const auto mixed = session::find_mixed_databases(*session);
   RAFT_TRY(or_file_error(report.follow(*session)));
   session->set_listener(&report);
   const bool converged = patience == 0 || run_until_converged(*session, patience);
 
   session::Verdict verdict = session::conclude(*session, folder);
   session->set_listener(nullptr);
-  if (verdict.exit == Exit::kOk && !converged) {
+  if (mixed) {
+    verdict = {Exit::kViolated, mixed->error_in(folder).message};
+  } else if (verdict.exit == Exit::kOk && !converged) {
     verdict = {Exit::kNoProgress, folder + ": the nodes did not come to agree within " +
                                       std::to_string(patience) + " ticks"};
   }

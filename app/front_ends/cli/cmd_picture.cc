@@ -8,6 +8,7 @@
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/session/folder_boot.h"
+#include "app/simulation/session/folder_repair.h"
 #include "app/simulation/session/link_file.h"
 #include "app/simulation/session/own_program.h"
 #include "app/support/files/text_file.h"
@@ -31,7 +32,11 @@ namespace {
                                            const std::string& core, std::string* text = nullptr) {
   if (!names_folder(path)) return open_run(path, target, core, text);
   auto booted = session::boot_folder(path, {}, target, core);
-  if (booted) return {*std::move(booted), Exit::kOk};
+  if (booted) {
+    if (const auto mixed = session::find_mixed_databases(*booted))
+      message(mixed->error_in(path).message);
+    return {*std::move(booted), Exit::kOk};
+  }
   const bool usage = booted.error().code == Code::kInvalidArgument;
   return {std::nullopt, fail(usage ? Exit::kUsage : Exit::kFile, booted.error())};
 }

@@ -18,6 +18,7 @@
 #include "app/front_ends/window/panels/lecture_editor/screen.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/layout.h"
 #include "app/front_ends/window/state/violations.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
@@ -169,11 +170,13 @@ bool App::moving() const {
 }
 
 bool App::watches_files() {
-  return guide_.lesson() != nullptr || scenario_file_->watches() || core_loop_->watches();
+  return guide_.lesson() != nullptr || scenario_file_->watches() || core_loop_->watches() ||
+         !state_.kept.folder.empty();
 }
 
 bool App::look_at_files() {
-  return guide_.reload() || scenario_file_->look() || core_loop_->look() || core_checking_->look();
+  return guide_.reload() || scenario_file_->look() || core_loop_->look() ||
+         core_checking_->look() || files_.keeping().has_news();
 }
 
 Work& App::shown_work() {

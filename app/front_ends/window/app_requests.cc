@@ -166,6 +166,7 @@ struct Handler {
   }
   void operator()(const KeepFolder& ask) { app.files().keeping().keep(ask.path, ask.replace); }
   void operator()(const StopKeeping&) { app.files().stop_keeping(); }
+  void operator()(const AnswerAboutFolder& ask) { app.files().answer_about_folder(ask.answer); }
   void operator()(const BrowseFor& ask) {
     UiState& state = app.state();
     if (ask.what == Writing::kFolder) return ask_which_folder(state, state.kept.typed);

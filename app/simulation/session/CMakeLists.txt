@@ -14,6 +14,7 @@ raftarium_library(session
   fact_window.cc
   folder_boot.cc
   folder_keeper.cc
+  folder_repair.cc
   folder_writer.cc
   growing_recording.cc
   halts.cc
@@ -45,6 +46,7 @@ raftarium_library(session
   session_branches.cc
   session_marks.cc
   session_seek.cc
+  set_aside.cc
   state_json.cc
   stored_set.cc
   target.cc

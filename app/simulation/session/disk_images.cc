@@ -77,6 +77,13 @@ std::string database_path(const std::string& folder, std::size_t node) {
   return os::text_of(std::filesystem::path(folder) / (raft::node_name({node}) + ".sqlite"));
 }
 
+std::string file_names(const std::vector<std::string>& paths) {
+  std::string names;
+  for (const std::string& path : paths)
+    names += (names.empty() ? "" : ", ") + os::text_of(std::filesystem::path(path).filename());
+  return names;
+}
+
 Result<std::string> read_database(const std::string& file) {
   RAFT_TRY_ASSIGN(const auto looking, look_beside(file));
   return read_settled(file, storage::kMaxDatabaseBytes);
@@ -99,8 +106,9 @@ Result<DiskImages> read_disk_images(const std::string& folder) {
   }
   // Lock the folder. A database that a run is writing could be read half old and half new.
   RAFT_TRY_ASSIGN(const auto looking, storage::FolderLock::look(folder));
-  RAFT_TRY_ASSIGN(std::optional<DiskImages> next, read_next_set(folder));
-  if (next) return *std::move(next);
+  RAFT_TRY_ASSIGN(std::optional<NextSet> next, read_next_set(folder));
+  if (next && !next->foreign.empty()) return trouble_of(*next).error_in(folder);
+  if (next) return std::move(next->images);
   DiskImages images;
   std::size_t missing = 0;  // the first node without a file
   std::uint64_t bytes = 0;

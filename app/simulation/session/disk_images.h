@@ -15,9 +15,12 @@ namespace session {
 
 // Returns the path of the node's file, such as FOLDER/n1.sqlite.
 std::string database_path(const std::string& folder, std::size_t node);
+// Returns the last names of the paths, for a message: "n1.sqlite, n3.sqlite".
+std::string file_names(const std::vector<std::string>& paths);
 
 // Reads n1.sqlite, n2.sqlite and so on, or their next_set.h; there must be at least one. Does not
-// follow symbolic links or check the content. Errors: kNotFound or kIo, naming the file.
+// follow symbolic links or check the content. Errors: kNotFound, kIo or kCorruption, naming the
+// file.
 Result<DiskImages> read_disk_images(const std::string& folder);
 
 // Reads or writes one whole database. Errors: those of read_file() and write_file(), and

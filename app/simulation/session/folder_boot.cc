@@ -7,6 +7,7 @@
 
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/disk_images.h"
+#include "app/simulation/session/folder_repair.h"
 #include "app/simulation/session/next_set.h"
 #include "os/paths.h"
 
@@ -32,6 +33,14 @@ Status run_booted_to(Session& session, const Target& target) {
   return ok();
 }
 
+// Adds what the user can do about missing or damaged databases.
+Error with_advice_on(const std::string& folder, Error error) {
+  const std::optional<FolderTrouble> trouble = find_trouble(folder);
+  if (trouble && trouble->kind != FolderTrouble::Kind::kTwoSets)
+    error.message += ". " + trouble->what.english() + " " + trouble->advice;
+  return error;
+}
+
 }  // namespace
 
 bool has_databases(const std::string& path) {
@@ -55,15 +64,17 @@ std::optional<std::string> folder_of_database(const std::string& file) {
 
 Result<Session> boot_folder(const std::string& folder, sim::ClusterConfig config,
                             const Target& target, const std::string& core) {
-  RAFT_TRY_ASSIGN(DiskImages images, read_disk_images(folder));
-  config.nodes = images.size();
+  Result<DiskImages> images = read_disk_images(folder);
+  if (!images) return with_advice_on(folder, images.error());
+  config.nodes = images->size();
   if (!core.empty()) {
     auto program = own::Program::of_command(core);
     if (!program) return Error{Code::kInvalidArgument, "--core: " + program.error().message};
     config.program = *std::move(program);
   }
-  auto session = Session::start(std::move(config), std::move(images));
-  if (!session) return Error{session.error().code, folder + ": " + session.error().message};
+  auto session = Session::start(std::move(config), *std::move(images));
+  if (!session)
+    return with_advice_on(folder, {session.error().code, folder + ": " + session.error().message});
   RAFT_TRY(run_booted_to(*session, target));
   return session;
 }

@@ -6,12 +6,24 @@
 #include <optional>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include "app/simulation/session/run_end.h"
 #include "app/simulation/session/stored_set.h"
+#include "app/support/files/file_stamp.h"
 #include "os/system.h"
 
 namespace session {
+namespace {
+
+std::vector<files::FileStamp> stamps_of_folder(const std::string& folder) {
+  std::vector<files::FileStamp> stamps;
+  for (std::size_t place = 0; place < FolderContents().size(); ++place)
+    stamps.push_back(files::stamp_of_file(path_in_folder(folder, place)));
+  return stamps;
+}
+
+}  // namespace
 
 struct FolderKeeper::Parts {
   // These two run in the thread. keep() returns the last stage.
@@ -54,17 +66,23 @@ FolderKeeper::Stage FolderKeeper::Parts::keep(const FolderContents& replaceable,
 
 void FolderKeeper::Parts::write_until_end(FolderWriter& writer,
                                           std::unique_lock<std::mutex>& lock) {
-  constexpr std::chrono::milliseconds kRetryAfter{500};
+  constexpr std::chrono::milliseconds kRetryAfter{500}, kLookAfter{1000};
+  std::vector<files::FileStamp> seen;
   for (bool last = false; !last;) {
-    changed.wait(lock, [this] { return ends || report.writing; });
-    if (!report.writing) return;
+    changed.wait_for(lock, kLookAfter, [this] { return ends || report.writing; });
     last = ends;
+    if (!report.has_set) continue;
+    const bool due = last || report.writing;
     const StoredSet set = newest;
     lock.unlock();
-    const FolderWriter::Problem problem = writer.write(images_of(set));
+    const std::vector<files::FileStamp> stamps = stamps_of_folder(folder);
+    const bool touched = std::exchange(seen, stamps) != stamps;
+    const FolderWriter::Problem problem =
+        due || touched ? writer.write(images_of(set), last) : std::nullopt;
     lock.lock();
     report.problem = problem.value_or(words::Phrase());
     report.contents = writer.contents();
+    report.restored = writer.restored();
     report.writing = problem || set != newest;
     if (problem) changed.wait_for(lock, kRetryAfter, [this] { return ends; });
   }

@@ -1,5 +1,6 @@
 // Keeps a folder's databases equal to what the simulated disks have stored at the end of a run. A
-// thread of its own does all that touches the real disk.
+// thread of its own does all that touches the real disk. It also looks at the files while the run
+// rests, and at its end.
 #pragma once
 
 #include <cstdint>
@@ -36,6 +37,7 @@ class FolderKeeper {
     words::Phrase problem{};  // of the real disk; the thread tries again
     words::Phrase unsound{};  // why the run's newest set is withheld
     FolderContents contents{};
+    std::size_t restored = 0;  // see FolderWriter::restored()
   };
   Report report() const;
   const std::string& folder() const;

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "app/simulation/session/disk_images.h"
-#include "app/simulation/session/next_set.h"
+#include "app/simulation/session/set_aside.h"
 #include "app/support/files/descriptor.h"
 #include "app/support/files/whole_file.h"
 #include "os/files.h"
@@ -27,24 +27,40 @@ std::filesystem::file_status status_of_name(const std::string& path) {
   return std::filesystem::symlink_status(path, ignored);
 }
 
-std::uint64_t hash_of_database_file(const std::string& path) {
+struct FoundFile {
+  std::uint64_t hash = 0;  // see FolderContents
+  std::string bytes{};
+};
+
+FoundFile find_file_at(const std::string& path) {
   constexpr std::uint64_t kUnreadable = 1;
-  if (!std::filesystem::exists(status_of_name(path))) return 0;
-  const Result<std::string> bytes = files::read_file(path, storage::kMaxDatabaseBytes);
-  return bytes ? hash_of_database(*bytes) : kUnreadable;
+  if (!std::filesystem::exists(status_of_name(path))) return {};
+  Result<std::string> bytes = files::read_file(path, storage::kMaxDatabaseBytes);
+  if (!bytes) return {kUnreadable};
+  return {hash_of_database(*bytes), *std::move(bytes)};
 }
 
-// SQLite would apply these files to the new database.
-std::vector<std::string> journals_beside(const std::string& path) {
-  std::vector<std::string> found;
-  for (const char* tail : {"-journal", "-wal", "-shm"}) {
-    if (std::filesystem::exists(status_of_name(path + tail))) found.push_back(path + tail);
-  }
-  return found;
+// A link does not count: writing through it would change a database elsewhere.
+bool can_be_patched(const std::string& path) {
+  const std::optional<os::FileFacts> facts = os::facts_of(path);
+  return std::filesystem::is_regular_file(status_of_name(path)) && facts && facts->names <= 1 &&
+         facts->size <= storage::kMaxDatabaseBytes;
 }
 
-std::string last_name_in(const std::string& path) {
-  return std::filesystem::path(path).filename().string();
+// Returns the errno with which patching the file would fail now, or 0. It releases the locks again,
+// so that readers need not wait while `next-set` is written.
+int obstacle_to_patching(const std::string& path) {
+  if (!can_be_patched(path)) return 0;
+  const files::Descriptor file(os::open_file(path, os::Opening::kWrite));
+  if (!file) return errno;
+  storage::UpdateLock lock(file.get());
+  return lock.keep_out_writers() && lock.keep_out_readers() ? 0 : EBUSY;
+}
+
+bool has_image(const std::string& path, std::string_view bytes, std::string image) {
+  storage::continue_change_counter(bytes, image);
+  return bytes == image && std::filesystem::is_regular_file(status_of_name(path)) &&
+         journals_beside(path).empty();
 }
 
 FolderWriter::Problem problem_of_writing(const std::string& path, int failure) {
@@ -52,24 +68,36 @@ FolderWriter::Problem problem_of_writing(const std::string& path, int failure) {
   if (os::means_no_room(failure))
     return words::phrase("The folder's disk is full. Free some space.");
   if (failure == EBUSY)
-    return words::phrase("Another program has locked {1}. Close it there.", last_name_in(path));
+    return words::phrase("Another program has locked {1}. Close it there.", file_names({path}));
   return words::phrase("Cannot write {1}: {2}.", path, os::error_text(failure));
 }
 
 }  // namespace
 
+std::string path_in_folder(const std::string& folder, std::size_t place) {
+  return place == 0 ? next_set_path(folder) : database_path(folder, place);
+}
+
 FolderContents contents_of_folder(const std::string& folder) {
-  FolderContents contents{hash_of_database_file(next_set_path(folder))};
-  for (std::size_t node = 1; node <= sim::kMaxNodes; ++node)
-    contents[node] = hash_of_database_file(database_path(folder, node));
+  FolderContents contents{};
+  for (std::size_t place = 0; place < contents.size(); ++place)
+    contents[place] = find_file_at(path_in_folder(folder, place)).hash;
   return contents;
 }
+
+struct FolderWriter::Plan {
+  ReplacedFiles replaced;
+  std::vector<std::size_t> due;  // the nodes whose files differ, and can be written
+  Problem obstacle;              // why another file cannot be written
+  bool has_next_set = false;
+};
 
 FolderWriter::FolderWriter(std::string folder, storage::FolderLock lock, BeforeStep before_step)
     : folder_(std::move(folder)),
       lock_(std::move(lock)),
       before_step_(std::move(before_step)),
-      contents_(contents_of_folder(folder_)) {}
+      contents_(contents_of_folder(folder_)),
+      inherits_set_(contents_.front() != 0) {}
 
 Result<FolderWriter> FolderWriter::open(const std::string& folder, BeforeStep before_step) {
   std::error_code error;
@@ -128,15 +156,55 @@ int FolderWriter::remove_all(const std::vector<std::string>& paths) const {
 FolderWriter::Problem FolderWriter::check_unchanged(std::size_t node, std::uint64_t hash) const {
   if (hash == 0 || hash == contents_[node]) return std::nullopt;
   return words::phrase("Another program has changed {1}. Move it out of the folder.",
-                       last_name_in(database_path(folder_, node)));
+                       file_names({path_in_folder(folder_, node)}));
+}
+
+FolderWriter::Problem FolderWriter::make_plan(const DiskImages& images, Plan& plan) const {
+  const std::uint64_t next_set = find_file_at(next_set_path(folder_)).hash;
+  if (Problem changed = check_unchanged(0, next_set)) return changed;
+  plan.has_next_set = next_set != 0;
+  for (std::size_t node = 1; node <= sim::kMaxNodes; ++node) {
+    const std::string path = database_path(folder_, node);
+    const FoundFile file = find_file_at(path);
+    if (Problem changed = check_unchanged(node, file.hash)) return changed;
+    plan.replaced[node - 1] = page_sums(file.bytes);
+    if (node > images.size() ? file.hash == 0 : has_image(path, file.bytes, images[node - 1]))
+      continue;
+    const Problem obstacle = problem_of_writing(path, obstacle_to_patching(path));
+    if (!obstacle) plan.due.push_back(node);
+    if (!plan.obstacle) plan.obstacle = obstacle;
+  }
+  return std::nullopt;
+}
+
+FolderWriter::Problem FolderWriter::save_doubtful_files() {
+  if (!inherits_set_) return std::nullopt;
+  if (const auto set = read_next_set(folder_); set && *set) {
+    const Result<std::string> saved = copy_aside(folder_, (*set)->doubtful);
+    if (!saved) return words::Phrase::as_is(saved.error().message + ".");
+  }
+  inherits_set_ = false;
+  return std::nullopt;
+}
+
+FolderWriter::Problem FolderWriter::put_next_set(const DiskImages& images,
+                                                 const ReplacedFiles& replaced) {
+  const std::string set = next_set_path(folder_), head = next_set_head(images, replaced);
+  std::vector<std::string_view> parts{head};
+  parts.insert(parts.end(), images.begin(), images.end());
+  if (const int failure = put_whole(set, parts)) return problem_of_writing(folder_, failure);
+  os::sync_folder(folder_);
+  return std::nullopt;
 }
 
 // An empty image removes the file.
 FolderWriter::Problem FolderWriter::replace(std::size_t node, std::string_view image) {
   const std::string path = database_path(folder_, node);
+  const bool was_removed = contents_[node] != 0 && !std::filesystem::exists(status_of_name(path));
   int failure = remove_all(journals_beside(path));
   if (failure == 0) failure = image.empty() ? remove_all({path}) : put_whole(path, {image});
   if (failure == 0) contents_[node] = image.empty() ? 0 : hash_of_database(image);
+  if (failure == 0 && was_removed) ++restored_;
   return problem_of_writing(path, failure);
 }
 
@@ -144,11 +212,7 @@ FolderWriter::Problem FolderWriter::replace(std::size_t node, std::string_view i
 // Windows it would prevent the renaming.
 FolderWriter::Problem FolderWriter::update(std::size_t node, std::string image) {
   const std::string path = database_path(folder_, node);
-  const std::optional<os::FileFacts> facts = os::facts_of(path);
-  // Writing through a link would change a database elsewhere.
-  if (!std::filesystem::is_regular_file(status_of_name(path)) || !facts || facts->names > 1 ||
-      facts->size > storage::kMaxDatabaseBytes)
-    return replace(node, image);
+  if (!can_be_patched(path)) return replace(node, image);
   const files::Descriptor file(os::open_file(path, os::Opening::kAnyPrivate));
   if (!file) return problem_of_writing(path, errno);
   storage::UpdateLock lock(file.get());
@@ -165,42 +229,46 @@ FolderWriter::Problem FolderWriter::update(std::size_t node, std::string image) 
   if (failure == 0) failure = patch(file.get(), old, image);
   lock.release();  // readers need not wait for the disk
   if (failure == 0) failure = step([&] { return os::sync_data(file.get()); });
-  contents_[node] = failure == 0 ? hash_of_database(image) : hash_of_database_file(path);
+  contents_[node] = failure == 0 ? hash_of_database(image) : find_file_at(path).hash;
   return problem_of_writing(path, failure);
 }
 
-FolderWriter::Problem FolderWriter::write(const DiskImages& images) {
-  const FolderContents found = contents_of_folder(folder_);
-  for (std::size_t node = 1; node <= sim::kMaxNodes; ++node) {
-    if (Problem changed = check_unchanged(node, found[node])) return changed;
-  }
-  const std::string set = next_set_path(folder_), head = next_set_head(images);
-  std::vector<std::string_view> parts{head};
-  parts.insert(parts.end(), images.begin(), images.end());
-  if (const int failure = put_whole(set, parts)) return problem_of_writing(folder_, failure);
-  os::sync_folder(folder_);
+FolderWriter::Problem FolderWriter::write(const DiskImages& images, bool last) {
+  Plan plan;
+  if (Problem changed = make_plan(images, plan)) return changed;
+  if (plan.obstacle && !last) return plan.obstacle;
+  if (!plan.obstacle && plan.due.empty() && !plan.has_next_set) return std::nullopt;
+  if (Problem unsaved = save_doubtful_files()) return unsaved;
+  if (Problem unwritten = put_next_set(images, plan.replaced)) return unwritten;
   // From here on, the folder opens as the new set.
   Problem problem;
-  for (std::size_t node = 1; node <= sim::kMaxNodes && !problem; ++node) {
-    if (node <= images.size()) {
-      problem = update(node, images[node - 1]);
-    } else if (found[node] != 0) {
-      problem = replace(node, {});
-    }
+  for (const std::size_t node : plan.due) {
+    problem = node <= images.size() ? update(node, images[node - 1]) : replace(node, {});
+    if (problem) break;
+    plan.replaced[node - 1] = kAlreadyReplaced;
   }
   os::sync_folder(folder_);
-  if (!problem) problem = problem_of_writing(set, remove_all({set}));
-  os::sync_folder(folder_);
-  contents_.front() = hash_of_database_file(set);
+  if (!problem) problem = plan.obstacle;
+  const std::string set = next_set_path(folder_);
+  if (!problem) {
+    problem = problem_of_writing(set, remove_all({set}));
+    os::sync_folder(folder_);
+  } else if (last) {
+    // Note which files are done, or a backup of them would pass for the files to be replaced. If
+    // that fails, the earlier `next-set` stays.
+    put_next_set(images, plan.replaced);
+  }
+  contents_.front() = find_file_at(set).hash;
   return problem;
 }
 
 Status finish_next_set(const std::string& folder) {
   if (!std::filesystem::exists(status_of_name(next_set_path(folder)))) return ok();
   RAFT_TRY_ASSIGN(FolderWriter writer, FolderWriter::open(folder));
-  RAFT_TRY_ASSIGN(const std::optional<DiskImages> images, read_next_set(folder));
-  if (!images) return ok();
-  if (const auto problem = writer.write(*images))
+  RAFT_TRY_ASSIGN(const std::optional<NextSet> set, read_next_set(folder));
+  if (!set) return ok();
+  if (!set->foreign.empty()) return trouble_of(*set).error_in(folder);
+  if (const auto problem = writer.write(set->images))
     return Error{Code::kIo, folder + ": " + problem->english()};
   return ok();
 }

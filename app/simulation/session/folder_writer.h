@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/simulation/session/next_set.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/words/phrase.h"
 #include "raft/result.h"
@@ -21,6 +22,8 @@ namespace session {
 // A hash of `next-set`, and then one of each node's file. 0: there is no such file.
 using FolderContents = std::array<std::uint64_t, sim::kMaxNodes + 1>;
 FolderContents contents_of_folder(const std::string& folder);
+// Returns the path of the file that has this place in FolderContents.
+std::string path_in_folder(const std::string& folder, std::size_t place);
 
 class FolderWriter {
  public:
@@ -34,10 +37,14 @@ class FolderWriter {
 
   // The files as this writer has found or left them. It replaces no others.
   const FolderContents& contents() const { return contents_; }
-  // After a problem, a later call can succeed.
-  Problem write(const DiskImages& images);
+  // How many databases it has written again because another program had removed them.
+  std::size_t restored() const { return restored_; }
+  // Writes only if a file differs. After a problem, a later call can succeed. While a file is
+  // locked it writes nothing, unless this is the `last` call: then `next-set` keeps the images.
+  Problem write(const DiskImages& images, bool last = false);
 
  private:
+  struct Plan;
   FolderWriter(std::string folder, storage::FolderLock lock, BeforeStep before_step);
   // These four return 0 or an errno.
   int step(const std::function<int()>& change) const;
@@ -45,6 +52,9 @@ class FolderWriter {
   int patch(int file, std::string_view old, std::string_view image) const;
   int remove_all(const std::vector<std::string>& paths) const;
   Problem check_unchanged(std::size_t node, std::uint64_t hash) const;
+  Problem make_plan(const DiskImages& images, Plan& plan) const;
+  Problem save_doubtful_files();
+  Problem put_next_set(const DiskImages& images, const ReplacedFiles& replaced);
   Problem replace(std::size_t node, std::string_view image);
   Problem update(std::size_t node, std::string image);
 
@@ -52,10 +62,13 @@ class FolderWriter {
   storage::FolderLock lock_;
   BeforeStep before_step_;
   FolderContents contents_;
+  bool inherits_set_;  // an earlier writer has left `next-set`, and this one has not yet read it
+  std::size_t restored_ = 0;
 };
 
 // Completes an update that a kill has interrupted. Call it before changing single files of the
-// folder. Errors: those of read_next_set() and FolderWriter::open().
+// folder. Errors: kCorruption if the update was written for other files, and those of
+// read_next_set() and FolderWriter::open().
 Status finish_next_set(const std::string& folder);
 
 }  // namespace session

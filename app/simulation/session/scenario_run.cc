@@ -8,8 +8,10 @@
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/disk_images.h"
+#include "app/simulation/session/folder_repair.h"
 #include "app/simulation/session/folder_writer.h"
 #include "app/simulation/session/link_file.h"
+#include "app/simulation/session/savepoint.h"
 #include "app/support/files/named_file.h"
 #include "os/paths.h"
 #include "storage/folder_lock.h"
@@ -83,7 +85,11 @@ Verdict verdict_after(const check::LinearizabilityReport& report, const Session&
                           ? Exit::kNotLinearizable
                       : violation->property == check::Property::kLiveness ? Exit::kNoProgress
                                                                           : Exit::kViolated;
-    return {exit, std::string(file) + ": violated: " + violation_text(*violation)};
+    std::string text = std::string(file) + ": violated: " + violation_text(*violation);
+    if (violation->event == 0 && !records_of(session).disk_images.empty()) {
+      if (const auto mixed = find_mixed_databases(session)) text += ". " + mixed->what.english();
+    }
+    return {exit, std::move(text)};
   }
   if (report.verdict != check::Verdict::kUnknown) return {};
   return {Exit::kOk, std::string(file) +
@@ -164,6 +170,9 @@ void ScenarioRun::find_databases() {
   std::error_code error;
   std::filesystem::create_directories(directory, error);
   if (error) return refuse(Exit::kFile, directory + ": " + error.message());
+  const std::optional<FolderTrouble> trouble = find_trouble(directory);
+  if (trouble && trouble->kind == FolderTrouble::Kind::kMixed)
+    return refuse(Exit::kViolated, trouble->error_in(directory).message);
   const auto nodes = nodes_on_files(directory);
   if (!nodes) return refuse(Exit::kFile, nodes.error().message);
   stored_nodes_ = *nodes;

@@ -106,6 +106,9 @@ struct KeepFolder {
   bool replace = false;  // the user has agreed to replace the databases there
 };
 struct StopKeeping {};
+struct AnswerAboutFolder {
+  session::FolderAnswer answer;
+};
 // The user's answer to whether unsaved work should be saved before it is dropped.
 struct LeaveWork {
   bool save = false;
@@ -215,7 +218,7 @@ using AnyRequest =
                  StartCore, ChooseSource, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene,
                  OpenRoom, GiveHome, Redraw, StartFrom, ReadLogs, SetStartOption, ShowProof, Pose,
                  Practise, AnswerProblem, CloseProblem, ChangeMark, KeepFolder, StopKeeping,
-                 InScript, InStory, EditLecture, OpenCheck, ChooseCourse>;
+                 AnswerAboutFolder, InScript, InStory, EditLecture, OpenCheck, ChooseCourse>;
 
 // A struct instead of an alias, so that the variant's copy, move and destructor are compiled only
 // once, and not again in each panel.

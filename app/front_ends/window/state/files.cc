@@ -14,6 +14,7 @@
 #include "app/front_ends/window/state/run_text.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/session/folder_boot.h"
+#include "app/simulation/session/folder_repair.h"
 #include "app/simulation/session/journal.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/run_scenario.h"
@@ -152,38 +153,67 @@ Status Files::open_scenario(const std::string& path, const session::Target& at,
   return text_->open_file(path, at, core);
 }
 
-Status Files::open_folder(const std::string& path, const session::Target& at,
-                          const std::string& core) {
+Result<bool> Files::boot_or_ask(const FolderOpening& opening) {
+  const std::string& path = opening.path;
   Keeping::Own own = keeping_->before_boot(own_run(), path);
   const sim::ClusterConfig config =
-      core.empty() ? sim::with_visible_applying({}) : sim::ClusterConfig();
-  RAFT_TRY_ASSIGN(session::Session booted, session::boot_folder(path, config, at, core));
-  RAFT_TRY(check_program(booted));
-  begin(std::move(booted));
+      opening.core.empty() ? sim::with_visible_applying({}) : sim::ClusterConfig();
+  Result<session::Session> booted = session::boot_folder(path, config, opening.at, opening.core);
+  if (booted) RAFT_TRY(check_program(*booted));
+  const std::optional<session::FolderTrouble> trouble =
+      booted ? session::find_mixed_databases(*booted) : session::find_trouble(path);
+  if (trouble && !opening.takes_mixed) {
+    asked_about_ = opening;
+    question_waits_ = true;
+    state_.kept.troubled = own.folder;
+    state_.kept.question = *trouble;
+    return false;
+  }
+  if (!booted) return booted.error();
+  begin(*std::move(booted));
   state_.file.clear();
   state_.opened = split_path(own.folder).rest;
-  state_.playing = std::holds_alternative<session::AtEnd>(at);
+  state_.playing = std::holds_alternative<session::AtEnd>(opening.at);
   state_.notice = tr("The folder changes only if you keep it: see the File menu");
   note_recent(state_.recent, path);
+  if (trouble) return true;  // keeping this run must ask before it replaces the files
   keeping_->adopt(std::move(own));
+  if (opening.keeps) {
+    state_.notice.clear();
+    state_.pane_open = false;
+    keeping_->keep(path);
+  }
+  return true;
+}
+
+Status Files::open_folder(const std::string& path, const session::Target& at,
+                          const std::string& core) {
+  RAFT_TRY(boot_or_ask({path, at, core}));
   return ok();
+}
+
+void Files::answer_about_folder(session::FolderAnswer answer) {
+  leave([this, answer, opening = asked_about_]() mutable -> Status {
+    opening.takes_mixed = answer == session::FolderAnswer::kOpenMixed;
+    RAFT_TRY_ASSIGN(const std::string aside, session::repair_folder(opening.path, answer));
+    RAFT_TRY(boot_or_ask(opening));
+    if (!aside.empty()) state_.notice = tr("The other files are now in {1}", aside);
+    return ok();
+  });
 }
 
 bool Files::open_start_folder() {
   const std::string folder = state_.kept.start;
   if (folder.empty()) return false;
-  if (const Status opened = open_folder(folder, session::AtEnd{}); !opened) {
-    state_.notice = tr("This is a new cluster. {1}", opened.error().message);
-    // Forget databases that the user has deleted, but not those on a drive that is away.
-    std::error_code away;
-    const bool mounted = !std::filesystem::is_empty(split_path(folder).folder, away) && !away;
-    if (mounted && !session::has_databases(folder)) state_.kept.start.clear();
-    return false;
-  }
-  state_.notice.clear();
-  state_.pane_open = false;
-  keeping_->keep(folder);
-  return true;
+  const Result<bool> opened = boot_or_ask({.path = folder, .at = session::AtEnd{}, .keeps = true});
+  if (opened && *opened) return true;
+  state_.notice = tr("This is a new cluster. {1}",
+                     opened ? state_.kept.question.what.text() : opened.error().message);
+  // Forget databases that the user has deleted, but not those on a drive that is away.
+  std::error_code away;
+  const bool mounted = !std::filesystem::is_empty(split_path(folder).folder, away) && !away;
+  if (mounted && !session::has_databases(folder)) state_.kept.start.clear();
+  return false;
 }
 
 bool Files::offer_folder_of(const std::string& path) {
@@ -376,6 +406,8 @@ void Files::keep(session::Journal* journal) {
 
 void Files::pulse() {
   keeping_->pulse(own_run(), state_.playing);
+  if (state_.dialog.open == Dialog::kNone && std::exchange(question_waits_, false))
+    show_dialog(state_, Dialog::kFolderTrouble);
   if (journal_ == nullptr) return;
   describe_journal();
   const auto now = std::chrono::steady_clock::now();

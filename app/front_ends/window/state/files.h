@@ -14,6 +14,7 @@
 #include "app/explaining/explain/trace_run.h"
 #include "app/front_ends/window/state/leaving.h"
 #include "app/front_ends/window/state/work.h"
+#include "app/simulation/session/folder_trouble.h"
 #include "app/simulation/session/session.h"
 
 namespace session {
@@ -55,9 +56,11 @@ class Files final : public Work {
   // Runs the text to its end at once. A text that cannot run is an error, which uses `name`.
   Status play_scenario(const std::string& text, const std::string& name,
                        const std::string& core = {});
-  // Boots a cluster from the folder's databases, and writes nothing there.
+  // Boots a cluster from the folder's databases, and writes nothing there. If the folder has a
+  // session::FolderTrouble, the run stays, and a dialog soon asks the user.
   Status open_folder(const std::string& path, const session::Target& at,
                      const std::string& core = {});
+  void answer_about_folder(session::FolderAnswer answer);
   // Opens and keeps the folder that the user has chosen to start from. Returns false if there is
   // none, or if it does not open. A notice then says why.
   bool open_start_folder();
@@ -112,6 +115,15 @@ class Files final : public Work {
   void pulse();  // call once per frame; updates the journal and the kept folder
 
  private:
+  struct FolderOpening {
+    std::string path{};
+    session::Target at{};
+    std::string core{};
+    bool keeps = false;        // keep the folder once it is open
+    bool takes_mixed = false;  // open it even if its databases contradict each other
+  };
+  // Returns false if it asks the user instead.
+  Result<bool> boot_or_ask(const FolderOpening& opening);
   std::string first_file_name() const override { return "run.raftrec"; }
   void describe_journal();
   void settle();
@@ -127,6 +139,8 @@ class Files final : public Work {
   std::function<bool()> restorable_;
   RunText* text_ = nullptr;
   std::unique_ptr<Keeping> keeping_;
+  FolderOpening asked_about_;
+  bool question_waits_ = false;  // until no other dialog is open
   struct Aside;
   std::unique_ptr<Aside> aside_;
   session::Journal* journal_ = nullptr;

@@ -59,6 +59,12 @@ void Keeping::pulse(const session::Session& run, bool time_passes) {
   hear_keeper();
 }
 
+bool Keeping::has_news() const {
+  if (keeper_ == nullptr) return false;
+  const session::FolderKeeper::Report report = keeper_->report();
+  return report.writing || report.restored != restored_;
+}
+
 void Keeping::hear_keeper() {
   const session::FolderKeeper::Report report = keeper_->report();
   KeptFolder& kept = state_.kept;
@@ -66,6 +72,8 @@ void Keeping::hear_keeper() {
   if (report.stage == KeeperStage::kOpening) return;
   if (report.stage == KeeperStage::kKeeping) {
     if (kept.folder.empty()) begin_showing();
+    if (std::exchange(restored_, report.restored) < report.restored)
+      state_.notice = words::tr("A database was removed from the folder, and is now written again");
     const words::Phrase trouble = trouble_of_keeper(report);
     // Commands clear the notice, so repeat the warning while the folder is out of date.
     const bool repeats = !trouble.empty() && state_.notice.empty();

@@ -26,6 +26,8 @@ class Keeping {
   void pulse(const session::Session& run, bool time_passes);
   // True while further calls of pulse() have something to do or report.
   bool busy() const { return busy_; }
+  // True if the folder has changed while the window was idle, so that pulse() is due.
+  bool has_news() const;
   // Writes the end of the run for the last time.
   void stop(const session::Session& run);
   // The same before another run takes its place. That one must ask before it replaces them.
@@ -55,6 +57,7 @@ class Keeping {
   std::vector<std::unique_ptr<session::FolderKeeper>> ending_;
   std::string wanted_;  // it waits for `ending_`, which may hold its lock
   bool replaces_ = false, busy_ = false;
+  std::size_t restored_ = 0;  // as last reported
   Own own_, asked_about_;
   std::chrono::steady_clock::time_point followed_;
   session::FolderWriter::BeforeStep before_step_;

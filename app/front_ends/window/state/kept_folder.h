@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "app/simulation/session/folder_trouble.h"
 #include "app/support/words/phrase.h"
 
 namespace ui {
@@ -16,6 +17,9 @@ struct KeptFolder {
   std::string typed;
   bool starts = true;    // "Start from this folder next time"
   std::string occupied;  // the folder whose databases the user is asked to replace
+  // --- The question about a folder that did not open
+  std::string troubled;
+  session::FolderTrouble question;
 };
 
 }  // namespace ui

@@ -52,6 +52,7 @@ enum class Dialog : std::uint8_t {
   kRecover,
   kKeepFolder,
   kOfferFolder,
+  kFolderTrouble,
   kExport,
   kKeys,
   kPalette,

@@ -22,6 +22,8 @@ constexpr DialogInfo kDialogs[] = {
      draw_keep_folder},
     {Dialog::kOfferFolder, tr_later("Open the whole folder?"), DialogWidth::kNarrow,
      draw_offer_folder},
+    {Dialog::kFolderTrouble, tr_later("This folder did not open"), DialogWidth::kUsual,
+     draw_folder_trouble},
     {Dialog::kExport, tr_later("Share"), DialogWidth::kCode, draw_export},
     {Dialog::kKeys, tr_later("Keys"), DialogWidth::kSheet, draw_keys},
     {Dialog::kPalette, "", DialogWidth::kWide, draw_palette},

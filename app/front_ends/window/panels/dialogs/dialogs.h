@@ -12,6 +12,7 @@ void draw_unsaved(PanelContext& c, DialogBox& box);
 void draw_recover(PanelContext& c, DialogBox& box);
 void draw_keep_folder(PanelContext& c, DialogBox& box);
 void draw_offer_folder(PanelContext& c, DialogBox& box);
+void draw_folder_trouble(PanelContext& c, DialogBox& box);
 void draw_export(PanelContext& c, DialogBox& box);
 void draw_keys(PanelContext& c, DialogBox& box);
 void draw_palette(PanelContext& c, DialogBox& box);

@@ -1,4 +1,4 @@
-// The dialogs that keep the databases in a folder, and that offer to open such a folder.
+// The dialogs that keep the databases in a folder, and that ask how to open such a folder.
 #include <functional>
 #include <string>
 #include <utility>
@@ -88,6 +88,53 @@ void draw_offer_folder(PanelContext& c, DialogBox& box) {
   box.paragraph(folder, box.type().code);
   box.error();
   box.foot({.yes = tr("Open"), .on_yes = c.sends(OpenFile{folder})});
+}
+
+void draw_folder_trouble(PanelContext& c, DialogBox& box) {
+  using Answer = session::FolderAnswer;
+  using Kind = session::FolderTrouble::Kind;
+  const auto answers = [&](Answer answer) { return c.sends(AnswerAboutFolder{answer}); };
+  const session::FolderTrouble& trouble = c.state.kept.question;
+  // The dialog can appear while the user presses Enter for another one.
+  Foot foot{.any_enter = false};
+  std::string advice;
+  switch (trouble.kind) {
+    case Kind::kTwoSets:
+      advice =
+          tr("If you have restored a backup, use the .sqlite files. The files that you do not "
+             "choose are moved to a subfolder, so nothing is lost.");
+      foot.yes = tr("Use the .sqlite files");
+      foot.on_yes = answers(Answer::kUseFiles);
+      foot.left = piece::button("folder.use_update", {.label = tr("Use the update")},
+                                answers(Answer::kUseNextSet));
+      break;
+    case Kind::kLostMinority:
+      advice =
+          tr("A majority still has every committed entry. The other nodes can start without their "
+             "disks, from a copy of the newest database. Damaged files are moved to a subfolder.");
+      foot.yes = tr("Start without them");
+      foot.on_yes = answers(Answer::kStartWithout);
+      break;
+    case Kind::kLostMajority:
+      advice = tr("The other nodes are no majority, so restore all files from one backup.");
+      foot.no = tr("Close");
+      break;
+    case Kind::kMixed:
+      advice =
+          tr("A program that syncs folders can mix files like this. Restore all files from one "
+             "backup, or move the stray ones out of the folder. Nothing was written.");
+      foot.no = tr("Close");
+      foot.left = piece::button("folder.open_mixed", {.label = tr("Open it only to look")},
+                                answers(Answer::kOpenMixed));
+      break;
+  }
+  box.paragraph(c.state.kept.troubled, box.type().code);
+  box.gap(Gap::kSmall);
+  box.paragraph(trouble.what.text(), box.type().soft);
+  box.gap(Gap::kSmall);
+  box.paragraph(advice, box.type().soft);
+  box.error();
+  box.foot(foot);
 }
 
 }  // namespace ui

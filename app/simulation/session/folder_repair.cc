@@ -1,0 +1,222 @@
+#include "app/simulation/session/folder_repair.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "app/simulation/session/disk_images.h"
+#include "app/simulation/session/next_set.h"
+#include "app/simulation/session/set_aside.h"
+#include "app/simulation/session/world.h"
+#include "app/support/files/whole_file.h"
+#include "storage/database_check.h"
+#include "storage/folder_lock.h"
+#include "storage/node_store.h"
+
+namespace session {
+namespace {
+
+using TroubleKind = FolderTrouble::Kind;
+
+// ---------------------------------------------------------------- databases of different runs
+
+// Returns 0 if the node has compacted or lost the entry.
+raft::Term stored_term_at(const sim::NodeView& node, raft::Index index) {
+  if (index >= node.first && index <= node.last) return node.log->entry(index)->term;
+  return index == node.snapshot_index ? node.snapshot_term : raft::Term{};
+}
+
+// Compares what both nodes have committed. Unlike the checks, it needs no entries, so it also works
+// for compacted logs.
+bool contradicts(const sim::NodeView& node, const sim::NodeView& later) {
+  if (node.state != sim::NodeState::kUp || later.state != sim::NodeState::kUp) return false;
+  const raft::Index shared = std::min(node.commit, later.commit);
+  const raft::Term own = stored_term_at(node, shared), other = stored_term_at(later, shared);
+  if (own != other && own != raft::Term{} && other != raft::Term{}) return true;
+  if (node.applied > later.applied) return false;
+  // If both have applied the entry that last wrote a row, both have that row.
+  for (const auto& [key, row] : *later.rows) {
+    if (row.index <= node.applied && !(node.rows->contains(key) && node.rows->at(key) == row))
+      return true;
+  }
+  return false;
+}
+
+std::vector<raft::NodeId> contradicting_nodes(const std::vector<check::Violation>& violations,
+                                              const sim::Cluster& cluster) {
+  const sim::ClusterView& view = cluster.nodes_view();
+  for (const check::Violation& violation : violations) {
+    if (violation.event != 0 || violation.is_halt) continue;
+    if (violation.nodes.size() > 1) return violation.nodes;
+    std::vector<raft::NodeId> all;
+    for (const sim::NodeView& node : view.nodes) all.push_back(node.id);
+    return all;
+  }
+  if (cluster.position().events != 0) return {};  // the run itself may be at fault by now
+  for (const sim::NodeView& node : view.nodes) {
+    for (const sim::NodeView& other : view.nodes) {
+      if (other.id != node.id && contradicts(node, other)) return {node.id, other.id};
+    }
+  }
+  return {};
+}
+
+std::optional<FolderTrouble> trouble_of_mixed(const std::vector<raft::NodeId>& nodes) {
+  if (nodes.empty()) return std::nullopt;
+  std::vector<std::string> paths;
+  for (const raft::NodeId node : nodes)
+    paths.push_back(database_path("", static_cast<std::size_t>(node.value)));
+  std::sort(paths.begin(), paths.end());
+  return FolderTrouble{
+      TroubleKind::kMixed,
+      words::phrase("These files do not belong together: {1}. They come from different runs, or "
+                    "from a run that broke Raft's rules.",
+                    file_names(paths)),
+      "Restore all files from one backup, or move the stray ones out of the folder."};
+}
+
+// ---------------------------------------------------------------- missing and damaged databases
+
+struct SoundDatabase {
+  std::string image;
+  raft::ConfState members;
+  raft::Index applied;
+  raft::LogEnd log_end;
+};
+using SoundDatabases = std::map<std::size_t, SoundDatabase>;  // by node
+
+// Errors: kCorruption if the database is damaged, and those of read_database().
+Result<SoundDatabase> read_sound_database(const std::string& path) {
+  RAFT_TRY_ASSIGN(std::string image, read_database(path));
+  RAFT_TRY(storage::usable_database(image));
+  storage::SimDisk disk;
+  disk.put_file(storage::NodeStore::kFileName, image);
+  RAFT_TRY_ASSIGN(const auto store, storage::NodeStore::open(disk, {}));
+  RAFT_TRY_ASSIGN(const raft::InitialState state, store->initial_state());
+  if (state.lost_end) return Error{Code::kCorruption, path + ": its log has lost entries"};
+  RAFT_TRY_ASSIGN(const raft::Term term, store->term(store->last_index()));
+  return SoundDatabase{
+      std::move(image), state.config, store->applied(), {store->last_index(), term}};
+}
+
+std::size_t highest_member_of(const raft::ConfState& members) {
+  std::uint64_t highest = 0;
+  for (const auto* list :
+       {&members.voters, &members.outgoing, &members.learners, &members.learners_next}) {
+    for (const raft::NodeId node : *list) highest = std::max(highest, node.value);
+  }
+  return static_cast<std::size_t>(std::min<std::uint64_t>(highest, sim::kMaxNodes));
+}
+
+bool is_sound_majority(const SoundDatabases& sound) {
+  const auto newest = std::max_element(sound.begin(), sound.end(), [](auto& one, auto& other) {
+    return one.second.applied < other.second.applied;
+  });
+  const auto enough = [&](const std::vector<raft::NodeId>& voters) {
+    const auto count = std::count_if(voters.begin(), voters.end(), [&](raft::NodeId voter) {
+      return sound.contains(static_cast<std::size_t>(voter.value));
+    });
+    return voters.empty() || 2 * count > std::ssize(voters);
+  };
+  return enough(newest->second.members.voters) && enough(newest->second.members.outgoing);
+}
+
+// A node with an empty disk could elect a leader that lacks committed entries. The most up-to-date
+// log of a majority has them all (§5.4.1), so a node without a disk starts from a copy of it.
+std::size_t most_up_to_date(const SoundDatabases& sound) {
+  return std::max_element(
+             sound.begin(), sound.end(),
+             [](auto& one, auto& other) { return one.second.log_end < other.second.log_end; })
+      ->first;
+}
+
+// ---------------------------------------------------------------- the whole folder
+
+struct Diagnosis {
+  std::optional<FolderTrouble> trouble{};
+  std::vector<std::string> paths{};  // of the foreign or the lost databases
+  std::string substitute{};          // for each lost database
+};
+
+Result<Diagnosis> diagnose_files(const std::string& folder) {
+  SoundDatabases sound;
+  std::size_t nodes = 0;
+  std::uint64_t bytes = 0;
+  for (std::size_t node = 1; node <= sim::kMaxNodes; ++node) {
+    Result<SoundDatabase> database = read_sound_database(database_path(folder, node));
+    if (!database && database.error().code == Code::kNotFound) continue;
+    if (!database && database.error().code != Code::kCorruption) return database.error();
+    nodes = std::max({nodes, node, database ? highest_member_of(database->members) : 0});
+    if (!database) continue;
+    bytes += database->image.size();
+    if (bytes > kMaxImagesBytes) return Diagnosis{};
+    sound.emplace(node, *std::move(database));
+  }
+  if (sound.empty()) return Diagnosis{};
+  Diagnosis found;
+  DiskImages images(nodes);
+  for (std::size_t node = 1; node <= nodes; ++node) {
+    if (sound.contains(node)) {
+      images[node - 1] = sound.at(node).image;
+    } else {
+      found.paths.push_back(database_path(folder, node));
+    }
+  }
+  sim::ClusterConfig config;
+  config.nodes = nodes;
+  RAFT_TRY_ASSIGN(sim::Cluster cluster, sim::Cluster::boot(config, images));
+  const World world(std::move(cluster));
+  found.trouble =
+      trouble_of_mixed(contradicting_nodes(world.checkers().violations(), world.cluster()));
+  if (found.trouble || found.paths.empty()) return found;
+  const words::Phrase what = words::phrase("Missing or damaged: {1}.", file_names(found.paths));
+  if (is_sound_majority(sound)) {
+    const std::size_t source = most_up_to_date(sound);
+    found.substitute = sound.at(source).image;
+    found.trouble = {TroubleKind::kLostMinority, what,
+                     "To start those nodes without their disks, put a copy of " +
+                         database_path("", source) +
+                         " in the place of each. Or restore all files from one backup."};
+  } else {
+    found.trouble = {TroubleKind::kLostMajority, what,
+                     "The other nodes are no majority, so restore all files from one backup."};
+  }
+  return found;
+}
+
+Result<Diagnosis> diagnose(const std::string& folder) {
+  RAFT_TRY_ASSIGN(const auto looking, storage::FolderLock::look(folder));
+  RAFT_TRY_ASSIGN(const std::optional<NextSet> set, read_next_set(folder));
+  if (!set) return diagnose_files(folder);
+  if (set->foreign.empty()) return Diagnosis{};
+  return Diagnosis{trouble_of(*set), set->foreign};
+}
+
+}  // namespace
+
+std::optional<FolderTrouble> find_trouble(const std::string& folder) {
+  const Result<Diagnosis> found = diagnose(folder);
+  return found ? found->trouble : std::nullopt;
+}
+
+std::optional<FolderTrouble> find_mixed_databases(const Session& booted) {
+  return trouble_of_mixed(contradicting_nodes(booted.violations(), booted.cluster()));
+}
+
+Result<std::string> repair_folder(const std::string& folder, FolderAnswer answer) {
+  if (answer == FolderAnswer::kOpenMixed) return std::string();
+  RAFT_TRY_ASSIGN(const Diagnosis found, diagnose(folder));
+  const bool substitutes = answer == FolderAnswer::kStartWithout;
+  const TroubleKind meant = substitutes ? TroubleKind::kLostMinority : TroubleKind::kTwoSets;
+  if (!found.trouble || found.trouble->kind != meant) return std::string();
+  RAFT_TRY_ASSIGN(const auto holding, storage::FolderLock::hold(folder));
+  if (answer == FolderAnswer::kUseFiles) return move_aside(folder, {next_set_path(folder)});
+  RAFT_TRY_ASSIGN(std::string aside, move_aside(folder, found.paths));
+  if (!substitutes) return aside;
+  for (const std::string& path : found.paths) RAFT_TRY(files::write_file(path, found.substitute));
+  return aside;
+}
+
+}  // namespace session
