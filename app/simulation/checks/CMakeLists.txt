@@ -11,6 +11,7 @@ raftarium_library(check
   fingerprint.cc
   history.cc
   history_watch.cc
+  invariants.cc
   key_history.cc
   key_orders.cc
   linearizability.cc

@@ -18,6 +18,7 @@ void CheckerSet::on_fact(const sim::Fact& fact) {
   durability_.on_fact(fact, model_, findings_);
   outcomes_.on_fact(fact, findings_);
   membership_.on_fact(fact, model_, findings_);
+  invariants_.on_fact(fact, findings_);
   liveness_.on_fact(fact);
   model_.update(fact);
 }
@@ -26,6 +27,7 @@ void CheckerSet::after_event(const sim::ClusterView& view) {
   if (view.changed_nodes != 0) {
     state_machine_.after_event(view, model_, findings_);
     monotonic_.after_event(view, findings_);
+    invariants_.after_event(view, model_, findings_);
   }
   liveness_.after_event(view, findings_);
 }

@@ -8,6 +8,7 @@
 
 #include "app/simulation/checks/durability.h"
 #include "app/simulation/checks/elections.h"
+#include "app/simulation/checks/invariants.h"
 #include "app/simulation/checks/liveness.h"
 #include "app/simulation/checks/logs.h"
 #include "app/simulation/checks/membership.h"
@@ -26,6 +27,12 @@ class CheckerSet {
   // REQUIRES: facts arrive in order, starting at the boot.
   void on_fact(const sim::Fact& fact);
   void after_event(const sim::ClusterView& view);
+  // Switches on the checks of invariants.h.
+  void check_invariants(const sim::ClusterConfig& config) { invariants_.start(config); }
+  // Those checks need every command, before after_event().
+  void after_command(const sim::Command& command, const sim::ClusterConfig& config) {
+    invariants_.after_command(command, config);
+  }
   // Sorted by event, then by property. The list is final once the event is over.
   const std::vector<Violation>& violations() const { return findings_.list(); }
 
@@ -55,6 +62,7 @@ class CheckerSet {
   DurabilityChecks durability_;
   OutcomeChecks outcomes_;
   MembershipChecks membership_;
+  InvariantChecks invariants_;
   LivenessChecks liveness_;
   Findings findings_;
 };

@@ -4,6 +4,7 @@
 
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/session/halts.h"
+#include "raft/rules.h"
 
 namespace session {
 
@@ -38,6 +39,8 @@ std::vector<sim::Fact> start_facts(const sim::Cluster& booted) {
 }
 
 World::World(sim::Cluster booted) : World(std::move(booted), {}, {}) {
+  if (!has_program_ && raft::rule::kInvariantsAreChecked.in(cluster_.config().rules))
+    checkers_.check_invariants(cluster_.config());
   for (const sim::Fact& fact : start_facts(cluster_)) World::on_fact(fact);
   check_halts();
 }
@@ -81,6 +84,7 @@ Status World::execute(const sim::Command& command) {
   std::vector<sim::LinkView> links;
   if (repairs) links = cluster_.view().links;
   RAFT_TRY(cluster_.execute(command));
+  checkers_.after_command(command, cluster_.config());
   check_event();
   if (repairs) last_repair_ = analysis::repair_between(links, cluster_.view().links);
   return ok();
