@@ -23,7 +23,7 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/lessons ${PROJECT_SOURCE_DIR}/puzzles DE
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/assets/ ${PROJECT_SOURCE_DIR}/tests/scenarios/
         DESTINATION ${share}/raftarium/examples FILES_MATCHING
         PATTERN "*.scenario" PATTERN "*.jsonl" PATTERN "*.go" PATTERN "*.py" PATTERN desktop EXCLUDE PATTERN library EXCLUDE PATTERN commands EXCLUDE
-        PATTERN predicates EXCLUDE PATTERN seeds EXCLUDE PATTERN setup.sh PATTERN run_autograder)
+        PATTERN predicates EXCLUDE PATTERN seeds EXCLUDE PATTERN mended EXCLUDE PATTERN setup.sh PATTERN run_autograder)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION ${share}/doc/raftarium
         FILES_MATCHING PATTERN "*.md" PATTERN "*.png")
 # If scripts/web has made it: `export --app` puts runs into it.

@@ -102,6 +102,25 @@ TEST_F(LogGcTest, RowsAreDeletedInPiecesOneATick) {
   EXPECT_EQ(store.problems(), std::vector<std::string>{});
 }
 
+TEST_F(LogGcTest, OnAFullDiskDeletingRowsMakesRoomForTheWaitingWrite) {
+  lead();
+  put(100, std::string(2000, 'v'));
+  ASSERT_TRUE(server_->compact({}));
+  run();
+  storage::DiskFaults full;
+  full.capacity_bytes = disk_.bytes_used() + 40000;  // room for a journal
+  disk_.set_faults(full);
+  server_->request(++ticket_, {}, {Op::kPut, "x", std::string(60000, 'w')});
+  run();
+  ASSERT_TRUE(server_->disk_is_full());
+  ASSERT_GT(server_->store().compacted_rows(), 0u);
+  tick();
+  EXPECT_EQ(server_->store().compacted_rows(), 0u);
+  const raft::Index stored = server_->store().last_index();
+  ASSERT_TRUE(server_->persist_ready());
+  EXPECT_EQ(server_->store().last_index(), raft::next_index(stored));
+}
+
 TEST_F(LogGcTest, ByCountTheLogStaysWithinTwiceTheLimit) {
   options_.log_gc_count = 10;
   open();

@@ -78,6 +78,22 @@ TEST_F(ReadTest, AFollowerAsksItsLeaderForAReadIndex) {
   ASSERT_EQ(answers(3).size(), 1u);
 }
 
+TEST_F(ReadTest, AFollowerForgetsAReadWhoseRequestWasLost) {
+  election_tick_ = 5;
+  open(3);
+  tick();
+  linked_ = {1, 2};
+  at(3).read_index(60, {});
+  settle();
+  linked_ = {1, 2, 3};
+  for (int i = 0; i < 20 * 5; ++i) tick();
+  EXPECT_EQ(at(3).open_reads(), 1u);
+  tick();
+  EXPECT_EQ(at(3).open_reads(), 0u);
+  EXPECT_TRUE(answers(3).empty());
+  EXPECT_EQ(at(3).raft().leader(), raft::NodeId{1});
+}
+
 TEST_F(ReadTest, ACloneHasTheSameReadsOpen) {
   linked_ = {1};
   at(1).request(50, {}, {Op::kRead, "x"});

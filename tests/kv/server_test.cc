@@ -175,4 +175,23 @@ TEST_F(ServerTest, AWrongStoreIsToldBeforeAnythingElse) {
   EXPECT_EQ(refused({{}, raft::Term{1}, 2}), ErrorKind::kEpochNotMatch);
 }
 
+TEST_F(ServerTest, AnAppendBeyondTheLimitIsRefusedAndChangesNothing) {
+  lead();
+  const std::string value(kv::kMaxValueBytes - 1, 'v');
+  ask({Op::kPut, "x", value});
+  const Command too_long{Op::kAppend, "x", "ab", std::nullopt, 7, 1};
+  EXPECT_EQ(ask(too_long).error, ErrorKind::kTooLarge);
+  EXPECT_TRUE(server_->rows().at("x").value == value);
+  EXPECT_EQ(ask({Op::kAppend, "x", "a"}).error, ErrorKind::kNone);
+  EXPECT_EQ(server_->rows().at("x").value.size(), kv::kMaxValueBytes);
+
+  // The session has the refusal, so a retry has no effect even when there is room.
+  ask({Op::kPut, "x", "short"});
+  server_.reset();
+  open();
+  lead();
+  EXPECT_EQ(ask(too_long).error, ErrorKind::kTooLarge);
+  EXPECT_EQ(server_->rows().at("x").value, "short");
+}
+
 }  // namespace

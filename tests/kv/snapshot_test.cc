@@ -512,4 +512,80 @@ TEST_F(SnapshotTest, AProposalThatASnapshotCoversIsRefusedOnlyIfItHadNoEffect) {
                                                           {103, kv::ErrorKind::kStaleCommand}}));
 }
 
+// Both transfers are the first since their sender has started.
+TEST_F(SnapshotTest, ARestartedLeaderIgnoresTheRepliesToItsEarlierTransfer) {
+  leave_n3_behind();
+  const kv::ChunkPtr old = chunks_.front();
+  chunks_.clear();
+  open(1);
+  lead(1);
+  for (int i = 0; i < 5 && chunks_.empty(); ++i) tick();
+  ASSERT_FALSE(chunks_.empty());
+  // n3 has stored none of the new snapshot's chunks.
+  deliver_reply({{3}, {1}, old->term, old->transfer, ChunkVerdict::kStaged, 3, 3});
+  ASSERT_EQ(at(1).snapshots().transfers().size(), 1u);
+  EXPECT_EQ(at(1).snapshots().transfers().front().acked, 0u);
+  deliver_all();
+  expect_caught_up();
+}
+
+// A receiver of its own, on n3's core and store.
+class ReceiverTest : public SnapshotTest {
+ protected:
+  void SetUp() override {
+    window_ = 100;
+    SnapshotTest::SetUp();
+    leave_n3_behind();
+    ASSERT_EQ(chunks_.size(), chunks_.front()->count);
+  }
+  kv::SnapshotReceiver::Node node() {
+    return {at(3).raft(), at(3).store(), at(3).applied(), at(3), nullptr, notes_};
+  }
+  kv::ChunkAnswer stage(const kv::SnapshotChunk& chunk) {
+    EXPECT_FALSE(receiver_.receive(node(), chunk));
+    EXPECT_TRUE(receiver_.has_chunk());
+    return *receiver_.stage(node(), *receiver_.take_chunk());
+  }
+
+  kv::SnapshotReceiver receiver_;
+};
+
+TEST_F(ReceiverTest, NoReplyLeavesBeforeItsChunkIsDurable) {
+  const kv::ChunkAnswer first = stage(*chunks_.front());
+  const std::optional<kv::ChunkAnswer> copy = receiver_.receive(node(), *chunks_.front());
+  ASSERT_TRUE(copy);
+  EXPECT_FALSE(receiver_.has_chunk()) << "a copy is not stored again";
+  EXPECT_FALSE(receiver_.has_replies());
+  receiver_.durable(node(), first);
+  receiver_.durable(node(), *copy);
+  const std::vector<kv::ReplyPtr> replies = receiver_.take_replies();
+  ASSERT_EQ(replies.size(), 2u);
+  EXPECT_EQ(replies[0]->verdict, ChunkVerdict::kStaged);
+  EXPECT_EQ(replies[0]->through, 1u);
+  EXPECT_EQ(*replies[1], *replies[0]);
+}
+
+TEST_F(ReceiverTest, TheCoreGetsTheSnapshotWhenTheLastChunkIsDurable) {
+  std::vector<kv::ChunkAnswer> answers;
+  for (const kv::ChunkPtr& chunk : chunks_) answers.push_back(stage(*chunk));
+  for (const kv::ChunkAnswer& answer : answers) {
+    EXPECT_FALSE(receiver_.is_deciding());
+    receiver_.durable(node(), answer);
+  }
+  ASSERT_TRUE(receiver_.is_deciding());
+  const auto decided = receiver_.decided(at(3).raft(), at(3).raft().ready());
+  ASSERT_NE(decided.install, nullptr);
+  EXPECT_EQ(decided.install->index, chunks_.front()->snapshot->index);
+  ASSERT_EQ(decided.answers.size(), 1u);
+  EXPECT_EQ(decided.answers[0].reply.verdict, ChunkVerdict::kInstalled);
+
+  // Until the install is durable, a late copy must not get the answer "installed".
+  receiver_.take_replies();
+  EXPECT_FALSE(receiver_.receive(node(), *chunks_.front()));
+  EXPECT_FALSE(receiver_.has_replies());
+  receiver_.installed();
+  EXPECT_FALSE(receiver_.receive(node(), *chunks_.front()));
+  EXPECT_EQ(receiver_.take_replies().at(0)->verdict, ChunkVerdict::kInstalled);
+}
+
 }  // namespace

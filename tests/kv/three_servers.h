@@ -51,7 +51,7 @@ class SnapshotTest : public testing::Test {
     raft::Config core;
     core.id = {id};
     core.rng = raft::Rng(id);
-    core.election_tick = 1000;
+    core.election_tick = election_tick_;
     kv::ServerOptions options;
     options.snapshot.chunk_bytes = kChunk;
     options.snapshot.window = window_;
@@ -209,6 +209,7 @@ class SnapshotTest : public testing::Test {
   std::deque<kv::ReplyPtr> replies_;
   std::vector<kv::Note> notes_;
   std::uint64_t transfers_ = 0;
+  std::uint64_t election_tick_ = 1000;
   std::uint64_t window_ = 4;
   std::uint64_t streams_ = 2;
   std::uint64_t rate_ = 0;

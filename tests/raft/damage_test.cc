@@ -221,5 +221,20 @@ TEST(MayLead, AMemberThatMayNotLeadStepsDownAndStaysFollower) {
   EXPECT_TRUE(node.campaign());
 }
 
+TEST(EndsDamage, AtTheLostIndexOrWithAHigherTerm) {
+  const auto ends = [](std::uint64_t index, std::uint64_t term, std::uint64_t rules) {
+    return ends_damage({{5}, {2}}, {{index}, {term}}, rules);
+  };
+  for (const std::uint64_t rules : {7U, 8U}) {
+    EXPECT_FALSE(ends(4, 1, rules));
+    EXPECT_FALSE(ends(4, 2, rules));
+    EXPECT_TRUE(ends(5, 2, rules));
+    EXPECT_TRUE(ends(3, 3, rules));
+    // The leader has an entry of a lower term at the lost index.
+    EXPECT_EQ(ends(5, 1, rules), rules == 8);
+    EXPECT_EQ(ends(6, 1, rules), rules == 8);
+  }
+}
+
 }  // namespace
 }  // namespace raft::test

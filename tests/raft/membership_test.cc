@@ -266,5 +266,74 @@ TEST(ConfChangeTest, BrokenBytesGiveAnError) {
   EXPECT_EQ(core.last_index(), 1u);
 }
 
+// n1 is a follower of term 2. Its entry 2 of term 2 removes n3, and it knows of no commit.
+Core with_uncommitted_change(std::function<void(Config&)> more = {}) {
+  MemoryStorage storage = MemoryStorage::with_voters(ids(3));
+  const Entry change{
+      {2}, {2}, EntryType::kConfChangeV2, encode_conf_change_v2(change_of({drop(3)}))};
+  EXPECT_TRUE(storage.append({make_entry(1, 1), std::make_shared<const Entry>(change)}));
+  storage.set_hard_state({{2}, {}, {}});
+  return {1, {.more = std::move(more)}, storage};
+}
+
+Message with_commit_of(M type, std::uint64_t term, std::uint64_t commit,
+                       std::uint64_t commit_term) {
+  return {.type = type,
+          .from = {2},
+          .term = {term},
+          .log_term = {commit_term},
+          .index = {commit},
+          .commit = {commit},
+          .reject = type == M::kVoteReply,
+          .commit_term = {commit_term}};
+}
+
+TEST(MembershipTest, AVoteRequestOrRefusalBringsTheCommitOfAChange) {
+  for (const Message& news :
+       {with_commit_of(M::kVote, 3, 2, 2), with_commit_of(M::kPreVote, 3, 2, 2),
+        with_commit_of(M::kVoteReply, 2, 2, 2)}) {
+    Core core = with_uncommitted_change();
+    EXPECT_TRUE(core.step(news));
+    EXPECT_EQ(core.committed(), 2u);
+    EXPECT_EQ(core->members().voters, ids(2));
+    EXPECT_EQ(core->term(), Term{news.type == M::kVote ? 3u : 2u});
+  }
+}
+
+TEST(MembershipTest, AVoteRequestCommitsNoOtherEntry) {
+  // One names an entry that is no change, and one names another leader's entry 2.
+  for (const Message& news :
+       {with_commit_of(M::kVote, 4, 1, 1), with_commit_of(M::kVote, 4, 2, 3)}) {
+    Core core = with_uncommitted_change();
+    EXPECT_TRUE(core.step(news));
+    EXPECT_EQ(core.committed(), 0u);
+  }
+}
+
+// The change may have been committed in term 4. The leader of term 3 may then lack it, and would
+// contradict a committed entry here.
+TEST(MembershipTest, APreVoteThatBringsACommitAlsoBringsItsSendersTerm) {
+  Core core = with_uncommitted_change();
+  EXPECT_TRUE(core.step(with_commit_of(M::kPreVote, 5, 2, 2)));
+  EXPECT_EQ(core.committed(), 2u);
+  EXPECT_EQ(core->term(), Term{4});
+  EXPECT_TRUE(core.step({.type = M::kAppend,
+                         .from = {3},
+                         .term = {3},
+                         .log_term = {1},
+                         .index = {1},
+                         .entries = {make_entry(3, 2)}}));
+  EXPECT_NE(core->status().soft_state.leader, NodeId{3});
+  EXPECT_EQ(core.log_terms(), (Ids{1, 2}));
+}
+
+TEST(MembershipTest, AMemberThatKeepsALeaseTakesNoCommitFromAHigherTerm) {
+  Core core = with_uncommitted_change([](Config& config) { config.check_quorum = true; });
+  EXPECT_TRUE(core.step({.type = M::kHeartbeat, .from = {3}, .term = {2}}));
+  EXPECT_TRUE(core.step(with_commit_of(M::kVote, 4, 2, 2)));
+  EXPECT_EQ(core.committed(), 0u);
+  EXPECT_EQ(core->term(), Term{2});
+}
+
 }  // namespace
 }  // namespace raft::test

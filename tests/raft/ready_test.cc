@@ -1,5 +1,6 @@
 // The contract of Ready: what is handed out, once, in which order, and what counts only when it is
 // durable.
+#include "raft/hard_state_writer.h"
 #include "raft/raw_node.h"
 #include "tests/raft/harness.h"
 
@@ -300,6 +301,40 @@ TEST(ReadyTest, AppendsAreCoalesced) {
     EXPECT_TRUE(node.step({.type = M::kAppendReply, .from = {2}, .term = {1}, .index = {3}}));
     EXPECT_FALSE(node.has_ready());
   }
+}
+
+Ready ready_with(std::optional<HardState> hard_state, bool must_sync) {
+  Ready ready;
+  ready.hard_state = hard_state;
+  ready.must_sync = must_sync;
+  return ready;
+}
+
+TEST(HardStateWriterTest, ACommitIndexWaitsForTheNextWrite) {
+  const HardState committed{{1}, {2}, {5}};
+  for (const std::uint64_t rules : {7U, 8U}) {
+    HardStateWriter writer;
+    EXPECT_FALSE(writer.to_store(ready_with(committed, false), rules));
+    EXPECT_FALSE(writer.to_store(ready_with({}, false), rules));
+    const std::optional<HardState> stored = writer.to_store(ready_with({}, true), rules);
+    EXPECT_EQ(stored, rules == 8 ? std::optional(committed) : std::nullopt);
+    EXPECT_FALSE(writer.to_store(ready_with({}, true), rules)) << "it is stored only once";
+  }
+}
+
+TEST(HardStateWriterTest, ANewerHardStateReplacesTheDelayedOne) {
+  HardStateWriter writer;
+  EXPECT_FALSE(writer.to_store(ready_with(HardState{{1}, {2}, {5}}, false), kNewestRules));
+  const HardState voted{{2}, {3}, {5}};
+  EXPECT_EQ(writer.to_store(ready_with(voted, true), kNewestRules), voted);
+  EXPECT_FALSE(writer.to_store(ready_with({}, true), kNewestRules));
+}
+
+TEST(HardStateWriterTest, InstallingASnapshotIsAWrite) {
+  const HardState committed{{1}, {2}, {5}};
+  Ready ready = ready_with(committed, false);
+  ready.snapshot = std::make_shared<const Snapshot>();
+  EXPECT_EQ(HardStateWriter().to_store(ready, kNewestRules), committed);
 }
 
 }  // namespace

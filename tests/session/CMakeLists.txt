@@ -7,10 +7,12 @@ raftarium_test(session_tests child_test.cc
   fact_window_test.cc
   file_test.cc
   growing_recording_test.cc
+  invariants_test.cc
   journal_test.cc
   kept_folder_test.cc
   limits_test.cc
   link_test.cc
+  mended_test.cc
   mistakes_test.cc
   new_file_test.cc
   recording_test.cc

@@ -24,7 +24,7 @@ inline std::vector<std::string> scenario_names(std::string_view folder) {
   std::set<std::string> sorted;
   for (const auto& entry : std::filesystem::directory_iterator(
            std::filesystem::path(in_source_tree("tests/scenarios")) / folder)) {
-    sorted.insert(entry.path().stem().string());
+    if (!entry.is_directory()) sorted.insert(entry.path().stem().string());
   }
   return {sorted.begin(), sorted.end()};
 }

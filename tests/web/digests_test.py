@@ -49,7 +49,9 @@ def difference(file: Path, here: dict[str, Any], there: dict[str, Any]) -> str:
 def files_to_play(program: Path, folder: Path) -> list[Path]:
     """All scenarios, the kept recordings, and the golden runs of the oldest model, which are recorded into `folder`."""
     subprocess.run([sys.executable, ROOT / "scripts" / "checks/golden", "--binary", program, "--record", folder], check=True)
-    return [*sorted(ROOT.glob("tests/**/*.scenario")), *sorted(ROOT.glob("assets/**/*.scenario")),
+    # The page gets one file, so it lacks the folder of a `disk-images` line.
+    with_folder = {file for file in ROOT.glob("tests/scenarios/mended/*.scenario") if b"\ndisk-images " in file.read_bytes()}
+    return [*sorted(set(ROOT.glob("tests/**/*.scenario")) - with_folder), *sorted(ROOT.glob("assets/**/*.scenario")),
             *sorted(ROOT.glob("tests/golden/*/*.raftrec")), *sorted(folder.glob("model-5/*/*.raftrec"))]
 
 
