@@ -111,7 +111,8 @@ Result<bool> Server::maintain() {
   maintenance_due_ = false;
   // On a full disk the waiting writes come first. Only deleting rows may make room for them.
   const bool deletes = store_->compacted_rows() > 0 && !receiver_.has_bad_chunks();
-  if (disk_is_full_ && !(deletes && raft::rule::kFullDiskDeletesRows.in(node_->rules()))) return false;
+  if (disk_is_full_ && !(deletes && raft::rule::kFullDiskDeletesRows.in(node_->rules())))
+    return false;
   const auto written = [this](const Status& done) -> Result<bool> {
     if (done) return true;
     if (done.error().code == Code::kUnavailable)

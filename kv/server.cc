@@ -67,7 +67,8 @@ void Server::tick() {
   if (sender_.idle()) return;
   // Wait this long for a silent follower, since it may be restarting.
   const std::uint64_t patience = 5 * election_tick_;
-  sender_.tick(*store_, node_->status(), options_.snapshot, compact_goal_, patience, election_tick_);
+  sender_.tick(*store_, node_->status(), options_.snapshot, compact_goal_, patience,
+               election_tick_);
   report_transfers();
 }
 
@@ -216,10 +217,12 @@ Result<Round> Server::persist_ready() {
   round.messages = std::move(ready.messages);
   start_transfers(round.messages);
   SnapshotReceiver::Decided received;
-  if (ready.snapshot != nullptr || receiver_.is_deciding()) received = receiver_.decided(*node_, ready);
+  if (ready.snapshot != nullptr || receiver_.is_deciding())
+    received = receiver_.decided(*node_, ready);
   std::vector<ChunkAnswer>& owed = received.answers;
   // A new commit index alone causes no transaction. It is written with the next one.
-  const std::optional<raft::HardState> hard_state = hard_state_writer_.to_store(ready, node_->rules());
+  const std::optional<raft::HardState> hard_state =
+      hard_state_writer_.to_store(ready, node_->rules());
   const bool writes = raft::needs_write(ready);
   if (writes) {
     // Merge this write with those that did not fit on the disk earlier.

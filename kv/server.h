@@ -158,7 +158,7 @@ class ServerState {
   SnapshotReceiver receiver_;
   std::vector<Note> notes_;
   raft::HardStateWriter hard_state_writer_;
-  std::deque<Pending> pending_;   // in the order of proposal: by term, then by index
+  std::deque<Pending> pending_;  // in the order of proposal: by term, then by index
   std::map<Ticket, Read> reads_;
   std::vector<Answer> answers_;
   std::vector<raft::EntryPtr> to_apply_;
@@ -333,7 +333,9 @@ class Server : private ServerState {
   void start_transfers(std::vector<raft::Message>& messages);
   void report_transfers();
   void pump_transfers();
-  SnapshotReceiver::Node as_receiver() { return {*node_, *store_, applied_, *this, watcher_, notes_}; }
+  SnapshotReceiver::Node as_receiver() {
+    return {*node_, *store_, applied_, *this, watcher_, notes_};
+  }
   // Queues a reply to a chunk until all writes so far are durable. Returns the round's number.
   std::uint64_t answer_when_durable(ChunkAnswer answer, bool wrote);
   Status take_over_installed(const SnapshotWrite& write);

@@ -44,7 +44,8 @@ void Server::expire_lost_reads() {
   for (auto at = reads_.begin(); at != reads_.end();) {
     Read& read = at->second;
     const bool waits = !read.index && read.leader != node_->id();
-    at = waits && ++read.ticks > kElectionTimeouts * election_tick_ ? reads_.erase(at) : std::next(at);
+    at = waits && ++read.ticks > kElectionTimeouts * election_tick_ ? reads_.erase(at)
+                                                                    : std::next(at);
   }
 }
 

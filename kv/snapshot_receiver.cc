@@ -38,7 +38,8 @@ std::uint64_t through(const StagedSnapshot& staged) {
 using Node = SnapshotReceiver::Node;
 
 // Marks a rule, as Server::asks() does. Returns `answer`.
-bool asks(const Node& node, Rule rule, bool answer, std::uint64_t first = 0, std::uint64_t second = 0) {
+bool asks(const Node& node, Rule rule, bool answer, std::uint64_t first = 0,
+          std::uint64_t second = 0) {
   if (node.watcher != nullptr) node.watcher->checked({rule, answer, first, second, node.server});
   return answer;
 }
@@ -54,8 +55,8 @@ ChunkAnswer staged_answer(const Node& node, const SnapshotChunk& chunk) {
   return {reply, chunk.snapshot, chunk.said, chunk.count};
 }
 
-void step_snapshot(Core& core, raft::NodeId from, raft::Term term, const raft::SnapshotPtr& snapshot,
-                   const raft::Context& said) {
+void step_snapshot(Core& core, raft::NodeId from, raft::Term term,
+                   const raft::SnapshotPtr& snapshot, const raft::Context& said) {
   (void)core.step({.type = raft::MessageType::kSnapshot,
                    .to = core.id(),
                    .from = from,
@@ -88,8 +89,10 @@ std::optional<ChunkAnswer> SnapshotReceiver::receive(const Node& node, const Sna
   if (asks(node, Rule::kChunkDuringInstall, installing_ > 0 || is_deciding())) return std::nullopt;
   const raft::Index covered = chunk.snapshot->index;
   // Mistake snapshot-replaces-log: a late copy of what was installed is received once more.
-  const bool again = core.mistakes().has(raft::Mistake::kSnapshotReplacesLog) && covered >= node.applied;
-  if (asks(node, Rule::kSnapshotNotNeeded, covered <= core.held_commit() && !again, covered.value)) {
+  const bool again =
+      core.mistakes().has(raft::Mistake::kSnapshotReplacesLog) && covered >= node.applied;
+  if (asks(node, Rule::kSnapshotNotNeeded, covered <= core.held_commit() && !again,
+           covered.value)) {
     // A program of the user's own answers for itself. If it takes no calls now, it will be asked
     // again.
     if (core.built_in() == nullptr && chunk.number == 1 && core.takes_calls()) {
@@ -102,7 +105,8 @@ std::optional<ChunkAnswer> SnapshotReceiver::receive(const Node& node, const Sna
   // of a later term may replace any snapshot, even with an older one.
   const bool late = chunk.term < staged_term_ ||
                     (chunk.term == staged_term_ && staged && staged->id.index > covered);
-  if (asks(node, Rule::kChunkOvertaken, late)) return reply_now(node, chunk, ChunkVerdict::kNotNeeded);
+  if (asks(node, Rule::kChunkOvertaken, late))
+    return reply_now(node, chunk, ChunkVerdict::kNotNeeded);
   if (asks(node, Rule::kChunksBeingDropped, staged_is_bad_)) return std::nullopt;
   const bool known = staged && staged->id == id_of(chunk) && has(*staged, chunk.number);
   if (asks(node, Rule::kChunkKnown, known, chunk.number)) return staged_answer(node, chunk);
@@ -111,7 +115,8 @@ std::optional<ChunkAnswer> SnapshotReceiver::receive(const Node& node, const Sna
   return std::nullopt;
 }
 
-std::nullopt_t SnapshotReceiver::reply_now(const Node& node, const SnapshotChunk& chunk, ChunkVerdict verdict) {
+std::nullopt_t SnapshotReceiver::reply_now(const Node& node, const SnapshotChunk& chunk,
+                                           ChunkVerdict verdict) {
   send(node, reply_to(node, chunk, verdict));
   return std::nullopt;
 }

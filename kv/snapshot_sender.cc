@@ -205,7 +205,8 @@ void SnapshotSender::send_paced(const SnapshotLimits& limits) {
     const std::uint64_t number = again != 0 ? again : transfer.next;
     // send_next() skips a chunk that the receiver has.
     if (again != 0 || number > transfer.through) {
-      const std::uint64_t bytes = std::min(info.chunk_bytes, info.bytes - (number - 1) * info.chunk_bytes);
+      const std::uint64_t bytes =
+          std::min(info.chunk_bytes, info.bytes - (number - 1) * info.chunk_bytes);
       if (bytes > budget_) {
         needed_ = bytes;
         return;
@@ -283,8 +284,8 @@ void SnapshotSender::finish(raft::NodeId to, NoteKind how, const std::string& wh
 }
 
 void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
-                          const SnapshotLimits& limits, raft::Index wanted,
-                          std::uint64_t patience, std::uint64_t election_tick) {
+                          const SnapshotLimits& limits, raft::Index wanted, std::uint64_t patience,
+                          std::uint64_t election_tick) {
   ++now_;
   if (made_ && std::exchange(made_->refused, false)) store.offer_snapshot(nullptr);
   if (maker_) make_some(store);
@@ -337,7 +338,8 @@ void SnapshotSender::look_after(raft::NodeId to, Transfer& transfer, std::uint64
   if (!transfer.started) return;
   // A follower is not silent while it has nothing to answer.
   if (transfer.paced && now_ > transfer.awaits_until) ++transfer.paused_ticks;
-  if (now_ - transfer.heard > patience + transfer.paused_ticks) return finish(to, NoteKind::kNotAnswered);
+  if (now_ - transfer.heard > patience + transfer.paused_ticks)
+    return finish(to, NoteKind::kNotAnswered);
   if (paces_) return;
   for (const auto& [number, sent] : transfer.out) {
     if (sent.again <= now_) send_again(transfer, number);

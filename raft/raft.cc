@@ -35,7 +35,8 @@ void Raft::reconfigure(const Config& config) {
   changed.applied = config_.applied;
   changed.rng = config_.rng;
   const bool other_timeout = changed.election_tick != config_.election_tick;
-  if (other_timeout && rule::kNewElectionTickDrawsLimit.in(changed.rules)) limit_is_outdated_ = true;
+  if (other_timeout && rule::kNewElectionTickDrawsLimit.in(changed.rules))
+    limit_is_outdated_ = true;
   // The answers so far are promises under the old settings.
   const bool other_promise = other_timeout || changed.check_quorum != config_.check_quorum ||
                              changed.peer_breaks_lease != config_.peer_breaks_lease;
@@ -164,7 +165,8 @@ void Raft::tick_as_leader() {
   if (asks(Rule::kHeartbeatDue, heartbeat_elapsed_ >= config_.heartbeat_tick, heartbeat_elapsed_)) {
     heartbeat_elapsed_ = 0;
     // A lease counts from the heartbeat that a reply names, so no two may have the same number.
-    const bool numbered = lease_from_answers() && rule::kEachHeartbeatHasOwnNumber.in(config_.rules);
+    const bool numbered =
+        lease_from_answers() && rule::kEachHeartbeatHasOwnNumber.in(config_.rules);
     broadcast_heartbeat(numbered ? reads_.next_number() : reads_.newest());
   }
   if (ticks_ == may_commit_at_ && maybe_commit()) {
@@ -244,12 +246,14 @@ void Raft::handle_older_term(const Message& message) {
   if (wrong(Mistake::kStaleAppendReplyCounts) && acknowledgement) return handle_reply(message);
   const bool from_leader =
       message.type == MessageType::kAppend || message.type == MessageType::kHeartbeat;
-  const bool request =
-      from_leader || message.type == MessageType::kVote || message.type == MessageType::kSnapshot;
+  const bool from_candidate = message.type == MessageType::kVote;
+  const bool request = from_leader || from_candidate || message.type == MessageType::kSnapshot;
   // An election deposes no leader if it is a pre-vote, or if the leader has check-quorum.
-  const bool guarded = config_.check_quorum || config_.pre_vote ||
-                       (config_.peer_checks_quorum && rule::kStuckMemberAnswersLeader.in(config_.rules));
-  const bool must_answer = (from_leader && guarded) || ((from_leader || message.type == MessageType::kVote) && !can_spread_term(message.from));
+  const bool leader_stays =
+      config_.check_quorum || config_.pre_vote ||
+      (config_.peer_checks_quorum && rule::kStuckMemberAnswersLeader.in(config_.rules));
+  const bool must_answer = (from_leader && leader_stays) ||
+                           ((from_leader || from_candidate) && !can_spread_term(message.from));
   if (must_answer || message.type == MessageType::kPreVote ||
       (request && config_.answer_old_terms)) {
     return reject_older_term(message);

@@ -142,7 +142,7 @@ class Raft {
   bool check_higher_term(const Message& message);
   void take_term(const Message& message);
   void handle_older_term(const Message& message);
-  bool can_spread_term(NodeId leader) const;
+  bool can_spread_term(NodeId peer) const;
   void reject_older_term(const Message& request);
   bool leader_lease_holds() const;
   Status step_in_role(const Message& message);

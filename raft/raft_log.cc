@@ -122,7 +122,8 @@ void RaftLog::restore(SnapshotPtr snapshot) {
   handed_out_ = snapshot->index;
   // The old commit index can be higher than the snapshot's index only if the log is damaged.
   committed_ = std::max(committed_, snapshot->index);
-  if (lost_end_ && ends_damage(*lost_end_, {snapshot->index, snapshot->term}, rules_)) lost_end_.reset();
+  if (lost_end_ && ends_damage(*lost_end_, {snapshot->index, snapshot->term}, rules_))
+    lost_end_.reset();
   pending_snapshot_ = std::move(snapshot);
   snapshot_handed_out_ = false;
 }

@@ -67,7 +67,8 @@ ConfState Raft::switch_to(Membership membership) {
   report().members_changed();
   if (role_ != Role::kLeader) return members_;
   // The answers so far may be a majority of the new voters, and no further answer may come.
-  if (rule::kNewMembersConfirmReads.in(config_.rules)) answer_reads(reads_.take_confirmed(members_));
+  if (rule::kNewMembersConfirmReads.in(config_.rules))
+    answer_reads(reads_.take_confirmed(members_));
   const Progress* own = find_progress(progress_, config_.id);
   if (asks(Rule::kLeaderRemoved, own == nullptr || own->is_learner)) {
     // The change has removed or demoted this leader, so it may step down (thesis section 4.2.2).

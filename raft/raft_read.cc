@@ -48,8 +48,9 @@ bool Raft::answer_if_alone(const Message& request) {
     return voters.size() == 1 && voters.front() == config_.id;
   };
   const bool joint_counts = rule::kLoneLeaderReadsAfterOwnCommit.in(config_.rules);
-  const bool alone = only_itself(members_.voters) &&
-                     (members_.outgoing.empty() || (joint_counts && only_itself(members_.outgoing)));
+  const bool alone =
+      only_itself(members_.voters) &&
+      (members_.outgoing.empty() || (joint_counts && only_itself(members_.outgoing)));
   if (asks(Rule::kOnlyVoter, alone)) answer_read(request, log_.committed());
   return alone;
 }

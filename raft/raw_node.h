@@ -170,7 +170,8 @@ class RawNode {
   // the caller cannot store entries. Observers see `reason`.
   void set_may_lead(bool may_lead, Reason reason);
   // Changes the settings of a running core. A new election_tick applies from the next timer reset.
-  // A leader gives up its lease if a setting changes on which the lease rests. The fields id, applied and rng are ignored.
+  // A leader gives up its lease if a setting changes on which the lease rests. The fields id,
+  // applied and rng are ignored.
   void reconfigure(const Config& config);
   // Reports each rule that the core checks from now on (rule_check.h). Null ends that. A copy of
   // the core has no watcher.

@@ -312,7 +312,8 @@ Status NodeStore::write_log(const kv::LogWrite& write) {
     }
     if (write.core_disk) RAFT_TRY(write_core_disk(database, *write.core_disk));
     end.last_checksum = chain;
-    if (damage_ && !raft::ends_damage(damage_->end, {end.last_index, end.last_term}, options_.rules)) {
+    if (damage_ &&
+        !raft::ends_damage(damage_->end, {end.last_index, end.last_term}, options_.rules)) {
       // The lost entries are not all back yet, so keep the record of where the log ended.
       end.last_index = damage_->end.index;
       end.last_term = damage_->end.term;

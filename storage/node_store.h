@@ -72,7 +72,7 @@ class NodeStore : public kv::Store, private StoreState {
     JournalMode journal_mode = JournalMode::kTruncate;
     // Mistake rot-truncates: a damaged entry is taken for the end of the log.
     bool rot_truncates = false;
-    SqlWatcher* watcher = nullptr;  // see watch()
+    SqlWatcher* watcher = nullptr;             // see watch()
     std::uint64_t rules = raft::kNewestRules;  // see raft::Config::rules
   };
 

@@ -109,7 +109,8 @@ std::vector<sim::SetOption> timely_options(const sim::ClusterView& view) {
     set_if(2 * has.heartbeat_tick > shortest, "heartbeat-tick", 1);
     set_if(timeout != has.election_tick, "election-tick", timeout);
     set_if(has.snapshot_chunk < kFewestBytes, "snapshot-chunk", kFewestBytes);
-    set_if(has.snapshot_rate > 0 && has.snapshot_rate < kFewestBytes, "snapshot-rate", kFewestBytes);
+    set_if(has.snapshot_rate > 0 && has.snapshot_rate < kFewestBytes, "snapshot-rate",
+           kFewestBytes);
   }
   if (view.config.client_timeout < sim::ticks(kShortestTimeout))
     out.push_back({{}, "client-timeout", std::to_string(kShortestTimeout)});

@@ -61,7 +61,8 @@ sim::Duration Dice::time_up_to(sim::Duration most) {
 std::uint64_t Dice::form(std::uint64_t topic, std::uint64_t forms) {
   raft::Rng preference(taste_, topic);
   std::uint64_t chosen = preference.below(forms);
-  for (std::uint64_t further = rng_.below(3); further > 0; --further) chosen = preference.below(forms);
+  for (std::uint64_t further = rng_.below(3); further > 0; --further)
+    chosen = preference.below(forms);
   return chosen;
 }
 
@@ -88,9 +89,11 @@ std::vector<sim::Boot> Dice::logs(std::uint64_t nodes) {
     if (2 * static_cast<std::uint64_t>(votes) <= nodes) continue;
     leader.log.insert(leader.log.end(), rng_.between(1, 4), {term});
     for (sim::Boot& follower : boots) {
-      const auto sent = leader.log.begin() + static_cast<std::ptrdiff_t>(rng_.below(leader.log.size() + 1));
+      const auto sent =
+          leader.log.begin() + static_cast<std::ptrdiff_t>(rng_.below(leader.log.size() + 1));
       const bool differs =
-          std::mismatch(leader.log.begin(), sent, follower.log.begin(), follower.log.end()).first != sent;
+          std::mismatch(leader.log.begin(), sent, follower.log.begin(), follower.log.end()).first !=
+          sent;
       if (differs && rng_.chance(2, 3)) follower.log.assign(leader.log.begin(), sent);
     }
   }
@@ -196,7 +199,8 @@ void Dice::vary(sim::Request& request) {
 sim::Workload Dice::workload() {
   using sim::Operation;
   sim::Workload out{one_of<std::uint64_t>({0, 1, 1, 2, 4})};
-  out.options.operations.insert(out.options.operations.end(), {Operation::kDelete, Operation::kScan});
+  out.options.operations.insert(out.options.operations.end(),
+                                {Operation::kDelete, Operation::kScan});
   out.options.keys = keys_;
   out.options.think = {{500}, sim::ticks(one_of<std::uint64_t>({2, 10, 40}))};
   out.options.read = static_cast<sim::ReadMode>(form(1, 4));
@@ -207,7 +211,8 @@ sim::Crash Dice::crash() {
   using sim::CrashPoint;
   sim::Crash out{node()};
   if (rng_.chance(1, 6)) out.lose = sim::Lose::kNothing;
-  if (rng_.chance(1, 3)) out.at = static_cast<CrashPoint>(form(2, static_cast<int>(CrashPoint::kIo) + 1));
+  if (rng_.chance(1, 3))
+    out.at = static_cast<CrashPoint>(form(2, static_cast<int>(CrashPoint::kIo) + 1));
   if (out.at == CrashPoint::kSnapshotChunk) out.nth = rng_.between(1, 3);
   if (out.at == CrashPoint::kIo) out.nth = rng_.between(1, 40);
   return out;
@@ -223,7 +228,8 @@ sim::DiskFault Dice::disk_fault() {
   if (counts) out.after = rng_.below(12);
   if (counts || out.kind == Kind::kReadError) out.always = rng_.chance(1, 3);
   if (out.kind == Kind::kFullAt) out.bytes = at.disk_bytes + 4096 * rng_.below(12);
-  if (out.kind == Kind::kRotLog) out.index = rng_.between(at.first.value, std::max(at.first, at.last).value);
+  if (out.kind == Kind::kRotLog)
+    out.index = rng_.between(at.first.value, std::max(at.first, at.last).value);
   if (out.kind == Kind::kRotKv) out.key = key();
   return out;
 }
@@ -239,13 +245,16 @@ sim::Change Dice::change() {
     const NodeId id = rng_.chance(1, 2) ? node() : NodeId{rng_.between(1, highest)};
     const bool votes = std::count(members.voters.begin(), members.voters.end(), id) != 0;
     const Type usual = votes ? Type::kRemoveNode : Type::kAddNode;
-    const Type odd = one_of({Type::kAddLearner, Type::kAddLearner, Type::kRemoveNode, Type::kAddNode});
-    const bool named = std::any_of(changes.begin(), changes.end(), [id](const auto& one) { return one.node == id; });
+    const Type odd =
+        one_of({Type::kAddLearner, Type::kAddLearner, Type::kRemoveNode, Type::kAddNode});
+    const bool named = std::any_of(changes.begin(), changes.end(),
+                                   [id](const auto& one) { return one.node == id; });
     if (!named) changes.push_back({rng_.chance(1, 4) ? odd : usual, id});
   }
   out.first_version = changes.size() == 1 && rng_.chance(1, 4);
   if (!out.first_version && rng_.chance(1, 4))
-    out.change.transition = one_of({raft::ConfTransition::kImplicit, raft::ConfTransition::kExplicit});
+    out.change.transition =
+        one_of({raft::ConfTransition::kImplicit, raft::ConfTransition::kExplicit});
   return out;
 }
 
@@ -263,7 +272,8 @@ sim::LinksOnly Dice::mesh() {
   sim::LinksOnly out;
   for (const sim::NodeView& a : view_->nodes) {
     for (const sim::NodeView& b : view_->nodes) {
-      if (a.id < b.id && (out.links.empty() || rng_.chance(1, 2))) out.links.emplace_back(a.id, b.id);
+      if (a.id < b.id && (out.links.empty() || rng_.chance(1, 2)))
+        out.links.emplace_back(a.id, b.id);
     }
   }
   return out;

@@ -8,8 +8,8 @@
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/session/own_program.h"
-#include "raft/quorum.h"
 #include "raft/node_name.h"
+#include "raft/quorum.h"
 
 namespace fuzz {
 namespace {
@@ -91,7 +91,8 @@ void tidy_up(session::Session& session) {
   const raft::ConfState members = *view.members();
   if (!members.outgoing.empty() && !members.auto_leave) {
     const sim::NodeView& leader = *view.node(view.leader);
-    if (leader.options.conf_change_validation || leader.applied == leader.last) try_to(session, sim::Change{});
+    if (leader.options.conf_change_validation || leader.applied == leader.last)
+      try_to(session, sim::Change{});
     return;
   }
   std::vector<sim::NodeId> gone;
@@ -158,7 +159,8 @@ void make_timely(session::Session& session) {
   const std::vector<sim::NodeView> nodes = session.view().nodes;
   for (const sim::NodeView& node : nodes) {
     const std::uint64_t timeout = node.options.election_tick;
-    if (node.timer && node.timer->limit > 2 * timeout) try_to(session, sim::SetTimer{node.id, timeout});
+    if (node.timer && node.timer->limit > 2 * timeout)
+      try_to(session, sim::SetTimer{node.id, timeout});
     if (node.disk_busy_until <= session.position().at + kLastWork) continue;
     for (std::uint64_t i = 0; i < node.pending_epochs; ++i) try_to(session, sim::Sync{node.id});
   }
@@ -171,7 +173,8 @@ std::uint16_t broken_minority(const sim::ClusterView& view) {
   std::size_t sound = 0;
   for (const sim::NodeView& node : view.nodes) {
     if (node.config != members || !members.outgoing.empty()) return 0;
-    for (raft::Index i = node.last; i > node.applied && i >= node.first; i = raft::previous_index(i)) {
+    for (raft::Index i = node.last; i > node.applied && i >= node.first;
+         i = raft::previous_index(i)) {
       if (node.log->entry(i)->type != raft::EntryType::kNormal) return 0;
     }
     const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
@@ -199,7 +202,8 @@ void restart_if_needed(session::Session& session, std::uint16_t spared) {
 std::optional<std::string> await(session::Session& session, std::uint16_t spared,
                                  const std::function<std::optional<std::string>()>& missing_now) {
   std::uint64_t timeout = 0;
-  for (const sim::NodeView& node : session.view().nodes) timeout = std::max(timeout, node.options.election_tick);
+  for (const sim::NodeView& node : session.view().nodes)
+    timeout = std::max(timeout, node.options.election_tick);
   const std::uint64_t patience = 200 * timeout;
   for (std::uint64_t waited = 1;; ++waited) {
     const std::optional<std::string> still = missing_now();
@@ -217,7 +221,8 @@ std::optional<std::string> await_service(session::Session& session, std::uint16_
     const bool writes = sim::is_write(operation);
     std::uint64_t request = 0;
     auto still = await(session, spared, [&]() -> std::optional<std::string> {
-      const sim::Outcome outcome = request == 0 ? sim::Outcome::kUnknown : session.cluster().request(request)->outcome;
+      const sim::Outcome outcome =
+          request == 0 ? sim::Outcome::kUnknown : session.cluster().request(request)->outcome;
       if (outcome == sim::Outcome::kOk) return std::nullopt;
       if (outcome != sim::Outcome::kPending && session.view().leader != raft::kNoNode) {
         sim::Request again;
@@ -299,7 +304,8 @@ std::optional<std::string> heal_and_demand(session::Session& session) {
   const bool slow = expects_slow_progress(session);
   const auto halt = [&]() -> std::optional<std::string> {
     const check::Violation* first = first_violation(session);
-    return slow && first != nullptr && first->is_halt ? std::optional(first->text.english()) : std::nullopt;
+    return slow && first != nullptr && first->is_halt ? std::optional(first->text.english())
+                                                      : std::nullopt;
   };
   if (first_violation(session) != nullptr && !halt()) return std::nullopt;
   session.bookmark(kHealingBookmark);

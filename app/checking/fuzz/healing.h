@@ -16,7 +16,8 @@ using session::kHealingBookmark;
 // Runs every event before `at`, then sets the time to `at`. Stops right after an event with an
 // unexpected violation. Returns false if the run has such a violation, new or old. It also stops
 // when `enough`, if given, returns true.
-bool run_safely(session::Session& session, sim::Instant at, const std::function<bool()>& enough = {});
+bool run_safely(session::Session& session, sim::Instant at,
+                const std::function<bool()>& enough = {});
 
 // The time limits of the liveness check are for sane options. This expects them to pass, as a run
 // of the swarm must. Its healing then decides whether the cluster is stuck, and demands more.

@@ -4,8 +4,12 @@
 
 namespace fuzz {
 
-std::string counted_name(raft::Rule rule) { return "core " + std::to_string(static_cast<int>(rule)); }
-std::string counted_name(kv::Rule rule) { return "server " + std::to_string(static_cast<int>(rule)); }
+std::string counted_name(raft::Rule rule) {
+  return "core " + std::to_string(static_cast<int>(rule));
+}
+std::string counted_name(kv::Rule rule) {
+  return "server " + std::to_string(static_cast<int>(rule));
+}
 
 Reached ReachCounter::reached(const session::Session& session) const {
   Reached out;

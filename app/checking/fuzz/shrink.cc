@@ -60,7 +60,8 @@ struct Goal : experiment::Outcome {
     if (slow && healing) expect_slow_progress(session);
     const auto missing = healing ? heal_and_demand(session) : std::nullopt;
     const check::Violation* other = first_in(session, false);
-    if (!missing || property != check::Property::kLiveness || (other != nullptr && !(slow && other->is_halt)))
+    if (!missing || property != check::Property::kLiveness ||
+        (other != nullptr && !(slow && other->is_halt)))
       return is_reached(session);
     if (halts != (other != nullptr)) return false;
     session.note(*missing);

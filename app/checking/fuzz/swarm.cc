@@ -19,8 +19,10 @@ std::optional<sim::Command> end_of(const sim::Command& command, const sim::Clust
   if (const auto* crash = std::get_if<sim::Crash>(&command)) return sim::Restart{crash->node};
   if (const auto* pause = std::get_if<sim::Pause>(&command)) return sim::Resume{pause->node};
   if (const auto* clock = std::get_if<sim::SetClock>(&command)) return sim::SetClock{clock->node};
-  if (const auto* cut = std::get_if<sim::Cut>(&command)) return sim::Mend{cut->from, cut->to, cut->both};
-  if (const auto* hold = std::get_if<sim::Hold>(&command)) return sim::Release{hold->from, hold->to};
+  if (const auto* cut = std::get_if<sim::Cut>(&command))
+    return sim::Mend{cut->from, cut->to, cut->both};
+  if (const auto* hold = std::get_if<sim::Hold>(&command))
+    return sim::Release{hold->from, hold->to};
   if (const auto* fault = std::get_if<sim::DiskFault>(&command)) return sim::DiskFault{fault->node};
   if (sim::is_one_of<sim::Partition, sim::LinksOnly>(command)) return sim::Heal{};
   if (sim::is_one_of<sim::SetLink>(command)) return sim::SetNetwork{"lan"};
@@ -52,7 +54,8 @@ class Swarm : private session::Listener {
     const std::uint64_t strikes_in_four = rng.below(4);
     const FactKind triggers[] = {any_trigger(), any_trigger(), any_trigger()};
     for (const sim::SetOption& option : dice_.first_options(session_.view())) give(option);
-    give(sim::SetNetwork{dice_.one_of({"perfect", "perfect", "lan", "lan", "wan", "lossy", "adversarial"})});
+    give(sim::SetNetwork{
+        dice_.one_of({"perfect", "perfect", "lan", "lan", "wan", "lossy", "adversarial"})});
     if (rng.chance(1, 2)) give(dice_.workload());
     if (rng.chance(3, 4)) give(sim::Campaign{{1}});
     while (now() < end) {
@@ -75,7 +78,8 @@ class Swarm : private session::Listener {
 
   void on_fact(const sim::Fact& fact) override {
     // A request counts when it is answered.
-    const bool asks = fact.kind == FactKind::kRequest && !std::holds_alternative<sim::Ending>(fact.detail);
+    const bool asks =
+        fact.kind == FactKind::kRequest && !std::holds_alternative<sim::Ending>(fact.detail);
     if (fact.kind != trigger_ || asks || facts_left_ == 0) return;
     if (--facts_left_ == 0) focus_ = fact.node;
   }
@@ -145,10 +149,12 @@ session::Session play_swarm(const RunSpec& spec, sim::Watchers* watchers) {
   sim::ClusterConfig config;
   config.seed = spec.seed;
   config.rules = spec.rules;
-  config.nodes = rng.chance(1, 6) ? rng.between(1, sim::kMaxNodes) : dice.one_of<std::uint64_t>({1, 2, 3, 3, 3, 4, 5});
+  config.nodes = rng.chance(1, 6) ? rng.between(1, sim::kMaxNodes)
+                                  : dice.one_of<std::uint64_t>({1, 2, 3, 3, 3, 4, 5});
   if (rng.chance(1, 6)) config.boots = dice.logs(config.nodes);
   Assumptions assumptions(config.nodes);
-  const auto play = [&](const sim::ClusterConfig& with, session::DiskImages images, std::uint64_t ticks) {
+  const auto play = [&](const sim::ClusterConfig& with, session::DiskImages images,
+                        std::uint64_t ticks) {
     session::Session session = start_run(spec, with, std::move(images), watchers);
     expect_slow_progress(session);
     if (spec.mistake) (void)session.act(sim::SetMistake{*spec.mistake, true, {}});

@@ -59,7 +59,8 @@ void add_option_words(const TypedSoFar& typed, const Surroundings& around, Candi
   const auto node = typed.words.size() > 1 ? scenario::to_node(typed.words[1]) : std::nullopt;
   const std::size_t key_at = node ? 2 : 1;
   const auto config = around.view == nullptr ? sim::ClusterConfig() : around.view->config;
-  for (const auto& [key, value, expects] : sim::option_values(config, node.value_or(raft::kNoNode))) {
+  for (const auto& [key, value, expects] :
+       sim::option_values(config, node.value_or(raft::kNoNode))) {
     if (typed.words.size() == key_at) out.push_back(key);
     if (typed.words.size() != key_at + 1 || typed.words.back() != key) continue;
     for (const char* choices : {"on off", "safe lease", "random aligned"}) {

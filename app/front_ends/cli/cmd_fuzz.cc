@@ -61,7 +61,8 @@ Status play_seeds(session::Parcel& job, const session::Parent& parent) {
   campaign.carry(job);
   return fuzz::serve_pool(parent, [&](std::uint64_t number) {
     fuzz::ReachCounter counter;
-    const fuzz::Played run = fuzz::play(campaign.run(number), campaign.reached ? &counter : nullptr);
+    const fuzz::Played run =
+        fuzz::play(campaign.run(number), campaign.reached ? &counter : nullptr);
     return fuzz::encode_report(run, !campaign.folder.empty(),
                                campaign.reached ? counter.reached(run.session) : fuzz::Reached{});
   });
@@ -98,7 +99,8 @@ Result<Campaign> read_campaign(const Arguments& arguments) {
     out.spec.profile = *profile;
   }
   out.spec.ticks = ticks.value_or(fuzz::usual_ticks(out.spec));
-  RAFT_TRY_ASSIGN(const auto rules, arguments.number("--rules", raft::kOldestRules, raft::kNewestRules, ""));
+  RAFT_TRY_ASSIGN(const auto rules,
+                  arguments.number("--rules", raft::kOldestRules, raft::kNewestRules, ""));
   out.spec.rules = rules.value_or(raft::kNewestRules);
   out.reached = arguments.has("--reached");
   RAFT_TRY_ASSIGN(out.spec.mistake, arguments.mistake());
@@ -136,17 +138,25 @@ std::string why_no_core(const std::string& command) {
 // Prints how often each option, command and rule was reached, or returns that as JSON.
 json::List tell_reached(fuzz::Reached reached, const Campaign& campaign) {
   json::List all;
-  const auto tell = [&](const std::string& kind, std::string_view name, const std::string& counted_as) {
+  const auto tell = [&](const std::string& kind, std::string_view name,
+                        const std::string& counted_as) {
     const std::uint64_t count = reached[counted_as];
     const bool explained = count == 0 && campaign.spec.profile == fuzz::Profile::kSwarm;
     const std::string why = explained ? fuzz::why_out_of_reach(counted_as) : "";
-    all.add(json::Object{{"kind", kind}, {"name", name}, {"count", count}, {"reason", json::text_or_null(why)}});
+    all.add(json::Object{
+        {"kind", kind}, {"name", name}, {"count", count}, {"reason", json::text_or_null(why)}});
     if (campaign.json) return;
-    print_line_now(kind + " " + std::string(name) + ": " + (count == 0 ? "never" : std::to_string(count)) + (why.empty() ? "" : ", because " + why));
+    print_line_now(kind + " " + std::string(name) + ": " +
+                   (count == 0 ? "never" : std::to_string(count)) +
+                   (why.empty() ? "" : ", because " + why));
   };
-  for (const sim::OptionValue& option : sim::option_values({}, raft::kNoNode)) tell("option", option.key, "option " + option.key);
-  for (const scenario::CommandRow* row : fuzz::cluster_commands()) tell("command", row->help.word, "command " + std::string(row->help.word));
-  for (const step::RuleInfo& info : step::rule_table()) tell("rule", info.name, std::visit([](auto rule) { return fuzz::counted_name(rule); }, info.rule));
+  for (const sim::OptionValue& option : sim::option_values({}, raft::kNoNode))
+    tell("option", option.key, "option " + option.key);
+  for (const scenario::CommandRow* row : fuzz::cluster_commands())
+    tell("command", row->help.word, "command " + std::string(row->help.word));
+  for (const step::RuleInfo& info : step::rule_table())
+    tell("rule", info.name,
+         std::visit([](auto rule) { return fuzz::counted_name(rule); }, info.rule));
   return all;
 }
 

@@ -220,12 +220,14 @@ constexpr std::array kBootOptions = {
 
 constexpr std::array kFuzzOptions = {
     OptionSpec{"--seeds", "A..B", "play one run for each seed from A to B"},
-    OptionSpec{"--ticks", "N",
-               "inject faults for N ticks in each run (default 2000; swarm up to 300; with --core 500)"},
-    OptionSpec{"--profile", "P",
-               "the faults: calm, network, disk, clocks, membership, reads or all (default); each "
-               "takes the next of these for each seed; apply is all with slow state machines; swarm "
-               "draws the nodes, options and commands of each seed"},
+    OptionSpec{
+        "--ticks", "N",
+        "inject faults for N ticks in each run (default 2000; swarm up to 300; with --core 500)"},
+    OptionSpec{
+        "--profile", "P",
+        "the faults: calm, network, disk, clocks, membership, reads or all (default); each "
+        "takes the next of these for each seed; apply is all with slow state machines; swarm "
+        "draws the nodes, options and commands of each seed"},
     OptionSpec{"--rules", "N", "play by the rules of this older model"},
     OptionSpec{"--reached", "", "say how often each option, command and rule was reached"},
     OptionSpec{"--mistake", "M", "switch on this classic mistake from the start"},

@@ -369,7 +369,8 @@ Phrase LivenessChecks::with_cause(Phrase text, const sim::ClusterView& view, Nod
   // If it can reach a majority of the members that it knows, one of them must bring it the news.
   Nodes reachable = sim::node_bit(newest);
   for (const sim::NodeView& other : view.nodes) {
-    if (is_healthy(situation_, sim::node_bit(newest) | sim::node_bit(other.id))) reachable |= sim::node_bit(other.id);
+    if (is_healthy(situation_, sim::node_bit(newest) | sim::node_bit(other.id)))
+      reachable |= sim::node_bit(other.id);
   }
   if (!known.voters.empty() && !is_majority(known, reachable)) {
     return phrase("{1}; {2} has their newest log, but has not applied the last change of members",

@@ -18,7 +18,8 @@ namespace {
 bool is_final_refusal(const sim::Ending& ending) {
   return ending.outcome == sim::Outcome::kDropped ||
          (ending.outcome == sim::Outcome::kRefused &&
-          ending.refusal != kv::ErrorKind::kStaleCommand && ending.refusal != kv::ErrorKind::kTooLarge);
+          ending.refusal != kv::ErrorKind::kStaleCommand &&
+          ending.refusal != kv::ErrorKind::kTooLarge);
 }
 
 std::string request_name(std::uint64_t id) { return "r" + std::to_string(id); }

@@ -22,7 +22,8 @@ const NodeSlot& first_as_far(const std::vector<std::unique_ptr<NodeSlot>>& nodes
 }
 
 // Does for simulated disks what storage::members_in() does for a folder.
-std::optional<raft::ConfState> members_on_disks(const std::vector<std::unique_ptr<NodeSlot>>& nodes) {
+std::optional<raft::ConfState> members_on_disks(
+    const std::vector<std::unique_ptr<NodeSlot>>& nodes) {
   storage::NewestMembers newest;
   for (const auto& slot : nodes) {
     storage::SimDisk copy = slot->disk;  // opening a store may write

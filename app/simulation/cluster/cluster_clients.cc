@@ -252,7 +252,8 @@ void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
 // Says once that the leader asks a majority, although the read was meant to use its lease.
 void Cluster::State::remark_on_lease(const NodeSlot& slot, const ClientTraffic& asked) {
   const bool by_option = options_of(slot.id).read_mode == raft::ReadMode::kLease;
-  const bool wants_lease = asked.way == kv::ReadWay::kLease || (asked.way == kv::ReadWay::kUsual && by_option);
+  const bool wants_lease =
+      asked.way == kv::ReadWay::kLease || (asked.way == kv::ReadWay::kUsual && by_option);
   if (!wants_lease || said_reads_safely || !kv::is_read(asked.command->op) ||
       slot.server->raft().role() != raft::Role::kLeader ||
       !raft::rule::kLeaseNeedsSteadySettings.in(config.rules)) {

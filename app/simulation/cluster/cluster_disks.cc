@@ -153,7 +153,8 @@ Detail Cluster::State::fault_behind_halt(const NodeSlot& slot, bool by_core) con
   if (slot.disk.powered_off()) return DiskFault{slot.id, DiskFaultKind::kWriteError};
   for (const DiskFault& fault : slot.disk_faults_since_start) {
     // The core reads from the disk, but only the server writes to it.
-    if ((!by_core || fault.kind == DiskFaultKind::kReadError) && can_halt(slot, fault, has_program)) return fault;
+    if ((!by_core || fault.kind == DiskFaultKind::kReadError) && can_halt(slot, fault, has_program))
+      return fault;
   }
   const auto* damage = std::get_if<DiskFault>(&slot.damage);
   return damage == nullptr || can_halt(slot, *damage, has_program) ? slot.damage : Detail{};

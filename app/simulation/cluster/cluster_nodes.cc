@@ -88,7 +88,8 @@ Status Cluster::State::boot(NodeSlot& slot) {
 NodeId Cluster::State::lease_breaker(NodeId leader) const {
   for (const auto& slot : nodes) {
     const NodeOptions& other = options_of(slot->id);
-    if (!other.check_quorum || other.election_tick < options_of(leader).election_tick) return slot->id;
+    if (!other.check_quorum || other.election_tick < options_of(leader).election_tick)
+      return slot->id;
   }
   return raft::kNoNode;
 }

@@ -67,7 +67,8 @@ void view_running(const NodeSlot& slot, NodeView& view) {
     view.votes_arrived = 1 + static_cast<std::uint64_t>(others);
   }
   view.transferee = status.transferee;
-  view.holds_lease = view.role == RoleName::kLeader && core.built_in() != nullptr && core.built_in()->holds_lease();
+  view.holds_lease = view.role == RoleName::kLeader && core.built_in() != nullptr &&
+                     core.built_in()->holds_lease();
   view.heartbeat_elapsed = status.heartbeat_elapsed;
   view.rows = &server.rows();
   view.sessions = server.sessions().size();
@@ -129,7 +130,8 @@ void view_unstarted(const storage::NodeStore& store, NodeView& view) {
 void view_ailment(const NodeSlot& slot, NodeView& view) {
   const auto& store = static_cast<const storage::NodeStore&>(slot.server->store());
   if (const auto& damage = store.damage()) {
-    view.damage = NodeView::LogDamage{damage->first, damage->end.index, damage->text, damage->end.term};
+    view.damage =
+        NodeView::LogDamage{damage->first, damage->end.index, damage->text, damage->end.term};
     view.reason = "its log is damaged from entry " + std::to_string(damage->first.value) +
                   " on, and its peers refill it up to entry " +
                   std::to_string(damage->end.index.value) + " (" + damage->text + ")";

@@ -122,7 +122,8 @@ constexpr std::array kOptions = {
                                                        "a number of bytes, 0 for no limit")),
     core_only(number_option<&O::max_uncommitted_size, 0>("max-uncommitted-size",
                                                          "a number of bytes, 0 for no limit")),
-    core_only(number_option<&O::max_committed_size, 0>("max-committed-size", "a number of bytes, 0 for no limit")),
+    core_only(number_option<&O::max_committed_size, 0>("max-committed-size",
+                                                       "a number of bytes, 0 for no limit")),
     core_only(switch_option<&O::fast_backtracking>("fast-backtracking")),
     core_only({"read-mode", "safe or lease", set_read_mode,
                [](const O& o) {

@@ -117,7 +117,7 @@ struct NodeView {
   std::string reason;
   struct LogDamage {  // the lost entries [first, end], which a leader has to send again
     raft::Index first, end;
-    std::string text;  // the disk's error message
+    std::string text;       // the disk's error message
     raft::Term end_term{};  // the term of the entry `end`
     bool operator==(const LogDamage&) const = default;
   };

@@ -109,7 +109,10 @@ Phrase note_words(const kv::Note& note) {
     case NoteKind::kAppliesAtOnce:
       return phrase("ignores apply-latency: an own core applies committed entries at once");
     case NoteKind::kReadsSafely:
-      return phrase("asks a majority instead of using its lease: {1} has check-quorum off, or a shorter election-tick", note.peer);
+      return phrase(
+          "asks a majority instead of using its lease: {1} has check-quorum off, or a shorter "
+          "election-tick",
+          note.peer);
     case NoteKind::kHasNoCall:
       return phrase(
           "cannot be asked for that: the protocol of one's own program has no call for it");

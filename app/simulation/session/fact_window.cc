@@ -39,9 +39,9 @@ FactWindow::Compact::Compact(const sim::Fact& fact) : id(fact.id), event(fact.ev
     return;
   }
   if (needs_more(fact)) {
-    more =
-        std::make_unique<More>(More{fact.core, fact.has_core, fact.entries, fact.detail, fact.text,
-                                    fact.durable_term, fact.durable_vote, fact.durable_commit, fact.durable_applied, fact.read_index});
+    more = std::make_unique<More>(More{fact.core, fact.has_core, fact.entries, fact.detail,
+                                       fact.text, fact.durable_term, fact.durable_vote,
+                                       fact.durable_commit, fact.durable_applied, fact.read_index});
   }
   cause = fact.cause;
   at = fact.at;

@@ -20,10 +20,11 @@ std::optional<check::Violation> violation_of_halt(const sim::Fact& halt,
            earlier.property != check::Property::kLinearizability;
   });
   if (disk_fault || mistake || unsafe) return std::nullopt;
-  check::Violation violation = check::violation_at(check::Property::kLiveness, halt,
-                             words::phrase("{1} halted, and no injected fault explains it: {2}",
-                                           halt.node, words::Phrase::of_key(halt.text)),
-                             {}, {halt.node});
+  check::Violation violation =
+      check::violation_at(check::Property::kLiveness, halt,
+                          words::phrase("{1} halted, and no injected fault explains it: {2}",
+                                        halt.node, words::Phrase::of_key(halt.text)),
+                          {}, {halt.node});
   violation.is_halt = true;
   return violation;
 }
