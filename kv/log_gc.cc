@@ -47,6 +47,13 @@ void Server::count_log_bytes() {
   }
 }
 
+// A user's program may drop a proposal that had to wait for it, and nobody is told.
+void Server::forget_dropped_compaction() {
+  if (compact_proposed_ > compact_goal_ && applied_ == node_->last_index() && node_->takes_calls() &&
+      raft::rule::kDroppedCompactionIsRepeated.in(node_->rules()))
+    compact_proposed_ = {};
+}
+
 // The leader proposes a compaction when its log has too many entries or bytes. It keeps up to half
 // of them if a follower still lacks them, since entries are cheaper to send than a snapshot.
 void Server::collect_log() {
@@ -92,7 +99,7 @@ bool Server::only_compactions(raft::Index after, raft::Index through) const {
 
 void Server::log_compacted(raft::Index through, raft::Term term) {
   if (node_->built_in() != nullptr) return;
-  if (past_) past_ = past_->at(*node_, through);
+  if (past_) earlier_pasts_.push_back(std::exchange(past_, past_->at(*node_, through)));
   node_->compacted(through, term);
 }
 

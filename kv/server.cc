@@ -59,6 +59,7 @@ void Server::halt(std::string reason) {
 
 void Server::tick() {
   if (raft::rule::kStalledLeaderStepsDown.in(node_->rules())) watch_disk();
+  forget_dropped_compaction();
   node_->tick();
   maintenance_due_ = true;
   if (!reads_.empty()) expire_lost_reads();

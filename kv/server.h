@@ -177,6 +177,7 @@ class ServerState {
   std::optional<UnwrittenApply> unwritten_apply_;
   // Set only for the user's own program, and only if the state is known.
   std::shared_ptr<const PastState> past_;
+  std::vector<std::shared_ptr<const PastState>> earlier_pasts_;
 };
 
 class Server : private ServerState {
@@ -265,6 +266,11 @@ class Server : private ServerState {
   // The source of snapshots for the user's program. The owner keeps it across a crash.
   const std::shared_ptr<const PastState>& past() const { return past_; }
   void remember_past(std::shared_ptr<const PastState> past);
+  // Returns the states that past() has replaced since the last call. After a crash, the disk may be
+  // back at one of them.
+  std::vector<std::shared_ptr<const PastState>> take_earlier_pasts() {
+    return std::exchange(earlier_pasts_, {});
+  }
 
   // True if no round waits for its write, and none has messages that were not taken.
   bool rounds_finished() const { return outstanding_.empty() && synced_.empty(); }
@@ -341,6 +347,7 @@ class Server : private ServerState {
   Status take_over_installed(const SnapshotWrite& write);
   void drop_deferred(raft::Index covered);
   // Log GC (kv/log_gc.cc).
+  void forget_dropped_compaction();
   void collect_log();
   // True if every entry in (after, through] only asks for a compaction.
   bool only_compactions(raft::Index after, raft::Index through) const;

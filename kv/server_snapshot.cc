@@ -124,6 +124,7 @@ Status Server::take_over_installed(const SnapshotWrite& write) {
   counted_from_ = counted_to_ = write.index;
   log_bytes_ = 0;
   if (node_->built_in() == nullptr) {
+    if (past_) earlier_pasts_.push_back(past_);
     past_ = std::make_shared<const PastState>(machine_, write.index, write.term, write.config,
                                               write.stream.conf_version);
   }

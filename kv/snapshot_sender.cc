@@ -319,6 +319,8 @@ void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
   };
   for (auto at = transfers_.begin(); at != transfers_.end();) {
     if (is_gone(*at)) note({.kind = NoteKind::kNoLongerMember, .peer = at->first});
+    if (is_gone(*at) && raft::rule::kRemovalEndsTransfer.in(rules_))
+      reports_.emplace_back(at->first, false);
     at = is_gone(*at) ? transfers_.erase(at) : std::next(at);
   }
   std::erase_if(behind_, is_gone);

@@ -16,6 +16,7 @@
 #include "kv/snapshot.h"
 #include "kv/store.h"
 #include "raft/raw_node.h"
+#include "raft/rules.h"
 
 namespace kv {
 
@@ -68,7 +69,10 @@ class SnapshotSender {
   std::optional<raft::Index> needed_from() const;
   std::vector<TransferStatus> transfers() const;
   bool making() const { return maker_.has_value(); }
-  bool idle() const { return !maker_ && !made_ && transfers_.empty() && behind_.empty(); }
+  bool idle() const {
+    const bool retries = now_ < next_try_ && raft::rule::kFailedSnapshotIsTriedAgain.in(rules_);
+    return !maker_ && !made_ && transfers_.empty() && behind_.empty() && !retries;
+  }
 
   // Each of these returns what is new since the last call.
   std::vector<ChunkPtr> take_chunks() { return std::exchange(chunks_, {}); }

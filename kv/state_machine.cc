@@ -103,6 +103,7 @@ Output StateMachine::execute(const Command& command, raft::Index index, ApplyWri
     Row row{std::move(value), index};
     write.rows.emplace_back(command.key, row);
     set_row(command.key, std::move(row));
+    write.replaced.push_back(before_.rows.back().second);
   };
   auto truth = [](bool value) { return Output{true, value ? "true" : "false"}; };
   switch (command.op) {
@@ -113,6 +114,7 @@ Output StateMachine::execute(const Command& command, raft::Index index, ApplyWri
       if (exists) {
         write.rows.emplace_back(command.key, std::nullopt);
         set_row(command.key, std::nullopt);
+        write.replaced.push_back(before_.rows.back().second);
       }
       return truth(exists);
     case Op::kCas: {

@@ -81,6 +81,9 @@ struct ApplyWrite {
   // Compacts the log up to here, at most to `applied`; 0 or a compacted index changes nothing. The
   // table rows stay until delete_compacted() removes them.
   raft::Index compact_to = {};
+  // For each of `rows`, the row that it replaces. If this is empty, the store reads their checksums
+  // from the disk, where they may have rotted.
+  std::vector<std::optional<Row>> replaced = {};
 };
 
 // The state machine as it was at one moment, the source of a snapshot. Reading it does not block

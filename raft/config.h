@@ -26,8 +26,8 @@ enum class ReadMode : std::uint8_t { kSafe, kLease };
 struct Config {
   NodeId id;  // not 0
   // A follower starts an election after this many ticks without a message from the leader. Each
-  // reset draws the actual limit uniformly from [election_tick, 2 * election_tick - 1] (paper 5.2).
-  // Must be greater than heartbeat_tick.
+  // new term or role draws the actual limit uniformly from [election_tick, 2 * election_tick - 1]
+  // (paper 5.2). Must be greater than heartbeat_tick.
   std::uint64_t election_tick = 10;
   std::uint64_t heartbeat_tick = 1;  // ticks between a leader's heartbeats; at least 1
   Index applied;  // the last entry that the state machine has applied when the core starts
@@ -109,6 +109,9 @@ struct Config {
   // Set this if another member has check_quorum off, or a shorter election_tick. That member does
   // not keep this member's lease, so lease reads are handled as kSafe.
   bool peer_breaks_lease = false;
+  // Clear this if any member may have appended a change with conf_change_validation off. A later
+  // change in the log then does not prove that an earlier one is committed.
+  bool log_was_validated = true;
 };
 
 }  // namespace raft

@@ -6,12 +6,13 @@
 namespace raft {
 
 Raft::Raft(const Config& config, RaftLog log, ConfState members, const HardState& hard_state,
-           Observer* observer)
+           Observer* observer, LogEnd applied)
     : config_(config),
       observer_(observer),
       log_(std::move(log)),
       term_(hard_state.term),
-      vote_(hard_state.vote) {
+      vote_(hard_state.vote),
+      applied_at_start_(applied) {
   log_.set_apply_unstable(config_.apply_unstable);
   log_.set_rules(config_.rules);
   load_members(std::move(members));
@@ -202,6 +203,7 @@ bool Raft::leader_lease_holds() const {
   // A restarted node has forgotten when it last answered a heartbeat. So for one election timeout
   // after its start, it assumes that the leader's lease is still running. etcd does not do this.
   if (restarted_ && config_.lease_from_answers && ticks_ < config_.election_tick) return true;
+  // A timeout that starts no election rewinds the timer too, so the promise may last longer.
   return leader_ != kNoNode && timer_.elapsed < config_.election_tick;
 }
 
@@ -268,7 +270,7 @@ bool Raft::can_spread_term(NodeId peer) const {
   if (!config_.answer_leader_when_stuck || !rule::kStuckMemberAnswersLeader.in(config_.rules)) {
     return true;
   }
-  return promotable() && is_voter(members_, peer);
+  return promotable() && !config_.pre_vote && is_voter(members_, peer);
 }
 
 // Refuses a request of an older term. The reply has this member's term, but no index. The

@@ -39,7 +39,7 @@ class Reports;
 class Raft {
  public:
   Raft(const Config& config, RaftLog log, ConfState members, const HardState& hard_state,
-       Observer* observer);
+       Observer* observer, LogEnd applied = {});
   // Copies the core. `storage` must have the same content as the storage of `other`.
   Raft(const Raft& other, const Storage& storage, Observer* observer);
 
@@ -264,6 +264,7 @@ class Raft {
   ConfState members_;
   Term term_;
   NodeId vote_;
+  LogEnd applied_at_start_;  // InitialState::applied
   NodeId leader_;
   Role role_ = Role::kFollower;
   Timer timer_;

@@ -43,7 +43,10 @@ Status Raft::check_message(const Message& message) const {
     return Error{Code::kInvalidArgument,
                  type() + " is what a node tells itself, it cannot come from another"};
   }
-  if (is_reply(message.type) && find_progress(progress_, message.from) == nullptr) {
+  // A leader that has removed itself may still answer reads.
+  const bool from_leader = message.type == MessageType::kReadIndexReply && message.from == leader_ &&
+                           rule::kRemovedLeaderGoesOn.in(config_.rules);
+  if (is_reply(message.type) && !from_leader && find_progress(progress_, message.from) == nullptr) {
     return Error{Code::kNotFound, type() + " came " + sender() + ", which is not a member"};
   }
   if (const char* fault = fault_of(message)) {

@@ -8,7 +8,7 @@
 
 namespace raft {
 
-// Resets all state that belongs to one term or one role.
+// Resets the state that belongs to one term or one role. Held reads stay, as in etcd.
 void Raft::reset(Term term, bool restart_timer) {
   if (term_ != term) {
     term_ = term;

@@ -10,7 +10,7 @@
 //   new             up to last_index()
 //
 // A Ready also hands out entries for applying, up to applying(). They are committed and durable:
-// applied() <= applying() <= committed() <= last_index().
+// applied() <= applying() <= committed() <= last_index(). Only a damaged log ends earlier.
 #pragma once
 
 #include <algorithm>

@@ -75,7 +75,7 @@ ConfState Raft::switch_to(Membership membership) {
     if (config_.step_down_on_removal) {
       become_follower(term_, kNoNode, Reason::kRemovedFromConfig, kNoNode);
     }
-    return members_;
+    if (role_ != Role::kLeader || !rule::kRemovedLeaderGoesOn.in(config_.rules)) return members_;
   }
   if (maybe_commit()) {
     // A majority of the new voters may hold entries that a majority of the old ones did not.
@@ -110,7 +110,7 @@ void Raft::leave_joint_if_due() {
 // A leader appends a change only after it has applied the one before. So at the start, all changes
 // in the log but the last are committed, even if the stored commit index is lower.
 void Raft::commit_older_change() {
-  if (!config_.conf_change_validation || wrong(Mistake::kSeveralChangesPending) ||
+  if (!config_.conf_change_validation || !config_.log_was_validated || wrong(Mistake::kSeveralChangesPending) ||
       wrong(Mistake::kChangeBeforeOwnCommit) ||
       !rule::kOlderChangeCountsAsCommitted.in(config_.rules)) {
     return;
@@ -123,8 +123,11 @@ void Raft::commit_older_change() {
 
 Message Raft::with_commit(Message message) const {
   if (config_.votes_carry_commit && rule::kVotesCarryCommit.in(config_.rules)) {
-    message.commit = log_.held_commit();
-    message.commit_term = log_.term_or_zero(message.commit);
+    // A damaged log may end before entries that this member has applied.
+    const Index held = log_.held_commit();
+    const bool lost = applied_at_start_.index > held;
+    message.commit = lost ? applied_at_start_.index : held;
+    message.commit_term = lost ? applied_at_start_.term : log_.term_or_zero(held);
   }
   return message;
 }

@@ -40,7 +40,7 @@ Result<RawNode> RawNode::create(Config config, const Storage& storage, Observer*
     initial.hard_state = {{}, kNoNode, initial.hard_state.commit};
   }
   return RawNode(std::make_unique<Raft>(config, std::move(log), std::move(initial.config),
-                                        initial.hard_state, observer));
+                                        initial.hard_state, observer, initial.applied));
 }
 
 RawNode RawNode::clone(const Storage& storage, Observer* observer) const {

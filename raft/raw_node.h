@@ -162,7 +162,8 @@ class RawNode {
   // Reports that the state machine has applied all entries up to `index`.
   void applied(Index index);
 
-  // Makes the election timer fire `ticks` ticks from now, unless it is reset first.
+  // Makes the election timer fire `ticks` ticks from now, unless it is reset first. A
+  // heartbeat keeps that limit; a new term or role draws a new one.
   void set_timer(std::uint64_t ticks);
   // Makes the election timer fire `ticks` ticks after its last reset, unless it is reset again.
   void set_timer_limit(std::uint64_t ticks);
@@ -189,7 +190,7 @@ class RawNode {
   // last_index().
   EntryPtr entry(Index index) const;
   Result<Term> term_at(Index index) const;
-  bool holds_lease() const;  // true if this node leads, and would answer a lease read at once
+  bool holds_lease() const;  // true if this node leads, and a lease read needs no heartbeat
   NodeStatus status() const;
   // The same, but reuses the memory of the lists in `out`.
   void status(NodeStatus& out) const;

@@ -30,10 +30,12 @@ inline constexpr Since kLeaseNeedsSteadySettings{8};
 inline constexpr Since kNewElectionTickDrawsLimit{8};
 inline constexpr Since kAbortedTransferLeavesJoint{8};
 inline constexpr Since kDroppedChangeIsNotPending{8};
+inline constexpr Since kRemovedLeaderGoesOn{8};
 
 // --- The core and the store
 inline constexpr Since kDamageEndsAtLostIndex{8};
 inline constexpr Since kFullDiskKeepsDamage{8};
+inline constexpr Since kChecksumsComeFromMemory{8};
 
 // --- The server
 inline constexpr Since kOnlyHopelessRequestsAreRefused{6};
@@ -52,6 +54,9 @@ inline constexpr Since kSnapshotOutlastsHeartbeats{8};
 inline constexpr Since kTransfersTakeTurns{8};
 inline constexpr Since kTransferNumberHasTerm{8};
 inline constexpr Since kEveryChunkIsPaid{8};
+inline constexpr Since kFailedSnapshotIsTriedAgain{8};
+inline constexpr Since kRemovalEndsTransfer{8};
+inline constexpr Since kDroppedCompactionIsRepeated{8};
 
 // --- The simulation
 inline constexpr Since kCopiesOfRequestsAreDropped{6};
@@ -59,7 +64,9 @@ inline constexpr Since kRefusalAfterTimeoutIsUnknown{6};
 inline constexpr Since kRefusedCampaignIsNoError{6};
 inline constexpr Since kOwnCoreHasDisk{7};
 inline constexpr Since kCopiesOfDoneRequestsAreDropped{8};
-inline constexpr Since kImagesNameMembers{8};
+inline constexpr Since kNewNodeStartsAsTheFirstDid{8};
+inline constexpr Since kRotStaysRotten{8};
+inline constexpr Since kOwnCoreKeepsItsPast{8};
 inline constexpr Since kInvariantsAreChecked{8};
 
 }  // namespace raft::rule

@@ -38,6 +38,7 @@ struct InitialState {
   // the entries before the first damaged one, and the commit and applied indexes may lie beyond
   // them.
   std::optional<LogEnd> lost_end = {};
+  LogEnd applied = {};  // with lost_end: the last applied entry, if the storage knows it
 };
 
 // Holds the entries [first_index, last_index], and knows the term of first_index - 1 from the

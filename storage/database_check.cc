@@ -66,6 +66,8 @@ Status check_header(std::string_view bytes) {
         "is in WAL mode, so part of it may lie in another file; turn it into one file with: "
         "sqlite3 FILE 'PRAGMA journal_mode=DELETE'");
   }
+  if (static_cast<unsigned char>(bytes[kWriteVersionAt]) > kWriteAheadLog)
+    return refused("has a header that forbids SQLite to write to it");
   return ok();
 }
 
@@ -167,9 +169,6 @@ Status check_sense(const NodeStore& store) {
   if (last > hard_state.term) {
     return refused("table hard_state: term " + std::to_string(hard_state.term.value) +
                    " is lower than the last entry's, " + std::to_string(last.value));
-  }
-  if (store.applied() > store.initial_state()->hard_state.commit) {
-    return refused("table meta: the applied index is higher than the commit index");
   }
   return ok();
 }

@@ -16,7 +16,10 @@ namespace storage {
 
 Result<raft::InitialState> NodeStore::initial_state() const {
   raft::InitialState state{hard_state_, meta_->config};
-  if (damage_) state.lost_end = damage_->end;
+  if (damage_) {
+    state.lost_end = damage_->end;
+    state.applied = {meta_->applied, meta_->applied_term};
+  }
   // A new commit index alone is not written, so the stored one may be below the applied index.
   state.hard_state.commit =
       std::max({state.hard_state.commit, meta_->applied, meta_->truncated_index});
@@ -362,6 +365,13 @@ raft::Term NodeStore::last_term() const {
 // Returns the checksum of row `index`, from which the next row's checksum continues.
 Result<std::uint32_t> NodeStore::chain_at(Database& database, raft::Index index) const {
   if (index == meta_->truncated_index) return meta_->truncated_checksum;
+  // The stored checksum may have rotted since the start, and must not be passed on.
+  if (raft::rule::kChecksumsComeFromMemory.in(options_.rules)) {
+    std::uint32_t chain = meta_->truncated_checksum;
+    for (raft::Index at = log_.first_index(); at <= index; at = raft::next_index(at))
+      chain = checksum(chain, *log_.at(at));
+    return chain;
+  }
   RAFT_TRY_ASSIGN(const bool found, database.log_checksum.bind(1, index.value).step());
   if (!found) return corrupt("log", "row " + text(index) + " is gone");
   const auto chain = static_cast<std::uint32_t>(database.log_checksum.number(0));
@@ -413,8 +423,12 @@ Status NodeStore::write_apply(const kv::ApplyWrite& write) {
   // Rows, sessions and applied index in one transaction: a retried request must find its session
   // exactly if its effect is there (thesis section 6.3).
   const auto write_rows = [&](Database& database) -> Status {
-    for (const auto& [key, row] : write.rows) {
-      RAFT_TRY(subtract(database.kv_checksum.bind_blob(1, key)));
+    const bool told = write.replaced.size() == write.rows.size() &&
+                      raft::rule::kChecksumsComeFromMemory.in(options_.rules);
+    for (std::size_t i = 0; i < write.rows.size(); ++i) {
+      const auto& [key, row] = write.rows[i];
+      if (!told) RAFT_TRY(subtract(database.kv_checksum.bind_blob(1, key)));
+      if (told && write.replaced[i]) meta.content_sum -= checksum(key, *write.replaced[i]);
       if (row) {
         RAFT_TRY(put_row(database, key, *row, meta));
       } else {

@@ -45,6 +45,21 @@ class Reader {
     return file_.substr(column.offset, column.bytes);
   }
 
+  // Returns the file offset of a row's byte. It may lie in the row's first overflow page.
+  std::uint64_t place(const Row& row, std::uint64_t offset) const {
+    if (offset < row.local_end) return offset;
+    return (number(row.local_end, 4) - 1) * page_bytes_ + 4 + (offset - row.local_end);
+  }
+
+  bool has_key(const Row& row, std::string_view key) const {
+    if (row.columns.size() < 3 || row.columns[0].bytes != key.size()) return false;
+    for (std::size_t i = 0; i < key.size(); ++i) {
+      if (byte(place(row, row.columns[0].offset + i)) != static_cast<unsigned char>(key[i]))
+        return false;
+    }
+    return true;
+  }
+
   // Calls `visit` for each row until it returns true. Returns true if it did.
   bool walk(std::uint64_t page, int depth, const std::function<bool(const Row&)>& visit) const {
     if (page == 0 || page * page_bytes_ > file_.size() || depth > kDepthMax) return false;
@@ -163,8 +178,9 @@ std::optional<std::uint64_t> find_row_byte(std::string_view file, const Rot& rot
       break;
     case RotKind::kKv:  // key, idx, checksum, value
       reader.walk(root_page(reader, "kv"), 0, [&](const Row& row) {
-        if (row.columns.empty() || reader.bytes(row.columns[0]) != rot.key) return false;
-        place = byte_of(row, {3, 2, 0});
+        if (!reader.has_key(row, rot.key)) return false;
+        const bool overflows = row.columns[0].offset + row.columns[0].bytes > row.local_end;
+        place = overflows ? reader.place(row, row.columns[2].offset) : byte_of(row, {3, 2, 0});
         return true;
       });
       break;

@@ -73,6 +73,7 @@ PARTS = [
     Part("decks", 30, ["scripts/checks/decks", "build/release/raftarium"], ["build release"], excuses=[NO_MICROMAMBA]),
     Part("lab", 260, ["scripts/checks/lab", "build/release/raftarium"], ["build release"], excuses=[NO_MICROMAMBA]),
     Part("campaign", 50, ["scripts/checks/campaign", "--from", "1"], ["build release"]),
+    Part("swarm", 30, ["build/release/raftarium", "fuzz", "--profile", "swarm", "--seeds", "1..300", "--keep-going"], ["build release"]),
     Part("schedules", 20, ["scripts/checks/schedules", "--most", "1000000"], ["build release"]),
     Part("lint", 10, shell(f"{HAS_HISTORY} || exit {parts.SKIPPED}; scripts/lint"), beside=True, excuses=[NO_HISTORY]),
     Part("alone", 10, ["scripts/ci/alone"], beside=True, excuses=[NO_HISTORY]),

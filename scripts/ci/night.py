@@ -83,6 +83,7 @@ PARTS = [
       for what in ("films", "debuggers") for age in ("oldest", "newest")),
     Part("commands", 1200, ["scripts/checks/commands"], RELEASE, excuses=[NO_MICROMAMBA, NO_OWN_NETWORK]),
     Part("campaign", 3600, ["scripts/checks/campaign", "20000"], RELEASE),
+    Part("swarm", 3600, ["scripts/checks/campaign", "50000", "--profile", "swarm"], RELEASE),
     Part("apply campaign", 600, ["build/release/raftarium", "fuzz", "--profile", "apply", "--seeds", "1..2000", "--keep-going"], RELEASE),
 ]
 

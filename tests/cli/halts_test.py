@@ -218,5 +218,53 @@ class Reports(HaltCase):
         self.assertNotIn("waits for a majority", result.out)
 
 
+class ServerUnderAnOwnCore(HaltCase):
+    """The server must neither crash nor get stuck, whatever the program does."""
+    BEHIND = ("nodes 3\nnetwork perfect\ncampaign n1\nuntil converged\ncrash n3\nput a 1\nput b 1\nuntil applied n1 = 3\n"
+              "compact n1 to 2\nuntil first n1 = 3\n")
+
+    def passes(self, scenario, methods=" pass"):
+        result = self.play(scenario, self.core(methods))
+        self.assertEqual(result.exit, 0, result.out[-500:] + result.err)
+
+    def test_a_client_ignores_a_leader_that_does_not_exist(self):
+        self.passes("nodes 3\ncampaign n2\nuntil leader n2\ntick 3\nput x 1\nuntil result r1 = ok within 100\n", """
+    def status(self):
+        return {**super().status(), "leader": 7 if self.role == "follower" and self.leader else self.leader}""")
+
+    def test_a_snapshot_for_a_node_that_does_not_exist_halts_its_sender(self):
+        self.passes(self.BEHIND + "restart n3\nuntil halted n1 within 100\nexpect violation liveness\n", """
+    def send(self, to, msg_type, **fields):
+        super().send(7 if "snapshot" in fields else to, msg_type, **fields)""")
+
+    def test_a_snapshot_that_is_returned_too_late_halts_its_receiver(self):
+        self.passes(self.BEHIND + "restart n3\nuntil halted n3 within 100\nexpect violation liveness\n", """
+    delayed = False
+    def ready(self):
+        self.delayed = self.installed and not self.delayed
+        return {"disk": "eA=="} if self.delayed else super().ready()
+    def status(self):
+        return {**super().status(), "commit": self.saved["commit"]}""")
+
+    def test_a_member_that_is_removed_during_its_transfer_gets_a_snapshot_later(self):
+        self.passes(self.BEHIND + "restart n3\nlink n3->n1 delay=0.5\nuntil in-flight snapshot n1->n3 = 1\ncrash n3\nchange -n3\ntick 10\n"
+                    "restart n3\nchange +n3\nuntil value n3 a = 1 within 300\n")
+
+    def test_the_named_snapshot_is_sent_after_a_crash_during_a_compaction(self):
+        self.passes(self.BEHIND + "tick 3\nput c 1\nuntil applied n1 = 5\ntick 3\nset n1 sync-latency 1\ncompact n1 to 4\nuntil first n1 = 5\n"
+                    "crash n1\nset n1 sync-latency 0.1\nrestart n1\ncampaign n1\nuntil leader n1\ntick 10\nrestart n3\n"
+                    "until value n3 c = 1 within 100\n", """
+    def send(self, to, msg_type, **fields):
+        super().send(to, msg_type, **fields, **({"named": self.snapshot["metadata"]} if "snapshot" in fields else {}))
+    def handle_snapshot(self, m):
+        m["snapshot"]["metadata"].update(m["named"])
+        super().handle_snapshot(m)""")
+
+    def test_a_compaction_that_the_program_drops_is_proposed_again(self):
+        writes = "".join(f"put {key} {'1' * 40}\n" for key in "abc")
+        self.passes(f"nodes 3\nnetwork perfect\ncampaign n1\nuntil converged\n{writes}until converged\ncrash n3\ntransfer n3\n"
+                    "set log-gc-bytes 100\ntick 15\nclients 2 think=1..2\nuntil first n1 > 1 within 300\n")
+
+
 if __name__ == "__main__":
     unittest.main(argv=sys.argv[:1])

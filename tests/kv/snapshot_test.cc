@@ -38,6 +38,20 @@ TEST_F(SnapshotTest, NoMoreThanAWindowIsUnderWayAndInMemory) {
   expect_caught_up();
 }
 
+// A server does not tick an idle sender, so the time to try again would never come.
+TEST_F(SnapshotTest, ASenderIsNotIdleWhileItWaitsToTryAgain) {
+  kv::SnapshotSender sender;
+  int tries = 0;
+  const auto fails = [&]() -> Result<std::unique_ptr<kv::StateView>> {
+    ++tries;
+    return Error{Code::kIo, "no copy"};
+  };
+  sender.make(at(1).store(), {}, fails);
+  while (!sender.idle()) sender.tick(at(1).store(), {}, {}, {}, 50);
+  sender.make(at(1).store(), {}, fails);
+  EXPECT_EQ(tries, 2);
+}
+
 TEST_F(SnapshotTest, WritesGoOnBesideIt) {
   leave_n3_behind();
   while (!chunks_.empty()) {

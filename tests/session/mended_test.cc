@@ -1,4 +1,5 @@
 // Each file of tests/scenarios/mended shows a fault of model 7 (tests/scenarios/README.md).
+#include "kv/command.h"
 #include "tests/session/scenario_files.h"
 
 namespace session {
@@ -14,9 +15,8 @@ TEST_P(MendedScenario, PassesNowAndFailsUnderModel7) {
 
   const RunOutcome before = run_scenario_text("rules 7\n" + text, file, {});
   ASSERT_TRUE(before.session) << before.message;
-  // That one file guards against a wrong mend.
-  EXPECT_EQ(before.exit == Exit::kOk, GetParam() == "slow-snapshot-must-still-arrive")
-      << before.message;
+  const bool guards_a_mend = text.find("# It passes under model 7, too.") != std::string::npos;
+  EXPECT_EQ(before.exit == Exit::kOk, guards_a_mend) << before.message;
 }
 
 INSTANTIATE_TEST_SUITE_P(All, MendedScenario, testing::ValuesIn(scenario_names("mended")),
@@ -35,6 +35,15 @@ TEST(Mended, AnAppendBeyondTheLimitIsRefusedInsteadOfCut) {
                                    value + "\nexpect linearizable\n");
   EXPECT_TRUE(now.violations().empty());
   finished_run("rules 7\n" + text + "expect result r2 = ok " + value + "a\n");
+}
+
+// The first attempt takes effect, and its session expires. So only the retry is too large.
+TEST(Mended, ARefusalAfterATimeOutLeavesTheOutcomeOpen) {
+  const std::string third(kv::kMaxValueBytes / 3 + 1, 'v');
+  finished_run("nodes 3\nset session-limit 1\nnetwork perfect\ncampaign n1\nuntil converged\nput x " +
+               third + "\nuntil converged\nappend x " + third +
+               "\nuntil in-flight reply n1->c1 = 1\ndrop reply n1->c1\nput y 1 as c2\ntick 60\n"
+               "expect result r2 = unknown\n");
 }
 
 }  // namespace

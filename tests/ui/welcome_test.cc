@@ -101,7 +101,7 @@ TEST(Welcome, LessonZeroIsClickedToItsEndWithTheButtonsOfItsTasks) {
       ASSERT_TRUE(h.click("lesson.next"));
     }
     EXPECT_TRUE(h.frames_until(9000, [&] { return run.finished(); }));
-    EXPECT_EQ(h.view().requests.front().outcome, sim::Outcome::kOk);
+    EXPECT_EQ(h.view().requests[0].outcome, sim::Outcome::kOk);
   }
 }
 

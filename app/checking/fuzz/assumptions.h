@@ -5,8 +5,7 @@
 // - nodes follow the rules: no `mistake`, and no `read=local`;
 // - disks are honest: they may fail and rot, but never lie, misdirect a write, or come back empty;
 // - a run with lease reads has true clocks: no `clock`, `timer` or `pause`;
-// - a session outlives the retries of its client: with a small session-limit, nothing is sent
-// twice;
+// - a session outlives its retries: with a small session-limit, no write is sent twice;
 // - without conf-change-validation, the operator makes one valid change of members at a time.
 //
 // Progress assumes that

@@ -22,7 +22,7 @@ std::vector<std::string_view> split(std::string_view text, std::string_view at) 
 // These commands have many forms each, so more runs have them, and have them more often.
 bool has_many_forms(std::string_view word) {
   return word == "crash" || word == "change" || word == "disk" || word == "set" || word == "put" ||
-         word == "get";
+         word == "get" || word == "compact";
 }
 
 }  // namespace
@@ -36,8 +36,13 @@ std::vector<const scenario::CommandRow*> cluster_commands() {
   return rows;
 }
 
-Dice::Dice(raft::Rng rng) : rng_(rng), taste_(rng_.below(UINT32_MAX)), keys_(rng_.between(1, 3)) {
-  const std::uint64_t one_in = one_of<std::uint64_t>({4, 8, 16});
+Dice::Dice(raft::Rng rng)
+    : rng_(rng),
+      taste_(rng_.below(UINT32_MAX)),
+      keys_(rng_.between(1, 3)),
+      victim_(rng_.below(UINT32_MAX)),
+      victims_in_four_(rng_.below(4)) {
+  const std::uint64_t one_in = one_of<std::uint64_t>({4, 12, 40});
   while (rows_.empty()) {
     for (const scenario::CommandRow* row : cluster_commands()) {
       const bool many = has_many_forms(row->help.word);
@@ -69,6 +74,8 @@ std::uint64_t Dice::form(std::uint64_t topic, std::uint64_t forms) {
 NodeId Dice::any_node() { return view_->nodes[rng_.below(view_->nodes.size())].id; }
 
 NodeId Dice::node() {
+  if (rng_.chance(victims_in_four_, 4))
+    return view_->nodes[victim_ % view_->config.nodes].id;
   const NodeId any = any_node();
   const NodeId chosen = one_of({focus_, focus_, focus_, view_->leader, any});
   return chosen == raft::kNoNode ? any : chosen;
@@ -107,7 +114,7 @@ std::string Dice::option_value(std::string_view expects) {
     return std::string(values[rng_.below(values.size())]);
   }
   if (expects.find("decimals") != std::string_view::npos)
-    return one_of({"0", "0.001", "0.3", "0.5", "1", "2", "3", "5", "8", "30"});
+    return one_of({"0", "0.001", "0.3", "1", "2", "3", "5", "8", "15", "30"});
   return one_of({"0", "1", "1", "2", "3", "4", "6", "9", "16", "25", "64", "300", "1000000000"});
 }
 
@@ -238,7 +245,7 @@ sim::Change Dice::change() {
   using Type = raft::ConfChangeType;
   sim::Change out;
   const raft::ConfState& members = *view_->members();
-  if (!members.outgoing.empty() && rng_.chance(3, 4)) return out;  // leaves the joint phase
+  if (rng_.chance(members.outgoing.empty() ? 1 : 24, 32)) return out;  // leaves the joint phase
   const std::uint64_t highest = std::min(view_->nodes.back().id.value + 2, sim::kMaxNodes);
   auto& changes = out.change.changes;
   for (std::uint64_t count = 1 + form(5, 4); count > 0; --count) {

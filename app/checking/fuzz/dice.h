@@ -66,6 +66,8 @@ class Dice {
   std::vector<sim::OptionValue> options_;
   const sim::ClusterView* view_ = nullptr;  // valid during a public call
   sim::NodeId focus_;
+  std::uint64_t victim_;  // chooses a node on which odd options and faults pile up
+  std::uint64_t victims_in_four_;
 };
 
 }  // namespace fuzz

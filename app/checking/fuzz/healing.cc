@@ -259,24 +259,45 @@ std::optional<std::string> heal_in_two_stages(session::Session& session) {
   return first_violation(session) == nullptr ? converge() : std::nullopt;
 }
 
-}  // namespace
-
-void expect_slow_progress(session::Session& session) {
-  if (!expects_slow_progress(session)) session.expect_violation({check::Property::kLiveness});
+bool has_bookmark(const session::Session& session, std::string_view name) {
+  const std::vector<session::Mark> marks = session.marks();
+  return std::any_of(marks.begin(), marks.end(), [name](const session::Mark& mark) {
+    return mark.kind == session::MarkKind::kBookmark && mark.text == name;
+  });
 }
 
-bool expects_slow_progress(const session::Session& session) {
-  const std::vector<session::Mark> marks = session.marks();
-  return std::any_of(marks.begin(), marks.end(), [](const session::Mark& mark) {
-    if (mark.kind != session::MarkKind::kExpectation) return false;
-    const auto expected = session::parse_expectation(mark.text);
-    return expected && expected->property == check::Property::kLiveness;
-  });
+// Heals a run that may be slow. If it was, its recording says that this is no failure.
+std::optional<std::string> heal_slow_run(session::Session& session) {
+  std::optional<std::string> still;
+  const check::Violation* first = first_violation(session);
+  if (first == nullptr || first->is_halt) session.bookmark(kHealingBookmark);
+  if (first == nullptr) still = heal_in_two_stages(session);
+  const auto& all = session.violations();
+  if (std::any_of(all.begin(), all.end(), is_slowness))
+    session.expect_violation({check::Property::kLiveness});
+  // That expectation also covers a halt, so the healing must name it.
+  first = first_violation(session);
+  return !still && first != nullptr && first->is_halt ? first->text.english() : still;
+}
+
+}  // namespace
+
+bool is_slowness(const check::Violation& violation) {
+  return violation.property == check::Property::kLiveness && !violation.is_halt;
+}
+
+void allow_slow_progress(session::Session& session) {
+  if (!allows_slow_progress(session)) session.bookmark(session::kSlowBookmark);
+}
+
+bool allows_slow_progress(const session::Session& session) {
+  return has_bookmark(session, session::kSlowBookmark);
 }
 
 const check::Violation* first_violation(const session::Session& session) {
   for (const check::Violation& violation : session.violations()) {
-    if (!violation.expected || violation.is_halt) return &violation;
+    const bool unexpected = !violation.expected || violation.is_halt;
+    if (unexpected && !(is_slowness(violation) && allows_slow_progress(session))) return &violation;
   }
   return nullptr;
 }
@@ -301,18 +322,9 @@ bool run_safely(session::Session& session, sim::Instant at, const std::function<
 }
 
 std::optional<std::string> heal_and_demand(session::Session& session) {
-  const bool slow = expects_slow_progress(session);
-  const auto halt = [&]() -> std::optional<std::string> {
-    const check::Violation* first = first_violation(session);
-    return slow && first != nullptr && first->is_halt ? std::optional(first->text.english())
-                                                      : std::nullopt;
-  };
-  if (first_violation(session) != nullptr && !halt()) return std::nullopt;
+  if (allows_slow_progress(session)) return heal_slow_run(session);
+  if (first_violation(session) != nullptr) return std::nullopt;
   session.bookmark(kHealingBookmark);
-  if (slow) {
-    const std::optional<std::string> still = halt() ? std::nullopt : heal_in_two_stages(session);
-    return still ? still : halt();
-  }
   mend_everything(session);
   if (!run_safely(session, session.position().at + kLastWork)) return std::nullopt;
   try_to(session, sim::Workload{});
@@ -325,14 +337,12 @@ std::optional<std::string> heal_and_demand(session::Session& session) {
 
 std::optional<std::string> failed_healing(session::Session& session) {
   const std::vector<session::Mark> marks = session.marks();
-  const bool healed = std::any_of(marks.begin(), marks.end(), [](const session::Mark& mark) {
-    return mark.kind == session::MarkKind::kBookmark && mark.text == kHealingBookmark;
-  });
+  const bool healed = has_bookmark(session, kHealingBookmark);
   // A campaign ends the recording with a note if the healing fails.
   const bool noted = healed && marks.back().kind == session::MarkKind::kNote &&
                      marks.back().at == session.position();
   if (!noted) return std::nullopt;
-  if (expects_slow_progress(session)) return marks.back().text;
+  if (allows_slow_progress(session)) return marks.back().text;
   if (auto still = missing(session)) return still;
   return halt_by_mistake(session);
 }

@@ -19,10 +19,12 @@ using session::kHealingBookmark;
 bool run_safely(session::Session& session, sim::Instant at,
                 const std::function<bool()>& enough = {});
 
-// The time limits of the liveness check are for sane options. This expects them to pass, as a run
-// of the swarm must. Its healing then decides whether the cluster is stuck, and demands more.
-void expect_slow_progress(session::Session& session);
-bool expects_slow_progress(const session::Session& session);
+// True for a miss of the time limits of the liveness check. Those limits are for sane options.
+bool is_slowness(const check::Violation& violation);
+// Sets a bookmark after which such a miss is no failure, as a run of the swarm needs. Its healing
+// then decides whether the cluster is stuck, and demands more.
+void allow_slow_progress(session::Session& session);
+bool allows_slow_progress(const session::Session& session);
 
 // Returns the earliest unexpected violation or unexplained halt, or null. Violations of
 // linearizability appear only after the session has run that check.
@@ -32,7 +34,7 @@ const check::Violation* first_violation(const session::Session& session);
 // same state on all nodes, and a successful write. Nodes whose disk lost data may stay halted,
 // unless that was rot in the log.
 // Returns one sentence about what is still missing, or about a node that a mistake has halted.
-// If slow progress is expected, an unexplained halt is returned in the same way.
+// If slow progress is allowed, an unexplained halt is returned in the same way.
 // Returns nullopt if nothing is missing, or if a property was violated.
 std::optional<std::string> heal_and_demand(session::Session& session);
 

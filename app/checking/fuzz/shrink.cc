@@ -26,11 +26,11 @@ struct Goal : experiment::Outcome {
   // script, and is played again after the script's end.
   bool healing = false;
 
-  bool slow = false;  // the run expects slow progress (healing.h), so only halts count for liveness
+  bool slow = false;  // the run allows slow progress (healing.h), so only halts count for liveness
   bool halts = false;  // and the failure is such a halt
 
   bool counts(const check::Violation& one) const {
-    return !slow || one.property != check::Property::kLiveness || one.is_halt;
+    return !slow || !is_slowness(one);
   }
   const check::Violation* first_in(const session::Session& session, bool of_property) const {
     for (const check::Violation& one : session.violations()) {
@@ -57,7 +57,7 @@ struct Goal : experiment::Outcome {
 
   bool holds_at_end(Replay& replay) override {
     session::Session& session = replay.session();
-    if (slow && healing) expect_slow_progress(session);
+    if (slow && healing) allow_slow_progress(session);
     const auto missing = healing ? heal_and_demand(session) : std::nullopt;
     const check::Violation* other = first_in(session, false);
     if (!missing || property != check::Property::kLiveness ||
@@ -249,7 +249,7 @@ std::optional<Goal> goal_of(session::Session& session) {
   session.check_linearizability();
   const check::Violation* violation = first_violation(session);
   Goal goal;
-  goal.slow = expects_slow_progress(session) && (healing || violation != nullptr);
+  goal.slow = allows_slow_progress(session) && (healing || violation != nullptr);
   if (violation == nullptr) violation = goal.first_in(session, false);  // an expected one, too
   if (violation == nullptr) {
     if (!healing) return std::nullopt;
@@ -296,13 +296,14 @@ Result<Shrunk> shrink(const session::Recording& recording, const ShrinkProgress&
   session::Session& smallest = shrinker.session();
   smallest.set_about(recording.title, recording.author);
   for (const session::Mark& mark : whole.marks()) {
-    // After a healing, the expectation is there already.
-    if (mark.kind != session::MarkKind::kExpectation || (goal->slow && goal->healing)) continue;
+    // The healing of a slow run adds its own expectation.
+    if (mark.kind != session::MarkKind::kExpectation || goal->slow) continue;
     if (const auto expected = session::parse_expectation(mark.text)) {
       smallest.expect_violation(*expected);
     }
   }
   if (goal->slow && !goal->healing) {
+    allow_slow_progress(smallest);
     if (const auto halt = heal_and_demand(smallest)) smallest.note(*halt);
   }
   out.after = size_of(smallest);

@@ -14,6 +14,9 @@ namespace {
 
 using sim::FactKind;
 
+// With more writes of unknown outcome, the check of linearizability could stay undecided.
+constexpr std::uint64_t kMostUnknownWrites = 14;
+
 // Returns the command that ends what `command` begins. `view` is from before the command.
 std::optional<sim::Command> end_of(const sim::Command& command, const sim::ClusterView& view) {
   if (const auto* crash = std::get_if<sim::Crash>(&command)) return sim::Restart{crash->node};
@@ -63,6 +66,7 @@ class Swarm : private session::Listener {
       trigger_ = triggers[rng.below(std::size(triggers))];
       facts_left_ = strikes ? rng.between(1, 3) : UINT64_MAX;
       if (!wait(std::min(end, now() + (strikes ? pause : dice_.time_up_to(pause))))) return;
+      if (unknown_writes_ >= kMostUnknownWrites) return;
       for (auto burst = dice_.one_of({1, 1, 1, 2, 3}); burst > 0; --burst) begin_something();
     }
   }
@@ -78,8 +82,11 @@ class Swarm : private session::Listener {
 
   void on_fact(const sim::Fact& fact) override {
     // A request counts when it is answered.
-    const bool asks =
-        fact.kind == FactKind::kRequest && !std::holds_alternative<sim::Ending>(fact.detail);
+    const auto* ending = std::get_if<sim::Ending>(&fact.detail);
+    const bool asks = fact.kind == FactKind::kRequest && ending == nullptr;
+    if (ending != nullptr && ending->outcome == sim::Outcome::kUnknown &&
+        sim::is_write(session_.cluster().request(fact.message)->request.operation))
+      ++unknown_writes_;
     if (fact.kind != trigger_ || asks || facts_left_ == 0) return;
     if (--facts_left_ == 0) focus_ = fact.node;
   }
@@ -127,6 +134,7 @@ class Swarm : private session::Listener {
   std::multimap<sim::Instant, sim::Command> endings_;
   FactKind trigger_ = FactKind::kNote;
   std::uint64_t facts_left_ = UINT64_MAX;  // how many facts of that kind come before the strike
+  std::uint64_t unknown_writes_ = 0;
   sim::NodeId focus_;                      // where the last trigger happened
 };
 
@@ -156,7 +164,7 @@ session::Session play_swarm(const RunSpec& spec, sim::Watchers* watchers) {
   const auto play = [&](const sim::ClusterConfig& with, session::DiskImages images,
                         std::uint64_t ticks) {
     session::Session session = start_run(spec, with, std::move(images), watchers);
-    expect_slow_progress(session);
+    allow_slow_progress(session);
     if (spec.mistake) (void)session.act(sim::SetMistake{*spec.mistake, true, {}});
     Swarm(session, dice, assumptions).play({rng.between(ticks * 200, ticks * 1000)});
     return session;

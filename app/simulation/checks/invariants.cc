@@ -10,11 +10,6 @@ using words::Phrase;
 
 namespace {
 
-bool validates_changes(const sim::ClusterConfig& config) {
-  return std::all_of(config.options.begin(), config.options.end(),
-                     [](const sim::NodeOptions& node) { return node.conf_change_validation; });
-}
-
 // True for a mistake, and for a disk that loses a finished write without a trace.
 bool breaks_rules(const sim::Command& command) {
   if (const auto* mistake = std::get_if<sim::SetMistake>(&command)) return mistake->on;

@@ -2,7 +2,7 @@
 // leader gets an outcome.
 //
 // A majority is healthy if
-// - its nodes are up and not paused;
+// - its nodes are up and not paused, and their logs are not damaged;
 // - the links between them work both ways, lose nothing, and delay by at most 2 ticks;
 // - their disks have no fault, and a write takes at most a tenth of the election timeout;
 // - applying takes at most an election timeout, and max-committed-size holds no entry back.

@@ -16,6 +16,7 @@ raftarium_library(sim
   config.cc
   digest.cc
   fact.cc
+  first_members.cc
   message_pattern.cc
   other_seed.cc
   names.cc)

@@ -1,8 +1,10 @@
 #include "app/simulation/cluster/cluster.h"
 
+#include <deque>
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "app/simulation/cluster/first_members.h"
 #include "raft/assert.h"
 #include "raft/node_name.h"
 #include "raft/rules.h"
@@ -21,16 +23,16 @@ const NodeSlot& first_as_far(const std::vector<std::unique_ptr<NodeSlot>>& nodes
   return slot;
 }
 
-// Does for simulated disks what storage::members_in() does for a folder.
-std::optional<raft::ConfState> members_on_disks(
+std::optional<raft::ConfState> first_members_of(
     const std::vector<std::unique_ptr<NodeSlot>>& nodes) {
-  storage::NewestMembers newest;
+  std::deque<storage::SimDisk> copies;  // opening a store may write
+  std::vector<std::unique_ptr<storage::NodeStore>> stores;
   for (const auto& slot : nodes) {
-    storage::SimDisk copy = slot->disk;  // opening a store may write
-    if (const auto store = storage::NodeStore::open(copy, {}))
-      newest.add((*store)->conf_version(), (*store)->config());
+    auto store = slot->file.empty() ? storage::NodeStore::open(copies.emplace_back(slot->disk), {})
+                                    : storage::NodeStore::open(slot->file, {});
+    if (store) stores.push_back(*std::move(store));
   }
-  return newest.members();
+  return first_members(stores);
 }
 
 }  // namespace
@@ -66,9 +68,9 @@ Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::strin
     }
     if (!state->config.boots.empty()) RAFT_TRY(state->write_drawn_database(slot));
   }
-  if (!databases.empty() && raft::rule::kImagesNameMembers.in(state->config.rules)) {
-    state->stored_members = members_on_disks(state->nodes);
-  }
+  const bool stored = !databases.empty() || state->stored_members;
+  if (stored && raft::rule::kNewNodeStartsAsTheFirstDid.in(state->config.rules))
+    state->stored_members = first_members_of(state->nodes);
   for (auto& slot : state->nodes) {
     if (const Status booted = state->boot(*slot); !booted) {
       const std::string where = slot->file.empty() ? "" : slot->file + ": ";

@@ -323,8 +323,9 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
     return finish(client, Outcome::kOk);
   }
   if (answer.error == kv::ErrorKind::kTooLarge) {
-    // The session holds this result, so it is the same for every attempt.
     record.answered = message.from.node;
+    // An attempt that timed out may have taken effect, and its session may have expired since.
+    if (open.timeouts > 0) return finish(client, Outcome::kUnknown);
     return finish(client, Outcome::kRefused, answer.error);
   }
   if (reply.attempt != open.attempt) return;  // a late refusal of an earlier attempt
@@ -342,7 +343,8 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
     if (answer.error == kv::ErrorKind::kDropped) return finish(client, Outcome::kDropped);
     return finish(client, Outcome::kRefused, answer.error);
   }
-  if (answer.hint != raft::kNoNode && answer.hint != client.silent &&
+  // A user's program may name any leader.
+  if (has_node(answer.hint) && answer.hint != client.silent &&
       answer.hint != message.from.node) {
     client.known_leader = answer.hint;
     open.target = answer.hint;

@@ -367,7 +367,9 @@ class Executor {
       return has_no_call(command.node, command.key == "apply-latency" ? kv::NoteKind::kAppliesAtOnce
                                                                       : kv::NoteKind::kHasNoCall);
     }
+    const bool unvalidated = !validates_changes(state_.config);
     RAFT_TRY(set_option(state_.config, command.node, command.key, command.value, last));
+    state_.was_unvalidated = state_.was_unvalidated || unvalidated;
     state_.said_reads_safely = false;
     if (state_.config.wire != wire) {
       for (auto& [id, message] : state_.messages) state_.put_on_wire(message);

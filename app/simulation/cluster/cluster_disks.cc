@@ -92,7 +92,11 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
   const storage::FailCalls calls{command.after, command.always ? storage::FailCalls::kForGood : 1};
   std::string told;  // the text to report, if the fault breaks Raft's assumptions
   const auto rot = [&](storage::Rot what, const std::string& row) -> Status {
-    if (!slot.disk.rot(what)) {
+    // Flipping the same bit again would heal the row.
+    const auto before = std::count(slot.disk.rots().begin(), slot.disk.rots().end(), what);
+    const bool rotten = before >= (what.kind == storage::RotKind::kVote ? 2 : 1) &&
+                        raft::rule::kRotStaysRotten.in(config.rules);
+    if (!rotten && !slot.disk.rot(what)) {
       return Error{Code::kNotFound, "the disk of " + raft::node_name(slot.id) + " holds no " + row};
     }
     told = "rot " + row;
@@ -139,7 +143,7 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
   }
   slot.disk.set_faults(faults);
   if (command.kind != DiskFaultKind::kOk) slot.disk_faults_since_start.push_back(command);
-  if (!told.empty()) slot.damage = command;
+  if (!told.empty() && (config.program || can_halt(slot, command, false))) slot.damage = command;
   if (!told.empty()) tell_node(FactKind::kCommand, slot, std::move(told), command);
   if (slot.content) look_at_disk(slot);
   // Retry the writes that waited for disk space.
@@ -156,8 +160,10 @@ Detail Cluster::State::fault_behind_halt(const NodeSlot& slot, bool by_core) con
     if ((!by_core || fault.kind == DiskFaultKind::kReadError) && can_halt(slot, fault, has_program))
       return fault;
   }
+  // Rot ends when its row is rewritten. But a crash may lose that write, so a start can meet it.
   const auto* damage = std::get_if<DiskFault>(&slot.damage);
-  return damage == nullptr || can_halt(slot, *damage, has_program) ? slot.damage : Detail{};
+  const bool ended = damage != nullptr && slot.server && !can_halt(slot, *damage, has_program);
+  return ended ? Detail{} : slot.damage;
 }
 
 // Reads the disk of a node that is down. It uses a copy, because recovery writes to the disk.

@@ -150,13 +150,7 @@ void Cluster::State::send_synced(NodeSlot& slot) {
     // If a full disk delayed the write, the cause is stored under a later Ready round.
     const auto write = slot.round_causes.lower_bound(waited.round);
     RAFT_ASSERT(write != slot.round_causes.end());
-    if (!has_node(waited.message.to)) {
-      // Only a user's program can address a node that does not exist.
-      return halt(slot,
-                  "its program sends a message to " + raft::node_name(waited.message.to) +
-                      ", which does not exist, in its answer to " + slot.server->raft().last_call(),
-                  true);
-    }
+    if (!reaches(slot, waited.message.to)) return;
     InFlight flight = flight_of(slot.id, std::move(waited.message), write->second);
     if (config.program) show_refused_append(flight, slot.unanswered);
     const auto from = waited.round <= slot.last_asks_round ? messages.begin() : messages.end();
@@ -170,6 +164,16 @@ void Cluster::State::send_synced(NodeSlot& slot) {
     }
     send(std::move(flight));
   }
+}
+
+// Halts a node that addresses one that does not exist. Only a user's program can do that.
+bool Cluster::State::reaches(NodeSlot& slot, NodeId to) {
+  if (has_node(to)) return true;
+  halt(slot,
+       "its program sends a message to " + raft::node_name(to) +
+           ", which does not exist, in its answer to " + slot.server->raft().last_call(),
+       true);
+  return false;
 }
 
 void Cluster::State::send_snapshots(NodeSlot& slot) {
@@ -197,6 +201,7 @@ void Cluster::State::send_snapshots(NodeSlot& slot) {
     return flight;
   };
   for (kv::ChunkPtr& chunk : slot.server->take_chunks()) {
+    if (!reaches(slot, chunk->to)) return;
     InFlight flight = put("snapshot-chunk", chunk->to, kv::encoded_size(*chunk));
     flight.chunk = std::move(chunk);
     send(std::move(flight));

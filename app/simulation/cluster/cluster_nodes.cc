@@ -119,6 +119,7 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
     return options_of(other->id).check_quorum;
   });
   core.peer_breaks_lease = lease_breaker(slot.id) != raft::kNoNode;
+  core.log_was_validated = !was_unvalidated && validates_changes(config);
   core.mistakes = slot.mistakes;
   core.rng = rng_of(Stream::kCore, slot.id.value, slot.boots);
   return core;
@@ -169,11 +170,11 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   slot.server.emplace(*std::move(server));
   if (config.program) {
     const kv::Store& on = slot.server->store();
-    if (slot.past == nullptr && on.applied().value == 0 && on.first_index().value == 1) {
-      slot.past = std::make_shared<const kv::PastState>(
-          kv::StateMachine(), raft::Index{}, raft::Term{}, boot_configuration(), on.conf_version());
+    if (slot.pasts.empty() && on.applied().value == 0 && on.first_index().value == 1) {
+      slot.pasts.push_back(std::make_shared<const kv::PastState>(
+          kv::StateMachine(), raft::Index{}, raft::Term{}, boot_configuration(), on.conf_version()));
     }
-    slot.server->remember_past(slot.past);
+    for (const auto& past : slot.pasts) slot.server->remember_past(past);
   }
   slot.role_since = now;
   slot.last_role = slot.server->raft().role();
@@ -282,7 +283,9 @@ bool Cluster::State::stage_chunk(NodeSlot& slot) {
 void Cluster::State::drain(NodeSlot& slot) {
   work_off(slot);
   flush(slot);
-  if (config.program) hand_over_late(slot);
+  if (!config.program) return;
+  hand_over_late(slot);
+  if (slot.server && slot.disk.pending_epochs() == 0) (void)slot.server->take_earlier_pasts();
 }
 
 // Syncs a real database file once for all writes of the Ready loop (group commit).
@@ -314,6 +317,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
     // No messages wait for the disk, so their causes are not needed.
     if (server.rounds_finished()) slot.round_causes.clear();
     if (config.program || server.has_news()) send_snapshots(slot);
+    if (!slot.halted.empty()) return;
     if (server.has_chunk()) {
       if (!stage_chunk(slot)) return;
       continue;
@@ -534,7 +538,9 @@ void Cluster::State::begin_again(NodeSlot& slot, std::string why) {
 void Cluster::State::stop(NodeSlot& slot) {
   if (slot.server) {
     slot.told_votes = slot.server->raft().told_votes();
-    slot.past = slot.server->past();
+    slot.pasts = slot.server->take_earlier_pasts();
+    if (!raft::rule::kOwnCoreKeepsItsPast.in(config.rules)) slot.pasts.clear();
+    if (slot.server->past()) slot.pasts.push_back(slot.server->past());
     slot.server->raft().ended();
   }
   slot.server.reset();

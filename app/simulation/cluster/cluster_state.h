@@ -222,7 +222,8 @@ struct NodeData {
   std::shared_ptr<const raft::Message> unanswered;
   std::uint64_t last_fact = 0;  // the core's newest fact in this event
   kv::Core::Votes told_votes;   // the votes that the user's program sent before it last stopped
-  std::shared_ptr<const kv::PastState> past;  // kv::Server::past(), kept across restarts
+  // kv::Server::past() as it was at the last stop, after the earlier ones that the disk may have.
+  std::vector<std::shared_ptr<const kv::PastState>> pasts;
   std::string printed;                        // see NodeView::printed
   std::uint64_t printed_event = 0;
   // A note that the user's program deviated from Raft during boot. It is reported later, because
@@ -313,9 +314,10 @@ struct ClusterData {
   CommittedTerms committed;
   Requests requests;
   Digest finished;  // the sum of the digests of the requests that have an outcome
-  // The members found in the databases at boot. Nodes without a database start with them.
+  // Nodes without a database start with these members, if other nodes had one (first_members.h).
   std::optional<raft::ConfState> stored_members;
   bool owes_apply_remark = false;  // the first tick says that an own core ignores apply-latency
+  bool was_unvalidated = false;  // a `set` has found conf-change-validation off at some node
   bool said_reads_safely = false;  // since the last `set`, a node has said that it uses no lease
   std::uint64_t next_fact = 1;
   std::uint64_t cause = 0;  // the fact that caused the current work
@@ -449,6 +451,7 @@ struct Cluster::State : ClusterData {
   Link& link(Endpoint from, Endpoint to);
   Link link_or_default(Endpoint from, Endpoint to) const;
   void send(InFlight&& message);
+  bool reaches(NodeSlot& slot, NodeId to);
   void send_synced(NodeSlot& from);
   void show_asks(NodeSlot& from, std::uint64_t round);
   void forget_asks(NodeId from);

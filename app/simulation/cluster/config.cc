@@ -242,4 +242,9 @@ std::vector<OptionValue> option_values(const ClusterConfig& config, raft::NodeId
 
 RAFTARIUM_COMPILE_HERE(ClusterConfig);
 
+bool validates_changes(const ClusterConfig& config) {
+  return std::all_of(config.options.begin(), config.options.end(),
+                     [](const NodeOptions& node) { return node.conf_change_validation; });
+}
+
 }  // namespace sim

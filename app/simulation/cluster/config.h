@@ -105,4 +105,7 @@ std::vector<OptionValue> option_values(const ClusterConfig& config, raft::NodeId
 // True if only the built-in core has the option, so it cannot be set for a user's program.
 bool is_core_option(std::string_view key);
 
+// True if every node has conf-change-validation on.
+bool validates_changes(const ClusterConfig& config);
+
 }  // namespace sim

@@ -263,10 +263,12 @@ bool OwnCore::has_ready() const {
 raft::Ready OwnCore::ready() {
   raft::Ready out;
   out.id.number = next_ready_++;
+  // The server drops an offered snapshot that the next Ready does not take.
+  const raft::SnapshotPtr offered = std::exchange(offered_, nullptr);
   if (stage_ == Stage::kWrite) {
     out.hard_state = open_->hard_state;
     out.entries = open_->entries;
-    if (open_->snapshot != nullptr) out.snapshot = std::exchange(offered_, nullptr);
+    if (open_->snapshot != nullptr) out.snapshot = offered;
     unwritten_disk_ = open_->disk;
     out.must_sync = out.hard_state || !out.entries.empty() || open_->disk;
     for (const raft::Message& message : open_->messages) {

@@ -1,0 +1,51 @@
+#include "app/simulation/cluster/first_members.h"
+
+#include <utility>
+
+#include "app/simulation/cluster/config.h"
+#include "raft/membership.h"
+#include "storage/plain_database.h"
+
+namespace sim {
+namespace {
+
+// True if a node that starts with `members`, and applies the store's log, ends as the store did.
+bool leads_to(raft::ConfState members, const storage::NodeStore& store) {
+  if (store.first_index().value != 1 || store.applied() > store.last_index()) return false;
+  std::uint64_t version = 1;
+  for (raft::Index at{1}; at <= store.applied(); at = raft::next_index(at)) {
+    const raft::Entry& entry = *store.log().at(at);
+    if (entry.type == raft::EntryType::kNormal) continue;
+    const Result<raft::ConfChange> change = raft::decode_conf_change(entry.type, entry.data);
+    if (!change) continue;
+    if (Result<raft::ConfState> after = raft::changed_config(members, *change, at)) {
+      members = *std::move(after);
+      ++version;
+    }
+  }
+  return members == store.config() && version == store.conf_version();
+}
+
+}  // namespace
+
+std::optional<raft::ConfState> first_members(
+    const std::vector<std::unique_ptr<storage::NodeStore>>& stores) {
+  storage::NewestMembers newest;
+  for (const auto& store : stores) newest.add(store->conf_version(), store->config());
+  std::optional<raft::ConfState> best = newest.members();
+  // A node that has applied nothing may have had a wrong start, so a store counts by its entries.
+  std::uint64_t best_weight = 0;
+  raft::ConfState tried;
+  for (std::uint64_t id = 1; id <= kMaxNodes; ++id) {
+    tried.voters.push_back({id});
+    std::uint64_t weight = 0;
+    for (const auto& store : stores)
+      weight += leads_to(tried, *store) ? store->applied().value : 0;
+    if (weight <= best_weight) continue;
+    best = tried;
+    best_weight = weight;
+  }
+  return best;
+}
+
+}  // namespace sim
