@@ -10,6 +10,8 @@ namespace {
 
 // How many rows one transaction deletes: few enough that other writes do not wait long.
 constexpr std::uint64_t kRowsPerPiece = 256;
+// A deletion needs room for its journal, so on a full disk it takes few rows.
+constexpr std::uint64_t kRowsOnFullDisk = 4;
 
 }  // namespace
 
@@ -145,7 +147,7 @@ Result<bool> Server::maintain() {
   }
   if (deletes) {
     does(Rule::kDeletesRows, store_->compacted_rows());
-    return written(store_->delete_compacted(kRowsPerPiece));
+    return written(store_->delete_compacted(disk_is_full_ ? kRowsOnFullDisk : kRowsPerPiece));
   }
   if (receiver_.gives_up_chunks(as_receiver(), unwritten_install_ != nullptr)) {
     does(Rule::kDropsChunks);

@@ -82,6 +82,8 @@ struct ServerOptions {
   // Committed entries wait until the owner calls Server::release_deferred().
   bool defers_apply = false;
   bool operator==(const ServerOptions&) const = default;
+  // No member has ever had a session_limit below this. With fewer sessions, none has expired.
+  std::uint64_t least_session_limit = 1;
 };
 
 // One round of the Ready loop.

@@ -157,7 +157,8 @@ void Server::answer_covered(raft::Index index, raft::Term term) {
 
 // True if the server can know whether the request is part of a snapshot through `covered`. Only the
 // sessions show that. They expire in the order of the log, by limits that other leaders have
-// chosen. So a missing session proves something only if one from before the request survives.
+// chosen. So a missing session proves something only if none can have expired, or if one from before
+// the request survives.
 bool Server::knows_outcome(const Pending& pending, raft::Index covered) const {
   if (pending.index > covered || pending.reads) return true;
   if (pending.client == 0) return false;
@@ -167,7 +168,7 @@ bool Server::knows_outcome(const Pending& pending, raft::Index covered) const {
     return session->second.sequence == pending.sequence;
   if (!raft::rule::kOnlyOlderSessionProves.in(node_->rules()))
     return found || options_.session_limit == 0 || sessions().size() < options_.session_limit;
-  return sessions().empty() ||
+  return sessions().size() < options_.least_session_limit ||
          std::any_of(sessions().begin(), sessions().end(),
                      [&pending](const auto& other) { return other.second.index < pending.index; });
 }

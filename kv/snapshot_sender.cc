@@ -97,6 +97,7 @@ void SnapshotSender::begin(raft::NodeId self, const raft::Message& message) {
   transfer.view = made_->view;
   transfer.heard = now_;
   made_->tick = now_;
+  made_->sent = true;
   behind_.erase(message.to);
   transfers_.insert_or_assign(message.to, std::move(transfer));
 }
@@ -325,8 +326,8 @@ void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
   }
   std::erase_if(behind_, is_gone);
   const auto in_use = [this](const auto& t) { return t.second.snapshot == made_->snapshot; };
-  // The core asks for a snapshot at a heartbeat's reply, and heartbeats may be far apart.
-  const bool outlasts = raft::rule::kSnapshotOutlastsHeartbeats.in(rules_);
+  // The core fetches a snapshot at a heartbeat's reply, and heartbeats may be far apart.
+  const bool outlasts = made_ && !made_->sent && raft::rule::kSnapshotOutlastsHeartbeats.in(rules_);
   const std::uint64_t keep = std::max(kKeepTicks, outlasts ? 2 * election_tick : 0);
   if (made_ && now_ - made_->tick > keep &&
       std::none_of(transfers_.begin(), transfers_.end(), in_use)) {

@@ -56,7 +56,7 @@ class SnapshotSender {
   void received(const ChunkReply& reply);
   // Continues making the snapshot, resends unanswered chunks, and gives up on a follower that has
   // been silent for `patience` ticks. `wanted` is the index up to which the log should be
-  // compacted. A snapshot that nobody asks for is kept for two election timeouts, at least.
+  // compacted. A snapshot that was never sent is kept for two election timeouts, at least.
   void tick(Store& store, const raft::NodeStatus& leader, const SnapshotLimits& limits,
             raft::Index wanted, std::uint64_t patience, std::uint64_t election_tick = 0);
   // Sends what windows, streams and rate allow.
@@ -94,6 +94,7 @@ class SnapshotSender {
     raft::SnapshotPtr snapshot;
     StreamInfo info;
     std::uint64_t tick = 0;  // when it was ready
+    bool sent = false;       // a transfer has begun with it
     bool refused = false;    // a follower had no use for it, so that follower needs a newer one
   };
   struct Sent {

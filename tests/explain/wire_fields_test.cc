@@ -119,7 +119,7 @@ TEST(WireFieldsTest, AnAppendIsReadEntryByEntry) {
   EXPECT_EQ(wire_fields(bytes, fields[6])[2].text, "");  // no text
   const std::vector<std::string_view> without = explain::fields_without_bytes(fields);
   EXPECT_EQ(without, (std::vector<std::string_view>{"log_term", "commit", "snapshot", "reject",
-                                                    "reject_hint", "context"}));
+                                                    "reject_hint", "context", "commit_term"}));
 }
 
 TEST(WireFieldsTest, WhatIsNoMessageHasNoFields) {
@@ -130,7 +130,8 @@ TEST(WireFieldsTest, WhatIsNoMessageHasNoFields) {
   EXPECT_TRUE(wire_fields(std::string_view(good).substr(0, good.size() - 1)).empty());
   EXPECT_TRUE(wire_fields(good + std::string("\0", 1)).empty());
   EXPECT_TRUE(wire_fields(good + "\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff").empty());
-  EXPECT_TRUE(wire_fields(good + "\x78\x01").empty());  // field 15
+  EXPECT_TRUE(wire_fields(good + "\x68\x01").empty());  // field 13
+  EXPECT_TRUE(wire_fields(good + "\x80\x01\x01").empty());  // field 16
 }
 
 }  // namespace

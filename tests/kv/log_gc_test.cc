@@ -114,7 +114,11 @@ TEST_F(LogGcTest, OnAFullDiskDeletingRowsMakesRoomForTheWaitingWrite) {
   run();
   ASSERT_TRUE(server_->disk_is_full());
   ASSERT_GT(server_->store().compacted_rows(), 0u);
-  tick();
+  for (int i = 0; i < 30; ++i) {
+    server_->tick();
+    ASSERT_TRUE(server_->maintain());
+    disk_.complete_all();
+  }
   EXPECT_EQ(server_->store().compacted_rows(), 0u);
   const raft::Index stored = server_->store().last_index();
   ASSERT_TRUE(server_->persist_ready());

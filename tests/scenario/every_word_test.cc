@@ -12,6 +12,7 @@
 #include "app/simulation/scenario/names.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/run_scenario.h"
+#include "kv/command.h"
 
 namespace scenario {
 namespace {
@@ -57,7 +58,9 @@ tick 10
 // Plays the tour, and calls `look` after each event.
 template <class Look>
 void play_tour(Look look) {
-  const auto script = parse_script(kTour, "tour");
+  const std::string half(kv::kMaxValueBytes / 2 + 1, 'v');
+  const std::string overflow = "put t " + half + " via n3\nappend t " + half + " via n3\ntick 5\n";
+  const auto script = parse_script(kTour + overflow, "tour");
   ASSERT_TRUE(script) << script.error().message;
   auto run = session::Session::start(script->config);
   ASSERT_TRUE(run);
@@ -103,7 +106,7 @@ std::vector<std::string> predicate_of_each_word() {
     out.push_back(for_some("result r", "= " + std::string(sim::outcome_name(outcome)), 10));
   }
   for (const std::string_view reason : kRefusalWords) {
-    out.push_back(for_some("result r", "= refused " + std::string(reason), 10));
+    out.push_back(for_some("result r", "= refused " + std::string(reason), 11));
   }
   return out;
 }

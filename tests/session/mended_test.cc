@@ -34,7 +34,7 @@ TEST(Mended, AnAppendBeyondTheLimitIsRefusedInsteadOfCut) {
                                    "expect result r3 = ok " +
                                    value + "\nexpect linearizable\n");
   EXPECT_TRUE(now.violations().empty());
-  finished_run("rules 7\n" + text + "expect result r2 = ok " + value + "a\n");
+  EXPECT_EQ(run_scenario_text("rules 7\n" + text, "test", {}).exit, Exit::kNotLinearizable);
 }
 
 // The first attempt takes effect, and its session expires. So only the retry is too large.

@@ -25,7 +25,7 @@ std::string header_of(const Bounds& bounds, const std::string& boot) {
   for (const raft::Mistake mistake : bounds.mistakes.list()) {
     out += "mistake " + std::string(raft::mistake_name(mistake)) + " on\n";
   }
-  return out + "hold *->*\n";
+  return bounds.nodes == 1 ? out : out + "hold *->*\n";
 }
 
 Hand::Hand(session::Session& session, const Bounds& bounds, std::uint64_t crashes,

@@ -49,8 +49,9 @@ Rules::Rules(const Bounds& bounds, const Base& base, Atlas& atlas)
   // A member answers if its own election cannot spread its term. It cannot campaign while it stores
   // a snapshot, but that takes time only before a crash.
   const bool may_be_stuck = members_vary_ || (bounds.compactions > 0 && bounds.crashes > 0);
-  answers_old_leaders_ =
-      bounds.pre_vote || (may_be_stuck && raft::rule::kStuckMemberAnswersLeader.in(bounds.rules));
+  answers_old_candidates_ =
+      (bounds.pre_vote || may_be_stuck) && raft::rule::kStuckMemberAnswersLeader.in(bounds.rules);
+  answers_old_leaders_ = bounds.pre_vote || answers_old_candidates_;
 }
 
 World Rules::begin() {
@@ -243,6 +244,7 @@ bool Rules::is_spent(const MessageFacts& message, const MemberFacts& to) const {
     // An outdated message still has an effect if the member replies, because the sender learns the
     // newer term from the reply.
     if (message.type == MessageType::kPreVote) return !bounds_.pre_vote;
+    if (message.type == MessageType::kVote) return !answers_old_candidates_;
     const bool from_leader =
         message.type == MessageType::kAppend || message.type == MessageType::kHeartbeat;
     return !from_leader || !answers_old_leaders_;

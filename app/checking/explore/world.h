@@ -169,6 +169,7 @@ class Rules {
   bool heeds_old_news_ = false;       // messages from old terms can matter, so none is dropped
   bool members_vary_ = false;         // a node may be no voter, or may learn of a change of members
   bool answers_old_leaders_ = false;  // a member may answer the leader of an older term
+  bool answers_old_candidates_ = false;
 };
 
 }  // namespace explore

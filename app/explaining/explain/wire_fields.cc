@@ -169,7 +169,7 @@ std::vector<std::string_view> fields_without_bytes(const std::vector<WireField>&
   for (const FormField& field : kMessage) {
     const bool there = std::any_of(fields.begin(), fields.end(),
                                    [&](const WireField& f) { return f.name == field.name; });
-    if (!there) out.push_back(field.name);
+    if (!there && !field.name.empty()) out.push_back(field.name);
   }
   return out;
 }

@@ -151,8 +151,9 @@ void InvariantChecks::check_damage(const sim::ClusterView& view, const sim::Node
   }
   const Damage damage = known->second;
   if (node.damage && damage.stored_end.value == 0) return;
-  damages_.erase(known);
-  if (!node.damage && damage.is_refilled) return;
+  known->second.is_reported = true;
+  if (!node.damage) damages_.erase(known);
+  if (damage.is_reported || (!node.damage && damage.is_refilled)) return;
   const Phrase lost = entry_name(damage.lost.index, damage.lost.term);
   add(Property::kDiskLogMatching, view,
       node.damage

@@ -36,6 +36,7 @@ class InvariantChecks {
     raft::LogEnd lost;
     Source found;
     bool is_refilled = false;  // the log in memory has reached an entry that ends the damage
+    bool is_reported = false;
     Index stored_end{};        // such an entry that is on the disk; 0: none yet
   };
 

@@ -368,8 +368,10 @@ class Executor {
                                                                       : kv::NoteKind::kHasNoCall);
     }
     const bool unvalidated = !validates_changes(state_.config);
+    const std::uint64_t least_limit = state_.least_session_limit();
     RAFT_TRY(set_option(state_.config, command.node, command.key, command.value, last));
     state_.was_unvalidated = state_.was_unvalidated || unvalidated;
+    state_.least_earlier_session_limit = least_limit;
     state_.said_reads_safely = false;
     if (state_.config.wire != wire) {
       for (auto& [id, message] : state_.messages) state_.put_on_wire(message);

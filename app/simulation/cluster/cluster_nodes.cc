@@ -125,12 +125,21 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   return core;
 }
 
+std::uint64_t Cluster::State::least_session_limit() const {
+  std::uint64_t least = least_earlier_session_limit;
+  for (const NodeOptions& node : config.options) {
+    if (node.session_limit > 0) least = std::min(least, node.session_limit);
+  }
+  return least;
+}
+
 kv::Server::Options Cluster::State::server_options(const NodeSlot& slot) const {
   const NodeOptions& options = options_of(slot.id);
   kv::ServerOptions server;
   server.log_gc_count = options.log_gc_count;
   server.log_gc_bytes = options.log_gc_bytes;
   server.session_limit = options.session_limit;
+  server.least_session_limit = least_session_limit();
   server.snapshot = {options.snapshot_chunk, options.snapshot_window, options.snapshot_streams,
                      options.snapshot_rate};
   server.defers_apply = apply_latency_of(slot.id).millis > 0;

@@ -317,7 +317,9 @@ struct ClusterData {
   // Nodes without a database start with these members, if other nodes had one (first_members.h).
   std::optional<raft::ConfState> stored_members;
   bool owes_apply_remark = false;  // the first tick says that an own core ignores apply-latency
-  bool was_unvalidated = false;  // a `set` has found conf-change-validation off at some node
+  // What held before the last `set`, at any node and at any time.
+  bool was_unvalidated = false;
+  std::uint64_t least_earlier_session_limit = raft::kNoLimit;
   bool said_reads_safely = false;  // since the last `set`, a node has said that it uses no lease
   std::uint64_t next_fact = 1;
   std::uint64_t cause = 0;  // the fact that caused the current work
@@ -395,6 +397,7 @@ struct Cluster::State : ClusterData {
   // Starts the node for the first time. Its initial writes are durable without any delay.
   Status boot(NodeSlot& node);
   raft::ConfState boot_configuration() const;
+  std::uint64_t least_session_limit() const;  // of all nodes, now and earlier
   // Returns the first node that would not keep a lease of `leader`, or 0 if all would.
   NodeId lease_breaker(NodeId leader) const;
   raft::Config core_config(const NodeSlot& node) const;
