@@ -51,8 +51,8 @@ void Server::count_log_bytes() {
 
 // A user's program may drop a proposal that had to wait for it, and nobody is told.
 void Server::forget_dropped_compaction() {
-  if (compact_proposed_ > compact_goal_ && applied_ == node_->last_index() && node_->takes_calls() &&
-      raft::rule::kDroppedCompactionIsRepeated.in(node_->rules()))
+  if (compact_proposed_ > compact_goal_ && applied_ == node_->last_index() &&
+      node_->takes_calls() && raft::rule::kDroppedCompactionIsRepeated.in(node_->rules()))
     compact_proposed_ = {};
 }
 

@@ -157,8 +157,8 @@ void Server::answer_covered(raft::Index index, raft::Term term) {
 
 // True if the server can know whether the request is part of a snapshot through `covered`. Only the
 // sessions show that. They expire in the order of the log, by limits that other leaders have
-// chosen. So a missing session proves something only if none can have expired, or if one from before
-// the request survives.
+// chosen. So a missing session proves something only if none can have expired, or if one from
+// before the request survives.
 bool Server::knows_outcome(const Pending& pending, raft::Index covered) const {
   if (pending.index > covered || pending.reads) return true;
   if (pending.client == 0) return false;

@@ -65,7 +65,7 @@ struct Config {
   // refused change becomes an empty entry. Off: the leader appends every change.
   bool conf_change_validation = true;
   // A leader steps down when it applies its own removal or demotion. Off: it stays leader, but does
-  // not count itself in majorities (thesis 4.2.2).
+  // not count itself in majorities (thesis 4.2.2). Only the value at that moment counts.
   bool step_down_on_removal = true;
   // Each Ready has one append per follower, with all new entries. Off: the leader sends one append
   // per proposal, as etcd does.

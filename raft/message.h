@@ -114,7 +114,7 @@ struct Message {
   // Extra data, such as kCampaignTransfer in a vote request, or the number of a read in a
   // heartbeat.
   Context context{};
-  Term commit_term{};  // in a vote request or refusal: the term of the entry `commit`
+  Term commit_term{};  // in a vote request or a refusal: the term of the entry `commit`
   bool operator==(const Message&) const = default;
 };
 

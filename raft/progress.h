@@ -53,7 +53,7 @@ struct Progress {
   Index pending_snapshot;        // the index of the snapshot in flight, or 0
   bool recently_active = false;  // heard from since the last quorum check
   // True while the leader must wait: in kProbe for a reply, in kReplicate for room in `inflights`.
-  // Any reply ends the pause, even a heartbeat reply, so a lost append cannot block it forever.
+  // A heartbeat's reply ends the pause, too, so a lost append cannot block the leader forever.
   bool paused = false;
   bool is_learner = false;
   // With `owed`, the next Ready sends this follower an append if there are new entries. With

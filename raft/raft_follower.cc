@@ -133,6 +133,7 @@ void Raft::refuse_append(const Message& append) {
     // The leader may still count the lost entries as stored here, so report the loss.
     reply.context = kLostEntries;
     reply.reject_hint = log_.last_index();
+    reply = with_commit(std::move(reply));
   } else if (config_.fast_backtracking) {
     // Hint at the highest index where the logs may match. The leader then probes once per term, not
     // once per entry.

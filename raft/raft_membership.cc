@@ -110,8 +110,8 @@ void Raft::leave_joint_if_due() {
 // A leader appends a change only after it has applied the one before. So at the start, all changes
 // in the log but the last are committed, even if the stored commit index is lower.
 void Raft::commit_older_change() {
-  if (!config_.conf_change_validation || !config_.log_was_validated || wrong(Mistake::kSeveralChangesPending) ||
-      wrong(Mistake::kChangeBeforeOwnCommit) ||
+  if (!config_.conf_change_validation || !config_.log_was_validated ||
+      wrong(Mistake::kSeveralChangesPending) || wrong(Mistake::kChangeBeforeOwnCommit) ||
       !rule::kOlderChangeCountsAsCommitted.in(config_.rules)) {
     return;
   }
@@ -136,7 +136,9 @@ Message Raft::with_commit(Message message) const {
 // candidate and never win itself, so no leader could bring the news. It learns of the commit from
 // a vote request or refusal instead. Other commits can wait for a leader.
 void Raft::learn_of_change(const Message& message) {
-  if (halted_ != nullptr || role_ == Role::kLeader) return;
+  if (halted_ != nullptr) return;
+  if (message.type == MessageType::kAppendReply) return learn_from_damaged(message);
+  if (role_ == Role::kLeader) return;
   // The sender of a pre-vote request is still in the term before.
   const bool pre_vote = message.type == MessageType::kPreVote;
   const Term senders{message.term.value - (pre_vote ? 1 : 0)};
@@ -153,6 +155,19 @@ void Raft::learn_of_change(const Message& message) {
   report().committed_by(message.from, Reason::kVoterSaid, before);
   // A candidate has asked the old members. It campaigns again once it has applied the change.
   if (role_ != Role::kFollower) become_follower(term_, kNoNode, Reason::kVoterSaid, message.from);
+}
+
+// A follower with a damaged log may need a snapshot, and takes none that is older than its state.
+// If the leader has missed that commit, and needs this follower for a majority, neither could go
+// on. A leader commits only by counting, so it steps down to take the follower's word.
+void Raft::learn_from_damaged(const Message& refusal) {
+  const Index before = log_.committed();
+  const bool needs_snapshot = next_index(refusal.reject_hint) < log_.first_index();
+  if (role_ != Role::kLeader || refusal.term != term_ || !needs_snapshot) return;
+  if (refusal.commit <= before || !log_.matches(refusal.commit, refusal.commit_term)) return;
+  become_follower(term_, kNoNode, Reason::kVoterSaid, refusal.from);
+  log_.commit_to(refusal.commit);
+  report().committed_by(refusal.from, Reason::kVoterSaid, before);
 }
 
 }  // namespace raft

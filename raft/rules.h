@@ -65,6 +65,7 @@ inline constexpr Since kRefusedCampaignIsNoError{6};
 inline constexpr Since kOwnCoreHasDisk{7};
 inline constexpr Since kCopiesOfDoneRequestsAreDropped{8};
 inline constexpr Since kNewNodeStartsAsTheFirstDid{8};
+inline constexpr Since kAbsentNodeIsSilent{8};
 inline constexpr Since kRotStaysRotten{8};
 inline constexpr Since kOwnCoreKeepsItsPast{8};
 inline constexpr Since kInvariantsAreChecked{8};

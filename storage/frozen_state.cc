@@ -38,7 +38,10 @@ void FrozenFile::remove_leftovers(const std::string& database) {
   std::error_code error;
   std::vector<std::filesystem::path> left;
   for (std::filesystem::directory_iterator at(folder, error), end; at != end; at.increment(error)) {
-    if (at->path().filename().string().rfind(begins, 0) == 0) left.push_back(at->path());
+    const std::string name = at->path().filename().string();
+    const bool is_copy = name.starts_with(begins) && name != begins &&
+                         name.find_first_not_of("0123456789", begins.size()) == std::string::npos;
+    if (is_copy) left.push_back(at->path());
     if (error) break;
   }
   for (const std::filesystem::path& file : left) std::filesystem::remove(file, error);

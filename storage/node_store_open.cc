@@ -148,7 +148,13 @@ Status NodeStore::connect(bool create) const {
   // disk calls as one that kept running. A plain file may spill, so that a large snapshot need not
   // fit in memory.
   if (simulated) RAFT_TRY(database->connection.execute("PRAGMA cache_spill=OFF"));
-  RAFT_TRY(database->connection.execute(journal_pragma(options_.journal_mode)));
+  // Setting the mode rewrites a file that is in WAL mode, and the file may be another program's.
+  bool is_foreign = false;
+  if (!simulated && !create) {
+    const auto application = database->connection.query_number("PRAGMA application_id");
+    is_foreign = application && *application != kApplicationId;
+  }
+  if (!is_foreign) RAFT_TRY(database->connection.execute(journal_pragma(options_.journal_mode)));
   database->name_statements();
   if (simulated) database->made_for = Spares::kind_of(*disk_, use);
   database_ = std::move(database);

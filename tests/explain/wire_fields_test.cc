@@ -130,7 +130,7 @@ TEST(WireFieldsTest, WhatIsNoMessageHasNoFields) {
   EXPECT_TRUE(wire_fields(std::string_view(good).substr(0, good.size() - 1)).empty());
   EXPECT_TRUE(wire_fields(good + std::string("\0", 1)).empty());
   EXPECT_TRUE(wire_fields(good + "\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff").empty());
-  EXPECT_TRUE(wire_fields(good + "\x68\x01").empty());  // field 13
+  EXPECT_TRUE(wire_fields(good + "\x68\x01").empty());      // field 13
   EXPECT_TRUE(wire_fields(good + "\x80\x01\x01").empty());  // field 16
 }
 

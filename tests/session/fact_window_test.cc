@@ -25,13 +25,13 @@ auto fields(const raft::Event& event) {
 auto fields(const sim::Fact& fact) {
   const auto& [id, cause, event, at, node, client, kind, core, has_core, entries, message,
                message_type, content, from, to, chunk, chunks, detail, text, durable_term,
-               durable_vote, durable_commit, durable_applied, read_index, base, base_term, config, term, role, vote, commit,
-               applied, last, disk_lied] = fact;
+               durable_vote, durable_commit, durable_applied, read_index, base, base_term, config,
+               term, role, vote, commit, applied, last, disk_lied] = fact;
   return std::make_tuple(
       std::make_tuple(id, cause, event, at, node, client, kind, has_core, entries, message,
                       message_type, content, from, to, chunk, chunks, detail, text),
-      std::make_tuple(durable_term, durable_vote, durable_commit, durable_applied, read_index, base, base_term, config, term,
-                      role, vote, commit, applied, last, disk_lied),
+      std::make_tuple(durable_term, durable_vote, durable_commit, durable_applied, read_index, base,
+                      base_term, config, term, role, vote, commit, applied, last, disk_lied),
       fields(core));
 }
 

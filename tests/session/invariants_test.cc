@@ -92,7 +92,8 @@ TEST(Invariants, ACommandThatBreaksTheirAssumptionsEndsThem) {
         "set n3 conf-change-validation off", "crash n3 lose=disk"}) {
     EXPECT_EQ(found_after(line), 0u) << line;
   }
-  for (const char* line : {"mistake no-dedupe off", "disk n3 ok", "crash n3\nrestart n3", "pause n3\nresume n3"})
+  for (const char* line :
+       {"mistake no-dedupe off", "disk n3 ok", "crash n3\nrestart n3", "pause n3\nresume n3"})
     EXPECT_EQ(found_after(line), 1u) << line;
 }
 

@@ -40,10 +40,11 @@ TEST(Mended, AnAppendBeyondTheLimitIsRefusedInsteadOfCut) {
 // The first attempt takes effect, and its session expires. So only the retry is too large.
 TEST(Mended, ARefusalAfterATimeOutLeavesTheOutcomeOpen) {
   const std::string third(kv::kMaxValueBytes / 3 + 1, 'v');
-  finished_run("nodes 3\nset session-limit 1\nnetwork perfect\ncampaign n1\nuntil converged\nput x " +
-               third + "\nuntil converged\nappend x " + third +
-               "\nuntil in-flight reply n1->c1 = 1\ndrop reply n1->c1\nput y 1 as c2\ntick 60\n"
-               "expect result r2 = unknown\n");
+  finished_run(
+      "nodes 3\nset session-limit 1\nnetwork perfect\ncampaign n1\nuntil converged\nput x " +
+      third + "\nuntil converged\nappend x " + third +
+      "\nuntil in-flight reply n1->c1 = 1\ndrop reply n1->c1\nput y 1 as c2\ntick 60\n"
+      "expect result r2 = unknown\n");
 }
 
 }  // namespace

@@ -74,8 +74,7 @@ std::uint64_t Dice::form(std::uint64_t topic, std::uint64_t forms) {
 NodeId Dice::any_node() { return view_->nodes[rng_.below(view_->nodes.size())].id; }
 
 NodeId Dice::node() {
-  if (rng_.chance(victims_in_four_, 4))
-    return view_->nodes[victim_ % view_->config.nodes].id;
+  if (rng_.chance(victims_in_four_, 4)) return view_->nodes[victim_ % view_->config.nodes].id;
   const NodeId any = any_node();
   const NodeId chosen = one_of({focus_, focus_, focus_, view_->leader, any});
   return chosen == raft::kNoNode ? any : chosen;

@@ -26,12 +26,10 @@ struct Goal : experiment::Outcome {
   // script, and is played again after the script's end.
   bool healing = false;
 
-  bool slow = false;  // the run allows slow progress (healing.h), so only halts count for liveness
+  bool slow = false;   // the run allows slow progress (healing.h), so only halts count for liveness
   bool halts = false;  // and the failure is such a halt
 
-  bool counts(const check::Violation& one) const {
-    return !slow || !is_slowness(one);
-  }
+  bool counts(const check::Violation& one) const { return !slow || !is_slowness(one); }
   const check::Violation* first_in(const session::Session& session, bool of_property) const {
     for (const check::Violation& one : session.violations()) {
       if (counts(one) && (!of_property || one.property == property)) return &one;

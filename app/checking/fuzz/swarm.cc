@@ -135,7 +135,7 @@ class Swarm : private session::Listener {
   FactKind trigger_ = FactKind::kNote;
   std::uint64_t facts_left_ = UINT64_MAX;  // how many facts of that kind come before the strike
   std::uint64_t unknown_writes_ = 0;
-  sim::NodeId focus_;                      // where the last trigger happened
+  sim::NodeId focus_;  // where the last trigger happened
 };
 
 // Returns the nodes' databases, or none if a new cluster cannot start from them.

@@ -69,9 +69,9 @@ Result<session::Session> play(session::Recording& recording, const Arguments& ar
 }
 
 Status write_branch(const session::Recording& recording, const std::string& path) {
-  RAFT_TRY_ASSIGN(const std::string text,
-                  session::scenario_text(recording, images_folder_of(path)));
-  return write_scenario(path, text, recording);
+  return write_scenario(path, recording, [&](const std::string& folder) {
+    return session::scenario_text(recording, folder);
+  });
 }
 
 Status write_draft(const session::Recording& recording, const std::string& path,

@@ -87,9 +87,9 @@ Status write_way_on(session::Session& session, const why::Answer& answer, const 
     say_nothing_written(path);
     return ok();
   }
-  RAFT_TRY_ASSIGN(const std::string text,
-                  or_file_error(why::scenario_of(session, answer, way, images_folder_of(path))));
-  return or_file_error(write_scenario(path, text, session.recording()));
+  return or_file_error(write_scenario(path, session.recording(), [&](const std::string& folder) {
+    return why::scenario_of(session, answer, way, folder);
+  }));
 }
 
 // Ctrl+C ends the search, but not the program.
@@ -142,9 +142,8 @@ Result<Exit> ask_about_violation(const Arguments& arguments, session::Session& s
     say_nothing_written(out);
     return Exit::kOk;
   }
-  RAFT_TRY_ASSIGN(const std::string text,
-                  or_file_error(why::scenario_of(*shortest, images_folder_of(out))));
-  RAFT_TRY(or_file_error(write_scenario(out, text, shortest->recording())));
+  const auto text = [&](const std::string& folder) { return why::scenario_of(*shortest, folder); };
+  RAFT_TRY(or_file_error(write_scenario(out, shortest->recording(), text)));
   return Exit::kOk;
 }
 

@@ -11,7 +11,6 @@
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "os/paths.h"
-#include "raft/node_name.h"
 
 namespace cli {
 namespace {
@@ -64,20 +63,12 @@ Status make_folder(const std::string& path) {
   return failed ? file_error(path + ": " + failed.message()) : ok();
 }
 
-std::string images_folder_of(const std::string& scenario_path) {
-  return std::filesystem::path(scenario_path).stem().string() + "-disks";
-}
-
-Status write_scenario(const std::string& path, const std::string& text,
-                      const session::Recording& recording) {
-  if (!recording.disk_images.empty()) {
-    const auto images = std::filesystem::path(path).parent_path() / images_folder_of(path);
-    RAFT_TRY(make_folder(os::text_of(images)));
-    for (std::size_t i = 0; i < recording.disk_images.size(); ++i) {
-      const auto image = images / (raft::node_name({i + 1}) + ".sqlite");
-      RAFT_TRY(session::write_database(os::text_of(image), recording.disk_images[i]));
-    }
-  }
+Status write_scenario(const std::string& path, const session::Recording& recording,
+                      const std::function<Result<std::string>(const std::string&)>& text_with) {
+  RAFT_TRY(text_with("disks"));  // if there is no text, write no folder
+  RAFT_TRY_ASSIGN(const std::string folder,
+                  session::write_images_beside(path, recording.disk_images));
+  RAFT_TRY_ASSIGN(const std::string text, text_with(folder));
   return files::write_file(path, text);
 }
 

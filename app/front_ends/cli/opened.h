@@ -1,6 +1,7 @@
 // Opens the files that commands read, and checks the places where they write.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -33,11 +34,10 @@ bool same_file(const std::string& a, const std::string& b);
 // Both return kIo on failure.
 Status check_writable(const std::string& path);
 Status make_folder(const std::string& path);
-// A scenario reads the databases that its run booted from in a folder beside it. Returns its name.
-std::string images_folder_of(const std::string& scenario_path);
-// Writes the text, and the recording's databases into that folder.
-Status write_scenario(const std::string& path, const std::string& text,
-                      const session::Recording& recording);
+// Writes a scenario, and the databases that its run booted from into a folder beside it.
+// `text_with` makes the scenario's text for that folder's name.
+Status write_scenario(const std::string& path, const session::Recording& recording,
+                      const std::function<Result<std::string>(const std::string&)>& text_with);
 // Returns the exit code for an error of Session::replay().
 session::Exit replay_exit(const Error& error);
 

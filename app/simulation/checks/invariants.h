@@ -37,7 +37,7 @@ class InvariantChecks {
     Source found;
     bool is_refilled = false;  // the log in memory has reached an entry that ends the damage
     bool is_reported = false;
-    Index stored_end{};        // such an entry that is on the disk; 0: none yet
+    Index stored_end{};  // such an entry that is on the disk; 0: none yet
   };
 
   void stored(const sim::Fact& write, Findings& findings);

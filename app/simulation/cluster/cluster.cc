@@ -98,6 +98,8 @@ Result<std::string> Cluster::database(NodeId node) const {
   return copy.contents(storage::NodeStore::kFileName).value_or("");
 }
 
+raft::ConfState Cluster::boot_configuration() const { return state_->boot_configuration(); }
+
 const storage::SimDisk& Cluster::disk(NodeId node) const {
   return std::as_const(*state_).node(node).disk;
 }

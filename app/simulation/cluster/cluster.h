@@ -95,6 +95,8 @@ class Cluster {
   // Returns the bytes of the node's database, after recovery from any crash. Errors: kNotFound if
   // there is no such node or its disk is lost.
   Result<std::string> database(NodeId node) const;
+  // The members that a node with an empty disk starts with.
+  raft::ConfState boot_configuration() const;
   // The node's simulated disk, valid until the next event. REQUIRES: the node exists.
   const storage::SimDisk& disk(NodeId node) const;
 

@@ -344,8 +344,7 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
     return finish(client, Outcome::kRefused, answer.error);
   }
   // A user's program may name any leader.
-  if (has_node(answer.hint) && answer.hint != client.silent &&
-      answer.hint != message.from.node) {
+  if (has_node(answer.hint) && answer.hint != client.silent && answer.hint != message.from.node) {
     client.known_leader = answer.hint;
     open.target = answer.hint;
     return ask(client);

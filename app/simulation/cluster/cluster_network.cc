@@ -47,6 +47,7 @@ Link Cluster::State::link_or_default(Endpoint from, Endpoint to) const {
 
 // Puts a message on its link. The message gets an id even if it is lost.
 void Cluster::State::send(InFlight&& message) {
+  if (is_absent(message.to.node)) return;
   const Link& on = link(message.from, message.to);
   if (message.id == 0) message.id = ++sent_messages;
   message.sent = now;
@@ -166,9 +167,15 @@ void Cluster::State::send_synced(NodeSlot& slot) {
   }
 }
 
-// Halts a node that addresses one that does not exist. Only a user's program can do that.
+// A stored log may name a former member that this cluster does not have. Nothing is sent to it.
+bool Cluster::State::is_absent(NodeId id) const {
+  return id != raft::kNoNode && !has_node(id) && !config.program &&
+         raft::rule::kAbsentNodeIsSilent.in(config.rules);
+}
+
+// Halts a user's program that addresses a node that does not exist.
 bool Cluster::State::reaches(NodeSlot& slot, NodeId to) {
-  if (has_node(to)) return true;
+  if (has_node(to) || is_absent(to)) return true;
   halt(slot,
        "its program sends a message to " + raft::node_name(to) +
            ", which does not exist, in its answer to " + slot.server->raft().last_call(),

@@ -180,8 +180,9 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   if (config.program) {
     const kv::Store& on = slot.server->store();
     if (slot.pasts.empty() && on.applied().value == 0 && on.first_index().value == 1) {
-      slot.pasts.push_back(std::make_shared<const kv::PastState>(
-          kv::StateMachine(), raft::Index{}, raft::Term{}, boot_configuration(), on.conf_version()));
+      slot.pasts.push_back(std::make_shared<const kv::PastState>(kv::StateMachine(), raft::Index{},
+                                                                 raft::Term{}, boot_configuration(),
+                                                                 on.conf_version()));
     }
     for (const auto& past : slot.pasts) slot.server->remember_past(past);
   }

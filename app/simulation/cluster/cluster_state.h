@@ -224,7 +224,7 @@ struct NodeData {
   kv::Core::Votes told_votes;   // the votes that the user's program sent before it last stopped
   // kv::Server::past() as it was at the last stop, after the earlier ones that the disk may have.
   std::vector<std::shared_ptr<const kv::PastState>> pasts;
-  std::string printed;                        // see NodeView::printed
+  std::string printed;  // see NodeView::printed
   std::uint64_t printed_event = 0;
   // A note that the user's program deviated from Raft during boot. It is reported later, because
   // there is no fact sink during boot.
@@ -454,6 +454,7 @@ struct Cluster::State : ClusterData {
   Link& link(Endpoint from, Endpoint to);
   Link link_or_default(Endpoint from, Endpoint to) const;
   void send(InFlight&& message);
+  bool is_absent(NodeId id) const;
   bool reaches(NodeSlot& slot, NodeId to);
   void send_synced(NodeSlot& from);
   void show_asks(NodeSlot& from, std::uint64_t round);

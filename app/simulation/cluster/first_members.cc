@@ -14,11 +14,7 @@ bool leads_to(raft::ConfState members, const storage::NodeStore& store) {
   if (store.first_index().value != 1 || store.applied() > store.last_index()) return false;
   std::uint64_t version = 1;
   for (raft::Index at{1}; at <= store.applied(); at = raft::next_index(at)) {
-    const raft::Entry& entry = *store.log().at(at);
-    if (entry.type == raft::EntryType::kNormal) continue;
-    const Result<raft::ConfChange> change = raft::decode_conf_change(entry.type, entry.data);
-    if (!change) continue;
-    if (Result<raft::ConfState> after = raft::changed_config(members, *change, at)) {
+    if (std::optional<raft::ConfState> after = members_after(members, *store.log().at(at))) {
       members = *std::move(after);
       ++version;
     }
@@ -27,6 +23,15 @@ bool leads_to(raft::ConfState members, const storage::NodeStore& store) {
 }
 
 }  // namespace
+
+std::optional<raft::ConfState> members_after(const raft::ConfState& before,
+                                             const raft::Entry& entry) {
+  if (entry.type == raft::EntryType::kNormal) return std::nullopt;
+  const Result<raft::ConfChange> change = raft::decode_conf_change(entry.type, entry.data);
+  if (!change) return std::nullopt;
+  Result<raft::ConfState> after = raft::changed_config(before, *change, entry.index);
+  return after ? std::optional(*std::move(after)) : std::nullopt;
+}
 
 std::optional<raft::ConfState> first_members(
     const std::vector<std::unique_ptr<storage::NodeStore>>& stores) {
@@ -39,8 +44,7 @@ std::optional<raft::ConfState> first_members(
   for (std::uint64_t id = 1; id <= kMaxNodes; ++id) {
     tried.voters.push_back({id});
     std::uint64_t weight = 0;
-    for (const auto& store : stores)
-      weight += leads_to(tried, *store) ? store->applied().value : 0;
+    for (const auto& store : stores) weight += leads_to(tried, *store) ? store->applied().value : 0;
     if (weight <= best_weight) continue;
     best = tried;
     best_weight = weight;

@@ -11,6 +11,10 @@
 
 namespace sim {
 
+// Returns nullopt if the entry is no change of members, or one that cannot be applied.
+std::optional<raft::ConfState> members_after(const raft::ConfState& before,
+                                             const raft::Entry& entry);
+
 // Returns the voters n1 to nK from which the stored changes lead to the stored members. If no log
 // begins at entry 1, a new node gets its members from a snapshot, and the newest ones are returned.
 std::optional<raft::ConfState> first_members(

@@ -8,6 +8,7 @@
 #include "app/simulation/session/folder_boot.h"
 #include "app/simulation/session/folder_writer.h"
 #include "app/simulation/session/next_set.h"
+#include "app/support/files/named_file.h"
 #include "app/support/files/whole_file.h"
 #include "kv/command.h"
 #include "os/paths.h"
@@ -92,7 +93,39 @@ Result<std::string> read_database(const std::string& file) {
 Status write_database(const std::string& file, std::string_view bytes) {
   if (const auto folder = folder_of_database(file)) RAFT_TRY(finish_next_set(*folder));
   RAFT_TRY_ASSIGN(const auto looking, look_beside(file));
-  return files::write_file(file, bytes);
+  RAFT_TRY(files::write_file(file, bytes));
+  // SQLite would roll the old database's journal back into the new one.
+  std::error_code error;
+  std::filesystem::remove(file + "-journal", error);
+  if (error) return Error{Code::kIo, file + "-journal: " + error.message()};
+  return ok();
+}
+
+bool folder_has_images(const std::string& scenario, const std::string& name,
+                       const DiskImages& images) {
+  const Result<std::string> folder = files::named_by(scenario, name);
+  if (!folder) return false;
+  const Result<DiskImages> there = read_disk_images(*folder);
+  return there && *there == images;
+}
+
+Result<std::string> write_images_beside(const std::string& scenario, const DiskImages& images) {
+  const std::string stem = os::text_of(std::filesystem::path(scenario).stem()) + "-disks";
+  std::string name = stem;
+  for (int number = 2; !images.empty() && !folder_has_images(scenario, name, images); ++number) {
+    const std::string folder = os::beside(scenario, name);
+    std::error_code failed;
+    if (std::filesystem::exists(folder, failed)) {
+      name = stem + "-" + std::to_string(number);
+      continue;
+    }
+    std::filesystem::create_directory(folder, failed);
+    if (failed) return Error{Code::kIo, folder + ": " + failed.message()};
+    for (std::size_t i = 0; i < images.size(); ++i)
+      RAFT_TRY(write_database(database_path(folder, i + 1), images[i]));
+    break;
+  }
+  return name;
 }
 
 Result<DiskImages> read_disk_images(const std::string& folder) {

@@ -28,6 +28,13 @@ Result<DiskImages> read_disk_images(const std::string& folder);
 Result<std::string> read_database(const std::string& file);
 Status write_database(const std::string& file, std::string_view bytes);
 
+// True if `disk-images NAME` in that scenario file leads to these databases.
+bool folder_has_images(const std::string& scenario, const std::string& name,
+                       const DiskImages& images);
+// Writes the databases into a folder beside the scenario file, and returns the folder's name. It
+// replaces nothing: if STEM-disks has other files, it takes STEM-disks-2, and so on.
+Result<std::string> write_images_beside(const std::string& scenario, const DiskImages& images);
+
 // Checks that a node can start from each image. Errors: kCorruption, naming the node and the
 // problem.
 Status check_disk_images(const DiskImages& images);

@@ -6,11 +6,13 @@
 #include <utility>
 #include <vector>
 
+#include "app/simulation/cluster/first_members.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/next_set.h"
 #include "app/simulation/session/set_aside.h"
 #include "app/simulation/session/world.h"
 #include "app/support/files/whole_file.h"
+#include "raft/quorum.h"
 #include "storage/database_check.h"
 #include "storage/folder_lock.h"
 #include "storage/node_store.h"
@@ -28,6 +30,15 @@ raft::Term stored_term_at(const sim::NodeView& node, raft::Index index) {
   return index == node.snapshot_index ? node.snapshot_term : raft::Term{};
 }
 
+// True if the node's log shows that the members have not changed since that entry.
+bool has_same_members_since(const sim::NodeView& node, raft::Index index) {
+  for (raft::Index at = raft::next_index(index); at <= node.applied; at = raft::next_index(at)) {
+    if (at < node.first || at > node.last) return false;
+    if (node.log->entry(at)->type != raft::EntryType::kNormal) return false;
+  }
+  return true;
+}
+
 // Compares what both nodes have committed. Unlike the checks, it needs no entries, so it also works
 // for compacted logs.
 bool contradicts(const sim::NodeView& node, const sim::NodeView& later) {
@@ -36,6 +47,10 @@ bool contradicts(const sim::NodeView& node, const sim::NodeView& later) {
   const raft::Term own = stored_term_at(node, shared), other = stored_term_at(later, shared);
   if (own != other && own != raft::Term{} && other != raft::Term{}) return true;
   if (node.applied > later.applied) return false;
+  if (node.applied.value > 0 && node.config != later.config &&
+      has_same_members_since(later, node.applied)) {
+    return true;
+  }
   // If both have applied the entry that last wrote a row, both have that row.
   for (const auto& [key, row] : *later.rows) {
     if (row.index <= node.applied && !(node.rows->contains(key) && node.rows->at(key) == row))
@@ -81,7 +96,8 @@ std::optional<FolderTrouble> trouble_of_mixed(const std::vector<raft::NodeId>& n
 
 struct SoundDatabase {
   std::string image;
-  raft::ConfState members;
+  // The members at the applied index, and after each later change in the log.
+  std::map<raft::Index, raft::ConfState> members;
   raft::Index applied;
   raft::LogEnd log_end;
 };
@@ -97,19 +113,36 @@ Result<SoundDatabase> read_sound_database(const std::string& path) {
   RAFT_TRY_ASSIGN(const raft::InitialState state, store->initial_state());
   if (state.lost_end) return Error{Code::kCorruption, path + ": its log has lost entries"};
   RAFT_TRY_ASSIGN(const raft::Term term, store->term(store->last_index()));
-  return SoundDatabase{
-      std::move(image), state.config, store->applied(), {store->last_index(), term}};
+  const raft::LogEnd end{store->last_index(), term};
+  SoundDatabase sound{std::move(image), {{store->applied(), state.config}}, store->applied(), end};
+  for (raft::Index at = raft::next_index(sound.applied); at <= end.index; at = next_index(at)) {
+    const raft::Entry& entry = *store->log().at(at);
+    if (auto after = sim::members_after(sound.members.rbegin()->second, entry))
+      sound.members.emplace(at, *std::move(after));
+  }
+  return sound;
 }
 
-std::size_t highest_member_of(const raft::ConfState& members) {
+std::size_t highest_member_of(const SoundDatabase& database) {
   std::uint64_t highest = 0;
-  for (const auto* list :
-       {&members.voters, &members.outgoing, &members.learners, &members.learners_next}) {
-    for (const raft::NodeId node : *list) highest = std::max(highest, node.value);
+  for (const auto& [index, members] : database.members) {
+    for (const raft::NodeId node : raft::member_ids(members))
+      highest = std::max(highest, node.value);
   }
   return static_cast<std::size_t>(std::min<std::uint64_t>(highest, sim::kMaxNodes));
 }
 
+// A node with an empty disk could elect a leader that lacks committed entries. The most up-to-date
+// log of a majority has them all (§5.4.1), so a node without a disk starts from a copy of it.
+std::size_t most_up_to_date(const SoundDatabases& sound) {
+  return std::max_element(
+             sound.begin(), sound.end(),
+             [](auto& one, auto& other) { return one.second.log_end < other.second.log_end; })
+      ->first;
+}
+
+// A lost node may have applied any change that is in the best log, and then committed entries with
+// the new members. So all of those need a sound majority.
 bool is_sound_majority(const SoundDatabases& sound) {
   const auto newest = std::max_element(sound.begin(), sound.end(), [](auto& one, auto& other) {
     return one.second.applied < other.second.applied;
@@ -120,16 +153,12 @@ bool is_sound_majority(const SoundDatabases& sound) {
     });
     return voters.empty() || 2 * count > std::ssize(voters);
   };
-  return enough(newest->second.members.voters) && enough(newest->second.members.outgoing);
-}
-
-// A node with an empty disk could elect a leader that lacks committed entries. The most up-to-date
-// log of a majority has them all (§5.4.1), so a node without a disk starts from a copy of it.
-std::size_t most_up_to_date(const SoundDatabases& sound) {
-  return std::max_element(
-             sound.begin(), sound.end(),
-             [](auto& one, auto& other) { return one.second.log_end < other.second.log_end; })
-      ->first;
+  const auto is_sound = [&](const auto& at) {
+    return enough(at.second.voters) && enough(at.second.outgoing);
+  };
+  const auto& later = sound.at(most_up_to_date(sound)).members;
+  return is_sound(*newest->second.members.begin()) &&
+         std::all_of(later.upper_bound(newest->second.applied), later.end(), is_sound);
 }
 
 // ---------------------------------------------------------------- the whole folder
@@ -148,7 +177,7 @@ Result<Diagnosis> diagnose_files(const std::string& folder) {
     Result<SoundDatabase> database = read_sound_database(database_path(folder, node));
     if (!database && database.error().code == Code::kNotFound) continue;
     if (!database && database.error().code != Code::kCorruption) return database.error();
-    nodes = std::max({nodes, node, database ? highest_member_of(database->members) : 0});
+    nodes = std::max({nodes, node, database ? highest_member_of(*database) : 0});
     if (!database) continue;
     bytes += database->image.size();
     if (bytes > kMaxImagesBytes) return Diagnosis{};

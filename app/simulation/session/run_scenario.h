@@ -61,6 +61,7 @@ struct RunOutcome {
   std::optional<Session> session = {};  // where the run stopped; none for kUsage and kFile
   std::optional<scenario::Statement> failed = {};  // the statement at which it stopped
   bool condition_failed = false;                   // the reason is its predicate
+  std::string warning = {};                        // about the databases that it started from
 };
 
 // Replays a recording up to the target, and then runs the scenario at `path`, which must have no

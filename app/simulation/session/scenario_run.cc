@@ -14,6 +14,7 @@
 #include "app/simulation/session/savepoint.h"
 #include "app/support/files/named_file.h"
 #include "os/paths.h"
+#include "raft/quorum.h"
 #include "storage/folder_lock.h"
 #include "storage/node_store.h"
 #include "storage/plain_database.h"
@@ -52,18 +53,19 @@ Result<std::uint64_t> nodes_on_files(const std::string& directory) {
   for (std::uint64_t id = 1; id <= sim::kMaxNodes; ++id) {
     if (std::filesystem::exists(file(id), error)) last = id;
   }
-  for (std::uint64_t id = 1; id < last; ++id) {
-    if (last <= sim::ClusterConfig().nodes || std::filesystem::exists(file(id), error)) continue;
+  if (last == 0) return last;
+  const auto members = storage::members_in(directory, sim::kMaxNodes);
+  const auto is_member = [&](std::uint64_t id) {
+    return !members || raft::is_member(*members, {id});
+  };
+  for (std::uint64_t id = 1; id < last && last > sim::ClusterConfig().nodes; ++id) {
+    if (!is_member(id) || std::filesystem::exists(file(id), error)) continue;
     return Error{Code::kNotFound, os::text_of(file(last)) + " is there, and " +
                                       os::text_of(file(id)) +
                                       " is not; a cluster starts with all nodes up to its last"};
   }
-  if (last == 0) return last;
-  if (const auto members = storage::members_in(directory, sim::kMaxNodes)) {
-    for (const auto* list : {&members->voters, &members->learners}) {
-      for (const raft::NodeId node : *list) last = std::max(last, node.value);
-    }
-  }
+  if (!members) return last;
+  for (const raft::NodeId node : raft::member_ids(*members)) last = std::max(last, node.value);
   return last;
 }
 
@@ -173,6 +175,12 @@ void ScenarioRun::find_databases() {
   const std::optional<FolderTrouble> trouble = find_trouble(directory);
   if (trouble && trouble->kind == FolderTrouble::Kind::kMixed)
     return refuse(Exit::kViolated, trouble->error_in(directory).message);
+  if (trouble && trouble->kind != FolderTrouble::Kind::kTwoSets) {
+    outcome_.warning = directory + ": " + trouble->what.english() +
+                       " A voter that starts with an empty disk can make the cluster lose "
+                       "committed writes. " +
+                       trouble->advice;
+  }
   const auto nodes = nodes_on_files(directory);
   if (!nodes) return refuse(Exit::kFile, nodes.error().message);
   stored_nodes_ = *nodes;

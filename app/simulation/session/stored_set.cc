@@ -13,12 +13,6 @@ namespace {
 // The check reads every row. A larger database gets it only if something may have damaged it.
 constexpr std::uint64_t kAlwaysCheckedBytes = 64 << 10;
 
-raft::ConfState first_members_of(const sim::ClusterConfig& config) {
-  raft::ConfState members;
-  for (std::uint64_t node = 1; node <= config.nodes; ++node) members.voters.push_back({node});
-  return members;
-}
-
 }  // namespace
 
 DiskImages images_of(const StoredSet& set) {
@@ -51,7 +45,7 @@ words::Phrase StoredSetCopier::copy_node(const sim::Cluster& cluster, raft::Node
   if (disk != nullptr && disk->has_lied())
     return words::phrase("The disk of {1} has not stored what it promised.", node);
   // A cluster boots with all nodes up to its last, so an id that was skipped needs a file too.
-  auto file = disk == nullptr ? storage::unused_database(first_members_of(cluster.config()))
+  auto file = disk == nullptr ? storage::unused_database(cluster.boot_configuration())
                               : storage::stored_database(*disk);
   if (!file && file.error().code == Code::kNotFound)
     return words::phrase("{1} has lost its database.", node);

@@ -213,7 +213,7 @@ Phrase describe(const Event& event) {
                  : phrase("the leader {1} says that entries up to {2} are committed", event.peer,
                           event.index);
     case Reason::kVoterSaid:
-      return phrase("{1} says that a change of members is committed", event.peer);
+      return phrase("{1} knows of a commit that this node has missed", event.peer);
     case Reason::kOldTermNotCounted:
       return phrase(
           "entry {1} is on {2}, but its term {3} is not the leader's term {4}, so counting does "

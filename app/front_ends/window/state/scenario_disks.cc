@@ -9,7 +9,6 @@
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/disk_images.h"
-#include "app/support/files/named_file.h"
 #include "app/support/files/whole_file.h"
 
 namespace ui {
@@ -47,14 +46,6 @@ std::optional<ImagesLine> find_images_line(std::string_view text) {
   return std::nullopt;
 }
 
-bool leads_to_images(const std::string& path, const std::string& name,
-                     const session::DiskImages& images) {
-  const Result<std::string> folder = files::named_by(path, name);
-  if (!folder) return false;
-  const Result<session::DiskImages> there = session::read_disk_images(*folder);
-  return there && *there == images;
-}
-
 }  // namespace
 
 std::string images_folder_of(const std::string& text) {
@@ -66,22 +57,8 @@ Result<std::string> with_databases_beside(const std::string& path, std::string t
   const std::optional<ImagesLine> line = find_images_line(text);
   if (!line) return text;
   const session::DiskImages images = run.recording().disk_images;
-  if (images.empty() || leads_to_images(path, line->folder, images)) return text;
-  const std::string stem = os::text_of(std::filesystem::path(path).stem()) + "-disks";
-  std::string name = stem;
-  for (int number = 2; !leads_to_images(path, name, images); ++number) {
-    const std::string folder = os::beside(path, name);
-    std::error_code failed;
-    if (std::filesystem::exists(folder, failed)) {
-      name = stem + "-" + std::to_string(number);
-      continue;
-    }
-    std::filesystem::create_directory(folder, failed);
-    if (failed) return Error{Code::kIo, folder + ": " + failed.message()};
-    for (std::size_t i = 0; i < images.size(); ++i)
-      RAFT_TRY(session::write_database(session::database_path(folder, i + 1), images[i]));
-    break;
-  }
+  if (images.empty() || session::folder_has_images(path, line->folder, images)) return text;
+  RAFT_TRY_ASSIGN(const std::string name, session::write_images_beside(path, images));
   text.replace(line->from, line->length,
                std::string(kImagesWord) + " " + scenario::printed_value(name));
   return text;

@@ -73,8 +73,7 @@ SortedMarks sort_marks(const std::vector<session::Mark>& marks, const experiment
                        const experiment::Steps& kept, const Point& point) {
   SortedMarks sorted;
   for (const session::Mark& mark : marks) {
-    if (mark.kind == session::MarkKind::kExpectation || session::is_from_campaign(mark))
-      continue;
+    if (mark.kind == session::MarkKind::kExpectation || session::is_from_campaign(mark)) continue;
     const experiment::Step* step = step_of_mark(mark, all, kept, point);
     const bool lags = point.kind == PointKind::kCatchUp || point.kind == PointKind::kSnapshot ||
                       point.kind == PointKind::kRefusedCandidate;

@@ -84,8 +84,7 @@ class Drafter {
   void plan(std::vector<session::Mark> marks) {
     std::erase_if(marks, [this](const session::Mark& mark) {
       // A campaign's bookmark names what follows it, so it is no title for the step that it ends.
-      return mark.kind == session::MarkKind::kExpectation ||
-             session::is_from_campaign(mark) ||
+      return mark.kind == session::MarkKind::kExpectation || session::is_from_campaign(mark) ||
              (after_ != sim::Position{} && !is_before(after_, mark.at));
     });
     if (plot_.chosen) {
