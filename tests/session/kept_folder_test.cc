@@ -351,6 +351,93 @@ TEST_F(KeptFolderTest, TheMajorityIsThatOfTheNewestMembers) {
   EXPECT_FALSE(std::filesystem::exists(database_path(folder, 1)));
 }
 
+TEST_F(KeptFolderTest, TheMajorityIsAlsoThatOfAChangeWhichOnlyLostNodesHaveApplied) {
+  Session run = run_with("1");
+  play(run, {"set n2 apply-latency 900", "set n3 apply-latency 900", "change +n4 +n5", "tick 20",
+             "partition {n2 n3}", "put x 2 via n1", "tick 20", "expect result r2 = ok"});
+  fill(databases_of(run));
+  for (const std::size_t node : {1u, 4u, 5u}) std::filesystem::remove(database_path(folder, node));
+  EXPECT_EQ(trouble(), "Missing or damaged: n1.sqlite, n4.sqlite, n5.sqlite.");
+  EXPECT_EQ(find_trouble(folder).value().kind, FolderTrouble::Kind::kLostMajority);
+}
+
+TEST_F(KeptFolderTest, ASkippedIdStartsWithTheFirstMembers) {
+  Session run = run_with("1", 1);
+  play(run, {"change +n2", "tick 20", "change +n3", "tick 20"});
+  fill(databases_of(run));
+  Session booted = *boot_folder(folder);
+  play(booted, {"until leader any within 200", "change +n5", "tick 20"});
+  FolderKeeper(scratch.path() + "/again", {}).follow(booted);
+  const Session again = *boot_folder(scratch.path() + "/again");
+  EXPECT_EQ(again.cluster().nodes_view().node({4})->config.voters, std::vector<raft::NodeId>{{1}});
+}
+
+TEST_F(KeptFolderTest, ARunOnFilesWarnsOfALostDatabase) {
+  fill(databases_of(run_with("1")));
+  EXPECT_EQ(run_on_files().warning, "");
+  std::filesystem::remove(database_path(folder, 2));
+  const RunOutcome outcome = run_on_files();
+  EXPECT_EQ(outcome.exit, Exit::kOk);
+  EXPECT_NE(outcome.warning.find("Missing or damaged: n2.sqlite."), std::string::npos);
+}
+
+TEST_F(KeptFolderTest, ARunOnFilesContinuesAfterASkippedId) {
+  RunOptions options;
+  options.disk_directory = folder;
+  const char* grows = "nodes 3\ncampaign n1\ntick 5\nchange +n7\ntick 30\n";
+  ASSERT_EQ(run_scenario_text(grows, "test", options).exit, Exit::kOk);
+  EXPECT_EQ(run_on_files().message, "");
+}
+
+TEST_F(KeptFolderTest, ARunOnFilesLeavesTheFilesOfOthersAlone) {
+  fill(databases_of(run_with("1")));
+  const std::string notes = folder + "/n1.sqlite-frozen-notes", other = database_path(folder, 2);
+  std::ofstream(notes) << "mine";
+  std::filesystem::remove(other);
+  ASSERT_TRUE(storage::Connection::open(other, storage::kSystemVfsName, true)
+                  ->execute("CREATE TABLE mine(a)"));
+  std::string in_wal_mode = bytes_of(other).replace(18, 2, 2, 2);
+  ASSERT_TRUE(files::write_file(other, in_wal_mode));
+  EXPECT_EQ(run_on_files().exit, Exit::kFile);
+  EXPECT_EQ(bytes_of(notes), "mine");
+  EXPECT_TRUE(bytes_of(other) == in_wal_mode);
+}
+
+TEST_F(KeptFolderTest, ANewDatabaseDoesNotInheritAJournal) {
+  const DiskImages images = databases_of(run_with("1"));
+  fill(images);
+  std::ofstream(database_path(folder, 1) + "-journal") << "of the old database";
+  ASSERT_TRUE(write_database(database_path(folder, 1), images[0]));
+  EXPECT_FALSE(std::filesystem::exists(database_path(folder, 1) + "-journal"));
+}
+
+TEST_F(KeptFolderTest, DatabasesBesideAScenarioReplaceNoOthers) {
+  const std::string scenario = scratch.path() + "/a.scenario";
+  const DiskImages one = databases_of(run_with("1")), other = databases_of(run_with("2"));
+  EXPECT_EQ(*write_images_beside(scenario, one), "a-disks");
+  EXPECT_EQ(*write_images_beside(scenario, other), "a-disks-2");
+  EXPECT_EQ(*write_images_beside(scenario, one), "a-disks");
+}
+
+TEST_F(KeptFolderTest, DatabasesWithOtherMembersDoNotBelongTogether) {
+  fill(databases_of(finished_run("nodes 3\ncampaign n1\ntick 8\n")));
+  restore(databases_of(finished_run("nodes 1\ncampaign n1\ntick 8\n")), {1});
+  EXPECT_TRUE(trouble().starts_with("These files do not belong together: ")) << trouble();
+}
+
+TEST_F(KeptFolderTest, AFormerMemberWithoutADatabaseHaltsNobody) {
+  Session run = run_with("1", 4);
+  play(run, {"change -n4", "tick 20"});
+  DiskImages images = databases_of(run);
+  images.pop_back();
+  fill(images);
+  // n5 starts with the first members. Its log has n4 as a voter until it has caught up.
+  Session booted = *boot_folder(folder);
+  play(booted, {"until leader any within 200", "set apply-latency 40", "change +n5",
+                "until voters = {n1 n2 n3 n5} within 400", "tick 200", "expect not halted n5"});
+  EXPECT_TRUE(booted.violations().empty());
+}
+
 TEST_F(KeptFolderTest, DatabasesOfTwoRunsDoNotBelongTogether) {
   for (const bool compacts : {false, true}) {
     SCOPED_TRACE(compacts);

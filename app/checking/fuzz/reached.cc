@@ -31,12 +31,22 @@ Reached ReachCounter::reached(const session::Session& session) const {
 }
 
 std::string why_out_of_reach(std::string_view name) {
-  const std::string mistake = "it needs a mistake, and Raft assumes that nodes follow its rules";
-  const std::pair<std::string, std::string> reasons[] = {
-      {"command mistake", mistake},
-  };
-  for (const auto& [what, why] : reasons) {
-    if (what == name) return why;
+  using Core = raft::Rule;
+  using Server = kv::Rule;
+  const auto is_one_of = [name](auto... rules) { return ((name == counted_name(rules)) || ...); };
+  if (name == "command mistake" ||
+      is_one_of(Core::kAnyMessageResetsTimer, Core::kSkipsCommitted, Core::kLeadsItself)) {
+    return "it needs a mistake, and Raft assumes that nodes follow its rules";
+  }
+  if (is_one_of(Server::kReadsLocally)) return "a local read may be stale, so the swarm makes none";
+  if (is_one_of(Core::kNoLeaderToForwardTo, Core::kForwardingOff, Core::kForwardsProposal))
+    return "a server that does not lead refuses a write before its core sees it";
+  if (is_one_of(Core::kForwardsTransfer, Core::kTransferWithoutLeader, Server::kChangeAtFollower))
+    return "the commands transfer and change always go to a leader";
+  if (is_one_of(Server::kChunkDamaged)) return "no command damages a message on its way";
+  if (is_one_of(Core::kSnapshotForOthers, Core::kTransferDuringLease, Server::kChunkOvertaken,
+                Server::kSnapshotDamaged, Server::kChunksBeingDropped)) {
+    return "it is rare, and may take many thousand seeds";
   }
   return {};
 }

@@ -15,7 +15,7 @@ namespace {
 using sim::FactKind;
 
 // With more writes of unknown outcome, the check of linearizability could stay undecided.
-constexpr std::uint64_t kMostUnknownWrites = 14;
+constexpr std::uint64_t kMostUnknownWrites = 10;
 
 // Returns the command that ends what `command` begins. `view` is from before the command.
 std::optional<sim::Command> end_of(const sim::Command& command, const sim::ClusterView& view) {

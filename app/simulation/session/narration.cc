@@ -33,6 +33,7 @@ bool is_narrated(const sim::Fact& fact) {
       return fact.role != raft::Role::kFollower ||
              fact.core.reason == raft::Reason::kHigherTermSeen ||
              fact.core.reason == raft::Reason::kQuorumLost ||
+             fact.core.reason == raft::Reason::kVoterSaid ||
              fact.core.reason == raft::Reason::kDiskStalled;
     case sim::FactKind::kCommit:
       return fact.role == raft::Role::kLeader;
