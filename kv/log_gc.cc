@@ -147,7 +147,12 @@ Result<bool> Server::maintain() {
   }
   if (deletes) {
     does(Rule::kDeletesRows, store_->compacted_rows());
-    return written(store_->delete_compacted(disk_is_full_ ? kRowsOnFullDisk : kRowsPerPiece));
+    if (!disk_is_full_) {
+      const Result<bool> deleted = written(store_->delete_compacted(kRowsPerPiece));
+      if (!deleted || *deleted || !raft::rule::kFullDiskDeletesRows.in(node_->rules()))
+        return deleted;
+    }
+    return written(store_->delete_compacted(kRowsOnFullDisk));
   }
   if (receiver_.gives_up_chunks(as_receiver(), unwritten_install_ != nullptr)) {
     does(Rule::kDropsChunks);

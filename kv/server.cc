@@ -203,8 +203,19 @@ void Server::refuse_stale(Ticket ticket) {
 
 // ---------------------------------------------------------------- the Ready loop
 
+// Entries after a snapshot wait until it is installed. They also wait for a new term that a full
+// disk has not taken: after a crash, the node would follow a leader of an older term that lacks
+// them.
+bool Server::apply_waits_for_write() const {
+  if (unwritten_install_ != nullptr) return true;
+  if (!unwritten_log_ || !unwritten_log_->hard_state) return false;
+  if (!raft::rule::kApplyWaitsForTerm.in(node_->rules())) return false;
+  const Result<raft::InitialState> stored = store_->initial_state();
+  return stored && stored->hard_state.term < unwritten_log_->hard_state->term;
+}
+
 bool Server::has_work() const {
-  const bool can_apply = !to_apply_.empty() && !unwritten_apply_ && unwritten_install_ == nullptr;
+  const bool can_apply = !to_apply_.empty() && !unwritten_apply_ && !apply_waits_for_write();
   return halted_.empty() && (node_->has_ready() || can_apply || receiver_.needs_round(*node_));
 }
 
@@ -422,8 +433,7 @@ std::vector<std::pair<Ticket, raft::Index>> Server::awaiting_apply() const {
 
 Result<std::optional<Applied>> Server::apply_committed() {
   if (unwritten_apply_) return write_apply();
-  // Entries after a snapshot wait until the snapshot is installed.
-  if (to_apply_.empty() || unwritten_install_ != nullptr) return std::optional<Applied>();
+  if (to_apply_.empty() || apply_waits_for_write()) return std::optional<Applied>();
   Applied done;
   done.entries = std::exchange(to_apply_, {});
   done.first = done.entries.front()->index;

@@ -36,7 +36,7 @@ enum class ErrorKind : std::uint8_t {
   kEpochNotMatch,  // the request's conf_ver is not the configuration's
   kStoreNotMatch,  // the request names another node
   kDropped,        // Raft did not take the proposal
-  kTooLarge,       // an append would exceed kMaxValueBytes; no attempt of it has any effect
+  kTooLarge,       // an append would exceed kMaxValueBytes, so this attempt has no effect
 };
 
 struct Answer {
@@ -360,6 +360,7 @@ class Server : private ServerState {
   // Writes `unwritten_log_`. If the disk is full, it keeps waiting, and `round.wrote` stays false.
   Status write_waiting(Round& round);
   void note_room();
+  bool apply_waits_for_write() const;
   bool found_no_room(const Status& written) const;
   bool must_halt(const Status& written) const;
   void watch_disk();

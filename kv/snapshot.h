@@ -39,7 +39,7 @@ enum class ChunkVerdict : std::uint8_t {
   kStaged,     // the chunk is on the receiver's disk
   kDamaged,    // its checksum is wrong: send it again
   kNotNeeded,  // the receiver has a newer snapshot or a higher term
-  kInstalled,  // the whole snapshot is part of the receiver's state, durably
+  kInstalled,  // the whole snapshot is committed at the receiver
 };
 
 struct ChunkReply {

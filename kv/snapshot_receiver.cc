@@ -107,6 +107,12 @@ std::optional<ChunkAnswer> SnapshotReceiver::receive(const Node& node, const Sna
                     (chunk.term == staged_term_ && staged && staged->id.index > covered);
   if (asks(node, Rule::kChunkOvertaken, late))
     return reply_now(node, chunk, ChunkVerdict::kNotNeeded);
+  // Two leaders may cut one snapshot into equally many chunks of different sizes.
+  if (staged && staged->id == id_of(chunk) && chunk.count > 1 && !staged_stream_.empty() &&
+      staged_stream_ != chunk.snapshot->data &&
+      raft::rule::kWholeSnapshotIdCounts.in(core.rules())) {
+    staged_is_bad_ = true;
+  }
   if (asks(node, Rule::kChunksBeingDropped, staged_is_bad_)) return std::nullopt;
   const bool known = staged && staged->id == id_of(chunk) && has(*staged, chunk.number);
   if (asks(node, Rule::kChunkKnown, known, chunk.number)) return staged_answer(node, chunk);
@@ -137,6 +143,7 @@ ChunkPtr SnapshotReceiver::take_chunk() {
 Result<ChunkAnswer> SnapshotReceiver::stage(const Node& node, const SnapshotChunk& chunk) {
   RAFT_TRY(node.store.stage_chunk(id_of(chunk), chunk.number, chunk.data));
   staged_term_ = chunk.term;
+  staged_stream_ = chunk.snapshot->data;
   return staged_answer(node, chunk);
 }
 

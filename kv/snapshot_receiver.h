@@ -59,7 +59,7 @@ class SnapshotReceiver {
     std::shared_ptr<const SnapshotWrite> install;  // null unless the Ready has a snapshot
     std::vector<ChunkAnswer> answers;              // they wait for the Ready's write
   };
-  // Reads the core's decision from its Ready. REQUIRES: is_deciding().
+  // Reads the core's decision from its Ready. It asserts is_deciding().
   Decided decided(const Core& core, const raft::Ready& ready);
   // Reports that the write of an install is durable.
   void installed() { --installing_; }
@@ -85,6 +85,7 @@ class SnapshotReceiver {
   std::optional<ChunkReply> verified_by_;     // the reply to send once the core has decided
   std::optional<ChunkAnswer> late_snapshot_;  // complete, but the core takes no calls yet
   raft::Term staged_term_;                    // the term of the last chunk staged since the start
+  std::string staged_stream_;                 // and its encoded StreamInfo
   bool staged_is_bad_ = false;
   std::uint64_t installing_ = 0;  // installs that are not durable
 };

@@ -256,8 +256,6 @@ void SnapshotSender::received(const ChunkReply& reply) {
       return;
     }
     case ChunkVerdict::kNotNeeded:
-      if (made_ && made_->snapshot == transfer.snapshot)
-        made_->refused = raft::rule::kRefusedSnapshotIsReplaced.in(rules_);
       return finish(reply.from, NoteKind::kNotNeeded);
     case ChunkVerdict::kInstalled:
       return finish(reply.from, NoteKind::kSnapshotArrived);
@@ -280,6 +278,10 @@ void SnapshotSender::finish(raft::NodeId to, NoteKind how, const std::string& wh
   const bool delivered = how == NoteKind::kSnapshotArrived;
   note({.kind = how, .peer = to, .entry = index, .why = why});
   if (delivered) behind_[to] = {index, now_};
+  // Otherwise followers that fail in turn would keep an old snapshot in use, and the log would
+  // grow.
+  if (!delivered && made_ && made_->snapshot == found->second.snapshot)
+    made_->refused = raft::rule::kRefusedSnapshotIsReplaced.in(rules_);
   transfers_.erase(found);
   reports_.emplace_back(to, delivered);
 }
@@ -288,7 +290,6 @@ void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
                           const SnapshotLimits& limits, raft::Index wanted, std::uint64_t patience,
                           std::uint64_t election_tick) {
   ++now_;
-  if (made_ && std::exchange(made_->refused, false)) store.offer_snapshot(nullptr);
   if (maker_) make_some(store);
   paces_ = limits.rate > 0 && raft::rule::kEveryChunkIsPaid.in(rules_);
   if (paces_) {
@@ -314,6 +315,7 @@ void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
       if (caught_up || now_ - found->second.tick > patience) behind_.erase(found);
     }
   }
+  if (made_ && std::exchange(made_->refused, false)) store.offer_snapshot(nullptr);
   // A removed member must neither occupy a stream nor block compaction.
   const auto is_gone = [&leader](const auto& of) {
     return raft::find_progress(leader.progress, of.first) == nullptr;

@@ -95,7 +95,7 @@ class SnapshotSender {
     StreamInfo info;
     std::uint64_t tick = 0;  // when it was ready
     bool sent = false;       // a transfer has begun with it
-    bool refused = false;    // a follower had no use for it, so that follower needs a newer one
+    bool refused = false;    // a transfer of it has failed, so the next one gets a new snapshot
   };
   struct Sent {
     ChunkPtr chunk;

@@ -109,6 +109,11 @@ class ConductWriter {
     append_members(core_.members_, names_, out_);
     out_.push_back(core_.may_lead_ ? 1 : 0);
     own_messages();
+    number(core_.held_reads_.size());
+    for (const auto& [request, mode] : core_.held_reads_) {
+      append_bytes(request, names_, out_);
+      out_.push_back(static_cast<char>(mode));
+    }
     if (core_.role_ == Role::kLeader) {
       leader();
     } else {
@@ -181,11 +186,6 @@ class ConductWriter {
       for (std::size_t i = flights.freed; i < flights.appends.size(); ++i) {
         number(flights.appends[i].last.value);
       }
-    }
-    number(core_.held_reads_.size());
-    for (const auto& [request, mode] : core_.held_reads_) {
-      append_bytes(request, names_, out_);
-      out_.push_back(static_cast<char>(mode));
     }
     core_.reads_.append_conduct(names_, out_);
   }

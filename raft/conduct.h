@@ -14,7 +14,8 @@ class Raft;
 // Two cores with equal bytes answer every call in the same way, as long as no tick passes. The
 // bytes leave out timers, random numbers, Config, and state that only observers see. `names`
 // renames the nodes, so that the search can match clusters that differ only in node ids. REQUIRES:
-// the core has no Ready, and node ids are at most 9.
+// the core has no Ready, and node ids are at most 9. Its log is not damaged, and it has no lease
+// reads and no limits in bytes.
 void append_conduct(const Raft& core, const NodeNames& names, std::string& out);
 
 void append_bytes(const Message& message, const NodeNames& names, std::string& out);

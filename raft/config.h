@@ -47,7 +47,7 @@ struct Config {
   // Limits the bytes of commands in flight to one follower. The append that crosses the limit is
   // still sent. 0 means no limit; other values must be at least max_size_per_message.
   std::uint64_t max_inflight_bytes = 0;
-  // Limits the bytes of commands in a leader's log that are not applied yet. The leader drops a
+  // Limits the bytes of commands that a leader has appended and not applied yet. It drops a
   // proposal that exceeds the limit, unless no other command is waiting. 0 means no limit.
   std::uint64_t max_uncommitted_size = 0;
   // Thesis 3.5: a follower that refuses an append hints where the logs may match. The leader then

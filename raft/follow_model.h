@@ -1,4 +1,5 @@
-// Sets a core up for one model of the simulation, for all who run cores as the servers do.
+// Sets a core up for one model of the simulation. The servers, the search and `interact` share
+// this.
 #pragma once
 
 #include <cstdint>

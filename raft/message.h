@@ -114,7 +114,7 @@ struct Message {
   // Extra data, such as kCampaignTransfer in a vote request, or the number of a read in a
   // heartbeat.
   Context context{};
-  Term commit_term{};  // in a vote request or a refusal: the term of the entry `commit`
+  Term commit_term{};  // unless 0, the term of the entry `commit` (Config::votes_carry_commit)
   bool operator==(const Message&) const = default;
 };
 

@@ -80,7 +80,7 @@ enum class Reason : std::uint8_t {
   kStillJoint,    // change refused: the joint configuration has to be left first
   kNotJoint,      // change refused: there is no joint configuration to leave
   kDiskStalled,   // stepped down: its disk finished no write for an election timeout
-  // A vote request or refusal of `peer` says that a change of members is committed.
+  // `peer` does not lead, but knows of a commit that this member has missed.
   kVoterSaid,
 };
 
@@ -89,6 +89,7 @@ struct VoteCount {
   std::uint16_t granted = 0;
   std::uint16_t refused = 0;
   std::uint16_t needed = 0;  // the majority; set only when the candidate wins
+  bool joint = false;        // it also needed a majority of the old voters
   bool operator==(const VoteCount&) const = default;
 };
 

@@ -224,10 +224,10 @@ class Raft {
   bool refuse_change(const ConfChange& change, EntryType type, Index before) const;
   void leave_joint_if_due();
   void commit_older_change();
-  // Adds this member's commit index to a vote request or a refusal (Config::votes_carry_commit).
+  // Adds this member's commit index to a message (Config::votes_carry_commit).
   Message with_commit(Message message) const;
   void learn_of_change(const Message& message);
-  void learn_from_damaged(const Message& refusal);
+  void learn_from_damaged(const Message& reply);
 
   // --- raft_transfer.cc
   void handle_transfer(NodeId to);

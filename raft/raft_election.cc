@@ -203,10 +203,13 @@ void Raft::grant_vote(const Message& request) {
   report().vote_granted(request);
   // In a transfer, the old leader has given up its lease, so the new one need not wait for it.
   const bool owes = !pre && request.context != kCampaignTransfer;
-  send({.type = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply,
-        .to = request.from,
-        .term = request.term,
-        .context = read_context(owes ? lease_owed() : 0)});
+  Message reply{.type = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply,
+                .to = request.from,
+                .term = request.term,
+                .context = read_context(owes ? lease_owed() : 0)};
+  // A member that starts no election can pass on its commit index only in its replies.
+  const bool tells_commit = !promotable() && (!pre || term_ < request.term);
+  send(tells_commit ? with_commit(std::move(reply)) : std::move(reply));
 }
 
 void Raft::refuse_vote(const Message& request, Reason reason) {

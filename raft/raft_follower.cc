@@ -133,7 +133,6 @@ void Raft::refuse_append(const Message& append) {
     // The leader may still count the lost entries as stored here, so report the loss.
     reply.context = kLostEntries;
     reply.reject_hint = log_.last_index();
-    reply = with_commit(std::move(reply));
   } else if (config_.fast_backtracking) {
     // Hint at the highest index where the logs may match. The leader then probes once per term, not
     // once per entry.
@@ -182,7 +181,11 @@ void Raft::handle_heartbeat(const Message& heartbeat) {
 void Raft::handle_snapshot(const Message& message) {
   const bool restored = restore(message);
   report().snapshot_handled(message, restored);
-  acknowledge(message.from, restored ? log_.last_index() : log_.held_commit());
+  if (restored || !log_.damaged())
+    return acknowledge(message.from, restored ? log_.last_index() : log_.held_commit());
+  // The snapshot may be too old because the leader has missed a commit (learn_from_damaged).
+  send(with_commit(
+      {.type = MessageType::kAppendReply, .to = message.from, .index = log_.held_commit()}));
 }
 
 // Installs the snapshot. Returns false if the node does not need it, or is not a member of the

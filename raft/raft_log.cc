@@ -67,9 +67,13 @@ Result<RaftLog> RaftLog::load(const Storage& storage, const HardState& hard_stat
   return log;
 }
 
-bool RaftLog::is_up_to_date(Index index, Term term) const {
+LogEnd RaftLog::end_for_votes() const {
   const LogEnd own{last_index(), last_term()};
-  return LogEnd{index, term} >= std::max(own, lost_end_.value_or(own));
+  return std::max(own, lost_end_.value_or(own));
+}
+
+bool RaftLog::is_up_to_date(Index index, Term term) const {
+  return LogEnd{index, term} >= end_for_votes();
 }
 
 std::pair<Index, Term> RaftLog::find_conflict_by_term(Index index, Term term) const {

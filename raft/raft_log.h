@@ -74,6 +74,8 @@ class RaftLog {
   // leader sends them again, the member must not lead. It also must not vote for a log that is
   // older than its own was before the damage ("protocol-aware recovery", FAST'18).
   bool damaged() const { return lost_end_.has_value(); }
+  // The last entry, counting those that a damaged log has lost.
+  LogEnd end_for_votes() const;
   // The last committed entry that the log has. It is below committed() only if the log is damaged.
   Index held_commit() const { return std::min(committed_, last_index()); }
   // True if a membership change is committed but not yet applied.

@@ -134,13 +134,14 @@ Message Raft::with_commit(Message message) const {
 
 // A member that has missed the commit of a change goes by the old members. It may then refuse every
 // candidate and never win itself, so no leader could bring the news. It learns of the commit from
-// a vote request or refusal instead. Other commits can wait for a leader.
+// a vote request or its reply instead. Other commits can wait for a leader.
 void Raft::learn_of_change(const Message& message) {
   if (halted_ != nullptr) return;
   if (message.type == MessageType::kAppendReply) return learn_from_damaged(message);
   if (role_ == Role::kLeader) return;
-  // The sender of a pre-vote request is still in the term before.
-  const bool pre_vote = message.type == MessageType::kPreVote;
+  // The sender of a pre-vote request, or of a granted pre-vote, is still in an earlier term.
+  const bool pre_vote = message.type == MessageType::kPreVote ||
+                        (message.type == MessageType::kPreVoteReply && !message.reject);
   const Term senders{message.term.value - (pre_vote ? 1 : 0)};
   const Index before = log_.committed();
   const bool news = log_.matches(message.commit, message.commit_term) &&
@@ -160,14 +161,13 @@ void Raft::learn_of_change(const Message& message) {
 // A follower with a damaged log may need a snapshot, and takes none that is older than its state.
 // If the leader has missed that commit, and needs this follower for a majority, neither could go
 // on. A leader commits only by counting, so it steps down to take the follower's word.
-void Raft::learn_from_damaged(const Message& refusal) {
+void Raft::learn_from_damaged(const Message& reply) {
   const Index before = log_.committed();
-  const bool needs_snapshot = next_index(refusal.reject_hint) < log_.first_index();
-  if (role_ != Role::kLeader || refusal.term != term_ || !needs_snapshot) return;
-  if (refusal.commit <= before || !log_.matches(refusal.commit, refusal.commit_term)) return;
-  become_follower(term_, kNoNode, Reason::kVoterSaid, refusal.from);
-  log_.commit_to(refusal.commit);
-  report().committed_by(refusal.from, Reason::kVoterSaid, before);
+  if (role_ != Role::kLeader || reply.term != term_) return;
+  if (reply.commit <= before || !log_.matches(reply.commit, reply.commit_term)) return;
+  become_follower(term_, kNoNode, Reason::kVoterSaid, reply.from);
+  log_.commit_to(reply.commit);
+  report().committed_by(reply.from, Reason::kVoterSaid, before);
 }
 
 }  // namespace raft

@@ -8,14 +8,15 @@ namespace {
 
 // An answer to a vote request, with the ends of the two logs that the voter has compared.
 Event vote_event(EventKind kind, Reason reason, const Message& request, const RaftLog& log) {
+  const LogEnd own = log.end_for_votes();
   return {.kind = kind,
           .reason = reason,
           .peer = request.from,
           .pre_vote = request.type == MessageType::kPreVote,
           .term = request.log_term,
           .index = request.index,
-          .other_term = log.last_term(),
-          .other_index = log.last_index()};
+          .other_term = own.term,
+          .other_index = own.index};
 }
 
 }  // namespace
@@ -94,6 +95,7 @@ void Reports::role_changed(Reason reason, NodeId because_of) const {
   if (core_.role_ == Role::kLeader) {
     votes.granted = count_votes(true);
     votes.needed = static_cast<std::uint16_t>(majority_of(core_.members_.voters.size()));
+    votes.joint = !core_.members_.outgoing.empty();
   }
   event({.kind = EventKind::kRoleChanged,
          .reason = reason,
@@ -137,6 +139,7 @@ void Reports::lease_blocks(const Message& request) const {
   event({.kind = EventKind::kMessageIgnored,
          .reason = Reason::kLeaseNotExpired,
          .peer = request.from,
+         .leader = core_.leader_,
          .term = request.term});
 }
 

@@ -25,7 +25,7 @@ struct LogEnd {
 
 // Decides when a damaged log is whole again, for the core and for the store. The log ended at
 // `lost`, and a leader has now sent the entry or snapshot `reached`. The log is whole at the lost
-// index, or with an entry of a higher term: that leader has no other of the lost entries.
+// index, or with an entry of a higher term: then that leader's log lacks the other lost entries.
 constexpr bool ends_damage(LogEnd lost, LogEnd reached, std::uint64_t rules) {
   if (!rule::kDamageEndsAtLostIndex.in(rules)) return reached >= lost;
   return reached.index >= lost.index || reached.term > lost.term;

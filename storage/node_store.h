@@ -161,6 +161,9 @@ class NodeStore : public kv::Store, private StoreState {
   raft::Term truncated_term() const;
   // Set while entries are lost. log() ends before the first of them.
   const std::optional<LogDamage>& damage() const { return damage_; }
+  // The data of the rows after log(), unchecked. They become entries again once the damage is
+  // mended.
+  Result<std::vector<std::string>> data_past_damage() const;
   // One sentence for each problem that open() could work around, such as one damaged copy of a row.
   const std::vector<std::string>& notes() const { return notes_; }
   // Reads the whole database: SQLite's own check, then every checksum. A sentence per problem.

@@ -148,6 +148,8 @@ Status NodeStore::connect(bool create) const {
   // disk calls as one that kept running. A plain file may spill, so that a large snapshot need not
   // fit in memory.
   if (simulated) RAFT_TRY(database->connection.execute("PRAGMA cache_spill=OFF"));
+  // On macOS, a plain sync leaves the data in the drive's cache.
+  if (!simulated) RAFT_TRY(database->connection.execute("PRAGMA fullfsync=ON"));
   // Setting the mode rewrites a file that is in WAL mode, and the file may be another program's.
   bool is_foreign = false;
   if (!simulated && !create) {
@@ -283,6 +285,21 @@ std::unique_ptr<NodeStore> NodeStore::clone(SimDisk& copy) const {
     store->failure_ = "node database: the node lost power since it was opened";
   }
   return store;
+}
+
+Result<std::vector<std::string>> NodeStore::data_past_damage() const {
+  std::vector<std::string> data;
+  if (!damage_) return data;
+  const DiskGuard guard(disk_);
+  RAFT_TRY_ASSIGN(Database * database, this->database());
+  RAFT_TRY_ASSIGN(Statement rows,
+                  database->connection.prepare("SELECT data FROM log WHERE idx > ?1"));
+  rows.bind(1, last_index().value);
+  for (;;) {
+    RAFT_TRY_ASSIGN(const bool row, rows.step());
+    if (!row) return data;
+    data.push_back(rows.bytes(0));
+  }
 }
 
 Status NodeStore::check_identity(Database& database) const {

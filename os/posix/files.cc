@@ -57,7 +57,7 @@ int open_file(const std::string& path, Opening how) {
   return ::open(path.c_str(), flags_of(how) | O_CLOEXEC, how == Opening::kNew ? 0666 : 0600);
 }
 
-int copy_of_standard_input() { return ::dup(STDIN_FILENO); }
+int copy_of_standard_input() { return ::fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0); }
 int close_file(int file) { return errno_unless(::close(file) == 0); }
 
 std::int64_t read_some(int file, std::span<char> to) { return ::read(file, to.data(), to.size()); }
@@ -74,12 +74,18 @@ int cut_to(int file, std::uint64_t size) {
   return errno_unless(::ftruncate(file, static_cast<off_t>(size)) == 0);
 }
 
-int sync_file(int file) { return errno_unless(::fsync(file) == 0); }
+int sync_file(int file) {
+#ifdef F_FULLFSYNC
+  return sync_data(file);  // on macOS, that is the stronger call
+#else
+  return errno_unless(::fsync(file) == 0);
+#endif
+}
 
 void sync_folder(const std::string& folder) {
   const int file = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (file < 0) return;
-  ::fsync(file);
+  sync_file(file);
   ::close(file);
 }
 

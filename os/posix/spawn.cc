@@ -46,7 +46,7 @@ Result<pid_t> spawn(const std::vector<std::string>& words, const Streams& stream
   sigset_t signals;
   sigemptyset(&signals);
   ::posix_spawnattr_setsigmask(&how, &signals);
-  for (const int number : {SIGPIPE, SIGINT, SIGTERM}) sigaddset(&signals, number);
+  for (const int number : {SIGPIPE, SIGINT, SIGTERM, SIGTTOU}) sigaddset(&signals, number);
   ::posix_spawnattr_setsigdefault(&how, &signals);
   ::posix_spawnattr_setpgroup(&how, 0);
   ::posix_spawnattr_setflags(

@@ -102,7 +102,7 @@ TEST(UntidyRuns, HaveEachPlotAndSlipAndPlayFromTheirText) {
     sizes.insert(run.recording.config.nodes);
   }
   // All compilers must agree on this. It changes with the sketches.
-  EXPECT_EQ(hash, 14190937953550842206U);
+  EXPECT_EQ(hash, 1393725912856303042U);
   EXPECT_EQ(met.size(), untidy_plots().size() + untidy_slips().size());
   EXPECT_EQ(sizes, (std::set<std::uint64_t>{3, 4, 5, 6, 7}));
 }

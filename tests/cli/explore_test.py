@@ -28,9 +28,10 @@ class ExploreTest(CliCase):
         self.assertEqual(self.run_cli(*search).exit, 0)
         out = self.path("stale.scenario")
         result = self.run_cli(*search, "--rules", "7", "--out", out)
-        self.assertEqual((result.exit, result.err), (4, ""))
+        self.assertEqual(result.exit, 4)
+        self.assertIn("known faults", result.err)
         self.assertIn("linearizability breaks after", result.out)
-        self.assertEqual(self.run_cli("run", out).exit, 4)
+        self.assertEqual(self.run_cli("run", out).exit, 5)
         self.check(1, "--rules expects 5 to ", "explore", "--rules", "4")
         run = self.path("old.scenario")
         with open(run, "w", encoding="utf-8") as file:

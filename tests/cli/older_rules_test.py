@@ -101,11 +101,15 @@ class KnownFaults(CliCase):
         for name, text in {"a mistake": "rules 7\n" + STALE_READ.replace("put x", "mistake vote-twice on\nput x"),
                            "a lost disk": "rules 7\n" + STALE_READ.replace("crash n1", "crash n1 lose=disk"),
                            "a local read": "rules 7\n" + local_read,
-                           "the newest model": local_read}.items():
+                           "the newest model": "set conf-change-validation off\nnodes 3\ncampaign n1\nuntil converged\n"
+                                               "change -n2\nchange -n3\ntick 5\n"}.items():
             with self.subTest(name):
                 result = self.run_cli("run", self.write("a.scenario", text))
                 self.assertIn(result.exit, (4, 5), result.err)
                 self.assertNotIn(KNOWN_FAULTS, result.err)
+
+    def test_why_has_the_remark_too(self):
+        self.assertIn(KNOWN_FAULTS, self.run_cli("why", self.write("a.scenario", "rules 7\n" + STALE_READ), "violated").err)
 
     def test_a_later_mistake_explains_nothing(self):
         result = self.run_cli("run", self.write("a.scenario", f"rules 7\n{STALE_READ}mistake vote-twice on\n"))
@@ -178,6 +182,10 @@ class Lessons(CliCase):
         exported = self.run_cli("export", self.path("c.playlist"), "--slides", self.path("c.pdf"))
         self.assertEqual(exported.exit, 0, exported.err)
         self.assertNotIn("expect failed", exported.err)
+
+    def test_a_scene_that_ends_in_a_violation_falls_back_too(self):
+        self.write("b.scenario", OLD_SCENARIO + "restart n1\n")
+        self.assertIn("b.scenario: this scene fails under", self.checked("title: T\n1 b.scenario\n", "c.playlist").err)
 
     def test_a_puzzle_plays_under_the_rules_for_which_its_solution_works(self):
         result = self.checked(puzzle())

@@ -25,8 +25,9 @@ class SwarmTest(CliCase):
     def test_a_fault_of_model_7_is_found_replayed_and_shrunk(self):
         exit_code, (found, _) = self.swarm("1..1000", "--rules", "7", "--out", self.path("found"))
         self.assertNotEqual(exit_code, 0)
-        self.assertEqual(self.run_cli(*found["command"].split()[1:]).exit, exit_code)
-        self.assertEqual(self.run_cli("replay", found["file"], "--verify").exit, exit_code)
+        for again in (self.run_cli(*found["command"].split()[1:]), self.run_cli("replay", found["file"], "--verify")):
+            self.assertEqual(again.exit, exit_code)
+            self.assertIn("known faults", again.err)
         short, scenario = self.path("short.raftrec"), self.path("short.scenario")
         self.assertEqual(self.run_cli("shrink", found["file"], "--out", short).exit, 0)
         self.assertEqual(self.run_cli("replay", short, "--scenario", scenario).exit, exit_code)

@@ -91,7 +91,7 @@ TEST(Search, FindsTheStaleReadOfASingleVoterUnderRules7) {
   const Played played = play({bounds, nullptr, {}}, outcome.schedule);
   EXPECT_EQ(played.problem, "");
   EXPECT_EQ(session::run_scenario_text(played.scenario, "found", {}).exit,
-            session::Exit::kViolated);
+            session::Exit::kNotLinearizable);
 }
 
 TEST(Search, OneAndTwoNodesHoldWithAReadAChangeAndACrash) {

@@ -106,7 +106,7 @@ std::vector<std::string> predicate_of_each_word() {
     out.push_back(for_some("result r", "= " + std::string(sim::outcome_name(outcome)), 10));
   }
   for (const std::string_view reason : kRefusalWords) {
-    out.push_back(for_some("result r", "= refused " + std::string(reason), 11));
+    out.push_back(for_some("result r", "= refused " + std::string(reason), 12));
   }
   return out;
 }

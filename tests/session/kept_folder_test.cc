@@ -381,12 +381,45 @@ TEST_F(KeptFolderTest, ARunOnFilesWarnsOfALostDatabase) {
   EXPECT_NE(outcome.warning.find("Missing or damaged: n2.sqlite."), std::string::npos);
 }
 
+TEST_F(KeptFolderTest, ARefusedRunLeavesNoEmptyVoter) {
+  fill(databases_of(run_with("1")));
+  std::filesystem::remove(database_path(folder, 1));
+  std::ofstream(database_path(folder, 2)) << "no database";
+  EXPECT_EQ(run_on_files().exit, Exit::kFile);
+  EXPECT_EQ(find_trouble(folder).value().kind, FolderTrouble::Kind::kLostMajority);
+}
+
+TEST_F(KeptFolderTest, UnvalidatedChangesDoNotMakeAFolderMixed) {
+  Session run = run_with("1");
+  play(run, {"set conf-change-validation off", "partition {n1}", "change -n2", "change -n3",
+             "tick 2", "campaign n2", "until leader n2", "put x 2 via n2", "tick 9"});
+  fill(databases_of(run));
+  EXPECT_EQ(trouble(), "none");
+}
+
+TEST_F(KeptFolderTest, ANewWriteIsNoRepetitionOfOneThatRotHides) {
+  Session run = run_with("1");
+  play(run, {"partition {n1}", "put old 1 via n1 as c1", "tick 2"});
+  fill(databases_of(run));
+  ASSERT_TRUE(storage::Connection::open(database_path(folder, 1), storage::kSystemVfsName, false)
+                  ->execute("UPDATE log SET checksum = checksum + 1 WHERE idx = 2"));
+  RunOptions options;
+  options.disk_directory = folder;
+  const char* text =
+      "set max-size-per-msg 0\nset max-inflight 1\nnetwork perfect\ncampaign n2\nuntil leader n2\n"
+      "cut n2 n3\nuntil durable n1 = 2\ncrash n2\ncrash n1\nrestart n1\nexpect last n1 = 3\n"
+      "campaign n1\nuntil leader n1 and applied n1 = 4\nput new 1 as c1\nuntil result r1 = ok\n"
+      "tick 5\nexpect value n1 new = 1\n";
+  EXPECT_EQ(run_scenario_text(text, "test", options).message, "");
+}
+
 TEST_F(KeptFolderTest, ARunOnFilesContinuesAfterASkippedId) {
   RunOptions options;
   options.disk_directory = folder;
   const char* grows = "nodes 3\ncampaign n1\ntick 5\nchange +n7\ntick 30\n";
   ASSERT_EQ(run_scenario_text(grows, "test", options).exit, Exit::kOk);
-  EXPECT_EQ(run_on_files().message, "");
+  const RunOutcome again = run_on_files();
+  EXPECT_EQ(again.message + again.warning, "");
 }
 
 TEST_F(KeptFolderTest, ARunOnFilesLeavesTheFilesOfOthersAlone) {

@@ -1,4 +1,5 @@
 // Each file of tests/scenarios/mended shows a fault of model 7 (tests/scenarios/README.md).
+#include "app/support/words/reason.h"
 #include "kv/command.h"
 #include "tests/session/scenario_files.h"
 
@@ -35,6 +36,57 @@ TEST(Mended, AnAppendBeyondTheLimitIsRefusedInsteadOfCut) {
                                    value + "\nexpect linearizable\n");
   EXPECT_TRUE(now.violations().empty());
   EXPECT_EQ(run_scenario_text("rules 7\n" + text, "test", {}).exit, Exit::kNotLinearizable);
+}
+
+// n2's disk has no room for the write with term 3, but could apply entry 2:1, which term 3 has
+// committed. After a restart n2 is in term 1 again, and n5 leads term 2 without that entry.
+TEST(Mended, AFullDiskAppliesNothingBeforeItHasTheTerm) {
+  const std::string text =
+      "network perfect\ncampaign n1\nuntil converged\npartition {n1 n2}\nput x 1 via n1\n"
+      "until durable n2 = 2\ntick 1\ncampaign n5\nuntil leader n5\npartition {n5} {n2}\n"
+      "crash n1\nrestart n1\ncampaign n1\ntick 2\ncampaign n1\nuntil leader n1\nput big " +
+      std::string(30000, 'v') +
+      " via n1\nuntil commit n1 = 4\ndisk n2 full\nmend n1 n2\nuntil commit n2 = 4\ntick 1\n"
+      "disk n2 full-at 60000\ntick 2\ncrash n2\ndisk n2 ok\npartition {n2 n5}\nrestart n2\n"
+      "tick 10\nexpect not (match n5 n2 = 2 and disks 2:2 = 1)\n";
+  finished_run(text);
+  EXPECT_EQ(run_scenario_text("rules 7\n" + text, "test", {}).exit, Exit::kFailed);
+}
+
+// n3 has no room to delete its 100 compacted rows at once, and needs their pages for a snapshot.
+TEST(Mended, ANearlyFullDiskDeletesRowsInSmallPieces) {
+  std::string text = "nodes 3\nset snapshot-chunk 4096\nnetwork perfect\ncampaign n1\ntick 5\n";
+  for (int i = 0; i < 100; ++i) text += "put k " + std::string(3000, 'v') + "\nuntil converged\n";
+  text += "disk n3 full-at 570000\ncompact\ntick 5\nuntil converged\npartition {n3}\n";
+  for (int i = 0; i < 25; ++i)
+    text += "put k" + std::to_string(i) + " " + std::string(2700, 'v') + "\ntick 3\n";
+  text += "compact\ntick 5\nheal\nuntil converged within 1000\n";
+  finished_run(text);
+  EXPECT_EQ(run_scenario_text("rules 7\n" + text, "test", {}).exit, Exit::kFailed);
+}
+
+// Returns the reasons that the cores give in a run.
+std::string reasons_in(const std::string& text) {
+  std::string all;
+  Session run = finished_run(text);
+  for (const sim::Fact& fact : run.facts()) all += words::describe(fact.core).english() + "\n";
+  return all;
+}
+
+TEST(Mended, AnElectionsReasonsAreTrue) {
+  const std::string three = "nodes 3\nnetwork perfect\ncampaign n1\nuntil converged\n";
+  EXPECT_NE(reasons_in(three + "put a 1\nuntil converged\ncut n3 *\nput b 1\ntick 5\n"
+                               "disk n2 rot log 2\ncrash n1\ncrash n2\nrestart n2\nheal\n"
+                               "campaign n3\ntick 3\n")
+                .find("is older than mine (term 1, index 3)"),
+            std::string::npos);
+  EXPECT_NE(reasons_in(three + "change -n1 -n3 joint=explicit\ntick 5\ncampaign n2\ntick 5\n")
+                .find("a majority of the old voters"),
+            std::string::npos);
+  EXPECT_NE(reasons_in(three + "set check-quorum on\ncrash n1\ncrash n2\ntick 100\nrestart n2\n"
+                               "campaign n3\ntick 2\n")
+                .find("I have just restarted"),
+            std::string::npos);
 }
 
 // The first attempt takes effect, and its session expires. So only the retry is too large.

@@ -51,15 +51,22 @@ bool voids_guarantees(const session::RecordedCommand& recorded) {
   return breaks_assumptions(*command);
 }
 
-words::Phrase known_faults_remark(const session::Session& session, RulesFrom from) {
-  const std::uint64_t rules = session::rules_of(session);
+words::Phrase known_faults_remark(std::uint64_t rules, RulesFrom from) {
   if (rules > kLastFaultyModel) return {};
-  const check::Violation* violation = session::first_unexpected(session.violations());
-  if (violation == nullptr || is_explained(session, *violation)) return {};
   return phrase(
       "The rules of model {1} have known faults, which may have caused this violation. To play the "
       "new rules, {2}.",
       rules, way_to_new_rules(from));
+}
+
+words::Phrase known_faults_remark(const session::Session& session, RulesFrom from, bool stalled) {
+  const check::Violation* violation = session::first_unexpected(session.violations());
+  check::Violation stall;
+  stall.property = check::Property::kLiveness;
+  stall.event = session.position().events;
+  if (violation == nullptr && stalled) violation = &stall;
+  if (violation == nullptr || is_explained(session, *violation)) return {};
+  return known_faults_remark(session::rules_of(session), from);
 }
 
 }  // namespace experiment

@@ -17,6 +17,10 @@ enum class RulesFrom : std::uint8_t { kScenario, kRecording, kOption };
 
 // Returns the remark for the run's first unexpected violation. It is empty if there is none, if the
 // model has no known faults, or if the user's commands or own core can explain the violation.
-words::Phrase known_faults_remark(const session::Session& session, RulesFrom from);
+// `stalled` says that the run has failed by making no progress, which counts like a violation.
+words::Phrase known_faults_remark(const session::Session& session, RulesFrom from,
+                                  bool stalled = false);
+// The same for a violation that nothing else explains.
+words::Phrase known_faults_remark(std::uint64_t rules, RulesFrom from);
 
 }  // namespace experiment

@@ -60,7 +60,7 @@ bool Assumptions::allow(const sim::Command& command, const sim::ClusterView& vie
     return true;
   };
   return allow_one(leases_or_false_clocks_, read == sim::ReadMode::kLease,
-                   sim::is_one_of<sim::SetClock, sim::SetTimer, sim::Pause>(command)) &&
+                   sim::is_one_of<sim::SetClock, sim::Pause>(command)) &&
          allow_one(few_sessions_or_retries_, limits_sessions(command), may_repeat_write(command));
 }
 

@@ -4,13 +4,14 @@
 // Safety assumes that
 // - nodes follow the rules: no `mistake`, and no `read=local`;
 // - disks are honest: they may fail and rot, but never lie, misdirect a write, or come back empty;
-// - a run with lease reads has true clocks: no `clock`, `timer` or `pause`;
+// - a run with lease reads has true clocks: no `clock` or `pause`;
 // - a session outlives its retries: with a small session-limit, no write is sent twice;
 // - without conf-change-validation, the operator makes one valid change of members at a time.
 //
 // Progress assumes that
 // - the nodes whose data has rotted are a minority of every set of voters;
-// - in the end, timing is sane (timely_options), and removed nodes are shut down (healing.h).
+// - in the end, messages and disks beat the timeouts (timely_options), and removed nodes are shut
+//   down (healing.h).
 #pragma once
 
 #include <cstdint>

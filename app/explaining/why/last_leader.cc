@@ -37,8 +37,6 @@ Phrase reason_to_step_down(const Moment& moment, const Fact& end, raft::Reason r
       return phrase("it had heard from no majority for an election timeout (check-quorum)");
     case raft::Reason::kRemovedFromConfig:
       return phrase("it was no longer a voter");
-    case raft::Reason::kVoterSaid:
-      return phrase("it had missed a commit that a damaged follower needed");
     case raft::Reason::kDiskFull:
       return phrase("its disk was full");
     case raft::Reason::kDiskStalled:

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <optional>
 
+#include "app/checking/experiment/known_faults.h"
 #include "app/checking/explore/interaction.h"
 #include "app/checking/explore/schedule.h"
 #include "app/checking/explore/search.h"
@@ -270,6 +271,9 @@ Result<Exit> explore_command(const Arguments& arguments) {
   const bool found =
       outcome->end == explore::End::kBroken || outcome->end == explore::End::kReached;
   const Exit exit = found ? tell_schedule(asked, *outcome) : tell_nothing(asked, *outcome);
+  const explore::Bounds& bounds = asked.question.bounds;
+  if (exit == Exit::kViolated && bounds.mistakes.empty() && asked.from.empty())
+    remark(experiment::known_faults_remark(bounds.rules, experiment::RulesFrom::kOption));
   interrupt.forget();
   return exit;
 }

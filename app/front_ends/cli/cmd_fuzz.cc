@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <optional>
 
+#include "app/checking/experiment/known_faults.h"
 #include "app/checking/fuzz/dice.h"
 #include "app/checking/fuzz/pool.h"
 #include "app/checking/fuzz/report.h"
@@ -204,6 +205,9 @@ class Findings {
                                       : "; your core differs from Raft's rules in " +
                                             counted(differing_, "seed")));
     }
+    const RunSpec& spec = campaign_.spec;
+    if (failures_ > 0 && !spec.mistake && spec.core.empty())
+      remark(experiment::known_faults_remark(spec.rules, experiment::RulesFrom::kOption));
     return problem_.empty() ? first_ : fail(Exit::kFile, problem_);
   }
 

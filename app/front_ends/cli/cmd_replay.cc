@@ -125,9 +125,8 @@ Result<Exit> replay_command(const Arguments& arguments) {
   if (!verdict.text.empty()) message(verdict.text);
   tell_start(*session, file);
   tell_rules(*session, file);
-  const words::Phrase faults =
-      experiment::known_faults_remark(*session, experiment::RulesFrom::kRecording);
-  if (!faults.empty()) message(faults.english());
+  remark(experiment::known_faults_remark(*session, experiment::RulesFrom::kRecording,
+                                         verdict.exit == Exit::kNoProgress));
   if (!print_as_json(arguments, *session, verdict.exit, verdict.text)) print_replayed(*session);
   return verdict.exit;
 }

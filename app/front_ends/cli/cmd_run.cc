@@ -73,9 +73,7 @@ Result<Exit> run_command(const Arguments& arguments) {
   tell_rules(*outcome.session, onto.value_or(file));
   const bool has_failed = outcome.exit != Exit::kOk;
   using enum experiment::RulesFrom;
-  const words::Phrase faults =
-      experiment::known_faults_remark(*outcome.session, onto ? kRecording : kScenario);
-  if (!faults.empty()) message(faults.english());
+  remark(experiment::known_faults_remark(*outcome.session, onto ? kRecording : kScenario));
   if (has_failed) tell_if_older_rules_pass(arguments, text, seed);
   if (!arguments.has("--json") && !arguments.has("--state") && !arguments.has("--lines")) {
     print_late_difference(*outcome.session);

@@ -2,6 +2,7 @@
 #include <memory>
 #include <utility>
 
+#include "app/checking/experiment/known_faults.h"
 #include "app/checking/experiment/same_course.h"
 #include "app/checking/fuzz/healing.h"
 #include "app/explaining/explain/trace_run.h"
@@ -131,6 +132,9 @@ Result<Exit> ask_about_violation(const Arguments& arguments, session::Session& s
     search_until_interrupted(*search, interrupt);
   }
   print_needs(arguments, answer, search ? &search->finding() : nullptr);
+  using enum experiment::RulesFrom;
+  const bool recorded = arguments.rest().front().ends_with(".raftrec");
+  remark(experiment::known_faults_remark(session, recorded ? kRecording : kScenario));
   if (search && search->finding().state == experiment::SearchState::kNoProgram)
     message("give the command of your core with --core");
   if (const auto missing = search ? std::nullopt : fuzz::failed_healing(session))

@@ -45,7 +45,7 @@ void tell_if_older_rules_pass(const Arguments& arguments, const std::string& tex
   options.run.core = arguments.value("--core").value_or("");
   script::OlderRun older(text, options);
   older.work();
-  if (!older.remark().empty()) message(older.remark().english());
+  remark(older.remark());
 }
 
 std::string hint_to_ask(const Arguments& arguments, std::optional<std::uint64_t> seed) {

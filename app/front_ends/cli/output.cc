@@ -38,6 +38,10 @@ void print_line_now(std::string_view text) {
 
 void print_one_line(std::string_view text) { print_line(scenario::printable(text)); }
 
+void remark(const words::Phrase& text) {
+  if (!text.empty()) message(text.english());
+}
+
 void message(std::string_view text) {
   if (holds_message && holds_message(text)) return;
   std::cout.flush();

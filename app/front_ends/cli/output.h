@@ -10,6 +10,7 @@
 
 #include "app/front_ends/cli/options.h"
 #include "app/support/characters/json_writer.h"
+#include "app/support/words/phrase.h"
 #include "raft/result.h"
 
 namespace cli {
@@ -18,6 +19,7 @@ void print(std::string_view text);           // stdout
 void print_line(std::string_view text);      // adds a line end
 void print_line_now(std::string_view text);  // also flushes
 void message(std::string_view text);         // stderr, "raftarium: …"
+void remark(const words::Phrase& text);      // a message, unless it is empty
 // Prints the text on one line: its line ends are escaped too.
 void print_one_line(std::string_view text);
 // These two print the message and return `exit`.

@@ -150,9 +150,7 @@ Result<Exit> why_failed(const Arguments& arguments) {
   // A violation comes before the line at which the run has stopped.
   const auto parts = verdict.violation ? std::vector<explain::LinePart>() : verdict.parts;
   if (!as_json) print_explanation(inquiry.explanation(), parts);
-  const words::Phrase faults =
-      experiment::known_faults_remark(*runner.session(), experiment::RulesFrom::kScenario);
-  if (!faults.empty()) message(faults.english());
+  remark(experiment::known_faults_remark(*runner.session(), experiment::RulesFrom::kScenario));
   tell_if_older_rules_pass(arguments, text, options.run.seed);
   Interrupt interrupt;
   script::Trials trials(text, options, runner.run(), runner.session()->recording(),

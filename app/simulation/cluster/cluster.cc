@@ -71,14 +71,7 @@ Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::strin
   const bool stored = !databases.empty() || state->stored_members;
   if (stored && raft::rule::kNewNodeStartsAsTheFirstDid.in(state->config.rules))
     state->stored_members = first_members_of(state->nodes);
-  for (auto& slot : state->nodes) {
-    if (const Status booted = state->boot(*slot); !booted) {
-      const std::string where = slot->file.empty() ? "" : slot->file + ": ";
-      return Error{booted.error().code, where + booted.error().message};
-    }
-    RAFT_TRY(state->check_members(*slot));
-    if (slot->server) state->learn_sequences(*slot->server);
-  }
+  RAFT_TRY(state->boot_all());
   state->measure_links();
   state->drop_void_items();
   return Cluster(std::move(state));

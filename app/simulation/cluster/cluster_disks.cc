@@ -70,14 +70,19 @@ void Cluster::State::learn_sequences(const kv::Server& server) {
     known = std::max(known, sequence);
   };
   for (const auto& [client, session] : server.sessions()) learn(client, session.sequence);
+  const auto learn_from = [&](const std::string& data) {
+    const auto command = kv::decode(data);
+    if (command && command->client != 0) learn(command->client, command->sequence);
+  };
   const kv::Core& core = server.raft();
   for (raft::Index i = core.first_index(); i <= core.last_index(); i = raft::next_index(i)) {
     const raft::EntryPtr entry = core.entry(i);
-    if (entry->data.empty() || entry->type != raft::EntryType::kNormal) continue;
-    if (const auto command = kv::decode(entry->data); command && command->client != 0) {
-      learn(command->client, command->sequence);
-    }
+    if (!entry->data.empty() && entry->type == raft::EntryType::kNormal) learn_from(entry->data);
   }
+  if (!raft::rule::kClientsAvoidHiddenEntries.in(config.rules)) return;
+  // Rows that cannot be read now cannot be read after a repair either.
+  const auto hidden = static_cast<const storage::NodeStore&>(server.store()).data_past_damage();
+  if (hidden) std::for_each(hidden->begin(), hidden->end(), learn_from);
 }
 
 Error Cluster::State::on_plain_file(const NodeSlot& slot) {

@@ -202,6 +202,26 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   return ok();
 }
 
+// If a node cannot start, the new plain files go again. They would pass for sound databases later.
+Status Cluster::State::boot_all() {
+  std::vector<std::string> made;
+  for (auto& slot : nodes) {
+    if (!slot->file.empty() && storage::NodeStore::file_size(slot->file) == 0)
+      made.push_back(slot->file);
+    Status booted = boot(*slot);
+    if (!booted && !slot->file.empty())
+      booted = Error{booted.error().code, slot->file + ": " + booted.error().message};
+    if (booted) booted = check_members(*slot);
+    if (!booted) {
+      for (auto& started : nodes) started->server.reset();
+      for (const std::string& file : made) storage::NodeStore::remove(file);
+      return booted;
+    }
+    if (slot->server) learn_sequences(*slot->server);
+  }
+  return ok();
+}
+
 void Cluster::State::remember_commit(const NodeSlot& slot) {
   const kv::Core& core = slot.server->raft();
   committed.learn(slot, core.first_index(), std::min(core.commit(), core.last_index()));

@@ -396,6 +396,7 @@ struct Cluster::State : ClusterData {
   Status write_drawn_database(NodeSlot& slot) const;
   // Starts the node for the first time. Its initial writes are durable without any delay.
   Status boot(NodeSlot& node);
+  Status boot_all();
   raft::ConfState boot_configuration() const;
   std::uint64_t least_session_limit() const;  // of all nodes, now and earlier
   // Returns the first node that would not keep a lease of `leader`, or 0 if all would.

@@ -195,6 +195,8 @@ Result<Diagnosis> diagnose_files(const std::string& folder) {
   }
   sim::ClusterConfig config;
   config.nodes = nodes;
+  // The files may come from a run without validation, so judge only by their stored commit indexes.
+  RAFT_TRY(sim::set_option(config, raft::kNoNode, "conf-change-validation", "off"));
   RAFT_TRY_ASSIGN(sim::Cluster cluster, sim::Cluster::boot(config, images));
   const World world(std::move(cluster));
   found.trouble =
@@ -207,10 +209,18 @@ Result<Diagnosis> diagnose_files(const std::string& folder) {
     found.trouble = {TroubleKind::kLostMinority, what,
                      "To start those nodes without their disks, put a copy of " +
                          database_path("", source) +
-                         " in the place of each. Or restore all files from one backup."};
+                         " in the place of each, and likewise its journal if it has one. Or "
+                         "restore all files from one backup."};
   } else {
     found.trouble = {TroubleKind::kLostMajority, what,
                      "The other nodes are no majority, so restore all files from one backup."};
+  }
+  for (const auto& [id, database] : sound) {
+    for (const raft::NodeId voter : raft::voter_ids(database.members.rbegin()->second)) {
+      if (storage::NodeStore::file_size(
+              database_path(folder, static_cast<std::size_t>(voter.value))) == 0)
+        found.trouble->lacks_voter = true;
+    }
   }
   return found;
 }

@@ -17,8 +17,9 @@ struct FolderTrouble {
     kMixed  // the databases contradict each other
   };
   Kind kind = Kind::kTwoSets;
-  words::Phrase what;  // names the files
-  std::string advice;  // for the command line, which cannot ask
+  words::Phrase what;        // names the files
+  std::string advice;        // for the command line, which cannot ask
+  bool lacks_voter = false;  // a voter has no database at all
 
   Error error_in(const std::string& folder) const {
     return {Code::kCorruption, folder + ": " + what.english() + " " + advice};

@@ -1,6 +1,6 @@
 // The file `next-set` holds all databases of one moment while a folder's files are being updated.
-// It counts instead of those files, but not instead of others that took their place, such as a
-// backup. docs/formats.md has its layout.
+// Readers take it in place of those files. If someone has replaced a file since, for instance by a
+// backup, the user must choose. docs/formats.md has its layout.
 #pragma once
 
 #include <array>

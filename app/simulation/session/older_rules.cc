@@ -54,10 +54,12 @@ RunOutcome run_scene(const std::string& path) {
   const auto text = files::read_text_file(path, kMaxFileBytes);
   if (!text || names_rules(*text)) return newest;
   RunOutcome older;
+  // A scene may end in a violation on purpose, but must not stop before its end.
   const auto holds = [&](std::uint64_t rules) {
     if (rules == sim::kModelVersion) return newest.exit == Exit::kOk;
     older = run_scenario_text(with_older_rules(*text), path, {});
-    return older.exit == Exit::kOk;
+    const bool gets_further = newest.failed && older.session && !older.failed;
+    return older.exit == Exit::kOk || gets_further;
   };
   if (!needs_older_rules(holds)) return newest;
   older.note = path + ": " + older_rules_note("scene");

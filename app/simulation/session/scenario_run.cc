@@ -175,7 +175,7 @@ void ScenarioRun::find_databases() {
   const std::optional<FolderTrouble> trouble = find_trouble(directory);
   if (trouble && trouble->kind == FolderTrouble::Kind::kMixed)
     return refuse(Exit::kViolated, trouble->error_in(directory).message);
-  if (trouble && trouble->kind != FolderTrouble::Kind::kTwoSets) {
+  if (trouble && trouble->lacks_voter) {
     outcome_.warning = directory + ": " + trouble->what.english() +
                        " A voter that starts with an empty disk can make the cluster lose "
                        "committed writes. " +

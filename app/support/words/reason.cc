@@ -113,6 +113,8 @@ Phrase without_reason(const Event& event) {
 
 Phrase won_election(const Event& event) {
   if (event.role != Role::kLeader) return phrase("a majority granted its pre-vote");
+  if (event.votes.joint)
+    return phrase("it has a majority of the old voters, and a majority of the new ones");
   if (event.votes.needed == 1) return phrase("it is the only voter");
   return phrase("it has {1} votes, {2} are a majority", event.votes.granted, event.votes.needed);
 }
@@ -180,7 +182,9 @@ Phrase describe(const Event& event) {
     case Reason::kTermOlder:
       return term_older(event);
     case Reason::kLeaseNotExpired:
-      return phrase("I have heard from the leader within the election timeout");
+      return event.leader != raft::kNoNode
+                 ? phrase("I have heard from the leader within the election timeout")
+                 : phrase("I have just restarted, and may have answered a leader before that");
     case Reason::kNotPromotable:
       return not_promotable(event);
     case Reason::kPendingConfChange:
