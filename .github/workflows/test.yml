@@ -24,7 +24,7 @@ jobs:
             parts: >-
               'tests dev' kills 'crash points' 'kill files' 'kill runs' 'kill window'
           - name: release
-            parts: package 'own core' 'python 3.9' decks lab campaign schedules
+            parts: package 'own core' 'python 3.9' decks lab campaign swarm schedules
           - name: browser
             parts: npm 'quick browser' browser
           - name: sanitizers

@@ -58,6 +58,7 @@ deliver append-reply n2->n1
 change -n3
 deliver append n1->n2
 deliver append-reply n2->n1
+put x 1 via n1
 crash n1
 campaign n1
 ```
@@ -161,7 +162,7 @@ class Lessons(CliCase):
         self.assertEqual((true.exit, true.err), (0, ""))
         false = self.checked(lesson("```raft\ntick 99\nexpect no leader\nexpect up n1\n```\n"))
         self.assertEqual(false.exit, 7)
-        self.assertIn("expect failed: no leader", false.err)
+        self.assertIn("no leader; but n3 leads", false.err)
         self.assertNotIn("model 7", false.err)
 
     def test_a_slider_and_an_opening_have_their_own_rules(self):

@@ -276,7 +276,8 @@ TEST_F(KeptFolderInWindow, TheNextStartAsksBeforeAnUpdateReplacesABackup) {
     write("2");
     EXPECT_NE(keeping().finish(h().session()), "");
   }
-  std::filesystem::copy(backup, folder, std::filesystem::copy_options::overwrite_existing);
+  using enum std::filesystem::copy_options;
+  std::filesystem::copy(backup, folder, recursive | overwrite_existing);
   const session::FolderContents restored = session::contents_of_folder(folder);
   start_again();
   EXPECT_EQ(session::contents_of_folder(folder), restored);

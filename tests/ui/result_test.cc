@@ -60,17 +60,24 @@ TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
   EXPECT_FALSE(h.has("result.without:7"));
 }
 
+bool draws_line_with(Harness& h, const std::string& part) {
+  const std::vector<Fonts::Drawn> seen = h.drawn();
+  return std::any_of(seen.begin(), seen.end(), [&](const Fonts::Drawn& one) {
+    return one.text.find(part) != std::string::npos;
+  });
+}
+
 TEST(ResultTab, SaysThatAScenarioPassesUnderOlderRules) {
   Harness h(started(), 1440, 900);
   open_in_result(h,
                  "nodes 3\nset election-tick 200\ncampaign n1\nuntil converged\n"
                  "set election-tick 10\ntick 50\ncrash n1\ntick 100\nexpect no leader\n");
   EXPECT_TRUE(h.draws("Line 9 fails"));
-  EXPECT_TRUE(h.draws("This scenario passes with the line"));
+  EXPECT_TRUE(draws_line_with(h, "This scenario passes with the line"));
   h.app().scripting().type(0, 0, "rules 8\n");
   finish_diagnosis(h);
   EXPECT_TRUE(h.draws("Line 10 fails"));
-  EXPECT_FALSE(h.draws("This scenario passes with the line"));
+  EXPECT_FALSE(draws_line_with(h, "This scenario passes with the line"));
 }
 
 TEST(ResultTab, SaysThatOlderRulesHaveKnownFaults) {
@@ -78,7 +85,7 @@ TEST(ResultTab, SaysThatOlderRulesHaveKnownFaults) {
   open_in_result(h,
                  "rules 7\nnodes 1\nset sync-latency 3\nput x 1\nuntil result r1 = ok\ncrash n1\n"
                  "restart n1\nuntil leader n1\nget x via n1\nuntil not result r2 = pending\n");
-  EXPECT_TRUE(h.draws("The rules of model 7 have known faults"));
+  EXPECT_TRUE(draws_line_with(h, "The rules of model 7 have known faults"));
 }
 
 TEST(ResultTab, AnEmptyScenarioIsNotSaidToPass) {

@@ -96,7 +96,7 @@ TEST(Welcome, LessonZeroIsClickedToItsEndWithTheButtonsOfItsTasks) {
       for (const std::string& button : buttons) ASSERT_TRUE(h.click(button)) << button;
       ASSERT_TRUE(h.frames_until(9000, [&] {
         return run.walk().waits() == lesson::Waits::kNothing && !run.movement;
-      })) << buttons.back();
+      })) << buttons.front() << ": " << h.session().commands().back().line << ": " << run.error;
       h.frame(2);
       ASSERT_TRUE(h.click("lesson.next"));
     }

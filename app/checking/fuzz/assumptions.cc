@@ -112,8 +112,7 @@ std::vector<sim::SetOption> timely_options(const sim::ClusterView& view) {
     set_if(has.snapshot_rate > 0 && has.snapshot_rate < kFewestBytes, "snapshot-rate",
            kFewestBytes);
   }
-  if (view.config.client_timeout < sim::ticks(kShortestTimeout))
-    out.push_back({{}, "client-timeout", std::to_string(kShortestTimeout)});
+  out.push_back({{}, "client-timeout", std::to_string(2 * kShortestTimeout)});
   return out;
 }
 

@@ -67,7 +67,7 @@ Result<Exit> run_command(const Arguments& arguments) {
   if (outcome.session) report.tell_rest(*outcome.session);
   if (!outcome.message.empty())
     message(outcome.message + (outcome.session ? hint_to_ask(arguments, seed) : ""));
-  if (!outcome.warning.empty()) message(outcome.warning);
+  if (outcome.session && !outcome.warning.empty()) message(outcome.warning);
   if (!outcome.note.empty()) message(outcome.note);
   if (!outcome.session) return outcome.exit;
   tell_rules(*outcome.session, onto.value_or(file));

@@ -140,6 +140,19 @@ Phrase term_older(const Event& event) {
                 event.other_term);
 }
 
+Phrase lease_not_expired(const Event& event) {
+  return event.leader != raft::kNoNode
+             ? phrase("I have heard from the leader within the election timeout")
+             : phrase("I have just restarted, and may have answered a leader before that");
+}
+
+Phrase leader_said(const Event& event) {
+  return event.kind == EventKind::kAppended
+             ? phrase("the leader {1} sent new entries, and the logs match before them", event.peer)
+             : phrase("the leader {1} says that entries up to {2} are committed", event.peer,
+                      event.index);
+}
+
 Phrase conflict(const Event& event) {
   // Only a core with a deliberate mistake truncates entries that do not conflict.
   if (event.other_term.value == 0)
@@ -182,9 +195,7 @@ Phrase describe(const Event& event) {
     case Reason::kTermOlder:
       return term_older(event);
     case Reason::kLeaseNotExpired:
-      return event.leader != raft::kNoNode
-                 ? phrase("I have heard from the leader within the election timeout")
-                 : phrase("I have just restarted, and may have answered a leader before that");
+      return lease_not_expired(event);
     case Reason::kNotPromotable:
       return not_promotable(event);
     case Reason::kPendingConfChange:
@@ -211,11 +222,7 @@ Phrase describe(const Event& event) {
     case Reason::kHeldByMajority:
       return phrase("entry {1} of this term is on {2}", event.index, node_list(event.members));
     case Reason::kLeaderSaid:
-      return event.kind == EventKind::kAppended
-                 ? phrase("the leader {1} sent new entries, and the logs match before them",
-                          event.peer)
-                 : phrase("the leader {1} says that entries up to {2} are committed", event.peer,
-                          event.index);
+      return leader_said(event);
     case Reason::kVoterSaid:
       return phrase("{1} knows of a commit that this node has missed", event.peer);
     case Reason::kOldTermNotCounted:
