@@ -44,6 +44,10 @@ bool asks(const Node& node, Rule rule, bool answer, std::uint64_t first = 0,
   return answer;
 }
 
+void does(const Node& node, Rule rule, std::uint64_t first, std::uint64_t second) {
+  asks(node, rule, true, first, second);
+}
+
 ChunkReply reply_to(const Node& node, const SnapshotChunk& chunk, ChunkVerdict verdict) {
   return {node.core.id(), chunk.from, chunk.term, chunk.transfer, verdict, chunk.number, 0};
 }
@@ -116,7 +120,7 @@ std::optional<ChunkAnswer> SnapshotReceiver::receive(const Node& node, const Sna
   if (asks(node, Rule::kChunksBeingDropped, staged_is_bad_)) return std::nullopt;
   const bool known = staged && staged->id == id_of(chunk) && has(*staged, chunk.number);
   if (asks(node, Rule::kChunkKnown, known, chunk.number)) return staged_answer(node, chunk);
-  asks(node, Rule::kStoresChunk, true, chunk.number, chunk.count);
+  does(node, Rule::kStoresChunk, chunk.number, chunk.count);
   arrived_.push_back(std::make_shared<const SnapshotChunk>(chunk));
   return std::nullopt;
 }

@@ -59,7 +59,8 @@ tick 10
 template <class Look>
 void play_tour(Look look) {
   const std::string half(kv::kMaxValueBytes / 2 + 1, 'v');
-  const std::string overflow = "put t " + half + " via n3\nappend t " + half + " via n3\ntick 5\n";
+  const std::string overflow =
+      "restart n1\nheal\ntick 20\nput t " + half + "\ntick 20\nappend t " + half + "\ntick 20\n";
   const auto script = parse_script(kTour + overflow, "tour");
   ASSERT_TRUE(script) << script.error().message;
   auto run = session::Session::start(script->config);

@@ -45,12 +45,14 @@ TEST(Rules, EachNamesTheOneLineOfTheTreeThatChecksIt) {
     std::string line;
     for (std::size_t i = 0; i < source.line; ++i) std::getline(file, line);
     const std::string name = "Rule::" + std::string(info.name);
-    EXPECT_TRUE(line.find("asks(" + name + ",") != std::string::npos ||
-                line.find("does(" + name) != std::string::npos)
+    const std::string first = source.function.starts_with("SnapshotReceiver::") ? "node, " : "";
+    EXPECT_TRUE(line.find("asks(" + first + name + ",") != std::string::npos ||
+                line.find("does(" + first + name) != std::string::npos)
         << source.text() << ": " << line;
     EXPECT_EQ(source.lines().at(source.line - source.first_line), line);
     EXPECT_EQ(source.lines().back(), "}");
-    EXPECT_TRUE(source.function.starts_with("Raft::") || source.function.starts_with("Server::"))
+    EXPECT_TRUE(source.function.starts_with("Raft::") || source.function.starts_with("Server::") ||
+                !first.empty())
         << source.function;
     EXPECT_EQ(line.find("does(") != std::string::npos,
               info.listing == RuleListing::kDeed || info.listing == RuleListing::kIfMistaken)

@@ -83,6 +83,7 @@ TEST(Welcome, LessonZeroIsClickedToItsEndWithTheButtonsOfItsTasks) {
   for (const bool chinese : {false, true}) {
     const words::LanguageScope afterwards(words::Language::kEnglish);
     Welcomed h;
+    h.app().guide().set_moves(true);
     if (chinese && !Fonts::find_han()) GTEST_SKIP() << "no Chinese font";
     if (chinese) h.app().perform(Action::kChinese);
     h.frame(2);
@@ -94,9 +95,9 @@ TEST(Welcome, LessonZeroIsClickedToItsEndWithTheButtonsOfItsTasks) {
       ASSERT_EQ(run.error, "");
       ASSERT_EQ(run.walk().waits(), lesson::Waits::kGoal);
       for (const std::string& button : buttons) ASSERT_TRUE(h.click(button)) << button;
-      ASSERT_TRUE(h.frames_until(9000, [&] {
-        return run.walk().waits() == lesson::Waits::kNothing && !run.movement;
-      })) << buttons.front() << ": " << h.session().commands().back().line << ": " << run.error;
+      ASSERT_TRUE(h.frames_until(
+          9000, [&] { return run.walk().waits() == lesson::Waits::kNothing && !run.movement; }))
+          << buttons.front() << ": " << h.session().commands().back().line << ": " << run.error;
       h.frame(2);
       ASSERT_TRUE(h.click("lesson.next"));
     }

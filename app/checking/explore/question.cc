@@ -68,7 +68,7 @@ Status make_ready(session::Session& session, Bounds& bounds) {
   bounds.mistakes = first.mistakes;
   bounds.rules = session::rules_of(session);
   RAFT_TRY(session.act(sim::Heal{}));
-  RAFT_TRY(session.act(sim::Hold{{}, {}}));
+  if (nodes.size() > 1) RAFT_TRY(session.act(sim::Hold{{}, {}}));
   for (const sim::NodeView& node : nodes) RAFT_TRY(start(session, node));
   RAFT_TRY(apply_at_once(session));
   for (const sim::NodeView& node : nodes) {

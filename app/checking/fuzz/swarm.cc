@@ -14,7 +14,8 @@ namespace {
 
 using sim::FactKind;
 
-// With more writes of unknown outcome, the check of linearizability could stay undecided.
+// With more writes of unknown outcome, the check of linearizability could stay undecided. A write
+// that is still pending may become one.
 constexpr std::uint64_t kMostUnknownWrites = 10;
 
 // Returns the command that ends what `command` begins. `view` is from before the command.
@@ -110,9 +111,20 @@ class Swarm : private session::Listener {
     return assumptions_.allow(command, session_.view()) && session_.act(command);
   }
 
+  std::uint64_t open_writes() {
+    const auto& requests = session_.view().requests;
+    return static_cast<std::uint64_t>(
+        std::count_if(requests.begin(), requests.end(), [](const sim::RequestView& one) {
+          return one.outcome == sim::Outcome::kPending && sim::is_write(one.request.operation);
+        }));
+  }
+
   void begin_something() {
     const std::optional<sim::Command> command = dice_.command(session_.view(), focus_);
     if (!command) return;
+    const auto* request = std::get_if<sim::Request>(&*command);
+    const bool writes = request != nullptr && sim::is_write(request->operation);
+    if (writes && unknown_writes_ + open_writes() >= kMostUnknownWrites) return;
     const std::optional<sim::Command> ending = end_of(*command, session_.view());
     if (!give(*command) || !ending) return;
     const sim::Instant until = now() + dice_.time_up_to(lasting_);
