@@ -1,5 +1,4 @@
 // Model 7 breaks each invariant, so its runs show that the checks fire before any harm is done.
-#include "app/simulation/session/world.h"
 #include "tests/session/scenario_files.h"
 
 namespace session {
@@ -27,20 +26,9 @@ Texts texts_of(const std::vector<check::Violation>& violations) {
 Texts found_under_model_7(const std::string& text) {
   finished_run(text);
   const Session run = finished_run("rules 7\n" + text);
-  const auto script = scenario::parse_script("rules 7\n" + text, "test");
-  World world(*sim::Cluster::boot(script->config));
-  world.checkers().check_invariants(script->config);
-  const auto play_to = [&world](sim::Position end) {
-    while (world.position().events < end.events) world.step();
-    world.advance_clock(end.at);
-  };
-  for (const RecordedCommand& command : run.commands()) {
-    play_to(command.at);
-    EXPECT_TRUE(world.execute(*scenario::parse_command(command.line)));
-  }
-  play_to(run.position());
-  EXPECT_EQ(world.cluster().digest(), run.cluster().digest());
-  return texts_of(world.checkers().violations());
+  const RunOutcome checked = run_scenario_text("rules 7\nset check-invariants on\n" + text, "", {});
+  EXPECT_EQ(checked.session->cluster().digest(), run.cluster().digest());
+  return texts_of(checked.session->violations());
 }
 
 std::string two_changes() { return until_line("commit-not-stored-joint-slow-disk", "crash n2"); }

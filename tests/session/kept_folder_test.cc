@@ -452,6 +452,26 @@ TEST_F(KeptFolderTest, DatabasesBesideAScenarioReplaceNoOthers) {
   EXPECT_EQ(*write_images_beside(scenario, one), "a-disks");
 }
 
+TEST_F(KeptFolderTest, AMajorityFromAnOlderBackupDoesNotFitTheRest) {
+  Session run = run_with("1", 5);
+  const DiskImages backup = databases_of(run);
+  play(run, {"put x 2", "tick 8"});
+  fill(databases_of(run));
+  restore(backup, {1, 2});
+  EXPECT_EQ(trouble(), "none");
+  restore(backup, {3});
+  EXPECT_NE(trouble().find("n1.sqlite, n2.sqlite, n3.sqlite on one side, and n4.sqlite, n5.sqlite"),
+            std::string::npos);
+  EXPECT_TRUE(find_mixed_databases(*boot_folder(folder)));
+}
+
+TEST_F(KeptFolderTest, BothGroupsOfMixedDatabasesAreNamed) {
+  fill(databases_of(run_with("1", 5)));
+  restore(databases_of(run_with("2", 5)), {1, 2});
+  EXPECT_NE(trouble().find("n1.sqlite, n2.sqlite on one side, and n3.sqlite, n4.sqlite, n5.sqlite"),
+            std::string::npos);
+}
+
 TEST_F(KeptFolderTest, DatabasesWithOtherMembersDoNotBelongTogether) {
   fill(databases_of(finished_run("nodes 3\ncampaign n1\ntick 8\n")));
   restore(databases_of(finished_run("nodes 1\ncampaign n1\ntick 8\n")), {1});

@@ -158,9 +158,9 @@ void make_timely(session::Session& session) {
   for (const sim::SetOption& option : timely_options(session.view())) {
     // A new leader may be waiting for a lease as long as the old timeout. A restart ends that.
     const sim::NodeView* node = session.view().node(option.node);
-    const bool may_wait = option.key == "election-tick" && node->options.check_quorum &&
-                          node->state == sim::NodeState::kUp &&
-                          node->role != sim::RoleName::kFollower;
+    const bool may_wait = option.key == "election-tick" && node->state == sim::NodeState::kUp &&
+                          node->role != sim::RoleName::kFollower &&
+                          node->options.election_tick > kLongestTimeout;
     try_to(session, option);
     if (!may_wait) continue;
     try_to(session, sim::Crash{option.node});

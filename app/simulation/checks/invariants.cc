@@ -19,6 +19,11 @@ bool breaks_rules(const sim::Command& command) {
          (fault->kind == sim::DiskFaultKind::kLie || fault->kind == sim::DiskFaultKind::kMisdirect);
 }
 
+// Old runs keep their verdicts, unless they ask for these checks.
+bool is_reported_under(const sim::ClusterConfig& config) {
+  return config.check_invariants || raft::rule::kInvariantsAreChecked.in(config.rules);
+}
+
 // Returns true if there is a change of members among the entries.
 bool add_changes(const std::vector<raft::EntryPtr>& entries, std::vector<Index>& changes) {
   const std::size_t before = changes.size();
@@ -43,9 +48,13 @@ void add(Property property, const sim::ClusterView& view, const Phrase& text, Fa
 
 }  // namespace
 
-void InvariantChecks::start(const sim::ClusterConfig& config) { on_ = validates_changes(config); }
+void InvariantChecks::start(const sim::ClusterConfig& config) {
+  on_ = validates_changes(config);
+  reports_ = is_reported_under(config);
+}
 
 void InvariantChecks::after_command(const sim::Command& command, const sim::ClusterConfig& config) {
+  reports_ = is_reported_under(config);
   // The harm may outlast its cause, so no check starts again.
   if (breaks_rules(command)) on_ = false;
   if (sim::is_one_of<sim::SetOption>(command) && !validates_changes(config)) on_ = false;
@@ -53,9 +62,10 @@ void InvariantChecks::after_command(const sim::Command& command, const sim::Clus
   if (sim::is_one_of<sim::Pause, sim::SetClock>(command)) clocks_agree_ = false;
 }
 
-void InvariantChecks::on_fact(const sim::Fact& fact, Findings& findings) {
+void InvariantChecks::on_fact(const sim::Fact& fact, Findings& reported) {
   using sim::FactKind;
   if (!on_) return;
+  Findings& findings = reports_ ? reported : unreported_;
   if (is_start(fact.kind)) {
     damages_.erase(fact.node);
     add_changes(fact.entries, changes_[fact.node] = {});
@@ -120,8 +130,9 @@ void InvariantChecks::requested(const sim::Fact& fact, Findings& findings) {
 }
 
 void InvariantChecks::after_event(const sim::ClusterView& view, const Model& model,
-                                  Findings& findings) {
+                                  Findings& reported) {
   if (!on_) return;
+  Findings& findings = reports_ ? reported : unreported_;
   for (const sim::NodeView& node : view.nodes) {
     if (node.state != sim::NodeState::kUp) continue;
     if (node.holds_lease && node.term < newest_.term) check_lease(view, node, findings);

@@ -23,8 +23,8 @@ class InvariantChecks {
   void start(const sim::ClusterConfig& config);
   // Ends the checks whose assumptions the command breaks. `config` is the one after the command.
   void after_command(const sim::Command& command, const sim::ClusterConfig& config);
-  void on_fact(const sim::Fact& fact, Findings& findings);
-  void after_event(const sim::ClusterView& view, const Model& model, Findings& findings);
+  void on_fact(const sim::Fact& fact, Findings& reported);
+  void after_event(const sim::ClusterView& view, const Model& model, Findings& reported);
 
  private:
   struct Commit {
@@ -48,6 +48,8 @@ class InvariantChecks {
                     Findings& findings);
 
   bool on_ = false;
+  bool reports_ = false;  // otherwise the checks only follow the run
+  Findings unreported_;
   bool clocks_agree_ = true;
   Commit highest_;  // the highest commit index of any node so far
   Commit newest_;   // the first commit of the leader with the highest term

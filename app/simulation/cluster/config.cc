@@ -156,6 +156,12 @@ constexpr std::array kClusterOptions = {
     ClusterOption{"wire", "on or off",
                   [](ClusterConfig& c, std::string_view text) { return read_switch(c.wire, text); },
                   [](const ClusterConfig& c) { return std::string(c.wire ? "on" : "off"); }},
+    ClusterOption{
+        "check-invariants", "on or off",
+        [](ClusterConfig& c, std::string_view text) {
+          return read_switch(c.check_invariants, text);
+        },
+        [](const ClusterConfig& c) { return std::string(c.check_invariants ? "on" : "off"); }},
 };
 
 Error bad_value(std::string_view key, std::string_view value, std::string_view expects) {

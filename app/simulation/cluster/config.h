@@ -67,6 +67,8 @@ struct ClusterConfig {
   // If set, messages between nodes travel as bytes (raft/eraft.proto). This changes no behaviour,
   // so it is not part of any digest.
   bool wire = false;
+  // If set, the invariants are checked under models 5 to 7, too. It is not part of any digest.
+  bool check_invariants = false;
   // options[i] belongs to node i + 1. Entries beyond `nodes` are for nodes that are added later.
   std::vector<NodeOptions> options{kMaxNodes};
   // The folder of real database files (n1.sqlite and so on), or empty for simulated disks. Nodes

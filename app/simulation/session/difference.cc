@@ -60,9 +60,10 @@ bool same(const Run& a, const Run& b) {
          a.walk->cluster().digest() == b.walk->cluster().digest();
 }
 
-// Compares the configurations except for `wire`, which does not affect the run.
+// Compares the configurations except for the options that do not affect the run.
 bool same_rules(sim::ClusterConfig a, const sim::ClusterConfig& b) {
   a.wire = b.wire;
+  a.check_invariants = b.check_invariants;
   return a == b;
 }
 

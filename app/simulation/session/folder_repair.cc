@@ -59,36 +59,88 @@ bool contradicts(const sim::NodeView& node, const sim::NodeView& later) {
   return false;
 }
 
-std::vector<raft::NodeId> contradicting_nodes(const std::vector<check::Violation>& violations,
-                                              const sim::Cluster& cluster) {
-  const sim::ClusterView& view = cluster.nodes_view();
-  for (const check::Violation& violation : violations) {
-    if (violation.event != 0 || violation.is_halt) continue;
-    if (violation.nodes.size() > 1) return violation.nodes;
-    std::vector<raft::NodeId> all;
-    for (const sim::NodeView& node : view.nodes) all.push_back(node.id);
-    return all;
+// Two groups of nodes whose databases do not fit each other. The second may be empty.
+using Sides = std::pair<std::vector<raft::NodeId>, std::vector<raft::NodeId>>;
+
+Sides sides_of(const sim::ClusterView& view, const sim::NodeView& one, const sim::NodeView& other) {
+  Sides sides;
+  for (const sim::NodeView& node : view.nodes) {
+    const auto is_against = [&](const sim::NodeView& it) {
+      return contradicts(node, it) || contradicts(it, node);
+    };
+    if (node.id == one.id || (node.id != other.id && is_against(other))) {
+      sides.first.push_back(node.id);
+    } else if (node.id == other.id || is_against(one)) {
+      sides.second.push_back(node.id);
+    }
   }
-  if (cluster.position().events != 0) return {};  // the run itself may be at fault by now
+  return sides;
+}
+
+// A majority that lacks an applied entry could elect a leader without it. That happens if only some
+// files come from a backup. An empty node stands for a missing file, so it counts for neither side.
+Sides sides_around_lost_entry(const sim::ClusterView& view, const sim::NodeView& holder) {
+  const raft::LogEnd applied{holder.applied, stored_term_at(holder, holder.applied)};
+  Sides sides;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.state != sim::NodeState::kUp || node.damage || node.term.value == 0) continue;
+    const bool lacks = raft::LogEnd{node.last, stored_term_at(node, node.last)} < applied;
+    (lacks ? sides.first : sides.second).push_back(node.id);
+  }
+  const auto lacking = [&](const std::vector<raft::NodeId>& voters) {
+    const auto count = std::count_if(voters.begin(), voters.end(), [&](raft::NodeId voter) {
+      return std::count(sides.first.begin(), sides.first.end(), voter) != 0;
+    });
+    return voters.empty() || 2 * count > std::ssize(voters);
+  };
+  const bool is_lost = lacking(holder.config.voters) && lacking(holder.config.outgoing);
+  return is_lost && !sides.first.empty() ? sides : Sides{};
+}
+
+Sides contradicting_nodes(const std::vector<check::Violation>& violations,
+                          const sim::Cluster& cluster) {
+  const sim::ClusterView& view = cluster.nodes_view();
+  const bool is_at_start = cluster.position().events == 0;  // later the run itself may be at fault
   for (const sim::NodeView& node : view.nodes) {
     for (const sim::NodeView& other : view.nodes) {
-      if (other.id != node.id && contradicts(node, other)) return {node.id, other.id};
+      if (is_at_start && other.id != node.id && contradicts(node, other))
+        return sides_of(view, node, other);
     }
+  }
+  for (const check::Violation& violation : violations) {
+    if (violation.event != 0 || violation.is_halt) continue;
+    if (violation.nodes.size() > 1) return {violation.nodes, {}};
+    std::vector<raft::NodeId> all;
+    for (const sim::NodeView& node : view.nodes) all.push_back(node.id);
+    return {all, {}};
+  }
+  for (const sim::NodeView& node : view.nodes) {
+    if (!is_at_start || node.state != sim::NodeState::kUp) continue;
+    if (Sides sides = sides_around_lost_entry(view, node); !sides.first.empty()) return sides;
   }
   return {};
 }
 
-std::optional<FolderTrouble> trouble_of_mixed(const std::vector<raft::NodeId>& nodes) {
-  if (nodes.empty()) return std::nullopt;
+std::string files_of(std::vector<raft::NodeId> nodes) {
+  std::sort(nodes.begin(), nodes.end());
   std::vector<std::string> paths;
   for (const raft::NodeId node : nodes)
     paths.push_back(database_path("", static_cast<std::size_t>(node.value)));
-  std::sort(paths.begin(), paths.end());
+  return file_names(paths);
+}
+
+std::optional<FolderTrouble> trouble_of_mixed(const Sides& sides) {
+  if (sides.first.empty()) return std::nullopt;
+  const std::string first = files_of(sides.first);
+  const words::Phrase files =
+      sides.second.empty()
+          ? words::Phrase::as_is(first)
+          : words::phrase("{1} on one side, and {2} on the other", first, files_of(sides.second));
   return FolderTrouble{
       TroubleKind::kMixed,
-      words::phrase("These files do not belong together: {1}. They come from different runs, or "
-                    "from a run that broke Raft's rules.",
-                    file_names(paths)),
+      words::phrase("These files do not belong together: {1}. They come from different runs or "
+                    "moments, or from a run that broke Raft's rules.",
+                    files),
       "Restore all files from one backup, or move the stray ones out of the folder."};
 }
 

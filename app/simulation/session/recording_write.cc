@@ -48,8 +48,8 @@ recording::Header make_header(const Recording& recording) {
   for (const sim::OptionValue& option : sim::option_values(recording.config, raft::kNoNode)) {
     const bool of_nodes = std::any_of(
         first.begin(), first.end(), [&](const sim::OptionValue& o) { return o.key == option.key; });
-    // Leave out the option `wire` when it is off, so that earlier versions can read the file.
-    const bool plain = option.key == "wire" && !recording.config.wire;
+    // Leave out the cluster's switches that are off, so that earlier versions can read the file.
+    const bool plain = option.value == "off";
     if (!of_nodes && !plain) add(0, option);
   }
   for (std::uint64_t node = 1; node <= recording.config.nodes; ++node) {

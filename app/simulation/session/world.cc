@@ -39,8 +39,7 @@ std::vector<sim::Fact> start_facts(const sim::Cluster& booted) {
 }
 
 World::World(sim::Cluster booted) : World(std::move(booted), {}, {}) {
-  if (!has_program_ && raft::rule::kInvariantsAreChecked.in(cluster_.config().rules))
-    checkers_.check_invariants(cluster_.config());
+  if (!has_program_) checkers_.check_invariants(cluster_.config());
   for (const sim::Fact& fact : start_facts(cluster_)) World::on_fact(fact);
   check_halts();
 }

@@ -95,8 +95,7 @@ void draw_folder_trouble(PanelContext& c, DialogBox& box) {
   using Kind = session::FolderTrouble::Kind;
   const auto answers = [&](Answer answer) { return c.sends(AnswerAboutFolder{answer}); };
   const session::FolderTrouble& trouble = c.state.kept.question;
-  // The dialog can appear while the user presses Enter for another one.
-  Foot foot{.any_enter = false};
+  Foot foot;
   std::string advice;
   switch (trouble.kind) {
     case Kind::kTwoSets:
@@ -110,9 +109,9 @@ void draw_folder_trouble(PanelContext& c, DialogBox& box) {
       break;
     case Kind::kLostMinority:
       advice =
-          tr("A majority still has every committed entry. The other nodes can start without their "
-             "disks, from a copy of the newest database. Damaged files are moved to a subfolder.");
-      foot.yes = tr("Start without them");
+          tr("A majority still has every committed entry. The nodes of these files can start "
+             "from a copy of the newest database. Damaged files are moved to a subfolder.");
+      foot.yes = tr("Start from a copy");
       foot.on_yes = answers(Answer::kStartWithout);
       break;
     case Kind::kLostMajority:
