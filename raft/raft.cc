@@ -1,6 +1,7 @@
 #include "raft/raft.h"
 #include "raft/reports.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace raft {
@@ -38,6 +39,9 @@ void Raft::reconfigure(const Config& config) {
   const bool other_timeout = changed.election_tick != config_.election_tick;
   if (other_timeout && rule::kNewElectionTickDrawsLimit.in(changed.rules))
     limit_is_outdated_ = true;
+  // No member may rely on a promise that is longer than this member's timeout (peer_breaks_lease).
+  if (other_timeout && rule::kLeaseNeedsSteadySettings.in(changed.rules))
+    may_commit_at_ = std::min(may_commit_at_, ticks_ + changed.election_tick + 1);
   // The answers so far are promises under the old settings.
   const bool other_promise = other_timeout || changed.check_quorum != config_.check_quorum ||
                              changed.peer_breaks_lease != config_.peer_breaks_lease;

@@ -388,18 +388,33 @@ std::vector<SimDisk::Image*> SimDisk::images() {
   return all;
 }
 
-bool SimDisk::rot(const Rot& rot) {
+bool SimDisk::rot(const Rot& rot, bool by_block) {
   // The second rot of a vote takes the second copy.
   const auto before = std::count(rots_.begin(), rots_.end(), rot);
-  bool found = false;
+  struct Copy {
+    Image* image;
+    std::string bytes;
+    std::optional<std::uint64_t> place;
+  };
+  std::vector<Copy> copies;
   for (Image* image : images()) {
     const auto file = image->find(kRotFile);
     if (file == image->end()) continue;
-    const std::string bytes = file->second.body->bytes();
-    const auto place = find_row_byte(bytes, rot, static_cast<std::uint64_t>(before));
-    if (!place) continue;
-    found = true;
-    flip_in(*image, kRotFile, *place, kRotMask);
+    Copy& copy = copies.emplace_back(Copy{image, file->second.body->bytes(), {}});
+    copy.place = find_row_byte(copy.bytes, rot, static_cast<std::uint64_t>(before));
+  }
+  bool found = false;
+  for (const Copy& copy : copies) {
+    std::set<std::uint64_t> places;
+    for (const Copy& other : copies) {
+      if (!other.place || *other.place >= copy.bytes.size()) continue;
+      const auto block = static_cast<std::size_t>(*other.place / kChunkBytes * kChunkBytes);
+      const bool shared =
+          by_block && copy.bytes.compare(block, kChunkBytes, other.bytes, block, kChunkBytes) == 0;
+      if (shared || &other == &copy) places.insert(*other.place);
+    }
+    for (const std::uint64_t place : places) flip_in(*copy.image, kRotFile, place, kRotMask);
+    found = found || copy.place;
   }
   if (found) rots_.push_back(rot);
   may_be_damaged_ = may_be_damaged_ || found;

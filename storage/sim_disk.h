@@ -152,7 +152,9 @@ class SimDisk {
 
   // Flips a bit in a row of the node's database, in every image that has the row. Returns false if
   // none has it. rots() lists the damage until the row is rewritten or deleted.
-  bool rot(const Rot& rot);
+  // A half-written image may hide the row. With `by_block`, its block rots there too. Otherwise the
+  // block would differ between the images, and a crash could tear it like an unfinished write.
+  bool rot(const Rot& rot, bool by_block = false);
   const std::vector<Rot>& rots() const { return rots_; }
   // NodeStore calls these when it has rewritten or deleted rows: the log entries [first, end), the
   // term and vote, one row of the state machine, or all of its rows.

@@ -59,8 +59,8 @@ tick 10
 template <class Look>
 void play_tour(Look look) {
   const std::string half(kv::kMaxValueBytes / 2 + 1, 'v');
-  const std::string overflow =
-      "restart n1\nheal\ntick 20\nput t " + half + "\ntick 20\nappend t " + half + "\ntick 20\n";
+  const std::string overflow = "disk n1 ok\nrestart n1\nheal\ncampaign n2\ntick 20\nput t " + half +
+                               "\ntick 20\nappend t " + half + "\ntick 20\n";
   const auto script = parse_script(kTour + overflow, "tour");
   ASSERT_TRUE(script) << script.error().message;
   auto run = session::Session::start(script->config);

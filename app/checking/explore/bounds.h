@@ -76,13 +76,15 @@ struct Bounds {
   raft::MistakeSet mistakes;
   // The model whose rules the nodes follow (raft/rules.h).
   std::uint64_t rules = raft::kNewestRules;
+  bool reads_overtake = true;  // a read can reach a leader before its write is durable
   Shard shard;
   bool operator==(const Bounds&) const = default;
 
   // Returns what is still ahead after this many crashes and reads.
   Ahead ahead(std::uint64_t crashed, std::uint64_t read) const {
     if (crashed < crashes) return Ahead::kCrash;
-    return read < reads && !sure_disks && !each_sync ? Ahead::kRead : Ahead::kNothing;
+    return read < reads && reads_overtake && !sure_disks && !each_sync ? Ahead::kRead
+                                                                       : Ahead::kNothing;
   }
   // True if a node's writes need no move to become durable. README.md gives the reasons.
   bool durable_at_once(Ahead what, bool leads) const {

@@ -94,6 +94,7 @@ bool Assumptions::allow_change(const raft::ConfChange& change, const sim::Cluste
 
 std::vector<sim::SetOption> timely_options(const sim::ClusterView& view) {
   constexpr std::uint64_t kShortestTimeout = 10;
+  constexpr std::uint64_t kLongestTimeout = 100;
   constexpr std::uint64_t kFewestBytes = 16;  // of a snapshot, in a chunk and in a tick
   std::uint64_t shortest = kLongestTimeout;
   for (const sim::NodeView& node : view.nodes)

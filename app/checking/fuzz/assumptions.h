@@ -21,9 +21,6 @@
 
 namespace fuzz {
 
-// The longest election-tick with which a run heals.
-inline constexpr std::uint64_t kLongestTimeout = 100;
-
 class Assumptions {
  public:
   explicit Assumptions(std::uint64_t nodes);

@@ -155,17 +155,7 @@ std::optional<std::string> await_convergence(session::Session& session) {
 
 // Ends the waits that began under the odd timing: long election timers and slow writes.
 void make_timely(session::Session& session) {
-  for (const sim::SetOption& option : timely_options(session.view())) {
-    // A new leader may be waiting for a lease as long as the old timeout. A restart ends that.
-    const sim::NodeView* node = session.view().node(option.node);
-    const bool may_wait = option.key == "election-tick" && node->state == sim::NodeState::kUp &&
-                          node->role != sim::RoleName::kFollower &&
-                          node->options.election_tick > kLongestTimeout;
-    try_to(session, option);
-    if (!may_wait) continue;
-    try_to(session, sim::Crash{option.node});
-    try_to(session, sim::Restart{option.node});
-  }
+  for (const sim::SetOption& option : timely_options(session.view())) try_to(session, option);
   const std::vector<sim::NodeView> nodes = session.view().nodes;
   for (const sim::NodeView& node : nodes) {
     const std::uint64_t timeout = node.options.election_tick;

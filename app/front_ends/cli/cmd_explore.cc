@@ -246,6 +246,19 @@ Result<explore::Outcome> search_with_status(Asked asked, const Interrupt& interr
   return explore::search(asked.question, asked.limits);
 }
 
+// Reads that overtake writes multiply the states, and no mistake needs them. So a search for a
+// mistake tries without them first. `asked` is left with the bounds of the search that counts.
+Result<explore::Outcome> search_small_first(Asked& asked, const Interrupt& interrupt) {
+  explore::Bounds& bounds = asked.question.bounds;
+  if (bounds.reads > 0 && !bounds.mistakes.empty()) {
+    bounds.reads_overtake = false;
+    auto outcome = search_with_status(asked, interrupt);
+    if (!outcome || outcome->end != explore::End::kWhole) return outcome;
+    bounds.reads_overtake = true;
+  }
+  return search_with_status(asked, interrupt);
+}
+
 }  // namespace
 
 Result<Exit> explore_command(const Arguments& arguments) {
@@ -266,7 +279,7 @@ Result<Exit> explore_command(const Arguments& arguments) {
     asked.question.from = &*run.session;
   }
   Interrupt interrupt;
-  const auto outcome = search_with_status(asked, interrupt);
+  const auto outcome = search_small_first(asked, interrupt);
   if (!outcome) return fail(Exit::kUsage, outcome.error());
   const bool found =
       outcome->end == explore::End::kBroken || outcome->end == explore::End::kReached;

@@ -99,9 +99,9 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
   const auto rot = [&](storage::Rot what, const std::string& row) -> Status {
     // Flipping the same bit again would heal the row.
     const auto before = std::count(slot.disk.rots().begin(), slot.disk.rots().end(), what);
-    const bool rotten = before >= (what.kind == storage::RotKind::kVote ? 2 : 1) &&
-                        raft::rule::kRotStaysRotten.in(config.rules);
-    if (!rotten && !slot.disk.rot(what)) {
+    const bool stays = raft::rule::kRotStaysRotten.in(config.rules);
+    const bool rotten = stays && before >= (what.kind == storage::RotKind::kVote ? 2 : 1);
+    if (!rotten && !slot.disk.rot(what, stays)) {
       return Error{Code::kNotFound, "the disk of " + raft::node_name(slot.id) + " holds no " + row};
     }
     told = "rot " + row;
