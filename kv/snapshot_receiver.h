@@ -33,7 +33,7 @@ class SnapshotReceiver {
     Store& store;
     raft::Index applied;
     const Server& server;
-    Watcher* watcher;  // may be null
+    Watcher* watcher = nullptr;  // may be null
     std::vector<Note>& notes;
   };
 
