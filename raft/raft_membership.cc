@@ -65,6 +65,11 @@ ConfState Raft::switch_to(Membership membership) {
   progress_ = std::move(membership.progress);
   does(Rule::kSwitchesMembers);
   report().members_changed();
+  const bool campaigns = role_ == Role::kCandidate || role_ == Role::kPreCandidate;
+  if (campaigns && !is_voter(members_, config_.id) && config_.votes_carry_commit &&
+      rule::kVotesCarryCommit.in(config_.rules)) {
+    become_follower(term_, kNoNode, Reason::kRemovedFromConfig, kNoNode);
+  }
   if (role_ != Role::kLeader) return members_;
   // The answers so far may be a majority of the new voters, and no further answer may come.
   if (rule::kNewMembersConfirmReads.in(config_.rules))
@@ -154,8 +159,12 @@ void Raft::learn_of_change(const Message& message) {
   if (senders > term_) become_follower(senders, kNoNode, Reason::kHigherTermSeen, message.from);
   log_.commit_to(message.commit);
   report().committed_by(message.from, Reason::kVoterSaid, before);
-  // A candidate has asked the old members. It campaigns again once it has applied the change.
-  if (role_ != Role::kFollower) become_follower(term_, kNoNode, Reason::kVoterSaid, message.from);
+  // A candidate has asked the old members. It campaigns again once it has applied the change. After
+  // a grant it goes on: it may win with the members before or after this one change.
+  const bool is_request =
+      message.type == MessageType::kVote || message.type == MessageType::kPreVote;
+  if (role_ != Role::kFollower && (is_request || message.reject))
+    become_follower(term_, kNoNode, Reason::kVoterSaid, message.from);
 }
 
 // A follower with a damaged log may need a snapshot, and takes none that is older than its state.

@@ -59,9 +59,10 @@ tick 10
 template <class Look>
 void play_tour(Look look) {
   const std::string half(kv::kMaxValueBytes / 2 + 1, 'v');
-  const std::string overflow = "disk n1 ok\nrestart n1\nheal\ncampaign n2\ntick 20\nput t " + half +
-                               "\ntick 20\nappend t " + half + "\ntick 20\n";
-  const auto script = parse_script(kTour + overflow, "tour");
+  std::string tour = kTour;
+  tour.insert(tour.find("put u 1"),
+              "put t " + half + " via n2\ntick 5\nappend t " + half + " via n2\ntick 5\n");
+  const auto script = parse_script(tour, "tour");
   ASSERT_TRUE(script) << script.error().message;
   auto run = session::Session::start(script->config);
   ASSERT_TRUE(run);
@@ -104,7 +105,7 @@ std::vector<std::string> predicate_of_each_word() {
   }
   for (const sim::Outcome outcome : kOutcomes) {
     if (outcome == sim::Outcome::kRefused) continue;
-    out.push_back(for_some("result r", "= " + std::string(sim::outcome_name(outcome)), 10));
+    out.push_back(for_some("result r", "= " + std::string(sim::outcome_name(outcome)), 12));
   }
   for (const std::string_view reason : kRefusalWords) {
     out.push_back(for_some("result r", "= refused " + std::string(reason), 12));
