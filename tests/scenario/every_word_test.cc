@@ -60,8 +60,8 @@ template <class Look>
 void play_tour(Look look) {
   const std::string half(kv::kMaxValueBytes / 2 + 1, 'v');
   std::string tour = kTour;
-  tour.insert(tour.find("put u 1"),
-              "put t " + half + " via n2\ntick 5\nappend t " + half + " via n2\ntick 5\n");
+  tour.insert(tour.find("put u 1"), "set client-timeout 4\nput t " + half +
+                                        " via n2\ntick 5\nappend t " + half + " via n2\ntick 5\n");
   const auto script = parse_script(tour, "tour");
   ASSERT_TRUE(script) << script.error().message;
   auto run = session::Session::start(script->config);
