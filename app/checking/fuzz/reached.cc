@@ -44,10 +44,10 @@ std::string why_out_of_reach(std::string_view name) {
   if (is_one_of(Core::kForwardsTransfer, Core::kTransferWithoutLeader, Server::kChangeAtFollower))
     return "the commands transfer and change always go to a leader";
   if (is_one_of(Server::kChunkDamaged)) return "no command damages a message on its way";
-  if (is_one_of(Core::kSnapshotForOthers, Core::kTransferDuringLease, Server::kChunkStale,
-                Server::kChunkOvertaken, Server::kSnapshotDamaged, Server::kChunksBeingDropped)) {
-    return "it is rare, and may take many thousand seeds";
-  }
+  if (is_one_of(Core::kTransferDuringLease, Server::kChunkStale, Server::kSnapshotDamaged))
+    return "it is rare, and may take several thousand seeds";
+  if (is_one_of(Core::kSnapshotForOthers, Server::kChunkOvertaken, Server::kChunksBeingDropped))
+    return "it needs a rare order of events, which the first 30,000 seeds do not have";
   return {};
 }
 
