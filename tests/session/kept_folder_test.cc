@@ -109,7 +109,7 @@ class KeptFolderTest : public testing::Test {
   }
   RunOutcome run_on_files() const {
     RunOptions options;
-    options.disk_directory = folder;
+    session::use_plain_files(options, folder);
     return run_scenario_text("tick 60\nappend x 3\ntick 30\n", "test", options);
   }
   void expect_nobody_replaces(const std::string& names) const {
@@ -404,7 +404,7 @@ TEST_F(KeptFolderTest, ANewWriteIsNoRepetitionOfOneThatRotHides) {
   ASSERT_TRUE(storage::Connection::open(database_path(folder, 1), storage::kSystemVfsName, false)
                   ->execute("UPDATE log SET checksum = checksum + 1 WHERE idx = 2"));
   RunOptions options;
-  options.disk_directory = folder;
+  session::use_plain_files(options, folder);
   const char* text =
       "set max-size-per-msg 0\nset max-inflight 1\nnetwork perfect\ncampaign n2\nuntil leader n2\n"
       "cut n2 n3\nuntil durable n1 = 2\ncrash n2\ncrash n1\nrestart n1\nexpect last n1 = 3\n"
@@ -415,7 +415,7 @@ TEST_F(KeptFolderTest, ANewWriteIsNoRepetitionOfOneThatRotHides) {
 
 TEST_F(KeptFolderTest, ARunOnFilesContinuesAfterASkippedId) {
   RunOptions options;
-  options.disk_directory = folder;
+  session::use_plain_files(options, folder);
   const char* grows = "nodes 3\ncampaign n1\ntick 5\nchange +n7\ntick 30\n";
   ASSERT_EQ(run_scenario_text(grows, "test", options).exit, Exit::kOk);
   const RunOutcome again = run_on_files();

@@ -95,7 +95,7 @@ TEST_F(Stored, AJournalIsOfferedAndPlaysByItsRules) {
 // With the journal of a node whose program was killed in the middle of a transaction.
 TEST_F(Stored, AFolderOfDatabasesIsGoneOnWith) {
   session::RunOptions options;
-  options.disk_directory = copy_of("databases", "databases");
+  session::use_plain_files(options, copy_of("databases", "databases"));
   const session::RunOutcome outcome = session::run_scenario_text(
       "nodes 3\n"
       "expect value n1 colour = blue and value n2 colour = blue and value n3 colour = blue\n"

@@ -42,12 +42,12 @@ Result<Exit> run_command(const Arguments& arguments) {
                 "a run on plain files cannot be recorded: the recording would lack their contents");
   }
 
-  const session::RunOptions options{seed, &report, arguments.value("--disk").value_or(""),
-                                    arguments.value("--core").value_or(""),
-                                    [&](session::Session& session) {
-                                      tell_start(session, file);
-                                      return report.follow(session);
-                                    }};
+  session::RunOptions options{
+      seed, &report, {}, arguments.value("--core").value_or(""), [&](session::Session& session) {
+        tell_start(session, file);
+        return report.follow(session);
+      }};
+  if (const auto folder = arguments.value("--disk")) session::use_plain_files(options, *folder);
   const auto onto = arguments.value("--onto");
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
   if (onto && (arguments.has("--seed") || arguments.has("--disk"))) {

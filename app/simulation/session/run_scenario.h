@@ -41,10 +41,17 @@ inline const check::Violation* first_unexpected(const std::vector<check::Violati
 // that stopped the run. `file` names the run in messages.
 Verdict conclude(Session& session, std::string_view file);
 
+// What a run finds in its folder of plain files.
+struct PlainFolder {
+  std::uint64_t nodes = 0;  // 0 if there are no databases
+  Exit exit = Exit::kOk;    // otherwise the run is refused
+  std::string message{};    // why it is refused, or else a warning
+};
+
 struct RunOptions {
   std::optional<std::uint64_t> seed;  // overrides the header's seed
   Listener* listener = nullptr;
-  std::string disk_directory = {};  // see sim::ClusterConfig; created if missing
+  std::string disk_directory = {};  // set by use_plain_files()
   std::string core = {};            // the command of the user's own core; empty: the built-in one
   // Called once there is a session, before its first statement. An error ends the run there.
   std::function<Status(Session&)> begun = {};
@@ -52,7 +59,12 @@ struct RunOptions {
   std::shared_ptr<own::Program> program = {};
   // If set, a `disk-images` line stands for these databases, and its folder is not read.
   std::shared_ptr<const DiskImages> images = {};
+  // A pointer, so that a lesson's page in a browser does not load the code for folders.
+  PlainFolder (*open_folder)(const std::string& directory) = nullptr;
 };
+
+// Keeps the databases as files in this folder (sim::ClusterConfig), which is created if missing.
+void use_plain_files(RunOptions& options, std::string directory);
 
 struct RunOutcome {
   Exit exit = Exit::kOk;

@@ -14,6 +14,7 @@
 #include "app/simulation/session/savepoint.h"
 #include "app/support/files/named_file.h"
 #include "os/paths.h"
+#include "raft/assert.h"
 #include "raft/quorum.h"
 #include "storage/folder_lock.h"
 #include "storage/node_store.h"
@@ -69,6 +70,23 @@ Result<std::uint64_t> nodes_on_files(const std::string& directory) {
   return last;
 }
 
+PlainFolder open_plain_folder(const std::string& directory) {
+  std::error_code error;
+  std::filesystem::create_directories(directory, error);
+  if (error) return {0, Exit::kFile, directory + ": " + error.message()};
+  const std::optional<FolderTrouble> trouble = find_trouble(directory);
+  if (trouble && trouble->kind == FolderTrouble::Kind::kMixed)
+    return {0, Exit::kViolated, trouble->error_in(directory).message};
+  const auto nodes = nodes_on_files(directory);
+  if (!nodes) return {0, Exit::kFile, nodes.error().message};
+  if (!trouble || !trouble->lacks_voter) return {*nodes};
+  return {*nodes, Exit::kOk,
+          directory + ": " + trouble->what.english() +
+              " A voter that starts with an empty disk can make the cluster lose "
+              "committed writes. " +
+              trouble->advice};
+}
+
 // Describes the first `never` or `expect` that could not have failed in this cluster. Empty if
 // there is none.
 std::string idle_check(const std::vector<scenario::Statement>& statements,
@@ -108,6 +126,11 @@ std::optional<std::string> why_idle(const scenario::Statement& statement,
   if (const auto* expect = std::get_if<scenario::Expect>(&statement.what))
     return scenario::why_never(expect->predicate, false, &end);
   return std::nullopt;
+}
+
+void use_plain_files(RunOptions& options, std::string directory) {
+  options.disk_directory = std::move(directory);
+  options.open_folder = open_plain_folder;
 }
 
 Exit exit_of_input(const Error& error) {
@@ -169,21 +192,11 @@ void ScenarioRun::find_databases() {
     stored_nodes_ = images_.size();
   }
   if (directory.empty()) return;
-  std::error_code error;
-  std::filesystem::create_directories(directory, error);
-  if (error) return refuse(Exit::kFile, directory + ": " + error.message());
-  const std::optional<FolderTrouble> trouble = find_trouble(directory);
-  if (trouble && trouble->kind == FolderTrouble::Kind::kMixed)
-    return refuse(Exit::kViolated, trouble->error_in(directory).message);
-  if (trouble && trouble->lacks_voter) {
-    outcome_.warning = directory + ": " + trouble->what.english() +
-                       " A voter that starts with an empty disk can make the cluster lose "
-                       "committed writes. " +
-                       trouble->advice;
-  }
-  const auto nodes = nodes_on_files(directory);
-  if (!nodes) return refuse(Exit::kFile, nodes.error().message);
-  stored_nodes_ = *nodes;
+  RAFT_ASSERT(options_.open_folder != nullptr);
+  PlainFolder folder = options_.open_folder(directory);
+  if (folder.exit != Exit::kOk) return refuse(folder.exit, std::move(folder.message));
+  outcome_.warning = std::move(folder.message);
+  stored_nodes_ = folder.nodes;
 }
 
 void ScenarioRun::apply_options() {
