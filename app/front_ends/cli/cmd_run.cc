@@ -6,7 +6,9 @@
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/run_report.h"
+#include "app/simulation/session/folder_repair.h"
 #include "app/simulation/session/own_program.h"
+#include "app/simulation/session/savepoint.h"
 #include "storage/plain_database.h"
 
 namespace cli {
@@ -65,6 +67,11 @@ Result<Exit> run_command(const Arguments& arguments) {
   auto outcome = onto ? session::run_scenario_onto(file, *onto, target, options)
                       : run_text(text, file, options);
   if (outcome.session) report.tell_rest(*outcome.session);
+  const bool has_images = outcome.session && !records_of(*outcome.session).disk_images.empty();
+  if (has_images && outcome.exit == Exit::kViolated) {
+    if (const auto mixed = session::find_mixed_databases(*outcome.session))
+      outcome.message += ". " + mixed->what.english();
+  }
   if (!outcome.message.empty())
     message(outcome.message + (outcome.session ? hint_to_ask(arguments, seed) : ""));
   if (outcome.session && !outcome.warning.empty()) message(outcome.warning);

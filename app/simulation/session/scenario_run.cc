@@ -105,11 +105,7 @@ Verdict verdict_after(const check::LinearizabilityReport& report, const Session&
                           ? Exit::kNotLinearizable
                       : violation->property == check::Property::kLiveness ? Exit::kNoProgress
                                                                           : Exit::kViolated;
-    std::string text = std::string(file) + ": violated: " + violation_text(*violation);
-    if (violation->event == 0 && !records_of(session).disk_images.empty()) {
-      if (const auto mixed = find_mixed_databases(session)) text += ". " + mixed->what.english();
-    }
-    return {exit, std::move(text)};
+    return {exit, std::string(file) + ": violated: " + violation_text(*violation)};
   }
   if (report.verdict != check::Verdict::kUnknown) return {};
   return {Exit::kOk, std::string(file) +
