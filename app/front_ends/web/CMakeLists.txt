@@ -16,8 +16,12 @@ target_link_options(raftarium_web PRIVATE -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERS
 # The site's lessons and puzzles never show the window, so they load a program without it.
 add_executable(raftarium_live without_start_page.cc)
 target_link_libraries(raftarium_live PRIVATE live_page raftarium_warnings)
-# Two more passes of wasm-opt shorten the download on phones.
-target_link_options(raftarium_live PRIVATE -sEXPORTED_RUNTIME_METHODS=ccall,allocateUTF8,UTF8ToString -sBINARYEN_EXTRA_PASSES=-Oz,-Oz)
+# Two more runs of wasm-opt shorten the download on phones.
+target_link_options(raftarium_live PRIVATE -sEXPORTED_RUNTIME_METHODS=ccall,allocateUTF8,UTF8ToString -sBINARYEN_EXTRA_PASSES=-Oz)
+find_program(WASM_OPT wasm-opt REQUIRED)
+add_custom_command(TARGET raftarium_live POST_BUILD
+  COMMAND ${WASM_OPT} -Oz raftarium_live.wasm -o raftarium_live.wasm
+  WORKING_DIRECTORY $<TARGET_FILE_DIR:raftarium_live>)
 
 # What tests/bench/web_start.py compares with: an empty window of ImGui.
 add_executable(empty_web EXCLUDE_FROM_ALL empty.cc)
