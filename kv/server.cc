@@ -294,18 +294,33 @@ bool Server::must_halt(const Status& written) const {
   return !written && asks(Rule::kDiskFails, !ignores(written.error()));
 }
 
+// Committed entries wait for the new term, and one of them may be the compaction that makes room.
+// So the term and the vote go ahead of the entries that do not fit. The replies still wait for all.
+Status Server::write_term_alone() {
+  if (unwritten_install_ != nullptr || unwritten_log_->core_disk || !apply_waits_for_write())
+    return ok();
+  RAFT_TRY_ASSIGN(const raft::InitialState stored, store_->initial_state());
+  LogWrite term;
+  term.hard_state = unwritten_log_->hard_state;
+  term.hard_state->commit = stored.hard_state.commit;
+  const Status written = store_->write_log(term);
+  return !written && written.error().code == Code::kUnavailable ? ok() : written;
+}
+
 Status Server::write_waiting(Round& round) {
   if (!unwritten_log_) return ok();
   does(Rule::kWrites);
   Status written = write_vote_first(*unwritten_log_);
   if (written) written = store_->write_log(*unwritten_log_);
-  if (found_no_room(written)) {
-    note_room();
-    return ok();
-  }
+  const bool is_full = found_no_room(written);
+  if (is_full) written = write_term_alone();
   if (must_halt(written)) {
     halt("its disk did not take a write of the log");
     return written;
+  }
+  if (is_full) {
+    note_room();
+    return ok();
   }
   const LogWrite write = *std::exchange(unwritten_log_, std::nullopt);
   const raft::SnapshotPtr installed = std::exchange(unwritten_install_, nullptr);

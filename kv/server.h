@@ -318,6 +318,7 @@ class Server : private ServerState {
   // Mistakes, see server.cc.
   bool reads_carelessly() const;
   Status write_vote_first(const LogWrite& write);
+  Status write_term_alone();
   bool ignores(const Error& error) const;
 
   ErrorKind check(const Header& header) const;

@@ -96,9 +96,9 @@ struct Config {
   // Paper figure 2: reject every request of an older term, so that its sender learns the new term.
   // Off: ignore it, as etcd does.
   bool answer_old_terms = false;
-  // Vote requests and refusals carry the sender's commit index, as in raft-rs. A member that has
-  // missed the commit of a membership change learns of it that way. Off: only a leader passes on
-  // commits, as in etcd, and a change can then leave the cluster without a leader for ever.
+  // Vote requests and their answers carry the sender's commit index, as in raft-rs. A member that
+  // has missed the commit of a membership change learns of it that way. Off: only a leader passes
+  // on commits, as in etcd, and a change can then leave the cluster without a leader for ever.
   bool votes_carry_commit = true;
   // A member answers a leader of an older term if its own elections cannot spread its term. Off: it
   // ignores that leader, as in etcd, and never catches up.

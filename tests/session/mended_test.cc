@@ -65,6 +65,18 @@ TEST(Mended, ANearlyFullDiskDeletesRowsInSmallPieces) {
   EXPECT_EQ(run_scenario_text("rules 7\n" + text, "test", {}).exit, Exit::kFailed);
 }
 
+// n3 has stored a compaction, but neither a large entry after it nor the next term.
+TEST(Mended, AFullDiskStoresANewTermAndAppliesTheCompactionThatMakesRoom) {
+  std::string text = "nodes 3\nnetwork perfect\ncampaign n1\nuntil converged\n";
+  for (int i = 0; i < 20; ++i) text += "put x " + std::string(3000, 'v') + "\nuntil converged\n";
+  finished_run(text +
+               "disk n3 full-at 170000\nhold n2->n1\nhold n3->n1\ncompact n1 to 21\ntick 1.5\n"
+               "cas y " +
+               std::string(60000, 'w') +
+               " 1 via n1\ntick 3\nexpect durable n3 = 22\nexpect commit n3 = 21\ncrash n1\nheal\n"
+               "restart n1\ncampaign n2\nuntil leader n2 within 50\nuntil converged within 300\n");
+}
+
 // Returns the reasons that the cores give in a run.
 std::string reasons_in(const std::string& text) {
   std::string all;
