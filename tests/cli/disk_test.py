@@ -151,7 +151,7 @@ class DiskTest(CliCase):
         told = json.loads(result.out)
         self.assertEqual((result.exit, told["ok"], len(told["problems"])), (2, False, 1))
         self.check(2, "the database of n2: ", "disk", "boot", folder)
-        self.check(2, "To start those nodes without their disks, put a copy of", "disk", "boot", folder)
+        self.check(2, "To start those nodes, put a copy of", "disk", "boot", folder)
 
 
 if __name__ == "__main__":

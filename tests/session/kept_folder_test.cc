@@ -465,6 +465,17 @@ TEST_F(KeptFolderTest, AMajorityFromAnOlderBackupDoesNotFitTheRest) {
   EXPECT_TRUE(find_mixed_databases(*boot_folder(folder)));
 }
 
+TEST_F(KeptFolderTest, ABackupOfASmallerClusterDoesNotFitTheNodesThatHaveJoined) {
+  Session run = run_with("1", 3);
+  const DiskImages backup = databases_of(run);
+  play(run, {"change +n4", "tick 30", "change +n5", "tick 30", "put x 2", "tick 8"});
+  fill(databases_of(run));
+  restore(backup, {2});
+  EXPECT_EQ(trouble(), "none");
+  restore(backup, {1});
+  EXPECT_NE(trouble().find("n1.sqlite, n2.sqlite on one side"), std::string::npos) << trouble();
+}
+
 TEST_F(KeptFolderTest, BothGroupsOfMixedDatabasesAreNamed) {
   fill(databases_of(run_with("1", 5)));
   restore(databases_of(run_with("2", 5)), {1, 2});

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <map>
 #include <utility>
 #include <vector>
@@ -77,8 +78,41 @@ Sides sides_of(const sim::ClusterView& view, const sim::NodeView& one, const sim
   return sides;
 }
 
+raft::ConfState members_at_end_of_log(const sim::NodeView& node) {
+  raft::ConfState members = node.config;
+  for (raft::Index at = std::max(raft::next_index(node.applied), node.first); at <= node.last;
+       at = raft::next_index(at)) {
+    if (auto after = sim::members_after(members, *node.log->entry(at))) members = *std::move(after);
+  }
+  return members;
+}
+
+bool is_majority_of(const raft::ConfState& members, const std::vector<raft::NodeId>& nodes) {
+  const auto wins = [&](const std::vector<raft::NodeId>& voters) {
+    const auto count = std::count_if(voters.begin(), voters.end(), [&](raft::NodeId voter) {
+      return std::count(nodes.begin(), nodes.end(), voter) != 0;
+    });
+    return voters.empty() || 2 * count > std::ssize(voters);
+  };
+  return !nodes.empty() && wins(members.voters) && wins(members.outgoing);
+}
+
+// True if some of the nodes are a majority of the members with which their own logs end.
+bool could_elect_among_themselves(const sim::ClusterView& view,
+                                  const std::vector<raft::NodeId>& nodes) {
+  return std::any_of(nodes.begin(), nodes.end(), [&](raft::NodeId node) {
+    const raft::ConfState members = members_at_end_of_log(*view.node(node));
+    std::vector<raft::NodeId> agreeing;
+    std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(agreeing), [&](raft::NodeId other) {
+      return members_at_end_of_log(*view.node(other)) == members;
+    });
+    return !members.voters.empty() && is_majority_of(members, agreeing);
+  });
+}
+
 // A majority that lacks an applied entry could elect a leader without it. That happens if only some
-// files come from a backup. An empty node stands for a missing file, so it counts for neither side.
+// files come from a backup, or if the cluster has grown since the backup. An empty node stands for
+// a missing file, so it counts for neither side.
 Sides sides_around_lost_entry(const sim::ClusterView& view, const sim::NodeView& holder) {
   const raft::LogEnd applied{holder.applied, stored_term_at(holder, holder.applied)};
   Sides sides;
@@ -87,14 +121,9 @@ Sides sides_around_lost_entry(const sim::ClusterView& view, const sim::NodeView&
     const bool lacks = raft::LogEnd{node.last, stored_term_at(node, node.last)} < applied;
     (lacks ? sides.first : sides.second).push_back(node.id);
   }
-  const auto lacking = [&](const std::vector<raft::NodeId>& voters) {
-    const auto count = std::count_if(voters.begin(), voters.end(), [&](raft::NodeId voter) {
-      return std::count(sides.first.begin(), sides.first.end(), voter) != 0;
-    });
-    return voters.empty() || 2 * count > std::ssize(voters);
-  };
-  const bool is_lost = lacking(holder.config.voters) && lacking(holder.config.outgoing);
-  return is_lost && !sides.first.empty() ? sides : Sides{};
+  const bool is_lost =
+      is_majority_of(holder.config, sides.first) || could_elect_among_themselves(view, sides.first);
+  return is_lost ? sides : Sides{};
 }
 
 Sides contradicting_nodes(const std::vector<check::Violation>& violations,
@@ -199,15 +228,9 @@ bool is_sound_majority(const SoundDatabases& sound) {
   const auto newest = std::max_element(sound.begin(), sound.end(), [](auto& one, auto& other) {
     return one.second.applied < other.second.applied;
   });
-  const auto enough = [&](const std::vector<raft::NodeId>& voters) {
-    const auto count = std::count_if(voters.begin(), voters.end(), [&](raft::NodeId voter) {
-      return sound.contains(static_cast<std::size_t>(voter.value));
-    });
-    return voters.empty() || 2 * count > std::ssize(voters);
-  };
-  const auto is_sound = [&](const auto& at) {
-    return enough(at.second.voters) && enough(at.second.outgoing);
-  };
+  std::vector<raft::NodeId> nodes;
+  for (const auto& [node, database] : sound) nodes.push_back(raft::NodeId{node});
+  const auto is_sound = [&](const auto& at) { return is_majority_of(at.second, nodes); };
   const auto& later = sound.at(most_up_to_date(sound)).members;
   return is_sound(*newest->second.members.begin()) &&
          std::all_of(later.upper_bound(newest->second.applied), later.end(), is_sound);
@@ -259,8 +282,7 @@ Result<Diagnosis> diagnose_files(const std::string& folder) {
     const std::size_t source = most_up_to_date(sound);
     found.substitute = sound.at(source).image;
     found.trouble = {TroubleKind::kLostMinority, what,
-                     "To start those nodes without their disks, put a copy of " +
-                         database_path("", source) +
+                     "To start those nodes, put a copy of " + database_path("", source) +
                          " in the place of each, and likewise its journal if it has one. Or "
                          "restore all files from one backup."};
   } else {
