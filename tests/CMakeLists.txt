@@ -97,6 +97,18 @@ function(raftarium_test name)
   set_property(GLOBAL APPEND_STRING PROPERTY test_programs "${name};${sources}\n")
 endfunction()
 
+# quick(NAME...): `scripts/test` without arguments runs these tests, or all tests of these programs. They may need only the packages
+# of the group `quick`.
+function(quick)
+  foreach(name ${ARGN})
+    if(TEST ${name})
+      set_property(TEST ${name} APPEND PROPERTY LABELS quick)
+    else()
+      set_property(GLOBAL APPEND_STRING PROPERTY quick_programs "${name}\n")
+    endif()
+  endforeach()
+endfunction()
+
 foreach(folder os raft characters interact storage kv own sim words check lab scenario session small_cases core_check differences lesson progress puzzle fuzz explore drawn story choosing scene explain why claims analysis class_picture step script export room pages ui stored cli commands cores fuzzers library limits tidy ui_smoke)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
@@ -106,3 +118,5 @@ add_subdirectory(bench)
 
 get_property(programs GLOBAL PROPERTY test_programs)
 file(WRITE ${PROJECT_BINARY_DIR}/test_programs.txt "${programs}")
+get_property(programs GLOBAL PROPERTY quick_programs)
+file(WRITE ${PROJECT_BINARY_DIR}/quick_programs.txt "${programs}")

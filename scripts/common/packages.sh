@@ -30,12 +30,13 @@ packages_of() {
   case $1 in
     run) groups='run' ;;
     package) groups='run|package' ;;
-    test) groups='run|package|test' ;;
-    ci) groups='run|package|test|ci' ;;
+    quick) groups='run|quick' ;;
+    test) groups='run|package|quick|test' ;;
+    ci) groups='run|package|quick|test|ci' ;;
     web) groups='run|web' ;;
     release) groups='run|web|release' ;;
-    office) groups='run|package|test|ci|office' ;;
-    wine) groups='run|package|test|ci|wine' ;;
+    office) groups='run|package|quick|test|ci|office' ;;
+    wine) groups='run|package|quick|test|ci|wine' ;;
   esac
   grep -E "^($groups) " "${root:?}/scripts/packages.txt" | names_here
 }
@@ -140,7 +141,7 @@ ensure_packages() {
   local group=$1 manager missing fonts
   [[ ${RAFTARIUM_SKIP_SETUP:-} ]] && return 0
   manager=$(package_manager)
-  if [[ $manager != apt && $group != run && $group != test ]]; then
+  if [[ $manager != apt && $group != run && $group != quick && $group != test ]]; then
     die 2 "This needs Debian's packages (the group '$group' of scripts/packages.txt)."
   elif [[ $manager == brew ]] && ! command -v brew >/dev/null; then
     die 2 "On macOS the libraries come from Homebrew. Install it first (brew.sh tells how), then start this again."

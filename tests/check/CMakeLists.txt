@@ -22,3 +22,4 @@ raftarium_test(check_tests
   trace_runs_test.cc
   trace_test.cc
   LIBS check readers sim)
+quick(check_tests)

@@ -15,3 +15,4 @@ add_test(NAME cli.kill_files
 add_test(NAME cli.kill_runs
   COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/checks/kill-runs 6
           --binary $<TARGET_FILE:raftarium>)
+quick(cli.cli cli.disk cli.explain cli.golden cli.hostile cli.lesson cli.view cli.why)

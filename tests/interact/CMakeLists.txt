@@ -4,3 +4,4 @@ raftarium_test(interact_tests
   safety_test.cc
   state_test.cc
   LIBS interact)
+quick(interact_tests)

@@ -25,3 +25,4 @@ raftarium_test(raft_tests
 if(TARGET rapidcheck)
   raftarium_test(raft_properties properties_test.cc random_cluster_test.cc LIBS raft raft_wire rapidcheck)
 endif()
+quick(raft_tests raft_properties)

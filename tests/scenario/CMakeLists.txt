@@ -12,8 +12,10 @@ file(GLOB scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/scenarios/*.sc
 foreach(scenario ${scenarios})
   get_filename_component(name ${scenario} NAME_WE)
   add_test(NAME scenario.${name} COMMAND raftarium run ${scenario})
+  quick(scenario.${name})
 endforeach()
 
 # A long run under faults with one seed; scripts/test --ci has twenty.
 add_test(NAME scenario.seeds COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/checks/seeds
   --seeds 1 $<TARGET_FILE:raftarium>)
+quick(scenario_tests every_word_tests scenario.seeds)

@@ -39,3 +39,4 @@ raftarium_tool(journal_driver journal_driver.cc LIBS session)
 add_test(NAME session.kill
   COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/kill_test.py
           $<TARGET_FILE:raftarium> $<TARGET_FILE:journal_driver> 2 1)
+quick(session_tests session.second_reader)

@@ -10,3 +10,4 @@ raftarium_test(sim_tests
   quick_map_test.cc
   snapshots_test.cc
   LIBS sim fact_words)
+quick(sim_tests)

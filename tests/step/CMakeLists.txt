@@ -5,3 +5,4 @@ raftarium_test(step_tests
   stops_test.cc
   LIBS step fuzz storage SQLite3::SQLite3)
 raftarium_test(own_lines_tests own_lines_test.cc LIBS step own)
+quick(step_tests)

@@ -16,3 +16,4 @@ raftarium_test(storage_tests
 
 # This program replaces two functions of SQLite, so it holds no other tests.
 raftarium_test(page_cache_tests page_cache_test.cc LIBS storage SQLite3::SQLite3 ${CMAKE_DL_LIBS})
+quick(storage_tests page_cache_tests)

@@ -12,3 +12,4 @@ raftarium_test(story_tests
   tasks_test.cc
   truth_test.cc
   LIBS story explain fuzz presenting)
+quick(story_tests)

@@ -21,3 +21,4 @@ add_test(NAME tidy.lint
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
 set_tests_properties(tidy.layers tidy.listed tidy.determinism tidy.portable tidy.places tidy.length tidy.literals tidy.words tidy.steps tidy.cited tidy.links tidy.literature tidy.manual tidy.pasted tidy.self_test tidy.scripts tidy.night tidy.release tidy.contents tidy.chosen_tests tidy.build tidy.lint
   PROPERTIES LABELS tidy)
+quick(tidy.layers tidy.listed tidy.words)

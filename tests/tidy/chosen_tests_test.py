@@ -13,6 +13,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "scripts/ci"))
 import chosen_tests  # noqa: E402
+import quick_tests  # noqa: E402
 
 BUILD = Path(sys.argv.pop(1))
 
@@ -46,6 +47,22 @@ class BeforeAnythingIsBuilt(unittest.TestCase):
 
     def test_without_a_choice_all_is_built(self):
         self.assertEqual(chosen_tests.choose(self.build, ["-LE", "smoke", "-E", "Fits"]), ("Fits|_NOT_BUILT$", ["all"]))
+
+    def test_the_quick_tests_build_only_their_programs(self):
+        targets = self.targets(*quick_tests.ctest_arguments(self.build))
+        self.assertEqual(set(targets), {"raftarium", *(self.build / "quick_programs.txt").read_text(encoding="utf-8").split()})
+        self.assertIn("raft_tests", targets)
+        self.assertNotIn("why_claims_tests", targets)
+
+    def test_the_tests_that_are_left_are_not_overstated(self):
+        self.assertIn(quick_tests.least_count_of_all(self.build), range(2000, quick_tests.least_count_of_all(BUILD) + 1))
+
+    def test_a_test_that_did_not_run_has_not_passed(self):
+        junit = self.build / "made.xml"
+        cases = "".join(f'<testcase status="{status}"/>' for status in ("run", "run", "fail", "notrun", "disabled"))
+        junit.write_text(f"<testsuite>{cases}</testsuite>", encoding="utf-8")
+        self.assertEqual(quick_tests.last_lines(junit, 12),
+                         "2 passed, 1 failed, 2 could not run here\nAt least 7 more tests are left to: scripts/test --all")
 
 
 class TheSources(unittest.TestCase):

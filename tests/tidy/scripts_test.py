@@ -205,7 +205,7 @@ class Packages(unittest.TestCase):
         self.assertIn("libgtest-dev", test)
         self.assertNotIn("clang", test)
         self.assertIn("clang", everything)
-        self.assertTrue(set(run) < set(test) < set(everything))
+        self.assertTrue(set(run) < set(self.packages("quick")) < set(test) < set(everything))
 
 
 class SetUp(unittest.TestCase):

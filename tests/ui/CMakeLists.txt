@@ -1,11 +1,20 @@
 # The window without a display, for all programs here.
-raftarium_test_library(ui_harness harness.cc lecture_editing.cc unpainted_fonts.cc LIBS ui raftarium::stb)
+raftarium_test_library(ui_harness every_size.cc harness.cc lecture_editing.cc unpainted_fonts.cc LIBS ui raftarium::stb)
+
+# The main tests of Watch, Step and Story.
+raftarium_test(ui_test_of_modes
+  PRECOMPILED tests/ui/harness.h
+  app_test.cc
+  quick_row_test.cc
+  stage_test.cc
+  stepping_test.cc
+  storytelling_test.cc
+  LIBS ui_harness pages network)
 
 raftarium_test(ui_test
   PRECOMPILED tests/ui/harness.h
   acting_test.cc
   answers_test.cc
-  app_test.cc
   asking_test.cc
   back_end_test.cc
   branches_test.cc
@@ -18,7 +27,6 @@ raftarium_test(ui_test
   cover_test.cc
   cutting_test.cc
   dialogs_fit_test.cc
-  every_size.cc
   export_test.cc
   result_test.cc
   rows_test.cc
@@ -48,7 +56,6 @@ raftarium_test(ui_test
   open_test.cc
   own_core_test.cc
   pages_fit_test.cc
-  quick_row_test.cc
   rasteriser_test.cc
   sequence_test.cc
   set_up_test.cc
@@ -56,14 +63,11 @@ raftarium_test(ui_test
   story_start_test.cc
   story_tasks_test.cc
   sheets_test.cc
-  storytelling_test.cc
   settings_test.cc
   sharing_test.cc
   stand_ins_test.cc
-  stage_test.cc
   step_own_test.cc
   step_tick_test.cc
-  stepping_test.cc
   trace_test.cc
   unsaved_test.cc
   web_keys_test.cc
@@ -113,3 +117,4 @@ raftarium_test(tutorials_test
   tutorials/screen.cc
   tutorials/tutorials_test.cc
   LIBS ui_harness)
+quick(ui_test_of_modes tutorials_test)

@@ -6,7 +6,7 @@ endif()
 # The system's Python has the system's packages, such as GLib's bindings.
 find_program(SYSTEM_PYTHON python3 HINTS /usr/bin)
 
-foreach(test smoke clicks keyboards input_method portal wayland minimised covered projector folder scenario)
+foreach(test smoke clicks uses keyboards input_method portal wayland minimised covered projector folder scenario)
   set(name smoke.${test})
   if(test STREQUAL smoke)
     set(name smoke.window)
@@ -16,3 +16,4 @@ foreach(test smoke clicks keyboards input_method portal wayland minimised covere
             $<TARGET_FILE:raftarium> ${CMAKE_BINARY_DIR}/${test}-failure)
   set_tests_properties(${name} PROPERTIES LABELS smoke TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()
+quick(smoke.clicks smoke.uses)
