@@ -8,12 +8,6 @@ set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 # A unity build compiles each target as one file. So it fails, or not, whatever the order and number of its sources.
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 
-# `storage` compiles this itself; os/database_locks.h says why.
-set(database_locks os/posix/database_locks.cc)
-if(WIN32)
-  set(database_locks os/windows/database_locks.cc)
-endif()
-
 option(RAFTARIUM_APP "Build the program, and not only the libraries raft, kv and storage" ${PROJECT_IS_TOP_LEVEL})
 option(RAFTARIUM_INSTALL "Install the libraries raft, kv and storage" ${PROJECT_IS_TOP_LEVEL})
 if(NOT RAFTARIUM_APP)
@@ -130,7 +124,6 @@ function(raftarium_messages name proto folder)
 endfunction()
 
 include(cmake/embed.cmake)
-add_subdirectory(os)
 include(cmake/core_libraries.cmake)
 add_subdirectory(app)
 if(EMSCRIPTEN)

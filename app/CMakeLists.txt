@@ -1,5 +1,5 @@
 set(folders
-  support/characters support/files support/words
+  support/os support/characters support/files support/words
   simulation/own_core simulation/cluster simulation/analysis simulation/fact_words
   simulation/checks simulation/scenario simulation/session simulation/bench
   checking/readers checking/interact checking/explore checking/experiment checking/fuzz checking/small_cases checking/core_check checking/drawn

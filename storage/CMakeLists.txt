@@ -1,5 +1,6 @@
-set(locks ${PROJECT_SOURCE_DIR}/${database_locks})
+set(locks database_locks_posix.cc)
 if(WIN32)
+  set(locks database_locks_windows.cc)
   set_source_files_properties(${locks} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 

@@ -3,7 +3,7 @@
 #include <cerrno>
 #include <cstring>
 
-#include "os/database_locks.h"
+#include "storage/database_locks.h"
 
 namespace storage {
 namespace {

@@ -2,10 +2,9 @@
 
 #include <filesystem>
 
-#include "os/database_locks.h"
-#include "os/paths.h"
 #include "raft/quorum.h"
 #include "storage/database_check.h"
+#include "storage/database_locks.h"
 #include "storage/node_store.h"
 #include "storage/plain_update.h"
 #include "storage/schema.h"
@@ -72,7 +71,7 @@ std::optional<raft::ConfState> members_in(const std::string& folder, std::uint64
   NewestMembers newest;
   for (std::uint64_t node = 1; node <= nodes_most; ++node) {
     const std::string file =
-        os::text_of(std::filesystem::path(folder) / NodeStore::file_name({node}));
+        (std::filesystem::path(folder) / NodeStore::file_name({node})).string();
     std::error_code error;
     if (!std::filesystem::exists(file, error)) continue;
     auto connection = Connection::open(file, kSystemVfsName, false);

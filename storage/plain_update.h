@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "os/database_locks.h"
+#include "storage/database_locks.h"
 
 namespace storage {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "os/database_locks.h"
 #include "raft/assert.h"
+#include "storage/database_locks.h"
 #include "storage/plain_database.h"
 
 namespace storage {

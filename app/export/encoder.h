@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "app/export/yuv_picture.h"
-#include "os/process.h"
+#include "app/support/os/process.h"
 #include "raft/result.h"
 
 namespace exporter {

@@ -5,8 +5,8 @@
 #include <span>
 #include <string>
 
+#include "app/support/os/system.h"
 #include "app/teaching/exercises/problem.h"
-#include "os/system.h"
 #include "raft/result.h"
 
 namespace exporter {

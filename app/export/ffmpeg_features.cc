@@ -3,7 +3,7 @@
 #include <chrono>
 #include <string>
 
-#include "os/process.h"
+#include "app/support/os/process.h"
 
 namespace exporter {
 namespace {

@@ -10,8 +10,8 @@
 #include "app/export/walk.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/whole_file.h"
-#include "os/paths.h"
-#include "os/process.h"
+#include "app/support/os/paths.h"
+#include "app/support/os/process.h"
 
 namespace exporter {
 namespace {

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "app/support/files/program_files.h"
-#include "os/paths.h"
-#include "os/system.h"
-#include "os/system_fonts.h"
+#include "app/support/os/paths.h"
+#include "app/support/os/system.h"
+#include "app/support/os/system_fonts.h"
 
 namespace exporter {
 namespace {

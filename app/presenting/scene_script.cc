@@ -9,6 +9,7 @@
 #include "app/simulation/session/older_rules.h"
 #include "app/support/files/image.h"
 #include "app/support/files/text_file.h"
+#include "app/support/os/paths.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lecturer_notes.h"
@@ -16,7 +17,6 @@
 #include "app/teaching/lesson/node_names.h"
 #include "app/teaching/lesson/verdict.h"
 #include "app/teaching/story/played/played.h"
-#include "os/paths.h"
 
 namespace presenting {
 namespace {

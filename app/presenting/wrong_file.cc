@@ -6,8 +6,8 @@
 
 #include "app/support/files/stream_head.h"
 #include "app/support/files/text_file.h"
+#include "app/support/os/system.h"
 #include "app/support/words/tr.h"
-#include "os/system.h"
 
 namespace presenting {
 namespace {

@@ -53,7 +53,7 @@ class Outside(unittest.TestCase):
     def test_fetch_content(self):
         """The repository gets the files of the working tree, and none of the program."""
         repository = self.folder / "repository"
-        for name in ("cmake", "raft", "kv", "storage", "os"):
+        for name in ("cmake", "raft", "kv", "storage"):
             shutil.copytree(ROOT / name, repository / name)
         shutil.copy(ROOT / "CMakeLists.txt", repository)
         for command in (["init", "--initial-branch=main"], ["add", "."], ["commit", "--no-gpg-sign", "--message=all"]):

@@ -1,5 +1,5 @@
 // The desktop's file dialogs that are programs, played by scripts. tests/ui_smoke has the portal.
-#include "os/chooser.h"
+#include "app/support/os/chooser.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

@@ -1,4 +1,4 @@
-#include "os/posix/finder.h"
+#include "app/support/os/posix/finder.h"
 
 #include <gtest/gtest.h>
 
@@ -7,8 +7,8 @@
 #include <fstream>
 #include <sstream>
 
-#include "os/paths.h"
-#include "os/posix/variables.h"
+#include "app/support/os/paths.h"
+#include "app/support/os/posix/variables.h"
 
 namespace os {
 namespace {

@@ -1,4 +1,4 @@
-#include "os/process.h"
+#include "app/support/os/process.h"
 
 #include <gtest/gtest.h>
 

@@ -14,7 +14,7 @@ def check(root: Path) -> list[Problem]:
     tests = {f"{suite}.{name}" for path in files(root, ".cc", below=("tests",))
              for suite, name in DEFINED.findall(read(root, path))}
     sources = [set(re.findall(r"\w+", read(root, path)))
-               for path in files(root, ".h", ".cc", below=("raft", "kv", "os", "storage", "app"))]
+               for path in files(root, ".h", ".cc", below=("raft", "kv", "storage", "app"))]
     problems = []
     for path in files(root, ".md", below=("docs", "tests")):
         for number, line in enumerate(read(root, path).splitlines(), 1):

@@ -7,7 +7,7 @@ from sources import Problem, code_only, files, read
 
 # The folders of `app` by group. A folder is known by its last name.
 GROUPS = {
-    "support": ("characters", "files", "words"),
+    "support": ("os", "characters", "files", "words"),
     "simulation": ("own_core", "cluster", "analysis", "fact_words", "checks", "scenario", "session", "bench"),
     "checking": ("readers", "interact", "explore", "experiment", "fuzz", "small_cases", "core_check", "drawn"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story"),
@@ -16,8 +16,9 @@ GROUPS = {
     "classroom": ("room", "host", "wall", "network"),
     "front_ends": ("window", "pages", "desk", "cli", "web", "node"),
 }
-CORE = ("raft", "kv", "storage", "os")
-PATH = {name: name for name in CORE} | {name: f"app/{group}/{name}" for group, names in GROUPS.items() for name in names}
+LIBRARIES_OF_USERS = ("raft", "kv", "storage")
+CORE = (*LIBRARIES_OF_USERS, "os")
+PATH = {name: name for name in LIBRARIES_OF_USERS} | {name: f"app/{group}/{name}" for group, names in GROUPS.items() for name in names}
 PATH |= {name: f"app/{name}" for name in ("presenting", "export")}
 
 CLUSTER = (*CORE, "characters", "own_core", "cluster")
@@ -32,7 +33,7 @@ SEES = {
     "raft": (),
     "kv": ("raft",),
     "os": ("raft",),
-    "storage": ("raft", "kv", "os"),
+    "storage": ("raft", "kv"),
     "characters": (),
     "files": ("raft", "os", "characters", "words"),
     "interact": ("raft", "characters"),
@@ -91,15 +92,16 @@ SIM_VALUES = {f"{PATH['cluster']}/{name}" for name in (
 # The command line only asks the window to open, or for a picture.
 DOORS = {(PATH[name], PATH["window"]): {PATH["window"] + "/window.h"} for name in ("cli", "node")}
 
+SYSTEM_CALLS = (PATH["os"], "storage/database_locks_posix.cc", "storage/database_locks_windows.cc")
 # Libraries that one part of the tree has to itself.
 LIBRARIES = [
     (re.compile(r"(^|/)(imgui|imgui_internal|imgui_stdlib|imgui_freetype|imgui_impl_\w+|imconfig)\.h$"),
      "Dear ImGui", ("app/front_ends/window", "app/front_ends/web", "tests/ui")),
-    (re.compile(r"^GLFW/"), "GLFW", ("os", "app/front_ends/window", "tests/ui")),
-    (re.compile(r"^(glad|KHR|GL)/"), "OpenGL", ("os", "app/front_ends/window", "tests/ui")),
-    (re.compile(r"^(dbus/|fontconfig/|curl/|spawn\.h$|linux/|mach-o/|windows\.h$)"), "the system's own libraries", ("os",)),
+    (re.compile(r"^GLFW/"), "GLFW", (PATH["os"], "app/front_ends/window", "tests/ui")),
+    (re.compile(r"^(glad|KHR|GL)/"), "OpenGL", (PATH["os"], "app/front_ends/window", "tests/ui")),
+    (re.compile(r"^(dbus/|fontconfig/|curl/|spawn\.h$|linux/|mach-o/|windows\.h$)"), "the system's own libraries", SYSTEM_CALLS),
     # Under Node.js, app/front_ends/node stands in for the system.
-    (re.compile(r"^(sys/|arpa/|net(inet)?/|(unistd|fcntl|poll|netdb)\.h$)"), "POSIX", ("os", "app/front_ends/node", "tests")),
+    (re.compile(r"^(sys/|arpa/|net(inet)?/|(unistd|fcntl|poll|netdb)\.h$)"), "POSIX", (*SYSTEM_CALLS, "app/front_ends/node", "tests")),
     (re.compile(r"^(microhttpd|qrcodegen)"), "the network", ("app/classroom/network", "tests")),
     # These parse JSON. Everything is written with app/support/characters/json_writer.h.
     (re.compile(r"^nlohmann/"), "the JSON parser",
@@ -127,7 +129,7 @@ def folder_of(path):
 
 
 def is_in(path, folders):
-    return any(path.startswith(folder + "/") for folder in folders)
+    return any(path == folder or path.startswith(folder + "/") for folder in folders)
 
 
 def check_in_window(path: str, name: str) -> str | None:
@@ -170,7 +172,7 @@ def check_include(path, name):
 
 def check(root):
     problems = []
-    for path in files(root, ".h", ".cc", below=("raft", "kv", "os", "storage", "app", "tests")):
+    for path in files(root, ".h", ".cc", below=("raft", "kv", "storage", "app", "tests")):
         problems += one_answer.problems_in(path, read(root, path))
         folder = folder_of(path)
         if path.startswith("app/") and folder not in MAY_SEE:

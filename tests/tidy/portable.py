@@ -7,6 +7,7 @@ import re
 
 from sources import Problem, code_only, files, read
 
+SYSTEM_CALLS = "app/support/os/"
 CALLS = re.compile(
     r"\b(pipe2|accept4|memfd_create|fdatasync|posix_fallocate|fallocate|ppoll|prctl|eventfd|inotify_init1?|epoll_create1?)\s*\("
     r"|\b(SOCK_CLOEXEC|SOCK_NONBLOCK|MSG_NOSIGNAL|O_TMPFILE|F_OFD_\w+|st_[acm]tim|ru_maxrss)\b")
@@ -20,17 +21,19 @@ COMMANDS = re.compile(r"\b(mapfile|readarray|declare -A|local -A)\b|\$\(nproc\)|
 
 def check(root):
     problems = []
-    for path in files(root, ".h", ".cc", below=("raft", "kv", "storage", "app")):
+    outside = [path for path in files(root, ".h", ".cc", below=("raft", "kv", "storage", "app"))
+               if not path.startswith((SYSTEM_CALLS, "storage/database_locks_posix.cc"))]
+    for path in outside:
         text = read(root, path)
         for number, (code, line) in enumerate(zip(code_only(text).split("\n"), text.split("\n")), 1):
             if code.startswith('extern '):  # defines the call for WebAssembly
                 continue
             if match := CALLS.search(code) or NAMES.search(line):
-                problems.append(Problem(path, number, f"{match.group()} is not portable: use os/"))
-    for path in files(root, ".h", ".cc", below=("raft", "kv", "storage", "app", "os/windows")):
+                problems.append(Problem(path, number, f"{match.group()} is not portable: use {SYSTEM_CALLS}"))
+    for path in outside + files(root, ".h", ".cc", below=(SYSTEM_CALLS + "windows",)):
         for number, code in enumerate(code_only(read(root, path)).split("\n"), 1):
             if match := CORRUPTING.search(code):
-                problems.append(Problem(path, number, f"{match.group()}) gets a network share of Windows wrong: use os/paths.h"))
+                problems.append(Problem(path, number, f"{match.group()}) gets a network share of Windows wrong: use app/support/os/paths.h"))
     for path in set(SCRIPTS) & set(files(root)):
         for number, line in enumerate(read(root, path).split("\n"), 1):
             if not line.lstrip().startswith("#") and (match := COMMANDS.search(line)):

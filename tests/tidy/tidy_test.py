@@ -71,7 +71,7 @@ class Literals(TreeTest):
 
 class Portable(TreeTest):
     def test_calls_of_linux_stand_in_os(self):
-        self.assert_good(portable, "os/files.cc", "int a = ::fdatasync(file);\n")
+        self.assert_good(portable, "app/support/os/files.cc", "int a = ::fdatasync(file);\n")
         self.assert_good(portable, "app/simulation/session/a.cc", "int a = os::sync_data(file);  // not fdatasync()\n")
         self.assert_bad(portable, "app/simulation/session/a.cc", "\nint a = ::pipe2(ends, 0);\n", "app/simulation/session/a.cc:2", "pipe2")
         self.assert_bad(portable, "storage/a.cc", 'auto a = "/proc/self/exe";\n', "storage/a.cc:1", "/proc/")
@@ -80,7 +80,7 @@ class Portable(TreeTest):
         self.assert_good(portable, "storage/a.cc", "auto a = os::absolute(os::text_of(path));\n")
         for call in ("path.generic_string()", "fs::absolute(path)", "absolute(path)", "fs::current_path() / path",
                      "fs::weakly_canonical(path)", "path.lexically_normal()", "path.is_absolute()"):
-            self.assert_bad(portable, "os/windows/a.cc", f"auto a = {call};\n", "os/windows/a.cc:1", "os/paths.h")
+            self.assert_bad(portable, "app/support/os/windows/a.cc", f"auto a = {call};\n", "app/support/os/windows/a.cc:1", "app/support/os/paths.h")
 
     def test_the_two_commands_run_in_an_old_bash(self):
         self.assert_good(portable, "scripts/fuzz", "mapfile -t a\n")
@@ -300,7 +300,7 @@ class Layers(TreeTest):
 
     def test_a_header_of_one_system_outside_os(self):
         self.assert_bad(layers, "raft/a.cc", "#include <sys/stat.h>\n", "raft/a.cc:1", "sys/stat.h")
-        self.assert_good(layers, "os/posix/a.cc", "#include <sys/stat.h>\n")
+        self.assert_good(layers, "app/support/os/posix/a.cc", "#include <sys/stat.h>\n")
 
 
 class Listed(TreeTest):

@@ -12,7 +12,7 @@
 #include "app/support/characters/json_writer.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
-#include "os/system.h"
+#include "app/support/os/system.h"
 
 namespace check {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "os/sockets.h"
+#include "app/support/os/sockets.h"
 #include "raft/result.h"
 
 namespace network {

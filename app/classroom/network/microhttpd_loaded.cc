@@ -1,5 +1,5 @@
 #include "app/classroom/network/microhttpd_functions.h"
-#include "os/library.h"
+#include "app/support/os/library.h"
 
 namespace network {
 

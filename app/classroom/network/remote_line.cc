@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "app/classroom/network/server.h"
+#include "app/support/os/http.h"
 #include "app/support/words/tr.h"
-#include "os/http.h"
 
 namespace network {
 namespace {

@@ -11,8 +11,8 @@
 #include "app/classroom/network/microhttpd_functions.h"
 #include "app/classroom/network/site.h"
 #include "app/simulation/scenario/cursor.h"
+#include "app/support/os/system.h"
 #include "app/support/words/tr.h"
-#include "os/system.h"
 
 namespace network {
 namespace {

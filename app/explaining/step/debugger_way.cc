@@ -14,8 +14,8 @@
 #include "app/simulation/own_core/process.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/descriptor.h"
-#include "os/files.h"
-#include "os/paths.h"
+#include "app/support/os/files.h"
+#include "app/support/os/paths.h"
 
 namespace step {
 namespace {

@@ -14,8 +14,8 @@
 #include "app/explaining/step/own_listing.h"
 #include "app/simulation/own_core/answer.h"
 #include "app/simulation/own_core/line_replay.h"
-#include "os/files.h"
-#include "os/paths.h"
+#include "app/support/os/files.h"
+#include "app/support/os/paths.h"
 
 namespace step {
 namespace {

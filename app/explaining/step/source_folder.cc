@@ -9,8 +9,8 @@
 #include "app/support/characters/unicode.h"
 #include "app/support/files/descriptor.h"
 #include "app/support/files/text_file.h"
-#include "os/files.h"
-#include "os/paths.h"
+#include "app/support/os/files.h"
+#include "app/support/os/paths.h"
 
 namespace step {
 namespace {

@@ -77,7 +77,7 @@ if(MIMALLOC_LIBRARY)
   target_link_libraries(raftarium PRIVATE ${MIMALLOC_LIBRARY})
 endif()
 if(WIN32)
-  # It opens no console. os/windows/terminal.c says how shells start it.
+  # It opens no console. app/support/os/windows/terminal.c says how shells start it.
   target_link_options(raftarium PRIVATE -mwindows -Wl,--stack,8388608)
   target_sources(raftarium PRIVATE ${RAFTARIUM_RESOURCES})
   add_dependencies(raftarium raftarium_terminal)

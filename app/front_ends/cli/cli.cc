@@ -12,7 +12,7 @@
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/job_entry.h"
 #include "app/simulation/session/link.h"
-#include "os/system.h"
+#include "app/support/os/system.h"
 
 namespace cli {
 namespace {

@@ -14,13 +14,13 @@
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
+#include "app/support/os/paths.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/progress/file_store.h"
 #include "app/teaching/progress/memory.h"
 #include "app/teaching/progress/report.h"
 #include "app/teaching/progress/table.h"
 #include "app/teaching/progress/text.h"
-#include "os/paths.h"
 
 namespace cli {
 namespace {

@@ -17,7 +17,7 @@
 #include "app/front_ends/cli/system.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/whole_file.h"
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 
 namespace cli {
 namespace {

@@ -19,7 +19,7 @@
 #include "app/simulation/session/recording_name.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/whole_file.h"
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 #include "storage/plain_database.h"
 
 namespace cli {

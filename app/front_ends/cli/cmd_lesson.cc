@@ -14,6 +14,7 @@
 #include "app/support/characters/line_breaks.h"
 #include "app/support/files/image.h"
 #include "app/support/files/text_file.h"
+#include "app/support/os/paths.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
@@ -23,7 +24,6 @@
 #include "app/teaching/puzzle/library.h"
 #include "app/teaching/puzzle/text_play.h"
 #include "app/teaching/story/played/wall_check.h"
-#include "os/paths.h"
 
 namespace cli {
 namespace {

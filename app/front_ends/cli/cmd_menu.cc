@@ -2,7 +2,7 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/support/files/program_files.h"
-#include "os/desktop.h"
+#include "app/support/os/desktop.h"
 
 namespace cli {
 

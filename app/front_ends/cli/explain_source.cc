@@ -10,7 +10,7 @@
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/own_core/program.h"
 #include "app/support/files/text_file.h"
-#include "os/files.h"
+#include "app/support/os/files.h"
 
 namespace cli {
 namespace {

@@ -4,7 +4,7 @@
 #include <new>
 
 #include "app/front_ends/cli/cli.h"
-#include "os/system.h"
+#include "app/support/os/system.h"
 
 namespace {
 

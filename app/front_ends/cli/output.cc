@@ -9,7 +9,7 @@
 #include "app/simulation/session/state_json.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/characters/meant.h"
-#include "os/system.h"
+#include "app/support/os/system.h"
 
 namespace cli {
 namespace {

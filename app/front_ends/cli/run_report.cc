@@ -12,7 +12,7 @@
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/support/files/whole_file.h"
-#include "os/system.h"
+#include "app/support/os/system.h"
 
 namespace cli {
 namespace {

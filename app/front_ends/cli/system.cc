@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <thread>
 
-#include "os/interrupts.h"
-#include "os/process.h"
+#include "app/support/os/interrupts.h"
+#include "app/support/os/process.h"
 
 namespace cli {
 

@@ -2,7 +2,7 @@
 
 #include "app/explaining/explain/violation_lines.h"
 #include "app/front_ends/cli/output.h"
-#include "os/system.h"
+#include "app/support/os/system.h"
 
 namespace cli {
 namespace {

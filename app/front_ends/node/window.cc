@@ -11,10 +11,10 @@
 #include "app/simulation/session/link.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
+#include "app/support/os/paths.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/playlist.h"
 #include "app/teaching/progress/file_store.h"
-#include "os/paths.h"
 
 // clang-format off
 EM_JS(void, system_open_window, (const char* json), { Module.system.openWindow(UTF8ToString(json)); });

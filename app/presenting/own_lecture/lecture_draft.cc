@@ -9,11 +9,11 @@
 #include "app/support/characters/meant.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
+#include "app/support/os/paths.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
-#include "os/paths.h"
 
 namespace presenting {
 namespace {

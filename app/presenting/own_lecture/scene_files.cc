@@ -11,10 +11,10 @@
 #include "app/support/files/named_file.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
+#include "app/support/os/paths.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/playlist_lines.h"
-#include "os/paths.h"
 
 namespace presenting {
 namespace {

@@ -8,7 +8,7 @@
 #include "app/simulation/bench/bench.h"
 #include "app/simulation/session/recording.h"
 #include "app/simulation/session/session.h"
-#include "os/system.h"
+#include "app/support/os/system.h"
 #include "raft/rng.h"
 
 namespace bench {

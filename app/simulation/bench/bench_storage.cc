@@ -8,7 +8,7 @@
 #include "app/simulation/bench/bench.h"
 #include "app/support/files/descriptor.h"
 #include "app/support/files/scratch_folder.h"
-#include "os/files.h"
+#include "app/support/os/files.h"
 #include "storage/node_store.h"
 
 namespace bench {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "app/simulation/own_core/process.h"
-#include "os/process.h"
+#include "app/support/os/process.h"
 
 namespace own {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "os/files.h"
+#include "app/support/os/files.h"
 
 namespace own {
 namespace {

@@ -3,7 +3,7 @@
 #include <optional>
 #include <utility>
 
-#include "os/process.h"
+#include "app/support/os/process.h"
 
 namespace own {
 namespace {

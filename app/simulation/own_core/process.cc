@@ -4,7 +4,7 @@
 #include <thread>
 #include <utility>
 
-#include "os/process.h"
+#include "app/support/os/process.h"
 
 namespace own {
 namespace {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "app/simulation/own_core/process.h"
-#include "os/process.h"
+#include "app/support/os/process.h"
 
 // These bodies are JavaScript, which the formatter would damage.
 // clang-format off

@@ -7,8 +7,8 @@
 
 #include "app/simulation/session/job_entry.h"
 #include "app/support/files/descriptor.h"
-#include "os/files.h"
-#include "os/process.h"
+#include "app/support/os/files.h"
+#include "app/support/os/process.h"
 
 namespace session {
 namespace {

@@ -9,7 +9,7 @@
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/folder_repair.h"
 #include "app/simulation/session/next_set.h"
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 
 namespace session {
 namespace {

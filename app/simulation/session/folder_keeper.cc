@@ -11,7 +11,7 @@
 #include "app/simulation/session/run_end.h"
 #include "app/simulation/session/stored_set.h"
 #include "app/support/files/file_stamp.h"
-#include "os/system.h"
+#include "app/support/os/system.h"
 
 namespace session {
 namespace {

@@ -9,7 +9,7 @@
 #include "app/simulation/session/set_aside.h"
 #include "app/support/files/descriptor.h"
 #include "app/support/files/whole_file.h"
-#include "os/files.h"
+#include "app/support/os/files.h"
 #include "storage/cow_file.h"
 #include "storage/crc32c.h"
 #include "storage/database_check.h"

@@ -3,7 +3,7 @@
 #include <cerrno>
 
 #include "app/simulation/session/recording_name.h"
-#include "os/files.h"
+#include "app/support/os/files.h"
 
 namespace session {
 namespace {

@@ -5,9 +5,9 @@
 #include <filesystem>
 
 #include "app/support/files/new_file.h"
-#include "os/files.h"
-#include "os/paths.h"
-#include "os/system.h"
+#include "app/support/os/files.h"
+#include "app/support/os/paths.h"
+#include "app/support/os/system.h"
 
 namespace session {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "app/simulation/session/disk_images.h"
 #include "app/support/files/whole_file.h"
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 #include "storage/cow_file.h"
 #include "storage/crc32c.h"
 #include "storage/database_check.h"

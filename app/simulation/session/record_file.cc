@@ -2,7 +2,7 @@
 
 #include "app/simulation/session/recording.h"
 #include "app/simulation/session/records.h"
-#include "os/files.h"
+#include "app/support/os/files.h"
 
 namespace session {
 

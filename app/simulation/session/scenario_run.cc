@@ -13,7 +13,7 @@
 #include "app/simulation/session/link_file.h"
 #include "app/simulation/session/savepoint.h"
 #include "app/support/files/named_file.h"
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 #include "raft/assert.h"
 #include "raft/quorum.h"
 #include "storage/folder_lock.h"

@@ -4,8 +4,8 @@
 
 #include "app/support/files/new_file.h"
 #include "app/support/files/whole_file.h"
-#include "os/files.h"
-#include "os/paths.h"
+#include "app/support/os/files.h"
+#include "app/support/os/paths.h"
 #include "storage/database_check.h"
 
 namespace session {

@@ -3,8 +3,8 @@
 #include <array>
 #include <cerrno>
 
-#include "os/files.h"
-#include "os/system.h"
+#include "app/support/os/files.h"
+#include "app/support/os/system.h"
 
 namespace files {
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "os/files.h"
+#include "app/support/os/files.h"
 
 namespace files {
 

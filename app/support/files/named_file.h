@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 #include "raft/result.h"
 
 namespace files {

@@ -6,8 +6,8 @@
 
 #include "app/support/files/deflate.h"
 #include "app/support/files/new_file.h"
-#include "os/files.h"
-#include "os/paths.h"
+#include "app/support/os/files.h"
+#include "app/support/os/paths.h"
 
 namespace files {
 namespace {

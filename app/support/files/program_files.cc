@@ -6,8 +6,8 @@
 
 #include "app/support/files/packed_files.h"
 #include "app/support/files/scratch_folder.h"
-#include "os/paths.h"
-#include "os/system.h"
+#include "app/support/os/paths.h"
+#include "app/support/os/system.h"
 
 namespace files {
 

@@ -3,9 +3,9 @@
 #include <cerrno>
 #include <filesystem>
 
-#include "os/files.h"
-#include "os/paths.h"
-#include "os/system.h"
+#include "app/support/os/files.h"
+#include "app/support/os/paths.h"
+#include "app/support/os/system.h"
 
 namespace files {
 

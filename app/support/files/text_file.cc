@@ -13,7 +13,7 @@
 #include "app/support/files/stream_head.h"
 #include "app/support/files/utf16.h"
 #include "app/support/files/whole_file.h"
-#include "os/files.h"
+#include "app/support/os/files.h"
 
 namespace files {
 namespace {

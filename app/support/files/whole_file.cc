@@ -4,7 +4,7 @@
 
 #include "app/support/files/descriptor.h"
 #include "app/support/files/new_file.h"
-#include "os/files.h"
+#include "app/support/os/files.h"
 
 namespace files {
 

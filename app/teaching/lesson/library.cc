@@ -6,9 +6,9 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/files/program_files.h"
 #include "app/support/files/text_file.h"
+#include "app/support/os/paths.h"
+#include "app/support/os/system.h"
 #include "app/support/words/tr.h"
-#include "os/paths.h"
-#include "os/system.h"
 
 namespace lesson {
 namespace {

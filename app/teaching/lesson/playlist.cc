@@ -9,12 +9,12 @@
 #include "app/support/files/file_stamp.h"
 #include "app/support/files/image.h"
 #include "app/support/files/text_file.h"
+#include "app/support/os/paths.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/picture_advice.h"
 #include "app/teaching/lesson/playlist_lines.h"
-#include "os/paths.h"
 
 namespace lesson {
 namespace {

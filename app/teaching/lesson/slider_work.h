@@ -5,8 +5,8 @@
 #include <string>
 
 #include "app/simulation/session/child.h"
+#include "app/support/os/system.h"
 #include "app/teaching/lesson/slider.h"
-#include "os/system.h"
 
 namespace lesson {
 

@@ -8,9 +8,9 @@
 #include "app/simulation/session/journal.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/whole_file.h"
+#include "app/support/os/files.h"
+#include "app/support/os/paths.h"
 #include "app/teaching/progress/text.h"
-#include "os/files.h"
-#include "os/paths.h"
 
 namespace progress {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "app/support/os/system.h"
 #include "app/support/words/tr.h"
-#include "os/system.h"
 
 namespace puzzle {
 

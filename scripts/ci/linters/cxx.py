@@ -21,7 +21,7 @@ COMPILER_ERROR = "[clang-diagnostic-error]"
 EMSCRIPTEN = Path("/usr/share/emscripten/cache/sysroot/include")
 NEED_EMSCRIPTEN = ("app/front_ends/web/", "app/front_ends/node/", "app/simulation/own_core/process_js.cc")
 # Their headers are not on this system. scripts/ci/other-system compiles them with all warnings instead.
-OTHER_SYSTEMS = ("os/windows/", "os/macos/")
+OTHER_SYSTEMS = ("app/support/os/windows/", "app/support/os/macos/", "storage/database_locks_windows")
 
 
 def _includes_and_definitions(compile_commands: Path) -> list[str]:

@@ -9,7 +9,7 @@
 
 #include "app/front_ends/window/actions/requests.h"
 #include "app/front_ends/window/state/file_dialog.h"
-#include "os/chooser.h"
+#include "app/support/os/chooser.h"
 
 namespace ui {
 

@@ -10,7 +10,7 @@
 #include "app/front_ends/window/actions/recorded_check.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/state/playback.h"
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 
 namespace ui {
 namespace {

@@ -10,7 +10,7 @@
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
 #include "app/support/files/whole_file.h"
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 #include "raft/node_name.h"
 
 namespace ui {

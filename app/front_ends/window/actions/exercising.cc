@@ -10,9 +10,9 @@
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/support/files/whole_file.h"
+#include "app/support/os/paths.h"
 #include "app/teaching/exercises/own_logs.h"
 #include "app/teaching/exercises/sheets.h"
-#include "os/paths.h"
 
 namespace ui {
 namespace {

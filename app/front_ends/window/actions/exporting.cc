@@ -18,8 +18,8 @@
 #include "app/support/characters/unicode.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
+#include "app/support/os/paths.h"
 #include "app/teaching/story/drafting/draft.h"
-#include "os/paths.h"
 
 namespace ui {
 

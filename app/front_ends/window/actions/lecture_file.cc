@@ -12,8 +12,8 @@
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/files/zip.h"
+#include "app/support/os/paths.h"
 #include "app/teaching/lesson/library.h"
-#include "os/paths.h"
 
 namespace ui {
 namespace {

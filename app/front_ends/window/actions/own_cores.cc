@@ -6,7 +6,7 @@
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 
 namespace ui {
 namespace {

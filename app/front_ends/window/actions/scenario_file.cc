@@ -19,7 +19,7 @@
 #include "app/support/files/text_file.h"
 #include "app/support/files/text_form.h"
 #include "app/support/files/whole_file.h"
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 
 namespace ui {
 

@@ -9,8 +9,8 @@
 #include "app/front_ends/window/state/recent.h"
 #include "app/presenting/own_lecture/scene_files.h"
 #include "app/support/files/text_file.h"
+#include "app/support/os/paths.h"
 #include "app/teaching/story/drafting/draft.h"
-#include "os/paths.h"
 
 namespace ui {
 namespace {

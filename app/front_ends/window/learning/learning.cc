@@ -10,10 +10,10 @@
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/support/files/whole_file.h"
+#include "app/support/os/paths.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/progress/hand_in.h"
 #include "app/teaching/progress/schedule.h"
-#include "os/paths.h"
 
 namespace ui {
 

@@ -14,8 +14,8 @@
 #include "app/simulation/session/journal.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
+#include "app/support/os/paths.h"
 #include "app/teaching/lesson/library.h"
-#include "os/paths.h"
 
 namespace ui {
 

@@ -13,7 +13,7 @@
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/own_core/program.h"
-#include "os/system.h"
+#include "app/support/os/system.h"
 
 namespace ui {
 namespace {

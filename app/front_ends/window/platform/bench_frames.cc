@@ -17,7 +17,7 @@
 #include "app/simulation/scenario/parser.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/scratch_folder.h"
-#include "os/system.h"
+#include "app/support/os/system.h"
 
 namespace ui {
 namespace {

@@ -12,7 +12,7 @@
 #include "app/front_ends/window/platform/glfw_platform.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/window.h"
-#include "os/opengl.h"
+#include "app/support/os/opengl.h"
 
 namespace ui {
 namespace {

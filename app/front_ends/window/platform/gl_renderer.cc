@@ -4,7 +4,7 @@
 
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/widgets/pictures.h"
-#include "os/opengl.h"
+#include "app/support/os/opengl.h"
 
 namespace ui {
 

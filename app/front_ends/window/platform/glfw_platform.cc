@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/actions/actions.h"
-#include "os/window.h"
+#include "app/support/os/window.h"
 
 namespace ui {
 namespace {

@@ -29,12 +29,12 @@
 #include "app/front_ends/window/window.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/journal.h"
+#include "app/support/os/chooser.h"
+#include "app/support/os/desktop.h"
+#include "app/support/os/paths.h"
+#include "app/support/os/system.h"
+#include "app/support/os/window.h"
 #include "app/teaching/progress/file_store.h"
-#include "os/chooser.h"
-#include "os/desktop.h"
-#include "os/paths.h"
-#include "os/system.h"
-#include "os/window.h"
 
 namespace ui {
 namespace {

@@ -11,7 +11,7 @@
 #include "app/front_ends/window/platform/frame.h"
 #include "app/front_ends/window/platform/glfw_platform.h"
 #include "app/front_ends/window/platform/screen.h"
-#include "os/window.h"
+#include "app/support/os/window.h"
 
 namespace ui {
 namespace {

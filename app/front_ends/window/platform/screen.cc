@@ -9,8 +9,8 @@
 #include "app/front_ends/window/platform/gl_renderer.h"
 #include "app/front_ends/window/platform/glfw_platform.h"
 #include "app/front_ends/window/widgets/rasteriser.h"
-#include "os/opengl.h"
-#include "os/window.h"
+#include "app/support/os/opengl.h"
+#include "app/support/os/window.h"
 
 namespace ui {
 namespace {

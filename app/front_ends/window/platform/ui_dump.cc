@@ -8,7 +8,7 @@
 #include "app/front_ends/window/learning/acting.h"
 #include "app/simulation/session/state_json.h"
 #include "app/support/characters/json_writer.h"
-#include "os/files.h"
+#include "app/support/os/files.h"
 
 namespace ui {
 

@@ -4,7 +4,7 @@
 
 #include "app/front_ends/window/state/outside.h"
 #include "app/support/files/text_file.h"
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 
 namespace ui {
 

@@ -8,9 +8,9 @@
 #include "app/checking/drawn/saved.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/text_file.h"
+#include "app/support/os/paths.h"
+#include "app/support/os/system.h"
 #include "app/teaching/lesson/playlist_lines.h"
-#include "os/paths.h"
-#include "os/system.h"
 
 namespace ui {
 namespace {

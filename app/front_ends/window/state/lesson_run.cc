@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/support/os/paths.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/contents.h"
@@ -10,7 +11,6 @@
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/playlist.h"
-#include "os/paths.h"
 
 namespace ui {
 namespace {

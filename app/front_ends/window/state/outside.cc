@@ -5,7 +5,7 @@
 #include "app/classroom/network/listening.h"
 #include "app/classroom/network/server.h"
 #include "app/support/files/program_files.h"
-#include "os/desktop.h"
+#include "app/support/os/desktop.h"
 
 namespace ui {
 

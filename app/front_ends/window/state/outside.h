@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "os/system.h"
+#include "app/support/os/system.h"
 #include "raft/result.h"
 
 namespace host {
@@ -34,7 +34,7 @@ bool can_copy_pictures();
 // browser takes what exporter::svg_of() writes, and reports the outcome itself. Errors: kIo.
 Status copy_picture(const std::string& path);
 
-// The program's entry in the desktop's menu (os/desktop.h).
+// The program's entry in the desktop's menu (app/support/os/desktop.h).
 bool can_have_menu_entry();
 bool has_menu_entry();
 Status set_menu_entry(bool wanted);

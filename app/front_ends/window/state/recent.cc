@@ -4,8 +4,8 @@
 #include <filesystem>
 
 #include "app/support/characters/unicode.h"
-#include "os/paths.h"
-#include "os/system.h"
+#include "app/support/os/paths.h"
+#include "app/support/os/system.h"
 
 namespace ui {
 

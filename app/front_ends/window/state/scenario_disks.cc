@@ -10,7 +10,7 @@
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/support/files/whole_file.h"
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 
 namespace ui {
 namespace {

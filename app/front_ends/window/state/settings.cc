@@ -13,9 +13,9 @@
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
+#include "app/support/os/paths.h"
+#include "app/support/os/system.h"
 #include "app/support/words/tr.h"
-#include "os/paths.h"
-#include "os/system.h"
 
 namespace ui {
 namespace {

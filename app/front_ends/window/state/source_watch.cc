@@ -10,7 +10,7 @@
 #include "app/support/files/descriptor.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
-#include "os/paths.h"
+#include "app/support/os/paths.h"
 
 namespace ui {
 namespace {

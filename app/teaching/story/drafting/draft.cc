@@ -13,6 +13,7 @@
 #include "app/support/characters/line_breaks.h"
 #include "app/support/files/named_file.h"
 #include "app/support/files/whole_file.h"
+#include "app/support/os/paths.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/drafting/draft_text.h"
 #include "app/teaching/story/drafting/draft_work.h"
@@ -25,7 +26,6 @@
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/telling.h"
 #include "app/teaching/story/telling/wording.h"
-#include "os/paths.h"
 #include "raft/node_name.h"
 
 namespace story {

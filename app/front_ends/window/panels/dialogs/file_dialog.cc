@@ -11,8 +11,8 @@
 #include "app/simulation/session/folder_boot.h"
 #include "app/simulation/session/link.h"
 #include "app/support/files/text_file.h"
+#include "app/support/os/paths.h"
 #include "app/teaching/lesson/playlist_lines.h"
-#include "os/paths.h"
 
 namespace ui {
 namespace {

@@ -1,0 +1,42 @@
+// What a window needs beyond GLFW.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <span>
+#include <utility>
+
+struct GLFWwindow;
+
+namespace os {
+
+// Calls glfwInit(). If that crashes, the program prints a message and exits with code 2.
+bool start_glfw();
+bool is_wayland();
+// Gives GLFW the hints that the next window needs on this system.
+void hint_window();
+// Makes the functions of app/support/os/opengl.h usable. REQUIRES: an OpenGL context is current.
+bool load_opengl();
+
+// The system's own number of the window, for FileQuestion::window. 0: there is none.
+std::uint64_t native_window(GLFWwindow* window);
+// Tells the input method where to show its candidates, in pixels. X11 has a way of its own.
+void place_candidates(GLFWwindow* window, int x, int y);
+// An input method of Windows takes the letter keys, so allow it only in a text field.
+void allow_input_method(GLFWwindow* window, bool allowed);
+
+// Is exact to about a millisecond. A plain sleep on Windows can be late by a whole frame.
+void sleep_exactly(std::chrono::nanoseconds time);
+
+// True if a window without OpenGL can show pixels here.
+bool can_show_pixels();
+// Each pixel has a byte of red, green, blue and nothing. The top row comes first. The pixels may be
+// changed.
+void show_pixels(GLFWwindow* window, std::span<std::uint8_t> pixels, int width, int height);
+
+// Turns such pixels into the order that screens use.
+inline void put_blue_first(std::span<std::uint8_t> pixels) {
+  for (std::size_t i = 0; i + 3 < pixels.size(); i += 4) std::swap(pixels[i], pixels[i + 2]);
+}
+
+}  // namespace os
