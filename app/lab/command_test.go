@@ -15,7 +15,7 @@ import (
 	"testing"
 )
 
-const bundled = "../assets/lab/lab.go"
+const bundled = "../../assets/lab/lab.go"
 
 var command = sync.OnceValue(func() string {
 	program := filepath.Join(scratch, "lab")
@@ -38,7 +38,7 @@ func unchanged(_, text string) string { return text }
 
 func TestTheSingleFileIsUpToDate(t *testing.T) {
 	if string(must(exec.Command("go", "run", "./bundle").Output())) != string(must(os.ReadFile(bundled))) {
-		t.Error("run this in lab/: go run ./bundle > " + bundled)
+		t.Error("run this in app/lab: go run ./bundle > " + bundled)
 	}
 }
 
@@ -122,7 +122,7 @@ func TestTheTestersMessageIsFound(t *testing.T) {
 func TestThePageHoldsTheTrace(t *testing.T) {
 	src := copyOfMinilab(t, unchanged)
 	t.Setenv("MISTAKE", "log-not-saved")
-	template := must(os.ReadFile("../app/front_ends/web/page/page.html"))
+	template := must(os.ReadFile("../front_ends/web/page/page.html"))
 	if err := os.WriteFile(src+"/raftarium.html", template, 0o644); err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,6 @@
-// Bundle joins the files of lab/ into the one file that students get. Run it in lab/:
+// Bundle joins the files of app/lab into the one file that students get. Run it in app/lab:
 //
-//	go run ./bundle > ../assets/lab/lab.go
+//	go run ./bundle > ../../assets/lab/lab.go
 package main
 
 import (
