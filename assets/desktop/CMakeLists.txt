@@ -18,11 +18,12 @@ install(FILES raftarium.desktop DESTINATION ${share}/applications)
 install(FILES raftarium.xml DESTINATION ${share}/mime/packages)
 install(FILES raftarium.metainfo.xml DESTINATION ${share}/metainfo
         RENAME org.raftarium.Raftarium.metainfo.xml)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/lessons ${PROJECT_SOURCE_DIR}/puzzles DESTINATION ${share}/raftarium
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/lessons ${PROJECT_SOURCE_DIR}/assets/puzzles DESTINATION ${share}/raftarium
         FILES_MATCHING PATTERN "*.md" PATTERN "*.png" PATTERN "*.playlist")
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/assets/ ${PROJECT_SOURCE_DIR}/tests/scenarios/
         DESTINATION ${share}/raftarium/examples FILES_MATCHING
-        PATTERN "*.scenario" PATTERN "*.jsonl" PATTERN "*.go" PATTERN "*.py" PATTERN desktop EXCLUDE PATTERN library EXCLUDE PATTERN commands EXCLUDE
+        PATTERN "*.scenario" PATTERN "*.jsonl" PATTERN "*.go" PATTERN "*.py" PATTERN desktop EXCLUDE PATTERN puzzles EXCLUDE
+        PATTERN library EXCLUDE PATTERN commands EXCLUDE
         PATTERN predicates EXCLUDE PATTERN seeds EXCLUDE PATTERN mended EXCLUDE PATTERN setup.sh PATTERN run_autograder)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION ${share}/doc/raftarium
         FILES_MATCHING PATTERN "*.md" PATTERN "*.png")

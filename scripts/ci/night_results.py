@@ -14,7 +14,7 @@ from typing import Sequence
 from parts import ROOT, Outcome, Part
 
 # CI checks these with each commit. Lessons and puzzles are a part of the program.
-DOCUMENT = re.compile(rb"docs/.*|[A-Z]+\.md|(?!lessons|puzzles).*/README\.md")
+DOCUMENT = re.compile(rb"docs/.*|[A-Z]+\.md|(?!lessons|assets/puzzles).*/README\.md")
 # The results that one copies to another machine. Git ignores the file.
 SAVED = "build/night.json"
 

@@ -68,7 +68,7 @@ class WrongFiles(CliCase):
         self.write("link.url", self.cli("link r.raftrec").out)
         self.write("my.rules", self.cli("view --rules etcd").out)
         shutil.copy(os.path.join(ROOT, "lessons", "01-first-election.md"), self.path("l.md"))
-        puzzles = os.path.join(ROOT, "puzzles")
+        puzzles = os.path.join(ROOT, "assets", "puzzles")
         shutil.copy(os.path.join(puzzles, min(name for name in os.listdir(puzzles) if name.endswith(".md"))), self.path("z.md"))
         self.write("more.scenario", "tick 1\n")
         self.write("y.playlist", "title: Monday\n5 l.md\n3 Questions\n")

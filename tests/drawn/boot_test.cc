@@ -93,7 +93,7 @@ TEST(Boot, AStartThatCannotOccurShowsWhatGoesWrong) {
 // A `boot` line has no open term, so a lesson must give one if its logs need it.
 TEST(Boot, TheStartsOfLessonsAndPuzzlesCanOccur) {
   std::size_t starts = 0;
-  for (const char* folder : {"lessons", "puzzles"}) {
+  for (const char* folder : {"lessons", "assets/puzzles"}) {
     for (const auto& entry :
          std::filesystem::recursive_directory_iterator(in_source_tree(folder))) {
       if (entry.path().extension() != ".md") continue;

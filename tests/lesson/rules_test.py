@@ -54,7 +54,7 @@ class Rules(unittest.TestCase):
         page = (ROOT / "docs/raft.md").read_text(encoding="utf-8")
         rows = [row.split("|") for row in page.split("## Where we differ from the paper")[1].split("\n## ")[0].splitlines()]
         places = [(folder, int(number)) for row in rows if len(row) == 6 and "etcd" in row[2]
-                  for folder, cell in (("lessons", row[3]), ("puzzles", row[4])) for number in re.findall(r"\d+", cell)]
+                  for folder, cell in (("lessons", row[3]), ("assets/puzzles", row[4])) for number in re.findall(r"\d+", cell)]
         self.assertGreater(len(places), 15)
         for folder, number in places:
             for language in LANGUAGES:
@@ -65,7 +65,7 @@ class Rules(unittest.TestCase):
         def sources(text):
             return [set(re.findall(r"etcd|§\d+(?:\.\d+)*|\b2015\b|Test\w+\d[A-C]+", step)) for step in steps(text)]
 
-        for english in [*ROOT.glob("lessons/[0-9]*.md"), *ROOT.glob("puzzles/[0-9]*.md")]:
+        for english in [*ROOT.glob("lessons/[0-9]*.md"), *ROOT.glob("assets/puzzles/[0-9]*.md")]:
             with self.subTest(english.name):
                 chinese = english.parent / "zh" / english.name
                 self.assertEqual(sources(english.read_text(encoding="utf-8")), sources(chinese.read_text(encoding="utf-8")))

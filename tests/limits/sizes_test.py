@@ -139,7 +139,7 @@ class SizesTest(unittest.TestCase):
                 done = self.play(*command, "/dev/stdin", source=zeros)
                 self.assertEqual(done.returncode, 2)
                 self.assertIn(f"/dev/stdin: has more than {limit} to say", done.stderr)
-        for file in ("lessons/01-first-election.md", "puzzles/01-polite-voter.md"):
+        for file in ("lessons/01-first-election.md", "assets/puzzles/01-polite-voter.md"):
             with self.subTest(file):
                 done = self.play("lesson", "play", os.path.join(TREE, file), "--text", source=zeros)
                 self.assertEqual(done.returncode, 7)

@@ -366,7 +366,7 @@ std::string move_of(Reader& reader, const std::string& words) {
 }
 
 TEST(Solving, APuzzleHidesItsMistakeUntilItIsSolvedAndComesBackAfterAReload) {
-  const std::string text = text_of("puzzles/01-polite-voter.md");
+  const std::string text = text_of("assets/puzzles/01-polite-voter.md");
   Reader reader(text, "puzzles/01-polite-voter");
   reader.act(move_of(reader, "n2 starts an election"));
   reader.act("undo");

@@ -101,7 +101,7 @@ TEST(Game, SaysWhichRuleRefused) {
 
 // Its node leads without the write that the snapshot took from its log.
 TEST(Game, AnyLeaderThatLacksACommittedEntryCounts) {
-  const std::string path = in_source_tree("puzzles/30-second-copy.md");
+  const std::string path = in_source_tree("assets/puzzles/30-second-copy.md");
   std::ostringstream text;
   text << std::ifstream(path).rdbuf();
   Parsed parsed = parse_puzzle(text.str(), path);

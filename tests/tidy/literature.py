@@ -44,6 +44,6 @@ def listed(page: str) -> set[tuple[str, str]]:
 def check(root: Path) -> list[Problem]:
     known = listed(read(root, PAGE)) if (root / PAGE).exists() else set()
     return [Problem(path, number, f"{PAGE} does not say what stands in {place} of the {work}")
-            for path in files(root, ".md", below=("lessons", "puzzles"))
+            for path in files(root, ".md", below=("lessons", "assets/puzzles"))
             for number, line in enumerate(read(root, path).splitlines(), 1)
             for work, place in places(line, "paper") if (work, place) not in known]

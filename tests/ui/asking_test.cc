@@ -116,7 +116,7 @@ TEST(AskingWhy, TheConsoleNamesWhatExists) {
 }
 
 TEST(AskingWhy, LessonsAndPuzzlesGiveNoAnswer) {
-  for (const char* file : {"lessons/01-first-election.md", "puzzles/01-polite-voter.md"}) {
+  for (const char* file : {"lessons/01-first-election.md", "assets/puzzles/01-polite-voter.md"}) {
     Harness h(asked_run());
     h.app().commands().run({"why no leader"});
     ASSERT_TRUE(h.app().open_file(in_source_tree(file))) << file;

@@ -236,7 +236,7 @@ TEST_F(LearningTest, AQuestionThatWasRewrittenIsNotAskedAgain) {
 }
 
 TEST_F(LearningTest, ASolvedPuzzleIsRememberedWithItsFewestMoves) {
-  open(in_source_tree("puzzles/01-polite-voter.md"));
+  open(in_source_tree("assets/puzzles/01-polite-voter.md"));
   const auto solve = [&](const std::vector<std::string>& lines) {
     h.app().puzzling().start_again();
     for (const std::string& line : lines) h.app().commands().run({line});

@@ -27,7 +27,7 @@ TEST(Lecturing, ANewRunHasFiveNodesAfterAPuzzleAndKeepsTheUsersOwnNumber) {
   h.app().perform(Action::kNewRun);
   EXPECT_EQ(h.state().dialog.nodes, "4");
   h.key(key::kEscape);
-  ASSERT_TRUE(h.app().open_file(in_source_tree("puzzles/01-polite-voter.md")));
+  ASSERT_TRUE(h.app().open_file(in_source_tree("assets/puzzles/01-polite-voter.md")));
   ASSERT_EQ(h.view().nodes.size(), 3U);
   h.app().perform(Action::kNewRun);
   EXPECT_EQ(h.state().dialog.nodes, "5");

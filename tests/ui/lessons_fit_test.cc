@@ -151,13 +151,13 @@ TEST(GuideFits, LessonBar) {
 }
 
 void make_a_refused_move(Harness& h) {
-  open_and_draw(h, in_source_tree("puzzles/08-ambition.md"));
+  open_and_draw(h, in_source_tree("assets/puzzles/08-ambition.md"));
   h.app().perform(Action::kPuzzleHint);
   for (const char* move : {"campaign n3", "deliver vote n3->n2"}) h.app().commands().run({move});
 }
 
 void solve_a_puzzle(Harness& h) {
-  open_and_draw(h, in_source_tree("puzzles/01-polite-voter.md"));
+  open_and_draw(h, in_source_tree("assets/puzzles/01-polite-voter.md"));
   for (const char* move : {"campaign n3", "deliver vote n3->n2", "deliver vote-reply n2->n3"})
     h.app().commands().run({move});
 }

@@ -82,7 +82,7 @@ TEST(Menus, NoneIsMostlyGreyAndEachEnabledActionIsInReach) {
       {"Draw logs", performed(Action::kSetUpMode)},
       {"Story", performed(Action::kStoryMode)},
       {"lesson", opened("lessons/01-first-election.md")},
-      {"puzzle", opened("puzzles/01-polite-voter.md")},
+      {"puzzle", opened("assets/puzzles/01-polite-voter.md")},
       {"trace", opened("assets/own-raft.jsonl")}};
   for (const auto& [name, prepare] : situations) {
     SCOPED_TRACE(name);

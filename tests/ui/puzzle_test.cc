@@ -14,8 +14,8 @@
 namespace ui {
 namespace {
 
-const std::string kPolite = in_source_tree("puzzles/01-polite-voter.md");
-const std::string kEverybody = in_source_tree("puzzles/03-everybody-wants-it.md");
+const std::string kPolite = in_source_tree("assets/puzzles/01-polite-voter.md");
+const std::string kEverybody = in_source_tree("assets/puzzles/03-everybody-wants-it.md");
 
 class PuzzlePaneTest : public testing::Test {
  protected:
@@ -128,7 +128,7 @@ TEST_F(PuzzlePaneTest, TimeStandsStill) {
 }
 
 TEST_F(PuzzlePaneTest, SaysWhichRuleHoldsAndGoesBack) {
-  open(in_source_tree("puzzles/08-ambition.md"));
+  open(in_source_tree("assets/puzzles/08-ambition.md"));
   make("campaign n3");
   make("deliver vote n3->n2");
   // The outlook adds a line above the button, and must not move it in the middle of the click.

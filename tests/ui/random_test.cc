@@ -86,7 +86,7 @@ class RandomUser {
       case Opened::kLesson:
         return open_file(file_in("lessons", ".md"));
       case Opened::kPuzzle:
-        return open_file(file_in("puzzles", ".md"));
+        return open_file(file_in("assets/puzzles", ".md"));
       case Opened::kTrace:
         return open_file(
             in_source_tree(rng_.below(2) == 0 ? "assets/own-raft.jsonl" : "tests/ui/lab.jsonl"));

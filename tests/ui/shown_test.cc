@@ -33,7 +33,7 @@ constexpr std::array<WayTo, static_cast<std::size_t>(Show::kCount)> kWaysTo = {{
     {Show::kTrial, "Trial", Action::kStoryMode, nullptr, "button.view.story"},
     {Show::kCheck, "Check", Action::kStepMode},
     {Show::kLesson, "Lesson", {}, "lessons/06-leader-in-the-minority.md", "lesson.next"},
-    {Show::kPuzzle, "Puzzle", {}, "puzzles/01-polite-voter.md", "puzzle.hint"},
+    {Show::kPuzzle, "Puzzle", {}, "assets/puzzles/01-polite-voter.md", "puzzle.hint"},
     {Show::kComparison, "Comparison", Action::kCompare, nullptr, "compare.stage.A"},
     {Show::kLessonList, "LessonList", Action::kLessons, nullptr, "lesson.open:"},
     {Show::kPuzzleList, "PuzzleList", Action::kPuzzles, nullptr, "puzzle.open:"},

@@ -124,7 +124,7 @@ TEST(Step, PlayingHaltsAtAStopOnlyInStep) {
 }
 
 TEST(Step, LessonsAndPuzzlesHideIt) {
-  for (const char* folder : {"lessons", "puzzles"}) {
+  for (const char* folder : {"lessons", "assets/puzzles"}) {
     Harness h(started(), 1440, 900);
     step_example(h, "old-leader");
     std::string first;

@@ -36,7 +36,8 @@ def contents(built: Path) -> dict[str, bytes]:
             (built, "raftarium_node.js raftarium_node.wasm", "lib"),
             (HERE / "lib", "*.js", "lib"),
             (ROOT / "build/node_modules/ws", "LICENSE package.json index.js lib/*.js", "lib/node_modules/ws"),
-            (ROOT, "lessons/**/*.* puzzles/**/*.*", "share/raftarium"),
+            (ROOT, "lessons/**/*.*", "share/raftarium"),
+            (ROOT / "assets", "puzzles/**/*.*", "share/raftarium"),
             (ROOT / "assets", "*.scenario examples/*.scenario *.jsonl cores/*.py cores/*.go lab/*", "share/raftarium/examples"),
             (ROOT / "docs", "*.md", "docs")):
         for pattern in patterns.split():

@@ -61,7 +61,7 @@ def cut(face: Path, to: Path, *what: str) -> bytes:
 def fonts() -> dict[str, bytes]:
     spoken = (ROOT / "app/support/words/zh.txt").read_text(encoding="utf-8")
     spoken += "".join(path.read_text(encoding="utf-8") for path in (ROOT / "docs").glob("*.md"))
-    for folder in ("lessons/zh", "puzzles/zh"):
+    for folder in ("lessons/zh", "assets/puzzles/zh"):
         spoken += "".join(path.read_text(encoding="utf-8") for path in sorted((ROOT / folder).glob("*.md")))
     chinese = "".join(sorted({character for character in spoken if ord(character) >= 0x2E80}))
     with tempfile.TemporaryDirectory() as folder:
@@ -78,9 +78,9 @@ def page_fonts() -> dict[str, bytes]:
 
 
 def lessons_and_puzzles() -> dict[str, bytes]:
-    return {f"/usr/share/raftarium/{path.relative_to(ROOT)}": path.read_bytes()
-            for folder in ("lessons", "puzzles")
-            for path in sorted((ROOT / folder).rglob("*")) if path.is_file()}
+    return {f"/usr/share/raftarium/{path.relative_to(folder.parent)}": path.read_bytes()
+            for folder in (ROOT / "lessons", ROOT / "assets/puzzles")
+            for path in sorted(folder.rglob("*")) if path.is_file()}
 
 
 def packed(files: dict[str, bytes]) -> bytes:

@@ -5,7 +5,7 @@
 
 namespace puzzle {
 
-std::string puzzles_folder() { return files::program_file("puzzles", "puzzles"); }
+std::string puzzles_folder() { return files::program_file("assets/puzzles", "puzzles"); }
 
 Loaded load_puzzle(const std::string& path) {
   const auto text = lesson::read_lesson_file(path);

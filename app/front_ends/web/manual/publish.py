@@ -35,7 +35,7 @@ def page_of_site(address: str) -> str | None:
     """The site has its own pages for lessons, puzzles and downloads."""
     if address == "README.md#download-it":
         return "downloads/index.html"
-    lesson = re.fullmatch(r"(lessons|puzzles)/(zh/)?(.*)\.md", address)
+    lesson = re.fullmatch(r"(?:assets/)?(lessons|puzzles)/(zh/)?(.*)\.md", address)
     return f"{lesson[2] or ''}{lesson[1]}/{lesson[3].replace('README', 'index')}.html" if lesson else None
 
 
