@@ -1,7 +1,7 @@
 set(folders
   support/os support/characters support/files support/words
   simulation/own_core simulation/cluster simulation/analysis simulation/fact_words
-  simulation/checks simulation/scenario simulation/session simulation/bench
+  simulation/checks simulation/scenario simulation/session
   checking/readers checking/interact checking/explore checking/experiment checking/fuzz checking/small_cases checking/core_check checking/drawn
   teaching/lesson teaching/progress teaching/puzzle teaching/exercises teaching/story
   pictures/scene
@@ -9,10 +9,10 @@ set(folders
   explaining/explain explaining/why explaining/step explaining/script
   presenting export
   classroom/room classroom/host classroom/wall classroom/network
-  front_ends/pages front_ends/window front_ends/desk front_ends/cli)
+  front_ends/pages front_ends/window front_ends/desk front_ends/bench front_ends/cli)
 if(EMSCRIPTEN)
   # WebAssembly cannot listen for phones, and its times are not those of the core.
-  list(REMOVE_ITEM folders simulation/bench classroom/network front_ends/desk)
+  list(REMOVE_ITEM folders front_ends/bench classroom/network front_ends/desk)
   list(APPEND folders front_ends/web front_ends/node)
 elseif(NOT TARGET raftarium::imgui)
   # The command line then has no pictures of the window.

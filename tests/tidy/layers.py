@@ -8,13 +8,13 @@ from sources import Problem, code_only, files, read
 # The folders of `app` by group. A folder is known by its last name.
 GROUPS = {
     "support": ("os", "characters", "files", "words"),
-    "simulation": ("own_core", "cluster", "analysis", "fact_words", "checks", "scenario", "session", "bench"),
+    "simulation": ("own_core", "cluster", "analysis", "fact_words", "checks", "scenario", "session"),
     "checking": ("readers", "interact", "explore", "experiment", "fuzz", "small_cases", "core_check", "drawn"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story"),
     "pictures": ("scene", "class_picture"),
     "explaining": ("explain", "why", "step", "script"),
     "classroom": ("room", "host", "wall", "network"),
-    "front_ends": ("window", "pages", "desk", "cli", "web", "node"),
+    "front_ends": ("window", "pages", "desk", "bench", "cli", "web", "node"),
 }
 LIBRARIES_OF_USERS = ("raft", "kv", "storage")
 CORE = (*LIBRARIES_OF_USERS, "os")

@@ -1,8 +1,8 @@
 // raftarium bench: prints measurements as JSON lines.
+#include "app/front_ends/bench/bench.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/window/window.h"
-#include "app/simulation/bench/bench.h"
 
 namespace cli {
 namespace {

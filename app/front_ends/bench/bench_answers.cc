@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/simulation/bench/bench.h"
+#include "app/front_ends/bench/bench.h"
 #include "app/simulation/checks/history_watch.h"
 #include "app/simulation/checks/linearizability.h"
 #include "raft/rng.h"

@@ -3,7 +3,7 @@
 // empty object.
 #include <string>
 
-#include "app/simulation/bench/bench.h"
+#include "app/front_ends/bench/bench.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/session.h"
 

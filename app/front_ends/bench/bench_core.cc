@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/simulation/bench/bench.h"
+#include "app/front_ends/bench/bench.h"
 #include "raft/driver.h"
 #include "raft/memory_storage.h"
 #include "raft/raw_node.h"

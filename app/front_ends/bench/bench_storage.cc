@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/simulation/bench/bench.h"
+#include "app/front_ends/bench/bench.h"
 #include "app/support/files/descriptor.h"
 #include "app/support/files/scratch_folder.h"
 #include "app/support/os/files.h"

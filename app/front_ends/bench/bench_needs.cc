@@ -4,7 +4,7 @@
 
 #include "app/checking/experiment/same_violation.h"
 #include "app/checking/experiment/search.h"
-#include "app/simulation/bench/bench.h"
+#include "app/front_ends/bench/bench.h"
 #include "app/simulation/session/run_scenario.h"
 
 namespace bench {

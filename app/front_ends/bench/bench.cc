@@ -1,4 +1,4 @@
-#include "app/simulation/bench/bench.h"
+#include "app/front_ends/bench/bench.h"
 #include "app/support/characters/json_writer.h"
 
 #include <array>

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/simulation/bench/bench.h"
+#include "app/front_ends/bench/bench.h"
 #include "app/simulation/session/recording.h"
 #include "app/simulation/session/session.h"
 #include "app/support/os/system.h"

@@ -2,7 +2,7 @@
 // its default delays, and the nodes' databases on simulated disks.
 #include <memory>
 
-#include "app/simulation/bench/bench.h"
+#include "app/front_ends/bench/bench.h"
 #include "app/simulation/checks/checker_set.h"
 #include "app/simulation/session/session.h"
 

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/simulation/bench/bench.h"
+#include "app/front_ends/bench/bench.h"
 #include "kv/server.h"
 #include "storage/node_store.h"
 
