@@ -3,10 +3,10 @@ set(folders
   simulation/own_core simulation/cluster simulation/analysis simulation/fact_words
   simulation/checks simulation/scenario simulation/session
   checking/readers checking/interact checking/explore checking/experiment checking/fuzz checking/small_cases checking/core_check checking/drawn
-  teaching/lesson teaching/progress teaching/puzzle teaching/exercises teaching/story
-  pictures/scene
-  pictures/class_picture
-  explaining/explain explaining/why explaining/step explaining/script
+  checking/file_kinds
+  teaching/lesson teaching/progress teaching/puzzle teaching/exercises teaching/story teaching/story_cards teaching/own_lecture
+  pictures/scene pictures/class_picture pictures/log_drawings
+  explaining/explain explaining/trace_run explaining/node_page explaining/why explaining/step explaining/script
   presenting export
   classroom/room classroom/host classroom/wall classroom/network
   front_ends/pages front_ends/window front_ends/desk front_ends/bench front_ends/cli)

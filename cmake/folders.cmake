@@ -26,7 +26,7 @@ set(joined_folders
   "app/front_ends/window/panels/(dialogs|lessons)"
   "app/front_ends/window/panels/(lecture_editor|script|set_up|story)"
   "app/front_ends/window/panels/pages"
-  "app/presenting/(acting|for_class|live|own_lecture)"
+  "app/presenting/(acting|for_class|live)"
   "app/teaching/story/(document|drafting)"
   "app/teaching/story/(played|points|questions|telling)")
 

@@ -71,14 +71,14 @@ endfunction()
 optimise(cold COLD bench/bench.cc session/difference.cc session/disk_images.cc session/growing_recording.cc session/journal.cc
   session/link.cc session/link_file.cc session/narration.cc session/run_scenario.cc session/scenario_text.cc session/state_json.cc
   explore/interaction.cc explore/interaction_trace.cc explore/job.cc explore/question.cc explore/schedule.cc)
-optimise(cold COLD files own scenario interact small_cases core_check experiment fuzz lesson progress puzzle room host pages desk raftarium_cli)
+optimise(cold COLD files own scenario interact small_cases core_check experiment fuzz lesson progress puzzle file_kinds own_lecture room host pages desk raftarium_cli)
 optimise(simulation HOT characters sim analysis check session explore bench readers/plain_json.cc readers/trace_lines.cc)
-optimise(pictures WARM words fact_words readers scene class_picture explain presenting exporter ui/widgets)
+optimise(pictures WARM words fact_words readers scene class_picture log_drawings explain trace_run node_page presenting exporter ui/widgets)
 optimise(window COLD ui ui_window wall)
 if(NOT RAFTARIUM_BUNDLES)
   # With the options of a group, these can use its precompiled header.
   optimise(pictures WARM drawn)
-  optimise(cold COLD why step script story shortening choosing exercises exercise_files network)
+  optimise(cold COLD why step script story shortening story_cards exercises exercise_files network)
 endif()
 # The linker keeps the first copy of a template that it finds, so the fastest code comes first.
 finish_groups(simulation pictures window cold)

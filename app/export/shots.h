@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "app/explaining/explain/pace.h"
 #include "app/export/options.h"
+#include "app/presenting/pace.h"
 #include "app/teaching/story/played/outline.h"
 
 namespace exporter {

@@ -6,9 +6,6 @@ raftarium_library(presenting
   caption.cc
   controls.cc
   drawn_board.cc
-  drawn_logs.cc
-  drawn_ring.cc
-  file_kind.cc
   for_class/class_scene.cc
   for_class/client_content.cc
   for_class/close_ups.cc
@@ -42,10 +39,7 @@ raftarium_library(presenting
   movement.cc
   nearby_commands.cc
   offers.cc
-  own_lecture/lecture_draft.cc
-  own_lecture/scene_facts.cc
-  own_lecture/scene_files.cc
-  own_lecture/scene_preview.cc
+  pace.cc
   pictures.cc
   proof.cc
   quick_offers.cc
@@ -55,14 +49,5 @@ raftarium_library(presenting
   slide_check.cc
   stage.cc
   way_in.cc
-  wrong_file.cc
 )
-target_link_libraries(presenting PUBLIC class_picture drawn exercises explain lesson scene session step story why)
-
-# Story's start is a library of its own, because the lessons' pages do not need it.
-raftarium_library(choosing COLD
-  choosing/card_work.cc
-  choosing/offer_words.cc
-  choosing/story_offer.cc
-)
-target_link_libraries(choosing PUBLIC presenting shortening)
+target_link_libraries(presenting PUBLIC class_picture drawn exercises explain lesson log_drawings node_page scene session step story why)

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "app/pictures/log_drawings/drawn_logs.h"
 #include "app/presenting/board.h"
-#include "app/presenting/drawn_logs.h"
 #include "app/presenting/sight.h"
 
 namespace presenting {

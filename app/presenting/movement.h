@@ -4,7 +4,7 @@
 #include <functional>
 #include <optional>
 
-#include "app/explaining/explain/pace.h"
+#include "app/presenting/pace.h"
 #include "app/simulation/session/session.h"
 
 namespace presenting {

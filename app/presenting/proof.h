@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "app/explaining/explain/pace.h"
+#include "app/presenting/pace.h"
 #include "app/simulation/session/run_scenario.h"
 
 namespace presenting {

@@ -1,6 +1,6 @@
 # Programs that measure; no tests, since no figure is asserted.
 raftarium_tool(story_bench EXCLUDE_FROM_ALL story_bench.cc LIBS story exporter)
-raftarium_tool(points_bench EXCLUDE_FROM_ALL points_bench.cc LIBS choosing)
+raftarium_tool(points_bench EXCLUDE_FROM_ALL points_bench.cc LIBS story_cards)
 raftarium_tool(lines_bench EXCLUDE_FROM_ALL lines_bench.cc LIBS step source_tree)
 raftarium_tool(logs_bench EXCLUDE_FROM_ALL logs_bench.cc LIBS drawn session)
 raftarium_tool(rerun_bench EXCLUDE_FROM_ALL rerun_bench.cc LIBS script)

@@ -4,8 +4,8 @@
 #include <iostream>
 #include <string>
 
-#include "app/presenting/choosing/story_offer.h"
 #include "app/simulation/session/run_scenario.h"
+#include "app/teaching/story_cards/story_offer.h"
 #include "tests/bench/cpu_time.h"
 
 namespace {

@@ -4,9 +4,9 @@
 #include <cstdio>
 
 #include "app/checking/readers/trace_file.h"
-#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/stops.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"
 #include "tests/bench/cpu_time.h"

@@ -1,1 +1,1 @@
-raftarium_test(choosing_tests offer_test.cc LIBS choosing)
+raftarium_test(choosing_tests offer_test.cc LIBS story_cards)

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "app/presenting/choosing/story_offer.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/teaching/story/played/blame_searches.h"
+#include "app/teaching/story_cards/story_offer.h"
 
 namespace presenting {
 namespace {

@@ -8,7 +8,7 @@
 #include <string>
 #include <variant>
 
-#include "app/explaining/explain/trace_run.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/sequence.h"
 #include "app/presenting/sequence_reading.h"

@@ -3,4 +3,4 @@ raftarium_test(differences_tests
   planted_test.cc
   reply_cases_test.cc
   traces_test.cc
-  LIBS check explain fuzz core_check small_cases session nlohmann_json::nlohmann_json)
+  LIBS check trace_run fuzz core_check small_cases session nlohmann_json::nlohmann_json)

@@ -4,7 +4,7 @@
 
 #include "app/checking/drawn/starts.h"
 #include "app/checking/drawn/witness.h"
-#include "app/presenting/drawn_logs.h"
+#include "app/pictures/log_drawings/drawn_logs.h"
 #include "app/presenting/movement.h"
 #include "app/presenting/proof.h"
 #include "tests/drawn/drawings.h"

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "app/checking/readers/trace_file.h"
-#include "app/explaining/explain/trace_run.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/session/session.h"

@@ -1,5 +1,5 @@
 // A node's memory beside its disk, against what the node has after a crash in a copy of the run.
-#include "app/explaining/explain/node_page.h"
+#include "app/explaining/node_page/node_page.h"
 
 #include <gmock/gmock.h>
 

@@ -1,5 +1,5 @@
 // How a stretch of a run is shown: slow where something happens, quick where nothing does.
-#include "app/explaining/explain/pace.h"
+#include "app/presenting/pace.h"
 
 #include <gtest/gtest.h>
 

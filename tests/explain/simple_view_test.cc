@@ -7,7 +7,7 @@
 #include "app/explaining/explain/gone_entries.h"
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/row_note.h"
-#include "app/explaining/explain/trace_run.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/ring_input.h"

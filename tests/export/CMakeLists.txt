@@ -8,7 +8,7 @@ raftarium_test(export_tests
   text_test.cc
   vector_clocks_test.cc
   wall_figures_test.cc
-  LIBS exporter story class_flaws host raftarium::stb GTest::gmock)
+  LIBS exporter own_lecture story class_flaws host raftarium::stb GTest::gmock)
 
 add_test(NAME export.files
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/files_test.py

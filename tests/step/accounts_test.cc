@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <fstream>
 
-#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/account.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "tests/step/runs.h"
 
 namespace step {

@@ -5,9 +5,9 @@
 #include <sstream>
 
 #include "app/checking/readers/trace_file.h"
-#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/stops.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/session/world.h"
 #include "app/support/files/scratch_folder.h"

@@ -1,5 +1,5 @@
 // From a run to the draft of a lesson, and its outline.
-#include "app/explaining/explain/pace.h"
+#include "app/presenting/pace.h"
 #include "app/teaching/lesson/walkthrough.h"
 #include "app/teaching/story/played/moment.h"
 #include "tests/story/runs.h"

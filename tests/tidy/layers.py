@@ -9,10 +9,10 @@ from sources import Problem, code_only, files, read
 GROUPS = {
     "support": ("os", "characters", "files", "words"),
     "simulation": ("own_core", "cluster", "analysis", "fact_words", "checks", "scenario", "session"),
-    "checking": ("readers", "interact", "explore", "experiment", "fuzz", "small_cases", "core_check", "drawn"),
-    "teaching": ("lesson", "progress", "puzzle", "exercises", "story"),
-    "pictures": ("scene", "class_picture"),
-    "explaining": ("explain", "why", "step", "script"),
+    "checking": ("readers", "interact", "explore", "experiment", "fuzz", "small_cases", "core_check", "drawn", "file_kinds"),
+    "teaching": ("lesson", "progress", "puzzle", "exercises", "story", "story_cards", "own_lecture"),
+    "pictures": ("scene", "class_picture", "log_drawings"),
+    "explaining": ("explain", "trace_run", "node_page", "why", "step", "script"),
     "classroom": ("room", "host", "wall", "network"),
     "front_ends": ("window", "pages", "desk", "bench", "cli", "web", "node"),
 }
@@ -25,9 +25,10 @@ CLUSTER = (*CORE, "characters", "own_core", "cluster")
 FACT_WORDS = (*CLUSTER, "analysis", "words", "fact_words")
 SIMULATION = (*FACT_WORDS, "files", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers", "experiment")
-PRESENTING = (*SESSION, "drawn", "lesson", "scene", "class_picture", "explain", "why", "step", "exercises", "story", "presenting")
+EXPLAIN = (*SESSION, "scene", "explain", "trace_run", "node_page")
+PRESENTING = (*EXPLAIN, "drawn", "lesson", "class_picture", "log_drawings", "why", "step", "exercises", "story", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
-WINDOW = (*HOST, "core_check", "explore", "script", "progress", "puzzle", "wall", "network", "window")
+WINDOW = (*HOST, "core_check", "explore", "script", "progress", "puzzle", "wall", "network", "file_kinds", "story_cards", "own_lecture", "window")
 # Each folder sees itself and these.
 SEES = {
     "raft": (),
@@ -60,9 +61,15 @@ SEES = {
     "scene": FACT_WORDS,
     "class_picture": (*FACT_WORDS, "scene"),
     "explain": (*SESSION, "scene"),
-    "why": (*SESSION, "drawn", "scene", "explain"),
-    "step": (*SESSION, "scene", "explain"),
-    "script": (*SESSION, "drawn", "scene", "explain", "why", "step"),
+    "trace_run": (*SESSION, "scene", "explain"),
+    "node_page": (*SESSION, "scene", "explain"),
+    "why": (*EXPLAIN, "drawn"),
+    "step": EXPLAIN,
+    "script": (*EXPLAIN, "drawn", "why", "step"),
+    "file_kinds": (*SESSION, "drawn"),
+    "log_drawings": (*FACT_WORDS, "drawn", "exercises", "scene"),
+    "story_cards": PRESENTING,
+    "own_lecture": PRESENTING,
     "exercises": (*SESSION, "drawn", "lesson", "scene", "explain", "step"),
     "story": (*SESSION, "lesson", "scene", "explain", "why", "step"),
     "presenting": PRESENTING,

@@ -6,8 +6,8 @@
 #include <fstream>
 
 #include "app/checking/readers/trace_runs.h"
-#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/lab_way.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/front_ends/window/state/run.h"
 #include "tests/ui/harness.h"
 

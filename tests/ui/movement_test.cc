@@ -7,8 +7,8 @@
 #include <fstream>
 #include <set>
 
-#include "app/explaining/explain/pace.h"
 #include "app/front_ends/window/state/lesson_run.h"
+#include "app/presenting/pace.h"
 #include "app/teaching/lesson/library.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"

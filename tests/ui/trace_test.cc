@@ -6,7 +6,7 @@
 #include <fstream>
 
 #include "app/checking/readers/trace_file.h"
-#include "app/explaining/explain/trace_run.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/simulation/checks/trace.h"
 #include "tests/ui/harness.h"
 

@@ -15,10 +15,7 @@ raftarium_library(explain
   line_parts.cc
   moments.cc
   move_words.cc
-  node_database.cc
-  node_page.cc
   obstacle_words.cc
-  pace.cc
   part_words.cc
   plain_words.cc
   printed_log.cc
@@ -30,10 +27,6 @@ raftarium_library(explain
   sentences.cc
   situation.cc
   timer_words.cc
-  trace_links.cc
-  trace_node.cc
-  trace_run.cc
-  trace_words.cc
   violation_lines.cc
   wire_fields.cc
 )

@@ -40,4 +40,4 @@ raftarium_library(script COLD
   written_line.cc
   PRECOMPILED app/simulation/session/session.h
 )
-target_link_libraries(script PUBLIC experiment explain step why words session scenario sim PRIVATE files os own)
+target_link_libraries(script PUBLIC experiment explain node_page step why words session scenario sim PRIVATE files os own)

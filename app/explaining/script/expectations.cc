@@ -1,6 +1,6 @@
 #include "app/explaining/script/expectations.h"
 
-#include "app/explaining/explain/node_page.h"
+#include "app/explaining/node_page/node_page.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/scenario/node_number.h"
 

@@ -32,7 +32,7 @@ raftarium_library(step COLD
   trace_stops.cc
   ${CMAKE_CURRENT_BINARY_DIR}/source_files.cc
 )
-target_link_libraries(step PUBLIC explain words session scenario sim PRIVATE os own)
+target_link_libraries(step PUBLIC explain trace_run words session scenario sim PRIVATE os own)
 
 # The files that check rules become a part of the program, so that Step can show them.
 set(shown

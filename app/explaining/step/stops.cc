@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/hit_parts.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/world.h"

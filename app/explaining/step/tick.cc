@@ -7,9 +7,9 @@
 
 #include "app/explaining/explain/plain_words.h"
 #include "app/explaining/explain/run_words.h"
-#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/parts.h"
 #include "app/explaining/step/tick_parts.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/nodes.h"
 #include "app/support/characters/shortened.h"

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/parts.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/support/words/tr.h"
 

@@ -24,4 +24,4 @@ raftarium_library(why COLD
   unreported.cc
   way_on.cc
 )
-target_link_libraries(why PUBLIC drawn experiment explain words session scenario sim)
+target_link_libraries(why PUBLIC drawn experiment explain trace_run words session scenario sim)

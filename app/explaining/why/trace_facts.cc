@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "app/explaining/explain/causes.h"
-#include "app/explaining/explain/trace_node.h"
+#include "app/explaining/trace_run/trace_node.h"
 #include "app/simulation/analysis/facts.h"
 
 namespace why {

@@ -8,7 +8,7 @@
 #include <map>
 #include <optional>
 
-#include "app/explaining/explain/trace_run.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/explaining/why/moment.h"
 
 namespace why {

@@ -2,7 +2,7 @@
 // run.
 #pragma once
 
-#include "app/explaining/explain/trace_run.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/explaining/why/moment.h"
 #include "app/explaining/why/trace_facts.h"
 

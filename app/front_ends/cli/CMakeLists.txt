@@ -53,7 +53,7 @@ raftarium_library(raftarium_cli COLD
   ${on_desktops})
 target_link_libraries(raftarium_cli
   PUBLIC readers session
-  PRIVATE choosing core_check drawn exercise_files fuzz explore exporter interact lesson os pages progress puzzle script step why)
+  PRIVATE core_check drawn exercise_files file_kinds fuzz explore exporter interact lesson os pages progress puzzle script step story_cards why)
 target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 if(EMSCRIPTEN)
   target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_HAS_WINDOW)

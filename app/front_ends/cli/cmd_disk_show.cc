@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "app/explaining/explain/node_page.h"
+#include "app/explaining/node_page/node_page.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <iterator>
 
-#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/findings.h"
 #include "app/explaining/step/stops.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"

@@ -14,12 +14,12 @@
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/story_output.h"
 #include "app/front_ends/cli/system.h"
-#include "app/presenting/choosing/story_offer.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/link.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/story_cards/story_offer.h"
 
 namespace cli {
 namespace {

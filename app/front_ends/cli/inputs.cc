@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "app/checking/file_kinds/wrong_file.h"
 #include "app/front_ends/cli/output.h"
-#include "app/presenting/wrong_file.h"
 
 namespace cli {
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "app/presenting/choosing/story_offer.h"
 #include "app/support/characters/json_writer.h"
+#include "app/teaching/story_cards/story_offer.h"
 
 namespace cli {
 

@@ -6,7 +6,7 @@
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/shell.h"
-#include "app/presenting/drawn_logs.h"
+#include "app/pictures/log_drawings/drawn_logs.h"
 #include "app/presenting/proof.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/exercises/sheets.h"

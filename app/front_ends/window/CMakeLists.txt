@@ -186,7 +186,7 @@ if(CMAKE_UNITY_BUILD)
     PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 endif()
 target_link_libraries(ui
-  PUBLIC choosing core_check drawn explore exporter explain why step script host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
+  PUBLIC core_check drawn explore exporter explain file_kinds own_lecture story_cards why step script host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
   PRIVATE exercise_files os ui_texts raftarium::stb $<TARGET_NAME_IF_EXISTS:network>)
 
 if(RAFTARIUM_UI AND NOT EMSCRIPTEN)

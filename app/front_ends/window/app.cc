@@ -5,6 +5,7 @@
 #include <random>
 #include <utility>
 
+#include "app/checking/file_kinds/wrong_file.h"
 #include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/actions/core_checking.h"
 #include "app/front_ends/window/actions/core_loop.h"
@@ -22,7 +23,6 @@
 #include "app/front_ends/window/state/layout.h"
 #include "app/front_ends/window/state/violations.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
-#include "app/presenting/wrong_file.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/link_file.h"

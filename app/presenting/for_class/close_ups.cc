@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/explaining/explain/node_database.h"
+#include "app/explaining/node_page/node_database.h"
 #include "app/explaining/step/message_fields.h"
 #include "app/explaining/step/rerun.h"
 #include "app/presenting/for_class/close_up_parts.h"

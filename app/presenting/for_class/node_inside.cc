@@ -1,7 +1,7 @@
 // Reads a node's memory from its view, and its disk from the synced file, as the Node page does.
 #include <algorithm>
 
-#include "app/explaining/explain/node_page.h"
+#include "app/explaining/node_page/node_page.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/presenting/for_class/close_up_parts.h"
 #include "app/presenting/for_class/content_parts.h"

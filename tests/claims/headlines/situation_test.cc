@@ -8,7 +8,7 @@
 #include <map>
 #include <string>
 
-#include "app/explaining/explain/trace_run.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "tests/claims/headlines/situation_claims.h"
 #include "tests/claims/traces.h"
 #include "tests/claims/untidy.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/presenting/choosing/story_offer.h"
+#include "app/teaching/story_cards/story_offer.h"
 #include "tests/claims/story/reading.h"
 
 namespace claims {

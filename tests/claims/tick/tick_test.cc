@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "app/explaining/explain/trace_run.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/simulation/cluster/watchers.h"
 #include "raft/rng.h"
 #include "tests/claims/tick/tick_claims.h"

@@ -3,7 +3,7 @@
 #include <chrono>
 #include <utility>
 
-#include "app/explaining/explain/trace_run.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/explaining/why/needs.h"
 #include "app/explaining/why/way_on.h"
 #include "app/front_ends/window/state/lesson_run.h"

@@ -10,10 +10,10 @@
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/recent.h"
-#include "app/presenting/own_lecture/scene_files.h"
 #include "app/support/files/text_file.h"
 #include "app/support/os/paths.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/own_lecture/scene_files.h"
 #include "app/teaching/story/drafting/draft.h"
 
 namespace ui {

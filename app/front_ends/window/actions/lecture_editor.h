@@ -11,7 +11,7 @@
 
 #include "app/front_ends/window/actions/lecture_file.h"
 #include "app/front_ends/window/actions/requests.h"
-#include "app/presenting/own_lecture/scene_preview.h"
+#include "app/teaching/own_lecture/scene_preview.h"
 
 namespace ui {
 

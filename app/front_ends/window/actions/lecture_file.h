@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "app/front_ends/window/state/text_work.h"
-#include "app/presenting/own_lecture/lecture_draft.h"
 #include "app/support/characters/undo_history.h"
 #include "app/support/files/scratch_folder.h"
+#include "app/teaching/own_lecture/lecture_draft.h"
 
 namespace ui {
 

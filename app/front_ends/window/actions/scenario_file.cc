@@ -5,12 +5,12 @@
 #include <filesystem>
 #include <utility>
 
+#include "app/checking/file_kinds/wrong_file.h"
 #include "app/explaining/script/line_map.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/state/scenario_disks.h"
-#include "app/presenting/wrong_file.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/own_program.h"

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <utility>
 
-#include "app/explaining/explain/trace_run.h"
 #include "app/explaining/step/findings.h"
+#include "app/explaining/trace_run/trace_run.h"
 #include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/actions/shown_tick.h"
 #include "app/front_ends/window/state/playback.h"

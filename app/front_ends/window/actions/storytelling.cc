@@ -10,10 +10,10 @@
 #include "app/front_ends/window/state/story_source.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/own_field.h"
-#include "app/presenting/choosing/story_offer.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/drafting/draft.h"
+#include "app/teaching/story_cards/story_offer.h"
 #include "raft/node_name.h"
 
 namespace ui {

@@ -6,7 +6,7 @@
 #include <memory>
 #include <optional>
 
-#include "app/explaining/explain/pace.h"
+#include "app/presenting/pace.h"
 #include "app/simulation/session/session.h"
 #include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/time_alone.h"

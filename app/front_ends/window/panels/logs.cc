@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "app/explaining/explain/entry_words.h"
-#include "app/explaining/explain/node_page.h"
 #include "app/explaining/explain/row_note.h"
+#include "app/explaining/node_page/node_page.h"
 #include "app/explaining/step/tick.h"
 #include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/actions/setting_up.h"

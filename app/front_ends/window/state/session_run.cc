@@ -4,7 +4,7 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/explaining/explain/headline.h"
-#include "app/explaining/explain/node_database.h"
+#include "app/explaining/node_page/node_database.h"
 #include "app/explaining/step/stops.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/program.h"

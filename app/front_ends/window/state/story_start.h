@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "app/explaining/explain/run_words.h"
-#include "app/presenting/choosing/story_offer.h"
 #include "app/simulation/session/session.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/story_cards/story_offer.h"
 
 namespace ui {
 

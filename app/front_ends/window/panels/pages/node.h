@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "app/explaining/explain/node_page.h"
+#include "app/explaining/node_page/node_page.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 
 namespace ui {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "app/explaining/explain/node_page.h"
+#include "app/explaining/node_page/node_page.h"
 #include "app/front_ends/window/widgets/column.h"
 
 namespace ui::drawing {

@@ -1,7 +1,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/panels/set_up/set_up.h"
-#include "app/presenting/drawn_ring.h"
+#include "app/pictures/log_drawings/drawn_ring.h"
 #include "raft/node_name.h"
 
 namespace ui::drawing {

@@ -1,11 +1,10 @@
-#include "app/presenting/own_lecture/lecture_draft.h"
+#include "app/teaching/own_lecture/lecture_draft.h"
 
 #include <algorithm>
 #include <filesystem>
 #include <map>
 #include <utility>
 
-#include "app/presenting/own_lecture/scene_files.h"
 #include "app/support/characters/meant.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
@@ -14,6 +13,7 @@
 #include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/own_lecture/scene_files.h"
 
 namespace presenting {
 namespace {

@@ -1,13 +1,13 @@
-#include "app/presenting/choosing/story_offer.h"
+#include "app/teaching/story_cards/story_offer.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "app/pictures/scene/display_list.h"
-#include "app/presenting/choosing/card_work.h"
 #include "app/simulation/session/line.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/story/points/finding.h"
+#include "app/teaching/story_cards/card_work.h"
 
 namespace presenting {
 

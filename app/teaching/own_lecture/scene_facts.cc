@@ -1,4 +1,4 @@
-#include "app/presenting/own_lecture/scene_facts.h"
+#include "app/teaching/own_lecture/scene_facts.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,4 +1,4 @@
-#include "app/explaining/explain/trace_node.h"
+#include "app/explaining/trace_run/trace_node.h"
 
 #include <algorithm>
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "app/presenting/choosing/story_offer.h"
 #include "app/teaching/story/choosing/moved_marks.h"
+#include "app/teaching/story_cards/story_offer.h"
 
 namespace presenting {
 

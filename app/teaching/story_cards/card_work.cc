@@ -1,11 +1,11 @@
-#include "app/presenting/choosing/card_work.h"
+#include "app/teaching/story_cards/card_work.h"
 
 #include <algorithm>
 
-#include "app/presenting/choosing/offer_words.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/line.h"
 #include "app/teaching/story/points/point_words.h"
+#include "app/teaching/story_cards/offer_words.h"
 
 namespace presenting {
 namespace {

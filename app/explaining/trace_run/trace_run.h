@@ -13,7 +13,7 @@
 
 #include "app/explaining/explain/forecast.h"
 #include "app/explaining/explain/knowledge.h"
-#include "app/explaining/explain/trace_links.h"
+#include "app/explaining/trace_run/trace_links.h"
 #include "app/simulation/checks/differences.h"
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/cluster/view.h"

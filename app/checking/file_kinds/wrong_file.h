@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/presenting/file_kind.h"
+#include "app/checking/file_kinds/file_kind.h"
 
 namespace presenting {
 

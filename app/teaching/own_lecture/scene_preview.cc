@@ -1,4 +1,4 @@
-#include "app/presenting/own_lecture/scene_preview.h"
+#include "app/teaching/own_lecture/scene_preview.h"
 
 #include <cstdint>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "app/presenting/drawn_logs.h"
+#include "app/pictures/log_drawings/drawn_logs.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "app/presenting/choosing/offer_words.h"
+#include "app/teaching/story_cards/offer_words.h"
 
 #include <algorithm>
 #include <string_view>

@@ -1,4 +1,4 @@
-#include "app/explaining/explain/pace.h"
+#include "app/presenting/pace.h"
 
 #include <algorithm>
 #include <iterator>

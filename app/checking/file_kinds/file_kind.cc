@@ -1,4 +1,4 @@
-#include "app/presenting/file_kind.h"
+#include "app/checking/file_kinds/file_kind.h"
 
 #include <algorithm>
 #include <array>

@@ -1,12 +1,12 @@
-#include "app/explaining/explain/trace_run.h"
+#include "app/explaining/trace_run/trace_run.h"
 
 #include <algorithm>
 
 #include "app/checking/readers/trace_runs.h"
 #include "app/explaining/explain/causes.h"
-#include "app/explaining/explain/trace_node.h"
-#include "app/explaining/explain/trace_words.h"
 #include "app/explaining/explain/violation_lines.h"
+#include "app/explaining/trace_run/trace_node.h"
+#include "app/explaining/trace_run/trace_words.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/checks/trace_differences.h"

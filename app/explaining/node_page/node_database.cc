@@ -1,4 +1,4 @@
-#include "app/explaining/explain/node_database.h"
+#include "app/explaining/node_page/node_database.h"
 
 #include <algorithm>
 #include <set>

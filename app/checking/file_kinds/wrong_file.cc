@@ -1,4 +1,4 @@
-#include "app/presenting/wrong_file.h"
+#include "app/checking/file_kinds/wrong_file.h"
 
 #include <algorithm>
 #include <array>

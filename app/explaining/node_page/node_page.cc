@@ -1,4 +1,4 @@
-#include "app/explaining/explain/node_page.h"
+#include "app/explaining/node_page/node_page.h"
 
 #include <algorithm>
 

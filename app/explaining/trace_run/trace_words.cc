@@ -1,4 +1,4 @@
-#include "app/explaining/explain/trace_words.h"
+#include "app/explaining/trace_run/trace_words.h"
 
 #include "app/explaining/explain/causes.h"
 #include "app/pictures/scene/ring.h"

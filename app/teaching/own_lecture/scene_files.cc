@@ -1,4 +1,4 @@
-#include "app/presenting/own_lecture/scene_files.h"
+#include "app/teaching/own_lecture/scene_files.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,4 +1,4 @@
-#include "app/presenting/drawn_ring.h"
+#include "app/pictures/log_drawings/drawn_ring.h"
 
 #include <algorithm>
 #include <cmath>

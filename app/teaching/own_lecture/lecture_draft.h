@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-#include "app/presenting/own_lecture/scene_facts.h"
 #include "app/teaching/lesson/playlist_lines.h"
+#include "app/teaching/own_lecture/scene_facts.h"
 
 namespace presenting {
 

@@ -1,4 +1,4 @@
-#include "app/explaining/explain/trace_links.h"
+#include "app/explaining/trace_run/trace_links.h"
 
 #include <deque>
 #include <map>

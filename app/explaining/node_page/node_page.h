@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "app/explaining/explain/node_database.h"
+#include "app/explaining/node_page/node_database.h"
 
 namespace explain {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "app/presenting/own_lecture/lecture_draft.h"
 #include "app/presenting/scene_script.h"
+#include "app/teaching/own_lecture/lecture_draft.h"
 
 namespace presenting {
 
