@@ -22,10 +22,13 @@ endfunction()
 set(joined_folders
   "app/checking/drawn"
   "app/export"
-  "app/front_ends/window/(learning|platform)"
-  "app/front_ends/window/panels/(dialogs|lessons)"
-  "app/front_ends/window/panels/(lecture_editor|script|set_up|story)"
-  "app/front_ends/window/panels/pages"
+  "app/front_ends/window/(common|shell)"
+  "app/front_ends/window/features/(draw_logs|story)"
+  "app/front_ends/window/features/(lectures|sharing|welcome)"
+  "app/front_ends/window/features/(lessons|own_core)"
+  "app/front_ends/window/features/step"
+  "app/front_ends/window/features/watch"
+  "app/front_ends/window(/platform)?$"
   "app/presenting/(acting|for_class|live)"
   "app/teaching/story/(document|drafting)"
   "app/teaching/story/(played|points|questions|telling)")
@@ -71,7 +74,7 @@ raftarium_precompiled(pictures_header OPTIONS ${options_WARM} HEADERS app/pictur
 raftarium_precompiled(cold_header OPTIONS ${options_COLD} HEADERS app/simulation/session/session.h app/support/words/tr.h)
 if(TARGET ui)
   raftarium_precompiled(window_header OPTIONS ${options_COLD} LIBS raftarium::imgui
-    HEADERS app/front_ends/window/panels/panels.h app/presenting/sight.h app/simulation/session/session.h app/teaching/lesson/walkthrough.h)
+    HEADERS app/front_ends/window/common/panels.h app/presenting/sight.h app/simulation/session/session.h app/teaching/lesson/walkthrough.h)
 endif()
 # These include none of those headers, and should not be compiled again when one changes.
 set(below_the_headers characters words files own interact room wall)

@@ -88,7 +88,7 @@ SEES = {
 MAY_SEE = {PATH[name]: {PATH[other] for other in others} for name, others in SEES.items()}
 
 # Each of the window's folders sees itself and the earlier ones. "App" stands for the files beside them.
-WINDOW_ORDER = ("widgets", "state", "learning", "actions", "panels", "App", "platform")
+WINDOW_ORDER = ("widgets", "state", "App", "platform")
 
 # These folders observe the simulation. They see its values, never the cluster that makes them.
 VALUES_ONLY = {PATH[name] for name in ("analysis", "fact_words", "checks", "readers", "scene")}
@@ -141,9 +141,9 @@ def is_in(path, folders):
 
 def check_in_window(path: str, name: str) -> str | None:
     below = [file.removeprefix(PATH["window"] + "/") for file in (path, name)]
-    if below[1] == "window.h":  # it only declares what the command line may call
+    if below[1] in ("window.h", "features/lectures/projector.h"):  # they only declare
         return None
-    source, target = (file.split("/")[0] if "/" in file else "App" for file in below)
+    source, target = (file.split("/")[0] if "/" in file and not file.startswith(("common", "features", "shell")) else "App" for file in below)
     for folder in (source, target):
         if folder not in WINDOW_ORDER:
             return f"the window's folder {folder} has no place in WINDOW_ORDER"

@@ -62,7 +62,7 @@ class OneName(TreeTest):
 
 class Literals(TreeTest):
     def test_a_panel_has_few_numbers_and_a_drawing_any(self):
-        pages = literals.PANELS + "pages/"
+        pages = literals.WINDOW + "/features/watch/pages/"
         seven = "f(1, 2.5f, 0x3, 4, 5, 6, 7);\n" + 'g("{1} of 2", n3);  // 8\n' * 99
         self.assert_good(literals, pages + "a.cc", seven)
         self.assert_bad(literals, pages + "a.cc", "f(0);" + seven, pages + "a.cc:1", "8 numbers in 100 lines")
@@ -259,7 +259,7 @@ class Layers(TreeTest):
         self.assert_good(layers, "app/presenting/pictures.cc", "scene::RingInput input;\n")
 
     def test_the_windows_folders_have_an_order(self):
-        for low, high in (("widgets/a.h", "state/a.h"), ("state/a.h", "panels/pages/a.h"), ("actions/a.h", "app.h"), ("app.h", "platform/a.h")):
+        for low, high in (("widgets/a.h", "state/a.h"), ("state/a.h", "features/watch/a.h"), ("app.h", "platform/a.h")):
             low, high = f"app/front_ends/window/{low}", f"app/front_ends/window/{high}"
             self.assert_bad(layers, low, f'#include "{high}"\n', f"{low}:1", high)
             self.assert_good(layers, high, f'#include "{low}"\n')
@@ -315,7 +315,7 @@ class Listed(TreeTest):
         self.write("app/front_ends/window/CMakeLists.txt", "raftarium_library(ui window.cc panels/ring.cc)\n")
         self.write("app/front_ends/window/panels/ring.cc", "")
         self.assertEqual(listed.check(self.root), [])
-        self.assert_bad(listed, "app/front_ends/window/panels/window.cc", "", "app/front_ends/window/panels/window.cc:1", "no CMakeLists.txt")
+        self.assert_bad(listed, "app/front_ends/window/shell/window.cc", "", "app/front_ends/window/shell/window.cc:1", "no CMakeLists.txt")
 
     def test_generated_files_are_left_alone(self):
         self.assert_good(listed, "build/dev/generated/x.pb.cc", "")
@@ -444,13 +444,13 @@ class Words(TreeTest):
     """A text of the window has its Chinese, with the same places for figures."""
 
     def found(self, source, table):
-        return self.messages(words, {"app/front_ends/window/panels/a.cc": source, "app/support/words/zh.txt": table})
+        return self.messages(words, {"app/front_ends/window/shell/a.cc": source + "\nvoid draw(PanelContext& c);", "app/support/words/zh.txt": table})
 
     def test_every_text_has_its_chinese(self):
         self.assertEqual(self.found('f(tr("Cut off {1}", name));\n', "Cut off {1}\n\t隔离 {1}\n"), [])
         missing = self.found('f(tr("Cut off {1}", name));\nf(tr(one ? "{1} key" : "{1} keys", n));\n', "{1} key\n\t{1} 个键\n")
         self.assertEqual(len(missing), 2, missing)
-        self.assertTrue(missing[0].startswith("app/front_ends/window/panels/a.cc:1:"), missing[0])
+        self.assertTrue(missing[0].startswith("app/front_ends/window/shell/a.cc:1:"), missing[0])
         self.assertIn("{1} keys", missing[1])
 
     def test_texts_of_several_lines_are_one(self):

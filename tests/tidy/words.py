@@ -115,16 +115,17 @@ def used(root):
 BARE = {"Tab", "Enter", "Esc", "Ctrl+O", "Ctrl+Home", "Raftarium", "TinyKV", "CommittedEntries", "links only",
         "until leader", "until converged", "expect value n1 x = 1",
         "leader any    applied n3 >= 5    halted n2"}
-BARE_FOLDERS = ("app/pictures/scene/", "app/front_ends/window/panels/")
+BARE_FOLDERS = ("app/pictures/scene/", "app/front_ends/window/")
+DRAWS = re.compile(r"\b(PanelContext|Surface|Column|Pen)&")
 SENTENCE = re.compile(r"^[A-Z][a-z]+|[a-z]{2,} [a-z]{2,}")
 
 
 def bare(root):
     """Texts that look like words for people, and that no tr() surrounds."""
     for path in files(root, ".cc", below=FOLDERS):
-        if not path.startswith(BARE_FOLDERS):
-            continue
         text = without_comments(read(root, path))
+        if not path.startswith(BARE_FOLDERS) or "/widgets/" in path or ("/window/" in path and not DRAWS.search(text)):
+            continue
         wrapped = [(match.end(), match.end() + len(first_argument(text, match.end())))
                    for match in CALL.finditer(text)]
         for match in LITERAL.finditer(text):

@@ -1,5 +1,5 @@
 // The bar, a node's buttons and drags on the class picture, with real clicks on each screen.
-#include "app/front_ends/window/learning/acting.h"
+#include "app/front_ends/window/features/lectures/acting.h"
 
 #include <gtest/gtest.h>
 

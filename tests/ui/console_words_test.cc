@@ -1,7 +1,7 @@
 // The console takes what people guess, or offers a line that works.
 #include <gtest/gtest.h>
 
-#include "app/front_ends/window/actions/node_actions.h"
+#include "app/front_ends/window/features/watch/node_actions.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "tests/ui/harness.h"

@@ -5,8 +5,8 @@
 #include <iterator>
 #include <thread>
 
-#include "app/front_ends/window/actions/core_checking.h"
-#include "app/front_ends/window/actions/core_loop.h"
+#include "app/front_ends/window/features/own_core/core_checking.h"
+#include "app/front_ends/window/features/own_core/core_loop.h"
 #include "raft/rng.h"
 #include "tests/source_tree.h"
 #include "tests/ui/same_moment.h"

@@ -1,5 +1,5 @@
 // Saving the source of an own core plays the whole scenario again. The core is a copy of raft.py.
-#include "app/front_ends/window/actions/core_loop.h"
+#include "app/front_ends/window/features/own_core/core_loop.h"
 
 #include <chrono>
 #include <filesystem>

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/front_ends/window/actions/scripting.h"
-#include "app/front_ends/window/state/story_start.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/story/story_start.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 #include "tests/ui/unpainted_fonts.h"
 

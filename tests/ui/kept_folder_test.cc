@@ -11,7 +11,7 @@
 #include <string>
 #include <thread>
 
-#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/state/settings.h"

@@ -1,12 +1,12 @@
 // The window remembers how a lesson goes, shows it in the list, and asks again after days.
-#include "app/front_ends/window/learning/learning.h"
+#include "app/front_ends/window/features/lessons/learning.h"
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 #include <fstream>
 
-#include "app/front_ends/window/learning/puzzling.h"
+#include "app/front_ends/window/features/lessons/puzzling.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/teaching/lesson/library.h"

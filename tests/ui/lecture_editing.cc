@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "app/front_ends/window/actions/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 
 namespace ui {
 

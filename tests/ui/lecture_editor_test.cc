@@ -1,5 +1,5 @@
 // The lecture editor, with real clicks and keys.
-#include "app/front_ends/window/actions/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // A lecture: the notes, what the class sees, one scene after the other, the way back.
-#include "app/front_ends/window/learning/lecture.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/front_ends/window/learning/hands.h"
+#include "app/front_ends/window/features/lectures/hands.h"
 #include "app/teaching/lesson/library.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"

@@ -1,5 +1,5 @@
 // A slider in a lesson: results come while the window draws, and mouse and arrow keys move it.
-#include "app/front_ends/window/panels/lessons/lesson_slider.h"
+#include "app/front_ends/window/features/lessons/panels/lesson_slider.h"
 
 #include <gtest/gtest.h>
 

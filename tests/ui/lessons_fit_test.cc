@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <fstream>
 
-#include "app/front_ends/window/learning/learning.h"
-#include "app/front_ends/window/panels/lessons/lesson_slider.h"
+#include "app/front_ends/window/features/lessons/learning.h"
+#include "app/front_ends/window/features/lessons/panels/lesson_slider.h"
 #include "app/front_ends/window/platform/png.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/support/words/tr.h"

@@ -1,7 +1,7 @@
 // Help > Manual.
 #include <gtest/gtest.h>
 
-#include "app/front_ends/window/state/manual_pages.h"
+#include "app/front_ends/window/shell/manual_pages.h"
 #include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"

@@ -6,7 +6,7 @@
 
 #include "app/explaining/explain/failure.h"
 #include "app/explaining/explain/forecast.h"
-#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"

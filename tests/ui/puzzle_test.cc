@@ -3,7 +3,7 @@
 
 #include <cmath>
 
-#include "app/front_ends/window/learning/puzzling.h"
+#include "app/front_ends/window/features/lessons/puzzling.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/library.h"

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <map>
 
-#include "app/front_ends/window/actions/diagnosing.h"
+#include "app/front_ends/window/features/step/scenario/diagnosing.h"
 #include "app/support/files/whole_file.h"
 #include "raft/rng.h"
 #include "tests/script/wrong_belief.h"

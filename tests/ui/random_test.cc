@@ -7,9 +7,9 @@
 
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/starts.h"
-#include "app/front_ends/window/actions/lecture_editor.h"
-#include "app/front_ends/window/actions/scripting.h"
-#include "app/front_ends/window/learning/acting.h"
+#include "app/front_ends/window/features/lectures/acting.h"
+#include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/support/words/server_names.h"
 #include "raft/rng.h"

@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <utility>
 
-#include "app/front_ends/window/actions/lecture_editor.h"
-#include "app/front_ends/window/actions/scenario_file.h"
+#include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 
 namespace ui {

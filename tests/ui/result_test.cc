@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "app/front_ends/window/actions/diagnosing.h"
-#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/features/step/scenario/diagnosing.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "tests/script/wrong_belief.h"
 #include "tests/ui/harness.h"
 

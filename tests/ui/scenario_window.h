@@ -5,8 +5,8 @@
 
 #include <string>
 
-#include "app/front_ends/window/actions/scenario_file.h"
-#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/features/step/scenario/scenario_file.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/support/files/whole_file.h"
 #include "tests/ui/restartable.h"
 

@@ -1,5 +1,5 @@
 // The text field, as the scenario's editor uses it, and the pane around it.
-#include "app/front_ends/window/panels/script/script_pane.h"
+#include "app/front_ends/window/features/step/editor/script_pane.h"
 
 #include <gtest/gtest.h>
 

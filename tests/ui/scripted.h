@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/front_ends/window/actions/node_actions.h"
+#include "app/front_ends/window/features/watch/node_actions.h"
 #include "app/front_ends/window/state/layout.h"
 #include "app/simulation/scenario/parser.h"
 #include "kv/server.h"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/explaining/step/tick.h"
-#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "tests/script/wrong_belief.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/state/built_in_texts.h"
 #include "app/simulation/session/run_scenario.h"
 #include "storage/node_store.h"

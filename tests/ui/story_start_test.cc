@@ -1,5 +1,5 @@
 // Story's start screen, and the ways between it, the story and Watch.
-#include "app/front_ends/window/state/story_start.h"
+#include "app/front_ends/window/features/story/story_start.h"
 
 #include <gtest/gtest.h>
 

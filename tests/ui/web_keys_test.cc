@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "app/front_ends/web/input.h"
-#include "app/front_ends/window/actions/actions.h"
+#include "app/front_ends/window/common/actions.h"
 
 namespace web {
 namespace {

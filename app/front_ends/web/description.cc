@@ -6,10 +6,10 @@
 
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/inside.h"
-#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/learning/acting.h"
-#include "app/front_ends/window/state/story_start.h"
+#include "app/front_ends/window/features/lectures/acting.h"
+#include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/story/story_start.h"
 #include "app/pictures/class_picture/description.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "app/front_ends/window/actions/actions.h"
+#include "app/front_ends/window/common/actions.h"
 
 namespace web {
 namespace {

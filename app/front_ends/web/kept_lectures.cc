@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "app/front_ends/web/browser.h"
-#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/support/characters/lines.h"
 #include "app/support/files/text_file.h"

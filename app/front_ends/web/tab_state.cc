@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "app/front_ends/window/actions/lecture_editor.h"
-#include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/simulation/own_core/base64.h"
 
 namespace web {

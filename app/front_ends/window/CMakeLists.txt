@@ -5,7 +5,7 @@ if(EMSCRIPTEN)
 endif()
 
 raftarium_library(ui
-  PRECOMPILED app/front_ends/window/panels/panels.h
+  PRECOMPILED app/front_ends/window/common/panels.h
   action_reasons.cc
   action_table.cc
   app.cc
@@ -13,87 +13,6 @@ raftarium_library(ui
   app_keys.cc
   app_requests.cc
   dialog_actions.cc
-  hall_actions.cc
-  welcome.cc
-  actions/asking.cc
-  actions/check_job.cc
-  actions/choosing.cc
-  actions/commands.cc
-  actions/console_words.cc
-  actions/core_checking.cc
-  actions/core_loop.cc
-  actions/drawing_file.cc
-  actions/exercising.cc
-  actions/diagnosing.cc
-  actions/experimenting.cc
-  actions/exporting.cc
-  actions/lecture_editor.cc
-  actions/lecture_file.cc
-  actions/message_actions.cc
-  actions/node_actions.cc
-  actions/own_cores.cc
-  actions/recorded_check.cc
-  actions/recovering.cc
-  actions/scenario_file.cc
-  actions/scenario_spares.cc
-  actions/requests.cc
-  actions/scripting.cc
-  actions/scripting_edits.cc
-  actions/scripting_runs.cc
-  actions/searching.cc
-  actions/setting_up.cc
-  actions/debugging.cc
-  actions/shown_tick.cc
-  actions/stepping.cc
-  actions/story_adding.cc
-  actions/story_file.cc
-  actions/story_replacing.cc
-  actions/story_requests.cc
-  actions/story_starting.cc
-  actions/story_words.cc
-  actions/storytelling.cc
-  learning/acting.cc
-  learning/audience.cc
-  learning/classroom.cc
-  learning/guide.cc
-  learning/learning.cc
-  learning/lecture.cc
-  learning/lesson_pictures.cc
-  learning/missing_time.cc
-  learning/puzzling.cc
-  panels/answer_look.cc
-  panels/bar.cc
-  panels/class_controls.cc
-  panels/class_view.cc
-  panels/hall.cc
-  panels/step_bar.cc
-  panels/step_stage.cc
-  panels/comparison.cc
-  panels/console.cc
-  panels/context_menu.cc
-  panels/cutting.cc
-  panels/databases_foot.cc
-  panels/demo.cc
-  panels/expect_this.cc
-  panels/dialog_box.cc
-  panels/header.cc
-  panels/history.cc
-  panels/logs.cc
-  panels/menu_bar.cc
-  panels/own_sentence.cc
-  panels/panel_context.cc
-  panels/quick_row.cc
-  panels/request_menu.cc
-  panels/sequence.cc
-  panels/splitters.cc
-  panels/stage.cc
-  panels/stage_head.cc
-  panels/stage_headline.cc
-  panels/tape_marks.cc
-  panels/transport.cc
-  panels/verdict.cc
-  panels/waiting.cc
-  panels/window.cc
   platform/composing.cc
   platform/frame.cc
   platform/input.cc
@@ -103,35 +22,25 @@ raftarium_library(ui
   platform/settling.cc
   platform/ui_dump.cc
   state/changes.cc
-  state/draft.cc
-  state/draft_keys.cc
   state/file_dialog.cc
   state/files.cc
   state/folder.cc
   state/keeping.cc
   state/layout.cc
   state/leaving.cc
-  state/manual_pages.cc
   state/lesson_run.cc
   state/look.cc
   state/playback.cc
   state/program.cc
   state/puzzle_run.cc
   state/recent.cc
-  state/reworded_offers.cc
-  state/scenario_disks.cc
   state/session_run.cc
   state/settings.cc
   state/shown.cc
-  state/played_preview.cc
-  state/source_watch.cc
   state/spare_note.cc
-  state/story_start.cc
-  state/story_view.cc
   state/text_work.cc
   state/traced_run.cc
   state/ui_state.cc
-  state/violations.cc
   state/work.cc
   widgets/clipboard.cc
   widgets/code_boxes.cc
@@ -155,19 +64,18 @@ raftarium_library(ui
   widgets/widgets.cc
   ${on_desktops}
 )
-add_subdirectory(panels/dialogs)
-add_subdirectory(panels/lecture_editor)
-add_subdirectory(panels/lessons)
-add_subdirectory(panels/pages)
-add_subdirectory(panels/script)
-add_subdirectory(panels/set_up)
-add_subdirectory(panels/story)
+foreach(folder common shell)
+  add_subdirectory(${folder})
+endforeach()
+foreach(feature watch step own_core lessons story draw_logs sharing lectures welcome)
+  add_subdirectory(features/${feature})
+endforeach()
 # The browser build compiles two halves, so that two cores can share the work. cmake/folders.cmake cuts the sources finer.
 get_target_property(sources ui SOURCES)
 set_target_properties(ui PROPERTIES UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP app)
-list(FILTER sources INCLUDE REGEX "(^|/)panels/")
-set_source_files_properties(${sources} PROPERTIES UNITY_GROUP panels)
+list(FILTER sources INCLUDE REGEX "/features/(watch|step|own_core|story)/")
+set_source_files_properties(${sources} PROPERTIES UNITY_GROUP modes)
 file(GLOB examples CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/assets/examples ${PROJECT_SOURCE_DIR}/assets/examples/*.scenario)
 set(texts app/front_ends/window/state/built_in_texts.h)
 raftarium_embed(example_files.cc HEADER ${texts} FUNCTION ui::example_files FOLDER ${PROJECT_SOURCE_DIR}/assets/examples FILES ${examples})

@@ -1,8 +1,8 @@
 #include "app/front_ends/window/action_reasons.h"
 
 #include "app/explaining/step/lab_way.h"
-#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/simulation/own_core/program.h"
 

@@ -1,6 +1,6 @@
 // The rows of the table that actions/actions.h describes. They work on the whole App.
-#include "app/front_ends/window/actions/actions.h"
-#include "app/front_ends/window/actions/debugging.h"
+#include "app/front_ends/window/common/actions.h"
+#include "app/front_ends/window/features/step/debugging.h"
 
 #include <algorithm>
 #include <array>
@@ -9,17 +9,17 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/action_reasons.h"
-#include "app/front_ends/window/actions/core_checking.h"
-#include "app/front_ends/window/actions/core_loop.h"
-#include "app/front_ends/window/actions/message_actions.h"
-#include "app/front_ends/window/actions/node_actions.h"
-#include "app/front_ends/window/actions/recovering.h"
-#include "app/front_ends/window/actions/scenario_file.h"
-#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/common/message_actions.h"
 #include "app/front_ends/window/dialog_actions.h"
-#include "app/front_ends/window/hall_actions.h"
-#include "app/front_ends/window/learning/acting.h"
+#include "app/front_ends/window/features/lectures/acting.h"
+#include "app/front_ends/window/features/lectures/hall_actions.h"
+#include "app/front_ends/window/features/own_core/core_checking.h"
+#include "app/front_ends/window/features/own_core/core_loop.h"
+#include "app/front_ends/window/features/step/scenario/scenario_file.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/watch/node_actions.h"
+#include "app/front_ends/window/shell/recovering.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/scene/fact_sign.h"

@@ -1,9 +1,9 @@
 // Performs actions from the action table, either on the window or as commands to the cluster.
-#include "app/front_ends/window/actions/lecture_editor.h"
-#include "app/front_ends/window/actions/message_actions.h"
-#include "app/front_ends/window/actions/node_actions.h"
-#include "app/front_ends/window/actions/scripting.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/common/message_actions.h"
+#include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/watch/node_actions.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/simulation/scenario/print.h"
 

@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "app/front_ends/window/actions/lecture_editor.h"
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/hall_actions.h"
-#include "app/front_ends/window/panels/lessons/lesson_slider.h"
+#include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/hall_actions.h"
+#include "app/front_ends/window/features/lessons/panels/lesson_slider.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/text_field.h"

@@ -4,9 +4,9 @@
 #include <random>
 #include <utility>
 
-#include "app/front_ends/window/actions/core_loop.h"
-#include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/features/own_core/core_loop.h"
+#include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/outside.h"

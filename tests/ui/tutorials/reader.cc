@@ -6,8 +6,8 @@
 #include <map>
 #include <thread>
 
-#include "app/front_ends/window/actions/diagnosing.h"
-#include "app/front_ends/window/actions/scripting.h"
+#include "app/front_ends/window/features/step/scenario/diagnosing.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/platform/png.h"
 #include "tests/ui/harness.h"
 #include "tests/ui/tutorials/screen.h"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "app/front_ends/window/actions/actions.h"
+#include "app/front_ends/window/common/actions.h"
 #include "app/support/os/window.h"
 
 namespace ui {

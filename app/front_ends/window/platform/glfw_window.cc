@@ -8,11 +8,10 @@
 #include <string>
 #include <utility>
 
-#include "app/front_ends/window/actions/core_checking.h"
-#include "app/front_ends/window/actions/lecture_editor.h"
-#include "app/front_ends/window/actions/recovering.h"
-#include "app/front_ends/window/actions/scenario_file.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/own_core/core_checking.h"
+#include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/platform/composing.h"
 #include "app/front_ends/window/platform/frame.h"
 #include "app/front_ends/window/platform/frame_clock.h"
@@ -22,6 +21,7 @@
 #include "app/front_ends/window/platform/keyboard.h"
 #include "app/front_ends/window/platform/screen.h"
 #include "app/front_ends/window/platform/x_keyboard.h"
+#include "app/front_ends/window/shell/recovering.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/hall_actions.h"
+#include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/platform/frame.h"
 #include "app/front_ends/window/platform/glfw_platform.h"
 #include "app/front_ends/window/platform/screen.h"

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "app/front_ends/window/actions/actions.h"
+#include "app/front_ends/window/common/actions.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 
 namespace ui {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "app/front_ends/window/state/projector.h"
+#include "app/front_ends/window/features/lectures/projector.h"
 
 namespace ui {
 

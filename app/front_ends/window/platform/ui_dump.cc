@@ -5,7 +5,7 @@
 #include <cstdlib>
 
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/learning/acting.h"
+#include "app/front_ends/window/features/lectures/acting.h"
 #include "app/simulation/session/state_json.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/os/files.h"

@@ -14,7 +14,7 @@
 #include <optional>
 #include <utility>
 
-#include "app/front_ends/window/actions/actions.h"
+#include "app/front_ends/window/common/actions.h"
 #include "app/support/characters/unicode.h"
 
 namespace ui::x_keyboard {

@@ -1,0 +1,170 @@
+// The lecture editor's left column: lectures to copy, the user's own scenes, and the lessons.
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include "app/front_ends/window/features/lectures/editor/screen.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "app/support/characters/meant.h"
+#include "app/support/characters/unicode.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/lines.h"
+
+namespace ui::lecture_screen {
+namespace {
+
+constexpr float kControlsHeight = 338, kLessonRowHeight = 39;
+
+void draw_origin(PanelContext& c, LectureEditor& editor, Surface& s, const scene::Box& box) {
+  const Touch touch = s.touch("editor.origin", box);
+  const std::string& origin = editor.view.origin;
+  const float x = box.right() - 22, y = box.y + box.h / 2;
+  s.list().rect(box, 6,
+                {.fill = touch.hovered ? s.t().select : scene::Color{}, .stroke = s.t().control});
+  put_line(s, box.x + 14, y, origin.empty() ? tr("Choose a lecture") : origin, box.w - 50,
+           {.size = 16, .color = origin.empty() ? s.t().ink2 : s.t().ink});
+  s.list().path({{x - 6, y - 3}, {x, y + 3}, {x + 6, y - 3}}, false, s.pen().rounded(s.t().ink, 2));
+  if (touch.clicked) ImGui::OpenPopup("origin");
+  if (!ImGui::IsPopupOpen("origin")) return;
+  std::vector<MenuItem> items;
+  std::vector<std::string> paths;
+  for (const LessonEntry& entry : c.lessons) {
+    if (!entry.lecture) continue;
+    items.push_back({"editor.origin:" + entry.name, entry.title});
+    paths.push_back(entry.path);
+  }
+  items.push_back({"editor.origin:empty", tr("An empty lecture")});
+  paths.emplace_back();
+  if (const int chosen = menu(c.gui, "origin", s.at(box.x, box.bottom() + 4), "", items);
+      chosen >= 0)
+    c.out.emplace_back(
+        EditLecture{.what = LectureEdit::kOpen, .text = paths[static_cast<std::size_t>(chosen)]});
+}
+
+// Returns 0 if the lesson lacks the word. Its number and its title count more than its text.
+std::size_t relevance_of_lesson(LectureView& view, const LessonEntry& entry,
+                                std::string_view word) {
+  constexpr std::size_t kInTitle = 1000;
+  if (word == entry.number ||
+      characters::in_small_letters(entry.title).find(word) != std::string::npos)
+    return kInTitle;
+  if (word.find_first_not_of("0123456789") == std::string_view::npos) return 0;
+  std::string& text = view.lesson_texts[entry.path];
+  if (text.empty()) {
+    const Result<std::string> read = lesson::read_lesson_file(entry.path);
+    text = entry.name + characters::in_small_letters(read ? *read : "");
+  }
+  std::size_t count = 0;
+  for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at + 1))
+    ++count;
+  return count;
+}
+
+// Returns the lessons that have all the words, the most relevant first.
+std::vector<const LessonEntry*> lessons_matching(const PanelContext& c, LectureView& view,
+                                                 const std::string& search) {
+  std::multimap<std::size_t, const LessonEntry*, std::greater<>> ranked;
+  const std::string wanted = characters::in_small_letters(characters::with_plain_blanks(search));
+  for (const LessonEntry& entry : c.lessons) {
+    std::size_t least = entry.lecture ? 0 : SIZE_MAX;
+    for (std::string_view rest = lesson::trimmed(wanted); least > 0 && !rest.empty();)
+      least = std::min(least, relevance_of_lesson(view, entry, lesson::take_word(rest)));
+    if (least > 0) ranked.emplace(least, &entry);
+  }
+  std::vector<const LessonEntry*> found;
+  for (const auto& [relevance, entry] : ranked) found.push_back(entry);
+  return found;
+}
+
+void send_lesson(PanelContext& c, const LessonEntry& entry) {
+  c.out.emplace_back(
+      EditLecture{.what = LectureEdit::kAddLesson, .text = split_path(entry.path).rest});
+}
+
+void draw_adding_controls(PanelContext& c, LectureEditor& editor, Surface& s) {
+  const float width = s.w() - 2 * kRim, half = width / 2 - 4;
+  put_line(s, kRim, 28, tr("Start from a copy of"), width, strong_text(s));
+  draw_origin(c, editor, s, {kRim, 52, width, 40});
+  put_line(s, kRim, 126, tr("Add your own"), width, strong_text(s));
+  const std::string play = tr("Play a run") + " ›";
+  const float link = s.list().width(play, soft_text(s)) + 12;
+  if (button(s, "editor.play_run", {kRim + width - link, 112, link, 28},
+             {.label = play, .kind = ButtonKind::kQuiet}))
+    c.out.emplace_back(EditLecture{LectureEdit::kPlayRun});
+  const auto add = [&](const char* name, scene::Point at, const ButtonOptions& options,
+                       LectureEdit what) {
+    if (button(s, name, {kRim + at.x, at.y, half, 40}, options))
+      c.out.emplace_back(EditLecture{what});
+  };
+  add("editor.add_current", {0, 148},
+      {.label = c.state.shown.has(Show::kStory) ? tr("Current story") : tr("Current run"),
+       .tip = {tr("Add what you have last played or told in this window")}},
+      LectureEdit::kAddCurrentRun);
+  add("editor.add_run", {half + 8, 148}, {.label = tr("Run or story…")}, LectureEdit::kAskForRun);
+  add("editor.add_picture", {0, 196}, {.label = tr("Picture…")}, LectureEdit::kAskForPicture);
+  add("editor.add_title", {half + 8, 196}, {.label = tr("Title")}, LectureEdit::kAddTitle);
+  put_line(s, kRim, 270, tr("Add a lesson"), width, strong_text(s));
+  const InputOptions options{
+      .hint = tr("Search {1} lessons", lessons_matching(c, editor.view, "").size()),
+      .mono = false,
+      .flags = ImGuiInputTextFlags_AutoSelectAll};
+  if (!input(s, "editor.search", {kRim, 292, width, 38}, editor.view.search, options)) return;
+  if (const auto found = lessons_matching(c, editor.view, editor.view.search); found.size() == 1)
+    send_lesson(c, *found.front());
+}
+
+void draw_lesson_row(PanelContext& c, LectureEditor& editor, Surface& s, const scene::Box& row,
+                     const LessonEntry& entry) {
+  const auto& scenes = editor.draft().scenes();
+  const bool used =
+      std::any_of(scenes.begin(), scenes.end(), [&](const presenting::DraftScene& one) {
+        return one.facts->kind == presenting::SceneFacts::Kind::kLesson &&
+               lesson::name_of(one.facts->path) == entry.name;
+      });
+  const std::string name = "editor.lesson:" + entry.name;
+  const Touch touch = s.touch(name, row);
+  s.tip(name, touch, {entry.title, entry.idea});
+  if (touch.clicked) send_lesson(c, entry);
+  const float y = row.y + row.h / 2, x = row.right() - 17;
+  const scene::Style aside = soft_text(s, scene::Anchor::kEnd);
+  const std::string minutes = used ? "" : tr("{1} min", entry.minutes);
+  put_line(s, row.x + 16, y, entry.number, 24, aside);
+  put_line(s, row.x + 24, y, entry.title, row.w - 66 - s.list().width(minutes, aside),
+           {.size = row.w < 250 ? 14.0F : 16.0F, .color = used ? s.t().ink2 : s.t().ink});
+  if (used) return scene::draw_icon(s.pen(), scene::Icon::kCheck, x, y, s.t().control);
+  put_line(s, x - 21, y, minutes, row.w, aside);
+  s.list().rect({x - 15, y - 15, 30, 30}, 7, {.fill = touch.hovered ? s.t().select : s.t().raised});
+  s.list().line({x - 6, y}, {x + 6, y}, s.pen().rounded(s.t().ink, 2));
+  s.list().line({x, y - 6}, {x, y + 6}, s.pen().rounded(s.t().ink, 2));
+}
+
+void draw_lesson_rows(PanelContext& c, LectureEditor& editor, Surface& s, float y) {
+  const std::vector<const LessonEntry*> found =
+      lessons_matching(c, editor.view, editor.view.search);
+  if (found.empty())
+    put_line(s, kRim, y + 20, tr("No lesson has these words."), s.w() - 2 * kRim, soft_text(s));
+  for (const LessonEntry* entry : found) {
+    const scene::Box row{kRim, y + 4, s.w() - 2 * kRim, kLessonRowHeight - 4};
+    if (s.visible(row)) draw_lesson_row(c, editor, s, row, *entry);
+    y += kLessonRowHeight;
+  }
+  s.content(y + kRim);
+}
+
+}  // namespace
+
+void draw_adding(PanelContext& c, LectureEditor& editor, scene::Box box) {
+  // In a low window the controls scroll together with the lessons.
+  const bool low = box.h < kControlsHeight + 3 * kLessonRowHeight;
+  const std::string searched = editor.view.search;
+  if (!low) {
+    Pane controls(c.gui, "###editor.adding", cut_top(box, kControlsHeight), c.gui.theme->canvas);
+    draw_adding_controls(c, editor, controls);
+  }
+  Pane s(c.gui, "###editor.lessons", box, c.gui.theme->canvas, true);
+  if (searched != editor.view.search) ImGui::SetScrollY(0);
+  if (low) draw_adding_controls(c, editor, s);
+  draw_lesson_rows(c, editor, s, low ? kControlsHeight : 0);
+}
+
+}  // namespace ui::lecture_screen

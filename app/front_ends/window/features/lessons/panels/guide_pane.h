@@ -1,0 +1,48 @@
+// The pane that lessons, puzzles and their lists share: text that scrolls, and strips below it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/front_ends/window/common/panels.h"
+
+namespace ui {
+
+// Text styles that this pane needs beyond those in `Type`.
+struct GuideType {
+  explicit GuideType(const PanelContext& c);
+
+  scene::Style prose;   // smaller in a small window
+  scene::Style remark;  // hints and comments
+  scene::Style lead;    // a step's title, a puzzle's task
+  scene::Style row;     // a row of a list
+};
+
+// A part of the pane that does not scroll with the text.
+struct GuideStrip {
+  const char* id;  // the name of its ImGui window
+  scene::Color background;
+  Column::Content content;
+  Gap padding = Gap::kSmall;  // above and below the content
+  bool ruled = false;         // has a line at its top
+};
+
+// Draws the text with the strips fixed below it; the last strip is at the bottom. If a strip would
+// leave too little room for the text, it scrolls with the text instead.
+void show_guide_pane(PanelContext& c, const char* id, const Column::Content& text,
+                     std::vector<GuideStrip> strips = {});
+void show_guide_strip(PanelContext& c, const scene::Box& box, const GuideStrip& strip);
+// The strip at the bottom, with buttons from footer_button().
+GuideStrip guide_footer(const PanelContext& c, const char* id, Pieces buttons);
+Piece footer_button(const PanelContext& c, std::string name, ButtonOptions options, Action action);
+
+// Adds the top of the pane: the number ("Lesson 3"), the progress ("step 2 of 7"), the title, and a
+// bar for each step.
+void add_guide_head(Column& column, const std::string& number, const std::string& progress,
+                    const std::string& title, const Piece& bars);
+// The title of a list, and the key that closes it.
+void add_list_head(PanelContext& c, Column& column, const std::string& name,
+                   const std::string& title, Action toggle);
+Piece list_number(const Column& column, const std::string& number);
+
+}  // namespace ui

@@ -1,0 +1,34 @@
+// The panels of lessons, puzzles and lectures, and the welcome screen.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "app/front_ends/window/common/panels.h"
+
+namespace ui {
+
+struct WelcomePage;
+
+void draw_lesson(PanelContext& c, LessonRun& run);
+void draw_lesson_list(PanelContext& c);
+void draw_puzzle(PanelContext& c, PuzzleRun& run);
+void draw_puzzle_list(PanelContext& c);
+// The bar above a lesson while one of its questions is asked again.
+void draw_asked_again(PanelContext& c, const scene::Box& box);
+// The bar that leads back to a lesson or puzzle while the right pane covers it.
+void draw_lesson_bar(PanelContext& c);
+
+// Highlights the panels that a lesson's step points at.
+void draw_panel_focus(PanelContext& c);
+
+// Fills the window.
+void draw_lecturer_screen(PanelContext& c);
+// The buttons of an open room, for the notes and for its dialog.
+void add_room_controls(PanelContext& c, Column& column);
+
+// Fills the window.
+void draw_welcome(PanelContext& c, const WelcomePage& page);
+void draw_tour(PanelContext& c);
+
+}  // namespace ui

@@ -1,0 +1,113 @@
+#include "app/front_ends/window/features/lessons/puzzling.h"
+
+#include <utility>
+
+#include "app/front_ends/window/state/files.h"
+#include "app/front_ends/window/state/look.h"
+#include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/puzzle_run.h"
+#include "app/front_ends/window/state/ui_state.h"
+#include "app/support/files/text_file.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/puzzle/library.h"
+
+namespace ui {
+
+using words::tr;
+
+Puzzling::Puzzling(session::Session& session, UiState& state, Playback& playback, Files& files,
+                   Look& look)
+    : session_(session), state_(state), playback_(playback), files_(files), look_(look) {}
+
+PuzzleRun* Puzzling::puzzle() { return playback_.own_run().puzzle.get(); }
+
+bool Puzzling::takes(const std::string& path) {
+  if (files::is_stream(path)) return false;
+  const auto text = lesson::read_lesson_file(path);
+  return text && puzzle::is_puzzle(*text);
+}
+
+Status Puzzling::open(const std::string& path) {
+  RAFT_TRY_ASSIGN(PuzzleRun::Opened opened, PuzzleRun::open(path));
+  files_.begin(std::move(opened.session));
+  playback_.open_puzzle(std::move(opened.run));
+  files_.forgive();
+  if (const auto text = lesson::read_lesson_file(path)) look_.expect_drawn(*text);
+  state_.file.clear();
+  state_.notice.clear();
+  state_.playing = false;
+  state_.welcome_open = state_.faults_open = false;
+  state_.stage_view = StageView::kRing;
+  state_.inbox = false;
+  state_.pane_open = false;
+  return ok();
+}
+
+void Puzzling::find_puzzles() {
+  puzzles_.clear();
+  const bool chinese = state_.language == words::Language::kChinese;
+  const auto paths = lesson::lessons_in(puzzle::puzzles_folder(), chinese);
+  if (!paths) return;
+  for (const std::string& path : *paths) {
+    const puzzle::Loaded loaded = puzzle::load_puzzle(path);
+    if (!loaded.parsed.puzzle) continue;  // the error is reported when the file is opened
+    const auto number = lesson::number_of(path);
+    puzzles_.push_back({path, lesson::name_of(path), number ? std::to_string(*number) : "",
+                        loaded.parsed.puzzle->title, loaded.parsed.puzzle->fewest});
+    look_.expect_drawn(puzzles_.back().title);
+  }
+}
+
+void Puzzling::toggle_list() {
+  state_.welcome_open = false;
+  if (state_.shown.has(Show::kPuzzleList)) return state_.shown.close(Show::kPuzzleList);
+  state_.shown.open(Show::kPuzzleList);
+  find_puzzles();
+  state_.faults_open = false;  // the list appears where the faults pane is
+}
+
+void Puzzling::follow() {
+  if (puzzle() == nullptr || session_.seeking()) return;
+  files_.forgive();  // moves are quick to repeat, so never ask to save them
+  puzzle()->follow(session_);
+}
+
+void Puzzling::step_back() {
+  if (puzzle() == nullptr) return;
+  state_.notice = puzzle()->step_back(session_) ? "" : tr("No moves yet");
+  playback_.arrive();
+}
+
+void Puzzling::start_again() {
+  if (puzzle() == nullptr) return;
+  while (puzzle()->step_back(session_)) {
+  }
+  playback_.arrive();
+  state_.notice.clear();
+}
+
+void Puzzling::hint() {
+  if (puzzle() == nullptr) return;
+  PuzzleRun& run = *puzzle();
+  // After the puzzle's own hints, one extra hint shows the number of moves to the goal.
+  if (run.hints <= run.game().puzzle().hints.size()) ++run.hints;
+}
+
+void Puzzling::next() {
+  if (puzzle() == nullptr) return;
+  const std::string path = puzzle()->next_path();
+  if (path.empty()) {
+    state_.notice = tr("This is the last puzzle");
+    return;
+  }
+  files_.forgive();
+  if (const Status opened = open(path); !opened) state_.notice = opened.error().message;
+}
+
+void Puzzling::close() {
+  if (puzzle() == nullptr) return;
+  playback_.close_puzzle();
+  state_.pane_open = true;
+}
+
+}  // namespace ui

@@ -1,0 +1,226 @@
+// The scenario's name with its menu, and the banners.
+#include <algorithm>
+#include <array>
+
+#include "app/front_ends/window/features/own_core/core_checking.h"
+#include "app/front_ends/window/features/step/editor/script_pane.h"
+#include "app/front_ends/window/features/watch/panels/bar.h"
+#include "app/front_ends/window/shell/menu_bar.h"
+#include "app/front_ends/window/state/program.h"
+
+namespace ui {
+namespace {
+
+constexpr float kHeadLeft = 14, kHeadRight = 10;
+constexpr scene::Style kScriptButtonWords{.size = 13, .weight = 500};
+
+void draw_head_border(Surface& s) {
+  s.list().rect({0, s.h() - 1, s.w(), 1}, 0, {.fill = s.t().divider});
+}
+
+void draw_scenario_menu(PanelContext& c) {
+  constexpr std::array kActions = {Action::kNewScenario,   Action::kOpen,
+                                   Action::kExamples,      Action::kSaveScenario,
+                                   Action::kSaveRecording, Action::kRunScenario};
+  if (!ImGui::IsPopupOpen("menu.script")) return;
+  std::vector<MenuItem> items;
+  for (const Action action : kActions) items.push_back(menu_item_of(c, info(action)));
+  const int chosen = menu(c.gui, "menu.script", c.state.menu_at, "", items);
+  if (chosen >= 0) c.out.emplace_back(kActions[static_cast<std::size_t>(chosen)]);
+}
+
+std::string script_title(const PanelContext& c) {
+  if (c.run.shown_trace() != nullptr) return tr("Faults and requests");
+  if (!c.state.scenario_file.name.empty()) return c.state.scenario_file.name;
+  return c.scripting->is_scenario() ? tr("Scenario") : tr("Commands so far");
+}
+
+// Draws "saved" or the button that saves. Returns its left edge.
+float draw_saving(PanelContext& c, Surface& s) {
+  const scene::Point end{s.w() - kHeadRight, (s.h() - 1) / 2};
+  const std::string read_only = c.scripting->why_read_only();
+  if (!read_only.empty() || c.state.scenario_file.saved == ScenarioFileState::Saved::kSaved) {
+    const std::string word = read_only.empty() ? tr("saved") : tr("read-only");
+    const scene::Style style{.size = 13, .color = s.t().ink3};
+    const float left = end.x - s.list().width(word, style);
+    s.list().text(left, end.y + 5, word, style);
+    s.tip("script.state", scene::Box{left, 0, end.x - left, s.h()}, {read_only});
+    return left;
+  }
+  // For a live run, Ctrl+S saves a recording.
+  const bool is_text = c.scripting->is_scenario();
+  const ActionInfo& row = info(is_text ? Action::kSave : Action::kSaveScenario);
+  const ButtonOptions save{.label = is_text ? tr("Save") : tr(row.label), .key = key_of(row)};
+  if (script_button(s, "script.save", end, save)) c.out.emplace_back(row.action);
+  return end.x - script_button_width(s.gui(), save);
+}
+
+void draw_script_title(PanelContext& c, const scene::Box& box) {
+  Pane s(c.gui, "###script_title", box, c.gui.theme->panel);
+  draw_head_border(s);
+  const float middle = (s.h() - 1) / 2;
+  const scene::Style name_style{.color = s.t().ink, .weight = 600};
+  const scene::Style state_style{.size = 13, .color = s.t().warn};
+  const std::string state =
+      c.state.scenario_file.saved == ScenarioFileState::Saved::kEdited ? tr("edited") : "";
+  const float room = draw_saving(c, s) - kHeadLeft - 36 - s.list().width(state, state_style);
+  const std::string whole = script_title(c);
+  const std::string name = scene::shortened(*c.gui.fonts, whole, room, name_style);
+  const scene::Box button{kHeadLeft - 6, middle - 13, s.list().width(name, name_style) + 28, 26};
+  const Touch touch = s.touch("script.menu", button);
+  if (name != whole) s.tip("script.menu", touch, {whole});
+  if (touch.hovered) s.list().rect(button, 6, {.fill = s.t().select});
+  s.list().text(kHeadLeft, middle + 5, name, name_style);
+  draw_bar_arrow(s, {button.right() - 9, middle}, BarArrow::kDown);
+  s.list().text(button.right() + 4, middle + 5, state, state_style);
+  if (touch.clicked) {
+    ImGui::OpenPopup("menu.script");
+    c.state.menu_at = s.at(button.x, button.bottom() + 2);
+  }
+  draw_scenario_menu(c);
+}
+
+struct ScriptBanner {
+  struct Choice {
+    std::string name{};
+    ButtonOptions button{};
+    Request request{};
+  };
+  std::string words{};
+  std::vector<Choice> choices{};
+  float progress = 0;
+};
+
+float choices_width(const PanelContext& c, const ScriptBanner& banner) {
+  float width = 0;
+  for (const ScriptBanner::Choice& choice : banner.choices)
+    width += script_button_width(c.gui, choice.button) + 8;
+  return width;
+}
+
+void draw_script_banner(PanelContext& c, const char* id, const ScriptBanner& banner,
+                        scene::Box& rest, scene::Box (*cut)(scene::Box&, float) = cut_top) {
+  constexpr float kLine = 17;
+  constexpr std::size_t kMostLines = 4;
+  if (banner.words.empty()) return;
+  const scene::Style style{.size = 13, .color = c.gui.theme->ink};
+  float x = rest.w - kHeadRight - choices_width(c, banner);
+  std::vector<std::string> lines = wrapped(*c.gui.fonts, banner.words, x - kHeadLeft, style);
+  if (lines.size() > kMostLines) {
+    lines.resize(kMostLines);
+    lines.back() += "…";
+  }
+  const float words = kLine * static_cast<float>(lines.size());
+  Pane s(c.gui, id, cut(rest, std::max(44.0F, words + 10)), c.gui.theme->raised);
+  draw_head_border(s);
+  if (banner.progress > 0)
+    s.list().rect({0, s.h() - 2, s.w() * banner.progress, 2}, 0, {.fill = s.t().ink2});
+  float baseline = (s.h() - words) / 2 - 4;
+  for (const std::string& line : lines)
+    s.list().text_within(kHeadLeft, baseline += kLine, line, x - kHeadLeft, style);
+  for (const ScriptBanner::Choice& choice : banner.choices) {
+    x += script_button_width(s.gui(), choice.button) + 8;
+    if (script_button(s, choice.name, {x, s.h() / 2}, choice.button))
+      c.out.push_back(choice.request);
+  }
+}
+
+ScriptBanner file_banner(const PanelContext& c) {
+  if (!c.state.scenario_file.changed_outside) return {};
+  return {tr("Another program changed this file."),
+          {{"script.load", {.label = tr("Load it")}, AnswerChangedFile{true}},
+           {"script.keep", {.label = tr("Keep mine")}, AnswerChangedFile{false}}}};
+}
+
+ScriptBanner check_banner(const core_check::Row& check) {
+  const ScriptBanner::Choice back{
+      "script.back",
+      {.label = tr("Go back"), .key = "Esc", .tip = {tr(info(Action::kLeaveCheck).what)}},
+      Action::kLeaveCheck};
+  return {tr(check.is_group() ? "Small case" : "Behaviour"),
+          {{"script.edit_check",
+            {.label = tr("Edit a copy"), .tip = {tr(info(Action::kEditCheck).what)}},
+            Action::kEditCheck},
+           back}};
+}
+
+ScriptBanner change_banner(const Scripting& scripting) {
+  if (const std::optional<ScriptTrial>& trial = scripting.trial()) {
+    return {trial->kind == ScriptTrial::Kind::kSeed
+                ? tr("You are trying the run with seed {1}.", trial->number)
+                : tr("You are trying the run without line {1}.", trial->number),
+            {{"script.apply", {.label = tr("Apply")}, InScript{InScript::What::kApplyTrial}},
+             {"script.back",
+              {.label = tr("Go back"), .key = "Esc"},
+              InScript{InScript::What::kEndTrial}}}};
+  }
+  if (scripting.has_left_scenario()) {
+    return {tr("This is a branch. It lacks the later lines of the scenario."),
+            {{"script.branches", {.label = tr("Branches…")}, Action::kBranches}}};
+  }
+  if (scripting.new_line() == 0) return {};
+  return {
+      scripting.first_new_line() == scripting.new_line()
+          ? tr("Line {1} is new.", scripting.new_line())
+          : tr("Lines {1} to {2} are new.", scripting.first_new_line(), scripting.new_line()),
+      {{"script.undo", {.label = tr("Undo"), .key = key_of(info(Action::kUndo))}, Action::kUndo}}};
+}
+
+ScriptBanner run_banner(const PanelContext& c, std::optional<double>& running_since) {
+  const Scripting& scripting = *c.scripting;
+  constexpr double kNoticed = 0.5;  // seconds; a quicker run gets no banner
+  if (scripting.progress() == Scripting::Progress::kRunning) {
+    if (!running_since) running_since = ImGui::GetTime();
+    if (ImGui::GetTime() - *running_since < kNoticed) return {};
+    const std::size_t line = std::max<std::size_t>(scripting.running_line(), 1);
+    const std::size_t all = std::max(scripting.line_count(), line);
+    const script::Line* const run = scripting.line(line).run;
+    return {run != nullptr && run->to ? tr("Running line {1}, at tick {2}…", line,
+                                           run->to->at.millis / sim::ticks(1).millis)
+                                      : tr("Running line {1}…", line),
+            {{"script.cancel", {.label = tr("Cancel")}, InScript{InScript::What::kEndTrial}}},
+            static_cast<float>(line - 1) / static_cast<float>(all)};
+  }
+  running_since.reset();
+  const ScriptBanner::Choice run{"script.run",
+                                 {.label = tr("Run"), .key = key_of(info(Action::kRunScenario))},
+                                 Action::kRunScenario};
+  if (!scripting.problem().empty()) return {scripting.problem(), {run}};
+  if (scripting.progress() != Scripting::Progress::kHeld) return {};
+  if (lacks_program(c.run.session()))
+    return {tr("The text can run only after you start your core."), {run}};
+  return {tr("The last run was slow or cancelled, so the next one waits for you."), {run}};
+}
+
+}  // namespace
+
+float script_button_width(const Gui& gui, const ButtonOptions& options) {
+  const float key =
+      options.key.empty() ? 0 : gui.fonts->width_in(options.key, script_style({})) + 14;
+  return gui.fonts->width_in(options.label, kScriptButtonWords) + key + 20;
+}
+
+bool script_button(Surface& s, const std::string& name, scene::Point right_middle,
+                   const ButtonOptions& options) {
+  const float width = script_button_width(s.gui(), options);
+  const scene::Box box{right_middle.x - width, right_middle.y - 13, width, 26};
+  const bool clicked = button(s, name, box, {.tip = options.tip});
+  const float end = s.list().text(box.x + 10, right_middle.y + 4.5F, options.label,
+                                  colored(kScriptButtonWords, s.t().ink));
+  if (!options.key.empty()) keycap(s, end + 8, right_middle.y, options.key, s.t().ink2);
+  return clicked;
+}
+
+void draw_script_head(PanelContext& c, scene::Box& rest) {
+  if (const core_check::Row* const check = c.core_checking->opened())
+    return draw_script_banner(c, "###script_check", check_banner(*check), rest);
+  draw_script_title(c, cut_top(rest, c.layout.tabbed ? 35 : 41));
+  draw_script_banner(c, "###script_file", file_banner(c), rest);
+  draw_script_banner(c, "###script_change", change_banner(*c.scripting), rest);
+}
+
+void draw_run_banner(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
+  draw_script_banner(c, "###script_run", run_banner(c, pane.running_since), rest, cut_bottom);
+}
+
+}  // namespace ui

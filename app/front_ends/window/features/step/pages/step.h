@@ -1,0 +1,59 @@
+// The panes of the mode Step.
+#pragma once
+
+#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/features/step/stepping.h"
+
+namespace ui {
+
+// --- right_pane.cc
+// The English title of the tab that shows what is selected.
+const char* selection_title(const PanelContext& c);
+
+// --- step_panes.cc
+// Shows the console's notice or error while the bar has no console. It takes its room from `rest`.
+void draw_step_notice(PanelContext& c, scene::Box& rest);
+// The right pane. In a small window its tabs also hold the scenario and the stops.
+void draw_step_pane(PanelContext& c, scene::Box rest);
+// Begins one of the parts of an account.
+void draw_step_section(const PanelContext& c, Column& page, const std::string& title,
+                       const std::string& aside = "");
+
+// --- step_tick.cc
+void draw_step_tick(PanelContext& c, Column& page);
+
+// --- step_rules.cc
+void draw_step_input(PanelContext& c, Column& page, const step::Account& account);
+void draw_step_rules(PanelContext& c, Column& page, const step::Account& account,
+                     const step::NodeAccount& node);
+// Keys and values can be very long.
+std::string short_value(const std::string& text);
+// Translates "figure 2" and "thesis 3.10".
+std::string cite_words(std::string_view cite);
+Piece link_to_event(const PanelContext& c, const Column& page, const std::string& name,
+                    const step::Link& link);
+
+// --- step_findings.cc
+void draw_step_findings(PanelContext& c, Column& page);
+
+// --- step_state.cc
+void draw_step_state(const PanelContext& c, Column& page, const step::NodeAccount& node);
+void draw_step_outgoing(PanelContext& c, Column& page, const step::NodeAccount& node);
+
+// --- step_source.cc
+void draw_step_source(PanelContext& c, const scene::Box& box);
+
+// --- step_ready.cc
+void draw_step_ready(PanelContext& c, Column& page, const step::NodeAccount& node);
+void draw_step_log(const PanelContext& c, Column& page, const step::NodeAccount& node);
+
+// --- stops.cc
+// The row of step::stop_kinds()[place]. `prefix` begins its widget's name.
+void draw_stop_kind(PanelContext& c, Column& page, const std::string& prefix, std::size_t place);
+// draw_stop_list() also draws the menu of nodes, so only draw_stop_choices() can be measured.
+void draw_stop_choices(PanelContext& c, Column& page);
+void draw_stop_list(PanelContext& c, Column& page);
+// The words beside the title of the fold Stops, such as "when an append is refused, and 3 more".
+std::string stops_summary(const PanelContext& c);
+
+}  // namespace ui

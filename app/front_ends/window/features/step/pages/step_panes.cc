@@ -1,0 +1,167 @@
+#include <algorithm>
+
+#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/tab_bar.h"
+#include "app/front_ends/window/features/own_core/core_checking.h"
+#include "app/front_ends/window/features/own_core/core_checks.h"
+#include "app/front_ends/window/features/step/editor/script.h"
+#include "app/front_ends/window/features/step/pages/result.h"
+#include "app/front_ends/window/features/step/pages/step.h"
+#include "app/front_ends/window/features/watch/panels/bar.h"
+#include "app/support/characters/shortened.h"
+
+namespace ui {
+namespace {
+
+void draw_involved(PanelContext& c, Column& page, const step::Account& account) {
+  if (account.nodes.size() < 2) return;
+  Pieces chips{piece::label(tr("Nodes in this event"), page.type().faint)};
+  for (const step::NodeAccount& node : account.nodes) {
+    const std::string name = words::names({node.node});
+    const bool shown = &node == c.stepping->shown_part();
+    chips.push_back(
+        drawing::chip("step.node:" + name,
+                      {.label = name, .kind = shown ? ButtonKind::kChosen : ButtonKind::kPlain},
+                      [&c, id = node.node] { c.state.selected = scene::Target::of_node(id); }));
+  }
+  page.flow(chips);
+}
+
+void draw_account(PanelContext& c, Column& page) {
+  const step::Account* const account = c.stepping->account();
+  if (account == nullptr) return page.paragraph(c.stepping->why_no_account(), page.type().soft);
+  const step::NodeAccount* const node = c.stepping->shown_part();
+  // A phone has room for a few lines, and the user has just asked why the check fails.
+  const bool fault_first = c.layout.narrow && c.core_checking->failure_here() != nullptr;
+  if (fault_first) draw_step_findings(c, page);
+  draw_step_input(c, page, *account);
+  draw_involved(c, page, *account);
+  if (!fault_first) draw_step_findings(c, page);
+  if (node == nullptr)
+    return page.paragraph(tr("No node takes part in this event."), page.type().soft);
+  // The built-in core's rules say what it did. The reference's only say what another would do.
+  if (!c.stepping->is_foreign()) draw_step_rules(c, page, *account, *node);
+  draw_step_state(c, page, *node);
+  if (c.stepping->is_foreign()) {
+    draw_step_outgoing(c, page, *node);
+    draw_step_rules(c, page, *account, *node);
+  }
+  if (c.run.session() != nullptr) draw_step_ready(c, page, *node);
+  draw_step_log(c, page, *node);
+  if (!c.stepping->is_foreign()) draw_step_outgoing(c, page, *node);
+}
+
+std::vector<PageTab> step_tabs(const PanelContext& c) {
+  StepTab& tab = c.state.step.tab;
+  std::vector<PageTab> all;
+  const auto offer = [&](const char* name, StepTab which, bool is_needed = true) {
+    if (!is_needed && tab == which) tab = StepTab::kEvent;
+    if (!is_needed) return;
+    all.push_back({which == StepTab::kNode ? selection_title(c) : name,
+                   std::string("step.tab:") + name, tab == which, [&tab, which] { tab = which; }});
+  };
+  offer(tr_later("Result"), StepTab::kResult);
+  offer(tr_later("Tick"), StepTab::kTick);
+  offer(tr_later("Event"), StepTab::kEvent);
+  offer(tr_later("Node"), StepTab::kNode);
+  offer(tr_later("Source"), StepTab::kSource, c.stepping->shows_source() && c.layout.source.h == 0);
+  offer(tr_later("Scenario"), StepTab::kScenario, !c.layout.has_script);
+  offer(tr_later("Checks"), StepTab::kChecks, !c.layout.has_script && has_core_checks(c));
+  offer(tr_later("Stops"), StepTab::kStops, !c.layout.has_script);
+  offer(tr_later("Logs"), StepTab::kLogs,
+        (c.layout.logs_aside || c.layout.narrow) && !c.layout.class_stage);
+  return all;
+}
+
+Piece next_at_node_link(const PanelContext& c) {
+  const StepTab tab = c.state.step.tab;
+  if ((tab != StepTab::kEvent && tab != StepTab::kNode) || !c.why_off(Action::kNextAtNode).empty())
+    return piece::none();
+  return piece::touchable(
+      "quick.session.next_at_node",
+      drawing::link(piece::label(next_at_node_words(c), Type(*c.gui.theme).small)),
+      bar_tip(Action::kNextAtNode), c.sends(Action::kNextAtNode));
+}
+
+void draw_debug_button(PanelContext& c, scene::Box& rest) {
+  // A low pane keeps its room for the account. The palette has the action, too.
+  constexpr float kHeight = 56, kLeastAbove = 150;
+  if (rest.h - kHeight < kLeastAbove) return;
+  const ActionInfo& row = info(Action::kDebugEvent);
+  const std::string why_off = c.why_off(Action::kDebugEvent);
+  if (c.view.config.program == nullptr && !why_off.empty()) return;
+  Pane s(c.gui, "###step_debug", cut_bottom(rest, kHeight), c.gui.theme->panel);
+  Column(s, pane_margin(c.layout), Gap::kMedium)
+      .line({piece::grown(piece::button("step.debug",
+                                        {.label = tr(row.label),
+                                         .kind = ButtonKind::kPrimary,
+                                         .enabled = why_off.empty(),
+                                         .tip = {why_off.empty() ? tr(row.more) : why_off}},
+                                        c.sends(Action::kDebugEvent)))});
+}
+
+}  // namespace
+
+void draw_step_section(const PanelContext& c, Column& page, const std::string& title,
+                       const std::string& aside) {
+  // The parts should fit without scrolling, so they stand closer than on other pages.
+  const Gap gap = c.layout.small ? Gap::kTight : Gap::kSmall;
+  page.gap(gap);
+  page.line({piece::strip(1, [](Surface& s, const scene::Box& box) {
+    s.list().rect(box, 0, {.fill = s.t().divider});
+  })});
+  page.gap(gap);
+  page.line({piece::label(title, page.type().heading), piece::fill(),
+             piece::text(aside, page.type().faint)});
+  page.gap(Gap::kTight);
+}
+
+void draw_step_notice(PanelContext& c, scene::Box& rest) {
+  constexpr std::size_t kLongest = 400;
+  const bool is_error = !c.state.console.error.empty();
+  std::string& note = is_error ? c.state.console.error : c.state.notice;
+  if (note.empty() || step_bar_has_console(c)) return;
+  const float margin = pane_margin(c.layout);
+  const Column::Content content = [&](Column& column) {
+    column.text(characters::shortened(note, kLongest),
+                is_error ? column.type().error : column.type().body);
+  };
+  const float height = height_of(c.gui, rest.w, margin, Gap::kSmall, content);
+  Pane s(c.gui, "###step_notice", cut_bottom(rest, std::min(height, rest.h / 2)),
+         c.gui.theme->select);
+  Column column(s, margin, Gap::kSmall);
+  content(column);
+  if (s.touch("step.notice", column.used(), true, false).clicked) note.clear();
+}
+
+void draw_step_pane(PanelContext& c, scene::Box rest) {
+  const TabBar bar(c, step_tabs(c), rest);
+  // Stepping has prepared this frame for the tab that was chosen when it began.
+  const StepTab tab = c.state.step.tab;
+  const Piece aside = next_at_node_link(c);
+  bar.draw(cut_top(rest, bar.height()), &aside);
+  if (tab != c.state.step.tab) c.out.emplace_back(Unfinished{});
+  if (tab == StepTab::kEvent || tab == StepTab::kSource) draw_debug_button(c, rest);
+  switch (tab) {
+    case StepTab::kResult:
+      return draw_scrolling(c, "result", rest, draw_result);
+    case StepTab::kTick:
+      return draw_scrolling(c, "step_tick", rest, draw_step_tick);
+    case StepTab::kEvent:
+      return draw_scrolling(c, "step", rest, draw_account);
+    case StepTab::kNode:
+      return draw_selected(c, rest);
+    case StepTab::kScenario:
+      return draw_script(c, rest);
+    case StepTab::kChecks:
+      return draw_core_checks(c, rest);
+    case StepTab::kStops:
+      return draw_scrolling(c, "stops", rest, draw_stop_list);
+    case StepTab::kSource:
+      return draw_step_source(c, rest);
+    case StepTab::kLogs:
+      return draw_logs(c, rest);
+  }
+}
+
+}  // namespace ui

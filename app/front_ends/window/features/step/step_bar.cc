@@ -1,0 +1,109 @@
+// The parts of the bar that only Step has: its four kinds of steps, and where an action would go.
+#include <array>
+#include <cmath>
+#include <string>
+
+#include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/stepping.h"
+#include "app/front_ends/window/features/watch/panels/bar.h"
+#include "app/pictures/scene/ring.h"
+
+namespace ui {
+namespace {
+
+struct StepPair {
+  Action back, ahead;
+  const char *back_name, *ahead_name;  // of their widgets
+  const char *label, *short_label;
+  const char* key;  // null: that of the action
+};
+constexpr std::array<StepPair, 4> kStepPairs = {{
+    {Action::kEventBack, Action::kOneEvent, "event_back", "event", tr_later("Event"),
+     tr_later("Event"), "→"},
+    {Action::kTickBack, Action::kOneTick, "tick_back", "tick", tr_later("Tick"), tr_later("Tick"),
+     nullptr},
+    {Action::kPreviousLine, Action::kNextLine, "line_back", "line", tr_later("Line"),
+     tr_later("Line"), nullptr},
+    {Action::kPreviousStop, Action::kNextStop, "quick.session.previous_stop",
+     "quick.session.next_stop", tr_later("Next stop"), tr_later("Stops"), nullptr},
+}};
+
+// A phone has no room for the arrows at the right.
+struct StepPairLook {
+  bool tight = false, keys = false;
+
+  float back() const { return tight ? 22 : 26; }
+  float padding() const { return tight ? 5 : 9; }
+  float gap() const { return tight ? 3 : 6; }
+  std::string label(const StepPair& pair) const {
+    return tr(tight ? pair.short_label : pair.label);
+  }
+  static std::string key(const StepPair& pair) {
+    return pair.key != nullptr ? pair.key : key_of(info(pair.ahead));
+  }
+  float ahead(Surface& s, const StepPair& pair) const {
+    const float cap = keys ? keycap_width(s, key(pair)) + 5 : 0;
+    return std::round(bar_label_width(s, label(pair)) + cap + 2 * padding() +
+                      (tight ? 0.0F : 13.0F));
+  }
+  float width(Surface& s) const {
+    float sum = -gap();
+    for (const StepPair& pair : kStepPairs) sum += back() + ahead(s, pair) + gap();
+    return sum;
+  }
+};
+
+}  // namespace
+
+float draw_step_pairs(PanelContext& c, Surface& s, const scene::Box& room) {
+  constexpr float kKeysFrom = 1420;
+  const scene::Theme& t = s.t();
+  const StepPairLook look{StepPairLook{}.width(s) > room.w, c.layout.w >= kKeysFrom};
+  const float cy = room.y + room.h / 2;
+  float x = std::round(room.x);
+  for (const StepPair& pair : kStepPairs) {
+    const scene::Box back{x, room.y, look.back(), room.h},
+        ahead{back.right(), room.y, look.ahead(s, pair), room.h},
+        whole{x, room.y, back.w + ahead.w, room.h};
+    const bool lit = pair.ahead == Action::kOneTick && c.stepping->tick_on_stage() != nullptr;
+    draw_bar_frame(s, whole);
+    if (lit) s.list().rect(whole, 6, {.fill = t.select, .stroke = t.accent, .width = t.line});
+    if (bar_part(s, pair.back_name, back, {.tip = bar_tip(pair.back)}))
+      c.out.emplace_back(pair.back);
+    if (bar_part(s, pair.ahead_name, ahead, {.tip = bar_tip(pair.ahead)}))
+      c.out.emplace_back(pair.ahead);
+    s.list().line({ahead.x, ahead.y}, {ahead.x, ahead.bottom()},
+                  {.stroke = t.control.faded(0.45F), .width = 1});
+    draw_bar_arrow(s, {back.x + back.w / 2, cy}, BarArrow::kLeft);
+    const float end = s.list().text(ahead.x + look.padding(), cy + 5, look.label(pair),
+                                    {.size = 14, .color = t.ink});
+    if (look.keys) keycap(s, end + 5, cy, StepPairLook::key(pair), t.ink2);
+    if (!look.tight) draw_bar_arrow(s, {ahead.right() - 12, cy}, BarArrow::kRight);
+    x = whole.right() + look.gap();
+  }
+  return x - look.gap();
+}
+
+std::string insertion_words(const PanelContext& c) {
+  if (!c.scripting->why_read_only().empty()) return "";
+  const std::size_t number = c.scripting->insertion_line();
+  if (number == 0) return tr("Insert at the end");
+  const script::Line* const line = c.scripting->line(number).run;
+  if (line != nullptr && line->from && session::is_before(*line->from, c.view.position))
+    return tr("Insert at {1}", sim::screen_text(c.view.position.at));
+  return tr("Insert before line {1}", number);
+}
+
+std::string next_at_node_words(const PanelContext& c) {
+  const raft::NodeId node = c.stepping->node();
+  return node == raft::kNoNode ? tr("Next event at a node")
+                               : tr("Next event at {1}", scene::node_label(node));
+}
+
+bool step_bar_has_console(const PanelContext& c) {
+  const ConsoleState& console = c.state.console;
+  return c.run.session() != nullptr &&
+         (c.layout.w >= kStepConsoleFrom || console.active || console.focus || console.awaited);
+}
+
+}  // namespace ui

@@ -1,0 +1,415 @@
+#include "app/front_ends/window/features/step/stepping.h"
+
+#include <algorithm>
+#include <chrono>
+#include <string_view>
+#include <utility>
+
+#include "app/explaining/step/findings.h"
+#include "app/explaining/trace_run/trace_run.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/shown_tick.h"
+#include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/program.h"
+#include "app/front_ends/window/state/ui_state.h"
+#include "app/pictures/scene/ring.h"
+#include "app/simulation/session/own_program.h"
+
+namespace ui {
+
+using words::tr;
+
+namespace {
+
+// The tab follows the kind of step, unless it stands for a pane that a small window lacks.
+void turn_to_step_tab(StepState& step, StepTab tab) {
+  step.event_of_tick.reset();
+  if (step.tab <= StepTab::kNode || step.tab == StepTab::kStops) step.tab = tab;
+}
+
+// Returns where the run of the text has failed, or null.
+const script::Verdict* failing_verdict(const Scripting& scripting) {
+  const script::Outcome* const outcome = scripting.outcome();
+  if (outcome == nullptr || !outcome->run.verdict || !outcome->run.verdict->failed) return nullptr;
+  return &*outcome->run.verdict;
+}
+
+}  // namespace
+
+Stepping::Stepping(session::Session& session, UiState& state, Playback& playback)
+    : session_(session), state_(state), playback_(playback), tick_(std::make_shared<ShownTick>()) {}
+
+bool Stepping::is_shown() const { return state_.shown.has(Show::kStep); }
+
+bool Stepping::is_traced() const { return playback_.run().trace() != nullptr; }
+
+Stepping::Basis Stepping::basis() const {
+  const auto lines = playback_.run().lines();
+  return {run_, session_.work(), lines ? lines->now : session_.position().events,
+          step::active_branch(session_)};
+}
+
+void Stepping::follow() {
+  if (std::exchange(run_, playback_.runs()) != run_) {
+    accountant_ = {};
+    *tick_ = {};
+    hits_ = {};
+    jump_.reset();
+    finder_ = {};
+    trace_names_lines_ = false;
+  }
+  // "Look inside" brings the stop of its lesson.
+  if (!state_.step.chose_stops && state_.look_at.lesson.empty()) choose_first_stops();
+  playback_.own_run().stops = is_shown() ? state_.step.stops : step::Stops{};
+  for (const Scripting::Stop& stop : scripting_->stops()) {
+    if (is_shown() && stop.at) playback_.own_run().stops.lines.push_back({stop.line, *stop.at});
+  }
+  playback_.own_run().finder = is_shown() && !is_traced() ? &hits_ : nullptr;
+  if (!is_shown()) jump_.reset();
+  if (is_shown() && is_traced()) hits_.follow(*playback_.run().trace(), frame_share());
+  if (is_shown() && !is_traced()) hits_.follow(session_, session_.breakpoints(), frame_share());
+  halt_trace_at_stop();
+  if (is_shown()) finish_going_to_stop();
+  follow_account();
+  follow_tick();
+  follow_source();
+}
+
+const step::Stops& Stepping::stops() const { return playback_.own_run().stops; }
+
+void Stepping::follow_tick() {
+  if (!is_shown() || state_.step.tab != StepTab::kTick) return;
+  if (state_.playing) return tick_->drop(tr("Press Space to stop time, and see the latest tick."));
+  tick_->follow(playback_.run(), state_.step.event_of_tick,
+                {[this](std::uint64_t event) { return line_of_event(event); }});
+}
+
+const step::TickAccount* Stepping::tick() const {
+  return is_shown() && state_.step.tab == StepTab::kTick ? tick_->account() : nullptr;
+}
+
+const std::string& Stepping::why_no_tick() const { return tick_->why_none(); }
+
+const step::TickAccount* Stepping::tick_on_stage() const {
+  return tick() != nullptr && tick()->to == playback_.run().view().position ? tick() : nullptr;
+}
+
+std::size_t Stepping::line_of_event(std::uint64_t event) const {
+  const script::Outcome* const outcome = scripting_->outcome();
+  if (outcome == nullptr || is_traced() || session_.command_at(event) == nullptr) return 0;
+  const std::size_t number = script::line_of_event(outcome->run.lines, event);
+  if (number == 0) return 0;
+  const std::optional<sim::Position>& end = outcome->run.lines[number - 1].to;
+  return end && end->events >= event ? scripting_->line_now(number) : 0;
+}
+
+// A trace knows all its hits, so it may play past one and come back within the frame.
+void Stepping::halt_trace_at_stop() {
+  const std::optional<std::size_t> from = std::exchange(played_to_, std::nullopt);
+  if (!is_shown() || !is_traced()) return;
+  const auto hit = from && state_.playing ? hits_.next(state_.step.stops, *from) : std::nullopt;
+  const auto line = std::find_if(stops().lines.begin(), stops().lines.end(), [&](const auto& one) {
+    return from && state_.playing && *from < one.at.events && one.at.events <= traced_line();
+  });
+  if (line != stops().lines.end() && (!hit || line->at.events < hit->at.events)) {
+    playback_.go_to(session::AtPosition{line->at});
+    state_.notice = tr("stopped: {1}", tr("before line {1}", line->line));
+  } else if (hit && hit->at.events <= traced_line()) {
+    playback_.go_to(session::AtEvent{hit->at.events});
+    state_.notice = tr("stopped: {1}", hits_.words(*hit));
+  }
+  played_to_ = traced_line();
+}
+
+// A student looks for a mistake. The built-in core has none, so it also stops where logs are
+// repaired.
+void Stepping::choose_first_stops() {
+  auto& kinds = state_.step.stops.kinds;
+  kinds.reset();
+  for (std::size_t i = 0; i < step::kStopKinds; ++i) {
+    const std::string_view name = step::stop_kinds()[i].name;
+    kinds[i] = !is_foreign() && (name == "append-refused" || name == "entries-removed");
+  }
+  kinds[step::kViolationStop] = kinds[step::kDifferenceStop] = true;
+}
+
+bool Stepping::is_foreign() const {
+  return is_traced() || session::program_of(session_) != nullptr;
+}
+
+bool Stepping::shows_source() const { return is_traced() ? trace_names_lines_ : is_foreign(); }
+
+std::size_t Stepping::traced_line() const { return playback_.run().trace()->position(); }
+
+const step::NodeAccount* Stepping::shown_part() const {
+  if (!account_ || account_->nodes.empty()) return nullptr;
+  for (const step::NodeAccount& part : account_->nodes) {
+    if (part.node == state_.selected_node()) return &part;
+  }
+  return &account_->nodes.front();
+}
+
+void Stepping::follow_source() {
+  // A frame waits this long for the program. After that, the pane says that it is at work.
+  constexpr std::chrono::milliseconds kPatience{60};
+  finder_.wait_at_most(kPatience);
+  looks_ahead_ = is_shown() && !is_traced() && !state_.playing && finder_.look_ahead(session_);
+  if (!is_shown() || !is_foreign() || !account_ || state_.playing) {
+    own_lines_.reset();
+    source_basis_.reset();
+    return;
+  }
+  StepState& step = state_.step;
+  const step::NodeAccount* const part = shown_part();
+  SourceBasis now{basis(), part == nullptr ? raft::kNoNode : part->node, step.folder,
+                  step.source_rows, !lacks_program(&session_)};
+  if (!is_traced()) now.blame = step::blame_of_latest(session_, hits_.differences());
+  if (check_fails_here_ && now.blame == step::Blame::kNone) now.blame = step::Blame::kDecision;
+  if (source_basis_ == now && !own_lines_->pending) return;
+  step.unfolded.clear();
+  own_lines_ = is_traced() ? finder_.latest(*playback_.run().trace(), now.folder, now.rows)
+                           : finder_.latest(session_, now.node, now.folder, now.rows, now.blame);
+  trace_names_lines_ = trace_names_lines_ || own_lines_->lack != step::NoLines::kNone;
+  source_basis_ = std::move(now);
+}
+
+bool Stepping::busy() const {
+  return is_shown() && (!hits_.done() || looks_ahead_ || (own_lines_ && own_lines_->pending));
+}
+
+void Stepping::follow_account() {
+  Run& run = playback_.run();
+  const sim::Position here = run.view().position;
+  // Outside of Step, only a step onto an event without facts needs an account, for its sentence.
+  const bool wanted =
+      is_shown() || (!is_traced() && state_.stepped == here &&
+                     (run.facts().empty() || run.facts().back().event != here.events));
+  const bool hurries = state_.playing && (state_.speed > kFirstSpeed || state_.skipping);
+  if (!wanted || hurries) {
+    account_.reset();
+    account_basis_.reset();
+    if (wanted) why_no_account_ = tr("Time passes too fast to follow. Press Space to stop it.");
+    return;
+  }
+  if (account_basis_ == basis()) return;
+  account_basis_ = basis();
+  Result<step::Account> account =
+      is_traced() ? step::latest_line(*run.trace()) : accountant_.latest(session_);
+  account_.reset();
+  if (account) {
+    account_ = *std::move(account);
+  } else if (account.error().code == Code::kNotFound) {
+    why_no_account_ = tr("Nothing has happened yet. Press Right for the first event.");
+  } else {
+    why_no_account_ = account.error().message;
+  }
+}
+
+std::optional<scene::Told> Stepping::told() const {
+  if (!account_ || (is_traced() && !is_shown())) return std::nullopt;
+  // The run has plainer words for what a client does.
+  if (account_->nodes.empty() && playback_.run().told().event == account_->at.events)
+    return std::nullopt;
+  // The reason may name a value that a lesson hides.
+  const bool hides = playback_.run().covers().any();
+  return scene::Told{account_->at.events, account_->what, hides ? words::Phrase() : account_->why};
+}
+
+std::vector<scene::TapeEvent> Stepping::marks() const {
+  std::vector<scene::TapeEvent> marks;
+  if (!is_shown()) return marks;
+  // The tape has no room for closer marks.
+  constexpr std::uint64_t kMostMarks = 400;
+  const std::uint64_t apart =
+      (hits_.hits().empty() ? 0 : hits_.hits().back().at.at.millis) / kMostMarks;
+  for (const step::Hit& hit : hits_.hits()) {
+    const bool crowded =
+        marks.size() > kMostMarks / 4 && hit.at.at.millis < marks.back().at.millis + apart;
+    if (hit.counts_for(state_.step.stops) && !crowded)
+      marks.push_back({hit.at.at, scene::TapeMark::kStop, {}, hits_.words(hit)});
+  }
+  return marks;
+}
+
+void Stepping::mark_tape(scene::TapeInput& tape) const {
+  // The marks of a longer run have no room for words.
+  constexpr std::size_t kMostNumbered = 200;
+  const bool numbers = is_shown() && tape.events.size() <= kMostNumbered;
+  for (scene::TapeEvent& event : tape.events) {
+    const bool is_fault = event.mark < scene::TapeMark::kWrite;
+    event.line = numbers && is_fault ? line_of_event(event.event) : 0;
+  }
+  tape.tick_end = tick() != nullptr ? std::optional(tick()->to.at) : std::nullopt;
+  tape.stops = marks();
+  if (!is_shown()) return;
+  for (const step::LineStop& stop : stops().lines) {
+    const bool is_named = std::any_of(tape.events.begin(), tape.events.end(),
+                                      [&](const auto& one) { return one.line == stop.line; });
+    tape.stops.push_back(
+        {stop.at.at, scene::TapeMark::kStop, {}, is_named ? "" : tr("line {1}", stop.line)});
+  }
+  if (const script::Verdict* verdict = failing_verdict(*scripting_);
+      verdict && !verdict->violation) {
+    const std::size_t line = scripting_->line_now(verdict->line);
+    tape.stops.push_back({verdict->end.at,
+                          scene::TapeMark::kFailure,
+                          {},
+                          line == 0 ? "" : tr("line {1} fails", line)});
+  }
+  std::stable_sort(tape.stops.begin(), tape.stops.end(),
+                   [](const auto& a, const auto& b) { return a.at < b.at; });
+}
+
+bool Stepping::step_until(const std::function<bool()>& arrived) {
+  constexpr int kMostEvents = 5000;
+  for (int i = 0; i < kMostEvents; ++i) {
+    const std::uint64_t before = session_.position().events;
+    playback_.one_event();
+    if (session_.position().events == before) return false;
+    if (arrived()) return true;
+  }
+  return false;
+}
+
+void Stepping::forward() {
+  turn_to_step_tab(state_.step, StepTab::kEvent);
+  if (is_traced()) {
+    const std::optional<std::size_t> next =
+        step::next_change(*playback_.run().trace(), traced_line());
+    return next ? playback_.go_to(session::AtEvent{*next}) : playback_.one_event();
+  }
+  step_until([this] { return step::changes_something(session_, session_.position().events); });
+}
+
+void Stepping::back() {
+  turn_to_step_tab(state_.step, StepTab::kEvent);
+  if (is_traced()) {
+    const auto previous = step::previous_change(*playback_.run().trace(), traced_line());
+    return playback_.go_to(session::AtEvent{previous.value_or(0)});
+  }
+  std::uint64_t event = session_.position().events;
+  if (event == 0) return playback_.event_back();
+  const std::deque<sim::Fact>& facts = session_.facts();
+  // Nothing is known about the events before the oldest fact.
+  const std::uint64_t oldest = facts.empty() ? 0 : facts.front().event;
+  do {
+    --event;
+  } while (event > oldest && !step::changes_something(session_, event));
+  playback_.go_to(session::AtEvent{event});
+}
+
+void Stepping::go_by_tick(bool ahead) {
+  turn_to_step_tab(state_.step, StepTab::kTick);
+  const sim::Position here = playback_.run().view().position;
+  if (ahead) {
+    tick_->step_from(here);
+    return playback_.one_tick();
+  }
+  if (here == sim::Position{}) return playback_.tick_back();
+  playback_.go_to(session::AtTick{step::start_of_tick(here.at)});
+}
+
+// A line that takes no time, such as `expect`, has no position of its own and is passed.
+void Stepping::go_by_line(bool ahead) {
+  const sim::Position here = playback_.run().view().position;
+  const script::Outcome* const outcome = scripting_->outcome();
+  sim::Position from, goal;
+  bool found = !ahead && here != goal;
+  for (std::size_t i = 0; outcome != nullptr && i < outcome->run.lines.size(); ++i) {
+    const script::Line& line = outcome->run.lines[i];
+    if (!line.from || !line.to || *line.to == goal) continue;
+    if (ahead ? found || !session::is_before(here, *line.to) : !session::is_before(*line.to, here))
+      continue;
+    from = *line.from;
+    goal = *line.to;
+    found = true;
+  }
+  if (!found) {
+    state_.playing = false;
+    state_.notice = ahead ? tr("No later line has run") : tr("This is the beginning");
+    return;
+  }
+  const script::Verdict* const failure = failing_verdict(*scripting_);
+  StepTab tab = from.at == goal.at ? StepTab::kEvent : StepTab::kTick;
+  if (failure != nullptr && failure->end == goal) tab = StepTab::kResult;
+  turn_to_step_tab(state_.step, tab);
+  playback_.go_to(session::AtPosition{goal});
+}
+
+void Stepping::go_to_stop(bool ahead) {
+  state_.playing = false;
+  if (state_.step.stops.kinds.none() && stops().lines.empty() &&
+      (is_traced() || session_.breakpoints().empty())) {
+    state_.notice = tr("Choose a stop first");
+    state_.step.stops_open = true;
+    if (state_.tabbed) state_.step.tab = StepTab::kStops;
+    return;
+  }
+  jump_ = {ahead, basis().event};
+}
+
+void Stepping::finish_going_to_stop() {
+  if (jump_ && jump_->from != basis().event) jump_.reset();  // the user has moved on
+  if (!jump_) return;
+  std::optional<step::Hit> hit =
+      jump_->ahead ? hits_.next(stops(), basis().event) : hits_.previous(stops(), basis().event);
+  // Later evidence can add a difference before a hit that is known already.
+  if (!hits_.done() && (!hit || !jump_->ahead || is_foreign())) {
+    state_.notice = tr("Searching: {1} %. Press Esc to cancel", hits_.permille() / 10);
+    return;
+  }
+  const bool ahead = std::exchange(jump_, std::nullopt)->ahead;
+  const step::LineStop* const line =
+      step::nearest_line_stop(stops(), playback_.run().view().position, ahead);
+  if (line != nullptr && (!hit || (ahead ? session::is_before(line->at, hit->at)
+                                         : session::is_before(hit->at, line->at)))) {
+    turn_to_step_tab(state_.step, StepTab::kTick);
+    playback_.go_to(session::AtPosition{line->at});
+    state_.notice = tr("stopped: {1}", tr("before line {1}", line->line));
+    return;
+  }
+  if (hit) {
+    turn_to_step_tab(state_.step, StepTab::kEvent);
+    return playback_.go_to(session::AtEvent{hit->at.events});
+  }
+  if (ahead && is_foreign() && !is_traced()) {
+    // Only the run itself may call the user's program, so nothing is known past its end.
+    state_.notice = tr("No later stop yet. Press Space to play on");
+    return;
+  }
+  if (ahead && !is_traced()) hit = hits_.after_end(session_, stops());
+  if (!hit) {
+    state_.notice = ahead ? tr("No later stop was found") : tr("No earlier stop");
+    return;
+  }
+  turn_to_step_tab(state_.step, StepTab::kEvent);
+  playback_.run_to_event(hit->at.events);
+}
+
+raft::NodeId Stepping::node() const {
+  if (state_.selected_node() != raft::kNoNode) return state_.selected_node();
+  return account_ && !account_->nodes.empty() ? account_->nodes.front().node : raft::kNoNode;
+}
+
+void Stepping::go_to_next_event_at_node() {
+  turn_to_step_tab(state_.step, StepTab::kEvent);
+  const raft::NodeId at = node();
+  if (is_traced()) {
+    const auto next = step::next_change_at(*playback_.run().trace(), traced_line(), at);
+    if (next) return playback_.go_to(session::AtEvent{*next});
+  } else {
+    const sim::Position from = session_.position();
+    if (step_until([&] { return step::happens_at(session_, at); })) return;
+    playback_.go_to(session::AtPosition{from});
+  }
+  state_.notice = tr("Nothing happens at {1} soon", scene::node_label(at));
+}
+
+bool Stepping::cancel() {
+  if (!jump_) return false;
+  jump_.reset();
+  state_.notice.clear();
+  return true;
+}
+
+}  // namespace ui

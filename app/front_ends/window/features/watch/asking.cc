@@ -1,0 +1,128 @@
+#include "app/front_ends/window/features/watch/asking.h"
+
+#include <chrono>
+#include <utility>
+
+#include "app/explaining/trace_run/trace_run.h"
+#include "app/explaining/why/needs.h"
+#include "app/explaining/why/way_on.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/program.h"
+#include "app/front_ends/window/state/ui_state.h"
+#include "app/support/words/server_names.h"
+
+namespace ui {
+
+using words::tr;
+
+namespace {
+
+const std::string& branch_name(const session::Session& session) {
+  return session.branch(session.active_branch()).name;
+}
+
+Result<why::Answer> answer_in(Run& run, const why::Question& question,
+                              const std::optional<raft::MistakeSet>& acting) {
+  const words::ServerNumbers numbers(run.first_server());
+  const explain::TraceRun* trace = run.trace();
+  return trace != nullptr ? why::answer(*trace, question)
+                          : why::answer(*run.session(), question, acting);
+}
+
+}  // namespace
+
+Asking::Asking(session::Session& session, UiState& state, Playback& playback, Wait wait)
+    : session_(session),
+      state_(state),
+      playback_(playback),
+      wait_(std::move(wait)),
+      experiments_(session, playback, wait_) {}
+
+std::string Asking::why_not() const {
+  const LessonRun* lesson = playback_.own_run().lesson.get();
+  const bool finished = lesson != nullptr && lesson->finished();
+  return state_.shown.why_not(finished ? Use::kQuestionAfterLesson : Use::kQuestion);
+}
+
+Status Asking::ask(const why::Question& question) {
+  if (std::string reason = why_not(); !reason.empty())
+    return Error{Code::kUnavailable, std::move(reason)};
+  const std::optional<raft::MistakeSet> acting = experiments_.acting_mistakes();
+  RAFT_TRY_ASSIGN(why::Answer answer, answer_in(playback_.run(), question, acting));
+  playback_.stand();
+  state_.playing = state_.welcome_open = false;
+  state_.pane_open = true;
+  // Keep the entry that was meant, even if another one takes its place later.
+  const why::Question meant = answer.question;
+  position_ = playback_.run().view().position;
+  open_ = Open{meant, position_, std::move(answer), {}, acting};
+  mistakes_tested_ = false;
+  run_ = playback_.runs();
+  moment_ = session_.cluster().moment();
+  return ok();
+}
+
+void Asking::follow() {
+  if (open_ && (run_ != playback_.runs() || !why_not().empty())) close();
+  if (!open_) return;
+  const sim::Position now = playback_.run().view().position;
+  const bool moved = moment_ != session_.cluster().moment() || position_ != now;
+  if (moved) mistakes_tested_ = false;
+  // While the run plays, each frame would need another experiment.
+  const bool names_mistakes =
+      open_->question.asks != why::Asks::kViolated && playback_.run().trace() == nullptr;
+  if (names_mistakes && !state_.playing && !std::exchange(mistakes_tested_, true))
+    experiments_.test_mistakes();
+  if (!moved && open_->acting == experiments_.acting_mistakes()) return;
+  open_->acting = experiments_.acting_mistakes();
+  moment_ = session_.cluster().moment();
+  position_ = now;
+  if (branch_name(session_) != way_branch_ || session::is_before(position_, open_->asked_at) ||
+      session::is_before(way_end_, position_))
+    open_->searched = {};
+  Result<why::Answer> answer = answer_in(playback_.run(), open_->question, open_->acting);
+  open_->answer = answer ? std::optional(*std::move(answer)) : std::nullopt;
+}
+
+void Asking::find_needs() {
+  if (!why_not().empty() || playback_.run().trace() != nullptr) return;
+  if (lacks_program(&session_)) {
+    state_.core.asked = true;
+    return;
+  }
+  const check::Violation* asked = why::violation_in_question(session_);
+  for (const check::Violation& violation : session_.violations()) {
+    if (open_ ? &violation == asked : violation.property == state_.check_chosen)
+      return experiments_.find_needs(violation);
+  }
+}
+
+void Asking::show_way_on() {
+  follow();
+  if (!open_ || !open_->answer || !open_->answer->holds || playback_.run().trace() != nullptr)
+    return;
+  if (lacks_program(&session_)) state_.core.asked = true;
+  playback_.stand();
+  state_.playing = false;
+  constexpr std::chrono::milliseconds kUnnoticed{300};
+  const auto shown_from = std::chrono::steady_clock::now() + kUnnoticed;
+  const why::WayOn way = why::find_way_on(session_, *open_->answer, [&](std::uint64_t permille) {
+    return std::chrono::steady_clock::now() < shown_from ||
+           wait_({tr("Searching for a run"), tr("Press Esc to cancel"), "", permille});
+  });
+  const sim::Position from = session_.position();
+  open_->asked_at = from;
+  open_->searched = way.text;
+  if (way.can_happen == true) show_error(state_, why::play(session_, way));
+  way_branch_ = branch_name(session_);
+  way_end_ = session_.position();
+  if (way_end_ == from) return;
+  explain::Pace pace(session_.facts(), from, session_.position());
+  const bool replays =
+      !state_.reduced_motion && pace.seconds() > 0 && session_.seek(session::AtPosition{from});
+  playback_.arrive();
+  if (replays) playback_.move(std::move(pace));
+}
+
+}  // namespace ui

@@ -1,0 +1,220 @@
+// The answer to a question. It takes the place of the whole right pane.
+#include <algorithm>
+
+#include "app/explaining/why/needs.h"
+#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/pages/needs.h"
+#include "app/simulation/analysis/entries.h"
+#include "app/simulation/scenario/predicate.h"
+
+namespace ui {
+namespace {
+
+using why::Standing;
+
+const char* standing_title(Standing standing) {
+  switch (standing) {
+    case Standing::kHasIt:
+      return tr_later("Has it");
+    case Standing::kVoted:
+      return tr_later("Has voted");
+    case Standing::kAnswerOnItsWay:
+      return tr_later("Answer on its way");
+    case Standing::kWritesIt:
+      return tr_later("Writes it");
+    case Standing::kOnItsWay:
+      return tr_later("On its way");
+    case Standing::kHeld:
+      return tr_later("Held");
+    case Standing::kDiskStalled:
+      return tr_later("Disk stalled");
+    case Standing::kLost:
+      return tr_later("Lost");
+    case Standing::kRefused:
+      return tr_later("Refused");
+    case Standing::kIgnored:
+      return tr_later("Ignored");
+    case Standing::kNotSentYet:
+      return tr_later("Not sent yet");
+    case Standing::kLacksIt:
+      return tr_later("Lacks it");
+    case Standing::kPaused:
+      return tr_later("Paused");
+    case Standing::kHalted:
+      return tr_later("Halted");
+    case Standing::kDown:
+      return tr_later("Down");
+    case Standing::kWaits:
+      break;
+  }
+  return tr_later("Waits");
+}
+
+Piece go_there(const PanelContext& c, const std::string& name, const why::Cause& cause) {
+  return drawing::chip(name,
+                       {.label = tr("Go there"),
+                        .kind = ButtonKind::kQuiet,
+                        .tip = {cause.text.text(), tr("tick {1}", sim::screen_text(cause.at.at))}},
+                       c.sends(GoToPosition{cause.at}));
+}
+
+void draw_bearing_difference(const PanelContext& c, Column& page,
+                             const why::Difference& difference) {
+  const scene::Style style =
+      difference.suspicion ? page.type().body : colored(page.type().body, page.theme().danger);
+  page.paragraph(why::sentence(difference.text).text(), bold(style));
+  page.flow({go_there(c, "answer.difference", difference.cause)});
+}
+
+// The buttons stand right below the answer, so that no window is too low to show them.
+void draw_ways_on(PanelContext& c, Column& page, const Asking::Open& open) {
+  const why::Answer* answer = open.answer ? &*open.answer : nullptr;
+  const why::EntryId entry = open.question.entry;
+  const bool here = open.asked_at == c.view.position;
+  const bool missing = answer != nullptr && answer->holds && answer->goal;
+
+  page.paragraph(open.searched.text(), page.type().soft);
+  Pieces buttons;
+  if (missing && !answer->never) {
+    buttons.push_back(
+        piece::button("answer.show",
+                      {.label = tr("Show a run in which it happens"), .kind = ButtonKind::kPrimary},
+                      c.sends(ShowWayOn{})));
+  } else if (missing && analysis::committed_term(c.view, entry.index).value != 0) {
+    buttons.push_back(piece::button(
+        "answer.winner", {.label = tr("Show the committed entry"), .kind = ButtonKind::kPrimary},
+        [&c, entry] {
+          c.state.logs.show = entry.index.value;
+          c.out.emplace_back(why::Question{why::Asks::kNotCommitted, {}, {entry.index, {}}});
+        }));
+  }
+  if (missing && !answer->never && open.question.asks == why::Asks::kNotCommitted) {
+    buttons.push_back(piece::button("answer.stops", {.label = tr("Stop when…")}, [&c, entry] {
+      // The menu of an entry belongs to a node, but is the same for all.
+      const scene::Target selected = c.state.selected;
+      open_menu_on(c.state, scene::Target::of_node(c.view.nodes.front().id));
+      c.state.selected = selected;
+      c.state.menu_entry = {entry.index, entry.term};
+    }));
+  }
+  if (!here) {
+    buttons.push_back(piece::button(
+        "answer.back", {.label = tr("Back to tick {1}", sim::screen_text(open.asked_at.at))},
+        c.sends(GoToPosition{open.asked_at})));
+  }
+  if (!buttons.empty()) page.flow(buttons);
+}
+
+void draw_conditions(Column& page, const why::Answer& answer) {
+  if (answer.conditions.empty()) return;
+  page.rule();
+  page.heading(tr("Conditions"));
+  for (const why::Condition& condition : answer.conditions) {
+    const Piece sign = condition.holds ? piece::icon(scene::Icon::kCheck, page.theme().ink2)
+                                       : drawing::undecided();
+    const scene::Style style = condition.holds ? page.type().soft : bold(page.type().body);
+    page.item("", {.chosen = !condition.holds, .padding = Gap::kTight}, [&](Column& item) {
+      item.between({sign}, [&](Column& middle) { middle.text(condition.text.text(), style); },
+                   {condition.holds ? piece::none() : piece::label(tr("not so"), style)});
+    });
+  }
+}
+
+void draw_standings(const PanelContext& c, Column& page, const why::Answer& answer) {
+  if (answer.nodes.empty()) return;
+  const Type& type = page.type();
+  page.rule();
+  page.heading(tr("Where things stand"));
+  for (const why::NodeLine& line : answer.nodes) {
+    const bool bad = line.standing == Standing::kLost || line.standing == Standing::kDiskStalled;
+    const std::string node = words::names({line.node});
+    const auto texts = [&](Column& middle) {
+      middle.text(tr(standing_title(line.standing)),
+                  bad ? colored(bold(type.body), page.theme().danger) : bold(type.body));
+      middle.text(why::sentence(line.text).text(), type.small);
+    };
+    page.gap(Gap::kSmall);
+    page.between({piece::label(node, bold(type.code))}, texts,
+                 {line.cause ? go_there(c, "answer.node:" + node, *line.cause) : piece::none()});
+  }
+}
+
+// Lists the events that neither the difference nor a node's line has.
+void draw_causes(const PanelContext& c, Column& page, const why::Answer& answer) {
+  std::size_t listed = 0;
+  for (const why::Cause& cause : answer.events) {
+    if (answer.difference && &cause == &answer.events.front()) continue;
+    const auto has_it = [&](const why::NodeLine& line) {
+      return line.cause && line.cause->fact == cause.fact;
+    };
+    if (std::any_of(answer.nodes.begin(), answer.nodes.end(), has_it)) continue;
+    if (listed == 0) {
+      page.rule();
+      page.heading(tr("How it came to this"));
+    }
+    page.gap(Gap::kSmall);
+    page.between({piece::label(sim::screen_text(cause.at.at), page.type().small_code,
+                               sim::screen_text(c.view.position.at))},
+                 [&](Column& middle) { middle.text(cause.text.text(), page.type().body); },
+                 {go_there(c, "answer.event:" + std::to_string(listed++), cause)});
+  }
+}
+
+}  // namespace
+
+void draw_open_question(PanelContext& c, Column& page) {
+  const Asking::Open& open = *c.asking->open();
+  const Type& type = page.type();
+  const Piece close =
+      piece::touchable("answer.close", piece::icon(scene::Icon::kCross, page.theme().ink2),
+                       {tr("Close"), "", "Esc"}, c.sends(CloseQuestion{}));
+  page.between({},
+               [&](Column& middle) {
+                 middle.text(why::title(open.question).text(),
+                             c.layout.tabbed ? type.subtitle : type.title);
+               },
+               {close});
+  if (!open.answer) {
+    page.paragraph(tr("At this moment, that does not exist."), type.body);
+    return draw_ways_on(c, page, open);
+  }
+  const why::Answer& answer = *open.answer;
+  if (answer.difference) draw_bearing_difference(c, page, *answer.difference);
+  for (const words::Phrase& clause : answer.breaches)
+    page.paragraph(why::sentence(clause).text(), colored(type.body, page.theme().danger));
+  page.paragraph(why::sentence(answer.reason).text(), bold(type.body));
+  for (const words::Phrase& clause : answer.more)
+    page.text(why::sentence(clause).text(), type.body);
+  draw_ways_on(c, page, open);
+  if (open.question.asks == why::Asks::kViolated && can_find_needs(c)) {
+    // The list stays while the user visits its commands.
+    const check::Violation* violation = c.asking->experiments().searched();
+    if (violation == nullptr || violation->event <= c.view.position.events)
+      violation = why::violation_in_question(*c.run.session());
+    if (violation != nullptr) draw_needs(c, page, *violation);
+  }
+  draw_conditions(page, answer);
+  draw_standings(c, page, answer);
+  draw_causes(c, page, answer);
+}
+
+void draw_node_questions(PanelContext& c, Column& page, const sim::NodeView& node) {
+  if (!c.asking->why_not().empty()) return;
+  Pieces chips{piece::label(tr("Ask why"), page.type().faint)};
+  const auto offer = [&](const std::string& label, const why::Question& question) {
+    chips.push_back(drawing::chip("ask:" + why::print(question),
+                                  {.label = label, .tip = {why::title(question).text()}},
+                                  c.sends(question)));
+  };
+  if (node.role != sim::RoleName::kLeader)
+    offer(tr("not leader"), {why::Asks::kNotLeader, node.id});
+  if (node.id != c.view.leader) offer(tr("behind"), {why::Asks::kBehind, node.id});
+  offer(tr("term"), {why::Asks::kTerm, node.id});
+  offer(tr("vote"), {why::Asks::kVote, node.id});
+  offer(tr("commit"), {why::Asks::kCommit, node.id});
+  page.flow(chips);
+}
+
+}  // namespace ui

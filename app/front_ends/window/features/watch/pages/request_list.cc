@@ -1,0 +1,107 @@
+// The list in the history view: each request, its answer, and whether that answer is right.
+#include <algorithm>
+#include <cmath>
+
+#include "app/explaining/explain/answers.h"
+#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/panels/answer_look.h"
+#include "app/pictures/scene/ring.h"
+#include "app/simulation/session/history_known.h"
+#include "app/simulation/session/session.h"
+
+namespace ui {
+namespace {
+
+using explain::Answer;
+using explain::AnswerVerdict;
+
+// Describes a request and the node that it went to, such as "put x 1 to n3".
+std::string asked_words(const sim::RequestView& request, const Answer& answer) {
+  const sim::Request& asked = request.request;
+  std::string what = sim::describe(asked);
+  if (asked.operation == sim::Operation::kPut) what = "put " + asked.key + " " + asked.value;
+  std::string words = what;
+  if (answer.node != raft::kNoNode) {
+    const std::string node = scene::node_label(answer.node);
+    const bool reads = sim::is_read(asked.operation);
+    words = reads ? tr("{1} from {2}", what, node) : tr("{1} to {2}", what, node);
+  }
+  if (asked.read == sim::ReadMode::kLocal) words += ", read=local";
+  if (asked.read == sim::ReadMode::kLease) words += ", read=lease";
+  return words;
+}
+
+void draw_answer(Column& item, const sim::RequestView& request, const Answer& answer) {
+  const Type& type = item.type();
+  const scene::Color color = color_of(item.theme(), answer.verdict);
+  const std::string verdict = tr(explain::verdict_name(answer.verdict));
+  const Piece sign = drawing::answer_sign(answer.verdict);
+  scene::Style style = bold(colored(type.code, color));
+  style.strike = answer.verdict == AnswerVerdict::kRefused;
+  Piece value = piece::text(answer.key + " = " + answer.value, style);
+  if (answer.verdict == AnswerVerdict::kUnknown) value = drawing::dash_underlined(value);
+  item.line({sign, piece::at_least(Share::kFifth, value),
+             piece::label("c" + std::to_string(request.client), type.heading),
+             piece::text(asked_words(request, answer), type.soft), piece::fill(),
+             piece::label("r" + std::to_string(request.id), type.small_code)});
+  item.line({piece::blank(sign),
+             piece::at_least(Share::kFifth, piece::label(verdict, colored(type.small, color))),
+             piece::text(answer.reason.text(), type.small)});
+}
+
+void draw_request(PanelContext& c, Column& row, const sim::RequestView& request) {
+  const Answer answer =
+      explain::answer_of(c.view.requests, request, c.run.session()->history_known());
+  const std::string called = sim::screen_text(request.called);
+  const bool chosen = c.state.history.selected == request.id;
+  const Tip tip{tr("{1}: {2}", tr(explain::verdict_name(answer.verdict)), answer.reason.text()),
+                request.returned ? tr("asked at tick {1}, answered at tick {2}", called,
+                                      sim::screen_text(*request.returned))
+                                 : tr("asked at tick {1}", called),
+                ""};
+  const Touch touch =
+      row.item("answer:r" + std::to_string(request.id), {.chosen = chosen, .tip = tip},
+               [&](Column& item) { draw_answer(item, request, answer); });
+  if (!touch.clicked) return;
+  c.state.history.selected = chosen ? 0 : request.id;
+  c.state.history.key = request.request.key;
+  if (!request.returned && c.asking->why_not().empty())
+    c.out.emplace_back(why::Question{why::Asks::kNotAnswered, {}, {}, request.id});
+}
+
+}  // namespace
+
+void draw_request_list(PanelContext& c, Surface& s, const scene::Box& box) {
+  constexpr float kWidest = 760, kRow = 56, kHead = 32;
+  Column page(s, {box.x, box.y}, std::min(box.w, kWidest));
+  if (c.run.covers().hides(lesson::Coverable::kClients)) return draw_covered_note(page);
+  const sim::Requests& requests = c.view.requests;
+  if (requests.empty() || c.run.session() == nullptr)
+    return draw_put_hint(page, tr("No client has asked anything."), tr("is a request"));
+  const std::string count =
+      count_text(requests.size(), tr_later("{1} request"), tr_later("{1} requests"));
+  // The stage does not scroll, so the list moves by whole rows.
+  const auto all = static_cast<std::size_t>(requests.size());
+  const auto fitting =
+      std::min(all, static_cast<std::size_t>(std::max(kRow, box.h - kHead) / kRow));
+  std::size_t& newer = c.state.history.newer;
+  const float wheel = ImGui::IsWindowHovered() ? ImGui::GetIO().MouseWheel : 0;
+  newer = static_cast<std::size_t>(std::clamp(std::round(static_cast<float>(newer) - wheel), 0.0F,
+                                              static_cast<float>(all - fitting)));
+  const std::size_t first = newer;
+  const auto turn = [&](const char* name, std::string label, std::size_t to) {
+    if (fitting == all) return piece::none();
+    return drawing::chip(name, {.label = std::move(label), .enabled = to != first},
+                         [&newer, to] { newer = to; });
+  };
+  page.line({piece::text(tr("{1}, {2}", count, tr("newest first")), page.type().faint),
+             piece::fill(), turn("requests.newer", tr("Newer"), first - std::min(first, fitting)),
+             turn("requests.older", tr("Older"), std::min(first + fitting, all - fitting))});
+  page.gap(Gap::kSmall);
+  for (std::size_t i = first; i < std::min(all, first + fitting); ++i)
+    draw_request(c, page, requests[all - 1 - i]);
+}
+
+}  // namespace ui

@@ -1,0 +1,36 @@
+// The user can drag a line across the ring to cut every link that the line crosses.
+#include "app/pictures/scene/cutting.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "app/front_ends/window/common/panels.h"
+
+namespace ui {
+
+bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
+                    const scene::RingLayout& layout, const scene::Target& over) {
+  constexpr float kShortest = 24;  // a shorter drag counts as a click
+  std::optional<scene::Point>& begun = c.state.cut_from;
+  if (touch.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
+    const bool free =
+        over.kind == scene::Target::Kind::kNone || over.kind == scene::Target::Kind::kLink;
+    if (free && c.run.why_not(Needs::kActing).empty()) begun = s.mouse();
+  }
+  if (!begun) return false;
+  const scene::Point from = *begun, to = s.mouse();
+  const bool drawn = std::hypot(to.x - from.x, to.y - from.y) >= kShortest;
+  if (!touch.held) begun.reset();
+  if (!drawn) return false;
+  const scene::Parting parting = scene::parting_of(c.view, layout, from, to);
+  if (touch.held) {
+    scene::draw_parting(c.view, layout, parting, from, to, s.t(), s.list());
+  } else {
+    for (sim::Command& command : scene::commands_of(c.view, parting))
+      c.out.emplace_back(std::move(command));
+  }
+  return true;
+}
+
+}  // namespace ui

@@ -1,0 +1,306 @@
+// The rows below the stage: their scrolling, tooltips and clicks.
+#include <algorithm>
+#include <cmath>
+#include <string>
+#include <utility>
+
+#include "app/explaining/explain/entry_words.h"
+#include "app/explaining/explain/row_note.h"
+#include "app/explaining/node_page/node_page.h"
+#include "app/explaining/step/tick.h"
+#include "app/front_ends/window/common/panels.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/step/expect_this.h"
+#include "app/front_ends/window/features/step/stepping.h"
+#include "app/front_ends/window/features/step/verdict.h"
+#include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/panels/stage_headline.h"
+#include "app/front_ends/window/state/changes.h"
+#include "app/pictures/scene/entry_label.h"
+#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/logs.h"
+#include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/simple_columns.h"
+#include "app/presenting/for_class/step_picture.h"
+#include "app/presenting/stage.h"
+#include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/stores.h"
+#include "app/support/characters/shortened.h"
+
+namespace ui {
+
+namespace {
+
+void scroll_logs_to(LogsState& state, const scene::SimpleLogsLayout& g, double first) {
+  const auto newest = static_cast<double>(g.scroll.newest);
+  state.first = std::clamp(first, static_cast<double>(g.scroll.oldest), newest);
+  state.follow = state.first >= newest;
+  state.shown_at = 0;
+}
+
+std::uint64_t leftmost_card(const LogsState& state) {
+  return state.follow ? 0 : static_cast<std::uint64_t>(std::llround(state.first));
+}
+
+// Returns the entry of Step's event if the newest cards would fold it, or else 0.
+std::uint64_t card_for_step(const PanelContext& c, const presenting::LogsLook& look) {
+  const std::uint64_t index = presenting::entries_of_step(c.stage).first;
+  if (index == 0) return 0;
+  const auto scroll = presenting::layout_logs(c.view, c.stage.marks(), look).scroll;
+  return index >= scroll.oldest && index < scroll.first ? index : 0;
+}
+
+// Scrolls to the entry, unless it has a card already.
+void bring_into_sight(PanelContext& c, presenting::LogsLook look, std::uint64_t index) {
+  LogsState& state = c.state.logs;
+  // The cards differ in width, so an attempt to centre the entry may miss it.
+  for (const double share : {0.5, 0.0}) {
+    look.first = leftmost_card(state);
+    const scene::SimpleLogsLayout g = presenting::layout_logs(c.view, c.stage.marks(), look);
+    if (index < g.scroll.oldest || index >= g.scroll.newest)
+      return scroll_logs_to(state, g, static_cast<double>(g.scroll.newest));
+    if (index >= g.scroll.first && index < g.scroll.first + g.scroll.count) return;
+    scroll_logs_to(state, g,
+                   static_cast<double>(index) - share * static_cast<double>(g.scroll.count));
+  }
+}
+
+void scroll_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
+                       const scene::SimpleLogsLayout& g, bool in_bar) {
+  constexpr float kUsualCard = 64;
+  LogsState& state = c.state.logs;
+  const ImGuiIO& io = ImGui::GetIO();
+  if (touch.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) state.dragging_bar = in_bar;
+  if (!touch.held || g.bar.w <= 0) state.dragging_bar = false;
+  const auto cards = static_cast<double>(g.scroll.count),
+             newest = static_cast<double>(g.scroll.newest);
+  if (state.dragging_bar) {
+    const auto share = static_cast<double>((s.mouse().x - g.bar.x) / g.bar.w);
+    return scroll_logs_to(state, g,
+                          share * static_cast<double>(scene::last_index(c.view)) - cards / 2);
+  }
+  double back = 0;
+  if (touch.hovered)
+    back = static_cast<double>(io.MouseWheel + io.MouseWheelH) * std::clamp(cards / 2, 1.0, 3.0);
+  if (touch.held && ImGui::IsMouseDragging(ImGuiMouseButton_Left))
+    back += static_cast<double>(io.MouseDelta.x / (kUsualCard * s.gui().k));
+  if (back != 0)
+    scroll_logs_to(state, g, (state.follow ? newest : std::min(state.first, newest)) - back);
+}
+
+Tip tip_of_index(const sim::NodeView* node, scene::RowPart part) {
+  Tip tip{part == scene::RowPart::kCommit
+              ? tr("Commit: up to here entries never change, as far as this node knows")
+              : tr("Applied: up to here entries are in its key-value store"),
+          "", "§5.3"};
+  if (node != nullptr)
+    tip.more = tr("{1}: stored up to {2}, committed up to {3}, applied up to {4}",
+                  scene::node_label(node->id),
+                  scene::figure_text(node->durable.value,
+                                     node->disk_lies ? sim::Untold(true) : node->unknown.durable),
+                  scene::figure_text(node->commit.value, node->unknown.commit),
+                  scene::figure_text(node->applied.value, node->unknown.applied));
+  return tip;
+}
+
+std::string stored_value_words(const sim::NodeView& node, const std::string& key) {
+  const kv::Row* row = analysis::stored_row(node, key);
+  if (row == nullptr)
+    return tr("{1} has no key {2}", scene::node_label(node.id), characters::shortened(key, 40));
+  return tr("{1} has {2}, from entry {3}", scene::node_label(node.id),
+            scene::value_label(key, row->value), row->index.value);
+}
+
+Tip tip_of_store(const sim::ClusterView& view, const sim::NodeView* node,
+                 const scene::KeyColumn* column) {
+  if (node == nullptr)
+    return {tr("The values that each node has applied"),
+            tr("An old value is grey. On a running node, it turns amber after two ticks"), ""};
+  if (node->unknown.store.is_covered() || node->unknown.applied.is_covered())
+    return {tr("Hidden until you answer"), "", ""};
+  if (!analysis::has_known_store(*node)) return {tr("Its store cannot be read"), "", ""};
+  const std::string click = tr("Click to see all its keys");
+  if (column == nullptr) return {click, "", ""};
+  const bool old = analysis::value_age(view, *node, column->key, {}) == analysis::ValueAge::kOld;
+  return {
+      stored_value_words(*node, column->key),
+      old ? tr("That is old: {1}", stored_value_words(*analysis::newest_store(view), column->key))
+          : click,
+      ""};
+}
+
+// How safe an entry is, as far as this node knows.
+std::string safety_of(const sim::NodeView& node, const scene::CellView& cell) {
+  switch (cell.state) {
+    case scene::CellState::kUnsynced:
+      return tr("Appended; a crash may lose it until the disk has synced");
+    case scene::CellState::kHeld:
+      return tr("Appended; the trace does not show whether it is on disk");
+    case scene::CellState::kDurable:
+      if (node.disk_lies) return tr("Confirmed by a disk that lies");
+      return tr("On its disk, not known to be committed");
+    case scene::CellState::kCommitted:
+      return tr("Committed as this node knows it: it never changes");
+    case scene::CellState::kApplied:
+      return tr("Committed and applied to its key-value store");
+    case scene::CellState::kConflict:
+      return cell.doomed
+                 ? tr("This log contradicts a committed entry, so this entry will be overwritten")
+                 : tr("This log contradicts the leader's, so this entry may be overwritten");
+    case scene::CellState::kMissing:
+    case scene::CellState::kCompacted:
+      break;
+  }
+  return "";
+}
+
+// Asks about the first thing that has not happened to the node's entry yet.
+void ask_about_entry(PanelContext& c, const sim::NodeView& node, why::EntryId entry) {
+  if (analysis::committed_term(c.view, entry.index) != entry.term) {
+    c.out.emplace_back(why::Question{why::Asks::kNotCommitted, {}, entry});
+  } else if (node.applied < entry.index) {
+    c.out.emplace_back(why::Question{why::Asks::kNotApplied, node.id, entry});
+  }
+}
+
+std::vector<scene::ChangedIndexes> changed_rows(const PanelContext& c) {
+  using analysis::Aspect;
+  const step::TickAccount* const tick = c.stepping->tick_on_stage();
+  if (tick == nullptr) return c.changes.changed();
+  std::vector<scene::ChangedIndexes> rows;
+  for (const analysis::NodeChange& node : tick->nodes) {
+    if (!node.any()) continue;
+    rows.push_back({node.node, node.changed(Aspect::kCommit), node.changed(Aspect::kApplied),
+                    node.changed(Aspect::kStored), true});
+  }
+  return rows;
+}
+
+void choose_in_logs(PanelContext& c, raft::NodeId node) {
+  c.state.selected = scene::Target::of_node(node);
+  c.state.keyboard_focus = false;
+  c.state.pane_open = true;
+  if (c.layout.has_logs) show_selection(c.state);
+}
+
+void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId holder,
+                   std::uint64_t index) {
+  const sim::NodeView* node = c.view.node(holder);
+  if (!touch.hovered || node == nullptr) return;
+  if (node->unknown.last.is_covered())
+    return s.tip("logs:covered", touch, {tr("Hidden until you answer"), "", ""});
+  if (index > node->last.value) return;
+  const scene::CellView cell = scene::cell_view(*node, index, c.view.node(c.view.leader));
+  const bool shown = cell.state != scene::CellState::kMissing &&
+                     cell.state != scene::CellState::kCompacted && c.puzzle == nullptr &&
+                     !c.run.covers().any();
+  const bool open = shown && c.run.why_not(Needs::kActing).empty();
+  const bool waits = open && analysis::committed_term(c.view, {index}).value == 0;
+  const bool clicked = shown && touch.clicked;
+  if (clicked && c.asking->why_not().empty()) {
+    ask_about_entry(c, *node, {{index}, cell.term});
+  } else if ((open && touch.right_clicked) || (waits && clicked)) {
+    open_menu_on(c.state, scene::Target::of_node(holder));
+    c.state.menu_entry = {{index}, cell.term};
+  }
+  const std::string where = tr("Entry {1} · term {2} on {3}", index, scene::term_text(cell.term),
+                               scene::node_label(node->id));
+  Tip tip{where, "", "§5.3"};
+  if (cell.state == scene::CellState::kMissing) return;
+  const bool gives_away = cell.state == scene::CellState::kConflict &&
+                          c.run.covers().hides(lesson::Coverable::kForecast);
+  tip.more = gives_away || node->unknown.commit.is_covered() ? tr("Hidden until you answer")
+                                                             : safety_of(*node, cell);
+  if (cell.state == scene::CellState::kCompacted) {
+    tip = {tr("Up to {1} the log of {2} is a snapshot", node->snapshot_index.value,
+              scene::node_label(node->id)),
+           "", "§7"};
+  }
+  const raft::EntryPtr entry =
+      node->log != nullptr && index >= node->first.value ? node->log->entry({index}) : nullptr;
+  if (entry != nullptr) {
+    tip.what += ": " + explain::entry_words(*entry).text();
+    tip.more += "; " + explain::holders_words(c.view, *entry).text();
+  }
+  s.tip("logs:" + std::to_string(node->id.value) + ":" + std::to_string(index), touch, tip);
+}
+
+void touch_log(PanelContext& c, Surface& s, const Touch& touch, const presenting::LogsLook& look,
+               const scene::SimpleLogsLayout& g, const scene::SimpleHit& hit) {
+  const sim::NodeView& node = *c.view.node(*hit.node);
+  const scene::SimpleColumn* const column = hit.column;
+  const bool in_snapshot =
+      column != nullptr && s.mouse().x < scene::edge_after(g.columns, node.first.value - 1);
+  const bool in_log = column != nullptr && column->first <= node.last.value;
+  if (in_log && column->first < column->last && !in_snapshot) {
+    s.tip("logs.folded", touch,
+          {scene::agree_on(c.view, *column)
+               ? tr("Entries {1} to {2}, on which all agree", column->first, column->last)
+               : tr("Entries {1} to {2}, for which there is no room", column->first, column->last),
+           tr("Click to see each of them"), ""});
+    if (touch.clicked) bring_into_sight(c, look, std::min(column->last, node.last.value));
+    return;
+  }
+  if (touch.clicked) choose_in_logs(c, node.id);
+  if (in_log || (column != nullptr && node.unknown.last.is_covered()))
+    return explain_entry(c, s, touch, node.id, column->first);
+  const presenting::Marks& marks = c.stage.marks();
+  const std::string note =
+      marks.foretells ? explain::row_note(c.view, node, marks.gone).text() : "";
+  if (!note.empty()) s.tip("logs.note:" + std::to_string(node.id.value), touch, {note, "", ""});
+}
+
+}  // namespace
+
+void draw_logs(PanelContext& c, const scene::Box& box) {
+  Pane s(c.gui, "###logs", box, c.gui.theme->panel);
+  LogsState& state = c.state.logs;
+  // A proof keeps the rows as they were drawn.
+  const bool regroups = c.setting_up->proof_title() == nullptr;
+  presenting::LogsLook look{
+      .box = {0, 0, s.w(), s.h()},
+      .legend = c.state.legend && !c.state.shown.has(Show::kDemo) && !c.gui.picture,
+      .islands = regroups,
+      .progress = c.state.details,
+      .merges = regroups,
+      .selected = c.state.selected_node(),
+      .changed = changed_rows(c)};
+  const std::uint64_t last = scene::last_index(c.view);
+  if (state.shown_at != 0 && state.shown_at != last) state.follow = true;
+  if (const auto index = std::exchange(state.show, std::nullopt)) {
+    bring_into_sight(c, look, *index);
+    state.shown_at = last;
+  }
+  look.first = leftmost_card(state);
+  if (state.follow && shows_one_event(c)) look.first = card_for_step(c, look);
+  Touch touch = s.touch("logs", look.box, true, false);
+  touch.clicked = touch.clicked && ImGui::GetMouseDragDelta().x == 0;
+  if (touch.hovered) look.mouse = s.mouse();
+  const scene::SimpleLogsLayout g = presenting::draw_logs(s.pen(), c.view, c.stage.marks(), look);
+  frame_wrong_values(c, s, g);
+  s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = s.t().divider, .width = 1});
+  const scene::SimpleHit hit =
+      look.mouse ? scene::hit_simple_logs(g, *look.mouse) : scene::SimpleHit{};
+  scroll_with_mouse(c, s, touch, g, hit.part == scene::RowPart::kBar);
+  const raft::NodeId id = hit.node.value_or(raft::kNoNode);
+  const sim::NodeView* const node = c.view.node(id);
+  if (hit.part == scene::RowPart::kStore) {
+    Tip tip = tip_of_store(c.view, node, hit.key);
+    if (node != nullptr && hit.key != nullptr)
+      offer_expectation(c, touch, id, script::value_predicate(*node, hit.key->key), tip);
+    s.tip("logs.store", touch, tip);
+    if (touch.clicked && hit.node) open_table(c.state, id, "kv");
+  } else if (hit.part == scene::RowPart::kCommit || hit.part == scene::RowPart::kApplied) {
+    Tip tip = tip_of_index(node, hit.part);
+    const auto field = hit.part == scene::RowPart::kCommit ? explain::NodeField::kCommit
+                                                           : explain::NodeField::kApplied;
+    if (node != nullptr)
+      offer_expectation(c, touch, id, script::field_predicate(*node, field), tip);
+    s.tip("logs.index", touch, tip);
+    if (touch.clicked && hit.node) choose_in_logs(c, id);
+  } else if (hit.node) {
+    touch_log(c, s, touch, look, g, hit);
+  }
+}
+
+}  // namespace ui

@@ -1,0 +1,313 @@
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "app/explaining/explain/answers.h"
+#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/features/lectures/panels/class_view.h"
+#include "app/front_ends/window/features/lessons/panels/lessons.h"
+#include "app/front_ends/window/features/step/stepping.h"
+#include "app/front_ends/window/features/watch/panels/stage_headline.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "app/pictures/scene/client_words.h"
+#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/node_glyph.h"
+#include "app/pictures/scene/ring.h"
+#include "app/presenting/stage.h"
+#include "app/teaching/lesson/lesson.h"
+
+namespace ui {
+namespace {
+
+std::string link_words(const sim::ClusterView& view, raft::NodeId from, raft::NodeId to) {
+  const sim::LinkView* link = link_between(view, from, to);
+  if (link == nullptr) return "";
+  if (link->cut) return tr("Cut: every message on this link is lost");
+  const std::string low = sim::short_text(link->quality.delay.low),
+                    high = sim::short_text(link->quality.delay.high);
+  const sim::Ratio& loss = link->quality.loss;
+  const std::string words = loss.numerator > 0 ? tr("Delay {1} to {2} ticks, loses {3} in {4}", low,
+                                                    high, loss.numerator, loss.denominator)
+                                               : tr("Delay {1} to {2} ticks", low, high);
+  return link->held ? tr("Held: messages wait. {1}", words) : words;
+}
+
+Tip tip_of(const sim::ClusterView& view, const scene::Target& target) {
+  switch (target.kind) {
+    case scene::Target::Kind::kNode: {
+      const sim::NodeView* node = view.node(target.node);
+      if (node == nullptr) return {};
+      const std::string name = scene::node_label(node->id);
+      std::string what = tr("{1}, {2} of term {3}", name, scene::role_label(*node),
+                            scene::figure_text(node->term.value, node->unknown.term));
+      if (node->state == sim::NodeState::kDown)
+        what = tr("{1} is down: only its disk remains", name);
+      if (node->state == sim::NodeState::kHalted)
+        what = tr("{1} halted: {2}", name, words::trouble(*node).text());
+      return {what, tr("Click to inspect, right-click to act on it"), ""};
+    }
+    case scene::Target::Kind::kMessage: {
+      const sim::MessageView* message = find_message(view, target.message);
+      if (message == nullptr) return {};
+      std::string what = tr("{1} m{2}, {3} to {4}", message->type, message->id,
+                            scene::endpoint_name(message->from), scene::endpoint_name(message->to));
+      std::string more = scene::message_words(*message);
+      if (more == message->type) more.clear();
+      return {what, more.empty() ? tr("Click to see its fields") : more, ""};
+    }
+    case scene::Target::Kind::kLink:
+      return {tr("Link {1} to {2}", scene::node_label(target.from), scene::node_label(target.to)),
+              link_words(view, target.from, target.to), ""};
+    case scene::Target::Kind::kFact:
+    case scene::Target::Kind::kNone:
+      return {};
+  }
+  return {};
+}
+
+std::string tip_name(const scene::Target& target) {
+  return "stage:" + std::to_string(static_cast<int>(target.kind)) + ":" +
+         std::to_string(target.node.value) + ":" + std::to_string(target.message) + ":" +
+         std::to_string(target.from.value) + ":" + std::to_string(target.to.value);
+}
+
+// The boxes of the ring and the sequence view. A narrow stage puts one above the other.
+struct StageBoxes {
+  scene::Box ring, sequence;
+  bool has_ring = false, has_sequence = false;
+};
+StageBoxes split_stage(StageView view, const scene::Box& stage, bool beside) {
+  StageBoxes out;
+  out.has_ring = view == StageView::kRing || view == StageView::kBoth;
+  out.has_sequence = view == StageView::kSequence || view == StageView::kBoth;
+  out.ring = out.sequence = stage;
+  if (view != StageView::kBoth) return out;
+  if (beside) {
+    out.ring.w = std::round(stage.w * 0.48f);
+    out.sequence.x = out.ring.right();
+    out.sequence.w = stage.w - out.ring.w;
+  } else {
+    out.ring.h = std::round(stage.h * 0.54f);
+    out.sequence.y = out.ring.bottom();
+    out.sequence.h = stage.h - out.ring.h;
+  }
+  return out;
+}
+
+presenting::RingKind ring_kind(const PanelContext& c) {
+  using presenting::RingKind;
+  // Demo mode and the view Both have their words and controls outside the ring's box.
+  const bool alone =
+      c.state.shown.has(Show::kDemo) || c.gui.picture || c.state.stage_view == StageView::kBoth;
+  return alone ? RingKind::kAlone : RingKind::kSimple;
+}
+
+// A message that has arrived is no longer drawn, so its link stands for it.
+scene::Target target_of_marked(const PanelContext& c) {
+  const presenting::MarkedMessage marked = marked_message(c);
+  if (marked.id == 0) return {};
+  if (find_message(c.view, marked.id) != nullptr) return scene::Target::of_message(marked.id);
+  return {.kind = scene::Target::Kind::kLink, .from = marked.from, .to = marked.to};
+}
+
+presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool small,
+                               const scene::Box& head) {
+  const UiState& state = c.state;
+  presenting::RingLook look{.box = box,
+                            .kind = ring_kind(c),
+                            .small = small,
+                            .labels = true,
+                            .puzzle = c.puzzle != nullptr,
+                            .inbox = state.inbox && !state.playing,
+                            .heartbeat_replies = state.heartbeat_replies,
+                            .selected = state.selected,
+                            .hovered = state.hovered,
+                            .keyboard_focus = state.keyboard_focus,
+                            .motion = &c.motion,
+                            .skipping = state.skipping};
+  if (head.w > 0) {
+    look.request = state.headliner.headline().request;
+    if (look.kind == presenting::RingKind::kSimple) look.headline = head;
+  }
+  if (state.selected.kind == scene::Target::Kind::kNone && shows_one_event(c) &&
+      c.stepping->node() != raft::kNoNode)
+    look.selected = scene::Target::of_node(c.stepping->node());
+  if (look.hovered.kind == scene::Target::Kind::kNone && !c.gui.picture)
+    look.hovered = target_of_marked(c);
+  return look;
+}
+
+// The stage shortens a long request or answer, and the tooltip adds the verdict of the checks.
+Tip client_tip(const PanelContext& c, const sim::RequestView* request) {
+  const session::HistoryKnown* history = c.stage.marks().history;
+  if (request == nullptr || history == nullptr) return {tr("Click to see all requests"), "", ""};
+  const explain::Answer answer = explain::answer_of(c.view.requests, *request, *history);
+  std::string what = scene::client_words(c.view, *request).request;
+  if (request->outcome == sim::Outcome::kOk && sim::is_read(request->request.operation))
+    what += " → " + answer.value;
+  return {tr("{1}: {2}", "r" + std::to_string(request->id), what),
+          tr("{1}: {2}", tr(explain::verdict_name(answer.verdict)), answer.reason.text()), ""};
+}
+
+void frame_focused_clients(const PanelContext& c, Surface& s, const scene::RingTexts& texts) {
+  const lesson::Focus* focus = c.lesson == nullptr ? nullptr : c.lesson->focus();
+  if (focus == nullptr || texts.clients.empty()) return;
+  const scene::Box first = texts.clients.front().box, last = texts.clients.back().box;
+  const scene::Box all{first.x - 3, first.y - 4,
+                       std::max(first.right(), last.right()) - first.x + 8,
+                       std::max(first.bottom(), last.bottom()) - first.y + 3};
+  for (const lesson::FocusItem& item : focus->items) {
+    if (item.kind == lesson::FocusKind::kPanel && item.panel == "clients")
+      s.list().rect(all, 8, s.pen().stroked(s.t().accent, 2));
+  }
+}
+
+void touch_clients(PanelContext& c, Surface& s, const scene::RingTexts& texts) {
+  for (const scene::RingTexts::Client& client : texts.clients) {
+    const bool others = client.request == nullptr;
+    const std::string name =
+        others ? "stage.clients" : "client:c" + std::to_string(client.request->client);
+    const scene::Box square = scene::Box{client.at.x, client.at.y, 0, 0}.inset(-22);
+    const Touch touch = s.touch(name, others ? client.box : square, true, false);
+    if (touch.hovered) s.tip(name, touch, client_tip(c, client.request));
+    if (touch.clicked && !c.state.shown.has(Show::kDemo) && c.puzzle == nullptr)
+      open_requests(c.state);
+  }
+}
+
+void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
+               std::vector<scene::HitRegion>& hits, const scene::Box& head = {}) {
+  UiState& state = c.state;
+  c.motion.now = ImGui::GetTime();
+  c.motion.reduced = state.reduced_motion;
+  presenting::DrawnRing ring =
+      presenting::draw_ring(s.pen(), c.view, c.stage.marks(), ring_look(c, box, small, head));
+  const scene::RingLayout& layout = ring.layout;
+  hits = std::move(ring.hits);
+
+  if (c.gui.picture) return;
+  frame_focused_clients(c, s, ring.texts);
+  touch_clients(c, s, ring.texts);
+  const Touch touch = s.touch("stage", box, true, false);
+  const scene::Target over = touch.hovered ? scene::hit(hits, s.mouse()) : scene::Target{};
+  if (cut_with_mouse(c, s, touch, layout, over)) return;
+  if (touch.hovered || state.stage_view == StageView::kRing) state.hovered = over;
+  if (over.kind != scene::Target::Kind::kNone) s.tip(tip_name(over), touch, tip_of(c.view, over));
+  if (touch.clicked) {
+    // In a puzzle, a second click on a message delivers it.
+    const bool again = over.kind == scene::Target::Kind::kMessage && over == state.selected;
+    if (c.puzzle != nullptr && again) c.out.emplace_back(Action::kDeliver);
+    state.selected = over;
+    state.keyboard_focus = false;
+    if (over.kind != scene::Target::Kind::kNone && !state.shown.has(Show::kDemo) &&
+        c.puzzle == nullptr) {
+      show_selection(state);
+    }
+  }
+  if (touch.right_clicked && over.kind != scene::Target::Kind::kNone) open_menu_on(state, over);
+}
+
+std::string place_name(const scene::Target& target) {
+  switch (target.kind) {
+    case scene::Target::Kind::kNode:
+      return "node:" + scene::node_label(target.node);
+    case scene::Target::Kind::kMessage:
+      return "message:m" + std::to_string(target.message);
+    case scene::Target::Kind::kLink:
+      return "link:" + scene::node_label(target.from) + "->" + scene::node_label(target.to);
+    case scene::Target::Kind::kFact:
+      return "fact:" + std::to_string(target.fact);
+    case scene::Target::Kind::kNone:
+      return "";
+  }
+  return "";
+}
+
+// Registers the stage's nodes, messages, links and facts as named widgets. The names are built only
+// when a widget is looked up.
+void name_places(PanelContext& c, Surface& s, std::vector<scene::HitRegion> hits) {
+  if (c.gui.picture) return;
+  const ImVec2 origin = s.at(0, 0);
+  const float k = c.gui.k;
+  c.gui.widgets.add_later([hits = std::move(hits), origin, k](WidgetRegistry::Places& places) {
+    // If two regions have the same name, the one drawn last wins.
+    for (auto region = hits.rbegin(); region != hits.rend(); ++region) {
+      const float along = !region->is_lane                                    ? 0
+                          : region->target.kind == scene::Target::Kind::kLink ? 0.3f
+                                                                              : 0.5f;
+      const ImVec2 at{origin.x + k * (region->a.x + (region->b.x - region->a.x) * along),
+                      origin.y + k * (region->a.y + (region->b.y - region->a.y) * along)};
+      places.emplace(place_name(region->target),
+                     WidgetRegistry::Place{{at.x - 2, at.y - 2}, {at.x + 2, at.y + 2}, true});
+    }
+  });
+}
+
+}  // namespace
+
+void draw_stage(PanelContext& c) {
+  Pane s(c.gui, "###stage", c.layout.stage, c.gui.theme->canvas);
+  UiState& state = c.state;
+  const bool small = c.layout.small;
+  scene::Told told = c.run.told();
+  if (std::optional<scene::Told> accounted = c.stepping->told()) {
+    told = *std::move(accounted);
+  } else if (state.stepped == c.view.position && told.event != c.view.position.events) {
+    told = c.run.told_of_event(c.view.position.events);
+  }
+  // A caption goes when its fact does, because a jump to this moment would not find it either.
+  const auto& facts = c.run.facts();
+  const bool forgotten = !facts.empty() && state.told.event < facts.front().event;
+  if (!told.what.empty() || forgotten) state.told = std::move(told);
+  const bool roomy = c.layout.beside || c.layout.stacked;
+  if (!roomy && state.stage_view == StageView::kBoth) {
+    state.stage_view = StageView::kSequence;
+    state.notice =
+        tr("ring and sequence need more room: close the pane [F4] or enlarge the window");
+  }
+  const StageView shown = state.stage_view;
+  if (state.shown.has(Show::kDemo) || c.gui.picture) {
+    const StageBoxes boxes = split_stage(shown, {0, 0, s.w(), s.h()}, c.layout.beside);
+    std::vector<scene::HitRegion> shown_hits;
+    if (boxes.has_ring) draw_ring(c, s, boxes.ring, s.h() < 450, shown_hits);
+    if (boxes.has_sequence) draw_sequence(c, s, boxes.sequence, shown_hits);
+    name_places(c, s, std::move(shown_hits));
+    return;
+  }
+
+  // The controls must handle the mouse before the pictures do, but be drawn after the pictures. So
+  // they have their own surface.
+  Surface controls(c.gui);
+  const float x = small ? 12.0f : 24.0f;
+  const float top = c.layout.class_stage ? 0 : draw_own_sentence(c, controls, x, 8);
+  const scene::Box head = draw_stage_head(c, controls, top);
+  const auto from = [&s](float y) { return scene::Box{0, y, s.w(), std::max(1.0F, s.h() - y)}; };
+  if (c.layout.class_stage) {
+    draw_step_stage(c, s, from(head.bottom() + length(Gap::kSmall)), x);
+    s.flush();
+    return controls.flush();
+  }
+
+  std::vector<scene::HitRegion> hits, ring_hits;
+  hits.reserve(2048);
+  const scene::Box stage = from(shown == StageView::kRing ? top : head.bottom());
+  const StageBoxes boxes = split_stage(shown, stage, c.layout.beside);
+  // History leaves room for one row of tabs by itself.
+  if (shown == StageView::kHistory) draw_history(c, s, from(head.bottom() - (small ? 34 : 46)));
+  if (boxes.has_ring)
+    draw_ring(c, s, boxes.ring, small || state.stage_view == StageView::kBoth, ring_hits, head);
+  if (boxes.has_sequence) draw_sequence(c, s, boxes.sequence, hits);
+  if (shown == StageView::kBoth) {
+    const scene::Box& b = boxes.sequence;
+    const scene::Point end =
+        b.y > stage.y ? scene::Point{b.right(), b.y} : scene::Point{b.x, b.bottom()};
+    s.list().line({b.x, b.y}, end, {.stroke = s.t().divider, .width = 1});
+  }
+  // If both views are shown, a node's widget name refers to its circle in the ring.
+  hits.insert(hits.end(), ring_hits.begin(), ring_hits.end());
+  name_places(c, s, std::move(hits));
+  s.flush();
+  controls.flush();
+}
+
+}  // namespace ui

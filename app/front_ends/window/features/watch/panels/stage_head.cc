@@ -1,0 +1,285 @@
+// The head of the stage. Beside the headline it has the tabs of the views, the result of the
+// checks, the mistakes that are switched on, inbox mode, and which core the nodes run.
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include "app/explaining/explain/checks.h"
+#include "app/front_ends/window/common/panels.h"
+#include "app/front_ends/window/features/watch/panels/stage_headline.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/puzzle_run.h"
+#include "app/pictures/scene/fact_sign.h"
+#include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/facts.h"
+#include "app/simulation/own_core/program.h"
+#include "app/support/os/system.h"
+
+namespace ui {
+namespace {
+
+void frame_stage(Surface& s, scene::Color color) {
+  const float edge = 3 * std::min(s.t().line, 1.3f);
+  s.list().rect({edge / 2, edge / 2, s.w() - edge, s.h() - edge}, 0,
+                {.stroke = color, .width = edge});
+}
+
+// Hands out the places of the labels at the right: downwards beside the ring, or else leftwards.
+struct LabelPlaces {
+  float right = 0, y = 0;
+  bool downwards = false;
+
+  scene::Box take(float w) {
+    const scene::Box box{right - w, y, w, 28};
+    if (downwards) y += 32;
+    if (!downwards) right -= w + 8;
+    return box;
+  }
+};
+
+// Says how many properties hold. An unexpected violation gives the stage a red frame, and the
+// header names it.
+void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) {
+  const scene::Theme& t = s.t();
+  const explain::ChecksView& checks = c.checks;
+  const auto open = [&](const Touch& touch, const std::string& more) {
+    s.tip("verdict", touch,
+          checks.covered ? Tip{tr("Hidden until you answer"), "", ""}
+                         : Tip{tr("{1} properties hold up to now", checks.held), more, ""});
+    if (!touch.clicked || checks.covered) return;
+    const bool steps = c.state.shown.has(Show::kStep);
+    // Step names a violation in the event in which it happens.
+    if (const explain::CheckRow* first = checks.first_unexpected(); steps && first != nullptr) {
+      c.out.emplace_back(CloseQuestion{});
+      c.out.emplace_back(GoToEvent{c.run.event_of((*checks.violations)[first->first])});
+      c.state.step.tab = StepTab::kEvent;
+      return;
+    }
+    c.state.page = Page::kChecks;
+    c.state.pane_open = true;
+    if (steps) c.out.emplace_back(Action::kWatchMode);
+  };
+  const explain::CheckRow* broken = checks.first_unexpected();
+  std::string words = explain::held_words(checks, c.layout.small).text();
+  if (checks.broken > 0)
+    words = tr(checks.broken == 1 ? "{1} expected violation" : "{1} expected violations",
+               checks.broken);
+  if (broken != nullptr)
+    words = tr(checks.broken == 1 ? "{1} property is violated" : "{1} properties are violated",
+               checks.broken);
+  // A trace is checked as a whole, so its first violation may still lie ahead.
+  const bool is_ahead = broken != nullptr && c.run.shown_trace() != nullptr &&
+                        c.run.event_of(checks.violations->front()) > c.view.position.events;
+  if (is_ahead) words = tr("{1} violated later", checks.broken);
+  const scene::Style style{.size = 13, .color = broken != nullptr ? t.danger : t.ink2};
+  // A phone may have room for the sign only.
+  if (s.list().width(words, style) + 32 > room) words.clear();
+  const scene::Box box = places.take(s.list().width(words, style) + 32);
+  const Touch touch = s.touch("verdict", box);
+  if (touch.hovered) s.list().rect(box, 6, {.fill = t.select});
+  if (checks.broken == 0 && checks.held > 0 && !checks.checking && !checks.covered)
+    scene::draw_icon(s.pen(), scene::Icon::kCheck, box.x + 14, box.y + 14, t.ink2);
+  if (checks.broken > 0)
+    scene::draw_warning(s.pen(), box.x + 14, box.y + 15, 0.85f, t.danger, false);
+  s.list().text(box.x + 28, box.y + 18.5f, words, style);
+  if (broken == nullptr)
+    return open(touch, tr(checks.broken > 0 ? "These violations were expected. Click for the list"
+                                            : "Click for the list"));
+  // The frame pulses twice when the violation is new.
+  const auto share = static_cast<float>(std::abs(std::cos(c.state.alarm / 0.8 * 3.14159265)));
+  if (!is_ahead) frame_stage(s, t.danger.faded(c.state.alarm > 0 ? 0.25f + 0.75f * share : 1));
+  if (touch.clicked) c.state.check_chosen = broken->property;
+  open(touch, c.state.shown.has(Show::kStep) ? tr("Click to go to this event")
+                                             : tr("Click to see the two facts that contradict"));
+}
+
+// Draws a label that names the mistakes that are switched on. The label is not filled, because a
+// mistake may not have broken anything yet.
+void draw_mistakes(PanelContext& c, Surface& s, LabelPlaces& places) {
+  if (c.lesson != nullptr && c.lesson->hides_mistakes()) return;
+  if (c.puzzle != nullptr && c.puzzle->hides_mistakes()) return;
+  const scene::Theme& t = s.t();
+  std::set<raft::Mistake> on;
+  std::string where;
+  for (const sim::NodeView& node : c.view.nodes) {
+    const std::vector<raft::Mistake> list = node.mistakes.list();
+    on.insert(list.begin(), list.end());
+    if (!list.empty()) where += (where.empty() ? "" : " ") + scene::node_label(node.id);
+  }
+  if (on.empty()) return;
+  if (c.checks.first_unexpected() == nullptr) frame_stage(s, t.danger);
+  std::string words = tr("mistake: {1}", raft::mistake_name(*on.begin()));
+  if (on.size() > 1) words = tr("{1} mistakes are on", on.size());
+  const scene::Style style{.size = 13, .color = t.danger, .weight = 500};
+  if (c.layout.small) words = on.size() > 1 ? tr("{1} mistakes", on.size()) : tr("mistake");
+  const scene::Box box = places.take(s.list().width(words, style) + 46);
+  const float top = box.y;
+  const Touch touch = s.touch("mistakes", box, true, false);
+  std::string names;
+  for (const raft::Mistake mistake : on)
+    names += (names.empty() ? "" : ", ") + std::string(raft::mistake_name(mistake));
+  s.tip("mistakes", touch,
+        {tr("Wrong rules are on at {1}: {2}", where, names),
+         tr("Switch them with: mistake NAME on|off"), ""});
+  s.list().rect(box, 14, {.fill = t.canvas, .stroke = t.danger, .width = 1.5f * t.line});
+  scene::draw_warning(s.pen(), box.x + 20, top + 15, 0.8f, t.danger, false);
+  s.list().text(box.x + 34, top + 18.5f, words, style);
+}
+
+// A banner for inbox mode, in which the user picks the next message.
+void draw_inbox_banner(PanelContext& c, Surface& s, LabelPlaces& places) {
+  if (!c.state.inbox || c.state.playing || c.state.stage_view == StageView::kSequence) return;
+  const scene::Theme& t = s.t();
+  const std::string words =
+      tr(c.layout.small || places.right < 1200 ? "inbox"
+                                               : "time is stopped: you choose what arrives next");
+  const scene::Style style{.size = 13, .color = t.ink, .weight = 500};
+  const std::string key = key_of(info(Action::kInbox));
+  const float cap = keycap_width(s, key);
+  const float w = s.list().width(words, style) + cap + 56;
+  const scene::Box box = places.take(w);
+  const float top = box.y;
+  const Touch touch = s.touch("inbox", box);
+  s.list().rect(box, 14, {.fill = t.select, .stroke = touch.hovered ? t.accent : scene::Color{}});
+  scene::draw_icon(s.pen(), scene::Icon::kPause, box.x + 18, top + 14, t.accent, 0.7f);
+  s.list().text(box.x + 32, top + 18.5f, words, style);
+  keycap(s, box.right() - cap - 12, top + 14, key, t.ink2);
+  s.tip("inbox", touch,
+        {tr("Messages wait beside their receivers, the next due on top"),
+         tr("Enter delivers the chosen one, Del drops it, D copies it, L delays it, K holds its "
+            "link"),
+         ""});
+  if (touch.clicked) c.out.emplace_back(Action::kInbox);
+}
+
+// Names the selected fact, whose causes the sequence view highlights. Esc clears the selection.
+void draw_past(PanelContext& c, Surface& s, LabelPlaces& places) {
+  const scene::Theme& t = s.t();
+  if (c.state.stage_view == StageView::kRing || c.state.stage_view == StageView::kHistory ||
+      c.layout.small)
+    return;
+  if (c.state.selected.kind != scene::Target::Kind::kFact) return;
+  const sim::Fact* fact = analysis::find_fact(c.run.facts(), c.state.selected.fact);
+  if (fact == nullptr) return;
+  const scene::Style style{.size = 13, .color = t.ink, .weight = 500};
+  const float cap = keycap_width(s, "Esc");
+  const std::string words =
+      scene::shortened(s.list().measure(), tr("causal past of {1}", c.run.words(*fact).what.text()),
+                       std::max(60.0f, places.right - 560), style);
+  const float w = s.list().width(words, style) + cap + 52;
+  const scene::Box box = places.take(w);
+  const float y = box.y;
+  s.list().rect(box, 14, {.fill = t.select});
+  s.list().circle(box.x + 18, y + 14, 4, {.fill = t.accent});
+  s.list().text(box.x + 32, y + 18.5f, words, style);
+  keycap(s, box.right() - cap - 12, y + 14, "Esc", t.ink2);
+}
+
+// Shortens paths in a command: "python3 …/raft.py".
+std::string without_folders(const std::string& command) {
+  std::string out;
+  for (std::size_t from = 0; from < command.size();) {
+    const std::size_t end = std::min(command.find(' ', from), command.size() - 1) + 1;
+    const std::string word = command.substr(from, end - from);
+    const std::size_t slash = word.find_last_of(os::kSeparators);
+    out += slash == std::string::npos || slash < 2 ? word : "…" + word.substr(slash);
+    from = end;
+  }
+  return out;
+}
+
+// Names the user's own core. A small window has no room for its command.
+void draw_runs(PanelContext& c, Surface& s, LabelPlaces& places) {
+  if (c.view.config.program == nullptr || c.layout.small) return;
+  const scene::Theme& t = s.t();
+  const std::string& command = c.view.config.program->command();
+  const std::string words = tr("{1} nodes run", c.view.nodes.size()) + " ";
+  const scene::Style word{.size = 13, .color = t.ink2},
+      mono{.size = 13, .color = t.ink, .face = scene::Face::kMono};
+  constexpr float kRoom = 200;
+  const std::string shown =
+      s.list().width(command, mono) <= kRoom ? command : without_folders(command);
+  const scene::Box box =
+      places.take(s.list().width(words, word) + std::min(kRoom, s.list().width(shown, mono)) + 4);
+  const float at = s.list().text(box.x, box.y + 18.5f, words, word);
+  s.list().text_within(at, box.y + 18.5f, shown, kRoom, mono);
+  const Touch touch = s.touch("runs", box, true, false);
+  s.tip("runs", touch, {command, tr("Your own program decides instead of the built-in Raft"), ""});
+}
+
+// Draws the tabs at one end of `row`, and returns their width.
+float draw_view_tabs(PanelContext& c, Surface& s, const scene::Box& row, bool at_right) {
+  UiState& state = c.state;
+  std::vector<std::string> views = {tr_later("Ring"), tr_later("Sequence")};
+  std::vector<StageView> which = {StageView::kRing, StageView::kSequence};
+  // A fifth word would cover the top node, so in Step "Class" takes the place of "Both".
+  const bool steps = state.shown.has(Show::kStep);
+  if ((c.layout.beside || c.layout.stacked) && (!steps || state.stage_view == StageView::kBoth)) {
+    views.emplace_back(tr_later("Both"));
+    which.push_back(StageView::kBoth);
+  }
+  views.emplace_back(tr_later("History"));
+  which.push_back(StageView::kHistory);
+  if (steps) views.emplace_back(tr_later("Class"));
+  const auto at = static_cast<std::size_t>(
+      c.layout.class_stage
+          ? std::ssize(which)
+          : std::find(which.begin(), which.end(), state.stage_view) - which.begin());
+  const float w = segmented_width(s, views);
+  const auto view = static_cast<std::size_t>(segmented(
+      s, "view", at_right ? row.right() - w : row.x, row.y, views, static_cast<int>(at), row.h));
+  if (view != at && view < which.size()) state.stage_view = which[view];
+  if (view != at && steps) state.step.class_stage = view == which.size();
+  return w;
+}
+
+}  // namespace
+
+scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
+  const bool small = c.layout.small;
+  const bool over_ring = c.state.stage_view == StageView::kRing && !c.layout.class_stage;
+  follow_headline(c);
+  // The class picture has its own line for the headline, and an upright phone has a caption.
+  constexpr float kBesideFrom = 560, kLowestStage = 120, kWidestText = 596;
+  const bool has_headline =
+      !c.layout.class_stage && !c.layout.has_caption && s.h() - top >= kLowestStage;
+  // Step has one more tab, and the sentences of its events are longer.
+  const bool steps = c.state.shown.has(Show::kStep);
+  const bool beside = has_headline && s.w() >= kBesideFrom + (steps ? 240.0F : 0.0F);
+  const float margin = small && !beside ? 12 : 24;
+  scene::Box row{margin, top + (small ? 8.0F : 18.0F), s.w() - 2 * margin, small ? 26.0F : 28.0F};
+  if (beside) row.y = top + 14;
+  const float tabs = draw_view_tabs(c, s, row, beside);
+  LabelPlaces places{row.right(), beside ? row.y + 30 : row.y,
+                     (over_ring && beside) || (!beside && small)};
+  draw_verdict(c, s, places, beside ? row.w : row.w - tabs);
+  if (over_ring) places = {row.right(), row.y + (beside ? 62.0F : 32.0F), true};
+  const float first_label = places.y;
+  draw_mistakes(c, s, places);
+  draw_inbox_banner(c, s, places);
+  draw_past(c, s, places);
+  if (over_ring) draw_runs(c, s, places);
+  scene::Box head{0, top, s.w(), row.bottom() - top};
+  scene::Point sign{margin, s.h() - 34};
+  if (beside && over_ring) {
+    const scene::Box text{row.x, row.y, std::min(kWidestText, row.w - tabs - 16), 80};
+    draw_stage_headline(c, s, text, text.w);
+    head = {0, top, text.right(), 98};
+    sign.y = std::min(sign.y, head.bottom() + 4);
+  } else if (beside) {
+    if (c.state.skipping) sign = {places.take(skip_sign_width(s)).x, places.y};
+    draw_stage_headline(c, s, {row.x, row.y, row.w - tabs - 16, 60},
+                        std::max(60.0F, places.right - row.x));
+    head.h = 78;
+  } else if (has_headline) {
+    constexpr float kWidestLabel = 130;
+    const float room = row.w - (places.y > first_label ? kWidestLabel : 0);
+    draw_stage_headline(c, s, {row.x, row.bottom() + (small ? 4.0F : 8.0F), room, 60}, room);
+    head.h += small ? 64.0F : 68.0F;
+  }
+  if (c.state.skipping)
+    draw_skip_sign(c, s, c.layout.class_stage ? scene::Point{margin, head.bottom() + 6} : sign);
+  return head;
+}
+
+}  // namespace ui

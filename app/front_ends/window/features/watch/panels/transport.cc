@@ -1,0 +1,328 @@
+#include <algorithm>
+#include <cmath>
+
+#include "app/explaining/explain/moments.h"
+#include "app/explaining/explain/run_words.h"
+#include "app/front_ends/window/features/watch/panels/bar.h"
+#include "app/pictures/scene/tape.h"
+#include "app/simulation/session/session.h"
+
+namespace ui {
+namespace {
+
+void draw_line_slider(PanelContext& c, Surface& s, const ShownRun::Lines& place,
+                      const scene::Box& box) {
+  const float lines = static_cast<float>(place.all), value = static_cast<float>(place.now) / lines;
+  const float now = slider(s, "trace.place", box.x, box.y + box.h / 2, box.w, value);
+  if (now != value)
+    c.out.emplace_back(
+        GoToEvent{static_cast<std::uint64_t>(std::lround(static_cast<double>(now * lines)))});
+}
+
+// A slider for the current line of a trace, with a note beside it.
+void draw_lines(PanelContext& c, Surface& s, const ShownRun::Lines& place, const scene::Box& box) {
+  const scene::Theme& t = s.t();
+  const std::string of = tr("of {1} events", scene::grouped(place.all));
+  const scene::Style style{.size = 13, .color = t.ink2};
+  const float w = std::min(420.0f, box.w - s.list().width(of, style) - 40);
+  float end = box.x;
+  if (w > 60) {
+    draw_line_slider(c, s, place, {box.x + 8, box.y, w, box.h});
+    end += w + 26;
+  }
+  s.list().text(end, box.y + 20, of, style);
+  end += s.list().width(of, style) + 20;
+  const std::string& note = c.state.notice;
+  if (!note.empty() && box.right() - end > 60)
+    s.list().text_within(end, box.y + 20, note, box.right() - end, {.size = 13, .color = t.ink3});
+}
+
+// Warns at the bottom if the run boots from logs that cannot occur. A lesson may ask just that.
+void draw_impossible_start(PanelContext& c, Surface& s, float pad) {
+  if (c.run.session() == nullptr || c.state.impossible_start.empty() || c.run.covers().any())
+    return;
+  const std::string words = c.state.impossible_start.text();
+  const bool shared = session::rules_of(*c.run.session()) != sim::kModelVersion;
+  const scene::Box box{pad, s.h() - 20, (s.w() - 2 * pad) / (shared ? 2.0F : 1.0F), 19};
+  s.list().text_within(box.x, s.h() - 6, words, box.w, {.size = 13, .color = s.t().danger});
+  s.tip("start", s.touch("start", box, true, false), {words});
+}
+
+// Shows a note at the bottom if the run uses an older version of the simulation's rules.
+void draw_rules(PanelContext& c, Surface& s, float pad) {
+  if (c.run.session() == nullptr) return;
+  const std::uint64_t rules = session::rules_of(*c.run.session());
+  if (rules == sim::kModelVersion) return;
+  const std::string words = tr("played by the rules of model {1}", rules);
+  const scene::Style style{.size = 13, .color = s.t().ink2, .anchor = scene::Anchor::kEnd};
+  const float w = s.list().width(words, style), right = s.w() - pad;
+  const float y = s.h() - 6;
+  s.list().text(right, y, words, style);
+  s.tip("rules", s.touch("rules", {right - w - 4, y - 14, w + 8, 19}, true, false),
+        {tr("This run was made for an earlier version, so it keeps that version's rules"),
+         tr("A new run is played by today's rules, those of model {1}.", sim::kModelVersion), ""});
+}
+
+std::string event_words(const PanelContext& c) {
+  return tr(c.run.speech().place, scene::grouped(c.view.position.events));
+}
+
+scene::Box draw_play(PanelContext& c, Surface& s, float x, float cy) {
+  const scene::Icon icon = c.state.playing ? scene::Icon::kPause : scene::Icon::kPlay;
+  const scene::Box play{x, cy - 15, 44, 30};
+  if (button(s, "play", play,
+             {.kind = ButtonKind::kPrimary, .icon = &icon, .tip = bar_tip(Action::kPlayPause)}))
+    c.out.emplace_back(Action::kPlayPause);
+  return play;
+}
+
+// The buttons for play, one tick, and one event back or forward. Returns their right edge.
+float draw_steps(PanelContext& c, Surface& s, float x, float cy) {
+  constexpr float kArrow = 23;
+  const scene::Box play = draw_play(c, s, x, cy);
+  const scene::Box tick{play.right() + 6, play.y, std::round(bar_label_width(s, tr("Tick"))) + 26,
+                        30};
+  draw_bar_frame(s, tick);
+  if (bar_part(s, "tick", tick, {.label = tr("Tick"), .tip = bar_tip(Action::kOneTick)}))
+    c.out.emplace_back(Action::kOneTick);
+
+  const scene::Box back{tick.right() + 6, play.y, kArrow, 30};
+  const scene::Box event{back.right(), play.y,
+                         std::round(bar_label_width(s, tr("Event"))) + kArrow + 6, 30};
+  draw_bar_frame(s, {back.x, back.y, back.w + event.w, back.h});
+  if (bar_part(s, "event_back", back, {.tip = bar_tip(Action::kEventBack)}))
+    c.out.emplace_back(Action::kEventBack);
+  Tip tip = bar_tip(Action::kOneEvent);
+  tip.rule = event_words(c);
+  if (bar_part(s, "event", event, {.tip = tip})) c.out.emplace_back(Action::kOneEvent);
+  s.list().text(event.x + 3, cy + 5, tr("Event"), {.size = 14, .color = s.t().ink});
+  draw_bar_arrow(s, {back.x + 13, cy}, BarArrow::kLeft);
+  draw_bar_arrow(s, {event.right() - 13, cy}, BarArrow::kRight);
+  return event.right();
+}
+
+std::string speed_words(int speed) {
+  const double ticks = kSpeeds[static_cast<std::size_t>(speed)].factor * kTicksPerSecond;
+  if (ticks < 1.5) return tr("{1} s per tick", std::to_string(std::lround(1 / ticks)));
+  return tr("{1} ticks/s", scene::grouped(static_cast<std::uint64_t>(std::lround(ticks))));
+}
+
+// Shows how fast time passes, and whether the simulation keeps up. A click lists the speeds.
+float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
+  constexpr const char* kMenu = "menu.speed_list";
+  UiState& state = c.state;
+  const scene::Style style{.size = 13, .color = state.slowed ? s.t().warn : s.t().ink2};
+  const std::string label = speed_words(state.speed);
+  // The usual speeds take the same room, so that the buttons beside them stay put.
+  const float wide = std::max(s.list().width(label, style), s.list().width(speed_words(0), style));
+  const scene::Box box{x, cy - 15, std::round(wide) + 26, 30};
+  const Tip tip{tr("Choose how fast time passes") + " [" + key_of(info(Action::kSlower)) + " " +
+                    key_of(info(Action::kFaster)) + "]",
+                state.slowed ? tr("The simulation cannot keep pace: time passes more slowly") : ""};
+  if (bar_part(s, "speed", box, {.tip = tip})) ImGui::OpenPopup(kMenu);
+  const float end = s.list().text(x + 6, cy + 4.6F, label, style);
+  if (state.slowed) {
+    scene::draw_warning(s.pen(), end + 11, cy, 0.8F, s.t().warn, false);
+  } else {
+    draw_bar_arrow(s, {end + 10, cy}, BarArrow::kDown);
+  }
+  if (!ImGui::IsPopupOpen(kMenu)) return box.right();
+  std::vector<MenuItem> items;
+  for (int i = 0; i < static_cast<int>(kSpeeds.size()); ++i)
+    items.push_back({.name = "speed:" + std::to_string(i),
+                     .label = speed_words(i),
+                     .checked = i == state.speed});
+  const float height = 30 * static_cast<float>(items.size()) + 24;
+  const int chosen = menu(c.gui, kMenu, s.at(x, box.y - height), "", items);
+  if (chosen >= 0) state.speed = chosen;
+  return box.right();
+}
+
+// Draws the position in the run at the right edge, where it matters: in the past, in a
+// trace and under All details. Returns the width that it takes.
+float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
+  const scene::Theme& t = s.t();
+  const bool past = c.tape.input.now < c.tape.input.tip;
+  const session::Session* const session = c.run.session();
+  if (c.layout.narrow || !(past || c.state.details || session == nullptr)) return 0;
+  std::string place = event_words(c);
+  if (past) {
+    place = tr("tick {1} of {2}", sim::short_text({c.view.position.at.millis}),
+               sim::short_text({c.tape.input.tip.millis}));
+  }
+  const scene::Style style{.size = 13,
+                           .color = past ? t.warn : t.ink2,
+                           .weight = past ? 600 : 400,
+                           .anchor = scene::Anchor::kEnd};
+  // The least width keeps the bar still while the digits change.
+  const float wide = std::max(s.list().width(place, style), past ? 136.0F : 84.0F);
+  s.list().text(s.w() - pad, cy + 5, place, style);
+  if (past) {
+    s.tip("past", s.touch("past", {s.w() - pad - wide, cy - 14, wide, 28}),
+          {tr("This is the past"),
+           tr("Acting here makes a new branch, and the old future is kept. End goes to the tip."),
+           ""});
+  }
+  return wide + 12;
+}
+
+// Draws the run's other branches below the tape (the timeline of the open branch).
+void draw_kept(PanelContext& c, Surface& s) {
+  const scene::Theme& t = s.t();
+  const scene::TapeInput& input = c.tape.input;
+  for (std::size_t i = 0; i < std::min(input.kept.size(), scene::kMostKeptLanes); ++i) {
+    const scene::KeptBranch& branch = input.kept[i];
+    const std::string name = "branch." + std::to_string(branch.number);
+    const Touch lane = s.touch(name, scene::kept_lane(input, i));
+    const scene::Box label = scene::kept_name(input, i);
+    const scene::Box sign{label.right() - 20, label.y, 18, label.h};
+    const Touch compares = s.touch(name + ".compare", sign, true, false);
+    scene::draw_not_equal(s.pen(), sign.x + 9, sign.y + sign.h / 2, 6.5f,
+                          compares.hovered || input.compared == i);
+    if (compares.clicked) c.out.emplace_back(CompareWith{branch.number});
+    const Touch words = s.touch(name + ".name", label, true, false);
+    if (words.hovered || lane.hovered)
+      s.list().line({label.x + 4, label.bottom() - 2}, {label.right() - 8, label.bottom() - 2},
+                    {.stroke = t.accent.faded(0.7f), .width = 1.2f});
+    if (lane.clicked || words.clicked) c.out.emplace_back(OpenBranch{branch.number});
+    const Tip tip{
+        tr("Branch {1}, up to tick {2}", branch.name, sim::short_text({branch.tip.millis})),
+        // During a comparison, the N key goes to the first difference, not to the next branch.
+        tr(c.compare ? "A click opens it." : "A click opens it; N goes from branch to branch."),
+        ""};
+    s.tip(name, lane, tip);
+    s.tip(name + ".name", words, tip);
+    // The compare button lies on top of the name, so set its tooltip last.
+    s.tip(name + ".compare", compares,
+          {tr("Compare {1}, which is open, with {2}", input.name, branch.name),
+           tr("Both side by side, at the same tick. V takes one branch after the other."), ""});
+  }
+}
+
+// Names the moments whose marks are under the pointer, or else says how to use the tape.
+Tip tape_tip(const PanelContext& c, const scene::TapeScale& scale, float x) {
+  using session::MilestoneKind;
+  constexpr float kMarkRadius = 10;
+  constexpr std::size_t kMost = 4;
+  std::vector<std::string> moments;
+  for (const session::Milestone& moment : c.run.milestones()) {
+    const MilestoneKind kind = moment.kind;
+    const bool has_text = kind == MilestoneKind::kCut || kind == MilestoneKind::kHeal ||
+                          kind == MilestoneKind::kBookmark || kind == MilestoneKind::kWrite;
+    const bool marked = has_text || kind == MilestoneKind::kCrash ||
+                        kind == MilestoneKind::kRestart || kind == MilestoneKind::kCompaction ||
+                        kind == MilestoneKind::kSnapshotSent ||
+                        kind == MilestoneKind::kSnapshotInstalled || kind == MilestoneKind::kRetry;
+    if (!marked || std::abs(scale.x_of(moment.at.at) - x) > kMarkRadius) continue;
+    moments.push_back(has_text ? moment.text : explain::moment_words(moment).what);
+  }
+  if (moments.empty()) {
+    return {tr("The run: drag to go to any moment"),
+            tr("Home, End, Left and Right also move in time. A right-click adds a bookmark or "
+               "caption."),
+            ""};
+  }
+  Tip tip{moments.front(), "", ""};
+  for (std::size_t i = 1; i < std::min(moments.size(), kMost); ++i)
+    tip.more += (i > 1 ? " · " : "") + moments[i];
+  if (moments.size() > kMost) tip.more += " · " + tr("and {1} more", moments.size() - kMost);
+  return tip;
+}
+
+void draw_watch_bar(PanelContext& c, Surface& s, float pad, float cy) {
+  constexpr float kLeastConsole = 190;
+  const float right = s.w() - pad - draw_moment(c, s, pad, cy);
+  float x = draw_speed(c, s, draw_steps(c, s, pad, cy) + 6, cy) + 14;
+  if (c.layout.quick_beside) {
+    draw_bar_divider(s, {x - 12.5F, cy});
+    x = draw_quick_row(c, s, {x, cy - 15, right - kLeastConsole - x, 30}) + 16;
+  }
+  if (c.layout.quick_above > 0) draw_quick_row(c, s, {pad, 9, s.w() - 2 * pad, 30});
+  const scene::Box line{x, cy - 15, right - x, 30};
+  if (const auto lines = c.run.lines(); lines && line.w > 60) {
+    draw_lines(c, s, *lines, line);
+  } else if (line.w > (c.layout.narrow ? 120 : 60)) {
+    draw_console(c, s, line);
+  }
+}
+
+// Draws the number of the event, and below it where an action would go. Returns the right edge.
+float draw_step_place(const PanelContext& c, Surface& s, const scene::Box& room) {
+  const session::Session* const session = c.run.session();
+  const std::uint64_t all = session != nullptr ? session->tip().events : c.run.lines()->all;
+  const auto place_words = [all](std::uint64_t event) {
+    return tr("event {1} of {2}", scene::grouped(event), scene::grouped(all));
+  };
+  const bool past = c.view.position.events < all;
+  const std::string insertion = insertion_words(c);
+  const scene::Style style{.size = 13, .color = past ? s.t().warn : s.t().ink2};
+  // The least width keeps the buttons still while the digits change.
+  const float wide =
+      std::max({132.0F, s.list().width(place_words(all), style), s.list().width(insertion, style)});
+  if (wide > room.w) return room.x;
+  s.list().text(room.x, room.y + (insertion.empty() ? 20.0F : 11.0F),
+                past ? place_words(c.view.position.events) : event_words(c), style);
+  s.list().text(room.x, room.y + 28, insertion, {.size = 13, .color = s.t().ink3});
+  return room.x + wide;
+}
+
+void draw_step_bar(PanelContext& c, Surface& s, float pad, float cy) {
+  constexpr float kSpeedFrom = 640, kConsole = 280;
+  const auto rest = [&](float x) { return scene::Box{x, cy - 15, s.w() - pad - x, 30}; };
+  const bool has_console = step_bar_has_console(c);
+  const bool has_actions = c.layout.quick_beside || c.layout.quick_above > 0;
+  float x = draw_play(c, s, pad, cy).right() + 4;
+  if (has_console && !has_actions) return draw_console(c, s, rest(x));
+  if (s.w() >= kSpeedFrom) x = draw_speed(c, s, x, cy) + 4;
+  x = draw_step_place(c, s, rest(draw_step_pairs(c, s, rest(x)) + 12)) + 8;
+  if (!has_actions) return;
+  scene::Box room = c.layout.quick_beside ? rest(x) : scene::Box{pad, 9, s.w() - 2 * pad, 30};
+  if (const auto lines = c.run.lines()) return draw_line_slider(c, s, *lines, room.inset(8));
+  if (c.layout.w >= kStepConsoleFrom) {
+    room = rest(draw_quick_row(c, s, {room.x, room.y, room.w - kConsole, room.h}) + 16);
+  } else if (!has_console) {
+    draw_quick_row(c, s, room);
+  }
+  if (has_console) draw_console(c, s, room);
+}
+
+void draw_bar_and_tape(PanelContext& c) {
+  Pane s(c.gui, "###time", c.layout.time, c.gui.theme->panel);
+  const scene::Theme& t = s.t();
+  const float pad = pane_margin(c.layout), cy = c.layout.quick_above + 24;
+  s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = t.divider, .width = 1});
+  // Mark the whole pane while it shows the past.
+  if (c.tape.input.now < c.tape.input.tip)
+    s.list().line({0, 2}, {s.w(), 2}, {.stroke = t.warn, .width = 4});
+  const bool steps = c.state.shown.has(Show::kStep) && c.compare == nullptr;
+  (steps ? draw_step_bar : draw_watch_bar)(c, s, pad, cy);
+
+  scene::TapeInput& input = c.tape.input;
+  input.form = tape_form(c.layout.h);
+  input.box = {pad, c.layout.quick_above + kAboveTape, s.w() - 2 * pad - 6,
+               scene::tape_height(input.form)};
+  scene::build_tape(input, t, s.list());
+  const scene::TapeScale scale = scene::tape_scale(input);
+  touch_tape_marks(c, s, scale);
+  const Touch tape =
+      s.touch("tape", {scale.x0 - 6, input.box.y, scale.x1 - scale.x0 + 12, input.box.h});
+  const bool adds = tape.right_clicked && c.why_off(Action::kCaption).empty();
+  if (adds) ask_for_mark(c.state, std::nullopt);
+  if (tape.held || adds) {
+    const sim::Instant wanted = std::min(scale.instant_at(s.mouse().x), input.tip);
+    if (wanted != input.now) c.out.emplace_back(GoToInstant{wanted});
+  }
+  draw_kept(c, s);
+  draw_impossible_start(c, s, pad);
+  draw_rules(c, s, pad);
+  if (tape.hovered || tape.focused) s.tip("tape", tape, tape_tip(c, scale, s.mouse().x));
+}
+
+}  // namespace
+
+void draw_time(PanelContext& c) {
+  draw_bar_and_tape(c);
+  draw_request_menu(c);
+}
+
+}  // namespace ui

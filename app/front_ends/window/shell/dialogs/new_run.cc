@@ -1,0 +1,64 @@
+// Session > New run, and the dialog that asks whether to save the current run.
+#include <charconv>
+
+#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/features/own_core/own_cores.h"
+
+namespace ui {
+namespace {
+
+std::optional<std::uint64_t> whole_number(const std::string& text) {
+  std::uint64_t value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  if (error != std::errc() || end != text.data() + text.size() || text.empty()) return std::nullopt;
+  return value;
+}
+
+void start_typed_run(PanelContext& c) {
+  DialogState& dialog = c.state.dialog;
+  const auto seed = whole_number(dialog.seed), nodes = whole_number(dialog.nodes);
+  if (!seed) {
+    dialog.error = tr("the seed must be a whole number, 0 or more");
+  } else if (!nodes || *nodes < 1 || *nodes > sim::kMaxNodes) {
+    dialog.error = tr("a cluster has 1 to 9 nodes");
+  } else {
+    c.out.emplace_back(StartRun{*seed, *nodes});
+  }
+}
+
+}  // namespace
+
+void draw_new_run(PanelContext& c, DialogBox& box) {
+  DialogState& dialog = c.state.dialog;
+  const Callback start = [&] { start_typed_run(c); };
+  box.fields(
+      {{tr("Seed"),
+        piece::input("dialog.seed", dialog.seed, {.hint = "1", .focus = dialog.fresh}, start)},
+       {tr("Nodes, 1 to 9"), piece::input("dialog.nodes", dialog.nodes, {.hint = "5"}, start)}});
+  if (c.view.config.program != nullptr && !lacks_program(c.run.session())) {
+    box.line({piece::either("core.which", tr_later("Your program"), tr_later("The built-in core"),
+                            c.state.core.go_on)});
+  }
+  box.error();
+  box.foot({.yes = tr("Start"), .on_yes = start});
+}
+
+void draw_unsaved(PanelContext& c, DialogBox& box) {
+  box.paragraph(tr("It has unsaved changes, which would be lost."), box.type().soft);
+  if (const KeptFolder& kept = c.state.kept; !kept.trouble.empty()) {
+    box.paragraph(kept.trouble.text(), box.type().error);
+  } else if (!kept.folder.empty()) {
+    box.paragraph(tr("The databases stay in their folder."), box.type().soft);
+  }
+  box.error();
+  const ButtonOptions discard{.label = tr("Don't save"), .key = "D", .kind = ButtonKind::kDanger};
+  box.foot({.yes = tr("Save"),
+            .on_yes = c.sends(LeaveWork{true}),
+            .left = piece::button("dialog.discard", discard, c.sends(LeaveWork{false}))});
+  // Handle the keys Enter and D even if a field of the previous dialog still has the focus.
+  if (c.state.dialog.fresh || !c.gui.focus.empty()) return;
+  if (key_pressed(key::kEnter, false) && !enter_is_free(c.gui)) c.out.emplace_back(LeaveWork{true});
+  if (key_pressed('D', false)) c.out.emplace_back(LeaveWork{false});
+}
+
+}  // namespace ui
