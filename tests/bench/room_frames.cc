@@ -5,6 +5,8 @@
 #include <ctime>
 #include <thread>
 
+#include "app/front_ends/window/features/lectures/audience.h"
+#include "app/front_ends/window/features/lectures/classroom.h"
 #include "tests/room/ask_room.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
@@ -37,7 +39,7 @@ Cost frames(ui::Harness& h) {
 }
 
 Cost frames_with_phones(ui::Harness& h) {
-  ui::Classroom& classroom = h.app().classroom();
+  ui::Classroom& classroom = h.app().part<Classroom>();
   if (!classroom.open("127.0.0.1:0")) std::abort();
   classroom.put_away();
   h.frame(kFrames);
@@ -66,7 +68,7 @@ int main() {
   h.state().presenter.size = {1920, 1080};
   if (!h.app().open_file(in_source_tree("lessons/01-first-election.md"))) return 1;
   h.frame();
-  while (!h.app().audience().board().question.open) h.key(ui::key::kPageDown);
+  while (!h.app().part<Audience>().board().question.open) h.key(ui::key::kPageDown);
   h.frame(kFrames);
   for (int round = 0; round < kRounds; ++round) {
     const Cost alone = frames(h), full = frames_with_phones(h);

@@ -88,7 +88,21 @@ SEES = {
 MAY_SEE = {PATH[name]: {PATH[other] for other in others} for name, others in SEES.items()}
 
 # Each of the window's folders sees itself and the earlier ones. "App" stands for the files beside them.
-WINDOW_ORDER = ("widgets", "state", "App", "platform")
+WINDOW_ORDER = ("widgets", "state", "common", "App", "features", "shell", "platform")
+# The other features that each one may see. App and the folders before it see none, and no feature sees App.
+BUILDS_ON = {
+    "watch": (),
+    "step": ("watch",),
+    "own_core": ("watch", "step"),
+    "lessons": ("watch", "step"),
+    "draw_logs": ("watch", "lessons"),
+    "story": ("watch", "lessons", "draw_logs"),
+    "sharing": ("draw_logs", "story"),
+    "lectures": ("watch", "lessons", "draw_logs", "story", "sharing"),
+    "welcome": ("lessons", "draw_logs", "sharing", "lectures"),
+}
+# A feature's class, and its rows of actions and dialogs, belong into its own folder.
+OWN_TO_FEATURES = re.compile(r"std::to_array<ActionInfo>|\bDialogInfo \w+\[\]|\bpublic Feature\b")
 
 # These folders observe the simulation. They see its values, never the cluster that makes them.
 VALUES_ONLY = {PATH[name] for name in ("analysis", "fact_words", "checks", "readers", "scene")}
@@ -140,15 +154,19 @@ def is_in(path, folders):
 
 
 def check_in_window(path: str, name: str) -> str | None:
-    below = [file.removeprefix(PATH["window"] + "/") for file in (path, name)]
-    if below[1] in ("window.h", "features/lectures/projector.h"):  # they only declare
+    below = [file.removeprefix(PATH["window"] + "/").split("/") for file in (path, name)]
+    if below[1] == ["window.h"]:  # it only declares what the command line may call
         return None
-    source, target = (file.split("/")[0] if "/" in file and not file.startswith(("common", "features", "shell")) else "App" for file in below)
+    source, target = (steps[0] if len(steps) > 1 else "App" for steps in below)
     for folder in (source, target):
         if folder not in WINDOW_ORDER:
             return f"the window's folder {folder} has no place in WINDOW_ORDER"
-    if WINDOW_ORDER.index(target) > WINDOW_ORDER.index(source):
+    if WINDOW_ORDER.index(target) > WINDOW_ORDER.index(source) or (target == "App" and source in ("features", "shell")):
         return f"in the window, {source} must not see {target}: {name}"
+    if source == target == "features":
+        user, used = below[0][1], below[1][1]
+        if user != used and used not in BUILDS_ON.get(user, ()):
+            return f"the feature {user} does not build on {used}: {name}"
     return None
 
 
@@ -187,6 +205,8 @@ def check(root):
         for number, line in enumerate(code_only(read(root, path)).split("\n"), 1):
             if SCENE_INPUT.search(line) and path.startswith("app/") and path != "app/presenting/pictures.cc":
                 problems.append(Problem(path, number, "draw ring and logs with app/presenting/pictures.h"))
+            if OWN_TO_FEATURES.search(line) and not is_in(path, (PATH["window"] + "/features", PATH["window"] + "/shell")):
+                problems.append(Problem(path, number, "this belongs into the folder of a feature"))
             match = INCLUDE.match(line)
             if not match:
                 continue

@@ -1,5 +1,8 @@
 // The bar, a node's buttons and drags on the class picture, with real clicks on each screen.
 #include "app/front_ends/window/features/lectures/acting.h"
+#include "app/front_ends/window/features/lectures/audience.h"
+#include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
 
 #include <gtest/gtest.h>
 
@@ -35,10 +38,10 @@ class MouseLecturer {
 
   void open_lecture(std::size_t scene, std::size_t press) {
     ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/lecture.playlist")));
-    ASSERT_TRUE(h.app().lecture().go_to(scene, press));
+    ASSERT_TRUE(h.app().part<Lecture>().go_to(scene, press));
     h.frame(3);
   }
-  const presenting::Sight& sight() { return h.app().audience().sight(); }
+  const presenting::Sight& sight() { return h.app().part<Audience>().sight(); }
   std::string named(const std::string& name) const {
     return seat_ == Seat::kWall ? "wall." + name : name;
   }
@@ -169,7 +172,7 @@ TEST_P(ActingOn, ADragOnAScriptedRingLeavesTheScriptAndOneClickReturns) {
   ASSERT_EQ(l.sight().needs().form, class_picture::Form::kRing);
   const presenting::Sight slide = l.sight();
   l.hold(l.at("node:n2"), l.at("node:n1"));
-  EXPECT_FALSE(l.h.app().lecture().now()->improvises());
+  EXPECT_FALSE(l.h.app().part<Lecture>().now()->improvises());
   l.release();
   EXPECT_EQ(l.cuts(), "21");
   l.click({"bar.script"});
@@ -305,7 +308,7 @@ TEST(ActingBar, FadesAfterThePointerRestsElsewhereAndNothingMoves) {
   EXPECT_TRUE(l.h.draws("Compact"));
   l.wait(0.8);
   EXPECT_FALSE(l.h.draws("Compact"));
-  EXPECT_FALSE(l.h.app().audience().acting().moving());
+  EXPECT_FALSE(l.h.app().part<Audience>().acting().moving());
   EXPECT_EQ(l.at("node:n5").y, y);
 }
 
@@ -377,7 +380,7 @@ TEST(ActingBar, ActingInThePastOfARecordingKeepsItsFuture) {
 TEST(ActingBar, WaitsWhileARoomShowsItsCode) {
   MouseLecturer l(Seat::kNotes);
   l.open_lecture(2, 1);
-  ASSERT_TRUE(l.h.app().classroom().open("127.0.0.1:0"));
+  ASSERT_TRUE(l.h.app().part<Classroom>().open("127.0.0.1:0"));
   l.h.frame(3);
   EXPECT_FALSE(l.has("bar.partition"));
   l.h.key(key::kPageDown);
@@ -389,7 +392,7 @@ TEST(ActingBar, WaitsWhileARoomShowsItsCode) {
 std::string texts_under(MouseLecturer& l, const std::string& start) {
   std::string under;
   const std::vector<Fonts::Drawn> texts = l.h.drawn();
-  for (const auto& [name, label] : l.h.app().audience().acting().labels) {
+  for (const auto& [name, label] : l.h.app().part<Audience>().acting().labels) {
     if (!name.starts_with(start)) continue;
     const auto [low, high, enabled] = l.h.app().gui().widgets.find(name).value();
     for (const Fonts::Drawn& one : texts) {
@@ -428,7 +431,7 @@ TEST(ActingBar, TheBarAndTheConsoleCoverNothingAtAnySize) {
 TEST(ActingBar, CoversNoTextOfASlide) {
   MouseLecturer l(Seat::kDemo, {1024, 768});
   l.open_lecture(0, 0);
-  while (l.h.app().lecture().now()->place().scene < 3) {
+  while (l.h.app().part<Lecture>().now()->place().scene < 3) {
     l.h.hover("stage");
     EXPECT_FALSE(l.has("bar.play")) << l.sight().words.headline;
     l.reach_bar();

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 
@@ -36,7 +37,7 @@ TEST(AnswersPage, AStaleReadIsToldWithoutBeingAskedFor) {
   EXPECT_TRUE(is_broken(h));
   ASSERT_TRUE(h.click("verdict"));
   EXPECT_EQ(h.state().page, Page::kChecks);
-  EXPECT_EQ(h.state().check_chosen, check::Property::kLinearizability);
+  EXPECT_EQ(h.state().own<WatchState>().check_chosen, check::Property::kLinearizability);
   ASSERT_TRUE(h.click("check.later"));
   EXPECT_EQ(h.state().selected.kind, scene::Target::Kind::kFact);
   open_requests(h.state());

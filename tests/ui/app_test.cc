@@ -7,6 +7,8 @@
 #include <set>
 
 #include "app/explaining/explain/first_start.h"
+#include "app/front_ends/window/common/action_names.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/files/scratch_folder.h"
 #include "app/support/files/whole_file.h"
@@ -235,7 +237,7 @@ TEST(Window, SavesAndOpensARecording) {
   EXPECT_EQ(h.state().dialog.open, Dialog::kNone) << h.state().dialog.error;
   ASSERT_TRUE(std::filesystem::exists(path));
   // Again under the same name asks.
-  h.app().perform(Action::kSaveAs);
+  h.app().perform(action::kSaveAs);
   h.frame(2);
   h.replace(path);
   ASSERT_TRUE(h.click("dialog.yes"));
@@ -451,7 +453,7 @@ TEST(Window, EventListFilters) {
   ASSERT_TRUE(h.click("events.filter"));
   h.type("leads term");
   h.frame(2);
-  EXPECT_EQ(h.state().event_filter.text, "leads term");
+  EXPECT_EQ(h.state().own<WatchState>().event_filter.text, "leads term");
 }
 
 TEST(Window, EventsAreListedByNodeTermAndKindAndCanBeChosen) {
@@ -465,14 +467,14 @@ TEST(Window, EventsAreListedByNodeTermAndKindAndCanBeChosen) {
   h.session().tick(sim::ticks(10));
   ASSERT_TRUE(h.click("tab:Moments"));
   ASSERT_TRUE(h.click("events.node:n2"));
-  EXPECT_EQ(h.state().event_filter.text, "n2");
+  EXPECT_EQ(h.state().own<WatchState>().event_filter.text, "n2");
   ASSERT_TRUE(h.click("events.group"));
   ASSERT_TRUE(h.click("events.decisions"));
-  EXPECT_EQ(h.state().event_filter.group, explain::EventGroup::kDecisions);
+  EXPECT_EQ(h.state().own<WatchState>().event_filter.group, explain::EventGroup::kDecisions);
   h.frame(2);
   explain::EventLog log;
   const explain::Words words = [](const sim::Fact& fact) { return words::narrate(fact); };
-  log.update(h.session().facts(), h.state().event_filter, words);
+  log.update(h.session().facts(), h.state().own<WatchState>().event_filter, words);
   ASSERT_FALSE(log.lines().empty());
   for (const explain::EventLine& line : log.lines()) EXPECT_EQ(line.node.value, 2u);
   const std::size_t all = log.lines().size();
@@ -494,14 +496,14 @@ TEST(Window, EventsAreListedByNodeTermAndKindAndCanBeChosen) {
   EXPECT_GE(filled, 2u);
   log.update(h.session().facts(), {"n2 no such word", explain::EventGroup::kAll}, words);
   EXPECT_TRUE(log.lines().empty());
-  log.update(h.session().facts(), h.state().event_filter, words);
+  log.update(h.session().facts(), h.state().own<WatchState>().event_filter, words);
   const std::uint64_t newest = log.lines().back().id;
   ASSERT_TRUE(h.click("event:" + std::to_string(newest)));
   EXPECT_EQ(h.state().selected.kind, scene::Target::Kind::kFact);
   EXPECT_EQ(h.state().selected.fact, newest);
   EXPECT_TRUE(h.draws("Because")) << "below the list";
   ASSERT_TRUE(h.click("events.node:n2"));
-  EXPECT_EQ(h.state().event_filter.text, "");
+  EXPECT_EQ(h.state().own<WatchState>().event_filter.text, "");
 }
 
 TEST(Window, AWriteNeedsNoKeyboardAndAnotherBeginsAtTheKey) {

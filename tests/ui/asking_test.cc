@@ -1,6 +1,8 @@
 // Questions in the window: a click asks, the answer follows the run, and a branch shows the way on.
 #include <gtest/gtest.h>
 
+#include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/source_tree.h"
@@ -36,7 +38,7 @@ void click_card(Harness& h, const std::string& card) {
 }
 
 std::string open_question(Harness& h) {
-  const Asking::Open* open = h.app().asking().open();
+  const Asking::Open* open = h.app().part<Asking>().open();
   return open == nullptr ? "" : why::print(open->question);
 }
 
@@ -60,7 +62,7 @@ TEST(AskingWhy, TheRunThatShowsItIsABranch) {
   EXPECT_TRUE(h.app().playback().moves());
   ASSERT_TRUE(h.frames_until(60 * 10, [&] { return !h.app().playback().moves(); }));
   h.frame();
-  const Asking::Open& open = *h.app().asking().open();
+  const Asking::Open& open = *h.app().part<Asking>().open();
   EXPECT_FALSE(open.answer->holds);
   EXPECT_TRUE(open.searched.english().ends_with("if you heal the network."));
   h.app().playback().open_branch(0);
@@ -137,7 +139,7 @@ TEST(AskingWhy, ATraceAnswersAndTheAnswerFollowsItsLines) {
   const sim::Position asked = h.app().playback().run().view().position;
   h.app().commands().run({"why vote n3"});
   h.frame(2);
-  const Asking::Open& open = *h.app().asking().open();
+  const Asking::Open& open = *h.app().part<Asking>().open();
   const std::string said = why::text_of(*open.answer).english();
   EXPECT_NE(said.find("n3 has voted for n"), std::string::npos) << said;
   EXPECT_FALSE(h.has("answer.show"));

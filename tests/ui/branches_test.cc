@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "app/front_ends/window/features/step/actions.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -121,7 +122,7 @@ TEST(StopDialog, TimeStopsWhereItComesTrue) {
   EXPECT_NE(h.state().notice.find("stopped: leader any"), std::string::npos) << h.state().notice;
   ASSERT_TRUE(h.session().back().has_value());
   EXPECT_EQ(h.view().leader, raft::kNoNode);
-  h.app().perform(Action::kStops);
+  h.app().perform(action::kStops);
   h.frame(2);
   ASSERT_TRUE(h.click("dialog.forget0"));
   EXPECT_TRUE(h.session().breakpoints().empty());

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "app/explaining/explain/causes.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/checks/checker_set.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/ui/harness.h"
@@ -70,7 +71,7 @@ TEST(Checks, AHealthyRunHoldsAndSaysWhatItDoesNotCheck) {
 TEST(Checks, AViolationShowsItselfWithItsTwoFacts) {
   Harness h(played(kLostDisk));
   EXPECT_EQ(h.state().page, Page::kChecks);
-  EXPECT_EQ(h.state().check_chosen, check::Property::kLeaderCompleteness);
+  EXPECT_EQ(h.state().own<WatchState>().check_chosen, check::Property::kLeaderCompleteness);
   const check::Violation violation = h.session().violations().front();
   ASSERT_TRUE(h.click("check.later"));
   EXPECT_EQ(h.state().selected.kind, scene::Target::Kind::kFact);
@@ -86,7 +87,7 @@ TEST(Checks, AViolationShowsItselfWithItsTwoFacts) {
   ASSERT_TRUE(h.click("chain:" + std::to_string(third)));
   EXPECT_EQ(h.state().selected.fact, third);
   ASSERT_TRUE(h.click("check:state-machine-safety"));
-  EXPECT_EQ(h.state().check_chosen, check::Property::kStateMachineSafety);
+  EXPECT_EQ(h.state().own<WatchState>().check_chosen, check::Property::kStateMachineSafety);
   // The first tab shows the fact's own causes.
   ASSERT_TRUE(h.click("tab:Node"));
   EXPECT_TRUE(h.has("cause:" + std::to_string(chain[3]->id)));

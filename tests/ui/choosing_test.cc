@@ -5,6 +5,8 @@
 #include <fstream>
 #include <thread>
 
+#include "app/front_ends/window/common/action_names.h"
+#include "app/front_ends/window/features/sharing/export_state.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/files/whole_file.h"
 #include "tests/ui/harness.h"
@@ -50,7 +52,7 @@ class ChoosingTest : public testing::Test {
     h.frame(3);
   }
   void finish_export() {
-    for (int i = 0; i < 6000 && h.state().exporting.running; ++i) {
+    for (int i = 0; i < 6000 && h.state().own<ExportState>().running; ++i) {
       h.frame();
       std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
@@ -67,23 +69,23 @@ class ChoosingTest : public testing::Test {
 };
 
 TEST_F(ChoosingTest, SaveGoesIntoAFolderAndOpenBeginsThere) {
-  perform(Action::kSave);
+  perform(action::kSave);
   EXPECT_TRUE(h.draws("old.raftrec"));
   click("dialog.file:1");  // deeper/
   click("dialog.yes");
   EXPECT_TRUE(there("deeper/run.raftrec"));
   EXPECT_EQ(h.state().notice, "saved run.raftrec in " + folder + "deeper/");
   EXPECT_EQ(h.app().look().settings().folder, folder + "deeper");
-  perform(Action::kOpen);
+  perform(action::kOpen);
   EXPECT_EQ(h.state().dialog.path, folder + "deeper/");
 }
 
 TEST_F(ChoosingTest, TypingReplacesTheNameAndAWholePathTheFolderToo) {
-  perform(Action::kSave);
+  perform(action::kSave);
   h.type("mine");
   h.key(key::kEnter);
   EXPECT_TRUE(there("mine.raftrec"));
-  perform(Action::kSaveAs);
+  perform(action::kSaveAs);
   h.type(folder + "deeper//other.raftrec");
   EXPECT_EQ(h.state().dialog.path, folder + "deeper//other.raftrec");
   h.key(key::kEnter);
@@ -91,7 +93,7 @@ TEST_F(ChoosingTest, TypingReplacesTheNameAndAWholePathTheFolderToo) {
 }
 
 TEST_F(ChoosingTest, AClickOnAFileDoesNotWriteOverIt) {
-  perform(Action::kSave);
+  perform(action::kSave);
   click("dialog.file:2");
   EXPECT_EQ(dialog(), Dialog::kSave);
   click("dialog.yes");
@@ -103,7 +105,7 @@ TEST_F(ChoosingTest, AClickOnAFileDoesNotWriteOverIt) {
 
 TEST_F(ChoosingTest, SaveListsOnlyFilesOfItsKind) {
   std::ofstream(folder + "mine.scenario") << "tick\n";
-  perform(Action::kSave);
+  perform(action::kSave);
   EXPECT_TRUE(h.draws("old.raftrec"));
   EXPECT_FALSE(h.draws("mine.scenario"));
 }
@@ -111,7 +113,7 @@ TEST_F(ChoosingTest, SaveListsOnlyFilesOfItsKind) {
 TEST_F(ChoosingTest, TheNameIsInSightInALongFolder) {
   h.state().folder = folder + std::string(100, 'x');
   std::filesystem::create_directories(h.state().folder);
-  perform(Action::kSave);
+  perform(action::kSave);
   h.frame(2);
   const std::optional<ImVec2> caret = imgui::caret();
   ASSERT_TRUE(caret);
@@ -122,13 +124,13 @@ TEST_F(ChoosingTest, TheNameIsInSightInALongFolder) {
 
 TEST_F(ChoosingTest, AFolderThatIsGoneIsForgotten) {
   h.state().folder = folder + "gone";
-  perform(Action::kSave);
+  perform(action::kSave);
   EXPECT_EQ(h.state().dialog.path, (std::filesystem::current_path() / "run.raftrec").string());
 }
 
 TEST_F(ChoosingTest, ALongListTurnsWithClicks) {
   for (char name = 'a'; name <= 'n'; ++name) std::ofstream(folder + name + ".scenario") << "tick\n";
-  perform(Action::kOpen);
+  perform(action::kOpen);
   EXPECT_FALSE(h.draws("old.raftrec"));
   click("dialog.more");
   EXPECT_TRUE(h.draws("old.raftrec"));
@@ -137,7 +139,7 @@ TEST_F(ChoosingTest, ALongListTurnsWithClicks) {
 }
 
 TEST_F(ChoosingTest, ExportBrowsesInTheList) {
-  perform(Action::kExport);
+  perform(action::kExport);
   click("dialog.browse");
   click("dialog.no");
   EXPECT_EQ(dialog(), Dialog::kExport);
@@ -152,7 +154,7 @@ TEST_F(ChoosingTest, ExportBrowsesInTheList) {
 TEST_F(ChoosingTest, TheDesktopIsAskedWhileTimeGoesOn) {
   with_desktop();
   h.state().playing = true;
-  perform(Action::kSave);
+  perform(action::kSave);
   EXPECT_TRUE(asked.saving);
   EXPECT_EQ(asked.folder + asked.name, folder + "run.raftrec");
   const sim::Position before = h.session().position();
@@ -161,7 +163,7 @@ TEST_F(ChoosingTest, TheDesktopIsAskedWhileTimeGoesOn) {
   reply(FileAnswerKind::kChosen, folder + "old.raftrec");
   EXPECT_EQ(dialog(), Dialog::kNone) << "it has asked about overwriting itself";
   EXPECT_NE(old(), "mine");
-  perform(Action::kOpen);
+  perform(action::kOpen);
   EXPECT_FALSE(asked.saving);
   reply(FileAnswerKind::kChosen, folder + "old.raftrec");
   EXPECT_EQ(open, 0);
@@ -169,7 +171,7 @@ TEST_F(ChoosingTest, TheDesktopIsAskedWhileTimeGoesOn) {
 
 TEST_F(ChoosingTest, AnEndingThatWeAddMayLeadToAFileThatNobodyWasAskedAbout) {
   with_desktop();
-  perform(Action::kSave);
+  perform(action::kSave);
   reply(FileAnswerKind::kChosen, folder + "old");
   EXPECT_EQ(dialog(), Dialog::kOverwrite);
   EXPECT_EQ(old(), "mine");
@@ -177,19 +179,19 @@ TEST_F(ChoosingTest, AnEndingThatWeAddMayLeadToAFileThatNobodyWasAskedAbout) {
 
 TEST_F(ChoosingTest, CancellingOnTheWayOutLosesNothing) {
   with_desktop();
-  perform(Action::kQuit);
+  perform(action::kQuit);
   click("dialog.yes");
   reply(FileAnswerKind::kCancelled);
   EXPECT_EQ(dialog(), Dialog::kNone);
   EXPECT_TRUE(h.app().files().unsaved());
-  perform(Action::kSave);
+  perform(action::kSave);
   reply(FileAnswerKind::kChosen, folder + "new.raftrec");
   EXPECT_FALSE(h.state().quit) << "that wish was given up";
 }
 
 TEST_F(ChoosingTest, SavingOnTheWayOutGoesOn) {
   with_desktop();
-  perform(Action::kQuit);
+  perform(action::kQuit);
   click("dialog.yes");
   reply(FileAnswerKind::kChosen, folder + "new.raftrec");
   EXPECT_TRUE(there("new.raftrec"));
@@ -198,7 +200,7 @@ TEST_F(ChoosingTest, SavingOnTheWayOutGoesOn) {
 
 TEST_F(ChoosingTest, TheListTakesOverFromADesktopThatFails) {
   with_desktop();
-  perform(Action::kSave);
+  perform(action::kSave);
   reply(FileAnswerKind::kFailed);
   click("dialog.yes");
   EXPECT_TRUE(there("run.raftrec"));
@@ -206,7 +208,7 @@ TEST_F(ChoosingTest, TheListTakesOverFromADesktopThatFails) {
 
 TEST_F(ChoosingTest, APlaceThatCannotBeWrittenIsToldInTheList) {
   with_desktop();
-  perform(Action::kSave);
+  perform(action::kSave);
   reply(FileAnswerKind::kChosen, folder + "gone/run.raftrec");
   EXPECT_EQ(dialog(), Dialog::kSave);
   EXPECT_NE(h.state().dialog.error.find("gone"), std::string::npos);
@@ -215,10 +217,10 @@ TEST_F(ChoosingTest, APlaceThatCannotBeWrittenIsToldInTheList) {
 
 TEST_F(ChoosingTest, TheWindowCanCloseTheDesktopsDialog) {
   with_desktop();
-  perform(Action::kOpen);
+  perform(action::kOpen);
   h.key(key::kEscape);
   EXPECT_EQ(open, 0);
-  perform(Action::kOpen);
+  perform(action::kOpen);
   click("dialog.here");
   EXPECT_EQ(open, 0);
   EXPECT_TRUE(h.draws("old.raftrec"));
@@ -226,7 +228,7 @@ TEST_F(ChoosingTest, TheWindowCanCloseTheDesktopsDialog) {
 
 TEST_F(ChoosingTest, ExportAsksTheDesktopLast) {
   with_desktop();
-  perform(Action::kExport);
+  perform(action::kExport);
   click("share:The run as data");
   click("dialog.yes");
   EXPECT_EQ(asked.name, "run.json");
@@ -235,7 +237,7 @@ TEST_F(ChoosingTest, ExportAsksTheDesktopLast) {
   click("dialog.yes");
   reply(FileAnswerKind::kChosen, folder + "facts.json");
   finish_export();
-  EXPECT_EQ(h.state().exporting.written, folder + "facts.json");
+  EXPECT_EQ(h.state().own<ExportState>().written, folder + "facts.json");
 }
 
 TEST(FolderSetting, ComesBackAndCannotBringOtherSettings) {

@@ -5,6 +5,14 @@
 #include <thread>
 
 #include "app/classroom/network/server.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/lectures/actions.h"
+#include "app/front_ends/window/features/lectures/audience.h"
+#include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/learning.h"
+#include "app/front_ends/window/features/sharing/actions.h"
 #include "app/front_ends/window/platform/png.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/play.h"
@@ -19,7 +27,7 @@ class RoomInWindow : public testing::Test {
  protected:
   RoomInWindow() : h(started(), 1280, 720) { h.state().theme = &scene::projector_theme(); }
 
-  const host::Host& host() { return *h.app().classroom().host(); }
+  const host::Host& host() { return *h.app().part<Classroom>().host(); }
   // A room elsewhere answers in real time.
   bool until(const std::function<bool()>& done) {
     for (int i = 0; i < 3000 && !done(); ++i) {
@@ -31,11 +39,11 @@ class RoomInWindow : public testing::Test {
   }
   void connect(const std::string& where) {
     h.frame();
-    h.app().perform(Action::kRoom);
+    h.app().perform(action::kRoom);
     h.frame(3);
     h.replace(where);
     h.key(key::kEnter);
-    ASSERT_NE(h.app().classroom().host(), nullptr) << h.state().dialog.error;
+    ASSERT_NE(h.app().part<Classroom>().host(), nullptr) << h.state().dialog.error;
     ASSERT_TRUE(until([&] { return host().report() != nullptr; })) << host().trouble();
     address = host().report()->address;
   }
@@ -65,7 +73,7 @@ class RoomInWindow : public testing::Test {
     }
   }
   bool voted(const std::string& some) {
-    return h.app().audience().sight().words.corner.starts_with(some + " have voted");
+    return h.app().part<Audience>().sight().words.corner.starts_with(some + " have voted");
   }
   void open_lecture() {
     ASSERT_TRUE(h.app().open_file(in_source_tree("tests/room/short.playlist")));
@@ -81,7 +89,7 @@ TEST_F(RoomInWindow, AClassVotesOnDrawnLogsAndThenSeesTheRun) {
   join(3);
   h.key(key::kEscape);
   h.key('3', true);
-  h.app().setting_up().start_from("8c");
+  h.app().part<SettingUp>().start_from("8c");
   ASSERT_TRUE(h.click("drawn.hide"));
   EXPECT_FALSE(h.draws("safe") || h.draws("can win") || h.has("proof:lose:2:2"));
   ASSERT_TRUE(h.click("pose:entry:2:2"));
@@ -105,8 +113,8 @@ TEST_F(RoomInWindow, AClassVotesOnDrawnLogsAndThenSeesTheRun) {
   ASSERT_TRUE(h.frames_until(2000, [&] { return !h.app().playback().moves(); }));
   EXPECT_EQ(h.view().leader, raft::NodeId{5});
   h.key(key::kPageDown);
-  EXPECT_TRUE(h.state().shown.sets_up() && h.app().setting_up().practice() == nullptr);
-  EXPECT_TRUE(h.app().learning().memory().learnt().empty());
+  EXPECT_TRUE(h.state().shown.sets_up() && h.app().part<SettingUp>().practice() == nullptr);
+  EXPECT_TRUE(h.app().part<Learning>().memory().learnt().empty());
 }
 
 TEST_F(RoomInWindow, AClassVotesTwiceAndTheTalliesAreSavedAfterTheRoomHasClosed) {
@@ -132,11 +140,11 @@ TEST_F(RoomInWindow, AClassVotesTwiceAndTheTalliesAreSavedAfterTheRoomHasClosed)
   h.key(key::kF11);
   h.key(key::kPageDown);
   EXPECT_TRUE(h.draws("89%"));
-  EXPECT_EQ(h.app().audience().sight().words.options[1].earlier_share, 3.0F / 9);
+  EXPECT_EQ(h.app().part<Audience>().sight().words.options[1].earlier_share, 3.0F / 9);
   picture("result");
-  h.app().perform(Action::kCloseRoom);
+  h.app().perform(action::kCloseRoom);
   EXPECT_EQ(ask_room(address, "/", ""), "");
-  h.app().perform(Action::kSaveTallies);
+  h.app().perform(action::kSaveTallies);
   h.frame(3);
   const std::string path = testing::TempDir() + "tallies-" + std::to_string(::getpid()) + ".csv";
   h.key('A', true);
@@ -160,7 +168,7 @@ TEST_F(RoomInWindow, GremlinsInALessonLeaveItsNextStepsAsTheyWere) {
   EXPECT_TRUE(h.draws("0 committed writes lost"));
   picture("gremlins");
   for (int i = 0; i < 3; ++i) h.key(key::kPageDown);
-  EXPECT_EQ(h.app().guide().lesson()->error, "");
+  EXPECT_EQ(h.app().part<Guide>().lesson()->error, "");
   EXPECT_EQ(h.view().node({3})->role, sim::RoleName::kCandidate);
   EXPECT_TRUE(h.view().requests.empty());
 }
@@ -169,9 +177,9 @@ TEST_F(RoomInWindow, FigureEightReturnsToItsStepHoweverAGameEnds) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/10-figure-8.md")));
   connect("127.0.0.1:0");
   h.key(key::kPageDown);
-  presenting::Lecture& lecture = *h.app().lecture().now();
-  const std::array<Action, 4> ends = {Action::kGremlins, Action::kNextBookmark,
-                                      Action::kPreviousBookmark, Action::kEventBack};
+  presenting::Lecture& lecture = *h.app().part<Lecture>().now();
+  const std::array<Action, 4> ends = {action::kGremlins, action::kNextBookmark,
+                                      action::kPreviousBookmark, action::kEventBack};
   for (std::size_t point = 0; lecture.upcoming().sight != nullptr; ++point) {
     const lesson::Moment before = lesson::moment_of(h.session());
     h.key('Z');
@@ -193,11 +201,12 @@ TEST_F(RoomInWindow, FigureEightReturnsToItsStepHoweverAGameEnds) {
 
 TEST_F(RoomInWindow, AGameDoesNotDoALessonsTaskOrTouchTheNextLesson) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
-  h.app().guide().pass_until([](const auto& walk) { return walk.waits() == lesson::Waits::kGoal; });
+  h.app().part<Guide>().pass_until(
+      [](const auto& walk) { return walk.waits() == lesson::Waits::kGoal; });
   connect("127.0.0.1:0");
-  while (h.app().lecture().now()->board().question.open) h.key(key::kPageDown);
+  while (h.app().part<Lecture>().now()->board().question.open) h.key(key::kPageDown);
   h.frame(2);
-  const lesson::Walkthrough& walk = h.app().guide().lesson()->walk();
+  const lesson::Walkthrough& walk = h.app().part<Guide>().lesson()->walk();
   ASSERT_EQ(walk.waits(), lesson::Waits::kGoal);
   h.key('O');
   const lesson::Commands* answer = walk.shown_step().by_hand();
@@ -211,7 +220,7 @@ TEST_F(RoomInWindow, AGameDoesNotDoALessonsTaskOrTouchTheNextLesson) {
   h.key('Z');
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/10-figure-8.md")));
   const std::uint64_t work = h.session().work();
-  h.app().classroom().put_away();
+  h.app().part<Classroom>().put_away();
   EXPECT_EQ(host().game(), nullptr);
   EXPECT_EQ(h.session().work(), work);
 }
@@ -220,7 +229,7 @@ TEST_F(RoomInWindow, TheDialogCancelsARunThatIsOnItsWayHome) {
   const auto server = *network::Server::start({.listen = "127.0.0.1:0"});
   connect(server->address() + "desk#" + server->key());
   h.session().tick(sim::ticks(2000));
-  h.app().perform(Action::kRoom);
+  h.app().perform(action::kRoom);
   h.frame(3);
   // The room cannot answer meanwhile, so the run stays on its way however soon it is prepared.
   server->with_routes([&](room::Routes& /*routes*/, double /*now*/) {
@@ -248,35 +257,36 @@ TEST_F(RoomInWindow, TheLectureGoesOnWhileARoomElsewhereIsGoneAndFindsItAgain) {
   ASSERT_TRUE(until([&] { return host().report() == nullptr; }));
   EXPECT_NE(h.state().notice.find("The lecture goes on"), std::string::npos);
   h.key(key::kPageDown);
-  EXPECT_TRUE(h.app().audience().sight().words.options[1].right);
+  EXPECT_TRUE(h.app().part<Audience>().sight().words.options[1].right);
   server = *network::Server::start(again);
   ASSERT_TRUE(until([&] { return host().report() != nullptr && host().report()->question == 1; }));
   EXPECT_EQ(host().polls().shown()->votes_now(), 2U);
   phones.clear();
   join(1);
-  h.app().classroom().give_home(60);
+  h.app().part<Classroom>().give_home(60);
   ASSERT_TRUE(until([&] { return host().screen() == host::Screen::kHome; })) << h.state().notice;
   picture("home");
   const std::string home = host().report()->souvenir_address.substr(address.size() - 1);
-  h.app().perform(Action::kCloseRoom);
+  h.app().perform(action::kCloseRoom);
   EXPECT_LT(ask_room(address, "/state", phones[0]).find(" 401 "), 20U);
   EXPECT_LT(ask_room(address, home, "").find(" 200 "), 20U);
 }
 
 TEST(RoomKeys, BelongToNoOtherAction) {
-  for (const Action action : {Action::kRoomCode, Action::kVoteAgain, Action::kGremlins,
-                              Action::kHandOver, Action::kShortFilm}) {
+  for (const Action action : {action::kRoomCode, action::kVoteAgain, action::kGremlins,
+                              action::kHandOver, action::kShortFilm}) {
     for (const ActionInfo& row : action_table())
-      EXPECT_TRUE(row.action == action || row.control || row.code != info(action).code) << row.name;
+      EXPECT_TRUE(row.action == action || row.control || row.code != info(action).code)
+          << row.action.name;
   }
 }
 
 TEST_F(RoomInWindow, AWrongKeyOrAddressIsExplained) {
   const auto server = *network::Server::start({.listen = "127.0.0.1:0"});
   h.frame();
-  EXPECT_NE(h.app().classroom().open(server->address()).error().message.find("desk#KEY"),
+  EXPECT_NE(h.app().part<Classroom>().open(server->address()).error().message.find("desk#KEY"),
             std::string::npos);
-  ASSERT_TRUE(h.app().classroom().open(server->address() + "#wrong"));
+  ASSERT_TRUE(h.app().part<Classroom>().open(server->address() + "#wrong"));
   ASSERT_TRUE(until([&] { return !host().trouble().empty(); }));
   EXPECT_NE(h.state().notice.find("the lecturer's key"), std::string::npos);
 }

@@ -1,6 +1,7 @@
 // The console takes what people guess, or offers a line that works.
 #include <gtest/gtest.h>
 
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/node_actions.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
@@ -119,11 +120,11 @@ TEST(ConsoleWords, TheLabelOfAnActionOnANodeIsItsCommand) {
   for (const ActionInfo& row : action_table()) {
     const OnNode* const action = row.on_node();
     // These choose their command, entry or key by the cluster's state.
-    if (action == nullptr || action->any_node || row.action == Action::kCutOff ||
-        row.action == Action::kDiskRotEntry || row.action == Action::kDiskRotKey)
+    if (action == nullptr || action->any_node || row.action == action::kCutOff ||
+        row.action == action::kDiskRotEntry || row.action == action::kDiskRotKey)
       continue;
     const auto typed = scenario::parse_statement(named_label(*action, node));
-    ASSERT_TRUE(typed) << row.name;
+    ASSERT_TRUE(typed) << row.action.name;
     EXPECT_EQ(scenario::print(*typed), scenario::print(*action->command(node, run.view())));
   }
 }

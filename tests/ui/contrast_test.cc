@@ -5,6 +5,7 @@
 #include <cmath>
 #include <set>
 
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 
@@ -37,7 +38,7 @@ TEST_P(DrawnText, StandsOutFromWhatItIsDrawnOn) {
   std::size_t looked = 0;
   for (const Page page : {Page::kNode, Page::kChecks, Page::kMoments}) {
     h.state().page = page;
-    h.state().node_page.unfolded.insert("disk");
+    h.state().own<WatchState>().node_page.unfolded.insert("disk");
     if (page == Page::kMoments) open_requests(h.state());
     h.frame(2);
     std::vector<Fonts::Drawn> drawn;

@@ -5,8 +5,15 @@
 #include <iterator>
 #include <thread>
 
+#include "app/front_ends/window/features/draw_logs/actions.h"
+#include "app/front_ends/window/features/lectures/actions.h"
+#include "app/front_ends/window/features/own_core/actions.h"
 #include "app/front_ends/window/features/own_core/core_checking.h"
 #include "app/front_ends/window/features/own_core/core_loop.h"
+#include "app/front_ends/window/features/step/actions.h"
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/step/stepping.h"
+#include "app/front_ends/window/features/story/actions.h"
 #include "raft/rng.h"
 #include "tests/source_tree.h"
 #include "tests/ui/same_moment.h"
@@ -25,7 +32,7 @@ class CoreChecks : public ScenarioWindow {
     write("raft.py", source);
     open("nodes 1\ncampaign n1\ntick 2\n", command());
   }
-  CoreChecking& checks() { return w.app().core_checking(); }
+  CoreChecking& checks() { return w.app().part<CoreChecking>(); }
   std::size_t place_of(const std::string& name) {
     std::size_t place = 0;
     while (checks().rows().at(place).name != name) ++place;
@@ -36,9 +43,9 @@ class CoreChecks : public ScenarioWindow {
   void stop_after(const std::string& name) {
     do {
       std::this_thread::sleep_for(std::chrono::milliseconds(2));
-      w.app().core_loop().follow(0);
+      w.app().part<CoreLoop>().follow(0);
       checks().follow();
-    } while (w.app().core_loop().busy() ||
+    } while (w.app().part<CoreLoop>().busy() ||
              (checks().stage() == Stage::kRuns && row(name).verdict == Verdict::kNotTried));
     checks().stop();
     w.h().settle();
@@ -53,7 +60,7 @@ class CoreChecks : public ScenarioWindow {
     rest();
   }
   std::string first_function() {
-    const step::OwnLines& lines = *w.app().stepping().own_lines();
+    const step::OwnLines& lines = *w.app().part<Stepping>().own_lines();
     return lines.listing.functions.empty() ? lines.why.english() : lines.listing.functions[0].name;
   }
 
@@ -90,10 +97,10 @@ TEST_F(CoreChecks, AClickOpensTheCauseAndTheOwnTextAndRunComeBack) {
   press(key::kEscape);
   EXPECT_EQ(digest(), own);
   EXPECT_TRUE(w.app().files().unsaved());
-  perform(Action::kUndo);
+  perform(action::kUndo);
   EXPECT_EQ(scripting().text(), bytes_of("a.scenario"));
   open_check("one-vote");
-  perform(Action::kEditCheck);
+  perform(action::kEditCheck);
   edit("nodes 3", "nodes 3 # mine");
   EXPECT_NE(scripting().text().find("# mine"), std::string::npos);
   EXPECT_EQ(row("one-vote").verdict, Verdict::kFails);
@@ -103,7 +110,7 @@ TEST_F(CoreChecks, ASaveDropsAllVerdictsAndChecksTheFailedOnesFirst) {
   begin_with(votes_twice);
   open_check("alone");
   open_check("one-vote");
-  perform(Action::kLeaveCheck);
+  perform(action::kLeaveCheck);
   checks().start_by_itself();
   save("def (\n");
   EXPECT_EQ(checks().count(Verdict::kNotTried), checks().rows().size());
@@ -119,8 +126,8 @@ TEST_F(CoreChecks, ASaveDropsAllVerdictsAndChecksTheFailedOnesFirst) {
 TEST_F(CoreChecks, TheOpenCheckAndThenTheOwnRunGetTheNewBuild) {
   begin_with(replaced(right, "            self.become_leader()", "            pass"));
   const std::string built = "'" + w.folder() + "built'";
-  perform(Action::kOwnCore);
-  ASSERT_TRUE(w.app().core_loop().allow(
+  perform(action::kOwnCore);
+  ASSERT_TRUE(w.app().part<CoreLoop>().allow(
       {"python3 -S " + built, true, "cp '" + w.folder() + "raft.py' " + built, w.folder()}));
   stop_after("alone");
   open_check("alone");
@@ -129,7 +136,7 @@ TEST_F(CoreChecks, TheOpenCheckAndThenTheOwnRunGetTheNewBuild) {
   EXPECT_FALSE(w.h().draws("This check fails"));
   stop_after("alone");
   EXPECT_TRUE(w.h().draws("This check holds"));
-  perform(Action::kLeaveCheck);
+  perform(action::kLeaveCheck);
   EXPECT_EQ(w.app().view().leader, raft::NodeId{1});
   EXPECT_EQ(row("alone").verdict, Verdict::kHolds);
 }
@@ -159,11 +166,11 @@ TEST_F(CoreChecks, ASaveGivesTheRecordingOfACheckTheVerdictOfItsRow) {
   ASSERT_TRUE((*run)->save(w.folder() + "a.raftrec"));
   ASSERT_TRUE(w.app().open_file(w.folder() + "a.raftrec", campaign, command()));
   w.h().settle();
-  EXPECT_EQ(w.app().stepping().own_lines()->lack, step::NoLines::kHasLines);
+  EXPECT_EQ(w.app().part<Stepping>().own_lines()->lack, step::NoLines::kHasLines);
   save(wrong + "# not yet\n");
   stop_after("alone");
   EXPECT_TRUE(w.h().draws("This check fails"));
-  perform(Action::kLeaveCheck);
+  perform(action::kLeaveCheck);
   EXPECT_FALSE(w.h().draws("Passes"));
   save(right);
   stop_after("alone");
@@ -176,8 +183,8 @@ TEST_F(CoreChecks, ARecordingStartsNoCheck) {
   w.restart();
   checks().start_by_itself();
   ASSERT_TRUE(w.app().open_file(w.folder() + "a.raftrec"));
-  perform(Action::kStepMode);
-  perform(Action::kCheckCore);
+  perform(action::kStepMode);
+  perform(action::kCheckCore);
   EXPECT_EQ(checks().stage(), Stage::kNoCore);
   ASSERT_EQ(dialog(), Dialog::kOwnCore);
   ASSERT_TRUE(w.h().click("dialog.yes"));
@@ -208,7 +215,7 @@ TEST_F(CoreChecks, APageChecksBehindTheWaitingScreenAndACoreNamesItsCourse) {
   begin_with(replaced(right, start,
                       start + "        answer['course'] = 'course' in request and '6.5840'\n"));
   w.app().set_display([&](const Waiting&) { return checks().count(Verdict::kHolds) == 0; });
-  perform(Action::kCheckCore);
+  perform(action::kCheckCore);
   EXPECT_EQ(checks().stage(), Stage::kRests);
   EXPECT_EQ(checks().problem(), "");
   EXPECT_EQ(checks().rows().front().verdict, Verdict::kHolds);
@@ -236,9 +243,9 @@ TEST_F(CoreChecks, ACoreThatDidNotStartIsAskedForItsCourseAgain) {
 TEST_F(CoreChecks, EqualDifferencesShareOneCard) {
   write("raft.py",
         replaced(right, "self.last + 1) for", "self.last + 1, match=self.last + 1) for"));
-  w.state().step.folder = w.folder();
+  w.state().own<StepState>().folder = w.folder();
   open("nodes 5\ncampaign n1\nuntil leader n1\n", command());
-  w.state().step.tab = StepTab::kEvent;
+  w.state().own<StepState>().tab = StepTab::kEvent;
   w.h().settle();
   const auto texts = w.h().drawn();
   EXPECT_EQ(std::count_if(texts.begin(), texts.end(),
@@ -251,7 +258,7 @@ TEST_F(CoreChecks, EqualDifferencesShareOneCard) {
 
 // Each label that states a verdict or a count must agree with the rows.
 TEST_F(CoreChecks, RandomActionsLoseNothingAndTheLabelsStayTrue) {
-  using enum Action;
+  using namespace action;  // NOLINT(*-using-namespace)
   const Action actions[] = {kLeaveCheck, kEscape,     kWatchMode, kStepMode,
                             kSetUpMode,  kStoryMode,  kEditCheck, kEventBack,
                             kDemo,       kStopChecks, kOwnCore,   kNewScenario};
@@ -263,7 +270,7 @@ TEST_F(CoreChecks, RandomActionsLoseNothingAndTheLabelsStayTrue) {
   raft::Rng rng(1, 1);
   for (int i = 0; i < 40; ++i) {
     const Action action = actions[rng.below(std::size(actions))];
-    SCOPED_TRACE(std::string(info(action).name));
+    SCOPED_TRACE(std::string(action.name));
     if (rng.below(2) == 0) {
       w.app().perform(kStepMode);
       checks().open("alone");
@@ -272,7 +279,7 @@ TEST_F(CoreChecks, RandomActionsLoseNothingAndTheLabelsStayTrue) {
     perform(action);
     if (dialog() != Dialog::kNone) perform(kEscape);
     ASSERT_EQ(misfit_of_shown(w.h()), "");
-    ASSERT_EQ(w.app().scenario_file().text(), text);
+    ASSERT_EQ(w.app().part<ScenarioFile>().text(), text);
     ASSERT_EQ(w.app().files().own_run().tip(), end);
     if (!w.state().shown.has(Show::kStep)) continue;
     const std::size_t all = checks().rows().size();

@@ -1,5 +1,10 @@
 // Saving the source of an own core plays the whole scenario again. The core is a copy of raft.py.
 #include "app/front_ends/window/features/own_core/core_loop.h"
+#include "app/front_ends/window/features/own_core/actions.h"
+#include "app/front_ends/window/features/own_core/own_cores.h"
+#include "app/front_ends/window/features/step/actions.h"
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/shell/actions.h"
 
 #include <chrono>
 #include <filesystem>
@@ -25,10 +30,10 @@ class CoreLoops : public ScenarioWindow {
     return "sh -c 'cd \"" + w.folder() + "\"; " + script + "'";
   }
   void allow(const std::string& core, const std::string& built_by) {
-    perform(Action::kOwnCore);
+    perform(action::kOwnCore);
     w.h().replace(core);
-    w.state().core.build = built_by;
-    w.state().core.folder = w.folder();
+    w.state().own<CoreState>().build = built_by;
+    w.state().own<CoreState>().folder = w.folder();
     ASSERT_TRUE(w.h().click("dialog.yes"));
     end_round();
   }
@@ -36,7 +41,7 @@ class CoreLoops : public ScenarioWindow {
     rest();
     while (loop().stage == Stage::kBuilding) {
       std::this_thread::sleep_for(std::chrono::milliseconds(5));
-      w.app().core_loop().follow(0);
+      w.app().part<CoreLoop>().follow(0);
     }
     rest();
   }
@@ -45,7 +50,7 @@ class CoreLoops : public ScenarioWindow {
     end_round();
     return loop().title.english();
   }
-  CoreState::Loop& loop() { return w.state().core.loop; }
+  CoreState::Loop& loop() { return w.state().own<CoreState>().loop; }
   using Stage = CoreState::Loop::Stage;
 
   const std::string right = *files::read_file(in_source_tree("assets/cores/raft.py"), 99'999);
@@ -84,17 +89,17 @@ TEST_F(CoreLoops, AnEditOfARecordingWaitsUntilItsCoreIsAllowed) {
   open(kNeedsACommit, command());
   ASSERT_TRUE(w.app().files().save(w.folder() + "a.raftrec"));
   ASSERT_TRUE(w.app().open_file(w.folder() + "a.raftrec"));
-  perform(Action::kStepMode);
+  perform(action::kStepMode);
   edit("put y 2", "put y 3");
   EXPECT_EQ(scripting().progress(), Scripting::Progress::kHeld);
-  EXPECT_TRUE(w.state().core.asked);
+  EXPECT_TRUE(w.state().needs_program);
   allow(command(), "");
   EXPECT_EQ(w.app().view().nodes[0].rows->at("y").value, "3");
 }
 
 TEST_F(CoreLoops, ALiveRunInWatchKeepsWhatLiesAfterThePosition) {
   write("raft.py", wrong);
-  ASSERT_TRUE(w.app().cores().start(command(), 1, 1));
+  ASSERT_TRUE(w.app().part<OwnCores>().start(command(), 1, 1));
   w.state().playing = false;
   w.app().commands().run({"campaign n1", "tick 3", "put x 1", "tick 4"});
   session::Session& run = w.app().session();
@@ -110,7 +115,7 @@ TEST_F(CoreLoops, ALiveRunInWatchKeepsWhatLiesAfterThePosition) {
 
 TEST_F(CoreLoops, ACommandThatHasBecomeImpossibleIsNoVerdictOnTheCore) {
   write("raft.py", right);
-  ASSERT_TRUE(w.app().cores().start(command(), 1, 2));
+  ASSERT_TRUE(w.app().part<OwnCores>().start(command(), 1, 2));
   w.state().playing = false;
   w.app().commands().run(
       {"campaign n1", "until in-flight vote n1->n2 = 1", "drop vote n1->n2", "put later 1"});
@@ -130,12 +135,12 @@ TEST_F(CoreLoops, TheCoreStaysForAScenarioThatIsOpenedBegunOrRecovered) {
   open("heel\n", command());
   open(kNeedsACommit);
   EXPECT_TRUE(fails());
-  perform(Action::kNewScenario);
+  perform(action::kNewScenario);
   edit("", kNeedsACommit);
   EXPECT_TRUE(fails());
   w.restart();
   open("nodes 1\n", command());
-  perform(Action::kRecover);
+  perform(action::kRecover);
   press(key::kEnter);
   rest();
   EXPECT_TRUE(fails());
@@ -193,10 +198,10 @@ TEST_F(CoreLoops, ABuildRunsBesideTheFramesAndItsErrorKeepsTheRun) {
   EXPECT_EQ(loop().title.english(), "The scenario holds now");
   EXPECT_FALSE(w.app().look_at_files());
   write("slow", "");
-  perform(Action::kBuildAgain);
+  perform(action::kBuildAgain);
   ASSERT_EQ(loop().stage, Stage::kBuilding);
   press(key::kEscape);
-  EXPECT_FALSE(w.app().core_loop().busy());
+  EXPECT_FALSE(w.app().part<CoreLoop>().busy());
 }
 
 TEST_F(CoreLoops, ACompiledCoreWaitsForItsNewBuild) {
@@ -222,7 +227,7 @@ TEST_F(CoreLoops, NoFileStartsAProgramAndTheConsentEndsWithTheWindow) {
   const auto has_run = [&] { return std::filesystem::remove(w.folder() + "ran"); };
   const auto open_and_save = [&](const std::string& file) {
     ASSERT_TRUE(w.app().open_file(w.folder() + file));
-    perform(Action::kStepMode);
+    perform(action::kStepMode);
     save(file, "other.py");
   };
   open(kNeedsACommit);
@@ -235,11 +240,11 @@ TEST_F(CoreLoops, NoFileStartsAProgramAndTheConsentEndsWithTheWindow) {
   ASSERT_TRUE(has_run());
   open_and_save("own.raftrec");
   open_and_save("a.scenario");
-  w.state().step.tab = StepTab::kResult;
+  w.state().own<StepState>().tab = StepTab::kResult;
   EXPECT_TRUE(w.h().draws("This run uses the built-in core, not yours."));
   open_and_save("own.raftrec");
   EXPECT_FALSE(has_run());
-  perform(Action::kBuildAgain);
+  perform(action::kBuildAgain);
   end_round();
   w.app().files().forgive();
   rest();
@@ -247,10 +252,10 @@ TEST_F(CoreLoops, NoFileStartsAProgramAndTheConsentEndsWithTheWindow) {
   EXPECT_TRUE(has_run());
   open_and_save("own.raftrec");
   edit("x 1", "x 5");
-  perform(Action::kRunScenario);
-  perform(Action::kBuildAgain);
+  perform(action::kRunScenario);
+  perform(action::kBuildAgain);
   EXPECT_EQ(dialog(), Dialog::kOwnCore);
-  EXPECT_EQ(w.state().core.build, "");
+  EXPECT_EQ(w.state().own<CoreState>().build, "");
   w.restart();
   press(key::kEnter);
   rest();

@@ -6,6 +6,8 @@
 #include <fstream>
 
 #include "app/front_ends/web/description.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "tests/ui/harness.h"
 
@@ -31,7 +33,7 @@ class CoverTest : public testing::Test {
     ASSERT_TRUE(opened) << opened.error().message;
     h.state().pane_open = true;
     h.frame(3);
-    ASSERT_NE(h.app().guide().lesson()->walk().asked(), nullptr);
+    ASSERT_NE(h.app().part<Guide>().lesson()->walk().asked(), nullptr);
   }
   void answer() {
     ASSERT_TRUE(h.click("lesson.choice:1"));
@@ -82,11 +84,11 @@ TEST_F(CoverTest, TimeWithoutAnEventIsSeen) {
 TEST_F(CoverTest, WhatBrokeIsNotToldUntilTheAnswer) {
   open("mistake term-lost-on-restart on\ncrash n2\nrestart n2\n", "checks");
   EXPECT_FALSE(h.session().violations().empty());
-  EXPECT_EQ(h.state().alarm, 0);
+  EXPECT_EQ(h.state().own<WatchState>().alarm, 0);
   EXPECT_TRUE(h.draws("checks are hidden"));
   answer();
   EXPECT_FALSE(h.draws("checks are hidden"));
-  EXPECT_GT(h.state().alarm, 0) << "now it is news";
+  EXPECT_GT(h.state().own<WatchState>().alarm, 0) << "now it is news";
 }
 
 TEST_F(CoverTest, NobodyForetellsWhatWillComeOfAMessage) {

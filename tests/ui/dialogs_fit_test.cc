@@ -1,6 +1,10 @@
 // Every dialog fits every screen.
 #include <gtest/gtest.h>
 
+#include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/sharing/export_state.h"
+#include "app/front_ends/window/shell/actions.h"
+#include "app/front_ends/window/shell/manual_pages.h"
 #include "tests/ui/every_size.h"
 
 namespace ui {
@@ -48,7 +52,7 @@ TEST(DialogFits, Options) { expect_dialog_fits(Dialog::kOptions); }
 TEST(DialogFits, Manual) { expect_dialog_fits(Dialog::kManual); }
 TEST(DialogFits, ManualPage) {
   expect_dialog_fits(Dialog::kManual,
-                     [](Harness& h) { h.state().manual = {.page = 2, .section = 1}; });
+                     [](Harness& h) { h.state().own<ManualPlace>() = {.page = 2, .section = 1}; });
 }
 TEST(DialogFits, StartFrom) { expect_dialog_fits(Dialog::kStartFrom); }
 TEST(DialogFits, PasteLogs) { expect_dialog_fits(Dialog::kPasteLogs); }
@@ -71,20 +75,21 @@ TEST(DialogFits, Room) { expect_dialog_fits(Dialog::kRoom); }
 
 TEST(DialogFits, OpenRoom) {
   expect_dialog_fits(Dialog::kRoom, [](Harness& h) {
-    ASSERT_TRUE(h.app().classroom().open("127.0.0.1:0"));
+    ASSERT_TRUE(h.app().part<Classroom>().open("127.0.0.1:0"));
     h.state().shown.close(Show::kDemo);
     h.state().dialog.open = Dialog::kRoom;
   });
 }
 
 TEST(DialogFits, Exported) {
-  expect_dialog_fits(Dialog::kExport,
-                     [](Harness& h) { h.state().exporting.written = h.state().dialog.path; });
+  expect_dialog_fits(Dialog::kExport, [](Harness& h) {
+    h.state().own<ExportState>().written = h.state().dialog.path;
+  });
 }
 
 TEST(DialogFits, TheButtonsStayInSightWhileTheContentScrolls) {
   Harness h(with_leader(), 844, 300);
-  h.app().perform(Action::kSettings);
+  h.app().perform(action::kSettings);
   h.frame(3);
   EXPECT_TRUE(h.has("dialog.no"));
   EXPECT_FALSE(h.has("settings.forget"));

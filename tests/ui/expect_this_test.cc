@@ -1,6 +1,8 @@
 // "Expect this" inserts a line that says what the user has pointed at, and that holds.
 #include <gtest/gtest.h>
 
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/support/characters/lines.h"
 #include "tests/ui/scripted.h"
 
@@ -9,7 +11,7 @@ namespace {
 
 // Opens a run in Step, in the middle of its last wait. n3 lacks the key.
 void step_into_written_run(Harness& h) {
-  ASSERT_TRUE(h.app().scripting().open(
+  ASSERT_TRUE(h.app().part<Scripting>().open(
       {.text = "nodes 3\ncrash n3\ncampaign n1\ntick 5\nput \"a b\" \"absent\"\ntick 20\n",
        .at = session::AtTick{{20'000}}}));
   h.frame();
@@ -23,7 +25,7 @@ std::string line_from_expect_menu(Harness& h) {
   const sim::Position before = h.session().position();
   if (!h.click("menu.expect")) return "no menu";
   wait_for_script(h);
-  const Scripting& scripting = h.app().scripting();
+  const Scripting& scripting = h.app().part<Scripting>();
   if (scripting.new_line() == 0) return "no line";
   EXPECT_EQ(h.session().position(), before);
   EXPECT_EQ(session::run_scenario_text(scripting.text(), "expected", {}).message, "");
@@ -53,7 +55,7 @@ TEST(ExpectThis, WorksOnThePageNode) {
   Harness h(started());
   step_into_written_run(h);
   h.state().selected = scene::Target::of_node({1});
-  h.state().step.tab = StepTab::kNode;
+  h.state().own<StepState>().tab = StepTab::kNode;
   h.settle();
   ASSERT_TRUE(h.right_click("node.role"));
   EXPECT_EQ(line_from_expect_menu(h), "expect role n1 = leader");

@@ -8,6 +8,8 @@
 #include <fstream>
 #include <thread>
 
+#include "app/front_ends/window/common/action_names.h"
+#include "app/front_ends/window/features/sharing/export_state.h"
 #include "app/front_ends/window/widgets/widgets.h"
 #include "app/support/files/whole_file.h"
 #include "tests/ui/harness.h"
@@ -31,12 +33,12 @@ class ExportDialog : public ::testing::Test {
   }
   // Another process works: frames, and time for it.
   static bool wait(Harness& h) {
-    for (int i = 0; i < 6000 && h.state().exporting.running; ++i) {
+    for (int i = 0; i < 6000 && h.state().own<ExportState>().running; ++i) {
       h.frame();
       std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
     h.frame();
-    return !h.state().exporting.running;
+    return !h.state().own<ExportState>().running;
   }
 
   std::filesystem::path folder_;
@@ -51,23 +53,24 @@ TEST_F(ExportDialog, OneKeyWritesAShortFilmBesideAnOlderOne) {
   h.frame();
   h.key(key::kF6);
   ASSERT_TRUE(wait(h));
-  EXPECT_EQ(h.state().exporting.written, path("moments-2.gif")) << h.state().dialog.error;
+  EXPECT_EQ(h.state().own<ExportState>().written, path("moments-2.gif")) << h.state().dialog.error;
   EXPECT_TRUE(files::read_file(path("moments-2.gif"), 3'000'000)->starts_with("GIF"));
   EXPECT_EQ(*files::read_file(path("moments-1.gif"), 100), "older");
 }
 
 TEST_F(ExportDialog, WritesAPageInTwoClicks) {
   Harness h(with_leader());
-  h.app().perform(Action::kExport);
+  h.app().perform(action::kExport);
   h.frame(3);
   ASSERT_EQ(h.state().dialog.open, Dialog::kExport);
-  EXPECT_EQ(h.state().exporting.path, (std::filesystem::current_path() / "run.html").string());
+  EXPECT_EQ(h.state().own<ExportState>().path,
+            (std::filesystem::current_path() / "run.html").string());
   h.replace(path("a.html"));
   h.frame(2);
   ASSERT_TRUE(h.click("dialog.yes"));
   ASSERT_EQ(h.state().dialog.error, "");
   ASSERT_TRUE(wait(h));
-  EXPECT_EQ(h.state().exporting.written, path("a.html"));
+  EXPECT_EQ(h.state().own<ExportState>().written, path("a.html"));
   const auto page = files::read_file(path("a.html"), 10u << 20);
   ASSERT_TRUE(page.has_value());
   EXPECT_NE(page->find("Content-Security-Policy"), std::string::npos);
@@ -95,8 +98,8 @@ TEST_F(ExportDialog, WritesAPageInTwoClicks) {
 TEST_F(ExportDialog, APictureIsOfTheMomentWhereTimeStands) {
   Harness h(with_leader());
   ASSERT_TRUE(h.session().seek(session::AtTick{{3000}}).has_value());
-  h.app().perform(Action::kExport);
-  h.state().exporting.format = exporter::Format::kPng;
+  h.app().perform(action::kExport);
+  h.state().own<ExportState>().format = exporter::Format::kPng;
   h.frame(3);
   h.replace(path("a.png"));
   h.frame(2);
@@ -111,13 +114,13 @@ TEST_F(ExportDialog, APictureIsOfTheMomentWhereTimeStands) {
 TEST_F(ExportDialog, AsksBeforeItOverwrites) {
   Harness h(with_leader());
   ASSERT_TRUE(files::write_file(path("a.json"), "mine").has_value());
-  h.app().perform(Action::kExport);
-  h.state().exporting.format = exporter::Format::kJson;
+  h.app().perform(action::kExport);
+  h.state().own<ExportState>().format = exporter::Format::kJson;
   h.frame(3);
   h.replace(path("a.json"));
   h.frame(2);
   ASSERT_TRUE(h.click("dialog.yes"));
-  EXPECT_FALSE(h.state().exporting.running);
+  EXPECT_FALSE(h.state().own<ExportState>().running);
   EXPECT_NE(h.state().dialog.error.find("already exists"), std::string::npos);
   EXPECT_EQ(*files::read_file(path("a.json"), 100), "mine");
   h.frame(2);
@@ -128,9 +131,9 @@ TEST_F(ExportDialog, AsksBeforeItOverwrites) {
 
 TEST_F(ExportDialog, SaysWhatIsWrongAndStaysOpen) {
   Harness h(with_leader());
-  h.app().perform(Action::kExport);
-  h.state().exporting.in_steps = false;
-  h.state().exporting.from = "soon";
+  h.app().perform(action::kExport);
+  h.state().own<ExportState>().in_steps = false;
+  h.state().own<ExportState>().from = "soon";
   h.frame(3);
   h.replace(path("a.html"));
   h.frame(2);
@@ -138,7 +141,7 @@ TEST_F(ExportDialog, SaysWhatIsWrongAndStaysOpen) {
   EXPECT_EQ(h.state().dialog.open, Dialog::kExport);
   EXPECT_NE(h.state().dialog.error.find("From: 'soon' is not a position"), std::string::npos);
   // What only the work itself finds out.
-  h.state().exporting.from = "bookmark:nowhere";
+  h.state().own<ExportState>().from = "bookmark:nowhere";
   h.frame(2);
   ASSERT_TRUE(h.click("dialog.yes"));
   ASSERT_TRUE(wait(h));
@@ -150,15 +153,15 @@ TEST_F(ExportDialog, GivingUpLeavesNoFile) {
   session::Session long_run = with_leader();
   long_run.tick(sim::ticks(600));
   Harness h(std::move(long_run));
-  h.app().perform(Action::kExport);
+  h.app().perform(action::kExport);
   h.frame(3);
   h.replace(path("a.html"));
   h.frame(2);
   ASSERT_TRUE(h.click("dialog.yes"));
-  ASSERT_TRUE(h.state().exporting.running);
+  ASSERT_TRUE(h.state().own<ExportState>().running);
   h.key(key::kEscape);
   h.frame(3);
-  EXPECT_FALSE(h.state().exporting.running);
+  EXPECT_FALSE(h.state().own<ExportState>().running);
   EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
   EXPECT_EQ(files(), 0u);
 }

@@ -4,7 +4,10 @@
 #include <utility>
 
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/stepping.h"
 #include "app/front_ends/window/features/story/story_start.h"
+#include "app/front_ends/window/features/story/storytelling.h"
+#include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 #include "tests/ui/unpainted_fonts.h"
 
@@ -20,7 +23,7 @@ Harness::Harness(session::Session session, float width, float height)
   imgui::add_pointer({-1, -1});
   app_ = std::make_unique<App>(session_);
   // No test may depend on how fast the machine runs a scenario.
-  app_->scripting().set_patience({.at_once = 1000, .slow = 1000});
+  app_->part<Scripting>().set_patience({.at_once = 1000, .slow = 1000});
   frame(2);
 }
 
@@ -46,16 +49,17 @@ void Harness::frame(int count) {
 void Harness::settle() {
   do {
     frame(2);
-    while (app_->story().busy() && state().dialog.open == Dialog::kNone) app_->story().work();
-  } while (session_.seeking() || app_->scripting().busy() || app_->stepping().busy() ||
-           app_->asking().experiments().busy());
+    while (app_->part<Storytelling>().busy() && state().dialog.open == Dialog::kNone)
+      app_->part<Storytelling>().work();
+  } while (session_.seeking() || app_->part<Scripting>().busy() || app_->part<Stepping>().busy() ||
+           app_->part<Asking>().experiments().busy());
   frame(2);
 }
 
 void Harness::draft_everything() {
-  if (app_->story().start() == nullptr) return;
-  app_->story().start()->choose(presenting::StoryOffer::kEverything);
-  app_->story().draft_chosen();
+  if (app_->part<Storytelling>().start() == nullptr) return;
+  app_->part<Storytelling>().start()->choose(presenting::StoryOffer::kEverything);
+  app_->part<Storytelling>().draft_chosen();
   settle();
 }
 

@@ -6,6 +6,8 @@
 #include <set>
 #include <string>
 
+#include "app/front_ends/window/common/action_names.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "raft/rng.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
@@ -49,7 +51,7 @@ TEST(StageHeadline, AWriteAfterACrashShowsItsWaitWhichIsSkippedUnlessThatIsOff) 
 TEST(StageHeadline, AFailedLineLeadsAndThenStaysInTheHeader) {
   Harness h(started(), 1280, 720);
   open_for_headline(h, "expect value n3 x = 2\n");
-  h.app().perform(Action::kWatchMode);
+  h.app().perform(action::kWatchMode);
   h.frame(2);
   const std::string failed = "Line 4 fails: x on n3 is 1";
   EXPECT_TRUE(h.draws(failed));
@@ -62,8 +64,9 @@ TEST(StageHeadline, AFailedLineLeadsAndThenStaysInTheHeader) {
   ASSERT_TRUE(h.click("failure"));
   h.settle();
   // The click opens Result. In Step the editor shows the failure, and in Watch the headline does.
-  EXPECT_TRUE(h.state().shown.has(Show::kStep) && h.state().step.tab == StepTab::kResult);
-  h.app().perform(Action::kWatchMode);
+  EXPECT_TRUE(h.state().shown.has(Show::kStep) &&
+              h.state().own<StepState>().tab == StepTab::kResult);
+  h.app().perform(action::kWatchMode);
   h.frame(2);
   EXPECT_TRUE(h.draws(failed));
   // A branch that leaves the scenario before that line has not failed.

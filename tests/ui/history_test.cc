@@ -6,6 +6,7 @@
 #include <set>
 
 #include "app/explaining/explain/run_figures.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/source_tree.h"
@@ -149,20 +150,20 @@ TEST(HistoryView, ShowsBarsChoosesThemAndSwitchesKeys) {
   h.key('Y');
   EXPECT_EQ(h.state().stage_view, StageView::kHistory);
   h.frame(2);
-  EXPECT_EQ(h.state().history.key, "x");
+  EXPECT_EQ(h.state().own<WatchState>().history.key, "x");
   ASSERT_TRUE(h.has("request:r1"));
   ASSERT_TRUE(h.has("request:r3"));
   ASSERT_TRUE(h.click("request:r3"));
-  EXPECT_EQ(h.state().history.selected, 3u);
+  EXPECT_EQ(h.state().own<WatchState>().history.selected, 3u);
   ASSERT_TRUE(h.click("history.key:1"));
-  EXPECT_EQ(h.state().history.key, "other");
+  EXPECT_EQ(h.state().own<WatchState>().history.key, "other");
   h.frame(2);
   EXPECT_TRUE(h.has("request:r4"));
   EXPECT_FALSE(h.has("request:r1"));
   // The wheel zooms.
-  const double ticks = h.state().history.ticks;
+  const double ticks = h.state().own<WatchState>().history.ticks;
   h.wheel("history", 2);
-  EXPECT_LT(h.state().history.ticks, ticks);
+  EXPECT_LT(h.state().own<WatchState>().history.ticks, ticks);
 }
 
 TEST(HistoryView, ASmallWindowShowsOneOfThem) {
@@ -172,7 +173,7 @@ TEST(HistoryView, ASmallWindowShowsOneOfThem) {
   h.frame(2);
   ASSERT_TRUE(h.has("request:r1"));
   ASSERT_TRUE(h.click("history.part:Charts"));
-  EXPECT_TRUE(h.state().history.charts);
+  EXPECT_TRUE(h.state().own<WatchState>().history.charts);
   h.frame(2);
   EXPECT_FALSE(h.has("request:r1"));
 }
@@ -184,7 +185,7 @@ TEST(HistoryView, TermsHaveAChartWithTheirLeaders) {
   small.frame(2);
   EXPECT_FALSE(small.draws("Terms over time"));
   ASSERT_TRUE(small.click("history.part:Terms"));
-  EXPECT_TRUE(small.state().history.terms);
+  EXPECT_TRUE(small.state().own<WatchState>().history.terms);
   EXPECT_TRUE(small.draws("Terms over time"));
   EXPECT_FALSE(small.draws("Log length"));
   ASSERT_TRUE(small.click("history.part:Charts"));
@@ -200,7 +201,7 @@ TEST(HistoryView, TermsHaveAChartWithTheirLeaders) {
   const raft::NodeId old = wide.view().leader;
   play(wide.session(), {"crash " + scene::node_label(old), "tick 40"});
   ASSERT_NE(wide.view().leader, old);
-  wide.state().history.ticks = 80;
+  wide.state().own<WatchState>().history.ticks = 80;
   EXPECT_TRUE(wide.draws(scene::node_label(wide.view().leader)));
 }
 
@@ -211,7 +212,7 @@ TEST(HistoryView, ChartsNeverLieOverEachOther) {
     h.state().theme = &scene::projector_theme();
     h.state().scale = scale;
     h.state().stage_view = StageView::kHistory;
-    h.state().history.charts = true;
+    h.state().own<WatchState>().history.charts = true;
     h.frame(2);
     // All of them, a page after the other.
     std::set<std::string> seen;

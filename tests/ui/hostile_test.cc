@@ -2,6 +2,8 @@
 // one.
 #include <gtest/gtest.h>
 
+#include "app/front_ends/window/common/action_names.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -43,7 +45,7 @@ TEST(Hostile, NamesAndValuesNeverAbort) {
     h.frame(2);
   }
   for (const std::string& text : kNasty) {
-    h.state().event_filter.text = text.substr(0, text.find('\0'));
+    h.state().own<WatchState>().event_filter.text = text.substr(0, text.find('\0'));
     h.frame(2);
     h.state().console.error = text;
     h.frame();
@@ -63,7 +65,7 @@ TEST(Hostile, PathsAndTypedTextNeverAbort) {
     h.frame(40);
     h.state().dialog.path = text;
     ASSERT_TRUE(h.click("dialog.no"));
-    h.app().perform(Action::kOpen);
+    h.app().perform(action::kOpen);
     h.state().dialog.path = text;
     h.frame(2);
     ASSERT_TRUE(h.click("dialog.yes"));
@@ -100,7 +102,7 @@ TEST(Hostile, ALongLogDraws) {
   h.show_details();
   h.wheel("logs", 400);
   h.frame(2);
-  EXPECT_FALSE(h.state().logs.follow);
+  EXPECT_FALSE(h.state().own<WatchState>().logs.follow);
   open_requests(h.state());
   h.frame(2);
   h.wheel("requests.older", -50);

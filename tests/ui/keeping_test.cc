@@ -5,6 +5,11 @@
 
 #include "app/checking/drawn/reader.h"
 #include "app/front_ends/web/tab_state.h"
+#include "app/front_ends/window/features/draw_logs/actions.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/story/actions.h"
+#include "app/front_ends/window/features/story/storytelling.h"
+#include "app/front_ends/window/shell/actions.h"
 #include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
 #include "tests/ui/restartable.h"
@@ -26,13 +31,13 @@ class Keeping : public testing::Test {
     w.play();
   }
   void work_in_run() {
-    w.app().perform(Action::kWatchMode);
+    w.app().perform(action::kWatchMode);
     w.app().commands().run({"crash n2", "tick 3"});
     w.play();
   }
   // The words stay in their field.
   void type_title(const std::string& words) {
-    w.app().perform(Action::kStoryMode);
+    w.app().perform(action::kStoryMode);
     w.h().draft_everything();
     clicks({"story.title"});
     w.key('A', true);
@@ -40,7 +45,7 @@ class Keeping : public testing::Test {
     w.play();
   }
   void draw() {
-    w.app().perform(Action::kSetUpMode);
+    w.app().perform(action::kSetUpMode);
     w.play();
     w.type("112");
     w.play();
@@ -68,8 +73,8 @@ class Keeping : public testing::Test {
     const auto bytes = files::read_file(w.folder() + name, 9'999'999);
     return bytes ? *bytes : "";
   }
-  story::Document& document() { return *w.app().story().document(); }
-  Draft& draft() { return w.app().setting_up().draft(); }
+  story::Document& document() { return *w.app().part<Storytelling>().document(); }
+  Draft& draft() { return w.app().part<SettingUp>().draft(); }
   std::vector<std::string> offered() {
     std::vector<std::string> names;
     for (const Spare& spare : w.state().dialog.spares) names.push_back(spare.name);
@@ -120,7 +125,7 @@ TEST_F(Keeping, TheWordsOfAnOpenQuestionCountAndSurviveAKill) {
   ASSERT_TRUE(w.app().open_file(w.folder() + "mine.md"));
   w.play();
   keys('4', true);
-  Storytelling& story = w.app().story();
+  Storytelling& story = w.app().part<Storytelling>();
   ASSERT_FALSE(story.proposals().empty());
   EXPECT_FALSE(story.file().is_unsaved());
   clicks({"story.option:1"});
@@ -135,14 +140,14 @@ TEST_F(Keeping, TheWordsOfAnOpenQuestionCountAndSurviveAKill) {
   w.wait_a_second();
   w.restart();
   keys(key::kEnter);
-  ASSERT_NE(w.app().story().document(), nullptr);
+  ASSERT_NE(w.app().part<Storytelling>().document(), nullptr);
   for (const char* word : {"zebra", "yak"})
     EXPECT_NE(document().text().find(word), std::string::npos) << word;
 }
 
 TEST_F(Keeping, UnfinishedQuestionsOfAllStepsSurviveAKillInTheNotes) {
   edit_lesson("mine.md");
-  Storytelling& story = w.app().story();
+  Storytelling& story = w.app().part<Storytelling>();
   const std::size_t asked =
       lesson::parts_of<lesson::Predict>(document().played()->lesson.steps).size();
   for (const auto& [step, words] : {std::pair(0U, "*zebra* ``` which?"), std::pair(1U, "yak")}) {
@@ -156,7 +161,7 @@ TEST_F(Keeping, UnfinishedQuestionsOfAllStepsSurviveAKillInTheNotes) {
   EXPECT_TRUE(story.file().is_unsaved());
   w.restart();
   keys(key::kEnter);
-  ASSERT_NE(w.app().story().document(), nullptr);
+  ASSERT_NE(w.app().part<Storytelling>().document(), nullptr);
   EXPECT_FALSE(document().has_errors());
   const auto& steps = document().played()->lesson.steps;
   EXPECT_EQ(lesson::parts_of<lesson::Predict>(steps).size(), asked);
@@ -208,17 +213,17 @@ TEST_F(Keeping, ADrawingIsSavedWithAllThatWasDrawnAndOpensAgain) {
   ASSERT_TRUE(asks("Save the drawing “drawing.raftlogs”?"));
   keys('D');
   EXPECT_NE(w.state().notice.find("bad.raftlogs:2"), std::string::npos) << w.state().notice;
-  EXPECT_TRUE(w.app().drawing().is_unsaved()) << "nothing has replaced it";
+  EXPECT_TRUE(w.app().part<SettingUp>().file().is_unsaved()) << "nothing has replaced it";
 }
 
 TEST_F(Keeping, AFigureIsNoWorkButARunsLogsDoNotReplaceADrawingUnasked) {
-  w.app().perform(Action::kSetUpMode);
+  w.app().perform(action::kSetUpMode);
   clicks({"start:7"});
-  EXPECT_FALSE(w.app().drawing().is_unsaved());
+  EXPECT_FALSE(w.app().part<SettingUp>().file().is_unsaved());
   draw();
   const drawn::Drawing drawing = draft().drawing();
   ASSERT_TRUE(w.app().files().play_scenario("nodes 3\nboot n1 log=1\n", "booted"));
-  w.app().perform(Action::kSetUpMode);
+  w.app().perform(action::kSetUpMode);
   ASSERT_TRUE(asks("Save the drawing “Untitled”?"));
   keys(key::kEscape);
   EXPECT_EQ(draft().drawing(), drawing);
@@ -234,12 +239,13 @@ TEST_F(Keeping, DraftAgainAsksAndCanBeUndone) {
   keys('D');
   const std::string drafted = document().text();
   EXPECT_NE(drafted, mine);
-  EXPECT_EQ(w.app().story().file().path(), "") << "Ctrl+S must not put the draft into that file";
+  EXPECT_EQ(w.app().part<Storytelling>().file().path(), "")
+      << "Ctrl+S must not put the draft into that file";
   for (const char code : {'Z', 'Y', 'Z'}) {
     keys(code, true);
     EXPECT_EQ(document().text(), code == 'Z' ? mine : drafted);
   }
-  EXPECT_TRUE(w.app().story().file().is_unsaved());
+  EXPECT_TRUE(w.app().part<Storytelling>().file().is_unsaved());
   keys('S', true);
   EXPECT_EQ(bytes_of("mine.md"), mine);
 }
@@ -250,7 +256,7 @@ TEST_F(Keeping, OpeningALessonAsksAboutTheStory) {
   ASSERT_TRUE(asks("Save the story “mine”?"));
   keys(key::kEscape);
   ASSERT_TRUE(w.app().open_file(in_source_tree("lessons/07-heal.md")));
-  w.app().perform(Action::kStoryMode);
+  w.app().perform(action::kStoryMode);
   ASSERT_TRUE(asks("Save the story “mine”?"));
   keys(key::kEnter);
   keys(key::kEnter);
@@ -270,7 +276,8 @@ TEST_F(Keeping, AfterAKillEachIsOfferedByNameAndHasItsFileAgain) {
   type_title("still typing");
   w.wait_a_second();
   const drawn::Drawing drawing = draft().drawing();
-  EXPECT_TRUE(w.app().drawing().spares().empty() && w.app().files().spares().empty());
+  EXPECT_TRUE(w.app().part<SettingUp>().file().spares().empty() &&
+              w.app().files().spares().empty());
   w.restart();
   ASSERT_EQ(offered(), (Names{"run.raftrec", "drawing.raftlogs", "still typing"}));
   EXPECT_FALSE(w.state().welcome_open);
@@ -294,12 +301,12 @@ TEST_F(Keeping, ACopyWaitsUntilItIsDeletedAndAnotherWindowDoesNotOfferARunningOn
   draw();
   {
     Harness other(started());
-    other.app().drawing().keep_in(w.folder() + "state/drawings");
-    EXPECT_TRUE(other.app().drawing().spares().empty());
+    other.app().part<SettingUp>().file().keep_in(w.folder() + "state/drawings");
+    EXPECT_TRUE(other.app().part<SettingUp>().file().spares().empty());
   }
   w.restart();
   keys(key::kEscape);
-  w.app().perform(Action::kRecover);
+  w.app().perform(action::kRecover);
   clicks({"recover.delete:1"});
   ASSERT_EQ(offered(), Names{"Untitled"});
   clicks({"recover.delete:1"});
@@ -345,7 +352,7 @@ TEST_F(Keeping, ALessonWithErrorsReplacesAGoodOneOnlyAfterAQuestion) {
   edit_lesson("mine.md");
   const std::string good = bytes_of("mine.md"), bad = good + "\n```raft\nno such command\n```\n";
   // No edit makes an error, so the story gets one behind the window's back.
-  w.app().story().begin(std::make_unique<story::Document>(bad, "mine.md"));
+  w.app().part<Storytelling>().begin(std::make_unique<story::Document>(bad, "mine.md"));
   keys('S', true);
   EXPECT_TRUE(w.h().draws("The story has errors, and the lesson in this file has none."));
   EXPECT_EQ(bytes_of("mine.md"), good);
@@ -375,15 +382,15 @@ TEST_F(Keeping, ABrowsersTabKeepsTheDraftThatWasChosen) {
   ASSERT_TRUE(w.app().open_file(in_source_tree("tests/choosing/messy.scenario")));
   w.h().settle();
   keys('4', true);
-  w.app().story().draft_chosen();
+  w.app().part<Storytelling>().draft_chosen();
   w.h().settle();
-  ASSERT_NE(w.app().story().document(), nullptr);
+  ASSERT_NE(w.app().part<Storytelling>().document(), nullptr);
   EXPECT_EQ(document().text().find("pause n2"), std::string::npos);
   const std::string drafted = document().text(), kept = web::tab_state(w.app());
   w.restart();
   keys(key::kEscape);
   web::restore_tab(w.app(), kept);
-  ASSERT_EQ(w.app().story().start(), nullptr);
+  ASSERT_EQ(w.app().part<Storytelling>().start(), nullptr);
   EXPECT_EQ(document().text(), drafted);
 }
 
@@ -392,7 +399,7 @@ TEST_F(Keeping, ABrowsersTabGetsItsModeDrawingAndStoryBack) {
   const drawn::Drawing drawing = draft().drawing();
   type_title("mine");
   for (const Action mode :
-       {Action::kStoryMode, Action::kSetUpMode, Action::kStepMode, Action::kWatchMode}) {
+       {action::kStoryMode, action::kSetUpMode, action::kStepMode, action::kWatchMode}) {
     w.app().perform(mode);
     const Show shown = w.state().shown.mode();
     const std::string kept = web::tab_state(w.app());
@@ -403,7 +410,8 @@ TEST_F(Keeping, ABrowsersTabGetsItsModeDrawingAndStoryBack) {
     EXPECT_EQ(w.state().shown.mode(), shown);
     EXPECT_EQ(draft().drawing(), drawing);
     EXPECT_EQ(document().title(), "mine");
-    EXPECT_TRUE(w.app().drawing().is_unsaved() && w.app().drawing().spares().empty());
+    EXPECT_TRUE(w.app().part<SettingUp>().file().is_unsaved() &&
+                w.app().part<SettingUp>().file().spares().empty());
   }
   web::restore_tab(w.app(), "draw\n1 99 \nn1");
   EXPECT_EQ(draft().drawing(), drawing);
@@ -413,7 +421,7 @@ TEST_F(Keeping, ABrowsersTabGetsItsModeDrawingAndStoryBack) {
 TEST_F(Keeping, TheOffersFollowTheLanguage) {
   const words::LanguageScope restores(words::language());
   edit_lesson("mine.md");
-  w.app().story().toggle_focus("node n4");
+  w.app().part<Storytelling>().toggle_focus("node n4");
   w.wait_a_second();
   w.restart();
   ASSERT_FALSE(offered().empty());

@@ -11,7 +11,12 @@
 #include <string>
 #include <thread>
 
+#include "app/front_ends/window/features/own_core/own_cores.h"
+#include "app/front_ends/window/features/step/requests.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
+#include "app/front_ends/window/shell/actions.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/state/settings.h"
@@ -46,7 +51,7 @@ class KeptFolderInWindow : public testing::Test {
     ASSERT_EQ(state().console.error, "");
   }
   void keep() {
-    window.app().perform(Action::kKeepFolder);
+    window.app().perform(action::kKeepFolder);
     h().frame(3);
     ASSERT_TRUE(h().click("dialog.yes"));
     rest();
@@ -69,11 +74,11 @@ class KeptFolderInWindow : public testing::Test {
   }
   void start_again() {
     window.restart();
-    window.app().perform(Action::kEscape);
+    window.app().perform(action::kEscape);
     state().kept.start = folder;
     window.app().begin_first_start();
     h().frame(3);
-    if (state().dialog.open == Dialog::kRecover) window.app().perform(Action::kEscape);
+    if (state().dialog.open == Dialog::kRecover) window.app().perform(action::kEscape);
     h().frame(3);
   }
   void answer(const std::string& button) {
@@ -108,7 +113,7 @@ TEST_F(KeptFolderInWindow, ThePaletteFindsItAndTheFolderFollowsTheEnd) {
   EXPECT_EQ(state().dialog.open, Dialog::kNone);
   EXPECT_EQ(x_in_folder(), "1");
   write("2");
-  window.app().perform(Action::kToStart);
+  window.app().perform(action::kToStart);
   rest();
   EXPECT_EQ(x_of(h().view()), "nothing");
   EXPECT_EQ(x_in_folder(), "2");
@@ -122,8 +127,8 @@ TEST_F(KeptFolderInWindow, ThePaletteFindsItAndTheFolderFollowsTheEnd) {
 
 TEST_F(KeptFolderInWindow, ItFollowsAnEditedTextButNoTrial) {
   keep();
-  window.app().perform(Action::kStepMode);
-  Scripting& scripting = window.app().scripting();
+  window.app().perform(action::kStepMode);
+  Scripting& scripting = window.app().part<Scripting>();
   scripting.type(scripting.whole_text().find("x 1"), 3, "x 2");
   rest();
   EXPECT_EQ(x_in_folder(), "2");
@@ -142,11 +147,11 @@ TEST_F(KeptFolderInWindow, TheNodePageSaysWhatTheFolderHas) {
   ASSERT_TRUE(h().click("dialog.yes"));
   rest();
   EXPECT_TRUE(h().draws("The databases are kept in my-cluster."));
-  window.app().perform(Action::kToStart);
+  window.app().perform(action::kToStart);
   rest();
   EXPECT_TRUE(h().draws("my-cluster has the databases of the run's end."));
   EXPECT_EQ(x_in_folder(), "1");
-  window.app().perform(Action::kToTip);
+  window.app().perform(action::kToTip);
   rest();
   window.app().commands().run({"disk n2 rot log 2"});
   rest();
@@ -234,7 +239,7 @@ TEST_F(KeptFolderInWindow, ASecondWindowIsToldAndKeepsItsRun) {
   const auto first = session::FolderWriter::open(folder);
   keep();
   EXPECT_TRUE(state().dialog.error.starts_with("Another window or run uses this folder."));
-  window.app().perform(Action::kEscape);
+  window.app().perform(action::kEscape);
   open(folder);
   EXPECT_TRUE(state().notice.starts_with(folder + ": is in use")) << state().notice;
   EXPECT_EQ(x_of(h().view()), "1");
@@ -247,16 +252,16 @@ TEST_F(KeptFolderInWindow, TheNextStartGoesOnUntilTheUserStops) {
   const Settings saved =
       parse_settings(print_settings(window.app().look().settings()), {}, remarks);
   window.restart();
-  window.app().perform(Action::kEscape);
+  window.app().perform(action::kEscape);
   window.app().look().adopt(saved);
   window.app().begin_first_start();
   EXPECT_EQ(state().dialog.open, Dialog::kRecover);
-  window.app().perform(Action::kEscape);
+  window.app().perform(action::kEscape);
   EXPECT_EQ(x_of(h().view()), "1");
   EXPECT_EQ(state().recent, std::vector{folder + "/"});
   write("2");
   rest();
-  window.app().perform(Action::kKeepFolder);
+  window.app().perform(action::kKeepFolder);
   h().frame(3);
   ASSERT_TRUE(h().click("keep.stop"));
   write("3");
@@ -341,7 +346,7 @@ TEST_F(KeptFolderInWindow, AStartFolderIsForgottenOnlyIfItWasDeleted) {
 
 TEST_F(KeptFolderInWindow, AnOwnCoreKeepsAFolderButNeverStartsByItself) {
   const std::string core = "python3 '" + in_source_tree("assets/cores/raft.py") + "'";
-  ASSERT_TRUE(window.app().cores().start(core, 1, 3));
+  ASSERT_TRUE(window.app().part<OwnCores>().start(core, 1, 3));
   write("2");
   keep();
   EXPECT_EQ(state().kept.start, "");
@@ -351,7 +356,7 @@ TEST_F(KeptFolderInWindow, AnOwnCoreKeepsAFolderButNeverStartsByItself) {
 }
 
 TEST_F(KeptFolderInWindow, TheFileDialogChoosesAndOpensAFolder) {
-  window.app().perform(Action::kKeepFolder);
+  window.app().perform(action::kKeepFolder);
   h().frame(3);
   ASSERT_TRUE(h().click("keep.start") && h().click("dialog.browse"));
   h().frame(4);
@@ -371,7 +376,7 @@ TEST_F(KeptFolderInWindow, TheFileDialogChoosesAndOpensAFolder) {
 }
 
 TEST_F(KeptFolderInWindow, FileListsRecentRunsScenariosAndFolders) {
-  EXPECT_NE(window.app().why_off(Action::kRecent), "");
+  EXPECT_NE(window.app().why_off(action::kRecent), "");
   keep();
   ASSERT_TRUE(window.app().files().save(window.folder() + "a.raftrec"));
   std::ofstream(window.folder() + "b.scenario") << "tick\n";
@@ -388,12 +393,12 @@ TEST_F(KeptFolderInWindow, FileListsRecentRunsScenariosAndFolders) {
 
 TEST_F(KeptFolderInWindow, ABrowserKeepsNoFolder) {
   state().in_browser = true;
-  EXPECT_EQ(window.app().why_off(Action::kKeepFolder), "A browser cannot keep a folder");
+  EXPECT_EQ(window.app().why_off(action::kKeepFolder), "A browser cannot keep a folder");
 }
 
 TEST_F(KeptFolderInWindow, TheQuestionBeforeQuittingSaysWhetherTheFolderIsUpToDate) {
   keep();
-  window.app().perform(Action::kQuit);
+  window.app().perform(action::kQuit);
   h().frame(3);
   ASSERT_EQ(state().dialog.open, Dialog::kUnsaved);
   EXPECT_TRUE(h().draws("The databases stay in their folder."));
@@ -401,7 +406,7 @@ TEST_F(KeptFolderInWindow, TheQuestionBeforeQuittingSaysWhetherTheFolderIsUpToDa
   write("2");
   window.app().commands().run({"disk n2 rot log 2", "tick"});
   rest();
-  window.app().perform(Action::kQuit);
+  window.app().perform(action::kQuit);
   h().frame(3);
   ASSERT_EQ(state().dialog.open, Dialog::kUnsaved);
   EXPECT_FALSE(h().draws("The databases stay in their folder."));

@@ -1,5 +1,6 @@
 // What is typed faster than frames come.
 #include "app/front_ends/window/platform/keyboard.h"
+#include "app/front_ends/window/shell/actions.h"
 
 #include <gtest/gtest.h>
 
@@ -438,7 +439,7 @@ TEST(Keyboard, ControlThatIsHeldIsNotPressedAgain) {
 // Each key stands before the words for it, on the screen at once or as one scrolls.
 void see_all_keys(float width, float height, int pages) {
   Harness h(with_leader(), width, height);
-  h.app().perform(Action::kKeys);
+  h.app().perform(action::kKeys);
   std::set<std::pair<std::string, std::string>> seen;
   for (int page = 0; page < pages; ++page) {
     h.frame(2);

@@ -7,6 +7,9 @@
 #include <set>
 
 #include "app/explaining/explain/plain_words.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
+#include "app/front_ends/window/features/welcome/welcome.h"
+#include "app/front_ends/window/shell/actions.h"
 #include "app/front_ends/window/widgets/widgets.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
@@ -93,7 +96,7 @@ void through_the_window(Language language, float width, float height, Look look)
   const auto pages = [&](Harness& h, const auto& seen, const std::string& where) {
     for (const Page page : {Page::kNode, Page::kChecks, Page::kMoments, Page::kFaults}) {
       h.state().page = page;
-      h.state().node_page.unfolded = {"disk"};
+      h.state().own<WatchState>().node_page.unfolded = {"disk"};
       seen(where + ", page " + std::to_string(static_cast<int>(page)));
     }
     h.state().page = Page::kNode;
@@ -102,7 +105,7 @@ void through_the_window(Language language, float width, float height, Look look)
     pages(h, seen, "at the start");
     h.app().begin_first_start();
     seen("first start");
-    h.app().welcome().choose(FromWelcome::What::kTeach);
+    h.app().part<Welcome>().choose(FromWelcome::What::kTeach);
     seen("lectures");
   });
   visit(with_leader(), [&](Harness& h, const auto& seen) {
@@ -142,19 +145,19 @@ void through_the_window(Language language, float width, float height, Look look)
       h.key(key::kEscape);
     }
     for (const Action dialog :
-         {Action::kNewRun, Action::kOpen, Action::kSaveAs, Action::kKeys, Action::kPalette}) {
+         {action::kNewRun, action::kOpen, action::kSaveAs, action::kKeys, action::kPalette}) {
       h.app().perform(dialog);
       // Names of files are whatever they are.
-      if (dialog == Action::kOpen || dialog == Action::kSaveAs)
+      if (dialog == action::kOpen || dialog == action::kSaveAs)
         h.state().dialog.path = empty_folder();
-      seen("dialog " + std::string(info(dialog).name));
-      h.app().perform(Action::kEscape);
+      seen("dialog " + std::string(dialog.name));
+      h.app().perform(action::kEscape);
       h.frame(2);
     }
     ASSERT_TRUE(h.right_click("node:n" + leader));
     seen("menu of a node");
     h.key(key::kEscape);
-    h.app().perform(Action::kEventBack);
+    h.app().perform(action::kEventBack);
     h.frames_until(200, [&] { return !h.session().seeking(); });
     seen("in the past");
   });
@@ -333,7 +336,7 @@ TEST(Language, UnpaintedLettersTakeTheRoomOfPaintedOnes) {
     Harness h(with_leader());
     h.state().language = language;
     h.state().scale = scale;
-    h.app().perform(Action::kKeys);
+    h.app().perform(action::kKeys);
     h.frame(4);
     const auto places = [&h] {
       std::vector<std::tuple<std::string, float, float, float, float>> all;
@@ -353,12 +356,12 @@ TEST(Language, TheMenuSwitchesAndTheFontFollows) {
   if (!Fonts::find_han()) GTEST_SKIP() << Fonts::find_han().error().message;
   Harness h(with_leader());
   const std::uint64_t atlas = h.app().look().atlas_version();
-  h.app().perform(Action::kChinese);
+  h.app().perform(action::kChinese);
   h.frame(3);
   EXPECT_EQ(words::language(), Language::kChinese);
   EXPECT_GT(h.app().look().atlas_version(), atlas);
   EXPECT_TRUE(h.app().gui().fonts->missed().empty());
-  h.app().perform(Action::kEnglish);
+  h.app().perform(action::kEnglish);
   h.frame(2);
   EXPECT_EQ(words::language(), Language::kEnglish);
 }

@@ -1,5 +1,8 @@
 // The window remembers how a lesson goes, shows it in the list, and asks again after days.
 #include "app/front_ends/window/features/lessons/learning.h"
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/shell/actions.h"
 
 #include <gtest/gtest.h>
 
@@ -32,14 +35,14 @@ class LearningTest : public testing::Test {
         h(started(), width, height) {
     fs::remove_all(folder);
     fs::create_directories(folder);
-    h.app().learning().memory().keep_in(std::make_unique<progress::FileStore>(file()));
+    h.app().part<Learning>().memory().keep_in(std::make_unique<progress::FileStore>(file()));
     h.frame();
   }
   ~LearningTest() override { fs::remove_all(folder); }
 
   std::string file() const { return folder + "/learning.jsonl"; }
-  const progress::Learnt& learnt() { return h.app().learning().memory().learnt(); }
-  const lesson::Walkthrough& walk() { return h.app().guide().lesson()->walk(); }
+  const progress::Learnt& learnt() { return h.app().part<Learning>().memory().learnt(); }
+  const lesson::Walkthrough& walk() { return h.app().part<Guide>().lesson()->walk(); }
   static std::string path_of(const std::string& name) {
     return in_source_tree("lessons/" + name + ".md");
   }
@@ -70,7 +73,7 @@ class LearningTest : public testing::Test {
       lesson.questions[question.marks] = {question.step, question.number, {{then, 1, false}}};
     }
     std::ofstream(file()) << progress::print_learnt(all);
-    h.app().learning().memory().refresh();
+    h.app().part<Learning>().memory().refresh();
   }
 
   const std::string folder;
@@ -95,10 +98,10 @@ TEST_F(LearningTest, AnAnswerIsRememberedOnceWithWhatWasWrong) {
   EXPECT_EQ(lesson.steps, walk().lesson().steps.size());
   EXPECT_EQ(lesson.file, "");
   // A change of language does not record the answer a second time.
-  h.app().perform(Action::kChinese);
+  h.app().perform(action::kChinese);
   h.frame(3);
-  EXPECT_TRUE(lesson::is_translation(h.app().guide().lesson()->path()));
-  h.app().perform(Action::kEnglish);
+  EXPECT_TRUE(lesson::is_translation(h.app().part<Guide>().lesson()->path()));
+  h.app().perform(action::kEnglish);
   h.frame(3);
   EXPECT_EQ(learnt().lessons.at(kFirst).questions.at(marks).answers.size(), 1u);
 }
@@ -116,7 +119,7 @@ TEST_F(LearningTest, AFileThatIsReadAgainAsksNothingAnew) {
   EXPECT_EQ(learnt().lessons.at("01-own").file, fs::weakly_canonical(path));
   write("Words.\n");
   fs::last_write_time(path, fs::last_write_time(path) + std::chrono::seconds(2));
-  ASSERT_TRUE(h.app().guide().reload());
+  ASSERT_TRUE(h.app().part<Guide>().reload());
   h.frame(3);
   ASSERT_EQ(learnt().lessons.at("01-own").questions.size(), 1u);
   EXPECT_EQ(learnt().lessons.at("01-own").questions.begin()->second.answers.size(), 1u);
@@ -140,9 +143,9 @@ TEST_F(LearningTest, ASkippedQuestionIsNotAnswered) {
 TEST_F(LearningTest, BeforeAnAudienceNothingIsRemembered) {
   h.state().shown.open(Show::kNotes);
   open(path_of(kFirst));
-  h.app().guide().next();
+  h.app().part<Guide>().next();
   h.frame(2);
-  h.app().guide().answer(0);
+  h.app().part<Guide>().answer(0);
   h.frame(2);
   EXPECT_TRUE(learnt().empty());
 }
@@ -169,7 +172,7 @@ TEST_F(LearningTest, TheListShowsHowFarOneIsAndWhatComesNext) {
   h.frame(2);
   ASSERT_TRUE(h.click("lessons.next"));
   h.frame(3);
-  ASSERT_NE(h.app().guide().lesson(), nullptr);
+  ASSERT_NE(h.app().part<Guide>().lesson(), nullptr);
   EXPECT_EQ(walk().step(), 2u);
   EXPECT_EQ(h.session().position(), here);
   EXPECT_EQ(h.session().cluster().digest().text(), digest);
@@ -181,7 +184,7 @@ TEST_F(LearningTest, BehindAFinishedLessonComesTheFollowing) {
   h.frame(3);
   const lesson::Loaded following = lesson::load_lesson(path_of("04-leader-dies"));
   EXPECT_TRUE(h.draws("Next: " + following.parsed.lesson->title));
-  EXPECT_EQ(h.app().why_off(Action::kLessonGoOn), "There is no unfinished lesson");
+  EXPECT_EQ(h.app().why_off(action::kLessonGoOn), "There is no unfinished lesson");
 }
 
 TEST_F(LearningTest, WrongAnswersAreAskedAgainAfterDays) {
@@ -204,25 +207,25 @@ TEST_F(LearningTest, WrongAnswersAreAskedAgainAfterDays) {
   EXPECT_TRUE(h.draws("Asked again: 2 of 2"));
   press("lesson.choice:1");
   EXPECT_TRUE(h.draws("Asked again tomorrow"));
-  EXPECT_TRUE(h.app().learning().to_ask_again().empty());
+  EXPECT_TRUE(h.app().part<Learning>().to_ask_again().empty());
   press("again.next");
   EXPECT_TRUE(h.state().shown.has(Show::kLessonList));
-  EXPECT_EQ(h.app().learning().round(), nullptr);
+  EXPECT_EQ(h.app().part<Learning>().round(), nullptr);
   EXPECT_FALSE(h.has("lessons.again"));
 }
 
 TEST_F(LearningTest, WhatIsPassedIsAskedAnotherTime) {
   remember_wrong(kFirst, {0});
-  h.app().perform(Action::kAskAgain);
+  h.app().perform(action::kAskAgain);
   h.frame(3);
   press("again.next");
-  EXPECT_EQ(h.app().learning().to_ask_again().size(), 1u);
-  h.app().perform(Action::kAskAgain);
+  EXPECT_EQ(h.app().part<Learning>().to_ask_again().size(), 1u);
+  h.app().perform(action::kAskAgain);
   h.frame(3);
   ASSERT_NE(walk().asked(), nullptr);
   // Opening another lesson ends the round.
   open(path_of("02-split-vote"));
-  EXPECT_EQ(h.app().learning().round(), nullptr);
+  EXPECT_EQ(h.app().part<Learning>().round(), nullptr);
   EXPECT_FALSE(h.has("again.next"));
 }
 
@@ -230,38 +233,38 @@ TEST_F(LearningTest, AQuestionThatWasRewrittenIsNotAskedAgain) {
   progress::Learnt all;
   all.lessons[kFirst].questions["0000000000000000"] = {2, 1, {{5, 1, false}}};
   std::ofstream(file()) << progress::print_learnt(all);
-  h.app().learning().memory().refresh();
-  EXPECT_TRUE(h.app().learning().to_ask_again().empty());
-  EXPECT_EQ(h.app().why_off(Action::kAskAgain), "No questions are due today");
+  h.app().part<Learning>().memory().refresh();
+  EXPECT_TRUE(h.app().part<Learning>().to_ask_again().empty());
+  EXPECT_EQ(h.app().why_off(action::kAskAgain), "No questions are due today");
 }
 
 TEST_F(LearningTest, ASolvedPuzzleIsRememberedWithItsFewestMoves) {
   open(in_source_tree("assets/puzzles/01-polite-voter.md"));
   const auto solve = [&](const std::vector<std::string>& lines) {
-    h.app().puzzling().start_again();
+    h.app().part<Puzzling>().start_again();
     for (const std::string& line : lines) h.app().commands().run({line});
     h.frame(3);
-    ASSERT_TRUE(h.app().puzzling().puzzle()->game().solved()) << h.state().console.error;
+    ASSERT_TRUE(h.app().part<Puzzling>().puzzle()->game().solved()) << h.state().console.error;
   };
   solve({"campaign n3", "deliver vote n3->n1", "deliver vote n3->n2", "deliver vote-reply n2->n3"});
-  EXPECT_EQ(h.app().learning().memory().best("01-polite-voter"), 4u);
-  h.app().perform(Action::kPuzzles);
+  EXPECT_EQ(h.app().part<Learning>().memory().best("01-polite-voter"), 4u);
+  h.app().perform(action::kPuzzles);
   h.frame(3);
   EXPECT_TRUE(h.draws("3 moves, you took 4"));
   solve({"campaign n3", "deliver vote n3->n2", "deliver vote-reply n2->n3"});
-  EXPECT_EQ(h.app().learning().memory().best("01-polite-voter"), 3u);
+  EXPECT_EQ(h.app().part<Learning>().memory().best("01-polite-voter"), 3u);
   EXPECT_TRUE(h.draws("3 moves"));
-  ASSERT_TRUE(h.app().learning().memory().forget());
+  ASSERT_TRUE(h.app().part<Learning>().memory().forget());
   h.frame(3);
   EXPECT_TRUE(learnt().empty()) << "what still stands there is not learnt anew";
 }
 
 TEST_F(LearningTest, IsHandedInWithANameOnlyIfOneWasTyped) {
-  EXPECT_EQ(h.app().why_off(Action::kHandIn), "You have not started a lesson yet");
+  EXPECT_EQ(h.app().why_off(action::kHandIn), "You have not started a lesson yet");
   remember_wrong(kFirst, {0});
   const std::string out = folder + "/out.json";
   for (const std::string name : {"", "Ana"}) {
-    h.app().perform(Action::kHandIn);
+    h.app().perform(action::kHandIn);
     h.frame(3);
     h.replace(name);
     h.frame(2);
@@ -284,7 +287,7 @@ TEST_F(LearningTest, IsHandedInWithANameOnlyIfOneWasTyped) {
 
 TEST_F(LearningTest, TheSettingsForgetItWithASecondPress) {
   remember_wrong(kFirst, {0});
-  h.app().perform(Action::kSettings);
+  h.app().perform(action::kSettings);
   h.frame(3);
   press("settings.forget");
   EXPECT_FALSE(learnt().empty());
@@ -302,7 +305,7 @@ class LearningInASmallWindowTest : public LearningTest {
 
 TEST_F(LearningInASmallWindowTest, AQuestionIsAskedAgainInThePane) {
   remember_wrong(kFirst, {1});
-  h.app().perform(Action::kAskAgain);
+  h.app().perform(action::kAskAgain);
   h.frame(3);
   ASSERT_TRUE(h.has("again.next"));
   ASSERT_TRUE(h.has("lesson.choice:1"));

@@ -34,7 +34,7 @@ std::string edit_lecture_at_random(Harness& h, raft::Rng& rng) {
   const std::string name = one_of(names);
   h.click(name);
   h.frame(3);
-  if (h.app().lecture_editor().view.field.empty()) return "click " + name;
+  if (h.app().part<LectureEditor>().view.field.empty()) return "click " + name;
   const std::string text = one_of({"7", "0", "9999", " ", "omit 2", "a.png", "at 5"});
   h.type(text);
   h.key(key::kEnter);
@@ -42,7 +42,7 @@ std::string edit_lecture_at_random(Harness& h, raft::Rng& rng) {
 }
 
 std::string misfit_of_lecture_editor(Harness& h) {
-  LectureEditor& editor = h.app().lecture_editor();
+  LectureEditor& editor = h.app().part<LectureEditor>();
   const std::vector<presenting::DraftScene>& shown = editor.draft().scenes();
   if (!editor.is_shown() || shown.empty()) return "";
   const std::string text = editor.file().text();

@@ -1,5 +1,9 @@
 // The lecture editor, with real clicks and keys.
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/story/storytelling.h"
+#include "app/front_ends/window/features/welcome/welcome.h"
+#include "app/front_ends/window/shell/actions.h"
 
 #include <gtest/gtest.h>
 
@@ -23,7 +27,7 @@ class OwnLecture : public testing::Test {
   void TearDown() override { words::use_language(words::Language::kEnglish); }
 
   Harness& h() { return w_.h(); }
-  LectureEditor& editor() { return w_.app().lecture_editor(); }
+  LectureEditor& editor() { return w_.app().part<LectureEditor>(); }
   std::string path(const std::string& name) const { return w_.folder() + name; }
   void click(const std::string& name) {
     ASSERT_TRUE(h().click(name)) << name;
@@ -47,7 +51,7 @@ class OwnLecture : public testing::Test {
     return bytes ? *bytes : bytes.error().message;
   }
   void begin(const std::string& choice = "welcome.new_lecture") {
-    w_.app().welcome().open();
+    w_.app().part<Welcome>().open();
     h().frame(2);
     click("welcome.teach");
     click(choice);
@@ -115,14 +119,14 @@ TEST_F(OwnLecture, IsMadeSavedAndTaughtWithoutATextEditor) {
 
   click("editor.remove");
   click("editor.teach");
-  ASSERT_NE(w_.app().lecture().playlist(), nullptr) << w_.state().notice;
-  EXPECT_EQ(w_.app().lecture().playlist()->scenes.size(), 3U);
+  ASSERT_NE(w_.app().part<Lecture>().playlist(), nullptr) << w_.state().notice;
+  EXPECT_EQ(w_.app().part<Lecture>().playlist()->scenes.size(), 3U);
   click("notes.end");
   click("editor.undo");
   EXPECT_TRUE(h().draws("week.playlist · saved"));
   click("editor.back");
   click("welcome.own:1");
-  EXPECT_EQ(w_.app().lecture().playlist()->scenes.size(), 4U);
+  EXPECT_EQ(w_.app().part<Lecture>().playlist()->scenes.size(), 4U);
   std::vector<std::string> remarks;
   EXPECT_EQ(parse_settings(print_settings(w_.app().look().settings()), {}, remarks).lectures,
             Titles{path("week.playlist")});
@@ -218,8 +222,8 @@ TEST_F(OwnLecture, SaveCopiesAStorysPicturesAndOverwritesNothing) {
 TEST_F(OwnLecture, TakesTheOpenStoryWithItsUnsavedWordsAndItsPicture) {
   write("in/s.md", own_story("![sites](p.png)"));
   write("in/p.png", picture());
-  ASSERT_TRUE(w_.app().story().file().open(path("in/s.md")));
-  w_.app().story().show();
+  ASSERT_TRUE(w_.app().part<Storytelling>().file().open(path("in/s.md")));
+  w_.app().part<Storytelling>().show();
   h().frame(3);
   fill("story.step_title", "Zebra");
   begin();
@@ -231,7 +235,7 @@ TEST_F(OwnLecture, TakesTheOpenStoryWithItsUnsavedWordsAndItsPicture) {
   EXPECT_EQ(read("p.png"), picture());
   EXPECT_NE(w_.state().notice.find("its own 01-first-election.md"), std::string::npos);
   write("other/s.md", "");
-  ASSERT_TRUE(w_.app().story().file().save(path("other/s.md")));
+  ASSERT_TRUE(w_.app().part<Storytelling>().file().save(path("other/s.md")));
   EXPECT_EQ(read("other/p.png"), picture());
 }
 
@@ -265,11 +269,11 @@ TEST_F(OwnLecture, AsksBeforeItLosesAnythingAndSurvivesAKill) {
   h().key(key::kEscape);
   h().key(key::kEscape);
   click("welcome.draft");
-  w_.app().perform(Action::kQuit);
+  w_.app().perform(action::kQuit);
   EXPECT_EQ(w_.state().dialog.unsaved_question, "Save the lecture “a”?");
 
   w_.restart();
-  w_.app().perform(Action::kRecover);
+  w_.app().perform(action::kRecover);
   h().frame(3);
   click("recover.open:1");
   ASSERT_EQ(titles(), (Titles{"A", "Mine"}));
@@ -311,22 +315,22 @@ TEST_F(OwnLecture, ShippedLessonsFollowTheLanguageAndWarningsComeAtTheStart) {
   write("a.playlist", "1 gone.png\n6 01-first-election\n");
   ASSERT_TRUE(w_.app().open_file(path("a.playlist")));
   EXPECT_NE(w_.state().notice.find(path("gone.png")), std::string::npos);
-  w_.app().perform(Action::kChinese);
+  w_.app().perform(action::kChinese);
   h().frame(2);
-  EXPECT_TRUE(lesson::is_translation(w_.app().lecture().playlist()->scenes[1].shipped));
+  EXPECT_TRUE(lesson::is_translation(w_.app().part<Lecture>().playlist()->scenes[1].shipped));
 }
 
 TEST(LectureEditorScreen, HasNoWordsOverWordsInSmallWindowsOrInChinese) {
   for (const ImVec2 size : {ImVec2{1024, 768}, ImVec2{390, 760}}) {
     Harness h(started(), size.x, size.y);
-    for (const Action language : {Action::kChinese, Action::kEnglish}) {
+    for (const Action language : {action::kChinese, action::kEnglish}) {
       h.app().perform(language);
       h.frame();
-      h.app().welcome().open_lectures();
+      h.app().part<Welcome>().open_lectures();
       h.frame(2);
       ASSERT_TRUE(h.click("welcome.lecture:lecture:edit"));
-      ASSERT_TRUE(h.frames_until(50, [&] { return !h.app().lecture_editor().busy(); }));
-      EXPECT_EQ(h.app().lecture_editor().draft().minutes(), 50U);
+      ASSERT_TRUE(h.frames_until(50, [&] { return !h.app().part<LectureEditor>().busy(); }));
+      EXPECT_EQ(h.app().part<LectureEditor>().draft().minutes(), 50U);
       ASSERT_TRUE(h.click("editor.scene:2"));
       for (const std::string tab : {"Add", "Scenes", "This scene"}) {
         h.click("editor.tab:" + tab);

@@ -1,5 +1,7 @@
 // A lecture: the notes, what the class sees, one scene after the other, the way back.
 #include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lectures/audience.h"
+#include "app/front_ends/window/features/lessons/guide.h"
 
 #include <gtest/gtest.h>
 
@@ -41,7 +43,7 @@ TEST_F(LectureWindow, TheHealthyClusterHasItsFirstLeader) {
   const raft::NodeId first = h.view().leader;
   ASSERT_TRUE(h.session().act(sim::Crash{first}));
   h.session().tick(sim::ticks(60));
-  h.app().lecture().healthy_cluster();
+  h.app().part<Lecture>().healthy_cluster();
   EXPECT_TRUE(h.frames_until(60, [&] { return h.view().leader == first; }));
 }
 
@@ -53,16 +55,16 @@ TEST_F(LectureWindow, ANewLecturerGetsThroughByClicks) {
   ASSERT_TRUE(h.click("lesson.open:lecture"));
   ASSERT_TRUE(h.click("notes.open_wall"));
   EXPECT_TRUE(h.state().presenter.wall);
-  presenting::Lecture& lecture = *h.app().lecture().now();
+  presenting::Lecture& lecture = *h.app().part<Lecture>().now();
   ASSERT_TRUE(h.click("lecture.next"));
   EXPECT_EQ(lecture.place(), (Place{1, 0}));
   ASSERT_TRUE(h.click("lecture.back"));
   EXPECT_EQ(lecture.place(), Place{});
   ASSERT_TRUE(h.click("notes.scene:3") && h.click("lecture.press:2"));
   EXPECT_EQ(lecture.place(), (Place{2, 1}));
-  const presenting::Sight left = h.app().audience().sight();
+  const presenting::Sight left = h.app().part<Audience>().sight();
   ASSERT_TRUE(h.click("bar.partition"));
-  EXPECT_EQ(h.app().audience().sight().content.islands.size(), 2U);
+  EXPECT_EQ(h.app().part<Audience>().sight().content.islands.size(), 2U);
   EXPECT_TRUE(h.draws("Heal") && h.draws("Return to the script") &&
               h.draws("The script waits here"));
   ASSERT_TRUE(h.click("node:n4") && h.click("class.crash"));
@@ -73,7 +75,7 @@ TEST_F(LectureWindow, ANewLecturerGetsThroughByClicks) {
   EXPECT_GT(h.view().position.at, before);
   EXPECT_EQ(h.view().node({4})->state, sim::NodeState::kUp);
   ASSERT_TRUE(h.click("lecture.next"));
-  EXPECT_TRUE(h.app().audience().sight() == left);
+  EXPECT_TRUE(h.app().part<Audience>().sight() == left);
   EXPECT_FALSE(h.state().playing);
   ASSERT_TRUE(h.click("notes.end"));
   EXPECT_TRUE(h.state().shown == Shown{} && !h.state().presenter.wall);
@@ -88,8 +90,8 @@ TEST_F(LectureWindow, ALessonIsShownFromItsStepAndTheLearnerGoesOnFromThere) {
   for (int i = 0; i < 2; ++i) h.key(key::kPageDown);
   EXPECT_TRUE(h.draws("n3 asks for votes"));
   h.key(key::kF11);
-  EXPECT_EQ(h.app().lecture().now(), nullptr);
-  EXPECT_EQ(h.app().guide().lesson()->walk().step(), 2U);
+  EXPECT_EQ(h.app().part<Lecture>().now(), nullptr);
+  EXPECT_EQ(h.app().part<Guide>().lesson()->walk().step(), 2U);
   EXPECT_EQ(h.session().branches(), 1U);
   EXPECT_FALSE(h.app().files().unsaved());
 }
@@ -101,11 +103,11 @@ TEST_F(LectureWindow, TheConsoleLeavesTheScriptAndTimeStopsAtAViolation) {
   h.frame(2);
   h.replace("mistake vote-twice on");
   h.key(key::kEnter);
-  ASSERT_TRUE(h.app().lecture().now()->improvises());
+  ASSERT_TRUE(h.app().part<Lecture>().now()->improvises());
   h.app().commands().run({"network perfect", "cut n1 n3", "campaign n1", "campaign n3"});
   h.key(key::kSpace);
   ASSERT_TRUE(h.frames_until(1000, [&] { return !h.state().playing; }));
-  EXPECT_TRUE(h.app().audience().sight().words.alarmed);
+  EXPECT_TRUE(h.app().part<Audience>().sight().words.alarmed);
 }
 
 TEST_F(LectureWindow, WhatWasDoneInASceneIsKeptWithoutAQuestion) {
@@ -115,7 +117,7 @@ TEST_F(LectureWindow, WhatWasDoneInASceneIsKeptWithoutAQuestion) {
   h.frame(2);
   h.app().commands().run({"crash n2"});
   h.frame(2);
-  ASSERT_TRUE(h.app().lecture().go_to(1));
+  ASSERT_TRUE(h.app().part<Lecture>().go_to(1));
   EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
   EXPECT_TRUE(fs::exists(folder_ + "/raftarium/lectures/a-1.raftrec"));
   ASSERT_EQ(unsetenv("XDG_STATE_HOME"), 0);

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <set>
 
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/sharing/actions.h"
+#include "app/front_ends/window/shell/actions.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 
@@ -12,7 +15,7 @@ namespace {
 TEST(Lecturing, TimeWaitsBehindADialog) {
   Harness h(with_leader());
   h.state().playing = true;
-  h.app().perform(Action::kSettings);
+  h.app().perform(action::kSettings);
   const sim::Position before = h.view().position;
   h.frame(60);
   EXPECT_EQ(h.view().position, before);
@@ -24,18 +27,18 @@ TEST(Lecturing, TimeWaitsBehindADialog) {
 
 TEST(Lecturing, ANewRunHasFiveNodesAfterAPuzzleAndKeepsTheUsersOwnNumber) {
   Harness h(started(7, 4));
-  h.app().perform(Action::kNewRun);
+  h.app().perform(action::kNewRun);
   EXPECT_EQ(h.state().dialog.nodes, "4");
   h.key(key::kEscape);
   ASSERT_TRUE(h.app().open_file(in_source_tree("assets/puzzles/01-polite-voter.md")));
   ASSERT_EQ(h.view().nodes.size(), 3U);
-  h.app().perform(Action::kNewRun);
+  h.app().perform(action::kNewRun);
   EXPECT_EQ(h.state().dialog.nodes, "5");
 }
 
 TEST(Lecturing, TheFirstTabLeavesTheFieldThatADialogBeginsIn) {
   Harness h(started());
-  h.app().perform(Action::kNewRun);
+  h.app().perform(action::kNewRun);
   h.frame(4);
   h.key(key::kTab);
   h.frame(3);
@@ -47,21 +50,21 @@ TEST(Lecturing, TheFirstTabLeavesTheFieldThatADialogBeginsIn) {
 TEST(Lecturing, EachListKeyShowsItsListAfterTheOther) {
   Harness h(started());
   for (const Action action :
-       {Action::kPuzzles, Action::kLessons, Action::kPuzzles, Action::kLessons}) {
+       {action::kPuzzles, action::kLessons, action::kPuzzles, action::kLessons}) {
     h.app().perform(action);
-    EXPECT_EQ(h.state().shown.has(Show::kLessonList), action == Action::kLessons);
-    EXPECT_EQ(h.state().shown.has(Show::kPuzzleList), action == Action::kPuzzles);
+    EXPECT_EQ(h.state().shown.has(Show::kLessonList), action == action::kLessons);
+    EXPECT_EQ(h.state().shown.has(Show::kPuzzleList), action == action::kPuzzles);
   }
 }
 
 TEST(Lecturing, LinksLeadToTheAddressInTheSettings) {
   Harness h(with_leader());
-  h.app().perform(Action::kSettings);
+  h.app().perform(action::kSettings);
   h.frame(3);
   ASSERT_TRUE(h.click("settings.page"));
   h.type("https://example.com/raft/");
   EXPECT_EQ(h.app().look().settings().page, "https://example.com/raft/");
-  h.app().perform(Action::kCopyLink);
+  h.app().perform(action::kCopyLink);
   EXPECT_TRUE(std::string(ImGui::GetClipboardText()).starts_with("https://example.com/raft/#r="));
 }
 
@@ -79,7 +82,7 @@ TEST(Lecturing, EachStepByOneEventIsNamed) {
   h.app().commands().run({"until converged"});
   std::set<std::string> said;
   for (int step = 0; step < 30; ++step) {
-    h.app().perform(Action::kOneEvent);
+    h.app().perform(action::kOneEvent);
     h.frame();
     EXPECT_EQ(h.state().told.event, h.view().position.events);
     said.insert(h.state().told.what.text());

@@ -5,6 +5,8 @@
 #include <filesystem>
 #include <vector>
 
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/files/whole_file.h"
@@ -43,12 +45,12 @@ TEST_P(LessonFits, EachStepWithoutScrollingAt1920x1080) {
     h.app().gui().fonts->note_drawn(*text);
   }
   for (const std::string& path : lessons) {
-    const Status opened = h.app().guide().open(path);
+    const Status opened = h.app().part<Guide>().open(path);
     ASSERT_TRUE(opened) << opened.error().message;
-    lesson::Walkthrough& walk = h.app().guide().lesson()->walk();
+    lesson::Walkthrough& walk = h.app().part<Guide>().lesson()->walk();
     while (true) {
       h.frame(2);
-      const LessonRun& run = *h.app().guide().lesson();
+      const LessonRun& run = *h.app().part<Guide>().lesson();
       ASSERT_EQ(run.error, "") << path;
       EXPECT_GE(run.spare, 0) << path << ":" << walk.shown_step().line << ": the step '"
                               << walk.shown_step().title << "' is too high for its pane by "
@@ -60,7 +62,7 @@ TEST_P(LessonFits, EachStepWithoutScrollingAt1920x1080) {
         ASSERT_TRUE(
             walk.answer(h.session(), static_cast<std::size_t>(right - asked->choices.begin())));
       } else {
-        h.app().perform(Action::kLessonNext);
+        h.app().perform(action::kLessonNext);
       }
     }
   }

@@ -1,5 +1,6 @@
 // A slider in a lesson: results come while the window draws, and mouse and arrow keys move it.
 #include "app/front_ends/window/features/lessons/panels/lesson_slider.h"
+#include "app/front_ends/window/features/lessons/guide.h"
 
 #include <gtest/gtest.h>
 
@@ -39,7 +40,7 @@ class SliderTest : public testing::Test {
   }
 
   LessonSliders::Slider& slider() {
-    LessonRun& run = *h.app().guide().lesson();
+    LessonRun& run = *h.app().part<Guide>().lesson();
     return run.sliders->of(std::get<lesson::Slider>(run.walk().shown_step().parts[0]));
   }
   ImVec2 middle_of(std::string_view name) {

@@ -5,6 +5,10 @@
 #include <filesystem>
 #include <fstream>
 
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/platform/png.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/teaching/lesson/library.h"
@@ -25,7 +29,7 @@ class LessonPaneTest : public testing::Test {
     h.frame(3);
   }
 
-  LessonRun& run() { return *h.app().guide().lesson(); }
+  LessonRun& run() { return *h.app().part<Guide>().lesson(); }
   const lesson::Walkthrough& walk() { return run().walk(); }
   void next() {
     ASSERT_TRUE(h.click("lesson.next"));
@@ -75,15 +79,15 @@ TEST_F(LessonPaneTest, PagesTurnAlsoWhileOneTypes) {
 TEST_F(LessonPaneTest, WhatItPointsAtComesIntoSight) {
   h.show_details();
   next();
-  EXPECT_FALSE(h.state().logs.show);  // the logs have scrolled to the entry
+  EXPECT_FALSE(h.state().own<WatchState>().logs.show);  // the logs have scrolled to the entry
   EXPECT_NE(h.state().page, Page::kLogs);
-  h.state().logs.follow = false;
-  h.state().logs.first = 30;
+  h.state().own<WatchState>().logs.follow = false;
+  h.state().own<WatchState>().logs.first = 30;
   ASSERT_TRUE(h.click("lesson.back"));
   h.frame(2);
-  h.state().logs.show = 1;
+  h.state().own<WatchState>().logs.show = 1;
   h.frame(2);
-  EXPECT_EQ(h.state().logs.first, 1);
+  EXPECT_EQ(h.state().own<WatchState>().logs.first, 1);
 }
 
 TEST_F(LessonPaneTest, APredictionIsAButton) {
@@ -196,11 +200,11 @@ TEST_F(LessonPaneTest, OpensFromTheListAndCloses) {
   h.key(key::kF2);
   h.frame(3);
   EXPECT_TRUE(h.has("lesson.next"));
-  h.app().perform(Action::kLessonClose);
+  h.app().perform(action::kLessonClose);
   h.frame(3);
-  EXPECT_EQ(h.app().guide().lesson(), nullptr);
+  EXPECT_EQ(h.app().part<Guide>().lesson(), nullptr);
   EXPECT_FALSE(h.has("lesson.next"));
-  EXPECT_EQ(h.app().why_off(Action::kLessonNext), "No lesson is open");
+  EXPECT_EQ(h.app().why_off(action::kLessonNext), "No lesson is open");
 }
 
 TEST_F(LessonPaneTest, AWrongAnswerAlsoGetsTheReasonOfTheRightOne) {
@@ -218,12 +222,12 @@ TEST_F(LessonPaneTest, ItsEndOpensStepAtTheEventThatItNames) {
                       << "\n```raft step\nstop: leader\nCount the votes.\n```\n";
   ASSERT_TRUE(h.app().open_file(path));
   h.frame(3);
-  EXPECT_NE(h.app().why_off(Action::kLessonInside), "");
+  EXPECT_NE(h.app().why_off(action::kLessonInside), "");
   EXPECT_FALSE(h.has("lesson.inside"));
   while (!walk().finished()) next();
   ASSERT_TRUE(h.click("lesson.inside"));
   h.frame(3);
-  EXPECT_EQ(h.app().guide().lesson(), nullptr);
+  EXPECT_EQ(h.app().part<Guide>().lesson(), nullptr);
   EXPECT_TRUE(h.state().shown.has(Show::kStep));
   EXPECT_TRUE(h.draws("Count the votes."));
   EXPECT_EQ(h.session().view().leader, raft::NodeId{3});
@@ -238,16 +242,17 @@ TEST_F(LessonPaneTest, LookInsideChoosesItsStopForThatRunOnly) {
   std::ofstream(path) << std::ifstream(kTiny).rdbuf()
                       << "\n```raft step\nstop: leader\nLook.\n```\n";
   for (const bool chose_before : {false, true}) {
-    h.state().step.chose_stops = chose_before;
+    h.state().own<StepState>().chose_stops = chose_before;
     ASSERT_TRUE(h.app().open_file(path));
     h.frame(3);
     while (!walk().finished()) next();
     ASSERT_TRUE(h.click("lesson.inside"));
     h.frame(3);
-    EXPECT_EQ(h.state().step.stops.kinds, step::find_stop("leader")->stops.kinds) << chose_before;
+    EXPECT_EQ(h.state().own<StepState>().stops.kinds, step::find_stop("leader")->stops.kinds)
+        << chose_before;
     ASSERT_TRUE(h.app().open_file(kTiny));
     h.frame(3);
-    EXPECT_TRUE(h.state().step.stops.kinds[step::kDifferenceStop]) << chose_before;
+    EXPECT_TRUE(h.state().own<StepState>().stops.kinds[step::kDifferenceStop]) << chose_before;
   }
 }
 
@@ -276,17 +281,17 @@ TEST_F(LessonPaneTest, IsReadAgainWhenItsAuthorChangesIt) {
   h.frame(2);
   next();
   EXPECT_EQ(h.session().position().at.millis, 3000u);
-  EXPECT_FALSE(h.app().guide().reload());
+  EXPECT_FALSE(h.app().part<Guide>().reload());
   write("```raft\ntick 5\n```\n");
-  EXPECT_TRUE(h.app().guide().reload());
+  EXPECT_TRUE(h.app().part<Guide>().reload());
   h.frame(2);
   EXPECT_EQ(walk().step(), 1u);
   EXPECT_EQ(h.session().position().at.millis, 6000u);
   // The window reports the error and keeps the lesson.
   write("```raft\ntock 5\n```\n");
-  EXPECT_TRUE(h.app().guide().reload());
+  EXPECT_TRUE(h.app().part<Guide>().reload());
   EXPECT_NE(h.state().notice.find("written.md:12:1: "), std::string::npos) << h.state().notice;
-  EXPECT_FALSE(h.app().guide().reload());
+  EXPECT_FALSE(h.app().part<Guide>().reload());
   h.frame(2);
   EXPECT_EQ(walk().step(), 1u);
   EXPECT_EQ(h.session().position().at.millis, 6000u);
@@ -296,7 +301,7 @@ TEST_F(LessonPaneTest, ARunIsSavedAsALesson) {
   const std::string path = testing::TempDir() + "/saved.md";
   std::filesystem::remove(path);
   next();
-  h.app().perform(Action::kExport);
+  h.app().perform(action::kExport);
   h.frame(3);
   ASSERT_TRUE(h.click("share:Lesson"));
   h.frame(2);
@@ -476,7 +481,7 @@ TEST_F(LessonPaneTest, SpeaksTheWindowsLanguageAndTheRunStays) {
   h.frame(3);
   const std::size_t commands = h.session().commands().size();
   const sim::Position at = h.session().position();
-  h.app().perform(Action::kChinese);
+  h.app().perform(action::kChinese);
   h.frame(3);
   EXPECT_EQ(walk().lesson().title, "手动选出领导者");
   EXPECT_EQ(walk().step(), 2u);
@@ -484,7 +489,7 @@ TEST_F(LessonPaneTest, SpeaksTheWindowsLanguageAndTheRunStays) {
   EXPECT_EQ(walk().waits(), lesson::Waits::kGoal);
   EXPECT_EQ(h.session().position(), at);
   EXPECT_EQ(h.session().commands().size(), commands);
-  h.app().perform(Action::kEnglish);
+  h.app().perform(action::kEnglish);
   h.frame(3);
   EXPECT_EQ(walk().lesson().title, "A leader, by hand");
   EXPECT_EQ(run().path(), kTiny);
@@ -526,7 +531,7 @@ TEST_F(LessonPaneTest, ABlockThatFailsInItsOwnRunIsTheFilesFault) {
   ASSERT_TRUE(h.app().open_file(path));
   h.frame(3);
   write("expect leader n3");
-  ASSERT_TRUE(h.app().guide().reload());
+  ASSERT_TRUE(h.app().part<Guide>().reload());
   h.frame(3);
   EXPECT_NE(run().error.find("at_fault.md:9:1: "), std::string::npos) << run().error;
   std::string all;
@@ -535,7 +540,7 @@ TEST_F(LessonPaneTest, ABlockThatFailsInItsOwnRunIsTheFilesFault) {
   EXPECT_EQ(all.find("your run"), std::string::npos) << all;
   EXPECT_FALSE(h.has("lesson.own_run"));
   write("tick 2");
-  ASSERT_TRUE(h.app().guide().reload());
+  ASSERT_TRUE(h.app().part<Guide>().reload());
   h.frame(3);
   EXPECT_EQ(run().error, "");
   EXPECT_TRUE(walk().finished());

@@ -5,8 +5,13 @@
 #include <algorithm>
 #include <fstream>
 
+#include "app/front_ends/window/features/lectures/actions.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/features/lessons/panels/lesson_slider.h"
+#include "app/front_ends/window/features/welcome/actions.h"
 #include "app/front_ends/window/platform/png.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/support/words/tr.h"
@@ -77,8 +82,8 @@ constexpr const char* kLongQuestion =
 // The pane scrolls to the newest part, and the test wants to see all of it.
 void back_to_the_top(Harness& h) {
   h.frame(2);
-  h.app().guide().lesson()->to_end = 0;
-  h.app().guide().lesson()->to_top = true;
+  h.app().part<Guide>().lesson()->to_end = 0;
+  h.app().part<Guide>().lesson()->to_top = true;
 }
 
 TEST(GuideFits, Prose) {
@@ -98,11 +103,11 @@ TEST(GuideFits, AnswerGoalAndHint) {
     open_lesson_with(h, std::string(kLongQuestion) +
                             "```raft do\ncampaign n3\n```\n\n```goal\nleader n3\n```\n\n"
                             "```hint\nChoose n3, and make it start an election.\n```\n");
-    h.app().guide().answer(1);
+    h.app().part<Guide>().answer(1);
     h.frame(2);
-    h.app().perform(Action::kLessonHint);
+    h.app().perform(action::kLessonHint);
     back_to_the_top(h);
-    EXPECT_TRUE(h.app().guide().lesson()->hint_shown);
+    EXPECT_TRUE(h.app().part<Guide>().lesson()->hint_shown);
   });
 }
 
@@ -111,9 +116,9 @@ TEST(GuideFits, Summary) {
     open_lesson_with(h,
                      std::string("```raft hidden\nmistake vote-twice on\n```\n\n") + kLongQuestion +
                          "```raft step\nstop: term\nSee which rule makes n1 take the term.\n```\n");
-    h.app().guide().answer(1);
+    h.app().part<Guide>().answer(1);
     back_to_the_top(h);
-    EXPECT_TRUE(h.app().guide().lesson()->finished());
+    EXPECT_TRUE(h.app().part<Guide>().lesson()->finished());
   });
 }
 
@@ -129,16 +134,16 @@ TEST(GuideFits, Slider) {
                      "```slider\nOf {nodes} nodes {up} are there, and {late} ticks pass.\n\n"
                      "value nodes 1..9 at 9\nruns 1\ncount up up n3\naverage late ticks\n"
                      "nodes {nodes}\ntick\n```\n");
-    finish_sliders(h.app().guide().lesson());
+    finish_sliders(h.app().part<Guide>().lesson());
   });
 }
 
 TEST(GuideFits, LessonList) {
-  expect_panel_fits("###lessons", [](Harness& h) { h.app().perform(Action::kLessons); });
+  expect_panel_fits("###lessons", [](Harness& h) { h.app().perform(action::kLessons); });
 }
 
 TEST(GuideFits, PuzzleList) {
-  expect_panel_fits("###puzzles", [](Harness& h) { h.app().perform(Action::kPuzzles); });
+  expect_panel_fits("###puzzles", [](Harness& h) { h.app().perform(action::kPuzzles); });
 }
 
 TEST(GuideFits, LessonBar) {
@@ -152,7 +157,7 @@ TEST(GuideFits, LessonBar) {
 
 void make_a_refused_move(Harness& h) {
   open_and_draw(h, in_source_tree("assets/puzzles/08-ambition.md"));
-  h.app().perform(Action::kPuzzleHint);
+  h.app().perform(action::kPuzzleHint);
   for (const char* move : {"campaign n3", "deliver vote n3->n2"}) h.app().commands().run({move});
 }
 
@@ -181,15 +186,16 @@ TEST(GuideFits, WayBackToTheLesson) {
 TEST(GuideFits, AskedAgain) {
   expect_strip_fits("###asked_again", "###lesson", [](Harness& h) {
     open_and_draw(h, in_source_tree("lessons/01-first-election.md"));
-    const auto question = progress::questions_of(h.app().guide().lesson()->walk().lesson()).front();
+    const auto question =
+        progress::questions_of(h.app().part<Guide>().lesson()->walk().lesson()).front();
     progress::Learnt learnt;
     learnt.lessons["01-first-election"].questions[question.marks] = {
         question.step, question.number, {{5, 1, false}}};
     const std::string file = testing::TempDir() + "/fits.jsonl";
     std::ofstream(file) << progress::print_learnt(learnt);
-    h.app().learning().memory().keep_in(std::make_unique<progress::FileStore>(file));
-    h.app().perform(Action::kAskAgain);
-    ASSERT_NE(h.app().learning().round(), nullptr);
+    h.app().part<Learning>().memory().keep_in(std::make_unique<progress::FileStore>(file));
+    h.app().perform(action::kAskAgain);
+    ASSERT_NE(h.app().part<Learning>().round(), nullptr);
     back_to_the_top(h);
   });
 }
@@ -201,8 +207,8 @@ void open_lecture_with_hands(Harness& h) {
   std::ofstream(path) << "8 01-fits.md\n5 A scene that the lecturer only talks about, at length\n";
   open_and_draw(h, path);
   h.key(key::kPageDown);
-  h.state().presenter.hands = "123 45";
-  h.state().presenter.bars = true;
+  h.state().own<HallState>().hands = "123 45";
+  h.state().own<HallState>().bars = true;
 }
 
 TEST(GuideFits, TheHandsNeedNoScrollbarOnALaptop) {
@@ -233,7 +239,7 @@ TEST(GuideFits, QuestionOnTheWall) {
 
 TEST(GuideFits, Tour) {
   expect_panel_fits("###tour", [](Harness& h) {
-    h.app().perform(Action::kTour);
+    h.app().perform(action::kTour);
     h.state().tour = 2;  // a long text, and all three buttons
   });
 }
@@ -291,7 +297,7 @@ TEST(GuideFits, AWallsPictureFillsTheStageAndALearnerCanUnfoldIt) {
   EXPECT_EQ(green_pixels(), 0);
   ASSERT_TRUE(h.click("lesson.figures"));
   EXPECT_NEAR(green_pixels(), 40 * 20, 60);
-  h.app().perform(Action::kDemo);
+  h.app().perform(action::kDemo);
   EXPECT_GT(green_pixels(), 800 * 400);
 }
 

@@ -26,7 +26,7 @@ TEST(Manual, HelpReachesEveryPageForUsers) {
        at = contents.find("\n- [", at + 1)) {
     const std::size_t name = contents.find("](", at) + 2;
     click_in_manual(h, "manual.page:" + std::to_string(++page));
-    EXPECT_EQ(manual_pages()[h.state().manual.page].file,
+    EXPECT_EQ(manual_pages()[h.state().own<ManualPlace>().page].file,
               contents.substr(name, contents.find(')', name) - name));
     click_in_manual(h, "manual.contents");
   }

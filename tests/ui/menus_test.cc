@@ -9,6 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/features/draw_logs/actions.h"
+#include "app/front_ends/window/features/story/actions.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 
@@ -25,7 +27,8 @@ std::vector<std::string> check_open_menu(Harness& h) {
   const auto is_item = [](const std::string& name) {
     const auto rows = action_table();
     return name.starts_with("menu.") || name.starts_with("node.") ||
-           std::any_of(rows.begin(), rows.end(), [&](const auto& row) { return row.name == name; });
+           std::any_of(rows.begin(), rows.end(),
+                       [&](const auto& row) { return row.action.name == name; });
   };
   std::vector<std::string> all = h.app().gui().order;
   all.erase(std::find_if_not(all.begin(), all.end(), is_item), all.end());
@@ -77,10 +80,10 @@ TEST(Menus, NoneIsMostlyGreyAndEachEnabledActionIsInReach) {
     return [action](Harness& h) { h.app().perform(action); };
   };
   const std::map<std::string, std::function<void(Harness&)>> situations = {
-      {"Watch", performed(Action::kWatchMode)},
-      {"Step", performed(Action::kStepMode)},
-      {"Draw logs", performed(Action::kSetUpMode)},
-      {"Story", performed(Action::kStoryMode)},
+      {"Watch", performed(action::kWatchMode)},
+      {"Step", performed(action::kStepMode)},
+      {"Draw logs", performed(action::kSetUpMode)},
+      {"Story", performed(action::kStoryMode)},
       {"lesson", opened("lessons/01-first-election.md")},
       {"puzzle", opened("assets/puzzles/01-polite-voter.md")},
       {"trace", opened("assets/own-raft.jsonl")}};
@@ -92,7 +95,7 @@ TEST(Menus, NoneIsMostlyGreyAndEachEnabledActionIsInReach) {
     const std::set<std::string> reached = walk_menus(h);
     for (const ActionInfo& row : action_table()) {
       if (row.menu == Menu::kNone || !h.app().why_off(row.action).empty()) continue;
-      EXPECT_TRUE(reached.contains(std::string(row.name))) << row.name;
+      EXPECT_TRUE(reached.contains(std::string(row.action.name))) << row.action.name;
     }
   }
 }

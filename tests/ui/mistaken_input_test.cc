@@ -3,6 +3,9 @@
 
 #include <algorithm>
 
+#include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/platform/png.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "tests/source_tree.h"
@@ -54,11 +57,11 @@ TEST(MenuBar, NoMenuCoversItsTitleAndASecondClickClosesIt) {
       ASSERT_TRUE(h.app().gui().menu_open) << title;
       const float below = h.app().gui().widgets.find(title)->max.y;
       for (const ActionInfo& row : action_table()) {
-        const auto item = h.app().gui().widgets.find(std::string(row.name));
+        const auto item = h.app().gui().widgets.find(std::string(row.action.name));
         if (row.menu != Menu::kSession || !item || title != std::string("menu:Session")) continue;
-        EXPECT_GE(item->min.y, below) << row.name;
-        EXPECT_LE(item->max.y, size.y) << row.name;
-        EXPECT_LE(item->max.x, size.x) << row.name;
+        EXPECT_GE(item->min.y, below) << row.action.name;
+        EXPECT_LE(item->max.y, size.y) << row.action.name;
+        EXPECT_LE(item->max.x, size.x) << row.action.name;
       }
       if (title == std::string("menu:Session") && size.x == 1280)
         keep_picture_of(h, "session-menu");
@@ -75,16 +78,17 @@ TEST(FalseAnswerKey, TheRunDecidesTheVerdictAndWhatIsHandedIn) {
     Harness h(started(), 1280, 720);
     ASSERT_TRUE(h.app().open_file(in_source_tree("tests/faults/false-answer.md")));
     h.frame(3);
-    h.app().guide().answer(choice);
-    ASSERT_TRUE(h.frames_until(3000, [&] { return h.app().guide().lesson()->finished(); }));
+    h.app().part<Guide>().answer(choice);
+    ASSERT_TRUE(h.frames_until(3000, [&] { return h.app().part<Guide>().lesson()->finished(); }));
     h.frame(6);
     EXPECT_TRUE(h.draws(choice == 1 ? "answered, right" : "answered, wrong"));
     const std::vector<Fonts::Drawn> texts = h.drawn();
     EXPECT_TRUE(std::any_of(texts.begin(), texts.end(), [](const Fonts::Drawn& one) {
       return one.text.starts_with("The answer key contradicts");
     }));
-    EXPECT_EQ(h.app().guide().lesson()->walk().score().right, choice);
-    const auto& questions = h.app().learning().memory().learnt().lessons.begin()->second.questions;
+    EXPECT_EQ(h.app().part<Guide>().lesson()->walk().score().right, choice);
+    const auto& questions =
+        h.app().part<Learning>().memory().learnt().lessons.begin()->second.questions;
     ASSERT_EQ(questions.size(), 1U);
     ASSERT_EQ(questions.begin()->second.answers.size(), 1U);
     EXPECT_EQ(questions.begin()->second.answers[0].right, choice == 1);
@@ -95,11 +99,11 @@ TEST(FalseAnswerKey, TheRunDecidesTheVerdictAndWhatIsHandedIn) {
 TEST(FalseAnswerKey, TheRunDecidesInARoom) {
   Harness h(started(), 1280, 720);
   ASSERT_TRUE(h.app().open_file(in_source_tree("tests/faults/false-answer.md")));
-  ASSERT_TRUE(h.app().classroom().open("127.0.0.1:0"));
+  ASSERT_TRUE(h.app().part<Classroom>().open("127.0.0.1:0"));
   h.state().shown.open(Show::kDemo);
   h.frame(3);
   for (int i = 0; i < 2; ++i) h.key(key::kPageDown);
-  const auto asked = h.app().classroom().host()->polls().for_phones();
+  const auto asked = h.app().part<Classroom>().host()->polls().for_phones();
   ASSERT_TRUE(asked);
   EXPECT_EQ(asked->right, std::vector<std::uint64_t>{1});
   EXPECT_NE(asked->reason.find("The answer key contradicts"), std::string::npos);

@@ -7,6 +7,7 @@
 #include <fstream>
 #include <set>
 
+#include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/presenting/pace.h"
 #include "app/teaching/lesson/library.h"
@@ -20,7 +21,7 @@ constexpr int kFrames = 60;  // a second
 
 class MovingLesson : public testing::Test {
  protected:
-  MovingLesson() : h(started()) { h.app().guide().set_moves(true); }
+  MovingLesson() : h(started()) { h.app().part<Guide>().set_moves(true); }
 
   void open(const std::string& path) {
     const Status opened = h.app().open_file(path);
@@ -34,7 +35,7 @@ class MovingLesson : public testing::Test {
   }
   void open_lesson(const std::string& name) { open(in_source_tree("lessons/" + name + ".md")); }
 
-  LessonRun& run() { return *h.app().guide().lesson(); }
+  LessonRun& run() { return *h.app().part<Guide>().lesson(); }
   const lesson::Walkthrough& walk() { return run().walk(); }
   bool at_end() { return h.session().position() == walk().here().at; }
   // Frames until nothing moves.
@@ -141,7 +142,7 @@ TEST_F(MovingLesson, ReducedMotionLecturesAndWhoeverHasNoDisplayJump) {
   h.state().reduced_motion = true;
   EXPECT_TRUE(jumps());
   h.state().reduced_motion = false;
-  h.app().guide().set_moves(false);
+  h.app().part<Guide>().set_moves(false);
   EXPECT_TRUE(jumps());
 }
 
@@ -192,7 +193,7 @@ TEST_F(MovingLesson, WhoeverActsMeanwhileActsWhereItEnds) {
 
 TEST_F(MovingLesson, EndsInTheStateOfARunThatJumps) {
   const auto digest = [&](bool moves) {
-    h.app().guide().set_moves(moves);
+    h.app().part<Guide>().set_moves(moves);
     open_lesson("06-leader-in-the-minority");
     for (int i = 0; i < 40 && walk().step() < 3; ++i) {
       h.key(key::kPageDown);
@@ -207,7 +208,7 @@ TEST_F(MovingLesson, EndsInTheStateOfARunThatJumps) {
 // Each refusal is told long enough to be read.
 TEST_F(MovingLesson, MessagesThatAreDeliveredOneByOneAreSeenOneByOne) {
   open_lesson("08-walking-back");
-  h.app().guide().pass_to(3);
+  h.app().part<Guide>().pass_to(3);
   h.frame(3);
   ASSERT_EQ(walk().shown_step().title, "Step by step");
   ASSERT_TRUE(h.click("lesson.choice:2"));
@@ -230,9 +231,9 @@ TEST_F(MovingLesson, WhatATaskWaitsForPassesByItself) {
     for (int i = 0; i < 60; ++i) {
       const lesson::Commands* answer = walk().shown_step().by_hand();
       if (walk().waits() == lesson::Waits::kGoal && answer && lesson::only_waits(*answer)) break;
-      h.app().guide().set_moves(false);
+      h.app().part<Guide>().set_moves(false);
       h.key(key::kPageDown);
-      h.app().guide().set_moves(true);
+      h.app().part<Guide>().set_moves(true);
     }
     ASSERT_EQ(walk().waits(), lesson::Waits::kGoal) << name;
     ASSERT_TRUE(h.frames_until(12 * kFrames, [&] { return walk().goal_reached(); })) << name;

@@ -1,6 +1,7 @@
 // The commands that a violation needs, in the window.
 #include <gtest/gtest.h>
 
+#include "app/front_ends/window/features/watch/asking.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"
@@ -49,7 +50,7 @@ TEST(WindowNeeds, AnOwnCoreWaitsForAClickAndTheSearchCanBeCancelled) {
   EXPECT_TRUE(h.app().moving());
   ASSERT_TRUE(h.click("needs.cancel"));
   h.frame(2);
-  EXPECT_FALSE(h.app().asking().experiments().busy());
+  EXPECT_FALSE(h.app().part<Asking>().experiments().busy());
   ASSERT_TRUE(h.click("needs.find"));
   h.settle();
   EXPECT_TRUE(h.has("needs.command:4"));
@@ -61,7 +62,7 @@ TEST(WindowNeeds, AnAnswerMentionsOnlyAMistakeThatHasActed) {
   for (const auto& [run, acted] : {std::pair("blame", true), std::pair("wrong-title", false)}) {
     Harness h(why_run(run));
     ask_and_settle(h, "term n2");
-    const std::string said = why::text_of(*h.app().asking().open()->answer).english();
+    const std::string said = why::text_of(*h.app().part<Asking>().open()->answer).english();
     EXPECT_EQ(said.find("mistake") != std::string::npos, acted) << said;
   }
 }

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <fstream>
 
+#include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/ui/harness.h"
@@ -14,7 +16,7 @@ namespace {
 struct DiskOfANode : testing::Test {
   DiskOfANode() : h(with_leader(), 1920, 1600) {
     h.state().page = Page::kNode;
-    h.state().node_page.unfolded.insert("disk");
+    h.state().own<WatchState>().node_page.unfolded.insert("disk");
     h.state().selected.kind = scene::Target::Kind::kNode;
     h.state().selected.node = h.view().leader;
   }
@@ -86,7 +88,7 @@ TEST(DiskOfANewNode, KeepsNoVoteThatIsNotStoredYet) {
     ASSERT_TRUE(h.session().execute(*scenario::parse_statement(line, "t"))) << line;
   ASSERT_EQ(h.view().node({1})->vote, raft::NodeId{1});
   h.state().page = Page::kNode;
-  h.state().node_page.unfolded.insert("disk");
+  h.state().own<WatchState>().node_page.unfolded.insert("disk");
   h.state().selected.kind = scene::Target::Kind::kNode;
   h.state().selected.node = {1};
   h.frame(2);
@@ -106,8 +108,8 @@ TEST(RightPane, OnlyANodeThatIsBehindOffersThatQuestion) {
   EXPECT_FALSE(h.has("node.why"));
   h.key('3');
   ASSERT_TRUE(h.click("node.why"));
-  ASSERT_NE(h.app().asking().open(), nullptr);
-  EXPECT_EQ(why::print(h.app().asking().open()->question), "behind n3");
+  ASSERT_NE(h.app().part<Asking>().open(), nullptr);
+  EXPECT_EQ(why::print(h.app().part<Asking>().open()->question), "behind n3");
 }
 
 TEST(RightPane, ALeaderSaysHowLongAgoAFollowerAnswered) {
@@ -142,10 +144,10 @@ TEST(RightPane, TheFilterAlsoChoosesAmongTurningPoints) {
   Harness h(run_for_pane("crash n2\ntick 1\ncrash n3\ntick 1\n"));
   ASSERT_TRUE(h.click("tab:Moments"));
   EXPECT_TRUE(h.has("moment.2"));
-  h.state().event_filter.text = "leads";
+  h.state().own<WatchState>().event_filter.text = "leads";
   h.frame();
   EXPECT_TRUE(h.has("moment.0") && !h.has("moment.1"));
-  h.state().event_filter.text = "crashes";
+  h.state().own<WatchState>().event_filter.text = "crashes";
   h.frame();
   EXPECT_TRUE(h.has("moment.1") && !h.has("moment.2"));
   ASSERT_TRUE(h.click("events.node:n2"));
@@ -164,7 +166,7 @@ TEST(RightPane, EachNameOfAPanelShowsWhatItAlwaysShowed) {
   for (const auto& [names, widget] : kWidgets) {
     Harness h(run_for_pane("put x 1\ntick 4\n"), 1920, 1400);
     h.state().page = Page::kChecks;
-    h.state().node_page.unfolded.clear();
+    h.state().own<WatchState>().node_page.unfolded.clear();
     ASSERT_TRUE(show_panels(h.state(), names));
     h.frame(3);
     EXPECT_TRUE(h.has(widget)) << names;
@@ -189,7 +191,7 @@ TEST(RightPane, ALessonThatNamesAPartOfAPageOpensIt) {
            "campaign n1\nuntil converged\nput x 1\ntick 4\n```\n```focus\nnode n2, panel "
         << panel << "\n```\n";
     Harness h(started(), 1920, 1400);
-    h.state().node_page.unfolded.clear();
+    h.state().own<WatchState>().node_page.unfolded.clear();
     h.state().stage_view = StageView::kHistory;
     ASSERT_TRUE(h.app().open_file(path));
     h.state().pane_open = true;

@@ -6,7 +6,11 @@
 
 #include "app/explaining/explain/failure.h"
 #include "app/explaining/explain/forecast.h"
+#include "app/front_ends/window/features/own_core/core_state.h"
+#include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
@@ -41,12 +45,12 @@ std::string recorded(const session::Session& session) {
 }
 
 void ask_for_core(Harness& h, const std::string& command) {
-  h.app().perform(Action::kOwnCore);
+  h.app().perform(action::kOwnCore);
   h.frame(3);
   ASSERT_EQ(h.state().dialog.open, Dialog::kOwnCore);
   h.replace(command);
   h.frame();
-  ASSERT_EQ(h.state().core.command, command);
+  ASSERT_EQ(h.state().own<CoreState>().command, command);
 }
 
 TEST(OwnCore, StartsWhenSomebodySaysSo) {
@@ -87,28 +91,28 @@ TEST(OwnCore, ARecordingIsSeenWithoutItsProgramAndGoesOnWithIt) {
   Harness h(started());
   ASSERT_TRUE(h.app().open_file(path));
   h.frame(3);
-  ASSERT_FALSE(h.app().cores().runs());
+  ASSERT_FALSE(h.app().part<OwnCores>().runs());
   // All of it can be stepped through.
   const std::uint64_t end = h.view().position.events;
-  h.app().perform(Action::kEventBack);
+  h.app().perform(action::kEventBack);
   h.frames_until(200, [&] { return !h.session().seeking(); });
-  h.app().perform(Action::kOneEvent);
+  h.app().perform(action::kOneEvent);
   h.frame();
   EXPECT_EQ(h.view().position.events, end);
   EXPECT_FALSE(h.has("core.go"));
   // Behind its end somebody would have to answer.
-  h.app().perform(Action::kOneEvent);
+  h.app().perform(action::kOneEvent);
   h.frame(2);
   EXPECT_EQ(h.view().position.events, end);
   EXPECT_NE(h.state().notice, "");
   ASSERT_TRUE(h.click("core.go"));
   h.frame(3);
   ASSERT_EQ(h.state().dialog.open, Dialog::kOwnCore);
-  EXPECT_EQ(h.state().core.command, small_core());
+  EXPECT_EQ(h.state().own<CoreState>().command, small_core());
   ASSERT_TRUE(h.click("dialog.yes"));
   h.frame(3);
-  ASSERT_TRUE(h.app().cores().runs()) << h.state().dialog.error;
-  h.app().perform(Action::kOneEvent);
+  ASSERT_TRUE(h.app().part<OwnCores>().runs()) << h.state().dialog.error;
+  h.app().perform(action::kOneEvent);
   h.frame();
   EXPECT_EQ(h.view().position.events, end + 1);
 }
@@ -127,9 +131,9 @@ TEST(OwnCore, WhatARecordingNamesIsNeverStartedUnseen) {
     }
     h.frame(2);
     EXPECT_EQ(h.state().dialog.open, Dialog::kOwnCore);
-    EXPECT_EQ(h.state().core.command, core);
-    EXPECT_FALSE(h.app().cores().runs());
-    h.app().perform(Action::kEscape);
+    EXPECT_EQ(h.state().own<CoreState>().command, core);
+    EXPECT_FALSE(h.app().part<OwnCores>().runs());
+    h.app().perform(action::kEscape);
     h.frame(3);
   }
 }
@@ -168,7 +172,7 @@ TEST(OwnCore, WhatWasPrintedLeadsToItsEvent) {
   ASSERT_GT(printed.size(), 3u);
   const session::Printed first = printed.front();
   EXPECT_NE(first.lines.find("n1 asks for votes in term 1"), std::string::npos) << first.lines;
-  h.state().core.find = "ASKS FOR VOTES";
+  h.state().own<CoreState>().find = "ASKS FOR VOTES";
   h.frame(2);
   const std::string row =
       "printed." + std::to_string(first.at.events) + "." + std::to_string(first.node.value);
@@ -179,7 +183,7 @@ TEST(OwnCore, WhatWasPrintedLeadsToItsEvent) {
   const std::string other = "printed." + std::to_string(printed.back().at.events) + "." +
                             std::to_string(printed.back().node.value);
   EXPECT_FALSE(h.has(other));
-  h.state().core.find.clear();
+  h.state().own<CoreState>().find.clear();
   h.frame(2);
   EXPECT_TRUE(h.has(other));
   // Of a chosen node its own lines alone.
@@ -201,11 +205,11 @@ TEST(OwnCore, TheFirstDifferenceIsSaidAndReached) {
   h.frame(2);
   EXPECT_FALSE(h.has("core.go"));
   // Before it nothing differs yet.
-  h.app().perform(Action::kEventBack);
+  h.app().perform(action::kEventBack);
   h.frames_until(200, [&] { return !h.session().seeking(); });
   h.frame(2);
   EXPECT_FALSE(h.has("core.sentence"));
-  h.app().perform(Action::kToTip);
+  h.app().perform(action::kToTip);
   h.frames_until(200, [&] { return !h.session().seeking(); });
   h.frame(2);
   ASSERT_TRUE(h.click("core.close"));
@@ -234,13 +238,14 @@ TEST(OwnCore, ABuildThatIsRightDiffersNoMore) {
   h.frame(2);
   ASSERT_TRUE(h.click("core.again"));
   h.frame(3);
-  h.app().scripting().finish();
+  h.app().part<Scripting>().finish();
   h.frame(3);
   EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
   EXPECT_EQ(first_difference_of(&h.session()), nullptr);
   EXPECT_EQ(h.view().position.at, at.at);
   EXPECT_EQ(h.state().notice, "The scenario holds now");
-  EXPECT_TRUE(h.state().core.loop.detail.english().starts_with("Nothing in this run differs"));
+  EXPECT_TRUE(
+      h.state().own<CoreState>().loop.detail.english().starts_with("Nothing in this run differs"));
 }
 
 TEST(OwnCore, WhoeverTakesLongCanBeGivenUp) {
@@ -252,7 +257,7 @@ TEST(OwnCore, WhoeverTakesLongCanBeGivenUp) {
     h.app().draw_waiting(waiting);
     return ++asked % 3 != 0;
   });
-  const Status begun = h.app().cores().start("sleep 60", 1, 2);
+  const Status begun = h.app().part<OwnCores>().start("sleep 60", 1, 2);
   ASSERT_FALSE(begun);
   EXPECT_GE(asked, 6);
   EXPECT_NE(begun.error().message.find("nobody waited"), std::string::npos)
@@ -269,7 +274,7 @@ TEST(OwnCore, ItsPageStaysOpenWhenItDies) {
   ASSERT_EQ(h.state().page, Page::kProgram);
   h.app().commands().run({"campaign n1"});
   h.frame(3);
-  ASSERT_EQ(h.state().unexpected_seen, 1U);
+  ASSERT_EQ(h.state().own<WatchState>().unexpected_seen, 1U);
   EXPECT_EQ(h.state().page, Page::kProgram);
   EXPECT_TRUE(h.enabled("core.again"));
 }
@@ -284,10 +289,10 @@ TEST(OwnCore, NoWordsLieOverOthers) {
       h.frame(3);
       for (const char* pane : {"###program", "###pane_tabs"})
         EXPECT_EQ(h.words_over_words(pane), std::vector<std::string>{}) << pane << " " << width;
-      h.app().perform(Action::kOwnCore);
+      h.app().perform(action::kOwnCore);
       h.frame(3);
       EXPECT_EQ(h.words_over_words("###dialog"), std::vector<std::string>{}) << width;
-      h.app().perform(Action::kEscape);
+      h.app().perform(action::kEscape);
       h.frame(2);
     }
   }
@@ -297,15 +302,15 @@ TEST(OwnCore, WhatOnlyTheBuiltInCoreCanDoIsOff) {
   Harness h(played("campaign n1\ntick 3\nput x 1\n", small_core()));
   h.frame(2);
   h.key('2');
-  for (const Action action : {Action::kTimer, Action::kForgetLeader, Action::kReadIndex,
-                              Action::kMakeLearner, Action::kSearch})
-    EXPECT_NE(h.app().why_off(action), "") << info(action).name;
-  EXPECT_EQ(h.app().why_off(Action::kCampaign), "");
+  for (const Action action : {action::kTimer, action::kForgetLeader, action::kReadIndex,
+                              action::kMakeLearner, action::kSearch})
+    EXPECT_NE(h.app().why_off(action), "") << action.name;
+  EXPECT_EQ(h.app().why_off(action::kCampaign), "");
   // Looking at a message is no call.
   const std::size_t calls = session::program_of(h.session())->steps().size();
   h.frames_until(600, [&] {
     if (!h.view().messages.empty() && h.view().messages.front().to.client == 0) return true;
-    h.app().perform(Action::kOneEvent);
+    h.app().perform(action::kOneEvent);
     return false;
   });
   ASSERT_FALSE(h.view().messages.empty());

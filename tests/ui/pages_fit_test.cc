@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"
@@ -117,7 +118,7 @@ TEST(PageFits, Fact) {
 
 TEST(PageFits, Disk) {
   expect_page_fits(running(kBusy), Page::kNode, "###node", [](Harness& h) {
-    h.state().node_page.unfolded = {"meta", "sessions", "disk"};
+    h.state().own<WatchState>().node_page.unfolded = {"meta", "sessions", "disk"};
   });
 }
 
@@ -131,8 +132,9 @@ TEST(PageFits, Checks) { expect_page_fits(running("tick 1\n"), Page::kChecks, "#
 TEST(PageFits, Moments) { expect_page_fits(running(kBusy), Page::kMoments, "###moments"); }
 
 TEST(PageFits, Violation) {
-  expect_page_fits(running(kTwoLeaders), Page::kChecks, "###checks",
-                   [](Harness& h) { h.state().check_chosen = check::Property::kElectionSafety; });
+  expect_page_fits(running(kTwoLeaders), Page::kChecks, "###checks", [](Harness& h) {
+    h.state().own<WatchState>().check_chosen = check::Property::kElectionSafety;
+  });
 }
 
 TEST(PageFits, Events) {
@@ -148,7 +150,7 @@ TEST(PageFits, EventFilter) {
 TEST(PageFits, FaultsAndMistakes) {
   expect_fits_everywhere(running("nodes 9\ncrash n2\npause n3\n"), [](Harness& h) {
     show_page(h, Page::kFaults);
-    h.state().faults_open = h.state().mistakes_open = true;
+    h.state().faults_open = h.state().own<WatchState>().mistakes_open = true;
     h.frame(2);
     return h.has("tab:Faults") ? "###faults_page" : "###faults";
   });

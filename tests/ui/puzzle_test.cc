@@ -3,7 +3,9 @@
 
 #include <cmath>
 
+#include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/puzzling.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/library.h"
@@ -26,7 +28,7 @@ class PuzzlePaneTest : public testing::Test {
     ASSERT_TRUE(opened) << opened.error().message;
     h.frame(3);
   }
-  const puzzle::Game& game() { return h.app().puzzling().puzzle()->game(); }
+  const puzzle::Game& game() { return h.app().part<Puzzling>().puzzle()->game(); }
   // The row of a move in the list.
   std::string row_of(const std::string& command) {
     const auto moves = game().moves(h.session());
@@ -56,7 +58,7 @@ TEST_F(PuzzlePaneTest, IsSolvedByClicks) {
   EXPECT_TRUE(h.draws("mistake: vote-twice"));
   ASSERT_TRUE(h.click("puzzle.next"));
   h.frame(3);
-  EXPECT_EQ(lesson::name_of(h.app().puzzling().puzzle()->path()), "02-brand-new-machine");
+  EXPECT_EQ(lesson::name_of(h.app().part<Puzzling>().puzzle()->path()), "02-brand-new-machine");
 }
 
 TEST_F(PuzzlePaneTest, EveryWayToActIsAMove) {
@@ -100,7 +102,7 @@ TEST_F(PuzzlePaneTest, WhatAMoveSendsFliesToWhereItWaits) {
 TEST_F(PuzzlePaneTest, KeepsItsMovesWhileOneLooksElsewhere) {
   h.key(key::kF7);
   h.frame(3);
-  const std::string row = "puzzle.open:" + h.app().puzzling().puzzles()[2].name;
+  const std::string row = "puzzle.open:" + h.app().part<Puzzling>().puzzles()[2].name;
   ASSERT_TRUE(h.click(row));
   h.frame(3);
   make("campaign n1");
@@ -132,7 +134,8 @@ TEST_F(PuzzlePaneTest, SaysWhichRuleHoldsAndGoesBack) {
   make("campaign n3");
   make("deliver vote n3->n2");
   // The outlook adds a line above the button, and must not move it in the middle of the click.
-  ASSERT_TRUE(h.frames_until(100000, [&] { return h.app().puzzling().puzzle()->outlook().known; }));
+  ASSERT_TRUE(
+      h.frames_until(100000, [&] { return h.app().part<Puzzling>().puzzle()->outlook().known; }));
   h.frame(2);
   EXPECT_TRUE(h.has("puzzle.back_here"));
   ASSERT_TRUE(h.click("puzzle.back_here"));
@@ -160,9 +163,9 @@ TEST_F(PuzzlePaneTest, WhatIsNoMoveIsOff) {
   open(kEverybody);
   h.state().selected.kind = scene::Target::Kind::kNode;
   h.state().selected.node = {1};
-  EXPECT_EQ(h.app().why_off(Action::kCampaign), "");
-  EXPECT_EQ(h.app().why_off(Action::kCrashOrRestart), "there is no crash left");
-  EXPECT_NE(h.app().why_off(Action::kHeal), "");
+  EXPECT_EQ(h.app().why_off(action::kCampaign), "");
+  EXPECT_EQ(h.app().why_off(action::kCrashOrRestart), "there is no crash left");
+  EXPECT_NE(h.app().why_off(action::kHeal), "");
 }
 
 TEST_F(PuzzlePaneTest, TheLastHintTellsHowFarItIs) {
@@ -183,15 +186,15 @@ TEST_F(PuzzlePaneTest, TheLastHintTellsHowFarItIs) {
 TEST_F(PuzzlePaneTest, AllAreInTheListAndOpen) {
   h.key(key::kF7);
   h.frame(3);
-  const auto& puzzles = h.app().puzzling().puzzles();
+  const auto& puzzles = h.app().part<Puzzling>().puzzles();
   EXPECT_EQ(puzzles.size(), 31u);
   ASSERT_TRUE(h.click("puzzle.open:" + puzzles[4].name));
   h.frame(3);
-  ASSERT_NE(h.app().puzzling().puzzle(), nullptr);
-  EXPECT_EQ(h.app().puzzling().puzzle()->path(), puzzles[4].path);
-  h.app().perform(Action::kPuzzleClose);
+  ASSERT_NE(h.app().part<Puzzling>().puzzle(), nullptr);
+  EXPECT_EQ(h.app().part<Puzzling>().puzzle()->path(), puzzles[4].path);
+  h.app().perform(action::kPuzzleClose);
   h.frame(2);
-  EXPECT_EQ(h.app().puzzling().puzzle(), nullptr);
+  EXPECT_EQ(h.app().part<Puzzling>().puzzle(), nullptr);
 }
 
 }  // namespace

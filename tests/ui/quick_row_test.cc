@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "app/front_ends/window/common/action_names.h"
 #include "app/pictures/scene/ring.h"
 #include "tests/ui/harness.h"
 
@@ -266,7 +267,7 @@ TEST_F(QuickRow, EachLogRowHasItsCommitAndAppliedIndex) {
   pass(4);
   press("quick.write");
   for (int event = 0; event < 80; ++event) {
-    h.app().perform(Action::kOneEvent);
+    h.app().perform(action::kOneEvent);
     for (const raft::NodeId id : {h.view().leader, follower()}) {
       const sim::NodeView node = *h.view().node(id);
       ASSERT_EQ(indexes_of(id),

@@ -6,6 +6,10 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "app/front_ends/window/features/draw_logs/actions.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/story/actions.h"
+#include "app/front_ends/window/features/story/storytelling.h"
 #include "app/support/files/whole_file.h"
 #include "raft/rng.h"
 #include "tests/source_tree.h"
@@ -54,8 +58,8 @@ class RandomAuthor {
   void note(const std::string& what) { done_ += what + ", "; }
   void fail(const std::string& what) { wrong_ = wrong_.empty() ? what : wrong_; }
   Dialog dialog() { return w_.state().dialog.open; }
-  Storytelling& story() { return w_.app().story(); }
-  Draft& draft() { return w_.app().setting_up().draft(); }
+  Storytelling& story() { return w_.app().part<Storytelling>(); }
+  Draft& draft() { return w_.app().part<SettingUp>().draft(); }
 
   void press(int code, bool control = false) {
     w_.key(code, control);
@@ -101,11 +105,11 @@ class RandomAuthor {
                                   : w_.app().files().play_scenario(
                                         *files::read_file(path.string(), 99'999), "example");
     if (!opened) return fail("it does not open");
-    go_to(Action::kStoryMode);
+    go_to(action::kStoryMode);
     if (shipped && !story().file().path().empty()) return fail("Ctrl+S would change the original");
     if (shipped) return;
     story().draft_again();
-    go_to(Action::kStoryMode);
+    go_to(action::kStoryMode);
   }
 
   std::vector<std::string> widgets_of_story(bool fields) {
@@ -124,7 +128,7 @@ class RandomAuthor {
   }
 
   void type_word() {
-    go_to(Action::kStoryMode);
+    go_to(action::kStoryMode);
     const std::string field = any_of(widgets_of_story(true));
     note("click " + field);
     w_.click(field);
@@ -148,7 +152,7 @@ class RandomAuthor {
   }
 
   void edit_story() {
-    go_to(Action::kStoryMode);
+    go_to(action::kStoryMode);
     if (rng_.below(4) == 0) {
       const int code = any_of<int>({'M', 'Z', 'Y', key::kLeft, key::kPageDown});
       note("key " + std::to_string(code));
@@ -164,12 +168,12 @@ class RandomAuthor {
       note("'" + line + "'");
       w_.app().commands().run({line, "tick 5"});
     }
-    go_to(Action::kStoryMode);
+    go_to(action::kStoryMode);
     if (rng_.below(4) == 0) interrupt("");
   }
 
   void edit_drawing() {
-    go_to(Action::kSetUpMode);
+    go_to(action::kSetUpMode);
     for (std::uint64_t keys = 1 + rng_.below(6); keys > 0; --keys) {
       const int code = any_of<int>({'1', '2', '3', 'C', key::kLeft, key::kLeft, key::kDown,
                                     key::kEnter, key::kBackspace, key::kEqual});
@@ -211,15 +215,17 @@ class RandomAuthor {
 
   // Recovers what is offered, and opens the files of the rest.
   void come_back() {
-    const std::string lesson = story().file().origin().source, logs = w_.app().drawing().path();
+    const std::string lesson = story().file().origin().source,
+                      logs = w_.app().part<SettingUp>().file().path();
     w_.restart();
     for (int i = 0; i < 3 && dialog() == Dialog::kRecover; ++i) press(key::kEnter);
     if (dialog() != Dialog::kNone) return fail("it offers too much: " + w_.state().dialog.error);
-    if (!w_.app().drawing().is_unsaved() && !logs.empty()) w_.app().open_by_hand(logs);
+    if (!w_.app().part<SettingUp>().file().is_unsaved() && !logs.empty())
+      w_.app().open_by_hand(logs);
     if (story().document() == nullptr && !lesson.empty() && story().open(lesson)) story().show();
-    if (story().document() == nullptr) go_to(Action::kStoryMode);
+    if (story().document() == nullptr) go_to(action::kStoryMode);
     // Or else a run with `boot` lines would offer its own drawing.
-    w_.app().drawing().show();
+    w_.app().part<SettingUp>().file().show();
     story().show();
     w_.play();
   }

@@ -6,7 +6,9 @@
 #include <filesystem>
 #include <map>
 
+#include "app/front_ends/window/features/step/requests.h"
 #include "app/front_ends/window/features/step/scenario/diagnosing.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/support/files/whole_file.h"
 #include "raft/rng.h"
 #include "tests/script/wrong_belief.h"
@@ -24,7 +26,7 @@ class RandomDebugger {
   RandomDebugger(std::uint64_t seed, ScriptEffects& effects)
       : rng_(seed, 0), effects_(effects), hurries_(seed % 2 == 0) {
     h_.state().reduced_motion = true;
-    h_.app().diagnosing().set_allowance(0);
+    h_.app().part<Diagnosing>().set_allowance(0);
     if (hurries_) s_.set_patience({.at_once = 0, .slow = 1000});
     std::filesystem::remove(path_);
     if (seed % 3 != 0) {
@@ -112,8 +114,8 @@ class RandomDebugger {
   void interrupt_run() {
     if (rng_.below(3) != 0) return;
     const auto action = pick<Action>(
-        {Action::kUndo, Action::kBookmark, Action::kOneTick, Action::kNextBranch, Action::kEscape});
-    note("interrupt by " + std::string(info(action).name));
+        {action::kUndo, action::kBookmark, action::kOneTick, action::kNextBranch, action::kEscape});
+    note("interrupt by " + std::string(action.name));
     s_.type(s_.text().size(), 0, "\ntick 2\n");
     s_.catch_up();
     h_.app().perform(action);
@@ -255,7 +257,7 @@ class RandomDebugger {
   bool hurries_;  // acts again while the text still runs
   Harness other_{started(), 1440, 900};
   Harness h_{with_leader(1, 3), 1440, 900};
-  Scripting& s_ = h_.app().scripting();
+  Scripting& s_ = h_.app().part<Scripting>();
   const std::string path_ = testing::TempDir() + "random-edits.scenario";
   std::size_t reloads_ = 0;
   std::string done_, wrong_;

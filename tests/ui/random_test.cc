@@ -7,9 +7,23 @@
 
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/starts.h"
+#include "app/front_ends/window/features/draw_logs/actions.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/acting.h"
+#include "app/front_ends/window/features/lectures/actions.h"
+#include "app/front_ends/window/features/lectures/audience.h"
+#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/sharing/actions.h"
+#include "app/front_ends/window/features/step/actions.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/stepping.h"
+#include "app/front_ends/window/features/story/actions.h"
+#include "app/front_ends/window/features/story/storytelling.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/support/words/server_names.h"
 #include "raft/rng.h"
@@ -35,14 +49,14 @@ class RandomUser {
     for (std::uint64_t i = 0; i < actions; ++i) {
       act();
       h_.frame(2);
-      if (h_.app().story().busy()) h_.settle();
+      if (h_.app().part<Storytelling>().busy()) h_.settle();
       if (h_.state().dialog.open == Dialog::kUnsaved) wanted_.reset();
-      if (h_.state().dialog.open != Dialog::kNone) h_.app().perform(Action::kEscape);
+      if (h_.state().dialog.open != Dialog::kNone) h_.app().perform(action::kEscape);
       settle(h_);
       if (const std::string wrong = misfit_of_lecture_editor(h_); !wrong.empty())
         return wrong + "\nafter: " + done_;
       // The editor covers all that the other checks look at.
-      if (h_.app().lecture_editor().is_shown() && !wanted_) continue;
+      if (h_.app().part<LectureEditor>().is_shown() && !wanted_) continue;
       for (const auto check :
            {&RandomUser::wrong_shown, &RandomUser::script_error, &RandomUser::stray_text,
             &RandomUser::stale_answer, &RandomUser::stale_account, &RandomUser::wrong_in_set_up,
@@ -94,35 +108,35 @@ class RandomUser {
         EXPECT_TRUE(h_.app().files().play_scenario(
             drawn::boot_lines(drawn::random_drawing(rng_.next(), 1 + rng_.below(7))) + "tick 30\n",
             "drawn"));
-        return h_.app().perform(Action::kSetUpMode);
+        return h_.app().perform(action::kSetUpMode);
       case Opened::kEditor:
         edits_lecture_ = true;
-        return h_.app().lecture_editor().carry_out(
+        return h_.app().part<LectureEditor>().carry_out(
             {.what = LectureEdit::kOpen, .text = file_in("lessons", ".playlist")});
       case Opened::kRoom:
         open_file(file_in("lessons", ".playlist"));
-        EXPECT_TRUE(
-            h_.app().lecture().go_to(rng_.below(h_.app().lecture().playlist()->scenes.size())));
-        EXPECT_TRUE(h_.app().classroom().open("127.0.0.1:0"));
+        EXPECT_TRUE(h_.app().part<Lecture>().go_to(
+            rng_.below(h_.app().part<Lecture>().playlist()->scenes.size())));
+        EXPECT_TRUE(h_.app().part<Classroom>().open("127.0.0.1:0"));
     }
   }
 
   // Half of the actions move through time or a lesson, or else few runs would get anywhere.
   Action some_action() {
     static const std::vector<Action> kMoves = {
-        Action::kNextBookmark, Action::kNextBookmark,     Action::kNextBookmark,
-        Action::kOneTick,      Action::kPreviousBookmark, Action::kOneEvent,
-        Action::kEventBack,    Action::kToStart,          Action::kToTip,
-        Action::kUndo,         Action::kGremlins,         Action::kCrashOrRestart,
-        Action::kStepMode,     Action::kNextStop,         Action::kPreviousStop,
-        Action::kSetUpMode,    Action::kWatchMode,        Action::kStoryMode,
-        Action::kTickBack,     Action::kNextLine,         Action::kPreviousLine};
+        action::kNextBookmark, action::kNextBookmark,     action::kNextBookmark,
+        action::kOneTick,      action::kPreviousBookmark, action::kOneEvent,
+        action::kEventBack,    action::kToStart,          action::kToTip,
+        action::kUndo,         action::kGremlins,         action::kCrashOrRestart,
+        action::kStepMode,     action::kNextStop,         action::kPreviousStop,
+        action::kSetUpMode,    action::kWatchMode,        action::kStoryMode,
+        action::kTickBack,     action::kNextLine,         action::kPreviousLine};
     std::vector<Action> enabled;
     const bool moves = rng_.below(2) == 0;
     for (const ActionInfo& row : action_table()) {
       // A film would be written into the user's folder, and a slide would replace the clipboard.
-      if (row.action == Action::kCopySlide && can_copy_pictures()) continue;
-      if (row.action == Action::kShortFilm || !h_.app().why_off(row.action).empty()) continue;
+      if (row.action == action::kCopySlide && can_copy_pictures()) continue;
+      if (row.action == action::kShortFilm || !h_.app().why_off(row.action).empty()) continue;
       const auto weight = moves ? std::count(kMoves.begin(), kMoves.end(), row.action) : 1;
       enabled.insert(enabled.end(), static_cast<std::size_t>(weight), row.action);
     }
@@ -163,26 +177,26 @@ class RandomUser {
       edit_scenario();
     } else if (kind == 5) {
       ask();
-    } else if (kind == 4 && app.guide().lesson() != nullptr) {
+    } else if (kind == 4 && app.part<Guide>().lesson() != nullptr) {
       done_ += "answer, ";
-      app.guide().answer(rng_.below(2));
+      app.part<Guide>().answer(rng_.below(2));
     } else {
       const Action action = some_action();
-      done_ += std::string(info(action).name) + ", ";
+      done_ += std::string(action.name) + ", ";
       // The window's own seed would make the test differ from run to run.
-      if (action == Action::kPractice)
-        return app.setting_up().practise(1 + rng_.below(3), rng_.next());
+      if (action == action::kPractice)
+        return app.part<SettingUp>().practise(1 + rng_.below(3), rng_.next());
       note_what_opens(action);
       app.perform(action);
     }
   }
 
   void edit_lecture() {
-    if (h_.app().lecture_editor().is_shown()) {
+    if (h_.app().part<LectureEditor>().is_shown()) {
       done_ += edit_lecture_at_random(h_, rng_) + ", ";
     } else {
       done_ += "back to the lecture editor, ";
-      h_.app().lecture_editor().carry_out({LectureEdit::kResume});
+      h_.app().part<LectureEditor>().carry_out({LectureEdit::kResume});
     }
   }
 
@@ -206,12 +220,12 @@ class RandomUser {
     const std::string name = one_of(names);
     done_ += "click " + name + ", ";
     h_.click(name);
-    while (h_.app().audience().acting().controls().moving()) h_.app().frame(0.25);
+    while (h_.app().part<Audience>().acting().controls().moving()) h_.app().frame(0.25);
   }
 
   // Types a line, or sends one of the editor's requests.
   void edit_scenario() {
-    Scripting& scripting = h_.app().scripting();
+    Scripting& scripting = h_.app().part<Scripting>();
     const std::string& text = scripting.whole_text();
     if (rng_.below(2) == 0) {
       const std::size_t at = text.rfind('\n', rng_.below(text.size() + 1)) + 1;
@@ -242,7 +256,7 @@ class RandomUser {
     } else if (start == "start:") {
       const auto origin = one_of<std::string>({"moment", "empty", "random", "7", "8c"});
       done_ += "start from " + origin + ", ";
-      h_.app().setting_up().start_from(origin);
+      h_.app().part<SettingUp>().start_from(origin);
     } else {
       const int code = one_of<int>({'1', '2', '5', 'C', key::kLeft, key::kDown, key::kEnter,
                                     key::kSpace, key::kBackspace, key::kEqual, key::kMinus});
@@ -260,7 +274,7 @@ class RandomUser {
          "story.condition", "story.holds",   "story.subject",  "story.add_o", "story.drop_",
          "story.reword",    "story.add_s",   "story.remove_s", "story.style", "story.for",
          "story.more",      "story.way:",    "story.picture",  "node:",       "key"});
-    if (h_.app().story().start() != nullptr)
+    if (h_.app().part<Storytelling>().start() != nullptr)
       start = one_of<std::string>({"points.", "points.", "points.draft", "points.draft", "key"});
     for (const auto& [name, place] : h_.app().gui().widgets.all()) {
       if (name.starts_with(start)) names.push_back(name);
@@ -286,7 +300,8 @@ class RandomUser {
   void note_what_opens(Action action) {
     const auto* window = std::get_if<OnWindow>(&info(action).does);
     // From a problem, some actions lead to Practice although they name Draw logs, and the reverse.
-    if (window == nullptr || !window->opens || h_.app().setting_up().practice() != nullptr) return;
+    if (window == nullptr || !window->opens || h_.app().part<SettingUp>().practice() != nullptr)
+      return;
     if (!h_.state().shown.has(*window->opens)) wanted_ = window->opens;
   }
 
@@ -294,7 +309,7 @@ class RandomUser {
   std::string wrong_in_set_up() {
     if (h_.state().notice.starts_with(words::tr("This run cannot be shown: {1}", "")))
       return h_.state().notice;
-    const Draft& draft = h_.app().setting_up().draft();
+    const Draft& draft = h_.app().part<SettingUp>().draft();
     const Result<drawn::Drawing> copied = drawn::read_drawing(draft.scenario(), "copy");
     if (!copied || *copied != drawn::all_terms_given(draft.drawing()))
       return "the copied scenario differs:\n" + draft.scenario();
@@ -310,10 +325,10 @@ class RandomUser {
   }
 
   void ask() {
-    const Asking::Open* open = h_.app().asking().open();
+    const Asking::Open* open = h_.app().part<Asking>().open();
     if (open != nullptr && rng_.below(2) == 0) {
       done_ += "show a run, ";
-      return h_.app().asking().show_way_on();
+      return h_.app().part<Asking>().show_way_on();
     }
     const sim::NodeView& node = one_of(h_.app().view().nodes);
     const std::string name = "n" + std::to_string(node.id.value),
@@ -328,7 +343,7 @@ class RandomUser {
 
   // An open answer must be the one that a fresh question gets at this moment.
   std::string stale_answer() {
-    const Asking::Open* open = h_.app().asking().open();
+    const Asking::Open* open = h_.app().part<Asking>().open();
     if (open == nullptr) return "";
     if (h_.app().playback().run().covers().any()) return "an answer is shown beside hidden parts";
     const explain::TraceRun* trace = h_.app().playback().run().trace();
@@ -343,7 +358,7 @@ class RandomUser {
 
   // The account must be the one that is made afresh for this event.
   std::string stale_account() {
-    const step::Account* shown = h_.app().stepping().account();
+    const step::Account* shown = h_.app().part<Stepping>().account();
     Run& run = h_.app().playback().run();
     if (!h_.state().shown.has(Show::kStep)) return "";
     if (run.covers().any()) return "Step is shown beside hidden parts";
@@ -356,7 +371,7 @@ class RandomUser {
 
   // A lesson's script may only fail where the user has solved a task in another way.
   std::string script_error() {
-    const LessonRun* lesson = h_.app().guide().lesson();
+    const LessonRun* lesson = h_.app().part<Guide>().lesson();
     if (lesson != nullptr && lesson->walk().waits() == lesson::Waits::kGoal) had_task_ = true;
     if (lesson != nullptr && !lesson->error.empty() && (lesson->own_run || !had_task_))
       return "the lesson fails: " + lesson->error;
@@ -371,8 +386,8 @@ class RandomUser {
     if (h_.state().shown.hides_run()) return "";
     if (h_.state().told.event > std::max(h_.app().view().position.events, own))
       return "the caption is about a later event";
-    const LessonRun* lesson = h_.app().guide().lesson();
-    const host::Host* host = h_.app().classroom().host();
+    const LessonRun* lesson = h_.app().part<Guide>().lesson();
+    const host::Host* host = h_.app().part<Classroom>().host();
     if (lesson == nullptr || lesson->moves || lesson->movement || !lesson->error.empty()) return "";
     if (host != nullptr && host->screen() != host::Screen::kLecture) return "";
     if (lesson->presented) return stray_press();
@@ -383,7 +398,7 @@ class RandomUser {
   // Before a class, the lecture's press takes the place of the learner's text.
   std::string stray_press() {
     if (h_.has("lesson.back")) return "the learner's text is beside a lecture's run";
-    const presenting::Lecture* lecture = h_.app().lecture().now();
+    const presenting::Lecture* lecture = h_.app().part<Lecture>().now();
     if (lecture == nullptr) return "no lecture presents the lesson";
     if (lecture->improvises() || lecture->moving()) return "";
     const auto pressed =

@@ -5,6 +5,11 @@
 #include <array>
 #include <random>
 
+#include "app/front_ends/window/features/lectures/actions.h"
+#include "app/front_ends/window/features/lectures/audience.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/shell/actions.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 
@@ -15,20 +20,21 @@ class RemoteInLecture : public testing::Test {
  protected:
   void SetUp() override {
     ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/lecture.playlist")));
-    ASSERT_TRUE(h.app().lecture().go_to(2));
+    ASSERT_TRUE(h.app().part<Lecture>().go_to(2));
     h.frame(2);
   }
   void open_wall() {
     presenter.wall = true;
     presenter.size = {1024, 768};
-    presenter.projector = Projector::kSeparate;
+    hall.projector = Projector::kSeparate;
     h.frame(2);
   }
-  presenting::Lecture& lecture() { return *h.app().lecture().now(); }
+  presenting::Lecture& lecture() { return *h.app().part<Lecture>().now(); }
   std::size_t press() { return lecture().place().press; }
 
   Harness h{started(), 1024, 768};
   UiState::Presenter& presenter = h.state().presenter;
+  HallState& hall = h.state().own<HallState>();
 };
 
 TEST_F(RemoteInLecture, EachKeyTurnsOnePress) {
@@ -66,14 +72,14 @@ TEST_F(RemoteInLecture, NoKeyLeavesTheScriptOrShowsTheNotes) {
 }
 
 TEST_F(RemoteInLecture, InFreePlaySpacePlaysAndRightReturns) {
-  const presenting::Sight left = h.app().audience().sight();
+  const presenting::Sight left = h.app().part<Audience>().sight();
   h.app().commands().run({"crash n2"});
   h.frame();
   h.state().playing = false;
   h.key(key::kSpace);
   EXPECT_TRUE(h.state().playing && lecture().improvises());
   h.key(key::kRight);
-  EXPECT_TRUE(h.app().audience().sight() == left);
+  EXPECT_TRUE(h.app().part<Audience>().sight() == left);
 }
 
 TEST_F(RemoteInLecture, ABlackScreenCostsNoPress) {
@@ -93,7 +99,7 @@ TEST_F(RemoteInLecture, EscClosesTheConsoleAndThenOnlyHints) {
   h.key(key::kSlash);
   h.frame(2);
   h.key('B');
-  EXPECT_FALSE(presenter.black);
+  EXPECT_FALSE(hall.black);
   h.key(key::kEscape);
   h.frame(2);
   EXPECT_FALSE(h.state().console.active || h.draws("F11 ends full screen"));
@@ -104,7 +110,7 @@ TEST_F(RemoteInLecture, EscClosesTheConsoleAndThenOnlyHints) {
 }
 
 TEST_F(RemoteInLecture, TheListOfKeysHasTheirPresentMeaning) {
-  h.app().perform(Action::kKeys);
+  h.app().perform(action::kKeys);
   h.frame(2);
   for (const ActionInfo& row : action_table()) {
     if (row.scope != KeyScope::kRemote) continue;
@@ -114,7 +120,7 @@ TEST_F(RemoteInLecture, TheListOfKeysHasTheirPresentMeaning) {
 }
 
 TEST_F(RemoteInLecture, AfterItTheKeysHaveTheirUsualMeaning) {
-  h.app().perform(Action::kEndLecture);
+  h.app().perform(action::kEndLecture);
   h.key('B');
   EXPECT_EQ(h.state().stage_view, StageView::kBoth);
   h.key(key::kF11);
@@ -130,23 +136,23 @@ TEST_F(RemoteInLecture, TheLecturerReadsWhatTheClassSees) {
   ASSERT_TRUE(h.click("notes.freeze"));
   EXPECT_TRUE(h.draws("The class sees an earlier picture"));
   h.key('B');
-  EXPECT_TRUE(h.draws("The class sees a black screen") && !presenter.frozen);
+  EXPECT_TRUE(h.draws("The class sees a black screen") && !hall.frozen);
   h.key('B');
   for (const auto& [projector, text] :
        {std::pair{Projector::kSeparate, "The class sees"},
         {Projector::kNone, "No projector: this is in a window"},
         {Projector::kLost, "The projector is gone. Check its cable"},
         {Projector::kShared, "The class sees this screen, with your notes"}}) {
-    presenter.projector = projector;
+    hall.projector = projector;
     EXPECT_TRUE(h.draws(text)) << text;
     EXPECT_EQ(h.has("notes.swap"), projector == Projector::kSeparate);
   }
 }
 
 TEST_F(RemoteInLecture, ThePointerShowsUntilItRestsOrLeavesThePicture) {
-  ASSERT_TRUE(h.app().lecture().go_to(2, 1));  // the first press is a card without nodes
+  ASSERT_TRUE(h.app().part<Lecture>().go_to(2, 1));  // the first press is a card without nodes
   open_wall();
-  const auto shows = [this] { return presenter.pointing.seconds > 0; };
+  const auto shows = [this] { return hall.pointing.seconds > 0; };
   EXPECT_TRUE(h.hover("node:n2") && shows());
   EXPECT_TRUE(h.hover("notes.end") && !shows());
   EXPECT_TRUE(h.hover("node:n3") && shows());

@@ -7,8 +7,10 @@
 #include <filesystem>
 #include <utility>
 
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
+#include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 
 namespace ui {
@@ -38,10 +40,10 @@ void Restartable::restart() {
   h_ = std::make_unique<Harness>(started(), 1440, 900);
   journal_ = *session::Journal::create(session::journal_folder(), [] { return 0.0; });
   app().files().keep(journal_.get());
-  app().story().file().keep_in(folder_ + "state/stories");
-  app().scenario_file().keep_in(folder_ + "state/scenarios");
-  app().drawing().keep_in(folder_ + "state/drawings");
-  app().lecture_editor().file().keep_in(folder_ + "state/playlists");
+  app().part<Storytelling>().file().keep_in(folder_ + "state/stories");
+  app().part<ScenarioFile>().keep_in(folder_ + "state/scenarios");
+  app().part<SettingUp>().file().keep_in(folder_ + "state/drawings");
+  app().part<LectureEditor>().file().keep_in(folder_ + "state/playlists");
   state().folder = folder_;
   app().begin_first_start();
   state().playing = false;
@@ -71,7 +73,7 @@ bool Restartable::click(const std::string& widget) {
 }
 
 void Restartable::close_window() {
-  keyboard_.after_input([this] { app().perform(Action::kQuit); });
+  keyboard_.after_input([this] { app().perform(action::kQuit); });
 }
 
 void Restartable::play() {

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/features/own_core/core_state.h"
 #include "app/front_ends/window/features/step/scenario/diagnosing.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "tests/script/wrong_belief.h"
@@ -14,16 +15,16 @@ namespace {
 
 void finish_diagnosis(Harness& h) {
   h.frame();
-  h.app().scripting().finish();
+  h.app().part<Scripting>().finish();
   h.frame();
-  while (h.app().diagnosing().busy()) h.app().diagnosing().work();
+  while (h.app().part<Diagnosing>().busy()) h.app().part<Diagnosing>().work();
   h.frame(2);
 }
 
 // No trial starts without a click, so the test does not depend on the machine's speed.
 void open_in_result(Harness& h, const std::string& text) {
-  h.app().diagnosing().set_allowance(0);
-  ASSERT_TRUE(h.app().scripting().open({.text = text, .file = "wrong.scenario"}));
+  h.app().part<Diagnosing>().set_allowance(0);
+  ASSERT_TRUE(h.app().part<Scripting>().open({.text = text, .file = "wrong.scenario"}));
   finish_diagnosis(h);
   ASSERT_TRUE(h.click("failure") || h.click("header.verdict"));
   finish_diagnosis(h);
@@ -48,12 +49,12 @@ TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
   finish_diagnosis(h);
   EXPECT_TRUE(h.draws("Passes without line 7"));
   EXPECT_TRUE(h.draws("with line 7: 0 of 20 tried"));
-  EXPECT_EQ(h.app().scripting().text(), text);
+  EXPECT_EQ(h.app().part<Scripting>().text(), text);
   ASSERT_TRUE(h.click("result.without:7"));
   finish_diagnosis(h);
   EXPECT_TRUE(h.draws("Line 12 fails"));
 
-  h.app().scripting().type(0, 0, "heel\n");
+  h.app().part<Scripting>().type(0, 0, "heel\n");
   finish_diagnosis(h);
   EXPECT_TRUE(h.draws("Last run: line 13 fails"));
   EXPECT_TRUE(h.has("result.error"));
@@ -74,7 +75,7 @@ TEST(ResultTab, SaysThatAScenarioPassesUnderOlderRules) {
                  "set election-tick 10\ntick 50\ncrash n1\ntick 100\nexpect no leader\n");
   EXPECT_TRUE(h.draws("Line 9 fails"));
   EXPECT_TRUE(draws_line_with(h, "This scenario passes with the line"));
-  h.app().scripting().type(0, 0, "rules 8\n");
+  h.app().part<Scripting>().type(0, 0, "rules 8\n");
   finish_diagnosis(h);
   EXPECT_TRUE(h.draws("Line 10 fails"));
   EXPECT_FALSE(draws_line_with(h, "This scenario passes with the line"));
@@ -98,10 +99,10 @@ TEST(ResultTab, AnEmptyScenarioIsNotSaidToPass) {
 TEST(ResultTab, TheVerdictIsOldWhileAnOwnCoreDoesNotBuild) {
   Harness h(started(), 1440, 900);
   const std::string core = "python3 " + in_source_tree("assets/cores/raft.py");
-  ASSERT_TRUE(h.app().scripting().open({.text = "nodes 1\ntick 1\n", .core = core}));
+  ASSERT_TRUE(h.app().part<Scripting>().open({.text = "nodes 1\ntick 1\n", .core = core}));
   finish_diagnosis(h);
   EXPECT_TRUE(h.draws("Passes"));
-  h.state().core.loop.stage = CoreState::Loop::Stage::kBroken;
+  h.state().own<CoreState>().loop.stage = CoreState::Loop::Stage::kBroken;
   EXPECT_TRUE(h.draws("Last run: passes"));
 }
 
@@ -115,7 +116,7 @@ TEST(ResultTab, AScenarioThatPassesByLuckShowsItsOtherSeeds) {
   ASSERT_TRUE(h.click("seeds.continue"));
   finish_diagnosis(h);
   std::uint64_t unlucky = 0;
-  for (const script::Trial& trial : h.app().diagnosing().trials()->other_seeds()) {
+  for (const script::Trial& trial : h.app().part<Diagnosing>().trials()->other_seeds()) {
     if (trial.line == 2) unlucky = trial.number;
   }
   ASSERT_TRUE(h.click("seed:" + std::to_string(unlucky)));

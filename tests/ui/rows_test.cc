@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/layout.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
@@ -199,16 +200,16 @@ TEST(Rows, ScrollToOldEntriesAndBack) {
   EXPECT_TRUE(h.draws("old=1"));
   h.wheel("logs", -100);
   h.frame(2);
-  EXPECT_TRUE(h.state().logs.follow);
+  EXPECT_TRUE(h.state().own<WatchState>().logs.follow);
   h.click_at({place_in_rows(h, "1–").x, place_in_rows(h, "n2").y});
-  EXPECT_FALSE(h.state().logs.follow);
+  EXPECT_FALSE(h.state().own<WatchState>().logs.follow);
   // What a lesson points at stays in sight until the logs grow.
-  h.state().logs.show = 30;
+  h.state().own<WatchState>().logs.show = 30;
   EXPECT_TRUE(h.draws("k28=1"));
   ASSERT_TRUE(h.session().act(sim::Campaign{{2}}));
   h.session().tick(sim::ticks(6));
   h.frame(2);
-  EXPECT_TRUE(h.state().logs.follow);
+  EXPECT_TRUE(h.state().own<WatchState>().logs.follow);
 }
 
 TEST(Rows, AClickOnAStoreOpensItsTable) {

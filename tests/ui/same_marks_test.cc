@@ -9,6 +9,8 @@
 #include "app/classroom/host/offers.h"
 #include "app/front_ends/pages/node_sheet.h"
 #include "app/front_ends/pages/reading.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/teaching/lesson/library.h"
 #include "tests/source_tree.h"
@@ -54,8 +56,8 @@ class TwoPlaces {
 
   // Compares them at each open question and at the end of each step. Returns the last marks.
   MarkSet compare() {
-    for (;; h_.app().guide().next()) {
-      const lesson::Walkthrough& walk = h_.app().guide().lesson()->walk();
+    for (;; h_.app().part<Guide>().next()) {
+      const lesson::Walkthrough& walk = h_.app().part<Guide>().lesson()->walk();
       SCOPED_TRACE("step " + std::to_string(walk.step() + 1));
       h_.frame();
       const presenting::Stage& stage = h_.app().playback().readings().stage;
@@ -172,7 +174,7 @@ TEST(SameOffers, InEveryStateOfANode) {
     h.state().selected = scene::Target::of_node(node.id);
     const std::string sheet = pages::sheet_html(h.session(), node);
     for (const Action action :
-         {Action::kCrashOrRestart, Action::kPauseOrResume, Action::kCampaign}) {
+         {action::kCrashOrRestart, action::kPauseOrResume, action::kCampaign}) {
       const std::string line = h.app().line_of(action);
       const bool offered = h.app().why_off(action).empty();
       if (offered) in_window.insert(line);

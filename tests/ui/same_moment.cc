@@ -7,6 +7,12 @@
 
 #include <imgui_internal.h>
 
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/puzzling.h"
+#include "app/front_ends/window/features/story/storytelling.h"
 #include "app/pictures/scene/sequence.h"
 
 namespace ui {
@@ -78,7 +84,7 @@ std::uint64_t amount(const char* variable, std::uint64_t usual) {
 void settle(Harness& h) {
   h.frame();
   while (h.session().seeking()) h.frame();
-  if (h.app().story().busy()) h.settle();
+  if (h.app().part<Storytelling>().busy()) h.settle();
 }
 
 std::string misfit_of_shown(Harness& h) {
@@ -86,16 +92,16 @@ std::string misfit_of_shown(Harness& h) {
   const Shown& shown = h.state().shown;
   const bool visits = shown.has(Show::kProof) || shown.has(Show::kTrial) || shown.has(Show::kCheck);
   const std::pair<const char*, bool> agreements[] = {
-      {"lesson", shown.has(Show::kLesson) == (app.guide().lesson() != nullptr)},
-      {"puzzle", shown.has(Show::kPuzzle) == (app.puzzling().puzzle() != nullptr)},
+      {"lesson", shown.has(Show::kLesson) == (app.part<Guide>().lesson() != nullptr)},
+      {"puzzle", shown.has(Show::kPuzzle) == (app.part<Puzzling>().puzzle() != nullptr)},
       {"comparison", shown.has(Show::kComparison) == (app.playback().comparison() != nullptr)},
-      {"lecture", shown.has(Show::kLecture) == (app.lecture().playlist() != nullptr)},
-      {"game", shown.has(Show::kGame) == app.classroom().plays()},
+      {"lecture", shown.has(Show::kLecture) == (app.part<Lecture>().playlist() != nullptr)},
+      {"game", shown.has(Show::kGame) == app.part<Classroom>().plays()},
       {"waiting run", visits == (app.files().set_aside() != nullptr)},
-      {"problem",
-       !shown.sets_up() || shown.has(Show::kPractice) == (app.setting_up().practice() != nullptr)},
-      {"story", !shown.has(Show::kStory) || app.story().document() != nullptr ||
-                    app.story().start() != nullptr}};
+      {"problem", !shown.sets_up() ||
+                      shown.has(Show::kPractice) == (app.part<SettingUp>().practice() != nullptr)},
+      {"story", !shown.has(Show::kStory) || app.part<Storytelling>().document() != nullptr ||
+                    app.part<Storytelling>().start() != nullptr}};
   for (const auto& [name, agrees] : agreements) {
     if (!agrees) return std::string("UiState::shown is wrong about the ") + name;
   }

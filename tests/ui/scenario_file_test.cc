@@ -3,6 +3,11 @@
 #include <fstream>
 
 #include "app/front_ends/web/tab_state.h"
+#include "app/front_ends/window/features/draw_logs/actions.h"
+#include "app/front_ends/window/features/step/actions.h"
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/story/actions.h"
+#include "app/front_ends/window/shell/actions.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/files/text_file.h"
@@ -29,7 +34,7 @@ class ScenarioFiles : public ScenarioWindow {
     return run.session ? run.session->cluster().digest() : sim::Digest{};
   }
   void fork_in_watch() {
-    perform(Action::kWatchMode);
+    perform(action::kWatchMode);
     ASSERT_TRUE(w.app().session().seek(session::AtTick{sim::Instant{2000}}));
     w.app().commands().run({"crash n3", "tick 1"});
     rest();
@@ -43,7 +48,7 @@ class ScenarioFiles : public ScenarioWindow {
     ASSERT_TRUE(w.app().open_file(w.folder() + "old"));
     w.state().playing = false;
     w.app().commands().run({"campaign n2", "tick 5"});
-    perform(Action::kStepMode);
+    perform(action::kStepMode);
     std::filesystem::remove_all(w.folder() + "old");
   }
   std::string question() {
@@ -52,12 +57,12 @@ class ScenarioFiles : public ScenarioWindow {
   std::vector<Spare> offered() {
     return dialog() == Dialog::kRecover ? w.state().dialog.spares : std::vector<Spare>{};
   }
-  ScenarioFileState& shown() { return w.state().scenario_file; }
+  ScenarioFileState& shown() { return w.state().own<ScenarioFileState>(); }
   using Saved = ScenarioFileState::Saved;
 };
 
 TEST_F(ScenarioFiles, ANewOneIsEmptyAndControlSSavesItsText) {
-  perform(Action::kNewScenario);
+  perform(action::kNewScenario);
   EXPECT_TRUE(w.state().shown.has(Show::kStep));
   EXPECT_EQ(scripting().text(), "");
   edit("", kOwnScenario);
@@ -126,17 +131,17 @@ TEST_F(ScenarioFiles, AnExampleOpensAtItsStartAndHasNoFile) {
 TEST_F(ScenarioFiles, ARunIsARecordingUntilItIsEdited) {
   w.state().welcome_open = false;
   w.app().commands().run({"crash n2", "tick 3"});
-  save_as(Action::kSave, "run");
+  save_as(action::kSave, "run");
   const std::string recording = bytes_of("run.raftrec");
   ASSERT_TRUE(recording.starts_with("\x89"));
-  perform(Action::kStepMode);
+  perform(action::kStepMode);
   edit("crash n2", "crash n4");
-  save_as(Action::kSave, "run");
+  save_as(action::kSave, "run");
   EXPECT_EQ(digest_of("run.scenario"), digest());
   EXPECT_EQ(bytes_of("run.raftrec"), recording);
-  save_as(Action::kSaveRecording, "second");
+  save_as(action::kSaveRecording, "second");
   EXPECT_EQ(session::Session::open(w.folder() + "second.raftrec")->cluster().digest(), digest());
-  save_as(Action::kSaveRecording, "third.scenario");
+  save_as(action::kSaveRecording, "third.scenario");
   EXPECT_EQ(bytes_of("third.scenario"), bytes_of("run.scenario"));
 }
 
@@ -144,7 +149,7 @@ TEST_F(ScenarioFiles, AButtonOfTheDialogChoosesTheOtherForm) {
   w.state().welcome_open = false;
   w.app().commands().run({"crash n2", "tick 3"});
   for (const char* title : {"Save the scenario", "Save recording"}) {
-    perform(Action::kSaveAs);
+    perform(action::kSaveAs);
     ASSERT_TRUE(w.h().click("dialog.other_form"));
     EXPECT_TRUE(w.h().draws(title));
     ASSERT_TRUE(w.h().click("dialog.yes"));
@@ -158,7 +163,7 @@ TEST_F(ScenarioFiles, ItsDatabasesAreSavedBesideItAndReplaceNoOthers) {
   const sim::Digest before = digest();
   std::filesystem::create_directory(w.folder() + "b c-disks");
   write("b c-disks/n1.sqlite", "somebody's");
-  save_as(Action::kSaveScenario, "b c");
+  save_as(action::kSaveScenario, "b c");
   EXPECT_EQ(digest_of("b c.scenario"), before);
   EXPECT_EQ(digest(), before);
   EXPECT_EQ(bytes_of("b c.scenario"), scripting().text());
@@ -176,7 +181,7 @@ TEST_F(ScenarioFiles, ItsDatabasesSurviveTwoKills) {
     rest();
     EXPECT_EQ(digest(), before);
   }
-  save_as(Action::kSave, "b");
+  save_as(action::kSave, "b");
   EXPECT_EQ(digest_of("b.scenario"), before);
 }
 
@@ -197,9 +202,9 @@ TEST_F(ScenarioFiles, AChangeOutsideIsAnEditThatCanBeUndone) {
   EXPECT_EQ(digest(), digest_of("a.scenario"));
   EXPECT_EQ(shown().saved, Saved::kSaved);
   EXPECT_FALSE(w.app().look_at_files());
-  perform(Action::kUndo);
+  perform(action::kUndo);
   EXPECT_EQ(scripting().text(), kOwnScenario);
-  EXPECT_TRUE(w.app().scenario_file().would_be_lost());
+  EXPECT_TRUE(w.app().part<ScenarioFile>().would_be_lost());
 }
 
 TEST_F(ScenarioFiles, WithUnsavedEditsTheUserChoosesAndSavingAsks) {
@@ -225,7 +230,7 @@ TEST_F(ScenarioFiles, WithUnsavedEditsTheUserChoosesAndSavingAsks) {
   ASSERT_TRUE(w.h().click("script.load"));
   rest();
   EXPECT_EQ(scripting().text(), "put theirs 2\n");
-  perform(Action::kUndo);
+  perform(action::kUndo);
   press('S', true);
   EXPECT_EQ(bytes_of("a.scenario"), mine);
 }
@@ -241,8 +246,8 @@ TEST_F(ScenarioFiles, TheTextOfADeletedFileIsUnsaved) {
 }
 
 TEST_F(ScenarioFiles, QuittingAsksOnceInEveryMode) {
-  for (const Action mode : {Action::kWatchMode, Action::kSetUpMode, Action::kStoryMode}) {
-    const bool saves = mode != Action::kSetUpMode;
+  for (const Action mode : {action::kWatchMode, action::kSetUpMode, action::kStoryMode}) {
+    const bool saves = mode != action::kSetUpMode;
     open(kOwnScenario);
     edit("x 1", "x 2");
     scripting().type(0, 0, "half a li");
@@ -275,7 +280,7 @@ TEST_F(ScenarioFiles, AKillLeavesOneEntryWhichKnowsItsFile) {
   const std::string spare = offered()[0].path;
   std::filesystem::last_write_time(spare,
                                    std::filesystem::last_write_time(spare) - std::chrono::hours(5));
-  perform(Action::kRecover);
+  perform(action::kRecover);
   EXPECT_TRUE(w.h().draws("a scenario · 3 lines · 5 hours ago"));
   press(key::kEnter);
   press('S', true);
@@ -288,13 +293,13 @@ TEST_F(ScenarioFiles, ARunThatBeginsWithoutAQuestionLeavesTheTextToRecover) {
   open(kOwnScenario);
   edit("mine", "typed");
   ASSERT_TRUE(w.app().files().start(3, 3));
-  perform(Action::kRecover);
+  perform(action::kRecover);
   ASSERT_EQ(offered().size(), 1U);
   press(key::kEnter);
   EXPECT_EQ(scripting().text(), replaced(kOwnScenario, "mine", "typed"));
-  perform(Action::kNewScenario);
+  perform(action::kNewScenario);
   press('D');
-  perform(Action::kRecover);
+  perform(action::kRecover);
   EXPECT_TRUE(offered().empty());
 }
 
@@ -308,7 +313,7 @@ TEST_F(ScenarioFiles, AnotherBranchNeitherHidesTheTypedTextNorReplacesIt) {
   EXPECT_EQ(bytes_of("a.scenario"), replaced(kOwnScenario, "mine", "typed"));
   EXPECT_NE(question(), "");
   press(key::kEscape);
-  perform(Action::kStepMode);
+  perform(action::kStepMode);
   edit("crash n3", "crash n2");
   for (const bool killed : {false, true}) {
     if (killed) {
@@ -317,7 +322,7 @@ TEST_F(ScenarioFiles, AnotherBranchNeitherHidesTheTypedTextNorReplacesIt) {
       press(key::kEscape);
     }
     ASSERT_NE(scripting().text().find("crash n2"), std::string::npos);
-    save_as(Action::kSave, "a.scenario");
+    save_as(action::kSave, "a.scenario");
     EXPECT_EQ(dialog(), Dialog::kOverwrite);
     EXPECT_EQ(bytes_of("a.scenario"), replaced(kOwnScenario, "mine", "typed"));
   }
@@ -327,7 +332,7 @@ TEST_F(ScenarioFiles, DiscardingOneTextLosesNoOtherBranchEvenInABrowser) {
   open(kOwnScenario);
   edit("x 1", "first 1");
   fork_in_watch();
-  perform(Action::kStepMode);
+  perform(action::kStepMode);
   edit("crash n3", "crash n2");
   const std::string kept = web::tab_state(w.app());
   press('Q', true);
@@ -336,18 +341,18 @@ TEST_F(ScenarioFiles, DiscardingOneTextLosesNoOtherBranchEvenInABrowser) {
   press('D');
   w.restart();
   const std::vector<std::string> first{replaced(kOwnScenario, "x 1", "first 1")};
-  EXPECT_EQ(w.app().scenario_file().other_texts(), first);
+  EXPECT_EQ(w.app().part<ScenarioFile>().other_texts(), first);
   std::filesystem::remove_all(w.folder() + "state/scenarios");
   w.restart();
   web::restore_tab(w.app(), kept);
-  EXPECT_EQ(w.app().scenario_file().other_texts(), first);
+  EXPECT_EQ(w.app().part<ScenarioFile>().other_texts(), first);
 }
 
 TEST_F(ScenarioFiles, AKillLosesNeitherTheTextsOfBranchesNorARunThatAnEditHasLeft) {
   open(kOwnScenario);
   edit("x 1", "first 1");
   fork_in_watch();
-  perform(Action::kStepMode);
+  perform(action::kStepMode);
   edit("campaign n1", "campaign n2");
   ASSERT_EQ(w.app().session().branches(), 1U);
   w.restart();
@@ -377,7 +382,8 @@ TEST_F(ScenarioFiles, AReloadOfThePageKeepsTheTextItsFormAndThePosition) {
   web::restore_tab(w.app(), kept);
   rest();
   EXPECT_EQ(w.app().session().position().events, 20U);
-  EXPECT_TRUE(w.app().scenario_file().is_unsaved() && w.app().scenario_file().spares().empty());
+  EXPECT_TRUE(w.app().part<ScenarioFile>().is_unsaved() &&
+              w.app().part<ScenarioFile>().spares().empty());
   press('S', true);
   EXPECT_EQ(bytes_of("a.scenario"), "# Gr\xFC\xDF\r\ncampaign n1\r\ntick 5\r\n");
 }

@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "app/front_ends/window/common/action_names.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/support/files/whole_file.h"
@@ -31,7 +32,7 @@ class ScenarioWindow : public testing::Test {
     write("a.scenario", bytes);
     const Status opened = w.app().open_file(w.folder() + "a.scenario", session::AtEnd{}, core);
     ASSERT_TRUE(opened) << opened.error().message;
-    perform(Action::kStepMode);
+    perform(action::kStepMode);
   }
   void edit(const std::string& old, const std::string& with) {
     const std::size_t at = scripting().whole_text().find(old);
@@ -54,7 +55,7 @@ class ScenarioWindow : public testing::Test {
       w.app().frame(0.5);
     }
   }
-  Scripting& scripting() { return w.app().scripting(); }
+  Scripting& scripting() { return w.app().part<Scripting>(); }
   Dialog dialog() { return w.state().dialog.open; }
   sim::Digest digest() { return w.app().session().cluster().digest(); }
 

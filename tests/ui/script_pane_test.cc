@@ -1,5 +1,7 @@
 // The text field, as the scenario's editor uses it, and the pane around it.
 #include "app/front_ends/window/features/step/editor/script_pane.h"
+#include "app/front_ends/window/features/step/requests.h"
+#include "app/front_ends/window/features/step/step_state.h"
 
 #include <gtest/gtest.h>
 
@@ -14,8 +16,8 @@ namespace ui {
 namespace {
 
 void open_in_editor(Harness& h, const std::string& text) {
-  ASSERT_TRUE(h.app().scripting().open({.text = text, .file = "a.scenario"}));
-  h.app().scripting().finish();
+  ASSERT_TRUE(h.app().part<Scripting>().open({.text = text, .file = "a.scenario"}));
+  h.app().part<Scripting>().finish();
   h.state().shown.open(Show::kStep);
   h.frame(3);
 }
@@ -38,9 +40,9 @@ class ScriptEditor : public testing::Test {
     return {corner.x + 6 + letter * h.app().gui().fonts->width_in("x", script_style({})),
             corner.y + 35 + row * 23};
   }
-  Scripting& scripting() { return h.app().scripting(); }
+  Scripting& scripting() { return h.app().part<Scripting>(); }
   const std::string& text() { return scripting().text(); }
-  characters::PlainText& field() { return h.state().script_pane->text; }
+  characters::PlainText& field() { return h.state().own<ScriptPane>().text; }
 
   Harness h{started(), 1280, 720};
 };
@@ -256,7 +258,7 @@ TEST_F(ScriptEditor, ALongResultUsesTheRoomThatItsLineLeaves) {
 TEST_F(ScriptEditor, ThePositionStaysInSightWhenTheWindowShrinks) {
   open_in_editor(h, wrong_belief());
   ImGui::GetIO().DisplaySize = {900, 540};
-  h.state().step.tab = StepTab::kScenario;
+  h.state().own<StepState>().tab = StepTab::kScenario;
   h.frame(3);
   EXPECT_TRUE(h.has("script:12") && !h.has("script:3"));
 }
@@ -332,8 +334,8 @@ TEST(ScriptPaneFits, WithAFailureAndAnError) {
       [] { return started(); },
       [](Harness& h) {
         open_in_editor(h, "tick 1\nexpect value n3 x = a-rather-long-value and converged\n");
-        h.app().scripting().type(h.app().scripting().text().size(), 0, "heel\n");
-        h.state().step.tab = StepTab::kScenario;
+        h.app().part<Scripting>().type(h.app().part<Scripting>().text().size(), 0, "heel\n");
+        h.state().own<StepState>().tab = StepTab::kScenario;
         return "###script";
       });
 }

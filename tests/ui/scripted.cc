@@ -32,13 +32,13 @@ std::string misfit_of_session(const session::Session& shown, session::RunOutcome
 
 void wait_for_script(Harness& h) {
   do {
-    h.app().scripting().follow(1);
+    h.app().part<Scripting>().follow(1);
     h.frame();
-  } while (h.app().scripting().busy() || h.session().seeking());
+  } while (h.app().part<Scripting>().busy() || h.session().seeking());
 }
 
 std::string misfit_of_script(Harness& h) {
-  Scripting& scripting = h.app().scripting();
+  Scripting& scripting = h.app().part<Scripting>();
   const std::string text = scripting.trial() ? scripting.outcome()->text : scripting.whole_text();
   const script::Outcome* shown = scripting.outcome();
   session::RunOutcome fresh =

@@ -1,6 +1,9 @@
 // The text is the run: reruns, the position, actions, undo, trials, branches and slow runs.
 #include <gtest/gtest.h>
 
+#include "app/front_ends/window/features/step/actions.h"
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/simulation/session/scenario_text.h"
 #include "app/support/files/whole_file.h"
 #include "tests/script/wrong_belief.h"
@@ -20,7 +23,7 @@ class TextAsRun : public testing::Test {
   void open(const std::string& text) {
     ASSERT_TRUE(files::write_file(path, text));
     ASSERT_TRUE(app.open_file(path));
-    perform(Action::kStepMode);
+    perform(action::kStepMode);
   }
   void type_over(const std::string& old, const std::string& with) {
     ASSERT_NE(s.text().find(old), std::string::npos) << s.text();
@@ -57,12 +60,12 @@ class TextAsRun : public testing::Test {
   bool has(const std::string& part) { return s.text().find(part) != std::string::npos; }
   // Leaves main in its line 4, and returns to main.
   void add_branch() {
-    perform(Action::kWatchMode);
+    perform(action::kWatchMode);
     go_into(4, 2);
     say("crash n2");
-    perform(Action::kBookmark);
-    perform(Action::kNextBranch);
-    perform(Action::kStepMode);
+    perform(action::kBookmark);
+    perform(action::kNextBranch);
+    perform(action::kStepMode);
   }
 
   Harness h{started(1, 3), 1280, 720};
@@ -70,17 +73,17 @@ class TextAsRun : public testing::Test {
                            testing::UnitTest::GetInstance()->current_test_info()->name() +
                            ".scenario";
   App& app = h.app();
-  Scripting& s = app.scripting();
+  Scripting& s = app.part<Scripting>();
 };
 
 TEST_F(TextAsRun, AFailedFileOpensAtItsFailure) {
   ASSERT_TRUE(files::write_file(path, wrong_belief()));
   ASSERT_TRUE(app.open_file(path));
   EXPECT_TRUE(h.state().shown.has(Show::kStep));
-  EXPECT_EQ(h.state().step.tab, StepTab::kResult);
+  EXPECT_EQ(h.state().own<StepState>().tab, StepTab::kResult);
   EXPECT_EQ(s.current_line(), 12U);
   EXPECT_EQ(s.insertion_line(), 12U);
-  perform(Action::kOneTick);
+  perform(action::kOneTick);
   EXPECT_EQ(s.text(), wrong_belief());
   EXPECT_EQ(h.view().requests.size(), 2U);
 }
@@ -104,7 +107,7 @@ TEST_F(TextAsRun, RerunsAfterAPauseAndMarksWhatChanged) {
   type_over("# I", "# We");
   EXPECT_FALSE(s.line(7).changed);
   s.type(0, s.text().size(), "");
-  perform(Action::kUndo);
+  perform(action::kUndo);
   EXPECT_TRUE(s.line(9).stop);
 }
 
@@ -117,15 +120,15 @@ TEST_F(TextAsRun, ThePositionStaysOnItsLineAndUndoRestoresIt) {
   EXPECT_EQ(millis_into(6), 2000U);
   edit("put x 1", "expect no leader");
   EXPECT_EQ(s.current_line(), 5U);
-  perform(Action::kUndo);
-  perform(Action::kUndo);
+  perform(action::kUndo);
+  perform(action::kUndo);
   EXPECT_EQ(millis_into(6), 5000U);
-  perform(Action::kRedo);
+  perform(action::kRedo);
   EXPECT_EQ(millis_into(6), 2000U);
 }
 
 TEST_F(TextAsRun, ANewScenarioKeepsToItsEndUntilTheUserGoesBack) {
-  perform(Action::kNewScenario);
+  perform(action::kNewScenario);
   edit("", "tick 1\n");
   edit("1\n", "1\ntick 2\n");
   EXPECT_EQ(s.current_line(), 2U);
@@ -151,7 +154,7 @@ TEST_F(TextAsRun, AnErrorKeepsTheLastRunAndActionsPointToIt) {
   EXPECT_FALSE(s.line(9).faded);
   EXPECT_TRUE(s.line(11).faded);
   const std::uint64_t work = h.session().work();
-  for (const Action mode : {Action::kStepMode, Action::kWatchMode}) {
+  for (const Action mode : {action::kStepMode, action::kWatchMode}) {
     perform(mode);
     app.commands().act(sim::Crash{{3}});
     EXPECT_EQ(s.pointer().line, 10U);
@@ -164,10 +167,10 @@ TEST_F(TextAsRun, AFileWithAnErrorOpens) {
   open("nodes 3\nheel\ntick 2\n");
   EXPECT_EQ(s.outcome(), nullptr);
   EXPECT_EQ(h.view().nodes.size(), 3U);
-  perform(Action::kOneTick);
+  perform(action::kOneTick);
   EXPECT_EQ(h.session().position(), sim::Position{});
   EXPECT_EQ(h.state().notice, "Line 2 has an error. Correct it first");
-  perform(Action::kExport);
+  perform(action::kExport);
   EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
   edit("heel", "heal");
   EXPECT_EQ(s.current_line(), 3U);
@@ -191,7 +194,7 @@ TEST_F(TextAsRun, AnActionSplitsAWaitAndLaterLinesRun) {
   EXPECT_EQ(failing_line(), 14U);
   say("crash n3");
   EXPECT_NE(h.state().console.error, "");
-  perform(Action::kUndo);
+  perform(action::kUndo);
   EXPECT_EQ(s.text(), wrong_belief());
   EXPECT_EQ(millis_into(9), 24000U);
   EXPECT_EQ(h.session().branches(), 1U);
@@ -228,12 +231,12 @@ TEST_F(TextAsRun, ATrialKeepsTheTextUntilItIsAppliedOrEdited) {
   EXPECT_EQ(s.current_line(), 12U);
   EXPECT_TRUE(s.line(7).left_out && s.line(8).changed);
   EXPECT_FALSE(app.files().unsaved());
-  perform(Action::kEscape);
+  perform(action::kEscape);
   EXPECT_EQ(failing_line(), 12U);
   ask(What::kTryWithout, 7);
   edit("seed 7\n", "seed 7\n\n");
   EXPECT_TRUE(has("\n# partition"));
-  perform(Action::kUndo);
+  perform(action::kUndo);
   EXPECT_EQ(s.text(), wrong_belief());
   ask(What::kTrySeed, 3);
   EXPECT_EQ(h.view().config.seed, 3U);
@@ -244,9 +247,9 @@ TEST_F(TextAsRun, ATrialKeepsTheTextUntilItIsAppliedOrEdited) {
 TEST_F(TextAsRun, ALiveRunIsItsReplayUntilItIsEdited) {
   say("tick 20");
   say("put x 1");
-  perform(Action::kStepMode);
-  perform(Action::kOneTick);
-  perform(Action::kOneTick);
+  perform(action::kStepMode);
+  perform(action::kOneTick);
+  perform(action::kOneTick);
   const std::string live = *session::scenario_text(h.session().recording(), "");
   EXPECT_EQ(s.text(), live);
   EXPECT_FALSE(s.is_scenario());
@@ -254,7 +257,7 @@ TEST_F(TextAsRun, ALiveRunIsItsReplayUntilItIsEdited) {
   EXPECT_EQ(s.text(), live + "crash n1\n");
   EXPECT_EQ(s.new_line(), s.line_count());
   EXPECT_TRUE(s.is_scenario());
-  perform(Action::kUndo);
+  perform(action::kUndo);
   EXPECT_EQ(s.text(), live);
   EXPECT_FALSE(s.is_scenario());
   EXPECT_EQ(h.session().branches(), 1U);
@@ -262,49 +265,49 @@ TEST_F(TextAsRun, ALiveRunIsItsReplayUntilItIsEdited) {
 
 TEST_F(TextAsRun, UndoInStepTakesBackACommandOfALiveRun) {
   say("crash n1");
-  perform(Action::kStepMode);
-  perform(Action::kUndo);
+  perform(action::kStepMode);
+  perform(action::kUndo);
   EXPECT_FALSE(has("crash"));
-  perform(Action::kRedo);
+  perform(action::kRedo);
   EXPECT_TRUE(has("crash"));
 }
 
 TEST_F(TextAsRun, WatchLengthensAndAppends) {
   open("nodes 3\ntick 6 # rest");
-  perform(Action::kWatchMode);
+  perform(action::kWatchMode);
   say("tick 2");
   EXPECT_EQ(s.text(), "nodes 3\ntick 8 # rest");
   EXPECT_EQ(s.edits(), 0U);
   say("crash n1");
   EXPECT_EQ(s.text(), "nodes 3\ntick 8 # rest\ncrash n1\n");
-  perform(Action::kUndo);
+  perform(action::kUndo);
   EXPECT_EQ(s.text(), "nodes 3\ntick 8 # rest");
 }
 
 TEST_F(TextAsRun, AnOptionThatIsSetInWatchStaysOutOfTheHeader) {
   open("nodes 3\n");
-  perform(Action::kWatchMode);
+  perform(action::kWatchMode);
   say("set election-tick 30");
   EXPECT_EQ(s.text(), "nodes 3\ntick 0\nset election-tick 30\n");
 }
 
 TEST_F(TextAsRun, ACommandInWatchAfterAFailureGetsABranch) {
   open(wrong_belief());
-  perform(Action::kWatchMode);
+  perform(action::kWatchMode);
   say("crash n2");
   EXPECT_TRUE(s.text().ends_with("heal\nuntil converged\ncrash n2\n")) << s.text();
   EXPECT_FALSE(s.holds_file());
   EXPECT_FALSE(h.has("header.verdict"));
-  perform(Action::kStepMode);
+  perform(action::kStepMode);
   EXPECT_TRUE(h.has("script.branches"));
-  perform(Action::kNextBranch);
+  perform(action::kNextBranch);
   EXPECT_EQ(s.text(), wrong_belief());
 }
 
 TEST_F(TextAsRun, BookmarksBecomeLinesAndSurviveEdits) {
   open(kPassing);
   go_into(6, 2);
-  perform(Action::kBookmark);
+  perform(action::kBookmark);
   ASSERT_TRUE(app.playback().change_mark(h.session().all_marks().at(0), "look here", {}));
   expect_true_to_text();
   EXPECT_TRUE(has("tick 2\nbookmark \"look here\"\ntick 4\n")) << s.text();
@@ -314,8 +317,8 @@ TEST_F(TextAsRun, BookmarksBecomeLinesAndSurviveEdits) {
 
 TEST_F(TextAsRun, ABookmarkAfterAFailureSurvivesAReloadAndLeavesItsTextAlone) {
   open("nodes 3\ntick 2\nexpect leader any\n");
-  perform(Action::kOneTick);
-  perform(Action::kBookmark);
+  perform(action::kOneTick);
+  perform(action::kBookmark);
   EXPECT_TRUE(app.files().unsaved());
   s.reload("nodes 3\ntick 1\n");
   expect_true_to_text();
@@ -330,12 +333,12 @@ TEST_F(TextAsRun, EachBranchKeepsItsText) {
   edit("put x 1", "put x 2");
   ASSERT_EQ(h.session().branches(), 2U);
   EXPECT_EQ(h.session().branch(1), other);
-  perform(Action::kNextBranch);
+  perform(action::kNextBranch);
   edit("crash n2", "crash n3 # mine");
   ASSERT_TRUE(h.session().rename_branch(1, "other"));
-  perform(Action::kNextBranch);
+  perform(action::kNextBranch);
   EXPECT_TRUE(has("put x 2"));
-  perform(Action::kNextBranch);
+  perform(action::kNextBranch);
   EXPECT_TRUE(has("tick 2 # rest\ncrash n3 # mine\n")) << s.text();
 }
 
@@ -346,8 +349,8 @@ TEST_F(TextAsRun, AnEditBeforeAForkSetsTheOldRunAsideUntilUndo) {
   edit("nodes 3", "nodes 4");
   EXPECT_EQ(h.session().branches(), 1U);
   edit("nodes 4", "nodes 2");
-  perform(Action::kUndo);
-  perform(Action::kUndo);
+  perform(action::kUndo);
+  perform(action::kUndo);
   EXPECT_EQ(h.session().recording(), whole);
 }
 
@@ -368,7 +371,7 @@ TEST_F(TextAsRun, AnEndlessFileOpensAndAHugePasteCanBeUndone) {
   s.set_patience({.at_once = 0});
   ASSERT_TRUE(files::write_file(path, "tick 999999999\n"));
   ASSERT_TRUE(app.open_file(path));
-  app.perform(Action::kStepMode);
+  app.perform(action::kStepMode);
   h.frame();
   EXPECT_EQ(s.progress(), Progress::kRunning);
   h.key(key::kEscape);
@@ -384,7 +387,7 @@ TEST_F(TextAsRun, AnEndlessFileOpensAndAHugePasteCanBeUndone) {
 
 TEST_F(TextAsRun, ATraceListsItsFaultsAndIsReadOnly) {
   ASSERT_TRUE(app.open_file(in_source_tree("assets/own-raft.jsonl")));
-  app.perform(Action::kStepMode);
+  app.perform(action::kStepMode);
   s.type(0, 0, "heal\n");
   s.carry_out({What::kTrySeed, 2});
   EXPECT_FALSE(s.trial());

@@ -4,6 +4,8 @@
 #include <chrono>
 #include <thread>
 
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/widgets/widgets.h"
 #include "tests/ui/harness.h"
 
@@ -12,16 +14,16 @@ namespace {
 
 // Another process works: frames, and time for it.
 bool wait(Harness& h) {
-  for (int i = 0; i < 6000 && h.state().search.running; ++i) {
+  for (int i = 0; i < 6000 && h.state().own<WatchState>().search.running; ++i) {
     h.frame();
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   }
   h.frame(3);
-  return !h.state().search.running;
+  return !h.state().own<WatchState>().search.running;
 }
 
 void open_search(Harness& h) {
-  h.app().perform(Action::kSearch);
+  h.app().perform(action::kSearch);
   h.frame(3);
   ASSERT_EQ(h.state().dialog.open, Dialog::kSearch);
 }
@@ -29,7 +31,7 @@ void open_search(Harness& h) {
 TEST(SearchDialog, WhatBreaksOpensAsARun) {
   Harness h(with_leader());
   ASSERT_TRUE(h.app().session().act(sim::SetMistake{raft::Mistake::kVoteTwice, true, {}}));
-  h.state().search.entries = "1";
+  h.state().own<WatchState>().search.entries = "1";
   open_search(h);
   ASSERT_TRUE(h.click("dialog.yes"));
   ASSERT_EQ(h.state().dialog.error, "");
@@ -45,39 +47,39 @@ TEST(SearchDialog, WhatBreaksOpensAsARun) {
 
 TEST(SearchDialog, SaysThatNothingBreaks) {
   Harness h(with_leader());
-  h.state().search.entries = h.state().search.terms = "1";
-  h.state().search.crashes = "0";
+  h.state().own<WatchState>().search.entries = h.state().own<WatchState>().search.terms = "1";
+  h.state().own<WatchState>().search.crashes = "0";
   open_search(h);
   ASSERT_TRUE(h.click("dialog.yes"));
   ASSERT_TRUE(wait(h));
-  EXPECT_NE(h.state().search.told.find("all that can happen"), std::string::npos);
+  EXPECT_NE(h.state().own<WatchState>().search.told.find("all that can happen"), std::string::npos);
   EXPECT_EQ(h.state().dialog.open, Dialog::kSearch);
 }
 
 TEST(SearchDialog, ClosingItGivesUp) {
   Harness h(with_leader());
-  h.state().search.terms = "3";
+  h.state().own<WatchState>().search.terms = "3";
   open_search(h);
   ASSERT_TRUE(h.click("dialog.yes"));
   h.frame(3);
-  ASSERT_TRUE(h.state().search.running);
+  ASSERT_TRUE(h.state().own<WatchState>().search.running);
   ASSERT_TRUE(h.click("dialog.no"));
   h.frame(3);
-  EXPECT_FALSE(h.state().search.running);
+  EXPECT_FALSE(h.state().own<WatchState>().search.running);
   EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
 }
 
 TEST(SearchDialog, WrongWordsAreToldInTheirPlace) {
   Harness h(with_leader());
-  h.state().search.terms = "many";
+  h.state().own<WatchState>().search.terms = "many";
   open_search(h);
   ASSERT_TRUE(h.click("dialog.yes"));
   h.frame(2);
   EXPECT_NE(h.state().dialog.error.find("Terms"), std::string::npos);
   ASSERT_TRUE(h.click("dialog.no"));
   h.frame(2);
-  h.state().search.terms = "1";
-  h.state().search.goal = "value n1 x = 1";
+  h.state().own<WatchState>().search.terms = "1";
+  h.state().own<WatchState>().search.goal = "value n1 x = 1";
   open_search(h);
   ASSERT_TRUE(h.click("dialog.yes"));
   h.frame(2);

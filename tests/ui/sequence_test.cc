@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "app/explaining/explain/causes.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/simulation/analysis/facts.h"
 #include "tests/ui/harness.h"
@@ -40,7 +41,7 @@ TEST(SequenceView, AClickChoosesAFactAndLightsWhatLedToIt) {
   EXPECT_EQ(h.state().selected.kind, scene::Target::Kind::kFact);
   EXPECT_EQ(h.state().selected.fact, won.id);
   h.frame(2);
-  const std::vector<std::uint64_t>& lit = h.state().sequence.lit;
+  const std::vector<std::uint64_t>& lit = h.state().own<WatchState>().sequence.lit;
   EXPECT_TRUE(std::is_sorted(lit.begin(), lit.end()));
   // A majority: votes of at least two others are among the causes.
   std::size_t votes = 0;
@@ -55,7 +56,7 @@ TEST(SequenceView, AClickChoosesAFactAndLightsWhatLedToIt) {
   EXPECT_EQ(h.state().selected.fact, won.cause);
   h.key(key::kEscape);
   h.frame();
-  EXPECT_TRUE(h.state().sequence.lit.empty());
+  EXPECT_TRUE(h.state().own<WatchState>().sequence.lit.empty());
 }
 
 // A run with more in it than the view holds.
@@ -74,7 +75,7 @@ session::Session long_run() {
 TEST(SequenceView, ZoomsAboutTheMouseAndMovesByDragging) {
   Harness h(long_run());
   h.key('S');
-  const SequenceState& view = h.state().sequence;
+  const SequenceState& view = h.state().own<WatchState>().sequence;
   EXPECT_TRUE(view.follow);
   const auto place = h.app().gui().widgets.find("sequence");
   ASSERT_TRUE(place);
@@ -126,7 +127,7 @@ TEST(SequenceView, ZoomsAboutTheMouseAndMovesByDragging) {
 TEST(SequenceView, WhoeverZoomsWhileTimePassesGoesOnWatchingThePresent) {
   Harness h(long_run());
   h.key('S');
-  const SequenceState& view = h.state().sequence;
+  const SequenceState& view = h.state().own<WatchState>().sequence;
   h.key(key::kSpace);
   ASSERT_TRUE(h.state().playing);
   h.wheel("sequence", -3);

@@ -5,6 +5,9 @@
 
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/starts.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/widgets/clipboard.h"
 #include "app/simulation/session/journal.h"
 #include "app/support/files/whole_file.h"
@@ -22,7 +25,7 @@ void click_all(Harness& h, const std::vector<std::string>& widgets) {
   h.frame(3);
 }
 
-const drawn::Drawing& drawn_now(Harness& h) { return h.app().setting_up().draft().drawing(); }
+const drawn::Drawing& drawn_now(Harness& h) { return h.app().part<SettingUp>().draft().drawing(); }
 drawn::Drawing typed_logs(const std::string& text) { return *drawn::read_drawing(text, "test"); }
 
 bool draws_part(Harness& h, const std::string& part) {
@@ -153,11 +156,11 @@ TEST(SetUp, TheUsersRunWaitsWithItsFileAndIsAskedFor) {
   click_all(h, {"mode:Draw logs", "start:moment"});
   EXPECT_EQ(drawn_now(h)[0].commit.value, 2U);
   for (const Action action :
-       {Action::kPlayPause, Action::kExport, Action::kHeal, Action::kToStart, Action::kBookmark})
+       {action::kPlayPause, action::kExport, action::kHeal, action::kToStart, action::kBookmark})
     EXPECT_NE(h.app().why_off(action), "");
   click_all(h, {"start:8c", "proof:elect:n4"});
   EXPECT_EQ(h.state().file, "");
-  h.app().perform(Action::kQuit);
+  h.app().perform(action::kQuit);
   EXPECT_EQ(h.state().dialog.open, Dialog::kUnsaved);
   h.key(key::kEscape);
   EXPECT_EQ(h.session().position(), there);
@@ -212,7 +215,7 @@ TEST(SetUp, LogsArePastedAndCopiedAndBadTextLosesNothing) {
 TEST(SetUp, LongLogsScroll) {
   Harness h(started(), 800, 540);
   h.key('3', true);
-  Draft& draft = h.app().setting_up().draft();
+  Draft& draft = h.app().part<SettingUp>().draft();
   draft.replace(drawn::with_length(drawn::with_nodes(draft.drawing(), 9), 8, 100));
   h.frame(2);
   EXPECT_FALSE(h.has("drawn.add:n9"));
@@ -245,7 +248,7 @@ TEST(Practice, CountsEachAnswerOnceAndReturnsToTheRun) {
   const sim::Position there = h.session().position();
   click_all(h, {"menu:Lesson", "practice.open"});
   const auto problem = [&]() -> const exercises::Problem& {
-    return h.app().setting_up().practice()->problem();
+    return h.app().part<SettingUp>().practice()->problem();
   };
   EXPECT_FALSE(h.has("button.practice.run"));
   click_all(h, {"practice.option:" + exercises::letter(problem().right)});
@@ -259,7 +262,7 @@ TEST(Practice, CountsEachAnswerOnceAndReturnsToTheRun) {
   h.key(key::kEnter);
   click_all(h, {"practice.reveal"});
   EXPECT_TRUE(h.draws("1 of 2 right"));
-  EXPECT_EQ(h.app().why_off(Action::kHandIn), "");
+  EXPECT_EQ(h.app().why_off(action::kHandIn), "");
   h.key(key::kEscape);
   EXPECT_EQ(h.state().shown.mode(), Show::kWatch);
   EXPECT_EQ(h.session().position(), there);
@@ -268,8 +271,8 @@ TEST(Practice, CountsEachAnswerOnceAndReturnsToTheRun) {
 TEST(SetUpFits, Answers) {
   expect_fits_everywhere([] { return started(); },
                          [](Harness& h) {
-                           h.app().setting_up().enter();
-                           h.app().setting_up().start_from("7");
+                           h.app().part<SettingUp>().enter();
+                           h.app().part<SettingUp>().start_from("7");
                            return "###set_up_answers";
                          });
 }
@@ -277,8 +280,8 @@ TEST(SetUpFits, Answers) {
 TEST(SetUpFits, Practice) {
   expect_fits_everywhere([] { return started(); },
                          [](Harness& h) {
-                           h.app().setting_up().practise(3, 1);
-                           h.app().setting_up().answer(0);
+                           h.app().part<SettingUp>().practise(3, 1);
+                           h.app().part<SettingUp>().answer(0);
                            return "###practice";
                          });
 }

@@ -1,5 +1,10 @@
 // What a person chose is there at the next start, and nothing that stands in a file does harm.
 #include "app/front_ends/window/state/settings.h"
+#include "app/front_ends/window/features/lectures/actions.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
+#include "app/front_ends/window/features/welcome/actions.h"
+#include "app/front_ends/window/features/welcome/tour.h"
+#include "app/front_ends/window/shell/actions.h"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -166,24 +171,24 @@ TEST(SettingsOfTheWindow, TheScaleOfTheScreenIsNoChoice) {
   h.app().look().set_natural_scale(200);
   h.state().scale = 2;
   EXPECT_EQ(h.app().look().settings().scale, 0);
-  h.app().perform(Action::kSmaller);
+  h.app().perform(action::kSmaller);
   EXPECT_EQ(h.app().look().settings().scale, 175);
 }
 
 TEST(SettingsOfTheWindow, AWindowIsNotLargerThanItHasRoomFor) {
   Harness h(with_leader(), 1024, 768);
   for (int i = 0; i < 5; ++i) {
-    h.app().perform(Action::kLarger);
+    h.app().perform(action::kLarger);
     h.frame();
   }
   EXPECT_NEAR(h.app().gui().k, 1.28f, 0.001f);
   EXPECT_NE(h.state().notice.find("so it uses 128 %"), std::string::npos) << h.state().notice;
   // Once more says it again; the first step back is seen.
   h.state().notice.clear();
-  h.app().perform(Action::kLarger);
+  h.app().perform(action::kLarger);
   h.frame();
   EXPECT_NE(h.state().notice.find("128 %"), std::string::npos);
-  h.app().perform(Action::kSmaller);
+  h.app().perform(action::kSmaller);
   h.frame();
   EXPECT_NEAR(h.app().gui().k, 1.25f, 0.001f);
   h.state().notice.clear();
@@ -234,14 +239,14 @@ TEST(SettingsOfTheWindow, EachStepOfTheSizeIsSeenAndTheDialogShowsWhatIs) {
     float before = h.app().gui().k;
     int steps = 0;
     for (; before < h.state().room - 0.3; ++steps) {
-      h.app().perform(Action::kLarger);
+      h.app().perform(action::kLarger);
       h.frame();
       EXPECT_GT(h.app().gui().k, before + 0.004f) << theme << " step " << steps;
       before = h.app().gui().k;
     }
     EXPECT_GT(steps, 1);
     for (int i = 0; i < steps; ++i) {
-      h.app().perform(Action::kSmaller);
+      h.app().perform(action::kSmaller);
       h.frame();
       EXPECT_LT(h.app().gui().k, before - 0.004f) << theme << " step " << i;
       before = h.app().gui().k;
@@ -303,7 +308,7 @@ TEST(ReducedMotion, NothingPulsesAndMessagesGoInSteps) {
   ASSERT_TRUE(h.session().execute(*statement));
   h.session().tick({1200});
   h.frame(3);
-  EXPECT_EQ(h.state().alarm, 0);
+  EXPECT_EQ(h.state().own<WatchState>().alarm, 0);
   scene::RoughMeasure measure;
   const auto picture = [&](bool jumps) {
     scene::DisplayList list(measure);
@@ -353,7 +358,7 @@ TEST(Tour, GoesForwardAndBackAndEnds) {
   EXPECT_EQ(h.session().commands().size(), commands);
   h.key(key::kEscape);
   EXPECT_FALSE(h.state().tour);
-  h.app().perform(Action::kTour);
+  h.app().perform(action::kTour);
   for (std::size_t i = 0; i < tour_steps(); ++i) {
     ASSERT_TRUE(h.state().tour);
     h.key(key::kEnter);
@@ -365,7 +370,7 @@ TEST(Tour, EveryStepDrawsInEveryWindow) {
   for (const auto& [width, height] :
        {std::pair{800.0f, 600.0f}, std::pair{1024.0f, 768.0f}, std::pair{1920.0f, 1080.0f}}) {
     Harness h(with_leader(), width, height);
-    h.app().perform(Action::kTour);
+    h.app().perform(action::kTour);
     for (std::size_t i = 0; i < tour_steps(); ++i) {
       h.frame(2);
       const auto next = h.app().gui().widgets.find("tour.next");
@@ -380,14 +385,14 @@ TEST(Tour, EveryStepDrawsInEveryWindow) {
 TEST(SettingsOfTheWindow, ThePictureOfDemoModeFollowsItsOwnSwitch) {
   Harness h(with_leader(), 1024, 768);
   const auto demo_is_dark = [&h] {
-    h.app().perform(Action::kDemo);
+    h.app().perform(action::kDemo);
     h.frame(3);
     const bool dark = *h.picture().at(3, 300) < 128;
-    h.app().perform(Action::kDemo);
+    h.app().perform(action::kDemo);
     h.frame(3);
     return dark;
   };
-  h.app().perform(Action::kDark);
+  h.app().perform(action::kDark);
   EXPECT_FALSE(demo_is_dark());
   h.key(',', true);
   ASSERT_TRUE(h.click("settings.dark_picture"));

@@ -1,5 +1,9 @@
 // The window draws until its picture is complete, and then stops.
 #include "app/front_ends/window/platform/settling.h"
+#include "app/front_ends/window/features/lectures/actions.h"
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/shell/actions.h"
 
 #include <gtest/gtest.h>
 
@@ -35,10 +39,10 @@ TEST(Settling, NothingChangesAfterTheLastFrame) {
   Harness h(with_leader());
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
   Settling settling;
-  for (const Action action : {Action::kLessonNext, Action::kLessonNext, Action::kLessons,
-                              Action::kEscape, Action::kSettings, Action::kEscape,
-                              Action::kSequence, Action::kDetails, Action::kLight, Action::kDemo}) {
-    SCOPED_TRACE(info(action).name);
+  for (const Action action : {action::kLessonNext, action::kLessonNext, action::kLessons,
+                              action::kEscape, action::kSettings, action::kEscape,
+                              action::kSequence, action::kDetails, action::kLight, action::kDemo}) {
+    SCOPED_TRACE(action.name);
     h.app().perform(action);
     settling.stir();
     frames_to_settle(h, settling);

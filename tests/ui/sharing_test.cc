@@ -1,6 +1,8 @@
 // Links with a sentence, stops that are chosen at an entry, and coming back to a lesson.
 #include <gtest/gtest.h>
 
+#include "app/front_ends/window/features/sharing/actions.h"
+#include "app/front_ends/window/shell/actions.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/session/link.h"
 #include "app/support/files/whole_file.h"
@@ -11,7 +13,7 @@ namespace {
 
 TEST(Sharing, ALinksSentenceIsShownUntilItIsPutAway) {
   Harness sender(with_leader());
-  sender.app().perform(Action::kCopyLinkSaying);
+  sender.app().perform(action::kCopyLinkSaying);
   sender.frame(3);
   sender.type("Watch n3's log.");
   sender.key(key::kEnter);
@@ -57,19 +59,19 @@ TEST(Sharing, TimeKeepsItsSpeedForThoseWhoHaveSlowedItDown) {
 
 TEST(Sharing, ALinkWithoutAnAddressSaysHowToOpenItAndHowToGetOne) {
   Harness h(with_leader(), 1280, 720);
-  h.app().perform(Action::kCopyLink);
+  h.app().perform(action::kCopyLink);
   h.frame(2);
   EXPECT_TRUE(std::string(ImGui::GetClipboardText()).starts_with("#r="));
   EXPECT_TRUE(h.draws("Copied. To open it: raftarium \"LINK\""));
   h.state().page_address = "https://example.org/";
-  h.app().perform(Action::kCopyLink);
+  h.app().perform(action::kCopyLink);
   EXPECT_TRUE(std::string(ImGui::GetClipboardText()).starts_with("https://example.org/#r="));
 }
 
 TEST(Sharing, ALinkThatIsPastedIntoOpenOpensAsItsRun) {
   Harness h(started());
   const session::Session sent = with_leader();
-  h.app().perform(Action::kOpen);
+  h.app().perform(action::kOpen);
   h.frame(3);
   h.replace(session::link_to("", sent.recording(), sent.position(), ""));
   h.frame(2);
@@ -81,7 +83,7 @@ TEST(Sharing, ALinkThatIsPastedIntoOpenOpensAsItsRun) {
 
 TEST(Sharing, SettingsWarnOfAnAddressThatNoBrowserOpens) {
   Harness h(started());
-  h.app().perform(Action::kSettings);
+  h.app().perform(action::kSettings);
   for (const auto& [address, is_wrong] :
        {std::pair{"", false}, {"https://example.org/", false}, {"example.org", true}}) {
     h.state().page_address = address;

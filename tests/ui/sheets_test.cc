@@ -9,6 +9,11 @@
 #include <thread>
 
 #include "app/export/export.h"
+#include "app/front_ends/window/features/draw_logs/actions.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/sharing/export_state.h"
+#include "app/front_ends/window/features/sharing/exporting.h"
+#include "app/front_ends/window/features/story/storytelling.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
@@ -34,7 +39,7 @@ class Sheets : public ::testing::Test {
     h.frame(3);
   }
   void open_share() {
-    h.app().perform(Action::kExport);
+    h.app().perform(action::kExport);
     h.frame(3);
   }
   bool shows(const std::string& part) {
@@ -43,7 +48,7 @@ class Sheets : public ::testing::Test {
     });
   }
   std::string previewed() {
-    const scene::DisplayList& list = h.app().exporting().preview(*h.app().gui().fonts);
+    const scene::DisplayList& list = h.app().part<Exporting>().preview(*h.app().gui().fonts);
     std::string text;
     for (const scene::Shape& shape : list.shapes()) {
       if (shape.kind == scene::ShapeKind::kText) text += list.text_of(shape);
@@ -52,7 +57,7 @@ class Sheets : public ::testing::Test {
   }
   void save_share() {
     press({"dialog.yes"});
-    while (h.state().exporting.running) {
+    while (h.state().own<ExportState>().running) {
       h.frame();
       std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
@@ -76,25 +81,25 @@ TEST_F(Sheets, StoryDraftsTheProofAndTheUsersRunWaits) {
   const auto digest = h.session().cluster().digest();
   press({"mode:Story", "mode:Draw logs", "start:8c", "proof:lose:2:2", "mode:Story"});
   ASSERT_TRUE(h.state().shown.has(Show::kStory) && !h.state().shown.has(Show::kProof));
-  const story::Document& story = *h.app().story().document();
+  const story::Document& story = *h.app().part<Storytelling>().document();
   EXPECT_EQ(story.title(), "A run that loses entry 2:2");
   EXPECT_FALSE(story.has_errors());
   EXPECT_TRUE(story.text_of(story.steps() - 1).starts_with("Entry 2:2 is gone from all logs."));
   press({"mode:Watch"});
   EXPECT_EQ(h.session().cluster().digest(), digest);
   press({"mode:Story"});
-  EXPECT_EQ(h.app().story().document()->title(), "A run that loses entry 2:2");
+  EXPECT_EQ(h.app().part<Storytelling>().document()->title(), "A run that loses entry 2:2");
 }
 
 TEST_F(Sheets, ShareDraftsTheProofUnlessTheUserHasActedInIt) {
   press({"mode:Draw logs", "start:8c", "proof:lose:2:2"});
   ASSERT_TRUE(h.frames_until(2000, [&] { return !h.app().playback().moves(); }));
   open_share();
-  EXPECT_EQ(h.app().exporting().story()->title(), "A run that loses entry 2:2");
+  EXPECT_EQ(h.app().part<Exporting>().story()->title(), "A run that loses entry 2:2");
   h.key(key::kEscape);
   h.app().commands().run({"crash n2"});
   press({"mode:Story"});
-  EXPECT_NE(h.app().story().document()->text().find("crash n2"), std::string::npos);
+  EXPECT_NE(h.app().part<Storytelling>().document()->text().find("crash n2"), std::string::npos);
 }
 
 TEST_F(Sheets, OwnLogsGetASheetWithAPreviewAndAKeyOfItsOwn) {
@@ -148,7 +153,7 @@ TEST_F(Sheets, SharePreviewsTheChosenFormat) {
   const auto has = [this](const std::string& part) {
     return previewed().find(part) != std::string::npos;
   };
-  const std::string step = h.app().exporting().story()->title_of(0);
+  const std::string step = h.app().part<Exporting>().story()->title_of(0);
   EXPECT_TRUE(has(step) && has("BackNext")) << previewed();
   press({"export.steps:As it ran"});
   EXPECT_TRUE(has("Play") && !has("Next")) << previewed();
@@ -260,16 +265,18 @@ TEST_F(Sheets, ALecturesDeckShowsProgressInABrowserAndCanBeCancelled) {
   for (int i = 0; i < 30; ++i) scenes += "1 A few words\n";
   ASSERT_TRUE(files::write_file(folder + "/monday.playlist", scenes));
   h.state().in_browser = true;
-  h.app().exporting().ask_for_slides_of(folder + "/monday.playlist");
-  ASSERT_TRUE(h.app().exporting().begin());
+  h.app().part<Exporting>().ask_for_slides_of(folder + "/monday.playlist");
+  ASSERT_TRUE(h.app().part<Exporting>().begin());
   h.frame(2);
-  EXPECT_TRUE(h.state().exporting.running && h.state().exporting.permille > 0 && h.app().moving());
+  EXPECT_TRUE(h.state().own<ExportState>().running && h.state().own<ExportState>().permille > 0 &&
+              h.app().moving());
   h.key(key::kEscape);
   h.frame(2);
-  EXPECT_FALSE(h.state().exporting.running || std::filesystem::exists(folder + "/monday.pptx"));
+  EXPECT_FALSE(h.state().own<ExportState>().running ||
+               std::filesystem::exists(folder + "/monday.pptx"));
   for (const bool in_browser : {false, true}) {
     h.state().in_browser = in_browser;
-    h.app().exporting().ask_for_slides_of(folder + "/monday.playlist");
+    h.app().part<Exporting>().ask_for_slides_of(folder + "/monday.playlist");
     save_share();
     EXPECT_TRUE(file_has("monday.pptx", "slide30.xml") && !file_has("monday.pptx", "slide31.xml"));
     std::filesystem::remove(folder + "/monday.pptx");
@@ -280,25 +287,25 @@ TEST_F(Sheets, AnOpenLessonSharesAllItsSlides) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
   open_share();
   press({"share:Slides", "export.format:PowerPoint"});
-  h.state().exporting.path = folder + "/first";
+  h.state().own<ExportState>().path = folder + "/first";
   save_share();
   EXPECT_TRUE(file_has("first.pptx", "slide8.xml"));
 }
 
 TEST_F(Sheets, ATypedNameStaysOnlyForTheSameSubject) {
-  h.app().exporting().ask_for_slides_of("monday.playlist");
-  h.state().exporting.path = folder + "/mine.pdf";
-  h.app().exporting().ask_for_slides_of("monday.playlist");
-  EXPECT_EQ(h.state().exporting.path, folder + "/mine.pdf");
-  h.app().exporting().ask_for_slides_of("friday.playlist");
-  EXPECT_EQ(h.state().exporting.path, folder + "/friday.pdf");
+  h.app().part<Exporting>().ask_for_slides_of("monday.playlist");
+  h.state().own<ExportState>().path = folder + "/mine.pdf";
+  h.app().part<Exporting>().ask_for_slides_of("monday.playlist");
+  EXPECT_EQ(h.state().own<ExportState>().path, folder + "/mine.pdf");
+  h.app().part<Exporting>().ask_for_slides_of("friday.playlist");
+  EXPECT_EQ(h.state().own<ExportState>().path, folder + "/friday.pdf");
 }
 
 TEST_F(Sheets, StoryCopiesAndSharesTheSlideOfItsStepInLight) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
   ASSERT_NO_FATAL_FAILURE(press({"menu:Lesson", "lesson.make"}));
-  h.app().story().choose(2);
-  story::Played& played = *h.app().story().document()->played();
+  h.app().part<Storytelling>().choose(2);
+  story::Played& played = *h.app().part<Storytelling>().document()->played();
   exporter::Options options;
   options.format = exporter::Format::kPng;
   options.view = exporter::View::kClass;
@@ -322,11 +329,12 @@ TEST_F(Sheets, StoryCopiesAndSharesTheSlideOfItsStepInLight) {
   EXPECT_TRUE(bytes_of("copied") == bytes_of("wanted.png"));
   open_share();
   press({"share:Picture", "export.size:1920×1080"});
-  h.state().exporting.path = folder + "/shared.png";
+  h.state().own<ExportState>().path = folder + "/shared.png";
   save_share();
   EXPECT_TRUE(bytes_of("shared.png") == bytes_of("wanted.png"));
   press({"export.more", "export.theme:Dark"});
-  EXPECT_LT(h.app().exporting().preview(*h.app().gui().fonts).shapes().front().paint.fill.r, 64);
+  EXPECT_LT(h.app().part<Exporting>().preview(*h.app().gui().fonts).shapes().front().paint.fill.r,
+            64);
 }
 
 TEST_F(Sheets, TheFilmAndThePictureOfAPlainRunHaveTheLogs) {
@@ -344,10 +352,10 @@ TEST(SheetsFit, OwnLogsInABrowser) {
                          [](Harness& h) {
                            h.state().in_browser = true;
                            h.state().downloads = "downloads/index.html";
-                           h.app().setting_up().enter();
-                           h.app().setting_up().start_from("7");
-                           h.app().perform(Action::kOwnSheet);
-                           h.app().setting_up().exercising().format = ExerciseFormat::kPdf;
+                           h.app().part<SettingUp>().enter();
+                           h.app().part<SettingUp>().start_from("7");
+                           h.app().perform(action::kOwnSheet);
+                           h.app().part<SettingUp>().exercising().format = ExerciseFormat::kPdf;
                            return "###dialog";
                          });
 }
@@ -357,8 +365,8 @@ TEST(SheetsFit, ShareInABrowser) {
                          [](Harness& h) {
                            h.state().in_browser = true;
                            h.state().downloads = "downloads/index.html";
-                           h.app().perform(Action::kExport);
-                           h.state().exporting.format = exporter::Format::kMp4;
+                           h.app().perform(action::kExport);
+                           h.state().own<ExportState>().format = exporter::Format::kMp4;
                            return "###dialog";
                          });
 }

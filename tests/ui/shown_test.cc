@@ -5,6 +5,16 @@
 #include <array>
 #include <ostream>
 
+#include "app/front_ends/window/features/draw_logs/actions.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/lectures/actions.h"
+#include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/story/actions.h"
+#include "app/front_ends/window/features/story/storytelling.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
@@ -24,35 +34,35 @@ struct WayTo {
 std::ostream& operator<<(std::ostream& out, const WayTo& way) { return out << way.name; }
 
 constexpr std::array<WayTo, static_cast<std::size_t>(Show::kCount)> kWaysTo = {{
-    {Show::kWatch, "Watch", Action::kWatchMode},
-    {Show::kStep, "Step", Action::kStepMode, nullptr, "quick.session.next_stop"},
-    {Show::kSetUp, "SetUp", Action::kSetUpMode, nullptr, "button.set_up.play"},
-    {Show::kPractice, "Practice", Action::kPractice, nullptr, "practice.reveal"},
-    {Show::kStory, "Story", Action::kStoryMode, nullptr, "story.try"},
-    {Show::kProof, "Proof", Action::kSetUpMode, nullptr, "button.proof.keep"},
-    {Show::kTrial, "Trial", Action::kStoryMode, nullptr, "button.view.story"},
-    {Show::kCheck, "Check", Action::kStepMode},
+    {Show::kWatch, "Watch", action::kWatchMode},
+    {Show::kStep, "Step", action::kStepMode, nullptr, "quick.session.next_stop"},
+    {Show::kSetUp, "SetUp", action::kSetUpMode, nullptr, "button.set_up.play"},
+    {Show::kPractice, "Practice", action::kPractice, nullptr, "practice.reveal"},
+    {Show::kStory, "Story", action::kStoryMode, nullptr, "story.try"},
+    {Show::kProof, "Proof", action::kSetUpMode, nullptr, "button.proof.keep"},
+    {Show::kTrial, "Trial", action::kStoryMode, nullptr, "button.view.story"},
+    {Show::kCheck, "Check", action::kStepMode},
     {Show::kLesson, "Lesson", {}, "lessons/06-leader-in-the-minority.md", "lesson.next"},
     {Show::kPuzzle, "Puzzle", {}, "assets/puzzles/01-polite-voter.md", "puzzle.hint"},
-    {Show::kComparison, "Comparison", Action::kCompare, nullptr, "compare.stage.A"},
-    {Show::kLessonList, "LessonList", Action::kLessons, nullptr, "lesson.open:"},
-    {Show::kPuzzleList, "PuzzleList", Action::kPuzzles, nullptr, "puzzle.open:"},
-    {Show::kDemo, "Demo", Action::kDemo},
-    {Show::kNotes, "Notes", Action::kNotes},
+    {Show::kComparison, "Comparison", action::kCompare, nullptr, "compare.stage.A"},
+    {Show::kLessonList, "LessonList", action::kLessons, nullptr, "lesson.open:"},
+    {Show::kPuzzleList, "PuzzleList", action::kPuzzles, nullptr, "puzzle.open:"},
+    {Show::kDemo, "Demo", action::kDemo},
+    {Show::kNotes, "Notes", action::kNotes},
     {Show::kLecture, "Lecture", {}, "lessons/lecture.playlist"},
-    {Show::kGame, "Game", Action::kGremlins},
+    {Show::kGame, "Game", action::kGremlins},
 }};
 
 class PairWalker {
  public:
   PairWalker() {
     h_.state().reduced_motion = true;
-    h_.app().story().file().keep_in(testing::TempDir() + "stories");
-    h_.app().setting_up().start_from("8c");
-    h_.app().story().enter();
+    h_.app().part<Storytelling>().file().keep_in(testing::TempDir() + "stories");
+    h_.app().part<SettingUp>().start_from("8c");
+    h_.app().part<Storytelling>().enter();
     h_.draft_everything();
-    h_.app().story().typed.title = "Not saved";
-    h_.app().perform(Action::kWatchMode);
+    h_.app().part<Storytelling>().typed.title = "Not saved";
+    h_.app().perform(action::kWatchMode);
     h_.frame();
   }
 
@@ -83,7 +93,7 @@ class PairWalker {
     EXPECT_TRUE(shown().has(way.show)) << "neither shown nor refused";
     EXPECT_EQ(misfit_of_shown(h_), "");
     // Demo mode has no header and no panes, and a lecture takes over a lesson.
-    const bool presented = way.show == Show::kLesson && h_.app().lecture().now() != nullptr;
+    const bool presented = way.show == Show::kLesson && h_.app().part<Lecture>().now() != nullptr;
     if (way.widget != nullptr && !shown().has(Show::kDemo) && !presented) {
       EXPECT_TRUE(draws_widget(way.widget)) << way.widget;
     }
@@ -126,15 +136,16 @@ class PairWalker {
     const session::Session& own = aside != nullptr ? *aside : h_.session();
     std::string run = std::to_string(own.branches()) + " branches";
     for (const auto& command : own.commands()) run += ", " + command.line;
-    const bool presented = app.guide().lesson() != nullptr && app.guide().lesson()->presented;
+    const bool presented =
+        app.part<Guide>().lesson() != nullptr && app.part<Guide>().lesson()->presented;
     std::string branches;
     for (std::size_t i = 0; i < own.branches(); ++i) {
-      if (presented && own.branch(i).name == app.lecture().now()->branch()) continue;
+      if (presented && own.branch(i).name == app.part<Lecture>().now()->branch()) continue;
       branches += own.branch(i).name + ": " + std::to_string(own.branch(i).commands.size()) + "; ";
     }
     return {run,
-            app.setting_up().draft().scenario(),
-            app.story().document()->text(),
+            app.part<SettingUp>().draft().scenario(),
+            app.part<Storytelling>().document()->text(),
             app.files().unsaved(),
             branches,
             presented};
@@ -160,7 +171,7 @@ class PairWalker {
     if (before.has(Show::kProof)) {
       // Only the ways back to the drawing, its draft, and opening another run leave a proof.
       const bool drafted = (shown().has(Show::kStory) || shown().has(Show::kTrial)) &&
-                           h_.app().story().document()->title() == "Proof";
+                           h_.app().part<Storytelling>().document()->title() == "Proof";
       EXPECT_TRUE(shown().has(Show::kProof) || shown().sets_up() || drafted || asked);
     }
   }
@@ -170,7 +181,7 @@ class PairWalker {
     App& app = h_.app();
     if (way.file != nullptr) {
       // In Story itself, opening a lesson means editing it. The list plays it.
-      if (shown().has(Show::kStory) && way.show == Show::kLesson) app.perform(Action::kLessons);
+      if (shown().has(Show::kStory) && way.show == Show::kLesson) app.perform(action::kLessons);
       app.open_by_hand(in_source_tree(way.file));
       h_.frame(2);
       return "";
@@ -182,13 +193,13 @@ class PairWalker {
     app.perform(*way.action);
     if (!why.empty()) return h_.state().notice;
     h_.frame(2);
-    if (way.show == Show::kProof) app.setting_up().show_proof("Proof", "nodes 3\ntick 3\n");
+    if (way.show == Show::kProof) app.part<SettingUp>().show_proof("Proof", "nodes 3\ntick 3\n");
     if (way.show == Show::kCheck) {
       // core_checks_test.cc opens real checks. Here any run will do.
       app.files().visit(started());
       h_.state().shown.open(Show::kCheck);
     }
-    if (way.show == Show::kTrial && !asks()) app.story().try_as_learner();
+    if (way.show == Show::kTrial && !asks()) app.part<Storytelling>().try_as_learner();
     h_.frame(2);
     return "";
   }
@@ -197,10 +208,10 @@ class PairWalker {
   void open_room() {
     const Shown before = shown();
     h_.state().presenter.wall = true;  // or else this window would become the wall
-    ASSERT_TRUE(h_.app().classroom().open("127.0.0.1:0"));
-    ASSERT_TRUE(
-        h_.frames_until(100000, [&] { return h_.app().classroom().host()->report() != nullptr; }));
-    h_.app().classroom().put_away();
+    ASSERT_TRUE(h_.app().part<Classroom>().open("127.0.0.1:0"));
+    ASSERT_TRUE(h_.frames_until(
+        100000, [&] { return h_.app().part<Classroom>().host()->report() != nullptr; }));
+    h_.app().part<Classroom>().put_away();
     h_.state().presenter.wall = before.has(Show::kNotes);
   }
 
@@ -273,7 +284,7 @@ TEST(ShownTable, AnActionThatNeedsAThingSaysSo) {
   for (const ActionInfo& row : action_table()) {
     const auto* window = std::get_if<OnWindow>(&row.does);
     if (window == nullptr || !window->within) continue;
-    EXPECT_NE(Shown{}.why_missing(*window->within), "") << row.name;
+    EXPECT_NE(Shown{}.why_missing(*window->within), "") << row.action.name;
   }
 }
 
@@ -296,7 +307,7 @@ TEST(ShownInWindow, AClickOnTheVerdictInStepOpensTheChecks) {
 
 TEST(ShownInWindow, ALectureEndsAndPageDownStaysInTheRun) {
   Harness h(started());
-  EXPECT_EQ(h.app().why_off(Action::kEndLecture), "No lecture is open");
+  EXPECT_EQ(h.app().why_off(action::kEndLecture), "No lecture is open");
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/lecture.playlist")));
   h.frame();
   ASSERT_TRUE(h.click("notes.end"));

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/features/lectures/hall_state.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/node_actions.h"
 #include "app/front_ends/window/state/layout.h"
 #include "app/simulation/scenario/parser.h"
@@ -100,8 +102,9 @@ TEST(NodeMenu, HasAllThatTheTableHas) {
     }
     for (const ActionInfo& row : action_table()) {
       if (row.on_node() == nullptr || row.on_node()->page != page) continue;
-      EXPECT_TRUE(h.has("node." + std::string(row.name.substr(row.name.find('.') + 1))))
-          << row.name;
+      EXPECT_TRUE(
+          h.has("node." + std::string(row.action.name.substr(row.action.name.find('.') + 1))))
+          << row.action.name;
     }
     h.key(key::kEscape);
     h.frame(2);
@@ -136,8 +139,8 @@ TEST(NodeActions, EachMakesALineThatIsCarriedOut) {
     const std::string line = h.app().line_of(row.action);
     h.app().perform(row.action);
     if (off) continue;  // said why; what follows is of those that can be done
-    EXPECT_EQ(newest_line(h), line) << row.name;
-    EXPECT_EQ(h.state().console.error, "") << row.name;
+    EXPECT_EQ(newest_line(h), line) << row.action.name;
+    EXPECT_EQ(h.state().console.error, "") << row.action.name;
   }
 }
 
@@ -149,14 +152,14 @@ TEST(NodeActions, AreNamedAfterTheirNode) {
   };
   for (const ActionInfo& row : action_table()) {
     if (row.on_node() == nullptr || row.on_node()->any_node) continue;
-    EXPECT_NE(named_label(*row.on_node(), node).find("n2"), std::string::npos) << row.name;
+    EXPECT_NE(named_label(*row.on_node(), node).find("n2"), std::string::npos) << row.action.name;
   }
-  EXPECT_EQ(named(Action::kTimer, node), "Let n2's timer fire");
-  EXPECT_EQ(named(Action::kCrashBeforeSync, node), "Crash n2 before its next sync");
-  EXPECT_EQ(named(Action::kCrashOrRestart, node), "Crash n2");
+  EXPECT_EQ(named(action::kTimer, node), "Let n2's timer fire");
+  EXPECT_EQ(named(action::kCrashBeforeSync, node), "Crash n2 before its next sync");
+  EXPECT_EQ(named(action::kCrashOrRestart, node), "Crash n2");
   ASSERT_TRUE(h.session().act(sim::Crash{{2}}));
-  EXPECT_EQ(named(Action::kCrashOrRestart, *h.view().node({2})), "Restart n2");
-  EXPECT_EQ(node_label(*info(Action::kCrashOrRestart).on_node(), *h.view().node({2})),
+  EXPECT_EQ(named(action::kCrashOrRestart, *h.view().node({2})), "Restart n2");
+  EXPECT_EQ(node_label(*info(action::kCrashOrRestart).on_node(), *h.view().node({2})),
             "Restart it");
 }
 
@@ -185,9 +188,9 @@ TEST(NodeActions, TheFaultsPaneOpensTheMenuOfADisk) {
 
 TEST(Refusals, AChangeThatIsRefusedIsSeenWithItsReason) {
   Harness h(with_leader());
-  h.app().perform(Action::kAddNode);
+  h.app().perform(action::kAddNode);
   EXPECT_EQ(h.state().notice, "");
-  h.app().perform(Action::kAddNode);
+  h.app().perform(action::kAddNode);
   EXPECT_NE(h.state().notice.find("refuses the change of members: "), std::string::npos)
       << h.state().notice;
   h.frame(2);
@@ -280,7 +283,7 @@ TEST(Demo, ShowsTheClassPictureOrTheRingAndAClickerGoesThroughBookmarks) {
   EXPECT_FALSE(h.has("console"));
   EXPECT_FALSE(h.has("tab:Node"));
   EXPECT_TRUE(h.has("node:n1"));
-  EXPECT_EQ(h.state().demo.title, "a leader");
+  EXPECT_EQ(h.state().own<DemoState>().title, "a leader");
   h.key(key::kPageUp);
   come_to_rest(h);
   EXPECT_EQ(h.session().position(), there);

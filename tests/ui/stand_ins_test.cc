@@ -1,5 +1,6 @@
 // Text that a field of Debian's ImGui cannot hold comes out of it as it went in.
 #include "app/front_ends/window/widgets/stand_ins.h"
+#include "app/front_ends/window/common/action_names.h"
 
 #include <gtest/gtest.h>
 
@@ -119,7 +120,7 @@ TEST_F(Fields, OpenAFileWhateverItIsCalled) {
   ASSERT_NE(out, nullptr);
   std::fputs("tick 3\n", out);
   std::fclose(out);
-  h.app().perform(Action::kOpen);
+  h.app().perform(action::kOpen);
   h.frame(3);
   h.key('A', true);
   h.type(file.substr(0, file.size() - 5));

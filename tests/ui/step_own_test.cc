@@ -5,6 +5,9 @@
 #include <filesystem>
 #include <iterator>
 
+#include "app/front_ends/window/common/action_names.h"
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/step/stepping.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/files/whole_file.h"
@@ -93,7 +96,7 @@ TEST_F(StepOwn, AMessageLeadsToItsSendingAndBack) {
   const std::uint64_t arrival = h.session().position().events;
   clicks(h, {"step.sent"});
   EXPECT_LT(h.session().position().events, arrival);
-  EXPECT_EQ(h.app().stepping().node(), raft::NodeId{3});
+  EXPECT_EQ(h.app().part<Stepping>().node(), raft::NodeId{3});
   clicks(h, {"step.arrival:0"});
   EXPECT_EQ(h.session().position().events, arrival);
   clicks(h, {"quick.session.next_stop"});
@@ -125,7 +128,7 @@ TEST_F(StepOwn, AFolderThatIsNotThereIsRefused) {
   h.replace(folder + "/none");
   clicks(h, {"dialog.yes"});
   EXPECT_EQ(h.state().dialog.open, Dialog::kSourceFolder);
-  EXPECT_EQ(h.state().step.folder, "");
+  EXPECT_EQ(h.state().own<StepState>().folder, "");
 }
 
 TEST_F(StepOwn, RandomClicksLeaveTheRunAsItIs) {
@@ -167,18 +170,19 @@ TEST_F(StepOwn, RandomClicksLeaveTheRunAsItIs) {
 TEST_F(StepOwn, ThePaneAndTheSourceFitEverywhere) {
   const session::Recording run = lagging().recording();
   for (const char* pane : {"###step", "###step_source"}) {
-    expect_fits_everywhere(
-        [&] { return *session::Session::replay(run); },
-        [&](Harness& h) {
-          h.state().step.folder = folder;
-          h.app().perform(Action::kStepMode);
-          h.settle();
-          h.app().playback().go_to(
-              session::AtEvent{h.app().stepping().hits().differences().at(0).at.events});
-          h.settle();
-          h.state().step.tab = pane == std::string("###step") ? StepTab::kEvent : StepTab::kSource;
-          return std::string(pane);
-        });
+    expect_fits_everywhere([&] { return *session::Session::replay(run); },
+                           [&](Harness& h) {
+                             h.state().own<StepState>().folder = folder;
+                             h.app().perform(action::kStepMode);
+                             h.settle();
+                             h.app().playback().go_to(session::AtEvent{
+                                 h.app().part<Stepping>().hits().differences().at(0).at.events});
+                             h.settle();
+                             h.state().own<StepState>().tab = pane == std::string("###step")
+                                                                  ? StepTab::kEvent
+                                                                  : StepTab::kSource;
+                             return std::string(pane);
+                           });
   }
 }
 
@@ -186,7 +190,7 @@ TEST(StepViolation, TheRedPillLeadsToItsEvent) {
   const std::string scenario =
       "nodes 3\nmistake vote-twice on\ncut n1 n2\ncampaign n1\ncampaign n2\ntick 5\n";
   Harness h(*session::run_scenario_text(scenario, "test", {}).session, 1440, 900);
-  h.app().perform(Action::kStepMode);
+  h.app().perform(action::kStepMode);
   h.settle();
   h.frame(2);
   ASSERT_TRUE(h.click("verdict"));

@@ -6,7 +6,10 @@
 #include <vector>
 
 #include "app/explaining/step/tick.h"
+#include "app/front_ends/window/common/action_names.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/step/stepping.h"
 #include "tests/script/wrong_belief.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"
@@ -15,14 +18,14 @@ namespace ui {
 namespace {
 
 void ask_of_line(Harness& h, InScript::What what, std::uint64_t line) {
-  h.app().scripting().carry_out({what, line});
+  h.app().part<Scripting>().carry_out({what, line});
   h.settle();
 }
 
 void step_lost_write(Harness& h, std::uint64_t line) {
-  ASSERT_TRUE(h.app().scripting().open({wrong_belief(), "wrong.scenario"}));
-  h.app().scripting().finish();
-  h.app().perform(Action::kStepMode);
+  ASSERT_TRUE(h.app().part<Scripting>().open({wrong_belief(), "wrong.scenario"}));
+  h.app().part<Scripting>().finish();
+  h.app().perform(action::kStepMode);
   h.settle();
   ask_of_line(h, InScript::What::kGoToLine, line);
 }
@@ -62,7 +65,7 @@ TEST(StepTick, AnEventOpensAndTheTabKeepsItsTick) {
   step_lost_write(h, 10);
   press_in_step(h, 'T');
   press_in_step(h, 'T');
-  const step::TickAccount tick = *h.app().stepping().tick();
+  const step::TickAccount tick = *h.app().part<Stepping>().tick();
   std::string last;
   for (const step::TickEvent& event : tick.events) {
     if (event.matters) last = event.text.english();
@@ -77,7 +80,7 @@ TEST(StepTick, AnEventOpensAndTheTabKeepsItsTick) {
   click_in_step(h, "tick.end");
   EXPECT_EQ(h.session().position(), tick.to);
   press_in_step(h, key::kLeft);
-  EXPECT_EQ(h.state().step.tab, StepTab::kEvent);
+  EXPECT_EQ(h.state().own<StepState>().tab, StepTab::kEvent);
 }
 
 TEST(StepTick, ATickLeavesOutWhatRanBeforeTheKeyAndMergesEqualRows) {
@@ -85,7 +88,7 @@ TEST(StepTick, ATickLeavesOutWhatRanBeforeTheKeyAndMergesEqualRows) {
   step_lost_write(h, 3);
   const sim::Position start = h.session().position();
   press_in_step(h, 'T');
-  EXPECT_EQ(h.app().stepping().tick()->from, start);
+  EXPECT_EQ(h.app().part<Stepping>().tick()->from, start);
   expect_step_draws(h, {"n1 did not change.", "likewise n3 n4 n5"});
 }
 
@@ -105,12 +108,14 @@ TEST(StepTick, AClickOnANodeOpensItsPage) {
 TEST(StepTick, LinesGoBackAndForthAndEndAtTheResult) {
   Harness h(started(), 1440, 900);
   step_lost_write(h, 6);
-  const auto end_of = [&h](std::size_t line) { return *h.app().scripting().line(line).run->to; };
+  const auto end_of = [&h](std::size_t line) {
+    return *h.app().part<Scripting>().line(line).run->to;
+  };
   for (std::size_t line = 7; line <= 11; ++line) {
     press_in_step(h, key::kF10);
     EXPECT_EQ(h.session().position(), end_of(line));
   }
-  EXPECT_EQ(h.state().step.tab, StepTab::kResult);
+  EXPECT_EQ(h.state().own<StepState>().tab, StepTab::kResult);
   EXPECT_NE(h.state().headliner.headline().topic, explain::HeadlineTopic::kFailure);
   press_in_step(h, key::kF10);
   expect_step_draws(h, {"No later line has run"});
@@ -123,10 +128,10 @@ TEST(StepTick, LinesGoBackAndForthAndEndAtTheResult) {
 TEST(StepTick, StopsInTheGutterHaltPlayingAndNextStopButNoTick) {
   Harness h(started(), 1440, 900);
   step_lost_write(h, 5);
-  h.state().step.stops.kinds.reset();
-  h.state().step.chose_stops = true;
+  h.state().own<StepState>().stops.kinds.reset();
+  h.state().own<StepState>().chose_stops = true;
   const auto start_of = [&h](std::size_t line) {
-    return *h.app().scripting().line(line).run->from;
+    return *h.app().part<Scripting>().line(line).run->from;
   };
   // Line 8 begins between two commands of one instant.
   for (const std::size_t line : {8U, 10U}) {
@@ -152,11 +157,11 @@ TEST(StepTick, StopsInTheGutterHaltPlayingAndNextStopButNoTick) {
 TEST(StepTick, ATraceGoesBackByTicksAndNamesWhatItLacks) {
   Harness h(started(), 1440, 900);
   ASSERT_TRUE(h.app().open_file(in_source_tree("assets/own-raft.jsonl")));
-  h.app().perform(Action::kStepMode);
+  h.app().perform(action::kStepMode);
   h.settle();
   const sim::Instant end = h.app().view().position.at;
   press_in_step(h, key::kDown);
-  const step::TickAccount* const tick = h.app().stepping().tick_on_stage();
+  const step::TickAccount* const tick = h.app().part<Stepping>().tick_on_stage();
   ASSERT_NE(tick, nullptr);
   EXPECT_EQ(tick->to.at + sim::ticks(1), end);
   EXPECT_TRUE(tick->remarks.back().english().starts_with("not reported"));
@@ -173,7 +178,7 @@ TEST(StepTick, ATraceGoesBackByTicksAndNamesWhatItLacks) {
 }
 
 TEST(StepTick, TheBarResumesAPausedNode) {
-  for (const Action mode : {Action::kWatchMode, Action::kStepMode}) {
+  for (const Action mode : {action::kWatchMode, action::kStepMode}) {
     Harness h(with_leader(), 1280, 720);
     h.app().commands().run({"pause n2"});
     h.app().perform(mode);
@@ -188,7 +193,7 @@ TEST(StepFits, TheAccountOfATick) {
   expect_fits_everywhere([] { return started(); },
                          [](Harness& h) {
                            step_lost_write(h, 9);
-                           h.app().perform(Action::kOneTick);
+                           h.app().perform(action::kOneTick);
                            h.settle();
                            return std::string("###step_tick");
                          });

@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "app/front_ends/window/common/action_names.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/stepping.h"
 #include "app/front_ends/window/state/built_in_texts.h"
 #include "app/simulation/session/run_scenario.h"
 #include "storage/node_store.h"
@@ -45,7 +47,7 @@ TEST(Step, StopsLeadToARefusalAndItsCode) {
         "n3 expects term 2 at index 5. n1 has term 1 there.", "leader → follower",
         "term 3, vote none, commit 3", "n1 refuses", "event 513 of 591"})
     EXPECT_TRUE(h.draws(text)) << text;
-  EXPECT_EQ(h.app().scripting().current_line(), 20U);
+  EXPECT_EQ(h.app().part<Scripting>().current_line(), 20U);
   h.wheel("step.rule:decides", -30);
   for (const char* text : {"BEGIN IMMEDIATE;", "stabled, last 5"})
     EXPECT_TRUE(h.draws(text)) << text;
@@ -91,7 +93,7 @@ TEST(Step, NextStopRunsOnAfterTheEndButOnlyToAHit) {
   EXPECT_TRUE(h.draws("Has a majority granted its vote?"));
   h.key('1');
   choose(h, {"quick.session.next_at_node"});
-  EXPECT_EQ(h.app().stepping().account()->nodes.front().node, raft::NodeId{1});
+  EXPECT_EQ(h.app().part<Stepping>().account()->nodes.front().node, raft::NodeId{1});
 }
 
 TEST(Step, ATypedStopIsCompletedAndCounted) {
@@ -105,7 +107,7 @@ TEST(Step, ATypedStopIsCompletedAndCounted) {
   h.key(key::kEnter);
   h.settle();
   EXPECT_FALSE(h.state().playing);
-  EXPECT_EQ(h.app().stepping().hits().count(step::kStopKinds, {}), 1U);
+  EXPECT_EQ(h.app().part<Stepping>().hits().count(step::kStopKinds, {}), 1U);
   choose(h, {"stop:0"});
   EXPECT_TRUE(h.session().breakpoints().empty());
 }
@@ -136,7 +138,7 @@ TEST(Step, LessonsAndPuzzlesHideIt) {
     ASSERT_TRUE(h.app().open_file(first)) << first;
     h.frame(3);
     EXPECT_FALSE(h.has("mode:Step") || h.has("script.stops") || h.draws("This event"));
-    EXPECT_NE(h.app().why_off(Action::kStepMode), "");
+    EXPECT_NE(h.app().why_off(action::kStepMode), "");
   }
 }
 
@@ -149,11 +151,11 @@ TEST(Step, ATraceShowsItsLine) {
   EXPECT_FALSE(h.draws("The Ready that came out") || h.has("stops.more"));
   const auto view = [&]() -> const sim::ClusterView& { return h.app().playback().run().view(); };
   choose(h, {"stop:leader", "stop:violation", "stop:difference", "quick.session.previous_stop"});
-  const raft::NodeId winner = h.app().stepping().node();
+  const raft::NodeId winner = h.app().part<Stepping>().node();
   const std::uint64_t line = view().position.events;
   EXPECT_EQ(view().node(winner)->role, sim::RoleName::kLeader);
   choose(h, {"quick.session.next_at_node"});
-  EXPECT_EQ(h.app().stepping().node(), winner);
+  EXPECT_EQ(h.app().part<Stepping>().node(), winner);
   EXPECT_GT(view().position.events, line);
   go_to_event(h, line - 1);
   h.frame();

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "app/front_ends/window/features/story/storytelling.h"
 #include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"
@@ -52,7 +53,7 @@ class StoryFields : public ::testing::Test {
     for (const Fonts::Drawn& one : h.drawn()) words += one.pane == pane ? one.text + " " : "";
     return words;
   }
-  Storytelling& story() { return h.app().story(); }
+  Storytelling& story() { return h.app().part<Storytelling>(); }
   story::Document& document() { return *story().document(); }
 
   const std::string folder = testing::TempDir() + "story-fields-" +
@@ -188,9 +189,9 @@ TEST(StoryFits, TheFieldsOfALesson) {
         [] { return started(); },
         [more](Harness& h) {
           EXPECT_TRUE(h.app().open_file(in_source_tree("lessons/06-leader-in-the-minority.md")));
-          h.app().story().enter();
-          h.app().story().choose(more ? 0 : 3);
-          h.app().story().editing.more = more;
+          h.app().part<Storytelling>().enter();
+          h.app().part<Storytelling>().choose(more ? 0 : 3);
+          h.app().part<Storytelling>().editing.more = more;
           return "###story_steps";
         });
   }

@@ -1,5 +1,7 @@
 // Story's start screen, and the ways between it, the story and Watch.
 #include "app/front_ends/window/features/story/story_start.h"
+#include "app/front_ends/window/common/action_names.h"
+#include "app/front_ends/window/features/story/storytelling.h"
 
 #include <gtest/gtest.h>
 
@@ -50,7 +52,7 @@ class StoryStartScreen : public ::testing::Test {
     h.app().commands().run(lines);
     press({"mode:Story"});
   }
-  Storytelling& story() { return h.app().story(); }
+  Storytelling& story() { return h.app().part<Storytelling>(); }
   const presenting::StoryOffer& offer() { return story().start()->offer(); }
   std::string text() { return story().document()->text(); }
   bool plays(const std::string& line) {
@@ -74,7 +76,7 @@ TEST_F(StoryStartScreen, EnterDraftsThePointAndTheRunStaysAsItIs) {
   EXPECT_TRUE(h.draws("A read returns a stale value"));
   EXPECT_TRUE(h.draws(story().start()->chosen().strip_title.text()));
   EXPECT_TRUE(h.draws("term 2 · n4"));
-  EXPECT_EQ(h.app().why_off(Action::kExport), "Draft the slides first");
+  EXPECT_EQ(h.app().why_off(action::kExport), "Draft the slides first");
   EXPECT_EQ(&h.app().shown_work(), &h.app().files());
   key(key::kEnter);
   ASSERT_EQ(story().start(), nullptr);
@@ -257,7 +259,7 @@ TEST(StoryFits, TheStartScreen) {
                 .session;
   };
   expect_fits_everywhere(cut_off_leader, [](Harness& h) {
-    h.app().story().enter();
+    h.app().part<Storytelling>().enter();
     h.settle();
     for (const char* pane : {"###points_strip", "###points_foot"})
       EXPECT_EQ(h.words_over_words(pane), std::vector<std::string>{});

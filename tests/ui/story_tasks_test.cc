@@ -6,6 +6,9 @@
 #include <filesystem>
 #include <thread>
 
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/sharing/export_state.h"
+#include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/simulation/session/run_scenario.h"
@@ -91,13 +94,13 @@ class StoryAsking : public ::testing::Test {
     return story().file().text().find(words) != std::string::npos;
   }
   void open_lesson_six() {
-    ASSERT_TRUE(h.app().guide().open(in_source_tree("lessons/06-leader-in-the-minority.md")));
+    ASSERT_TRUE(h.app().part<Guide>().open(in_source_tree("lessons/06-leader-in-the-minority.md")));
     h.frame(3);
     h.key('4', true);
   }
   void share(const std::string& family) {
     press({"share:" + family, "dialog.yes"});
-    while (h.state().exporting.running) {
+    while (h.state().own<ExportState>().running) {
       h.frame();
       std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
@@ -123,14 +126,14 @@ class StoryAsking : public ::testing::Test {
     h.frame(3);
     scroll_to(task, "story.own_question");
     press({task, "story.try"});
-    h.app().guide().pass_until(
+    h.app().part<Guide>().pass_until(
         [](const lesson::Walkthrough& way) { return way.waits() == lesson::Waits::kGoal; });
-    h.app().guide().set_moves(true);
+    h.app().part<Guide>().set_moves(true);
     h.frame(3);
     ASSERT_EQ(walk().waits(), lesson::Waits::kGoal);
   }
-  Storytelling& story() { return h.app().story(); }
-  const lesson::Walkthrough& walk() { return h.app().guide().lesson()->walk(); }
+  Storytelling& story() { return h.app().part<Storytelling>(); }
+  const lesson::Walkthrough& walk() { return h.app().part<Guide>().lesson()->walk(); }
 
   const std::string folder = testing::TempDir() + "asking-" +
                              testing::UnitTest::GetInstance()->current_test_info()->name();
@@ -250,7 +253,7 @@ TEST_F(StoryAsking, EscLeavesEachFieldAndKeepsItsWords) {
 }
 
 TEST_F(StoryAsking, ASentenceInLessonOnesFirstFieldReachesSlidesAndPage) {
-  ASSERT_TRUE(h.app().guide().open(in_source_tree("lessons/01-first-election.md")));
+  ASSERT_TRUE(h.app().part<Guide>().open(in_source_tree("lessons/01-first-election.md")));
   h.frame(3);
   h.key('4', true);
   fill("story.text", "Zebras agree.");

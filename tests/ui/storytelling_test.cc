@@ -5,6 +5,12 @@
 #include <filesystem>
 #include <thread>
 
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/learning.h"
+#include "app/front_ends/window/features/sharing/export_state.h"
+#include "app/front_ends/window/features/sharing/exporting.h"
+#include "app/front_ends/window/features/story/story_panes.h"
+#include "app/front_ends/window/features/story/storytelling.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/goal_words.h"
 #include "app/teaching/lesson/library.h"
@@ -50,7 +56,7 @@ class StoryMode : public ::testing::Test {
   }
   void share(const std::string& family) {
     press({"share:" + family, "dialog.yes"});
-    while (h.state().exporting.running) {
+    while (h.state().own<ExportState>().running) {
       h.frame();
       std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
@@ -61,7 +67,7 @@ class StoryMode : public ::testing::Test {
     const auto place = h.app().gui().widgets.find(name).value_or(WidgetRegistry::Place{});
     return {(place.min.x + place.max.x) / 2, (place.min.y + place.max.y) / 2};
   }
-  story::Document& document() { return *h.app().story().document(); }
+  story::Document& document() { return *h.app().part<Storytelling>().document(); }
   std::string bytes_of(const std::string& name) const {
     const auto bytes = files::read_file(folder + "/" + name, 50'000'000);
     return bytes ? *bytes : "";
@@ -171,21 +177,21 @@ TEST_F(StoryMode, ThePreviewPlaysTheClassPictureWithTheWordsOfItsStep) {
       {"mode:Story", "button.file.export", "share:Film", "share.next", "share.next", "share.play"});
   const std::string title = document().title_of(2);
   const auto previews = [&](const std::string& text) {
-    const scene::DisplayList& list = h.app().exporting().preview(*h.app().gui().fonts);
+    const scene::DisplayList& list = h.app().part<Exporting>().preview(*h.app().gui().fonts);
     return std::any_of(list.shapes().begin(), list.shapes().end(), [&](const scene::Shape& shape) {
       return shape.kind == scene::ShapeKind::kText && list.text_of(shape) == text;
     });
   };
-  ASSERT_TRUE(h.app().exporting().plays());
+  ASSERT_TRUE(h.app().part<Exporting>().plays());
   // The write shows with its sentence, and the picture then moves.
   EXPECT_TRUE(previews(title) && previews("x=2"));
-  const scene::DisplayList first = h.app().exporting().preview(*h.app().gui().fonts);
-  h.app().exporting().follow(2);
-  EXPECT_FALSE(h.app().exporting().preview(*h.app().gui().fonts).looks_as(first));
-  EXPECT_EQ(h.state().exporting.page, 3U);
+  const scene::DisplayList first = h.app().part<Exporting>().preview(*h.app().gui().fonts);
+  h.app().part<Exporting>().follow(2);
+  EXPECT_FALSE(h.app().part<Exporting>().preview(*h.app().gui().fonts).looks_as(first));
+  EXPECT_EQ(h.state().own<ExportState>().page, 3U);
   EXPECT_TRUE(previews(title) && previews("x=2"));
-  h.app().exporting().follow(1000);
-  EXPECT_FALSE(h.app().exporting().plays());
+  h.app().part<Exporting>().follow(1000);
+  EXPECT_FALSE(h.app().part<Exporting>().plays());
 }
 
 TEST_F(StoryMode, WhatFollowsTheStoryStartsWithTheClassPicture) {
@@ -193,14 +199,14 @@ TEST_F(StoryMode, WhatFollowsTheStoryStartsWithTheClassPicture) {
   press({"mode:Story", "button.file.export"});
   for (const std::string family : {"Slides", "Film", "Web page"}) {
     press({"share:" + family});
-    EXPECT_EQ(h.app().exporting().view(), exporter::View::kClass) << family;
+    EXPECT_EQ(h.app().part<Exporting>().view(), exporter::View::kClass) << family;
   }
   press({"export.view:Logs"});
-  EXPECT_EQ(h.app().exporting().view(), exporter::View::kLogs);
+  EXPECT_EQ(h.app().part<Exporting>().view(), exporter::View::kLogs);
   press({"share:Picture"});
-  EXPECT_EQ(h.app().exporting().view(), exporter::View::kLogs);
+  EXPECT_EQ(h.app().part<Exporting>().view(), exporter::View::kLogs);
   press({"export.view:For a class"});
-  EXPECT_EQ(h.app().exporting().view(), exporter::View::kClass);
+  EXPECT_EQ(h.app().part<Exporting>().view(), exporter::View::kClass);
   press({"share:Web page", "export.steps:As it ran"});
   share("Web page");
   EXPECT_NE(bytes_of("raft-a-leader-that-is-cut-off.html").find("id=\"ring\""), std::string::npos);
@@ -257,7 +263,7 @@ TEST_F(StoryMode, SavingKeepsTheBytesAndAsksIfTheFileHasChanged) {
 }
 
 TEST_F(StoryMode, SharingDuringATrialSharesTheStory) {
-  h.app().story().file().keep_in(folder);
+  h.app().part<Storytelling>().file().keep_in(folder);
   play_lost_write();
   press({"mode:Story", "story.step_title"});
   h.replace("Mine");
@@ -265,22 +271,23 @@ TEST_F(StoryMode, SharingDuringATrialSharesTheStory) {
   h.key('E', true);
   h.frame(2);
   EXPECT_EQ(h.state().dialog.open, Dialog::kExport);
-  ASSERT_NE(h.app().exporting().story(), nullptr);
-  EXPECT_EQ(h.app().exporting().story()->title_of(0), "Mine");
+  ASSERT_NE(h.app().part<Exporting>().story(), nullptr);
+  EXPECT_EQ(h.app().part<Exporting>().story()->title_of(0), "Mine");
 }
 
 TEST_F(StoryMode, TryingAndRecordingAgainReturnToTheStory) {
-  h.app().story().file().keep_in(folder);
+  h.app().part<Storytelling>().file().keep_in(folder);
   play_lost_write();
   const auto digest = h.session().cluster().digest();
   press({"mode:Story", "story.step_title"});
   h.replace("Mine");
   press({"story.try"});
-  ASSERT_NE(h.app().guide().lesson(), nullptr);
-  EXPECT_EQ(h.app().guide().lesson()->walk().lesson().steps[0].title, "Mine");
-  h.app().guide().pass_to(3);
+  ASSERT_NE(h.app().part<Guide>().lesson(), nullptr);
+  EXPECT_EQ(h.app().part<Guide>().lesson()->walk().lesson().steps[0].title, "Mine");
+  h.app().part<Guide>().pass_to(3);
   h.frame(2);
-  EXPECT_TRUE(h.app().learning().memory().learnt().lessons.empty()) << "an author is no learner";
+  EXPECT_TRUE(h.app().part<Learning>().memory().learnt().lessons.empty())
+      << "an author is no learner";
   press({"button.view.story", "story.step:2"});
   EXPECT_EQ(h.session().cluster().digest(), digest) << "the unsaved run has waited";
   EXPECT_TRUE(h.app().files().unsaved());
@@ -290,9 +297,9 @@ TEST_F(StoryMode, TryingAndRecordingAgainReturnToTheStory) {
   press({"mode:Story"});
   ASSERT_EQ(document().steps(), 2U) << h.state().notice;
   EXPECT_EQ(document().title_of(0) + ", " + document().title_of(1), "Mine, n2 crashes");
-  EXPECT_EQ(h.app().story().view().at(), document().played()->span_of(1).to);
+  EXPECT_EQ(h.app().part<Storytelling>().view().at(), document().played()->span_of(1).to);
   h.key('Z', true);
-  EXPECT_EQ(h.app().story().view().at(), document().played()->span_of(1).to);
+  EXPECT_EQ(h.app().part<Storytelling>().view().at(), document().played()->span_of(1).to);
 }
 
 TEST_F(StoryMode, MarksAreMadeNamedMovedAndDeletedByMouse) {
@@ -326,9 +333,9 @@ TEST(StoryFits, StepsAndQuestions) {
   for (const bool steps : {true, false}) {
     expect_fits_everywhere([] { return two_futures(); },
                            [steps](Harness& h) {
-                             h.app().story().enter();
+                             h.app().part<Storytelling>().enter();
                              h.draft_everything();
-                             h.state().story_steps = steps;
+                             h.state().own<StoryPanes>().steps = steps;
                              return steps ? "###story_steps" : "###story_ask";
                            });
   }
@@ -337,7 +344,7 @@ TEST(StoryFits, StepsAndQuestions) {
 TEST_F(StoryMode, EachClickOnANodeTurnsItsHighlightOnOrOffBesideAnEntry) {
   play_lost_write();
   press({"mode:Story", "story.span:4", "entry:n1:1"});
-  Storytelling& telling = h.app().story();
+  Storytelling& telling = h.app().part<Storytelling>();
   const auto picture = [&] { return telling.view().content(telling.press()); };
   for (const raft::NodeId node : {raft::NodeId{1}, raft::NodeId{2}, raft::NodeId{4}}) {
     for (const int highlights : {1, 0, 1}) {

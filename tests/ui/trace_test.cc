@@ -7,6 +7,8 @@
 
 #include "app/checking/readers/trace_file.h"
 #include "app/explaining/trace_run/trace_run.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/checks/trace.h"
 #include "tests/ui/harness.h"
 
@@ -175,7 +177,7 @@ TEST_F(TraceWindow, IsPlayedSteppedAndCheckedButNotActedOn) {
   EXPECT_EQ(line(), 9u);
   // Its violation shows itself, and leads to its line.
   EXPECT_EQ(h.state().page, Page::kChecks);
-  EXPECT_EQ(h.state().check_chosen, check::Property::kElectionSafety);
+  EXPECT_EQ(h.state().own<WatchState>().check_chosen, check::Property::kElectionSafety);
   ASSERT_TRUE(h.has("check:election-safety"));
   playback.go_to(session::AtEvent{2});
   h.frame();
@@ -201,8 +203,8 @@ TEST_F(TraceWindow, IsPlayedSteppedAndCheckedButNotActedOn) {
   h.key('C');
   EXPECT_EQ(h.session().commands().size(), 0u);
   EXPECT_NE(h.state().notice.find("read-only"), std::string::npos);
-  for (const Action action : {Action::kHeal, Action::kUndo, Action::kBookmark, Action::kBranches})
-    EXPECT_NE(h.app().why_off(action), "") << info(action).name;
+  for (const Action action : {action::kHeal, action::kUndo, action::kBookmark, action::kBranches})
+    EXPECT_NE(h.app().why_off(action), "") << action.name;
   EXPECT_FALSE(h.has("console"));
   EXPECT_EQ(h.session().cluster().digest(), digest);
   // A new run leaves it.
@@ -231,12 +233,12 @@ TEST_F(TraceWindow, GoesBackAndToElections) {
   EXPECT_EQ(line(), 5u);
   h.key(key::kDown);  // from tick 6 to before what happened at tick 5
   EXPECT_EQ(line(), 3u);
-  h.app().perform(Action::kPreviousElection);
+  h.app().perform(action::kPreviousElection);
   EXPECT_EQ(line(), 1u);
-  h.app().perform(Action::kPreviousElection);
+  h.app().perform(action::kPreviousElection);
   EXPECT_EQ(line(), 1u);
   EXPECT_NE(h.state().notice, "");
-  h.app().perform(Action::kNextElection);
+  h.app().perform(action::kNextElection);
   EXPECT_EQ(line(), 4u);
   h.key(key::kEnd);
   EXPECT_EQ(line(), 6u);

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "app/front_ends/window/shell/actions.h"
 #include "app/simulation/session/journal.h"
 #include "app/support/files/whole_file.h"
 #include "tests/ui/harness.h"
@@ -67,7 +68,7 @@ TEST_F(Unsaved, QuittingAsksAndEscStays) {
   EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
   EXPECT_FALSE(h.state().quit);
   EXPECT_TRUE(h.app().files().unsaved()) << "its journal stays";
-  h.app().perform(Action::kQuit);  // the menu, and the button of the window's frame
+  h.app().perform(action::kQuit);  // the menu, and the button of the window's frame
   ASSERT_TRUE(asks());
   h.key('D');
   h.frame(2);
@@ -177,7 +178,7 @@ TEST_F(Unsaved, ARecoveredSessionCountsAsUnsaved) {
   EXPECT_NE(h.state().dialog.path, left);
   h.key(key::kEscape);
   ASSERT_TRUE(h.app().files().save(folder_ + "now.raftrec"));
-  h.app().perform(Action::kRecover);
+  h.app().perform(action::kRecover);
   h.frame(3);
   ASSERT_EQ(h.state().dialog.spares.size(), 1U);
   EXPECT_EQ(h.state().dialog.spares[0].path, left);

@@ -4,6 +4,11 @@
 #include <cstdio>
 #include <fstream>
 
+#include "app/front_ends/window/features/lectures/hall_state.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
@@ -24,7 +29,7 @@ class Wall : public testing::Test {
     go_to(press);
   }
   void go_to(std::size_t press) {
-    ASSERT_TRUE(h.app().lecture().go_to(1, press));
+    ASSERT_TRUE(h.app().part<Lecture>().go_to(1, press));
     h.frame(2);
   }
   std::vector<Fonts::Drawn> texts() {
@@ -51,9 +56,9 @@ TEST_F(Wall, NamesABrokenPropertyOnlyOnceItIsBroken) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/10-figure-8.md")));
   EXPECT_FALSE(shows("is violated"));
   constexpr std::size_t kLastAnswer = 11;
-  ASSERT_TRUE(h.app().lecture().go_to(0, kLastAnswer));
+  ASSERT_TRUE(h.app().part<Lecture>().go_to(0, kLastAnswer));
   EXPECT_TRUE(shows("is violated"));
-  ASSERT_TRUE(h.app().lecture().go_to(0, SIZE_MAX));
+  ASSERT_TRUE(h.app().part<Lecture>().go_to(0, SIZE_MAX));
   EXPECT_FALSE(shows("is violated")) << "the last press shows the right rule as code";
   EXPECT_FALSE(shows("Try next") || shows("Sources"));
 }
@@ -84,7 +89,7 @@ TEST_F(Wall, AnAuthorChoosesItsWords) {
 
 TEST_F(Wall, HandsShowAsSharesAndStayWithTheirQuestion) {
   open(1);
-  h.state().presenter.hands = "2 5 3";
+  h.state().own<HallState>().hands = "2 5 3";
   EXPECT_FALSE(shows("50%"));
   ASSERT_TRUE(h.click("notes.bars"));
   EXPECT_TRUE(shows("patience alone 50%"));
@@ -93,7 +98,7 @@ TEST_F(Wall, HandsShowAsSharesAndStayWithTheirQuestion) {
   EXPECT_TRUE(shows("Its waiting time") && shows("patience alone 50%"));
   go_to(4);
   EXPECT_TRUE(shows("How many of these answers"));
-  EXPECT_EQ(h.state().presenter.hands, "");
+  EXPECT_EQ(h.state().own<HallState>().hands, "");
   go_to(2);
   EXPECT_TRUE(shows("patience alone 50%"));
 }
@@ -116,12 +121,12 @@ TEST_F(Wall, APlaylistBeginsWithAFreshCluster) {
   h.app().commands().run({"crash n1", "tick 30"});
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/running.playlist")));
   EXPECT_EQ(h.view().nodes.front().state, sim::NodeState::kUp);
-  EXPECT_TRUE(shows(h.app().lecture().playlist()->scenes.front().title));
+  EXPECT_TRUE(shows(h.app().part<Lecture>().playlist()->scenes.front().title));
 }
 
 TEST(LessonList, HasChaptersWholeSentencesPicturesAndAllPlaylists) {
   Harness h(started(), 1024, 768);
-  h.app().perform(Action::kLessons);
+  h.app().perform(action::kLessons);
   h.frame(10);
   EXPECT_TRUE(h.draws("A leader and its log"));
   EXPECT_TRUE(h.has("lesson.open:running"));
@@ -131,11 +136,11 @@ TEST(LessonList, HasChaptersWholeSentencesPicturesAndAllPlaylists) {
   EXPECT_NE(all.find("Five equals choose one, without a judge."), std::string::npos) << all;
   EXPECT_EQ(all.find("…"), std::string::npos) << all;
   const scene::RoughMeasure measure;
-  for (const LessonEntry& entry : h.app().guide().lessons()) {
+  for (const LessonEntry& entry : h.app().part<Guide>().lessons()) {
     scene::DisplayList list(measure);
-    h.app().learning().pictures().begin_frame();
+    h.app().part<Learning>().pictures().begin_frame();
     if (entry.lecture) continue;
-    ASSERT_TRUE(h.app().learning().pictures().draw({list, *h.state().theme}, entry.path, {}));
+    ASSERT_TRUE(h.app().part<Learning>().pictures().draw({list, *h.state().theme}, entry.path, {}));
     EXPECT_GT(list.shapes().size(), 5U) << entry.name;
   }
 }

@@ -4,6 +4,7 @@
 
 #include <functional>
 
+#include "app/front_ends/window/common/action_names.h"
 #include "tests/session/jumps.h"
 #include "tests/source_tree.h"
 #include "tests/ui/same_moment.h"
@@ -45,7 +46,7 @@ void expect_one_picture(const std::string& path, sim::Instant goal, bool picture
          const sim::Position at = h.session().position();
          jump(h, session::AtEvent{std::min(at.events + 20, h.session().tip().events)});
          while (h.session().position().events > at.events) {
-           h.app().perform(Action::kEventBack);
+           h.app().perform(action::kEventBack);
            settle(h);
          }
          h.session().run_until(goal);

@@ -6,6 +6,13 @@
 #include <vector>
 
 #include "app/front_ends/web/description.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/learning.h"
+#include "app/front_ends/window/features/sharing/export_state.h"
+#include "app/front_ends/window/features/sharing/exporting.h"
+#include "app/front_ends/window/features/welcome/welcome.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"
@@ -38,7 +45,8 @@ TEST(Welcome, BothPagesFitEverywhere) {
     expect_fits_everywhere([] { return started(); },
                            [&](Harness& h) {
                              h.app().begin_first_start();
-                             if (lectures) h.app().welcome().choose(FromWelcome::What::kTeach);
+                             if (lectures)
+                               h.app().part<Welcome>().choose(FromWelcome::What::kTeach);
                              return "###welcome";
                            });
   }
@@ -47,7 +55,7 @@ TEST(Welcome, BothPagesFitEverywhere) {
 TEST(Welcome, TheCardsShowAnElectionAWriteAndTwoLeaders) {
   using class_picture::MessageKind;
   Welcomed h;
-  const WelcomePage page = h.app().welcome().page();
+  const WelcomePage page = h.app().part<Welcome>().page();
   const auto messages = [&](std::size_t card, MessageKind kind) {
     const auto& all = page.cards[card].picture->messages;
     return std::count_if(all.begin(), all.end(), [&](const auto& one) { return one.kind == kind; });
@@ -68,8 +76,8 @@ TEST(Welcome, EnterBeginsLessonZeroAndLettersDoNothing) {
   EXPECT_TRUE(h.state().welcome_open && h.state().playing);
   EXPECT_TRUE(h.session().commands().empty());
   h.key(key::kEnter);
-  ASSERT_NE(h.app().guide().lesson(), nullptr);
-  EXPECT_EQ(h.app().guide().lesson()->number(), "Lesson 0");
+  ASSERT_NE(h.app().part<Guide>().lesson(), nullptr);
+  EXPECT_EQ(h.app().part<Guide>().lesson()->number(), "Lesson 0");
   EXPECT_FALSE(h.state().welcome_open);
   EXPECT_FALSE(h.app().look().settings().welcomed);
 }
@@ -83,12 +91,12 @@ TEST(Welcome, LessonZeroIsClickedToItsEndWithTheButtonsOfItsTasks) {
   for (const bool chinese : {false, true}) {
     const words::LanguageScope afterwards(words::Language::kEnglish);
     Welcomed h;
-    h.app().guide().set_moves(true);
+    h.app().part<Guide>().set_moves(true);
     if (chinese && !Fonts::find_han()) GTEST_SKIP() << "no Chinese font";
-    if (chinese) h.app().perform(Action::kChinese);
+    if (chinese) h.app().perform(action::kChinese);
     h.frame(2);
     ASSERT_TRUE(h.click("welcome.learn"));
-    const LessonRun& run = *h.app().guide().lesson();
+    const LessonRun& run = *h.app().part<Guide>().lesson();
     for (const std::vector<std::string>& buttons : tasks) {
       ASSERT_TRUE(h.frames_until(9000, [&] { return !run.movement; }));
       h.frame(2);
@@ -108,10 +116,10 @@ TEST(Welcome, LessonZeroIsClickedToItsEndWithTheButtonsOfItsTasks) {
 
 TEST(Welcome, LearnGoesOnWhereTheLearnerWas) {
   Welcomed h;
-  h.app().learning().memory().remember_step("02-split-vote", 3, 7, false);
+  h.app().part<Learning>().memory().remember_step("02-split-vote", 3, 7, false);
   ASSERT_TRUE(h.click("welcome.learn"));
-  ASSERT_NE(h.app().guide().lesson(), nullptr);
-  EXPECT_EQ(h.app().guide().lesson()->walk().step(), 2U);
+  ASSERT_NE(h.app().part<Guide>().lesson(), nullptr);
+  EXPECT_EQ(h.app().part<Guide>().lesson()->walk().step(), 2U);
   EXPECT_FALSE(h.state().welcome_open);
 }
 
@@ -131,8 +139,8 @@ TEST(Welcome, KeysAndTheBrowsersTextLeadToALecture) {
   h.key(key::kDown);
   h.key(key::kEnter);
   h.key(key::kEnter);
-  ASSERT_NE(h.app().lecture().playlist(), nullptr);
-  EXPECT_EQ(h.app().lecture().playlist()->title, "A first lecture");
+  ASSERT_NE(h.app().part<Lecture>().playlist(), nullptr);
+  EXPECT_EQ(h.app().part<Lecture>().playlist()->title, "A first lecture");
   EXPECT_FALSE(h.state().welcome_open);
 }
 
@@ -140,10 +148,10 @@ TEST(Welcome, SlidesAndExercisesAreBesideTheLectures) {
   Welcomed h;
   ASSERT_TRUE(h.click("welcome.teach") && h.click("welcome.lecture:lab:slides"));
   EXPECT_EQ(h.state().dialog.open, Dialog::kExport);
-  EXPECT_TRUE(h.state().exporting.path.ends_with("lab.pdf"));
-  EXPECT_EQ(h.app().lecture().playlist(), nullptr);
-  h.state().exporting.path = testing::TempDir() + "no/such/folder/lab.pdf";
-  EXPECT_FALSE(h.app().exporting().begin());
+  EXPECT_TRUE(h.state().own<ExportState>().path.ends_with("lab.pdf"));
+  EXPECT_EQ(h.app().part<Lecture>().playlist(), nullptr);
+  h.state().own<ExportState>().path = testing::TempDir() + "no/such/folder/lab.pdf";
+  EXPECT_FALSE(h.app().part<Exporting>().begin());
   h.key(key::kEscape);
   ASSERT_TRUE(h.click("welcome.exercises"));
   EXPECT_EQ(h.state().dialog.open, Dialog::kExercises);
@@ -177,7 +185,7 @@ TEST(Welcome, TheLinksLeadToFigure7AFileAndChinese) {
   EXPECT_TRUE(h.draws("讲课") && h.draws("English"));
   ASSERT_TRUE(h.click("welcome.figures"));
   EXPECT_TRUE(h.state().shown.has(Show::kSetUp) && !h.state().welcome_open);
-  EXPECT_EQ(h.app().setting_up().draft().drawing().size(), 7U);
+  EXPECT_EQ(h.app().part<SettingUp>().draft().drawing().size(), 7U);
 }
 
 TEST(Welcome, IsOnlyForABareStartAndIsSkippedAfterPlay) {

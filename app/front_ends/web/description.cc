@@ -7,9 +7,15 @@
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/inside.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/acting.h"
+#include "app/front_ends/window/features/lectures/audience.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/step/stepping.h"
 #include "app/front_ends/window/features/story/story_start.h"
+#include "app/front_ends/window/features/story/storytelling.h"
+#include "app/front_ends/window/features/welcome/welcome.h"
 #include "app/pictures/class_picture/description.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
@@ -66,20 +72,21 @@ std::string sentence(const words::Phrase& phrase) {
 std::string step_html(ui::App& app) {
   const std::string& task = app.state().look_at.sentence;
   const step::Account* account =
-      app.state().shown.has(ui::Show::kStep) ? app.stepping().account() : nullptr;
+      app.state().shown.has(ui::Show::kStep) ? app.part<ui::Stepping>().account() : nullptr;
   return (task.empty() ? "" : pages::text_in("p", "", task)) +
          (account == nullptr ? "" : pages::account_html(*account));
 }
 
 // Lessons and Step speak of single entries. Before a class, these are the words for its picture.
 std::vector<std::string> logs_words(ui::App& app) {
-  if (app.audience().acting().is_on()) {
-    const presenting::Sight& sight = app.audience().sight();
+  if (app.part<ui::Audience>().acting().is_on()) {
+    const presenting::Sight& sight = app.part<ui::Audience>().sight();
     std::vector<std::string> lines = description_of(sight.content, sight.needs().form);
     lines.insert(lines.begin(), presenting::all_text_of(sight.words));
     return lines;
   }
-  if (app.guide().lesson() == nullptr && !app.state().shown.has(ui::Show::kStep)) return {};
+  if (app.part<ui::Guide>().lesson() == nullptr && !app.state().shown.has(ui::Show::kStep))
+    return {};
   presenting::Stage stage;
   app.playback().run().show_on(stage);
   constexpr auto kRows = class_picture::Form::kRows;
@@ -88,7 +95,7 @@ std::vector<std::string> logs_words(ui::App& app) {
 }
 
 std::string describe_set_up(ui::App& app) {
-  ui::SettingUp& set_up = app.setting_up();
+  ui::SettingUp& set_up = app.part<ui::SettingUp>();
   const exercises::Practice* practice = set_up.practice();
   const ui::Draft& draft = set_up.draft();
   std::vector<std::string> lines;
@@ -116,7 +123,7 @@ std::string describe_set_up(ui::App& app) {
 }
 
 std::string describe_lecture_editor(ui::App& app) {
-  const ui::LectureEditor& editor = app.lecture_editor();
+  const ui::LectureEditor& editor = app.part<ui::LectureEditor>();
   std::vector<std::string> scenes;
   for (const presenting::DraftScene& one : editor.draft().scenes()) {
     scenes.push_back(tr("{1}: {2}", one.title(), presenting::summary_of(one.scene, *one.facts)) +
@@ -175,19 +182,20 @@ std::string describe_story_start(ui::App& app, const ui::StoryStart& start) {
 }
 
 std::string describe_story(ui::App& app) {
-  if (const ui::StoryStart* start = app.story().start()) return describe_story_start(app, *start);
-  const auto& document = *app.story().document();
+  if (const ui::StoryStart* start = app.part<ui::Storytelling>().start())
+    return describe_story_start(app, *start);
+  const auto& document = *app.part<ui::Storytelling>().document();
   std::vector<std::string> steps;
   for (std::size_t step = 0; step < document.steps(); ++step)
     steps.push_back(document.title_of(step) + ": " + document.text_of(step));
-  return spoken_json(
-             app.story().typed.step_title + " " + app.story().new_part() + app.state().notice,
-             steps, {})
+  return spoken_json(app.part<ui::Storytelling>().typed.step_title + " " +
+                         app.part<ui::Storytelling>().new_part() + app.state().notice,
+                     steps, {})
       .text();
 }
 
 std::string describe_welcome(ui::App& app) {
-  const ui::WelcomePage page = app.welcome().page();
+  const ui::WelcomePage page = app.part<ui::Welcome>().page();
   std::vector<std::pair<std::string, std::string>> controls;  // each widget's name and words
   for (const ui::WelcomeChoice& card : page.cards) {
     controls.emplace_back(card.name, tr("{1}: {2}", card.title, card.line));
@@ -215,7 +223,7 @@ std::string describe_welcome(ui::App& app) {
 }  // namespace
 
 std::string description(ui::App& app) {
-  if (app.lecture_editor().is_shown()) return describe_lecture_editor(app);
+  if (app.part<ui::LectureEditor>().is_shown()) return describe_lecture_editor(app);
   if (app.state().welcome_open) return describe_welcome(app);
   if (app.state().shown.sets_up()) return describe_set_up(app);
   if (app.state().shown.has(ui::Show::kStory)) return describe_story(app);
@@ -229,7 +237,7 @@ std::string description(ui::App& app) {
       headline.topic != explain::HeadlineTopic::kEvent && !app.state().shown.has(ui::Show::kStep) &&
       !ui::has_audience(app.state()) && !app.state().shown.has(ui::Show::kComparison))
     now += sentence(headline.first);
-  const auto& labels = app.audience().acting().labels;
+  const auto& labels = app.part<ui::Audience>().acting().labels;
   if (const auto focused = labels.find(app.gui().focus); focused != labels.end())
     now = focused->second + " · " + now;
   for (const std::string& text : {app.state().console.error, app.state().notice})

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/front_ends/window/common/actions.h"
+#include "app/front_ends/window/shell/actions.h"
 
 namespace web {
 namespace {
@@ -108,8 +109,8 @@ bool is_for_field(int code, bool control) {
 
 // True for zooming and quitting, which the browser's own shortcuts already do.
 bool is_browsers(ui::Action action) {
-  return action == ui::Action::kLarger || action == ui::Action::kSmaller ||
-         action == ui::Action::kNaturalSize || action == ui::Action::kQuit;
+  return action == ui::action::kLarger || action == ui::action::kSmaller ||
+         action == ui::action::kNaturalSize || action == ui::action::kQuit;
 }
 
 }  // namespace

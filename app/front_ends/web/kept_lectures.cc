@@ -86,7 +86,7 @@ void restore_lecture_files() {
 }
 
 void keep_lecture_files(ui::App& app) {
-  ui::LectureEditor& editor = app.lecture_editor();
+  ui::LectureEditor& editor = app.part<ui::LectureEditor>();
   std::vector<std::string> playlists = app.state().lectures;
   std::set<std::string> marks(playlists.begin(), playlists.end());
   marks.insert(editor.file().origin().saved);

@@ -20,14 +20,21 @@
 #include "app/front_ends/web/learning_store.h"
 #include "app/front_ends/web/tab_state.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/common/recovering.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 #include "app/front_ends/window/features/lectures/hall_actions.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/learning.h"
+#include "app/front_ends/window/features/lessons/puzzling.h"
+#include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/story/storytelling.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/platform/frame.h"
 #include "app/front_ends/window/platform/gl_renderer.h"
-#include "app/front_ends/window/shell/recovering.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/text_field.h"
@@ -161,12 +168,13 @@ Status begin_window() {
   window->kept = ui::parse_settings(kept(kSettings), {}, remarks);
   window->app.look().adopt(window->kept);
   if (own::starts_programs()) window->app.set_display(show_waiting);
-  window->app.learning().memory().keep_in(std::make_unique<LearningStore>());
-  keep_spares(window->app.scenario_file(), "scenario", ".scenario");
-  keep_spares(window->app.story().file(), "story", ".md");
-  keep_spares(window->app.drawing(), "drawing", std::string(drawn::kSavedEnding));
+  window->app.part<ui::Learning>().memory().keep_in(std::make_unique<LearningStore>());
+  keep_spares(window->app.part<ui::ScenarioFile>(), "scenario", ".scenario");
+  keep_spares(window->app.part<ui::Storytelling>().file(), "story", ".md");
+  keep_spares(window->app.part<ui::SettingUp>().file(), "drawing",
+              std::string(drawn::kSavedEnding));
   restore_lecture_files();
-  ui::LectureFile& lecture = window->app.lecture_editor().file();
+  ui::LectureFile& lecture = window->app.part<ui::LectureEditor>().file();
   keep_spares(lecture, "playlist", ".playlist");
   // The kept text does not say where its playlist was, so it names all files by their whole paths.
   lecture.on_spare = [&lecture](const std::string& text) {
@@ -188,10 +196,10 @@ std::string kept_run() {
   if (const session::Session& own = app.files().own_run(); &own != &app.session())
     return session::link_fragment(own.recording(), own.position());
   if (app.playback().run().session() == nullptr) return "";
-  const ui::LessonRun* lesson = app.guide().lesson();
+  const ui::LessonRun* lesson = app.part<ui::Guide>().lesson();
   if (lesson != nullptr && lesson->path().starts_with(lesson::lessons_folder()))
     return "lesson=" + lesson->path() + ":" + std::to_string(lesson->walk().step());
-  const ui::PuzzleRun* puzzle = app.puzzling().puzzle();
+  const ui::PuzzleRun* puzzle = app.part<ui::Puzzling>().puzzle();
   if (puzzle != nullptr && puzzle->path().starts_with(puzzle::puzzles_folder()))
     return "puzzle=" + puzzle->path() + ":" + puzzle->game().solution();
   return fragment();
@@ -199,7 +207,7 @@ std::string kept_run() {
 
 Status open_puzzle(std::string_view kept) {
   const std::size_t colon = std::min(kept.find(':'), kept.size());
-  RAFT_TRY(window->app.puzzling().open(std::string(kept.substr(0, colon))));
+  RAFT_TRY(window->app.part<ui::Puzzling>().open(std::string(kept.substr(0, colon))));
   RAFT_TRY_ASSIGN(const scenario::Script moves,
                   scenario::parse_script(kept.substr(std::min(colon + 1, kept.size())), "moves"));
   for (const scenario::Statement& move : moves.statements)
@@ -216,11 +224,11 @@ Status open_from_terminal(const std::string& path, const std::string& position, 
   if (!path.empty()) {
     RAFT_TRY(app.open_file(path, at, core));
     // Each call of a program suspends the frame, so slices would only make the run slower.
-    if (!core.empty()) app.scripting().finish();
+    if (!core.empty()) app.part<ui::Scripting>().finish();
     return ok();
   }
   const sim::ClusterConfig usual;
-  return app.cores().start(core, usual.seed, usual.nodes);
+  return app.part<ui::OwnCores>().start(core, usual.seed, usual.nodes);
 }
 
 // A script that calls raftarium.open() expects the whole run or an error, and no editor.
@@ -407,7 +415,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_open_lesson(const char* wished) {
   const auto path =
       lesson::find_lesson(std::string(words.substr(0, colon)), lesson::lessons_folder());
   const Status opened = path ? window->app.open_file(*path) : Status(path.error());
-  ui::Guide& guide = window->app.guide();
+  ui::Guide& guide = window->app.part<ui::Guide>();
   // Skip to the step. Questions on the way get the answers from the lesson file, and the learner
   // can still answer them later.
   if (opened && step) guide.pass_to(*step);
@@ -423,7 +431,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_open_puzzle(const char* kept) {
 
 EMSCRIPTEN_KEEPALIVE const char* web_open_room(const char* address) {
   window->frame.heard();
-  return web::answer(window->app.classroom().open(address));
+  return web::answer(window->app.part<ui::Classroom>().open(address));
 }
 
 EMSCRIPTEN_KEEPALIVE const char* web_kept() { return web::answer(web::kept_run()); }

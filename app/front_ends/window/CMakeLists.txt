@@ -6,13 +6,9 @@ endif()
 
 raftarium_library(ui
   PRECOMPILED app/front_ends/window/common/panels.h
-  action_reasons.cc
-  action_table.cc
   app.cc
-  app_actions.cc
   app_keys.cc
-  app_requests.cc
-  dialog_actions.cc
+  features.cc
   platform/composing.cc
   platform/frame.cc
   platform/input.cc
@@ -67,7 +63,7 @@ raftarium_library(ui
 foreach(folder common shell)
   add_subdirectory(${folder})
 endforeach()
-foreach(feature watch step own_core lessons story draw_logs sharing lectures welcome)
+foreach(feature watch step own_core lessons draw_logs story sharing lectures welcome)
   add_subdirectory(features/${feature})
 endforeach()
 # The browser build compiles two halves, so that two cores can share the work. cmake/folders.cmake cuts the sources finer.

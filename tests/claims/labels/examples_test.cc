@@ -7,6 +7,7 @@
 
 #include "app/explaining/explain/crash_forecast.h"
 #include "app/explaining/why/answer.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/presenting/for_class/step_picture.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/claims/runs.h"
@@ -28,7 +29,7 @@ session::Session example_run(const std::string& rest, const std::string& core = 
 
 std::string example_pane(ui::Harness& window, const std::string& pane) {
   window.state().page = ui::Page::kNode;
-  window.state().node_page.unfolded = {"disk"};
+  window.state().own<ui::WatchState>().node_page.unfolded = {"disk"};
   window.state().selected = scene::Target::of_node({2});
   window.frame(2);
   std::string text;

@@ -3,6 +3,7 @@
 
 #include "app/explaining/step/account.h"
 #include "app/explaining/why/answer.h"
+#include "app/front_ends/window/features/watch/requests.h"
 #include "app/presenting/for_class/step_picture.h"
 #include "app/presenting/stage.h"
 #include "tests/claims/labels/labels.h"

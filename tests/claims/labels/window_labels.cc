@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "app/front_ends/web/description.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "tests/claims/labels/labels.h"
 #include "tests/ui/harness.h"
 
@@ -220,7 +221,7 @@ void add_window_labels(LabelBook& book) {
 void read_window_labels(LabelBook& book, Glance& g, ui::Harness& window) {
   ui::UiState& state = window.state();
   state.pane_open = true;
-  state.node_page.unfolded = {"disk"};
+  state.own<ui::WatchState>().node_page.unfolded = {"disk"};
   g.about = {g.record.leader(g.now)};
   state.selected = g.leaders().empty() ? scene::Target{} : scene::Target::of_node(g.about.node);
   window.frame();

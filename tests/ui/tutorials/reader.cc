@@ -6,8 +6,13 @@
 #include <map>
 #include <thread>
 
+#include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/sharing/export_state.h"
 #include "app/front_ends/window/features/step/scenario/diagnosing.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/stepping.h"
+#include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/platform/png.h"
 #include "tests/ui/harness.h"
 #include "tests/ui/tutorials/screen.h"
@@ -54,8 +59,8 @@ class Reader {
       : desk_(desk),
         window_(*session::Session::start(sim::with_visible_applying({})), desk.width, desk.height) {
     ui::App& app = window_.app();
-    app.guide().set_moves(true);           // as in a real window
-    app.diagnosing().set_allowance(1000);  // a busy machine must get the same results
+    app.part<ui::Guide>().set_moves(true);           // as in a real window
+    app.part<ui::Diagnosing>().set_allowance(1000);  // a busy machine must get the same results
     app.begin_first_start();
     window_.frame(2);
   }
@@ -80,7 +85,8 @@ class Reader {
     window_.paint_glyphs();
     window_.frame(2);
     // The lecturer's clock shows real time, which would change the picture from run to run.
-    if (window_.state().shown.has(ui::Show::kNotes)) window_.app().lecture().start_clock();
+    if (window_.state().shown.has(ui::Show::kNotes))
+      window_.app().part<ui::Lecture>().start_clock();
     return ui::write_png(window_.picture(), (desk_.pictures / file.filename()).string());
   }
 
@@ -140,10 +146,11 @@ class Reader {
   // True during work whose number of frames depends on the machine.
   bool computes() {
     ui::App& app = window_.app();
-    if (app.state().exporting.running) return true;
+    if (app.state().own<ui::ExportState>().running) return true;
     return app.state().dialog.open == ui::Dialog::kNone &&
-           (app.session().seeking() || app.scripting().busy() || app.stepping().busy() ||
-            app.diagnosing().busy() || app.story().busy());
+           (app.session().seeking() || app.part<ui::Scripting>().busy() ||
+            app.part<ui::Stepping>().busy() || app.part<ui::Diagnosing>().busy() ||
+            app.part<ui::Storytelling>().busy());
   }
 
   // Lets a second pass, and then waits until the window stands still. A live cluster never does.
@@ -153,7 +160,8 @@ class Reader {
     for (int frames = 0; frames < kMostFrames;) {
       RAFT_TRY(app.prepare(desk_.width, desk_.height));
       app.frame(1.0 / kFramesPerSecond);
-      if (app.state().exporting.running) std::this_thread::sleep_for(std::chrono::milliseconds(20));
+      if (app.state().own<ui::ExportState>().running)
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
       if (computes()) continue;
       const bool is_live = app.state().playing && !app.playback().moves();
       if (++frames >= kFramesPerSecond && (is_live || !app.moving())) break;

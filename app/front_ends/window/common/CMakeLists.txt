@@ -1,12 +1,19 @@
 target_sources(ui PRIVATE
+  actions.cc
+  answer_look.cc
   choosing.cc
   commands.cc
-  console_words.cc
+  common_actions.cc
+  common_files.cc
   dialog_box.cc
+  dialogs.cc
   download_hint.cc
   message_actions.cc
   panel_context.cc
+  panels.cc
+  recovering.cc
   requests.cc
   scaled_copy.cc
   signs.cc
-  tab_bar.cc)
+  tab_bar.cc
+  waiting.cc)

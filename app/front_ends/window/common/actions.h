@@ -1,6 +1,7 @@
-// The action table. Menus, shortcuts, tooltips and the help are all built from it. Each row has an
-// action's key, its texts, a function that explains why it is disabled, and its effect. An action
-// works on the window, the cluster, a node or a message.
+// The table of actions. Menus, shortcuts, tooltips and the help are all built from it, and each
+// feature has its rows in its actions.cc. A row has an action's key, its texts, a function that
+// explains why it is disabled, and its effect. An action works on the window, the cluster, a node
+// or a message.
 #pragma once
 
 #include <cstdint>
@@ -23,194 +24,17 @@ struct NodeView;
 
 namespace ui {
 
-class App;
+class Common;
 struct UiState;
 
-enum class Action : std::uint8_t {
-  kNewRun,
-  kNewScenario,
-  kOpen,
-  kRecent,
-  kExamples,
-  kRecover,
-  kSave,
-  kSaveAs,
-  kSaveScenario,
-  kSaveRecording,
-  kKeepFolder,
-  kExport,
-  kShortFilm,
-  kCopySlide,
-  kCopyLink,
-  kCopyLinkSaying,
-  kMenuEntry,
-  kQuit,
-  kPlayPause,
-  kGoTo,
-  kOneEvent,
-  kOneTick,
-  kEventBack,
-  kTickBack,
-  kToStart,
-  kToTip,
-  kPreviousBookmark,
-  kNextBookmark,
-  kPreviousElection,
-  kNextElection,
-  kBookmark,
-  kCaption,
-  kUndo,
-  kRedo,
-  kRunScenario,
-  kNextBranch,
-  kBranches,
-  kStops,
-  kNextStop,
-  kPreviousStop,
-  kNextLine,
-  kPreviousLine,
-  kNextAtNode,
-  kDebugEvent,
-  kOptions,
-  kSearch,
-  kOwnCore,
-  kBuildAgain,
-  kCheckCore,
-  kStopChecks,
-  kEditCheck,
-  kLeaveCheck,
-  kLessons,
-  kMakeLesson,
-  kThisLesson,
-  kLessonNext,
-  kLessonFollowing,
-  kLessonBack,
-  kLessonHint,
-  kLessonReturn,
-  kLessonOwnRun,
-  kLessonInside,
-  kLessonClose,
-  kPuzzles,
-  kThisPuzzle,
-  kPuzzleNext,
-  kPuzzleBack,
-  kPuzzleAgain,
-  kPuzzleHint,
-  kPuzzleCopy,
-  kPuzzleClose,
-  kLessonGoOn,
-  kAskAgain,
-  kEndLecture,
-  kHandIn,
-  kRoom,
-  kRoomCode,
-  kVoteAgain,
-  kGremlins,
-  kHandOver,
-  kSaveTallies,
-  kCloseRoom,
-  kSlower,
-  kFaster,
-  kSkipIdle,
-  kPropose,
-  kHeal,
-  kCrashOrRestart,
-  kPauseOrResume,
-  kCampaign,
-  kTransfer,
-  kCompactLog,
-  kCutOff,
-  kTimer,
-  kForgetLeader,
-  kReadIndex,
-  kCrashBeforeSync,
-  kCrashAfterSync,
-  kCrashMidApply,
-  kCrashLoseDisk,
-  kDiskFull,
-  kDiskWriteError,
-  kDiskSyncError,
-  kDiskReadError,
-  kDiskMisdirect,
-  kDiskLie,
-  kDiskRotEntry,
-  kDiskRotVote,
-  kDiskRotKey,
-  kDiskOk,
-  kMakeVoter,
-  kMakeLearner,
-  kRemoveMember,
-  kAddNode,
-  kCompare,
-  kFirstDifference,
-  kInbox,
-  kNextMessage,
-  kPreviousMessage,
-  kDeliver,
-  kDrop,
-  kDuplicate,
-  kDelay,
-  kHoldLink,
-  kMode,
-  kWatchMode,
-  kStepMode,
-  kSetUpMode,
-  kStoryMode,
-  kStartFrom,
-  kPasteLogs,
-  kCopyScenario,
-  kExercises,
-  kOwnSheet,
-  kPlayFromHere,
-  kProofAgain,
-  kKeepProof,
-  kProofBack,
-  kPractice,
-  kDecidingRun,
-  kNextProblem,
-  kMoreViews,
-  kRing,
-  kSequence,
-  kBoth,
-  kHistory,
-  kFold,
-  kAllMessages,
-  kCause,
-  kDemo,
-  kDemoParts,
-  kNotes,
-  kSecondWindow,
-  kStartShowing,
-  kBlack,
-  kSwapScreens,
-  kSceneStart,
-  kLessonStart,
-  kHealthy,
-  kRestartClock,
-  kFaults,
-  kInspector,
-  kHeartbeatReplies,
-  kDetails,
-  kLegend,
-  kDark,
-  kLight,
-  kProjector,
-  kLanguageAndSize,
-  kEnglish,
-  kChinese,
-  kLarger,
-  kSmaller,
-  kNaturalSize,
-  kSettings,
-  kTour,
-  kPalette,
-  kWelcome,
-  kKeys,
-  kManual,
-  kEscape,
+// An action is known by the name of its widget, such as "session.play". Each feature names its own
+// in its actions.h. action_names.h has those that a lower feature names, too.
+struct Action {
+  std::string_view name;
+  bool operator==(const Action&) const = default;
 };
 
-// No menu has more than 14 items. A submenu is opened by the action of the same name.
+// No menu has more than 14 items.
 enum class Menu : std::uint8_t {
   kFile,
   kSession,
@@ -244,14 +68,17 @@ enum class KeyScope : std::uint8_t {
 // In all of these structs, `why_off` returns why the action is disabled, or an empty string if it
 // is enabled. A null `why_off` means that it is always enabled.
 struct OnWindow {
-  void (*act)(App& app);
-  std::string (*why_off)(App& app) = nullptr;
+  void (*act)(Common& app) = nullptr;
+  std::string (*why_off)(Common& app) = nullptr;
   bool (*on)(const UiState& state) = nullptr;  // returns true if the menu item is checked
   Needs needs = Needs::kNothing;
   // The table of state/shown.cc decides by these three where the action is allowed.
   Use use = Use::kAnything;
   std::optional<Show> within{};  // it works only while this is in sight
   std::optional<Show> opens{};
+  std::optional<Menu> submenu{};  // the action opens this, and needs no `act`
+  bool needs_run = false;  // it copies the run or lets time pass, so an opened text must have run
+  bool keeps_welcome = false;  // all other actions close the welcome screen
 };
 struct OnCluster {
   sim::Command (*command)();
@@ -280,7 +107,7 @@ struct OnMessage {
 struct ActionInfo {
   Action action;
   Menu menu;
-  std::string_view name;  // widget name, such as "session.play"
+  int place;  // a menu lists its rows by this number; 0 with Menu::kNone
   std::string_view label;
   std::string_view keys;  // shortcut on a US keyboard; empty: none
   int code = 0;           // key code; 0: none
@@ -295,6 +122,9 @@ struct ActionInfo {
   const OnNode* on_node() const { return std::get_if<OnNode>(&does); }
 };
 
+inline constexpr bool kAfterLine = true;  // for `separator_before`
+
+// The rows of all features. Those of one menu stand in their order.
 std::span<const ActionInfo> action_table();
 const ActionInfo& info(Action action);
 // Returns the shortcut as menus, tooltips and the list of keys show it, or an empty string.
@@ -304,8 +134,6 @@ std::string key_of(const ActionInfo& row);
 void name_key(int code, std::string keys);
 // What key_of() writes for the Control key: "Ctrl+", or "⌘" on a Mac. The setting is global.
 std::string& control_name();
-// Copies a link to this moment, or says why not and offers to save the run.
-void copy_link_with(App& app, const std::string& sentence);
 // The scopes that are active when a key is pressed.
 struct KeyScopes {
   bool stepping = false, message = false, inbox = false, compare = false, lecture = false;

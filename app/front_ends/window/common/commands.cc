@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "app/front_ends/window/common/actions.h"
-#include "app/front_ends/window/features/own_core/own_cores.h"
-#include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/common/scripted_run.h"
 #include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/presenting/live/wall_names.h"
 #include "app/simulation/analysis/changes.h"
@@ -34,7 +34,7 @@ std::string odd_key_remark(const sim::Command& command) {
 }
 
 // Makes the statements lines of the scenario. The past stays as it is, and so does the selection.
-Status insert_statements(const std::vector<scenario::Statement>& statements, Scripting& scripting,
+Status insert_statements(const std::vector<scenario::Statement>& statements, ScriptedRun& scripting,
                          Playback& playback, UiState& state) {
   std::vector<std::string> lines;
   sim::Cluster ahead = playback.run().session()->cluster().clone();
@@ -96,7 +96,7 @@ void Commands::act(const sim::Command& command) {
   state_.console.offer.clear();
   state_.console.error = done ? "" : done.error().message;
   if (!done) {
-    state_.core.asked = lacks_program(run.session());
+    state_.needs_program = lacks_program(run.session());
     return;
   }
   if (state_.notice.empty()) state_.notice = refusal_since(before);
@@ -133,7 +133,7 @@ void Commands::run_line(const std::string& line) {
   if (console.history.empty() || console.history.back() != line) console.history.push_back(line);
   console.recalled = console.history.size();
   const std::string plain = names_ ? presenting::without_wall_names(line, names_()) : line;
-  if (!run_console_words(plain)) run_statements(plain);
+  if (!take_words_(plain)) run_statements(plain);
   if (console.error.empty()) console.text.clear();
 }
 
@@ -182,7 +182,7 @@ void Commands::run_statements(const std::string& line) {
       // The prefix "console:1:1: " is useless in the console.
       const std::string place = statement.place.text() + ": ";
       if (why.starts_with(place)) why.erase(0, place.size());
-      state_.core.asked = lacks_program(run.session());
+      state_.needs_program = lacks_program(run.session());
       refuse(scenario::parse_as_written(line).statement ? why : usual + ": " + why);
       if (std::holds_alternative<scenario::Seed>(statement.what) ||
           std::holds_alternative<scenario::Nodes>(statement.what))

@@ -133,7 +133,7 @@ void DialogBox::foot(const Pieces& pieces) {
 }
 
 Piece DialogBox::close_button(const std::string& label) const {
-  return piece::button("dialog.no", {.label = label, .key = "Esc"}, c_.sends(Action::kEscape));
+  return piece::button("dialog.no", {.label = label, .key = "Esc"}, c_.sends(action::kEscape));
 }
 
 void DialogBox::foot(const Foot& foot) {
@@ -183,6 +183,15 @@ std::optional<std::size_t> DialogBox::pick_list(const PickList& list) {
   line({counter("dialog.earlier", first > 0, tr("{1} before", first), -page), piece::fill(),
         counter("dialog.more", end < list.count, tr("{1} more", list.count - end), page)});
   return clicked;
+}
+
+Pieces path_field(PanelContext& c, const std::string& name, std::string& path,
+                  const BrowseFor& browse, const Callback& on_enter) {
+  const bool focus = browse.what == Writing::kExport && c.state.dialog.fresh;
+  return {piece::input(name, path, {.hint = tr("path"), .focus = focus}, on_enter),
+          c.state.in_browser
+              ? piece::none()
+              : piece::button("dialog.browse", {.label = tr("Browse…")}, c.sends(browse))};
 }
 
 }  // namespace ui

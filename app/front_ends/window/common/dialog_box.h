@@ -10,14 +10,6 @@
 
 namespace ui {
 
-enum class DialogWidth : std::uint16_t {
-  kNarrow = 480,
-  kUsual = 560,
-  kWide = 640,
-  kCode = 900,
-  kSheet = 1160
-};
-
 struct Foot {
   std::string yes{};  // empty: the dialog can only be closed
   Callback on_yes{};
@@ -67,5 +59,11 @@ class DialogBox : public Column {
   float bottom_;     // the dialog's lower edge; until foot() runs, the content's lower edge
   bool ended_ = false;
 };
+
+// For a format that a browser cannot write. It links the page with the desktop program.
+void add_download_hint(PanelContext& c, Column& box, const std::string& why);
+// A field for the path of a file to write, and a button that opens the file dialog.
+Pieces path_field(PanelContext& c, const std::string& name, std::string& path,
+                  const BrowseFor& browse, const Callback& on_enter);
 
 }  // namespace ui

@@ -1,5 +1,5 @@
 // What a dialog in a browser shows for a format that only the desktop program can write.
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
 
 namespace ui {
 

@@ -6,89 +6,51 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/common/requests.h"
 #include "app/presenting/pictures.h"
 
-namespace explain {
-class Comparison;
-class EventLog;
-class PrintedLog;
-class RunFigures;
-class TapeBuilder;
-struct ChecksView;
-}  // namespace explain
-namespace presenting {
-class SequenceReading;
-class Stage;
-}  // namespace presenting
-namespace sim {
-struct ClusterView;
-}
-
 namespace ui {
 
-class Asking;
-class Audience;
-class Changes;
-class Classroom;
-class CoreChecking;
-class Diagnosing;
-class Exporting;
-class Learning;
-class Lecture;
 class LessonRun;
 class PuzzleRun;
-class Scripting;
-class SettingUp;
-class ShownRun;
-class Stepping;
-class Storytelling;
-struct Gui;
 struct Layout;
-struct LessonEntry;
-struct PuzzleEntry;
-struct UiState;
 
 struct PanelContext {
+  PanelContext(Common& app, const Layout& within, const explain::ChecksView& all_checks,
+               Outbox& outbox);
+
   Gui& gui;
   UiState& state;
   const Layout& layout;
-  const sim::ClusterView& view;
   const ShownRun& run;
+  const sim::ClusterView& view;
   const explain::ChecksView& checks;
-  // Derived from the run so far.
-  explain::EventLog& events;
-  explain::TapeBuilder& tape;
-  presenting::SequenceReading& sequence;
-  explain::RunFigures& figures;
-  const Changes& changes;
   const presenting::Stage& stage;
-  presenting::Motion& motion;
-  explain::PrintedLog& printed;  // the output of the user's own core
+  Readings& readings;            // what is derived from the run so far, such as its tape
+  presenting::Motion& motion;    // of this window's picture
   explain::Comparison* compare;  // null unless two branches are compared
-  LessonRun* lesson;             // null: none is open
-  Lecture& lecture;
-  const Classroom& classroom;
-  Learning& learning;                       // the learner's progress
-  const std::vector<LessonEntry>& lessons;  // the built-in lessons; loaded on first use
-  // why_off() returns why an action is disabled, or "" if it is enabled. line_of() returns the
-  // scenario command that does the same as the action.
-  std::function<std::string(Action)> why_off, line_of;
+  LessonRun* lesson;             // null unless the learner is in a lesson
+  PuzzleRun* puzzle;             // null: none is open
   Outbox& out;
-  PuzzleRun* puzzle = nullptr;                        // null: none is open
-  const std::vector<PuzzleEntry>* puzzles = nullptr;  // the built-in puzzles
-  const Asking* asking = nullptr;                     // never null in the window
-  const Stepping* stepping = nullptr;                 // likewise
-  SettingUp* setting_up = nullptr;                    // likewise
-  Storytelling* story = nullptr;                      // likewise
-  Exporting* exporting = nullptr;                     // likewise
-  Audience* audience = nullptr;                       // likewise
-  Scripting* scripting = nullptr;                     // likewise
-  Diagnosing* diagnosing = nullptr;                   // likewise
-  CoreChecking* core_checking = nullptr;              // likewise
 
+  // Returns an object that a feature has offered, such as Storytelling.
+  template <class Part>
+  Part& part() const {
+    return app_.part<Part>();
+  }
+  // Returns why the action is disabled, or an empty string if it is enabled.
+  std::string why_off(Action action) const { return app_.why_off(action); }
+  // Returns the scenario command that does the same as the action.
+  std::string line_of(Action action) const { return app_.line_of(action); }
   // A callback for a button, which puts the request into `out`.
   std::function<void()> sends(Request request) const;
+
+ private:
+  Common& app_;
 };
+
+// Returns the open lesson, unless it is presented as slides.
+LessonRun* lesson_of_learner(Playback& playback);
 
 }  // namespace ui

@@ -2,8 +2,9 @@
 #include <utility>
 
 #include "app/explaining/explain/moments.h"
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/features/watch/panels/answer_look.h"
+#include "app/front_ends/window/common/answer_look.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/pictures/class_picture/palette.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
@@ -262,6 +263,28 @@ void draw_lit_line(Surface& s, const scene::Box& line) {
 void draw_right_border(Surface& s) {
   const float x = s.w() - 0.5f, top = ImGui::GetScrollY() / s.gui().k;
   s.list().line({x, top}, {x, top + s.h()}, {.stroke = s.t().divider, .width = 1});
+}
+
+void draw_edge(PanelContext& c, const char* id, const scene::Box& box) {
+  const Pane line(c.gui, id, box, c.gui.theme->divider);
+}
+
+Piece radio_button(bool chosen) {
+  return piece::picture({14, 14}, [chosen](Surface& s, const scene::Box& box) {
+    const scene::Theme& t = s.t();
+    const float x = box.x + 7, y = box.y + 8;
+    s.list().circle(x, y, 7, {.stroke = chosen ? t.accent : t.control, .width = 1.5f * t.line});
+    if (chosen) s.list().circle(x, y, 3.5f, {.fill = t.accent});
+  });
+}
+
+void draw_logo(const scene::Pen& pen, scene::Point centre, float r) {
+  const std::vector<scene::Point> corners = scene::polygon(centre.x, centre.y, r, 5);
+  pen.list.path(corners, true, {.stroke = pen.t.ink, .width = r / 6});
+  for (const scene::Point& corner : corners)
+    pen.list.circle(corner.x, corner.y, 0.3F * r, {.fill = pen.t.ink});
+  pen.list.circle(corners[0].x, corners[0].y, 0.42F * r,
+                  {.fill = class_picture::palette_for(pen.t).crown});
 }
 
 }  // namespace ui::drawing

@@ -1,15 +1,20 @@
 #include "app/front_ends/window/platform/frame.h"
 
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/puzzling.h"
 #include "app/front_ends/window/features/own_core/core_loop.h"
+#include "app/front_ends/window/features/sharing/export_state.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 
 namespace ui {
 
 Frame::Frame(App& app, Renderer& renderer) : app_(app), renderer_(renderer) {
-  app_.guide().set_moves(true);
+  app_.part<Guide>().set_moves(true);
 }
 
 void Frame::heard() { settling_.stir(); }
@@ -20,16 +25,19 @@ std::optional<double> Frame::rest(const Keyboard& keyboard) {
   // A progress display, the blinking caret, the lecturer's clock and a pending tooltip each need an
   // occasional frame. Otherwise wait for input.
   constexpr double kProgress = 0.1, kCaret = 0.4;
-  if (app_.state().exporting.running || app_.state().search.running) return kProgress;
+  if (app_.state().own<ExportState>().running || app_.state().own<WatchState>().search.running)
+    return kProgress;
   if (app_.state().dialog.on_desktop || app_.state().presenter.room) return kProgress;
-  if (const PuzzleRun* puzzle = app_.puzzling().puzzle(); puzzle != nullptr && puzzle->searches())
+  if (const PuzzleRun* puzzle = app_.part<Puzzling>().puzzle();
+      puzzle != nullptr && puzzle->searches())
     return kProgress;
   if (app_.files().keeping().busy()) return kProgress;
-  if (app_.scenario_file().busy() || app_.core_loop().busy()) return files::kSettlesWithin;
+  if (app_.part<ScenarioFile>().busy() || app_.part<CoreLoop>().busy())
+    return files::kSettlesWithin;
   // The pointer's mark and the hint about F11 hide after some seconds.
   constexpr double kCountdown = 0.2;
-  const UiState::Presenter& presenter = app_.state().presenter;
-  if (presenter.pointing.seconds > 0 || presenter.hint > 0) return kCountdown;
+  const auto& hall = app_.state().own<HallState>();
+  if (hall.pointing.seconds > 0 || hall.hint > 0) return kCountdown;
   if (ImGui::GetIO().WantTextInput) return kCaret;
   constexpr double kClock = 1;
   if (app_.state().shown.has(Show::kNotes)) return kClock;

@@ -9,9 +9,15 @@
 #include <utility>
 
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/common/recovering.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
+#include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/features/own_core/core_checking.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
+#include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/platform/composing.h"
 #include "app/front_ends/window/platform/frame.h"
 #include "app/front_ends/window/platform/frame_clock.h"
@@ -21,7 +27,6 @@
 #include "app/front_ends/window/platform/keyboard.h"
 #include "app/front_ends/window/platform/screen.h"
 #include "app/front_ends/window/platform/x_keyboard.h"
-#include "app/front_ends/window/shell/recovering.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
@@ -138,7 +143,7 @@ void on_mouse_button(GLFWwindow* window, int button, int action, int /*mods*/) {
   Listener& listener = listener_of(window);
   ++listener.heard;
   // A frozen window does not show what the click would hit.
-  const bool frozen = window != listener.window && listener.app.state().presenter.frozen;
+  const bool frozen = window != listener.window && listener.app.state().own<HallState>().frozen;
   if ((listener.waiting || frozen) && action == GLFW_PRESS) return;
   listener.pointer.press(button, action == GLFW_PRESS, listener.keyboard);
 }
@@ -305,7 +310,7 @@ int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
     // Treat the close button like any other way to quit, so that it asks about unsaved changes.
     if (glfwWindowShouldClose(window) == GLFW_TRUE) {
       glfwSetWindowShouldClose(window, GLFW_FALSE);
-      keyboard.after_input([&app] { app.perform(Action::kQuit); });
+      keyboard.after_input([&app] { app.perform(action::kQuit); });
       frame.heard();
       continue;
     }
@@ -452,13 +457,13 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   session::Session session = *std::move(started);
   const imgui::Context context;
   App app(session);
-  app.core_checking().start_by_itself();
+  app.part<CoreChecking>().start_by_itself();
   use_mac_keys(os::kMacOs);
   const LoadedSettings kept = load_settings();
   app.look().adopt(kept.settings);
   if (options.language) app.look().lend_language(language);
   if (const std::string path = progress::learning_path(); !path.empty())
-    app.learning().memory().keep_in(std::make_unique<progress::FileStore>(path));
+    app.part<Learning>().memory().keep_in(std::make_unique<progress::FileStore>(path));
   const auto seconds = [] {
     const auto now = std::chrono::steady_clock::now().time_since_epoch();
     return std::chrono::duration<double>(now).count();
@@ -467,10 +472,10 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   const ClosedInOrder closed{app, journal ? journal->get() : nullptr};
   if (journal) {
     app.files().keep(journal->get());
-    app.story().file().keep_in(os::state_folder() + "/raftarium/stories");
-    app.scenario_file().keep_in(os::state_folder() + "/raftarium/scenarios");
-    app.drawing().keep_in(os::state_folder() + "/raftarium/drawings");
-    app.lecture_editor().file().keep_in(os::state_folder() + "/raftarium/playlists");
+    app.part<Storytelling>().file().keep_in(os::state_folder() + "/raftarium/stories");
+    app.part<ScenarioFile>().keep_in(os::state_folder() + "/raftarium/scenarios");
+    app.part<SettingUp>().file().keep_in(os::state_folder() + "/raftarium/drawings");
+    app.part<LectureEditor>().file().keep_in(os::state_folder() + "/raftarium/playlists");
   }
   const bool bare = !file && options.core.empty() && options.room.empty();
   if (file) {
@@ -481,13 +486,13 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
     if (!opened) return fail(opened.error().message);
   } else if (!options.core.empty()) {
     const sim::ClusterConfig usual;
-    const Status begun = app.cores().start(options.core, usual.seed, usual.nodes);
+    const Status begun = app.part<OwnCores>().start(options.core, usual.seed, usual.nodes);
     if (!begun) return fail(begun.error().message);
   } else {
     app.begin_first_start(bare);
   }
   if (!options.room.empty()) {
-    const Status opened = app.classroom().open(options.room);
+    const Status opened = app.part<Classroom>().open(options.room);
     if (!opened) return fail("--room: " + opened.error().message);
   }
   if (!kept.remarks.empty()) app.state().notice = kept.remarks.front();

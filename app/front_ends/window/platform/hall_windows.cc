@@ -8,6 +8,7 @@
 
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/features/lectures/hall_actions.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/platform/frame.h"
 #include "app/front_ends/window/platform/glfw_platform.h"
 #include "app/front_ends/window/platform/screen.h"
@@ -143,11 +144,11 @@ void HallWindows::arrange(Seating::Open open) {
   // For a moment there may be no screen at all, as when the laptop wakes up.
   if (desktop.monitors.empty()) return;
   const Seating::Plan plan =
-      seating_.plan(desktop, open, std::exchange(state.presenter.swap, false));
+      seating_.plan(desktop, open, std::exchange(state.own<HallState>().swap, false));
   open_ = plan.open;
   // The screens are not watched from here on, so what the seating knows would grow old.
   if (open_ == Seating::Open{}) seating_ = {};
-  state.presenter.projector = plan.projector;
+  state.own<HallState>().projector = plan.projector;
   state.presenter.wall = plan.open.wall;
   if (open.demo && !plan.open.demo) state.shown.close(Show::kDemo);
   if (!open.demo && plan.open.demo) {
@@ -169,29 +170,29 @@ bool HallWindows::follow() {
   // Nothing reports that a screen has got another place or size, so we look twice a second.
   constexpr double kLookEvery = 0.5;
   UiState& state = app_.state();
-  UiState::Presenter& presenter = state.presenter;
-  if (wall_ != nullptr && glfwWindowShouldClose(wall_) == GLFW_TRUE) presenter.wall = false;
-  const Seating::Open open{state.shown.has(Show::kNotes), presenter.wall,
+  auto& hall = state.own<HallState>();
+  if (wall_ != nullptr && glfwWindowShouldClose(wall_) == GLFW_TRUE) state.presenter.wall = false;
+  const Seating::Open open{state.shown.has(Show::kNotes), state.presenter.wall,
                            state.shown.has(Show::kDemo)};
   if (open == open_ && open == Seating::Open{}) return false;
-  const Projector before = presenter.projector;
+  const Projector before = hall.projector;
   const double now = glfwGetTime();
-  if (open != open_ || presenter.swap || screens_changed() || now - looked_ > kLookEvery) {
+  if (open != open_ || hall.swap || screens_changed() || now - looked_ > kLookEvery) {
     arrange(open);
     looked_ = now;
   }
   const ImVec2 size = wall_ == nullptr ? ImVec2{0, 0} : pixels_of(wall_);
-  const bool resized = size.x != presenter.size.x || size.y != presenter.size.y;
-  presenter.size = size;
-  const bool changed = resized || presenter.projector != before;
+  const bool resized = size.x != state.presenter.size.x || size.y != state.presenter.size.y;
+  state.presenter.size = size;
+  const bool changed = resized || hall.projector != before;
   // The frozen picture is lost, and the class must not see the later one instead.
-  if (changed && std::exchange(presenter.frozen, false)) presenter.black = true;
+  if (changed && std::exchange(hall.frozen, false)) hall.black = true;
   return changed;
 }
 
 void HallWindows::draw(Frame& frame) {
-  const UiState::Presenter& presenter = app_.state().presenter;
-  if (wall_ == nullptr || presenter.frozen || presenter.size.x <= 0) return;
+  const auto& hall = app_.state().own<HallState>();
+  if (wall_ == nullptr || hall.frozen || app_.state().presenter.size.x <= 0) return;
   screen_.show_in_second(wall_, [&frame] { frame.draw_wall(); });
 }
 

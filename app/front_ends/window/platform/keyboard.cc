@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "app/front_ends/window/common/actions.h"
+#include "app/front_ends/window/features/step/actions.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 
 namespace ui {
@@ -35,8 +37,8 @@ bool is_shifted_there(int place, char sign) {
 bool opens_field(const Keyboard::Event& event) {
   if (!event.down) return false;
   const auto action = action_of_key(event.code, (event.mods & mod::kControl) != 0);
-  return action == Action::kPropose || action == Action::kPalette || action == Action::kStops ||
-         action == Action::kNewRun || action == Action::kOpen || action == Action::kSave;
+  return action == action::kPropose || action == action::kPalette || action == action::kStops ||
+         action == action::kNewRun || action == action::kOpen || action == action::kSave;
 }
 
 }  // namespace

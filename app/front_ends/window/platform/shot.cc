@@ -5,12 +5,22 @@
 
 #include "app/checking/drawn/starts.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/panels/lesson_slider.h"
+#include "app/front_ends/window/features/lessons/puzzling.h"
+#include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/features/own_core/source_watch.h"
 #include "app/front_ends/window/features/step/scenario/diagnosing.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/step/stepping.h"
 #include "app/front_ends/window/features/story/story_start.h"
+#include "app/front_ends/window/features/story/storytelling.h"
+#include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/platform/png.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/puzzle_run.h"
@@ -72,7 +82,7 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   App app(session);
   RAFT_TRY(open(app));
   app.state().theme = theme;
-  app.state().demo.dark = theme == &scene::dark_theme();
+  app.state().own<DemoState>().dark = theme == &scene::dark_theme();
   app.state().scale = options.scale;
   app.state().language = *words::find_language(options.language);
   app.state().stage_view = stage_named(options.view).value_or(StageView::kRing);
@@ -83,45 +93,47 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   if (options.view == "story" || options.view == "points") {
     // A draft is in the language that the window speaks.
     RAFT_TRY(app.prepare(io.DisplaySize.x, io.DisplaySize.y));
-    enter_story_for_shot(app.story(), options.view == "story");
+    enter_story_for_shot(app.part<Storytelling>(), options.view == "story");
   }
   if (shows_step(options)) shown.open(Show::kStep);
   // Nobody can choose a folder in a picture.
-  if (app.cores().runs())
-    app.state().step.folder = source_folder_of(session::program_of(session)->command(), "");
+  if (app.part<OwnCores>().runs())
+    app.state().own<StepState>().folder =
+        source_folder_of(session::program_of(session)->command(), "");
   if (options.view == "set-up") {
     if (std::string why = shown.why_not(Show::kSetUp); !why.empty())
       return Error{Code::kInvalidArgument, std::move(why)};
     RAFT_TRY_ASSIGN(drawn::Drawing moment, drawn::drawing_of_moment(app.view()));
-    app.setting_up().enter();
+    app.part<SettingUp>().enter();
     // At its start, a run with `boot` lines has brought its own drawing.
     if (app.view().config.boots.empty() || app.view().position.at.millis > 0)
-      app.setting_up().draft().replace(std::move(moment), "moment");
+      app.part<SettingUp>().draft().replace(std::move(moment), "moment");
   }
   // Lay out the notes as if the second window were open.
   app.state().presenter.wall = options.view == "notes";
   if (options.view == "notes") shown.open(Show::kNotes);
   // Nobody can click in a screenshot, so select the leader. Its page shows the most.
-  const bool guided = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
+  const bool guided =
+      app.part<Guide>().lesson() != nullptr || app.part<Puzzling>().puzzle() != nullptr;
   if (app.view().leader.value != 0 && !guided && !shows_step(options) && options.view != "notes")
     app.state().selected = scene::Target::of_node(app.view().leader);
-  const script::Outcome* outcome = app.scripting().outcome();
+  const script::Outcome* outcome = app.part<Scripting>().outcome();
   if (outcome != nullptr && outcome->run.verdict &&
       outcome->run.verdict->exit != session::Exit::kOk &&
       outcome->run.verdict->end == app.view().position)
-    app.state().step.tab = StepTab::kResult;
-  if (options.view == "tick") app.state().step.tab = StepTab::kTick;
+    app.state().own<StepState>().tab = StepTab::kResult;
+  if (options.view == "tick") app.state().own<StepState>().tab = StepTab::kTick;
   // Draw several frames, because scrolling areas learn their sizes in the first one.
   // After some five seconds, the picture shows the progress of an experiment instead of its result.
   constexpr int kMostFramesOfExperiment = 600;
-  for (int i = 0; i < 3 || app.stepping().busy() ||
+  for (int i = 0; i < 3 || app.part<Stepping>().busy() ||
                   (i < kMostFramesOfExperiment &&
-                   (app.asking().experiments().busy() || app.diagnosing().busy()));
+                   (app.part<Asking>().experiments().busy() || app.part<Diagnosing>().busy()));
        ++i) {
     RAFT_TRY(app.prepare(io.DisplaySize.x, io.DisplaySize.y));
     app.frame(0);
-    app.scripting().finish();
-    finish_sliders(app.guide().lesson());
+    app.part<Scripting>().finish();
+    finish_sliders(app.part<Guide>().lesson());
   }
   RAFT_TRY(app.complete_frame(io.DisplaySize.x, io.DisplaySize.y, [] {}));
   return write_png(rasterise(*ImGui::GetDrawData(), *io.Fonts, im_color(theme->canvas)), path);
@@ -129,8 +141,9 @@ Status render(session::Session& session, const ShotOptions& options, const std::
 
 // Opens a puzzle and plays the first `moves` moves of its solution.
 Status open_puzzle(App& app, const std::string& path, std::uint64_t moves) {
-  RAFT_TRY(app.puzzling().open(path));
-  const std::vector<puzzle::MoveLine> solution = app.puzzling().puzzle()->game().puzzle().solution;
+  RAFT_TRY(app.part<Puzzling>().open(path));
+  const std::vector<puzzle::MoveLine> solution =
+      app.part<Puzzling>().puzzle()->game().puzzle().solution;
   if (moves > solution.size()) {
     return Error{Code::kInvalidArgument,
                  path + " has the steps 1 to " + std::to_string(solution.size() + 1)};
@@ -151,8 +164,8 @@ Status render_window_png(session::Session& session, const ShotOptions& options,
     app.state().opened = session::is_link(source.file) ? "" : split_path(source.file).rest;
     if (source.scenario.empty()) return ok();
     app.playback().script() = {source.scenario, source.file};
-    app.scripting().finish();
-    app.scenario_file().adopt({source.file, true, source.scenario, source.scenario});
+    app.part<Scripting>().finish();
+    app.part<ScenarioFile>().adopt({source.file, true, source.scenario, source.scenario});
     return ok();
   });
 }
@@ -169,14 +182,14 @@ Status render_lesson_png(const std::string& lesson, std::uint64_t step, const Sh
   RAFT_TRY_ASSIGN(session::Session beside, session::Session::start({}));
   return render(beside, options, path, [&](App& app) -> Status {
     if (Puzzling::takes(lesson)) return open_puzzle(app, lesson, step == 0 ? 0 : step - 1);
-    RAFT_TRY(app.guide().open(lesson));
-    const std::size_t steps = app.guide().lesson()->walk().lesson().steps.size();
+    RAFT_TRY(app.part<Guide>().open(lesson));
+    const std::size_t steps = app.part<Guide>().lesson()->walk().lesson().steps.size();
     if (step < 1 || step > steps)
       return Error{Code::kInvalidArgument, lesson + " has the steps 1 to " + std::to_string(steps)};
-    while (app.guide().lesson()->walk().step() + 1 < step) {
-      app.perform(Action::kLessonNext);
-      if (!app.guide().lesson()->error.empty())
-        return Error{Code::kInvalidArgument, app.guide().lesson()->error};
+    while (app.part<Guide>().lesson()->walk().step() + 1 < step) {
+      app.perform(action::kLessonNext);
+      if (!app.part<Guide>().lesson()->error.empty())
+        return Error{Code::kInvalidArgument, app.part<Guide>().lesson()->error};
     }
     return ok();
   });

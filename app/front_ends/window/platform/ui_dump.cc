@@ -6,6 +6,7 @@
 
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/features/lectures/acting.h"
+#include "app/front_ends/window/features/lectures/audience.h"
 #include "app/simulation/session/state_json.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/os/files.h"
@@ -20,14 +21,14 @@ void UiDump::write(App& app) {
   if (path_.empty()) return;
   if (app.look().waits()) ++boxes_;
   json::Object widgets, keys, labels;
-  for (const auto& [name, label] : app.audience().acting().labels) labels.add(name, label);
+  for (const auto& [name, label] : app.part<Audience>().acting().labels) labels.add(name, label);
   for (const auto& [name, place] : app.gui().widgets.all()) {
     widgets.add_line(name, json::List{std::lround(place.min.x), std::lround(place.min.y),
                                       std::lround(place.max.x - place.min.x),
                                       std::lround(place.max.y - place.min.y), place.enabled});
   }
   for (const ActionInfo& row : action_table()) {
-    if (!row.keys.empty()) keys.add(row.name, key_of(row));
+    if (!row.keys.empty()) keys.add(row.action.name, key_of(row));
   }
   json::Object dump{{"frame", ++frame_},
                     {"boxes", boxes_},

@@ -1,12 +1,11 @@
 target_sources(ui PRIVATE
+  actions.cc
+  feature.cc
   header.cc
   manual_pages.cc
   menu_bar.cc
-  recovering.cc
+  requests.cc
   splitters.cc
-  waiting.cc
-  window.cc
-  dialogs/dialogs.cc
   dialogs/examples.cc
   dialogs/file_dialog.cc
   dialogs/keep_folder.cc

@@ -1,10 +1,14 @@
 #include <algorithm>
 #include <array>
 
+#include "app/front_ends/window/features/draw_logs/actions.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/step/verdict.h"
+#include "app/front_ends/window/features/story/actions.h"
 #include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/shell/menu_bar.h"
+#include "app/front_ends/window/shell/panels.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
@@ -41,7 +45,7 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
        tr("The highest term of any node. Each election begins a new term."), !termless},
       {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text(),
        tr("The leader takes the writes, and copies its log to the followers"), false,
-       c.view.leader == raft::kNoNode && c.asking->why_not().empty()}};
+       c.view.leader == raft::kNoNode && c.part<Asking>().why_not().empty()}};
   if (leader != nullptr && leader->unknown.running) facts.back().label = scene::role_label(*leader);
   const scene::Leadership leadership = scene::leadership_of(c.view);
   facts.back().wordy =
@@ -90,8 +94,8 @@ float draw_modes(PanelContext& c, Surface& s, float left) {
   if (c.layout.narrow || !shows_modes(c)) return left;
   const std::vector<std::string> names = {tr_later("Watch"), tr_later("Step"),
                                           tr_later("Draw logs"), tr_later("Story")};
-  constexpr std::array kActions = {Action::kWatchMode, Action::kStepMode, Action::kSetUpMode,
-                                   Action::kStoryMode};
+  constexpr std::array kActions = {action::kWatchMode, action::kStepMode, action::kSetUpMode,
+                                   action::kStoryMode};
   const float wide = segmented_width(s, names);
   // A verdict always has its room, so that the switch stays put when one appears.
   constexpr float kVerdictAndFigures = 600;
@@ -111,8 +115,8 @@ float draw_modes(PanelContext& c, Surface& s, float left) {
 
 // A plain pass shrinks to its check mark before a figure has to go.
 float least_verdict_width(const PanelContext& c, Surface& s, const ShownVerdict& verdict) {
-  const bool is_plain_pass =
-      verdict.kind == ShownVerdict::Kind::kPasses && !verdict.is_old && !c.scripting->trial();
+  const bool is_plain_pass = verdict.kind == ShownVerdict::Kind::kPasses && !verdict.is_old &&
+                             !c.part<Scripting>().trial();
   return is_plain_pass ? 28 : verdict_width(s, verdict);
 }
 

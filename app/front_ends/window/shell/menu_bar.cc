@@ -27,15 +27,6 @@ constexpr MenuTitle kMenus[] = {
     {Menu::kLesson, tr_later("Lesson"), "menu.lesson", tr_later("Lessons, puzzles and lectures")},
     {Menu::kHelp, tr_later("Help"), "menu.help", tr_later("The manual and the keys")}};
 
-// Each with the action that opens it.
-constexpr std::pair<Menu, Action> kSubmenus[] = {{Menu::kRecent, Action::kRecent},
-                                                 {Menu::kGoTo, Action::kGoTo},
-                                                 {Menu::kMode, Action::kMode},
-                                                 {Menu::kMoreViews, Action::kMoreViews},
-                                                 {Menu::kLanguageAndSize, Action::kLanguageAndSize},
-                                                 {Menu::kThisLesson, Action::kThisLesson},
-                                                 {Menu::kThisPuzzle, Action::kThisPuzzle}};
-
 // An action on a lesson, a puzzle or a lecture is listed only while one is open.
 bool is_in_menu_now(const ActionInfo& row, const Shown& shown) {
   const auto* window = std::get_if<OnWindow>(&row.does);
@@ -74,20 +65,6 @@ void draw_menu(PanelContext& c, Menu which, const char* id, std::string_view tit
 
 }  // namespace
 
-MenuItem menu_item_of(const PanelContext& c, const ActionInfo& row) {
-  const auto* window = std::get_if<OnWindow>(&row.does);
-  const bool opens_menu = std::any_of(std::begin(kSubmenus), std::end(kSubmenus),
-                                      [&row](const auto& one) { return one.second == row.action; });
-  MenuItem item{.name = std::string(row.name),
-                .label = tr(row.label),
-                .key = opens_menu ? "›" : key_of(row),
-                .checked = window != nullptr && window->on != nullptr && window->on(c.state),
-                .why_off = c.why_off(row.action)};
-  item.enabled = item.why_off.empty();
-  item.line = item.enabled ? c.line_of(row.action) : "";
-  return item;
-}
-
 void explain_in_header(Surface& s, const scene::Box& box, const Tip& tip) {
   const ImVec2 now = ImGui::GetIO().MousePos, clicked = ImGui::GetIO().MouseClickedPos[0];
   const bool has_moved = now.x != clicked.x || now.y != clicked.y;
@@ -118,10 +95,12 @@ float draw_menus(PanelContext& c, Surface& s, float x, float gap) {
     x += w + gap;
   }
   const std::optional<Menu> asked = std::exchange(c.state.menu_asked, std::nullopt);
-  for (const auto& [which, opener] : kSubmenus) {
-    const std::string id(info(opener).name);
-    if (asked == which) ImGui::OpenPopup(id.c_str());
-    draw_menu(c, which, id.c_str(), info(opener).label);
+  for (const ActionInfo& row : action_table()) {
+    const auto* window = std::get_if<OnWindow>(&row.does);
+    if (window == nullptr || !window->submenu) continue;
+    const std::string id(row.action.name);
+    if (asked == window->submenu) ImGui::OpenPopup(id.c_str());
+    draw_menu(c, *window->submenu, id.c_str(), row.label);
   }
   if (wanted) {
     c.state.menu_at = s.at(wanted->second, 42);

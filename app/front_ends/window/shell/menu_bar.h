@@ -7,7 +7,6 @@ namespace ui {
 
 // Draws the titles from `x` on, and the open menu. Returns the right edge.
 float draw_menus(PanelContext& c, Surface& s, float x, float gap);
-MenuItem menu_item_of(const PanelContext& c, const ActionInfo& row);
 
 // Gives a part of the header a tooltip. After a click it waits for the mouse to move, so that it
 // does not cover what the click has opened.

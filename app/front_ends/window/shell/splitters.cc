@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "app/front_ends/window/common/panels.h"
+#include "app/front_ends/window/shell/panels.h"
 
 namespace ui {
 namespace {

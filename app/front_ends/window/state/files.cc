@@ -360,6 +360,8 @@ bool Files::has_unsaved_recording() const {
   return playback_.run().why_not(Needs::kSaving).empty() && session_.work() != saved_work_;
 }
 
+bool Files::has_scenario_file() const { return text_->has_file(); }
+
 bool Files::unsaved() const { return has_unsaved_recording() || text_->has_unsaved_text(); }
 
 void Files::forgive() { saved_work_ = session_.work(); }

@@ -39,6 +39,8 @@ class Files final : public Work {
   void trust(std::function<bool()> restorable) { restorable_ = std::move(restorable); }
   // `text` opens scenarios, and is given up together with the run. It must outlive its use here.
   void pair_with(RunText& text) { text_ = &text; }
+  RunText& text() { return *text_; }
+  bool has_scenario_file() const override;
 
   // Replaces the current run. The new run counts as saved.
   void begin(session::Session run);

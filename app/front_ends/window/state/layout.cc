@@ -125,7 +125,9 @@ float script_width(const Layout& l, const LayoutWishes& wishes) {
 
 }  // namespace
 
-Layout layout_window(float w, float h, const LayoutWishes& wishes) {
+namespace {
+
+Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
   constexpr float kHead = 44, kBanner = 52, kFaults = 312, kLesson = 448, kEm = 16;
   constexpr float kLeastStage = 270;  // in a shorter stage, the nodes' cards overlap
   constexpr float kBeside = 1080;     // width for ring and sequence side by side
@@ -224,6 +226,18 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
     if (wishes.compare) widen_compared_rows(l);
   }
   return with_lesson_in_pane(with_step_stage(l, wishes), wishes, instead);
+}
+
+}  // namespace
+
+Layout layout_window(float w, float h, const LayoutWishes& wishes) {
+  constexpr float kAskedAgain = 46;
+  Layout l = layout_parts(w, h - wishes.foot, wishes);
+  if (!wishes.asks_again || !l.has_lesson || l.lesson.h < 3 * kAskedAgain) return l;
+  l.asked_again = {l.lesson.x, l.lesson.y, l.lesson.w, kAskedAgain};
+  l.lesson.y += kAskedAgain;
+  l.lesson.h -= kAskedAgain;
+  return l;
 }
 
 }  // namespace ui

@@ -18,6 +18,7 @@ struct Layout {
   bool logs_aside = false;  // the logs are a tab of the right pane, so the stage is taller
   bool beside = false;      // ring and sequence fit side by side
   bool stacked = false;     // ring and sequence fit only one above the other
+  scene::Box asked_again;
   scene::Box header, script, faults, lesson, lesson_bar, stage, logs, pane, time;
   // The quick actions (Write, Crash, ...) are beside the console, or in their own row above it.
   bool quick_beside = false;
@@ -50,17 +51,19 @@ struct LayoutWishes {
   bool banner = false;
   bool faults = false;
   bool lesson = false;
-  bool page = false;      // the user has selected something that the right pane shows
-  std::size_t lanes = 0;  // number of other branches shown below the tape
-  bool both = false;      // show ring and sequence together
-  bool demo = false;      // show only what a class should see
-  bool console = false;   // in demo mode: the user is typing
-  bool alarm = false;     // in demo mode: a property is broken
-  bool charts = false;    // the stage shows the charts
-  bool quick = false;     // show the quick actions
-  bool notes = false;     // show the lecturer's screen
-  bool compare = false;   // two branches are compared; a small window hides the right pane
-  bool parts = false;     // in demo mode: ring, logs and tape, not the class picture
+  bool page = false;        // the user has selected something that the right pane shows
+  std::size_t lanes = 0;    // number of other branches shown below the tape
+  bool both = false;        // show ring and sequence together
+  bool demo = false;        // show only what a class should see
+  bool console = false;     // in demo mode: the user is typing
+  bool alarm = false;       // in demo mode: a property is broken
+  bool charts = false;      // the stage shows the charts
+  bool quick = false;       // show the quick actions
+  bool notes = false;       // show the lecturer's screen
+  bool compare = false;     // two branches are compared; a small window hides the right pane
+  bool parts = false;       // in demo mode: ring, logs and tape, not the class picture
+  bool asks_again = false;  // a strip above the lesson says that a question is asked again
+  float foot = 0;           // the height of a bar below all other parts
   // The sizes that the user set by dragging, or 0 for the defaults. The layout clamps them to fit
   // the window.
   float pane_width = 0, logs_height = 0, script_width = 0;

@@ -10,13 +10,13 @@
 namespace ui {
 namespace {
 
-std::string question_about(const Work& work, const UiState& state) {
+std::string question_about(const Work& work) {
   const std::string name = shown_name(work.name());
   if (work.kind() == Writing::kStory) return words::tr("Save the story “{1}”?", name);
   if (work.kind() == Writing::kLecture) return words::tr("Save the lecture “{1}”?", name);
   if (work.kind() == Writing::kDrawing) return words::tr("Save the drawing “{1}”?", name);
   if (work.kind() == Writing::kScenario) return words::tr("Save the scenario “{1}”?", name);
-  if (state.scenario_file.saved != ScenarioFileState::Saved::kNoFile)
+  if (work.has_scenario_file())
     return words::tr("Save all branches of “{1}” as a recording?", name);
   return words::tr("Save the run “{1}”?", name);
 }
@@ -56,7 +56,7 @@ void Leaving::go_on() {
   if (undecided_.empty()) return close_dialog_if(state_, std::exchange(next_, nullptr)());
   state_.playing = false;
   state_.tour.reset();
-  state_.dialog.unsaved_question = question_about(*undecided_.front(), state_);
+  state_.dialog.unsaved_question = question_about(*undecided_.front());
   show_dialog(state_, Dialog::kUnsaved);
 }
 

@@ -151,7 +151,7 @@ void Look::adopt(const Settings& settings) {
   state_.recent = settings.recent;
   state_.lectures = settings.lectures;
   state_.page_address = settings.page;
-  state_.core.started = settings.core;
+  state_.last_core = settings.core;
   state_.pane_width = static_cast<float>(settings.pane_width);
   state_.logs_height = static_cast<float>(settings.logs_height);
 }
@@ -171,7 +171,7 @@ Settings Look::settings() const {
   out.recent = state_.recent;
   out.lectures = state_.lectures;
   out.page = state_.page_address;
-  out.core = state_.core.started;
+  out.core = state_.last_core;
   out.pane_width = static_cast<int>(std::lround(state_.pane_width));
   out.logs_height = static_cast<int>(std::lround(state_.logs_height));
   return out;

@@ -1,5 +1,5 @@
 // The pages of the right pane. A new one needs an enumerator, a row of kPages, and a case in
-// panels/pages/right_pane.cc.
+// features/watch/pages/right_pane.cc.
 #pragma once
 
 #include <cstddef>

@@ -63,14 +63,9 @@ void Playback::begin_rerun() {
   state_.headliner = {};
   state_.impossible_start = drawn::warning_about_start(session_.cluster().config());
   state_.history_check.reset();
-  state_.history.selected = state_.history.hovered = 0;
-  state_.sequence.anchor = 0;
-  state_.step.event_of_tick.reset();
-  state_.core.unfolded.clear();
-  state_.core.closed = false;
   // The new text may have fewer nodes.
   if (session_.view().node(state_.selected_node()) == nullptr) state_.selected = {};
-  if (session_.view().node(state_.step.stops.node) == nullptr) state_.step.stops.node = {};
+  state_.signals.rerun.send();
 }
 
 void Playback::open_lesson(std::unique_ptr<LessonRun> lesson) {
@@ -232,7 +227,7 @@ bool Playback::advance(sim::Duration by) {
 
 // If only the user's program can continue the recording, asks the user to start the program.
 void Playback::ask_for_program() {
-  if (ends_here(run().session())) state_.core.asked = true;
+  if (ends_here(run().session())) state_.needs_program = true;
 }
 
 void Playback::follow() {
@@ -299,25 +294,6 @@ void Playback::lay_tape() {
   if (compare_->first()) tape.input.differs = compare_->first()->at.at;
   for (std::size_t i = 0; i < tape.input.kept.size(); ++i) {
     if (tape.input.kept[i].number == compare_->other()) tape.input.compared = i;
-  }
-}
-
-void Playback::tell_demo() {
-  UiState::Demo& demo = state_.demo;
-  demo.title.clear();
-  demo.note.clear();
-  demo.place = demo.of = 0;
-  const sim::Position now = run().view().position;
-  for (const session::Milestone& milestone : run().milestones()) {
-    if (milestone.kind != session::MilestoneKind::kBookmark) continue;
-    ++demo.of;
-    if (milestone.at.events > now.events || milestone.at.at > now.at) continue;
-    demo.place = demo.of;
-    demo.title = milestone.text;
-  }
-  for (const session::Mark& mark : run().marks()) {
-    if (mark.kind == session::MarkKind::kNote && mark.at.events >= state_.told.event)
-      demo.note = mark.text;
   }
 }
 
@@ -471,8 +447,7 @@ void Playback::arrive() {
   readings_.changes.forget();
   for (presenting::Motion& motion : readings_.motion) motion.drift = {};
   flow_ = {};
-  state_.sequence.lit.clear();
-  state_.sequence.shown = 0;
+  state_.signals.jump.send();
   state_.stepped.reset();
   // A selected node still exists after a jump, but a message or a fact may not.
   if (state_.selected.kind != scene::Target::Kind::kNode) state_.selected = {};

@@ -88,9 +88,6 @@ class Playback {
   // Brings the stage to the current moment.
   const presenting::Stage& stage();
   void lay_tape();
-  // Sets demo mode's title to the name of the last bookmark, and its note to the text of the last
-  // `say` command. The note stays empty if the caption already describes a later event.
-  void tell_demo();
 
   // --- Steps. Errors appear as a notice in the console's line.
   void one_event();

@@ -23,6 +23,11 @@ bool lacks_program(const session::Session* session) {
   return program != nullptr && !program->may_run();
 }
 
+std::string running_core(const session::Session& session) {
+  const auto& program = session::program_of(session);
+  return program != nullptr && program->may_run() ? program->command() : "";
+}
+
 bool ends_here(const session::Session* session) {
   return lacks_program(session) && session->position().events >= session->tip().events;
 }

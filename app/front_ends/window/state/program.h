@@ -11,6 +11,8 @@ Status check_program(session::Session& started);
 
 // Returns true if the run needs a program that the user has not allowed to run.
 bool lacks_program(const session::Session* session);
+// Returns the command of the own core, if the run has one that the user has allowed to run.
+std::string running_core(const session::Session& session);
 // Returns true if lacks_program(), and the run is at the end of its recording.
 bool ends_here(const session::Session* session);
 

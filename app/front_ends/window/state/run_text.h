@@ -20,7 +20,10 @@ class RunText {
 
   // True if the user has opened or edited a scenario. Ctrl+S then saves its text.
   virtual bool is_open() const = 0;
+  virtual bool has_file() const = 0;
   virtual bool has_unsaved_text() const = 0;
+  // The open Save dialog will write the shown branch, even if that is a live run or a recording.
+  virtual void choose_shown_branch() = 0;
   // True if only a recording would keep some bookmark or caption.
   virtual bool lacks_marks() const = 0;
   // While this is set, the user has agreed that unsaved text is lost.

@@ -121,4 +121,6 @@ SpareNote Work::inherit(const std::string& spare) {
   return note;
 }
 
+std::string Work::title() const { return split_path(path()).rest; }
+
 }  // namespace ui

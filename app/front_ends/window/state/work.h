@@ -27,8 +27,12 @@ class Work {
   Writing kind() const { return kind_; }
   // What the user knows it by.
   virtual std::string name() const = 0;
+  // What the title bar calls it. Empty: the title bar names the run.
+  virtual std::string title() const;
   // The file that Ctrl+S writes, or an empty string.
   virtual std::string path() const = 0;
+  // True for a run whose scenario has a file of its own.
+  virtual bool has_scenario_file() const { return false; }
   // Takes in what still stands in a field, so that it counts and is in the spare copy.
   virtual void catch_up() {}
   virtual bool would_be_lost() const = 0;
@@ -68,7 +72,7 @@ class Work {
   // Returns the note of a spare copy that is being recovered, and remembers its file.
   SpareNote inherit(const std::string& spare);
 
-  UiState& state() { return window_; }
+  UiState& state() const { return window_; }
 
  private:
   void ask_where();

@@ -3,7 +3,8 @@
 #include <utility>
 
 #include "app/checking/drawn/witness.h"
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/draw_logs/requests.h"
 #include "app/front_ends/window/features/draw_logs/set_up.h"
 #include "raft/node_name.h"
 
@@ -15,7 +16,10 @@ using drawn::Fate;
 class AnswersPane {
  public:
   explicit AnswersPane(PanelContext& c)
-      : c_(c), draft_(c.setting_up->draft()), logs_(draft_.drawing()), answers_(draft_.answers()) {}
+      : c_(c),
+        draft_(c.part<SettingUp>().draft()),
+        logs_(draft_.drawing()),
+        answers_(draft_.answers()) {}
 
   void add(Column& page) {
     draft_.pointed.reset();
@@ -222,7 +226,7 @@ class AnswersPane {
 void add_answers(PanelContext& c, Column& page) { AnswersPane(c).add(page); }
 
 void add_preview(PanelContext& c, Column& page, const drawn::Edit& edit) {
-  const Draft& draft = c.setting_up->draft();
+  const Draft& draft = c.part<SettingUp>().draft();
   page.card(page.surface().pen().dashed(page.theme().control, 1, length(Gap::kTight),
                                         length(Gap::kTight)),
             [&](Column& card) {

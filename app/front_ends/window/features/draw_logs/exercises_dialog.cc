@@ -1,6 +1,8 @@
 // The dialog Make exercises, for new logs or for those that the user has drawn.
-#include "app/front_ends/window/common/dialogs.h"
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/draw_logs/dialogs.h"
+#include "app/front_ends/window/features/draw_logs/set_up.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/simulation/scenario/cursor.h"
 
@@ -73,7 +75,7 @@ void add_sheet_preview(PanelContext& c, Column& box, Exercising& sheets) {
 }  // namespace
 
 void draw_exercises(PanelContext& c, DialogBox& box) {
-  Exercising& sheets = c.setting_up->exercising();
+  Exercising& sheets = c.part<SettingUp>().exercising();
   const std::optional<std::uint64_t> seed = scenario::to_number(c.state.dialog.seed);
   sheets.order.seed = seed.value_or(sheets.order.seed);
   if (const auto& problems = sheets.first_problems(); !problems) {

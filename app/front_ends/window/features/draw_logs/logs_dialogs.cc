@@ -1,5 +1,7 @@
 // The dialogs of Draw logs: what to start from, and logs as text.
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/features/draw_logs/dialogs.h"
+#include "app/front_ends/window/features/draw_logs/requests.h"
 #include "app/front_ends/window/features/draw_logs/set_up.h"
 
 namespace ui {

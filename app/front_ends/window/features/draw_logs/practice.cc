@@ -1,10 +1,11 @@
 // A problem of Practice: the logs at the left or above, and the question with its options.
 #include <algorithm>
 
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/draw_logs/requests.h"
 #include "app/front_ends/window/features/draw_logs/set_up.h"
 #include "app/front_ends/window/features/lessons/learning.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/teaching/exercises/sheets.h"
 
 namespace ui {
@@ -19,7 +20,7 @@ void add_practice_head(PanelContext& c, Column& page, const exercises::Practice&
     return;
   }
   const progress::Practised sum =
-      progress::practised(c.learning.memory().learnt().practice, "", practice.level());
+      progress::practised(c.part<Learning>().memory().learnt().practice, "", practice.level());
   page.line({piece::label(tr("Practice"), page.type().subtitle), piece::fill(), close});
   Pieces levels{piece::label(tr("Level"), page.type().small)};
   for (std::uint64_t level = 1; level <= exercises::kLevels; ++level) {
@@ -60,7 +61,7 @@ void add_option(PanelContext& c, Column& page, const exercises::Practice& practi
 }
 
 void add_problem(PanelContext& c, Column& page) {
-  const exercises::Practice& practice = *c.setting_up->practice();
+  const exercises::Practice& practice = *c.part<SettingUp>().practice();
   add_practice_head(c, page, practice);
   page.rule();
   page.text(practice.problem().question.text(),
@@ -79,12 +80,12 @@ void add_problem(PanelContext& c, Column& page) {
   page.text(practice.verdict().text(),
             colored(page.type().heading, wrong ? page.theme().danger : page.theme().ink));
   page.text(practice.explanation().text(), page.type().soft);
-  page.flow({!c.setting_up->has_deciding_run()
+  page.flow({!c.part<SettingUp>().has_deciding_run()
                  ? piece::none()
-                 : action_button(c, Action::kDecidingRun,
+                 : action_button(c, action::kDecidingRun,
                                  {.key = tr("Space"), .kind = ButtonKind::kPrimary}),
              action_button(
-                 c, Action::kNextProblem,
+                 c, action::kNextProblem,
                  {.label = practice.level() == 0 ? tr("Back to Draw logs") : "", .key = "Enter"})});
   page.paragraph(c.state.notice, page.type().small);
 }

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/presenting/proof.h"
 
 namespace ui {
@@ -15,10 +15,10 @@ constexpr float kPaneEdge = 1, kStartsWidth = 232, kAnswersWidth = 420, kStartsF
 
 Piece play_button(PanelContext& c) {
   static constexpr scene::Icon kIcon = scene::Icon::kPlay;
-  Draft& draft = c.setting_up->draft();
+  Draft& draft = c.part<SettingUp>().draft();
   const bool impossible = draft.answers().occurrence.can == false && !draft.hidden;
   return action_button(
-      c, Action::kPlayFromHere,
+      c, action::kPlayFromHere,
       {.label = impossible ? tr("Play anyway") : "",
        .kind = impossible ? ButtonKind::kDanger : ButtonKind::kPrimary,
        .icon = &kIcon,
@@ -28,13 +28,13 @@ Piece play_button(PanelContext& c) {
 
 void add_buttons(PanelContext& c, Column& bar, bool has_starts) {
   const bool tight = c.layout.tabbed;
-  Pieces pieces{has_starts ? piece::none() : action_button(c, Action::kStartFrom),
-                action_button(c, Action::kUndo),
-                action_button(c, Action::kPasteLogs, {.label = tight ? tr("Paste…") : ""}),
-                action_button(c, Action::kCopyScenario, {.label = tight ? tr("Copy") : ""})};
+  Pieces pieces{has_starts ? piece::none() : action_button(c, action::kStartFrom),
+                action_button(c, action::kUndo),
+                action_button(c, action::kPasteLogs, {.label = tight ? tr("Paste…") : ""}),
+                action_button(c, action::kCopyScenario, {.label = tight ? tr("Copy") : ""})};
   const std::string& notice = c.state.notice;
   if (!tight) {
-    pieces.push_back(action_button(c, Action::kOwnSheet));
+    pieces.push_back(action_button(c, action::kOwnSheet));
     pieces.push_back(piece::space(Gap::kSmall));
     pieces.push_back(
         notice.empty()
@@ -45,8 +45,8 @@ void add_buttons(PanelContext& c, Column& bar, bool has_starts) {
     bar.line(pieces);
     return;
   }
-  pieces.insert(pieces.end(), {action_button(c, Action::kExercises, {.label = tr("Exercises…")}),
-                               action_button(c, Action::kOwnSheet, {.label = tr("Sheet…")}),
+  pieces.insert(pieces.end(), {action_button(c, action::kExercises, {.label = tr("Exercises…")}),
+                               action_button(c, action::kOwnSheet, {.label = tr("Sheet…")}),
                                piece::fill(), play_button(c)});
   bar.text(notice, bar.type().small);
   bar.flow(pieces, Gap::kTight);
@@ -55,10 +55,10 @@ void add_buttons(PanelContext& c, Column& bar, bool has_starts) {
 void draw_answers_pane(PanelContext& c, scene::Box rest) {
   if (!c.layout.tabbed) {
     draw_foot(c, "###set_up_play", rest, [&](Column& foot) {
-      foot.line({piece::grown(action_button(c, Action::kExercises)), piece::grown(play_button(c))});
+      foot.line({piece::grown(action_button(c, action::kExercises)), piece::grown(play_button(c))});
     });
   }
-  const Draft& draft = c.setting_up->draft();
+  const Draft& draft = c.part<SettingUp>().draft();
   if (draft.offered && !draft.hidden) {
     draw_foot(c, "###set_up_preview", rest,
               [&](Column& foot) { add_preview(c, foot, *draft.offered); });
@@ -68,27 +68,9 @@ void draw_answers_pane(PanelContext& c, scene::Box rest) {
 
 }  // namespace
 
-void draw_foot(PanelContext& c, const char* id, scene::Box& rest, const Column::Content& content) {
-  const float margin = pane_margin(c.layout);
-  const float height = height_of(c.gui, rest.w, margin, Gap::kMedium, content);
-  Pane s(c.gui, id, cut_bottom(rest, height), c.gui.theme->panel);
-  draw_centred(s, margin, content);
-}
-
-Piece action_button(PanelContext& c, Action action, ButtonOptions options) {
-  const ActionInfo& row = info(action);
-  const std::string why_off = c.why_off(action), key = key_of(row);
-  if (options.label.empty()) options.label = tr(row.label);
-  options.enabled = why_off.empty();
-  if (!why_off.empty()) options.tip.what = why_off;
-  if (options.tip.what.empty())
-    options.tip.what = tr(row.what) + (key.empty() ? "" : " [" + key + "]");
-  return piece::button("button." + std::string(row.name), std::move(options), c.sends(action));
-}
-
 void draw_set_up(PanelContext& c) {
   scene::Box rest{0, c.layout.header.bottom(), c.layout.w, c.layout.h - c.layout.header.bottom()};
-  if (const exercises::Practice* practice = c.setting_up->practice())
+  if (const exercises::Practice* practice = c.part<SettingUp>().practice())
     return draw_practice(c, rest, *practice);
   const bool has_starts = c.layout.w >= kStartsFrom;
   draw_foot(c, "###set_up_buttons", rest, [&](Column& bar) { add_buttons(c, bar, has_starts); });
@@ -112,13 +94,13 @@ void draw_set_up(PanelContext& c) {
 
 void draw_proof_bar(PanelContext& c, const std::string& title) {
   Pane s(c.gui, "###proof", c.layout.banner, c.gui.theme->select);
-  const bool practises = c.setting_up->practice() != nullptr, wide = !c.layout.tabbed;
+  const bool practises = c.part<SettingUp>().practice() != nullptr, wide = !c.layout.tabbed;
   const Piece buttons =
-      piece::joined({c.layout.narrow ? piece::none() : action_button(c, Action::kProofAgain),
-                     practises         ? action_button(c, Action::kNextProblem)
+      piece::joined({c.layout.narrow ? piece::none() : action_button(c, action::kProofAgain),
+                     practises         ? action_button(c, action::kNextProblem)
                      : c.layout.narrow ? piece::none()
-                                       : action_button(c, Action::kKeepProof),
-                     action_button(c, Action::kProofBack,
+                                       : action_button(c, action::kKeepProof),
+                     action_button(c, action::kProofBack,
                                    {.label = !wide       ? tr("Return")
                                              : practises ? tr("Back to the problem")
                                                          : "",

@@ -18,9 +18,6 @@ void add_starts(PanelContext& c, Column& page);
 void add_answers(PanelContext& c, Column& page);
 // The dashed box that says what the offered edit would change.
 void add_preview(PanelContext& c, Column& page, const drawn::Edit& edit);
-// Takes as much from the bottom of `rest` as the content needs.
-void draw_foot(PanelContext& c, const char* id, scene::Box& rest, const Column::Content& content);
-Piece action_button(PanelContext& c, Action action, ButtonOptions options = {});
 
 namespace drawing {
 
@@ -34,8 +31,8 @@ void draw_logs_picture(PanelContext& c, const scene::Box& box, const presenting:
 // A seat for each node, the voters first, and a bar after the majority. It takes the rest of its
 // line.
 Piece voters(const drawn::Ballot& ballot, std::size_t candidate, std::size_t nodes);
-// A line between two panes.
-void draw_edge(PanelContext& c, const char* id, const scene::Box& box);
+// What Make exercises would write: as much of the page as the window has room for.
+Piece sheet_preview(PanelContext& c, float width);
 
 }  // namespace drawing
 }  // namespace ui

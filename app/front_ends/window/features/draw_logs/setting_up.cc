@@ -5,7 +5,6 @@
 
 #include "app/checking/drawn/reader.h"
 #include "app/checking/drawn/starts.h"
-#include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/playback.h"
@@ -14,6 +13,7 @@
 #include "app/presenting/proof.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/progress/memory.h"
+#include "app/teaching/story/document/document.h"
 #include "app/teaching/story/drafting/proof_draft.h"
 
 namespace ui {
@@ -198,7 +198,7 @@ void SettingUp::keep_proof() {
 
 Result<std::unique_ptr<story::Document>> SettingUp::draft_of_proof() const {
   if (session_.branches() > 1 || session_.branch(0).commands.size() != proof_commands_)
-    return draft_of(session_);
+    return std::unique_ptr<story::Document>();
   // In Practice, the proof's title is a verdict.
   const std::string title = practice_ ? tr("The run that decides the problem") : proof_title_;
   RAFT_TRY_ASSIGN(std::string text, story::draft_proof(proof_scenario_, title, class_names()));

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/features/draw_logs/actions.h"
 #include "app/front_ends/window/features/draw_logs/draft.h"
 #include "app/front_ends/window/features/draw_logs/drawing_file.h"
 #include "app/front_ends/window/features/draw_logs/exercising.h"
@@ -63,8 +64,7 @@ class SettingUp {
   void replay_proof() { show_proof(std::string(proof_title_), std::string(proof_scenario_)); }
   // Makes the proof the user's run, after asking to save the old one.
   void keep_proof();
-  // Drafts a lesson of the proof that is shown. If the user has acted in it, it is a run like any
-  // other.
+  // Drafts a lesson of the proof that is shown. Returns null if the user has acted in it.
   Result<std::unique_ptr<story::Document>> draft_of_proof() const;
 
   // --- Practice
@@ -85,6 +85,9 @@ class SettingUp {
   std::optional<presenting::DrawnBoard> for_class() const;
   // What a class calls the nodes: the paper's names, if the logs are one of its figures.
   std::vector<std::string> class_names() const;
+
+  // Sent when the user has asked for a problem, so that a room can show it to the class.
+  Signal<> new_problem;
 
  private:
   void open_mode();

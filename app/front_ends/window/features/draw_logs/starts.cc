@@ -1,7 +1,9 @@
 // The left pane of Draw logs: what to start from, and the cluster's size and options.
 #include "app/checking/drawn/starts.h"
+#include "app/front_ends/window/features/draw_logs/requests.h"
+#include "app/front_ends/window/features/watch/actions.h"
 
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/draw_logs/set_up.h"
 
 namespace ui {
@@ -9,7 +11,7 @@ namespace {
 
 void add_start(PanelContext& c, Column& page, const std::string& origin, const std::string& title,
                const std::string& about) {
-  const bool chosen = c.setting_up->draft().origin() == origin;
+  const bool chosen = c.part<SettingUp>().draft().origin() == origin;
   const Touch touch = page.item("start:" + origin, {.chosen = chosen}, [&](Column& row) {
     row.line({piece::text(title, row.type().body)});
     row.text(about, row.type().faint);
@@ -25,7 +27,7 @@ void add_figure_8(PanelContext& c, Column& page) {
     for (const std::string_view name : drawn::figure_names()) {
       if (!name.starts_with('8')) continue;
       const std::string origin(name);
-      const bool chosen = c.setting_up->draft().origin() == origin;
+      const bool chosen = c.part<SettingUp>().draft().origin() == origin;
       letters.push_back(piece::grown(drawing::chip(
           "start:" + origin,
           {.label = origin.substr(1), .kind = chosen ? ButtonKind::kChosen : ButtonKind::kPlain},
@@ -37,7 +39,7 @@ void add_figure_8(PanelContext& c, Column& page) {
 }
 
 void add_cluster(PanelContext& c, Column& page) {
-  const Draft& draft = c.setting_up->draft();
+  const Draft& draft = c.part<SettingUp>().draft();
   const std::size_t nodes = draft.drawing().size();
   const auto resize = [&](const char* name, const char* sign, bool enabled, std::size_t count) {
     return drawing::chip(name, {.label = std::string(" ") + sign + " ", .enabled = enabled},
@@ -60,7 +62,7 @@ void add_cluster(PanelContext& c, Column& page) {
   page.gap(Gap::kMedium);
   page.line({piece::touchable("start.options",
                               drawing::link(piece::label(tr("Raft's options…"), page.type().soft)),
-                              {}, c.sends(Action::kOptions))});
+                              {}, c.sends(action::kOptions))});
 }
 
 }  // namespace
@@ -76,7 +78,7 @@ void add_starts(PanelContext& c, Column& page) {
   page.rule();
   add_cluster(c, page);
   page.rule();
-  page.flow({action_button(c, Action::kPractice)});
+  page.flow({action_button(c, action::kPractice)});
 }
 
 }  // namespace ui

@@ -1,9 +1,12 @@
 target_sources(ui PRIVATE
   acting.cc
+  actions.cc
   audience.cc
   classroom.cc
+  feature.cc
   hall_actions.cc
   lecture.cc
+  requests.cc
   drawings/lecturer.cc
   drawings/lecturer_parts.cc
   editor/adding.cc

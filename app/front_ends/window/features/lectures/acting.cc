@@ -6,6 +6,7 @@
 
 #include "app/classroom/wall/wall.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -112,7 +113,7 @@ void Acting::pass(double seconds, bool time_waits) {
     if (overlays_[i]) overlays_[i]->pass(seconds);
   }
   // While the lecturer points at the own picture, the wall must have the same layout.
-  const UiState::Presenter::Pointing& pointing = state_.presenter.pointing;
+  const HallState::Pointing& pointing = state_.own<HallState>().pointing;
   auto& on_wall = overlays_[static_cast<std::size_t>(Screen::kSecondWindow)];
   if (on_wall && !on_wall->is_gripped() && pointing.seconds > 0 && !pointing.on_wall)
     on_wall->lower();

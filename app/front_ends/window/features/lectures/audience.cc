@@ -4,6 +4,7 @@
 
 #include "app/front_ends/window/features/lectures/acting.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/hands.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lessons/guide.h"
@@ -68,18 +69,19 @@ void Audience::follow_question() {
   if (const lesson::Predict* predict = board_.question.predict)
     now = {board_.lesson, predict->index};
   if (now == asked_) return;
-  UiState::Presenter& presenter = state_.presenter;
-  if (asked_) hands_[*asked_] = {presenter.hands, presenter.bars};
+  auto& hall = state_.own<HallState>();
+  if (asked_) hands_[*asked_] = {hall.hands, hall.bars};
   asked_ = now;
   const auto counted = now ? hands_[*now] : std::pair<std::string, bool>();
-  presenter.hands = counted.first;
-  presenter.bars = counted.second;
+  hall.hands = counted.first;
+  hall.bars = counted.second;
 }
 
 wall::Voters Audience::voters() const {
   wall::Voters voters{classroom_.host()};
-  if (state_.presenter.bars && board_.question.predict != nullptr)
-    voters.hands = count_hands(state_.presenter.hands, board_.question.predict->choices.size()).of;
+  if (state_.own<HallState>().bars && board_.question.predict != nullptr)
+    voters.hands =
+        count_hands(state_.own<HallState>().hands, board_.question.predict->choices.size()).of;
   return voters;
 }
 

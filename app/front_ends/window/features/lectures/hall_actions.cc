@@ -2,41 +2,41 @@
 
 #include <algorithm>
 
-#include "app/front_ends/window/app.h"
+#include "app/front_ends/window/common/common.h"
+#include "app/front_ends/window/features/lectures/actions.h"
+#include "app/front_ends/window/features/lectures/audience.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/text_field.h"
 
 namespace ui {
 namespace {
 
-bool class_has_picture(const UiState& state) {
-  return state.presenter.wall || state.shown.has(Show::kDemo);
-}
-
 // In demo mode without a lecture, no key would bring the picture back.
-bool can_be_black(App& app) {
+bool can_be_black(Common& app) {
   return class_has_picture(app.state()) && (in_lecture(app) || !app.state().shown.has(Show::kDemo));
 }
 
-bool is_on_script(App& app) {
-  const presenting::Lecture* const lecture = app.lecture().now();
-  return lecture != nullptr && app.audience().sees_lecture() && !lecture->improvises();
+bool is_on_script(Common& app) {
+  const presenting::Lecture* const lecture = app.part<Lecture>().now();
+  return lecture != nullptr && app.part<Audience>().sees_lecture() && !lecture->improvises();
 }
 
 std::string full_screen_hint() { return tr("F11 ends full screen"); }
 
 }  // namespace
 
-bool in_lecture(App& app) {
+bool in_lecture(Common& app) {
   return app.state().shown.has(Show::kNotes) ||
-         (has_audience(app.state()) && app.lecture().now() != nullptr);
+         (has_audience(app.state()) && app.part<Lecture>().now() != nullptr);
 }
 
-bool listens_to_remote(App& app) {
+bool listens_to_remote(Common& app) {
   return in_lecture(app) && app.playback().comparison() == nullptr;
 }
 
-bool take_remote_key(App& app) {
+bool take_remote_key(Common& app) {
   const ImGuiIO& io = ImGui::GetIO();
   if (!listens_to_remote(app) || io.KeyCtrl || editor_has_keys(app.gui())) return false;
   UiState& state = app.state();
@@ -54,71 +54,62 @@ bool take_remote_key(App& app) {
                      pressed(key::kEnter, scripted && app.gui().focus.empty());
   const bool back =
       pressed(key::kPageUp, true) || pressed(key::kLeft, sideways) || pressed(key::kUp, !typing);
-  if (pressed(key::kPeriod, !typing)) app.perform(Action::kBlack);
+  if (pressed(key::kPeriod, !typing)) app.perform(action::kBlack);
   if (!ahead && !back) return taken;
-  state.presenter.pointing.seconds = 0;
+  state.own<HallState>().pointing.seconds = 0;
   // The class would miss a press behind a black screen, so the key only brings the picture back.
-  if (state.presenter.black) {
-    state.presenter.black = false;
+  if (state.own<HallState>().black) {
+    state.own<HallState>().black = false;
   } else {
-    app.perform(ahead ? Action::kNextBookmark : Action::kPreviousBookmark);
+    app.perform(ahead ? action::kNextBookmark : action::kPreviousBookmark);
   }
   return true;
 }
 
-bool ignores_tab(App& app) {
-  const ImGuiIO& io = ImGui::GetIO();
-  const UiState& state = app.state();
-  const bool in_form = io.WantTextInput || state.dialog.open != Dialog::kNone ||
-                       app.gui().menu_open || state.welcome_open || state.shown.has_list();
-  return listens_to_remote(app) && class_has_picture(state) && !in_form && !io.KeyShift &&
-         app.gui().focus.empty();
+void toggle_black(Common& app) {
+  auto& hall = app.state().own<HallState>();
+  hall.black = !hall.black;
+  hall.frozen = false;  // a frozen window would not turn black
 }
 
-void toggle_black(App& app) {
-  UiState::Presenter& presenter = app.state().presenter;
-  presenter.black = !presenter.black;
-  presenter.frozen = false;  // a frozen window would not turn black
-}
-
-std::string why_no_black(App& app) {
+std::string why_no_black(Common& app) {
   if (can_be_black(app)) return "";
   return in_lecture(app) ? tr("The class has no picture yet. F5 shows it")
                          : tr("No lecture is open");
 }
 
-void start_showing(App& app) {
+void start_showing(Common& app) {
   UiState& state = app.state();
-  UiState::Presenter& presenter = state.presenter;
-  presenter.black = false;
+  auto& hall = state.own<HallState>();
+  hall.black = false;
   if (state.shown.has(Show::kDemo)) return;
-  if (presenter.wall && presenter.projector != Projector::kShared) return;
-  app.perform(presenter.projector == Projector::kSeparate ? Action::kSecondWindow : Action::kDemo);
+  if (state.presenter.wall && hall.projector != Projector::kShared) return;
+  app.perform(hall.projector == Projector::kSeparate ? action::kSecondWindow : action::kDemo);
 }
 
-std::string why_no_swap(App& app) {
-  const UiState::Presenter& presenter = app.state().presenter;
-  return presenter.wall && presenter.projector == Projector::kSeparate
+std::string why_no_swap(Common& app) {
+  const auto& hall = app.state().own<HallState>();
+  return app.state().presenter.wall && hall.projector == Projector::kSeparate
              ? ""
              : tr("The class's window is not on a second screen");
 }
 
-void hint_at_full_screen(App& app) {
+void hint_at_full_screen(Common& app) {
   constexpr double kStays = 4;
   if (!in_lecture(app)) return;
   app.state().notice = full_screen_hint();
-  app.state().presenter.hint = kStays;
+  app.state().own<HallState>().hint = kStays;
 }
 
-void pass_hall_time(App& app, double seconds) {
+void pass_hall_time(Common& app, double seconds) {
   UiState& state = app.state();
-  UiState::Presenter& presenter = state.presenter;
-  presenter.pointing.seconds = std::max(0.0, presenter.pointing.seconds - seconds);
-  if (presenter.black && !can_be_black(app)) presenter.black = false;
-  if (!presenter.wall) presenter.frozen = false;
-  if (presenter.hint <= 0) return;
-  presenter.hint = state.shown.has(Show::kDemo) ? presenter.hint - seconds : 0;
-  if (presenter.hint <= 0 && state.notice == full_screen_hint()) state.notice.clear();
+  auto& hall = state.own<HallState>();
+  hall.pointing.seconds = std::max(0.0, hall.pointing.seconds - seconds);
+  if (hall.black && !can_be_black(app)) hall.black = false;
+  if (!state.presenter.wall) hall.frozen = false;
+  if (hall.hint <= 0) return;
+  hall.hint = state.shown.has(Show::kDemo) ? hall.hint - seconds : 0;
+  if (hall.hint <= 0 && state.notice == full_screen_hint()) state.notice.clear();
 }
 
 }  // namespace ui

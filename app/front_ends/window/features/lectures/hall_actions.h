@@ -6,28 +6,25 @@
 
 namespace ui {
 
-class App;
+class Common;
 
 // True while the notes are open, or while a class sees a script.
-bool in_lecture(App& app);
+bool in_lecture(Common& app);
 // True if the actions of KeyScope::kRemote have their keys.
-bool listens_to_remote(App& app);
+bool listens_to_remote(Common& app);
 // Handles the keys that turn the page in a lecture, and the full stop. Returns true if it took one.
 // REQUIRES: no dialog or menu is open.
-bool take_remote_key(App& app);
-// True if Tab must not begin to move the focus. Some remotes send Tab and Enter, which would press
-// a button such as "End the lecture". Shift+Tab still begins.
-bool ignores_tab(App& app);
+bool take_remote_key(Common& app);
 
-void toggle_black(App& app);
-std::string why_no_black(App& app);
+void toggle_black(Common& app);
+std::string why_no_black(Common& app);
 // Opens the class's window if there is a projector, or else demo mode. It never closes either.
-void start_showing(App& app);
-std::string why_no_swap(App& app);
+void start_showing(Common& app);
+std::string why_no_swap(Common& app);
 // In a lecture's demo mode, says for a few seconds which key ends it.
-void hint_at_full_screen(App& app);
+void hint_at_full_screen(Common& app);
 
 // Call once per frame. It ends the hint, the pointer's mark and the black screen when they are due.
-void pass_hall_time(App& app, double seconds);
+void pass_hall_time(Common& app, double seconds);
 
 }  // namespace ui

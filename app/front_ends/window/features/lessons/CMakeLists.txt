@@ -1,9 +1,12 @@
 target_sources(ui PRIVATE
+  actions.cc
+  feature.cc
   guide.cc
   learning.cc
   lesson_pictures.cc
   missing_time.cc
   puzzling.cc
+  requests.cc
   drawings/lesson_focus.cc
   drawings/marks.cc
   drawings/slider_plot.cc

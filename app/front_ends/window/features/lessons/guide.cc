@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/layout.h"
 #include "app/front_ends/window/state/look.h"
@@ -228,8 +230,9 @@ void Guide::turn_to_focus() {
   for (const lesson::FocusItem& item : focus->items) {
     if (item.kind == lesson::FocusKind::kNode && session_.view().node(item.node) != nullptr)
       state_.selected = scene::Target::of_node(item.node);
-    if (item.kind == lesson::FocusKind::kLog) state_.logs.show = item.index;
-    if (item.kind == lesson::FocusKind::kLog || item.panel == "logs") state_.logs.wanted = true;
+    if (item.kind == lesson::FocusKind::kLog) state_.own<WatchState>().logs.show = item.index;
+    if (item.kind == lesson::FocusKind::kLog || item.panel == "logs")
+      state_.own<WatchState>().logs.wanted = true;
     if (item.kind != lesson::FocusKind::kPanel) continue;
     turn_to_panel(state_, item.panel);
     if (item.panel == "ring" || item.panel == "clients") state_.stage_view = StageView::kRing;
@@ -415,9 +418,9 @@ void Guide::look_inside() {
     state_.file.clear();
     state_.look_at = {lesson::plain(read.way_in->text), read.title};
     state_.shown.open(Show::kStep);
-    state_.step.stops = inside.stops;
-    state_.step.chose_stops = false;
-    state_.step.tab = StepTab::kEvent;
+    state_.own<StepState>().stops = inside.stops;
+    state_.own<StepState>().chose_stops = false;
+    state_.own<StepState>().tab = StepTab::kEvent;
     state_.pane_open = true;
     state_.playing = false;
     return ok();

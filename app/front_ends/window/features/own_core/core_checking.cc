@@ -7,6 +7,7 @@
 
 #include "app/front_ends/window/features/own_core/core_loop.h"
 #include "app/front_ends/window/features/own_core/recorded_check.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -317,10 +318,12 @@ Status CoreChecking::show(std::size_t place) {
   state_.opened = opened_ = row.name;
   playback_.script() = {text_for_editor(row), row.name};
   state_.notice.clear();
-  if (state_.step.folder.empty()) state_.step.folder = state_.core.watched;
+  if (state_.own<StepState>().folder.empty())
+    state_.own<StepState>().folder = state_.own<CoreState>().watched;
   if (!holds && row.node != raft::kNoNode) state_.selected = scene::Target::of_node(row.node);
-  if (!reopens_ || state_.step.tab == StepTab::kResult)
-    state_.step.tab = row.verdict == RowVerdict::kFails ? StepTab::kEvent : StepTab::kResult;
+  if (!reopens_ || state_.own<StepState>().tab == StepTab::kResult)
+    state_.own<StepState>().tab =
+        row.verdict == RowVerdict::kFails ? StepTab::kEvent : StepTab::kResult;
   return ok();
 }
 

@@ -3,9 +3,13 @@
 #include <cstddef>
 #include <utility>
 
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/own_core/actions.h"
 #include "app/front_ends/window/features/own_core/core_checking.h"
+#include "app/front_ends/window/features/own_core/core_state.h"
+#include "app/front_ends/window/features/own_core/requests.h"
 #include "app/front_ends/window/features/step/drawings/result_marks.h"
+#include "app/front_ends/window/features/step/step_state.h"
 
 namespace ui {
 namespace {
@@ -59,7 +63,7 @@ std::string check_row_remark(const CoreChecking& checks, std::size_t place) {
 }
 
 void draw_check_row(const PanelContext& c, Column& page, std::size_t place) {
-  const CoreChecking& checks = *c.core_checking;
+  const CoreChecking& checks = c.part<CoreChecking>();
   const core_check::Row& row = checks.rows()[place];
   const scene::Theme& t = page.theme();
   const bool is_open = checks.opened() == &row;
@@ -84,7 +88,7 @@ void draw_check_row(const PanelContext& c, Column& page, std::size_t place) {
 }
 
 void draw_course_choice(const PanelContext& c, Column& page) {
-  const bool lab = c.core_checking->course() == core_check::Course::kMit;
+  const bool lab = c.part<CoreChecking>().course() == core_check::Course::kMit;
   page.flow({piece::label(tr("Course"), page.type().small),
              piece::choice("checks.course", {{"TinyKV", !lab, c.sends(ChooseCourse{false})},
                                              {"6.5840", lab, c.sends(ChooseCourse{true})}})});
@@ -92,7 +96,7 @@ void draw_course_choice(const PanelContext& c, Column& page) {
 
 // The failures come first. They stay there after a save, so that the user sees them turn.
 void draw_check_rows(const PanelContext& c, Column& page) {
-  const CoreChecking& checks = *c.core_checking;
+  const CoreChecking& checks = c.part<CoreChecking>();
   const std::vector<core_check::Row>& rows = checks.rows();
   const auto comes_first = [&](std::size_t place) {
     return rows[place].verdict == CheckVerdict::kFails || checks.failed_before(place);
@@ -126,13 +130,13 @@ void draw_check_rows(const PanelContext& c, Column& page) {
 Piece check_link(const PanelContext& c, const Column& page, Action action,
                  const std::string& label) {
   const ActionInfo& row = info(action);
-  return piece::touchable(std::string(row.name),
+  return piece::touchable(std::string(row.action.name),
                           drawing::link(piece::label(label, page.type().small)), {tr(row.what)},
                           c.sends(action));
 }
 
 void draw_checks_control(const PanelContext& c, Column& page) {
-  const CoreChecking& checks = *c.core_checking;
+  const CoreChecking& checks = c.part<CoreChecking>();
   const std::size_t all = checks.rows().size(), done = all - checks.count(CheckVerdict::kNotTried);
   const bool runs = checks.stage() == CheckStage::kRuns;
   std::string label = done == all || c.state.in_browser ? tr("Check again") : tr("Continue");
@@ -140,8 +144,8 @@ void draw_checks_control(const PanelContext& c, Column& page) {
   std::vector<CheckVerdict> verdicts;
   for (const core_check::Row& row : checks.rows()) verdicts.push_back(row.verdict);
   page.line({result_marks::check_strip(std::move(verdicts)),
-             runs ? check_link(c, page, Action::kStopChecks, tr("Stop"))
-                  : check_link(c, page, Action::kCheckCore, label)});
+             runs ? check_link(c, page, action::kStopChecks, tr("Stop"))
+                  : check_link(c, page, action::kCheckCore, label)});
 }
 
 // A tab has no head with the summary.
@@ -160,10 +164,10 @@ bool has_core_checks(const PanelContext& c) {
 }
 
 std::string core_checks_summary(const PanelContext& c) {
-  const CoreChecking& checks = *c.core_checking;
+  const CoreChecking& checks = c.part<CoreChecking>();
   if (checks.stage() == CheckStage::kNoCore) return tr("not started");
   if (checks.stage() == CheckStage::kAwaitsBuild) {
-    const CoreState::Loop& loop = c.state.core.loop;
+    const CoreState::Loop& loop = c.state.own<CoreState>().loop;
     return loop.stage == CoreState::Loop::Stage::kBroken ? loop.title.text() : tr("not built yet");
   }
   const std::size_t all = checks.rows().size(), done = all - checks.count(CheckVerdict::kNotTried),
@@ -179,7 +183,7 @@ std::string core_checks_summary(const PanelContext& c) {
 void draw_core_checks(PanelContext& c, scene::Box box) {
   constexpr float kLeastForFixedHead = 150;
   const float margin = c.layout.has_script ? length(Gap::kMedium) : pane_margin(c.layout);
-  const bool has_core = c.core_checking->stage() != CheckStage::kNoCore;
+  const bool has_core = c.part<CoreChecking>().stage() != CheckStage::kNoCore;
   const bool fixes_head = has_core && box.h >= kLeastForFixedHead;
   if (fixes_head) {
     const Gap around = c.layout.has_script ? Gap::kTight : Gap::kSmall;
@@ -198,7 +202,7 @@ void draw_core_checks(PanelContext& c, scene::Box box) {
     page.text(tr("A recording starts no program. Give its command to check it."),
               page.type().small);
     page.flow({piece::button("checks.start_core", {.label = tr("Give its command…")},
-                             c.sends(Action::kOwnCore))});
+                             c.sends(action::kOwnCore))});
   }
   page.scroll_if_needed();
 }
@@ -206,7 +210,7 @@ void draw_core_checks(PanelContext& c, scene::Box box) {
 // The scenario's own verdict would mislead: it may pass although the core breaks a rule, and fail
 // although the core is correct.
 ShownVerdict verdict_of_open_check(const PanelContext& c) {
-  const core_check::Row& row = *c.core_checking->opened();
+  const core_check::Row& row = *c.part<CoreChecking>().opened();
   ShownVerdict shown{.kind = ShownVerdict::Kind::kOpen,
                      .detail = row.title.capitalised().text(),
                      .opens_result = true};
@@ -240,12 +244,12 @@ void draw_small_case(Column& page, const core_check::Row& row) {
 }
 
 void draw_check_result(PanelContext& c, Column& page) {
-  const core_check::Row& row = *c.core_checking->opened();
+  const core_check::Row& row = *c.part<CoreChecking>().opened();
   result_marks::draw_title(page, verdict_of_open_check(c).words);
   page.paragraph(row.title.capitalised().text(), page.type().soft);
   draw_check_details(page, row, result_marks::lead_style(page));
   if (row.verdict == CheckVerdict::kNotTried &&
-      c.state.core.loop.stage != CoreState::Loop::Stage::kBroken)
+      c.state.own<CoreState>().loop.stage != CoreState::Loop::Stage::kBroken)
     page.text(tr("You still see the last run."), page.type().soft);
   Pieces buttons;
   if (!row.stopped_by.empty()) {
@@ -260,14 +264,41 @@ void draw_check_result(PanelContext& c, Column& page) {
 
 void draw_check_bar(PanelContext& c) {
   Pane s(c.gui, "###check_bar", c.layout.banner, c.gui.theme->select);
-  const core_check::Row* const row = c.core_checking->opened();
+  const core_check::Row* const row = c.part<CoreChecking>().opened();
   draw_centred(s, pane_margin(c.layout), [&](Column& bar) {
     bar.line(
         {piece::text(row != nullptr ? row->title.capitalised().text() : "", bar.type().heading),
          piece::fill(),
          piece::button("check.back", {.label = tr("Back to my run"), .kind = ButtonKind::kPrimary},
-                       c.sends(Action::kLeaveCheck))});
+                       c.sends(action::kLeaveCheck))});
   });
+}
+
+// The list gives way to the other folds, so that the editor keeps some lines.
+void draw_checks_fold(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
+  constexpr float kTopShare = 0.54F;
+  // Its top stays put when a click opens a check, and the fold below it goes away.
+  const float top = std::floor(c.layout.script.y + c.layout.script.h * kTopShare);
+  CoreChecking& checks = c.part<CoreChecking>();
+  const bool shows_check = c.state.shown.has(Show::kCheck);
+  const bool gives_way =
+      c.state.own<StepState>().stops_open || (pane.seeds_open == true && !shows_check);
+  const bool open =
+      checks.list_open.value_or(checks.stage() != CoreChecking::Stage::kNoCore) && !gives_way;
+  if (open)
+    draw_core_checks(c,
+                     cut_bottom(rest, std::max(1.0F, std::min(rest.bottom() - top, rest.h / 2))));
+  if (!draw_script_fold(c,
+                        {.name = "checks",
+                         .title = tr("Checks"),
+                         .summary = core_checks_summary(c),
+                         .open = open,
+                         .alarms = checks.count(core_check::Verdict::kFails) > 0},
+                        rest))
+    return;
+  checks.list_open = !open;
+  c.state.own<StepState>().stops_open = false;
+  pane.seeds_open.reset();
 }
 
 }  // namespace ui

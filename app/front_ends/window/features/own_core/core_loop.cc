@@ -8,7 +8,9 @@
 #include "app/explaining/script/outcome.h"
 #include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/features/own_core/recorded_check.h"
+#include "app/front_ends/window/features/own_core/requests.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/support/os/paths.h"
 
@@ -72,10 +74,10 @@ bool CoreLoop::may_run() const {
 }
 
 void CoreLoop::fill_dialog() {
-  const auto known = allowed_.find(state_.core.command);
+  const auto known = allowed_.find(state_.own<CoreState>().command);
   if (known == allowed_.end()) return;
-  state_.core.build = known->second.build;
-  state_.core.folder = known->second.folder;
+  state_.own<CoreState>().build = known->second.build;
+  state_.own<CoreState>().folder = known->second.folder;
 }
 
 Status CoreLoop::allow(const StartCore& wish) {
@@ -87,7 +89,7 @@ Status CoreLoop::allow(const StartCore& wish) {
         words::tr("There is no folder “{1}”. Give the one that holds your source.", wish.folder)};
   }
   cancel();
-  state_.core.loop = {};
+  state_.own<CoreState>().loop = {};
   round_ = wish;
   from_dialog_ = true;
   if (wish.build.find_first_not_of(' ') == std::string::npos) {
@@ -116,9 +118,9 @@ Status CoreLoop::use(const StartCore& wish) {
 }
 
 void CoreLoop::watch(const StartCore& wish) {
-  state_.core.watched = wish.folder.empty() ? source_folder_of(wish.command, wish.build)
-                                            : os::normal(os::absolute(wish.folder));
-  watch_.emplace(state_.core.watched, wish.command);
+  state_.own<CoreState>().watched = wish.folder.empty() ? source_folder_of(wish.command, wish.build)
+                                                        : os::normal(os::absolute(wish.folder));
+  watch_.emplace(state_.own<CoreState>().watched, wish.command);
 }
 
 // A recording's command is not watched until the user lets that very run use it.
@@ -131,7 +133,7 @@ void CoreLoop::follow_run() {
   if (std::exchange(openings_, playback_.openings()) != playback_.openings()) {
     // A build and its errors outlast the way into a check, and the way back.
     const bool stays = is_open || is_back;
-    if (!stays || !outdated_) state_.core.loop = {};
+    if (!stays || !outdated_) state_.own<CoreState>().loop = {};
     if (!stays) {
       attempts_ = 0;
       build_.reset();
@@ -139,7 +141,7 @@ void CoreLoop::follow_run() {
     }
   }
   const std::string command = cores_.runs() ? command_of_run() : "";
-  if (command.empty()) state_.core.watched.clear();
+  if (command.empty()) state_.own<CoreState>().watched.clear();
   if (std::exchange(watched_command_, command) == command) return;
   watch_.reset();
   saved_.clear();
@@ -170,7 +172,7 @@ void CoreLoop::follow(double seconds) {
   if (state_.dialog.open != Dialog::kOwnCore && std::exchange(from_dialog_, false) && !cancel())
     report({});
   if (build_ != nullptr) return follow_build();
-  if (state_.core.loop.stage != LoopStage::kIdle) report_run();
+  if (state_.own<CoreState>().loop.stage != LoopStage::kIdle) report_run();
   look_in_ -= seconds;
   if (look_in_ <= 0) look();
   if (missed_round_ && !is_outdated() && !shows_check() && may_begin_round()) {
@@ -222,7 +224,7 @@ bool CoreLoop::cancel() {
   if (build_ == nullptr) return false;
   build_.reset();
   if (watch_) watch_->catch_up();
-  state_.core.loop = {};
+  state_.own<CoreState>().loop = {};
   state_.notice = words::tr("Cancelled: your run is unchanged");
   return true;
 }
@@ -292,7 +294,7 @@ Status CoreLoop::replay(const std::string& command) {
 
 void CoreLoop::report_run() {
   using words::phrase;
-  const LoopStage stage = state_.core.loop.stage;
+  const LoopStage stage = state_.own<CoreState>().loop.stage;
   const bool newer =
       std::exchange(outcomes_, scripting_.own_outcomes()) != scripting_.own_outcomes();
   if (stage != LoopStage::kPlaying) {
@@ -331,14 +333,15 @@ void CoreLoop::report_run() {
 }
 
 void CoreLoop::report(CoreState::Loop loop) {
-  if (!loop.title.empty() || state_.notice == state_.core.loop.title.text())
+  if (!loop.title.empty() || state_.notice == state_.own<CoreState>().loop.title.text())
     state_.notice = loop.title.text();
   if (loop.stage == LoopStage::kBroken && state_.dialog.open == Dialog::kNone) {
     // In a small window, the editor is a tab of the same pane.
-    if (state_.step.tab != StepTab::kScenario) state_.step.tab = StepTab::kResult;
+    if (state_.own<StepState>().tab != StepTab::kScenario)
+      state_.own<StepState>().tab = StepTab::kResult;
     if (!state_.shown.has(Show::kStep)) open_page(state_, Page::kProgram);
   }
-  state_.core.loop = std::move(loop);
+  state_.own<CoreState>().loop = std::move(loop);
 }
 
 }  // namespace ui

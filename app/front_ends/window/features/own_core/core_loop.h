@@ -10,6 +10,8 @@
 #include <vector>
 
 #include "app/front_ends/window/common/requests.h"
+#include "app/front_ends/window/features/own_core/core_state.h"
+#include "app/front_ends/window/features/own_core/requests.h"
 #include "app/front_ends/window/features/own_core/source_watch.h"
 #include "app/simulation/own_core/build.h"
 #include "app/simulation/session/session.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "app/front_ends/window/features/own_core/core_state.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -57,10 +58,10 @@ void OwnCores::wait_for(own::Program& program) const {
 
 void OwnCores::follow() {
   const auto& program = session::program_of(session_);
-  if (!lacks_program(&session_)) state_.core.asked = false;
+  if (!lacks_program(&session_)) state_.needs_program = false;
   if (program == followed_.lock()) return;
-  const bool rerun =
-      state_.core.loop.stage != CoreState::Loop::Stage::kIdle || state_.shown.has(Show::kCheck);
+  const bool rerun = state_.own<CoreState>().loop.stage != CoreState::Loop::Stage::kIdle ||
+                     state_.shown.has(Show::kCheck);
   followed_ = program;
   if (program == nullptr) return;
   wait_for(*program);
@@ -92,7 +93,7 @@ Status OwnCores::start(const std::string& command, std::uint64_t seed, std::uint
 
 // Keeps the command for the settings file, unless the command contains a line break.
 void OwnCores::remember(const std::string& command) {
-  if (command.find('\n') == std::string::npos) state_.core.started = command;
+  if (command.find('\n') == std::string::npos) state_.last_core = command;
 }
 
 Status OwnCores::allow(const std::string& command) {
@@ -103,7 +104,7 @@ Status OwnCores::allow(const std::string& command) {
   RAFT_TRY(try_to_start(command));
   RAFT_TRY(session::program_of(session_)->allow(command));
   remember(command);
-  state_.core.asked = false;
+  state_.needs_program = false;
   state_.notice = tr("The program starts with the next event");
   return ok();
 }

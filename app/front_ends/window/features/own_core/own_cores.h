@@ -18,15 +18,6 @@ namespace ui {
 class Files;
 struct UiState;
 
-// The content of the screen that is shown while the window waits for the program.
-struct Waiting {
-  std::string what, more;
-  std::string command;                    // the program's command line
-  std::optional<std::uint64_t> permille;  // progress, if known
-};
-// Shows the waiting screen, and returns whether to keep waiting.
-using Wait = std::function<bool(const Waiting&)>;
-
 class OwnCores {
  public:
   // The references must outlive this object. During a wait, `wait` is called every few hundredths

@@ -1,16 +1,19 @@
 // Session > Own core: the program that the nodes run. It starts only when the user asks for it.
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
 #include "app/front_ends/window/features/own_core/core_round.h"
+#include "app/front_ends/window/features/own_core/core_state.h"
+#include "app/front_ends/window/features/own_core/dialogs.h"
 #include "app/front_ends/window/features/own_core/own_cores.h"
+#include "app/front_ends/window/features/own_core/requests.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/simulation/own_core/program.h"
 
 namespace ui {
 
 void draw_own_dialog(PanelContext& c, DialogBox& box) {
-  CoreState& core = c.state.core;
+  CoreState& core = c.state.own<CoreState>();
   const bool recorded = lacks_program(c.run.session());
-  const bool can_stay = recorded || c.scripting->why_read_only().empty();
+  const bool can_stay = recorded || c.part<Scripting>().why_read_only().empty();
   const Callback start = [&] {
     c.out.emplace_back(StartCore{core.command, can_stay && core.go_on, core.build, core.folder});
   };

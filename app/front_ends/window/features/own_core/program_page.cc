@@ -3,8 +3,9 @@
 #include <algorithm>
 
 #include "app/explaining/explain/printed_log.h"
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/own_core/core_round.h"
+#include "app/front_ends/window/features/own_core/core_state.h"
 #include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/features/step/pages/step.h"
 #include "app/pictures/scene/ring.h"
@@ -43,7 +44,7 @@ Pieces printed_lines(PanelContext& c, const std::string& name, const session::Pr
       piece::label(tr("{1} more", lines.size() - most + 1), bold(Type(*c.gui.theme).faint));
   out.resize(2);
   out.push_back(piece::touchable(name + ".more", more, {}, [&c, event = printed.at.events] {
-    c.state.core.unfolded.insert(event);
+    c.state.own<CoreState>().unfolded.insert(event);
   }));
   out.push_back(piece::text(lines.back(), style));
   return out;
@@ -80,7 +81,7 @@ void scroll_to(Surface& s, const scene::Box& box) {
 }
 
 void draw_printed(PanelContext& c, Column& page, const std::vector<session::Printed>& printed) {
-  CoreState& core = c.state.core;
+  CoreState& core = c.state.own<CoreState>();
   const bool one = c.state.selected.kind == scene::Target::Kind::kNode;
   const raft::NodeId node = one ? c.state.selected.node : raft::kNoNode;
   page.heading(one ? tr("What {1} printed", scene::node_label(node)) : tr("What they printed"),
@@ -90,8 +91,8 @@ void draw_printed(PanelContext& c, Column& page, const std::vector<session::Prin
   page.gap(Gap::kMedium);
   const auto letters = static_cast<std::size_t>(std::max(0.0f, page.width() - length(Gap::kLarge)) /
                                                 page.surface().list().width("0", page.type().code));
-  c.printed.update(printed, {node, core.find, core.unfolded, letters});
-  const auto& rows = c.printed.rows();
+  c.readings.printed.update(printed, {node, core.find, core.unfolded, letters});
+  const auto& rows = c.readings.printed.rows();
   if (rows.empty()) {
     return page.text(core.find.empty() ? tr("Nothing yet. Each line that your program writes to "
                                             "standard error appears here, at its event.")

@@ -1,5 +1,6 @@
 #include "app/front_ends/window/features/own_core/recorded_check.h"
 
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/state/ui_state.h"
 
 namespace ui {
@@ -7,7 +8,8 @@ namespace ui {
 std::optional<RecordedCheck> recorded_check(const session::Session& run, const UiState& state,
                                             core_check::Course likely) {
   using core_check::Course;
-  if (run.branches() > 1 || state.scenario_file.saved != ScenarioFileState::Saved::kNoFile)
+  if (run.branches() > 1 ||
+      state.own<ScenarioFileState>().saved != ScenarioFileState::Saved::kNoFile)
     return std::nullopt;
   const std::string title = run.recording().title;
   if (title.empty()) return std::nullopt;

@@ -1,8 +1,12 @@
 // The dialog Share. The user chooses a format, sees a preview, and names the file to write.
 #include "app/export/page.h"
-#include "app/front_ends/window/common/dialogs.h"
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/sharing/dialogs.h"
+#include "app/front_ends/window/features/sharing/drawings/share_preview.h"
+#include "app/front_ends/window/features/sharing/export_state.h"
 #include "app/front_ends/window/features/sharing/exporting.h"
+#include "app/front_ends/window/features/sharing/requests.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/story/document/document.h"
 
@@ -55,7 +59,7 @@ const FormatWords& words_of(Format format) {
 }
 
 void choose_format(PanelContext& c, std::optional<Format> format) {
-  c.exporting->choose(format, c.state.exporting.power_point || c.state.in_browser);
+  c.part<Exporting>().choose(format, c.state.own<ExportState>().power_point || c.state.in_browser);
 }
 
 bool is_chosen(const ExportState& state, const Family& family) {
@@ -72,7 +76,7 @@ void draw_export_progress(const ExportState& state, DialogBox& box) {
 }
 
 void draw_written(PanelContext& c, DialogBox& box) {
-  ExportState& state = c.state.exporting;
+  ExportState& state = c.state.own<ExportState>();
   const bool in_browser = c.state.in_browser;
   box.line({piece::icon(scene::Icon::kCheck, box.theme().ink),
             piece::label(in_browser ? tr("Downloaded") : tr("Written"), box.type().subtitle)});
@@ -80,7 +84,7 @@ void draw_written(PanelContext& c, DialogBox& box) {
   box.error();
   box.foot(Pieces{piece::button("export.more", {.label = tr("Another format")},
                                 state.only_course ? c.sends(SlidesOfLecture{state.course})
-                                                  : c.sends(Action::kExport)),
+                                                  : c.sends(action::kExport)),
                   piece::fill(), box.close_button(tr("Close")),
                   state.lesson
                       ? piece::none()
@@ -91,7 +95,7 @@ void draw_written(PanelContext& c, DialogBox& box) {
 }
 
 void add_families(PanelContext& c, Column& box) {
-  ExportState& state = c.state.exporting;
+  ExportState& state = c.state.own<ExportState>();
   box.grid(
       std::size(kFamilies), std::size(kFamilies), Cell::kField, [&](Column& cell, std::size_t i) {
         const Family& family = kFamilies[i];
@@ -100,7 +104,7 @@ void add_families(PanelContext& c, Column& box) {
             cell.tile("share:" + std::string(family.label), options, [&](Column& tile) {
               tile.line({piece::text(tr(family.label), tile.type().heading)});
               if (!c.state.in_browser) return;
-              const bool missing = family.first && c.exporting->needs_desktop(*family.first);
+              const bool missing = family.first && c.part<Exporting>().needs_desktop(*family.first);
               tile.line({piece::text(missing ? tr("desktop only") : tr("works here"),
                                      tile.type().faint)});
             });
@@ -109,18 +113,18 @@ void add_families(PanelContext& c, Column& box) {
 }
 
 void add_preview_of(PanelContext& c, Column& box) {
-  ExportState& state = c.state.exporting;
-  const std::size_t pages = c.exporting->preview_pages();
+  ExportState& state = c.state.own<ExportState>();
+  const std::size_t pages = c.part<Exporting>().preview_pages();
   if (pages == 0) return;
   if (pages > 1) state.page = std::min(state.page, pages - 1);
   box.gap(Gap::kMedium);
   box.line({drawing::share_preview(c)});
   if (pages == 1) return;
   box.gap(Gap::kSmall);
-  const bool plays = c.exporting->plays();
+  const bool plays = c.part<Exporting>().plays();
   box.line(
       {piece::fill(),
-       c.exporting->can_play()
+       c.part<Exporting>().can_play()
            ? drawing::chip("share.play", {.label = plays ? tr("Stop") : tr("Play")},
                            c.sends(PlayPreview{}))
            : piece::none(),
@@ -133,13 +137,13 @@ void add_preview_of(PanelContext& c, Column& box) {
 }
 
 Piece view_choice(PanelContext& c) {
-  View& chosen = c.exporting->view();
+  View& chosen = c.part<Exporting>().view();
   const auto option = [&chosen](const char* label, View view) {
     return piece::Option{label, chosen == view, [&chosen, view] { chosen = view; }};
   };
   // A page has no other views, and the class picture only for a story.
-  const bool page = c.state.exporting.format == Format::kHtml;
-  const bool for_class = !page || c.exporting->follows_story();
+  const bool page = c.state.own<ExportState>().format == Format::kHtml;
+  const bool for_class = !page || c.part<Exporting>().follows_story();
   std::vector<piece::Option> options = {option(tr_later("Ring and logs"), View::kRingAndLogs),
                                         option(tr_later("Logs"), View::kLogs)};
   if (page) {
@@ -162,24 +166,25 @@ Piece number_choice(const std::string& name, Number& chosen,
 }
 
 void add_picture_options(PanelContext& c, Column& box) {
-  ExportState& state = c.state.exporting;
-  box.flow(
-      {number_choice("export.size", state.picture_width,
-                     {{tr_later("Usual size"), 0}, {"1920×1080", 1920}, {"3840×2160", 3840}}),
-       piece::button("export.copy",
-                     {.label = state.copied ? tr("Copied") : tr("Copy to the clipboard"),
-                      .enabled = c.exporting->can_copy(),
-                      .tip = {c.exporting->can_copy() ? "" : tr("This needs the program xclip")}},
-                     c.sends(CopyPicture{}))},
-      Gap::kSmall);
+  ExportState& state = c.state.own<ExportState>();
+  box.flow({number_choice("export.size", state.picture_width,
+                          {{tr_later("Usual size"), 0}, {"1920×1080", 1920}, {"3840×2160", 3840}}),
+            piece::button(
+                "export.copy",
+                {.label = state.copied ? tr("Copied") : tr("Copy to the clipboard"),
+                 .enabled = c.part<Exporting>().can_copy(),
+                 .tip = {c.part<Exporting>().can_copy() ? "" : tr("This needs the program xclip")}},
+                c.sends(CopyPicture{}))},
+           Gap::kSmall);
 }
 
 // A browser cannot write a PDF.
 std::vector<piece::Option> slide_formats(PanelContext& c) {
   if (c.state.in_browser) return {};
   const auto option = [&c](const char* label, bool power_point) {
-    return piece::Option{label, c.state.exporting.power_point == power_point,
-                         [&c, power_point] { c.exporting->choose(Format::kSlides, power_point); }};
+    return piece::Option{
+        label, c.state.own<ExportState>().power_point == power_point,
+        [&c, power_point] { c.part<Exporting>().choose(Format::kSlides, power_point); }};
   };
   return {option(tr_later("PowerPoint"), true), option("PDF", false)};
 }
@@ -194,16 +199,16 @@ Piece course_choice(ExportState& state) {
 }
 
 std::string format_line(PanelContext& c) {
-  const ExportState& state = c.state.exporting;
+  const ExportState& state = c.state.own<ExportState>();
   if (state.format == Format::kSlides && state.power_point)
     return tr("A PowerPoint deck with notes. You can change its words and shapes");
-  if (exporter::is_still(state.format) && c.exporting->follows_story())
+  if (exporter::is_still(state.format) && c.part<Exporting>().follows_story())
     return tr("This slide as a picture");
   return tr(words_of(state.format).what);
 }
 
 void add_options(PanelContext& c, Column& box) {
-  ExportState& state = c.state.exporting;
+  ExportState& state = c.state.own<ExportState>();
   const FormatWords& chosen = words_of(state.format);
   std::vector<piece::Option> formats;
   for (const FormatWords& words : kFormatWords) {
@@ -211,10 +216,10 @@ void add_options(PanelContext& c, Column& box) {
       formats.push_back({words.label, &words == &chosen, [&] { choose_format(c, words.format); }});
   }
   if (state.format == Format::kSlides) formats = slide_formats(c);
-  const bool has_theme = c.exporting->follows_story() && state.format != Format::kHtml;
+  const bool has_theme = c.part<Exporting>().follows_story() && state.format != Format::kHtml;
   const bool data = chosen.family == Format::kJson, whole = state.format == Format::kApp;
   const bool plays = state.format == Format::kHtml || chosen.family == Format::kMp4;
-  const bool has_story = c.exporting->story() != nullptr;
+  const bool has_story = c.part<Exporting>().story() != nullptr;
   box.flow({formats.size() > 1 ? piece::choice("export.format", formats) : piece::none(),
             data || whole ? piece::none() : view_choice(c),
             has_theme ? number_choice("export.theme", state.dark,
@@ -225,9 +230,9 @@ void add_options(PanelContext& c, Column& box) {
                                                tr_later("As it ran"), state.in_steps)
                                : piece::none()});
   if (chosen.family == Format::kMp4) {
-    const std::uint64_t seconds = c.exporting->film_seconds();
+    const std::uint64_t seconds = c.part<Exporting>().film_seconds();
     const char* usual =
-        c.exporting->follows_story() ? tr_later("Usual speed") : tr_later("A tick a second");
+        c.part<Exporting>().follows_story() ? tr_later("Usual speed") : tr_later("A tick a second");
     box.flow(
         {number_choice<std::uint64_t>(
              "export.speed", state.millis_per_second,
@@ -247,7 +252,7 @@ void add_options(PanelContext& c, Column& box) {
 }  // namespace
 
 void draw_export(PanelContext& c, DialogBox& box) {
-  ExportState& state = c.state.exporting;
+  ExportState& state = c.state.own<ExportState>();
   if (state.running) return draw_export_progress(state, box);
   if (!state.written.empty()) return draw_written(c, box);
   if (state.only_course) {
@@ -255,8 +260,8 @@ void draw_export(PanelContext& c, DialogBox& box) {
   } else {
     add_families(c, box);
   }
-  if (!state.lesson && c.exporting->needs_desktop(state.format)) {
-    add_download_hint(c, box, c.exporting->obstacle());
+  if (!state.lesson && c.part<Exporting>().needs_desktop(state.format)) {
+    add_download_hint(c, box, c.part<Exporting>().obstacle());
     add_preview_of(c, box);
     return box.foot(Foot{});
   }
@@ -268,22 +273,24 @@ void draw_export(PanelContext& c, DialogBox& box) {
   } else {
     add_options(c, box);
   }
-  const std::string obstacle = c.exporting->obstacle();
+  const std::string obstacle = c.part<Exporting>().obstacle();
   box.paragraph(obstacle, box.type().body);
   if (!obstacle.empty()) return box.foot(Foot{});
-  if (state.lesson && c.exporting->story()->has_errors())
+  if (state.lesson && c.part<Exporting>().story()->has_errors())
     box.paragraph(tr("The lesson has errors. They are marked in red."), box.type().error);
   // The system's file dialog asks for the file later, so no path field is needed.
   if (c.state.desktop_chooses) {
     box.error();
-    return box.foot({.yes = tr("Save…"), .on_yes = c.sends(BrowseFor{Writing::kExport})});
+    return box.foot({.yes = tr("Save…"),
+                     .on_yes = c.sends(BrowseFor{Writing::kExport, state.path, state.ending()})});
   }
   const auto overwrites = [&] { return !state.overwrite.empty() && state.overwrite == state.path; };
   const std::string before = state.path;
   // Enter does not start an export that would overwrite a file.
-  box.field(tr("File to write"), path_field(c, "export.path", state.path, Writing::kExport, [&] {
-              if (!overwrites()) c.out.emplace_back(StartExport{});
-            }));
+  box.field(tr("File to write"), path_field(c, "export.path", state.path,
+                                            {Writing::kExport, state.path, state.ending()}, [&] {
+                                              if (!overwrites()) c.out.emplace_back(StartExport{});
+                                            }));
   if (state.path != before) state.overwrite.clear();
   box.error();
   box.foot({.yes = tr(overwrites() ? "Overwrite" : "Save"),

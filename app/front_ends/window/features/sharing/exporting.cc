@@ -10,6 +10,7 @@
 #include "app/export/previews.h"
 #include "app/export/slide_files.h"
 #include "app/front_ends/window/common/choosing.h"
+#include "app/front_ends/window/features/sharing/export_state.h"
 #include "app/front_ends/window/features/sharing/played_preview.h"
 #include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/state/outside.h"
@@ -81,7 +82,7 @@ Exporting::~Exporting() = default;
 
 // It proposes the name of `file`, with the format's ending.
 void Exporting::begin_dialog(const std::string& file) {
-  ExportState& state = state_.exporting;
+  ExportState& state = state_.own<ExportState>();
   state.written.clear();
   state.overwrite.clear();
   state.copied = false;
@@ -98,7 +99,7 @@ void Exporting::begin_dialog(const std::string& file) {
 }
 
 void Exporting::open_dialog(std::unique_ptr<story::Document> proof, std::string course) {
-  ExportState& state = state_.exporting;
+  ExportState& state = state_.own<ExportState>();
   state.course = state_.shown.has(Show::kStory) ? "" : std::move(course);
   state.only_course = false;
   storytelling_.commit();
@@ -122,7 +123,7 @@ void Exporting::open_dialog(std::unique_ptr<story::Document> proof, std::string 
 }
 
 void Exporting::ask_for_slides_of(const std::string& playlist) {
-  ExportState& state = state_.exporting;
+  ExportState& state = state_.own<ExportState>();
   state.course = playlist;
   state.only_course = state.whole_course = true;
   choose(exporter::Format::kSlides, state.power_point || state_.in_browser);
@@ -131,7 +132,7 @@ void Exporting::ask_for_slides_of(const std::string& playlist) {
 }
 
 void Exporting::choose(std::optional<exporter::Format> format, bool power_point) {
-  ExportState& state = state_.exporting;
+  ExportState& state = state_.own<ExportState>();
   const std::string before = state.ending();
   const bool was_picture = !state.lesson && exporter::is_still(state.format);
   state.lesson = !format;
@@ -158,7 +159,7 @@ std::size_t Exporting::shown_page() {
 }
 
 bool Exporting::writes_course() const {
-  const ExportState& state = state_.exporting;
+  const ExportState& state = state_.own<ExportState>();
   return !state.lesson && state.format == exporter::Format::kSlides && state.whole_course &&
          !state.course.empty();
 }
@@ -178,7 +179,7 @@ void Exporting::copy_slide() {
                       ? why_no_slide()
                       : tr("Copying needs the program xclip. Share > Picture saves this slide");
   if (!state_.notice.empty()) return;
-  const Status copied = copy_slide_of(storytelling_, state_.exporting);
+  const Status copied = copy_slide_of(storytelling_, state_.own<ExportState>());
   if (copied && !kInBrowser) state_.notice = tr("The slide is on the clipboard");
   if (!copied) state_.notice = copied.error().message;
 }
@@ -190,14 +191,16 @@ story::Document* Exporting::story() {
 }
 
 bool Exporting::follows_story() {
-  const ExportState& state = state_.exporting;
+  const ExportState& state = state_.own<ExportState>();
   const bool plays = state.format == exporter::Format::kHtml || exporter::is_film(state.format);
   return state.lesson || state.format == exporter::Format::kSlides ||
          (exporter::is_still(state.format) && state_.shown.has(Show::kStory)) ||
          (plays && state.in_steps && story() != nullptr);
 }
 
-exporter::View& Exporting::view() { return follows_story() ? story_view_ : state_.exporting.view; }
+exporter::View& Exporting::view() {
+  return follows_story() ? story_view_ : state_.own<ExportState>().view;
+}
 
 session::Session& Exporting::run() {
   if (story() == nullptr || story()->played() == nullptr) return session_;
@@ -210,7 +213,7 @@ bool Exporting::needs_desktop(exporter::Format format) const {
 }
 
 std::string Exporting::obstacle() {
-  const ExportState& state = state_.exporting;
+  const ExportState& state = state_.own<ExportState>();
   if (writes_course()) return "";
   if (!state.lesson && needs_desktop(state.format)) {
     return tr(
@@ -234,7 +237,7 @@ std::string Exporting::obstacle() {
 }
 
 std::size_t Exporting::preview_pages() {
-  const ExportState& state = state_.exporting;
+  const ExportState& state = state_.own<ExportState>();
   if (writes_course()) return 0;
   if (state.lesson) return story() == nullptr ? 0 : exporter::text_pages(story()->text());
   if (follows_story()) {
@@ -253,7 +256,7 @@ std::size_t Exporting::preview_pages() {
 }
 
 const scene::DisplayList& Exporting::preview(const scene::TextMeasure& measure) {
-  const ExportState& state = state_.exporting;
+  const ExportState& state = state_.own<ExportState>();
   if (played_ != nullptr) {
     previewed_.clear();
     played_->draw(preview_.emplace(measure));
@@ -273,7 +276,7 @@ const scene::DisplayList& Exporting::preview(const scene::TextMeasure& measure) 
 }
 
 Status Exporting::draw_preview(scene::DisplayList& list) {
-  const ExportState& state = state_.exporting;
+  const ExportState& state = state_.own<ExportState>();
   const scene::Theme& theme = *state_.theme;
   const std::size_t page = std::min(state.page, preview_pages() - 1);
   if (state.lesson) {
@@ -307,7 +310,7 @@ Status Exporting::draw_preview(scene::DisplayList& list) {
 }
 
 bool Exporting::can_play() {
-  const ExportState& state = state_.exporting;
+  const ExportState& state = state_.own<ExportState>();
   return follows_story() && outline_ != nullptr && !state.lesson && exporter::is_film(state.format);
 }
 
@@ -320,7 +323,7 @@ void Exporting::play_or_stop() {
   Result<exporter::StoryFilm> film = exporter::StoryFilm::of(*own, *chosen);
   if (!film) return;
   played_ = std::make_unique<PlayedPreview>(*std::move(own), *std::move(film), chosen->fps,
-                                            state_.exporting.page);
+                                            state_.own<ExportState>().page);
   if (!played_->pass(0)) played_.reset();
 }
 
@@ -348,13 +351,13 @@ Status Exporting::write_lesson(const std::string& path) {
                                           : story::save(path, story()->text(), story()->images()));
   if (!state_.shown.has(Show::kStory)) hand_over(path);
   remember_folder_of(state_, path);
-  state_.exporting.written = path;
-  state_.exporting.overwrite.clear();
+  state_.own<ExportState>().written = path;
+  state_.own<ExportState>().overwrite.clear();
   return ok();
 }
 
 Result<exporter::Options> Exporting::options() {
-  const ExportState& state = state_.exporting;
+  const ExportState& state = state_.own<ExportState>();
   exporter::Options options;
   options.format = state.format;
   options.view = view();
@@ -392,7 +395,7 @@ Result<exporter::Options> Exporting::options() {
 }
 
 Status Exporting::begin() {
-  ExportState& state = state_.exporting;
+  ExportState& state = state_.own<ExportState>();
   if (state.path.empty()) return Error{Code::kInvalidArgument, "type a name for the file"};
   if (std::string why = obstacle(); !why.empty())
     return Error{Code::kInvalidArgument, std::move(why)};
@@ -423,7 +426,7 @@ Status Exporting::begin() {
 }
 
 Status Exporting::begin_short_film() {
-  ExportState& state = state_.exporting;
+  ExportState& state = state_.own<ExportState>();
   state.written.clear();
   state.lesson = false;
   state.only_course = false;
@@ -445,7 +448,7 @@ Status Exporting::begin_short_film() {
 Status Exporting::start(const session::Session& run, const exporter::Options& options,
                         const std::string& path) {
   using exporter::Job, exporter::SlidesExport;
-  const std::string& course = state_.exporting.course;
+  const std::string& course = state_.own<ExportState>().course;
   RAFT_TRY(files::check_can_write(path));
   if (state_.in_browser && options.format == exporter::Format::kSlides) {
     follow_job(Job::in_slices(writes_course() ? SlidesExport(course, options, path)
@@ -460,7 +463,7 @@ Status Exporting::start(const session::Session& run, const exporter::Options& op
 }
 
 void Exporting::follow_job(exporter::Job job) {
-  ExportState& state = state_.exporting;
+  ExportState& state = state_.own<ExportState>();
   job_ = std::make_unique<exporter::Job>(std::move(job));
   played_.reset();
   for_clipboard_.reset();
@@ -470,7 +473,7 @@ void Exporting::follow_job(exporter::Job job) {
 }
 
 void Exporting::follow(double seconds) {
-  ExportState& state = state_.exporting;
+  ExportState& state = state_.own<ExportState>();
   if (played_ != nullptr) {
     const bool goes_on =
         state_.dialog.open == Dialog::kExport && can_play() && played_->pass(seconds);

@@ -1,5 +1,7 @@
 // File > Copy link with a sentence.
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/features/sharing/dialogs.h"
+#include "app/front_ends/window/features/sharing/requests.h"
 
 namespace ui {
 

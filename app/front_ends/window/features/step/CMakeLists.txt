@@ -1,12 +1,14 @@
 target_sources(ui PRIVATE
+  actions.cc
   debug_dialog.cc
   debugging.cc
-  expect_this.cc
+  feature.cc
+  requests.cc
   shown_tick.cc
   source_dialog.cc
   step_bar.cc
-  step_stage.cc
   stepping.cc
+  stops_dialog.cc
   verdict.cc
   drawings/raft_log.cc
   drawings/result_marks.cc

@@ -3,19 +3,22 @@
 #include <algorithm>
 #include <string_view>
 
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/features/step/dialogs.h"
+#include "app/front_ends/window/features/step/requests.h"
+#include "app/front_ends/window/features/step/step_state.h"
 
 namespace ui {
 namespace {
 
 void draw_text_to_copy(PanelContext& c, DialogBox& box, const std::string& name,
                        const std::string& title, const std::string& text) {
-  const bool copied = c.state.step.debugging.copied == name;
+  const bool copied = c.state.own<StepState>().debugging.copied == name;
   box.gap(Gap::kMedium);
   box.line({piece::text(title, box.type().heading), piece::fill(),
             piece::button(name, {.label = copied ? tr("Copied") : tr("Copy")}, [&] {
               ImGui::SetClipboardText(text.c_str());
-              c.state.step.debugging.copied = name;
+              c.state.own<StepState>().debugging.copied = name;
             })});
   box.gap(Gap::kSmall);
   box.card({.fill = box.theme().sunken}, [&](Column& card) {
@@ -35,7 +38,7 @@ void draw_text_to_copy(PanelContext& c, DialogBox& box, const std::string& name,
 }  // namespace
 
 void draw_debug_dialog(PanelContext& c, DialogBox& box) {
-  const StepState::Debugging& way = c.state.step.debugging;
+  const StepState::Debugging& way = c.state.own<StepState>().debugging;
   box.paragraph(way.written, box.type().body);
   if (way.from_recording)
     box.paragraph(

@@ -5,6 +5,7 @@
 
 #include "app/explaining/step/lab_way.h"
 #include "app/explaining/step/own_lines.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/own_core/program.h"
@@ -34,11 +35,11 @@ Result<std::string> write_calls(const std::filesystem::path& folder, const std::
 
 void show_way(const step::DebuggerWay& way, const std::string& introduction, UiState& state) {
   state.playing = false;
-  state.step.debugging = {.written = introduction,
-                          .debugger = way.debugger,
-                          .command = way.command,
-                          .vs_code = way.vs_code,
-                          .hint = way.hint.text()};
+  state.own<StepState>().debugging = {.written = introduction,
+                                      .debugger = way.debugger,
+                                      .command = way.command,
+                                      .vs_code = way.vs_code,
+                                      .hint = way.hint.text()};
   show_dialog(state, Dialog::kDebug);
 }
 
@@ -50,7 +51,7 @@ Status debug_event(const session::Session& session, raft::NodeId node, UiState& 
       raft::node_name(node) + "-event-" + std::to_string(session.position().events);
   std::error_code ignored;
   const std::filesystem::path folder =
-      state.step.folder.empty() ? os::current_folder() : state.step.folder;
+      state.own<StepState>().folder.empty() ? os::current_folder() : state.own<StepState>().folder;
   Result<std::string> path = write_calls(folder, stem, calls);
   if (!path) path = write_calls(std::filesystem::temp_directory_path(ignored), stem, calls);
   if (!path) return path.error();
@@ -64,7 +65,7 @@ Status debug_event(const session::Session& session, raft::NodeId node, UiState& 
                      "them alone, so no timer runs while you think.",
                      words::names({node}), shown),
            state);
-  state.step.debugging.from_recording = lacks_program(&session);
+  state.own<StepState>().debugging.from_recording = lacks_program(&session);
   return ok();
 }
 
@@ -84,7 +85,7 @@ Status choose_source(const std::string& folder, UiState& state) {
     return Error{
         Code::kNotFound,
         words::tr("There is no folder “{1}”. Give the one that holds your source.", folder)};
-  state.step.folder = os::normal(os::absolute(folder));
+  state.own<StepState>().folder = os::normal(os::absolute(folder));
   return ok();
 }
 

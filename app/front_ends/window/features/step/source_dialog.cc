@@ -1,10 +1,12 @@
 // The function of raft/ or kv/ that checks a rule, with that line lit.
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/features/step/dialogs.h"
+#include "app/front_ends/window/features/step/step_state.h"
 
 namespace ui {
 
 void draw_source(PanelContext& c, DialogBox& box) {
-  const step::Source& source = c.state.step.source;
+  const step::Source& source = c.state.own<StepState>().source;
   const Type& type = box.type();
   const std::vector<std::string_view> lines = source.lines();
   box.caption(std::string(source.function), bold(type.code), source.text(), type.small_code);

@@ -9,6 +9,7 @@
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/step/shown_tick.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -59,8 +60,8 @@ void Stepping::follow() {
     trace_names_lines_ = false;
   }
   // "Look inside" brings the stop of its lesson.
-  if (!state_.step.chose_stops && state_.look_at.lesson.empty()) choose_first_stops();
-  playback_.own_run().stops = is_shown() ? state_.step.stops : step::Stops{};
+  if (!state_.own<StepState>().chose_stops && state_.look_at.lesson.empty()) choose_first_stops();
+  playback_.own_run().stops = is_shown() ? state_.own<StepState>().stops : step::Stops{};
   for (const Scripting::Stop& stop : scripting_->stops()) {
     if (is_shown() && stop.at) playback_.own_run().stops.lines.push_back({stop.line, *stop.at});
   }
@@ -78,14 +79,14 @@ void Stepping::follow() {
 const step::Stops& Stepping::stops() const { return playback_.own_run().stops; }
 
 void Stepping::follow_tick() {
-  if (!is_shown() || state_.step.tab != StepTab::kTick) return;
+  if (!is_shown() || state_.own<StepState>().tab != StepTab::kTick) return;
   if (state_.playing) return tick_->drop(tr("Press Space to stop time, and see the latest tick."));
-  tick_->follow(playback_.run(), state_.step.event_of_tick,
+  tick_->follow(playback_.run(), state_.own<StepState>().event_of_tick,
                 {[this](std::uint64_t event) { return line_of_event(event); }});
 }
 
 const step::TickAccount* Stepping::tick() const {
-  return is_shown() && state_.step.tab == StepTab::kTick ? tick_->account() : nullptr;
+  return is_shown() && state_.own<StepState>().tab == StepTab::kTick ? tick_->account() : nullptr;
 }
 
 const std::string& Stepping::why_no_tick() const { return tick_->why_none(); }
@@ -107,7 +108,8 @@ std::size_t Stepping::line_of_event(std::uint64_t event) const {
 void Stepping::halt_trace_at_stop() {
   const std::optional<std::size_t> from = std::exchange(played_to_, std::nullopt);
   if (!is_shown() || !is_traced()) return;
-  const auto hit = from && state_.playing ? hits_.next(state_.step.stops, *from) : std::nullopt;
+  const auto hit =
+      from && state_.playing ? hits_.next(state_.own<StepState>().stops, *from) : std::nullopt;
   const auto line = std::find_if(stops().lines.begin(), stops().lines.end(), [&](const auto& one) {
     return from && state_.playing && *from < one.at.events && one.at.events <= traced_line();
   });
@@ -124,7 +126,7 @@ void Stepping::halt_trace_at_stop() {
 // A student looks for a mistake. The built-in core has none, so it also stops where logs are
 // repaired.
 void Stepping::choose_first_stops() {
-  auto& kinds = state_.step.stops.kinds;
+  auto& kinds = state_.own<StepState>().stops.kinds;
   kinds.reset();
   for (std::size_t i = 0; i < step::kStopKinds; ++i) {
     const std::string_view name = step::stop_kinds()[i].name;
@@ -159,7 +161,7 @@ void Stepping::follow_source() {
     source_basis_.reset();
     return;
   }
-  StepState& step = state_.step;
+  StepState& step = state_.own<StepState>();
   const step::NodeAccount* const part = shown_part();
   SourceBasis now{basis(), part == nullptr ? raft::kNoNode : part->node, step.folder,
                   step.source_rows, !lacks_program(&session_)};
@@ -225,7 +227,7 @@ std::vector<scene::TapeEvent> Stepping::marks() const {
   for (const step::Hit& hit : hits_.hits()) {
     const bool crowded =
         marks.size() > kMostMarks / 4 && hit.at.at.millis < marks.back().at.millis + apart;
-    if (hit.counts_for(state_.step.stops) && !crowded)
+    if (hit.counts_for(state_.own<StepState>().stops) && !crowded)
       marks.push_back({hit.at.at, scene::TapeMark::kStop, {}, hits_.words(hit)});
   }
   return marks;
@@ -272,7 +274,7 @@ bool Stepping::step_until(const std::function<bool()>& arrived) {
 }
 
 void Stepping::forward() {
-  turn_to_step_tab(state_.step, StepTab::kEvent);
+  turn_to_step_tab(state_.own<StepState>(), StepTab::kEvent);
   if (is_traced()) {
     const std::optional<std::size_t> next =
         step::next_change(*playback_.run().trace(), traced_line());
@@ -282,7 +284,7 @@ void Stepping::forward() {
 }
 
 void Stepping::back() {
-  turn_to_step_tab(state_.step, StepTab::kEvent);
+  turn_to_step_tab(state_.own<StepState>(), StepTab::kEvent);
   if (is_traced()) {
     const auto previous = step::previous_change(*playback_.run().trace(), traced_line());
     return playback_.go_to(session::AtEvent{previous.value_or(0)});
@@ -299,7 +301,7 @@ void Stepping::back() {
 }
 
 void Stepping::go_by_tick(bool ahead) {
-  turn_to_step_tab(state_.step, StepTab::kTick);
+  turn_to_step_tab(state_.own<StepState>(), StepTab::kTick);
   const sim::Position here = playback_.run().view().position;
   if (ahead) {
     tick_->step_from(here);
@@ -332,17 +334,17 @@ void Stepping::go_by_line(bool ahead) {
   const script::Verdict* const failure = failing_verdict(*scripting_);
   StepTab tab = from.at == goal.at ? StepTab::kEvent : StepTab::kTick;
   if (failure != nullptr && failure->end == goal) tab = StepTab::kResult;
-  turn_to_step_tab(state_.step, tab);
+  turn_to_step_tab(state_.own<StepState>(), tab);
   playback_.go_to(session::AtPosition{goal});
 }
 
 void Stepping::go_to_stop(bool ahead) {
   state_.playing = false;
-  if (state_.step.stops.kinds.none() && stops().lines.empty() &&
+  if (state_.own<StepState>().stops.kinds.none() && stops().lines.empty() &&
       (is_traced() || session_.breakpoints().empty())) {
     state_.notice = tr("Choose a stop first");
-    state_.step.stops_open = true;
-    if (state_.tabbed) state_.step.tab = StepTab::kStops;
+    state_.own<StepState>().stops_open = true;
+    if (state_.tabbed) state_.own<StepState>().tab = StepTab::kStops;
     return;
   }
   jump_ = {ahead, basis().event};
@@ -363,13 +365,13 @@ void Stepping::finish_going_to_stop() {
       step::nearest_line_stop(stops(), playback_.run().view().position, ahead);
   if (line != nullptr && (!hit || (ahead ? session::is_before(line->at, hit->at)
                                          : session::is_before(hit->at, line->at)))) {
-    turn_to_step_tab(state_.step, StepTab::kTick);
+    turn_to_step_tab(state_.own<StepState>(), StepTab::kTick);
     playback_.go_to(session::AtPosition{line->at});
     state_.notice = tr("stopped: {1}", tr("before line {1}", line->line));
     return;
   }
   if (hit) {
-    turn_to_step_tab(state_.step, StepTab::kEvent);
+    turn_to_step_tab(state_.own<StepState>(), StepTab::kEvent);
     return playback_.go_to(session::AtEvent{hit->at.events});
   }
   if (ahead && is_foreign() && !is_traced()) {
@@ -382,7 +384,7 @@ void Stepping::finish_going_to_stop() {
     state_.notice = ahead ? tr("No later stop was found") : tr("No earlier stop");
     return;
   }
-  turn_to_step_tab(state_.step, StepTab::kEvent);
+  turn_to_step_tab(state_.own<StepState>(), StepTab::kEvent);
   playback_.run_to_event(hit->at.events);
 }
 
@@ -392,7 +394,7 @@ raft::NodeId Stepping::node() const {
 }
 
 void Stepping::go_to_next_event_at_node() {
-  turn_to_step_tab(state_.step, StepTab::kEvent);
+  turn_to_step_tab(state_.own<StepState>(), StepTab::kEvent);
   const raft::NodeId at = node();
   if (is_traced()) {
     const auto next = step::next_change_at(*playback_.run().trace(), traced_line(), at);

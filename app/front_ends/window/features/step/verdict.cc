@@ -5,11 +5,12 @@
 #include <variant>
 
 #include "app/explaining/script/inquiry.h"
-#include "app/front_ends/window/features/own_core/core_checking.h"
-#include "app/front_ends/window/features/own_core/core_checks.h"
+#include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/features/step/stepping.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
+#include "app/front_ends/window/features/watch/requests.h"
 #include "app/pictures/scene/simple_logs.h"
 #include "app/simulation/analysis/nodes.h"
 
@@ -20,12 +21,12 @@ constexpr scene::Style kVerdictStyle{.size = 14, .weight = 600};
 constexpr float kAroundVerdict = 42;
 
 ShownVerdict verdict_of_scenario(const PanelContext& c, const script::Verdict& verdict) {
-  const Scripting& scripting = *c.scripting;
+  const Scripting& scripting = c.part<Scripting>();
   using words::phrase;
   ShownVerdict shown{
       .kind = ShownVerdict::Kind::kFails, .brief = tr("Fails"), .opens_result = true};
   words::Phrase text;
-  const auto& differences = c.stepping->hits().differences();
+  const auto& differences = c.part<Stepping>().hits().differences();
   const auto proven = std::find_if(differences.begin(), differences.end(),
                                    [](const auto& one) { return !one.suspicion; });
   if (verdict.exit == session::Exit::kOk && c.state.shown.has(Show::kStep) &&
@@ -71,14 +72,12 @@ ShownVerdict verdict_of_scenario(const PanelContext& c, const script::Verdict& v
 }  // namespace
 
 bool is_verdict_old(const PanelContext& c) {
-  using enum CoreState::Loop::Stage;
-  const CoreState::Loop::Stage stage = c.state.core.loop.stage;
-  return c.scripting->progress() != Scripting::Progress::kCurrent ||
-         (c.view.config.program && (stage == kBuilding || stage == kBroken));
+  return c.part<Scripting>().progress() != Scripting::Progress::kCurrent ||
+         (c.view.config.program && c.part<CoreInStep>().is_out_of_date());
 }
 
 bool is_scenario_empty(const PanelContext& c) {
-  const script::Outcome* outcome = c.scripting->outcome();
+  const script::Outcome* outcome = c.part<Scripting>().outcome();
   if (outcome == nullptr || !outcome->run.verdict ||
       outcome->run.verdict->exit != session::Exit::kOk)
     return false;
@@ -87,8 +86,9 @@ bool is_scenario_empty(const PanelContext& c) {
 }
 
 ShownVerdict shown_verdict(const PanelContext& c) {
-  if (c.core_checking->opened() != nullptr) return verdict_of_open_check(c);
-  const Scripting& scripting = *c.scripting;
+  if (c.part<CoreInStep>().opened_check() != nullptr)
+    return c.part<CoreInStep>().verdict_of_check(c);
+  const Scripting& scripting = c.part<Scripting>();
   const script::Outcome* outcome = scripting.outcome();
   const bool has_verdict = outcome != nullptr && outcome->run.verdict &&
                            outcome->run.verdict->began && !is_scenario_empty(c);
@@ -146,14 +146,14 @@ void draw_verdict(PanelContext& c, Surface& s, const ShownVerdict& verdict, floa
         {verdict.detail, tr(opens_result ? "Click to see the result" : "Click to go to this event"),
          ""});
   if (!touch.clicked) return;
-  if (opens_result && !c.state.shown.has(Show::kStep)) c.out.emplace_back(Action::kStepMode);
+  if (opens_result && !c.state.shown.has(Show::kStep)) c.out.emplace_back(action::kStepMode);
   if (opens_result) c.out.emplace_back(CloseQuestion{});
-  if (opens_result) c.state.step.tab = StepTab::kResult;
+  if (opens_result) c.state.own<StepState>().tab = StepTab::kResult;
   if (verdict.go_there) c.out.push_back(*verdict.go_there);
 }
 
 void frame_wrong_values(const PanelContext& c, Surface& s, const scene::SimpleLogsLayout& rows) {
-  const script::Outcome* outcome = c.scripting->outcome();
+  const script::Outcome* outcome = c.part<Scripting>().outcome();
   if (outcome == nullptr || !outcome->run.verdict || outcome->run.verdict->end != c.view.position ||
       rows.place == scene::StorePlace::kNowhere)
     return;

@@ -1,4 +1,6 @@
 target_sources(ui PRIVATE
+  actions.cc
+  feature.cc
   reworded_offers.cc
   story_adding.cc
   story_file.cc

@@ -1,6 +1,7 @@
 // The parts of Story that replace one story with another, and undo that.
 #include <utility>
 
+#include "app/front_ends/window/features/story/story_panes.h"
 #include "app/front_ends/window/features/story/storytelling.h"
 
 namespace ui {
@@ -60,7 +61,7 @@ void Storytelling::undo() {
     auto dropped = dropped_forms_.extract(dropped_forms_.begin());
     forms_.insert_or_assign(dropped.key(), std::move(dropped.mapped()));
     choose(dropped.key());
-    state_.story_steps = false;
+    state_.own<StoryPanes>().steps = false;
     return file_.keep();
   }
   if (const auto dropped = std::exchange(dropped_, std::nullopt)) {

@@ -1,5 +1,6 @@
 #include "app/front_ends/window/features/story/story_requests.h"
 
+#include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/story/story_start.h"
 #include "app/front_ends/window/features/story/storytelling.h"
 
@@ -125,6 +126,10 @@ namespace ui {
 
 void carry_out(const InStory& request, Storytelling& story) {
   std::visit(in_story::StoryHandler{story}, request.what);
+}
+
+void carry_out(const InStory& request, Common& app) {
+  carry_out(request, app.part<Storytelling>());
 }
 
 }  // namespace ui

@@ -10,6 +10,7 @@
 
 namespace ui {
 
+class Common;
 class Storytelling;
 
 namespace in_story {
@@ -119,5 +120,6 @@ struct InStory {
 
 // Errors appear as a notice.
 void carry_out(const InStory& request, Storytelling& story);
+void carry_out(const InStory& request, Common& app);
 
 }  // namespace ui

@@ -4,7 +4,9 @@
 #include <filesystem>
 #include <utility>
 
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/story/story_panes.h"
 #include "app/front_ends/window/features/story/story_source.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/playback.h"
@@ -175,7 +177,7 @@ QuestionForm* Storytelling::form() {
 void Storytelling::open_question(std::size_t step, std::size_t question) {
   choose(step);
   if (document_->played() == nullptr) return;
-  state_.story_steps = false;
+  state_.own<StoryPanes>().steps = false;
   if (form() != nullptr && form()->is_changed()) {
     state_.notice = tr("First keep or cancel the question that is open");
     return;
@@ -356,6 +358,12 @@ void Storytelling::try_as_learner() {
   const Result<std::string> path = file_.to_play();
   const Status tried = path ? guide_.try_out(*path) : path.error();
   if (!tried) state_.notice = tried.error().message;
+}
+
+Result<std::unique_ptr<story::Document>> draft_of_proof(const SettingUp& logs,
+                                                        const session::Session& session) {
+  auto proof = logs.draft_of_proof();
+  return proof && *proof == nullptr ? draft_of(session) : std::move(proof);
 }
 
 }  // namespace ui

@@ -28,6 +28,10 @@ struct UiState;
 
 // Returns why the session's run cannot become a story, or an empty string.
 std::string why_no_story_of(const session::Session& session);
+class SettingUp;
+// Drafts the proof that Draw logs shows. If the user has acted in it, it is a run like any other.
+Result<std::unique_ptr<story::Document>> draft_of_proof(const SettingUp& logs,
+                                                        const session::Session& session);
 // Drafts everything, in order. `name` is the title if the run has no point.
 Result<std::unique_ptr<story::Document>> draft_of(const session::Session& session,
                                                   const std::string& name = {});

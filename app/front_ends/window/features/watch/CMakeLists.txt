@@ -1,9 +1,14 @@
 target_sources(ui PRIVATE
+  actions.cc
   asking.cc
+  console_words.cc
   experimenting.cc
+  feature.cc
   node_actions.cc
+  requests.cc
   searching.cc
   violations.cc
+  watch_state.cc
   drawings/byte_dump.cc
   drawings/disk_pictures.cc
   drawings/matrices.cc
@@ -27,16 +32,18 @@ target_sources(ui PRIVATE
   pages/right_pane.cc
   pages/shared.cc
   pages/wire_bytes.cc
-  panels/answer_look.cc
   panels/bar.cc
+  panels/class_stage.cc
   panels/comparison.cc
   panels/console.cc
   panels/context_menu.cc
   panels/cutting.cc
   panels/databases_foot.cc
+  panels/expect_this.cc
   panels/history.cc
   panels/logs.cc
   panels/options_dialog.cc
+  panels/own_sentence.cc
   panels/quick_row.cc
   panels/request_menu.cc
   panels/search_dialog.cc

@@ -6,6 +6,7 @@
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/explaining/why/needs.h"
 #include "app/explaining/why/way_on.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/program.h"
@@ -88,12 +89,12 @@ void Asking::follow() {
 void Asking::find_needs() {
   if (!why_not().empty() || playback_.run().trace() != nullptr) return;
   if (lacks_program(&session_)) {
-    state_.core.asked = true;
+    state_.needs_program = true;
     return;
   }
   const check::Violation* asked = why::violation_in_question(session_);
   for (const check::Violation& violation : session_.violations()) {
-    if (open_ ? &violation == asked : violation.property == state_.check_chosen)
+    if (open_ ? &violation == asked : violation.property == state_.own<WatchState>().check_chosen)
       return experiments_.find_needs(violation);
   }
 }
@@ -102,7 +103,7 @@ void Asking::show_way_on() {
   follow();
   if (!open_ || !open_->answer || !open_->answer->holds || playback_.run().trace() != nullptr)
     return;
-  if (lacks_program(&session_)) state_.core.asked = true;
+  if (lacks_program(&session_)) state_.needs_program = true;
   playback_.stand();
   state_.playing = false;
   constexpr std::chrono::milliseconds kUnnoticed{300};

@@ -5,8 +5,8 @@
 #include <string>
 
 #include "app/explaining/why/answer.h"
-#include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/features/watch/experimenting.h"
+#include "app/front_ends/window/state/waiting.h"
 
 namespace ui {
 

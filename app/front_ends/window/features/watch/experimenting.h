@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "app/front_ends/window/features/own_core/own_cores.h"
+#include "app/front_ends/window/state/waiting.h"
 #include "app/simulation/session/session.h"
 
 namespace experiment {

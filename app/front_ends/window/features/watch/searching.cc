@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "app/checking/explore/job.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/scenario/impossible.h"
@@ -34,7 +35,7 @@ Searching::Searching(session::Session& session, UiState& state, Files& files)
 Searching::~Searching() = default;
 
 Status Searching::begin() {
-  SearchState& state = state_.search;
+  SearchState& state = state_.own<WatchState>().search;
   state.told.clear();
   explore::Question question;
   explore::Bounds& bounds = question.bounds;
@@ -63,7 +64,7 @@ Status Searching::begin() {
 
 void Searching::follow() {
   if (!job_) return;
-  SearchState& state = state_.search;
+  SearchState& state = state_.own<WatchState>().search;
   const bool runs = job_->poll();
   state.states = job_->survey().states;
   state.depth = job_->survey().depth;

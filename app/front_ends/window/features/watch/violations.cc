@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/checks/operations.h"
 #include "app/simulation/checks/smallest.h"
@@ -45,13 +46,13 @@ void check_history(session::Session& session, UiState& state) {
   state.history_check =
       explain::HistoryCheck{report.verdict, report.text, session.position().events};
   if (report.verdict != check::Verdict::kNotLinearizable) return;
-  state.check_chosen = check::Property::kLinearizability;
+  state.own<WatchState>().check_chosen = check::Property::kLinearizability;
   std::map<std::uint64_t, std::uint64_t> by_call;
   for (const sim::RequestView& request : requests) by_call[request.call_event] = request.id;
   explain::HistoryCheck& told = *state.history_check;
   const check::Operation& culprit = history.operations[static_cast<std::size_t>(report.operation)];
   told.culprit = by_call[culprit.call];
-  state.history.key = culprit.key;
+  state.own<WatchState>().history.key = culprit.key;
   for (const std::size_t place : check::smallest_unordered(history, report))
     told.smallest.push_back(by_call[history.operations[place].call]);
 }
@@ -59,15 +60,16 @@ void check_history(session::Session& session, UiState& state) {
 void notice_violations(const explain::ChecksView& checks, bool elsewhere, UiState& state) {
   constexpr double kAlarmSeconds = 1.6;  // two pulses of the border
   const explain::CheckRow* first = checks.first_unexpected();
-  if (checks.unexpected > state.unexpected_seen && first != nullptr) {
-    if (state.unexpected_seen == 0) state.check_chosen = first->property;
+  if (checks.unexpected > state.own<WatchState>().unexpected_seen && first != nullptr) {
+    if (state.own<WatchState>().unexpected_seen == 0)
+      state.own<WatchState>().check_chosen = first->property;
     // If the user's core has halted, its own page has the error and the way to try again.
     const bool explained =
         state.page == Page::kProgram && first->property == check::Property::kLiveness;
     if (!elsewhere && !explained && !state.tabbed) state.page = Page::kChecks;
-    state.alarm = state.reduced_motion ? 0 : kAlarmSeconds;
+    state.own<WatchState>().alarm = state.reduced_motion ? 0 : kAlarmSeconds;
   }
-  state.unexpected_seen = checks.unexpected;
+  state.own<WatchState>().unexpected_seen = checks.unexpected;
 }
 
 }  // namespace ui

@@ -1,4 +1,7 @@
 target_sources(ui PRIVATE
+  actions.cc
+  feature.cc
+  requests.cc
   tour.cc
   welcome.cc
   drawings/spotlight.cc

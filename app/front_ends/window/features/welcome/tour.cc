@@ -1,4 +1,5 @@
-// The short tour of the window. Each step highlights one part, and a card explains it.
+#include "app/front_ends/window/features/welcome/tour.h"
+
 #include <algorithm>
 #include <iterator>
 #include <optional>

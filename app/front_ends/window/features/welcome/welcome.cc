@@ -4,8 +4,17 @@
 #include <cstddef>
 #include <utility>
 
-#include "app/front_ends/window/app.h"
+#include "app/front_ends/window/common/common.h"
+#include "app/front_ends/window/features/draw_logs/actions.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/requests.h"
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/learning.h"
+#include "app/front_ends/window/features/sharing/requests.h"
+#include "app/front_ends/window/features/welcome/requests.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/for_class/content.h"
@@ -100,21 +109,21 @@ void Welcome::open() {
   app_.state().welcome_open = true;
   app_.state().tour.reset();
   app_.state().notice.clear();
-  app_.guide().find_lessons();
+  app_.part<Guide>().find_lessons();
   app_.clear_focus();
   app_.look().expect_drawn("中文");
-  app_.lecture_editor().hide();
+  app_.part<LectureEditor>().hide();
   lectures_ = false;
 }
 
 void Welcome::open_lectures() {
   open();
   lectures_ = true;
-  own_lectures_ = own_lecture_cards(app_.state(), app_.lecture_editor());
+  own_lectures_ = own_lecture_cards(app_.state(), app_.part<LectureEditor>());
 }
 
 void Welcome::go_back() {
-  if (LectureEditor& editor = app_.lecture_editor(); editor.is_shown()) {
+  if (LectureEditor& editor = app_.part<LectureEditor>(); editor.is_shown()) {
     // Esc first ends typing or dragging.
     const bool types = ImGui::GetIO().WantTextInput && key_pressed(key::kEscape, false);
     if (!types && !std::exchange(editor.view.drag, std::nullopt)) open_lectures();
@@ -137,8 +146,8 @@ void Welcome::choose(Way what) {
     case Way::kCrashLeader:
       return crash_leader();
     case Way::kFigures:
-      app_.perform(Action::kSetUpMode);
-      if (app_.state().shown.has(Show::kSetUp)) app_.setting_up().start_from("7");
+      app_.perform(action::kSetUpMode);
+      if (app_.state().shown.has(Show::kSetUp)) app_.part<SettingUp>().start_from("7");
       return;
   }
 }
@@ -147,7 +156,7 @@ void Welcome::play() {
   app_.look().skip_welcome();
   app_.state().welcome_open = false;
   for (const Action action :
-       {Action::kEndLecture, Action::kLessonClose, Action::kPuzzleClose, Action::kWatchMode}) {
+       {action::kEndLecture, action::kLessonClose, action::kPuzzleClose, action::kWatchMode}) {
     if (app_.why_off(action).empty()) app_.perform(action);
   }
 }
@@ -174,17 +183,17 @@ raft::NodeId Welcome::target() const {
 
 // REQUIRES: pictures_.
 WelcomeChoice Welcome::learn() const {
-  WelcomeChoice choice{"welcome.learn", tr("Learn"), Action::kLessons,
+  WelcomeChoice choice{"welcome.learn", tr("Learn"), action::kLessons,
                        tr("Short lessons, from the first vote on."), &(*pictures_)[0]};
-  const std::optional<NextLesson> next = app_.learning().next(app_.guide().lessons());
+  const std::optional<NextLesson> next = app_.part<Learning>().next(app_.part<Guide>().lessons());
   if (!next) return choice;
   if (next->step > 0) {
-    choice.request = Action::kLessonGoOn;
+    choice.request = action::kLessonGoOn;
     choice.line = tr("Go on: {1}", next->title);
     return choice;
   }
   choice.request = OpenFile{next->path};
-  if (!app_.learning().memory().learnt().lessons.empty())
+  if (!app_.part<Learning>().memory().learnt().lessons.empty())
     choice.line = tr("Next: {1}", next->title);
   return choice;
 }
@@ -201,12 +210,12 @@ void Welcome::add_ways(WelcomePage& page) {
                 {"welcome.play", english ? "Play" : tr("Play freely"), FromWelcome{Way::kPlay},
                  tr("Crash servers and cut cables."), &(*pictures_)[2]}};
   page.links = {{"welcome.figures", tr("Draw the paper’s figures"), FromWelcome{Way::kFigures}},
-                {"welcome.open", tr("Open a file…"), Action::kOpen}};
+                {"welcome.open", tr("Open a file…"), action::kOpen}};
   // The link names the other language, so that a reader of only that one finds it.
   if (!english) {
-    page.links.push_back({"welcome.language", "English", Action::kEnglish});
-  } else if (app_.why_off(Action::kChinese).empty()) {
-    page.links.push_back({"welcome.language", "中文", Action::kChinese});
+    page.links.push_back({"welcome.language", "English", action::kEnglish});
+  } else if (app_.why_off(action::kChinese).empty()) {
+    page.links.push_back({"welcome.language", "中文", action::kChinese});
   }
 }
 
@@ -214,7 +223,7 @@ void Welcome::add_lectures(WelcomePage& page) const {
   page.title = tr("Teach a class");
   page.line = tr("Choose a lecture. Each has notes and questions.");
   page.cards = own_lectures_;
-  for (const LessonEntry& entry : app_.guide().lessons()) {
+  for (const LessonEntry& entry : app_.part<Guide>().lessons()) {
     if (!entry.lecture) continue;
     page.cards.push_back({"welcome.lecture:" + entry.name, entry.title, OpenFile{entry.path},
                           tr("{1} minutes", entry.minutes)});
@@ -223,8 +232,8 @@ void Welcome::add_lectures(WelcomePage& page) const {
     page.cards.back().edit_label = tr("Edit a copy");
   }
   page.links = {{"welcome.new_lecture", tr("New lecture"), EditLecture{LectureEdit::kOpen}},
-                {"welcome.exercises", tr("Make exercises…"), Action::kExercises},
-                {"welcome.open", tr("Open a file…"), Action::kOpen},
+                {"welcome.exercises", tr("Make exercises…"), action::kExercises},
+                {"welcome.open", tr("Open a file…"), action::kOpen},
                 {"welcome.back", tr("Go back"), FromWelcome{Way::kBack}}};
 }
 
@@ -243,16 +252,6 @@ WelcomePage Welcome::page() {
                                  : tr("Click the leader to crash it.");
   }
   return page;
-}
-
-bool stays_on_welcome(Action action) {
-  constexpr std::array kStay = {Action::kWelcome,  Action::kEscape,    Action::kOpen,
-                                Action::kQuit,     Action::kRecover,   Action::kPalette,
-                                Action::kSettings, Action::kExercises, Action::kLessonGoOn,
-                                Action::kLarger,   Action::kSmaller,   Action::kNaturalSize,
-                                Action::kEnglish,  Action::kChinese,   Action::kDark,
-                                Action::kLight,    Action::kProjector};
-  return std::find(kStay.begin(), kStay.end(), action) != kStay.end();
 }
 
 }  // namespace ui

@@ -5,16 +5,18 @@
 #include <optional>
 #include <vector>
 
+#include "app/front_ends/window/common/common.h"
+#include "app/front_ends/window/features/welcome/requests.h"
 #include "app/front_ends/window/features/welcome/welcome_page.h"
 
 namespace ui {
 
-class App;
+class Common;
 
 class Welcome {
  public:
   // `app` must outlive this object.
-  explicit Welcome(App& app) : app_(app) {}
+  explicit Welcome(Common& app) : app_(app) {}
 
   void open();
   // Goes back from the lectures to the first page, and from there to the window.
@@ -31,14 +33,11 @@ class Welcome {
   void play();
   void crash_leader();
 
-  App& app_;
+  Common& app_;
   bool lectures_ = false;                    // the second page is shown
   std::vector<WelcomeChoice> own_lectures_;  // read when that page opens
   // For the three cards. They are moments of a short run, which is played when it is first needed.
   std::optional<std::array<class_picture::Content, 3>> pictures_;
 };
-
-// True if the action leaves the welcome screen open. All others show the window behind it.
-bool stays_on_welcome(Action action);
 
 }  // namespace ui

@@ -30,4 +30,9 @@ struct WelcomePage {
   raft::NodeId target;             // the leader, if a click may crash it
 };
 
+struct PanelContext;
+
+// Fills the window.
+void draw_welcome(PanelContext& c, const WelcomePage& page);
+
 }  // namespace ui

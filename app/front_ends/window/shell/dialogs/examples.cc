@@ -1,6 +1,8 @@
 // File > Open an example.
 #include "app/simulation/scenario/examples.h"
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/shell/dialogs.h"
+#include "app/front_ends/window/shell/requests.h"
 
 namespace ui {
 

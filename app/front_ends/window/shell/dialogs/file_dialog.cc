@@ -5,8 +5,9 @@
 #include <utility>
 
 #include "app/front_ends/window/common/choosing.h"
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/shell/dialogs.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/simulation/session/folder_boot.h"
 #include "app/simulation/session/link.h"
@@ -209,7 +210,7 @@ void draw_waiting_for_desktop(DialogState& dialog, DialogBox& box) {
 }
 
 Piece examples_button(const PanelContext& c) {
-  return piece::button("dialog.examples", {.label = tr("Examples…")}, c.sends(Action::kExamples));
+  return piece::button("dialog.examples", {.label = tr("Examples…")}, c.sends(action::kExamples));
 }
 
 // The text above the field. A long folder path is shortened from the left.
@@ -233,7 +234,8 @@ std::string hint_of(const DialogState& dialog, const Column& box) {
 
 void draw_file_dialog(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
-  if (dialog.open == Dialog::kSave && dialog.ending == ".raftrec" && c.scripting->is_scenario()) {
+  if (dialog.open == Dialog::kSave && dialog.ending == ".raftrec" &&
+      c.part<Scripting>().is_scenario()) {
     box.paragraph(tr("A recording keeps the run, but not the scenario's text with its expect lines "
                      "and comments."),
                   box.type().soft);
@@ -274,15 +276,6 @@ void draw_overwrite(PanelContext& c, DialogBox& box) {
             .dangerous = true,
             .no = tr("Another name"),
             .on_no = [&] { dialog.open = Dialog::kSave; }});
-}
-
-Pieces path_field(PanelContext& c, const std::string& name, std::string& path, Writing what,
-                  const Callback& on_enter) {
-  const bool focus = what == Writing::kExport && c.state.dialog.fresh;
-  return {piece::input(name, path, {.hint = tr("path"), .focus = focus}, on_enter),
-          c.state.in_browser
-              ? piece::none()
-              : piece::button("dialog.browse", {.label = tr("Browse…")}, c.sends(BrowseFor{what}))};
 }
 
 }  // namespace ui

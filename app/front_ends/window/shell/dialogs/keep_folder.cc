@@ -3,7 +3,9 @@
 #include <string>
 #include <utility>
 
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/shell/dialogs.h"
+#include "app/front_ends/window/shell/requests.h"
 #include "app/front_ends/window/state/file_dialog.h"
 
 namespace ui {
@@ -73,7 +75,7 @@ void draw_keep_folder(PanelContext& c, DialogBox& box) {
   box.line({piece::input("keep.folder", kept.typed,
                          {.hint = tr("folder"), .focus = c.state.dialog.fresh}, keep),
             piece::button("dialog.browse", {.label = tr("Choose…")},
-                          c.sends(BrowseFor{Writing::kFolder}))});
+                          c.sends(BrowseFor{Writing::kFolder, c.state.kept.typed}))});
   box.gap(Gap::kMedium);
   add_start_switch(c, box, kept.starts, [&](bool on) { kept.starts = on; });
   box.error();

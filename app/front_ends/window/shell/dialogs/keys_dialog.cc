@@ -3,7 +3,10 @@
 #include <array>
 #include <span>
 
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/features/lectures/actions.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/shell/dialogs.h"
 
 namespace ui {
 namespace {
@@ -30,19 +33,19 @@ enum Place : std::uint8_t {
 Place place_of(const ActionInfo& row) {
   if (row.on_node() != nullptr) return kNode;
   if (row.scope == KeyScope::kMessage || row.scope == KeyScope::kInbox) return kMessage;
-  if (row.scope == KeyScope::kCompare || row.action == Action::kCompare) return kComparing;
+  if (row.scope == KeyScope::kCompare || row.action == action::kCompare) return kComparing;
   if (row.scope == KeyScope::kRemote) return kRemote;
-  if (row.scope == KeyScope::kLecture || row.name.starts_with("room.")) return kClass;
+  if (row.scope == KeyScope::kLecture || row.action.name.starts_with("room.")) return kClass;
   if (row.menu == Menu::kFile) return kFile;
-  if (row.name.starts_with("view.")) return kView;
-  if (row.name.starts_with("session.") || row.menu == Menu::kSession) return kSession;
+  if (row.action.name.starts_with("view.")) return kView;
+  if (row.action.name.starts_with("session.") || row.menu == Menu::kSession) return kSession;
   return row.menu == Menu::kLesson || row.menu == Menu::kThisLesson ? kLesson : kView;
 }
 
 bool yields_to_remote(const ActionInfo& row) {
   const bool arrow = row.code >= key::kRight && row.code <= key::kUp;
   return !row.control && row.scope != KeyScope::kRemote &&
-         (arrow || row.code == info(Action::kBlack).code);
+         (arrow || row.code == info(action::kBlack).code);
 }
 
 // In a lecture, the keys of a remote come first, and replace their usual meanings.
@@ -66,7 +69,7 @@ std::vector<Group> groups(bool lecture) {
     if (lecture && yields_to_remote(row)) continue;
     if (!row.keys.empty()) out[place_of(row)].push_back({key_of(row), tr(row.label)});
   }
-  out[kRemote].push_back({".", tr(info(Action::kBlack).label)});
+  out[kRemote].push_back({".", tr(info(action::kBlack).label)});
   if (!lecture) out.erase(out.begin() + kRemote);
   return out;
 }
@@ -107,7 +110,7 @@ std::vector<std::size_t> spread_over_columns(const std::vector<float>& heights, 
 void draw_keys(PanelContext& c, DialogBox& box) {
   constexpr std::size_t kMostColumns = 3;
   const std::size_t count = box.cells_in_row(kMostColumns, Cell::kText);
-  const std::vector<Group> all = groups(c.why_off(Action::kStartShowing).empty());
+  const std::vector<Group> all = groups(c.why_off(action::kStartShowing).empty());
   std::vector<std::size_t> columns;
   box.grid(count, count, Cell::kText, [&](Column& column, std::size_t number) {
     if (columns.empty()) {

@@ -1,6 +1,7 @@
 // Help > Manual: the table of contents, or one section of a page.
-#include "app/front_ends/window/common/dialogs.h"
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/shell/dialogs.h"
 #include "app/front_ends/window/shell/manual_pages.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 
@@ -9,11 +10,11 @@ namespace {
 
 Piece manual_link(UiState& state, const std::string& name, const std::string& label,
                   ManualPlace to) {
-  const bool shown = to == ManualPlace{state.manual.page, state.manual.section};
+  const bool shown = to == state.own<ManualPlace>();
   return drawing::chip(name,
                        {.label = label, .kind = shown ? ButtonKind::kChosen : ButtonKind::kPlain},
                        [&state, to] {
-                         state.manual = {to.page, to.section};
+                         state.own<ManualPlace>() = to;
                          state.dialog.scroll = 0;
                        });
 }
@@ -57,7 +58,7 @@ void add_manual_section(UiState& state, DialogBox& box, ManualPlace shown) {
 }  // namespace
 
 void draw_manual(PanelContext& c, DialogBox& box) {
-  const ManualPlace shown{c.state.manual.page, c.state.manual.section};
+  const ManualPlace shown = c.state.own<ManualPlace>();
   Foot foot{.no = tr("Close")};
   if (shown.page == 0) {
     add_manual_contents(c.state, box);

@@ -1,5 +1,7 @@
 // Asks before the program adds itself to the desktop's menu, or takes itself out.
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/shell/dialogs.h"
+#include "app/front_ends/window/shell/requests.h"
 #include "app/front_ends/window/state/outside.h"
 
 namespace ui {

@@ -1,8 +1,11 @@
 // Session > New run, and the dialog that asks whether to save the current run.
 #include <charconv>
 
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/features/own_core/core_state.h"
 #include "app/front_ends/window/features/own_core/own_cores.h"
+#include "app/front_ends/window/shell/dialogs.h"
+#include "app/front_ends/window/shell/requests.h"
 
 namespace ui {
 namespace {
@@ -37,7 +40,7 @@ void draw_new_run(PanelContext& c, DialogBox& box) {
        {tr("Nodes, 1 to 9"), piece::input("dialog.nodes", dialog.nodes, {.hint = "5"}, start)}});
   if (c.view.config.program != nullptr && !lacks_program(c.run.session())) {
     box.line({piece::either("core.which", tr_later("Your program"), tr_later("The built-in core"),
-                            c.state.core.go_on)});
+                            c.state.own<CoreState>().go_on)});
   }
   box.error();
   box.foot({.yes = tr("Start"), .on_yes = start});

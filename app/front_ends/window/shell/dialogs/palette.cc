@@ -3,8 +3,10 @@
 #include <cctype>
 #include <cstdint>
 
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/watch/node_actions.h"
+#include "app/front_ends/window/shell/dialogs.h"
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/simulation/scenario/other_words.h"
@@ -33,6 +35,7 @@ struct Item {
   std::string also{};         // the English label, which is searched too
   std::string name{}, tip{};  // of its action; these are searched too
   raft::NodeId database{};    // if set, the item saves this node's database instead
+  bool is_lesson = false;
   PaletteMatch match = PaletteMatch::kNone;
 };
 
@@ -58,8 +61,7 @@ PaletteMatch palette_match(const Item& item, const std::string& query) {
   using enum PaletteMatch;
   const std::string names = lowered(item.label + " " + item.line + " " + item.also);
   if (names.starts_with(query)) return kBeginning;
-  if (fits(names, query))
-    return std::holds_alternative<OpenFile>(item.request) ? kLessonTitle : kLabel;
+  if (fits(names, query)) return item.is_lesson ? kLessonTitle : kLabel;
   if (!fits(names + " " + lowered(item.name + " " + item.tip), query)) return kNone;
   if (!item.why_off.empty()) return kDisabled;
   return fits(item.name, query) ? kName : kTip;
@@ -68,9 +70,9 @@ PaletteMatch palette_match(const Item& item, const std::string& query) {
 std::vector<Item> items_of(PanelContext& c, const std::string& text) {
   std::vector<Item> all;
   for (const ActionInfo& row : action_table()) {
-    if (row.action == Action::kPalette || row.action == Action::kEscape) continue;
+    if (row.action == action::kPalette || row.action == action::kEscape) continue;
     all.push_back({tr(row.label), row.action, c.line_of(row.action), key_of(row),
-                   c.why_off(row.action), std::string(row.label), std::string(row.name),
+                   c.why_off(row.action), std::string(row.label), std::string(row.action.name),
                    tr(row.what) + " " + std::string(row.what) + " " + std::string(row.more)});
   }
   const bool can_act = c.run.why_not(Needs::kActing).empty();
@@ -89,15 +91,16 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
     for (const sim::NodeView& node : c.view.nodes) {
       if (node.unknown.disk || node.unknown.store) continue;
       all.push_back({.label = tr("Save {1}…", database_name(node.id)),
-                     .request = Action::kEscape,
+                     .request = action::kEscape,
                      .name = "node.database",
                      .database = node.id});
     }
   }
-  for (const LessonEntry& entry : c.lessons) {
+  for (const LessonEntry& entry : c.part<Guide>().lessons()) {
     all.push_back({entry.number.empty() ? tr("Lesson: {1}", entry.title)
                                         : tr("Lesson {1}: {2}", entry.number, entry.title),
                    OpenFile{entry.path}});
+    all.back().is_lesson = true;
   }
   const std::string query = lowered(text.substr(0, 200));
   // "kill" also finds what "crash" finds.

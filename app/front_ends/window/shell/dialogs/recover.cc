@@ -1,5 +1,7 @@
 // The dialog that offers each piece of work that was not saved.
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/shell/dialogs.h"
+#include "app/front_ends/window/shell/requests.h"
 
 namespace ui {
 namespace {

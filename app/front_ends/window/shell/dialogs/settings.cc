@@ -3,8 +3,12 @@
 #include <cmath>
 
 #include "app/classroom/room/wire.h"
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lessons/learning.h"
+#include "app/front_ends/window/features/lessons/requests.h"
+#include "app/front_ends/window/shell/actions.h"
+#include "app/front_ends/window/shell/dialogs.h"
 #include "app/front_ends/window/state/settings.h"
 
 namespace ui {
@@ -29,16 +33,16 @@ void draw_size_row(PanelContext& c, Column& box) {
   if (!larger.enabled) larger.tip.what = tr("This window has room for {1} %", most);
   box.row(
       tr("Size"), about_size(c.state, shown),
-      {piece::button("settings.smaller", {.label = "−"}, c.sends(Action::kSmaller)),
+      {piece::button("settings.smaller", {.label = "−"}, c.sends(action::kSmaller)),
        piece::label(std::to_string(shown) + " %", box.type().code, "100 %"),
-       piece::button("settings.larger", larger, c.sends(Action::kLarger)),
+       piece::button("settings.larger", larger, c.sends(action::kLarger)),
        piece::button("settings.natural", {.label = tr("Natural size"), .kind = ButtonKind::kQuiet},
-                     c.sends(Action::kNaturalSize))});
+                     c.sends(action::kNaturalSize))});
 }
 
 // The button that erases the learner's progress needs two clicks.
 void draw_progress_row(PanelContext& c, Column& box) {
-  const progress::Learnt& learnt = c.learning.memory().learnt();
+  const progress::Learnt& learnt = c.part<Learning>().memory().learnt();
   bool& sure = c.state.dialog.sure;
   const ButtonOptions forget{.label = sure ? tr("Yes, forget it all") : tr("Forget it…"),
                              .kind = sure ? ButtonKind::kDanger : ButtonKind::kPlain,
@@ -57,15 +61,15 @@ Piece theme_choice(const PanelContext& c, std::string name) {
   const std::string_view theme = c.state.theme->name;
   return piece::choice(
       std::move(name),
-      {{tr_later("Dark"), theme == "dark", c.sends(Action::kDark)},
-       {tr_later("Light"), theme == "light", c.sends(Action::kLight)},
-       {tr_later("Projector"), theme == "projector", c.sends(Action::kProjector)}});
+      {{tr_later("Dark"), theme == "dark", c.sends(action::kDark)},
+       {tr_later("Light"), theme == "light", c.sends(action::kLight)},
+       {tr_later("Projector"), theme == "projector", c.sends(action::kProjector)}});
 }
 
 Piece language_choice(const PanelContext& c, std::string name) {
   const bool chinese = c.state.language == words::Language::kChinese;
-  return piece::choice(std::move(name), {{tr_later("English"), !chinese, c.sends(Action::kEnglish)},
-                                         {tr_later("中文"), chinese, c.sends(Action::kChinese)}});
+  return piece::choice(std::move(name), {{tr_later("English"), !chinese, c.sends(action::kEnglish)},
+                                         {tr_later("中文"), chinese, c.sends(action::kChinese)}});
 }
 
 }  // namespace
@@ -74,7 +78,7 @@ void draw_settings(PanelContext& c, DialogBox& box) {
   UiState& state = c.state;
   box.row(tr("Theme"), "", {theme_choice(c, "settings.theme")});
   box.row(tr("Dark picture in demo mode"), tr("until Raftarium ends"),
-          {piece::toggle("settings.dark_picture", state.demo.dark)});
+          {piece::toggle("settings.dark_picture", state.own<DemoState>().dark)});
   box.row(tr("Language"), "", {language_choice(c, "settings.language")});
   draw_size_row(c, box);
   box.row(tr("Reduced motion"), tr("messages go in steps, nothing pulses"),

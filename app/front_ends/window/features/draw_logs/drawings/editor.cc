@@ -1,7 +1,8 @@
 // The logs that the mouse edits, and the row of values that opens above a cell.
 #include <algorithm>
 
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/draw_logs/requests.h"
 #include "app/front_ends/window/features/draw_logs/set_up.h"
 #include "app/pictures/scene/log_cells.h"
 #include "raft/node_name.h"
@@ -40,7 +41,7 @@ Tip tip_of(const Draft& draft, const drawn::Cell& cell) {
 
 class LogsEditor {
  public:
-  LogsEditor(PanelContext& c, Surface& s) : c_(c), s_(s), draft_(c.setting_up->draft()) {}
+  LogsEditor(PanelContext& c, Surface& s) : c_(c), s_(s), draft_(c.part<SettingUp>().draft()) {}
 
   // Returns the cursor's box if it is in sight.
   std::optional<Box> draw() {
@@ -187,7 +188,7 @@ class LogsEditor {
 };
 
 void draw_choice(PanelContext& c, Surface& s, const Box& box, const drawn::Edit& edit) {
-  Draft& draft = c.setting_up->draft();
+  Draft& draft = c.part<SettingUp>().draft();
   const bool entry = edit.cell.kind == CellKind::kEntry, removes = entry && edit.value == 0;
   const std::string text =
       removes ? tr("remove") : presenting::value_text(edit.cell.kind, edit.value);
@@ -220,7 +221,7 @@ void draw_choice(PanelContext& c, Surface& s, const Box& box, const drawn::Edit&
 // It opens above the cell, because people draw from the top down.
 void draw_chooser(PanelContext& c, const drawn::Cell& cell, const Box& at) {
   constexpr float kHigh = 40, kPad = 7, kRemove = 60;
-  Draft& draft = c.setting_up->draft();
+  Draft& draft = c.part<SettingUp>().draft();
   const std::vector<std::uint64_t> values = drawn::values_for(draft.drawing(), cell);
   const bool entry = cell.kind == CellKind::kEntry;
   const float fixed = 2 * kPad + (entry ? kRemove : -4.0F),
@@ -247,11 +248,11 @@ void draw_chooser(PanelContext& c, const drawn::Cell& cell, const Box& at) {
 
 float logs_editor_height(const PanelContext& c) {
   return kEditorTitle - 8 + kEditorFoot +
-         presenting::editor_height(c.setting_up->draft().drawing().size(), c.layout.tabbed);
+         presenting::editor_height(c.part<SettingUp>().draft().drawing().size(), c.layout.tabbed);
 }
 
 void draw_logs_editor(PanelContext& c, const Box& box) {
-  Draft& draft = c.setting_up->draft();
+  Draft& draft = c.part<SettingUp>().draft();
   std::optional<Box> cursor;
   {
     Pane s(c.gui, "###set_up_logs", box, c.gui.theme->panel);

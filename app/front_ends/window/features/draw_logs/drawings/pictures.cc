@@ -1,7 +1,9 @@
 #include <algorithm>
 
+#include "app/front_ends/window/common/scaled_copy.h"
 #include "app/front_ends/window/features/draw_logs/set_up.h"
 #include "app/pictures/log_drawings/drawn_ring.h"
+#include "app/teaching/exercises/sheets.h"
 #include "raft/node_name.h"
 
 namespace ui::drawing {
@@ -24,13 +26,9 @@ std::string ring_sentence(const Draft& draft) {
 
 }  // namespace
 
-void draw_edge(PanelContext& c, const char* id, const scene::Box& box) {
-  const Pane line(c.gui, id, box, c.gui.theme->divider);
-}
-
 void draw_ballot_ring(PanelContext& c, const scene::Box& box) {
   constexpr float kWords = 56, kMargin = 24;
-  Draft& draft = c.setting_up->draft();
+  Draft& draft = c.part<SettingUp>().draft();
   Pane s(c.gui, "###set_up_ring", box, c.gui.theme->canvas);
   const std::vector<scene::Box> nodes = presenting::draw_drawn_ring(
       s.pen(), {0, 12, s.w(), s.h() - kWords - 16}, draft.drawing(),
@@ -81,6 +79,21 @@ Piece voters(const drawn::Ballot& ballot, std::size_t candidate, std::size_t nod
       s.list().rect({x + pitch + kBar / 2 - 1, box.y, 2, box.h}, 0, {.fill = t.ink});
       x += kBar;
     }
+  });
+}
+
+Piece sheet_preview(PanelContext& c, float width) {
+  constexpr float kRestOfDialog = 260, kLeast = 200, kUnseenMargin = 30;
+  const float scale = width / (exercises::kPage.x - 2 * kUnseenMargin);
+  const float height = std::min(std::max(c.layout.h - kRestOfDialog, kLeast),
+                                scale * (exercises::kPage.y - kUnseenMargin));
+  return piece::strip(height, [&c, scale](Surface& s, const scene::Box& box) {
+    s.list().rect(box, 0, {.fill = {255, 255, 255, 255}, .stroke = s.t().control});
+    s.list().push_clip(box);
+    copy_scaled(c.part<SettingUp>().exercising().preview(s.list().measure()),
+                {box.x - scale * kUnseenMargin, box.y - scale * kUnseenMargin}, scale, Texts::kKept,
+                s.list());
+    s.list().pop_clip();
   });
 }
 

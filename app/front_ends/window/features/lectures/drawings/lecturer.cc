@@ -5,13 +5,16 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/drawings/lecturer_parts.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lectures/panels/class_view.h"
 #include "app/front_ends/window/features/lectures/panels/hall.h"
+#include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 
@@ -73,18 +76,19 @@ std::string clock_text(std::uint64_t seconds) {
 
 // The actions that a lecturer needs seldom. All others are in the palette, and keep their keys.
 void draw_lecturer_menu(PanelContext& c, ImVec2 at) {
-  constexpr std::array kActions = {Action::kSecondWindow, Action::kDemo,       Action::kRoom,
-                                   Action::kPropose,      Action::kSceneStart, Action::kLessonStart,
-                                   Action::kRestartClock, Action::kLessons,    Action::kPalette,
-                                   Action::kNotes};
+  constexpr std::array kActions = {action::kSecondWindow, action::kDemo,       action::kRoom,
+                                   action::kPropose,      action::kSceneStart, action::kLessonStart,
+                                   action::kRestartClock, action::kLessons,    action::kPalette,
+                                   action::kNotes};
   if (!ImGui::IsPopupOpen("lecturer")) return;
   std::vector<MenuItem> items;
   for (const Action action : kActions) {
     const ActionInfo& row = info(action);
     const auto* does = std::get_if<OnWindow>(&row.does);
     const std::string why_off = c.why_off(action);
-    items.push_back({"notes." + std::string(row.name), tr(row.label), key_of(row), why_off.empty(),
-                     does != nullptr && does->on != nullptr && does->on(c.state), why_off});
+    items.push_back({"notes." + std::string(row.action.name), tr(row.label), key_of(row),
+                     why_off.empty(), does != nullptr && does->on != nullptr && does->on(c.state),
+                     why_off});
   }
   if (const int chosen = menu(c.gui, "lecturer", at, "", items); chosen >= 0)
     c.out.emplace_back(kActions[static_cast<std::size_t>(chosen)]);
@@ -99,7 +103,7 @@ void draw_lecturer_head(PanelContext& c, const LecturerLayout& l,
     const Type& type = column.type();
     scene::Style figures = bold(type.figure);
     figures.size = c.layout.small ? 20 : 30;
-    const std::uint64_t seconds = c.lecture.seconds();
+    const std::uint64_t seconds = c.part<Lecture>().seconds();
     const std::string plan =
         lecture == nullptr || c.layout.narrow
             ? ""
@@ -112,7 +116,7 @@ void draw_lecturer_head(PanelContext& c, const LecturerLayout& l,
                  piece::located(more, piece::button("lecture.more", {.label = tr("More…")},
                                                     [&opens_menu] { opens_menu = true; })),
                  piece::button("notes.end", {.label = tr("End the lecture")},
-                               c.sends(Action::kEndLecture))});
+                               c.sends(action::kEndLecture))});
   });
   if (opens_menu) ImGui::OpenPopup("lecturer");
   draw_lecturer_menu(c, s.at(more.x, more.bottom() + 4));
@@ -127,15 +131,16 @@ void draw_next_press(PanelContext& c, const LecturerLayout& l, presenting::Lectu
                        colored(column.type().heading, column.theme().ink2))});
     });
   }
-  const presenting::Lecture::Upcoming upcoming = lecture.upcoming(wall::covers(c.classroom.host()));
+  const presenting::Lecture::Upcoming upcoming =
+      lecture.upcoming(wall::covers(c.part<Classroom>().host()));
   const float high = l.next.h - l.sees.h;
   Pane s(c.gui, "###notes_next", {l.next.x, l.next.y + l.sees.h, high / kSlideShape, high},
          c.gui.theme->panel);
   if (upcoming.sight == nullptr) return;
   const presenting::Sight sight =
-      wall::preview(*upcoming.sight, c.audience->voters(), upcoming.answers);
-  c.audience->draw(Audience::Place::kNextPress, {s.list(), scene::projector_theme()},
-                   {0, 0, s.w(), s.h()}, sight);
+      wall::preview(*upcoming.sight, c.part<Audience>().voters(), upcoming.answers);
+  c.part<Audience>().draw(Audience::Place::kNextPress, {s.list(), scene::projector_theme()},
+                          {0, 0, s.w(), s.h()}, sight);
   s.flush();
   s.list().rect({0, 0, s.w(), s.h()}, 0, {.stroke = s.t().divider, .width = 2});
 }
@@ -172,7 +177,7 @@ void draw_lecture_notes(PanelContext& c, const scene::Box& box, presenting::Lect
                         "runs in their order, with minutes."),
                      column.type().soft);
   } else {
-    column.paragraph(lecture->upcoming(wall::covers(c.classroom.host())).remark,
+    column.paragraph(lecture->upcoming(wall::covers(c.part<Classroom>().host())).remark,
                      column.type().soft);
     column.gap(Gap::kLarge);
     const presenting::SceneScript& script = lecture->script();
@@ -188,7 +193,7 @@ void draw_lecture_notes(PanelContext& c, const scene::Box& box, presenting::Lect
                         script.lesson->file);
     }
   }
-  if (c.classroom.host() != nullptr || c.classroom.has_tallies()) {
+  if (c.part<Classroom>().host() != nullptr || c.part<Classroom>().has_tallies()) {
     column.gap(Gap::kLarge);
     add_room_controls(c, column);
   }
@@ -198,7 +203,8 @@ void draw_lecture_notes(PanelContext& c, const scene::Box& box, presenting::Lect
 }  // namespace
 
 void draw_lecturer_screen(PanelContext& c) {
-  presenting::Lecture* const lecture = c.audience->sees_lecture() ? c.lecture.now() : nullptr;
+  presenting::Lecture* const lecture =
+      c.part<Audience>().sees_lecture() ? c.part<Lecture>().now() : nullptr;
   const LecturerLayout l = lay_lecturer(c.layout, lecture != nullptr);
   draw_lecturer_head(c, l, lecture);
   {

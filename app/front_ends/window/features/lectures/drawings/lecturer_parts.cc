@@ -5,11 +5,15 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/hands.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lectures/panels/class_controls.h"
+#include "app/front_ends/window/features/lectures/requests.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
 
 namespace ui {
 namespace {
@@ -18,31 +22,31 @@ constexpr float kBetweenButtons = 8;
 
 // Returns "" if the key does nothing more.
 std::string main_button_label(const PanelContext& c, presenting::Lecture* lecture) {
-  const host::Host* host = c.classroom.host();
+  const host::Host* host = c.part<Classroom>().host();
   if (host != nullptr && host->screen() == host::Screen::kGame) return tr("Back to the lecture");
   if (wall::invites(host)) return tr("Put the code away");
   if (lecture != nullptr) return lecture->upcoming().button;
-  return c.audience->board().question.open ? tr("Show the answer") : tr("Next moment");
+  return c.part<Audience>().board().question.open ? tr("Show the answer") : tr("Next moment");
 }
 
 void draw_main_buttons(PanelContext& c, Surface& s, const scene::Box& box,
                        presenting::Lecture* lecture) {
   const scene::Box back{box.x, box.y, button_width(s, tr("Back"), "") + 16, box.h};
   if (button(s, "lecture.back", back,
-             {.label = tr("Back"), .tip = {key_of(info(Action::kPreviousBookmark))}}))
-    c.out.emplace_back(Action::kPreviousBookmark);
+             {.label = tr("Back"), .tip = {key_of(info(action::kPreviousBookmark))}}))
+    c.out.emplace_back(action::kPreviousBookmark);
   const std::string label = main_button_label(c, lecture),
-                    key = key_of(info(Action::kNextBookmark));
+                    key = key_of(info(action::kNextBookmark));
   const scene::Box main{back.right() + kBetweenButtons, box.y, box.w - back.w - kBetweenButtons,
                         box.h};
   // After a lesson that was opened in between, the playlist goes on.
-  const bool ends = label.empty() && (c.lecture.playlist() == nullptr ||
-                                      &lecture->playlist() == c.lecture.playlist());
+  const bool ends = label.empty() && (c.part<Lecture>().playlist() == nullptr ||
+                                      &lecture->playlist() == c.part<Lecture>().playlist());
   ButtonOptions options{.label = label, .kind = ButtonKind::kPrimary};
   if (label.empty()) options.label = ends ? tr("End the lecture") : tr("Back to the lecture");
   if (!ends && button_width(s, options.label, key) <= main.w) options.key = key;
   if (button(s, "lecture.next", main, options))
-    c.out.emplace_back(ends ? Action::kEndLecture : Action::kNextBookmark);
+    c.out.emplace_back(ends ? action::kEndLecture : action::kNextBookmark);
 }
 
 void add_speed(PanelContext& c, Column& column) {
@@ -63,10 +67,10 @@ void add_speed(PanelContext& c, Column& column) {
 }
 
 void add_votes(PanelContext& c, Column& column, const lesson::Predict& asked) {
-  UiState::Presenter& presenter = c.state.presenter;
-  Hands hands = count_hands(presenter.hands, asked.choices.size());
+  auto& hall = c.state.own<HallState>();
+  Hands hands = count_hands(hall.hands, asked.choices.size());
   std::string turnout = hands.all > 0 ? tr("{1} hands", hands.all) : tr("The class's answers");
-  const host::Host* host = c.classroom.host();
+  const host::Host* host = c.part<Classroom>().host();
   const host::Poll* poll = host == nullptr || hands.all > 0 ? nullptr : host->polls().shown();
   const bool again = poll != nullptr && poll->question.second;
   if (poll != nullptr) {
@@ -75,17 +79,18 @@ void add_votes(PanelContext& c, Column& column, const lesson::Predict& asked) {
     turnout = tr("{1} of {2} have voted", hands.all, std::max(hands.all, phones));
   }
   const Type& type = column.type();
-  const ButtonOptions show{.label = tr(presenter.bars ? "Hide" : "Show"),
-                           .kind = presenter.bars ? ButtonKind::kChosen : ButtonKind::kPlain,
+  const ButtonOptions show{.label = tr(hall.bars ? "Hide" : "Show"),
+                           .kind = hall.bars ? ButtonKind::kChosen : ButtonKind::kPlain,
                            .tip = {tr("The class sees the bars")}};
-  const bool secret = !presenter.bars && (poll == nullptr || !c.audience->board().question.decided);
+  const bool secret =
+      !hall.bars && (poll == nullptr || !c.part<Audience>().board().question.decided);
   column.line(
       {piece::text(turnout, type.heading),
        secret && !c.layout.small ? piece::text(tr("Only you see this"), type.soft) : piece::none(),
        piece::fill(),
        piece::exactly(Share::kQuarter,
-                      piece::input("notes.hands", presenter.hands, {.hint = tr("hands: 3 22 16")})),
-       piece::button("notes.bars", show, [&presenter] { presenter.bars = !presenter.bars; })});
+                      piece::input("notes.hands", hall.hands, {.hint = tr("hands: 3 22 16")})),
+       piece::button("notes.bars", show, [&hall] { hall.bars = !hall.bars; })});
   column.gap(Gap::kSmall);
   column.grid(asked.choices.size(), 4, Cell::kField, [&](Column& cell, std::size_t i) {
     const lesson::Choice& choice = asked.choices[i];
@@ -143,7 +148,7 @@ void draw_scene_card(PanelContext& c, Surface& s, const scene::Box& card,
   const float end = s.list().text_within(card.x + rim, upper,
                                          fits ? title : std::to_string(number + 1), room, head);
   if (done) return scene::draw_icon(s.pen(), scene::Icon::kCheck, card.x + rim + 7, lower, t.ink3);
-  std::string time = here ? tr("{1} min left", lecture.minutes_left(c.lecture.seconds()))
+  std::string time = here ? tr("{1} min left", lecture.minutes_left(c.part<Lecture>().seconds()))
                           : tr("{1} min", planned.minutes);
   if (const std::string longer = time + " · " + tr("optional"); planned.optional && !here)
     time = s.list().width(longer, soft) <= room ? longer : time + "?";
@@ -163,19 +168,19 @@ void draw_lecture_buttons(PanelContext& c, const scene::Box& box, presenting::Le
 void draw_lecture_bar(PanelContext& c, const scene::Box& box) {
   // The labels are 14 to 16 units high, like the screen's other text.
   const float scale = std::clamp(box.w / 1200, 14.0F / 24, 16.0F / 24);
-  if (!c.audience->acting().is_on()) return;
+  if (!c.part<Audience>().acting().is_on()) return;
   Pane s(c.gui, "###notes_bar", box.inset(-4), {});
   draw_class_controls(c, s, s.t(), Acting::Screen::kLecturerBar,
-                      {{{4, 4, box.w, box.h}, scale}, c.audience->sight(), {}});
+                      {{{4, 4, box.w, box.h}, scale}, c.part<Audience>().sight(), {}});
 }
 
 void draw_lecture_status(PanelContext& c, const scene::Box& box,
                          const presenting::Lecture* lecture) {
   Pane s(c.gui, "###notes_status", box, {}, true);
   Column column(s, 0, Gap::kSmall);
-  const lesson::Predict* asked = c.audience->board().question.predict;
-  Acting& acting = c.audience->acting();
-  if (c.state.demo.console > 0) {
+  const lesson::Predict* asked = c.part<Audience>().board().question.predict;
+  Acting& acting = c.part<Audience>().acting();
+  if (c.state.own<DemoState>().console > 0) {
     draw_console(c, s, column.picture(32));
   } else if (c.state.notice.empty() && asked == nullptr && acting.is_on() &&
              acting.offered(false).rewires) {

@@ -4,6 +4,8 @@
 #include <vector>
 
 #include "app/front_ends/window/features/lectures/editor/screen.h"
+#include "app/front_ends/window/features/lectures/requests.h"
+#include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
@@ -28,7 +30,7 @@ void draw_origin(PanelContext& c, LectureEditor& editor, Surface& s, const scene
   if (!ImGui::IsPopupOpen("origin")) return;
   std::vector<MenuItem> items;
   std::vector<std::string> paths;
-  for (const LessonEntry& entry : c.lessons) {
+  for (const LessonEntry& entry : c.part<Guide>().lessons()) {
     if (!entry.lecture) continue;
     items.push_back({"editor.origin:" + entry.name, entry.title});
     paths.push_back(entry.path);
@@ -65,7 +67,7 @@ std::vector<const LessonEntry*> lessons_matching(const PanelContext& c, LectureV
                                                  const std::string& search) {
   std::multimap<std::size_t, const LessonEntry*, std::greater<>> ranked;
   const std::string wanted = characters::in_small_letters(characters::with_plain_blanks(search));
-  for (const LessonEntry& entry : c.lessons) {
+  for (const LessonEntry& entry : c.part<Guide>().lessons()) {
     std::size_t least = entry.lecture ? 0 : SIZE_MAX;
     for (std::string_view rest = lesson::trimmed(wanted); least > 0 && !rest.empty();)
       least = std::min(least, relevance_of_lesson(view, entry, lesson::take_word(rest)));

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/front_ends/window/features/lectures/editor/screen.h"
+#include "app/front_ends/window/features/lectures/requests.h"
 #include "app/support/files/text_file.h"
 
 namespace ui::lecture_screen {

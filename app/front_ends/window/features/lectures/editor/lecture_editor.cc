@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/front_ends/window/common/action_names.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lectures/requests.h"
 #include "app/front_ends/window/features/sharing/exporting.h"
 #include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/state/file_dialog.h"
@@ -22,13 +24,11 @@ using presenting::DraftScene;
 using presenting::LectureDraft;
 using words::tr;
 
-LectureEditor::LectureEditor(const Parts& parts, std::function<void()> shows_lectures)
-    : parts_(parts),
-      shows_lectures_(std::move(shows_lectures)),
-      file_(parts.state, parts.files.leaving(), [this] { show(); }) {}
+LectureEditor::LectureEditor(const Parts& parts)
+    : parts_(parts), file_(parts.state, parts.files.leaving(), [this] { show(); }) {}
 
 void LectureEditor::show() {
-  shows_lectures_();
+  lectures_wanted.send();
   parts_.state.playing = false;
   open_ = true;
   waits_ = false;
@@ -351,16 +351,11 @@ void LectureEditor::take_file(const std::string& path) {
   close_dialog_if(parts_.state, add_file(os::normal(os::absolute(path))));
 }
 
-bool LectureEditor::takes(Action action) const {
-  return is_shown() && (action == Action::kSave || action == Action::kSaveAs ||
-                        action == Action::kUndo || action == Action::kRedo);
-}
-
 void LectureEditor::perform(Action action) {
   parts_.state.notice.clear();
-  if (action == Action::kSave) return file_.save_again();
-  if (action == Action::kSaveAs) return file_.save_under_another_name();
-  action == Action::kUndo ? file_.undo() : file_.redo();
+  if (action == action::kSave) return file_.save_again();
+  if (action == action::kSaveAs) return file_.save_under_another_name();
+  action == action::kUndo ? file_.undo() : file_.redo();
   view.step.reset();
   view.drag.reset();
   view.reveals = 2;

@@ -11,6 +11,7 @@
 
 #include "app/front_ends/window/common/requests.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_file.h"
+#include "app/front_ends/window/features/lectures/requests.h"
 #include "app/teaching/own_lecture/scene_preview.h"
 
 namespace ui {
@@ -80,7 +81,10 @@ class LectureEditor {
     Exporting& exporting;
   };
   // `shows_lectures` opens "Teach a class", which the editor then covers.
-  LectureEditor(const Parts& parts, std::function<void()> shows_lectures);
+  explicit LectureEditor(const Parts& parts);
+
+  // Sent when the welcome screen is to show its page of lectures, which the editor belongs to.
+  Signal<> lectures_wanted;
 
   bool is_shown() const { return open_ && parts_.state.welcome_open; }
   // The lecture stays in the editor, also if it is not saved.
@@ -95,9 +99,7 @@ class LectureEditor {
   void carry_out(const EditLecture& request);
   // Opens a playlist, and adds any other file as a scene.
   void take_file(const std::string& path);
-  // Returns true for Save, Undo and the like while the editor is shown. They act on the lecture
-  // then.
-  bool takes(Action action) const;
+  // Save, Save as, Undo or Redo. While the editor is shown, they work on its lecture.
   void perform(Action action);
   // Handles the arrow keys and Delete.
   void take_keys();
@@ -129,7 +131,6 @@ class LectureEditor {
   const presenting::DraftScene* next_without_preview() const;
 
   Parts parts_;
-  std::function<void()> shows_lectures_;
   LectureFile file_;
   bool open_ = false, waits_ = false;
   // The user's run as "Current run" has last added it.

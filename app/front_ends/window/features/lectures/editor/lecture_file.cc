@@ -76,7 +76,7 @@ std::string LectureFile::first_file_name() const {
   return stem_of_title(name(), "lecture") + ".playlist";
 }
 
-std::string LectureFile::file_name() const {
+std::string LectureFile::title() const {
   return path().empty() ? first_file_name() : split_path(path()).rest;
 }
 
@@ -159,7 +159,7 @@ Result<std::string> LectureFile::write_rehearsal() {
   if (rehearsals_.empty()) {
     RAFT_TRY_ASSIGN(rehearsals_, make_scratch_folder());
   }
-  const std::string playlist = rehearsals_ + "/" + file_name();
+  const std::string playlist = rehearsals_ + "/" + title();
   presenting::LectureDraft copy = now_.draft;
   copy.comment_out_unknown();
   RAFT_TRY(copy.gather_beside(playlist));

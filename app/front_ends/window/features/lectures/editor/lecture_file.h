@@ -45,7 +45,7 @@ class LectureFile final : public TextWork {
   // Writes the lecture as it is now into a temporary folder, and returns the playlist's path.
   Result<std::string> write_rehearsal();
   // The name of its file, or the name that Save will propose.
-  std::string file_name() const;
+  std::string title() const override;
 
   // Returns once the name of a shipped lesson that a file beside the saved playlist now replaces.
   std::string take_replaced_lesson() { return std::exchange(replaced_, ""); }

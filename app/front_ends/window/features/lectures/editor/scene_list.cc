@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "app/front_ends/window/features/lectures/editor/screen.h"
+#include "app/front_ends/window/features/lectures/requests.h"
 
 namespace ui::lecture_screen {
 namespace {

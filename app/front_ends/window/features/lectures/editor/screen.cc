@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "app/front_ends/window/features/welcome/drawings/welcome_pictures.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/lectures/requests.h"
 #include "app/front_ends/window/state/leaving.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 
@@ -26,10 +27,10 @@ float draw_top_buttons(PanelContext& c, LectureEditor& editor, Surface& s, scene
   };
   add("editor.save",
       {.label = tr("Save"),
-       .key = roomy ? key_of(info(Action::kSave)) : "",
+       .key = roomy ? key_of(info(action::kSave)) : "",
        .kind = ButtonKind::kPrimary,
        .tip = {tr("Write the playlist, and copy your files beside it")}},
-      Action::kSave);
+      action::kSave);
   add("editor.teach",
       {.label = tr("Teach"),
        .enabled = has_scenes,
@@ -37,7 +38,7 @@ float draw_top_buttons(PanelContext& c, LectureEditor& editor, Surface& s, scene
       EditLecture{LectureEdit::kTeach});
   add("editor.slides", {.label = tr("Slides…"), .enabled = has_scenes},
       EditLecture{LectureEdit::kSlides});
-  add("editor.undo", {.label = tr("Undo"), .enabled = editor.file().can_undo()}, Action::kUndo);
+  add("editor.undo", {.label = tr("Undo"), .enabled = editor.file().can_undo()}, action::kUndo);
   return corner.x;
 }
 
@@ -51,7 +52,7 @@ void draw_top(PanelContext& c, LectureEditor& editor, scene::Box& rest, float ma
   const scene::Box way{margin + 32, 16, s.list().width(back, link) + 12, 32};
   const Touch touch = s.touch("editor.back", way);
   put_line(s, way.x + 6, 32, back, way.w, touch.hovered ? colored(link, s.t().accent) : link);
-  if (touch.clicked) c.out.emplace_back(FromWelcome{FromWelcome::What::kBack});
+  if (touch.clicked) c.out.emplace_back(BackToLectures{});
 
   const float buttons = draw_top_buttons(c, editor, s, {s.w() - margin, two_lines ? 60.0F : 13.0F});
   const float left = std::max(title_left, way.right() + 8),
@@ -67,10 +68,10 @@ void draw_top(PanelContext& c, LectureEditor& editor, scene::Box& rest, float ma
   const std::string saved = " · " + saved_state(file);
   const float room = right - box.right() - 18,
               for_name = room - s.list().width(saved, soft_text(s));
-  const std::string line = for_name < 60 ? saved_state(file)
-                                         : scene::shortened(s.list().measure(), file.file_name(),
-                                                            for_name - 2, soft_text(s)) +
-                                               saved;
+  const std::string line =
+      for_name < 60
+          ? saved_state(file)
+          : scene::shortened(s.list().measure(), file.title(), for_name - 2, soft_text(s)) + saved;
   if (room > 60) put_line(s, box.right() + 14, 32, line, room, soft_text(s));
 }
 

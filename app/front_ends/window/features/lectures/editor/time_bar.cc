@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/features/lectures/editor/screen.h"
+#include "app/front_ends/window/features/lectures/requests.h"
 
 namespace ui::lecture_screen {
 namespace {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/front_ends/window/features/lectures/audience.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "raft/node_name.h"
 
 namespace ui {
@@ -32,21 +33,22 @@ std::string widget_of_mark(const class_picture::Mark& mark) {
 
 // The marks stay until the next frame, because Audience keeps them.
 void name_class_marks(PanelContext& c, const Surface& s, const class_picture::Marks& marks) {
-  c.gui.widgets.add_later([&marks, origin = s.at(0, 0), k = c.gui.k, wall = c.gui.picture,
-                           asks = c.audience->board().question.open](WidgetRegistry::Places& all) {
-    for (const class_picture::Mark& mark : marks) {
-      const std::string name = widget_of_mark(mark);
-      if (name.empty() || (mark.kind == class_picture::MarkKind::kOption && !asks)) continue;
-      all[(wall ? "wall." : "") + name] = {
-          {origin.x + k * mark.box.x, origin.y + k * mark.box.y},
-          {origin.x + k * mark.box.right(), origin.y + k * mark.box.bottom()}};
-    }
-  });
+  c.gui.widgets.add_later(
+      [&marks, origin = s.at(0, 0), k = c.gui.k, wall = c.gui.picture,
+       asks = c.part<Audience>().board().question.open](WidgetRegistry::Places& all) {
+        for (const class_picture::Mark& mark : marks) {
+          const std::string name = widget_of_mark(mark);
+          if (name.empty() || (mark.kind == class_picture::MarkKind::kOption && !asks)) continue;
+          all[(wall ? "wall." : "") + name] = {
+              {origin.x + k * mark.box.x, origin.y + k * mark.box.y},
+              {origin.x + k * mark.box.right(), origin.y + k * mark.box.bottom()}};
+        }
+      });
 }
 
 // The overlay reads the mouse itself. These widgets are for Tab, Enter, tooltips and the UI dump.
 void add_button_widgets(PanelContext& c, Surface& s, Overlay& overlay) {
-  Acting& acting = c.audience->acting();
+  Acting& acting = c.part<Audience>().acting();
   for (const class_picture::ButtonFace* button : overlay.buttons()) {
     const scene::Box& box = button->box;
     if (c.gui.picture) {
@@ -80,7 +82,7 @@ Overlay::Pointer pointer_on(const PanelContext& c, const Surface& s, const Overl
 std::optional<std::size_t> draw_class_controls(PanelContext& c, Surface& s,
                                                const scene::Theme& theme, Acting::Screen screen,
                                                const Overlay::Ground& ground) {
-  Acting& acting = c.audience->acting();
+  Acting& acting = c.part<Audience>().acting();
   Overlay& overlay = acting.overlay(screen);
   const scene::Pen pen{s.list(), theme};
   overlay.lay(s.list().measure(), ground, acting.offered(overlay.is_visible()));

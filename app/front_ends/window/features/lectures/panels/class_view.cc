@@ -3,10 +3,14 @@
 #include <optional>
 #include <string>
 
+#include "app/front_ends/window/features/draw_logs/requests.h"
+#include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/panels/class_controls.h"
 #include "app/front_ends/window/features/lectures/panels/hall.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "raft/node_name.h"
 
 namespace ui {
@@ -16,9 +20,9 @@ using class_picture::Mark;
 using class_picture::MarkKind;
 
 void pick_class_option(PanelContext& c, std::size_t place) {
-  if (!c.audience->board().question.open) return;
-  if (c.audience->sees_lecture()) {
-    c.out.emplace_back(Action::kNextBookmark);
+  if (!c.part<Audience>().board().question.open) return;
+  if (c.part<Audience>().sees_lecture()) {
+    c.out.emplace_back(action::kNextBookmark);
   } else {
     c.out.emplace_back(AnswerProblem{place});
   }
@@ -31,41 +35,33 @@ Acting::Screen screen_of(const PanelContext& c) {
 
 }  // namespace
 
-void touch_class_marks(PanelContext& c, Surface& s, const class_picture::Marks& marks) {
-  UiState& state = c.state;
-  const bool acts = !state.shown.hides_run();
+namespace {
+
+void touch_options_and_nodes(PanelContext& c, Surface& s, const class_picture::Marks& marks) {
   for (const Mark& mark : marks) {
-    if (mark.kind == MarkKind::kOption && c.audience->board().question.open &&
+    if (mark.kind == MarkKind::kOption && c.part<Audience>().board().question.open &&
         s.touch("question.answer:" + std::to_string(mark.number + 1), mark.box).clicked)
       pick_class_option(c, static_cast<std::size_t>(mark.number));
-    if (mark.kind != MarkKind::kNode || !acts) continue;
-    const scene::Target target = scene::Target::of_node(mark.node);
-    const Touch touch = s.touch("node:" + raft::node_name(mark.node), mark.box, true, false);
-    // In a puzzle or a game, a node has no buttons.
-    if (touch.right_clicked || (touch.clicked && (c.layout.class_picture || c.layout.notes))) {
-      open_menu_on(state, target);
-    } else if (touch.clicked) {
-      state.selected = state.selected == target ? scene::Target{} : target;
-      if (state.shown.has(Show::kStep) && state.selected == target) show_selection(state);
-    }
   }
-  if (s.touch("stage", {0, 0, s.w(), s.h()}, true, false).clicked) state.selected = {};
+  touch_class_marks(c, s, marks);
 }
+
+}  // namespace
 
 void draw_class_view(PanelContext& c, const scene::Box& box, const scene::Theme& theme) {
   Pane s(c.gui, "###class", box, {});
   const scene::Box all{0, 0, s.w(), s.h()};
   const scene::Pen pen{s.list(), theme};
-  if (wall::invites(c.classroom.host()))
-    return wall::draw_invitation(pen, all, *c.classroom.host());
-  Acting& acting = c.audience->acting();
+  if (wall::invites(c.part<Classroom>().host()))
+    return wall::draw_invitation(pen, all, *c.part<Classroom>().host());
+  Acting& acting = c.part<Audience>().acting();
   // A slide makes room for the bar only on the screen that shows the bar.
   std::optional<presenting::Sight> raised;
   if (acting.is_on() && acting.overlay(screen_of(c)).needs_room() &&
-      !c.audience->sight().words.above_bar)
-    raised.emplace(c.audience->sight()).words.above_bar = true;
-  const presenting::Sight& sight = raised ? *raised : c.audience->sight();
-  const class_picture::Marks& marks = c.audience->draw(
+      !c.part<Audience>().sight().words.above_bar)
+    raised.emplace(c.part<Audience>().sight()).words.above_bar = true;
+  const presenting::Sight& sight = raised ? *raised : c.part<Audience>().sight();
+  const class_picture::Marks& marks = c.part<Audience>().draw(
       c.gui.picture ? Audience::Place::kSecondWindow : Audience::Place::kThisWindow, pen, all,
       sight);
   s.flush();
@@ -77,11 +73,11 @@ void draw_class_view(PanelContext& c, const scene::Box& box, const scene::Theme&
     if (option) pick_class_option(c, *option);
     // A button lights up by itself, and the pointer's ring would cover its label.
     if (acting.overlay(screen_of(c)).has_pointer_on_buttons()) {
-      c.state.presenter.pointing.seconds = 0;
+      c.state.own<HallState>().pointing.seconds = 0;
       return;
     }
   } else if (!c.gui.picture) {
-    touch_class_marks(c, s, marks);
+    touch_options_and_nodes(c, s, marks);
   }
   point_for_class(c, s);
 }

@@ -1,4 +1,4 @@
-// The picture that the class sees, as a panel. It takes the clicks on nodes and options.
+// The panels of a lecture.
 #pragma once
 
 #include "app/front_ends/window/common/panels.h"
@@ -6,14 +6,16 @@
 
 namespace ui {
 
+// The picture that the class sees. It takes the clicks on nodes and options.
 void draw_class_view(PanelContext& c, const scene::Box& box, const scene::Theme& theme);
 
-// Takes the clicks on the nodes and options of a class picture that is drawn on `s`.
-void touch_class_marks(PanelContext& c, Surface& s, const class_picture::Marks& marks);
-
-// --- step_stage.cc
-void draw_step_stage(PanelContext& c, Surface& s, scene::Box box, float margin);
-// Returns the message of the open answer, or else that of the step.
-presenting::MarkedMessage marked_message(const PanelContext& c);
+// Demo mode, and the window for the class.
+void draw_demo(PanelContext& c);
+// Draws the last event and its reason in large letters.
+void draw_caption(PanelContext& c);
+// Fills the window.
+void draw_lecturer_screen(PanelContext& c);
+// The buttons of an open room, for the notes and for its dialog.
+void add_room_controls(PanelContext& c, Column& column);
 
 }  // namespace ui

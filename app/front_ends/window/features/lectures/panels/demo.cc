@@ -4,9 +4,12 @@
 
 #include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/common/panels.h"
+#include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lectures/panels/class_view.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/term_mark.h"
@@ -19,7 +22,7 @@ namespace {
 // Draws the title of the last bookmark at the left, and the leader at the right.
 void draw_head(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
-  const UiState::Demo& demo = c.state.demo;
+  const DemoState& demo = c.state.own<DemoState>();
   const float wide = std::max(80.0f, c.layout.w / 2 - 150);
   if (!demo.title.empty()) {
     Pane s(c.gui, "###demo_title", {0, 0, wide, c.layout.header.h}, {});
@@ -59,7 +62,7 @@ void draw_head(PanelContext& c) {
 void draw_tape(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
   Pane s(c.gui, "###demo_tape", c.layout.time, t.canvas);
-  scene::TapeInput input = c.tape.input;
+  scene::TapeInput input = c.readings.tape.input;
   input.kept.clear();
   input.form = scene::TapeForm::kFull;
   input.name = tr(c.state.playing ? "playing" : "stopped");
@@ -101,11 +104,11 @@ void draw_demo_corner(PanelContext& c) {
   if (c.gui.picture) return;
   const ImVec2 mouse = ImGui::GetIO().MousePos;
   const bool beside = mouse.y >= 0 && mouse.y < 2 * kHigh * c.gui.k &&
-                      mouse.x > 0.7F * c.gui.display.x && c.why_off(Action::kDemoParts).empty();
+                      mouse.x > 0.7F * c.gui.display.x && c.why_off(action::kDemoParts).empty();
   const std::string notice = c.layout.class_picture ? c.state.notice : "";
   if (!beside && notice.empty()) return;
   const std::string label =
-      c.state.demo.parts ? tr("The class picture") : tr("Ring, logs and tape");
+      c.state.own<DemoState>().parts ? tr("The class picture") : tr("Ring, logs and tape");
   const float wide =
       beside ? 180
              : std::min(c.layout.w, c.gui.fonts->width(notice, 13, scene::Face::kSans, 400) + 24);
@@ -115,7 +118,7 @@ void draw_demo_corner(PanelContext& c) {
   if (!beside) {
     s.list().text_within(12, 16, notice, wide - 20, {.size = 13, .color = s.t().ink2});
   } else if (button(s, "demo.parts", {4, 4, wide - 8, kHigh - 8}, {.label = label})) {
-    c.out.emplace_back(Action::kDemoParts);
+    c.out.emplace_back(action::kDemoParts);
   }
 }
 
@@ -129,7 +132,7 @@ void draw_typed(PanelContext& c) {
   const scene::Box field = scene::Box{0, 0, s.w(), s.h()}.inset(6);
   s.list().rect(field, 6, {.fill = t.sunken, .stroke = t.control, .width = 1.2f * t.line});
   std::string text = console.error.empty() ? console.echo : console.error;
-  if (const presenting::Lecture* lecture = c.lecture.now())
+  if (const presenting::Lecture* lecture = c.part<Lecture>().now())
     text = lesson::with_names(text, lecture->names());
   if (!console.text.empty()) text = console.text;
   s.list().text_within(field.x + 12, s.h() / 2 + 7, "> " + text, field.w - 24,
@@ -142,8 +145,8 @@ void draw_caption(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
   Pane s(c.gui, "###demo_caption", c.layout.caption, t.canvas);
   const scene::Told& told = c.state.told;
-  const bool said = !c.state.demo.note.empty();
-  std::string first = said ? c.state.demo.note : told.what.text();
+  const bool said = !c.state.own<DemoState>().note.empty();
+  std::string first = said ? c.state.own<DemoState>().note : told.what.text();
   std::string second = said ? told.what.text() : told.why.text();
   if (said && !told.why.empty()) second += "; " + told.why.text();
   if (!c.state.shown.has(Show::kDemo) && !c.gui.picture) {
@@ -186,12 +189,12 @@ void draw_caption(PanelContext& c) {
 }
 
 void draw_demo(PanelContext& c) {
-  if (c.state.presenter.black) {
+  if (c.state.own<HallState>().black) {
     const Pane s(c.gui, "###demo_black", {0, 0, c.layout.w, c.layout.h}, {0, 0, 0, 255});
     return;
   }
   if (c.layout.class_picture) {
-    const bool dark = c.state.demo.dark && !c.gui.picture;
+    const bool dark = c.state.own<DemoState>().dark && !c.gui.picture;
     draw_class_view(c, c.layout.stage, dark ? scene::dark_theme() : scene::projector_theme());
   } else {
     draw_stage(c);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string>
 
+#include "app/front_ends/window/features/lectures/actions.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/pictures/class_picture/picture.h"
 
 namespace ui {
@@ -18,27 +20,26 @@ Piece wall_warning(const Column& column, const std::string& text) {
 
 Piece show_here_button(PanelContext& c) {
   return piece::button("notes.show_here",
-                       {.label = tr("Show it here"), .key = key_of(info(Action::kDemo))},
-                       c.sends(Action::kDemo));
+                       {.label = tr("Show it here"), .key = key_of(info(action::kDemo))},
+                       c.sends(action::kDemo));
 }
 
 void add_open_wall(PanelContext& c, Column& column) {
-  UiState::Presenter& presenter = c.state.presenter;
-  const bool projects = presenter.projector == Projector::kSeparate;
+  auto& hall = c.state.own<HallState>();
+  const bool projects = hall.projector == Projector::kSeparate;
   Piece says = piece::text(tr(projects ? "The class sees" : "No projector: this is in a window"),
                            column.type().heading);
-  if (presenter.frozen) says = wall_warning(column, tr("The class sees an earlier picture"));
-  if (presenter.black) says = wall_warning(column, tr("The class sees a black screen"));
-  ButtonOptions freeze = wall_switch(tr("Freeze"), presenter.frozen);
-  freeze.enabled = !presenter.black;
+  if (hall.frozen) says = wall_warning(column, tr("The class sees an earlier picture"));
+  if (hall.black) says = wall_warning(column, tr("The class sees a black screen"));
+  ButtonOptions freeze = wall_switch(tr("Freeze"), hall.frozen);
+  freeze.enabled = !hall.black;
   column.line({says, piece::fill(),
                projects ? piece::button("notes.swap", {.label = tr("Swap screens")},
-                                        c.sends(Action::kSwapScreens))
+                                        c.sends(action::kSwapScreens))
                         : piece::none(),
-               piece::button("notes.freeze", freeze,
-                             [&presenter] { presenter.frozen = !presenter.frozen; }),
-               piece::button("notes.black", wall_switch(tr("Black"), presenter.black),
-                             c.sends(Action::kBlack))});
+               piece::button("notes.freeze", freeze, [&hall] { hall.frozen = !hall.frozen; }),
+               piece::button("notes.black", wall_switch(tr("Black"), hall.black),
+                             c.sends(action::kBlack))});
 }
 
 void add_closed_wall(PanelContext& c, Column& column) {
@@ -46,24 +47,24 @@ void add_closed_wall(PanelContext& c, Column& column) {
                            .kind = ButtonKind::kChosen,
                            .tip = {tr("On the second screen if there is one; else a window to be "
                                       "dragged there, or shared in a call")}};
-  const bool two_windows = c.why_off(Action::kSecondWindow).empty();
+  const bool two_windows = c.why_off(action::kSecondWindow).empty();
   column.line(
       {c.layout.narrow ? piece::none() : piece::text(tr("For the class"), column.type().heading),
        piece::fill(), two_windows && c.layout.narrow ? piece::none() : show_here_button(c),
-       two_windows ? piece::button("notes.open_wall", open, c.sends(Action::kSecondWindow))
+       two_windows ? piece::button("notes.open_wall", open, c.sends(action::kSecondWindow))
                    : piece::none()});
 }
 
 }  // namespace
 
 void add_wall_buttons(PanelContext& c, Column& column) {
-  const UiState::Presenter& presenter = c.state.presenter;
-  const bool lost = presenter.projector == Projector::kLost;
-  if (lost || presenter.projector == Projector::kShared) {
+  const auto& hall = c.state.own<HallState>();
+  const bool lost = hall.projector == Projector::kLost;
+  if (lost || hall.projector == Projector::kShared) {
     const std::string text = lost ? tr("The projector is gone. Check its cable")
                                   : tr("The class sees this screen, with your notes");
     column.line({wall_warning(column, text), piece::fill(), show_here_button(c)});
-  } else if (presenter.wall) {
+  } else if (c.state.presenter.wall) {
     add_open_wall(c, column);
   } else {
     add_closed_wall(c, column);
@@ -80,9 +81,9 @@ scene::Box shaped_like_wall(const UiState& state, const scene::Box& box) {
 
 void point_for_class(PanelContext& c, Surface& s) {
   constexpr double kStays = 5;  // seconds, after the mouse has stopped
-  UiState::Presenter& presenter = c.state.presenter;
-  if (!presenter.wall && !c.state.shown.has(Show::kDemo)) return;
-  UiState::Presenter::Pointing& pointing = presenter.pointing;
+  auto& hall = c.state.own<HallState>();
+  if (!c.state.presenter.wall && !c.state.shown.has(Show::kDemo)) return;
+  HallState::Pointing& pointing = hall.pointing;
   const scene::Point at{s.mouse().x / s.w(), s.mouse().y / s.h()};
   const ImGuiIO& io = ImGui::GetIO();
   const bool over = ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem);
@@ -91,7 +92,7 @@ void point_for_class(PanelContext& c, Surface& s) {
   } else if (!over && pointing.on_wall == c.gui.picture) {
     pointing.seconds = 0;
   }
-  if (pointing.seconds <= 0 || presenter.frozen || presenter.black) return;
+  if (pointing.seconds <= 0 || hall.frozen || hall.black) return;
   // The mark is a ring, so that it does not hide what the lecturer points at.
   const float scale = class_picture::slide_frame({0, 0, s.w(), s.h()}).scale;
   const float radius = 44 * scale;

@@ -1,5 +1,8 @@
 // The lecturer's buttons for a room.
+#include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/panels/class_view.h"
+#include "app/front_ends/window/features/lectures/requests.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
 
 namespace ui {
@@ -8,7 +11,7 @@ namespace {
 Piece room_button(PanelContext& c, Action action, const std::string& label = "") {
   const ActionInfo& row = info(action);
   const std::string why_not = c.why_off(action);
-  return piece::button("button." + std::string(row.name),
+  return piece::button("button." + std::string(row.action.name),
                        {.label = label.empty() ? tr(row.label) : label,
                         .key = key_of(row),
                         .enabled = why_not.empty(),
@@ -44,10 +47,10 @@ void add_home(PanelContext& c, Column& column, const host::Host& host) {
 }  // namespace
 
 void add_room_controls(PanelContext& c, Column& column) {
-  const host::Host* host = c.classroom.host();
+  const host::Host* host = c.part<Classroom>().host();
   if (host == nullptr) {
-    return column.flow({room_button(c, Action::kRoom), c.classroom.has_tallies()
-                                                           ? room_button(c, Action::kSaveTallies)
+    return column.flow({room_button(c, action::kRoom), c.part<Classroom>().has_tallies()
+                                                           ? room_button(c, action::kSaveTallies)
                                                            : piece::none()});
   }
   if (const room::Report* report = host->report()) {
@@ -61,15 +64,15 @@ void add_room_controls(PanelContext& c, Column& column) {
         tr("The room does not answer: {1}. The lecture goes on without it", host->trouble()),
         column.type().error);
   }
-  column.flow({room_button(c, Action::kRoomCode,
+  column.flow({room_button(c, action::kRoomCode,
                            host->screen() == host::Screen::kJoin ? tr("Put the code away") : ""),
-               room_button(c, Action::kVoteAgain),
-               room_button(c, Action::kGremlins,
+               room_button(c, action::kVoteAgain),
+               room_button(c, action::kGremlins,
                            host->plays(room::GameKind::kGremlins) ? tr("Stop the gremlins") : ""),
-               room_button(c, Action::kHandOver,
+               room_button(c, action::kHandOver,
                            host->plays(room::GameKind::kSteering) ? tr("Take it back") : "")});
   add_home(c, column, *host);
-  column.flow({room_button(c, Action::kSaveTallies), room_button(c, Action::kCloseRoom)});
+  column.flow({room_button(c, action::kSaveTallies), room_button(c, action::kCloseRoom)});
 }
 
 }  // namespace ui

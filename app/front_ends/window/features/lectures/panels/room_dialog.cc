@@ -1,6 +1,9 @@
 // Lesson > Open a room. Nothing listens until the lecturer has seen where.
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/dialogs.h"
+#include "app/front_ends/window/features/lectures/panels/class_view.h"
+#include "app/front_ends/window/features/lectures/requests.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
 #include "app/front_ends/window/state/outside.h"
 
@@ -25,7 +28,7 @@ void add_room_places(DialogState& dialog, DialogBox& box) {
 
 void draw_room(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
-  if (c.classroom.host() != nullptr) {
+  if (c.part<Classroom>().host() != nullptr) {
     add_room_controls(c, box);
     box.error();
     return box.foot({.no = tr("Back to the lecture")});

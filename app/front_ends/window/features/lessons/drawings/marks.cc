@@ -53,15 +53,6 @@ Piece puzzle_steps(std::uint64_t made, std::uint64_t fewest) {
   });
 }
 
-Piece radio_button(bool chosen) {
-  return piece::picture({14, 14}, [chosen](Surface& s, const Box& box) {
-    const scene::Theme& t = s.t();
-    const float x = box.x + 7, y = box.y + 8;
-    s.list().circle(x, y, 7, {.stroke = chosen ? t.accent : t.control, .width = 1.5f * t.line});
-    if (chosen) s.list().circle(x, y, 3.5f, {.fill = t.accent});
-  });
-}
-
 Piece move_sign(const sim::ClusterView& view, const sim::MessageView* message) {
   return piece::picture({16, 16}, [&view, message](Surface& s, const Box& box) {
     const float x = box.x + 6, y = box.y + 8;

@@ -15,7 +15,6 @@ Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size
 // A bar for each move of the shortest solution, plus a red bar for each extra move the player made.
 Piece puzzle_steps(std::uint64_t made, std::uint64_t fewest);
 
-Piece radio_button(bool chosen);
 // The symbol for the message that a puzzle move delivers, or a dot if `message` is null.
 Piece move_sign(const sim::ClusterView& view, const sim::MessageView* message);
 

@@ -1,5 +1,6 @@
 // The bar above a lesson while the learner repeats a question. It shows which question this is,
 // when it will be asked again, and a button for the next one.
+#include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/features/lessons/panels/guide_pane.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
@@ -21,11 +22,12 @@ std::string when_asked_again(const progress::Memory& memory, const AskedAgain& q
 }  // namespace
 
 void draw_asked_again(PanelContext& c, const scene::Box& box) {
-  const Round& round = *c.learning.round();
+  const Round& round = *c.part<Learning>().round();
   const std::size_t number = round.at + 1;
-  const bool answered = c.learning.answered_now().has_value();
-  const std::string text = answered ? when_asked_again(c.learning.memory(), round.question())
-                                    : tr("Asked again: {1} of {2}", number, round.questions.size());
+  const bool answered = c.part<Learning>().answered_now().has_value();
+  const std::string text = answered
+                               ? when_asked_again(c.part<Learning>().memory(), round.question())
+                               : tr("Asked again: {1} of {2}", number, round.questions.size());
   // The button has no frame until the learner has answered.
   const ButtonOptions next{
       .label = number == round.questions.size() ? tr("To the lessons") : tr("Next question"),
@@ -33,7 +35,7 @@ void draw_asked_again(PanelContext& c, const scene::Box& box) {
       .tip = {answered ? "" : tr("If you skip it, it is asked again later")}};
   const auto content = [&](Column& column) {
     column.line({piece::text(text, column.type().heading), piece::fill(),
-                 piece::button("again.next", next, c.sends(Action::kAskAgain))});
+                 piece::button("again.next", next, c.sends(action::kAskAgain))});
   };
   show_guide_strip(c, box, {"###asked_again", c.gui.theme->select, content});
 }

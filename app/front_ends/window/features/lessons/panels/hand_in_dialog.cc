@@ -1,5 +1,7 @@
 // Lesson > Hand in: saves the learner's answers to a file.
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/features/lessons/dialogs.h"
+#include "app/front_ends/window/features/lessons/requests.h"
 
 namespace ui {
 
@@ -12,8 +14,9 @@ void draw_hand_in(PanelContext& c, DialogBox& box) {
   box.field(tr("Your name (optional)"),
             {piece::input("hand_in.name", dialog.name,
                           {.hint = tr("no name"), .focus = dialog.fresh, .mono = false}, save)});
-  box.field(tr("File to write (.json)"),
-            path_field(c, "dialog.path", dialog.path, Writing::kAnswers, save));
+  box.field(
+      tr("File to write (.json)"),
+      path_field(c, "dialog.path", dialog.path, {Writing::kAnswers, dialog.path, ".json"}, save));
   box.error();
   const bool again = dialog.overwrite == dialog.path && !dialog.path.empty();
   box.foot({.yes = again ? tr("Overwrite") : tr("Save"), .on_yes = save, .any_enter = false});

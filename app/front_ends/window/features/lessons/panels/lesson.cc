@@ -4,11 +4,13 @@
 #include <variant>
 
 #include "app/explaining/explain/sentences.h"
+#include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/drawings/marks.h"
 #include "app/front_ends/window/features/lessons/panels/guide_pane.h"
 #include "app/front_ends/window/features/lessons/panels/lesson_slider.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
 #include "app/front_ends/window/features/lessons/panels/prediction.h"
+#include "app/front_ends/window/features/lessons/requests.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/simulation/scenario/print.h"
@@ -214,7 +216,7 @@ class LessonPane {
                                 {.label = tr("Go on with the lesson's own run"),
                                  .tip = {tr("Play the lesson up to here with its own answers"),
                                          tr("Your run is kept as a branch."), ""}},
-                                c_.sends(Action::kLessonOwnRun))});
+                                c_.sends(action::kLessonOwnRun))});
   }
 
   void add_way_in() {
@@ -283,43 +285,43 @@ GuideStrip way_back_notice(const PanelContext& c, const LessonRun& run) {
               tr("What you did is kept as a branch."), ""}};
   return lesson_notice("###lesson_back", c.gui.theme->select,
                        task ? tr("Not there yet") : tr("You have left the lesson's run"),
-                       piece::button("lesson.return", options, c.sends(Action::kLessonReturn)));
+                       piece::button("lesson.return", options, c.sends(action::kLessonReturn)));
 }
 
 Piece lesson_next_button(const PanelContext& c, const LessonRun& run) {
   const lesson::Walkthrough& walk = run.walk();
   const auto next = [&](ButtonKind kind, Action action, const std::string& label, std::string what,
                         const std::string& more) {
-    if (action == Action::kLessonNext) what += " [Page Down]";
+    if (action == action::kLessonNext) what += " [Page Down]";
     return footer_button(c, "lesson.next", {.label = label, .kind = kind, .tip = {what, more, ""}},
                          action);
   };
   if (run.moves) {
-    return next(ButtonKind::kPlain, Action::kLessonNext, tr("To the end"),
+    return next(ButtonKind::kPlain, action::kLessonNext, tr("To the end"),
                 tr("Show at once how this ends"), tr("Space stops and starts it."));
   }
   if (walk.waits() == Waits::kAnswer) {
-    return next(ButtonKind::kPlain, Action::kLessonNext, tr("Skip"),
+    return next(ButtonKind::kPlain, action::kLessonNext, tr("Skip"),
                 tr("Go on without a prediction"), tr("The right one is shown."));
   }
   if (walk.waits() == Waits::kStuck) {
-    return next(ButtonKind::kPlain, Action::kLessonOwnRun, tr("Go on"),
+    return next(ButtonKind::kPlain, action::kLessonOwnRun, tr("Go on"),
                 tr("Play the lesson up to here with its own answers"),
                 tr("Your run is kept as a branch."));
   }
   if (walk.waits() == Waits::kGoal) {
-    return next(ButtonKind::kPlain, Action::kLessonNext, tr("Show me"), tr("Play the model answer"),
+    return next(ButtonKind::kPlain, action::kLessonNext, tr("Show me"), tr("Play the model answer"),
                 tr("From the start of the task. What you did is kept as a branch."));
   }
   if (!walk.at_last_step()) {
-    return next(ButtonKind::kPrimary, Action::kLessonNext, tr("Next"), tr("To the next step"),
+    return next(ButtonKind::kPrimary, action::kLessonNext, tr("Next"), tr("To the next step"),
                 tr("Continues from the lesson's current step."));
   }
   if (!run.next_path().empty()) {
-    return next(ButtonKind::kPrimary, Action::kLessonFollowing, tr("Next lesson"),
+    return next(ButtonKind::kPrimary, action::kLessonFollowing, tr("Next lesson"),
                 tr("Open the lesson that follows"), "");
   }
-  return next(ButtonKind::kPrimary, Action::kLessonClose, tr("Close"),
+  return next(ButtonKind::kPrimary, action::kLessonClose, tr("Close"),
               tr("Close the lesson; the run stays"), "");
 }
 
@@ -329,7 +331,7 @@ Piece lesson_inside_button(const PanelContext& c, const LessonRun& run) {
                        {.label = tr("Look inside"),
                         .tip = {tr("Open the event that the lesson was about"),
                                 tr("This closes the lesson, and opens its own run."), ""}},
-                       Action::kLessonInside);
+                       action::kLessonInside);
 }
 
 GuideStrip lesson_footer(const PanelContext& c, const LessonRun& run) {
@@ -352,8 +354,8 @@ GuideStrip lesson_footer(const PanelContext& c, const LessonRun& run) {
   const bool offered = has_hint && walk.asked() == nullptr && !run.movement;
   return guide_footer(
       c, "###lesson_footer",
-      {footer_button(c, "lesson.back", back, Action::kLessonBack),
-       offered ? footer_button(c, "lesson.hint", hint, Action::kLessonHint) : piece::none(),
+      {footer_button(c, "lesson.back", back, action::kLessonBack),
+       offered ? footer_button(c, "lesson.hint", hint, action::kLessonHint) : piece::none(),
        piece::fill(), lesson_inside_button(c, run), lesson_next_button(c, run)});
 }
 

@@ -2,9 +2,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/features/lessons/panels/guide_pane.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/puzzle_run.h"
@@ -35,22 +38,22 @@ void add_suggestion(PanelContext& c, Column& column, const LessonSuggestion& sug
 
 // Adds a row for the questions that are due for review, and a row for the lesson to take next.
 void add_suggestions(PanelContext& c, Column& column) {
-  if (const std::size_t count = c.learning.to_ask_again().size(); count > 0) {
+  if (const std::size_t count = c.part<Learning>().to_ask_again().size(); count > 0) {
     const std::string text =
         count == 1 ? tr("1 question to ask again") : tr("{1} questions to ask again", count);
     const Tip tip{tr("Questions that you have answered wrong, after some days"),
                   tr("Each comes back after 1 day, then after 3, 7 and 21."), ""};
     add_suggestion(c, column,
-                   {"lessons.again", scene::Icon::kTick, text, "", tip, Action::kAskAgain});
+                   {"lessons.again", scene::Icon::kTick, text, "", tip, action::kAskAgain});
   }
-  if (const auto next = c.learning.next(c.lessons)) {
-    const bool begun = next->step > 0, none = c.learning.memory().learnt().lessons.empty();
+  if (const auto next = c.part<Learning>().next(c.part<Guide>().lessons())) {
+    const bool begun = next->step > 0, none = c.part<Learning>().memory().learnt().lessons.empty();
     const std::string text = begun  ? tr("Go on: {1}", next->title)
                              : none ? tr("Begin here: {1}", next->title)
                                     : tr("Next: {1}", next->title);
     const std::string step = begun ? tr("step {1} of {2}", next->step, next->steps) : "";
     const Tip tip{next->goal};
-    const Request request = begun ? Request{Action::kLessonGoOn} : Request{OpenFile{next->path}};
+    const Request request = begun ? Request{action::kLessonGoOn} : Request{OpenFile{next->path}};
     add_suggestion(c, column, {"lessons.next", scene::Icon::kPlay, text, step, tip, request});
   }
   column.gap(Gap::kMedium);
@@ -60,7 +63,7 @@ Piece lesson_picture(PanelContext& c, const LessonEntry& entry) {
   return piece::picture(LessonPictures::kSize, [&c, &entry](Surface& s, const scene::Box& box) {
     if (!s.visible(box)) return;
     s.list().rect(box, length(Gap::kSmall), {.fill = s.t().canvas, .stroke = s.t().divider});
-    if (!c.learning.pictures().draw(s.pen(), entry.path, {box.x, box.y}))
+    if (!c.part<Learning>().pictures().draw(s.pen(), entry.path, {box.x, box.y}))
       c.out.emplace_back(Unfinished{});
   });
 }
@@ -68,7 +71,7 @@ Piece lesson_picture(PanelContext& c, const LessonEntry& entry) {
 // The title and the idea, which wrap, and the learner's progress.
 void add_lesson_lines(PanelContext& c, Column& column, const LessonEntry& entry) {
   const Type& type = column.type();
-  const LessonStanding standing = c.learning.standing(entry);
+  const LessonStanding standing = c.part<Learning>().standing(entry);
   const bool begun = standing.step > 0;
   column.text(entry.number.empty() ? entry.title : entry.number + "  " + entry.title,
               bold(GuideType(c).row));
@@ -117,10 +120,10 @@ std::string chapter_of(const LessonEntry& entry) {
 }
 
 void add_chapters(PanelContext& c, Column& column) {
-  c.learning.pictures().begin_frame();
+  c.part<Learning>().pictures().begin_frame();
   std::string chapter;
   for (const bool lectures : {true, false}) {
-    for (const LessonEntry& entry : c.lessons) {
+    for (const LessonEntry& entry : c.part<Guide>().lessons()) {
       if (entry.lecture != lectures) continue;
       if (const std::string own = chapter_of(entry); std::exchange(chapter, own) != own) {
         column.gap(Gap::kLarge);
@@ -135,8 +138,8 @@ void add_chapters(PanelContext& c, Column& column) {
 
 void draw_lesson_list(PanelContext& c) {
   show_guide_pane(c, "###lessons", [&](Column& column) {
-    add_list_head(c, column, "lessons", tr("Lessons"), Action::kLessons);
-    if (c.lessons.empty()) {
+    add_list_head(c, column, "lessons", tr("Lessons"), action::kLessons);
+    if (c.part<Guide>().lessons().empty()) {
       column.paragraph(tr("No lessons were found in the source tree or in share/raftarium/lessons. "
                           "A lesson is a file: open one with File, Open…"),
                        column.type().soft);
@@ -178,8 +181,8 @@ void draw_lesson_bar(PanelContext& c) {
                  piece::text(text, colored(column.type().heading, ink))});
   });
   if (touch.clicked)
-    c.out.emplace_back(c.state.faults_open && !c.layout.tabbed ? Action::kFaults
-                                                               : Action::kInspector);
+    c.out.emplace_back(c.state.faults_open && !c.layout.tabbed ? action::kFaults
+                                                               : action::kInspector);
 }
 
 }  // namespace ui

@@ -1,4 +1,4 @@
-// The panels of lessons, puzzles and lectures, and the welcome screen.
+// The panels of lessons and puzzles.
 #pragma once
 
 #include <cstdint>
@@ -7,8 +7,6 @@
 #include "app/front_ends/window/common/panels.h"
 
 namespace ui {
-
-struct WelcomePage;
 
 void draw_lesson(PanelContext& c, LessonRun& run);
 void draw_lesson_list(PanelContext& c);
@@ -21,14 +19,5 @@ void draw_lesson_bar(PanelContext& c);
 
 // Highlights the panels that a lesson's step points at.
 void draw_panel_focus(PanelContext& c);
-
-// Fills the window.
-void draw_lecturer_screen(PanelContext& c);
-// The buttons of an open room, for the notes and for its dialog.
-void add_room_controls(PanelContext& c, Column& column);
-
-// Fills the window.
-void draw_welcome(PanelContext& c, const WelcomePage& page);
-void draw_tour(PanelContext& c);
 
 }  // namespace ui

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <optional>
 
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/lessons/drawings/marks.h"
 #include "app/front_ends/window/features/lessons/panels/guide_pane.h"
+#include "app/front_ends/window/features/lessons/requests.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/teaching/lesson/verdict.h"

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/explaining/explain/move_words.h"
+#include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/drawings/marks.h"
 #include "app/front_ends/window/features/lessons/panels/guide_pane.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
@@ -160,7 +161,7 @@ void add_puzzle_news(const PanelContext& c, Column& column, const PuzzleRun& run
   if (run.game().count() == 0) return;
   column.flow({piece::button("puzzle.back_here",
                              {.label = tr("One move back"), .tip = {tr("Take the last move back")}},
-                             c.sends(Action::kPuzzleBack))});
+                             c.sends(action::kPuzzleBack))});
 }
 
 GuideStrip puzzle_footer(const PanelContext& c, const PuzzleRun& run) {
@@ -177,19 +178,19 @@ GuideStrip puzzle_footer(const PanelContext& c, const PuzzleRun& run) {
                            .tip = {tr("All puzzles are open; this one can be solved later, too")}};
   return guide_footer(
       c, "###puzzle_footer",
-      {quiet("puzzle.back", tr("Back"), begun, Action::kPuzzleBack,
+      {quiet("puzzle.back", tr("Back"), begun, action::kPuzzleBack,
              tr("Take the last move back [Page Up]")),
        solved ? piece::none()
               : quiet("puzzle.hint", tr("Hint"), run.hints <= run.game().puzzle().hints.size(),
-                      Action::kPuzzleHint,
+                      action::kPuzzleHint,
                       tr("Show the next hint. The last one says how many moves are left")),
-       quiet("puzzle.again", tr("Start again"), begun, Action::kPuzzleAgain,
+       quiet("puzzle.again", tr("Start again"), begun, action::kPuzzleAgain,
              tr("Take all moves back")),
-       solved ? quiet("puzzle.copy", tr("Copy the moves"), true, Action::kPuzzleCopy,
+       solved ? quiet("puzzle.copy", tr("Copy the moves"), true, action::kPuzzleCopy,
                       tr("Copy the moves so far as text"))
               : piece::none(),
        piece::fill(),
-       footer_button(c, "puzzle.next", next, last ? Action::kPuzzles : Action::kPuzzleNext)});
+       footer_button(c, "puzzle.next", next, last ? action::kPuzzles : action::kPuzzleNext)});
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // The list of the puzzles that come with the program. Solved ones have a check mark.
 #include <algorithm>
 
+#include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/features/lessons/panels/guide_pane.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
@@ -14,7 +15,7 @@ void add_puzzle_row(PanelContext& c, Column& column, const PuzzleEntry& entry, b
   const scene::Theme& t = column.theme();
   const scene::Style title = GuideType(c).row;
   const bool open = c.puzzle != nullptr && c.puzzle->path() == entry.path;
-  const auto best = c.learning.memory().best(entry.name);
+  const auto best = c.part<Learning>().memory().best(entry.name);
   std::string moves = tr(entry.fewest == 1 ? "{1} move" : "{1} moves", entry.fewest);
   if (best && *best > entry.fewest) moves = tr("{1}, you took {2}", moves, *best);
   const ItemOptions options{.paint = {open ? t.select : scene::Color{}}};
@@ -27,7 +28,7 @@ void add_puzzle_row(PanelContext& c, Column& column, const PuzzleEntry& entry, b
   if (touch.clicked && open) {
     // Opening the file again would lose the player's moves.
     c.state.pane_open = false;
-    c.out.emplace_back(Action::kPuzzles);
+    c.out.emplace_back(action::kPuzzles);
   } else if (touch.clicked) {
     c.out.emplace_back(OpenFile{entry.path});
   }
@@ -36,14 +37,14 @@ void add_puzzle_row(PanelContext& c, Column& column, const PuzzleEntry& entry, b
 }  // namespace
 
 void draw_puzzle_list(PanelContext& c) {
-  const std::vector<PuzzleEntry>& puzzles = *c.puzzles;
+  const std::vector<PuzzleEntry>& puzzles = c.part<Puzzling>().puzzles();
   const auto solved = [&c](const PuzzleEntry& entry) {
-    return c.learning.memory().solved(entry.name);
+    return c.part<Learning>().memory().solved(entry.name);
   };
   const auto next = std::find_if_not(puzzles.begin(), puzzles.end(), solved) - puzzles.begin();
   const auto done = std::count_if(puzzles.begin(), puzzles.end(), solved);
   show_guide_pane(c, "###puzzles", [&](Column& column) {
-    add_list_head(c, column, "puzzles", tr("Puzzles"), Action::kPuzzles);
+    add_list_head(c, column, "puzzles", tr("Puzzles"), action::kPuzzles);
     column.paragraph(tr("You are the fault: you control the network, crashes and timers of a small "
                         "cluster. Most puzzles have one broken rule. Some have none."),
                      column.type().soft);

@@ -2,7 +2,8 @@
 #include <algorithm>
 
 #include "app/explaining/step/account.h"
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/step/drawings/raft_log.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
 

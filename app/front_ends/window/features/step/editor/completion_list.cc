@@ -66,11 +66,12 @@ const sim::ClusterView* CompletionList::view_before(const PanelContext& c,
                                                     const characters::PlainText& text) {
   // Typing must not wait for the user's own program.
   if (c.view.config.program != nullptr) return nullptr;
-  const std::pair wanted(c.scripting->outcomes(), played_line_at_caret(*c.scripting, text));
+  const std::pair wanted(c.part<Scripting>().outcomes(),
+                         played_line_at_caret(c.part<Scripting>(), text));
   if (wanted.second == 0) return nullptr;
   if (std::exchange(view_of_, wanted) != wanted) {
-    std::optional<sim::Cluster> cluster =
-        script::cluster_before({c.scripting->outcome()->run.lines, c.run.session()}, wanted.second);
+    std::optional<sim::Cluster> cluster = script::cluster_before(
+        {c.part<Scripting>().outcome()->run.lines, c.run.session()}, wanted.second);
     cluster_ = cluster ? std::make_shared<sim::Cluster>(*std::move(cluster)) : nullptr;
     view_ = cluster_ ? std::make_shared<const sim::ClusterView>(cluster_->view()) : nullptr;
   }
@@ -90,7 +91,7 @@ void CompletionList::follow(const PanelContext& c, const characters::PlainText& 
   const bool in_command = before.find(' ') == std::string_view::npos;
   const sim::ClusterView* const view = in_command ? nullptr : view_before(c, text);
   script::Played played;
-  if (view != nullptr) played = {c.scripting->outcome()->run.lines, c.run.session()};
+  if (view != nullptr) played = {c.part<Scripting>().outcome()->run.lines, c.run.session()};
   script::Surroundings around{c.view.nodes.size(), view, view != nullptr ? &played : nullptr, true};
   constexpr std::size_t kMostAbove = 60;
   for (std::size_t line = caret_.paragraph; line > 0 && around.above.size() < kMostAbove; --line)

@@ -129,7 +129,7 @@ LineNote note_of_line(const PanelContext& c, const ScriptPane& pane, std::size_t
     return parts_note(c.gui, failure->parts, width);
   // The column has no room for the whole result.
   LineNote note;
-  const std::string words = c.scripting->line(line).run->result.capitalised().text();
+  const std::string words = c.part<Scripting>().line(line).run->result.capitalised().text();
   if (words.empty()) return note;
   note.height = 7 + note.add(c.gui, words, {kNoteSide, 7, width - 2 * kNoteSide, 0},
                              {.size = 13, .color = c.gui.theme->ink});
@@ -142,12 +142,12 @@ const script::LineError* shown_error(const PanelContext& c, const ScriptPane& pa
                                      std::size_t line) {
   return line == 0 || line == pane.typed_line || c.run.shown_trace() != nullptr
              ? nullptr
-             : c.scripting->check().error_of(line);
+             : c.part<Scripting>().check().error_of(line);
 }
 
 const script::Verdict* shown_failure(const PanelContext& c, const ScriptPane& pane,
                                      std::size_t line) {
-  const Scripting& scripting = *c.scripting;
+  const Scripting& scripting = c.part<Scripting>();
   const script::Outcome* const outcome = scripting.outcome();
   if (outcome == nullptr || !outcome->run.verdict || line == 0) return nullptr;
   const script::Verdict& verdict = *outcome->run.verdict;
@@ -180,7 +180,7 @@ void draw_line_note(const PanelContext& c, Surface& s, ScriptPane& pane,
   s.list().rect(box, 6,
                 {.fill = note.is_error ? t.raised : script_paper(t),
                  .stroke = has_dark_paper(t) ? scene::Color{} : t.divider});
-  s.list().push_alpha(!note.is_error && c.scripting->line(line).faded ? 0.5F : 1);
+  s.list().push_alpha(!note.is_error && c.part<Scripting>().line(line).faded ? 0.5F : 1);
   for (const NoteCell& cell : note.cells) {
     float baseline = box.y + cell.y - 4.5F;
     for (const std::string& words : cell.lines)

@@ -5,12 +5,12 @@
 #include <cmath>
 #include <memory>
 
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/features/own_core/core_checking.h"
-#include "app/front_ends/window/features/own_core/core_checks.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/editor/script_pane.h"
 #include "app/front_ends/window/features/step/pages/result.h"
 #include "app/front_ends/window/features/step/pages/step.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/pictures/scene/tape_marks.h"
 
@@ -18,14 +18,6 @@ namespace ui {
 namespace {
 
 constexpr float kFoldMargin = 12;
-
-struct ScriptFold {
-  std::string name{}, title{}, summary{};
-  bool has_stop_sign = false;
-  bool open = false;
-  DrawPage measure = nullptr, draw = nullptr;  // null: the caller draws the body
-  bool alarms = false;
-};
 
 void draw_fold_body(PanelContext& c, const ScriptFold& fold, scene::Box& rest, float most) {
   const float wanted =
@@ -38,7 +30,52 @@ void draw_fold_body(PanelContext& c, const ScriptFold& fold, scene::Box& rest, f
   if (wanted > most) body.scroll_if_needed();
 }
 
-// Takes the fold from the bottom of `rest`. Returns true if the user opens or closes it.
+void draw_script_folds(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
+  constexpr float kRoomForBoth = 640;
+  const bool roomy = rest.h >= kRoomForBoth;
+  bool& stops_open = c.state.own<StepState>().stops_open;
+  // Where the scenario is a tab, the stops have a tab, too.
+  if (c.layout.has_script && draw_script_fold(c,
+                                              {"stops", tr("Stops"), stops_summary(c), true,
+                                               stops_open, draw_stop_choices, draw_stop_list},
+                                              rest))
+    stops_open = !stops_open;
+  const std::string summary = other_seeds_summary(c);
+  if (summary.empty() || c.state.shown.has(Show::kCheck)) return;
+  const script::Outcome* const outcome = c.part<Scripting>().own_outcome();
+  const bool fails = outcome != nullptr && outcome->run.verdict && outcome->run.verdict->line != 0;
+  const bool open = pane.seeds_open.value_or(fails && roomy && !stops_open &&
+                                             !c.part<CoreInStep>().has_checks(c)) &&
+                    (roomy || !stops_open);
+  if (!draw_script_fold(
+          c, {"seeds", tr("Other seeds"), summary, false, open, draw_other_seeds, draw_other_seeds},
+          rest))
+    return;
+  pane.seeds_open = !open;
+  stops_open = stops_open && roomy;
+}
+
+}  // namespace
+
+void draw_script(PanelContext& c, scene::Box box) {
+  constexpr float kLeastForFolds = 130;
+  auto& pane = c.state.own<ScriptPane>();
+  draw_script_head(c, box);
+  if (box.h >= kLeastForFolds) draw_script_folds(c, pane, box);
+  if (c.layout.has_script && c.part<CoreInStep>().has_checks(c))
+    c.part<CoreInStep>().draw_fold(c, pane, box);
+  draw_run_banner(c, pane, box);
+  const std::uint64_t edits = c.part<Scripting>().edits();
+  draw_script_editor(c, pane, box);
+  if (edits != c.part<Scripting>().edits()) c.part<CoreInStep>().notice_typing(c);
+}
+
+void draw_step_side(PanelContext& c) {
+  scene::Box rest = c.layout.script;
+  draw_script(c, cut_left(rest, rest.w - 1));
+  const Pane edge(c.gui, "###script_edge", rest, c.gui.theme->divider);
+}
+
 bool draw_script_fold(PanelContext& c, const ScriptFold& fold, scene::Box& rest) {
   const float head = c.layout.tabbed ? 28 : 36, middle = head / 2;
   if (fold.open && fold.draw != nullptr)
@@ -60,80 +97,6 @@ bool draw_script_fold(PanelContext& c, const ScriptFold& fold, scene::Box& rest)
     scene::draw_tape_sign(s.pen(), right - s.list().width(summary, style) - 12, middle,
                           scene::TapeMark::kStop);
   return touch.clicked;
-}
-
-void draw_script_folds(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
-  constexpr float kRoomForBoth = 640;
-  const bool roomy = rest.h >= kRoomForBoth;
-  bool& stops_open = c.state.step.stops_open;
-  // Where the scenario is a tab, the stops have a tab, too.
-  if (c.layout.has_script && draw_script_fold(c,
-                                              {"stops", tr("Stops"), stops_summary(c), true,
-                                               stops_open, draw_stop_choices, draw_stop_list},
-                                              rest))
-    stops_open = !stops_open;
-  const std::string summary = other_seeds_summary(c);
-  if (summary.empty() || c.state.shown.has(Show::kCheck)) return;
-  const script::Outcome* const outcome = c.scripting->own_outcome();
-  const bool fails = outcome != nullptr && outcome->run.verdict && outcome->run.verdict->line != 0;
-  const bool open =
-      pane.seeds_open.value_or(fails && roomy && !stops_open && !has_core_checks(c)) &&
-      (roomy || !stops_open);
-  if (!draw_script_fold(
-          c, {"seeds", tr("Other seeds"), summary, false, open, draw_other_seeds, draw_other_seeds},
-          rest))
-    return;
-  pane.seeds_open = !open;
-  stops_open = stops_open && roomy;
-}
-
-// The list gives way to the other folds, so that the editor keeps some lines.
-void draw_checks_fold(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
-  constexpr float kTopShare = 0.54F;
-  // Its top stays put when a click opens a check, and the fold below it goes away.
-  const float top = std::floor(c.layout.script.y + c.layout.script.h * kTopShare);
-  CoreChecking& checks = *c.core_checking;
-  const bool shows_check = c.state.shown.has(Show::kCheck);
-  const bool gives_way = c.state.step.stops_open || (pane.seeds_open == true && !shows_check);
-  const bool open =
-      checks.list_open.value_or(checks.stage() != CoreChecking::Stage::kNoCore) && !gives_way;
-  if (open)
-    draw_core_checks(c,
-                     cut_bottom(rest, std::max(1.0F, std::min(rest.bottom() - top, rest.h / 2))));
-  if (!draw_script_fold(c,
-                        {.name = "checks",
-                         .title = tr("Checks"),
-                         .summary = core_checks_summary(c),
-                         .open = open,
-                         .alarms = checks.count(core_check::Verdict::kFails) > 0},
-                        rest))
-    return;
-  checks.list_open = !open;
-  c.state.step.stops_open = false;
-  pane.seeds_open.reset();
-}
-
-}  // namespace
-
-void draw_script(PanelContext& c, scene::Box box) {
-  constexpr float kLeastForFolds = 130;
-  if (!c.state.script_pane) c.state.script_pane = std::make_shared<ScriptPane>();
-  ScriptPane& pane = *c.state.script_pane;
-  draw_script_head(c, box);
-  if (box.h >= kLeastForFolds) draw_script_folds(c, pane, box);
-  if (c.layout.has_script && has_core_checks(c)) draw_checks_fold(c, pane, box);
-  draw_run_banner(c, pane, box);
-  const std::uint64_t edits = c.scripting->edits();
-  draw_script_editor(c, pane, box);
-  // A check that was clicked earlier must not take the editor away from a user who types.
-  if (edits != c.scripting->edits() && !c.core_checking->wanted().empty())
-    c.out.emplace_back(OpenCheck{});
-}
-
-void draw_step_side(PanelContext& c) {
-  scene::Box rest = c.layout.script;
-  draw_script(c, cut_left(rest, rest.w - 1));
-  const Pane edge(c.gui, "###script_edge", rest, c.gui.theme->divider);
 }
 
 }  // namespace ui

@@ -35,7 +35,7 @@ ScriptColumns script_columns(const PanelContext& c, Surface& s, std::size_t line
 
 // Takes over what has changed outside the field. Returns true if that has moved the caret.
 bool follow_script_text(PanelContext& c, ScriptPane& pane) {
-  const Scripting& scripting = *c.scripting;
+  const Scripting& scripting = c.part<Scripting>();
   const bool undone = std::exchange(pane.awaits_undo, false);
   const bool other = std::exchange(pane.text_id, scripting.text_id()) != scripting.text_id();
   if (std::exchange(pane.revision, scripting.revision()) == scripting.revision() && !other)
@@ -59,15 +59,15 @@ bool follow_script_text(PanelContext& c, ScriptPane& pane) {
 
 characters::PlainText::Owner script_owner(PanelContext& c, ScriptPane& pane) {
   const auto change = [&c, &pane](const characters::TextChange& typed) {
-    if (const std::string why = c.scripting->why_read_only(); !why.empty()) {
+    if (const std::string why = c.part<Scripting>().why_read_only(); !why.empty()) {
       c.state.notice = why;
     } else {
-      c.scripting->type(typed.from, typed.to - typed.from, typed.text, typed.joins);
+      c.part<Scripting>().type(typed.from, typed.to - typed.from, typed.text, typed.joins);
     }
     pane.typed_line = pane.text.caret().paragraph + 1;
     pane.awaits_run = true;
     // The text can differ from what was typed, because an edit also applies a trial.
-    pane.text.follow(c.scripting->text());
+    pane.text.follow(c.part<Scripting>().text());
     pane.completions.notice(typed, pane.text);
   };
   const auto asks = [&c, &pane](Action action) {
@@ -76,11 +76,12 @@ characters::PlainText::Owner script_owner(PanelContext& c, ScriptPane& pane) {
       pane.awaits_undo = true;
     };
   };
-  return {change, asks(Action::kUndo), asks(Action::kRedo)};
+  return {change, asks(action::kUndo), asks(action::kRedo)};
 }
 
 void mend_line(const PanelContext& c, characters::PlainText& text, std::size_t line) {
-  const script::LineError* const error = line == 0 ? nullptr : c.scripting->check().error_of(line);
+  const script::LineError* const error =
+      line == 0 ? nullptr : c.part<Scripting>().check().error_of(line);
   if (error == nullptr || error->offer.empty()) return;
   text.select({{line - 1, 0}, {line - 1, text.length(line - 1)}});
   text.type(std::string(error->mended));
@@ -128,7 +129,7 @@ void draw_text_menu(PanelContext& c, Surface& s, ScriptPane& pane, const scene::
   constexpr int kCut = 0, kCopy = 1, kPaste = 2, kComment = 3;
   // key_of() names a key as the user's keyboard does.
   const auto with_control = [](char letter) {
-    ActionInfo row = info(Action::kUndo);
+    ActionInfo row = info(action::kUndo);
     std::string keys(row.keys);
     keys.back() = letter;
     row.keys = keys;
@@ -222,7 +223,7 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box
   // An error that appears moves the lines below it, which must not happen during a click.
   const bool left_line = !has_keys || pane.text.caret().paragraph + 1 != pane.typed_line;
   if ((left_line && !ImGui::IsMouseDown(ImGuiMouseButton_Left)) ||
-      pane.pointed != c.scripting->pointer().count)
+      pane.pointed != c.part<Scripting>().pointer().count)
     pane.typed_line = 0;
 
   pane.text.owner = script_owner(c, pane);
@@ -247,8 +248,8 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box
   const scene::Point window{c.layout.w, c.layout.h};
   const bool resized = std::exchange(pane.window, window) != window;
   if (resized && !field.active()) pane.followed_line = 0;
-  follow_script_position(*c.scripting, pane, field,
-                         line_note_height(c, pane, columns, c.scripting->current_line()));
+  follow_script_position(c.part<Scripting>(), pane, field,
+                         line_note_height(c, pane, columns, c.part<Scripting>().current_line()));
   if (undone || (resized && field.active())) field.reveal(pane.text.caret(), kScriptRow);
   field.scroll(on_list ? scene::Box{} : area);
 

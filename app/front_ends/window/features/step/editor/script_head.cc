@@ -2,10 +2,12 @@
 #include <algorithm>
 #include <array>
 
-#include "app/front_ends/window/features/own_core/core_checking.h"
+#include "app/front_ends/window/features/step/actions.h"
+#include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/editor/script_pane.h"
+#include "app/front_ends/window/features/step/requests.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
-#include "app/front_ends/window/shell/menu_bar.h"
 #include "app/front_ends/window/state/program.h"
 
 namespace ui {
@@ -19,9 +21,9 @@ void draw_head_border(Surface& s) {
 }
 
 void draw_scenario_menu(PanelContext& c) {
-  constexpr std::array kActions = {Action::kNewScenario,   Action::kOpen,
-                                   Action::kExamples,      Action::kSaveScenario,
-                                   Action::kSaveRecording, Action::kRunScenario};
+  constexpr std::array kActions = {action::kNewScenario,   action::kOpen,
+                                   action::kExamples,      action::kSaveScenario,
+                                   action::kSaveRecording, action::kRunScenario};
   if (!ImGui::IsPopupOpen("menu.script")) return;
   std::vector<MenuItem> items;
   for (const Action action : kActions) items.push_back(menu_item_of(c, info(action)));
@@ -31,15 +33,16 @@ void draw_scenario_menu(PanelContext& c) {
 
 std::string script_title(const PanelContext& c) {
   if (c.run.shown_trace() != nullptr) return tr("Faults and requests");
-  if (!c.state.scenario_file.name.empty()) return c.state.scenario_file.name;
-  return c.scripting->is_scenario() ? tr("Scenario") : tr("Commands so far");
+  if (!c.state.own<ScenarioFileState>().name.empty()) return c.state.own<ScenarioFileState>().name;
+  return c.part<Scripting>().is_scenario() ? tr("Scenario") : tr("Commands so far");
 }
 
 // Draws "saved" or the button that saves. Returns its left edge.
 float draw_saving(PanelContext& c, Surface& s) {
   const scene::Point end{s.w() - kHeadRight, (s.h() - 1) / 2};
-  const std::string read_only = c.scripting->why_read_only();
-  if (!read_only.empty() || c.state.scenario_file.saved == ScenarioFileState::Saved::kSaved) {
+  const std::string read_only = c.part<Scripting>().why_read_only();
+  if (!read_only.empty() ||
+      c.state.own<ScenarioFileState>().saved == ScenarioFileState::Saved::kSaved) {
     const std::string word = read_only.empty() ? tr("saved") : tr("read-only");
     const scene::Style style{.size = 13, .color = s.t().ink3};
     const float left = end.x - s.list().width(word, style);
@@ -48,8 +51,8 @@ float draw_saving(PanelContext& c, Surface& s) {
     return left;
   }
   // For a live run, Ctrl+S saves a recording.
-  const bool is_text = c.scripting->is_scenario();
-  const ActionInfo& row = info(is_text ? Action::kSave : Action::kSaveScenario);
+  const bool is_text = c.part<Scripting>().is_scenario();
+  const ActionInfo& row = info(is_text ? action::kSave : action::kSaveScenario);
   const ButtonOptions save{.label = is_text ? tr("Save") : tr(row.label), .key = key_of(row)};
   if (script_button(s, "script.save", end, save)) c.out.emplace_back(row.action);
   return end.x - script_button_width(s.gui(), save);
@@ -62,7 +65,8 @@ void draw_script_title(PanelContext& c, const scene::Box& box) {
   const scene::Style name_style{.color = s.t().ink, .weight = 600};
   const scene::Style state_style{.size = 13, .color = s.t().warn};
   const std::string state =
-      c.state.scenario_file.saved == ScenarioFileState::Saved::kEdited ? tr("edited") : "";
+      c.state.own<ScenarioFileState>().saved == ScenarioFileState::Saved::kEdited ? tr("edited")
+                                                                                  : "";
   const float room = draw_saving(c, s) - kHeadLeft - 36 - s.list().width(state, state_style);
   const std::string whole = script_title(c);
   const std::string name = scene::shortened(*c.gui.fonts, whole, room, name_style);
@@ -126,7 +130,7 @@ void draw_script_banner(PanelContext& c, const char* id, const ScriptBanner& ban
 }
 
 ScriptBanner file_banner(const PanelContext& c) {
-  if (!c.state.scenario_file.changed_outside) return {};
+  if (!c.state.own<ScenarioFileState>().changed_outside) return {};
   return {tr("Another program changed this file."),
           {{"script.load", {.label = tr("Load it")}, AnswerChangedFile{true}},
            {"script.keep", {.label = tr("Keep mine")}, AnswerChangedFile{false}}}};
@@ -135,12 +139,12 @@ ScriptBanner file_banner(const PanelContext& c) {
 ScriptBanner check_banner(const core_check::Row& check) {
   const ScriptBanner::Choice back{
       "script.back",
-      {.label = tr("Go back"), .key = "Esc", .tip = {tr(info(Action::kLeaveCheck).what)}},
-      Action::kLeaveCheck};
+      {.label = tr("Go back"), .key = "Esc", .tip = {tr(info(action::kLeaveCheck).what)}},
+      action::kLeaveCheck};
   return {tr(check.is_group() ? "Small case" : "Behaviour"),
           {{"script.edit_check",
-            {.label = tr("Edit a copy"), .tip = {tr(info(Action::kEditCheck).what)}},
-            Action::kEditCheck},
+            {.label = tr("Edit a copy"), .tip = {tr(info(action::kEditCheck).what)}},
+            action::kEditCheck},
            back}};
 }
 
@@ -156,18 +160,18 @@ ScriptBanner change_banner(const Scripting& scripting) {
   }
   if (scripting.has_left_scenario()) {
     return {tr("This is a branch. It lacks the later lines of the scenario."),
-            {{"script.branches", {.label = tr("Branches…")}, Action::kBranches}}};
+            {{"script.branches", {.label = tr("Branches…")}, action::kBranches}}};
   }
   if (scripting.new_line() == 0) return {};
   return {
       scripting.first_new_line() == scripting.new_line()
           ? tr("Line {1} is new.", scripting.new_line())
           : tr("Lines {1} to {2} are new.", scripting.first_new_line(), scripting.new_line()),
-      {{"script.undo", {.label = tr("Undo"), .key = key_of(info(Action::kUndo))}, Action::kUndo}}};
+      {{"script.undo", {.label = tr("Undo"), .key = key_of(info(action::kUndo))}, action::kUndo}}};
 }
 
 ScriptBanner run_banner(const PanelContext& c, std::optional<double>& running_since) {
-  const Scripting& scripting = *c.scripting;
+  const Scripting& scripting = c.part<Scripting>();
   constexpr double kNoticed = 0.5;  // seconds; a quicker run gets no banner
   if (scripting.progress() == Scripting::Progress::kRunning) {
     if (!running_since) running_since = ImGui::GetTime();
@@ -183,8 +187,8 @@ ScriptBanner run_banner(const PanelContext& c, std::optional<double>& running_si
   }
   running_since.reset();
   const ScriptBanner::Choice run{"script.run",
-                                 {.label = tr("Run"), .key = key_of(info(Action::kRunScenario))},
-                                 Action::kRunScenario};
+                                 {.label = tr("Run"), .key = key_of(info(action::kRunScenario))},
+                                 action::kRunScenario};
   if (!scripting.problem().empty()) return {scripting.problem(), {run}};
   if (scripting.progress() != Scripting::Progress::kHeld) return {};
   if (lacks_program(c.run.session()))
@@ -212,11 +216,11 @@ bool script_button(Surface& s, const std::string& name, scene::Point right_middl
 }
 
 void draw_script_head(PanelContext& c, scene::Box& rest) {
-  if (const core_check::Row* const check = c.core_checking->opened())
+  if (const core_check::Row* const check = c.part<CoreInStep>().opened_check())
     return draw_script_banner(c, "###script_check", check_banner(*check), rest);
   draw_script_title(c, cut_top(rest, c.layout.tabbed ? 35 : 41));
   draw_script_banner(c, "###script_file", file_banner(c), rest);
-  draw_script_banner(c, "###script_change", change_banner(*c.scripting), rest);
+  draw_script_banner(c, "###script_change", change_banner(c.part<Scripting>()), rest);
 }
 
 void draw_run_banner(PanelContext& c, ScriptPane& pane, scene::Box& rest) {

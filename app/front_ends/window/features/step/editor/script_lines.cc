@@ -4,6 +4,8 @@
 
 #include "app/explaining/script/inks.h"
 #include "app/front_ends/window/features/step/editor/script_pane.h"
+#include "app/front_ends/window/features/step/requests.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/pictures/scene/tape_marks.h"
 
 namespace ui {
@@ -64,9 +66,10 @@ ShownScriptLine::ShownScriptLine(PanelContext& c, Surface& s, ScriptPane& pane,
       rows_(rows),
       number_(rows.front().row->paragraph + 1),
       text_(pane.text.line(number_ - 1)),
-      line_(number_ <= c.scripting->line_count() ? c.scripting->line(number_) : Scripting::Line{}),
+      line_(number_ <= c.part<Scripting>().line_count() ? c.part<Scripting>().line(number_)
+                                                        : Scripting::Line{}),
       failure_(shown_failure(c, pane, number_)),
-      current_(c.scripting->current_line() == number_),
+      current_(c.part<Scripting>().current_line() == number_),
       fails_(failure_ != nullptr || is(LineState::kFailed)),
       top_(rows.front().y) {
   // The rest of a very long line keeps the last colour.

@@ -84,4 +84,15 @@ float line_note_height(const PanelContext& c, const ScriptPane& pane, const Scri
 void draw_line_note(const PanelContext& c, Surface& s, ScriptPane& pane,
                     const ScriptColumns& columns, std::size_t line, float top);
 
+// --- script.cc
+struct ScriptFold {
+  std::string name{}, title{}, summary{};
+  bool has_stop_sign = false;
+  bool open = false;
+  DrawPage measure = nullptr, draw = nullptr;  // null: the caller draws the body
+  bool alarms = false;
+};
+// Takes the fold from the bottom of `rest`. Returns true if the user opens or closes it.
+bool draw_script_fold(PanelContext& c, const ScriptFold& fold, scene::Box& rest);
+
 }  // namespace ui

@@ -7,12 +7,11 @@
 
 #include "app/checking/experiment/known_faults.h"
 #include "app/explaining/script/inquiry.h"
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/features/own_core/core_checking.h"
-#include "app/front_ends/window/features/own_core/core_checks.h"
-#include "app/front_ends/window/features/own_core/core_round.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/drawings/result_marks.h"
 #include "app/front_ends/window/features/step/editor/script_pane.h"
+#include "app/front_ends/window/features/step/requests.h"
 #include "app/front_ends/window/features/step/scenario/diagnosing.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/step/verdict.h"
@@ -76,7 +75,7 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
                       reason.events, true);
   }
   draw_timed_events(c, page, "result.fault:", explanation.faults_title, explanation.faults, false);
-  if (c.diagnosing->is_explaining())
+  if (c.part<Diagnosing>().is_explaining())
     page.paragraph(tr("Playing the run again …"), page.type().faint);
 }
 
@@ -85,7 +84,8 @@ void draw_remarks_about_rules(const PanelContext& c, Column& page) {
   if (session == nullptr) return;
   for (const words::Phrase& remark :
        {experiment::known_faults_remark(*session, experiment::RulesFrom::kScenario),
-        c.scripting->trial() ? words::Phrase() : c.diagnosing->older_rules_remark()}) {
+        c.part<Scripting>().trial() ? words::Phrase()
+                                    : c.part<Diagnosing>().older_rules_remark()}) {
     if (remark.empty()) continue;
     page.gap(Gap::kMedium);
     page.accented([&](Column& hint) { hint.text(remark.text(), page.type().body); });
@@ -101,7 +101,8 @@ void draw_passed(const PanelContext& c, Column& page, const script::Outcome& out
   const auto held = std::count_if(lines.begin(), lines.end(), [](const script::Line& line) {
     return line.state == script::LineState::kHeld;
   });
-  const std::string title = tr(c.scripting->trial() ? "This trial passes" : "The scenario passes");
+  const std::string title =
+      tr(c.part<Scripting>().trial() ? "This trial passes" : "The scenario passes");
   result_marks::draw_title(page, is_verdict_old(c) ? tr("The last run passed") : title);
   page.paragraph(held == 0 ? tr("It has checked no expectation. Type an expect line, or "
                                 "right-click a value and choose Expect this.")
@@ -125,7 +126,7 @@ void draw_passed(const PanelContext& c, Column& page, const script::Outcome& out
 // Says why the shown run is not that of the text.
 void draw_why_not_current(const PanelContext& c, Column& page, bool has_last_run) {
   using enum Scripting::Progress;
-  const Scripting& scripting = *c.scripting;
+  const Scripting& scripting = c.part<Scripting>();
   const Scripting::Progress progress = scripting.progress();
   // A card that came and went with each key would make the page jump.
   if (progress == kCurrent || (has_last_run && (progress == kTyping || progress == kRunning)))
@@ -139,7 +140,7 @@ void draw_why_not_current(const PanelContext& c, Column& page, bool has_last_run
       offer = piece::button("result.run", {.label = tr("Run it")}, c.sends(InScript{}));
   } else if (progress == kErrors && !scripting.check().wrong_lines().empty()) {
     const std::size_t line = scripting.check().wrong_lines().front();
-    if (has_last_run && c.state.script_pane && c.state.script_pane->typed_line == line) return;
+    if (has_last_run && c.state.own<ScriptPane>().typed_line == line) return;
     text = tr("Line {1} has an error, so the text cannot run.", line);
     offer = piece::button("result.error", {.label = tr("Show")},
                           c.sends(InScript{InScript::What::kShowLine, line}));
@@ -167,7 +168,7 @@ void draw_result_of_checks(PanelContext& c, Column& page) {
     result_marks::draw_title(page, tr("No verdict yet"));
     page.paragraph(tr("Up to this moment, the checks have found no unexpected violation."),
                    result_marks::lead_style(page));
-    if (c.scripting->why_read_only().empty() && !c.scripting->is_scenario())
+    if (c.part<Scripting>().why_read_only().empty() && !c.part<Scripting>().is_scenario())
       page.paragraph(tr("Type an expect line, or right-click a value and choose Expect this. The "
                         "run then becomes a scenario that passes or fails."),
                      page.type().soft);
@@ -186,25 +187,25 @@ void draw_result_of_checks(PanelContext& c, Column& page) {
 }  // namespace
 
 void draw_result(PanelContext& c, Column& page) {
-  draw_core_loop(c, page);
-  if (const core_check::Row* const check = c.core_checking->opened()) {
-    draw_check_result(c, page);
-    const script::Explanation* const explanation = c.diagnosing->explanation();
+  c.part<CoreInStep>().draw_result(c, page);
+  if (const core_check::Row* const check = c.part<CoreInStep>().opened_check()) {
+    const script::Explanation* const explanation = c.part<Diagnosing>().explanation();
     if (check->verdict != core_check::Verdict::kFails || explanation == nullptr) return;
     page.rule();
     return draw_explanation(c, page, *explanation);
   }
-  const script::Outcome* outcome = c.scripting->outcome();
+  const script::Outcome* outcome = c.part<Scripting>().outcome();
   const bool has_verdict =
       outcome != nullptr && outcome->run.verdict && outcome->run.verdict->began;
   draw_why_not_current(c, page, has_verdict);
-  if (!has_verdict && c.scripting->progress() != Scripting::Progress::kCurrent) return;
+  if (!has_verdict && c.part<Scripting>().progress() != Scripting::Progress::kCurrent) return;
   const bool passes = has_verdict && outcome->run.verdict->exit == session::Exit::kOk;
-  if (!has_verdict || (passes && (c.checks.unexpected > 0 || c.scripting->has_left_scenario())))
+  if (!has_verdict ||
+      (passes && (c.checks.unexpected > 0 || c.part<Scripting>().has_left_scenario())))
     return draw_result_of_checks(c, page);
   if (passes) {
     draw_passed(c, page, *outcome);
-  } else if (const script::Explanation* explanation = c.diagnosing->explanation()) {
+  } else if (const script::Explanation* explanation = c.part<Diagnosing>().explanation()) {
     draw_explanation(c, page, *explanation);
     draw_remarks_about_rules(c, page);
   }

@@ -5,9 +5,10 @@
 #include <vector>
 
 #include "app/explaining/script/trial_words.h"
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/step/drawings/result_marks.h"
 #include "app/front_ends/window/features/step/pages/result.h"
+#include "app/front_ends/window/features/step/requests.h"
 #include "app/front_ends/window/features/step/scenario/diagnosing.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/step/verdict.h"
@@ -20,19 +21,19 @@ using script::TrialEnd;
 
 // After an edit, the numbers of the lines may have moved.
 const script::Trials* trials_of_text(const PanelContext& c) {
-  const bool is_current = !is_verdict_old(c) || c.scripting->trial();
-  return is_current ? c.diagnosing->trials() : nullptr;
+  const bool is_current = !is_verdict_old(c) || c.part<Scripting>().trial();
+  return is_current ? c.part<Diagnosing>().trials() : nullptr;
 }
 
 void draw_trials_button(const PanelContext& c, Column& page, Diagnosing::Only which,
                         const std::vector<script::Trial>& trials) {
-  const bool waits = c.diagnosing->waits_for_click(which);
-  if (!waits && !c.diagnosing->is_unlimited(which)) return;
+  const bool waits = c.part<Diagnosing>().waits_for_click(which);
+  if (!waits && !c.part<Diagnosing>().is_unlimited(which)) return;
   std::string label = tr(waits ? "Continue" : "Stop");
   if (waits && c.view.config.program && count_of(trials, TrialEnd::kNotTried) == trials.size())
     label = tr("Try them with your core");
   page.flow({piece::button(which == Diagnosing::Only::kLines ? "result.continue" : "seeds.continue",
-                           {.label = label}, [&] { c.diagnosing->allow(which, waits); })},
+                           {.label = label}, [&] { c.part<Diagnosing>().allow(which, waits); })},
             Gap::kSmall);
 }
 
@@ -59,7 +60,7 @@ void draw_tried_lines(const PanelContext& c, Column& page, const script::Trials&
     const script::Trial& trial = *rows[i];
     const std::string number = std::to_string(trial.number), name = "result.without:" + number;
     const bool is_shown =
-        c.scripting->trial() == ScriptTrial{ScriptTrial::Kind::kWithoutLine, trial.number};
+        c.part<Scripting>().trial() == ScriptTrial{ScriptTrial::Kind::kWithoutLine, trial.number};
     const std::string label = tr(is_shown ? "Back" : "Try without");
     const Callback click = c.sends(
         InScript{is_shown ? InScript::What::kEndTrial : InScript::What::kTryWithout, trial.number});
@@ -107,7 +108,7 @@ void draw_trial_group(const PanelContext& c, Column& page, const script::Trials&
     });
     return;
   }
-  bool& is_open = c.diagnosing->lists_all_lines;
+  bool& is_open = c.part<Diagnosing>().lists_all_lines;
   page.gap(Gap::kMedium);
   // A fold's title has one line, so the rest goes below it.
   const Piece indent = piece::space(Gap::kSmall);
@@ -128,8 +129,9 @@ void draw_dependence(const PanelContext& c, Column& page) {
   const script::Trials* trials = trials_of_text(c);
   if (trials == nullptr || (trials->without_lines().empty() && !trials->core_differs())) return;
   page.rule();
-  page.text(tr(c.scripting->trial() ? "What your scenario depends on" : "What it depends on"),
-            page.type().subtitle);
+  page.text(
+      tr(c.part<Scripting>().trial() ? "What your scenario depends on" : "What it depends on"),
+      page.type().subtitle);
   page.text(lines_summary(*trials).text(),
             trials->core_differs() ? page.type().body : page.type().faint);
   draw_trials_button(c, page, Diagnosing::Only::kLines, trials->without_lines());
@@ -143,14 +145,14 @@ void draw_dependence(const PanelContext& c, Column& page) {
 std::string other_seeds_summary(const PanelContext& c) {
   if (is_scenario_empty(c)) return "";
   if (const script::Trials* trials = trials_of_text(c)) {
-    const auto& trial = c.scripting->trial();
+    const auto& trial = c.part<Scripting>().trial();
     const std::string summary = seeds_summary(*trials).text();
     return trial && trial->kind == ScriptTrial::Kind::kWithoutLine
                ? tr("with line {1}: {2}", trial->number, summary)
                : summary;
   }
-  if (!c.scripting->is_scenario()) return "";
-  const std::vector<std::size_t>& wrong = c.scripting->check().wrong_lines();
+  if (!c.part<Scripting>().is_scenario()) return "";
+  const std::vector<std::size_t>& wrong = c.part<Scripting>().check().wrong_lines();
   return wrong.empty() ? tr("waiting for the run") : tr("waiting for line {1}", wrong.front());
 }
 
@@ -160,7 +162,7 @@ void draw_other_seeds(PanelContext& c, Column& page) {
   const std::vector<script::Trial> seeds =
       trials != nullptr ? trials->other_seeds()
                         : std::vector<script::Trial>(script::Trials::kOtherSeeds);
-  const auto& trial = c.scripting->trial();
+  const auto& trial = c.part<Scripting>().trial();
   const std::uint64_t shown = trial && trial->kind == ScriptTrial::Kind::kSeed ? trial->number : 0;
   if (const std::uint64_t seed = result_marks::draw_seed_tiles(page, seeds, shown); seed != 0)
     c.out.emplace_back(

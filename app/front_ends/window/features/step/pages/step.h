@@ -1,14 +1,10 @@
 // The panes of the mode Step.
 #pragma once
 
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/panels.h"
 #include "app/front_ends/window/features/step/stepping.h"
 
 namespace ui {
-
-// --- right_pane.cc
-// The English title of the tab that shows what is selected.
-const char* selection_title(const PanelContext& c);
 
 // --- step_panes.cc
 // Shows the console's notice or error while the bar has no console. It takes its room from `rest`.
@@ -26,8 +22,6 @@ void draw_step_tick(PanelContext& c, Column& page);
 void draw_step_input(PanelContext& c, Column& page, const step::Account& account);
 void draw_step_rules(PanelContext& c, Column& page, const step::Account& account,
                      const step::NodeAccount& node);
-// Keys and values can be very long.
-std::string short_value(const std::string& text);
 // Translates "figure 2" and "thesis 3.10".
 std::string cite_words(std::string_view cite);
 Piece link_to_event(const PanelContext& c, const Column& page, const std::string& name,

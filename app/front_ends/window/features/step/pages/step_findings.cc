@@ -3,10 +3,10 @@
 #include <array>
 
 #include "app/explaining/step/findings.h"
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/features/own_core/core_checking.h"
-#include "app/front_ends/window/features/own_core/core_checks.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/pages/step.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/session/halts.h"
 
@@ -104,21 +104,21 @@ void draw_violation_card(PanelContext& c, Column& page, const check::Violation& 
     card.line({piece::touchable(
         "step.checks",
         drawing::link(piece::label(tr("The facts that contradict"), card.type().small)), {}, [&] {
-          c.state.check_chosen = violation.property;
+          c.state.own<WatchState>().check_chosen = violation.property;
           c.state.page = Page::kChecks;
           c.state.pane_open = true;
-          c.out.emplace_back(Action::kWatchMode);
+          c.out.emplace_back(action::kWatchMode);
         })});
   });
 }
 
-void draw_failed_check_card(Column& page, const core_check::Row& check) {
+void draw_failed_check_card(const PanelContext& c, Column& page, const core_check::Row& check) {
   page.gap(Gap::kMedium);
   page.card(finding_paint(page.theme().danger), [&](Column& card) {
     card.text(tr("The check fails here"), colored(card.type().heading, card.theme().danger));
     card.gap(Gap::kTight);
     card.text(check.why.capitalised().text(), card.type().body);
-    draw_small_case(card, check);
+    c.part<CoreInStep>().draw_failed_case(card, check);
   });
 }
 
@@ -127,17 +127,17 @@ void draw_failed_check_card(Column& page, const core_check::Row& check) {
 void draw_step_findings(PanelContext& c, Column& page) {
   // One event can break many things, and the first ones explain the rest.
   constexpr std::size_t kMost = 3;
-  if (const core_check::Row* const open = c.core_checking->opened();
+  if (const core_check::Row* const open = c.part<CoreInStep>().opened_check();
       open != nullptr && open->verdict == core_check::Verdict::kNotTried)
     return page.paragraph(tr("You still see the last run."),
                           colored(page.type().body, page.theme().warn));
   const std::uint64_t event = c.view.position.events;
-  const std::vector<check::Difference>& all = c.stepping->hits().differences();
+  const std::vector<check::Difference>& all = c.part<Stepping>().hits().differences();
   const step::EventDifferences found = step::differences_at(all, event);
   // A small case names its own rule, and a difference or a violation would only repeat it.
-  const core_check::Row* const check = c.core_checking->failure_here();
+  const core_check::Row* const check = c.part<CoreInStep>().failure_here();
   if (check != nullptr && (check->is_group() || found.here.empty())) {
-    return draw_failed_check_card(page, *check);
+    return draw_failed_check_card(c, page, *check);
   } else if (found.here.empty() && !all.empty()) {
     draw_way_to_difference(c, page, all.front());
   } else {

@@ -1,12 +1,16 @@
 #include <algorithm>
 
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/common/tab_bar.h"
-#include "app/front_ends/window/features/own_core/core_checking.h"
-#include "app/front_ends/window/features/own_core/core_checks.h"
+#include "app/front_ends/window/features/step/actions.h"
+#include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/editor/script.h"
 #include "app/front_ends/window/features/step/pages/result.h"
 #include "app/front_ends/window/features/step/pages/step.h"
+#include "app/front_ends/window/features/step/step_bar.h"
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/watch/pages/pages.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/support/characters/shortened.h"
 
@@ -18,7 +22,7 @@ void draw_involved(PanelContext& c, Column& page, const step::Account& account) 
   Pieces chips{piece::label(tr("Nodes in this event"), page.type().faint)};
   for (const step::NodeAccount& node : account.nodes) {
     const std::string name = words::names({node.node});
-    const bool shown = &node == c.stepping->shown_part();
+    const bool shown = &node == c.part<Stepping>().shown_part();
     chips.push_back(
         drawing::chip("step.node:" + name,
                       {.label = name, .kind = shown ? ButtonKind::kChosen : ButtonKind::kPlain},
@@ -28,11 +32,12 @@ void draw_involved(PanelContext& c, Column& page, const step::Account& account) 
 }
 
 void draw_account(PanelContext& c, Column& page) {
-  const step::Account* const account = c.stepping->account();
-  if (account == nullptr) return page.paragraph(c.stepping->why_no_account(), page.type().soft);
-  const step::NodeAccount* const node = c.stepping->shown_part();
+  const step::Account* const account = c.part<Stepping>().account();
+  if (account == nullptr)
+    return page.paragraph(c.part<Stepping>().why_no_account(), page.type().soft);
+  const step::NodeAccount* const node = c.part<Stepping>().shown_part();
   // A phone has room for a few lines, and the user has just asked why the check fails.
-  const bool fault_first = c.layout.narrow && c.core_checking->failure_here() != nullptr;
+  const bool fault_first = c.layout.narrow && c.part<CoreInStep>().failure_here() != nullptr;
   if (fault_first) draw_step_findings(c, page);
   draw_step_input(c, page, *account);
   draw_involved(c, page, *account);
@@ -40,19 +45,19 @@ void draw_account(PanelContext& c, Column& page) {
   if (node == nullptr)
     return page.paragraph(tr("No node takes part in this event."), page.type().soft);
   // The built-in core's rules say what it did. The reference's only say what another would do.
-  if (!c.stepping->is_foreign()) draw_step_rules(c, page, *account, *node);
+  if (!c.part<Stepping>().is_foreign()) draw_step_rules(c, page, *account, *node);
   draw_step_state(c, page, *node);
-  if (c.stepping->is_foreign()) {
+  if (c.part<Stepping>().is_foreign()) {
     draw_step_outgoing(c, page, *node);
     draw_step_rules(c, page, *account, *node);
   }
   if (c.run.session() != nullptr) draw_step_ready(c, page, *node);
   draw_step_log(c, page, *node);
-  if (!c.stepping->is_foreign()) draw_step_outgoing(c, page, *node);
+  if (!c.part<Stepping>().is_foreign()) draw_step_outgoing(c, page, *node);
 }
 
 std::vector<PageTab> step_tabs(const PanelContext& c) {
-  StepTab& tab = c.state.step.tab;
+  StepTab& tab = c.state.own<StepState>().tab;
   std::vector<PageTab> all;
   const auto offer = [&](const char* name, StepTab which, bool is_needed = true) {
     if (!is_needed && tab == which) tab = StepTab::kEvent;
@@ -64,9 +69,11 @@ std::vector<PageTab> step_tabs(const PanelContext& c) {
   offer(tr_later("Tick"), StepTab::kTick);
   offer(tr_later("Event"), StepTab::kEvent);
   offer(tr_later("Node"), StepTab::kNode);
-  offer(tr_later("Source"), StepTab::kSource, c.stepping->shows_source() && c.layout.source.h == 0);
+  offer(tr_later("Source"), StepTab::kSource,
+        c.part<Stepping>().shows_source() && c.layout.source.h == 0);
   offer(tr_later("Scenario"), StepTab::kScenario, !c.layout.has_script);
-  offer(tr_later("Checks"), StepTab::kChecks, !c.layout.has_script && has_core_checks(c));
+  offer(tr_later("Checks"), StepTab::kChecks,
+        !c.layout.has_script && c.part<CoreInStep>().has_checks(c));
   offer(tr_later("Stops"), StepTab::kStops, !c.layout.has_script);
   offer(tr_later("Logs"), StepTab::kLogs,
         (c.layout.logs_aside || c.layout.narrow) && !c.layout.class_stage);
@@ -74,21 +81,21 @@ std::vector<PageTab> step_tabs(const PanelContext& c) {
 }
 
 Piece next_at_node_link(const PanelContext& c) {
-  const StepTab tab = c.state.step.tab;
-  if ((tab != StepTab::kEvent && tab != StepTab::kNode) || !c.why_off(Action::kNextAtNode).empty())
+  const StepTab tab = c.state.own<StepState>().tab;
+  if ((tab != StepTab::kEvent && tab != StepTab::kNode) || !c.why_off(action::kNextAtNode).empty())
     return piece::none();
   return piece::touchable(
       "quick.session.next_at_node",
       drawing::link(piece::label(next_at_node_words(c), Type(*c.gui.theme).small)),
-      bar_tip(Action::kNextAtNode), c.sends(Action::kNextAtNode));
+      bar_tip(action::kNextAtNode), c.sends(action::kNextAtNode));
 }
 
 void draw_debug_button(PanelContext& c, scene::Box& rest) {
   // A low pane keeps its room for the account. The palette has the action, too.
   constexpr float kHeight = 56, kLeastAbove = 150;
   if (rest.h - kHeight < kLeastAbove) return;
-  const ActionInfo& row = info(Action::kDebugEvent);
-  const std::string why_off = c.why_off(Action::kDebugEvent);
+  const ActionInfo& row = info(action::kDebugEvent);
+  const std::string why_off = c.why_off(action::kDebugEvent);
   if (c.view.config.program == nullptr && !why_off.empty()) return;
   Pane s(c.gui, "###step_debug", cut_bottom(rest, kHeight), c.gui.theme->panel);
   Column(s, pane_margin(c.layout), Gap::kMedium)
@@ -97,7 +104,7 @@ void draw_debug_button(PanelContext& c, scene::Box& rest) {
                                          .kind = ButtonKind::kPrimary,
                                          .enabled = why_off.empty(),
                                          .tip = {why_off.empty() ? tr(row.more) : why_off}},
-                                        c.sends(Action::kDebugEvent)))});
+                                        c.sends(action::kDebugEvent)))});
 }
 
 }  // namespace
@@ -137,10 +144,10 @@ void draw_step_notice(PanelContext& c, scene::Box& rest) {
 void draw_step_pane(PanelContext& c, scene::Box rest) {
   const TabBar bar(c, step_tabs(c), rest);
   // Stepping has prepared this frame for the tab that was chosen when it began.
-  const StepTab tab = c.state.step.tab;
+  const StepTab tab = c.state.own<StepState>().tab;
   const Piece aside = next_at_node_link(c);
   bar.draw(cut_top(rest, bar.height()), &aside);
-  if (tab != c.state.step.tab) c.out.emplace_back(Unfinished{});
+  if (tab != c.state.own<StepState>().tab) c.out.emplace_back(Unfinished{});
   if (tab == StepTab::kEvent || tab == StepTab::kSource) draw_debug_button(c, rest);
   switch (tab) {
     case StepTab::kResult:
@@ -154,7 +161,7 @@ void draw_step_pane(PanelContext& c, scene::Box rest) {
     case StepTab::kScenario:
       return draw_script(c, rest);
     case StepTab::kChecks:
-      return draw_core_checks(c, rest);
+      return c.part<CoreInStep>().draw_checks(c, rest);
     case StepTab::kStops:
       return draw_scrolling(c, "stops", rest, draw_stop_list);
     case StepTab::kSource:

@@ -3,8 +3,10 @@
 #include <span>
 #include <utility>
 
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/step/drawings/raft_log.h"
 #include "app/front_ends/window/features/step/pages/step.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/support/characters/shortened.h"
 
 namespace ui {
@@ -29,7 +31,7 @@ void draw_ready(Column& page, const step::TakenReady& taken) {
 // A click unfolds the statements, and wraps the long ones.
 void draw_sql(PanelContext& c, Column& page, const step::NodeAccount& node) {
   constexpr std::size_t kFolded = 4, kMostUnfolded = 200, kMostBytes = 600;
-  bool& open = c.state.step.sql_open;
+  bool& open = c.state.own<StepState>().sql_open;
   const Type& type = page.type();
   const bool only_count = c.layout.small && !open;
   const std::size_t most = open ? kMostUnfolded : kFolded;

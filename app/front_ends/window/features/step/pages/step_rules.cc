@@ -1,8 +1,9 @@
 // The first two parts of an event's account: the input and the rules.
 #include <algorithm>
 
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/step/pages/step.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/support/characters/shortened.h"
 
 namespace ui {
@@ -60,7 +61,7 @@ void draw_rule(PanelContext& c, Column& page, const std::string& name,
       draw);
   page.gap(Gap::kTight);
   if (!touch.clicked) return;
-  c.state.step.source = rule.source();
+  c.state.own<StepState>().source = rule.source();
   show_dialog(c.state, Dialog::kSource);
 }
 
@@ -96,11 +97,6 @@ void draw_reported(PanelContext& c, Column& page, const step::Account& account) 
 }
 
 }  // namespace
-
-std::string short_value(const std::string& text) {
-  constexpr std::size_t kMostBytes = 60;
-  return characters::shortened(text, kMostBytes);
-}
 
 std::string cite_words(std::string_view cite) {
   const std::size_t blank = cite.find(' ');

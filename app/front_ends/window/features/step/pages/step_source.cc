@@ -3,9 +3,11 @@
 #include <utility>
 
 #include "app/explaining/step/findings.h"
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/features/own_core/core_checking.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/pages/step.h"
+#include "app/front_ends/window/features/step/requests.h"
+#include "app/front_ends/window/features/step/step_state.h"
 
 namespace ui {
 namespace {
@@ -54,16 +56,16 @@ void draw_whole_code_line(Column& page, const ListedLine& line) {
 }
 
 bool is_event_blamed(const PanelContext& c) {
-  return c.core_checking->failure_here() != nullptr ||
+  return c.part<CoreInStep>().failure_here() != nullptr ||
          (c.run.session() != nullptr &&
-          step::blame_of_latest(*c.run.session(), c.stepping->hits().differences()) !=
+          step::blame_of_latest(*c.run.session(), c.part<Stepping>().hits().differences()) !=
               step::Blame::kNone);
 }
 
 // `name` names the fold, and tells where it stands.
 void draw_listed_lines(PanelContext& c, Column& page, const std::vector<ListedLine>& lines,
                        const std::string& name) {
-  std::set<std::string>& unfolded = c.state.step.unfolded;
+  std::set<std::string>& unfolded = c.state.own<StepState>().unfolded;
   const bool wraps = is_event_blamed(c);
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const ListedLine& line = lines[i];
@@ -97,7 +99,7 @@ void draw_lack_of_lines(PanelContext& c, Column& page, const step::OwnLines& lin
   if (lines.lack == step::NoLines::kNeedsCommand) {
     page.flow({piece::button("step.start_core",
                              {.label = tr("Give its command…"), .kind = ButtonKind::kPrimary},
-                             c.sends(Action::kOwnCore))});
+                             c.sends(action::kOwnCore))});
   }
   if (lines.lack != step::NoLines::kNeedsFolder) return;
   page.text(lines.folder, with_face(page.type().code, lines.folder));
@@ -143,16 +145,17 @@ void draw_step_source(PanelContext& c, const scene::Box& box) {
   Column page(s, pane_margin(c.layout), Gap::kMedium);
   const auto rows = static_cast<std::size_t>(
       std::max(kLeastRows, (box.h - kAroundLines) / line_height(page.type().code)));
-  if (std::exchange(c.state.step.source_rows, rows) != rows) c.out.emplace_back(Unfinished{});
+  if (std::exchange(c.state.own<StepState>().source_rows, rows) != rows)
+    c.out.emplace_back(Unfinished{});
   // The deciding function of another event is at the top again.
   const auto event = static_cast<int>(c.view.position.events);
   if (std::exchange(*ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("event")), event) != event)
     ImGui::SetScrollY(0);
-  const step::Account* const account = c.stepping->account();
-  const step::OwnLines* const lines = c.stepping->own_lines();
+  const step::Account* const account = c.part<Stepping>().account();
+  const step::OwnLines* const lines = c.part<Stepping>().own_lines();
   if (account == nullptr || lines == nullptr) {
     page.text(c.state.playing ? tr("Your source appears when time stands still.")
-                              : c.stepping->why_no_account(),
+                              : c.part<Stepping>().why_no_account(),
               page.type().soft);
     return page.scroll_if_needed();
   }
@@ -163,14 +166,15 @@ void draw_step_source(PanelContext& c, const scene::Box& box) {
                piece::text(listing.caption.text(), page.type().small), piece::fill(),
                piece::touchable("step.other_folder",
                                 drawing::link(piece::label(tr("Folder…"), page.type().small)),
-                                {c.state.step.folder},
-                                [&c] { choose_source_folder(c.state, c.state.step.folder); })});
+                                {c.state.own<StepState>().folder}, [&c] {
+                                  choose_source_folder(c.state, c.state.own<StepState>().folder);
+                                })});
     page.gap(Gap::kSmall);
     draw_listed_lines(c, page, listing.lines, "step.fold");
   } else {
     draw_lack_of_lines(c, page, *lines);
   }
-  if (const step::NodeAccount* const node = c.stepping->shown_part())
+  if (const step::NodeAccount* const node = c.part<Stepping>().shown_part())
     draw_step_printed(c, page, *node);
   page.scroll_if_needed();
 }

@@ -4,7 +4,7 @@
 #include <span>
 #include <utility>
 
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/step/pages/step.h"
 
 namespace ui {
@@ -52,7 +52,7 @@ scene::Style state_style(const Column& page, bool changed, const std::string& te
 }
 
 bool is_wrong_here(const PanelContext& c, raft::NodeId peer, const std::string& name) {
-  const std::vector<check::Difference>& all = c.stepping->hits().differences();
+  const std::vector<check::Difference>& all = c.part<Stepping>().hits().differences();
   return std::any_of(all.begin(), all.end(), [&](const check::Difference& one) {
     return one.at.events == c.view.position.events && one.peer == peer && one.value &&
            one.value->name == name;

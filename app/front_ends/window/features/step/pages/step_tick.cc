@@ -2,9 +2,10 @@
 #include <algorithm>
 #include <string>
 
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/step/drawings/tick_changes.h"
 #include "app/front_ends/window/features/step/pages/step.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/features/watch/drawings/node_grids.h"
 
 namespace ui {
@@ -16,10 +17,10 @@ struct EventStop {
 };
 
 EventStop stop_in_event(const PanelContext& c, std::uint64_t event) {
-  const step::HitFinder& hits = c.stepping->hits();
+  const step::HitFinder& hits = c.part<Stepping>().hits();
   EventStop stop;
   for (const step::Hit& hit : hits.in_event(event)) {
-    if (!hit.counts_for(c.stepping->stops()) || stop.is_alarm) continue;
+    if (!hit.counts_for(c.part<Stepping>().stops()) || stop.is_alarm) continue;
     stop = {hits.words(hit), hit.stop == step::kViolationStop || hit.stop == step::kDifferenceStop};
   }
   return stop;
@@ -49,7 +50,7 @@ bool draw_tick_row(Column& page, const std::string& name, const step::TickEvent&
 // Draws the stops of the gutter that lie just after this event.
 void draw_line_stops_after(PanelContext& c, Column& page, const step::TickAccount& tick,
                            std::uint64_t event) {
-  for (const step::LineStop& stop : c.stepping->stops().lines) {
+  for (const step::LineStop& stop : c.part<Stepping>().stops().lines) {
     if (stop.at.events != event || !session::is_before(tick.from, stop.at) ||
         session::is_before(tick.to, stop.at))
       continue;
@@ -63,7 +64,7 @@ void draw_line_stops_after(PanelContext& c, Column& page, const step::TickAccoun
 // Draws the events that matter, all commands and all stops, or else the events that do not matter.
 void draw_tick_events(PanelContext& c, Column& page, const step::TickAccount& tick, bool main) {
   constexpr std::size_t kMostRows = 200;
-  StepState& state = c.state.step;
+  StepState& state = c.state.own<StepState>();
   std::size_t rows = 0;
   if (main) draw_line_stops_after(c, page, tick, tick.from.events);
   for (const step::TickEvent& event : tick.events) {
@@ -84,7 +85,7 @@ void draw_tick_events(PanelContext& c, Column& page, const step::TickAccount& ti
 }
 
 void draw_other_tick_events(PanelContext& c, Column& page, const step::TickAccount& tick) {
-  bool& open = c.state.step.other_events;
+  bool& open = c.state.own<StepState>().other_events;
   page.rule();
   const Piece title = piece::label(step::other_events_words(tick).text(), page.type().soft);
   if (drawing::draw_fold_title(page, "tick.others", open, title, "")) open = !open;
@@ -99,11 +100,11 @@ void draw_other_tick_events(PanelContext& c, Column& page, const step::TickAccou
 
 void draw_step_tick(PanelContext& c, Column& page) {
   const Type& type = page.type();
-  const step::TickAccount* const tick = c.stepping->tick();
-  if (tick == nullptr) return page.paragraph(c.stepping->why_no_tick(), type.soft);
+  const step::TickAccount* const tick = c.part<Stepping>().tick();
+  if (tick == nullptr) return page.paragraph(c.part<Stepping>().why_no_tick(), type.soft);
   const std::string span = sim::screen_text(tick->from.at) + " → " + sim::screen_text(tick->to.at);
   Piece times = piece::label(span, colored(type.small_code, type.soft.color));
-  if (c.stepping->tick_on_stage() == nullptr) {
+  if (c.part<Stepping>().tick_on_stage() == nullptr) {
     times = piece::touchable("tick.end", drawing::link(times), {tr("Go to the end of this tick")},
                              c.sends(GoToPosition{tick->to}));
   }

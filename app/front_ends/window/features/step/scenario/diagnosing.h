@@ -8,7 +8,7 @@
 #include <memory>
 
 #include "app/explaining/script/trials.h"
-#include "app/front_ends/window/features/own_core/own_cores.h"
+#include "app/front_ends/window/state/waiting.h"
 
 namespace script {
 class Inquiry;

@@ -9,6 +9,7 @@
 #include "app/explaining/script/line_map.h"
 #include "app/front_ends/window/features/step/scenario/scenario_disks.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/recent.h"
 #include "app/simulation/own_core/program.h"
@@ -117,7 +118,7 @@ void ScenarioFile::adopt(Origin origin) {
   edits_ = scripting_.edits();
   text_id_ = scripting_.text_id();
   open_ = of_file_ = true;
-  unkept_ = state().scenario_file.changed_outside = false;
+  unkept_ = state().own<ScenarioFileState>().changed_outside = false;
   known_ = seen_ = files::stamp_of_file(origin.source);
   begin(std::move(origin));
 }
@@ -133,6 +134,10 @@ bool ScenarioFile::would_lose_text() const {
 }
 
 bool ScenarioFile::lacks_marks() const { return scripting_.has_marks_outside_text(); }
+
+bool ScenarioFile::has_file() const {
+  return state().own<ScenarioFileState>().saved != ScenarioFileState::Saved::kNoFile;
+}
 
 bool ScenarioFile::has_unsaved_text() const {
   if (!is_open() || !is_in_editor()) return is_unsaved();
@@ -211,7 +216,7 @@ void ScenarioFile::follow(double seconds) {
     if (look() && seen_ == before) read_changed_file();
   }
   using Saved = ScenarioFileState::Saved;
-  ScenarioFileState& shown = state().scenario_file;
+  ScenarioFileState& shown = state().own<ScenarioFileState>();
   shown.name = is_in_editor() ? name() : files_.name();
   shown.saved = Saved::kNoFile;
   if (!open_ || !is_in_editor()) return;
@@ -239,7 +244,7 @@ void ScenarioFile::read_changed_file() {
   known_ = seen_;
   catch_up();
   Result<Origin> read = read_scenario(origin().source);
-  state().scenario_file.changed_outside = false;
+  state().own<ScenarioFileState>().changed_outside = false;
   if (!read) {
     state().notice = tr("Ctrl+S writes your text again. {1}", read.error().message);
     // The editor has the only copy now. The old bytes stay, so that saving keeps their form.
@@ -252,7 +257,7 @@ void ScenarioFile::read_changed_file() {
     begin({origin().source, true, *old, origin().bytes});
   if (read->bytes == origin().bytes) return;
   if (scripting_.holds_file() && (read->saved == text_ || !is_unsaved())) return load();
-  state().scenario_file.changed_outside = true;
+  state().own<ScenarioFileState>().changed_outside = true;
   if (!state().shown.has(Show::kStep))
     state().notice = tr("Another program changed {1}. You can load it in Step.", name());
 }
@@ -273,7 +278,7 @@ void ScenarioFile::load() {
 }
 
 void ScenarioFile::answer(bool load) {
-  if (!watches() || !std::exchange(state().scenario_file.changed_outside, false)) return;
+  if (!watches() || !std::exchange(state().own<ScenarioFileState>().changed_outside, false)) return;
   if (load) return this->load();
   // The text is unsaved even if the user undoes all edits, since the file has another one now.
   if (Result<Origin> read = read_scenario(origin().source)) begin(*std::move(read));

@@ -22,7 +22,7 @@ class ScenarioFile final : public TextWork, public RunText {
   // The references must outlive this object.
   ScenarioFile(UiState& state, Files& files, Scripting& scripting);
 
-  // Call it each frame. It updates the spare copy and UiState::scenario_file.
+  // Call it each frame. It updates the spare copy and ScenarioFileState.
   void follow(double seconds);
   // True if follow() has work for one of the next frames.
   bool busy() const;
@@ -35,8 +35,7 @@ class ScenarioFile final : public TextWork, public RunText {
   Status begin_empty();
   // From now on the editor's text is compared with this origin.
   void adopt(Origin origin);
-  // The open Save dialog will write the shown branch, even if that is a live run or a recording.
-  void choose_shown_branch() { asked_for_shown_ = true; }
+  void choose_shown_branch() override { asked_for_shown_ = true; }
   // Puts the text that a browser has kept on the run that it has kept. The origin needs no `saved`.
   Status resume(const std::string& text, const std::string& name, Origin origin, bool unsaved);
   // The unsaved texts that are not in the editor. After a reload, File > Recover offers them again.
@@ -47,6 +46,7 @@ class ScenarioFile final : public TextWork, public RunText {
                    const std::string& core) override;
   void adopt_played() override;
   bool is_open() const override;
+  bool has_file() const override;
   bool has_unsaved_text() const override;
   bool lacks_marks() const override;
   void allow_loss(bool allowed) override { may_lose_ = allowed; }

@@ -6,6 +6,7 @@
 #include "app/front_ends/window/features/step/scenario/scenario_disks.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/support/characters/lines.h"
 #include "app/support/files/new_file.h"
@@ -27,7 +28,7 @@ void ScenarioFile::close() {
   name_.clear();
   opened_with_.clear();
   open_ = unkept_ = false;
-  state().scenario_file = {};
+  state().own<ScenarioFileState>() = {};
   begin({});
   if (rescues && on_spare) on_spare(last);
 }
@@ -103,7 +104,8 @@ Status ScenarioFile::recover(const std::string& spare) {
   Result<Origin> read = read_scenario(path());
   if (!read) return ok();
   adopt(*std::move(read));
-  state().scenario_file.changed_outside = is_unsaved() && !Work::objection_to(path()).empty();
+  state().own<ScenarioFileState>().changed_outside =
+      is_unsaved() && !Work::objection_to(path()).empty();
   return ok();
 }
 

@@ -12,6 +12,7 @@
 
 #include "app/explaining/script/outcome.h"
 #include "app/explaining/script/text_check.h"
+#include "app/front_ends/window/common/scripted_run.h"
 #include "app/front_ends/window/features/step/scenario/script_requests.h"
 
 namespace ui {
@@ -20,11 +21,11 @@ class Files;
 class Playback;
 struct UiState;
 
-class Scripting {
+class Scripting final : public ScriptedRun {
  public:
   // The references must outlive this object.
   Scripting(session::Session& session, UiState& state, Playback& playback, Files& files);
-  ~Scripting();
+  ~Scripting() override;
 
   // Call it each frame. It notices what has happened to the run, and runs a slice of the text.
   void follow(double seconds);
@@ -33,8 +34,7 @@ class Scripting {
   bool busy() const;
   // Does at once what follow() would do over the next frames. This can take long.
   void finish();
-  // Starts a rerun that waits for a pause in typing, so that an action finds the run of the text.
-  void catch_up();
+  void catch_up() override;
   struct Patience {
     double at_once = 0.25;  // the seconds that an action may wait for its run
     double slow = 2;        // after a run of so many seconds, reruns wait for Ctrl+Enter
@@ -54,8 +54,7 @@ class Scripting {
   bool is_scenario() const;
   // Counts the user's changes of the text. Passing time does not count.
   std::uint64_t edits() const;
-  // Returns why the text cannot be edited, as for a trace, or an empty string.
-  std::string why_read_only() const;
+  std::string why_read_only() const override;
   // The errors of text().
   const script::TextCheck& check() const;
   // True if this is the branch whose text was opened, or saved last.
@@ -109,8 +108,7 @@ class Scripting {
   Progress progress() const;
   // Why a text that parses could not run, as when its own core does not start. Usually empty.
   const std::string& problem() const;
-  // Fails while an opened text has not run yet, so that the shown cluster only stands in for it.
-  Status require_first_run();
+  Status require_first_run() override;
   // The line that a rerun has reached, or 0.
   std::size_t running_line() const;
   // The shown run, which may be a trial. Null until a text has run, and for a live run until Step
@@ -124,6 +122,7 @@ class Scripting {
   // Returns the number that a line of outcome() has in text().
   std::size_t line_now(std::size_t line_of_outcome) const;
   const std::optional<ScriptTrial>& trial() const;
+  bool in_trial() const override { return trial().has_value(); }
 
   // --- Changes
   struct Opening {
@@ -145,11 +144,8 @@ class Scripting {
   // run changes only in follow(). With `joins`, one undo takes back this change and the last one.
   void type(std::size_t from, std::size_t length, const std::string& with, bool joins = false);
   void carry_out(const InScript& request);
-  // Inserts the lines at the position.
-  Status insert(const std::vector<std::string>& lines);
-  // Call it before the user's command. Returns true if the command must go to insert(), and false
-  // if it goes to the session. Errors: the text has an error, or has not run yet.
-  Result<bool> prepare_for(const scenario::Statement& statement);
+  Status insert(const std::vector<std::string>& lines) override;
+  Result<bool> prepare_for(const scenario::Statement& statement) override;
   // False where undo and redo are those of the session, which works with branches.
   bool owns_undo(bool redo) const;
   bool can_undo() const;

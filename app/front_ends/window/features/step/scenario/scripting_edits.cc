@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/explaining/script/edits.h"
+#include "app/front_ends/window/features/step/requests.h"
 #include "app/front_ends/window/features/step/scenario/scripting_state.h"
 #include "app/front_ends/window/state/program.h"
 
@@ -13,7 +14,7 @@ using words::tr;
 void Scripting::State::change(std::string text) {
   branch().change(std::move(text));
   document().problem.clear();
-  if (lacks_program(&session) && document().new_program == nullptr) ui.core.asked = true;
+  if (lacks_program(&session) && document().new_program == nullptr) ui.needs_program = true;
 }
 
 void Scripting::type(std::size_t from, std::size_t length, const std::string& with, bool joins) {
@@ -195,7 +196,7 @@ void Scripting::carry_out(const InScript& request) {
       s.document().problem.clear();
       s.work_at_once();
       if (progress() == Progress::kErrors) show_error(s.ui, s.require_run());
-      if (progress() == Progress::kHeld) s.ui.core.asked = true;
+      if (progress() == Progress::kHeld) s.ui.needs_program = true;
   }
 }
 
@@ -232,8 +233,8 @@ void Scripting::State::begin_trial(const ScriptTrial& trial) {
   if (rerun() != nullptr && rerun()->purpose == ScriptJob::For::kTrial) drop_job();
   look({}, true);
   if (const Status ran = require_run(); !ran || branch().is_behind()) return show_error(ui, ran);
-  ui.core.asked = lacks_program(&session);
-  if (ui.core.asked) return;
+  ui.needs_program = lacks_program(&session);
+  if (ui.needs_program) return;
   ui.playing = false;
   const bool omits = trial.kind == ScriptTrial::Kind::kWithoutLine;
   start_job(ScriptJob::For::kTrial, text_with(trial),

@@ -6,6 +6,8 @@
 #include "app/explaining/script/written_line.h"
 #include "app/front_ends/window/features/step/scenario/scenario_disks.h"
 #include "app/front_ends/window/features/step/scenario/scripting_state.h"
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
@@ -117,7 +119,7 @@ void Scripting::State::show_opened() {
     line = wrong.front();
   }
   if (line > 0) pointer = {pointer.count + 1, line};
-  ui.step.tab = StepTab::kResult;
+  ui.own<StepState>().tab = StepTab::kResult;
   if (ui.shown.has(Show::kWatch) && ui.shown.why_not(Show::kStep).empty()) {
     ui.shown.open(Show::kStep);
     ui.pane_open = true;
@@ -180,7 +182,8 @@ void Scripting::State::look(const std::function<bool()>& more, bool needs_text) 
   }
   const script::ShownResults* results = shown();
   const bool has_verdict = results != nullptr && results->outcome().run.verdict;
-  ui.failed_line = has_verdict ? results->outcome().run.verdict->failure : explain::Failure{};
+  ui.own<WatchState>().failed_line =
+      has_verdict ? results->outcome().run.verdict->failure : explain::Failure{};
 }
 
 // No line runs after a failed one, so a command there needs a branch with a text of its own.

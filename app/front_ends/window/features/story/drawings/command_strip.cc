@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "app/front_ends/window/features/story/panels/start.h"
+#include "app/front_ends/window/features/story/story_requests.h"
 #include "app/support/characters/shortened.h"
 
 namespace ui::drawing {
@@ -41,7 +42,11 @@ std::array<std::string, 2> command_in_two_lines(const std::string& line) {
 class CommandStrip {
  public:
   CommandStrip(PanelContext& c, Surface& s, const scene::Box& box)
-      : c_(c), s_(s), box_(box), start_(*c.story->start()), strip_(start_.chosen().strip) {}
+      : c_(c),
+        s_(s),
+        box_(box),
+        start_(*c.part<Storytelling>().start()),
+        strip_(start_.chosen().strip) {}
 
   void draw() {
     scene::TapeInput tape = start_.tape();

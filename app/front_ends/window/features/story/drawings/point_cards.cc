@@ -5,8 +5,10 @@
 #include <utility>
 #include <vector>
 
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/lessons/drawings/marks.h"
 #include "app/front_ends/window/features/story/panels/start.h"
+#include "app/front_ends/window/features/story/story_requests.h"
 
 namespace ui::drawing {
 namespace {
@@ -17,7 +19,11 @@ using presenting::StoryOffer;
 class PointCards {
  public:
   PointCards(PanelContext& c, Column& page)
-      : c_(c), page_(page), s_(page.surface()), start_(*c.story->start()), offer_(start_.offer()) {}
+      : c_(c),
+        page_(page),
+        s_(page.surface()),
+        start_(*c.part<Storytelling>().start()),
+        offer_(start_.offer()) {}
 
   void add(float room) {
     constexpr float kLeastWidth = 250;

@@ -7,10 +7,10 @@ namespace ui::drawing {
 Piece step_picture(PanelContext& c, std::size_t step) {
   return piece::picture({84, 46}, [&c, step](Surface& s, const scene::Box& box) {
     constexpr float kScale = 0.11F, kMargin = 24;
-    const presenting::Deck* deck = c.story->view().deck();
+    const presenting::Deck* deck = c.part<Storytelling>().view().deck();
     if (deck == nullptr) return;
-    const std::size_t press =
-        c.story->view().press_of(step, c.story->document()->played()->span_of(step).to);
+    const std::size_t press = c.part<Storytelling>().view().press_of(
+        step, c.part<Storytelling>().document()->played()->span_of(step).to);
     scene::DisplayList large(s.list().measure());
     class_picture::draw({large, s.t()}, {{0, 0, box.w / kScale, box.h / kScale}, 1, true, kMargin},
                         {deck->scene().content(press), deck->scene().needs(press), {}});

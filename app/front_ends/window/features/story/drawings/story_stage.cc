@@ -1,5 +1,6 @@
 // The chosen step in the class picture. A click on a node or an entry makes it the step's focus.
 #include "app/front_ends/window/features/story/panels/story.h"
+#include "app/front_ends/window/features/story/story_requests.h"
 #include "raft/node_name.h"
 
 namespace ui::drawing {
@@ -27,12 +28,12 @@ void draw_story_stage(PanelContext& c, const scene::Box& box) {
   // A lower pane needs its room for the nodes.
   constexpr float kLeastForTitle = 260, kLeastForText = 420;
   Pane s(c.gui, "###stage", box, c.gui.theme->canvas);
-  StoryView& view = c.story->view();
+  StoryView& view = c.part<Storytelling>().view();
   const presenting::Deck* deck = view.deck();
   if (deck == nullptr) return;
-  const std::size_t press = c.story->press();
-  class_picture::Words shown =
-      presenting::words_of(c.story->typed.as_typed(press, deck->outline()), deck->outline().names);
+  const std::size_t press = c.part<Storytelling>().press();
+  class_picture::Words shown = presenting::words_of(
+      c.part<Storytelling>().typed.as_typed(press, deck->outline()), deck->outline().names);
   if (s.h() < kLeastForText) {
     shown.text.clear();
     shown.options.clear();

@@ -1,5 +1,7 @@
 // A story's tape: its steps above the band, a handle at each step's end, and the trimmed parts.
 #include "app/front_ends/window/features/story/panels/story.h"
+#include "app/front_ends/window/features/story/story_panes.h"
+#include "app/front_ends/window/features/story/story_requests.h"
 
 namespace ui::drawing {
 namespace {
@@ -9,7 +11,11 @@ constexpr float kStepsRow = 22, kBandTop = 20, kBandHeight = 26;
 class StoryTape {
  public:
   StoryTape(PanelContext& c, Surface& s, const scene::Box& box)
-      : c_(c), s_(s), box_(box), story_(*c.story), played_(*story_.document()->played()) {
+      : c_(c),
+        s_(s),
+        box_(box),
+        story_(c.part<Storytelling>()),
+        played_(*story_.document()->played()) {
     scene::TapeInput& input = story_.view().tape();
     input.box = {box.x, box.y + kStepsRow, box.w, scene::kTapeHeight};
     input.now = story_.view().at().at;
@@ -60,7 +66,7 @@ class StoryTape {
   // The stage follows the handle, and `move` is sent when the user lets go.
   void drag(const std::string& name, const scene::Box& bar, const Tip& tip, const InStory& move) {
     const Touch touch = s_.touch(name, {bar.x - 3, bar.y, bar.w + 6, bar.h}, true, false);
-    std::string& dragged = c_.state.story_handle;
+    std::string& dragged = c_.state.own<StoryPanes>().handle;
     if (touch.held && ImGui::IsMouseDragging(ImGuiMouseButton_Left)) {
       dragged = name;
       c_.out.emplace_back(InStory{in_story::DragHandle{pointed()}});

@@ -100,8 +100,8 @@ void add_text_field(PanelContext& c, Column& page, const std::string& name, std:
                     std::size_t least_rows) {
   constexpr float kMostRows = 100;  // a longer text scrolls inside the field
   Surface& s = page.surface();
-  StoryEditing& editing = c.story->editing;
-  TextEditor& editor = c.story->typed.fields[field].editor;
+  StoryEditing& editing = c.part<Storytelling>().editing;
+  TextEditor& editor = c.part<Storytelling>().typed.fields[field].editor;
   scene::Box box = page.picture(0);
   TextField text(s, name, editor, styled_look(s, editor), room_in_frame(box));
   const auto fit = [&] {
@@ -119,7 +119,7 @@ void add_text_field(PanelContext& c, Column& page, const std::string& name, std:
                    .paste = paste});
   if (text.clicked()) editing.address.reset();
   if (text.active()) {
-    c.story->work_in(field);
+    c.part<Storytelling>().work_in(field);
     take_style_keys(editor, editing);
   }
   fit();
@@ -139,19 +139,19 @@ Piece style_tools(PanelContext& c, std::size_t field) {
   static constexpr float kTool = 26;
   constexpr float kTools = 6;
   return piece::picture({kTools * kTool, kTool}, [&c, field](Surface& s, const scene::Box& all) {
-    TextEditor& editor = c.story->typed.fields[field].editor;
+    TextEditor& editor = c.part<Storytelling>().typed.fields[field].editor;
     scene::Box box{all.x - kTool, all.y, kTool, kTool};
     const auto tool = [&](const std::string& name, const std::string& sign,
                           const LetterStyle& style, bool on, const std::string& tip) {
       box.x += kTool;
       const Touch touch = s.touch("story.style:" + name, box, true);
       s.tip("story.style:" + name, touch, {tip});
-      on = on && c.story->editing.field == field;
+      on = on && c.part<Storytelling>().editing.field == field;
       if (on || touch.hovered) s.list().rect(box, 5, {.fill = on ? s.t().select : s.t().raised});
       const float width = s.list().width(sign, style_of_letter(style, s.t()));
       draw_styled(s, {box.x + (kTool - width) / 2, box.y + 3, width, kTextRow}, sign, style);
-      if (touch.clicked) c.story->work_in(field);
-      c.story->editing.focus = c.story->editing.focus || touch.clicked;
+      if (touch.clicked) c.part<Storytelling>().work_in(field);
+      c.part<Storytelling>().editing.focus = c.part<Storytelling>().editing.focus || touch.clicked;
       return touch.clicked;
     };
     const auto letter_tool = [&](const char* name, const char* sign, bool LetterStyle::*style,
@@ -168,8 +168,8 @@ Piece style_tools(PanelContext& c, std::size_t field) {
     letter_tool("italics", "I", &LetterStyle::emphasis, tr("Italics") + " [Ctrl+I]");
     letter_tool("code", "<>", &LetterStyle::code, tr("Code or a command"));
     if (tool("link", "url", {.link = "url"}, false, tr("Link to a page") + " [Ctrl+K]")) {
-      c.story->editing.focus = false;
-      ask_for_address(c.story->editing, editor);
+      c.part<Storytelling>().editing.focus = false;
+      ask_for_address(c.part<Storytelling>().editing, editor);
     }
     list_tool("bullets", "•", story::ListKind::kBullets, tr("List with bullets"));
     list_tool("numbers", "1.", story::ListKind::kNumbers, tr("List with numbers"));

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/features/story/panels/story.h"
+#include "app/front_ends/window/features/story/story_requests.h"
 
 namespace ui {
 namespace {
@@ -11,7 +12,7 @@ const story::Proposal* changed_proposal(const Storytelling& story, std::size_t n
 }
 
 void add_open_proposal(PanelContext& c, Column& page) {
-  story::Proposal& proposal = c.story->reworded();
+  story::Proposal& proposal = c.part<Storytelling>().reworded();
   page.line({piece::input("story.question", proposal.question, {.mono = false, .lines = 3})});
   for (std::size_t i = 0; i < proposal.options.size(); ++i) {
     story::Option& option = proposal.options[i];
@@ -27,7 +28,7 @@ void add_open_proposal(PanelContext& c, Column& page) {
   }
   page.flow({piece::button("story.add_question", {.label = tr("Add this question")},
                            c.sends(InStory{in_story::Button::kAddQuestion})),
-             changed_proposal(*c.story, *c.story->opened) == nullptr
+             changed_proposal(c.part<Storytelling>(), *c.part<Storytelling>().opened) == nullptr
                  ? piece::none()
                  : piece::button("story.drop_words", {.label = tr("Cancel")},
                                  c.sends(InStory{in_story::Button::kDropQuestion}))},
@@ -35,8 +36,9 @@ void add_open_proposal(PanelContext& c, Column& page) {
 }
 
 void add_closed_proposal(PanelContext& c, Column& page, std::size_t number) {
-  const story::Proposal* changed = changed_proposal(*c.story, number);
-  const story::Proposal& proposal = changed == nullptr ? c.story->proposals()[number] : *changed;
+  const story::Proposal* changed = changed_proposal(c.part<Storytelling>(), number);
+  const story::Proposal& proposal =
+      changed == nullptr ? c.part<Storytelling>().proposals()[number] : *changed;
   const auto right = std::find_if(proposal.options.begin(), proposal.options.end(),
                                   [](const story::Option& option) { return option.right; });
   const Touch touch =
@@ -44,7 +46,7 @@ void add_closed_proposal(PanelContext& c, Column& page, std::size_t number) {
         row.text(proposal.question, row.type().body);
         row.line({piece::text(right->text, row.type().faint)});
       });
-  if (touch.clicked) c.story->opened = number;
+  if (touch.clicked) c.part<Storytelling>().opened = number;
 }
 
 // Returns false if the chosen step has no question.
@@ -62,7 +64,7 @@ bool add_asked_questions(Storytelling& story, Column& page) {
 }
 
 void add_tasks(PanelContext& c, Column& page) {
-  const Storytelling& story = *c.story;
+  const Storytelling& story = c.part<Storytelling>();
   if (story.tasks().empty()) return;
   page.rule();
   page.heading(tr("Let the learner do this"));
@@ -77,7 +79,7 @@ void add_tasks(PanelContext& c, Column& page) {
 }  // namespace
 
 void add_ask(PanelContext& c, Column& page) {
-  Storytelling& story = *c.story;
+  Storytelling& story = c.part<Storytelling>();
   const std::size_t step = story.step();
   if (QuestionForm* form = story.form()) return add_question_form(c, page, *form);
   page.line({c.layout.tabbed ? piece::none() : piece::label(tr("Ask here"), page.type().subtitle),

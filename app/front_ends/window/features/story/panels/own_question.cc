@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/front_ends/window/features/story/panels/story.h"
+#include "app/front_ends/window/features/story/story_requests.h"
 
 namespace ui {
 namespace {

@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <string>
 
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/draw_logs/set_up.h"
+#include "app/front_ends/window/features/story/story_requests.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 
 namespace ui {
@@ -27,7 +29,7 @@ Piece start_button(PanelContext& c, const std::string& name, const std::string& 
 // The search's progress, or the way to begin it again.
 Pieces search_pieces(PanelContext& c, const Column& page) {
   constexpr float kWhole = 1000;
-  const StoryStart& start = *c.story->start();
+  const StoryStart& start = *c.part<Storytelling>().start();
   if (start.is_stopped() && !start.offer().is_busy())
     return {start_button(c, "search", tr("Search again"), AskAtStart::kResumeSearch)};
   if (!start.offer().is_busy()) return {};
@@ -39,14 +41,14 @@ Pieces search_pieces(PanelContext& c, const Column& page) {
 
 void add_start_head(PanelContext& c, Column& page) {
   constexpr float kLargeTitle = 28;
-  const presenting::StoryOffer& offer = c.story->start()->offer();
+  const presenting::StoryOffer& offer = c.part<Storytelling>().start()->offer();
   scene::Style title = page.type().title, line = page.type().soft;
   if (!c.layout.small) {
     title.size = kLargeTitle;
     line.size = page.type().subtitle.size;
   }
-  const Piece more =
-      start_button(c, "more", c.story->start()->more_label(), AskAtStart::kShowAllPoints);
+  const Piece more = start_button(c, "more", c.part<Storytelling>().start()->more_label(),
+                                  AskAtStart::kShowAllPoints);
   Pieces pieces{piece::label(tr("What do you want to show?"), title), piece::fill()};
   if (!c.layout.narrow) {
     for (Piece& one : search_pieces(c, page)) pieces.push_back(std::move(one));
@@ -60,7 +62,7 @@ void add_start_head(PanelContext& c, Column& page) {
 }
 
 void add_start_strip(PanelContext& c, Column& page) {
-  const presenting::StoryCard& card = c.story->start()->chosen();
+  const presenting::StoryCard& card = c.part<Storytelling>().start()->chosen();
   const std::string title = (card.strip_title.empty() ? card.title : card.strip_title).text();
   if (c.layout.tabbed) {
     page.text(title, page.type().subtitle);
@@ -95,14 +97,14 @@ void add_last_change(const words::Phrase& change, bool refused, Column& page) {
 
 void add_start_notes(PanelContext& c, Column& page) {
   std::string notes;
-  for (const words::Phrase& note : c.story->start()->chosen().notes)
+  for (const words::Phrase& note : c.part<Storytelling>().start()->chosen().notes)
     notes += (notes.empty() ? "" : " ") + note.text();
   page.text(notes, page.type().small);
 }
 
 Piece draft_button(PanelContext& c) {
   constexpr float kWider = 16, kHigh = 38;
-  const StoryStart& start = *c.story->start();
+  const StoryStart& start = *c.part<Storytelling>().start();
   const presenting::StoryCard& card = start.chosen();
   Piece draft =
       piece::button("points.draft",
@@ -118,7 +120,7 @@ Piece draft_button(PanelContext& c) {
 }
 
 void add_start_foot(PanelContext& c, Column& foot, bool with_notes) {
-  const StoryStart& start = *c.story->start();
+  const StoryStart& start = *c.part<Storytelling>().start();
   const auto add_words = [&](Column& left) {
     left.text(c.state.notice, left.type().body);
     left.text(start.chosen().failure.text(), left.type().error);
@@ -127,7 +129,7 @@ void add_start_foot(PanelContext& c, Column& foot, bool with_notes) {
   };
   const Piece stays =
       piece::text(tr("Your run stays as it is."), colored(foot.type().body, foot.theme().ink3));
-  const Piece back = c.story->document() == nullptr
+  const Piece back = c.part<Storytelling>().document() == nullptr
                          ? piece::none()
                          : piece::button("points.back", {.label = tr("Back to the story")},
                                          c.sends(InStory{in_story::Button::kBackToStory}));

@@ -1,5 +1,6 @@
 // The texts of the chosen step: those for the class, for readers and for the lecturer.
 #include "app/front_ends/window/features/story/panels/story.h"
+#include "app/front_ends/window/features/story/story_requests.h"
 
 namespace ui {
 namespace {
@@ -43,22 +44,23 @@ std::string field_name(FieldKind kind, bool has_wall, std::size_t number) {
 }
 
 void add_press_head(PanelContext& c, Column& page, std::size_t field) {
-  story::TextField& press = c.story->typed.fields[field];
+  story::TextField& press = c.part<Storytelling>().typed.fields[field];
   const std::string number = std::to_string(field + 1);
   bool active = false;
-  const Piece headline =
-      press.heading ? piece::input("story.headline:" + number, press.headline,
-                                   {.hint = story::plain_of(press.heading->text.letters),
-                                    .mono = false,
-                                    .active = &active})
-                    : piece::grown(piece::text(c.story->typed.asks() ? tr("With the question")
-                                                                     : tr("Under the step's title"),
-                                               page.type().small));
+  const Piece headline = press.heading
+                             ? piece::input("story.headline:" + number, press.headline,
+                                            {.hint = story::plain_of(press.heading->text.letters),
+                                             .mono = false,
+                                             .active = &active})
+                             : piece::grown(piece::text(c.part<Storytelling>().typed.asks()
+                                                            ? tr("With the question")
+                                                            : tr("Under the step's title"),
+                                                        page.type().small));
   page.line({headline, story_link(page, "remove_slide:" + number, tr("Remove"),
                                   {tr("Remove this text from the slides")},
                                   c.sends(InStory{in_story::RemovePress{field}}))});
   page.gap(Gap::kTight);
-  if (active) c.story->work_in(field);
+  if (active) c.part<Storytelling>().work_in(field);
 }
 
 // `above` is the prose before this one, or null.
@@ -74,7 +76,7 @@ void add_prose_head(Column& page, const story::TextField& prose, const story::Te
 }  // namespace
 
 void add_step_words(PanelContext& c, Column& page) {
-  Storytelling& story = *c.story;
+  Storytelling& story = c.part<Storytelling>();
   const std::vector<story::TextField>& fields = story.typed.fields;
   const FieldKind kind = shown_kind(story);
   std::size_t first = 0;

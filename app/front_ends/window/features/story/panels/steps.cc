@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/features/story/panels/story.h"
+#include "app/front_ends/window/features/story/story_requests.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/played/trimmed_steps.h"
 
@@ -24,11 +25,12 @@ std::string place_of(const story::Document& document, std::size_t step, bool tri
 }
 
 Piece picture_of(PanelContext& c, std::size_t step) {
-  return c.story->document()->played() == nullptr ? piece::none() : drawing::step_picture(c, step);
+  return c.part<Storytelling>().document()->played() == nullptr ? piece::none()
+                                                                : drawing::step_picture(c, step);
 }
 
 void add_chosen_step(PanelContext& c, Column& page, bool trimmed) {
-  Storytelling& story = *c.story;
+  Storytelling& story = c.part<Storytelling>();
   const story::Document& document = *story.document();
   const std::size_t step = story.step();
   page.line(
@@ -58,7 +60,7 @@ void add_chosen_step(PanelContext& c, Column& page, bool trimmed) {
 }
 
 void add_other_step(PanelContext& c, Column& page, std::size_t step, bool trimmed) {
-  const story::Document& document = *c.story->document();
+  const story::Document& document = *c.part<Storytelling>().document();
   const bool wrong = std::any_of(
       document.problems().begin(), document.problems().end(),
       [step](const story::Problem& problem) { return problem.step == step && !problem.warning; });
@@ -73,7 +75,7 @@ void add_other_step(PanelContext& c, Column& page, std::size_t step, bool trimme
 }
 
 void add_questions_of(PanelContext& c, Column& page, std::size_t step) {
-  const story::Played* played = c.story->document()->played();
+  const story::Played* played = c.part<Storytelling>().document()->played();
   if (played == nullptr) return;
   const lesson::Step& parts = played->lesson.steps[step];
   const scene::Paint dashed = page.surface().pen().dashed(page.theme().control, 1,
@@ -106,7 +108,7 @@ void add_questions_of(PanelContext& c, Column& page, std::size_t step) {
 }  // namespace
 
 void add_steps(PanelContext& c, Column& page) {
-  Storytelling& story = *c.story;
+  Storytelling& story = c.part<Storytelling>();
   const story::Document& document = *story.document();
   page.line({piece::input("story.title", story.typed.title,
                           {.hint = story.typed.source().title(), .mono = false})});

@@ -3,10 +3,13 @@
 
 #include <algorithm>
 
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/draw_logs/set_up.h"
+#include "app/front_ends/window/features/story/actions.h"
 #include "app/front_ends/window/features/story/panels/start.h"
+#include "app/front_ends/window/features/story/story_panes.h"
+#include "app/front_ends/window/features/story/story_requests.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/goal_words.h"
@@ -34,7 +37,7 @@ Piece story_button(const std::string& name, ButtonOptions options, Callback on_c
 
 void add_transport(PanelContext& c, Column& bar) {
   static constexpr scene::Icon kPlay = scene::Icon::kPlay, kPause = scene::Icon::kPause;
-  Storytelling& story = *c.story;
+  Storytelling& story = c.part<Storytelling>();
   const bool runs = story.document()->played() != nullptr, tight = c.layout.tabbed;
   Pieces pieces{
       story_button("play",
@@ -57,7 +60,7 @@ void add_transport(PanelContext& c, Column& bar) {
     pieces.insert(pieces.end(),
                   {story_button("quiet", {.label = tr("Trim quiet parts"), .enabled = runs},
                                 c.sends(InStory{in_story::Button::kTrimLulls})),
-                   action_button(c, Action::kUndo)});
+                   action_button(c, action::kUndo)});
   }
   if (!tight) {
     pieces.insert(
@@ -72,7 +75,7 @@ void add_transport(PanelContext& c, Column& bar) {
 }
 
 void add_ending(PanelContext& c, Column& foot) {
-  const story::Document& document = *c.story->document();
+  const story::Document& document = *c.part<Storytelling>().document();
   const bool wrong = document.has_errors();
   const bool asks = document.played() != nullptr &&
                     !lesson::parts_of<lesson::Predict>(document.played()->lesson.steps).empty();
@@ -87,20 +90,20 @@ void add_ending(PanelContext& c, Column& foot) {
   }
   constexpr float kLeastHeightForCopy = 500;
   if (c.layout.h >= kLeastHeightForCopy) {
-    foot.line({piece::grown(action_button(c, Action::kCopySlide))});
+    foot.line({piece::grown(action_button(c, action::kCopySlide))});
     foot.gap(Gap::kSmall);
   }
   foot.line({piece::grown(story_button(
                  "try", {.label = tr("Try as a learner"), .enabled = document.played() != nullptr},
                  c.sends(InStory{in_story::Button::kTryAsLearner}))),
-             piece::grown(action_button(c, Action::kExport, {.kind = ButtonKind::kPrimary}))});
+             piece::grown(action_button(c, action::kExport, {.kind = ButtonKind::kPrimary}))});
 }
 
 void draw_new_part_bar(PanelContext& c, scene::Box& rest) {
-  const bool other = c.story->has_other_run();
+  const bool other = c.part<Storytelling>().has_other_run();
   const std::string offer =
       other ? tr("Your story keeps its own run. Draft again uses the changed one")
-            : c.story->new_part();
+            : c.part<Storytelling>().new_part();
   if (offer.empty()) return;
   const auto content = [&](Column& bar) {
     bar.row(offer, "",
@@ -120,7 +123,7 @@ void draw_new_part_bar(PanelContext& c, scene::Box& rest) {
 }
 
 void draw_middle(PanelContext& c, const scene::Box& rest) {
-  const story::Played* played = c.story->document()->played();
+  const story::Played* played = c.part<Storytelling>().document()->played();
   if (played == nullptr) {
     Pane s(c.gui, "###stage", rest, c.gui.theme->canvas);
     return draw_centred(s, pane_margin(c.layout), [](Column& middle) {
@@ -151,7 +154,7 @@ Piece story_link(const Column& page, const std::string& name, const std::string&
 
 void draw_story(PanelContext& c) {
   scene::Box rest{0, c.layout.header.bottom(), c.layout.w, c.layout.h - c.layout.header.bottom()};
-  if (c.story->start() != nullptr) return draw_story_start(c, rest);
+  if (c.part<Storytelling>().start() != nullptr) return draw_story_start(c, rest);
   draw_new_part_bar(c, rest);
   draw_foot(c, "###story_time", rest, [&](Column& bar) { add_transport(c, bar); });
   drawing::draw_edge(c, "###story_lower_edge", cut_bottom(rest, kStoryEdge));
@@ -166,15 +169,16 @@ void draw_story(PanelContext& c) {
   draw_foot(c, "###story_share", rest, [&](Column& foot) { add_ending(c, foot); });
   if (!three) {
     const auto tabs = [&](Column& head) {
-      head.line(
-          {piece::either("story.tab", tr_later("Steps"), tr_later("Ask"), c.state.story_steps)});
+      head.line({piece::either("story.tab", tr_later("Steps"), tr_later("Ask"),
+                               c.state.own<StoryPanes>().steps)});
     };
     const float margin = pane_margin(c.layout);
     Pane s(c.gui, "###story_tabs",
            cut_top(rest, height_of(c.gui, rest.w, margin, Gap::kSmall, tabs)), c.gui.theme->panel);
     draw_centred(s, margin, tabs);
   }
-  if (!three && c.state.story_steps) return draw_scrolling(c, "story_steps", rest, add_steps);
+  if (!three && c.state.own<StoryPanes>().steps)
+    return draw_scrolling(c, "story_steps", rest, add_steps);
   draw_scrolling(c, "story_ask", rest, add_ask);
 }
 
@@ -183,7 +187,7 @@ void draw_trial_bar(PanelContext& c) {
   draw_centred(s, pane_margin(c.layout), [&](Column& bar) {
     bar.line({piece::text(tr("You see your story as a learner does."), bar.type().body),
               piece::fill(),
-              action_button(c, Action::kStoryMode,
+              action_button(c, action::kStoryMode,
                             {.label = tr("Back to the story"), .kind = ButtonKind::kPrimary})});
   });
 }

@@ -1,13 +1,14 @@
 // What frames a story's steps: its picture in the list of lessons, and its way into Step.
 #include "app/explaining/step/stop_kinds.h"
 #include "app/front_ends/window/features/story/panels/story.h"
+#include "app/front_ends/window/features/story/story_requests.h"
 
 namespace ui {
 namespace {
 
 void add_card_picture(PanelContext& c, Column& page) {
-  const lesson::Card& card = c.story->document()->source().front().card;
-  const std::size_t step = c.story->step();
+  const lesson::Card& card = c.part<Storytelling>().document()->source().front().card;
+  const std::size_t step = c.part<Storytelling>().step();
   const auto set = [&c](std::size_t pictured, bool logs) {
     return c.sends(InStory{in_story::SetPicture{pictured, logs}});
   };
@@ -33,7 +34,7 @@ std::string way_in_words(const story::Document& document) {
 }
 
 void add_way_into_step(PanelContext& c, Column& page) {
-  Storytelling& story = *c.story;
+  Storytelling& story = c.part<Storytelling>();
   page.heading(tr("Way into Step"));
   if (story.typed.fields.back().kind == story::FieldKind::kWayIn) {
     page.line({piece::text(way_in_words(*story.document()), page.type().small), piece::fill(),
@@ -61,7 +62,7 @@ void add_way_into_step(PanelContext& c, Column& page) {
 }  // namespace
 
 void add_story_frame(PanelContext& c, Column& page) {
-  if (c.story->typed.fields.empty()) return;
+  if (c.part<Storytelling>().typed.fields.empty()) return;
   add_card_picture(c, page);
   add_way_into_step(c, page);
   page.rule();

@@ -1,7 +1,8 @@
 // Pictures of a node's disk, and of what a crash does to it.
 #include <algorithm>
 
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring.h"
 

@@ -1,8 +1,9 @@
 // Tables with one column for each node: the links, and the votes of a term.
 #include <algorithm>
 
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/drawings/drawings.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"

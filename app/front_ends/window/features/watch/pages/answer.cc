@@ -2,10 +2,13 @@
 #include <algorithm>
 
 #include "app/explaining/why/needs.h"
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/pages/needs.h"
+#include "app/front_ends/window/features/watch/pages/pages.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
+#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/scenario/predicate.h"
 
@@ -86,7 +89,7 @@ void draw_ways_on(PanelContext& c, Column& page, const Asking::Open& open) {
     buttons.push_back(piece::button(
         "answer.winner", {.label = tr("Show the committed entry"), .kind = ButtonKind::kPrimary},
         [&c, entry] {
-          c.state.logs.show = entry.index.value;
+          c.state.own<WatchState>().logs.show = entry.index.value;
           c.out.emplace_back(why::Question{why::Asks::kNotCommitted, {}, {entry.index, {}}});
         }));
   }
@@ -96,7 +99,7 @@ void draw_ways_on(PanelContext& c, Column& page, const Asking::Open& open) {
       const scene::Target selected = c.state.selected;
       open_menu_on(c.state, scene::Target::of_node(c.view.nodes.front().id));
       c.state.selected = selected;
-      c.state.menu_entry = {entry.index, entry.term};
+      c.state.own<WatchState>().menu_entry = {entry.index, entry.term};
     }));
   }
   if (!here) {
@@ -165,7 +168,7 @@ void draw_causes(const PanelContext& c, Column& page, const why::Answer& answer)
 }  // namespace
 
 void draw_open_question(PanelContext& c, Column& page) {
-  const Asking::Open& open = *c.asking->open();
+  const Asking::Open& open = *c.part<Asking>().open();
   const Type& type = page.type();
   const Piece close =
       piece::touchable("answer.close", piece::icon(scene::Icon::kCross, page.theme().ink2),
@@ -190,7 +193,7 @@ void draw_open_question(PanelContext& c, Column& page) {
   draw_ways_on(c, page, open);
   if (open.question.asks == why::Asks::kViolated && can_find_needs(c)) {
     // The list stays while the user visits its commands.
-    const check::Violation* violation = c.asking->experiments().searched();
+    const check::Violation* violation = c.part<Asking>().experiments().searched();
     if (violation == nullptr || violation->event <= c.view.position.events)
       violation = why::violation_in_question(*c.run.session());
     if (violation != nullptr) draw_needs(c, page, *violation);
@@ -201,7 +204,7 @@ void draw_open_question(PanelContext& c, Column& page) {
 }
 
 void draw_node_questions(PanelContext& c, Column& page, const sim::NodeView& node) {
-  if (!c.asking->why_not().empty()) return;
+  if (!c.part<Asking>().why_not().empty()) return;
   Pieces chips{piece::label(tr("Ask why"), page.type().faint)};
   const auto offer = [&](const std::string& label, const why::Question& question) {
     chips.push_back(drawing::chip("ask:" + why::print(question),

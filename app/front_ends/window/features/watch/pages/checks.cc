@@ -3,9 +3,13 @@
 
 #include "app/explaining/explain/answers.h"
 #include "app/explaining/explain/causes.h"
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/front_ends/window/features/watch/pages/needs.h"
+#include "app/front_ends/window/features/watch/pages/pages.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
+#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/checks/earlier_faults.h"
 #include "app/simulation/session/history_known.h"
@@ -22,7 +26,7 @@ void draw_broken_check(PanelContext& c, Column& page, const CheckRow& row) {
   const Type& type = page.type();
   const check::Violation& violation = (*c.checks.violations)[row.first];
   const std::string name(check::property_name(row.property));
-  const bool chosen = c.state.check_chosen == row.property;
+  const bool chosen = c.state.own<WatchState>().check_chosen == row.property;
   std::string event = tr("event {1}", scene::grouped(violation.event));
   if (row.times > 1) event += ", +" + std::to_string(row.times - 1);
   const Touch touch = page.item(
@@ -36,7 +40,7 @@ void draw_broken_check(PanelContext& c, Column& page, const CheckRow& row) {
              piece::label(row.expected ? tr("expected") : event, type.faint),
              piece::right_aligned(sim::screen_text(violation.at), type.small_code, "000.000")});
       });
-  if (touch.clicked) c.state.check_chosen = row.property;
+  if (touch.clicked) c.state.own<WatchState>().check_chosen = row.property;
 }
 
 // Lists the broken properties in the order they broke. A last row lets the user show the others.
@@ -51,9 +55,10 @@ void draw_broken_checks(PanelContext& c, Column& page) {
   const Touch touch = page.item("checks.more", {}, [&](Column& item) {
     item.line({piece::icon(scene::Icon::kCheck, page.theme().ink2),
                piece::text(tr("{1} more hold", c.checks.held), page.type().soft), piece::fill(),
-               piece::label(tr(c.state.checks_all ? "hide them" : "show all"), page.type().faint)});
+               piece::label(tr(c.state.own<WatchState>().checks_all ? "hide them" : "show all"),
+                            page.type().faint)});
   });
-  if (touch.clicked) c.state.checks_all = !c.state.checks_all;
+  if (touch.clicked) c.state.own<WatchState>().checks_all = !c.state.own<WatchState>().checks_all;
 }
 
 // A property that holds, or that is not decided.
@@ -193,7 +198,7 @@ void draw_checks(PanelContext& c, Column& page) {
   } else {
     page.paragraph(tr(c.run.speech().held, checks.held), page.type().faint);
   }
-  if (!broken || c.state.checks_all) {
+  if (!broken || c.state.own<WatchState>().checks_all) {
     for (const CheckState state : {CheckState::kHeld, CheckState::kChecking, CheckState::kUnknown,
                                    CheckState::kNotChecked}) {
       for (const CheckRow& row : checks.rows) {
@@ -201,7 +206,7 @@ void draw_checks(PanelContext& c, Column& page) {
       }
     }
   }
-  const CheckRow* chosen = checks.row(c.state.check_chosen);
+  const CheckRow* chosen = checks.row(c.state.own<WatchState>().check_chosen);
   if (!broken || chosen == nullptr || chosen->state != CheckState::kViolated) return;
   const check::Violation& violation = (*checks.violations)[chosen->first];
   const session::Session* session = c.run.session();

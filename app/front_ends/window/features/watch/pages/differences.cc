@@ -2,6 +2,9 @@
 #include "app/explaining/explain/compare.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/common/panels.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/requests.h"
 
 namespace ui {
 namespace {
@@ -19,7 +22,7 @@ void draw_compare_buttons(PanelContext& c, Column& page) {
                             .key = "N",
                             .kind = ButtonKind::kPrimary,
                             .enabled = c.compare->first().has_value()},
-                           c.sends(Action::kFirstDifference)),
+                           c.sends(action::kFirstDifference)),
              piece::button("compare.open", {.label = tr("Open B")},
                            c.sends(OpenBranch{c.compare->other()})),
              piece::button("compare.close", {.label = tr("Close"), .key = "Esc"},
@@ -96,7 +99,7 @@ void draw_differences(PanelContext& c, Column& page, const explain::Differences&
              piece::text(tr("{1} fields are equal", all.equal), type.faint)});
 
   page.heading(tr("Where each ends"));
-  const sim::Instant tip = c.tape.input.tip;
+  const sim::Instant tip = c.readings.tape.input.tip;
   const sim::Instant end_a = tip == sim::Instant{} ? c.view.position.at : tip;
   draw_values(page, piece::text(tr("tick"), type.small), sim::short_text({end_a.millis}),
               sim::short_text({compare.b().tip().at.millis}), value);

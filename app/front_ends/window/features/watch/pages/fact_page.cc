@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "app/explaining/explain/causes.h"
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring.h"
 

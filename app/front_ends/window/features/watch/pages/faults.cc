@@ -3,8 +3,12 @@
 #include <optional>
 #include <utility>
 
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/drawings/drawings.h"
+#include "app/front_ends/window/features/watch/pages/pages.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/scene/node_glyph.h"
@@ -42,16 +46,16 @@ void draw_link_faults(PanelContext& c, Column& page) {
   if (split)
     cut.tip = {"> " + scenario::print(sim::Command{*split}),
                tr("Choose a node to cut off only that one, or draw a line across the ring"), ""};
-  const std::string why = c.why_off(Action::kHeal);
+  const std::string why = c.why_off(action::kHeal);
   ButtonOptions heal{.label = tr("Heal all"),
-                     .key = key_of(info(Action::kHeal)),
+                     .key = key_of(info(action::kHeal)),
                      .enabled = why.empty(),
                      .tip = {why.empty() ? "> heal" : why}};
   Callback sends_split = c.sends(sim::Command{split.value_or(sim::Partition{})});
   page.flow({piece::at_least(Share::kHalf,
                              piece::button("faults.split", std::move(cut), std::move(sends_split))),
              piece::at_least(Share::kHalf, piece::button("faults.heal", std::move(heal),
-                                                         c.sends(Action::kHeal)))});
+                                                         c.sends(action::kHeal)))});
 }
 
 void draw_network_faults(PanelContext& c, Column& page) {
@@ -114,10 +118,10 @@ void draw_disk_faults(PanelContext& c, Column& page) {
                            : tr("The disk of {1}: {2}", name, faults),
             tr("Click to let it fail, lie or rot, or to mend it"), ""};
     const auto open_menu = [&, id = node.id] {
-      c.state.menu_target = c.state.selected = scene::Target::of_node(id);
+      c.state.own<WatchState>().menu_target = c.state.selected = scene::Target::of_node(id);
       c.state.menu_at = page.surface().at(place.x, place.bottom());
-      c.state.menu_page = NodePage::kDisk;
-      c.state.context_asked = c.state.menu_turns = true;
+      c.state.own<WatchState>().menu_page = NodePage::kDisk;
+      c.state.own<WatchState>().context_asked = c.state.own<WatchState>().menu_turns = true;
     };
     disks.push_back(
         piece::located(place, piece::touchable("faults.disk:" + name, drawing::named_cylinder(node),
@@ -129,8 +133,8 @@ void draw_disk_faults(PanelContext& c, Column& page) {
 void draw_titled_faults(PanelContext& c, Column& page) {
   page.line({piece::text(tr("Faults"), page.type().title), piece::fill(),
              piece::touchable("faults.close",
-                              piece::key(key_of(info(Action::kFaults)), page.theme().ink3),
-                              {tr("Close this pane [F3]")}, c.sends(Action::kFaults))});
+                              piece::key(key_of(info(action::kFaults)), page.theme().ink3),
+                              {tr("Close this pane [F3]")}, c.sends(action::kFaults))});
   page.gap(Gap::kLarge);
   draw_faults(c, page);
   drawing::draw_right_border(page.surface());
@@ -145,13 +149,13 @@ void draw_faults(PanelContext& c, Column& page) {
   page.heading(tr("Nodes"));
   for (const sim::NodeView& node : c.view.nodes) draw_node_faults(c, page, node);
   draw_disk_faults(c, page);
-  const std::string why = c.why_off(Action::kAddNode);
+  const std::string why = c.why_off(action::kAddNode);
   ButtonOptions add{.label = tr("Add a node"),
                     .enabled = why.empty(),
-                    .tip = {why.empty() ? "> " + c.line_of(Action::kAddNode) : why,
+                    .tip = {why.empty() ? "> " + c.line_of(action::kAddNode) : why,
                             tr("A node's menu has the other membership changes"), ""}};
   page.flow({piece::at_least(
-      Share::kHalf, piece::button("faults.add_node", std::move(add), c.sends(Action::kAddNode)))});
+      Share::kHalf, piece::button("faults.add_node", std::move(add), c.sends(action::kAddNode)))});
   // Do not show the wrong rules if a lesson or puzzle asks the learner to find them.
   if (c.lesson != nullptr && c.lesson->hides_mistakes()) return;
   if (c.puzzle != nullptr && c.puzzle->hides_mistakes()) return;

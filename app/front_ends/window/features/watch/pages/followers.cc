@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <iterator>
 
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/majority.h"

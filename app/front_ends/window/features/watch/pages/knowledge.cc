@@ -1,7 +1,7 @@
 // What the sender and the receiver of a message knew, on its page in a trace.
 #include "app/explaining/explain/knowledge.h"
 
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"

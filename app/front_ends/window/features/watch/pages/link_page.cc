@@ -1,7 +1,7 @@
 // The page of a link in one direction: its quality, and buttons to cut or hold it.
 #include <algorithm>
 
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {

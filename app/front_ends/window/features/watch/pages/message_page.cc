@@ -3,9 +3,8 @@
 
 #include "app/checking/readers/written_fields.h"
 #include "app/explaining/explain/forecast.h"
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
-#include "app/front_ends/window/features/step/pages/step.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {

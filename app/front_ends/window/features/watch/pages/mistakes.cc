@@ -1,10 +1,11 @@
 // The list of mistakes, which are deliberately wrong versions of Raft's rules. Each has a switch
 // that sends `mistake NAME on|off`.
 #include "raft/mistakes.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 
 #include <algorithm>
 
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 
 namespace ui {
 
@@ -15,7 +16,7 @@ void draw_mistake_switches(PanelContext& c, Column& page) {
     return page.paragraph(tr("Your own program has its own mistakes: there are none to switch on."),
                           type.small);
   }
-  bool& open = c.state.mistakes_open;
+  bool& open = c.state.own<WatchState>().mistakes_open;
   page.heading(tr("Wrong rules"), tr("to see what each is for"));
   page.line({piece::at_least(
       Share::kHalf,

@@ -1,6 +1,8 @@
 // The page "Moments": the turning points of the run or all its events, newest first, below a
 // filter.
 #include "app/explaining/explain/moments.h"
+#include "app/front_ends/window/features/watch/pages/pages.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 
 #include <optional>
 #include <tuple>
@@ -8,8 +10,8 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/explaining/explain/event_log.h"
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/facts.h"
@@ -19,7 +21,7 @@ namespace {
 
 // Until the user chooses, lessons and "All details" list every event.
 bool lists_events(const PanelContext& c) {
-  return c.state.every_event.value_or(c.state.details || c.lesson != nullptr);
+  return c.state.own<WatchState>().every_event.value_or(c.state.details || c.lesson != nullptr);
 }
 
 // The turning points, and then each EventGroup.
@@ -34,7 +36,9 @@ constexpr struct {
                     {"events.clients", tr_later("Clients")}};
 
 std::size_t listed_kind(const PanelContext& c) {
-  return lists_events(c) ? 1 + static_cast<std::size_t>(c.state.event_filter.group) : 0;
+  return lists_events(c)
+             ? 1 + static_cast<std::size_t>(c.state.own<WatchState>().event_filter.group)
+             : 0;
 }
 
 void draw_kinds_menu(PanelContext& c) {
@@ -45,12 +49,13 @@ void draw_kinds_menu(PanelContext& c) {
         {.name = kind.name, .label = tr(kind.label), .checked = items.size() == listed_kind(c)});
   const int chosen = menu(c.gui, "menu.events", c.state.menu_at, "", items);
   if (chosen < 0) return;
-  c.state.every_event = chosen > 0;
-  if (chosen > 0) c.state.event_filter.group = static_cast<explain::EventGroup>(chosen - 1);
+  c.state.own<WatchState>().every_event = chosen > 0;
+  if (chosen > 0)
+    c.state.own<WatchState>().event_filter.group = static_cast<explain::EventGroup>(chosen - 1);
 }
 
 void draw_event_filter(PanelContext& c, const scene::Box& box) {
-  explain::EventFilter& filter = c.state.event_filter;
+  explain::EventFilter& filter = c.state.own<WatchState>().event_filter;
   Pane s(c.gui, "###events_head", box, c.gui.theme->panel);
   Column head(s, pane_margin(c.layout), Gap::kSmall);
   scene::Box place;
@@ -76,10 +81,11 @@ void draw_event_filter(PanelContext& c, const scene::Box& box) {
         [&filter, id = node.id] { filter.text = explain::with_node_toggled(filter.text, id); }));
   }
   head.gap(Gap::kSmall);
-  head.line(
-      {piece::joined(nodes), piece::fill(),
-       piece::text(lists_events(c) ? tr("{1} listed", scene::grouped(c.events.lines().size())) : "",
-                   head.type().faint)});
+  head.line({piece::joined(nodes), piece::fill(),
+             piece::text(lists_events(c)
+                             ? tr("{1} listed", scene::grouped(c.readings.events.lines().size()))
+                             : "",
+                         head.type().faint)});
   draw_kinds_menu(c);
 }
 
@@ -105,9 +111,9 @@ void draw_event(PanelContext& c, Column& row, const explain::EventLine& line) {
 }
 
 void draw_event_list(PanelContext& c, Column& page) {
-  const auto& lines = c.events.lines();
+  const auto& lines = c.readings.events.lines();
   if (lines.empty()) {
-    return page.paragraph(tr(c.state.event_filter == explain::EventFilter{}
+    return page.paragraph(tr(c.state.own<WatchState>().event_filter == explain::EventFilter{}
                                  ? "Nothing has happened yet. Press Space to run."
                                  : "No event matches. Clear the filter."),
                           page.type().soft);
@@ -122,7 +128,8 @@ void draw_event_list(PanelContext& c, Column& page) {
 class WordedMoments {
  public:
   void search(const PanelContext& c) {
-    const Search now{c.state.event_filter.text, words::language(), c.run.first_server()};
+    const Search now{c.state.own<WatchState>().event_filter.text, words::language(),
+                     c.run.first_server()};
     if (std::exchange(search_, now) != now) known_.clear();
   }
 
@@ -152,7 +159,7 @@ class WordedMoments {
 // A click on a turning point goes there.
 void draw_turning_points(PanelContext& c, Column& page) {
   const Type& type = page.type();
-  const std::string& wanted = c.state.event_filter.text;
+  const std::string& wanted = c.state.own<WatchState>().event_filter.text;
   const explain::LineFilter filter(wanted);
   static WordedMoments worded;
   worded.search(c);
@@ -195,8 +202,8 @@ void draw_moments(PanelContext& c, const scene::Box& box) {
   constexpr float kFilterHeight = 74, kLeastForBoth = 480;
   const bool events = lists_events(c);
   if (events)
-    c.events.update(
-        c.run.facts(), c.state.event_filter,
+    c.readings.events.update(
+        c.run.facts(), c.state.own<WatchState>().event_filter,
         [&](const sim::Fact& fact) { return c.run.words(fact); }, c.run.telling());
   scene::Box rest = box;
   draw_event_filter(c, cut_top(rest, kFilterHeight));

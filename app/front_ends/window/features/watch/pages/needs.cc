@@ -6,6 +6,8 @@
 
 #include "app/explaining/why/needs.h"
 #include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 
 namespace ui {
 namespace {
@@ -26,7 +28,7 @@ void draw_needed_commands(const PanelContext& c, Column& page,
         });
     if (!touch.clicked) continue;
     // At the command, nothing is violated yet. The open question has the way back.
-    if (c.asking->open() == nullptr) c.out.emplace_back(why::Question{why::Asks::kViolated});
+    if (c.part<Asking>().open() == nullptr) c.out.emplace_back(why::Question{why::Asks::kViolated});
     c.out.emplace_back(GoToPosition{command.at});
   }
   if (commands.size() > kMostRows)
@@ -43,7 +45,7 @@ void draw_needs_progress(const PanelContext& c, Column& page, const experiment::
 }  // namespace
 
 bool can_find_needs(const PanelContext& c) {
-  return c.run.session() != nullptr && c.asking->why_not().empty();
+  return c.run.session() != nullptr && c.part<Asking>().why_not().empty();
 }
 
 void draw_needs(PanelContext& c, Column& page, const check::Violation& violation) {
@@ -60,7 +62,7 @@ void draw_needs(PanelContext& c, Column& page, const check::Violation& violation
     if (lies_ahead) return;
     page.flow({piece::button("needs.find", {.label = label}, c.sends(FindNeeds{}))});
   };
-  const experiment::Finding* finding = c.asking->experiments().needs_of(violation);
+  const experiment::Finding* finding = c.part<Asking>().experiments().needs_of(violation);
   if (finding == nullptr && c.view.config.program == nullptr) {
     c.out.emplace_back(FindNeeds{});
     return draw_needs_progress(c, page, {});

@@ -1,7 +1,7 @@
 // The commands that a violation needs, in the page "Checks" and in the answer to `why violated`.
 #pragma once
 
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/simulation/checks/violation.h"
 
 namespace ui {

@@ -5,11 +5,14 @@
 #include <utility>
 
 #include "app/explaining/explain/event_log.h"
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/features/step/expect_this.h"
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/drawings/node_grids.h"
+#include "app/front_ends/window/features/watch/pages/pages.h"
 #include "app/front_ends/window/features/watch/panels/databases_foot.h"
+#include "app/front_ends/window/features/watch/panels/expect_this.h"
+#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
@@ -23,7 +26,7 @@ using explain::NodeField;
 
 // The question that the node's state raises, if it raises one.
 Piece pressing_question(PanelContext& c, const sim::NodeView& node) {
-  if (!c.asking->why_not().empty() || c.run.covers().any()) return piece::none();
+  if (!c.part<Asking>().why_not().empty() || c.run.covers().any()) return piece::none();
   const auto offer = [&](std::string label, why::Asks asks) {
     return drawing::title_button("node.why", std::move(label),
                                  c.sends(why::Question{asks, node.id}));
@@ -78,7 +81,7 @@ void draw_node_values(PanelContext& c, Column& page, const sim::NodeView& node,
                       const explain::NodeDatabase* database) {
   const std::vector<explain::NodeValue> values = explain::node_values(c.view, node, database);
   drawing::ValueGrid grid{.has_disk = database != nullptr};
-  for (const auto& change : c.changes.changed()) {
+  for (const auto& change : c.readings.changes.changed()) {
     if (change.node != node.id) continue;
     grid.new_commit = change.commit;
     grid.new_applied = change.applied;
@@ -105,10 +108,11 @@ void draw_node_votes(Column& page, const sim::NodeView& node) {
 
 Piece decisions_button(PanelContext& c, raft::NodeId node) {
   return drawing::chip("node.decisions", {.label = tr("List its decisions")}, [&c, node] {
-    c.state.event_filter = {explain::with_node_toggled("", node), explain::EventGroup::kDecisions};
-    c.state.every_event = true;
+    c.state.own<WatchState>().event_filter = {explain::with_node_toggled("", node),
+                                              explain::EventGroup::kDecisions};
+    c.state.own<WatchState>().every_event = true;
     open_page(c.state, Page::kMoments);
-    if (c.state.shown.has(Show::kStep)) c.out.emplace_back(Action::kWatchMode);
+    if (c.state.shown.has(Show::kStep)) c.out.emplace_back(action::kWatchMode);
   });
 }
 
@@ -140,7 +144,7 @@ void draw_node_body(PanelContext& c, Column& page, const sim::NodeView& node) {
 
 bool draw_node_fold(PanelContext& c, Column& page, const std::string& name, const Piece& title,
                     const std::string& aside) {
-  std::set<std::string>& unfolded = c.state.node_page.unfolded;
+  std::set<std::string>& unfolded = c.state.own<WatchState>().node_page.unfolded;
   const bool open = unfolded.contains(name);
   if (!drawing::draw_fold_title(page, "node.fold:" + name, open, title, aside)) return open;
   if (open) {
@@ -170,7 +174,8 @@ void draw_selected(PanelContext& c, const scene::Box& box) {
   {
     Pane s(c.gui, "###node", body, c.gui.theme->panel, true);
     Column page(s, margin, Gap::kMedium);
-    if (std::exchange(c.state.node_page.to_top, false)) drawing::scroll_here(page);
+    if (std::exchange(c.state.own<WatchState>().node_page.to_top, false))
+      drawing::scroll_here(page);
     if (node != nullptr) draw_node_body(c, page, *node);
     page.gap(Gap::kMedium);
     if (has_foot && !pinned) foot(page);

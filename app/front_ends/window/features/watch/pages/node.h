@@ -4,7 +4,7 @@
 #include <string>
 
 #include "app/explaining/node_page/node_page.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 
 namespace ui {
 

@@ -3,7 +3,8 @@
 #include <optional>
 
 #include "app/explaining/explain/crash_forecast.h"
-#include "app/front_ends/window/common/drawings.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/front_ends/window/features/watch/pages/node.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"

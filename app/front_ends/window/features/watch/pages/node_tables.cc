@@ -2,11 +2,14 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/features/step/expect_this.h"
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/front_ends/window/features/watch/drawings/node_grids.h"
 #include "app/front_ends/window/features/watch/pages/node.h"
+#include "app/front_ends/window/features/watch/panels/expect_this.h"
+#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {
@@ -22,7 +25,7 @@ class TableView {
 
   // Returns true if the table has taken more than its title's line.
   bool draw(Column& card) const {
-    NodePageState& state = c_.state.node_page;
+    NodePageState& state = c_.state.own<WatchState>().node_page;
     const Type& type = card.type();
     const bool hidden = explain::is_hidden_table(node_, table_.kind);
     if (state.whole == table_.name && state.seeks > 0) {
@@ -51,7 +54,7 @@ class TableView {
   void draw_lines(Column& card, std::uint64_t unsynced) const {
     constexpr std::uint64_t kFew = 5;
     const bool is_long = !table_.turned && std::max(table_.lines, unsynced) > kFew;
-    const bool cut = is_long && c_.state.node_page.whole != table_.name;
+    const bool cut = is_long && c_.state.own<WatchState>().node_page.whole != table_.name;
     const auto shown = [&](std::uint64_t all) {
       return static_cast<std::size_t>(cut ? std::min(all, kFew) : all);
     };
@@ -75,17 +78,17 @@ class TableView {
   }
 
   void draw_length_link(Column& card, const std::string& label, const std::string& whole) const {
-    card.line(
-        {piece::fill(), piece::touchable("node.rows:" + table_.name,
-                                         drawing::link(piece::label(label, card.type().small)),
-                                         {label}, [&] { c_.state.node_page.whole = whole; })});
+    card.line({piece::fill(),
+               piece::touchable("node.rows:" + table_.name,
+                                drawing::link(piece::label(label, card.type().small)), {label},
+                                [&] { c_.state.own<WatchState>().node_page.whole = whole; })});
   }
 
   void draw_line(Column& row, const explain::TableLine& line, std::size_t place,
                  bool stored) const {
     const scene::Box box = drawing::draw_table_line(row, table_, line.cells, row.type().body.color);
     Surface& s = row.surface();
-    const bool asks = line.key && c_.asking->why_not().empty();
+    const bool asks = line.key && c_.part<Asking>().why_not().empty();
     if (!asks && !box.contains(s.mouse())) return;
     const std::string name = "node." + table_.name + ":" + std::to_string(place);
     const Touch touch = s.touch(name, box, true, asks);

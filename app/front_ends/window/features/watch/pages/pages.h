@@ -10,10 +10,8 @@ namespace ui {
 class Column;
 struct PanelContext;
 
-using DrawPage = void (*)(PanelContext& c, Column& page);
 void draw_checks(PanelContext& c, Column& page);
 void draw_faults(PanelContext& c, Column& page);
-void draw_program(PanelContext& c, Column& page);
 // REQUIRES: a question is open.
 void draw_open_question(PanelContext& c, Column& page);
 // These open their own panes inside the box.

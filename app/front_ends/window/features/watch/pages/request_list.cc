@@ -3,10 +3,12 @@
 #include <cmath>
 
 #include "app/explaining/explain/answers.h"
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/answer_look.h"
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/asking.h"
-#include "app/front_ends/window/features/watch/panels/answer_look.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
+#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"
@@ -55,7 +57,7 @@ void draw_request(PanelContext& c, Column& row, const sim::RequestView& request)
   const Answer answer =
       explain::answer_of(c.view.requests, request, c.run.session()->history_known());
   const std::string called = sim::screen_text(request.called);
-  const bool chosen = c.state.history.selected == request.id;
+  const bool chosen = c.state.own<WatchState>().history.selected == request.id;
   const Tip tip{tr("{1}: {2}", tr(explain::verdict_name(answer.verdict)), answer.reason.text()),
                 request.returned ? tr("asked at tick {1}, answered at tick {2}", called,
                                       sim::screen_text(*request.returned))
@@ -65,9 +67,9 @@ void draw_request(PanelContext& c, Column& row, const sim::RequestView& request)
       row.item("answer:r" + std::to_string(request.id), {.chosen = chosen, .tip = tip},
                [&](Column& item) { draw_answer(item, request, answer); });
   if (!touch.clicked) return;
-  c.state.history.selected = chosen ? 0 : request.id;
-  c.state.history.key = request.request.key;
-  if (!request.returned && c.asking->why_not().empty())
+  c.state.own<WatchState>().history.selected = chosen ? 0 : request.id;
+  c.state.own<WatchState>().history.key = request.request.key;
+  if (!request.returned && c.part<Asking>().why_not().empty())
     c.out.emplace_back(why::Question{why::Asks::kNotAnswered, {}, {}, request.id});
 }
 
@@ -86,7 +88,7 @@ void draw_request_list(PanelContext& c, Surface& s, const scene::Box& box) {
   const auto all = static_cast<std::size_t>(requests.size());
   const auto fitting =
       std::min(all, static_cast<std::size_t>(std::max(kRow, box.h - kHead) / kRow));
-  std::size_t& newer = c.state.history.newer;
+  std::size_t& newer = c.state.own<WatchState>().history.newer;
   const float wheel = ImGui::IsWindowHovered() ? ImGui::GetIO().MouseWheel : 0;
   newer = static_cast<std::size_t>(std::clamp(std::round(static_cast<float>(newer) - wheel), 0.0F,
                                               static_cast<float>(all - fitting)));

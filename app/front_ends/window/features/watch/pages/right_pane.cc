@@ -1,7 +1,9 @@
 // The right pane: a row of tabs, and the chosen page below it.
 #include "app/front_ends/window/common/tab_bar.h"
-#include "app/front_ends/window/features/step/pages/step.h"
+#include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/pages/pages.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 
 namespace ui {
 namespace {
@@ -20,7 +22,7 @@ void draw_page(PanelContext& c, Page page, const scene::Box& box) {
     case Page::kFaults:
       return scrolling(draw_faults);
     case Page::kProgram:
-      return scrolling(draw_program);
+      return scrolling(c.part<ProgramPage>().draw);
   }
 }
 
@@ -64,22 +66,15 @@ const char* selection_title(const PanelContext& c) {
   return c.state.shown.has(Show::kStep) ? tr_later("Selected") : tr_later("Event");
 }
 
-void draw_scrolling(PanelContext& c, std::string_view name, const scene::Box& box, DrawPage draw) {
-  Pane s(c.gui, ("###" + std::string(name)).c_str(), box, c.gui.theme->panel, true);
-  Column page(s, pane_margin(c.layout), Gap::kMedium);
-  draw(c, page);
-  page.scroll_if_needed();
-}
-
 void draw_right_pane(PanelContext& c) {
   constexpr float kBorder = 1;
   const scene::Box& pane = c.layout.pane;
   scene::Box rest{pane.x + kBorder, pane.y, pane.w - kBorder, pane.h};
-  if (c.state.shown.has(Show::kStep)) draw_step_notice(c, rest);
-  if (c.asking->open() != nullptr) {
+  if (c.state.shown.has(Show::kStep)) c.part<StepInWatch>().draw_notice(c, rest);
+  if (c.part<Asking>().open() != nullptr) {
     draw_scrolling(c, "answer", rest, draw_open_question);
   } else if (c.state.shown.has(Show::kStep) && !(c.layout.tabbed && c.state.faults_open)) {
-    draw_step_pane(c, rest);
+    c.part<StepInWatch>().draw_pane(c, rest);
   } else {
     draw_tabbed_pages(c, rest);
   }

@@ -1,8 +1,9 @@
 // Blocks and texts that several pages show.
 #include <algorithm>
 
-#include "app/front_ends/window/common/drawings.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 
 namespace ui {
 
@@ -24,7 +25,7 @@ void draw_put_hint(Column& page, const std::string& empty, const std::string& ef
   const Type& type = page.type();
   page.flow({piece::text(empty, type.soft),
              piece::joined({piece::label("put x 1", type.code), piece::text(effect, type.soft),
-                            piece::key(key_of(info(Action::kPropose)), page.theme().ink3)})});
+                            piece::key(key_of(info(action::kPropose)), page.theme().ink3)})});
 }
 
 void draw_figures(const PanelContext& c, Column& page, const std::vector<Figure>& figures) {

@@ -4,8 +4,8 @@
 
 #include "app/explaining/explain/entry_words.h"
 #include "app/explaining/explain/wire_fields.h"
-#include "app/front_ends/window/common/pane.h"
 #include "app/front_ends/window/features/watch/drawings/byte_dump.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/simulation/scenario/print.h"
 
 namespace ui {

@@ -26,15 +26,13 @@ float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room);
 // Draws the menu of Write or Read, if one is open. Call it after the bar's pane has ended.
 void draw_request_menu(PanelContext& c);
 
-// --- step_bar.cc
-// Draws Event, Tick, Line and Next stop, each with its way back. Returns their right edge.
-float draw_step_pairs(PanelContext& c, Surface& s, const scene::Box& room);
-// Says where an action would insert its line. Empty if the text cannot be edited.
-std::string insertion_words(const PanelContext& c);
-std::string next_at_node_words(const PanelContext& c);
-// In a narrower window, the console takes the place of the actions while the user types. Otherwise
-// the right pane shows its notices.
-inline constexpr float kStepConsoleFrom = 1880;
-bool step_bar_has_console(const PanelContext& c);
+// --- transport.cc
+// They return the button's box, and its right edge.
+scene::Box draw_play(PanelContext& c, Surface& s, float x, float cy);
+float draw_speed(PanelContext& c, Surface& s, float x, float cy);
+// Chooses a line of a trace.
+void draw_line_slider(PanelContext& c, Surface& s, const ShownRun::Lines& place,
+                      const scene::Box& box);
+std::string event_words(const PanelContext& c);
 
 }  // namespace ui

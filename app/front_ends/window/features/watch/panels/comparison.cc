@@ -7,6 +7,8 @@
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/explain/situation.h"
 #include "app/front_ends/window/common/panels.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/entries.h"
@@ -58,7 +60,7 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
       .box = {box.x, box.y + kAboveRing, box.w, std::max(1.0f, box.h - kAboveRing)},
       .kind = presenting::RingKind::kAlone,
       .labels = true,
-      .heartbeat_replies = c.state.heartbeat_replies,
+      .heartbeat_replies = c.state.own<WatchState>().heartbeat_replies,
       .differences = &all,
       .request = headline.request};
   // A low stage gives its room to the nodes, and not to the words beside them.

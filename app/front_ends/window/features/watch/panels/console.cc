@@ -3,6 +3,7 @@
 
 #include "app/explaining/script/completion.h"
 #include "app/front_ends/window/common/panels.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 

@@ -1,7 +1,11 @@
 #include "app/front_ends/window/common/message_actions.h"
-#include "app/front_ends/window/common/pane.h"
-#include "app/front_ends/window/features/step/expect_this.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/node_actions.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
+#include "app/front_ends/window/features/watch/panels/expect_this.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/entries.h"
@@ -56,7 +60,8 @@ void page_entries(Builder& b, NodePage page, const sim::NodeView& node,
     if (action == nullptr || action->page != page) continue;
     if (row.separator_before && !b.entries.empty() && !b.entries.back().item.name.empty())
       b.separator();
-    const std::string name = "node." + std::string(row.name.substr(row.name.find('.') + 1));
+    const std::string name =
+        "node." + std::string(row.action.name.substr(row.action.name.find('.') + 1));
     b.add(name, node_label(*action, node), key_of(row), action->command(node, view),
           why_node_off(row.action, node, view));
   }
@@ -85,14 +90,14 @@ void node_entries(Builder& b, NodePage page, const sim::NodeView& node,
 
 void message_entries(Builder& b, const sim::MessageView& message, const sim::ClusterView& view) {
   constexpr std::pair<Action, const char*> kEntries[] = {
-      {Action::kDeliver, tr_later("Deliver now")},
-      {Action::kDrop, tr_later("Drop")},
-      {Action::kDuplicate, tr_later("Duplicate")},
-      {Action::kDelay, tr_later("Delay by 5 ticks")}};
+      {action::kDeliver, tr_later("Deliver now")},
+      {action::kDrop, tr_later("Drop")},
+      {action::kDuplicate, tr_later("Duplicate")},
+      {action::kDelay, tr_later("Delay by 5 ticks")}};
   for (const auto& [action, label] : kEntries) {
     const ActionInfo& row = info(action);
-    b.add("menu." + std::string(row.name.substr(row.name.find('.') + 1)), tr(label), key_of(row),
-          std::get<OnMessage>(row.does).command(message, view));
+    b.add("menu." + std::string(row.action.name.substr(row.action.name.find('.') + 1)), tr(label),
+          key_of(row), std::get<OnMessage>(row.does).command(message, view));
   }
   if (message.from.client != 0 || message.to.client != 0) return;
   b.separator();
@@ -102,7 +107,7 @@ void message_entries(Builder& b, const sim::MessageView& message, const sim::Clu
   b.add("menu.hold",
         std::holds_alternative<sim::Release>(hold) ? tr("Release link {1} to {2}", from, to)
                                                    : tr("Hold link {1} to {2}", from, to),
-        key_of(info(Action::kHoldLink)), hold);
+        key_of(info(action::kHoldLink)), hold);
   b.add("menu.cut", tr("Cut link {1} to {2}", from, to), "",
         sim::Cut{message.from, message.to, false});
 }
@@ -142,7 +147,7 @@ void link_entries(Builder& b, const sim::LinkView& link, const sim::ClusterView&
 }
 
 // Offers the conditions on the entry that do not hold yet.
-void stop_entries(Builder& b, const UiState::LogEntry& entry, const sim::ClusterView& view) {
+void stop_entries(Builder& b, const WatchState::LogEntry& entry, const sim::ClusterView& view) {
   const auto add = [&](const std::string& name, const std::string& label,
                        const scenario::Predicate& when) {
     const std::string text = scenario::print(when),
@@ -173,31 +178,32 @@ void expect_entry(Builder& b, const std::string& label, const std::string& text,
 
 void draw_context_menu(PanelContext& c) {
   constexpr const char* kId = "menu.context";
-  if (c.state.context_asked) {
+  if (c.state.own<WatchState>().context_asked) {
     ImGui::OpenPopup(kId);
-    if (!c.state.menu_turns) c.state.menu_page = NodePage::kFirst;
-    c.state.context_asked = c.state.menu_turns = false;
+    if (!c.state.own<WatchState>().menu_turns)
+      c.state.own<WatchState>().menu_page = NodePage::kFirst;
+    c.state.own<WatchState>().context_asked = c.state.own<WatchState>().menu_turns = false;
   }
   if (!ImGui::IsPopupOpen(kId)) return;
   Builder b;
   std::string title;
-  const scene::Target& target = c.state.menu_target;
+  const scene::Target& target = c.state.own<WatchState>().menu_target;
   switch (target.kind) {
     case scene::Target::Kind::kNode:
-      if (!c.state.menu_predicate.empty()) {
-        title = characters::shortened(c.state.menu_predicate, 40);
-        expect_entry(b, tr("Expect this"), c.state.menu_predicate, c.view);
-      } else if (const auto& entry = c.state.menu_entry) {
+      if (!c.state.own<WatchState>().menu_predicate.empty()) {
+        title = characters::shortened(c.state.own<WatchState>().menu_predicate, 40);
+        expect_entry(b, tr("Expect this"), c.state.own<WatchState>().menu_predicate, c.view);
+      } else if (const auto& entry = c.state.own<WatchState>().menu_entry) {
         title = tr("Entry {1}, term {2}", entry->index.value, entry->term.value);
         stop_entries(b, *entry, c.view);
       } else if (const sim::NodeView* node = c.view.node(target.node)) {
         title = scene::node_label(node->id) + ", " + scene::role_label(*node);
-        if (c.state.menu_page == NodePage::kFirst && offers_expectations(c)) {
+        if (c.state.own<WatchState>().menu_page == NodePage::kFirst && offers_expectations(c)) {
           expect_entry(b, tr(is_stopped(*node) ? "Expect this" : "Expect this role"),
                        script::role_predicate(*node), c.view);
           b.separator();
         }
-        node_entries(b, c.state.menu_page, *node, c.view);
+        node_entries(b, c.state.own<WatchState>().menu_page, *node, c.view);
       }
       break;
     case scene::Target::Kind::kMessage:
@@ -227,8 +233,8 @@ void draw_context_menu(PanelContext& c) {
   if (chosen < 0) return;
   const Chosen& does = b.entries[static_cast<std::size_t>(chosen)].does;
   if (const auto* page = std::get_if<NodePage>(&does)) {
-    c.state.menu_page = *page;
-    c.state.context_asked = c.state.menu_turns = true;
+    c.state.own<WatchState>().menu_page = *page;
+    c.state.own<WatchState>().context_asked = c.state.own<WatchState>().menu_turns = true;
   } else if (const auto* typed = std::get_if<Typed>(&does)) {
     c.state.console.text = typed->text;
     c.state.console.focus = true;

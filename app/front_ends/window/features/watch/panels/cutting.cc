@@ -1,5 +1,7 @@
 // The user can drag a line across the ring to cut every link that the line crosses.
 #include "app/pictures/scene/cutting.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 
 #include <algorithm>
 #include <cmath>
@@ -12,7 +14,7 @@ namespace ui {
 bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
                     const scene::RingLayout& layout, const scene::Target& over) {
   constexpr float kShortest = 24;  // a shorter drag counts as a click
-  std::optional<scene::Point>& begun = c.state.cut_from;
+  std::optional<scene::Point>& begun = c.state.own<WatchState>().cut_from;
   if (touch.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
     const bool free =
         over.kind == scene::Target::Kind::kNone || over.kind == scene::Target::Kind::kLink;

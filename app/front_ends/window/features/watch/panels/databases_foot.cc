@@ -30,8 +30,8 @@ Piece keeping_button(const PanelContext& c, bool is_kept, const std::string& why
       piece::button("disk.keep",
                     {.label = tr("Keep them in a folder…"),
                      .enabled = why_off.empty(),
-                     .tip = {why_off.empty() ? tr(info(Action::kKeepFolder).what) : why_off}},
-                    c.sends(Action::kKeepFolder)));
+                     .tip = {why_off.empty() ? tr(info(action::kKeepFolder).what) : why_off}},
+                    c.sends(action::kKeepFolder)));
 }
 
 }  // namespace
@@ -39,7 +39,7 @@ Piece keeping_button(const PanelContext& c, bool is_kept, const std::string& why
 void draw_databases_foot(PanelContext& c, Column& page, raft::NodeId node) {
   if (c.run.session() == nullptr) return;
   // The action is off while another run is shown in place of the kept one.
-  const std::string why_off = c.why_off(Action::kKeepFolder);
+  const std::string why_off = c.why_off(action::kKeepFolder);
   const bool is_kept = !c.state.kept.folder.empty() && why_off.empty();
   page.paragraph(where_databases_are(c, is_kept),
                  is_kept && !c.state.kept.trouble.empty() ? page.type().error : page.type().faint);

@@ -1,12 +1,15 @@
 // The history view: the clients' operations on a time axis, and charts of the run.
 #include "app/pictures/scene/history.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include "app/explaining/explain/run_figures.h"
 #include "app/explaining/explain/run_words.h"
-#include "app/front_ends/window/common/pane.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/scene/chart.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/checks/history.h"
@@ -124,7 +127,7 @@ void fill_lanes(PanelContext& c, scene::HistoryInput& input) {
     bar.look = look_of(c, request);
     bar.read = request.request.operation == sim::Operation::kGet ||
                request.request.operation == sim::Operation::kScan;
-    if (const auto effect = c.figures.effect_of(request)) {
+    if (const auto effect = c.readings.figures.effect_of(request)) {
       bar.effect = effect->at;
       bar.term = effect->term;
       if (const auto value = value_after(request); value && !bar.read)
@@ -138,13 +141,13 @@ void fill_lanes(PanelContext& c, scene::HistoryInput& input) {
     lane.bars.push_back(std::move(bar));
   }
   for (auto& [client, lane] : lanes) input.lanes.push_back(std::move(lane));
-  if (!values.empty() && c.figures.first() == sim::Instant{}) add_value_at_boot(c, input);
+  if (!values.empty() && c.readings.figures.first() == sim::Instant{}) add_value_at_boot(c, input);
   for (auto& [index, value] : values) input.values.push_back(std::move(value));
 }
 
 std::vector<sim::Instant> cuts_of(const PanelContext& c) {
   std::vector<sim::Instant> cuts;
-  for (const scene::TapeEvent& event : c.tape.input.events) {
+  for (const scene::TapeEvent& event : c.readings.tape.input.events) {
     if (event.mark == scene::TapeMark::kCut && event.at <= c.view.position.at)
       cuts.push_back(event.at);
   }
@@ -154,7 +157,7 @@ std::vector<sim::Instant> cuts_of(const PanelContext& c) {
 // Draws buttons for as many store keys as fit, and one button that cycles through the rest.
 void choose_key(PanelContext& c, Surface& s, float x, float y, float room) {
   const std::vector<std::string> keys = keys_of(c.view);
-  HistoryState& state = c.state.history;
+  HistoryState& state = c.state.own<WatchState>().history;
   if (keys.empty()) return;
   if (std::find(keys.begin(), keys.end(), state.key) == keys.end()) state.key = keys.front();
   const scene::Style word{.size = 13, .color = s.t().ink2};
@@ -189,11 +192,11 @@ void choose_key(PanelContext& c, Surface& s, float x, float y, float room) {
 
 void draw_lanes(PanelContext& c, Surface& s, const Box& box) {
   const scene::Theme& t = s.t();
-  HistoryState& state = c.state.history;
+  HistoryState& state = c.state.own<WatchState>().history;
   if (c.view.requests.empty()) {
     const float e = s.list().text(box.x, box.y + 30, tr("No client. clients 2 starts two."),
                                   {.size = 14, .color = t.ink2});
-    keycap(s, e + 10, box.y + 25, key_of(info(Action::kPropose)), t.ink3);
+    keycap(s, e + 10, box.y + 25, key_of(info(action::kPropose)), t.ink3);
     return;
   }
   scene::HistoryInput input;
@@ -203,7 +206,7 @@ void draw_lanes(PanelContext& c, Surface& s, const Box& box) {
   input.to = state.left + state.ticks;
   input.now = c.view.position.at;
   input.key = state.key;
-  input.bands = c.tape.input.bands;
+  input.bands = c.readings.tape.input.bands;
   input.cuts = cuts_of(c);
   input.selected = state.selected;
   fill_lanes(c, input);
@@ -227,7 +230,7 @@ void draw_lanes(PanelContext& c, Surface& s, const Box& box) {
         request.returned ? tr("asked at tick {1}, answered at tick {2}",
                               sim::screen_text(request.called), sim::screen_text(*request.returned))
                          : tr("asked at tick {1}", sim::screen_text(request.called));
-    if (const auto effect = c.figures.effect_of(request))
+    if (const auto effect = c.readings.figures.effect_of(request))
       more = tr("{1}; took effect at {2}, in term {3}", more, sim::screen_text(effect->at),
                 effect->term.value);
     s.tip("history:" + std::to_string(request.id), touch, {what, more, "§8"});
@@ -237,7 +240,7 @@ void draw_lanes(PanelContext& c, Surface& s, const Box& box) {
 
 // The wheel zooms the view and a drag scrolls it sideways, as in the sequence view.
 void steer(PanelContext& c, Surface& s, const Box& box) {
-  HistoryState& state = c.state.history;
+  HistoryState& state = c.state.own<WatchState>().history;
   const double now = ticks_of(c.view.position.at);
   if (state.follow) state.left = std::max(0.0, now - state.ticks * 0.96);
   const ImGuiIO& io = ImGui::GetIO();
@@ -266,8 +269,8 @@ void steer(PanelContext& c, Surface& s, const Box& box) {
 scene::ChartInput chart(const PanelContext& c, const Box& box) {
   scene::ChartInput input;
   input.box = box;
-  input.from = c.state.history.left;
-  input.to = c.state.history.left + c.state.history.ticks;
+  input.from = c.state.own<WatchState>().history.left;
+  input.to = c.state.own<WatchState>().history.left + c.state.own<WatchState>().history.ticks;
   input.now = ticks_of(c.view.position.at);
   for (const sim::Instant cut : cuts_of(c)) input.cuts.push_back(ticks_of(cut));
   return input;
@@ -280,7 +283,7 @@ scene::ChartInput latency_chart(const PanelContext& c, const Box& box) {
   input.median = true;
   input.empty = tr("no write was committed here");
   scene::ChartRow row;
-  for (const explain::RunFigures::Latency& one : c.figures.latencies())
+  for (const explain::RunFigures::Latency& one : c.readings.figures.latencies())
     row.points.push_back({ticks_of(one.at), static_cast<double>(one.millis) / 1000, one.term});
   input.unit = tr("ticks, {1} writes", row.points.size());
   input.rows.push_back(std::move(row));
@@ -296,14 +299,14 @@ scene::ChartInput traffic_chart(const PanelContext& c, const Box& box) {
                                                           "request"};
   const auto now = static_cast<std::uint64_t>(input.now);
   // One bar covers several ticks if there are more ticks than pixels.
-  const std::uint64_t per =
-      std::max<std::uint64_t>(1, static_cast<std::uint64_t>(c.state.history.ticks / 80));
+  const std::uint64_t per = std::max<std::uint64_t>(
+      1, static_cast<std::uint64_t>(c.state.own<WatchState>().history.ticks / 80));
   for (std::size_t kind = 0; kind < explain::kTrafficKinds; ++kind) {
     scene::ChartRow row;
     row.label = kNames[kind];
     std::uint64_t last = 0;
     for (const explain::RunFigures::Traffic& one :
-         c.figures.traffic(static_cast<explain::TrafficKind>(kind))) {
+         c.readings.figures.traffic(static_cast<explain::TrafficKind>(kind))) {
       if (one.tick + 1 == now) last += one.count;
       const double tick = static_cast<double>(one.tick / per * per);
       const double share = static_cast<double>(one.count) / static_cast<double>(per);
@@ -325,8 +328,8 @@ using HeldSteps = std::vector<explain::RunFigures::Held>;
 // Each change of the node's log, in the order of time.
 const HeldSteps& steps_of(const PanelContext& c, raft::NodeId node) {
   static const HeldSteps kNoSteps;
-  const auto found = c.figures.held().find(node);
-  return found == c.figures.held().end() ? kNoSteps : found->second;
+  const auto found = c.readings.figures.held().find(node);
+  return found == c.readings.figures.held().end() ? kNoSteps : found->second;
 }
 
 scene::ChartRow node_row(const PanelContext& c, raft::NodeId node) {
@@ -362,7 +365,7 @@ scene::ChartInput lag_chart(const PanelContext& c, const Box& box) {
     std::uint64_t last;
   };
   std::vector<std::tuple<sim::Instant, raft::Term, std::uint64_t>> led;
-  for (const auto& [node, steps] : c.figures.held()) {
+  for (const auto& [node, steps] : c.readings.figures.held()) {
     for (const explain::RunFigures::Held& step : steps) {
       if (step.leads) led.emplace_back(step.at, step.term, step.last.value);
     }
@@ -414,11 +417,11 @@ scene::ChartInput terms_chart(const PanelContext& c, const Box& box) {
   input.title = tr("Terms over time");
   input.unit = tr("highest term; now");
   input.banded = true;
-  for (const scene::TapeBand& band : c.tape.input.bands)
+  for (const scene::TapeBand& band : c.readings.tape.input.bands)
     input.bands.push_back(
         {ticks_of(band.from), ticks_of(band.to), band.term, scene::node_label(band.leader)});
   std::vector<std::pair<sim::Instant, raft::Term>> steps;
-  for (const auto& [node, held] : c.figures.held()) {
+  for (const auto& [node, held] : c.readings.figures.held()) {
     raft::Term before;
     for (const explain::RunFigures::Held& step : held) {
       if (step.term > before) steps.emplace_back(step.at, step.term);
@@ -487,7 +490,7 @@ void draw_charts(PanelContext& c, Surface& s, const Box& box, const ChartGrid& g
 // Draws one page of the charts, without the terms chart. A button at (`x`, `y`) turns the page.
 void draw_chart_page(PanelContext& c, Surface& s, float x, float y, const Box& box) {
   constexpr std::size_t kCharts = 4;
-  HistoryState& state = c.state.history;
+  HistoryState& state = c.state.own<WatchState>().history;
   const std::size_t each = charts_a_page(box.w, box.h, kCharts);
   if (each < kCharts) {
     const std::string more = tr("{1} more", kCharts - each);
@@ -517,16 +520,16 @@ float choose_history_part(HistoryState& state, Surface& s, float x, float y, boo
 }  // namespace
 
 void draw_history(PanelContext& c, Surface& s, const Box& box) {
-  c.figures.update(c.run.facts(), c.view);
+  c.readings.figures.update(c.run.facts(), c.view);
   const bool small = c.layout.small;
   const float x = box.x + (small ? 16.0f : 24.0f), w = box.w - (small ? 32.0f : 48.0f);
   const float top = box.y + (small ? 44.0f : 64.0f), bottom = box.bottom() - 12;
-  if (!c.state.history.list) steer(c, s, {x, top, w, bottom - top});
+  if (!c.state.own<WatchState>().history.list) steer(c, s, {x, top, w, bottom - top});
   if (const std::string why = c.run.why_untold(Part::kRequests); !why.empty()) {
     s.list().text(x, top + 30, why, {.size = 14, .color = s.t().ink2});
     return;
   }
-  HistoryState& state = c.state.history;
+  HistoryState& state = c.state.own<WatchState>().history;
   // Each client has a lane that shows its operations. If the lanes and the charts do not both fit,
   // the user chooses one of "Lanes", "Charts" and "Terms".
   constexpr float kLanes = 200, kBetween = 24, kHead = 38;

@@ -9,12 +9,13 @@
 #include "app/explaining/node_page/node_page.h"
 #include "app/explaining/step/tick.h"
 #include "app/front_ends/window/common/panels.h"
-#include "app/front_ends/window/features/draw_logs/setting_up.h"
-#include "app/front_ends/window/features/step/expect_this.h"
-#include "app/front_ends/window/features/step/stepping.h"
-#include "app/front_ends/window/features/step/verdict.h"
+#include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/pages/pages.h"
+#include "app/front_ends/window/features/watch/panels/expect_this.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
+#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
@@ -52,7 +53,7 @@ std::uint64_t card_for_step(const PanelContext& c, const presenting::LogsLook& l
 
 // Scrolls to the entry, unless it has a card already.
 void bring_into_sight(PanelContext& c, presenting::LogsLook look, std::uint64_t index) {
-  LogsState& state = c.state.logs;
+  LogsState& state = c.state.own<WatchState>().logs;
   // The cards differ in width, so an attempt to centre the entry may miss it.
   for (const double share : {0.5, 0.0}) {
     look.first = leftmost_card(state);
@@ -68,7 +69,7 @@ void bring_into_sight(PanelContext& c, presenting::LogsLook look, std::uint64_t 
 void scroll_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
                        const scene::SimpleLogsLayout& g, bool in_bar) {
   constexpr float kUsualCard = 64;
-  LogsState& state = c.state.logs;
+  LogsState& state = c.state.own<WatchState>().logs;
   const ImGuiIO& io = ImGui::GetIO();
   if (touch.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) state.dragging_bar = in_bar;
   if (!touch.held || g.bar.w <= 0) state.dragging_bar = false;
@@ -165,8 +166,8 @@ void ask_about_entry(PanelContext& c, const sim::NodeView& node, why::EntryId en
 
 std::vector<scene::ChangedIndexes> changed_rows(const PanelContext& c) {
   using analysis::Aspect;
-  const step::TickAccount* const tick = c.stepping->tick_on_stage();
-  if (tick == nullptr) return c.changes.changed();
+  const step::TickAccount* const tick = c.part<StepInWatch>().tick_on_stage();
+  if (tick == nullptr) return c.readings.changes.changed();
   std::vector<scene::ChangedIndexes> rows;
   for (const analysis::NodeChange& node : tick->nodes) {
     if (!node.any()) continue;
@@ -178,7 +179,7 @@ std::vector<scene::ChangedIndexes> changed_rows(const PanelContext& c) {
 
 void choose_in_logs(PanelContext& c, raft::NodeId node) {
   c.state.selected = scene::Target::of_node(node);
-  c.state.keyboard_focus = false;
+  c.state.own<WatchState>().keyboard_focus = false;
   c.state.pane_open = true;
   if (c.layout.has_logs) show_selection(c.state);
 }
@@ -197,11 +198,11 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
   const bool open = shown && c.run.why_not(Needs::kActing).empty();
   const bool waits = open && analysis::committed_term(c.view, {index}).value == 0;
   const bool clicked = shown && touch.clicked;
-  if (clicked && c.asking->why_not().empty()) {
+  if (clicked && c.part<Asking>().why_not().empty()) {
     ask_about_entry(c, *node, {{index}, cell.term});
   } else if ((open && touch.right_clicked) || (waits && clicked)) {
     open_menu_on(c.state, scene::Target::of_node(holder));
-    c.state.menu_entry = {{index}, cell.term};
+    c.state.own<WatchState>().menu_entry = {{index}, cell.term};
   }
   const std::string where = tr("Entry {1} · term {2} on {3}", index, scene::term_text(cell.term),
                                scene::node_label(node->id));
@@ -254,9 +255,9 @@ void touch_log(PanelContext& c, Surface& s, const Touch& touch, const presenting
 
 void draw_logs(PanelContext& c, const scene::Box& box) {
   Pane s(c.gui, "###logs", box, c.gui.theme->panel);
-  LogsState& state = c.state.logs;
+  LogsState& state = c.state.own<WatchState>().logs;
   // A proof keeps the rows as they were drawn.
-  const bool regroups = c.setting_up->proof_title() == nullptr;
+  const bool regroups = !c.state.shown.has(Show::kProof);
   presenting::LogsLook look{
       .box = {0, 0, s.w(), s.h()},
       .legend = c.state.legend && !c.state.shown.has(Show::kDemo) && !c.gui.picture,
@@ -277,7 +278,7 @@ void draw_logs(PanelContext& c, const scene::Box& box) {
   touch.clicked = touch.clicked && ImGui::GetMouseDragDelta().x == 0;
   if (touch.hovered) look.mouse = s.mouse();
   const scene::SimpleLogsLayout g = presenting::draw_logs(s.pen(), c.view, c.stage.marks(), look);
-  frame_wrong_values(c, s, g);
+  c.part<StepInWatch>().mark_rows(c, s, g);
   s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = s.t().divider, .width = 1});
   const scene::SimpleHit hit =
       look.mouse ? scene::hit_simple_logs(g, *look.mouse) : scene::SimpleHit{};

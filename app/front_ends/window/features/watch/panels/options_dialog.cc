@@ -3,8 +3,9 @@
 #include <algorithm>
 
 #include "app/explaining/script/option_words.h"
-#include "app/front_ends/window/common/dialogs.h"
-#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/features/watch/additions.h"
+#include "app/front_ends/window/features/watch/dialogs.h"
 
 namespace ui {
 namespace {
@@ -23,7 +24,7 @@ std::string option_value(const sim::ClusterView& view, raft::NodeId node, std::s
 
 void draw_option(PanelContext& c, Column& box, const OptionRow& row) {
   const std::string value = c.state.shown.sets_up()
-                                ? c.setting_up->draft().option(row.key)
+                                ? c.part<OptionsOfDrawing>().value(c, row.key)
                                 : option_value(c.view, c.view.nodes.front().id, row.key);
   const bool same =
       c.state.shown.sets_up() ||
@@ -31,7 +32,7 @@ void draw_option(PanelContext& c, Column& box, const OptionRow& row) {
         return option_value(c.view, node.id, row.key) == value;
       });
   const auto set = [&c, key = row.key](const std::string& to) {
-    return c.state.shown.sets_up() ? c.sends(SetStartOption{key, to})
+    return c.state.shown.sets_up() ? c.sends(c.part<OptionsOfDrawing>().set(key, to))
                                    : c.sends(sim::Command{sim::SetOption{{}, key, to}});
   };
   const std::string name = "option." + std::string(row.key);

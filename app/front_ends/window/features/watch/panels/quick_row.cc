@@ -5,7 +5,10 @@
 #include <cmath>
 #include <vector>
 
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/presenting/offers.h"
 #include "app/presenting/quick_offers.h"
 #include "app/simulation/scenario/print.h"
@@ -76,7 +79,7 @@ std::vector<QuickButton> quick_buttons(PanelContext& c, Surface& s,
 // request.
 void draw_menu_arrow(PanelContext& c, Surface& s, const std::string& name, const scene::Box& whole,
                      float width, const sim::Request& request) {
-  RequestMenu& form = c.state.request_menu;
+  RequestMenu& form = c.state.own<WatchState>().request_menu;
   const scene::Box box{whole.right() - width, whole.y, width, whole.h};
   const bool open = form.open == request.operation && form.frame + 1 == ImGui::GetFrameCount();
   const bool clicked = bar_part(
@@ -119,14 +122,14 @@ void draw_more_actions(PanelContext& c, Surface& s, const scene::Box& box,
   }
   const auto add = [&](Action action, const std::string& label) {
     const std::string why_off = c.why_off(action);
-    items.push_back({"more." + std::string(info(action).name), label, key_of(info(action)),
+    items.push_back({"more." + std::string(action.name), label, key_of(info(action)),
                      why_off.empty(), false, why_off});
     requests.emplace_back(action);
   };
-  for (const Action action : {Action::kFaults, Action::kOptions})
+  for (const Action action : {action::kFaults, action::kOptions})
     add(action, tr(info(action).label));
-  add(Action::kPropose, tr("Type a command"));
-  add(Action::kNextAtNode, next_at_node_words(c));
+  add(action::kPropose, tr("Type a command"));
+  add(action::kNextAtNode, c.part<StepInWatch>().next_at_node_label(c));
   const float height = 30 * static_cast<float>(items.size()) + 24;
   const int chosen = menu(c.gui, kMenu, s.at(box.x, box.y - height), "", items);
   if (chosen >= 0) c.out.push_back(requests[static_cast<std::size_t>(chosen)]);
@@ -136,12 +139,12 @@ void draw_more_actions(PanelContext& c, Surface& s, const scene::Box& box,
 float draw_ways_out_of_check(PanelContext& c, Surface& s, const scene::Box& room) {
   const QuickSpacing spacing;
   float x = room.x;
-  for (const Action action : {Action::kEditCheck, Action::kLeaveCheck}) {
+  for (const Action action : {action::kEditCheck, action::kLeaveCheck}) {
     const std::string label = tr(info(action).label);
     const scene::Box box{std::round(x), room.y,
                          std::floor(bar_label_width(s, label) + spacing.padding()), room.h};
     draw_bar_frame(s, box);
-    if (bar_part(s, "quick." + std::string(info(action).name), box,
+    if (bar_part(s, "quick." + std::string(action.name), box,
                  {.label = label, .tip = bar_tip(action)}))
       c.out.emplace_back(action);
     x = box.right() + spacing.gap({});
@@ -176,7 +179,7 @@ float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room) {
         .tip = {offer.what, offer.command ? scenario::print(*offer.command) : ""}};
     if (bar_part(s, name, part, options) && offer.command) {
       c.out.emplace_back(*offer.command);
-      c.state.request_menu.open.reset();
+      c.state.own<WatchState>().request_menu.open.reset();
     }
     if (arrow > 0) draw_menu_arrow(c, s, name + ".more", whole, arrow, *one.request());
     x = whole.right();

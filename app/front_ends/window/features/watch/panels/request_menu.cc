@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "app/front_ends/window/features/watch/panels/bar.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"
 
@@ -17,7 +18,7 @@ class RequestForm {
   RequestForm(PanelContext& c, Column& page, bool measured)
       : c_(c),
         page_(page),
-        form_(c.state.request_menu),
+        form_(c.state.own<WatchState>().request_menu),
         measured_(measured),
         reads_(form_.open == sim::Operation::kGet) {}
 
@@ -165,7 +166,7 @@ class RequestForm {
 
 void draw_request_menu(PanelContext& c) {
   constexpr float kWidth = 400, kPadding = 16, kShadow = 6;
-  RequestMenu& form = c.state.request_menu;
+  RequestMenu& form = c.state.own<WatchState>().request_menu;
   if (form.frame != ImGui::GetFrameCount() || c.gui.close_menus ||
       c.state.dialog.open != Dialog::kNone)
     form.open.reset();

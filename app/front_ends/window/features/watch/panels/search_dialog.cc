@@ -1,10 +1,13 @@
 // The dialog Session > Search. The search tries every order of events, up to the limits set here.
-#include "app/front_ends/window/common/dialogs.h"
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/features/watch/dialogs.h"
+#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 
 namespace ui {
 
 void draw_search(PanelContext& c, DialogBox& box) {
-  SearchState& state = c.state.search;
+  SearchState& state = c.state.own<WatchState>().search;
   const Type& type = box.type();
   if (state.running) {
     box.paragraph(tr("{1} states, {2} moves deep", state.states, state.depth), type.subtitle);

@@ -1,5 +1,7 @@
 // The sequence view: zoom with the wheel, pan by dragging, click to choose.
 #include "app/pictures/scene/sequence.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 
 #include <algorithm>
 #include <cmath>
@@ -20,7 +22,7 @@ constexpr double kLeastSequenceZoom = 0.05, kMostSequenceZoom = 12;
 
 // Keeps the same events in sight when the diagram has moved them, or follows the present.
 void keep_sequence_place(UiState& ui, const scene::SequenceStops& stops, double last_left) {
-  SequenceState& state = ui.sequence;
+  SequenceState& state = ui.own<WatchState>().sequence;
   const scene::SequenceStop* anchor = stops.find(state.anchor);
   if (anchor != nullptr) state.left += anchor->x - state.anchor_place;
   // "All" unfolds the quiet time, which could push every event out of sight.
@@ -36,7 +38,7 @@ void keep_sequence_place(UiState& ui, const scene::SequenceStops& stops, double 
 
 // Scrolls the chosen fact into sight and highlights its causes.
 void follow_choice(PanelContext& c, const scene::SequenceStops& stops, double span) {
-  SequenceState& state = c.state.sequence;
+  SequenceState& state = c.state.own<WatchState>().sequence;
   const scene::Target& chosen = c.state.selected;
   const std::uint64_t id = chosen.kind == scene::Target::Kind::kFact ? chosen.fact : 0;
   if (id == state.shown) return;
@@ -54,7 +56,7 @@ void follow_choice(PanelContext& c, const scene::SequenceStops& stops, double sp
 // The wheel zooms the view. Shift+wheel or a drag scrolls it sideways.
 void steer(PanelContext& c, Surface& s, const Touch& touch, const scene::SequenceDiagram& diagram,
            scene::SequenceFrame& frame) {
-  SequenceState& state = c.state.sequence;
+  SequenceState& state = c.state.own<WatchState>().sequence;
   const ImGuiIO& io = ImGui::GetIO();
   frame.left = state.left;
   float scrolled = 0;
@@ -117,9 +119,9 @@ void explain(PanelContext& c, Surface& s, const Touch& touch, const scene::Targe
 }
 
 void choose(PanelContext& c, const Touch& touch, const scene::Target& over) {
-  if (touch.clicked && !c.state.sequence.dragged) {
+  if (touch.clicked && !c.state.own<WatchState>().sequence.dragged) {
     c.state.selected = over;
-    c.state.keyboard_focus = false;
+    c.state.own<WatchState>().keyboard_focus = false;
     if (over.kind != scene::Target::Kind::kNone) show_selection(c.state);
   }
   if (touch.right_clicked && over.kind == scene::Target::Kind::kNode) open_menu_on(c.state, over);
@@ -129,11 +131,12 @@ void choose(PanelContext& c, const Touch& touch, const scene::Target& over) {
 
 void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
                    std::vector<scene::HitRegion>& hits) {
-  SequenceState& state = c.state.sequence;
+  SequenceState& state = c.state.own<WatchState>().sequence;
   const lesson::Covers covers = c.run.covers();
   const explain::TraceRun* trace = c.run.shown_trace();
-  scene::SequenceDiagram& diagram =
-      trace != nullptr ? c.sequence.read(*trace) : c.sequence.read(*c.run.session(), covers);
+  scene::SequenceDiagram& diagram = trace != nullptr
+                                        ? c.readings.sequence.read(*trace)
+                                        : c.readings.sequence.read(*c.run.session(), covers);
   scene::SequenceInput input{c.view, c.run.facts(), box};
   // The controls must handle the mouse before the picture does, but be drawn after the picture. So
   // they have their own surface.

@@ -3,11 +3,12 @@
 #include <utility>
 
 #include "app/explaining/explain/answers.h"
-#include "app/front_ends/window/common/pane.h"
-#include "app/front_ends/window/features/lectures/panels/class_view.h"
-#include "app/front_ends/window/features/lessons/panels/lessons.h"
-#include "app/front_ends/window/features/step/stepping.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/additions.h"
+#include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/pictures/scene/client_words.h"
 #include "app/pictures/scene/log_cells.h"
@@ -119,10 +120,10 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
                             .labels = true,
                             .puzzle = c.puzzle != nullptr,
                             .inbox = state.inbox && !state.playing,
-                            .heartbeat_replies = state.heartbeat_replies,
+                            .heartbeat_replies = state.own<WatchState>().heartbeat_replies,
                             .selected = state.selected,
                             .hovered = state.hovered,
-                            .keyboard_focus = state.keyboard_focus,
+                            .keyboard_focus = state.own<WatchState>().keyboard_focus,
                             .motion = &c.motion,
                             .skipping = state.skipping};
   if (head.w > 0) {
@@ -130,8 +131,8 @@ presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool smal
     if (look.kind == presenting::RingKind::kSimple) look.headline = head;
   }
   if (state.selected.kind == scene::Target::Kind::kNone && shows_one_event(c) &&
-      c.stepping->node() != raft::kNoNode)
-    look.selected = scene::Target::of_node(c.stepping->node());
+      c.part<StepInWatch>().node() != raft::kNoNode)
+    look.selected = scene::Target::of_node(c.part<StepInWatch>().node());
   if (look.hovered.kind == scene::Target::Kind::kNone && !c.gui.picture)
     look.hovered = target_of_marked(c);
   return look;
@@ -196,9 +197,9 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
   if (touch.clicked) {
     // In a puzzle, a second click on a message delivers it.
     const bool again = over.kind == scene::Target::Kind::kMessage && over == state.selected;
-    if (c.puzzle != nullptr && again) c.out.emplace_back(Action::kDeliver);
+    if (c.puzzle != nullptr && again) c.out.emplace_back(action::kDeliver);
     state.selected = over;
-    state.keyboard_focus = false;
+    state.own<WatchState>().keyboard_focus = false;
     if (over.kind != scene::Target::Kind::kNone && !state.shown.has(Show::kDemo) &&
         c.puzzle == nullptr) {
       show_selection(state);
@@ -250,7 +251,7 @@ void draw_stage(PanelContext& c) {
   UiState& state = c.state;
   const bool small = c.layout.small;
   scene::Told told = c.run.told();
-  if (std::optional<scene::Told> accounted = c.stepping->told()) {
+  if (std::optional<scene::Told> accounted = c.part<StepInWatch>().told()) {
     told = *std::move(accounted);
   } else if (state.stepped == c.view.position && told.event != c.view.position.events) {
     told = c.run.told_of_event(c.view.position.events);

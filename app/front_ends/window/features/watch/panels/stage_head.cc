@@ -6,7 +6,11 @@
 
 #include "app/explaining/explain/checks.h"
 #include "app/front_ends/window/common/panels.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/scene/fact_sign.h"
@@ -52,12 +56,12 @@ void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) 
     if (const explain::CheckRow* first = checks.first_unexpected(); steps && first != nullptr) {
       c.out.emplace_back(CloseQuestion{});
       c.out.emplace_back(GoToEvent{c.run.event_of((*checks.violations)[first->first])});
-      c.state.step.tab = StepTab::kEvent;
+      c.state.signals.pane_wanted.send("event");
       return;
     }
     c.state.page = Page::kChecks;
     c.state.pane_open = true;
-    if (steps) c.out.emplace_back(Action::kWatchMode);
+    if (steps) c.out.emplace_back(action::kWatchMode);
   };
   const explain::CheckRow* broken = checks.first_unexpected();
   std::string words = explain::held_words(checks, c.layout.small).text();
@@ -86,9 +90,11 @@ void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) 
     return open(touch, tr(checks.broken > 0 ? "These violations were expected. Click for the list"
                                             : "Click for the list"));
   // The frame pulses twice when the violation is new.
-  const auto share = static_cast<float>(std::abs(std::cos(c.state.alarm / 0.8 * 3.14159265)));
-  if (!is_ahead) frame_stage(s, t.danger.faded(c.state.alarm > 0 ? 0.25f + 0.75f * share : 1));
-  if (touch.clicked) c.state.check_chosen = broken->property;
+  const auto share =
+      static_cast<float>(std::abs(std::cos(c.state.own<WatchState>().alarm / 0.8 * 3.14159265)));
+  if (!is_ahead)
+    frame_stage(s, t.danger.faded(c.state.own<WatchState>().alarm > 0 ? 0.25f + 0.75f * share : 1));
+  if (touch.clicked) c.state.own<WatchState>().check_chosen = broken->property;
   open(touch, c.state.shown.has(Show::kStep) ? tr("Click to go to this event")
                                              : tr("Click to see the two facts that contradict"));
 }
@@ -134,7 +140,7 @@ void draw_inbox_banner(PanelContext& c, Surface& s, LabelPlaces& places) {
       tr(c.layout.small || places.right < 1200 ? "inbox"
                                                : "time is stopped: you choose what arrives next");
   const scene::Style style{.size = 13, .color = t.ink, .weight = 500};
-  const std::string key = key_of(info(Action::kInbox));
+  const std::string key = key_of(info(action::kInbox));
   const float cap = keycap_width(s, key);
   const float w = s.list().width(words, style) + cap + 56;
   const scene::Box box = places.take(w);
@@ -149,7 +155,7 @@ void draw_inbox_banner(PanelContext& c, Surface& s, LabelPlaces& places) {
          tr("Enter delivers the chosen one, Del drops it, D copies it, L delays it, K holds its "
             "link"),
          ""});
-  if (touch.clicked) c.out.emplace_back(Action::kInbox);
+  if (touch.clicked) c.out.emplace_back(action::kInbox);
 }
 
 // Names the selected fact, whose causes the sequence view highlights. Esc clears the selection.
@@ -229,7 +235,7 @@ float draw_view_tabs(PanelContext& c, Surface& s, const scene::Box& row, bool at
   const auto view = static_cast<std::size_t>(segmented(
       s, "view", at_right ? row.right() - w : row.x, row.y, views, static_cast<int>(at), row.h));
   if (view != at && view < which.size()) state.stage_view = which[view];
-  if (view != at && steps) state.step.class_stage = view == which.size();
+  if (view != at && steps) state.own<WatchState>().class_stage = view == which.size();
   return w;
 }
 

@@ -5,8 +5,10 @@
 #include <vector>
 
 #include "app/explaining/step/tick.h"
-#include "app/front_ends/window/features/draw_logs/setting_up.h"
-#include "app/front_ends/window/features/step/stepping.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/additions.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/simulation/checks/differences.h"
 #include "app/simulation/session/run_scenario.h"
@@ -40,7 +42,7 @@ std::vector<std::string> headline_rows(Surface& s, std::vector<std::string> sent
 explain::Failure shown_failure(const PanelContext& c) {
   const check::Violation* first =
       c.checks.unexpected > 0 ? session::first_unexpected(*c.checks.violations) : nullptr;
-  if (first == nullptr) return c.state.failed_line;
+  if (first == nullptr) return c.state.own<WatchState>().failed_line;
   const session::Session* session = c.run.session();
   explain::Failure failure = explain::violation_failure(
       *c.checks.violations, c.view, session != nullptr ? &session->history_known() : nullptr);
@@ -48,17 +50,14 @@ explain::Failure shown_failure(const PanelContext& c) {
   return failure;
 }
 
-bool shows_one_event(const PanelContext& c) {
-  const StepTab tab = c.state.step.tab;
-  return c.state.shown.has(Show::kStep) && tab != StepTab::kResult && tab != StepTab::kTick &&
-         tab != StepTab::kNode;
-}
+bool shows_one_event(const PanelContext& c) { return c.part<StepInWatch>().shows_one_event(); }
 
 void follow_headline(PanelContext& c) {
   using enum presenting::Headliner::Events;
   UiState& state = c.state;
   // After a quiet tick, the situation says more.
-  if (const step::TickAccount* tick = c.stepping->tick_on_stage(); tick && tick->mattering > 0) {
+  if (const step::TickAccount* tick = c.part<StepInWatch>().tick_on_stage();
+      tick && tick->mattering > 0) {
     const scene::Told told{tick->to.events, tick->what, tick->why};
     return state.headliner.follow({c.view, c.run.session(), told, {}, kOnly});
   }
@@ -81,7 +80,7 @@ void follow_headline(PanelContext& c) {
   now.runs = state.playing && state.dialog.open == Dialog::kNone;
   now.seconds = static_cast<double>(ImGui::GetIO().DeltaTime);
   // A proof has its caption in the bar above.
-  now.with_notes = c.lesson == nullptr && c.setting_up->proof_title() == nullptr;
+  now.with_notes = c.lesson == nullptr && !c.state.shown.has(Show::kProof);
   state.headliner.follow(now);
 }
 
@@ -146,7 +145,7 @@ void draw_skip_sign(PanelContext& c, Surface& s, scene::Point corner) {
   s.list().line({x, box.y + 21.5F}, {end, box.y + 21.5F}, {.stroke = style.color, .width = 1});
   s.tip("skip.off", touch,
         {tr("Wait for timers at the chosen speed"), tr("Session > Go to turns it on again"), ""});
-  if (touch.clicked) c.out.emplace_back(Action::kSkipIdle);
+  if (touch.clicked) c.out.emplace_back(action::kSkipIdle);
 }
 
 }  // namespace ui

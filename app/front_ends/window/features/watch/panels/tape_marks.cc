@@ -1,6 +1,10 @@
 // Bookmarks and captions on the tape: a click goes there, a drag moves one, and a right-click names
 // or deletes it.
 #include "app/pictures/scene/tape_marks.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 
 #include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/common/panels.h"
@@ -12,15 +16,15 @@ namespace ui {
 void ask_for_mark(UiState& state, std::optional<session::Mark> mark) {
   show_dialog(state, Dialog::kCaption);
   state.dialog.path = mark && session::is_named(*mark) ? mark->text : "";
-  state.marks.caption = !mark || mark->kind == session::MarkKind::kNote;
-  state.marks.edited = std::move(mark);
+  state.own<WatchState>().marks.caption = !mark || mark->kind == session::MarkKind::kNote;
+  state.own<WatchState>().marks.edited = std::move(mark);
 }
 
 void touch_tape_marks(PanelContext& c, Surface& s, const scene::TapeScale& scale) {
   if (c.run.session() == nullptr || c.lesson != nullptr || c.puzzle != nullptr ||
-      !c.why_off(Action::kBookmark).empty())
+      !c.why_off(action::kBookmark).empty())
     return;
-  const scene::TapeInput& input = c.tape.input;
+  const scene::TapeInput& input = c.readings.tape.input;
   std::vector<session::Mark> marks;
   std::size_t number = 0;
   for (const scene::PlacedMark& placed : scene::place_marks(input, scale)) {
@@ -37,10 +41,10 @@ void touch_tape_marks(PanelContext& c, Surface& s, const scene::TapeScale& scale
     if (mark == marks.end()) continue;
     const sim::Instant pointed = std::min(scale.instant_at(s.mouse().x), input.tip);
     if (touch.held && ImGui::IsMouseDragging(ImGuiMouseButton_Left)) {
-      c.state.marks.dragged = number;
+      c.state.own<WatchState>().marks.dragged = number;
       if (pointed != input.now) c.out.emplace_back(GoToInstant{pointed});
-    } else if (!touch.held && c.state.marks.dragged == number) {
-      c.state.marks.dragged = 0;
+    } else if (!touch.held && c.state.own<WatchState>().marks.dragged == number) {
+      c.state.own<WatchState>().marks.dragged = 0;
       c.out.emplace_back(ChangeMark{*mark, mark->text, pointed});
     } else if (touch.right_clicked || touch.double_clicked) {
       ask_for_mark(c.state, *mark);

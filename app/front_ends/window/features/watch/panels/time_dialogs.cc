@@ -1,8 +1,9 @@
-// The dialogs "Stop when…", "Add a caption" and "Branches".
-#include "app/explaining/script/completion.h"
-#include "app/front_ends/window/common/dialogs.h"
-#include "app/front_ends/window/features/step/pages/step.h"
-#include "app/simulation/scenario/predicate.h"
+// The dialogs "Add a caption" and "Branches".
+#include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/dialogs.h"
+#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/recording.h"
 #include "app/simulation/session/session.h"
@@ -30,57 +31,11 @@ void choose_branch(PanelContext& c, std::size_t number) {
   c.state.dialog.error.clear();
 }
 
-// Tab completes the word before the caret.
-int complete_stop(ImGuiInputTextCallbackData* field) {
-  const std::string before = text_before_caret(*field);
-  insert_text(*field, script::complete_predicate(
-                          before, *static_cast<script::Surroundings*>(field->UserData))
-                          .rest_of(before));
-  return 0;
-}
-
 }  // namespace
-
-void draw_stops(PanelContext& c, DialogBox& box) {
-  DialogState& dialog = c.state.dialog;
-  if (c.run.session() == nullptr) return;
-  const Callback play = [&] { c.out.emplace_back(StopWhen{dialog.path}); };
-  if (c.state.shown.has(Show::kStep)) {
-    box.grid(2, 2, Cell::kText, [&](Column& half, std::size_t i) {
-      constexpr std::size_t kHalf = (step::kStopKinds + 1) / 2;
-      for (std::size_t kind = i * kHalf; kind < (i + 1) * kHalf && kind < step::kStopKinds; ++kind)
-        draw_stop_kind(c, half, "dialog.stop:", kind);
-    });
-  }
-  script::Surroundings around{c.view.nodes.size(), c.run.covers().any() ? nullptr : &c.view};
-  const InputOptions options{.hint = "leader any    applied n3 >= 5    halted n2",
-                             .focus = dialog.fresh,
-                             .callback = complete_stop,
-                             .user = &around,
-                             .flags = ImGuiInputTextFlags_CallbackCompletion};
-  box.field(tr("Time stops just after the first event that makes this predicate true."),
-            {piece::input("dialog.path", dialog.path, options, play)});
-  std::string words;
-  for (const std::string& word : script::complete_predicate(dialog.path, around).candidates)
-    words += word + "  ";
-  box.line({piece::label("Tab", box.type().small_code), piece::text(words, box.type().small_code)});
-  box.error();
-  const auto& stops = c.run.session()->breakpoints();
-  for (std::size_t i = 0; i < stops.size(); ++i) {
-    box.line({piece::text(scenario::print(stops[i]), box.type().code), piece::fill(),
-              piece::button("dialog.forget" + std::to_string(i), {.label = tr("Forget")},
-                            c.sends(ForgetStop{i}))});
-    box.gap(Gap::kSmall);
-  }
-  box.foot({.yes = c.state.shown.has(Show::kStep) ? tr("Add") : tr("Play until then"),
-            .on_yes = play,
-            .any_enter = false,
-            .no = tr("Close")});
-}
 
 void draw_new_caption(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
-  UiState::Marks& marks = c.state.marks;
+  WatchState::Marks& marks = c.state.own<WatchState>().marks;
   const Callback done = [&] {
     if (marks.edited) {
       const bool gone = marks.caption && dialog.path.empty();
@@ -92,7 +47,7 @@ void draw_new_caption(PanelContext& c, DialogBox& box) {
       c.out.emplace_back(
           RunLines{{(marks.caption ? "say " : "bookmark ") + scenario::in_quotes(dialog.path)}});
     } else if (!marks.caption) {
-      c.out.emplace_back(Action::kBookmark);
+      c.out.emplace_back(action::kBookmark);
     }
     dialog.open = Dialog::kNone;
   };

@@ -3,21 +3,16 @@
 
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/run_words.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/requests.h"
 #include "app/pictures/scene/tape.h"
 #include "app/simulation/session/session.h"
 
 namespace ui {
 namespace {
-
-void draw_line_slider(PanelContext& c, Surface& s, const ShownRun::Lines& place,
-                      const scene::Box& box) {
-  const float lines = static_cast<float>(place.all), value = static_cast<float>(place.now) / lines;
-  const float now = slider(s, "trace.place", box.x, box.y + box.h / 2, box.w, value);
-  if (now != value)
-    c.out.emplace_back(
-        GoToEvent{static_cast<std::uint64_t>(std::lround(static_cast<double>(now * lines)))});
-}
 
 // A slider for the current line of a trace, with a note beside it.
 void draw_lines(PanelContext& c, Surface& s, const ShownRun::Lines& place, const scene::Box& box) {
@@ -63,19 +58,6 @@ void draw_rules(PanelContext& c, Surface& s, float pad) {
          tr("A new run is played by today's rules, those of model {1}.", sim::kModelVersion), ""});
 }
 
-std::string event_words(const PanelContext& c) {
-  return tr(c.run.speech().place, scene::grouped(c.view.position.events));
-}
-
-scene::Box draw_play(PanelContext& c, Surface& s, float x, float cy) {
-  const scene::Icon icon = c.state.playing ? scene::Icon::kPause : scene::Icon::kPlay;
-  const scene::Box play{x, cy - 15, 44, 30};
-  if (button(s, "play", play,
-             {.kind = ButtonKind::kPrimary, .icon = &icon, .tip = bar_tip(Action::kPlayPause)}))
-    c.out.emplace_back(Action::kPlayPause);
-  return play;
-}
-
 // The buttons for play, one tick, and one event back or forward. Returns their right edge.
 float draw_steps(PanelContext& c, Surface& s, float x, float cy) {
   constexpr float kArrow = 23;
@@ -83,18 +65,18 @@ float draw_steps(PanelContext& c, Surface& s, float x, float cy) {
   const scene::Box tick{play.right() + 6, play.y, std::round(bar_label_width(s, tr("Tick"))) + 26,
                         30};
   draw_bar_frame(s, tick);
-  if (bar_part(s, "tick", tick, {.label = tr("Tick"), .tip = bar_tip(Action::kOneTick)}))
-    c.out.emplace_back(Action::kOneTick);
+  if (bar_part(s, "tick", tick, {.label = tr("Tick"), .tip = bar_tip(action::kOneTick)}))
+    c.out.emplace_back(action::kOneTick);
 
   const scene::Box back{tick.right() + 6, play.y, kArrow, 30};
   const scene::Box event{back.right(), play.y,
                          std::round(bar_label_width(s, tr("Event"))) + kArrow + 6, 30};
   draw_bar_frame(s, {back.x, back.y, back.w + event.w, back.h});
-  if (bar_part(s, "event_back", back, {.tip = bar_tip(Action::kEventBack)}))
-    c.out.emplace_back(Action::kEventBack);
-  Tip tip = bar_tip(Action::kOneEvent);
+  if (bar_part(s, "event_back", back, {.tip = bar_tip(action::kEventBack)}))
+    c.out.emplace_back(action::kEventBack);
+  Tip tip = bar_tip(action::kOneEvent);
   tip.rule = event_words(c);
-  if (bar_part(s, "event", event, {.tip = tip})) c.out.emplace_back(Action::kOneEvent);
+  if (bar_part(s, "event", event, {.tip = tip})) c.out.emplace_back(action::kOneEvent);
   s.list().text(event.x + 3, cy + 5, tr("Event"), {.size = 14, .color = s.t().ink});
   draw_bar_arrow(s, {back.x + 13, cy}, BarArrow::kLeft);
   draw_bar_arrow(s, {event.right() - 13, cy}, BarArrow::kRight);
@@ -107,48 +89,17 @@ std::string speed_words(int speed) {
   return tr("{1} ticks/s", scene::grouped(static_cast<std::uint64_t>(std::lround(ticks))));
 }
 
-// Shows how fast time passes, and whether the simulation keeps up. A click lists the speeds.
-float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
-  constexpr const char* kMenu = "menu.speed_list";
-  UiState& state = c.state;
-  const scene::Style style{.size = 13, .color = state.slowed ? s.t().warn : s.t().ink2};
-  const std::string label = speed_words(state.speed);
-  // The usual speeds take the same room, so that the buttons beside them stay put.
-  const float wide = std::max(s.list().width(label, style), s.list().width(speed_words(0), style));
-  const scene::Box box{x, cy - 15, std::round(wide) + 26, 30};
-  const Tip tip{tr("Choose how fast time passes") + " [" + key_of(info(Action::kSlower)) + " " +
-                    key_of(info(Action::kFaster)) + "]",
-                state.slowed ? tr("The simulation cannot keep pace: time passes more slowly") : ""};
-  if (bar_part(s, "speed", box, {.tip = tip})) ImGui::OpenPopup(kMenu);
-  const float end = s.list().text(x + 6, cy + 4.6F, label, style);
-  if (state.slowed) {
-    scene::draw_warning(s.pen(), end + 11, cy, 0.8F, s.t().warn, false);
-  } else {
-    draw_bar_arrow(s, {end + 10, cy}, BarArrow::kDown);
-  }
-  if (!ImGui::IsPopupOpen(kMenu)) return box.right();
-  std::vector<MenuItem> items;
-  for (int i = 0; i < static_cast<int>(kSpeeds.size()); ++i)
-    items.push_back({.name = "speed:" + std::to_string(i),
-                     .label = speed_words(i),
-                     .checked = i == state.speed});
-  const float height = 30 * static_cast<float>(items.size()) + 24;
-  const int chosen = menu(c.gui, kMenu, s.at(x, box.y - height), "", items);
-  if (chosen >= 0) state.speed = chosen;
-  return box.right();
-}
-
 // Draws the position in the run at the right edge, where it matters: in the past, in a
 // trace and under All details. Returns the width that it takes.
 float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
   const scene::Theme& t = s.t();
-  const bool past = c.tape.input.now < c.tape.input.tip;
+  const bool past = c.readings.tape.input.now < c.readings.tape.input.tip;
   const session::Session* const session = c.run.session();
   if (c.layout.narrow || !(past || c.state.details || session == nullptr)) return 0;
   std::string place = event_words(c);
   if (past) {
     place = tr("tick {1} of {2}", sim::short_text({c.view.position.at.millis}),
-               sim::short_text({c.tape.input.tip.millis}));
+               sim::short_text({c.readings.tape.input.tip.millis}));
   }
   const scene::Style style{.size = 13,
                            .color = past ? t.warn : t.ink2,
@@ -169,7 +120,7 @@ float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
 // Draws the run's other branches below the tape (the timeline of the open branch).
 void draw_kept(PanelContext& c, Surface& s) {
   const scene::Theme& t = s.t();
-  const scene::TapeInput& input = c.tape.input;
+  const scene::TapeInput& input = c.readings.tape.input;
   for (std::size_t i = 0; i < std::min(input.kept.size(), scene::kMostKeptLanes); ++i) {
     const scene::KeptBranch& branch = input.kept[i];
     const std::string name = "branch." + std::to_string(branch.number);
@@ -246,58 +197,18 @@ void draw_watch_bar(PanelContext& c, Surface& s, float pad, float cy) {
   }
 }
 
-// Draws the number of the event, and below it where an action would go. Returns the right edge.
-float draw_step_place(const PanelContext& c, Surface& s, const scene::Box& room) {
-  const session::Session* const session = c.run.session();
-  const std::uint64_t all = session != nullptr ? session->tip().events : c.run.lines()->all;
-  const auto place_words = [all](std::uint64_t event) {
-    return tr("event {1} of {2}", scene::grouped(event), scene::grouped(all));
-  };
-  const bool past = c.view.position.events < all;
-  const std::string insertion = insertion_words(c);
-  const scene::Style style{.size = 13, .color = past ? s.t().warn : s.t().ink2};
-  // The least width keeps the buttons still while the digits change.
-  const float wide =
-      std::max({132.0F, s.list().width(place_words(all), style), s.list().width(insertion, style)});
-  if (wide > room.w) return room.x;
-  s.list().text(room.x, room.y + (insertion.empty() ? 20.0F : 11.0F),
-                past ? place_words(c.view.position.events) : event_words(c), style);
-  s.list().text(room.x, room.y + 28, insertion, {.size = 13, .color = s.t().ink3});
-  return room.x + wide;
-}
-
-void draw_step_bar(PanelContext& c, Surface& s, float pad, float cy) {
-  constexpr float kSpeedFrom = 640, kConsole = 280;
-  const auto rest = [&](float x) { return scene::Box{x, cy - 15, s.w() - pad - x, 30}; };
-  const bool has_console = step_bar_has_console(c);
-  const bool has_actions = c.layout.quick_beside || c.layout.quick_above > 0;
-  float x = draw_play(c, s, pad, cy).right() + 4;
-  if (has_console && !has_actions) return draw_console(c, s, rest(x));
-  if (s.w() >= kSpeedFrom) x = draw_speed(c, s, x, cy) + 4;
-  x = draw_step_place(c, s, rest(draw_step_pairs(c, s, rest(x)) + 12)) + 8;
-  if (!has_actions) return;
-  scene::Box room = c.layout.quick_beside ? rest(x) : scene::Box{pad, 9, s.w() - 2 * pad, 30};
-  if (const auto lines = c.run.lines()) return draw_line_slider(c, s, *lines, room.inset(8));
-  if (c.layout.w >= kStepConsoleFrom) {
-    room = rest(draw_quick_row(c, s, {room.x, room.y, room.w - kConsole, room.h}) + 16);
-  } else if (!has_console) {
-    draw_quick_row(c, s, room);
-  }
-  if (has_console) draw_console(c, s, room);
-}
-
 void draw_bar_and_tape(PanelContext& c) {
   Pane s(c.gui, "###time", c.layout.time, c.gui.theme->panel);
   const scene::Theme& t = s.t();
   const float pad = pane_margin(c.layout), cy = c.layout.quick_above + 24;
   s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = t.divider, .width = 1});
   // Mark the whole pane while it shows the past.
-  if (c.tape.input.now < c.tape.input.tip)
+  if (c.readings.tape.input.now < c.readings.tape.input.tip)
     s.list().line({0, 2}, {s.w(), 2}, {.stroke = t.warn, .width = 4});
   const bool steps = c.state.shown.has(Show::kStep) && c.compare == nullptr;
-  (steps ? draw_step_bar : draw_watch_bar)(c, s, pad, cy);
+  steps ? c.part<StepInWatch>().draw_bar(c, s, pad, cy) : draw_watch_bar(c, s, pad, cy);
 
-  scene::TapeInput& input = c.tape.input;
+  scene::TapeInput& input = c.readings.tape.input;
   input.form = tape_form(c.layout.h);
   input.box = {pad, c.layout.quick_above + kAboveTape, s.w() - 2 * pad - 6,
                scene::tape_height(input.form)};
@@ -306,7 +217,7 @@ void draw_bar_and_tape(PanelContext& c) {
   touch_tape_marks(c, s, scale);
   const Touch tape =
       s.touch("tape", {scale.x0 - 6, input.box.y, scale.x1 - scale.x0 + 12, input.box.h});
-  const bool adds = tape.right_clicked && c.why_off(Action::kCaption).empty();
+  const bool adds = tape.right_clicked && c.why_off(action::kCaption).empty();
   if (adds) ask_for_mark(c.state, std::nullopt);
   if (tape.held || adds) {
     const sim::Instant wanted = std::min(scale.instant_at(s.mouse().x), input.tip);
@@ -323,6 +234,59 @@ void draw_bar_and_tape(PanelContext& c) {
 void draw_time(PanelContext& c) {
   draw_bar_and_tape(c);
   draw_request_menu(c);
+}
+
+void draw_line_slider(PanelContext& c, Surface& s, const ShownRun::Lines& place,
+                      const scene::Box& box) {
+  const float lines = static_cast<float>(place.all), value = static_cast<float>(place.now) / lines;
+  const float now = slider(s, "trace.place", box.x, box.y + box.h / 2, box.w, value);
+  if (now != value)
+    c.out.emplace_back(
+        GoToEvent{static_cast<std::uint64_t>(std::lround(static_cast<double>(now * lines)))});
+}
+
+std::string event_words(const PanelContext& c) {
+  return tr(c.run.speech().place, scene::grouped(c.view.position.events));
+}
+
+scene::Box draw_play(PanelContext& c, Surface& s, float x, float cy) {
+  const scene::Icon icon = c.state.playing ? scene::Icon::kPause : scene::Icon::kPlay;
+  const scene::Box play{x, cy - 15, 44, 30};
+  if (button(s, "play", play,
+             {.kind = ButtonKind::kPrimary, .icon = &icon, .tip = bar_tip(action::kPlayPause)}))
+    c.out.emplace_back(action::kPlayPause);
+  return play;
+}
+
+// Shows how fast time passes, and whether the simulation keeps up. A click lists the speeds.
+float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
+  constexpr const char* kMenu = "menu.speed_list";
+  UiState& state = c.state;
+  const scene::Style style{.size = 13, .color = state.slowed ? s.t().warn : s.t().ink2};
+  const std::string label = speed_words(state.speed);
+  // The usual speeds take the same room, so that the buttons beside them stay put.
+  const float wide = std::max(s.list().width(label, style), s.list().width(speed_words(0), style));
+  const scene::Box box{x, cy - 15, std::round(wide) + 26, 30};
+  const Tip tip{tr("Choose how fast time passes") + " [" + key_of(info(action::kSlower)) + " " +
+                    key_of(info(action::kFaster)) + "]",
+                state.slowed ? tr("The simulation cannot keep pace: time passes more slowly") : ""};
+  if (bar_part(s, "speed", box, {.tip = tip})) ImGui::OpenPopup(kMenu);
+  const float end = s.list().text(x + 6, cy + 4.6F, label, style);
+  if (state.slowed) {
+    scene::draw_warning(s.pen(), end + 11, cy, 0.8F, s.t().warn, false);
+  } else {
+    draw_bar_arrow(s, {end + 10, cy}, BarArrow::kDown);
+  }
+  if (!ImGui::IsPopupOpen(kMenu)) return box.right();
+  std::vector<MenuItem> items;
+  for (int i = 0; i < static_cast<int>(kSpeeds.size()); ++i)
+    items.push_back({.name = "speed:" + std::to_string(i),
+                     .label = speed_words(i),
+                     .checked = i == state.speed});
+  const float height = 30 * static_cast<float>(items.size()) + 24;
+  const int chosen = menu(c.gui, kMenu, s.at(x, box.y - height), "", items);
+  if (chosen >= 0) state.speed = chosen;
+  return box.right();
 }
 
 }  // namespace ui

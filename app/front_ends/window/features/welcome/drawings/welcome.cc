@@ -5,8 +5,10 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
 #include "app/front_ends/window/features/welcome/drawings/welcome_pictures.h"
+#include "app/front_ends/window/features/welcome/requests.h"
 #include "app/front_ends/window/features/welcome/welcome_page.h"
 
 namespace ui {

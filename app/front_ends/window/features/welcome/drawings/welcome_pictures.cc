@@ -20,15 +20,6 @@ class_picture::Marks draw_bare_ring(const scene::Pen& pen, const scene::Box& box
 
 }  // namespace
 
-void draw_logo(const scene::Pen& pen, scene::Point centre, float r) {
-  const std::vector<scene::Point> corners = scene::polygon(centre.x, centre.y, r, 5);
-  pen.list.path(corners, true, {.stroke = pen.t.ink, .width = r / 6});
-  for (const scene::Point& corner : corners)
-    pen.list.circle(corner.x, corner.y, 0.3F * r, {.fill = pen.t.ink});
-  pen.list.circle(corners[0].x, corners[0].y, 0.42F * r,
-                  {.fill = class_picture::palette_for(pen.t).crown});
-}
-
 class_picture::Marks draw_live_cluster(const scene::Pen& pen, const scene::Box& box,
                                        const class_picture::Content& content) {
   constexpr float kLeastScale = 0.6F;  // the smallest text is then 14 units high

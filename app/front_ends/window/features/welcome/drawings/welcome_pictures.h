@@ -1,4 +1,4 @@
-// The pictures of the welcome screen. All but the logo are class pictures.
+// The pictures of the welcome screen. They are class pictures.
 #pragma once
 
 #include "app/pictures/class_picture/mark.h"
@@ -6,7 +6,6 @@
 
 namespace ui::drawing {
 
-void draw_logo(const scene::Pen& pen, scene::Point centre, float r);
 class_picture::Marks draw_live_cluster(const scene::Pen& pen, const scene::Box& box,
                                        const class_picture::Content& content);
 // Draws a small ring, or else a white slide with the logs.

@@ -1,0 +1,97 @@
+#include "app/front_ends/window/common/actions.h"
+
+#include <algorithm>
+#include <climits>
+#include <map>
+#include <unordered_map>
+#include <vector>
+
+#include "app/front_ends/window/common/action_names.h"
+#include "app/front_ends/window/common/feature.h"
+#include "app/front_ends/window/state/outside.h"
+#include "raft/assert.h"
+
+namespace ui {
+
+namespace {
+
+// A row without a menu stays behind the row before it, so that related actions stand together in
+// the palette and in the list of keys.
+std::vector<ActionInfo> rows_of_all_features() {
+  std::vector<std::pair<int, ActionInfo>> placed;
+  for (const FeatureInfo* feature : all_features()) {
+    int place = INT_MAX;
+    for (const ActionInfo& row : feature->actions()) {
+      if (row.menu != Menu::kNone) place = row.place;
+      placed.emplace_back(place, row);
+    }
+  }
+  std::stable_sort(placed.begin(), placed.end(),
+                   [](const auto& one, const auto& other) { return one.first < other.first; });
+  std::vector<ActionInfo> rows;
+  rows.reserve(placed.size());
+  for (const auto& [place, row] : placed) rows.push_back(row);
+  return rows;
+}
+
+std::map<int, std::string>& key_names() {
+  static std::map<int, std::string> names;
+  return names;
+}
+
+}  // namespace
+
+std::span<const ActionInfo> action_table() {
+  static const std::vector<ActionInfo> kRows = rows_of_all_features();
+  return kRows;
+}
+
+const ActionInfo& info(Action action) {
+  static const auto kByName = [] {
+    std::unordered_map<std::string_view, const ActionInfo*> rows;
+    for (const ActionInfo& row : action_table()) rows.emplace(row.action.name, &row);
+    return rows;
+  }();
+  const auto found = kByName.find(action.name);
+  RAFT_ASSERT(found != kByName.end());  // each action needs a row in its feature's actions.cc
+  return *found->second;
+}
+
+std::string key_of(const ActionInfo& row) {
+  // Browsers reserve Ctrl+N, so app/front_ends/web/input.cc uses F8 instead.
+  if (kInBrowser && row.action == action::kNewRun) return "F8";
+  const auto named = row.keys.empty() ? key_names().end() : key_names().find(row.code);
+  constexpr std::string_view kControl = "Ctrl+";
+  const bool renamed = named != key_names().end() && !named->second.empty();
+  if (!row.keys.starts_with(kControl)) return renamed ? named->second : std::string(row.keys);
+  return control_name() + (renamed ? named->second : std::string(row.keys.substr(kControl.size())));
+}
+
+std::string& control_name() {
+  static std::string name = "Ctrl+";
+  return name;
+}
+
+void name_key(int code, std::string keys) { key_names()[code] = std::move(keys); }
+
+std::optional<Action> action_of_key(int code, bool control, const KeyScopes& scopes) {
+  const auto active = [&](KeyScope scope) {
+    return scope == KeyScope::kAlways || (scope == KeyScope::kStepping && scopes.stepping) ||
+           (scope == KeyScope::kMessage && scopes.message) ||
+           (scope == KeyScope::kInbox && scopes.inbox) ||
+           (scope == KeyScope::kCompare && scopes.compare) ||
+           (scope == KeyScope::kLecture && scopes.lecture) ||
+           (scope == KeyScope::kRemote && scopes.remote);
+  };
+  std::optional<Action> found;
+  KeyScope best = KeyScope::kAlways;
+  for (const ActionInfo& row : action_table()) {
+    if (row.code == 0 || row.code != code || row.control != control || !active(row.scope)) continue;
+    if (found && row.scope <= best) continue;
+    found = row.action;
+    best = row.scope;
+  }
+  return found;
+}
+
+}  // namespace ui

@@ -1,0 +1,122 @@
+#include "app/front_ends/window/features/lectures/actions.h"
+
+#include <array>
+
+#include "app/front_ends/window/common/common.h"
+#include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/hall_actions.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/puzzling.h"
+#include "app/front_ends/window/state/file_dialog.h"
+
+namespace ui {
+
+namespace {
+
+// Page Up and Page Down turn the page of whatever is open, because a remote has only these keys.
+void previous_bookmark(Common& app) {
+  if (app.part<Classroom>().put_away()) return;
+  if (app.part<Puzzling>().puzzle() != nullptr) return app.part<Puzzling>().step_back();
+  if (app.part<Lecture>().turn(false)) return;
+  if (app.part<Guide>().lesson() != nullptr) return app.part<Guide>().back();
+  app.playback().go_to_previous(app.part<Lecture>().landmark(), tr_later("No earlier moment"));
+}
+
+void next_bookmark(Common& app) {
+  if (app.part<Classroom>().put_away() || app.part<SettingUp>().go_on()) return;
+  if (app.part<Puzzling>().puzzle() != nullptr) return app.part<Puzzling>().next();
+  if (app.part<Lecture>().turn(true)) return;
+  if (app.part<Guide>().lesson() != nullptr) return app.part<Guide>().next();
+  // A presentation clicker has only two keys, so its forward key plays and pauses when there is no
+  // later moment to jump to.
+  if (has_audience(app.state()) && !app.playback().has_next(app.part<Lecture>().landmark())) {
+    app.state().playing = !app.state().playing;
+    return;
+  }
+  app.playback().walk_to_next(app.part<Lecture>().landmark(),
+                              tr_later("Nothing later yet. Press Space to run"));
+}
+
+void toggle_demo(Common& app) {
+  UiState& state = app.state();
+  state.welcome_open = false;
+  if (state.shown.has(Show::kDemo)) return state.shown.close(Show::kDemo);
+  state.shown.open(Show::kDemo);
+  if (state.stage_view == StageView::kBoth) state.stage_view = StageView::kRing;
+  hint_at_full_screen(app);
+}
+
+void toggle_notes(Common& app) {
+  UiState& state = app.state();
+  state.welcome_open = false;
+  // In demo mode the notes are out of sight, so the key brings them back.
+  if (state.shown.has(Show::kNotes) && !state.shown.has(Show::kDemo))
+    return state.shown.close(Show::kNotes);
+  state.shown.open(Show::kNotes);
+}
+
+void toggle_second_window(Common& app) {
+  UiState& state = app.state();
+  state.presenter.wall = !state.presenter.wall;
+  state.own<HallState>().frozen = state.own<HallState>().black = false;
+  if (!state.presenter.wall) return;
+  state.shown.open(Show::kNotes);
+  state.welcome_open = false;
+}
+
+// Each row has two lines: first the key and the texts, then the effect and `why_off`.
+// clang-format off
+constexpr auto kLecturesActions = std::to_array<ActionInfo>({
+    {action::kPreviousBookmark, Menu::kGoTo, 240, "Previous moment", "Page Up", key::kPageUp, false, "To the previous moment: a leader, a cut, a crash, a bookmark", "",
+     OnWindow{.act = previous_bookmark, .use = Use::kRun}, kAfterLine},
+    {action::kNextBookmark, Menu::kGoTo, 250, "Next moment", "Page Down", key::kPageDown, false, "To the next moment: a leader, a cut, a crash, a bookmark", "",
+     OnWindow{.act = next_bookmark, .use = Use::kPageDown}},
+    {action::kDemo, Menu::kView, 520, "Demo mode", "F11", key::kF11, false, "The picture for a class, on the whole screen", "Page Up goes back to the last bookmark, Page Down on; F11 ends it.",
+     OnWindow{.act = toggle_demo, .on = [](const UiState& state) { return state.shown.has(Show::kDemo); }, .opens = Show::kDemo}, kAfterLine},
+    {action::kDemoParts, Menu::kNone, 0, "Ring, logs and tape", "", 0, false, "Show them in demo mode, instead of the class picture", "",
+     OnWindow{.act = [](Common& app) { app.state().own<DemoState>().parts = !app.state().own<DemoState>().parts; }, .why_off = [](Common& app) { return app.part<Lecture>().now() == nullptr ? "" : tr("A lesson or a lecture has only the class picture"); }, .on = [](const UiState& state) { return state.own<DemoState>().parts; }, .use = Use::kRun}},
+    {action::kNotes, Menu::kView, 530, "Lecturer's notes", "F9", key::kF9, false, "What to say, the time, what comes next", "They come from the lesson.",
+     OnWindow{.act = toggle_notes, .on = [](const UiState& state) { return state.shown.has(Show::kNotes); }, .opens = Show::kNotes}},
+    {action::kSecondWindow, Menu::kView, 540, "Window for the class", "", 0, false, "A second window with the picture alone; the notes stay here", "On the second screen, if there is one.",
+     OnWindow{.act = toggle_second_window, .why_off = why_not_in_browser, .on = [](const UiState& state) { return state.presenter.wall; }}},
+    {action::kStartShowing, Menu::kNone, 0, "Show it to the class", "F5", key::kF5, false, "On the projector if there is one, or else on this screen", "",
+     OnWindow{.act = start_showing, .why_off = [](Common& app) { return in_lecture(app) ? "" : tr("No lecture is open"); }}, false, KeyScope::kRemote},
+    {action::kBlack, Menu::kNone, 0, "Black screen", "B", 'B', false, "Hide the picture from the class, or bring it back", "",
+     OnWindow{.act = toggle_black, .why_off = why_no_black, .on = [](const UiState& state) { return state.own<HallState>().black; }}, false, KeyScope::kRemote},
+    {action::kSwapScreens, Menu::kNone, 0, "Swap screens", "", 0, false, "Your notes and the class's window change places", "",
+     OnWindow{.act = [](Common& app) { app.state().own<HallState>().swap = true; }, .why_off = why_no_swap}},
+    {action::kSceneStart, Menu::kNone, 0, "This step, from its start", "Home", key::kHome, false, "With notes: back to the start of this step or scene", "What you did is kept as a branch.",
+     OnWindow{.act = [](Common& app) { app.part<Lecture>().scene_from_start(); }, .use = Use::kRun}, false, KeyScope::kLecture},
+    {action::kLessonStart, Menu::kNone, 0, "This scene, from its start", "Ctrl+Home", key::kHome, true, "With notes: back to the first step of the lesson", "What you did is kept as a branch.",
+     OnWindow{.act = [](Common& app) { app.part<Lecture>().lesson_from_start(); }, .use = Use::kRun}, false, KeyScope::kLecture},
+    {action::kHealthy, Menu::kNone, 0, "A healthy cluster with its first leader", "", 0, false, "Back to the first leader of this run", "",
+     OnWindow{.act = [](Common& app) { app.part<Lecture>().healthy_cluster(); }, .use = Use::kRun}},
+    {action::kRestartClock, Menu::kNone, 0, "Start the clock again", "", 0, false, "Start the clock again", "",
+     OnWindow{.act = [](Common& app) { app.part<Lecture>().start_clock(); }}},
+    {action::kEndLecture, Menu::kLesson, 820, "End the lecture", "", 0, false, "Close the playlist and the notes. The run stays", "",
+     OnWindow{.act = [](Common& app) { app.part<Lecture>().end(); }, .why_off = [](Common& app) { return app.state().shown.has(Show::kNotes) ? "" : app.state().shown.why_missing(Show::kLecture); }}},
+    {action::kRoom, Menu::kLesson, 840, "Open a room…", "", 0, false, "Let the class vote with its phones", "While a room is open, this shows its buttons.",
+     OnWindow{.act = [](Common& app) { open_dialog(app, Dialog::kRoom, usual_room()); }}},
+    {action::kRoomCode, Menu::kNone, 0, "Show the code", "J", 'J', false, "Show the room's QR code on the wall, or put it away", "",
+     OnWindow{.act = [](Common& app) { app.part<Classroom>().switch_code(); }, .why_off = [](Common& app) { return app.part<Classroom>().why_closed(); }}},
+    {action::kVoteAgain, Menu::kNone, 0, "Vote again", "Q", 'Q', false, "The class talks it over, and votes a second time", "",
+     OnWindow{.act = [](Common& app) { app.part<Classroom>().vote_again(); }, .why_off = [](Common& app) { return app.part<Classroom>().why_no_second_vote(); }}},
+    {action::kGremlins, Menu::kNone, 0, "Gremlins", "Z", 'Z', false, "For 30 seconds, each phone may crash one node or cut one link", "",
+     OnWindow{.act = [](Common& app) { app.part<Classroom>().switch_game(room::GameKind::kGremlins); }, .why_off = [](Common& app) { return app.part<Classroom>().why_no_game(); }, .opens = Show::kGame}},
+    {action::kHandOver, Menu::kNone, 0, "Hand over", "O", 'O', false, "Let one phone steer the cluster, or take it back", "",
+     OnWindow{.act = [](Common& app) { app.part<Classroom>().switch_game(room::GameKind::kSteering); }, .why_off = [](Common& app) { return app.part<Classroom>().why_no_game(); }, .opens = Show::kGame}},
+    {action::kSaveTallies, Menu::kNone, 0, "Save the tallies…", "", 0, false, "Write the votes for each answer to a CSV file", "",
+     OnWindow{.act = [](Common& app) { ask_where_to_write(app.state(), Writing::kTallies, "tallies.csv"); }, .why_off = [](Common& app) { return app.part<Classroom>().has_tallies() ? "" : tr("Nobody has voted yet"); }}},
+    {action::kCloseRoom, Menu::kNone, 0, "Close the room", "", 0, false, "The room forgets its phones and their votes", "",
+     OnWindow{.act = [](Common& app) { app.part<Classroom>().close(); app.state().dialog.open = Dialog::kNone; }, .why_off = [](Common& app) { return app.part<Classroom>().why_closed(); }}},
+});
+// clang-format on
+
+}  // namespace
+
+std::span<const ActionInfo> lectures_actions() { return kLecturesActions; }
+
+}  // namespace ui

@@ -1,0 +1,29 @@
+#include "app/front_ends/window/features/lectures/requests.h"
+
+#include "app/front_ends/window/common/common.h"
+#include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
+
+namespace ui {
+
+void carry_out(const EditLecture& ask, Common& app) { app.part<LectureEditor>().carry_out(ask); }
+
+void carry_out(const GoToScene& ask, Common& app) {
+  app.part<Classroom>().put_away();
+  show_error(app.state(), app.part<Lecture>().go_to(ask.scene, ask.press));
+}
+
+void carry_out(const OpenRoom& ask, Common& app) {
+  report_in_dialog(app, app.part<Classroom>().open(ask.where));
+  DialogState& dialog = app.state().dialog;
+  dialog.fresh = dialog.open == Dialog::kRoom;
+}
+
+void carry_out(const GiveHome& ask, Common& app) { app.part<Classroom>().give_home(ask.minutes); }
+
+void carry_out(const BackToLectures& /*ask*/, Common& app) {
+  app.part<LectureEditor>().lectures_wanted.send();
+}
+
+}  // namespace ui

@@ -1,0 +1,103 @@
+#include "app/front_ends/window/features/lessons/actions.h"
+
+#include <array>
+
+#include "app/front_ends/window/common/common.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/learning.h"
+#include "app/front_ends/window/features/lessons/puzzling.h"
+#include "app/front_ends/window/state/file_dialog.h"
+#include "app/front_ends/window/state/puzzle_run.h"
+
+namespace ui {
+
+namespace {
+
+void copy_moves(Common& app) {
+  const std::string moves = app.part<Puzzling>().puzzle()->game().solution();
+  ImGui::SetClipboardText(moves.c_str());
+  app.state().notice = tr("Copied. Paste the moves into the console to repeat them");
+}
+
+void go_on_with_lesson(Common& app) {
+  app.files().leave([&app] { return app.part<Learning>().go_on(); });
+}
+
+void ask_again(Common& app) {
+  app.files().leave([&app] { return app.part<Learning>().ask_again(); });
+}
+
+void ask_what_to_hand_in(Common& app) {
+  app.state().dialog.overwrite.clear();
+  open_dialog(app, Dialog::kHandIn, in_last_folder(app.state(), "answers.json"));
+}
+
+std::string why_nothing_begun(Common& app) {
+  return app.part<Learning>().begun() ? "" : tr("There is no unfinished lesson");
+}
+
+std::string why_nothing_to_ask(Common& app) {
+  // This action also ends a round of questions, so it stays enabled at the last question.
+  const bool some =
+      app.part<Learning>().round() != nullptr || !app.part<Learning>().to_ask_again().empty();
+  return some ? "" : tr("No questions are due today");
+}
+
+std::string why_nothing_learnt(Common& app) {
+  return app.part<Learning>().memory().learnt().empty() ? tr("You have not started a lesson yet")
+                                                        : "";
+}
+
+// Each row has two lines: first the key and the texts, then the effect and `why_off`.
+// clang-format off
+constexpr auto kLessonsActions = std::to_array<ActionInfo>({
+    {action::kLessons, Menu::kLesson, 690, "Lessons…", "F2", key::kF2, false, "The lessons that come with the program", "",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().toggle_list(); }, .opens = Show::kLessonList}},
+    {action::kLessonGoOn, Menu::kLesson, 710, "Go on where you were", "", 0, false, "Open the lesson that you have begun, at its step", "",
+     OnWindow{.act = go_on_with_lesson, .why_off = why_nothing_begun, .keeps_welcome = true}},
+    {action::kAskAgain, Menu::kLesson, 720, "Ask again", "", 0, false, "Questions that you have answered wrong, after some days", "Each comes back after 1 day, then after 3, 7 and 21.",
+     OnWindow{.act = ask_again, .why_off = why_nothing_to_ask}},
+    {action::kThisLesson, Menu::kLesson, 730, "This lesson", "", 0, false, "Move through the open lesson", "",
+     OnWindow{.within = Show::kLesson, .submenu = Menu::kThisLesson}, kAfterLine},
+    {action::kLessonNext, Menu::kThisLesson, 740, "Next step", "Page Down", 0, false, "Continue the lesson", "A prediction is skipped, an open task is shown.",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().next(); }, .within = Show::kLesson}, kAfterLine},
+    {action::kLessonFollowing, Menu::kThisLesson, 750, "Next lesson", "", 0, false, "Open the lesson that follows", "",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().next_lesson(); }, .within = Show::kLesson}},
+    {action::kLessonBack, Menu::kThisLesson, 760, "Previous step", "Page Up", 0, false, "Go to the previous step and its moment", "",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().back(); }, .within = Show::kLesson}},
+    {action::kLessonHint, Menu::kThisLesson, 770, "Hint", "", 0, false, "Show the hint of this step, or hide it", "",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().toggle_hint(); }, .within = Show::kLesson}},
+    {action::kLessonReturn, Menu::kThisLesson, 780, "Back to the lesson", "", 0, false, "Go to the lesson's current step", "What you did is kept as a branch.",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().return_to_lesson(); }, .within = Show::kLesson}},
+    {action::kLessonOwnRun, Menu::kThisLesson, 790, "The lesson's own run", "", 0, false, "Play the lesson up to here with its own answers", "Your run is kept as a branch.",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().own_run(); }, .within = Show::kLesson}},
+    {action::kLessonInside, Menu::kThisLesson, 800, "Look inside with Step", "", 0, false, "Open the event that the lesson was about", "This closes the lesson, and opens its own run.",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().look_inside(); }, .why_off = [](Common& app) { return app.part<Guide>().why_not_inside(); }}},
+    {action::kLessonClose, Menu::kThisLesson, 810, "Close the lesson", "", 0, false, "Close the lesson; the run stays", "",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().close(); }, .within = Show::kLesson}, kAfterLine},
+    {action::kHandIn, Menu::kLesson, 830, "Hand in…", "", 0, false, "Write your answers to a file for your lecturer", "Nothing is sent anywhere.",
+     OnWindow{.act = ask_what_to_hand_in, .why_off = why_nothing_learnt}, kAfterLine},
+    {action::kPuzzles, Menu::kLesson, 860, "Puzzles…", "F7", key::kF7, false, "Small clusters in which you are the fault", "",
+     OnWindow{.act = [](Common& app) { app.part<Puzzling>().toggle_list(); }, .opens = Show::kPuzzleList}, kAfterLine},
+    {action::kThisPuzzle, Menu::kLesson, 870, "This puzzle", "", 0, false, "Go back in the open puzzle, or get a hint", "",
+     OnWindow{.within = Show::kPuzzle, .submenu = Menu::kThisPuzzle}},
+    {action::kPuzzleNext, Menu::kThisPuzzle, 880, "Next puzzle", "", 0, false, "Open the puzzle that follows", "",
+     OnWindow{.act = [](Common& app) { app.part<Puzzling>().next(); }, .within = Show::kPuzzle}},
+    {action::kPuzzleBack, Menu::kThisPuzzle, 890, "One move back", "", 0, false, "Take the last move back", "",
+     OnWindow{.act = [](Common& app) { app.part<Puzzling>().step_back(); }, .within = Show::kPuzzle}},
+    {action::kPuzzleAgain, Menu::kThisPuzzle, 900, "Begin the puzzle again", "", 0, false, "Take all moves back", "",
+     OnWindow{.act = [](Common& app) { app.part<Puzzling>().start_again(); }, .within = Show::kPuzzle}},
+    {action::kPuzzleHint, Menu::kThisPuzzle, 910, "Hint for the puzzle", "", 0, false, "Show the next hint. The last one says how many moves are left", "",
+     OnWindow{.act = [](Common& app) { app.part<Puzzling>().hint(); }, .within = Show::kPuzzle}},
+    {action::kPuzzleCopy, Menu::kThisPuzzle, 920, "Copy the moves", "", 0, false, "Copy the moves so far as text", "Paste them into this puzzle's console to repeat them.",
+     OnWindow{.act = copy_moves, .within = Show::kPuzzle}},
+    {action::kPuzzleClose, Menu::kThisPuzzle, 930, "Close the puzzle", "", 0, false, "Close the puzzle; the run stays", "",
+     OnWindow{.act = [](Common& app) { app.part<Puzzling>().close(); }, .within = Show::kPuzzle}},
+});
+// clang-format on
+
+}  // namespace
+
+std::span<const ActionInfo> lessons_actions() { return kLessonsActions; }
+
+}  // namespace ui

@@ -1,0 +1,27 @@
+// What the panels of lessons and puzzles can ask for.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "app/front_ends/window/common/requests.h"
+
+namespace ui {
+
+struct AnswerLesson {
+  std::size_t choice = 0;
+};
+struct GoToStep {
+  std::size_t step = 0;
+};
+struct HandIn {
+  std::string path, name;
+};
+struct ForgetLearnt {};
+
+void carry_out(const AnswerLesson& ask, Common& app);
+void carry_out(const GoToStep& ask, Common& app);
+void carry_out(const HandIn& ask, Common& app);
+void carry_out(const ForgetLearnt& ask, Common& app);
+
+}  // namespace ui

@@ -1,0 +1,110 @@
+#include "app/front_ends/window/features/step/actions.h"
+
+#include <array>
+
+#include "app/explaining/step/lab_way.h"
+#include "app/front_ends/window/common/common.h"
+#include "app/front_ends/window/features/step/debugging.h"
+#include "app/front_ends/window/features/step/requests.h"
+#include "app/front_ends/window/features/step/scenario/scenario_file.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/step/stepping.h"
+#include "app/front_ends/window/features/watch/asking.h"
+#include "app/simulation/session/own_program.h"
+
+namespace ui {
+
+namespace {
+
+// Step has the list of stops. In Step itself, and where Step is not allowed, a dialog opens.
+void ask_when_to_stop(Common& app) {
+  const bool traced = app.playback().run().session() == nullptr;
+  if (!traced &&
+      (app.state().shown.has(Show::kStep) || !app.state().shown.why_not(Show::kStep).empty()))
+    return open_dialog(app, Dialog::kStops, "");
+  if (!may_show(app.state(), Show::kStep)) return;
+  begin_stepping(app);
+  app.state().own<StepState>().stops_open = true;
+  if (app.state().tabbed) app.state().own<StepState>().tab = StepTab::kStops;
+}
+
+void begin_new_scenario(Common& app) {
+  app.files().leave([&app] { return app.part<ScenarioFile>().begin_empty(); });
+}
+
+// A lesson or a comparison ends with its run, so only a class keeps Step from opening.
+std::string why_no_new_scenario(Common& app) {
+  return has_audience(app.state()) ? app.state().shown.why_not(Show::kStep) : "";
+}
+
+void save_as_scenario(Common& app) {
+  app.part<ScenarioFile>().save_under_another_name();
+  app.part<ScenarioFile>().choose_shown_branch();
+}
+
+void debug_shown_event(Common& app) {
+  if (const explain::TraceRun* trace = app.playback().run().trace())
+    return debug_event(*trace, app.state());
+  show_error(app.state(),
+             debug_event(app.session(), app.part<Stepping>().shown_part()->node, app.state()));
+}
+
+std::string why_nothing_to_debug(Common& app) {
+  if (const explain::TraceRun* trace = app.playback().run().trace()) {
+    if (!step::names_its_seed(*trace))
+      return tr("Only a trace from raftarium lab test names a seed that a debugger can play");
+    return step::way_to_lab_debugger(*trace) ? "" : tr("Your code does not run in this event.");
+  }
+  if (app.playback().run().session() == nullptr || session::program_of(app.session()) == nullptr)
+    return tr("Only a run of your own core has calls that a debugger can play");
+  return app.part<Stepping>().shown_part() == nullptr ? tr("No node takes part in this event.")
+                                                      : "";
+}
+
+std::string why_no_node_to_follow(Common& app) {
+  return app.part<Stepping>().node() == raft::kNoNode
+             ? tr("Choose a node first: click it, or press 1 to 9")
+             : "";
+}
+
+// Each row has two lines: first the key and the texts, then the effect and `why_off`.
+// clang-format off
+constexpr auto kStepActions = std::to_array<ActionInfo>({
+    {action::kNewScenario, Menu::kFile, 20, "New scenario", "", 0, false, "Type a scenario, and see the result of each line", "",
+     OnWindow{.act = begin_new_scenario, .why_off = why_no_new_scenario}},
+    {action::kSaveScenario, Menu::kNone, 0, "Save as scenario…", "", 0, false, "Save this branch as a text that you can edit", "",
+     OnWindow{.act = save_as_scenario, .needs = Needs::kSaving, .use = Use::kRun}},
+    {action::kStops, Menu::kSession, 170, "Stop when…", "U", 'U', false, "Choose the events at which stepping and playing stop", "From a list, or as predicates of the scenario language.",
+     OnWindow{.act = ask_when_to_stop, .use = Use::kRun}},
+    {action::kNextStop, Menu::kNone, 0, "Next stop", "U", 'U', false, "In Step: go to the next event that a stop hits", "With the built-in core, it looks up to 500 ticks past the end.",
+     OnWindow{.act = [](Common& app) { app.part<Stepping>().go_to_stop(true); }, .use = Use::kRun, .within = Show::kStep, .needs_run = true}, false, KeyScope::kStepping},
+    {action::kPreviousStop, Menu::kNone, 0, "Previous stop", "", 0, false, "In Step: go to the last event that a stop has hit", "",
+     OnWindow{.act = [](Common& app) { app.part<Stepping>().go_to_stop(false); }, .use = Use::kRun, .within = Show::kStep}},
+    {action::kNextLine, Menu::kNone, 0, "Next line", "F10", key::kF10, false, "In Step: run one line of the scenario", "With Shift, it goes back by one line.",
+     OnWindow{.act = [](Common& app) { app.part<Stepping>().go_by_line(!ImGui::GetIO().KeyShift); }, .use = Use::kRun, .within = Show::kStep, .needs_run = true}, false, KeyScope::kStepping},
+    {action::kPreviousLine, Menu::kNone, 0, "Previous line", "", 0, false, "In Step: go back by one line of the scenario", "",
+     OnWindow{.act = [](Common& app) { app.part<Stepping>().go_by_line(false); }, .use = Use::kRun, .within = Show::kStep}},
+    {action::kNextAtNode, Menu::kNone, 0, "Next event at this node", "", 0, false, "In Step: go to the next event at the chosen node", "If none is chosen, it is the node of this step.",
+     OnWindow{.act = [](Common& app) { app.part<Stepping>().go_to_next_event_at_node(); }, .why_off = why_no_node_to_follow, .use = Use::kRun, .within = Show::kStep, .needs_run = true}},
+    {action::kDebugEvent, Menu::kNone, 0, "Debug this event…", "", 0, false, "In Step: take this event of your own core or lab to a debugger", "Gives you the command, and starts nothing. For your own core, it writes the node's calls into a file.",
+     OnWindow{.act = debug_shown_event, .why_off = why_nothing_to_debug, .use = Use::kRun, .within = Show::kStep}},
+    {action::kRunScenario, Menu::kNone, 0, "Run the scenario", "Ctrl+Enter", key::kEnter, true, "Run the edited text now", "After a run of more than two seconds, edits wait for this.",
+     OnWindow{.act = [](Common& app) { app.part<Scripting>().carry_out({InScript::What::kRun}); }, .needs = Needs::kActing, .use = Use::kRun, .within = Show::kStep}},
+    {action::kStepMode, Menu::kMode, 400, "Step", "Ctrl+2", key::k1 + 1, true, "See how a node handles each event", "",
+     OnWindow{.act = begin_stepping, .on = [](const UiState& state) { return state.shown.has(Show::kStep); }, .opens = Show::kStep}},
+});
+// clang-format on
+
+}  // namespace
+
+std::span<const ActionInfo> step_actions() { return kStepActions; }
+
+void begin_stepping(Common& app) {
+  UiState& state = app.state();
+  state.shown.open(Show::kStep);
+  state.playing = state.welcome_open = false;
+  app.part<Asking>().close();
+}
+
+}  // namespace ui

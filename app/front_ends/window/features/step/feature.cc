@@ -1,0 +1,159 @@
+// Step: the account of each event, the stops, and the scenario's editor with its verdict.
+#include <algorithm>
+#include <memory>
+
+#include "app/front_ends/window/common/panels.h"
+#include "app/front_ends/window/common/undoing.h"
+#include "app/front_ends/window/features/step/actions.h"
+#include "app/front_ends/window/features/step/core_in_step.h"
+#include "app/front_ends/window/features/step/dialogs.h"
+#include "app/front_ends/window/features/step/editor/script.h"
+#include "app/front_ends/window/features/step/pages/step.h"
+#include "app/front_ends/window/features/step/scenario/diagnosing.h"
+#include "app/front_ends/window/features/step/scenario/scenario_file.h"
+#include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/step_bar.h"
+#include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/watch/additions.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
+#include "app/front_ends/window/widgets/text_field.h"
+
+namespace ui {
+
+namespace {
+
+Scripting& edits_of_scenario(Common& app) { return app.part<Scripting>(); }
+
+class StepFeature final : public Feature, public StepInWatch {
+ public:
+  explicit StepFeature(Common& app)
+      : app_(app),
+        state_(app.state()),
+        own_(state_.own<StepState>()),
+        stepping_(app.session(), state_, app.playback()),
+        scripting_(app.session(), state_, app.playback(), app.files()),
+        file_(state_, app.files(), scripting_),
+        diagnosing_(app.session(), state_, scripting_, app.waiter()) {
+    app.offer(stepping_, scripting_, file_, diagnosing_, static_cast<StepInWatch&>(*this));
+    stepping_.read_lines_from(scripting_);
+    app.commands().write_into(scripting_);
+    state_.signals.new_run.listen([this] { own_.stops.node = {}; });
+    state_.signals.rerun.listen([this] {
+      own_.event_of_tick.reset();
+      // The new text may have fewer nodes.
+      if (app_.session().view().node(own_.stops.node) == nullptr) own_.stops.node = {};
+    });
+    state_.signals.pane_wanted.listen([this](std::string_view name) {
+      if (name == "node" && state_.shown.has(Show::kStep)) own_.tab = StepTab::kNode;
+      if (name == "event") own_.tab = StepTab::kEvent;
+      if (name == "tick") own_.tab = StepTab::kTick;
+      if (name == "result") own_.tab = StepTab::kResult;
+    });
+  }
+
+  void work(Phase phase, double seconds) override {
+    if (phase == Phase::kAfterTime) {
+      scripting_.follow(seconds);
+      diagnosing_.work();
+      file_.follow(seconds);
+    }
+    if (phase == Phase::kBeforeDrawing) {
+      scripting_.look();
+      stepping_.note_failed_check(app_.part<CoreInStep>().failure_here() != nullptr);
+      stepping_.follow();
+    }
+    if (phase == Phase::kAfterRequests) file_.follow(0);
+  }
+
+  bool moving() override { return scripting_.busy() || stepping_.busy() || diagnosing_.busy(); }
+  bool watches_files() override { return file_.watches(); }
+  bool look_at_files() override { return file_.look(); }
+
+  void wish(const explain::ChecksView& /*checks*/, LayoutWishes& wishes) override {
+    stepping_.mark_tape(app_.playback().readings().tape.input);
+    wishes.script_width = state_.script_width;
+    if (!state_.shown.has(Show::kStep)) return;
+    wishes.step = wishes.script = wishes.page = true;
+    wishes.quick = !wishes.compare;
+    wishes.source = stepping_.shows_source();
+    if (state_.own<WatchState>().class_stage.value_or(wishes.source))
+      wishes.class_rows = std::max<std::size_t>(app_.view().nodes.size(), 1);
+  }
+
+  bool draw(Place place, PanelContext& c) override {
+    // If the editor went out of sight during typing, the next letters would be shortcuts.
+    if (place == Place::kLeft && c.layout.tabbed && editor_has_keys(c.gui))
+      own_.tab = StepTab::kScenario;
+    if (place == Place::kLeft && c.layout.has_script) draw_step_side(c);
+    if (place == Place::kSource && c.layout.source.h > 0 && c.compare == nullptr)
+      draw_step_source(c, c.layout.source);
+    return false;
+  }
+
+  bool escape(Depth depth) override {
+    if (depth == Depth::kWork) return stepping_.cancel();
+    if (depth != Depth::kConsole || !scripting_.cancel()) return false;
+    state_.notice.clear();
+    return true;
+  }
+
+  void adapt(Action action, OnWindow& effect) override {
+    if ((action == action::kUndo || action == action::kRedo) &&
+        scripting_.owns_undo(action == action::kRedo))
+      undo_in<edits_of_scenario>(action, effect);
+    if (!state_.shown.has(Show::kStep)) return;
+    if (action == action::kOneEvent)
+      effect.act = [](Common& app) { app.part<Stepping>().forward(); };
+    if (action == action::kEventBack) effect.act = [](Common& app) { app.part<Stepping>().back(); };
+    if (action == action::kOneTick)
+      effect.act = [](Common& app) { app.part<Stepping>().go_by_tick(true); };
+    if (action == action::kTickBack)
+      effect.act = [](Common& app) { app.part<Stepping>().go_by_tick(false); };
+  }
+
+  Work* shown_work() override {
+    return file_.is_open() && app_.files().set_aside() == nullptr ? &file_ : nullptr;
+  }
+
+  bool shows_one_event() const override {
+    return state_.shown.has(Show::kStep) && own_.tab != StepTab::kResult &&
+           own_.tab != StepTab::kTick && own_.tab != StepTab::kNode;
+  }
+  raft::NodeId node() const override { return stepping_.node(); }
+  std::optional<scene::Told> told() const override { return stepping_.told(); }
+  const step::TickAccount* tick_on_stage() const override { return stepping_.tick_on_stage(); }
+  std::string next_at_node_label(const PanelContext& c) const override {
+    return next_at_node_words(c);
+  }
+  void draw_bar(PanelContext& c, Surface& s, float pad, float cy) const override {
+    draw_step_bar(c, s, pad, cy);
+  }
+  void draw_notice(PanelContext& c, scene::Box& rest) const override { draw_step_notice(c, rest); }
+  void draw_pane(PanelContext& c, const scene::Box& box) const override { draw_step_pane(c, box); }
+  void mark_rows(const PanelContext& c, Surface& s,
+                 const scene::SimpleLogsLayout& rows) const override {
+    frame_wrong_values(c, s, rows);
+  }
+
+ private:
+  Common& app_;
+  UiState& state_;
+  StepState& own_;
+  Stepping stepping_;
+  Scripting scripting_;
+  ScenarioFile file_;
+  Diagnosing diagnosing_;
+};
+
+constexpr DialogInfo kStepDialogs[] = {
+    {Dialog::kStops, tr_later("Stop when…"), DialogWidth::kWide, draw_stops},
+    {Dialog::kSource, tr_later("The code"), DialogWidth::kCode, draw_source},
+    {Dialog::kSourceFolder, tr_later("Your source"), DialogWidth::kUsual, draw_source_folder},
+    {Dialog::kDebug, tr_later("Debug this event"), DialogWidth::kCode, draw_debug_dialog},
+};
+
+}  // namespace
+
+extern const FeatureInfo kStepFeature{step_actions, kStepDialogs, make_feature<StepFeature>};
+
+}  // namespace ui

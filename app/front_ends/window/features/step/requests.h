@@ -1,0 +1,25 @@
+// What the panels of Step can ask for.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "app/front_ends/window/common/requests.h"
+#include "app/front_ends/window/features/step/scenario/script_requests.h"
+
+namespace ui {
+
+// The user's answer when another program has changed the file of an edited scenario.
+struct AnswerChangedFile {
+  bool load = false;
+};
+// Lets Step read the source files below the folder.
+struct ChooseSource {
+  std::string folder;
+};
+
+void carry_out(const AnswerChangedFile& ask, Common& app);
+void carry_out(const ChooseSource& ask, Common& app);
+void carry_out(const InScript& ask, Common& app);
+
+}  // namespace ui

@@ -1,0 +1,56 @@
+// The state of Step's panes.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "app/explaining/step/source.h"
+#include "app/explaining/step/stop_kinds.h"
+
+namespace ui {
+
+// What the editor's pane shows about the scenario's file.
+struct ScenarioFileState {
+  std::string name;
+  enum class Saved : std::uint8_t { kNoFile, kSaved, kEdited };
+  Saved saved = Saved::kNoFile;
+  bool changed_outside = false;  // the user has yet to choose Load it or Keep mine
+};
+
+// The tabs of Step's right pane. Those after kNode hold what has no room elsewhere in the window.
+enum class StepTab : std::uint8_t {
+  kResult,
+  kTick,
+  kEvent,
+  kNode,
+  kScenario,
+  kChecks,
+  kStops,
+  kLogs,
+  kSource
+};
+
+struct StepState {
+  step::Stops stops{};
+  bool chose_stops = false;        // until then, each run begins with the stops that suit it
+  std::string folder;              // the user lets Step read the source below it; empty: none
+  std::size_t source_rows = 0;     // that the last frame had room for
+  std::set<std::string> unfolded;  // the folds of the source that are open in this event
+  struct Debugging {
+    std::string written{}, debugger{}, command{}, vs_code{}, hint{};
+    bool from_recording = false;  // the user has not typed the core's command
+    std::string copied{};         // the name of the button that was pressed last
+  };
+  Debugging debugging;
+  StepTab tab = StepTab::kEvent;
+  bool stops_open = false;    // the fold Stops in the left pane
+  bool other_events = false;  // the tab Tick also lists the events that do not matter
+  // The event that the user has opened from the tab Tick. There, the tab keeps its tick.
+  std::optional<std::uint64_t> event_of_tick;
+  bool sql_open = false;
+  step::Source source;  // the code that the dialog shows
+};
+
+}  // namespace ui

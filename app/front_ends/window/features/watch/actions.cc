@@ -1,0 +1,266 @@
+#include "app/front_ends/window/features/watch/actions.h"
+
+#include <array>
+
+#include "app/explaining/explain/causes.h"
+#include "app/front_ends/window/common/common.h"
+#include "app/front_ends/window/common/message_actions.h"
+#include "app/front_ends/window/common/scripted_run.h"
+#include "app/front_ends/window/features/watch/node_actions.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
+#include "app/front_ends/window/state/outside.h"
+#include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/analysis/facts.h"
+#include "app/simulation/session/own_program.h"
+
+namespace ui {
+
+namespace {
+
+void write_a_key(Common& app) {
+  UiState& state = app.state();
+  state.console.text.clear();
+  state.console.focus = true;
+  state.welcome_open = false;
+}
+
+// Selects the message `by` places after the selected one.
+template <int by>
+void step_message(Common& app) {
+  app.state().selected = message_after(app.view(), app.state().selected, by);
+}
+
+void toggle_inbox(Common& app) {
+  UiState& state = app.state();
+  state.inbox = !state.inbox;
+  if (!state.inbox) return;
+  state.playing = false;
+  if (state.stage_view == StageView::kSequence) state.stage_view = StageView::kRing;
+  if (chosen_message(state.selected, app.view()) == nullptr) step_message<1>(app);
+}
+
+void choose_cause(Common& app) {
+  const auto& facts = app.playback().run().facts();
+  const sim::Fact* fact = analysis::find_fact(facts, app.state().selected.fact);
+  const sim::Fact* cause = fact == nullptr ? nullptr : analysis::find_fact(facts, fact->cause);
+  if (cause == nullptr) {
+    app.state().notice = tr("Its cause is not among the events that are still in memory");
+    return;
+  }
+  app.state().selected = explain::target_of(*cause);
+}
+
+void toggle_faults(Common& app) {
+  UiState& state = app.state();
+  if (state.tabbed) state.page = state.faults_open ? Page::kNode : Page::kFaults;
+  state.faults_open = !state.faults_open;
+  if (state.tabbed && state.faults_open) state.pane_open = true;
+}
+
+void ask_for_branch(Common& app) { open_dialog(app, Dialog::kBranches); }
+
+void ask_what_to_search(Common& app) {
+  app.state().own<WatchState>().search.told.clear();
+  open_dialog(app, Dialog::kSearch);
+}
+
+std::string why_no_search(Common& app) {
+  if (std::string why = why_not_here(); !why.empty()) return why;
+  return session::program_of(app.session()) != nullptr
+             ? tr("The search only works with the built-in core")
+             : "";
+}
+
+// Marks and branches would end with the trial.
+std::string why_not_in_trial(Common& app) {
+  return app.commands().script().in_trial() ? tr("Apply this trial first, or press Esc") : "";
+}
+
+std::string why_one_branch(Common& app) {
+  return app.session().branches() > 1
+             ? ""
+             : tr("There is only one branch. Go back in time and act to make another");
+}
+
+std::string why_not_slower(Common& app) {
+  return app.state().speed == 0 ? tr("This is the slowest") : "";
+}
+
+std::string why_not_faster(Common& app) {
+  return app.state().speed + 1 == static_cast<int>(kSpeeds.size()) ? tr("This is the fastest") : "";
+}
+
+std::string why_no_cause(Common& app) {
+  return app.state().selected.kind == scene::Target::Kind::kFact
+             ? ""
+             : tr("Choose a fact first: in the sequence, the events or the checks");
+}
+
+void undo(Common& app) { app.playback().undo(); }
+void redo(Common& app) { app.playback().redo(); }
+std::string why_no_undo(Common& app) {
+  return app.session().can_undo() ? "" : tr("Nothing to undo");
+}
+std::string why_no_redo(Common& app) {
+  return app.session().can_redo() ? "" : tr("Nothing to redo");
+}
+
+// Each row has two lines: first the key and the texts, then the effect and `why_off`.
+// clang-format off
+constexpr auto kWatchActions = std::to_array<ActionInfo>({
+    {action::kPlayPause, Menu::kSession, 150, "Play or pause", "Space", key::kSpace, false, "Start or stop time", "Nothing moves while time is stopped.",
+     OnWindow{.act = [](Common& app) { app.state().playing = !app.state().playing; app.state().notice.clear(); }, .use = Use::kRun, .needs_run = true}},
+    {action::kGoTo, Menu::kSession, 160, "Go to", "", 0, false, "Move in time", "",
+     OnWindow{.use = Use::kRun, .submenu = Menu::kGoTo}},
+    {action::kOneEvent, Menu::kGoTo, 180, "One event", "Right", key::kRight, false, "One event: the next delivery, tick or disk sync", "In Step it skips the events that change nothing.",
+     OnWindow{.act = [](Common& app) { app.playback().one_event(); }, .use = Use::kRun, .needs_run = true}},
+    {action::kOneTick, Menu::kGoTo, 190, "One tick", "T", 'T', false, "One tick: everything within one unit of Raft's clock", "Stops time if it is running.",
+     OnWindow{.act = [](Common& app) { app.playback().play_tick(); }, .use = Use::kRun, .needs_run = true}},
+    {action::kEventBack, Menu::kGoTo, 200, "One event back", "Left", key::kLeft, false, "One event back", "The future is kept. Acting here makes a new branch.",
+     OnWindow{.act = [](Common& app) { app.playback().event_back(); }, .use = Use::kRun}},
+    {action::kTickBack, Menu::kGoTo, 210, "One tick back", "Down", key::kDown, false, "Back to the previous tick", "",
+     OnWindow{.act = [](Common& app) { app.playback().tick_back(); }, .use = Use::kRun}},
+    {action::kToStart, Menu::kGoTo, 220, "To the beginning", "Home", key::kHome, false, "Back to tick 0", "",
+     OnWindow{.act = [](Common& app) { app.playback().go_to(session::AtEvent{0}); }, .use = Use::kRun}, kAfterLine},
+    {action::kToTip, Menu::kGoTo, 230, "To the tip", "End", key::kEnd, false, "To the end of this branch, where time goes on", "",
+     OnWindow{.act = [](Common& app) { app.state().own<WatchState>().sequence.follow = true; app.playback().go_to(session::AtEnd{}); }, .use = Use::kRun}},
+    {action::kPreviousElection, Menu::kGoTo, 260, "Previous election", "", 0, false, "To the previous election", "",
+     OnWindow{.act = [](Common& app) { app.playback().go_to_previous(session::Landmark::kElection, tr_later("No earlier election")); }, .use = Use::kRun}},
+    {action::kNextElection, Menu::kGoTo, 270, "Next election", "", 0, false, "To the next election, as far as the tip", "",
+     OnWindow{.act = [](Common& app) { app.playback().go_to_next(session::Landmark::kElection, tr_later("No later election")); }, .use = Use::kRun}},
+    {action::kBookmark, Menu::kSession, 280, "Bookmark here", "M", 'M', false, "Mark this moment", "Page Up and Page Down go from mark to mark.",
+     OnWindow{.act = [](Common& app) { app.playback().bookmark(); }, .why_off = why_not_in_trial, .needs = Needs::kActing, .use = Use::kRun}, kAfterLine},
+    {action::kCaption, Menu::kSession, 290, "Add a caption…", "", 0, false, "Add a sentence for this moment", "",
+     OnWindow{.act = [](Common& app) { app.state().own<WatchState>().marks = {}; open_dialog(app, Dialog::kCaption, ""); }, .why_off = why_not_in_trial, .needs = Needs::kActing, .use = Use::kCaption}},
+    {action::kUndo, Menu::kSession, 300, "Undo", "Ctrl+Z", 'Z', true, "Take back the last command, bookmark or caption", "A scenario gets its old text back. A live run gets a new branch, and keeps the old one.",
+     OnWindow{.act = undo, .why_off = why_no_undo, .needs = Needs::kActing, .use = Use::kUndo}, kAfterLine},
+    {action::kRedo, Menu::kSession, 310, "Redo", "Ctrl+Y", 'Y', true, "Back to where undo began", "",
+     OnWindow{.act = redo, .why_off = why_no_redo, .needs = Needs::kActing, .use = Use::kUndo}},
+    {action::kNextBranch, Menu::kNone, 0, "Next branch", "N", 'N', false, "Open the next branch of this run", "Each is a future that was tried.",
+     OnWindow{.act = [](Common& app) { app.playback().open_next_branch(); }, .why_off = why_one_branch, .needs = Needs::kActing, .use = Use::kRun}},
+    {action::kBranches, Menu::kSession, 320, "Branches…", "Ctrl+B", 'B', true, "All futures of this run: open, name, delete", "",
+     OnWindow{.act = ask_for_branch, .why_off = why_not_in_trial, .needs = Needs::kActing, .use = Use::kRun}},
+    {action::kFaults, Menu::kSession, 330, "Faults…", "F3", key::kF3, false, "Faults: links, network, nodes", "",
+     OnWindow{.act = toggle_faults, .on = [](const UiState& state) { return state.faults_open; }, .needs = Needs::kActing, .use = Use::kRun}, kAfterLine},
+    {action::kOptions, Menu::kSession, 340, "Raft's options…", "", 0, false, "Pre-vote, check-quorum, timeouts and log compaction", "",
+     OnWindow{.act = [](Common& app) { open_dialog(app, Dialog::kOptions); }, .needs = Needs::kActing, .use = Use::kOptions}},
+    {action::kSearch, Menu::kSession, 350, "Search…", "", 0, false, "Try everything that can happen to a small cluster", "The result opens as a run.",
+     OnWindow{.act = ask_what_to_search, .why_off = why_no_search, .needs = Needs::kActing, .use = Use::kOtherRun}},
+    {action::kCompare, Menu::kNone, 0, "Compare with another branch", "V", 'V', false, "This branch and another side by side, at the same tick", "Again: the next branch; Esc ends it.",
+     OnWindow{.act = [](Common& app) { app.playback().compare_with_next(); }, .why_off = why_one_branch, .needs = Needs::kActing, .use = Use::kRun, .opens = Show::kComparison}, kAfterLine},
+    {action::kFirstDifference, Menu::kNone, 0, "Go to the first difference", "N", 'N', false, "While comparing two branches: go to where they first differ", "",
+     OnWindow{.act = [](Common& app) { app.playback().go_to_first_difference(); }, .use = Use::kRun, .within = Show::kComparison}, false, KeyScope::kCompare},
+    {action::kSlower, Menu::kNone, 0, "Slower", "−", key::kMinus, false, "Half the speed", "",
+     OnWindow{.act = [](Common& app) { --app.state().speed; }, .why_off = why_not_slower}},
+    {action::kFaster, Menu::kNone, 0, "Faster", "+", key::kEqual, false, "Twice the speed", "",
+     OnWindow{.act = [](Common& app) { ++app.state().speed; }, .why_off = why_not_faster}},
+    {action::kSkipIdle, Menu::kGoTo, 370, "Skip idle time", "", 0, false, "Pass quickly over the time in which the cluster only waits for a timer", "",
+     OnWindow{.act = [](Common& app) { app.state().skips_idle = !app.state().skips_idle; }, .on = [](const UiState& state) { return state.skips_idle; }, .use = Use::kRun}},
+    {action::kPropose, Menu::kNone, 0, "Write a key…", "/", key::kSlash, false, "To the console: put x 1 writes a key", "A client sends it to the leader.",
+     OnWindow{.act = write_a_key, .needs = Needs::kActing, .use = Use::kRun}, kAfterLine},
+    {action::kHeal, Menu::kNone, 0, "Heal all links", "H", 'H', false, "Restore all links and release held messages", "",
+     OnCluster{heal, why_no_heal}},
+    {action::kCrashOrRestart, Menu::kNone, 0, "Crash or restart the chosen node", "C", 'C', false, "Crash the chosen node, or restart it from its disk", "A crash loses what the disk has not synced.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Crash it"), tr_later("Crash {1}")}, .command = offered<&Offers::crash_or_restart>, .back = {tr_later("Restart it"), tr_later("Restart {1}")}, .goes_back = is_stopped}, kAfterLine},
+    {action::kPauseOrResume, Menu::kNone, 0, "Pause or resume the chosen node", "P", 'P', false, "Pause the chosen node, or resume it. It keeps its memory", "",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Pause it"), tr_later("Pause {1}")}, .command = offered<&Offers::pause_or_resume>, .why_off = why_not_offered<&Offers::pause_or_resume>, .back = {tr_later("Resume it"), tr_later("Resume {1}")}, .goes_back = is_paused}},
+    {action::kCampaign, Menu::kNone, 0, "Start an election at the chosen node", "E", 'E', false, "The chosen node starts an election now", "As if its election timer had fired.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Start an election"), tr_later("Start an election at {1}")}, .command = offered<&Offers::campaign>, .why_off = why_not_offered<&Offers::campaign>}},
+    {action::kTransfer, Menu::kNone, 0, "Hand leadership to the chosen node", "L", 'L', false, "The leader hands leadership to the chosen node", "It brings the node up to date, then asks it to start an election.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Hand leadership to it"), tr_later("Hand leadership to {1}")}, .command = to_node<sim::Transfer>, .why_off = why_no_transfer}},
+    {action::kCompactLog, Menu::kNone, 0, "Compact the logs", "G", 'G', false, "The leader proposes to replace the applied entries by a snapshot", "A follower that is behind gets the snapshot then.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Compact the logs"), tr_later("Compact the logs")}, .command = compact_logs, .why_off = why_no_compaction, .any_node = true}},
+    {action::kCutOff, Menu::kNone, 0, "Cut off the chosen node", "X", 'X', false, "Cut the chosen node off from all others", "",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Cut it off"), tr_later("Cut {1} off")}, .command = cut_off}},
+    {action::kTimer, Menu::kNone, 0, "Let the timer of the chosen node fire", "F", 'F', false, "The election timer of the chosen node fires at its next tick", "It then starts an election, if it is allowed to.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Let its timer fire"), tr_later("Let {1}'s timer fire")}, .command = fire_timer, .why_off = why_no_timer}},
+    {action::kForgetLeader, Menu::kNone, 0, "Make the chosen node forget its leader", "", 0, false, "The chosen node no longer knows its leader", "With check-quorum it may vote sooner then.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Make it forget its leader"), tr_later("Make {1} forget its leader")}, .command = to_node<sim::ForgetLeader>, .why_off = why_follows_nobody}},
+    {action::kReadIndex, Menu::kNone, 0, "Ask the chosen node for a read index", "", 0, false, "Ask which index a read has to wait for", "A follower asks its leader.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Ask it for a read index"), tr_later("Ask {1} for a read index")}, .command = read_index, .why_off = why_no_direct_call}, kAfterLine},
+    {action::kCrashBeforeSync, Menu::kNone, 0, "Crash the chosen node before its next sync", "", 0, false, "It crashes when its next write is not yet stored", "What it wrote is lost.",
+     OnNode{.page = NodePage::kCrash, .words = {tr_later("Crash it before its next sync"), tr_later("Crash {1} before its next sync")}, .command = crash<sim::CrashPoint::kBeforeSync>, .why_off = why_not_running}},
+    {action::kCrashAfterSync, Menu::kNone, 0, "Crash the chosen node after its next sync", "", 0, false, "It crashes when its next write is stored, before it acknowledges it", "",
+     OnNode{.page = NodePage::kCrash, .words = {tr_later("Crash it after its next sync"), tr_later("Crash {1} after its next sync")}, .command = crash<sim::CrashPoint::kAfterSync>, .why_off = why_not_running}},
+    {action::kCrashMidApply, Menu::kNone, 0, "Crash the chosen node while it applies", "", 0, false, "It crashes when its next apply is written and not stored", "",
+     OnNode{.page = NodePage::kCrash, .words = {tr_later("Crash it while it applies"), tr_later("Crash {1} while it applies")}, .command = crash<sim::CrashPoint::kMidApply>, .why_off = why_not_running}},
+    {action::kCrashLoseDisk, Menu::kNone, 0, "Crash the chosen node and lose its disk", "", 0, false, "It crashes and comes back with an empty disk", "Raft does not allow such a node to keep its name.",
+     OnNode{.page = NodePage::kCrash, .words = {tr_later("Crash it and lose its disk"), tr_later("Crash {1} and lose its disk")}, .command = crash<sim::CrashPoint::kNow, sim::Lose::kDisk>, .why_off = why_not_running}, kAfterLine},
+    {action::kDiskFull, Menu::kNone, 0, "Fill the disk of the chosen node", "", 0, false, "Nothing more can be written", "",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Fill its disk"), tr_later("Fill {1}'s disk")}, .command = disk<sim::DiskFaultKind::kFull>}},
+    {action::kDiskWriteError, Menu::kNone, 0, "Let the disk of the chosen node fail a write", "", 0, false, "The next write fails", "",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Let its disk fail a write"), tr_later("Let {1}'s disk fail a write")}, .command = disk<sim::DiskFaultKind::kWriteError>}},
+    {action::kDiskSyncError, Menu::kNone, 0, "Let the disk of the chosen node fail a sync", "", 0, false, "The next sync fails", "The data may or may not be on the disk.",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Let its disk fail a sync"), tr_later("Let {1}'s disk fail a sync")}, .command = disk<sim::DiskFaultKind::kSyncError>}},
+    {action::kDiskReadError, Menu::kNone, 0, "Let the disk of the chosen node fail reads", "", 0, false, "The next read fails", "",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Let its disk fail a read"), tr_later("Let {1}'s disk fail a read")}, .command = disk<sim::DiskFaultKind::kReadError>}},
+    {action::kDiskMisdirect, Menu::kNone, 0, "Let the disk of the chosen node write to a wrong place", "", 0, false, "The next write goes to a wrong place", "",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Let its disk write to a wrong place"), tr_later("Let {1}'s disk write to a wrong place")}, .command = disk<sim::DiskFaultKind::kMisdirect>}},
+    {action::kDiskLie, Menu::kNone, 0, "Let the disk of the chosen node lie about syncs", "", 0, false, "It says that data is stored before it is", "A crash shows it.",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Let its disk lie about syncs"), tr_later("Let {1}'s disk lie about syncs")}, .command = disk<sim::DiskFaultKind::kLie>}},
+    {action::kDiskRotEntry, Menu::kNone, 0, "Rot the newest entry on the disk of the chosen node", "", 0, false, "The newest stored entry rots", "Nobody sees it until it is read.",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Rot its newest entry"), tr_later("Rot {1}'s newest entry")}, .command = rot_entry, .why_off = why_no_entry}, kAfterLine},
+    {action::kDiskRotVote, Menu::kNone, 0, "Rot term and vote on the disk of the chosen node", "", 0, false, "Term and vote rot", "Nobody sees it until they are read.",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Rot its term and vote"), tr_later("Rot {1}'s term and vote")}, .command = disk<sim::DiskFaultKind::kRotVote>}},
+    {action::kDiskRotKey, Menu::kNone, 0, "Rot a key on the disk of the chosen node", "", 0, false, "The first key of its store rots", "Nobody sees it until it is read.",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Rot a key of its store"), tr_later("Rot a key of {1}'s store")}, .command = rot_key, .why_off = why_no_key}},
+    {action::kDiskOk, Menu::kNone, 0, "Mend the disk of the chosen node", "", 0, false, "Its disk works again", "Rotten data stays rotten.",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Mend its disk"), tr_later("Mend {1}'s disk")}, .command = disk<sim::DiskFaultKind::kOk>}, kAfterLine},
+    {action::kMakeVoter, Menu::kNone, 0, "Make the chosen node a voter", "", 0, false, "The leader proposes that the chosen node votes", "",
+     OnNode{.page = NodePage::kMembers, .words = {tr_later("Make it a voter"), tr_later("Make {1} a voter")}, .command = change<raft::ConfChangeType::kAddNode>, .why_off = why_no_new_voter}},
+    {action::kMakeLearner, Menu::kNone, 0, "Make the chosen node a learner", "", 0, false, "The leader proposes that the chosen node gets entries but no vote", "",
+     OnNode{.page = NodePage::kMembers, .words = {tr_later("Make it a learner"), tr_later("Make {1} a learner")}, .command = change<raft::ConfChangeType::kAddLearner>, .why_off = why_no_new_learner}},
+    {action::kRemoveMember, Menu::kNone, 0, "Remove the chosen node from the cluster", "", 0, false, "The leader proposes to remove the chosen node", "",
+     OnNode{.page = NodePage::kMembers, .words = {tr_later("Remove it from the cluster"), tr_later("Remove {1} from the cluster")}, .command = change<raft::ConfChangeType::kRemoveNode>, .why_off = why_no_removal}},
+    {action::kAddNode, Menu::kNone, 0, "Add a node to the cluster", "", 0, false, "A new node with an empty log; the leader proposes it as a voter", "",
+     OnNode{.page = NodePage::kMembers, .words = {tr_later("Add another node"), tr_later("Add another node")}, .command = add_node, .why_off = why_no_room, .any_node = true}, kAfterLine},
+    {action::kWatchMode, Menu::kMode, 390, "Watch", "Ctrl+1", key::k1, true, "Watch the cluster run, and act on it", "",
+     OnWindow{.act = [](Common& app) { app.state().shown.open(Show::kWatch); }, .on = [](const UiState& state) { return state.shown.has(Show::kWatch); }, .opens = Show::kWatch}},
+    {action::kMoreViews, Menu::kView, 430, "Ring and other views", "", 0, false, "Choose how the run is drawn", "",
+     OnWindow{.submenu = Menu::kMoreViews}},
+    {action::kRing, Menu::kMoreViews, 440, "Ring", "R", 'R', false, "The nodes in a ring, messages flying between them", "",
+     OnWindow{.act = [](Common& app) { app.state().stage_view = StageView::kRing; }, .on = [](const UiState& state) { return state.stage_view == StageView::kRing; }, .use = Use::kRun}, kAfterLine},
+    {action::kSequence, Menu::kMoreViews, 450, "Sequence", "S", 'S', false, "A line per node, time to the right, an arrow per message", "The wheel zooms, dragging moves.",
+     OnWindow{.act = [](Common& app) { app.state().stage_view = StageView::kSequence; }, .on = [](const UiState& state) { return state.stage_view == StageView::kSequence; }, .use = Use::kRun}},
+    {action::kBoth, Menu::kMoreViews, 460, "Ring and sequence", "B", 'B', false, "The ring and the sequence side by side", "",
+     OnWindow{.act = [](Common& app) { app.state().stage_view = StageView::kBoth; }, .on = [](const UiState& state) { return state.stage_view == StageView::kBoth; }, .use = Use::kRun}},
+    {action::kHistory, Menu::kMoreViews, 470, "History and charts", "Y", 'Y', false, "What clients asked, as bars; latency, messages, lag and log length", "",
+     OnWindow{.act = [](Common& app) { app.state().stage_view = StageView::kHistory; }, .on = [](const UiState& state) { return state.stage_view == StageView::kHistory; }, .use = Use::kRun}},
+    {action::kInbox, Menu::kMoreViews, 480, "Inbox", "I", 'I', false, "While time is stopped, messages wait beside their receivers", "Enter delivers the chosen one, Del drops it, Up and Down choose.",
+     OnWindow{.act = toggle_inbox, .on = [](const UiState& state) { return state.inbox; }, .use = Use::kRun}, kAfterLine},
+    {action::kNextMessage, Menu::kNone, 0, "Choose the next message", "Down", key::kDown, false, "In the inbox: the message that is due next", "",
+     OnWindow{.act = step_message<1>, .use = Use::kRun}, false, KeyScope::kInbox},
+    {action::kPreviousMessage, Menu::kNone, 0, "Choose the message before", "Up", key::kUp, false, "In the inbox: the message that is due before", "",
+     OnWindow{.act = step_message<-1>, .use = Use::kRun}, false, KeyScope::kInbox},
+    {action::kDeliver, Menu::kNone, 0, "Deliver the chosen message", "Enter", key::kEnter, false, "The chosen message arrives now", "",
+     OnMessage{to_message<sim::Deliver>}, false, KeyScope::kMessage},
+    {action::kDrop, Menu::kNone, 0, "Drop the chosen message", "Del", key::kDelete, false, "The chosen message is lost", "",
+     OnMessage{to_message<sim::Drop>}, false, KeyScope::kMessage},
+    {action::kDuplicate, Menu::kNone, 0, "Duplicate the chosen message", "D", 'D', false, "A copy of the chosen message, due at the same instant", "",
+     OnMessage{to_message<sim::Duplicate>}, false, KeyScope::kMessage},
+    {action::kDelay, Menu::kNone, 0, "Delay the chosen message by 5 ticks", "L", 'L', false, "The chosen message is due 5 ticks later", "",
+     OnMessage{delay}, false, KeyScope::kMessage},
+    {action::kHoldLink, Menu::kNone, 0, "Hold or release the link of the chosen message", "K", 'K', false, "Messages from its sender to its receiver wait, or go on", "",
+     OnMessage{hold_or_release}, false, KeyScope::kMessage},
+    {action::kFold, Menu::kMoreViews, 490, "Fold quiet spans", "", 0, false, "Fold the sequence where there are only heartbeats", "",
+     OnWindow{.act = [](Common& app) { app.state().own<WatchState>().sequence.fold = !app.state().own<WatchState>().sequence.fold; app.state().own<WatchState>().sequence.shown = 0; }, .on = [](const UiState& state) { return state.own<WatchState>().sequence.fold; }}},
+    {action::kAllMessages, Menu::kMoreViews, 500, "All messages", "", 0, false, "Show every message in the sequence", "",
+     OnWindow{.act = [](Common& app) { app.state().own<WatchState>().sequence.all = !app.state().own<WatchState>().sequence.all; }, .on = [](const UiState& state) { return state.own<WatchState>().sequence.all; }}},
+    {action::kCause, Menu::kMoreViews, 510, "Choose the cause", "W", 'W', false, "Go from the chosen fact to its cause", "",
+     OnWindow{.act = choose_cause, .why_off = why_no_cause}, kAfterLine},
+    {action::kInspector, Menu::kView, 550, "Right pane", "F4", key::kF4, false, "Inspect a node, its store and its disk; moments and checks", "",
+     OnWindow{.act = [](Common& app) { app.state().pane_open = !app.state().pane_open; }, .on = [](const UiState& state) { return state.pane_open; }, .use = Use::kRun}, kAfterLine},
+    {action::kHeartbeatReplies, Menu::kMoreViews, 560, "Heartbeat answers", "", 0, false, "Show the answers to heartbeats", "",
+     OnWindow{.act = [](Common& app) { app.state().own<WatchState>().heartbeat_replies = !app.state().own<WatchState>().heartbeat_replies; }, .on = [](const UiState& state) { return state.own<WatchState>().heartbeat_replies; }}},
+    {action::kDetails, Menu::kView, 570, "All details", "A", 'A', false, "Mark the leader's match and next index below each log", "The dot is the match index, and the triangle is the next index.",
+     OnWindow{.act = [](Common& app) { app.state().details = !app.state().details; }, .on = [](const UiState& state) { return state.details; }, .use = Use::kRun}},
+    {action::kLegend, Menu::kView, 580, "Legend", "K", 'K', false, "What the marks of the logs are", "",
+     OnWindow{.act = [](Common& app) { app.state().legend = !app.state().legend; }, .on = [](const UiState& state) { return state.legend; }, .use = Use::kRun}},
+});
+// clang-format on
+
+}  // namespace
+
+std::span<const ActionInfo> watch_actions() { return kWatchActions; }
+
+}  // namespace ui

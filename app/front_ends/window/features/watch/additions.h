@@ -1,0 +1,49 @@
+// What higher features add to Watch's panels. Each of them implements one of these, and offers it
+// as a part.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "app/explaining/step/tick.h"
+#include "app/front_ends/window/common/panels.h"
+#include "app/pictures/scene/simple_logs.h"
+
+namespace ui {
+
+class StepInWatch {
+ public:
+  virtual ~StepInWatch() = default;
+
+  // True if Step is about its latest event, and not about a tick, the result or a node.
+  virtual bool shows_one_event() const = 0;
+  // The node whose account Step shows, or kNoNode.
+  virtual raft::NodeId node() const = 0;
+  // The sentence for Step's latest event, if it has one.
+  virtual std::optional<scene::Told> told() const = 0;
+  // Null unless the stage shows what a whole tick has changed.
+  virtual const step::TickAccount* tick_on_stage() const = 0;
+  // The label of the action that goes to the next event at a node.
+  virtual std::string next_at_node_label(const PanelContext& c) const = 0;
+
+  // These replace Watch's bar and its tabs. The notice takes its room from `rest`.
+  virtual void draw_bar(PanelContext& c, Surface& s, float pad, float cy) const = 0;
+  virtual void draw_notice(PanelContext& c, scene::Box& rest) const = 0;
+  virtual void draw_pane(PanelContext& c, const scene::Box& box) const = 0;
+  // Marks the values in the logs' rows that are not as the failed line expects.
+  virtual void mark_rows(const PanelContext& c, Surface& s,
+                         const scene::SimpleLogsLayout& rows) const = 0;
+};
+
+// The page "Your program", about the user's own core.
+struct ProgramPage {
+  DrawPage draw;
+};
+
+// In Draw logs, the dialog Raft's options edits the options of the drawing.
+struct OptionsOfDrawing {
+  std::string (*value)(const PanelContext& c, const std::string& key);
+  Request (*set)(const std::string& key, const std::string& value);
+};
+
+}  // namespace ui

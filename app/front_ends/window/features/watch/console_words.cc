@@ -1,0 +1,221 @@
+#include "app/front_ends/window/features/watch/console_words.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/explaining/explain/sentences.h"
+#include "app/front_ends/window/common/actions.h"
+#include "app/front_ends/window/common/common.h"
+#include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
+#include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/ui_state.h"
+#include "app/presenting/quick_offers.h"
+#include "app/simulation/scenario/advice.h"
+#include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/other_words.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/spelling.h"
+#include "app/support/characters/meant.h"
+#include "raft/node_name.h"
+
+namespace ui {
+namespace {
+
+using scenario::is_listed;
+using scenario::LineWords;
+using words::tr;
+
+// The first of each row's words is the usual one.
+constexpr std::pair<std::string_view, Action> kTypedActions[] = {
+    {"undo", action::kUndo},
+    {"redo", action::kRedo},
+    {"new reset", action::kNewRun},
+    {"save", action::kSave},
+    {"open load", action::kOpen},
+    {"share export", action::kExport},
+    {"quit exit", action::kQuit},
+    {"faster", action::kFaster},
+    {"slower", action::kSlower},
+    {"ring", action::kRing},
+    {"sequence messages", action::kSequence},
+    {"both", action::kBoth},
+    {"history", action::kHistory},
+    {"options config", action::kOptions},
+    {"faults", action::kFaults}};
+
+raft::NodeId typed_node(const std::string& word, const sim::ClusterView& view) {
+  return word == "leader" ? view.leader : scenario::to_node_loosely(word).value_or(raft::kNoNode);
+}
+
+// Also reads a question as its answer's title has it, such as "Why is n3 behind?". The words of the
+// question go first, and then the node and the entry.
+std::string usual_question(const LineWords& typed, const sim::ClusterView& view) {
+  std::string question = "why";
+  LineWords rest;
+  for (const std::string& word : typed) {
+    if (is_listed(word, "why is are has does there a the node entry property")) continue;
+    if (is_listed(word, "lead leader") && (question == "why no" || question == "why not")) {
+      question += " leader";
+    } else if (word == "answer" && question == "why no") {
+      question = "why not answered";
+    } else if (is_listed(
+                   word,
+                   "no not committed applied answered behind term vote commit value violated")) {
+      question += " " + word;
+    } else {
+      rest.push_back(word);
+    }
+  }
+  if (!rest.empty() && question != "why not committed") {
+    const raft::NodeId node = typed_node(rest.front(), view);
+    if (node != raft::kNoNode) rest.front() = raft::node_name(node);
+  }
+  return question + " " + scenario::line_of_words(rest);
+}
+
+bool typed_go_back(Common& app, const LineWords& typed) {
+  ConsoleState& console = app.state().console;
+  const std::string count = scenario::line_of_words(typed, 1);
+  if (is_listed(typed[0], "tick step go") && (count.starts_with('-') || count == "back")) {
+    console.error = tr("back takes events back, and the key Down takes a tick back");
+    console.offer = "back 1";
+    return true;
+  }
+  if (!is_listed(typed[0], "back rewind prev previous")) return false;
+  const auto events = scenario::to_number(count.empty() ? "1" : count);
+  if (!events) {
+    console.error = tr("column {1}: {2}", typed[0].size() + 2,
+                       "expected a number of events, found '" + count + "'");
+    console.offer = "back 1";
+    return true;
+  }
+  const std::uint64_t now = app.playback().run().view().position.events;
+  app.playback().go_to(session::AtEvent{now - std::min(now, *events)});
+  console.echo = "back " + std::to_string(*events);
+  return true;
+}
+
+bool typed_ask(Common& app, const std::string& line, const LineWords& typed) {
+  if (typed[0] != "why") return false;
+  if (why::asks_why_failed(line)) {
+    if (!app.state().shown.has(Show::kStep)) app.perform(action::kStepMode);
+    app.part<Asking>().close();
+    app.state().signals.pane_wanted.send("result");
+    app.state().console.echo = "why failed";
+    return true;
+  }
+  const sim::ClusterView& view = app.playback().run().view();
+  const std::string example =
+      view.leader == raft::kNoNode ? "why no leader" : "why commit " + raft::node_name(view.leader);
+  Result<why::Question> question = why::parse_question(line);
+  if (!question) {
+    Result<why::Question> usual = why::parse_question(usual_question(typed, view));
+    // `typed` is in lower case, and so may have another key than the line.
+    if (usual && (usual->key.empty() || line.find(" " + usual->key) != std::string::npos))
+      question = std::move(usual);
+  }
+  const Status asked = question ? app.part<Asking>().ask(*question) : question.error();
+  if (asked) {
+    app.state().console.echo = "why " + why::print(*question);
+  } else {
+    app.state().console.error = asked.error().message;
+    app.state().console.offer = example;
+  }
+  return true;
+}
+
+bool typed_help(Common& app, const LineWords& typed) {
+  if (!is_listed(typed[0], "help ? man commands")) return false;
+  const sim::ClusterView& view = app.playback().run().view();
+  const LineWords usual = scenario::usual_spelling(scenario::line_of_words(typed, 1), &view).lines;
+  for (const scenario::CommandHelp& row : scenario::command_help()) {
+    if (usual.empty() || row.word != usual[0].substr(0, usual[0].find(' '))) continue;
+    app.state().notice = tr("{1}: {2}. Example: {3}", std::string(row.usage), tr(row.what),
+                            scenario::example_of(row.word, &view));
+    return true;
+  }
+  app.state().dialog.open = Dialog::kKeys;
+  app.state().dialog.fresh = true;
+  return true;
+}
+
+bool typed_press(Common& app, const LineWords& typed) {
+  const std::string word = scenario::line_of_words(typed, typed[0] == "show" ? 1 : 0);
+  for (const auto& [names, action] : kTypedActions) {
+    if (!is_listed(word, names)) continue;
+    app.state().console.echo = names.substr(0, names.find(' '));
+    app.perform(action);
+    return true;
+  }
+  if (typed.size() > 1) return false;
+  if (const bool plays = is_listed(word, "play run go start continue");
+      plays || is_listed(word, "pause stop")) {
+    if (plays != app.state().playing) app.perform(action::kPlayPause);
+    app.state().console.echo = plays ? "play" : "pause";
+    return true;
+  }
+  const sim::ClusterView& view = app.playback().run().view();
+  if (view.nodes.empty()) return false;
+  // The label of a button does what the button does.
+  const presenting::BarOffers bar = presenting::bar_offers(view, app.state().selected_node());
+  for (const presenting::QuickOffer* offer : {&bar.write, &bar.read, &bar.partition}) {
+    if (word != offer->name || !offer->command) continue;
+    app.commands().act(*offer->command);
+    return true;
+  }
+  return false;
+}
+
+bool typed_show(Common& app, const LineWords& typed) {
+  const sim::ClusterView& view = app.playback().run().view();
+  raft::NodeId node;
+  bool logs = false;
+  for (const std::string& word : typed) {
+    if (const auto named = scenario::to_node_loosely(word); named && typed[0] != "leader") {
+      node = *named;
+    } else if (is_listed(word, "log logs store stores kv entries commit")) {
+      logs = true;
+    } else if (!is_listed(word,
+                          "show print inspect select dump list ls state status info who who's what "
+                          "is the of all current leader leads term cluster node nodes")) {
+      return false;
+    }
+  }
+  if (typed.back() == "leader" && is_listed(typed[0], "show inspect select")) node = view.leader;
+  ConsoleState& console = app.state().console;
+  if (node != raft::kNoNode && view.node(node) == nullptr) {
+    console.error = tr("That node does not exist");
+    console.offer = "show n1";
+  } else if (node != raft::kNoNode) {
+    app.state().selected = scene::Target::of_node(node);
+    show_selection(app.state());
+    console.echo = "show " + raft::node_name(node);
+  } else if (logs) {
+    app.state().logs_open = app.state().own<WatchState>().logs.wanted = true;
+    console.echo = "show logs";
+  } else if (app.playback().run().covers().any()) {
+    app.state().notice = tr("hidden until you answer");
+  } else {
+    // The notice stays while time passes, so it names its moment.
+    app.state().notice = tr("At tick {1}: {2}", sim::short_text({view.position.at.millis}),
+                            explain::cluster_sentence(view));
+  }
+  return true;
+}
+
+}  // namespace
+
+bool run_console_words(Common& app, const std::string& line) {
+  if (scenario::parse_as_written(line).statement) return false;
+  std::string plain = characters::as_meant(line);
+  if (plain == "?") plain = "help";
+  plain.erase(plain.find_last_not_of("? \t") + 1);
+  const LineWords typed = scenario::words_of_line(plain);
+  return !typed.empty() &&
+         (typed_go_back(app, typed) || typed_ask(app, line, typed) || typed_help(app, typed) ||
+          typed_press(app, typed) || typed_show(app, typed));
+}
+
+}  // namespace ui

@@ -1,0 +1,52 @@
+// The class picture as the stage of Step, below the first line of the headline.
+#include <algorithm>
+
+#include "app/front_ends/window/features/watch/additions.h"
+#include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/panels/stage_headline.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/watch_state.h"
+#include "app/presenting/for_class/step_picture.h"
+
+namespace ui {
+
+presenting::MarkedMessage marked_message(const PanelContext& c) {
+  const Asking::Open* const question = c.part<Asking>().open();
+  if (question != nullptr && question->answer)
+    return presenting::message_of_answer(c.stage, *question->answer);
+  return shows_one_event(c) ? presenting::message_of_step(c.stage) : presenting::MarkedMessage{};
+}
+
+void draw_step_stage(PanelContext& c, Surface& s, scene::Box box, float margin) {
+  constexpr float kHeadline = 34;
+  const scene::Box head = cut_top(box, kHeadline);
+  Column title(s, {margin, head.y}, std::max(1.0F, head.w - 2 * margin));
+  const scene::Style& style = c.layout.small ? title.type().subtitle : title.type().title;
+  title.line({piece::text(c.state.headliner.first_line(), style)});
+  class_picture::Content content = presenting::step_content(
+      c.stage, shows_one_event(c) ? c.part<StepInWatch>().node() : c.state.selected_node(),
+      marked_message(c));
+  content.warning = {};  // the stage has its own frame and pills for that
+  const class_picture::Marks marks = presenting::draw_step_picture(s.pen(), box, content);
+  if (!c.gui.picture) touch_class_marks(c, s, marks);
+}
+
+void touch_class_marks(PanelContext& c, Surface& s, const class_picture::Marks& marks) {
+  UiState& state = c.state;
+  const bool acts = !state.shown.hides_run();
+  for (const class_picture::Mark& mark : marks) {
+    if (mark.kind != class_picture::MarkKind::kNode || !acts) continue;
+    const scene::Target target = scene::Target::of_node(mark.node);
+    const Touch touch = s.touch("node:" + raft::node_name(mark.node), mark.box, true, false);
+    // In a puzzle or a game, a node has no buttons.
+    if (touch.right_clicked || (touch.clicked && (c.layout.class_picture || c.layout.notes))) {
+      open_menu_on(state, target);
+    } else if (touch.clicked) {
+      state.selected = state.selected == target ? scene::Target{} : target;
+      if (state.shown.has(Show::kStep) && state.selected == target) show_selection(state);
+    }
+  }
+  if (s.touch("stage", {0, 0, s.w(), s.h()}, true, false).clicked) state.selected = {};
+}
+
+}  // namespace ui

@@ -1,0 +1,144 @@
+#include "app/front_ends/window/shell/actions.h"
+
+#include <array>
+
+#include "app/front_ends/window/common/common.h"
+#include "app/front_ends/window/common/recovering.h"
+#include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/puzzling.h"
+#include "app/front_ends/window/features/own_core/core_state.h"
+#include "app/front_ends/window/features/own_core/own_cores.h"
+#include "app/front_ends/window/state/file_dialog.h"
+#include "app/front_ends/window/state/keeping.h"
+#include "app/front_ends/window/state/outside.h"
+
+namespace ui {
+
+namespace {
+
+void ask_for_run(Common& app) {
+  DialogState& dialog = app.state().dialog;
+  // The user did not choose the cluster of a lesson or a puzzle, so do not offer it again.
+  const bool given =
+      app.part<Guide>().lesson() != nullptr || app.part<Puzzling>().puzzle() != nullptr;
+  const sim::ClusterView& view = app.session().view();
+  dialog.seed = given ? DialogState{}.seed : std::to_string(view.config.seed);
+  dialog.nodes = given ? DialogState{}.nodes : std::to_string(view.nodes.size());
+  app.state().own<CoreState>().go_on = app.part<OwnCores>().runs();
+  open_dialog(app, Dialog::kNew);
+}
+
+void ask_for_file(Common& app) {
+  if (pick_file()) return;
+  app.leaving().stay();
+  ask_which_file(app.state(), "");
+}
+
+std::string why_nothing_recent(Common& app) {
+  if (kInBrowser) return why_not_here();
+  return app.state().recent.empty() ? tr("You have not opened or saved a run yet") : "";
+}
+
+void ask_where_to_keep(Common& app) {
+  app.leaving().stay();
+  app.files().keeping().ask();
+}
+
+std::string why_no_keeping(Common& app) {
+  if (app.state().in_browser) return tr("A browser cannot keep a folder");
+  return app.files().set_aside() != nullptr ? tr("Go back to your own run first") : "";
+}
+
+void quit(Common& app) {
+  app.files().come_back();
+  app.leaving().leave_all([&app]() -> Status {
+    for (Work* work : app.leaving().guarded()) work->give_up();
+    app.state().quit = true;
+    return ok();
+  });
+}
+
+std::string why_no_quit(Common& /*app*/) {
+  return kInBrowser ? tr("Close the tab to quit. Reloading it restores the run") : "";
+}
+
+void open_palette(Common& app) {
+  app.part<Guide>().find_lessons();
+  app.state().dialog.chosen = 0;
+  open_dialog(app, Dialog::kPalette, "");
+}
+
+void open_settings(Common& app) {
+  app.state().dialog.sure = false;
+  open_dialog(app, Dialog::kSettings);
+}
+
+void open_keys(Common& app) { open_dialog(app, Dialog::kKeys); }
+
+std::string why_no_menu_entry(Common& /*app*/) {
+  return can_have_menu_entry() ? "" : tr("Only the download for Windows or Linux needs this");
+}
+
+// Each row has two lines: first the key and the texts, then the effect and `why_off`.
+// clang-format off
+constexpr auto kShellActions = std::to_array<ActionInfo>({
+    {action::kNewRun, Menu::kFile, 10, "New run…", "Ctrl+N", 'N', true, "Start again at tick 0", "Same seed and same actions: the same run.",
+     OnWindow{.act = ask_for_run}},
+    {action::kOpen, Menu::kFile, 30, "Open…", "Ctrl+O", 'O', true, "Open a recording, a scenario or a folder of databases", "The run is replayed to its end.",
+     OnWindow{.act = ask_for_file, .keeps_welcome = true}, kAfterLine},
+    {action::kRecent, Menu::kFile, 40, "Open recent", "", 0, false, "Runs, scenarios and folders that you have opened or saved", "",
+     OnWindow{.why_off = why_nothing_recent, .submenu = Menu::kRecent}},
+    {action::kExamples, Menu::kFile, 50, "Open an example…", "", 0, false, "A dozen short runs to watch and step through", "",
+     OnWindow{.act = [](Common& app) { open_dialog(app, Dialog::kExamples); }}},
+    {action::kRecover, Menu::kFile, 60, "Recover…", "", 0, false, "Open work that was not saved when Raftarium ended", "",
+     OnWindow{.act = [](Common& app) { offer_spares(app.leaving(), app.state()); }, .keeps_welcome = true}},
+    {action::kSave, Menu::kFile, 70, "Save", "Ctrl+S", 'S', true, "Save the scenario, run, story or drawing that you see", "",
+     OnWindow{.act = [](Common& app) { app.shown_work().save_again(); }, .needs = Needs::kSaving, .use = Use::kSaving}},
+    {action::kSaveAs, Menu::kFile, 80, "Save as…", "", 0, false, "Save it under another name", "",
+     OnWindow{.act = [](Common& app) { app.shown_work().save_under_another_name(); }, .needs = Needs::kSaving, .use = Use::kSaving}},
+    {action::kSaveRecording, Menu::kNone, 0, "Save as recording…", "", 0, false, "Save the run with all its branches", "",
+     OnWindow{.act = [](Common& app) { app.files().save_under_another_name(); }, .needs = Needs::kSaving, .use = Use::kRun, .needs_run = true}},
+    {action::kKeepFolder, Menu::kFile, 90, "Keep the SQLite databases in a folder…", "", 0, false, "Write each node's database to a file, and keep it up to date", "",
+     OnWindow{.act = ask_where_to_keep, .why_off = why_no_keeping, .on = [](const UiState& state) { return !state.kept.folder.empty(); }, .needs = Needs::kSaving, .use = Use::kRun, .needs_run = true}},
+    {action::kQuit, Menu::kFile, 140, "Quit", "Ctrl+Q", 'Q', true, "Close the window", "",
+     OnWindow{.act = quit, .why_off = why_no_quit, .keeps_welcome = true}, kAfterLine},
+    {action::kMode, Menu::kView, 380, "Mode", "", 0, false, "Choose what the window is for", "",
+     OnWindow{.submenu = Menu::kMode}},
+    {action::kDark, Menu::kView, 590, "Dark window", "", 0, false, "Dark theme", "The picture of demo mode has its own switch in Settings.",
+     OnWindow{.act = [](Common& app) { app.state().theme = &scene::dark_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::dark_theme(); }, .keeps_welcome = true}, kAfterLine},
+    {action::kLight, Menu::kView, 600, "Light window", "", 0, false, "Light theme", "",
+     OnWindow{.act = [](Common& app) { app.state().theme = &scene::light_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::light_theme(); }, .keeps_welcome = true}},
+    {action::kProjector, Menu::kView, 610, "Projector", "", 0, false, "Projector theme: larger, stronger lines", "",
+     OnWindow{.act = [](Common& app) { app.state().theme = &scene::projector_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::projector_theme(); }, .keeps_welcome = true}},
+    {action::kLanguageAndSize, Menu::kView, 620, "Language and size", "", 0, false, "Choose the language and the size of the text", "",
+     OnWindow{.submenu = Menu::kLanguageAndSize}, kAfterLine},
+    {action::kEnglish, Menu::kLanguageAndSize, 630, "English", "", 0, false, "English words", "",
+     OnWindow{.act = [](Common& app) { app.state().language = words::Language::kEnglish; }, .on = [](const UiState& state) { return state.language == words::Language::kEnglish; }, .keeps_welcome = true}, kAfterLine},
+    {action::kChinese, Menu::kLanguageAndSize, 640, "中文", "", 0, false, "Chinese words", "",
+     OnWindow{.act = [](Common& app) { app.state().language = words::Language::kChinese; }, .why_off = [](Common& app) { return app.look().why_no_chinese(); }, .on = [](const UiState& state) { return state.language == words::Language::kChinese; }, .keeps_welcome = true}},
+    {action::kLarger, Menu::kLanguageAndSize, 650, "Larger", "Ctrl++", key::kEqual, true, "Larger text and shapes, up to 300 %", "",
+     OnWindow{.act = [](Common& app) { app.look().larger(); }, .keeps_welcome = true}, kAfterLine},
+    {action::kSmaller, Menu::kLanguageAndSize, 660, "Smaller", "Ctrl+−", key::kMinus, true, "Smaller text and shapes, down to 75 %", "",
+     OnWindow{.act = [](Common& app) { app.look().smaller(); }, .keeps_welcome = true}},
+    {action::kNaturalSize, Menu::kLanguageAndSize, 670, "Natural size", "Ctrl+0", key::k0, true, "Back to 100 %", "",
+     OnWindow{.act = [](Common& app) { app.state().scale = 1; }, .keeps_welcome = true}},
+    {action::kSettings, Menu::kView, 680, "Settings…", "Ctrl+,", ',', true, "Theme, size, language, motion", "They are kept for the next start.",
+     OnWindow{.act = open_settings, .keeps_welcome = true}},
+    {action::kPalette, Menu::kHelp, 940, "Find a command…", "Ctrl+P", 'P', true, "Type to find any command", "",
+     OnWindow{.act = open_palette, .keeps_welcome = true}},
+    {action::kManual, Menu::kHelp, 950, "Manual", "", 0, false, "First steps, how to teach and debug, and the reference", "",
+     OnWindow{.act = [](Common& app) { open_dialog(app, Dialog::kManual); }}},
+    {action::kKeys, Menu::kHelp, 980, "Keys", "", 0, false, "Every key", "",
+     OnWindow{.act = open_keys}},
+    {action::kMenuEntry, Menu::kHelp, 990, "Add to the menu…", "", 0, false, "Start Raftarium from the desktop's menu, and open recordings with a double click", "",
+     OnWindow{.act = [](Common& app) { show_dialog(app.state(), Dialog::kMenuEntry); }, .why_off = why_no_menu_entry}, kAfterLine},
+    {action::kEscape, Menu::kNone, 0, "Close, or clear the selection", "Esc", key::kEscape, false, "", "",
+     OnWindow{.act = [](Common& app) { app.escape(); }, .keeps_welcome = true}},
+});
+// clang-format on
+
+}  // namespace
+
+std::span<const ActionInfo> shell_actions() { return kShellActions; }
+
+}  // namespace ui
