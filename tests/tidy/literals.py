@@ -17,7 +17,7 @@ def check(root: Path) -> list[Problem]:
     problems = []
     for path in files(root, ".cc", ".h", below=(WINDOW,)):
         text = read(root, path)
-        if not PANEL.search(path) or path.endswith("_keys.cc"):
+        if not PANEL.search(path) or path.endswith(("_keys.cc", "/actions.cc")):
             continue
         numbers, lines = len(NUMBER.findall(STRING.sub('""', code_only(text)))), text.count("\n")
         if 100 * numbers >= LIMIT * lines:

@@ -12,6 +12,7 @@ from pathlib import Path
 import words
 from sources import Problem, files, read
 
+WINDOW = "app/front_ends/window"
 COMMANDS = "app/front_ends/cli/options.cc"
 OPTION_LIST = re.compile(r"std::array (k\w+) = \{(.*?)\n\};", re.S)
 OPTION = re.compile(r'OptionSpec\{\s*"(--[\w-]+)"')
@@ -81,6 +82,10 @@ def command_line(root: Path) -> CommandLine:
                        {flag for path in files(root, below=("scripts",)) for flag in FLAG.findall(read(root, path))})
 
 
+def tables_of_actions(root: Path) -> list[str]:
+    return [path for path in files(root, ".cc", below=(WINDOW,)) if words.ACTIONS.fullmatch(path)]
+
+
 def window(root: Path) -> Window:
     entries, _ = words.table(root)
     chinese = {english: text for english, (_, text) in entries.items()}
@@ -89,8 +94,8 @@ def window(root: Path) -> Window:
         # Texts with places for figures and names, but for those that are hardly more than that.
         if words.PLACE.search(english) and len(words.PLACE.sub("", english)) > 9:
             found.patterns.append(re.compile(re.sub(r"\\\{\d\\\}", ".+", re.escape(english))))
-    for menu, told, does in words.ACTION_ROW.findall(read(root, words.ACTIONS)):
-        _, label, key, *_ = [words.unescaped(word) for word in words.LITERAL.findall(told)]
+    for menu, told, does in words.ACTION_ROW.findall("".join(read(root, path) for path in tables_of_actions(root))):
+        label, key, *_ = [words.unescaped(word) for word in words.LITERAL.findall(told)]
         for text in (label, *ON_NODE.findall(does)):
             found.keys.setdefault(text, key)
         if menu != "None":
@@ -153,20 +158,20 @@ def check_window(root: Path, path: str, shown: Window) -> list[Problem]:
     return problems
 
 
-def unread_rows(root: Path) -> list[Problem]:
+def unread_rows(root: Path, path: str) -> list[Problem]:
     """Rows of the table of actions that have another shape than words.ACTION_ROW."""
-    text = read(root, words.ACTIONS)
+    text = read(root, path)
     read_ones = {match.start() for match in words.ACTION_ROW.finditer(text)}
-    return [Problem(words.ACTIONS, text.count("\n", 0, match.start()) + 1, "tests/tidy/words.py cannot read this action")
-            for match in re.finditer(r"^ *\{Action::", text, re.M) if match.start() not in read_ones]
+    return [Problem(path, text.count("\n", 0, match.start()) + 1, "tests/tidy/words.py cannot read this action")
+            for match in re.finditer(r"^ *\{action::", text, re.M) if match.start() not in read_ones]
 
 
 def check(root: Path) -> list[Problem]:
     commands, shown = command_line(root), window(root)
-    if unread := unread_rows(root):
+    if unread := [problem for path in tables_of_actions(root) for problem in unread_rows(root, path)]:
         return unread
     if not commands.options or not shown.keys:
-        return [Problem(COMMANDS if shown.keys else words.ACTIONS, 1, "tests/tidy/manual.py finds no table here")]
+        return [Problem(COMMANDS if shown.keys else WINDOW + "/shell/actions.cc", 1, "tests/tidy/manual.py finds no table here")]
     pages = [path for path in files(root, ".md") if not path.startswith(("tests/fuzzers/", "tests/lesson/"))]
     problems = [problem for path in pages for problem in check_commands(root, path, commands)]
     for path in pages:

@@ -179,10 +179,10 @@ constexpr std::array kCommands = {
     CommandSpec{"lesson list", "", "list", "raftarium lesson list", {}, 0, 0, lesson_list_command},
 };
 """)
-        self.write("app/front_ends/window/action_table.cc", """
-    {Action::kOpen, Menu::kFile, "file.open", "Open…", "Ctrl+O", 'O', true, "Open a file", "",
+        self.write("app/front_ends/window/shell/actions.cc", """
+    {action::kOpen, Menu::kFile, 10, "Open…", "Ctrl+O", 'O', true, "Open a file", "",
      OnWindow{.act = open}},
-    {Action::kCrash, Menu::kNone, "node.crash", "Crash the chosen node", "C", 'C', false, "It crashes", "",
+    {action::kCrash, Menu::kNone, 0, "Crash the chosen node", "C", 'C', false, "It crashes", "",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Crash it"), tr_later("Crash {1}")}, .command = crash}, kBehindLine},
 """)
         self.write("app/support/words/zh.txt", "File\n\t文件\nOpen…\n\t打开…\nCheck now\n\t现在检查\nWrite {1} through it\n\t由它写 {1}\n")
@@ -215,10 +215,10 @@ raftarium walk
 """)
 
     def test_a_table_that_has_moved(self):
-        self.assert_bad(manual, "app/front_ends/window/action_table.cc", "\n", "app/front_ends/window/action_table.cc:1", "no table")
-        row = """    {Action::kOpen, Menu::kFile, "file.open", "Open…", "Ctrl+O", 'O', true, "Open a file", "", OnWindow{open}},\n"""
-        self.assert_bad(manual, "app/front_ends/window/action_table.cc", "\n" + row,
-                        "app/front_ends/window/action_table.cc:2", "cannot read this action")
+        self.assert_bad(manual, "app/front_ends/window/shell/actions.cc", "\n", "app/front_ends/window/shell/actions.cc:1", "no table")
+        row = """    {action::kOpen, Menu::kFile, 10, "Open…", "Ctrl+O", 'O', true, "Open a file", "", OnWindow{open}},\n"""
+        self.assert_bad(manual, "app/front_ends/window/shell/actions.cc", "\n" + row,
+                        "app/front_ends/window/shell/actions.cc:2", "cannot read this action")
 
 
 class Layers(TreeTest):
@@ -259,10 +259,21 @@ class Layers(TreeTest):
         self.assert_good(layers, "app/presenting/pictures.cc", "scene::RingInput input;\n")
 
     def test_the_windows_folders_have_an_order(self):
-        for low, high in (("widgets/a.h", "state/a.h"), ("state/a.h", "features/watch/a.h"), ("app.h", "platform/a.h")):
+        for low, high in (("widgets/a.h", "state/a.h"), ("common/a.h", "features/watch/a.h"),
+                          ("features/watch/a.h", "features/step/pages/a.h"), ("features/story/a.h", "shell/a.h"),
+                          ("app.h", "platform/a.h")):
             low, high = f"app/front_ends/window/{low}", f"app/front_ends/window/{high}"
             self.assert_bad(layers, low, f'#include "{high}"\n', f"{low}:1", high)
             self.assert_good(layers, high, f'#include "{low}"\n')
+
+    def test_app_and_the_features_know_each_other_only_through_the_interface(self):
+        app, story = "app/front_ends/window/app.h", "app/front_ends/window/features/story/a.h"
+        self.assert_bad(layers, app, f'#include "{story}"\n', f"{app}:1", "App must not see features")
+        self.assert_bad(layers, story, f'#include "{app}"\n', f"{story}:1", "features must not see App")
+        self.assert_bad(layers, story, '#include "app/front_ends/window/features/step/a.h"\n', f"{story}:1", "does not build on step")
+        rows = "constexpr auto kRows = std::to_array<ActionInfo>({});\n"
+        self.assert_bad(layers, app, rows, f"{app}:1", "folder of a feature")
+        self.assert_good(layers, story, rows)
 
     def test_observers_see_values_not_the_cluster(self):
         for path in ("app/simulation/checks/a.cc", "app/pictures/scene/a.cc"):

@@ -21,10 +21,10 @@ HALTS = re.compile(r"\bhalt\(")
 LITERAL = re.compile(r'"((?:\\.|[^"\\\n])*)"')
 PLACE = re.compile(r"{([1-9])}")
 
-# Texts of a table that is handed to tr() row by row. The first line of an action has the name of its widget, label, keys,
+# Texts of a table that is handed to tr() row by row. The first line of an action has its label, its keys,
 # and the two texts of its tooltip; the second what it does, where tr_later() marks what is to be translated.
-ACTIONS = "app/front_ends/window/action_table.cc"
-ACTION_ROW = re.compile(r"^ *\{Action::k\w+, Menu::k(\w+), (.*),\n(.*\}),$", re.M)
+ACTIONS = re.compile(r"app/front_ends/window/(features/\w+|shell)/actions\.cc")
+ACTION_ROW = re.compile(r"^ *\{action::k\w+, Menu::k(\w+), \d+, (.*),\n(.*\}),$", re.M)
 
 # The rules of a table that a panel hands to tr().
 MISTAKES = "raft/mistakes.cc"
@@ -99,11 +99,11 @@ def used(root):
             for literal in literals(first_argument(text, match.end())):
                 if not literal.endswith(": "):  # what a disk says follows, and is quoted
                     yield path, line, literal
-        if path == ACTIONS:
+        if ACTIONS.fullmatch(path):
             for match in ACTION_ROW.finditer(text):
                 line = text.count("\n", 0, match.start(1)) + 1
                 row = [unescaped(word) for word in LITERAL.findall(match.group(2))]
-                for literal in row[1:2] + row[3:]:
+                for literal in row[:1] + row[2:]:
                     if literal:
                         yield path, line, literal
         if path == MISTAKES:
