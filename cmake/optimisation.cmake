@@ -78,7 +78,7 @@ optimise(window COLD ui ui_window wall)
 if(NOT RAFTARIUM_BUNDLES)
   # With the options of a group, these can use its precompiled header.
   optimise(pictures WARM drawn)
-  optimise(cold COLD why step script story shortening story_cards exercises exercise_files network)
+  optimise(cold COLD why step script lesson_outline story shortening story_cards exercises exercise_files network)
 endif()
 # The linker keeps the first copy of a template that it finds, so the fastest code comes first.
 finish_groups(simulation pictures window cold)

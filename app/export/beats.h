@@ -9,7 +9,7 @@
 #include "app/pictures/class_picture/content.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/session/session.h"
-#include "app/teaching/story/played/span.h"
+#include "app/teaching/lesson/outline/span.h"
 
 namespace exporter {
 

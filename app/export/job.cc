@@ -7,7 +7,7 @@
 #include "app/export/slide_files.h"
 #include "app/simulation/session/carried_run.h"
 #include "app/support/words/tr.h"
-#include "app/teaching/story/played/outline.h"
+#include "app/teaching/lesson/outline/outline.h"
 
 namespace exporter {
 namespace {

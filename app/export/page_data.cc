@@ -14,7 +14,7 @@
 #include "app/simulation/session/line.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/characters/shortened.h"
-#include "app/teaching/story/played/outline.h"
+#include "app/teaching/lesson/outline/outline.h"
 #include "raft/node_name.h"
 
 namespace exporter {

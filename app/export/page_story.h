@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "app/support/characters/json_writer.h"
-#include "app/teaching/story/played/outline.h"
+#include "app/teaching/lesson/outline/outline.h"
 
 namespace exporter {
 

@@ -11,7 +11,7 @@
 #include "app/simulation/session/line.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
-#include "app/teaching/story/played/outline.h"
+#include "app/teaching/lesson/outline/outline.h"
 
 namespace exporter {
 namespace {

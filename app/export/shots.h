@@ -7,7 +7,7 @@
 
 #include "app/export/options.h"
 #include "app/presenting/pace.h"
-#include "app/teaching/story/played/outline.h"
+#include "app/teaching/lesson/outline/outline.h"
 
 namespace exporter {
 

@@ -9,7 +9,7 @@
 #include "app/export/options.h"
 #include "app/export/view_painter.h"
 #include "app/presenting/for_class/deck.h"
-#include "app/teaching/story/played/outline.h"
+#include "app/teaching/lesson/outline/outline.h"
 
 namespace class_picture {
 struct MessageCloseUp;

@@ -8,9 +8,9 @@
 #include "app/simulation/session/older_rules.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/outline/played.h"
+#include "app/teaching/lesson/outline/wall_check.h"
 #include "app/teaching/story/drafting/draft.h"
-#include "app/teaching/story/played/played.h"
-#include "app/teaching/story/played/wall_check.h"
 
 namespace exporter {
 namespace {

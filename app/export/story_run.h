@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "app/simulation/session/run_scenario.h"
+#include "app/teaching/lesson/outline/outline.h"
 #include "app/teaching/lesson/playlist.h"
-#include "app/teaching/story/played/outline.h"
 
 namespace exporter {
 

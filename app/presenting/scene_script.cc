@@ -15,8 +15,8 @@
 #include "app/teaching/lesson/lecturer_notes.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/node_names.h"
+#include "app/teaching/lesson/outline/played.h"
 #include "app/teaching/lesson/verdict.h"
-#include "app/teaching/story/played/played.h"
 
 namespace presenting {
 namespace {

@@ -7,8 +7,8 @@
 #include "app/presenting/for_class/deck.h"
 #include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/lines.h"
-#include "app/teaching/story/played/played.h"
-#include "app/teaching/story/played/wall_check.h"
+#include "app/teaching/lesson/outline/played.h"
+#include "app/teaching/lesson/outline/wall_check.h"
 #include "raft/node_name.h"
 
 namespace presenting {

@@ -4,10 +4,10 @@
 #include "app/export/export.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/files/scratch_folder.h"
+#include "app/teaching/lesson/outline/outline.h"
 #include "app/teaching/story/document/document.h"
 #include "app/teaching/story/document/step_form.h"
 #include "app/teaching/story/drafting/draft.h"
-#include "app/teaching/story/played/outline.h"
 #include "tests/bench/cpu_time.h"
 
 int main() {

@@ -5,7 +5,7 @@
 #include "app/presenting/for_class/deck.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
-#include "app/teaching/story/played/played.h"
+#include "app/teaching/lesson/outline/played.h"
 #include "tests/class_picture/flaws.h"
 #include "tests/source_tree.h"
 

@@ -13,7 +13,7 @@
 
 #include "app/export/picture.h"
 #include "app/export/slide_source.h"
-#include "app/teaching/story/played/played.h"
+#include "app/teaching/lesson/outline/played.h"
 #include "tests/class_picture/flaws.h"
 
 namespace exporter {

@@ -15,12 +15,12 @@
 #include "app/support/files/scratch_folder.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/outline/wall_check.h"
 #include "app/teaching/lesson/playlist_lines.h"
 #include "app/teaching/lesson/wall_figures.h"
 #include "app/teaching/own_lecture/scene_files.h"
 #include "app/teaching/story/document/document.h"
 #include "app/teaching/story/document/step_form.h"
-#include "app/teaching/story/played/wall_check.h"
 #include "tests/class_picture/flaws.h"
 #include "tests/source_tree.h"
 

@@ -2,8 +2,8 @@
 #include <gmock/gmock.h>
 
 #include "app/support/files/whole_file.h"
+#include "app/teaching/lesson/outline/trimmed_steps.h"
 #include "app/teaching/story/document/close_up_steps.h"
-#include "app/teaching/story/played/trimmed_steps.h"
 #include "tests/source_tree.h"
 #include "tests/story/runs.h"
 

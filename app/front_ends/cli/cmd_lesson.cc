@@ -17,13 +17,13 @@
 #include "app/support/os/paths.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/outline/wall_check.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/playlist.h"
 #include "app/teaching/lesson/text_play.h"
 #include "app/teaching/puzzle/check.h"
 #include "app/teaching/puzzle/library.h"
 #include "app/teaching/puzzle/text_play.h"
-#include "app/teaching/story/played/wall_check.h"
 
 namespace cli {
 namespace {

@@ -10,7 +10,7 @@
 
 #include "app/pictures/class_picture/picture.h"
 #include "app/presenting/for_class/class_scene.h"
-#include "app/teaching/story/played/outline.h"
+#include "app/teaching/lesson/outline/outline.h"
 
 namespace presenting {
 

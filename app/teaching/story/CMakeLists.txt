@@ -26,18 +26,10 @@ raftarium_library(story COLD
   drafting/point_steps.cc
   drafting/proof_draft.cc
   played/blame.cc
-  played/bursts.cc
-  played/chronicle.cc
   played/contest.cc
-  played/lost_elections.cc
   played/moment.cc
   played/moving.cc
-  played/outline.cc
   played/passage.cc
-  played/played.cc
-  played/premise.cc
-  played/trimmed_steps.cc
-  played/wall_check.cc
   points/find_clients.cc
   points/find_elections.cc
   points/find_failures.cc
@@ -61,7 +53,6 @@ raftarium_library(story COLD
   questions/ask_writes.cc
   questions/asker.cc
   questions/conditions.cc
-  questions/decision.cc
   questions/main_question.cc
   questions/questions.cc
   questions/tasks.cc
@@ -78,4 +69,4 @@ raftarium_library(story COLD
   telling/violation_words.cc
   telling/wording.cc
   telling/write_words.cc)
-target_link_libraries(story PUBLIC lesson step PRIVATE experiment explain why)
+target_link_libraries(story PUBLIC lesson_outline step PRIVATE experiment explain why)

@@ -11,11 +11,11 @@
 #include <utility>
 #include <vector>
 
+#include "app/teaching/lesson/outline/played.h"
 #include "app/teaching/story/choosing/short_run.h"
 #include "app/teaching/story/choosing/shortening.h"
 #include "app/teaching/story/drafting/draft_work.h"
 #include "app/teaching/story/played/blame_searches.h"
-#include "app/teaching/story/played/played.h"
 #include "app/teaching/story_cards/story_offer.h"
 
 namespace presenting {

@@ -4,8 +4,8 @@
 
 #include <vector>
 
+#include "app/teaching/lesson/outline/played.h"
 #include "app/teaching/story/document/source.h"
-#include "app/teaching/story/played/played.h"
 
 namespace story {
 

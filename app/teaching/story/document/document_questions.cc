@@ -8,9 +8,9 @@
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/outline/decision.h"
 #include "app/teaching/story/document/document.h"
 #include "app/teaching/story/document/styled_markdown.h"
-#include "app/teaching/story/questions/decision.h"
 #include "app/teaching/story/questions/task_goal.h"
 
 namespace story {

@@ -9,9 +9,9 @@
 #include "app/simulation/scenario/predicate.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/outline/decision.h"
 #include "app/teaching/story/document/document.h"
 #include "app/teaching/story/document/step_form.h"
-#include "app/teaching/story/questions/decision.h"
 
 namespace story {
 namespace {

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "app/teaching/lesson/outline/outline.h"
 #include "app/teaching/story/document/styled_markdown.h"
 #include "app/teaching/story/document/text_editor.h"
-#include "app/teaching/story/played/outline.h"
 
 namespace story {
 

@@ -1,7 +1,7 @@
 // Finds out by experiment which mistakes and lost disks a story may be about.
 #pragma once
 
-#include "app/teaching/story/played/played.h"
+#include "app/teaching/lesson/outline/played.h"
 #include "app/teaching/story/points/point.h"
 
 namespace story {

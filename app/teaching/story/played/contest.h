@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "app/simulation/analysis/elections.h"
-#include "app/teaching/story/played/chronicle.h"
+#include "app/teaching/lesson/outline/chronicle.h"
 #include "app/teaching/story/played/moment.h"
 
 namespace story {

@@ -5,8 +5,8 @@
 #include <span>
 #include <vector>
 
+#include "app/teaching/lesson/outline/played.h"
 #include "app/teaching/story/played/moment.h"
-#include "app/teaching/story/played/played.h"
 
 namespace story {
 

@@ -8,7 +8,7 @@
 
 #include "app/simulation/session/session.h"
 #include "app/support/words/phrase.h"
-#include "app/teaching/story/played/span.h"
+#include "app/teaching/lesson/outline/span.h"
 
 namespace story {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/support/words/phrase.h"
-#include "app/teaching/story/played/outline.h"
+#include "app/teaching/lesson/outline/outline.h"
 #include "app/teaching/story/telling/telling.h"
 
 namespace story {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "app/teaching/story/played/played.h"
+#include "app/teaching/lesson/outline/played.h"
 
 namespace story {
 

@@ -2,8 +2,6 @@
 
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
-#include "app/simulation/scenario/text.h"
-#include "app/support/characters/shortened.h"
 #include "app/teaching/story/telling/wording.h"
 
 namespace story {
@@ -210,11 +208,6 @@ struct CommandTeller {
 };
 
 }  // namespace
-
-std::string shortened(const std::string& text) {
-  constexpr std::size_t kMost = 40;
-  return scenario::printable(characters::shortened(text, kMost));
-}
 
 CommandWords command_words(const std::string& line) {
   const std::optional<scenario::Statement> statement = scenario::parse_line(line).statement;

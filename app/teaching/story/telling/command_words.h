@@ -4,6 +4,7 @@
 #include <string>
 
 #include "app/support/words/phrase.h"
+#include "app/teaching/lesson/outline/shortened.h"
 
 namespace story {
 
@@ -15,8 +16,5 @@ struct CommandWords {
 // `line` is a command as scenario::print() writes it. A command may have no effect, so the sentence
 // never claims one. Requests and changes of the links are only quoted: the run tells them better.
 CommandWords command_words(const std::string& line);
-
-// Returns a user's text in at most 40 bytes, without control characters.
-std::string shortened(const std::string& text);
 
 }  // namespace story

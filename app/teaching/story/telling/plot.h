@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "app/teaching/story/played/played.h"
+#include "app/teaching/lesson/outline/played.h"
 #include "app/teaching/story/points/point.h"
 
 namespace story {

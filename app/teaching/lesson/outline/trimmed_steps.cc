@@ -1,4 +1,4 @@
-#include "app/teaching/story/played/trimmed_steps.h"
+#include "app/teaching/lesson/outline/trimmed_steps.h"
 
 #include <algorithm>
 #include <string>
@@ -7,10 +7,10 @@
 
 #include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/outline/decision.h"
+#include "app/teaching/lesson/outline/outline.h"
+#include "app/teaching/lesson/outline/played.h"
 #include "app/teaching/lesson/trims.h"
-#include "app/teaching/story/played/outline.h"
-#include "app/teaching/story/played/played.h"
-#include "app/teaching/story/questions/decision.h"
 
 namespace story {
 namespace {

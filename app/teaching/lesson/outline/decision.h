@@ -5,7 +5,7 @@
 #include <optional>
 #include <string_view>
 
-#include "app/teaching/story/played/played.h"
+#include "app/teaching/lesson/outline/played.h"
 
 namespace story {
 

@@ -1,4 +1,4 @@
-#include "app/teaching/story/played/chronicle.h"
+#include "app/teaching/lesson/outline/chronicle.h"
 
 #include <algorithm>
 
@@ -6,9 +6,9 @@
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/checks/history_watch.h"
 #include "app/simulation/scenario/print.h"
-#include "app/teaching/story/played/bursts.h"
-#include "app/teaching/story/played/lost_elections.h"
-#include "app/teaching/story/telling/command_words.h"
+#include "app/teaching/lesson/outline/bursts.h"
+#include "app/teaching/lesson/outline/lost_elections.h"
+#include "app/teaching/lesson/outline/shortened.h"
 
 namespace story {
 namespace {

@@ -1,4 +1,4 @@
-#include "app/teaching/story/played/bursts.h"
+#include "app/teaching/lesson/outline/bursts.h"
 
 #include <algorithm>
 #include <initializer_list>

@@ -1,4 +1,4 @@
-#include "app/teaching/story/played/outline.h"
+#include "app/teaching/lesson/outline/outline.h"
 
 #include <algorithm>
 #include <span>
@@ -9,10 +9,10 @@
 #include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/lecturer_notes.h"
+#include "app/teaching/lesson/outline/played.h"
+#include "app/teaching/lesson/outline/premise.h"
+#include "app/teaching/lesson/outline/trimmed_steps.h"
 #include "app/teaching/lesson/wall_figures.h"
-#include "app/teaching/story/played/played.h"
-#include "app/teaching/story/played/premise.h"
-#include "app/teaching/story/played/trimmed_steps.h"
 
 namespace story {
 namespace {

@@ -8,8 +8,8 @@
 #include <optional>
 #include <vector>
 
+#include "app/teaching/lesson/outline/chronicle.h"
 #include "app/teaching/lesson/play.h"
-#include "app/teaching/story/played/chronicle.h"
 
 namespace story {
 

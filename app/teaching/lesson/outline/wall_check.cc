@@ -1,4 +1,4 @@
-#include "app/teaching/story/played/wall_check.h"
+#include "app/teaching/lesson/outline/wall_check.h"
 
 #include <set>
 
@@ -6,9 +6,9 @@
 #include "app/support/files/image.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/outline/outline.h"
+#include "app/teaching/lesson/outline/premise.h"
 #include "app/teaching/lesson/wall_figures.h"
-#include "app/teaching/story/played/outline.h"
-#include "app/teaching/story/played/premise.h"
 
 namespace story {
 namespace {

@@ -1,4 +1,4 @@
-#include "app/teaching/story/played/lost_elections.h"
+#include "app/teaching/lesson/outline/lost_elections.h"
 
 #include <algorithm>
 #include <optional>

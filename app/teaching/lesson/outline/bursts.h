@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "app/teaching/story/played/chronicle.h"
+#include "app/teaching/lesson/outline/chronicle.h"
 
 namespace story {
 

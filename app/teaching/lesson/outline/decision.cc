@@ -1,4 +1,4 @@
-#include "app/teaching/story/questions/decision.h"
+#include "app/teaching/lesson/outline/decision.h"
 
 #include "app/teaching/lesson/step_play.h"
 

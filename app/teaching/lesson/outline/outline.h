@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "app/teaching/lesson/cover.h"
-#include "app/teaching/story/played/span.h"
+#include "app/teaching/lesson/outline/span.h"
 
 namespace story {
 

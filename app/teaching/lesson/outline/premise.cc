@@ -1,4 +1,4 @@
-#include "app/teaching/story/played/premise.h"
+#include "app/teaching/lesson/outline/premise.h"
 
 namespace story {
 

@@ -1,4 +1,4 @@
-#include "app/teaching/story/played/played.h"
+#include "app/teaching/lesson/outline/played.h"
 
 #include <utility>
 

@@ -15,7 +15,7 @@
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/entry_lives.h"
 #include "app/simulation/session/session.h"
-#include "app/teaching/story/played/span.h"
+#include "app/teaching/lesson/outline/span.h"
 
 namespace story {
 
