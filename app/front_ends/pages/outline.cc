@@ -188,15 +188,11 @@ void add_cues(Section& section, bool hides_mistakes, std::vector<presenting::Cue
 
 // The prose calls the nodes n1, n2 and so on, so the picture does not use the names for a class.
 Status add_scene(Outline& outline, session::Session& run, presenting::ClassScene& scene) {
-  const auto blocks = lesson::parts_of<Commands>(outline.lesson.steps);
-  const bool has_hidden = std::any_of(blocks.begin(), blocks.end(), [](const Commands* block) {
-    return block->doing == lesson::Doing::kHidden;
-  });
   std::vector<presenting::Cue> cues;
   for (Section& section : outline.sections) {
     if (section.run != &run) continue;
     section.scene = &scene;
-    add_cues(section, has_hidden && section.step + 1 < outline.lesson.steps.size(), cues);
+    add_cues(section, lesson::hides_mistakes(outline.lesson, section.step), cues);
   }
   RAFT_TRY_ASSIGN(scene, presenting::ClassScene::of(run, std::move(cues)));
   return ok();

@@ -1,5 +1,8 @@
 // Divides a lesson into the sections of its web page, and plays it once with its model answers. A
 // section is a step, or the part of a step up to the commands that decide a question or a task.
+//
+// The scenes of app/teaching/lesson/outline are for a class: they follow the wall's texts, omit
+// trimmed steps, and do the tasks. A reader gets all the prose, and a button for each command.
 #pragma once
 
 #include <memory>

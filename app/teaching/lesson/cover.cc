@@ -246,4 +246,11 @@ Covers covers_of(const Walkthrough& walk) {
   return covers_at(walk.lesson(), walk.step(), walk.done_parts());
 }
 
+bool hides_mistakes(const Lesson& lesson, std::size_t step) {
+  const auto blocks = parts_of<Commands>(lesson.steps);
+  return step + 1 < lesson.steps.size() &&
+         std::any_of(blocks.begin(), blocks.end(),
+                     [](const Commands* block) { return block->doing == Doing::kHidden; });
+}
+
 }  // namespace lesson

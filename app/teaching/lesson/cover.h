@@ -48,4 +48,8 @@ Covers covers_at(const Lesson& lesson, std::size_t step, std::size_t part);
 // Like covers_at(), at the learner's position. An answered or skipped question hides nothing.
 Covers covers_of(const Walkthrough& walk);
 
+// True if the step's pictures must not name the mistakes that are on. A `raft hidden` block may
+// have switched one on, and only the last step reveals it.
+bool hides_mistakes(const Lesson& lesson, std::size_t step);
+
 }  // namespace lesson

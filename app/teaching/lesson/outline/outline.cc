@@ -66,18 +66,14 @@ class Outliner {
       }
     }
     std::move(answers_.begin(), answers_.end(), std::back_inserter(scenes_));
-    const auto commands = lesson::parts_of<lesson::Commands>(lesson.steps);
-    const bool has_hidden = std::any_of(commands.begin(), commands.end(), [](const auto* block) {
-      return block->doing == lesson::Doing::kHidden;
-    });
     // A press between a question and its commands must not go back before the premise.
     for (std::size_t i = 1; i < scenes_.size(); ++i) {
       if (is_before(scenes_[i].at, scenes_[i - 1].at)) scenes_[i].at = scenes_[i - 1].at;
     }
-    for (Scene& scene : scenes_)
-      scene.hides_mistakes = has_hidden && scene.step + 1 < lesson.steps.size();
-    for (Scene& scene : scenes_)
+    for (Scene& scene : scenes_) {
+      scene.hides_mistakes = lesson::hides_mistakes(lesson, scene.step);
       scene.notes = lesson::plain_notes_of(lesson.steps[scene.step], lesson.names);
+    }
     // A mark that an entry cannot stay could answer a question several scenes ahead. The author of
     // a wall text or of a close-up has chosen its picture.
     bool asks_later = false;
