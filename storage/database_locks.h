@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-namespace os {
+namespace storage {
 
 // Returns the descriptor that stands for the folder, or -1 with errno set.
 int open_folder_to_lock(const std::string& folder);
@@ -29,4 +29,4 @@ void close_locked(int file);
 // Sleeps between two tries.
 void wait_for_lock(unsigned millis);
 
-}  // namespace os
+}  // namespace storage

@@ -6,7 +6,7 @@
 
 #include <cerrno>
 
-namespace os {
+namespace storage {
 namespace {
 
 // If the system supports it, a lock belongs to the open file and does not affect this process's
@@ -67,4 +67,4 @@ bool is_locked_by_writer(int file, ByteRange range) {
 void close_locked(int file) { ::close(file); }
 void wait_for_lock(unsigned millis) { ::usleep(1000 * millis); }
 
-}  // namespace os
+}  // namespace storage

@@ -8,7 +8,7 @@
 #include <cerrno>
 #include <filesystem>
 
-namespace os {
+namespace storage {
 namespace {
 
 HANDLE locked_handle(int file) { return reinterpret_cast<HANDLE>(::_get_osfhandle(file)); }
@@ -81,4 +81,4 @@ bool is_locked_by_writer(int file, ByteRange range) {
 void close_locked(int file) { ::_close(file); }
 void wait_for_lock(unsigned millis) { ::Sleep(millis); }
 
-}  // namespace os
+}  // namespace storage

@@ -13,14 +13,14 @@ constexpr int kLockTries = 1000;
 constexpr unsigned kLockPauseMillis = 10;
 
 Result<int> open_folder(const std::string& folder) {
-  const int file = os::open_folder_to_lock(folder);
+  const int file = open_folder_to_lock(folder);
   if (file >= 0) return file;
   return Error{errno == ENOENT ? Code::kNotFound : Code::kIo,
                folder + ": cannot be opened as a folder: " + std::strerror(errno)};
 }
 
-bool lock_whole(int file, os::FolderUse use) {
-  errno = os::lock_folder(file, use);
+bool lock_whole(int file, FolderUse use) {
+  errno = lock_folder(file, use);
   return errno == 0;
 }
 
@@ -41,12 +41,12 @@ Result<FolderLock> FolderLock::hold(const std::string& folder) {
   RAFT_TRY_ASSIGN(const int file, open_folder(folder));
   FolderLock held(file);
   for (int tries = 0; tries < kLockTries; ++tries) {
-    if (lock_whole(file, os::FolderUse::kWriting)) return held;
+    if (lock_whole(file, FolderUse::kWriting)) return held;
     // If a shared lock succeeds, only readers hold the folder, so wait for them.
-    if (errno != EWOULDBLOCK || !lock_whole(file, os::FolderUse::kReading))
+    if (errno != EWOULDBLOCK || !lock_whole(file, FolderUse::kReading))
       return folder_in_use(folder);
-    os::lock_folder(file, os::FolderUse::kNone);
-    os::wait_for_lock(kLockPauseMillis);
+    lock_folder(file, FolderUse::kNone);
+    wait_for_lock(kLockPauseMillis);
   }
   errno = EWOULDBLOCK;
   return folder_in_use(folder);
@@ -55,12 +55,12 @@ Result<FolderLock> FolderLock::hold(const std::string& folder) {
 Result<FolderLock> FolderLock::look(const std::string& folder) {
   RAFT_TRY_ASSIGN(const int file, open_folder(folder));
   FolderLock looking(file);
-  if (!lock_whole(file, os::FolderUse::kReading)) return folder_in_use(folder);
+  if (!lock_whole(file, FolderUse::kReading)) return folder_in_use(folder);
   return looking;
 }
 
 FolderLock::~FolderLock() {
-  if (folder_ >= 0) os::close_locked(folder_);
+  if (folder_ >= 0) close_locked(folder_);
 }
 
 }  // namespace storage

@@ -20,26 +20,26 @@ constexpr unsigned kRetryPauseMillis = 20;
 }  // namespace
 
 Result<DatabaseLook> DatabaseLook::look(const std::string& file) {
-  DatabaseLook looking(os::open_file_to_lock(file));
+  DatabaseLook looking(open_file_to_lock(file));
   if (looking.file_ < 0) return looking;
   for (int tries = 0; tries < kTries; ++tries) {
     // As in SQLite, a writer that holds the pending byte keeps new readers out.
-    const bool open = os::lock_for_reading(looking.file_, kPendingByte);
-    const bool shared = open && os::lock_for_reading(looking.file_, kSharedBytes);
-    if (open) os::unlock(looking.file_, kPendingByte);
+    const bool open = lock_for_reading(looking.file_, kPendingByte);
+    const bool shared = open && lock_for_reading(looking.file_, kSharedBytes);
+    if (open) unlock(looking.file_, kPendingByte);
     if (shared) return looking;
-    os::wait_for_lock(kRetryPauseMillis);
+    wait_for_lock(kRetryPauseMillis);
   }
   return Error{Code::kUnavailable,
                file + ": another program has locked it; close the database there and try again"};
 }
 
 DatabaseLook::~DatabaseLook() {
-  if (file_ >= 0) os::close_locked(file_);
+  if (file_ >= 0) close_locked(file_);
 }
 
 bool DatabaseLook::nobody_writes() const {
-  return file_ < 0 || !os::is_locked_by_writer(file_, kReservedByte);
+  return file_ < 0 || !is_locked_by_writer(file_, kReservedByte);
 }
 
 Result<std::string> rolled_back(std::string_view database, std::string_view journal) {

@@ -24,19 +24,19 @@ void set_change_counter(std::string& database, std::uint32_t counter) {
 }  // namespace
 
 // It leaves the pending byte alone, so readers are not refused while it waits.
-bool UpdateLock::take(os::ByteRange range) const {
+bool UpdateLock::take(ByteRange range) const {
   constexpr int kUpdateTries = 50;
   constexpr unsigned kUpdatePauseMillis = 5;
   for (int tries = 0; tries < kUpdateTries; ++tries) {
-    if (os::lock_for_writing(file_, range)) return true;
-    os::wait_for_lock(kUpdatePauseMillis);
+    if (lock_for_writing(file_, range)) return true;
+    wait_for_lock(kUpdatePauseMillis);
   }
   return false;
 }
 
 void UpdateLock::release() const {
-  os::unlock(file_, kSharedBytes);
-  os::unlock(file_, kReservedByte);
+  unlock(file_, kSharedBytes);
+  unlock(file_, kReservedByte);
 }
 
 void continue_change_counter(std::string_view old, std::string& image) {

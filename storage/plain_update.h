@@ -11,7 +11,7 @@ namespace storage {
 
 // The bytes of a file that SQLite locks (see its "File Locking And Concurrency"). A writer locks
 // the reserved byte, then the pending byte while readers finish, and then all shared bytes.
-inline constexpr os::ByteRange kPendingByte{0x40000000}, kReservedByte{kPendingByte.first + 1},
+inline constexpr ByteRange kPendingByte{0x40000000}, kReservedByte{kPendingByte.first + 1},
     kSharedBytes{kPendingByte.first + 2, 510};
 
 class UpdateLock {
@@ -28,7 +28,7 @@ class UpdateLock {
   void release() const;
 
  private:
-  bool take(os::ByteRange range) const;
+  bool take(ByteRange range) const;
 
   int file_;
 };

@@ -44,7 +44,7 @@ int wait_a_moment(void* file, int times) {
   if (times == kTellAfter && waiting_told != nullptr) {
     waiting_told(*static_cast<const std::string*>(file));
   }
-  os::wait_for_lock(kPauseMillis);
+  wait_for_lock(kPauseMillis);
   return 1;
 }
 
