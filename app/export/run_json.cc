@@ -21,7 +21,7 @@ json::Object position_json(const sim::Position& at) {
 
 // Completes a line of a trace with a field "text" that describes the fact in English.
 json::Object described(json::Object line, const sim::Fact& fact) {
-  line.add("text", words::english_sentence(fact));
+  line.add("text", words::sentence_of(fact).english());
   return line;
 }
 

@@ -37,12 +37,6 @@ Phrase with_cite(const Phrase& text, std::string_view cite) {
   return phrase("{1} ({2})", text, Phrase::of_key(std::string(cite)));
 }
 
-Phrase sentence_of_fact(const sim::Fact& fact) {
-  const words::Narration told = words::narrate(fact);
-  const Phrase text = told.reason.empty() ? told.what : phrase("{1}: {2}", told.what, told.reason);
-  return told.rule.empty() ? text : with_cite(text, told.rule);
-}
-
 // Remembers the first error of the user's core, and the last command that the core refused.
 class Watcher : public session::Listener {
  public:
@@ -54,11 +48,11 @@ class Watcher : public session::Listener {
     const auto* note = std::get_if<kv::Note>(&fact.detail);
     const bool differs = note != nullptr && note->kind == kv::NoteKind::kDiffers;
     if (!first && (differs || fact.kind == sim::FactKind::kHalt)) {
-      first = Trouble{sentence_of_fact(fact), fact.event, {}, fact.node};
+      first = Trouble{words::sentence_of(fact), fact.event, {}, fact.node};
       if (differs)
         first->difference = check::difference_from(fact.node, *note->difference, {}).name;
     }
-    if (note != nullptr && note->kind == kv::NoteKind::kRefuses) refusal = sentence_of_fact(fact);
+    if (note != nullptr && note->kind == kv::NoteKind::kRefuses) refusal = words::sentence_of(fact);
     if (fact.has_core && fact.core.kind == raft::EventKind::kVoteCounted && fact.core.granted &&
         fact.core.votes.granted == majority_) {
       unused_majority = Trouble{{}, fact.event, {}, fact.node};

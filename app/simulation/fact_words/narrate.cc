@@ -298,12 +298,10 @@ Phrase trouble(const sim::NodeView& node) {
   return Phrase::of_key(node.reason);
 }
 
-std::string english_sentence(const sim::Fact& fact) {
-  const Narration narration = narrate(fact);
-  std::string text = narration.what.english();
-  if (!narration.reason.empty()) text += ": " + narration.reason.english();
-  if (!narration.rule.empty()) text += " (" + narration.rule + ")";
-  return text;
+Phrase sentence_of(const Fact& fact) {
+  const Narration told = narrate(fact);
+  const Phrase text = told.reason.empty() ? told.what : phrase("{1}: {2}", told.what, told.reason);
+  return told.rule.empty() ? text : phrase("{1} ({2})", text, Phrase::of_key(told.rule));
 }
 
 }  // namespace words

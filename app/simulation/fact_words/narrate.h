@@ -18,8 +18,8 @@ struct Narration {
   Phrase did;
 };
 Narration narrate(const sim::Fact& fact);
-// The narration in one line, for files: "what: why (rule)".
-std::string english_sentence(const sim::Fact& fact);
+// The narration in one line: "what: why (rule)".
+Phrase sentence_of(const sim::Fact& fact);
 
 // Joins a subject ("n4") and the rest of the sentence ("grants n3 its vote").
 Narration subject_and_deed(const Phrase& who, Phrase did);

@@ -70,11 +70,7 @@ void Narrator::line(sim::Instant at, std::string_view mark, std::string_view tex
 
 void Narrator::on_fact(const sim::Fact& fact) {
   if (!is_narrated(fact)) return;
-  const words::Narration told = words::narrate(fact);
-  std::string text = told.what.english();
-  if (!told.reason.empty()) text += ": " + told.reason.english();
-  if (!told.rule.empty()) text += " (" + told.rule + ")";
-  line(fact.at, "  ", text);
+  line(fact.at, "  ", words::sentence_of(fact).english());
 }
 
 void Narrator::on_begin(const scenario::Statement& statement, const sim::Position& at) {
