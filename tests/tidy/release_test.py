@@ -12,8 +12,9 @@ from pathlib import Path
 from unittest import mock
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "scripts/ci"))
+sys.path[:0] = [str(ROOT / "scripts/ci"), str(ROOT / "scripts/tools")]
 from hidden_headers import hidden_headers, include_folders  # noqa: E402
+from licences import IN_SOURCE  # noqa: E402
 
 
 class Release(unittest.TestCase):
@@ -32,7 +33,7 @@ class Release(unittest.TestCase):
 
     def test_the_notices_say_where_the_sources_are_and_none_may_be_missing(self):
         self.files.PINNED, self.files.GLAD_LICENCE = self.folder, self.write("json/LICENSES/Apache-2.0.txt")
-        licences = [self.write(f"{name}/{file}", f"the text of {file}") for name, files in self.files.LICENCES.items() for file in files]
+        licences = [self.write(f"{name}/{file}", f"the text of {file}") for name, files in IN_SOURCE.items() for file in files]
         with mock.patch.dict(os.environ, RAFTARIUM_SITE="https://example.org/raft/"):
             text = self.files.notices("windows")
         self.assertIn("the text of COPYING.MinGW-w64-runtime", text)

@@ -24,6 +24,9 @@ from pathlib import Path
 from unused_texts import without_unused_texts
 
 ROOT = Path(__file__).resolve().parents[3]
+sys.path.insert(0, str(ROOT / "scripts/tools"))
+import licences  # noqa: E402
+
 PAGE = ROOT / "app/front_ends/web/page"
 FONTS = Path("/usr/share/fonts")
 # Each font, with the family and the weights under which pages use it.
@@ -35,11 +38,6 @@ FACES = {
     "truetype/jetbrains-mono/JetBrainsMono-Bold.ttf": "JetBrains Mono:600 900",
 }
 CHINESE = "truetype/wqy/wqy-microhei.ttc"
-# Debian's packages with parts that are in the page.
-INSIDE = ["emscripten", "libimgui-dev", "libprotobuf-dev", "libre2-dev", "libxxhash-dev", "nlohmann-json3-dev", "unicode-data",
-          "fonts-inter", "fonts-jetbrains-mono", "fonts-wqy-microhei"]
-# These libraries are newer than the installed packages, so their licences come from their sources.
-NEWER = {"md4c": "LICENSE.md", "sqlite3": "LICENSE.md", "stb": "LICENSE", "zlib": "LICENSE"}
 SCRIPTS = ["program", "arriving", "terminal", "frames", "keeping", "slide", "page", "room", "input", "embedding", "loading",
            "patching", "live", "reading", "list", "start"]
 STYLES = ["page", "article", "start", "list"]
@@ -90,16 +88,6 @@ def packed(files: dict[str, bytes]) -> bytes:
         path = name.encode()
         out += struct.pack("<I", len(path)) + path + struct.pack("<I", len(content)) + content
     return out
-
-
-def licences() -> str:
-    text = "Raftarium\n\n" + (ROOT / "LICENSE").read_text(encoding="utf-8")
-    text += "\nParts of these packages of Debian are in this page; their licences follow.\n"
-    for package in INSIDE:
-        text += f"\n=== {package}\n\n" + Path(f"/usr/share/doc/{package}/copyright").read_text(encoding="utf-8")
-    for name, file in NEWER.items():
-        text += f"\n=== {name}\n\n" + (ROOT / "build/web/sources" / name / file).read_text(encoding="utf-8")
-    return text.replace("</", "< /")
 
 
 def hash_of(text: str) -> str:
@@ -211,7 +199,7 @@ class Frame:
         return self.start(pages, {
             "connect": "'none'",
             "script-sources": f"{hash_of(self.whole.engine)} {hash_of(self.script)}",
-            "scripts": "\n".join([f'<script type="text/plain" id="licences">{licences()}</script>', *inside,
+            "scripts": "\n".join([f'<script type="text/plain" id="licences">{licences.of_page()}</script>', *inside,
                                   f"<script>{self.whole.engine}</script>", f"<script>{self.script}</script>"]),
         })
 
@@ -237,7 +225,7 @@ def write_site(site: Path, frame: Frame, pages: list[Page], parts: dict[str, byt
     texts = {page.file: frame.filled(page, {}) for page in pages if page.name != "start"}
     texts["index.html"] = frame.front_door(pages)
     texts["program.js"] = frame.program_script()
-    texts["licences.txt"] = licences()
+    texts["licences.txt"] = licences.of_page()
     # A release puts its own downloads in the place of these two.
     texts["downloads/index.html"] = text_of("no_downloads.html")
     texts["downloads/raftarium.html"] = one_file
