@@ -3,6 +3,7 @@
 #include <cairo-pdf.h>
 
 #include "app/export/cairo_back_end.h"
+#include "app/support/characters/printable.h"
 
 namespace exporter {
 
@@ -13,7 +14,7 @@ Result<std::string> pdf_of(const std::string& title, scene::Point page, const Dr
   const Canvas canvas(cairo_pdf_surface_create_for_stream(
       append_bytes, &bytes, page.x * kPointsInUnit, page.y * kPointsInUnit));
   cairo_pdf_surface_set_metadata(canvas.surface, CAIRO_PDF_METADATA_TITLE,
-                                 scene::printable(title).c_str());
+                                 characters::printable(title).c_str());
   cairo_pdf_surface_set_metadata(canvas.surface, CAIRO_PDF_METADATA_CREATOR, "Raftarium");
   draw(*fonts, [&](const scene::DisplayList& list) {
     exporter::draw(list, canvas.to, *fonts, kPointsInUnit, false);
@@ -23,8 +24,8 @@ Result<std::string> pdf_of(const std::string& title, scene::Point page, const Dr
   for (const OutlineItem& item : outline) {
     const int added = cairo_pdf_surface_add_outline(
         canvas.surface, item.nested ? parent : CAIRO_PDF_OUTLINE_ROOT,
-        scene::printable(item.title).c_str(), ("page=" + std::to_string(item.page + 1)).c_str(),
-        cairo_pdf_outline_flags_t{});
+        characters::printable(item.title).c_str(),
+        ("page=" + std::to_string(item.page + 1)).c_str(), cairo_pdf_outline_flags_t{});
     if (!item.nested) parent = added;
   }
   RAFT_TRY(finish(canvas));

@@ -1,12 +1,12 @@
 #include "app/export/markup.h"
 
-#include "app/pictures/scene/display_list.h"
+#include "app/support/characters/printable.h"
 
 namespace exporter {
 
 std::string escaped(std::string_view text) {
   std::string out;
-  const std::string clean = scene::printable(text);
+  const std::string clean = characters::printable(text);
   for (std::size_t i = 0; i < clean.size(); ++i) {
     // XML does not allow U+FFFE and U+FFFF, so they become U+FFFD.
     const std::string_view next = std::string_view(clean).substr(i, 3);

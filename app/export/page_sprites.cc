@@ -7,6 +7,7 @@
 #include "app/explaining/explain/run_words.h"
 #include "app/presenting/pictures.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace exporter {
 namespace {
@@ -84,8 +85,8 @@ void draw_page_ring(const sim::ClusterView& view, const presenting::Marks& marks
 
 std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
                                               const sim::MessageView& message) {
-  std::string key = std::string(message.type) + "|" + scene::endpoint_name(message.from) + "|" +
-                    scene::endpoint_name(message.to) + "|" + std::to_string(message.term.value) +
+  std::string key = std::string(message.type) + "|" + words::endpoint_name(message.from) + "|" +
+                    words::endpoint_name(message.to) + "|" + std::to_string(message.term.value) +
                     "|" + std::to_string(static_cast<int>(message.fate)) +
                     (message.duplicate ? "d" : "") + (message.message == nullptr ? "c" : "") + "|" +
                     message.text + "|" + places_of(view);

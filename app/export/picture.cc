@@ -10,6 +10,7 @@
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/session/line.h"
 #include "app/support/characters/line_breaks.h"
+#include "app/support/characters/printable.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/outline/outline.h"
 
@@ -57,7 +58,7 @@ std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_
                                  float room, const scene::Style& style) {
   std::vector<std::string> lines = characters::lines_with_blanks(
       text, room,
-      [&](std::string_view part) { return measure.width_in(scene::printable(part), style); });
+      [&](std::string_view part) { return measure.width_in(characters::printable(part), style); });
   for (std::string& line : lines) line.erase(line.find_last_not_of(' ') + 1);
   return lines;
 }

@@ -10,15 +10,15 @@
 #include "app/export/slides.h"
 #include "app/export/walk.h"
 #include "app/pictures/class_picture/message_close_up.h"
-#include "app/pictures/scene/display_list.h"
 #include "app/presenting/for_class/subject.h"
+#include "app/support/characters/printable.h"
 
 namespace exporter {
 namespace {
 
 std::string metadata_value(std::string_view text) {
   std::string out;
-  for (const char c : scene::printable(text)) {
+  for (const char c : characters::printable(text)) {
     if (std::string_view("=;#\\").find(c) != std::string_view::npos) out += '\\';
     out += c;
   }
@@ -28,7 +28,7 @@ std::string metadata_value(std::string_view text) {
 // Without ">", no text can be taken for a tag or for the arrow between two times.
 std::string cue_line(std::string_view text) {
   std::string out;
-  for (const char c : scene::printable(text))
+  for (const char c : characters::printable(text))
     out += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string(1, c);
   return out.empty() ? out : out + "\n";
 }

@@ -12,6 +12,7 @@
 #include "app/export/svg.h"
 #include "app/export/walk.h"
 #include "app/simulation/session/position_text.h"
+#include "app/support/characters/printable.h"
 
 namespace exporter {
 namespace {
@@ -76,7 +77,7 @@ Result<std::string> bytes_of_still(const StillFile& file, const scene::DisplayLi
       const Canvas canvas(cairo_pdf_surface_create_for_stream(
           append_bytes, &bytes, w * kPointsInUnit, h * kPointsInUnit));
       const auto about = [&](cairo_pdf_metadata_t key, const std::string& text) {
-        cairo_pdf_surface_set_metadata(canvas.surface, key, scene::printable(text).c_str());
+        cairo_pdf_surface_set_metadata(canvas.surface, key, characters::printable(text).c_str());
       };
       about(CAIRO_PDF_METADATA_TITLE, file.title);
       if (!file.author.empty()) about(CAIRO_PDF_METADATA_AUTHOR, file.author);

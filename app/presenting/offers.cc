@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/stores.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/words/tr.h"
 
@@ -21,11 +21,11 @@ bool is_stopped(const sim::NodeView& node) {
 bool is_paused(const sim::NodeView& node) { return node.state == sim::NodeState::kPaused; }
 
 std::string why_not_running(const sim::NodeView& node) {
-  return is_stopped(node) ? tr("{1} is not running", scene::node_label(node.id)) : "";
+  return is_stopped(node) ? tr("{1} is not running", words::node_label(node.id)) : "";
 }
 
 std::string why_idle(const sim::NodeView& node) {
-  return is_paused(node) ? tr("{1} is paused", scene::node_label(node.id)) : why_not_running(node);
+  return is_paused(node) ? tr("{1} is paused", words::node_label(node.id)) : why_not_running(node);
 }
 
 Offer Offers::crash_or_restart() const {
@@ -41,7 +41,7 @@ Offer Offers::pause_or_resume() const {
 Offer Offers::campaign() const {
   Offer offer{sim::Campaign{node_.id}, tr("Ask for votes"), why_idle(node_)};
   if (offer.possible() && node_.role == sim::RoleName::kLeader)
-    offer.why_not = tr("{1} leads already", scene::node_label(node_.id));
+    offer.why_not = tr("{1} leads already", words::node_label(node_.id));
   return offer;
 }
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/ring.h"
 #include "app/presenting/offers.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {
@@ -26,7 +26,7 @@ QuickOffer quick_write(const sim::ClusterView& view, raft::NodeId chosen) {
             tr("A client writes a key. It may ask other nodes before it finds a leader"), put};
   }
   put.via = chosen;
-  return {"write", tr("Write"), tr("A client writes a key at {1}", scene::node_label(chosen)), put};
+  return {"write", tr("Write"), tr("A client writes a key at {1}", words::node_label(chosen)), put};
 }
 
 QuickOffer quick_read(const sim::ClusterView& view, raft::NodeId chosen) {
@@ -36,7 +36,7 @@ QuickOffer quick_read(const sim::ClusterView& view, raft::NodeId chosen) {
             tr("A client reads a key. It may ask other nodes before it finds a leader"), get};
   }
   get.via = chosen;
-  return {"read", tr("Read"), tr("A client reads a key at {1}", scene::node_label(chosen)), get};
+  return {"read", tr("Read"), tr("A client reads a key at {1}", words::node_label(chosen)), get};
 }
 
 // Of the nodes that have stopped, or else of those that have not, returns the chosen one, the
@@ -54,7 +54,7 @@ raft::NodeId quick_target(const sim::ClusterView& view, raft::NodeId chosen, boo
 QuickOffer quick_crash(const sim::ClusterView& view, raft::NodeId chosen) {
   const raft::NodeId node = quick_target(view, chosen, false);
   if (node == raft::kNoNode) return {"crash", tr("Crash"), tr("No node is running"), {}};
-  const std::string name = scene::node_label(node);
+  const std::string name = words::node_label(node);
   return {"crash", tr("Crash {1}", name),
           tr("{1} stops, and loses what its disk has not stored", name), sim::Crash{node}};
 }
@@ -62,7 +62,7 @@ QuickOffer quick_crash(const sim::ClusterView& view, raft::NodeId chosen) {
 QuickOffer quick_restart(const sim::ClusterView& view, raft::NodeId chosen) {
   const raft::NodeId node = quick_target(view, chosen, true);
   if (node == raft::kNoNode) return {};
-  const std::string name = scene::node_label(node);
+  const std::string name = words::node_label(node);
   return {"restart", tr("Restart {1}", name), tr("{1} starts again from its disk", name),
           sim::Restart{node}};
 }
@@ -73,7 +73,7 @@ QuickOffer quick_resume(const sim::ClusterView& view, raft::NodeId chosen) {
     if (is_paused(node) && (paused == raft::kNoNode || node.id == chosen)) paused = node.id;
   }
   if (paused == raft::kNoNode) return {};
-  const std::string name = scene::node_label(paused);
+  const std::string name = words::node_label(paused);
   return {"resume", tr("Resume {1}", name), tr("{1} goes on where it was paused", name),
           sim::Resume{paused}};
 }
@@ -84,7 +84,7 @@ QuickOffer quick_partition(const sim::ClusterView& view, raft::NodeId chosen) {
   const raft::NodeId node =
       view.node(chosen) != nullptr ? chosen : quick_target(view, chosen, false);
   if (node == raft::kNoNode) return {"partition", tr("Partition"), tr("No node is running"), {}};
-  const std::string name = scene::node_label(node);
+  const std::string name = words::node_label(node);
   for (const sim::NodeView& other : view.nodes) {
     if (other.id == node || analysis::are_apart(view, node, other.id)) continue;
     return {"partition", tr("Partition"), tr("Cut {1} off from all others", name),
@@ -103,7 +103,7 @@ QuickOffer quick_compact(const sim::ClusterView& view) {
   if (!offer.possible()) return {"compact", offer.label, offer.why_not, {}};
   return {"compact", offer.label,
           tr("{1} proposes to replace the applied entries by a snapshot",
-             scene::node_label(view.leader)),
+             words::node_label(view.leader)),
           offer.command};
 }
 

@@ -9,9 +9,9 @@
 #include <variant>
 
 #include "app/explaining/trace_run/trace_run.h"
-#include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/sequence.h"
 #include "app/presenting/sequence_reading.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/teaching/lesson/cover.h"
 #include "tests/claims/book.h"
 #include "tests/claims/traces.h"
@@ -59,7 +59,7 @@ struct AtStop {
     if (s.clause(1).key() == "{1} entries") return s.clause(1).number(1) == entries.size();
     if (entries.size() != 1 || entries[0] == nullptr) return false;
     if (s.clause(1).key() == "entry {1}") return s.clause(1).number(1) == entries[0]->index.value;
-    const std::string label = scene::entry_label(*entries[0]);
+    const std::string label = words::entry_label(*entries[0]);
     // A trace has its own words for an entry.
     return is_trace || shows(s.text(1), label.starts_with("compact to") ? "compact" : label);
   }

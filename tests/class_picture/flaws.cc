@@ -5,6 +5,7 @@
 
 #include "app/export/font_files.h"
 #include "app/pictures/class_picture/brush.h"
+#include "app/support/characters/printable.h"
 
 namespace flaws {
 namespace {
@@ -254,7 +255,7 @@ std::string of_words(const Drawn& picture, const class_picture::Words& words) {
   const std::string all = without_blanks(picture.text());
   std::string found;
   for (const std::string& text : wanted) {
-    if (all.find(scene::printable(without_blanks(text))) == std::string::npos)
+    if (all.find(characters::printable(without_blanks(text))) == std::string::npos)
       found += "missing: " + text + "\n";
   }
   return found;

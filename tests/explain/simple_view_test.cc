@@ -8,11 +8,11 @@
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/row_note.h"
 #include "app/explaining/trace_run/trace_run.h"
-#include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/ring_input.h"
 #include "app/pictures/scene/simple_columns.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/run_scenario.h"
 
 namespace explain {
@@ -46,7 +46,7 @@ session::Session session_after(const std::string& text) {
 std::vector<std::string> labels(const std::vector<scene::GoneEntry>& gone) {
   std::vector<std::string> out;
   for (const scene::GoneEntry& entry : gone)
-    out.push_back("n" + std::to_string(entry.node.value) + " " + scene::entry_label(*entry.entry));
+    out.push_back("n" + std::to_string(entry.node.value) + " " + words::entry_label(*entry.entry));
   return out;
 }
 
@@ -120,7 +120,7 @@ TEST(EntryLabel, EndsBehindACharacter) {
   for (int i = 0; i < 30; ++i) entry.data += "值";
   std::string whole;
   for (int i = 0; i < 13; ++i) whole += "值";
-  EXPECT_EQ(scene::entry_label(entry), whole + "…");
+  EXPECT_EQ(words::entry_label(entry), whole + "…");
 }
 
 // Members change behind a cut: whoever has not heard of it elects a leader by the old list.

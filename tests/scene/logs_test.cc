@@ -4,6 +4,7 @@
 
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/simple_logs.h"
+#include "app/simulation/fact_words/labels.h"
 #include "tests/scene/sample_view.h"
 
 namespace scene {
@@ -37,7 +38,7 @@ TEST(Cells, AnEntryOfUnknownTermMayBeCommitted) {
   node.unknown.disk = node.unknown.durable = true;
   EXPECT_EQ(cell_view(node, 5, nullptr).state, CellState::kCommitted);
   EXPECT_EQ(cell_view(node, 6, nullptr).state, CellState::kHeld);
-  EXPECT_EQ(term_text(cell_view(node, 5, nullptr).term), "?");
+  EXPECT_EQ(words::term_text(cell_view(node, 5, nullptr).term), "?");
 }
 
 TEST(Cells, SeeWhatTheLeaderWillOverwrite) {

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "app/simulation/own_core/program.h"
+#include "app/support/characters/printable.h"
 #include "tests/scene/sample_view.h"
 
 namespace scene {
@@ -530,9 +531,9 @@ TEST(Inbox, MessagesWaitBesideTheirReceiverTheNextDueOnTop) {
 }
 
 TEST(Text, HostileTextBecomesPrintable) {
-  EXPECT_EQ(printable("a\x01\nb"), "a\\x01\\x0Ab");
-  EXPECT_EQ(printable("\xff\xc3"), "\\xFF\\xC3");
-  EXPECT_EQ(printable("é–§"), "é–§");
+  EXPECT_EQ(characters::printable("a\x01\nb"), "a\\x01\\x0Ab");
+  EXPECT_EQ(characters::printable("\xff\xc3"), "\\xFF\\xC3");
+  EXPECT_EQ(characters::printable("é–§"), "é–§");
   const RoughMeasure measure;
   const std::string cut = shortened(measure, std::string(100000, 'x'), 100, {.size = 10});
   EXPECT_LE(measure.width(cut, 10, Face::kSans, 400), 100);

@@ -8,7 +8,7 @@
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/stops.h"
 #include "app/explaining/trace_run/trace_run.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/world.h"
 #include "app/support/files/scratch_folder.h"
 #include "tests/step/runs.h"
@@ -171,7 +171,7 @@ TEST(Sources, AnOwnCoresRefusalIsAboutTheAppendThatCausedIt) {
             std::vector<std::string>{"n3 asks for what is behind 1: it has no entry 2 of term 1"});
   std::vector<std::string> labels;
   for (const sim::MessageView& message : session.view().messages) {
-    if (message.refusal) labels.push_back(scene::message_words(message));
+    if (message.refusal) labels.push_back(words::message_words(message));
   }
   EXPECT_EQ(labels, std::vector<std::string>{"refused: entry 2 does not fit"});
 

@@ -25,8 +25,8 @@ CLUSTER = (*CORE, "characters", "own_core", "cluster")
 FACT_WORDS = (*CLUSTER, "analysis", "words", "fact_words")
 SIMULATION = (*FACT_WORDS, "files", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers", "experiment")
-EXPLAIN = (*SESSION, "scene", "explain", "trace_run", "node_page")
-PRESENTING = (*EXPLAIN, "drawn", "lesson", "class_picture", "log_drawings", "why", "step", "exercises", "story", "presenting")
+EXPLAIN = (*SESSION, "explain", "trace_run", "node_page")
+PRESENTING = (*EXPLAIN, "drawn", "lesson", "scene", "class_picture", "log_drawings", "why", "step", "exercises", "story", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
 WINDOW = (*HOST, "core_check", "explore", "script", "progress", "puzzle", "wall", "network", "file_kinds", "story_cards", "own_lecture", "window")
 # Each folder sees itself and these.
@@ -60,18 +60,19 @@ SEES = {
     "puzzle": (*SESSION, "explore", "lesson"),
     "scene": FACT_WORDS,
     "class_picture": (*FACT_WORDS, "scene"),
+    # It makes the inputs of pictures, such as the marks on the tape.
     "explain": (*SESSION, "scene"),
-    "trace_run": (*SESSION, "scene", "explain"),
-    "node_page": (*SESSION, "scene", "explain"),
+    "trace_run": (*SESSION, "explain"),
+    "node_page": (*SESSION, "explain"),
     "why": (*EXPLAIN, "drawn"),
     "step": EXPLAIN,
     "script": (*EXPLAIN, "drawn", "why", "step"),
     "file_kinds": (*SESSION, "drawn"),
     "log_drawings": (*FACT_WORDS, "drawn", "exercises", "scene"),
-    "story_cards": PRESENTING,
+    "story_cards": (*SESSION, "lesson", "story", "presenting"),
     "own_lecture": PRESENTING,
     "exercises": (*SESSION, "drawn", "lesson", "scene", "explain", "step"),
-    "story": (*SESSION, "lesson", "scene", "explain", "why", "step"),
+    "story": (*SESSION, "lesson", "explain", "why", "step"),
     "presenting": PRESENTING,
     "export": PRESENTING,
     "room": ("raft", "characters", "files"),

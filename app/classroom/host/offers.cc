@@ -4,15 +4,15 @@
 #include <utility>
 
 #include "app/explaining/explain/sentences.h"
-#include "app/pictures/scene/ring.h"
 #include "app/presenting/offers.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/tr.h"
 
 namespace host {
 namespace {
 
-using scene::node_label;
+using words::node_label;
 using words::tr;
 
 Move move_of(const sim::Command& command, raft::NodeId node = {}) {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <variant>
 
-#include "app/pictures/scene/ring.h"
 #include "app/simulation/checks/newer.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/history_known.h"
 #include "app/support/words/tr.h"
 #include "kv/server.h"
@@ -170,13 +170,13 @@ void judge(const sim::Requests& requests, const sim::RequestView& request,
   }
   answer.verdict = AnswerVerdict::kOk;
   if (asked.operation == Operation::kReadIndex) {
-    answer.reason = phrase("a majority follows {1}", scene::node_label(answer.node));
+    answer.reason = phrase("a majority follows {1}", words::node_label(answer.node));
   } else if (sim::is_read(asked.operation)) {
     answer.reason = phrase("it fits the answers before it");
   } else if (asked.operation == Operation::kCas && request.output != "true") {
     answer.reason = phrase("it held something else, and was left as it was");
   } else {
-    answer.reason = phrase("{1} has committed it", scene::node_label(answer.node));
+    answer.reason = phrase("{1} has committed it", words::node_label(answer.node));
   }
 }
 
@@ -212,7 +212,7 @@ Answer answer_of(const sim::Requests& requests, const sim::RequestView& request,
   answer.node = request.answered.value != 0 ? request.answered : request.asked;
   answer.key = key_shown(request.request);
   answer.value = value_shown(request);
-  const std::string node = scene::node_label(answer.node);
+  const std::string node = words::node_label(answer.node);
   switch (request.outcome) {
     case Outcome::kOk:
       judge(requests, request, known, answer);
@@ -267,7 +267,7 @@ std::uint64_t ending_of(const std::deque<sim::Fact>& facts, std::uint64_t reques
 // Builds a note such as "r8 wrote v2 through n3".
 check::FactNote told(const sim::RequestView& request, const std::string& value,
                      const std::deque<sim::Fact>& facts) {
-  const std::string name = request_name(request.id), node = scene::node_label(request.answered);
+  const std::string name = request_name(request.id), node = words::node_label(request.answered);
   return {ending_of(facts, request.id), request.answered, request.returned.value_or(sim::Instant{}),
           sim::is_read(request.request.operation)
               ? phrase("{1} read {2} from {3}", name, value, node)

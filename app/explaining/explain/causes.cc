@@ -3,7 +3,6 @@
 #include <iterator>
 #include <set>
 
-#include "app/pictures/scene/fact_sign.h"
 #include "app/simulation/analysis/facts.h"
 
 namespace explain {

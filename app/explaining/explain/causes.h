@@ -6,7 +6,7 @@
 #include <functional>
 #include <vector>
 
-#include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/target.h"
 #include "app/simulation/cluster/fact.h"
 
 namespace explain {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/display_list.h"
 #include "app/simulation/checks/checker_set.h"
 #include "app/simulation/checks/trace.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"
 
@@ -74,7 +74,7 @@ void judge_history(const session::Session& session, const std::optional<HistoryC
   if (searched && asked->verdict == check::Verdict::kLinearizable) return;
   if (upto < now) {
     row.state = CheckState::kChecking;
-    row.why = phrase("held up to event {1}", scene::grouped(upto));
+    row.why = phrase("held up to event {1}", words::grouped(upto));
   } else if (!known.undecided.empty()) {
     row.state = CheckState::kUnknown;
     row.why = searched ? asked->text

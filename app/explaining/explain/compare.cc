@@ -4,8 +4,7 @@
 #include <set>
 
 #include "app/explaining/explain/plain_words.h"
-#include "app/pictures/scene/node_glyph.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace explain {
 
@@ -19,7 +18,7 @@ constexpr std::uint64_t kMostLooked = 20000;  // the most events to compare afte
 
 Phrase figure(std::uint64_t value) { return Phrase::as_is(std::to_string(value)); }
 Phrase who(raft::NodeId node) {
-  return node == raft::kNoNode ? phrase("none") : Phrase::as_is(scene::node_label(node));
+  return node == raft::kNoNode ? phrase("none") : Phrase::as_is(words::node_label(node));
 }
 
 // If `a` and `b` differ, adds the field to `out` and returns true. Otherwise counts it as equal.
@@ -102,7 +101,7 @@ Differences differences(const sim::ClusterView& a, const sim::ClusterView& b) {
       compare(out, who(id), there(one != nullptr), there(other != nullptr), id);
       continue;
     }
-    compare(out, phrase("{1} role", id), scene::role_words(*one), scene::role_words(*other), id);
+    compare(out, phrase("{1} role", id), words::role_words(*one), words::role_words(*other), id);
     compare(out, phrase("{1} term", id), figure(one->term.value), figure(other->term.value), id);
     compare(out, phrase("{1} vote", id), who(one->vote), who(other->vote), id);
     compare(out, phrase("{1} last", id), figure(one->last.value), figure(other->last.value), id);

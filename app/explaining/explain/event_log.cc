@@ -4,10 +4,9 @@
 #include <cctype>
 
 #include "app/explaining/explain/causes.h"
-#include "app/pictures/scene/fact_sign.h"
-#include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/analysis/messages.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/words/server_names.h"
 
@@ -98,7 +97,7 @@ std::string with_node_toggled(const std::string& text, raft::NodeId node) {
     }
     out.append(out.empty() ? "" : " ").append(word);
   }
-  if (!found) out.append(out.empty() ? "" : " ").append(scene::node_label(node));
+  if (!found) out.append(out.empty() ? "" : " ").append(words::node_label(node));
   return out;
 }
 

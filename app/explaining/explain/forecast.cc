@@ -6,7 +6,8 @@
 #include <utility>
 
 #include "app/explaining/explain/plain_words.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/messages.h"
+#include "app/simulation/fact_words/labels.h"
 #include "raft/memory_storage.h"
 #include "raft/raw_node.h"
 
@@ -41,7 +42,7 @@ void add(Forecast& out, const Fact& fact) {
 Forecast or_nothing_new(Forecast out, const sim::MessageView& message) {
   if (out.steps.empty())
     out.steps.push_back(
-        {phrase("{1} learns nothing new", scene::endpoint_name(message.to)), {}, "", {}});
+        {phrase("{1} learns nothing new", words::endpoint_name(message.to)), {}, "", {}});
   return out;
 }
 
@@ -70,7 +71,7 @@ class Trial : public sim::FactSink {
   const Fact* answer() const {
     const auto found = std::find_if(facts_.begin(), facts_.end(), [this](const Fact& fact) {
       return fact.kind == FactKind::kSend && fact.from == to_ && fact.to == from_ &&
-             scene::is_reply_type(fact.message_type) && comes_of_it(fact);
+             analysis::is_reply_type(fact.message_type) && comes_of_it(fact);
     });
     return found == facts_.end() ? nullptr : &*found;
   }
@@ -232,7 +233,7 @@ Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message) 
   }
   if (trial.end() == nullptr) {
     return unknown(phrase("Waits"), phrase("{1} is paused, and looks at it when it runs again",
-                                           scene::endpoint_name(message.to)));
+                                           words::endpoint_name(message.to)));
   }
   if (trial.end()->kind == FactKind::kDrop) {
     Forecast lost;
@@ -240,7 +241,7 @@ Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message) 
     return lost;
   }
   // A reply may have to wait for a disk sync.
-  const bool asks = message.to.client == 0 && !scene::is_reply_type(message.type);
+  const bool asks = message.to.client == 0 && !analysis::is_reply_type(message.type);
   for (int writes = 0; asks && trial.answer() == nullptr && writes < kWritesMax; ++writes) {
     if (!copy.execute(sim::Sync{message.to.node})) break;
   }
@@ -258,7 +259,7 @@ Forecast forecast(const sim::ClusterView& told, const sim::MessageView& message,
   }
   const Forecast missing =
       unknown(phrase("This is not known"),
-              phrase("the trace does not tell enough of {1}", scene::endpoint_name(message.to)));
+              phrase("the trace does not tell enough of {1}", words::endpoint_name(message.to)));
   // For a request of another term, every role checks the same rules. The steps would differ.
   const bool role_is_moot =
       watcher != nullptr && message.term != node->term && !raft::is_reply(message.message->type);

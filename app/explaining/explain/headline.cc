@@ -6,8 +6,8 @@
 #include <variant>
 
 #include "app/explaining/explain/plain_words.h"
-#include "app/pictures/scene/display_list.h"
 #include "app/support/characters/line_breaks.h"
+#include "app/support/characters/printable.h"
 
 namespace explain {
 namespace {
@@ -127,7 +127,7 @@ Phrase whole_or(const std::string& text, const Phrase& instead) {
   constexpr std::size_t kMostColumns = 14, kMostBytes = 3 * kMostColumns;
   if (text.empty()) return Phrase::as_is("“”");
   if (text.size() > kMostBytes) return instead;
-  std::string shown = scene::printable(text);
+  std::string shown = characters::printable(text);
   return characters::columns_of(shown) <= kMostColumns ? Phrase::as_is(std::move(shown)) : instead;
 }
 

@@ -3,9 +3,8 @@
 #include <algorithm>
 
 #include "app/explaining/explain/obstacle_words.h"
-#include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/ring.h"
 #include "app/simulation/fact_words/difference.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace explain {
@@ -14,10 +13,10 @@ using words::tr;
 
 MomentWords moment_words(const session::Milestone& moment) {
   using session::MilestoneKind;
-  const std::string name = scene::node_label(moment.node);
+  const std::string name = words::node_label(moment.node);
   switch (moment.kind) {
     case MilestoneKind::kLeader:
-      return {tr("{1} leads term {2}", name, scene::term_text(moment.term)), ""};
+      return {tr("{1} leads term {2}", name, words::term_text(moment.term)), ""};
     case MilestoneKind::kCut:
       return {tr("The network is cut"), moment.text};
     case MilestoneKind::kHeal:
@@ -36,8 +35,8 @@ MomentWords moment_words(const session::Milestone& moment) {
       return {tr("{1} compacts its log", name),
               tr("a snapshot replaces the entries up to {1}", moment.index.value)};
     case MilestoneKind::kSnapshotSent:
-      return {tr("{1} sends {2} a snapshot", name, scene::node_label(moment.peer)),
-              tr("{1} needs entries that {2} has compacted", scene::node_label(moment.peer), name)};
+      return {tr("{1} sends {2} a snapshot", name, words::node_label(moment.peer)),
+              tr("{1} needs entries that {2} has compacted", words::node_label(moment.peer), name)};
     case MilestoneKind::kSnapshotInstalled:
       return {tr("{1} installs a snapshot", name),
               tr("a snapshot replaces the entries up to {1}", moment.index.value)};

@@ -2,15 +2,14 @@
 
 #include <variant>
 
-#include "app/pictures/scene/entry_label.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
 
 namespace explain {
 namespace {
 
-using scene::node_label;
+using words::node_label;
 using words::tr;
 
 struct MoveWords {
@@ -58,14 +57,14 @@ struct MoveWords {
  private:
   std::string arrives() const {
     if (found == nullptr) return "";
-    std::string words = scene::message_words(*found);
+    std::string words = words::message_words(*found);
     if (found->message != nullptr && !found->message->entries.empty()) {
       words::Phrase list;
       for (const raft::EntryPtr& entry : found->message->entries)
-        list = words::with_item(list, words::Phrase::as_is(scene::entry_label(*entry)));
+        list = words::with_item(list, words::Phrase::as_is(words::entry_label(*entry)));
       words = list.text();
     }
-    return tr("{1} to {2}: {3}", scene::endpoint_name(found->from), scene::endpoint_name(found->to),
+    return tr("{1} to {2}: {3}", words::endpoint_name(found->from), words::endpoint_name(found->to),
               words);
   }
 };

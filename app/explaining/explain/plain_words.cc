@@ -1,6 +1,7 @@
 #include "app/explaining/explain/plain_words.h"
 
 #include "app/explaining/explain/obstacle_words.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/words/lists.h"
 #include "kv/server.h"
@@ -60,7 +61,7 @@ words::Narration ending_words(const sim::Fact& fact, const sim::Ending& ending) 
 }
 
 std::string way(const sim::Endpoint& from, const sim::Endpoint& to, bool both) {
-  return scene::endpoint_name(from) + (both ? "–" : "→") + scene::endpoint_name(to);
+  return words::endpoint_name(from) + (both ? "–" : "→") + words::endpoint_name(to);
 }
 
 // True for `cut n3 *` and `mend n3 *`.
@@ -117,13 +118,13 @@ words::Narration plain_words(const sim::Fact& fact) {
   if (const auto* ending = std::get_if<sim::Ending>(&fact.detail))
     return ending_words(fact, *ending);
   if (std::holds_alternative<sim::AsksAgain>(fact.detail)) {
-    return {phrase("{1} will ask again", scene::endpoint_name(fact.to)),
+    return {phrase("{1} will ask again", words::endpoint_name(fact.to)),
             phrase("{1} says that the request's entry was replaced", fact.from.node),
             "",
             {}};
   }
   if (const auto* again = std::get_if<sim::TriesAgain>(&fact.detail)) {
-    return {phrase("{1} sends its request r{2} again, to {3}", scene::endpoint_name(fact.from),
+    return {phrase("{1} sends its request r{2} again, to {3}", words::endpoint_name(fact.from),
                    again->request, fact.to.node),
             phrase("{1} did not answer in time", again->silent),
             "",

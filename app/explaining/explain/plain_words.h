@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/target.h"
 #include "app/simulation/cluster/fact.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/session.h"

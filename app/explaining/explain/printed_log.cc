@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "app/explaining/explain/event_log.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/fact_words/note.h"
 
 namespace explain {
@@ -16,8 +16,8 @@ namespace {
 bool is_inside_letter(char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U; }
 
 Phrase received(const session::Printed& printed) {
-  const std::string to = scene::node_label(printed.node),
-                    from = scene::endpoint_name(printed.during.from);
+  const std::string to = words::node_label(printed.node),
+                    from = words::endpoint_name(printed.during.from);
   const std::string_view type = printed.during.message_type;
   if (type == "vote")
     return phrase("{1} asks {2} for its vote, term {3}", from, to, printed.during.term);

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/fact_words/labels.h"
 #include "kv/command.h"
 
 namespace explain {
@@ -47,7 +47,7 @@ Phrase named_or_counted(const sim::ClusterView& view, std::uint64_t count,
                         const raft::EntryPtr& one) {
   if (count != 1) return phrase("{1} entries", count);
   constexpr std::size_t kShort = 10;
-  const std::string label = one == nullptr ? "" : scene::entry_label(*one);
+  const std::string label = one == nullptr ? "" : words::entry_label(*one);
   if (label.empty() || label.size() > kShort) return phrase("{1} entry", count);
   return has_other_copy(view, *one) ? phrase("its copy of {1}", label) : Phrase::as_is(label);
 }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/pictures/scene/fact_sign.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/narrate.h"

@@ -4,11 +4,10 @@
 #include <variant>
 #include <vector>
 
-#include "app/pictures/scene/entry_label.h"
-#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/logs.h"
-#include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
@@ -16,14 +15,14 @@
 namespace explain {
 namespace {
 
-using scene::node_label;
 using sim::NodeState;
 using sim::RoleName;
+using words::node_label;
 using words::tr;
 using NodeList = std::vector<const sim::NodeView*>;
 
 std::string term_of(const sim::NodeView& node) {
-  return scene::figure_text(node.term.value, node.unknown.term);
+  return words::figure_text(node.term.value, node.unknown.term);
 }
 
 std::string names(const NodeList& nodes) {
@@ -102,8 +101,8 @@ struct Label {
     const sim::MessageSelector& message = command.message;
     if (message.from == sim::Endpoint{} || message.to == sim::Endpoint{})
       return tr("Deliver a message");
-    return tr("Deliver {1}'s message to {2}", scene::endpoint_name(message.from),
-              scene::endpoint_name(message.to));
+    return tr("Deliver {1}'s message to {2}", words::endpoint_name(message.from),
+              words::endpoint_name(message.to));
   }
   std::string operator()(const sim::Request& command) const {
     if (command.operation != sim::Operation::kPut && command.operation != sim::Operation::kGet)
@@ -148,7 +147,7 @@ std::string cluster_sentence(const sim::ClusterView& view) {
 std::string node_standing(const sim::ClusterView& view, const sim::NodeView& node) {
   if (node.state != NodeState::kUp || node.role == RoleName::kLearner ||
       node.role == RoleName::kNone)
-    return scene::role_label(node);
+    return words::role_label(node);
   if (node.role == RoleName::kLeader)
     return tr(scene::leads_in_vain(view, node) ? "leads without a majority" : "leads");
   if (node.role != RoleName::kFollower) return tr("asks for votes");
@@ -171,7 +170,7 @@ EntrySentences entry_sentences(const sim::ClusterView& view, const sim::NodeView
     return {};
   const raft::EntryPtr entry = node.log->entry({index});
   if (entry == nullptr) return {};
-  const std::string name = scene::entry_label(*entry);
+  const std::string name = words::entry_label(*entry);
   const raft::Term committed = analysis::committed_term(view, {index});
   const std::uint64_t disks = analysis::holders_of(view, {{index}, entry->term}).stored.size();
   // After a violation, the newest leader's commits can end before an entry that others have

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <span>
 
-#include "app/pictures/scene/display_list.h"
+#include "app/support/characters/printable.h"
 #include "raft/message.h"
 
 namespace explain {
@@ -102,7 +102,7 @@ std::string number_text(Says says, std::uint64_t number) {
 // Returns the bytes in quotes if they are a short text, or else an empty string.
 std::string spelt(std::string_view bytes) {
   constexpr std::size_t kMost = 40;
-  if (bytes.size() > kMost || !scene::is_plain(bytes)) return "";
+  if (bytes.size() > kMost || !characters::is_plain(bytes)) return "";
   return "\"" + std::string(bytes) + "\"";
 }
 

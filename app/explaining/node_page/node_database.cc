@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/words/tr.h"
 #include "kv/command.h"
@@ -67,7 +67,7 @@ TableLine line_of_row(TableKind table, const StoredRow& row) {
   const auto* type = std::get_if<std::uint64_t>(&row[3]);
   constexpr auto kLastType = static_cast<std::uint64_t>(raft::EntryType::kConfChangeV2);
   if (data == nullptr || type == nullptr || *type > kLastType) return line;
-  line.cells.back() = scene::entry_label({{}, {}, static_cast<raft::EntryType>(*type), *data});
+  line.cells.back() = words::entry_label({{}, {}, static_cast<raft::EntryType>(*type), *data});
   line.bytes = data->size();
   return line;
 }

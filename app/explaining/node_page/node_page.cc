@@ -2,11 +2,9 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/node_glyph.h"
-#include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/timers.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace explain {
@@ -28,9 +26,9 @@ class ValueList {
 
   void add_volatile(NodeField field, std::string label, std::string memory, sim::Untold untold) {
     NodeValue value{field, std::move(label), {std::move(memory)}, {tr("not stored"), false}};
-    if (untold) value.memory = {scene::figure_text(0, untold)};
+    if (untold) value.memory = {words::figure_text(0, untold)};
     if (database_ != nullptr && !has_memory(node_)) value.memory = {tr("lost"), false};
-    if (hides_crash(node_)) value.disk = {scene::figure_text(0, sim::Untold::covered())};
+    if (hides_crash(node_)) value.disk = {words::figure_text(0, sim::Untold::covered())};
     values.push_back(std::move(value));
   }
 
@@ -40,7 +38,7 @@ class ValueList {
     if (database_ == nullptr) return;
     NodeValue& value = values.back();
     if (untold.is_covered() || hides_crash(node_)) {
-      value.disk = {scene::figure_text(0, sim::Untold::covered())};
+      value.disk = {words::figure_text(0, sim::Untold::covered())};
     } else if (const auto& stored = database_->stored(); !stored) {
       value.disk = {stored.error().code == Code::kNotFound ? tr("no file") : tr("damaged"), false};
     } else {
@@ -84,8 +82,8 @@ std::vector<NodeValue> node_values(const sim::ClusterView& view, const sim::Node
   ValueList list(node, database);
   list.add_stored(NodeField::kTerm, tr("term"), text(node.term), text(disk.hard_state.term),
                   unknown.term);
-  list.add_stored(NodeField::kVote, tr("vote"), scene::node_label(node.vote),
-                  scene::node_label(disk.hard_state.vote), unknown.vote);
+  list.add_stored(NodeField::kVote, tr("vote"), words::node_label(node.vote),
+                  words::node_label(disk.hard_state.vote), unknown.vote);
   if (node.first.value > 1 && !unknown.last)
     list.add_stored(NodeField::kFirst, tr("compacted to"), text(raft::previous_index(node.first)),
                     text(raft::previous_index(disk.first)), {});
@@ -102,7 +100,7 @@ std::vector<NodeValue> node_values(const sim::ClusterView& view, const sim::Node
                   unknown.commit);
   list.add_stored(NodeField::kApplied, tr("applied"), text(node.applied), text(disk.applied),
                   unknown.applied);
-  list.add_volatile(NodeField::kLeader, tr("leader"), scene::node_label(node.leader),
+  list.add_volatile(NodeField::kLeader, tr("leader"), words::node_label(node.leader),
                     unknown.leader);
   add_timer_value(list, view, node);
   return std::move(list.values);
@@ -115,8 +113,8 @@ bool follows_leader(const sim::NodeView& node) {
 }
 
 std::string node_standing(const sim::NodeView& node) {
-  if (!follows_leader(node)) return scene::role_label(node);
-  return tr("follower of {1}", scene::node_label(node.leader));
+  if (!follows_leader(node)) return words::role_label(node);
+  return tr("follower of {1}", words::node_label(node.leader));
 }
 
 std::string synced_words(const NodeDatabase& database) {

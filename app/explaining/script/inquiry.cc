@@ -8,8 +8,8 @@
 #include "app/explaining/explain/answers.h"
 #include "app/explaining/script/refusal_words.h"
 #include "app/explaining/why/breaches.h"
-#include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/halts.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/printed.h"
@@ -35,7 +35,7 @@ raft::NodeId node_of_failed_core(const session::Session& session,
 }
 
 Inquiry::Inquiry(const session::Recording& recording, const Run& run)
-    : lines_(run.lines), verdict_(*run.verdict), lives_(scene::entry_label) {
+    : lines_(run.lines), verdict_(*run.verdict), lives_(words::entry_label) {
   const std::optional<check::Violation>& violation = verdict_.violation;
   explanation_.at = violation ? sim::Position{violation->at, violation->event} : verdict_.end;
   explanation_.reasons = {

@@ -7,9 +7,9 @@
 #include "app/explaining/explain/headline.h"
 #include "app/explaining/script/refusal_words.h"
 #include "app/explaining/why/question.h"
-#include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace script {
 
@@ -59,7 +59,7 @@ std::string index_and_term(const raft::Entry& entry) {
 
 // A write that its client sends again is not lost. Only its entry is.
 Phrase loss_result(const raft::Entry& entry, const sim::Cluster& cluster) {
-  const Phrase label = explain::whole_or(scene::entry_label(entry), {});
+  const Phrase label = explain::whole_or(words::entry_label(entry), {});
   if (!label.empty() && analysis::is_lost_for_good(cluster.view().requests, entry))
     return phrase("{1} is lost", label);
   return phrase("{1} is removed", index_and_term(entry));

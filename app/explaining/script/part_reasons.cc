@@ -5,11 +5,11 @@
 #include <optional>
 #include <variant>
 
-#include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/convergence.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/outlook.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/convergence_words.h"
 #include "app/simulation/scenario/node_number.h"
@@ -180,7 +180,7 @@ class QuestionChooser {
          at <= node.last; ++at.value) {
       if (const raft::EntryPtr entry = analysis::entry_at(node, at))
         list = words::with_item(list, Phrase::as_is(why::print({at, entry->term}) + " (" +
-                                                    scene::entry_label(*entry) + ")"));
+                                                    words::entry_label(*entry) + ")"));
     }
     if (!list.empty()) clauses_.push_back(phrase("{1}'s log ends with {2}", node.id, list));
   }

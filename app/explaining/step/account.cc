@@ -5,7 +5,6 @@
 #include "app/explaining/explain/plain_words.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/step/parts.h"
-#include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/words/tr.h"
 #include "kv/difference.h"
@@ -143,8 +142,7 @@ void tell_quiet_event(Account& account, const std::optional<sim::Due>& due,
 
 void tell_event(Account& account, const session::Session& session,
                 const std::optional<sim::Due>& due, const std::deque<sim::Fact>& facts) {
-  std::optional<scene::Told> told =
-      explain::network_told(session.milestones(), account.at, account.at.events);
+  auto told = explain::network_told(session.milestones(), account.at, account.at.events);
   if (!told) told = explain::narration(facts, explain::plain_words);
   account.what = told->what;
   account.why = told->why;

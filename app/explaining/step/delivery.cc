@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/simulation/analysis/messages.h"
 #include "kv/server.h"
 #include "raft/raft.h"
 
@@ -18,7 +18,7 @@ Delivery::Delivery(const sim::Cluster& before, const sim::MessageView& message)
 void Delivery::await_reply() {
   constexpr int kMostWrites = 64;
   handles_ = false;
-  if (end() == nullptr || scene::is_reply_type(end()->message_type)) return;
+  if (end() == nullptr || analysis::is_reply_type(end()->message_type)) return;
   for (int writes = 0; writes < kMostWrites && (stores_chunk_ || reply() == nullptr); ++writes) {
     if (!copy_.execute(sim::Sync{to_})) break;
   }
@@ -94,10 +94,10 @@ void Delivery::checked(const kv::RuleCheck& check) {
 }
 
 const sim::Fact* reply_to(const std::deque<sim::Fact>& facts, const sim::Fact& arrival) {
-  if (scene::is_reply_type(arrival.message_type)) return nullptr;
+  if (analysis::is_reply_type(arrival.message_type)) return nullptr;
   for (auto fact = analysis::fact_after(facts, arrival.id); fact != facts.end(); ++fact) {
     if (fact->kind != sim::FactKind::kSend || fact->from != arrival.to ||
-        fact->to != arrival.from || !scene::is_reply_type(fact->message_type))
+        fact->to != arrival.from || !analysis::is_reply_type(fact->message_type))
       continue;
     const sim::Fact* cause = analysis::arrival_before(facts, fact->cause);
     if (cause != nullptr && cause->id == arrival.id) return &*fact;

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "app/explaining/step/parts.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "raft/read_index.h"
 
 namespace step {
@@ -97,7 +97,7 @@ Input apply_input(const sim::NodeView& node) {
 }
 
 Input client_input(const sim::Due& due) {
-  const std::string client = scene::endpoint_name({raft::kNoNode, due.subject});
+  const std::string client = words::endpoint_name({raft::kNoNode, due.subject});
   if (due.request == 0) return {Input::Kind::kTimer, phrase("the end of {1}'s pause", client)};
   return {
       Input::Kind::kTimer,
@@ -162,7 +162,7 @@ std::vector<Field> sent_fields(const raft::Message& message) {
 Input message_input(const sim::MessageView& message) {
   Input input{message.from.client != 0 ? Input::Kind::kRequest : Input::Kind::kMessage,
               phrase("{1} m{2} from {3} to {4}", message.type, message.id,
-                     scene::endpoint_name(message.from), scene::endpoint_name(message.to)),
+                     words::endpoint_name(message.from), words::endpoint_name(message.to)),
               {},
               message.id,
               std::string(message.type),

@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "app/explaining/step/parts.h"
-#include "app/pictures/scene/fact_sign.h"
-#include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/simulation/analysis/messages.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace step {
 namespace {
@@ -58,14 +58,14 @@ const sim::Fact* request_of(const std::deque<sim::Fact>& facts, const sim::Fact&
          fact->cause < fact->id)
     fact = analysis::find_fact(facts, fact->cause);
   const bool asks = fact != nullptr && fact->kind == sim::FactKind::kReceive &&
-                    fact->from == reply.to && !scene::is_reply_type(fact->message_type);
+                    fact->from == reply.to && !analysis::is_reply_type(fact->message_type);
   return asks ? fact : nullptr;
 }
 
 }  // namespace
 
 Link sent_link(const sim::Endpoint& sender, const sim::Position& made, std::uint64_t left) {
-  const std::string name = scene::endpoint_name(sender);
+  const std::string name = words::endpoint_name(sender);
   if (left == made.events) return {made, phrase("{1} in event {2}", name, left)};
   return {made, phrase("{1} in event {2}; it left in event {3}", name, made.events, left)};
 }
@@ -84,8 +84,8 @@ Link end_link(const sim::Position& at, bool lost, bool expected) {
 }
 
 Phrase outgoing_title(std::string_view type, std::uint64_t message, const sim::Endpoint& to) {
-  return message == 0 ? phrase("{1} → {2}", type, scene::endpoint_name(to))
-                      : phrase("{1} m{2} to {3}", type, message, scene::endpoint_name(to));
+  return message == 0 ? phrase("{1} → {2}", type, words::endpoint_name(to))
+                      : phrase("{1} m{2} to {3}", type, message, words::endpoint_name(to));
 }
 
 Phrase arrival_words(const Input& input, std::optional<bool> refusal) {

@@ -3,7 +3,6 @@
 #include <array>
 
 #include "app/explaining/step/hit_parts.h"
-#include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/support/words/tr.h"
 

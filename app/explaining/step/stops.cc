@@ -5,7 +5,7 @@
 
 #include "app/explaining/step/hit_parts.h"
 #include "app/explaining/trace_run/trace_run.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/world.h"
 #include "app/support/words/tr.h"
@@ -199,7 +199,7 @@ std::size_t HitFinder::count(std::size_t stop, raft::NodeId node) const {
 
 std::string HitFinder::words(const Hit& hit) const {
   if (hit.stop >= kStopKinds) return texts_[hit.stop - kStopKinds];
-  return words::tr(stop_kinds()[hit.stop].mark, scene::node_label(hit.node));
+  return words::tr(stop_kinds()[hit.stop].mark, words::node_label(hit.node));
 }
 
 std::optional<Hit> HitFinder::previous(const Stops& stops, std::uint64_t event) const {

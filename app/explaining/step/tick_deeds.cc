@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "app/explaining/step/tick_parts.h"
-#include "app/pictures/scene/entry_label.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/lists.h"
 #include "kv/command.h"
 
@@ -22,7 +22,7 @@ std::string short_put_label(const raft::Entry& entry) {
   const auto command = kv::decode(entry.data);
   const bool fits = command && command->op == kv::Op::kPut &&
                     command->key.size() + command->value.size() <= kLongest;
-  return fits ? scene::entry_label(entry) : "";
+  return fits ? words::entry_label(entry) : "";
 }
 
 class DeedFinder {

@@ -8,7 +8,6 @@
 #include "app/explaining/step/hit_parts.h"
 #include "app/explaining/trace_run/trace_node.h"
 #include "app/explaining/trace_run/trace_run.h"
-#include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/checks/trace_doubts.h"
 

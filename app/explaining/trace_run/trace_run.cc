@@ -7,7 +7,7 @@
 #include "app/explaining/explain/violation_lines.h"
 #include "app/explaining/trace_run/trace_node.h"
 #include "app/explaining/trace_run/trace_words.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/checks/trace_differences.h"
 #include "app/simulation/session/milestones.h"
@@ -406,7 +406,7 @@ void TraceRun::State::build_view() {
     flight.due = end.at;
     flight.cause = sent.id;
     flight.refusal = !sent.core.granted;
-    flight.answer_unknown = scene::is_reply_type(flight.type) && !sent.has_core;
+    flight.answer_unknown = analysis::is_reply_type(flight.type) && !sent.has_core;
     if (flight.answer_unknown) flight.text = "its answer is not told";
     if (end.known == FactKind::kDrop) flight.fate = sim::Fate::kLostOnWay;
     if (auto content = content_of(records[place], flight))

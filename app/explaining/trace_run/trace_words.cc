@@ -1,7 +1,7 @@
 #include "app/explaining/trace_run/trace_words.h"
 
 #include "app/explaining/explain/causes.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/shortened.h"
 
 namespace explain {
@@ -23,7 +23,7 @@ Phrase name(const std::optional<raft::NodeId>& node) {
 
 Phrase name(const sim::Endpoint& end) {
   if (end.node != raft::kNoNode) return phrase("{1}", end.node);
-  return end == sim::Endpoint{} ? phrase("somebody") : Phrase::as_is(scene::endpoint_name(end));
+  return end == sim::Endpoint{} ? phrase("somebody") : Phrase::as_is(words::endpoint_name(end));
 }
 
 Phrase role(const TraceRecord& record) {

@@ -2,7 +2,6 @@
 
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
-#include "app/pictures/scene/fact_sign.h"
 
 namespace why {
 namespace {

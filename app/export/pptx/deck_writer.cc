@@ -6,6 +6,7 @@
 #include "app/export/pptx/masters.h"
 #include "app/export/pptx/slide_xml.h"
 #include "app/export/pptx/text_xml.h"
+#include "app/support/characters/printable.h"
 #include "app/support/characters/unicode.h"
 
 namespace exporter::pptx {
@@ -13,7 +14,7 @@ namespace {
 
 // Office keeps at most 255 characters of a title or of a section's name.
 std::string property_text(std::string_view text) {
-  return literal_for_office(characters::beginning(scene::printable(text), 255));
+  return literal_for_office(characters::beginning(characters::printable(text), 255));
 }
 
 // They have no date and no author, so that the bytes repeat.

@@ -4,6 +4,7 @@
 
 #include "app/export/pptx/arial_widths.h"
 #include "app/support/characters/line_breaks.h"
+#include "app/support/characters/printable.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/words/tr.h"
 
@@ -38,7 +39,7 @@ int font_units_of(char32_t code, scene::Face face, bool bold) {
 }  // namespace
 
 bool has_chinese(std::string_view text) {
-  if (scene::is_plain(text)) return false;
+  if (characters::is_plain(text)) return false;
   for (std::string_view one; !text.empty(); text.remove_prefix(one.size())) {
     one = characters::bytes_at(text, 0);
     if (is_square(one)) return true;
@@ -54,7 +55,7 @@ bool ScriptChanges::at(std::string_view character) {
 }
 
 std::string tight_label(std::string_view text, scene::Face face) {
-  if (face == scene::Face::kMono || scene::is_plain(text)) return std::string(text);
+  if (face == scene::Face::kMono || characters::is_plain(text)) return std::string(text);
   std::string tight;
   ScriptChanges changes;
   for (std::string_view one; !text.empty(); text.remove_prefix(one.size())) {

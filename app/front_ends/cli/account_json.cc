@@ -1,7 +1,7 @@
 #include "app/explaining/explain/entry_words.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/output.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/json_writer.h"
 
 namespace cli {
@@ -56,7 +56,7 @@ json::Object input_json(const step::Input& input) {
   json::Object out{{"kind", step::kind_name(input.kind)}, {"text", input.title.english()}};
   if (input.message != 0) {
     out.add("message", input.message).add("type", input.type);
-    out.add("from", scene::endpoint_name(input.from)).add("to", scene::endpoint_name(input.to));
+    out.add("from", words::endpoint_name(input.from)).add("to", words::endpoint_name(input.to));
   }
   out.add("fields", fields_json(input.fields));
   out.add("written", input.written.empty() ? nullptr : json::Value(fields_json(input.written)));

@@ -3,8 +3,7 @@
 #include "app/explaining/explain/violation_lines.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/output.h"
-#include "app/pictures/scene/entry_label.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace cli {
 namespace {
@@ -52,7 +51,7 @@ void print_state_after(const std::string& name, const step::NodeAccount& node) {
   if (!node.state.empty()) print_line("\n" + name + " after this event");
   print_named_values("", node.state);
   for (const step::PeerState& peer : node.progress) {
-    print_line("  " + scene::node_label(peer.node) + ": match " + told(peer.match) + ", next " +
+    print_line("  " + words::node_label(peer.node) + ": match " + told(peer.match) + ", next " +
                told(peer.next));
   }
 }
@@ -95,7 +94,7 @@ void print_log_state(const std::string& name, const step::LogState& log) {
        i < log.entries.size(); ++i) {
     const raft::Entry& entry = *log.entries[i];
     entries += "  " + std::to_string(entry.index.value) + ":" + std::to_string(entry.term.value) +
-               " " + scene::entry_label(entry);
+               " " + words::entry_label(entry);
   }
   print_line("\nRaftLog of " + name);
   print_line(markers);
@@ -103,7 +102,7 @@ void print_log_state(const std::string& name, const step::LogState& log) {
 }
 
 void print_node_account(const step::NodeAccount& node) {
-  const std::string name = scene::node_label(node.node);
+  const std::string name = words::node_label(node.node);
   print_checked_rules("what " + name + " checks", node.rules);
   if (!node.changes.empty()) print_line("\nwhat changed on " + name);
   for (const step::Change& change : node.changes) {

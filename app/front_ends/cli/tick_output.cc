@@ -7,8 +7,7 @@
 
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/output.h"
-#include "app/pictures/scene/entry_label.h"
-#include "app/pictures/scene/log_cells.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/characters/shortened.h"
 
@@ -26,8 +25,8 @@ std::vector<std::string> stop_names_in(const step::HitFinder& finder, std::uint6
 
 std::string changed_entry_text(const raft::EntryPtr& entry) {
   if (entry == nullptr) return "none";
-  return std::to_string(entry->index.value) + ":" + scene::term_text(entry->term) + " " +
-         scene::entry_label(*entry);
+  return std::to_string(entry->index.value) + ":" + words::term_text(entry->term) + " " +
+         words::entry_label(*entry);
 }
 
 void print_node_change(const analysis::NodeChange& node) {

@@ -13,6 +13,7 @@
 #include "app/presenting/caption.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"
@@ -23,7 +24,7 @@
 namespace pages {
 namespace {
 
-using scene::node_label;
+using words::node_label;
 using words::tr;
 
 Result<session::Session> led_cluster() {

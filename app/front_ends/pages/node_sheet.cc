@@ -7,16 +7,16 @@
 #include "app/explaining/explain/sentences.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
-#include "app/pictures/scene/log_cells.h"
 #include "app/presenting/offers.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/tr.h"
 
 namespace pages {
 namespace {
 
-using scene::node_label;
 using sim::NodeState;
+using words::node_label;
 using words::tr;
 
 // One button for all of the offers, or nothing if they are not possible.
@@ -44,8 +44,8 @@ std::string disk_html(const sim::NodeView& node) {
       text_in("small", "", tr("What its disk keeps")) +
           text_in("span", "",
                   tr("Term {1}, its vote ({2}), and its log up to index {3}.",
-                     scene::figure_text(node.term.value, node.unknown.term), node_label(node.vote),
-                     scene::figure_text(node.last.value, node.unknown.last))));
+                     words::figure_text(node.term.value, node.unknown.term), node_label(node.vote),
+                     words::figure_text(node.last.value, node.unknown.last))));
 }
 
 std::string decisions_html(session::Session& session, raft::NodeId node) {

@@ -9,7 +9,7 @@
 #include "app/explaining/explain/answers.h"
 #include "app/front_ends/pages/canvas.h"
 #include "app/front_ends/pages/html.h"
-#include "app/pictures/scene/log_cells.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/support/words/tr.h"
 
@@ -17,7 +17,7 @@ namespace pages {
 namespace {
 
 using lesson::Coverable;
-using scene::figure_text;
+using words::figure_text;
 using words::tr;
 // The first row holds the heads. The first cell of each other row names that row.
 using Table = std::vector<std::vector<std::string>>;
@@ -115,11 +115,11 @@ std::string nodes_table(const sim::ClusterView& view, const Section& section) {
     const sim::Unknown& hidden = node.unknown;
     const bool waits = !disks && node.timer && node.role != sim::RoleName::kLeader;
     table.push_back(
-        {scene::node_label(node.id), scene::role_label(node),
+        {words::node_label(node.id), words::role_label(node),
          figure_text(node.term.value, hidden.term),
          hidden.vote                  ? "?"
          : node.vote == raft::kNoNode ? kNothing
-                                      : scene::node_label(node.vote),
+                                      : words::node_label(node.vote),
          figure_text(node.last.value, hidden.last), figure_text(node.durable.value, hidden.durable),
          figure_text(node.commit.value, hidden.commit),
          figure_text(node.applied.value, hidden.applied),
@@ -150,7 +150,7 @@ std::string stores_table(const sim::ClusterView& view, bool pictured) {
   table[0].insert(table[0].end(), keys.begin(), keys.end());
   for (const sim::NodeView& node : view.nodes) {
     table.push_back(
-        {scene::node_label(node.id), figure_text(node.applied.value, node.unknown.applied)});
+        {words::node_label(node.id), figure_text(node.applied.value, node.unknown.applied)});
     for (const std::string& key : keys) {
       const auto row = node.rows->find(key);
       table.back().push_back(node.unknown.store        ? "?"
@@ -181,7 +181,7 @@ std::string requests_table(session::Session& run, const sim::ClusterView& view,
       heard = answer.value + ", " + heard;
     table.push_back({"r" + std::to_string(request.id), "c" + std::to_string(request.client),
                      sim::describe(request.request),
-                     answer.node == raft::kNoNode ? kNothing : scene::node_label(answer.node),
+                     answer.node == raft::kNoNode ? kNothing : words::node_label(answer.node),
                      heard});
   }
   return table_html(tr("The clients' requests"), table);

@@ -21,6 +21,7 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/for_class/content.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
@@ -42,14 +43,14 @@ using words::tr;
 constexpr std::size_t kEvents = 12;
 
 std::string of_node(const sim::NodeView& node) {
-  const std::string name = scene::node_label(node.id);
+  const std::string name = words::node_label(node.id);
   if (node.state == sim::NodeState::kDown) return tr("{1} is down.", name);
   if (node.state == sim::NodeState::kHalted) return tr("{1} has halted.", name);
   if (node.unknown != sim::Unknown{})  // the node comes from a trace that lacks some values
     return tr("{1}: {2}, term {3}, log up to {4}, committed up to {5}.", name,
-              scene::role_label(node), scene::figure_text(node.term.value, node.unknown.term),
-              scene::figure_text(node.last.value, node.unknown.last),
-              scene::figure_text(node.commit.value, node.unknown.commit));
+              words::role_label(node), words::figure_text(node.term.value, node.unknown.term),
+              words::figure_text(node.last.value, node.unknown.last),
+              words::figure_text(node.commit.value, node.unknown.commit));
   const std::string term = std::to_string(node.term.value), last = std::to_string(node.last.value),
                     commit = std::to_string(node.commit.value);
   if (node.state == sim::NodeState::kPaused)
@@ -59,7 +60,7 @@ std::string of_node(const sim::NodeView& node) {
     return tr("{1} leads term {2}: log up to {3}, committed up to {4}.", name, term, last, commit);
   if (node.leader != raft::kNoNode)
     return tr("{1} follows {2} in term {3}: log up to {4}, committed up to {5}.", name,
-              scene::node_label(node.leader), term, last, commit);
+              words::node_label(node.leader), term, last, commit);
   return tr("{1} knows no leader in term {2}: log up to {3}, committed up to {4}.", name, term,
             last, commit);
 }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "app/support/characters/printable.h"
+
 namespace class_picture {
 namespace {
 
@@ -24,8 +26,8 @@ scene::Style style_of(const Type& type, float scale) {
 
 float Ruler::width(std::string_view text, float size, Font font) const {
   const scene::Style style = style_of({.size = size, .font = font}, scale_);
-  if (scene::is_plain(text)) return measure_->width_in(text, style) / scale_;
-  return measure_->width_in(scene::printable(text), style) / scale_;
+  if (characters::is_plain(text)) return measure_->width_in(text, style) / scale_;
+  return measure_->width_in(characters::printable(text), style) / scale_;
 }
 
 Brush::Brush(scene::DisplayList& list, const Palette& palette, Marks& marks, Point origin,

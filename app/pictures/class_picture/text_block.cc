@@ -5,6 +5,7 @@
 
 #include "app/pictures/scene/parts.h"
 #include "app/support/characters/line_breaks.h"
+#include "app/support/characters/printable.h"
 #include "app/support/characters/table_measure.h"
 #include "app/support/characters/unicode.h"
 
@@ -30,7 +31,7 @@ std::vector<std::string_view> parts_of(std::string_view text, float room,
 
 bool is_tidy_line(const Run& run) {
   const std::string& text = run.text;
-  return !text.empty() && text.front() != ' ' && text.back() != ' ' && scene::is_plain(text);
+  return !text.empty() && text.front() != ' ' && text.back() != ' ' && characters::is_plain(text);
 }
 
 Font font_of_run(const Run& run, Font usual) {

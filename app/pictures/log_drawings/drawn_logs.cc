@@ -5,6 +5,7 @@
 
 #include "app/checking/drawn/edit.h"
 #include "app/pictures/scene/log_cells.h"
+#include "app/support/characters/printable.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/exercises/practice.h"
 #include "raft/node_name.h"
@@ -117,7 +118,7 @@ void draw_fields(const scene::Pen& pen, const DrawnLogs& logs, const DrawnLayout
                        : scene::Paint{.fill = pen.t.sunken, .stroke = pen.t.divider, .width = 1});
     const Style style{.size = std::min(0.44F * layout.row, box.w / 2.8F),
                       .color = pen.t.ink,
-                      .face = scene::is_plain(text) ? Face::kMono : Face::kSans,
+                      .face = characters::is_plain(text) ? Face::kMono : Face::kSans,
                       .anchor = Anchor::kMiddle};
     pen.list.text(box.x + box.w / 2, y + 0.36F * style.size, text, style);
   }

@@ -7,8 +7,8 @@ raftarium_library(scene
   departures.cc
   display_list.cc
   drift.cc
-  entry_label.cc
   fact_sign.cc
+  fitted_label.cc
   glyphs.cc
   history.cc
   island_layout.cc
@@ -30,7 +30,6 @@ raftarium_library(scene
   ring_messages.cc
   ring_multitude.cc
   ring_pointed.cc
-  ring_words.cc
   seats.cc
   sequence.cc
   sequence_arrows.cc

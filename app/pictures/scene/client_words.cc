@@ -5,6 +5,7 @@
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/request_state.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 #include "kv/server.h"
 
@@ -75,9 +76,9 @@ ShownClients shown_clients(const sim::ClusterView& view, std::uint64_t told_requ
 }
 
 ClientWords client_words(const sim::ClusterView& view, const sim::RequestView& request) {
-  ClientWords out{endpoint_name({{}, request.client}), wish_words(request.request), "", ""};
+  ClientWords out{words::endpoint_name({{}, request.client}), wish_words(request.request), "", ""};
   if (const auto wait = analysis::wait_of(view, request)) {
-    const std::string asked = node_label(request.asked);
+    const std::string asked = words::node_label(request.asked);
     const bool lost = analysis::is_attempt_lost(view, request);
     out.first = tr(lost ? "asked {1}, no answer" : "asked {1}", asked);
     if (request.backing_off)
@@ -91,10 +92,10 @@ ClientWords client_words(const sim::ClusterView& view, const sim::RequestView& r
     out.first = tr("gave up");
     out.second = tr("outcome unknown");
   } else if (request.outcome == sim::Outcome::kOk) {
-    out.first = tr("{1} answered:", node_label(request.answered));
+    out.first = tr("{1} answered:", words::node_label(request.answered));
     out.second = output_words(request);
   } else {
-    out.first = tr("{1} refused:", node_label(request.answered));
+    out.first = tr("{1} refused:", words::node_label(request.answered));
     out.second = client_refusal_words(request);
   }
   return out;

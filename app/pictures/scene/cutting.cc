@@ -4,6 +4,7 @@
 
 #include "app/pictures/scene/ring_parts.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -87,8 +88,8 @@ void draw_parting(const sim::ClusterView& view, const RingLayout& layout, const 
                     : tr("{1} of {2}", strength.tally.voters.have, strength.tally.voters.of));
     }
   } else {
-    words = tr("cuts {1} and {2} from each other", node_label(parting.links.front().first),
-               node_label(parting.links.front().second));
+    words = tr("cuts {1} and {2} from each other", words::node_label(parting.links.front().first),
+               words::node_label(parting.links.front().second));
   }
   const Style style{.size = 16, .color = theme.ink, .weight = 600, .anchor = Anchor::kMiddle};
   const float w = list.width(words, style) + 24;

@@ -6,7 +6,7 @@
 #include <cstring>
 
 #include "app/pictures/scene/parts.h"
-#include "app/support/characters/unicode.h"
+#include "app/support/characters/printable.h"
 
 namespace scene {
 namespace {
@@ -14,20 +14,6 @@ namespace {
 // A value may be as large as a mebibyte, so only its first bytes are measured and shown.
 constexpr std::size_t kMostTextBytes = 600;
 constexpr float kPi = 3.14159265358979f;
-
-// Returns true if printable() would change nothing.
-bool is_printable(std::string_view text) {
-  for (std::size_t at = 0; at < text.size();) {
-    if (text[at] >= 0x20 && text[at] < 0x7F) {
-      ++at;
-      continue;
-    }
-    const characters::Character character = characters::character_at(text, at);
-    if (character.bytes == 0 || characters::is_unseen(character.code)) return false;
-    at += character.bytes;
-  }
-  return true;
-}
 
 // Comparing bytes is much quicker than comparing floats. It tells 0 from -0, which only costs a
 // redraw.
@@ -59,10 +45,6 @@ bool overlaps_any(const Box& box, const std::vector<Box>& others) {
   });
 }
 
-bool is_plain(std::string_view text) {
-  return std::all_of(text.begin(), text.end(), [](char c) { return c >= 0x20 && c < 0x7F; });
-}
-
 Color Color::over(Color ground) const {
   const auto mixed = [this](std::uint8_t above, std::uint8_t below) {
     return static_cast<std::uint8_t>((above * a + below * (255 - a) + 127) / 255);
@@ -70,32 +52,9 @@ Color Color::over(Color ground) const {
   return {mixed(r, ground.r), mixed(g, ground.g), mixed(b, ground.b), 255};
 }
 
-std::string printable(std::string_view text) {
-  if (is_printable(text)) return std::string(text);
-  constexpr char kHex[] = "0123456789ABCDEF";
-  std::string out;
-  out.reserve(text.size());
-  while (!text.empty()) {
-    const std::string_view bytes = characters::bytes_at(text, 0);
-    const characters::Character character = characters::character_at(text, 0);
-    if (character.bytes > 1 && characters::is_unseen(character.code)) {
-      out += characters::unicode_escape(character.code);
-    } else if (character.bytes == 0 || characters::is_unseen(character.code)) {
-      const auto byte = static_cast<unsigned char>(text[0]);
-      out += "\\x";
-      out += kHex[byte >> 4];
-      out += kHex[byte & 15];
-    } else {
-      out += bytes;
-    }
-    text.remove_prefix(bytes.size());
-  }
-  return out;
-}
-
 std::string shortened(const TextMeasure& measure, std::string_view text, float room,
                       const Style& style) {
-  std::string clean = printable(text.substr(0, kMostTextBytes));
+  std::string clean = characters::printable(text.substr(0, kMostTextBytes));
   if (text.size() <= kMostTextBytes && measure.width_in(clean, style) <= room) return clean;
   std::size_t low = 0, high = clean.size();
   const float ellipsis = measure.width_in("…", style);
@@ -110,15 +69,6 @@ std::string shortened(const TextMeasure& measure, std::string_view text, float r
   while (low > 0 && low < clean.size() && (static_cast<unsigned char>(clean[low]) & 0xC0) == 0x80)
     --low;
   return clean.substr(0, low) + "…";
-}
-
-std::string grouped(std::uint64_t number) {
-  std::string digits = std::to_string(number);
-  for (std::size_t i = digits.size(); i > 3;) {
-    i -= 3;
-    digits.insert(i, " ");
-  }
-  return digits;
 }
 
 Point polar(float x, float y, float r, float degrees) {
@@ -233,8 +183,8 @@ float DisplayList::width(std::string_view text, const Style& style) const {
 }
 
 float DisplayList::text(float x, float y, std::string_view text, Style style) {
-  if (is_printable(text)) return add_text(x, y, text, width(text, style), style);
-  const std::string clean = printable(text);
+  if (characters::is_printable(text)) return add_text(x, y, text, width(text, style), style);
+  const std::string clean = characters::printable(text);
   return add_text(x, y, clean, width(clean, style), style);
 }
 
@@ -271,7 +221,7 @@ float DisplayList::runs(float x, float y, const std::vector<Run>& runs, Anchor a
 
 float DisplayList::text_within(float x, float y, std::string_view source, float room, Style style) {
   // Most texts fit, and then need no copy and no second measurement.
-  if (source.size() <= kMostTextBytes && is_printable(source)) {
+  if (source.size() <= kMostTextBytes && characters::is_printable(source)) {
     const float wide = width(source, style);
     if (wide <= room) return add_text(x, y, source, wide, style);
   }

@@ -188,15 +188,9 @@ class DisplayList {
   std::uint16_t part_ = 0;  // the part that is being drawn
 };
 
-// True for ASCII without control characters.
-bool is_plain(std::string_view text);
-// Replaces invisible characters and invalid UTF-8 with escapes such as \x0A.
-std::string printable(std::string_view text);
 // Returns as much of `text` as fits into `room`, with … at the end if it was cut.
 std::string shortened(const TextMeasure& measure, std::string_view text, float room,
                       const Style& style);
-// Groups the digits in threes: "18 442".
-std::string grouped(std::uint64_t number);
 // The point at `degrees` (0 = twelve o'clock, clockwise) on a circle.
 Point polar(float x, float y, float r, float degrees);
 // The corners of a regular polygon. The first corner lies at `degrees`.

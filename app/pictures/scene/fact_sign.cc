@@ -5,6 +5,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/analysis/messages.h"
 
 namespace scene {
 namespace {
@@ -34,7 +35,7 @@ MessageGlyph message_glyph(const Fact& fact, float r) {
   // A fact from a trace has no `content`. For a reply, `has_core` is set if its result is known.
   glyph.term = fact.content ? fact.content->term : fact.core.term;
   glyph.sender_term = glyph.term;
-  if (is_reply_type(fact.message_type)) {
+  if (analysis::is_reply_type(fact.message_type)) {
     const bool no = fact.content ? fact.content->reject : fact.has_core && !fact.core.granted;
     glyph.answer = no ? Answer::kNo : Answer::kYes;
     const bool of_trace = !fact.content && fact.message_type != "reply";

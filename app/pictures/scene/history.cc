@@ -5,6 +5,7 @@
 
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/term_mark.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -41,7 +42,8 @@ void draw_bands(const HistoryInput& input, const HistoryLayout& g, const Pen& pe
     const float a = clamped(g, band.from), b = clamped(g, band.to);
     if (b - a < 1) continue;
     draw_term_rect(pen, {a, g.band_y, b - a, 18}, 3, band.term);
-    const std::string label = tr("term {1} · {2}", term_text(band.term), node_label(band.leader));
+    const std::string label =
+        tr("term {1} · {2}", words::term_text(band.term), words::node_label(band.leader));
     const Style style{.size = 13, .color = t.on_term(band.term), .weight = 600};
     if (pen.list.width(label, style) < b - a - 14)
       pen.list.text(a + 7, g.band_y + 13.5f, label, style);

@@ -8,6 +8,7 @@
 #include "app/simulation/analysis/followers.h"
 #include "app/simulation/analysis/island_verdict.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -52,21 +53,22 @@ using analysis::IslandVerdict;
 
 std::string island_title(IslandVerdict verdict, NodeId centre) {
   if (verdict == IslandVerdict::kNotKnown) return tr("A majority?");
-  if (verdict == IslandVerdict::kNotForCentre) return tr("No majority for {1}", node_label(centre));
+  if (verdict == IslandVerdict::kNotForCentre)
+    return tr("No majority for {1}", words::node_label(centre));
   return tr(verdict == IslandVerdict::kMajority ? "Majority" : "No majority");
 }
 
 std::string listed_nodes(const std::vector<NodeId>& nodes) {
   if (nodes.size() != 2) return words::names(nodes);
-  return tr("{1} and {2}", node_label(nodes[0]), node_label(nodes[1]));
+  return tr("{1} and {2}", words::node_label(nodes[0]), words::node_label(nodes[1]));
 }
 
 std::string ruler_words(const sim::ClusterView& view, const Island& island, IslandVerdict verdict) {
   const sim::NodeView* leader = analysis::leader_among(view, island.nodes);
   if (leader == nullptr)
     return tr(verdict == IslandVerdict::kNoMajority ? "nobody can be elected" : "nobody leads yet");
-  const std::string name = node_label(leader->id);
-  if (leader->unknown.running) return tr("{1}: {2}", name, role_label(*leader));
+  const std::string name = words::node_label(leader->id);
+  if (leader->unknown.running) return tr("{1}: {2}", name, words::role_label(*leader));
   if (const auto heard = analysis::only_heard_by(view, *leader, island.nodes)) {
     return heard->empty() ? tr("{1} hears nobody", name)
                           : tr("{1} hears only {2}", name, listed_nodes(*heard));
@@ -75,7 +77,7 @@ std::string ruler_words(const sim::ClusterView& view, const Island& island, Isla
   // Even without a majority it may commit an entry whose copies it has already counted.
   const bool strong = verdict == IslandVerdict::kMajority || verdict == IslandVerdict::kNotKnown;
   return tr(strong ? "{1} leads term {2}" : "{1} still leads term {2}", name,
-            term_text(leader->term));
+            words::term_text(leader->term));
 }
 
 struct IslandCaption {

@@ -5,6 +5,7 @@
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/nodes.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace scene {
 
@@ -27,7 +28,7 @@ std::string leader_names(const sim::ClusterView& view, sim::NodeId except) {
   std::string names;
   for (const sim::NodeView& node : view.nodes) {
     if (!analysis::leads(node) || node.unknown.running || node.id == except) continue;
-    names += (names.empty() ? "" : " ") + node_label(node.id);
+    names += (names.empty() ? "" : " ") + words::node_label(node.id);
   }
   return names;
 }
@@ -46,11 +47,11 @@ Phrase leader_words(const sim::ClusterView& view) {
     case Leadership::kLeads:
       break;
   }
-  return Phrase::as_is(node_label(view.leader));
+  return Phrase::as_is(words::node_label(view.leader));
 }
 
 Phrase words_before_term(const sim::ClusterView& view) {
-  const std::string leader = node_label(view.leader);
+  const std::string leader = words::node_label(view.leader);
   switch (leadership_of(view)) {
     case Leadership::kUnknown:
       return phrase("term");

@@ -7,6 +7,7 @@
 #include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -97,7 +98,7 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size) {
     return;
   }
   const Color c = pen.t.term(cell.term);
-  std::string number = term_text(cell.term);
+  std::string number = words::term_text(cell.term);
   if (number.size() > 2) size *= number.size() > 3 ? 0.6f : 0.75f;
   if (number.size() == 2 && box.w < 24) size *= 0.85f;
   const float base = mid_y + size * 0.36f;
@@ -162,12 +163,13 @@ void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term 
   const Box rest{sign.right(), box.y, box.w - sign.w, box.h};
   const Style style{.size = size, .color = pen.t.ink};
   if (!tight &&
-      (draw_if_it_fits(pen, rest, tr("compacted to {1} · term {2}", index.value, term_text(term)),
+      (draw_if_it_fits(pen, rest,
+                       tr("compacted to {1} · term {2}", index.value, words::term_text(term)),
                        style) ||
        draw_if_it_fits(pen, rest, tr("compacted to {1}", index.value), style)))
     return;
-  if (tight &&
-      draw_if_it_fits(pen, rest, tr("to {1} · term {2}", index.value, term_text(term)), style))
+  if (tight && draw_if_it_fits(pen, rest,
+                               tr("to {1} · term {2}", index.value, words::term_text(term)), style))
     return;
   draw_if_it_fits(pen, rest, tr("to") + " " + std::to_string(index.value), style);
 }
@@ -191,15 +193,6 @@ std::string short_count(std::uint64_t value) {
   if (value < 10000) return std::to_string(value);
   if (value < 1000000) return std::to_string(value / 1000) + "k";
   return std::to_string(value / 1000000) + "M";
-}
-
-std::string figure_text(std::uint64_t value, sim::Untold untold) {
-  if (untold.is_covered()) return "?";
-  return untold ? "–" : std::to_string(value);
-}
-
-std::string term_text(raft::Term term) {
-  return term.value == 0 ? "?" : std::to_string(term.value);
 }
 
 void draw_covered(const Pen& pen, Box box) {

@@ -35,11 +35,6 @@ void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term 
 void draw_snapshot_sign(const Pen& pen, Box box, Color color);
 // Draws the text at the left of the box. Returns false, and draws nothing, if it is too wide.
 bool draw_if_it_fits(const Pen& pen, Box box, const std::string& text, const Style& style);
-// Returns the number as text, a dash if a trace omits it, or a question mark if a lesson hides it.
-std::string figure_text(std::uint64_t value, sim::Untold untold);
-// Returns the term of an entry or a leader as text. Neither can have term 0, so that means unknown
-// and gives a question mark.
-std::string term_text(raft::Term term);
 // Abbreviates a number, such as 10k or 1M. Below a billion, it needs at most four characters.
 std::string short_count(std::uint64_t value);
 // Draws a hatched box in place of something that a lesson hides.

@@ -5,12 +5,11 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/simulation/analysis/majority.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
 
-using words::phrase;
-using words::Phrase;
 using words::tr;
 
 namespace {
@@ -88,7 +87,7 @@ void draw_core(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
     list.line({x - 4 * k, y + 13 * k}, {x + 4 * k, y + 13 * k},
               {.stroke = pen.t.canvas, .width = 2.2f * k});
   } else {
-    const std::string term = figure_text(glyph.term.value, glyph.term_untold);
+    const std::string term = words::figure_text(glyph.term.value, glyph.term_untold);
     const Style style{.size = term_size, .color = on, .weight = 500, .anchor = Anchor::kMiddle};
     const std::string words = tr("term {1}", term);
     // A small disc may have room only for the number. A narrow digit must not decide that.
@@ -113,7 +112,7 @@ void draw_term_disc(const Pen& pen, float x, float y, float r, raft::Term term,
 void draw_term_badge(const Pen& pen, float x, float y, float r, raft::Term term,
                      sim::Untold untold) {
   draw_term_disc(pen, x, y, r, term, 1.6f);
-  const std::string number = figure_text(term.value, untold);
+  const std::string number = words::figure_text(term.value, untold);
   const float share = number.size() <= 1 ? 1.44f : number.size() == 2 ? 1.2f : 0.85f;
   const float size = std::min(r * share, 15.0f);
   pen.list.text(x, y + size * 0.36f, number,
@@ -194,25 +193,5 @@ VotePips vote_pips(const sim::NodeView& node) {
   pips.quorum = node.unknown.majority ? 0 : analysis::majority_of(voters);
   return pips;
 }
-
-words::Phrase role_words(const sim::NodeView& node) {
-  const Phrase role = Phrase::of_key(std::string(sim::role_name(node.role)));
-  switch (node.state) {
-    case NodeState::kDown:
-      return phrase("down");
-    case NodeState::kHalted:
-      return phrase("halted");
-    case NodeState::kPaused:
-      return node.role == RoleName::kFollower ? phrase("paused") : phrase("paused {1}", role);
-    case NodeState::kUp:
-      break;
-  }
-  if (node.unknown.role) return phrase("role unknown");
-  if (node.role == RoleName::kNone) return phrase("not a member");
-  if (node.unknown.running && node.role != RoleName::kFollower) return phrase("silent {1}", role);
-  return role;
-}
-
-std::string role_label(const sim::NodeView& node) { return role_words(node).text(); }
 
 }  // namespace scene

@@ -7,7 +7,6 @@
 
 #include "app/pictures/scene/glyphs.h"
 #include "app/simulation/cluster/view.h"
-#include "app/support/words/phrase.h"
 
 namespace scene {
 
@@ -42,9 +41,5 @@ struct VotePips {
 // Draws the dots, and returns the x of their right end.
 float draw_pips(const Pen& pen, float x, float y, const VotePips& votes);
 VotePips vote_pips(const sim::NodeView& node);
-
-// The node's role as the screen shows it: "leader", "down", "paused", …
-words::Phrase role_words(const sim::NodeView& node);
-std::string role_label(const sim::NodeView& node);
 
 }  // namespace scene

@@ -7,6 +7,7 @@
 #include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/ring_parts.h"
 #include "app/pictures/scene/seats.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace scene {
 
@@ -172,7 +173,7 @@ bool is_vacant(const RingContext& c, const Box& box) {
 
 NodeGlyph glyph_of(const sim::NodeView& node, float r) {
   NodeGlyph out;
-  out.name = node_label(node.id);
+  out.name = words::node_label(node.id);
   out.term = node.term;
   out.term_untold = node.unknown.term;
   out.role = node.role;

@@ -13,7 +13,6 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/target.h"
 #include "app/simulation/cluster/view.h"
-#include "app/support/words/phrase.h"
 
 namespace scene {
 
@@ -86,13 +85,7 @@ struct RingTexts {
   std::vector<Client> clients;
 };
 
-// Returns a short label for a message, such as "asks for a vote" or "n3 holds 20".
-std::string message_words(const sim::MessageView& message);
 // The sign of a message, in the colour of its term.
 MessageGlyph glyph_of(const sim::ClusterView& view, const sim::MessageView& message);
-std::string endpoint_name(const sim::Endpoint& endpoint);
-// Returns the node's name, such as "n3". For node 0, returns "none" in the user's language.
-std::string node_label(NodeId node);
-bool is_reply_type(std::string_view type);
 
 }  // namespace scene

@@ -4,6 +4,7 @@
 
 #include "app/pictures/scene/ring_parts.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -107,7 +108,7 @@ void draw_bare_card(const RingContext& c, const sim::NodeView& node) {
   const bool joining = node.role == RoleName::kNone && !node.unknown.role &&
                        node.state == sim::NodeState::kUp && members != nullptr &&
                        (holds(members->voters, node.id) || holds(members->learners, node.id));
-  const std::string role = joining ? words::tr("joining") : role_label(node);
+  const std::string role = joining ? words::tr("joining") : words::role_label(node);
   const float width = c.list.width(role, style);
   const Point at = label_place(c, node.id, width);
   c.taken.push_back({at.x - width / 2, at.y - 10, width, 20});

@@ -11,6 +11,7 @@
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/analysis/nodes.h"
 #include "app/simulation/analysis/situation.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/fact_words/note.h"
 #include "app/support/words/tr.h"
@@ -136,7 +137,7 @@ class RoleCard {
       : c_(c), node_(node), p_(c.layout.places.at(node.id)) {
     const std::string change = change_label(c, node.id);
     const bool plain = only_follows(node) && change.empty();
-    if (!plain || !(is_crowded(c.view) || c.input.inbox)) title_ = role_label(node) + change;
+    if (!plain || !(is_crowded(c.view) || c.input.inbox)) title_ = words::role_label(node) + change;
     const float size = c.layout.r > 42 ? 16 : 14;
     title_style_ = {.size = size, .color = plain ? c.t.ink2 : c.t.ink, .weight = plain ? 400 : 600};
     note_style_ = {.size = size / 2 + 6,

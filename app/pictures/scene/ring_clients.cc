@@ -6,6 +6,7 @@
 #include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/ring_parts.h"
 #include "app/simulation/analysis/request_state.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -162,7 +163,7 @@ void draw_under_words(const RingContext& c, const Lane& way, float end, const Pa
 
 std::string lost_attempt_words(const sim::RequestView& request) {
   if (request.passage == sim::Passage::kForgotten)
-    return tr("{1} crashed before it answered", node_label(request.asked));
+    return tr("{1} crashed before it answered", words::node_label(request.asked));
   return tr(request.passage == sim::Passage::kAnswerLost ? "answer lost" : "request lost");
 }
 

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "app/pictures/scene/ring_parts.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -60,7 +61,7 @@ class InboxList {
     std::vector<std::string> lines;
     if (shown_ < queue_.size()) lines.push_back(tr("and {1} more", queue_.size() - shown_));
     if (node_.state == sim::NodeState::kDown)
-      lines.push_back(tr("lost on arrival: {1} is down", node_label(node_.id)));
+      lines.push_back(tr("lost on arrival: {1} is down", words::node_label(node_.id)));
     return lines;
   }
 
@@ -68,10 +69,10 @@ class InboxList {
     Point size{0, row_ * static_cast<float>(shown_) + 8};
     for (std::size_t i = first(); i < first() + shown_; ++i) {
       const MessageView& message = *queue_[i];
-      size.x = std::max(
-          size.x,
-          c_.list.width(message.type, type_) + (message.due ? 56.0F : 70.0F) +
-              c_.list.width(endpoint_name(message.from) + "m" + std::to_string(message.id), name_));
+      size.x = std::max(size.x, c_.list.width(message.type, type_) + (message.due ? 56.0F : 70.0F) +
+                                    c_.list.width(words::endpoint_name(message.from) + "m" +
+                                                      std::to_string(message.id),
+                                                  name_));
     }
     for (const std::string& remark : remarks())
       size = {std::max(size.x, c_.list.width(remark, faint_) + 20), size.y + kRemark};
@@ -124,7 +125,7 @@ class InboxList {
     const std::string id = "m" + std::to_string(message.id);
     c_.list.text(line.right() - 5, y + 4.5F, id, name_);
     c_.list.text(line.right() - 11 - c_.list.width(id, name_), y + 4.5F,
-                 endpoint_name(message.from), name_);
+                 words::endpoint_name(message.from), name_);
     if (&message == next_)
       c_.list.path({{line.x - 1, y - 5}, {line.x + 5, y}, {line.x - 1, y + 5}}, true,
                    {.fill = c_.t.accent});

@@ -6,6 +6,7 @@
 
 #include "app/simulation/analysis/followers.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -122,7 +123,8 @@ void name_cuts(const RingContext& c) {
   for (const auto& [a, b] : cuts) {
     const bool both = analysis::are_apart(c.view, a, b);
     write_at_lane(c, lane_between(c, a, b, 0),
-                  tr(both ? "{1}–{2} is cut" : "{1} → {2} is cut", node_label(a), node_label(b)),
+                  tr(both ? "{1}–{2} is cut" : "{1} → {2} is cut", words::node_label(a),
+                     words::node_label(b)),
                   {.size = 13, .color = c.t.danger, .weight = 600}, true);
   }
 }

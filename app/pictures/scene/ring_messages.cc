@@ -8,6 +8,7 @@
 #include "app/pictures/scene/ring_parts.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/request_state.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/fact_words/note.h"
 #include "app/support/words/tr.h"
 
@@ -18,7 +19,7 @@ using words::tr;
 
 MessageGlyph glyph_of(const sim::ClusterView& view, const MessageView& message) {
   MessageGlyph glyph{.type = message.type, .term = message.term, .duplicate = message.duplicate};
-  if (is_reply_type(message.type)) {
+  if (analysis::is_reply_type(message.type)) {
     glyph.answer = message.answer_unknown ? Answer::kUnknown
                    : message.refusal      ? Answer::kNo
                                           : Answer::kYes;
@@ -124,7 +125,7 @@ void draw_message_label(const RingContext& c, const Label& label, Color color) {
 // True if a still arrow stands for the message.
 bool stands_still(const RingContext& c, std::string_view type, NodeId from, NodeId to) {
   return c.input.skipping && analysis::is_heartbeat_type(type) &&
-         has_still_heartbeats(c, is_reply_type(type) ? to : from);
+         has_still_heartbeats(c, analysis::is_reply_type(type) ? to : from);
 }
 
 class Traffic {
@@ -204,7 +205,7 @@ class Traffic {
                           tr("chunk {1} of {2}", message.chunk, message.chunks)});
       } else if (chosen || (newest && message.chunk == 0 && !client) ||
                  (message.refusal && !crowded)) {
-        labels.push_back({p, message_words(message), false, chosen});
+        labels.push_back({p, words::message_words(message), false, chosen});
       }
     }
   }
@@ -356,7 +357,7 @@ std::vector<Point> draw_broken(const RingContext& c, std::vector<Label>& labels)
     if (!place) continue;
     const Point p = *place;
     MessageGlyph glyph{.type = lost.type, .term = lost.term, .r = c.layout.message_r, .lost = true};
-    glyph.answer = is_reply_type(lost.type) ? Answer::kYes : Answer::kRequest;
+    glyph.answer = analysis::is_reply_type(lost.type) ? Answer::kYes : Answer::kRequest;
     c.list.push_alpha(0.85f);
     draw_message(c.pen(), p.x, p.y, glyph);
     c.list.pop_alpha();

@@ -4,6 +4,7 @@
 
 #include "app/pictures/scene/ring_parts.h"
 #include "app/pictures/scene/term_mark.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace scene {
 namespace {
@@ -23,7 +24,7 @@ void draw_named(const RingContext& c, const sim::NodeView& node) {
   draw_node(c.pen(), p.x, p.y, glyph);
   const Point in{c.layout.centre.x - p.x, c.layout.centre.y - p.y};
   const float share = (1.8f * glyph.r + 18) / std::max(1.0f, std::hypot(in.x, in.y));
-  c.list.text(p.x + share * in.x, p.y + share * in.y + 5, node_label(node.id),
+  c.list.text(p.x + share * in.x, p.y + share * in.y + 5, words::node_label(node.id),
               {.size = 14, .color = c.t.ink, .weight = 600, .anchor = Anchor::kMiddle});
 }
 

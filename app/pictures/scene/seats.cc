@@ -4,6 +4,7 @@
 
 #include "app/pictures/scene/ring_parts.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/fact_words/labels.h"
 #include "raft/conf_change.h"
 
 namespace scene {
@@ -85,7 +86,7 @@ void draw_member(const Pen& pen, const Seat& seat, Point at, float r, bool seate
                      .dash_on = seated ? 0.28F * r : 0,
                      .dash_off = 0.2F * r};
   pen.list.circle(at.x, at.y, 0.96F * r, filled ? Paint{.fill = pen.t.ink} : hollow);
-  pen.list.text(at.x, at.y + 0.36F * r, node_label(seat.node),
+  pen.list.text(at.x, at.y + 0.36F * r, words::node_label(seat.node),
                 {.size = r,
                  .color = filled ? pen.t.canvas : pen.t.ink2,
                  .weight = 600,

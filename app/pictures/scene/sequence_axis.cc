@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "app/support/characters/printable.h"
+
 namespace scene {
 namespace {
 
@@ -29,7 +31,7 @@ std::vector<std::string> halves_of_label(const std::string& text) {
 
 std::vector<std::string> lines_of_stop(const SequenceStop& stop, std::size_t most) {
   std::vector<std::string> lines;
-  for (const words::Phrase& part : stop.label) lines.push_back(printable(part.text()));
+  for (const words::Phrase& part : stop.label) lines.push_back(characters::printable(part.text()));
   if (lines.size() == 1 && most > 1 && stop.look >= StopLook::kPlain)
     lines = halves_of_label(lines[0]);
   const auto join_last_two = [&] {
@@ -59,7 +61,7 @@ void measure_stop(SequenceStop& stop, const TextMeasure& measure, std::size_t mo
     stop.caption = stop.count.text();
     style.weight = 400;
   } else if (stop.brief || !stop.label.empty()) {
-    stop.caption = printable((stop.brief ? *stop.brief : stop.label[0]).text());
+    stop.caption = characters::printable((stop.brief ? *stop.brief : stop.label[0]).text());
   }
   stop.caption_w = stop.caption.empty() ? 0 : fit(stop.caption);
 }

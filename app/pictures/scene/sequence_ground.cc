@@ -7,6 +7,7 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/sequence_parts.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -129,14 +130,14 @@ void draw_sequence_rows(const SequenceCanvas& c) {
   const float x = c.g.stage.x + 24, half = std::min(22.0F, c.g.node_gap / 2);
   float y = c.g.first_node;
   for (const sim::NodeView& node : c.in.view.nodes) {
-    const PartScope part(pen.list, PartKind::kNode, {node.id.value}, node_label(node.id));
+    const PartScope part(pen.list, PartKind::kNode, {node.id.value}, words::node_label(node.id));
     if (c.in.selected.is_at(node.id))
       pen.list.rect({x - 8, y - half, 58, 2 * half}, 6, {.fill = pen.t.select});
     pen.list.push_alpha(c.in.lit != nullptr ? 0.5F : 1);
     const LineState state = draw_lifeline(c, {node.id, 0}, y);
     pen.list.pop_alpha();
     const std::string note = c.g.node_gap >= 38 ? lifeline_note(state, node) : "";
-    pen.list.text(x, y + (note.empty() ? 5.0F : -2.0F), node_label(node.id),
+    pen.list.text(x, y + (note.empty() ? 5.0F : -2.0F), words::node_label(node.id),
                   {.size = half < 10 ? 13.0F : 16.0F, .color = pen.t.ink, .weight = 600});
     const Style style{.size = 13, .color = pen.t.ink3};
     const float excess = std::clamp(pen.list.width(note, style) - 48, 0.0F, 22.0F);

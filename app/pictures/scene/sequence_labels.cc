@@ -5,8 +5,8 @@
 #include <utility>
 #include <variant>
 
-#include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/messages.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/shortened.h"
 #include "kv/command.h"
 
@@ -33,7 +33,7 @@ bool is_compaction_entry(const raft::Entry& entry) {
 Phrase stop_name_of(const raft::Entry& entry, bool is_trace) {
   // A trace need not say what an entry contains.
   if (is_trace && entry.data.empty()) return phrase("entry {1}", entry.index);
-  return Phrase::as_is(stop_text(brief_entry_label(entry)));
+  return Phrase::as_is(stop_text(words::brief_entry_label(entry)));
 }
 
 // REQUIRES: the fact has entries. That of a trace may have only the last of them.

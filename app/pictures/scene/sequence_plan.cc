@@ -5,6 +5,7 @@
 #include <set>
 
 #include "app/pictures/scene/sequence_axis.h"
+#include "app/support/characters/printable.h"
 
 namespace scene {
 namespace {
@@ -257,7 +258,8 @@ class SequencePlanner {
       for (Sign sign : plan_.signs) {
         const SequenceStop& stop = *sign.stop;
         if (stop.look != look || (stop.has_row() && g_.node_gap < 30) || --tries < 0) continue;
-        const std::string text = stop.is_box() ? printable(stop.label[0].text()) : stop.caption;
+        const std::string text =
+            stop.is_box() ? characters::printable(stop.label[0].text()) : stop.caption;
         sign.has_words = true;  // keeps the caption above its row
         add_caption(sign, text, measure.width_in(text, style_of_stop(stop)), true);
       }

@@ -4,9 +4,10 @@
 #include <cmath>
 #include <utility>
 
-#include "app/pictures/scene/entry_label.h"
+#include "app/pictures/scene/fitted_label.h"
 #include "app/pictures/scene/logs.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace scene {
 namespace {
@@ -107,11 +108,12 @@ SimpleColumn fitted_card(const sim::ClusterView& view, std::uint64_t index,
   for (const sim::NodeView& node : view.nodes) {
     const raft::EntryPtr entry = analysis::entry_at(node, {index});
     if (entry == nullptr || std::exchange(measured, entry->term) == entry->term) continue;
-    text = std::max(text,
-                    label_width(brief_entry_label(*entry) + term_text(entry->term), room.letter));
+    text = std::max(
+        text,
+        label_width(words::brief_entry_label(*entry) + words::term_text(entry->term), room.letter));
   }
-  const float w =
-      std::max(kFrame + std::min(text, 8.4F * room.letter), label_width(grouped(index), 13) + 6);
+  const float w = std::max(kFrame + std::min(text, 8.4F * room.letter),
+                           label_width(words::grouped(index), 13) + 6);
   return {index, index, false, 0, std::ceil(std::min(w, 0.7F * room.width))};
 }
 

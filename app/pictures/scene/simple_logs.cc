@@ -6,7 +6,7 @@
 #include <string>
 
 #include "app/pictures/scene/entry_card.h"
-#include "app/pictures/scene/entry_label.h"
+#include "app/pictures/scene/fitted_label.h"
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/logs.h"
@@ -16,6 +16,8 @@
 #include "app/pictures/scene/simple_stores.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/fact_words/labels.h"
+#include "app/support/characters/printable.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
 
@@ -66,8 +68,8 @@ NextKind kind_of_next(raft::ProgressState state) {
 }
 
 std::string span_text(const SimpleColumn& column) {
-  if (column.first == column.last) return grouped(column.first);
-  return grouped(column.first) + "–" + grouped(column.last);
+  if (column.first == column.last) return words::grouped(column.first);
+  return words::grouped(column.first) + "–" + words::grouped(column.last);
 }
 
 // The text on a column's cards. Most logs have the same entry in a column, so the text is fitted to
@@ -133,7 +135,7 @@ void SimpleDrawing::heads() {
                       .anchor = Anchor::kMiddle};
     std::string text = span_text(column);
     if (column.first != column.last && list.width(text, style) > column.w - 4)
-      text = "…" + grouped(column.last);
+      text = "…" + words::grouped(column.last);
     const float mid = column.x + column.w / 2, wide = list.width(text, style);
     if (mid - wide / 2 >= taken && (!column.folded || wide <= column.w))
       taken = list.text(mid, layout.head, text, style) + 2;
@@ -177,9 +179,9 @@ void SimpleDrawing::fit(SimpleLabel& label, float room) const {
   label.size = size;
   if (label.entry == nullptr) return;
   Style style{.size = size, .face = Face::kMono};
-  label.text = entry_label(*label.entry);
-  if (is_plain(label.text) && list.width(label.text, style) <= room) return;
-  if (list.width(label.text, style) > room) label.text = brief_entry_label(*label.entry);
+  label.text = words::entry_label(*label.entry);
+  if (characters::is_plain(label.text) && list.width(label.text, style) <= room) return;
+  if (list.width(label.text, style) > room) label.text = words::brief_entry_label(*label.entry);
   if (list.width(label.text, style) > room) label.size = style.size = std::min(size, 12.0F);
   label.text = fitted_label(list.measure(), label.text, room, style);
 }
@@ -220,7 +222,7 @@ void SimpleDrawing::cross(Point at) {
 // Draws a card: the term at the left edge, then what the entry writes.
 void SimpleDrawing::card(Box box, raft::Term term, SimpleLabel& label, LogMark safety) {
   const Color ink = ground(box, term, safety);
-  const std::string number = term_text(term);
+  const std::string number = words::term_text(term);
   Style style{
       .size = size, .color = ink, .face = Face::kMono, .weight = 600, .anchor = Anchor::kMiddle};
   const float mid = box.y + box.h / 2, edge = std::round(label_width(number, size)) + 11;
@@ -321,9 +323,10 @@ std::uint64_t SimpleDrawing::gone(const sim::NodeView& node, const SimpleRow& ro
                       .face = Face::kMono,
                       .anchor = Anchor::kMiddle,
                       .strike = true};
-    list.text(box.x + box.w / 2, box.y + box.h / 2 + 4,
-              fitted_label(list.measure(), brief_entry_label(*entry->entry), box.w - 2, style),
-              style);
+    list.text(
+        box.x + box.w / 2, box.y + box.h / 2 + 4,
+        fitted_label(list.measure(), words::brief_entry_label(*entry->entry), box.w - 2, style),
+        style);
   }
   return last;
 }

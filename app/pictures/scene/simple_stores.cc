@@ -5,9 +5,10 @@
 #include <utility>
 #include <vector>
 
-#include "app/pictures/scene/entry_label.h"
+#include "app/pictures/scene/fitted_label.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/simulation/analysis/stores.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -80,7 +81,8 @@ void draw_row_indexes(const Pen& pen, const sim::NodeView& node, const SimpleLog
                 .face = Face::kMono,
                 .weight = lit && !untold ? 700 : 400,
                 .anchor = Anchor::kMiddle};
-    std::string text = wide || untold ? figure_text(index.value, untold) : short_count(index.value);
+    std::string text =
+        wide || untold ? words::figure_text(index.value, untold) : short_count(index.value);
     if (below) {
       text = tr(name) + " " + text;
       style = {.size = 12, .color = pen.t.ink2, .anchor = Anchor::kMiddle};
@@ -126,7 +128,8 @@ void place_keys(const sim::ClusterView& view, SimpleLogsLayout& g) {
       if (longest == nullptr || (row != nullptr && row->value.size() > longest->value.size()))
         longest = row;
     }
-    widths.push_back(label_width(value_label(key, longest == nullptr ? "no" : longest->value), 1));
+    widths.push_back(
+        label_width(words::value_label(key, longest == nullptr ? "no" : longest->value), 1));
     g.keys.push_back({std::move(key)});
   }
   for (; !g.keys.empty(); g.keys.pop_back()) {
@@ -201,7 +204,7 @@ float draw_store_row(const Pen& pen, const sim::ClusterView& view, const SimpleL
       if (!below)
         pen.list.rect({column.x, row.store, column.w, g.store_h}, 4,
                       {.fill = t.ink2.faded(style.color == t.ink ? 0.17F : 0.07F)});
-      text = fitted_label(pen.list.measure(), value_label(column.key, stored->value),
+      text = fitted_label(pen.list.measure(), words::value_label(column.key, stored->value),
                           column.w - kKeyPadding + 4, style);
     } else if (!is_in_a_store(view, column.key)) {
       // No other row names this column's key.

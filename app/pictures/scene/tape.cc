@@ -6,6 +6,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/tape_marks.h"
 #include "app/pictures/scene/term_mark.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
 
@@ -162,7 +163,7 @@ std::vector<Box> draw_bands(const Pen& pen, const TapeInput& input, const TapeSc
     pen.list.rect({from, y, w, band_height(input)}, std::min(4.0f, w / 2), paint);
     hatch_term(pen, {from, y, w, band_height(input)}, band.term, TermGround::kFilled);
     if (w < 20) continue;
-    const std::string number = term_text(band.term);
+    const std::string number = words::term_text(band.term);
     const Style style{.size = 13, .color = pen.t.on_term(band.term), .weight = 600};
     for (const std::string& label : {tr("term {1} · {2}", number, words::short_name(band.leader)),
                                      tr("term {1}", number), number}) {

@@ -10,6 +10,7 @@
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/repeats.h"
 #include "app/simulation/analysis/stores.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/teaching/lesson/node_names.h"
 #include "raft/quorum.h"
 
@@ -47,7 +48,7 @@ void set_word(const sim::ClusterView& view, const sim::NodeView& node, Node& out
   } else if (out.health == Health::kPaused) {
     out.word = phrase("paused");
   } else if (node.unknown.running && out.steps_forward()) {
-    out.word = scene::role_words(node);
+    out.word = words::role_words(node);
   } else if (node.disk_full) {
     out.word = phrase("disk full");
   } else if (out.learner) {

@@ -2,11 +2,12 @@
 #include <algorithm>
 
 #include "app/pictures/class_picture/kept_entries.h"
-#include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/line_breaks.h"
+#include "app/support/characters/printable.h"
 #include "app/support/words/tr.h"
 #include "kv/command.h"
 
@@ -101,14 +102,14 @@ std::string snapshot_values_of(const sim::NodeView& node) {
 
 std::string if_short(std::string text, std::size_t most_columns) {
   if (text.size() > 3 * most_columns) return "";
-  if (scene::is_plain(text)) return text.size() <= most_columns ? text : "";
-  text = scene::printable(text);
+  if (characters::is_plain(text)) return text.size() <= most_columns ? text : "";
+  text = characters::printable(text);
   return characters::columns_of(text) <= most_columns ? text : "";
 }
 
 std::optional<std::string> command_of(const raft::Entry& entry, std::size_t most_columns) {
   if (entry.type == raft::EntryType::kNormal && entry.data.empty()) return "";
-  std::string label = scene::entry_label(entry);
+  std::string label = words::entry_label(entry);
   if (is_drawn(entry, label)) return std::nullopt;
   if (is_compaction(entry)) return words::tr("compact");
   // Only the console writes a learner as "~n4".
@@ -133,7 +134,7 @@ bool has_drawn_logs(const sim::ClusterView& view) {
     for (std::uint64_t index = node.first.value; index <= node.last.value; ++index) {
       const raft::EntryPtr entry = entry_of(node, index);
       if (entry != nullptr && !entry->data.empty())
-        return entry->data.size() <= kMostBytes && is_drawn(*entry, scene::entry_label(*entry));
+        return entry->data.size() <= kMostBytes && is_drawn(*entry, words::entry_label(*entry));
     }
     return false;
   };

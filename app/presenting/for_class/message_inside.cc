@@ -4,11 +4,11 @@
 
 #include "app/explaining/step/delivery.h"
 #include "app/explaining/step/message_fields.h"
-#include "app/pictures/scene/node_glyph.h"
 #include "app/presenting/for_class/close_up_parts.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/messages.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 #include "raft/quorum.h"
 
@@ -71,7 +71,7 @@ class MessageReader {
     only.messages = {message};
     seen_ = covers_.seen(only).messages.front();
     if (paper_ != nullptr)
-      type_ = scene::is_reply_type(message.type) ? paper_->reply : paper_->request;
+      type_ = analysis::is_reply_type(message.type) ? paper_->reply : paper_->request;
   }
 
   CloseUp read() {
@@ -117,7 +117,7 @@ class MessageReader {
   // The checks quote the values of both nodes, and counts rest on those of all nodes.
   bool hides_verdict() const {
     using enum Coverable;
-    const bool counts = scene::is_reply_type(whole_.type);
+    const bool counts = analysis::is_reply_type(whole_.type);
     for (const Coverable what : {kTerm, kVote, kLog, kCommit, kMatch}) {
       if (covers_.hides(what, whole_.from.node) ||
           covers_.hides(what, counts ? raft::kNoNode : whole_.to.node))
@@ -141,7 +141,7 @@ class MessageReader {
     out_.term = seen_.term;
     out_.name = paper_ != nullptr ? paper_->name : if_short(std::string(whole_.type));
     out_.route = tr("from {1} to {2}", sender_, receiver_);
-    if (scene::is_reply_type(whole_.type))
+    if (analysis::is_reply_type(whole_.type))
       out_.route = tr("reply from {1} to {2}", sender_, receiver_);
     if (type_ == MessageType::kHeartbeat)
       out_.route = tr("heartbeat from {1} to {2}", sender_, receiver_);
@@ -206,7 +206,7 @@ class MessageReader {
 
   MessageEnd end_at(const sim::ClusterView& view, raft::NodeId id) const {
     const sim::NodeView& node = *view.node(id);
-    MessageEnd end{circle_of(view, node), scene::role_label(node)};
+    MessageEnd end{circle_of(view, node), words::role_label(node)};
     // A newcomer learns its own role only from the log, but the cluster knows it already.
     if (node.role == sim::RoleName::kNone && node.state == sim::NodeState::kUp &&
         !node.unknown.role && view.members() != nullptr && raft::is_member(*view.members(), id))

@@ -2,13 +2,13 @@
 #include <algorithm>
 
 #include "app/explaining/node_page/node_page.h"
-#include "app/pictures/scene/node_glyph.h"
 #include "app/presenting/for_class/close_up_parts.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/crash.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/analysis/repeats.h"
 #include "app/simulation/analysis/stores.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
 #include "kv/command.h"
@@ -179,7 +179,7 @@ class InsideReader {
     class_picture::NodeMemory& out = out_.memory;
     out.role = explain::follows_leader(node)
                    ? tr("follower of {1}", name_in(from_.content, node.leader))
-                   : scene::role_label(node);
+                   : words::role_label(node);
     out.commit = figure_if_told(node.commit.value, node.unknown.commit);
     const bool leads = node.role == sim::RoleName::kLeader && !node.unknown.role;
     // A lesson switches a timer off with a huge timeout, whose figure would only distract.

@@ -5,6 +5,7 @@
 
 #include "app/explaining/step/delivery.h"
 #include "app/presenting/for_class/close_up_parts.h"
+#include "app/simulation/analysis/messages.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {
@@ -155,7 +156,7 @@ class VerdictWriter {
   void read_rule() {
     // The mistakes about old replies change nothing for a current message.
     if (rule_.info->rule == step::AnyRule{raft::Rule::kOlderTerm} &&
-        !(rule_.answer && scene::is_reply_type(message_.type)))
+        !(rule_.answer && analysis::is_reply_type(message_.type)))
       rule_.mistake.reset();
     if (rule_.mistake && setting_.names_mistakes) {
       const MessageCheck check{step::mistake_words(*rule_.mistake).text(),
@@ -189,7 +190,7 @@ class VerdictWriter {
         return decide_because(
             kIgnoresIt, rule_.leads ? tr("it is the leader") : tr("a leader may still be at work"));
       case kTermNotStarted:
-        if (scene::is_reply_type(message_.type)) return;
+        if (analysis::is_reply_type(message_.type)) return;
         return pass(tr("It is only a pre-vote, so {1} does not take its term.", to_), true);
       case kHigherTerm:
         if (!rule_.answer) return;

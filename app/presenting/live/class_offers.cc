@@ -4,10 +4,10 @@
 #include <string>
 #include <utility>
 
-#include "app/pictures/scene/ring.h"
 #include "app/presenting/offers.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {
@@ -45,8 +45,8 @@ QuickOffer aimed_offer(const sim::ClusterView& view, raft::NodeId chosen, QuickO
   const raft::NodeId node = request.via != raft::kNoNode ? request.via : view.leader;
   if (node == raft::kNoNode) return offer;
   offer.what = sim::is_read(request.operation)
-                   ? tr("A client reads a key at {1}", scene::node_label(node))
-                   : tr("A client writes a key at {1}", scene::node_label(node));
+                   ? tr("A client reads a key at {1}", words::node_label(node))
+                   : tr("A client writes a key at {1}", words::node_label(node));
   return offer;
 }
 
@@ -70,8 +70,8 @@ QuickOffer add_node_offer(const sim::ClusterView& view) {
   sim::Change add{{}, true};
   add.change.changes = {{raft::ConfChangeType::kAddNode, node}};
   offer.command = add;
-  offer.what = tr("{1} proposes to make {2} a voter", scene::node_label(leader->id),
-                  scene::node_label(node));
+  offer.what = tr("{1} proposes to make {2} a voter", words::node_label(leader->id),
+                  words::node_label(node));
   return offer;
 }
 
@@ -92,7 +92,7 @@ QuickOffer local_read_offer(const sim::ClusterView& view, raft::NodeId chosen) {
   get.via = asked->id;
   get.read = sim::ReadMode::kLocal;
   return {"read-locally", tr("Read locally"),
-          tr("{1} answers from its own store, and asks no other node", scene::node_label(get.via)),
+          tr("{1} answers from its own store, and asks no other node", words::node_label(get.via)),
           get};
 }
 
@@ -142,7 +142,7 @@ QuickOffer close_up_offer(const sim::ClusterView& view, const sim::NodeView& nod
 
 std::vector<QuickOffer> class_node_offers(const sim::ClusterView& view, const sim::NodeView& node) {
   const Offers offers(node, view);
-  const std::string name = scene::node_label(node.id);
+  const std::string name = words::node_label(node.id);
   QuickOffer crash = close_up_offer(view, node);
   crash.label = (is_paused(node) ? offers.pause_or_resume() : offers.crash_or_restart()).label;
   const Offer campaign = offers.campaign();

@@ -25,6 +25,10 @@ constexpr bool is_lost(Course course) { return course >= Course::kLostAtCut; }
 // Returns what the fact of its arrival or loss still knows of a message. It points into the fact.
 sim::MessageView message_of(const Fact& fact);
 
+// True for the reply to a message of Raft, and for the answer to a client.
+inline bool is_reply_type(std::string_view type) {
+  return type == "reply" || (type.size() > 6 && type.ends_with("-reply"));
+}
 // True for a heartbeat and for its reply.
 inline bool is_heartbeat_type(std::string_view type) {
   return type == "heartbeat" || type == "heartbeat-reply";

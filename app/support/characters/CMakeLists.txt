@@ -4,5 +4,6 @@ raftarium_library(characters
   line_breaks.cc
   meant.cc
   plain_text.cc
+  printable.cc
   table_cells.cc
   unicode.cc)

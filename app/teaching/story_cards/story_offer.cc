@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/pictures/scene/display_list.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/line.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/story/points/finding.h"
@@ -21,7 +21,7 @@ Phrase why_no_story(const sim::ClusterConfig& config, std::uint64_t events) {
     return phrase("A lesson plays with the built-in core, so this run cannot become one");
   if (events <= kMostEvents) return {};
   return phrase("A story has at most {1} events, and this run has more. Record a shorter one",
-                scene::grouped(kMostEvents));
+                words::grouped(kMostEvents));
 }
 
 struct StoryOffer::State {

@@ -5,7 +5,7 @@
 #include <sstream>
 #include <utility>
 
-#include "app/pictures/scene/entry_label.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace claims {
 namespace {
@@ -16,7 +16,7 @@ const NodeState& own(const M& m) { return m.record->node(m.node, m.now); }
 
 // A compaction is named without its index, and the console's "~n4" is "learner n4".
 bool is_named(const raft::Entry& entry, const std::string& name) {
-  const std::string label = scene::entry_label(entry);
+  const std::string label = words::entry_label(entry);
   if (name.starts_with("learner n") && entry.type != raft::EntryType::kNormal)
     return label == "~" + name.substr(name.find(' ') + 1);
   return label == name || (name == "compact" && label.starts_with("compact to "));

@@ -1,7 +1,7 @@
 // The outcomes in which a client gets an answer, or has to wait for one.
 #include <algorithm>
 
-#include "app/pictures/scene/entry_label.h"
+#include "app/simulation/fact_words/labels.h"
 #include "tests/claims/story/outcomes.h"
 
 namespace claims {
@@ -64,7 +64,7 @@ RunOutcomes waiting_reads(const KnownRun& run) {
                      .node = asked->node,
                      .writes = writes_before(run, read),
                      .key = read.request.key,
-                     .read = stored ? scene::value_label(read.request.key, *stored) : "",
+                     .read = stored ? words::value_label(read.request.key, *stored) : "",
                      .clear = read.request.operation == sim::Operation::kGet && late < run.end() &&
                               run.ending(read) > late && run.node(asked->node, late).leads()});
     }

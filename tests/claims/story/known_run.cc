@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/entry_label.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/parser.h"
 
 namespace claims {
@@ -17,7 +17,7 @@ KnownRun::KnownRun(const session::Recording& recording) : TriedRun(recording) {
   const auto see = [this](const raft::EntryPtr& entry, Event event) {
     const EntryName name{entry->index.value, entry->term.value};
     if (labels_.contains(name)) return;
-    labels_[name] = scene::entry_label(*entry);
+    labels_[name] = words::entry_label(*entry);
     appended_.emplace_back(event, name);
   };
   for (const NodeId id : nodes(0)) {

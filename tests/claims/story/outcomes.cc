@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/entry_label.h"
+#include "app/simulation/fact_words/labels.h"
 #include "tests/claims/book.h"
 
 namespace claims {
@@ -200,7 +200,7 @@ Event ticks_after(const KnownRun& run, Event from, std::uint64_t ticks) {
 }
 
 std::string answer_of(const sim::RequestView& read) {
-  return read.output ? scene::value_label(read.request.key, *read.output) : "";
+  return read.output ? words::value_label(read.request.key, *read.output) : "";
 }
 
 std::optional<std::string> value_in_store(const KnownRun& run, NodeId id, const std::string& key,

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/checks/history_watch.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/outline/bursts.h"
 #include "app/teaching/lesson/outline/lost_elections.h"
@@ -56,7 +56,7 @@ std::vector<Headline> busy_headlines(std::span<const Headline> headlines,
 }  // namespace
 
 Chronicle::Chronicle()
-    : lives_([](const raft::Entry& entry) { return shortened(scene::entry_label(entry)); }) {}
+    : lives_([](const raft::Entry& entry) { return shortened(words::entry_label(entry)); }) {}
 
 void Chronicle::add(News news, const sim::Fact& fact) {
   Headline headline{news, position_of(fact), fact, fact.kind == sim::FactKind::kCommand,

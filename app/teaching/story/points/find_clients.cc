@@ -1,7 +1,7 @@
 // Finds the points about what clients get. Wrong answers are in find_failures.cc.
-#include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/teaching/story/points/finders.h"
 #include "app/teaching/story/telling/command_words.h"
 #include "kv/server.h"
@@ -51,7 +51,7 @@ void add_safe_read(Watch& watch, const sim::RequestView& get, const sim::NodeVie
                  .begins = call_of(get),
                  .request = get.id},
                 newer != nullptr || is_aimed ? Intention::kStaged : Intention::kRoutine);
-  if (old != nullptr) waiting.point.read = shortened(scene::value_label(key, old->value));
+  if (old != nullptr) waiting.point.read = shortened(words::value_label(key, old->value));
   waiting.is_about(newer).shows(memory.last_loss_from(leader.id));
   for (const NodeId id : waiting.point.nodes) waiting.rests_on(memory.absence_of(id));
   await_answer(watch, waiting);
@@ -87,7 +87,7 @@ void find_redirect(Watch& watch) {
       .add({.kind = kRedirect,
             .node = put->answered,
             .key = put->request.key,
-            .write = shortened(scene::value_label(put->request.key, put->request.value)),
+            .write = shortened(words::value_label(put->request.key, put->request.value)),
             .begins = call_of(*put),
             .request = put->id},
            Intention::kAside)

@@ -4,11 +4,11 @@
 #include <variant>
 
 #include "app/checking/experiment/script.h"
-#include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/shut_out.h"
 #include "app/simulation/analysis/stores.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/teaching/story/telling/command_words.h"
 #include "kv/command.h"
 
@@ -193,7 +193,7 @@ void RunMemory::note_append(const sim::Fact& fact, session::Session& session) {
     if (write.leader != raft::kNoNode) continue;  // two leaders of one term have used this index
     write = {.id = {entry->index, entry->term},
              .key = command->key,
-             .label = shortened(scene::entry_label(*entry)),
+             .label = shortened(words::entry_label(*entry)),
              .request = request_that_sent(session.view(), *command),
              .leader = fact.node,
              .appended = {fact.at, fact.event}};

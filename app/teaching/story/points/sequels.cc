@@ -1,6 +1,6 @@
 // The sequels that several kinds of points share.
-#include "app/pictures/scene/entry_label.h"
 #include "app/simulation/analysis/nodes.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/teaching/story/points/finders.h"
 #include "app/teaching/story/telling/command_words.h"
 
@@ -12,7 +12,7 @@ bool is_served_get(const sim::RequestView* request) {
 }
 
 std::string answer_label(const sim::RequestView& get) {
-  return get.output ? shortened(scene::value_label(get.request.key, *get.output)) : "";
+  return get.output ? shortened(words::value_label(get.request.key, *get.output)) : "";
 }
 
 void await_election(Watch& watch, Sighting& sighting) {
