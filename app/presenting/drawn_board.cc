@@ -16,7 +16,7 @@ lesson::Text as_text(const words::Phrase& phrase, const std::vector<std::string>
   return {span};
 }
 
-class_picture::Log class_log_of(const DrawnLogs& logs, const drawn::Node& node) {
+class_picture::Log class_log_of(const log_drawings::DrawnLogs& logs, const drawn::Node& node) {
   using class_picture::EntryState;
   class_picture::Log log{.last = node.log.size()};
   for (std::size_t index = 1; index <= node.log.size(); ++index) {
@@ -48,7 +48,8 @@ std::string fields_text(const drawn::Node& node, const std::vector<std::string>&
   return text;
 }
 
-class_picture::Content drawn_content(const DrawnLogs& logs, const std::vector<std::string>& names) {
+class_picture::Content drawn_content(const log_drawings::DrawnLogs& logs,
+                                     const std::vector<std::string>& names) {
   class_picture::Content content;
   content.islands = {{}};
   // Named rows are one node's log before and after a message.
@@ -83,7 +84,7 @@ class_picture::Content drawn_content(const DrawnLogs& logs, const std::vector<st
 }
 
 // A problem's question names the terms.
-DrawnLogs with_terms_given(DrawnLogs logs) {
+log_drawings::DrawnLogs with_terms_given(log_drawings::DrawnLogs logs) {
   logs.drawing = drawn::all_terms_given(std::move(logs.drawing));
   return logs;
 }
@@ -96,7 +97,7 @@ std::vector<std::string> paper_names(std::string_view figure) {
   return {};
 }
 
-DrawnBoard::DrawnBoard(const DrawnLogs& logs, const std::vector<std::string>& names)
+DrawnBoard::DrawnBoard(const log_drawings::DrawnLogs& logs, const std::vector<std::string>& names)
     : sight_{.content = drawn_content(logs, names),
              .words = {.headline = words::tr("Drawn logs")},
              .room = {.form = class_picture::Form::kRows}},
@@ -108,7 +109,7 @@ DrawnBoard::DrawnBoard(const DrawnLogs& logs, const std::vector<std::string>& na
 
 DrawnBoard::DrawnBoard(const exercises::Practice& practice, std::size_t number,
                        const std::vector<std::string>& names)
-    : DrawnBoard(with_terms_given(logs_of(practice)), names) {
+    : DrawnBoard(with_terms_given(log_drawings::logs_of(practice)), names) {
   decided_ = practice.decided();
   const exercises::Problem& problem = practice.problem();
   lesson::Predict& question = question_.emplace();

@@ -18,7 +18,7 @@ std::vector<std::string> paper_names(std::string_view figure);
 class DrawnBoard {
  public:
   // `names` are those of n1, n2 and so on, if they have others.
-  DrawnBoard(const DrawnLogs& logs, const std::vector<std::string>& names);
+  DrawnBoard(const log_drawings::DrawnLogs& logs, const std::vector<std::string>& names);
   // `number` tells this problem from the earlier ones of the lecture.
   DrawnBoard(const exercises::Practice& practice, std::size_t number,
              const std::vector<std::string>& names);

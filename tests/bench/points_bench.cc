@@ -34,9 +34,9 @@ bool time_offer(int rounds) {
             << run.session->commands().size() << " commands\n";
 
   start = cpu_microseconds();
-  const auto started = presenting::StoryOffer::start(run.session->recording());
+  const auto started = story_cards::StoryOffer::start(run.session->recording());
   if (!started) return false;
-  presenting::StoryOffer& offer = **started;
+  story_cards::StoryOffer& offer = **started;
   std::int64_t longest = 0;
   const auto work_until = [&](const char* what, const auto& is_done) {
     while (offer.is_busy() && !is_done()) {
@@ -53,7 +53,7 @@ bool time_offer(int rounds) {
   work_until("the chosen card", [&] { return offer.is_chosen_ready(); });
   work_until("three cards", has_three_cards);
   report("the longest slice so far", longest);
-  offer.choose(presenting::StoryOffer::kEverything);
+  offer.choose(story_cards::StoryOffer::kEverything);
   work_until("everything, too", [] { return false; });
   report("the longest slice", longest);
   return has_three_cards();

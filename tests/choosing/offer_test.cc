@@ -9,7 +9,7 @@
 #include "app/teaching/story/played/blame_searches.h"
 #include "app/teaching/story_cards/story_offer.h"
 
-namespace presenting {
+namespace story_cards {
 namespace {
 
 using story::PointKind;
@@ -260,4 +260,4 @@ TEST(StoryOffer, ARunThatIsTooLongIsRefusedAtOnce) {
 }
 
 }  // namespace
-}  // namespace presenting
+}  // namespace story_cards

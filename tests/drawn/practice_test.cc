@@ -48,8 +48,8 @@ TEST(Practice, TheRunRefutesAWrongAnswer) {
     for (std::uint64_t i = 0; i < std::max<std::uint64_t>(8, seeds_wanted(8));
          ++i, practice.next()) {
       const Problem& problem = practice.problem();
-      EXPECT_TRUE(presenting::logs_of(practice).wrong.empty() &&
-                  presenting::logs_of(practice).names.empty());
+      EXPECT_TRUE(log_drawings::logs_of(practice).wrong.empty() &&
+                  log_drawings::logs_of(practice).names.empty());
       const std::size_t wrong = (problem.right + 1) % problem.options.size();
       EXPECT_FALSE(practice.answer(problem.options.size()));
       ASSERT_TRUE(practice.answer(wrong));

@@ -314,7 +314,7 @@ TEST_F(WallFigures, APictureInAnotherFormatSurvivesAnEditAndACopy) {
   story::Document document(text, path("a.md"));
   ASSERT_TRUE(document.join_with_next(0));
   EXPECT_THAT(document.text(), HasSubstr("![Three sites](sites.png)"));
-  ASSERT_TRUE(copy_story_parts(path("copy"), document.text(), path("a.md")));
+  ASSERT_TRUE(own_lecture::copy_story_parts(path("copy"), document.text(), path("a.md")));
   EXPECT_EQ(*files::read_file(path("copy/sites.png"), files::kMostImageBytes), kGreyDotAsPpm);
 }
 

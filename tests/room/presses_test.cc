@@ -210,7 +210,7 @@ TEST_F(Presses, OfAnOpenLessonShowItsOwnSessionAtTheSameMoments) {
 
 TEST(DrawnForAClass, HasEachEntryAndThePapersNames) {
   const drawn::Drawing figure = drawn::figure("7");
-  const Sight sight = DrawnBoard(logs_of(figure, nullptr), paper_names("7")).sight();
+  const Sight sight = DrawnBoard(log_drawings::logs_of(figure, nullptr), paper_names("7")).sight();
   ASSERT_EQ(sight.content.nodes.size(), figure.size());
   EXPECT_EQ(sight.content.nodes.back().name, "(f)");
   for (std::size_t place = 0; place < figure.size(); ++place) {

@@ -17,7 +17,7 @@
 #include "app/support/files/stream_head.h"
 #include "app/support/files/text_file.h"
 
-namespace presenting {
+namespace file_kinds {
 namespace {
 
 using Lines = std::vector<std::string_view>;
@@ -143,4 +143,4 @@ FileKind kind_by_name(const std::string& path) {
   return FileKind::kUnknown;
 }
 
-}  // namespace presenting
+}  // namespace file_kinds

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-namespace presenting {
+namespace file_kinds {
 
 enum class FileKind : std::uint8_t {
   kUnknown,  // also a file that is missing, and a pipe from which no text was read
@@ -41,4 +41,4 @@ RecognisedFile recognise_file(const std::string& path);
 // Returns the kind that the name's ending stands for, or kUnknown.
 FileKind kind_by_name(const std::string& path);
 
-}  // namespace presenting
+}  // namespace file_kinds

@@ -9,7 +9,7 @@
 #include "app/support/os/system.h"
 #include "app/support/words/tr.h"
 
-namespace presenting {
+namespace file_kinds {
 namespace {
 
 using words::tr;
@@ -145,4 +145,4 @@ WrongFile wrong_file(const std::string& path, const FileTaker& taker) {
   return {advice.empty() ? text : tr("{1}; {2}", text, advice)};
 }
 
-}  // namespace presenting
+}  // namespace file_kinds

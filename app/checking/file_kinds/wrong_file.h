@@ -7,7 +7,7 @@
 
 #include "app/checking/file_kinds/file_kind.h"
 
-namespace presenting {
+namespace file_kinds {
 
 struct FileTaker {
   std::string name;  // such as "raftarium why"
@@ -27,4 +27,4 @@ struct WrongFile {
 // Call this only after the file could not be read.
 WrongFile wrong_file(const std::string& path, const FileTaker& taker);
 
-}  // namespace presenting
+}  // namespace file_kinds

@@ -24,12 +24,12 @@
 namespace cli {
 namespace {
 
-using presenting::StoryOffer;
+using story_cards::StoryOffer;
 
 struct StoryOrder {
   std::optional<std::size_t> card{};
   std::vector<std::size_t> put_back{};
-  presenting::StoryOfferOptions options{};
+  story_cards::StoryOfferOptions options{};
 };
 
 // Reads "2,5" as the commands 1 and 4.
@@ -125,7 +125,7 @@ class OfferRunner {
   bool interrupted_ = false;
 };
 
-Exit exit_of_card(const presenting::StoryCard& card) {
+Exit exit_of_card(const story_cards::StoryCard& card) {
   return card.point && !card.complete ? Exit::kIncomplete : Exit::kOk;
 }
 
@@ -168,7 +168,7 @@ Result<Exit> draft_story_card(StoryOffer& offer, OfferRunner& runner, const Stor
   }
   runner.finish(number);
   if (offer.put_back(order.put_back)) runner.finish(number);
-  const presenting::StoryCard& card = offer.card(number);
+  const story_cards::StoryCard& card = offer.card(number);
   if (!card.failure.empty()) return fail(Exit::kFile, file + ": " + card.failure.text());
   if (offer.was_refused()) return fail(Exit::kFailed, "--put-back: " + offer.last_change().text());
   const std::string& out = order.options.file;

@@ -9,14 +9,14 @@
 namespace cli {
 namespace {
 
-using presenting::FileKind;
+using file_kinds::FileKind;
 
 constexpr std::size_t kEveryArgument = SIZE_MAX;
 
 struct Takes {
   std::string_view command;
   std::vector<FileKind> kinds;
-  FileKind otherwise = FileKind::kUnknown;  // see presenting::FileTaker
+  FileKind otherwise = FileKind::kUnknown;  // see file_kinds::FileTaker
   std::size_t files = 1;                    // how many of the first arguments are files
   std::string_view with{};                  // the row applies only if this option is given
 };
@@ -24,7 +24,7 @@ struct Takes {
 // The first row that applies counts. A row without `files` is about the value of its option.
 std::vector<Takes> table_of_inputs() {
   using enum FileKind;
-  const presenting::FileTaker window = presenting::window_as_taker();
+  const file_kinds::FileTaker window = file_kinds::window_as_taker();
   return {
       {"", window.kinds, window.otherwise},
       {"run", {kRecording}, kUnknown, 0, "--onto"},
@@ -62,8 +62,8 @@ std::vector<Takes> table_of_inputs() {
 
 struct Input {
   std::string path;
-  presenting::FileTaker taker;
-  std::optional<presenting::WrongFile> wrong{};  // looked at when a message first names the file
+  file_kinds::FileTaker taker;
+  std::optional<file_kinds::WrongFile> wrong{};  // looked at when a message first names the file
   bool told = false;
 };
 
@@ -92,7 +92,7 @@ Input* suspect_in(std::string_view text, std::vector<Input>& inputs) {
     const std::string_view after = text.substr(std::min(input.path.size(), text.size()));
     if (!text.starts_with(input.path) || !(after.starts_with(':') || after.starts_with(' ')))
       continue;
-    if (!input.wrong) input.wrong = presenting::wrong_file(input.path, input.taker);
+    if (!input.wrong) input.wrong = file_kinds::wrong_file(input.path, input.taker);
     if (!input.wrong->instead.empty() || !input.wrong->addition.empty()) return &input;
   }
   return nullptr;
@@ -125,7 +125,7 @@ Exit run_on_inputs(const CommandSpec& command, const Arguments& arguments) {
       message(text);
       continue;
     }
-    const presenting::WrongFile& wrong = *input->wrong;
+    const file_kinds::WrongFile& wrong = *input->wrong;
     const bool first = !std::exchange(input->told, true);
     if (wrong.instead.empty()) {
       message(first ? text + "; " + wrong.addition : text);

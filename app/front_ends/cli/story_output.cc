@@ -11,14 +11,14 @@
 namespace cli {
 namespace {
 
-using presenting::CommandUse;
-using presenting::OfferedCommand;
-using presenting::StoryCard;
-using presenting::StoryOffer;
+using story_cards::CommandUse;
+using story_cards::OfferedCommand;
+using story_cards::StoryCard;
+using story_cards::StoryOffer;
 
 std::vector<OfferedCommand> strip_in_order(const StoryCard& card) {
   std::vector<OfferedCommand> all;
-  for (const presenting::CommandBox& box : card.strip)
+  for (const story_cards::CommandBox& box : card.strip)
     all.insert(all.end(), box.commands.begin(), box.commands.end());
   std::sort(all.begin(), all.end(), [](auto& a, auto& b) { return a.number < b.number; });
   return all;
@@ -45,9 +45,9 @@ void print_story_strip(const StoryCard& card) {
     return text + std::string(width - std::min(width - 1, characters::columns_of(text)), ' ');
   };
   for (const OfferedCommand& command : strip_in_order(card)) {
-    std::string use = presenting::label_of(command.use).text();
+    std::string use = story_cards::label_of(command.use).text();
     if (command.use == CommandUse::kLeftOut) use = words::tr("left out");
-    if (command.use == CommandUse::kPutBack) use = presenting::remark_on(command.use).text();
+    if (command.use == CommandUse::kPutBack) use = story_cards::remark_on(command.use).text();
     print_one_line("     " + column(std::to_string(command.number + 1), 4) +
                    column(words::tr("tick {1}", sim::short_text({command.at.at.millis})), 14) +
                    column(use, 17) + command.line);
@@ -95,7 +95,7 @@ void print_story_card(const StoryOffer& offer, std::size_t number, bool with_str
     print_story_strip(card);
   } else if (card.point) {
     for (const OfferedCommand& command : card.commands) {
-      const std::string remark = presenting::remark_on(command.use).text();
+      const std::string remark = story_cards::remark_on(command.use).text();
       print_one_line("     " + command.line + (remark.empty() ? "" : "  # " + remark));
     }
   }

@@ -12,10 +12,10 @@
 namespace cli {
 
 // `with_strip` lists all commands of the run with their numbers, and not only those that are kept.
-void print_story_card(const presenting::StoryOffer& offer, std::size_t number, bool with_strip);
+void print_story_card(const story_cards::StoryOffer& offer, std::size_t number, bool with_strip);
 // Prints the titles of the points that have no card yet.
-void print_further_points(const presenting::StoryOffer& offer);
-json::Object story_json(const presenting::StoryOffer& offer, const std::vector<std::size_t>& cards,
+void print_further_points(const story_cards::StoryOffer& offer);
+json::Object story_json(const story_cards::StoryOffer& offer, const std::vector<std::size_t>& cards,
                         std::size_t preselected);
 // Prints a note if the draft, which was written to `path`, has fewer questions than `wanted`.
 void tell_missing_questions(const story::Draft& draft, std::uint64_t wanted,

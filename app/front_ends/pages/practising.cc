@@ -18,17 +18,17 @@ namespace {
 
 using words::tr;
 
-std::string drawn_logs_svg(const scene::TextMeasure& measure, const presenting::DrawnLogs& logs,
+std::string drawn_logs_svg(const scene::TextMeasure& measure, const log_drawings::DrawnLogs& logs,
                            const Room& room) {
   constexpr float kMostRow = 56, kEdge = 10;
   scene::DisplayList list(measure);
-  presenting::draw_drawn_logs(
+  log_drawings::draw_drawn_logs(
       {list, theme_of(room)}, logs,
-      presenting::lay_picture(logs, scene::Box{0, 0, room.w, room.h}.inset(kEdge), kMostRow));
+      log_drawings::lay_picture(logs, scene::Box{0, 0, room.w, room.h}.inset(kEdge), kMostRow));
   return exporter::svg_of(list, room.w, room.h);
 }
 
-presenting::DrawnLogs sample_logs() { return {drawn::figure("8c")}; }
+log_drawings::DrawnLogs sample_logs() { return {drawn::figure("8c")}; }
 
 std::string option_html(const std::string& act, const std::string& sign_html,
                         const std::string& text, const std::string& more = "") {
@@ -163,7 +163,7 @@ Frame Practising::frame(double seconds, const Room& room) {
     frame.parts["caption"] = escaped(presenting::latest_caption(session_));
     frame.moving = !movement_->over() || canvas_.moving();
   } else {
-    frame.picture = drawn_logs_svg(measure_, presenting::logs_of(*practice_), room);
+    frame.picture = drawn_logs_svg(measure_, log_drawings::logs_of(*practice_), room);
   }
   const progress::Practised sum =
       progress::practised(memory_.learnt().practice, "", practice_->level());

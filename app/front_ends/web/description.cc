@@ -126,21 +126,21 @@ std::string describe_set_up(ui::App& app) {
 std::string describe_lecture_editor(ui::App& app) {
   const ui::LectureEditor& editor = app.part<ui::LectureEditor>();
   std::vector<std::string> scenes;
-  for (const presenting::DraftScene& one : editor.draft().scenes()) {
-    scenes.push_back(tr("{1}: {2}", one.title(), presenting::summary_of(one.scene, *one.facts)) +
+  for (const own_lecture::DraftScene& one : editor.draft().scenes()) {
+    scenes.push_back(tr("{1}: {2}", one.title(), own_lecture::summary_of(one.scene, *one.facts)) +
                      " · " + tr("{1} min", one.scene.minutes));
   }
   const std::string now = scenes.empty() ? tr("An empty lecture") : scenes[editor.chosen()];
   return spoken_json(now + " " + app.state().notice, scenes, {}).text();
 }
 
-std::string card_in_words(const presenting::StoryCard& card) {
+std::string card_in_words(const story_cards::StoryCard& card) {
   return tr("{1}: {2}", card.title.text(), card.sentence.text()) + sentence(card.slides_text());
 }
 
 std::string describe_story_start(ui::App& app, const ui::StoryStart& start) {
-  const presenting::StoryOffer& offer = start.offer();
-  const presenting::StoryCard& chosen = start.chosen();
+  const story_cards::StoryOffer& offer = start.offer();
+  const story_cards::StoryCard& chosen = start.chosen();
   const std::string& focus = app.gui().focus;
   std::string now = tr("What do you want to show?") + " " +
                     (offer.has_titles() ? card_in_words(chosen) : offer.doing().text()) + " " +
@@ -151,16 +151,16 @@ std::string describe_story_start(ui::App& app, const ui::StoryStart& start) {
     if (!text.empty()) lines.push_back(text);
   };
   std::vector<std::size_t> cards = start.cards();
-  cards.push_back(presenting::StoryOffer::kEverything);
+  cards.push_back(story_cards::StoryOffer::kEverything);
   for (const std::size_t card : cards) add(ui::card_widget(card), card_in_words(offer.card(card)));
   add("points.more", start.more_label());
   lines.push_back(chosen.strip_title.text());
   for (std::size_t box = 0; box < chosen.strip.size(); ++box) {
-    const presenting::CommandUse use = chosen.strip[box].use;
-    const bool is_back = use == presenting::CommandUse::kPutBack;
+    const story_cards::CommandUse use = chosen.strip[box].use;
+    const bool is_back = use == story_cards::CommandUse::kPutBack;
     add(ui::put_back_widget(box),
         ui::box_in_words(chosen.strip[box]) + " · " +
-            (is_back ? presenting::remark_on(use) : presenting::label_of(use)).text());
+            (is_back ? story_cards::remark_on(use) : story_cards::label_of(use)).text());
   }
   for (const words::Phrase& note : chosen.notes) lines.push_back(note.text());
   for (const auto& [widget, label] : {std::pair{"points.draft", chosen.button_text().text()},

@@ -90,7 +90,7 @@ void keep_lecture_files(ui::App& app) {
   std::vector<std::string> playlists = app.state().lectures;
   std::set<std::string> marks(playlists.begin(), playlists.end());
   marks.insert(editor.file().origin().saved);
-  for (const presenting::DraftScene& one : editor.draft().scenes()) marks.insert(one.own_file);
+  for (const own_lecture::DraftScene& one : editor.draft().scenes()) marks.insert(one.own_file);
   static std::set<std::string> before = marks;
   if (marks == before) return;
   before = std::move(marks);
@@ -101,7 +101,7 @@ void keep_lecture_files(ui::App& app) {
     playlists.insert(playlists.begin(), spare.path);
   for (const std::string& playlist : playlists) {
     const Result<std::string> text = files::read_text_file(playlist, 4 * lesson::kMaxPlaylistBytes);
-    const auto draft = presenting::LectureDraft::read(text ? *text : "", playlist);
+    const auto draft = own_lecture::LectureDraft::read(text ? *text : "", playlist);
     if (!draft) continue;
     for (const std::string& file : draft->own_files()) wanted.push_back(file);
   }

@@ -178,7 +178,7 @@ Status begin_window() {
   keep_spares(lecture, "playlist", ".playlist");
   // The kept text does not say where its playlist was, so it names all files by their whole paths.
   lecture.on_spare = [&lecture](const std::string& text) {
-    presenting::LectureDraft loose = lecture.now().draft;
+    own_lecture::LectureDraft loose = lecture.now().draft;
     loose.belong_to("");
     keep("playlist", text.empty() ? "" : loose.text());
   };

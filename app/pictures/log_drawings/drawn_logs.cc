@@ -10,7 +10,7 @@
 #include "app/teaching/exercises/practice.h"
 #include "raft/node_name.h"
 
-namespace presenting {
+namespace log_drawings {
 namespace {
 
 using drawn::Cell;
@@ -264,4 +264,4 @@ std::string value_text(Cell::Kind kind, std::uint64_t value) {
   return value == drawn::Edit::kNoVote ? tr("none") : raft::node_name({value});
 }
 
-}  // namespace presenting
+}  // namespace log_drawings

@@ -14,7 +14,7 @@ namespace exercises {
 class Practice;
 }
 
-namespace presenting {
+namespace log_drawings {
 
 struct DrawnLogs {
   drawn::Drawing drawing;
@@ -58,4 +58,4 @@ void draw_drawn_logs(const scene::Pen& pen, const DrawnLogs& logs, const DrawnLa
 // The text of a term, a vote or a commit index.
 std::string value_text(drawn::Cell::Kind kind, std::uint64_t value);
 
-}  // namespace presenting
+}  // namespace log_drawings

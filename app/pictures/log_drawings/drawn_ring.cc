@@ -7,7 +7,7 @@
 #include "app/support/words/tr.h"
 #include "raft/node_name.h"
 
-namespace presenting {
+namespace log_drawings {
 namespace {
 
 using scene::Point;
@@ -87,4 +87,4 @@ std::vector<scene::Box> draw_drawn_ring(const scene::Pen& pen, const scene::Box&
   return boxes;
 }
 
-}  // namespace presenting
+}  // namespace log_drawings

@@ -7,7 +7,7 @@
 #include "app/checking/drawn/fates.h"
 #include "app/pictures/scene/glyphs.h"
 
-namespace presenting {
+namespace log_drawings {
 
 // `ballots` has one for each node, or is empty while they are hidden. Returns the box of each node.
 std::vector<scene::Box> draw_drawn_ring(const scene::Pen& pen, const scene::Box& box,
@@ -15,4 +15,4 @@ std::vector<scene::Box> draw_drawn_ring(const scene::Pen& pen, const scene::Box&
                                         const std::vector<drawn::Ballot>& ballots,
                                         std::optional<std::size_t> selected);
 
-}  // namespace presenting
+}  // namespace log_drawings

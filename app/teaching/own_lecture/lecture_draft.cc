@@ -15,7 +15,7 @@
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/own_lecture/scene_files.h"
 
-namespace presenting {
+namespace own_lecture {
 namespace {
 
 using PlaylistKind = lesson::PlaylistLine::Kind;
@@ -356,4 +356,4 @@ Status LectureDraft::gather_beside(const std::string& file) {
   return ok();
 }
 
-}  // namespace presenting
+}  // namespace own_lecture

@@ -14,7 +14,7 @@
 #include "app/teaching/lesson/playlist_lines.h"
 #include "app/teaching/own_lecture/scene_facts.h"
 
-namespace presenting {
+namespace own_lecture {
 
 struct DraftScene {
   lesson::Scene scene{};
@@ -86,4 +86,4 @@ class LectureDraft {
   std::string tail_;  // the lines after the last scene
 };
 
-}  // namespace presenting
+}  // namespace own_lecture

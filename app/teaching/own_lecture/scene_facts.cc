@@ -9,7 +9,7 @@
 #include "app/teaching/lesson/node_names.h"
 #include "app/teaching/lesson/playlist_lines.h"
 
-namespace presenting {
+namespace own_lecture {
 namespace {
 
 void add_lesson_facts(SceneFacts& facts) {
@@ -105,4 +105,4 @@ std::string summary_of(const lesson::Scene& scene, const SceneFacts& facts) {
   return line;
 }
 
-}  // namespace presenting
+}  // namespace own_lecture

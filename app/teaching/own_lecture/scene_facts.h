@@ -9,7 +9,7 @@
 #include "app/support/files/file_stamp.h"
 #include "app/teaching/lesson/playlist.h"
 
-namespace presenting {
+namespace own_lecture {
 
 struct SceneFacts {
   enum class Kind : std::uint8_t { kTitle, kPicture, kLesson, kStory, kRun };
@@ -45,4 +45,4 @@ std::string kind_words(const SceneFacts& facts);
 // Returns a line such as "Lesson 6 · 2 steps and 1 question left out".
 std::string summary_of(const lesson::Scene& scene, const SceneFacts& facts);
 
-}  // namespace presenting
+}  // namespace own_lecture

@@ -16,7 +16,7 @@
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/playlist_lines.h"
 
-namespace presenting {
+namespace own_lecture {
 namespace {
 
 std::optional<std::string> databases_of_scenario(const std::string& path) {
@@ -151,4 +151,4 @@ Result<std::string> copy_scene_into(const std::string& folder, const std::string
   }
 }
 
-}  // namespace presenting
+}  // namespace own_lecture

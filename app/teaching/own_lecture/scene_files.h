@@ -6,7 +6,7 @@
 
 #include "raft/result.h"
 
-namespace presenting {
+namespace own_lecture {
 
 // Returns the name as a playlist's line has it, in quotes if it needs them. Returns "" if no line
 // can hold this name.
@@ -28,4 +28,4 @@ Result<std::string> copy_scene_into(const std::string& folder, const std::string
 Status copy_story_parts(const std::string& folder, const std::string& text,
                         const std::string& home);
 
-}  // namespace presenting
+}  // namespace own_lecture

@@ -9,7 +9,7 @@
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
 
-namespace presenting {
+namespace own_lecture {
 namespace {
 
 // A run within these limits plays in a fraction of a second.
@@ -71,16 +71,17 @@ ScenePreview::ScenePreview(const DraftScene& one)
   if (facts_->kind == SceneFacts::Kind::kRun || facts_->kind == SceneFacts::Kind::kStory) {
     if (facts_->stamp.size > kMostPreviewBytes) return;
     if (std::optional<session::Session> begun = beginning_of_long_run(facts_->path)) {
-      Stage stage;
+      presenting::Stage stage;
       stage.show(*begun);
-      presses_.push_back({session::AtPosition{begun->position()}, LiveSight().show(stage, {})});
+      presses_.push_back(
+          {session::AtPosition{begun->position()}, presenting::LiveSight().show(stage, {})});
       return;
     }
   }
-  Result<OpenedScene> opened = open_scene({"", "", {scene_}}, 0);
+  Result<presenting::OpenedScene> opened = presenting::open_scene({"", "", {scene_}}, 0);
   if (opened) {
     presses_ = std::move(opened->script.presses);
-    std::erase_if(presses_, [](const Press& press) { return press.is_card; });
+    std::erase_if(presses_, [](const presenting::Press& press) { return press.is_card; });
   } else {
     problem_ = opened.error().message;
   }
@@ -91,20 +92,20 @@ bool ScenePreview::is_of(const DraftScene& one) const {
          one.facts->problem == facts_->problem && scene_to_preview(one) == scene_;
 }
 
-const Sight* ScenePreview::thumbnail() const {
+const presenting::Sight* ScenePreview::thumbnail() const {
   if (presses_.empty()) return nullptr;
-  std::vector<const Sight*> kept;
-  for (const Press& press : presses_) {
+  std::vector<const presenting::Sight*> kept;
+  for (const presenting::Press& press : presses_) {
     const story::Scene* part = press.in_outline();
     if (part != nullptr && part->kind == story::SceneKind::kStep) kept.push_back(&press.sight);
   }
   return kept.empty() ? &presses_.back().sight : kept[kept.size() / 2];
 }
 
-const Sight* ScenePreview::of_step(std::size_t step) const {
+const presenting::Sight* ScenePreview::of_step(std::size_t step) const {
   if (facts_->steps.empty()) return step < size() ? &presses_[step].sight : thumbnail();
-  const Sight* found = nullptr;
-  for (const Press& press : presses_) {
+  const presenting::Sight* found = nullptr;
+  for (const presenting::Press& press : presses_) {
     if (press.in_outline() == nullptr || press.in_outline()->step != step) continue;
     found = &press.sight;
     if (press.kind() == story::SceneKind::kQuestion) break;
@@ -112,4 +113,4 @@ const Sight* ScenePreview::of_step(std::size_t step) const {
   return found;
 }
 
-}  // namespace presenting
+}  // namespace own_lecture

@@ -9,7 +9,7 @@
 #include "app/presenting/scene_script.h"
 #include "app/teaching/own_lecture/lecture_draft.h"
 
-namespace presenting {
+namespace own_lecture {
 
 class ScenePreview {
  public:
@@ -23,14 +23,14 @@ class ScenePreview {
   const std::string& problem() const { return problem_; }
   std::size_t size() const { return presses_.size(); }
   // Both return null if there is no picture. In a run, each press counts as a step.
-  const Sight* thumbnail() const;
-  const Sight* of_step(std::size_t step) const;
+  const presenting::Sight* thumbnail() const;
+  const presenting::Sight* of_step(std::size_t step) const;
 
  private:
   std::shared_ptr<const SceneFacts> facts_;
   lesson::Scene scene_;
   std::string problem_;
-  std::vector<Press> presses_;
+  std::vector<presenting::Press> presses_;
 };
 
-}  // namespace presenting
+}  // namespace own_lecture

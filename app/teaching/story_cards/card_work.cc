@@ -7,7 +7,7 @@
 #include "app/teaching/story/points/point_words.h"
 #include "app/teaching/story_cards/offer_words.h"
 
-namespace presenting {
+namespace story_cards {
 namespace {
 
 // Fills in the strip, and the commands as the card's run has them.
@@ -222,7 +222,7 @@ Status CardWork::play_draft() {
 Status CardWork::count_slides() {
   const std::unique_ptr<story::Played> played = std::move(played_);
   const auto outline = std::make_shared<const story::Outline>(story::outline_of(*played));
-  RAFT_TRY_ASSIGN(Deck deck, Deck::of(outline, played->session));
+  RAFT_TRY_ASSIGN(presenting::Deck deck, presenting::Deck::of(outline, played->session));
   next_.slides = deck.size() + 1;
   next_.press = 0;
   for (std::size_t press = 0; press < deck.size(); ++press) {
@@ -230,7 +230,7 @@ Status CardWork::count_slides() {
     if (scene.kind == story::SceneKind::kStep && (!point_ || scene.step <= next_.draft.point_step))
       next_.press = press;
   }
-  next_.deck = std::make_shared<const Deck>(std::move(deck));
+  next_.deck = std::make_shared<const presenting::Deck>(std::move(deck));
   next_.state = StoryCard::State::kWhole;
   if (change_) {
     last_change_ = change_words(change_->commands, change_->back, card_, next_);
@@ -277,4 +277,4 @@ void CardWork::refuse(words::Phrase why) {
   stage_ = Stage::kDone;
 }
 
-}  // namespace presenting
+}  // namespace story_cards

@@ -18,7 +18,7 @@
 #include "app/teaching/story/played/blame_searches.h"
 #include "app/teaching/story_cards/story_offer.h"
 
-namespace presenting {
+namespace story_cards {
 
 class CardWork {
  public:
@@ -81,4 +81,4 @@ class CardWork {
   bool refused_ = false;
 };
 
-}  // namespace presenting
+}  // namespace story_cards

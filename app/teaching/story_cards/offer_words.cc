@@ -9,7 +9,7 @@
 #include "app/teaching/story/points/point_words.h"
 #include "app/teaching/story/telling/wording.h"
 
-namespace presenting {
+namespace story_cards {
 
 using words::Phrase;
 using words::phrase;
@@ -151,4 +151,4 @@ Phrase no_draft_words(const Error& error) {
   return phrase("There is no draft: {1}", Phrase::of_key(error.message));
 }
 
-}  // namespace presenting
+}  // namespace story_cards

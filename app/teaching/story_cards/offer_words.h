@@ -8,7 +8,7 @@
 #include "app/teaching/story/choosing/moved_marks.h"
 #include "app/teaching/story_cards/story_offer.h"
 
-namespace presenting {
+namespace story_cards {
 
 // Gives a new card its title, its sentence and its name. The run has so many commands.
 void name_card(StoryCard& card, std::size_t commands);
@@ -29,4 +29,4 @@ words::Phrase no_draft_words(const Error& error);
 // `crash` has lost a disk only in the original run.
 words::Phrase kept_disk_words(const OfferedCommand& crash);
 
-}  // namespace presenting
+}  // namespace story_cards

@@ -9,7 +9,7 @@
 #include "app/teaching/story/points/finding.h"
 #include "app/teaching/story_cards/card_work.h"
 
-namespace presenting {
+namespace story_cards {
 
 using words::Phrase;
 using words::phrase;
@@ -177,4 +177,4 @@ Phrase StoryOffer::more_text() const {
 
 const session::Recording& StoryOffer::original() const { return state_->recording; }
 
-}  // namespace presenting
+}  // namespace story_cards

@@ -18,7 +18,7 @@
 #include "app/teaching/story/points/point.h"
 #include "raft/result.h"
 
-namespace presenting {
+namespace story_cards {
 
 // Returns why a run with so many events cannot become a story. Empty if it can.
 words::Phrase why_no_story(const sim::ClusterConfig& config, std::uint64_t events);
@@ -72,7 +72,7 @@ struct StoryCard {
   story::Draft draft{};
   std::size_t slides = 0;  // of the exported draft, with its title slide
   // The card's picture is deck->scene().content(press), with deck->scene().needs(press).
-  std::shared_ptr<const Deck> deck{};
+  std::shared_ptr<const presenting::Deck> deck{};
   std::size_t press = 0;
   words::Phrase failure{};
 
@@ -143,4 +143,4 @@ class StoryOffer {
   std::unique_ptr<State> state_;
 };
 
-}  // namespace presenting
+}  // namespace story_cards

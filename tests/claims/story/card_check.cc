@@ -9,8 +9,8 @@
 
 namespace claims {
 
-using presenting::StoryCard;
-using presenting::StoryOffer;
+using story_cards::StoryCard;
+using story_cards::StoryOffer;
 
 bool shows_point(const KnownRun& run, const story::Point& point, bool clearly) {
   return std::ranges::any_of(outcomes_of(run, point.kind), [&](const RunOutcome& one) {
@@ -21,8 +21,8 @@ bool shows_point(const KnownRun& run, const story::Point& point, bool clearly) {
 
 bool shows_cards_point(const KnownRun& run, const StoryCard& card) {
   story::Point point = *card.point;
-  for (const presenting::OfferedCommand& one : card.commands) {
-    if (one.use == presenting::CommandUse::kPutBack) point.winner = point.other = {};
+  for (const story_cards::OfferedCommand& one : card.commands) {
+    if (one.use == story_cards::CommandUse::kPutBack) point.winner = point.other = {};
   }
   return shows_point(run, point);
 }
@@ -79,7 +79,7 @@ void CardJudge::check_lesson(const CardReading& reading) {
          changes_nothing(*reading.drafted, all[given.size()].at.events + 1))
     given.push_back(all[given.size()]);
   // A message may have another name in the lesson, and a crash may keep its disk.
-  const auto is_given = [&](const presenting::OfferedCommand& listed,
+  const auto is_given = [&](const story_cards::OfferedCommand& listed,
                             const session::RecordedCommand& one) {
     const KnownRun::Given& old = reading.original->given().at(listed.number);
     return listed.line == one.line &&
@@ -116,10 +116,10 @@ std::string CardJudge::of_chosen(const StoryOffer& offer, const KnownRun& origin
   }
   for (const words::Phrase& words : all) cards.check(words, reading);
   std::size_t in_strip = 0;
-  for (const presenting::CommandBox& box : card.strip) {
+  for (const story_cards::CommandBox& box : card.strip) {
     reading.box = &box;
-    cards.check(presenting::label_of(box.use), reading);
-    cards.check(presenting::remark_on(box.use), reading);
+    cards.check(story_cards::label_of(box.use), reading);
+    cards.check(story_cards::remark_on(box.use), reading);
     in_strip += box.commands.size();
   }
   if (in_strip != original.commands().size()) cards.refute("false: the strip has each command");
@@ -130,9 +130,9 @@ std::string CardJudge::of_chosen(const StoryOffer& offer, const KnownRun& origin
 
 std::string CardJudge::of_click(StoryOffer& offer, const KnownRun& original, std::size_t box) {
   const StoryCard before = offer.card(offer.chosen());
-  const presenting::CommandBox& clicked = before.strip.at(box);
+  const story_cards::CommandBox& clicked = before.strip.at(box);
   if (!offer.put_back({clicked.commands.front().number},
-                      clicked.use == presenting::CommandUse::kLeftOut))
+                      clicked.use == story_cards::CommandUse::kLeftOut))
     return "the click does nothing\n";
   offer.go_on();
   const StoryCard& card = offer.card(offer.chosen());

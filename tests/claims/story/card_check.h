@@ -13,12 +13,12 @@
 namespace claims {
 
 struct CardReading {
-  const presenting::StoryOffer* offer = nullptr;
-  const presenting::StoryCard* card = nullptr;
+  const story_cards::StoryOffer* offer = nullptr;
+  const story_cards::StoryCard* card = nullptr;
   const KnownRun *original = nullptr, *drafted = nullptr;
-  const presenting::CommandBox* box = nullptr;    // that has the label, or that was clicked
-  const presenting::StoryCard* before = nullptr;  // the card before that click
-  bool stopped = false;                           // the user has stopped the search
+  const story_cards::CommandBox* box = nullptr;    // that has the label, or that was clicked
+  const story_cards::StoryCard* before = nullptr;  // the card before that click
+  bool stopped = false;                            // the user has stopped the search
 };
 using CardBook = Book<CardReading>;
 CardBook card_book();
@@ -27,9 +27,10 @@ CardBook card_book();
 // does not count.
 bool shows_point(const KnownRun& run, const story::Point& point, bool clearly = false);
 // After Put back, other nodes may win the elections.
-bool shows_cards_point(const KnownRun& run, const presenting::StoryCard& card);
+bool shows_cards_point(const KnownRun& run, const story_cards::StoryCard& card);
 // True if a replay of the card's run clearly has its point without these of the card's commands.
-bool shows_point_without(const presenting::StoryCard& card, const std::vector<std::size_t>& places);
+bool shows_point_without(const story_cards::StoryCard& card,
+                         const std::vector<std::size_t>& places);
 
 // Each function returns a line for each false claim.
 class CardJudge {
@@ -37,18 +38,18 @@ class CardJudge {
   CardJudge();
 
   // Checks the heading, and all cards that are still waiting.
-  std::string of_titles(const presenting::StoryOffer& offer, const KnownRun& original);
+  std::string of_titles(const story_cards::StoryOffer& offer, const KnownRun& original);
   // Checks the chosen card, its strip and its draft.
-  std::string of_chosen(const presenting::StoryOffer& offer, const KnownRun& original,
+  std::string of_chosen(const story_cards::StoryOffer& offer, const KnownRun& original,
                         bool stopped = false);
   // Clicks Put back in this box of the chosen card, and checks the result.
-  std::string of_click(presenting::StoryOffer& offer, const KnownRun& original, std::size_t box);
+  std::string of_click(story_cards::StoryOffer& offer, const KnownRun& original, std::size_t box);
 
   StoryBook drafts;
   CardBook cards;
 
  private:
-  void check_point(const presenting::StoryCard& card, const KnownRun& run);
+  void check_point(const story_cards::StoryCard& card, const KnownRun& run);
   void check_lesson(const CardReading& reading);
   std::string verdict();
 };

@@ -8,15 +8,15 @@
 namespace claims {
 namespace {
 
-using presenting::CommandUse;
-using presenting::StoryCard;
+using story_cards::CommandUse;
+using story_cards::StoryCard;
 
 // Returns where the card lists the commands of the box.
 std::vector<std::size_t> places_of_box(const CardReading& r) {
   std::vector<std::size_t> places;
   for (std::size_t place = 0; place < r.card->commands.size(); ++place) {
     if (std::ranges::count(r.box->commands, r.card->commands[place].number,
-                           &presenting::OfferedCommand::number) > 0)
+                           &story_cards::OfferedCommand::number) > 0)
       places.push_back(place);
   }
   return places;
@@ -28,7 +28,7 @@ bool is_box_drafted(const CardReading& r) {
 
 std::size_t commands_put_back(const StoryCard& card) {
   return static_cast<std::size_t>(
-      std::ranges::count(card.commands, CommandUse::kPutBack, &presenting::OfferedCommand::use));
+      std::ranges::count(card.commands, CommandUse::kPutBack, &story_cards::OfferedCommand::use));
 }
 
 // The title slide counts, too.
@@ -149,7 +149,7 @@ session::Recording replay_of_only(const CardReading& r, const std::set<std::size
 
 std::set<std::size_t> numbers_of_commands(const StoryCard& card) {
   std::set<std::size_t> numbers;
-  for (const presenting::OfferedCommand& one : card.commands) numbers.insert(one.number);
+  for (const story_cards::OfferedCommand& one : card.commands) numbers.insert(one.number);
   return numbers;
 }
 
@@ -192,7 +192,7 @@ void add_note_claims(CardBook& book) {
 // True if a replay agrees that the click would take the point away, or make a command impossible.
 bool click_spoils(const CardReading& r, bool fails) {
   std::set<std::size_t> numbers = numbers_of_commands(*r.before);
-  for (const presenting::OfferedCommand& one : r.box->commands) {
+  for (const story_cards::OfferedCommand& one : r.box->commands) {
     if (numbers.erase(one.number) == 0) numbers.insert(one.number);
   }
   const KnownRun replay(replay_of_only(r, numbers, r.before->run->config.seed));

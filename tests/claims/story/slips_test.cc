@@ -17,9 +17,9 @@
 namespace claims {
 namespace {
 
-using presenting::CommandUse;
-using presenting::StoryCard;
-using presenting::StoryOffer;
+using story_cards::CommandUse;
+using story_cards::StoryCard;
+using story_cards::StoryOffer;
 
 struct TidyCase {
   std::string_view name;
@@ -74,7 +74,7 @@ std::string offered_sentences(const StoryOffer& offer) {
 
 std::string commands_on(const StoryCard& card) {
   std::string all = "  card: " + card.sentence.english();
-  for (const presenting::OfferedCommand& one : card.commands) all += " | " + one.line;
+  for (const story_cards::OfferedCommand& one : card.commands) all += " | " + one.line;
   return all + "\n";
 }
 
@@ -82,8 +82,8 @@ std::string commands_on(const StoryCard& card) {
 std::string false_claims_of_clicks(CardJudge& judge, StoryOffer& offer, const KnownRun& original) {
   std::string found;
   for (const CommandUse use : {CommandUse::kLeftOut, CommandUse::kPutBack}) {
-    const std::vector<presenting::CommandBox>& strip = offer.card(offer.chosen()).strip;
-    const auto box = std::ranges::find(strip, use, &presenting::CommandBox::use);
+    const std::vector<story_cards::CommandBox>& strip = offer.card(offer.chosen()).strip;
+    const auto box = std::ranges::find(strip, use, &story_cards::CommandBox::use);
     if (box != strip.end())
       found += judge.of_click(offer, original, static_cast<std::size_t>(box - strip.begin()));
   }
