@@ -143,4 +143,8 @@ FileKind kind_by_name(const std::string& path) {
   return FileKind::kUnknown;
 }
 
+bool names_interaction(const std::string& path) {
+  return kind_by_name(path) == FileKind::kInteraction && !session::holds_link(path);
+}
+
 }  // namespace file_kinds

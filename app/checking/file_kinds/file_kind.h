@@ -1,5 +1,5 @@
-// Recognises a file by its content, so that an error can say what the user has given. It never
-// decides how a file is read.
+// Recognises a file by its content, so that an error can say what the user has given. Only the
+// name decides how a file is read, except for a link in a .txt file.
 #pragma once
 
 #include <cstdint>
@@ -40,5 +40,7 @@ struct RecognisedFile {
 RecognisedFile recognise_file(const std::string& path);
 // Returns the kind that the name's ending stands for, or kUnknown.
 FileKind kind_by_name(const std::string& path);
+// True for a .txt file, unless it holds a link. Such a file is read as an interaction test of etcd.
+bool names_interaction(const std::string& path);
 
 }  // namespace file_kinds

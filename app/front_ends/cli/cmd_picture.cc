@@ -1,6 +1,7 @@
 // The command that opens the window, and raftarium shot, which draws the window into a file.
 #include <filesystem>
 
+#include "app/checking/file_kinds/file_kind.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
@@ -9,7 +10,6 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/session/folder_boot.h"
 #include "app/simulation/session/folder_repair.h"
-#include "app/simulation/session/link_file.h"
 #include "app/simulation/session/own_program.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
@@ -19,8 +19,7 @@ namespace {
 
 [[maybe_unused]] bool is_trace(const std::string& path) {
   // An interaction file (.txt) is shown as a trace, too.
-  const std::string ending = files::ending_of(path);
-  return ending == ".jsonl" || (ending == ".txt" && !session::holds_link(path));
+  return files::ending_of(path) == ".jsonl" || file_kinds::names_interaction(path);
 }
 
 [[maybe_unused]] bool names_folder(const std::string& path) {
