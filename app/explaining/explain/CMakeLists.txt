@@ -27,6 +27,7 @@ raftarium_library(explain
   sentences.cc
   situation.cc
   timer_words.cc
+  trial.cc
   violation_lines.cc
   wire_fields.cc
 )

@@ -6,7 +6,8 @@
 #include <utility>
 
 #include "app/explaining/explain/plain_words.h"
-#include "app/simulation/analysis/messages.h"
+#include "app/explaining/explain/trial.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/labels.h"
 #include "raft/memory_storage.h"
 #include "raft/raw_node.h"
@@ -18,9 +19,6 @@ using sim::Fact;
 using sim::FactKind;
 using words::Phrase;
 using words::phrase;
-
-// An upper bound on the disk writes that one reply waits for.
-constexpr int kWritesMax = 16;
 
 Forecast unknown(Phrase what, Phrase why) {
   Forecast out;
@@ -52,67 +50,32 @@ Forecast::Answer answer_of(const raft::Message& reply) {
 
 // --- Forecast on a copy of the cluster
 
-// Collects the facts of the copied cluster, from the moment the message is received or dropped.
-class Trial : public sim::FactSink {
- public:
-  explicit Trial(const sim::MessageView& message)
-      : id_(message.id), from_(message.from), to_(message.to) {}
+// True if `later` is the fact itself, or follows from it through a chain of causes.
+bool leads_to(const Trial& trial, const Fact& fact, const Fact& later) {
+  const Fact* at = &later;
+  while (at != nullptr && at != &fact) at = analysis::find_fact(trial.facts(), at->cause);
+  return at != nullptr;
+}
 
-  void on_fact(const Fact& fact) override {
-    const bool ends =
-        fact.message == id_ && (fact.kind == FactKind::kReceive || fact.kind == FactKind::kDrop);
-    if (ends || !facts_.empty()) facts_.push_back(fact);
+// Builds the forecast from the receiver's facts. It uses the facts of the event in which the
+// message arrived, any crash or halt, and the facts that led to the reply.
+Forecast forecast_of(const Trial& trial, const sim::Endpoint& to) {
+  Forecast out;
+  const Fact* reply = trial.reply();
+  for (const Fact& fact : trial.facts()) {
+    const bool here = to.client != 0 ? fact.client == to.client : fact.node == to.node;
+    const bool arrival = fact.event == trial.end()->event;
+    const bool stops = fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt;
+    const bool passes_on =
+        (fact.kind == FactKind::kSend && fact.to.client == 0) || fact.kind == FactKind::kDuplicate;
+    if (&fact == trial.end() || !here || passes_on) continue;
+    if (arrival || stops || (reply != nullptr && leads_to(trial, fact, *reply))) add(out, fact);
   }
-
-  // Returns the receive or drop fact, or null if the message is still in flight.
-  const Fact* end() const { return facts_.empty() ? nullptr : &facts_.front(); }
-
-  // Returns the send fact of the receiver's reply, or null if it has not replied yet.
-  const Fact* answer() const {
-    const auto found = std::find_if(facts_.begin(), facts_.end(), [this](const Fact& fact) {
-      return fact.kind == FactKind::kSend && fact.from == to_ && fact.to == from_ &&
-             analysis::is_reply_type(fact.message_type) && comes_of_it(fact);
-    });
-    return found == facts_.end() ? nullptr : &*found;
-  }
-
-  // Builds the forecast from the receiver's facts. It uses the facts of the event in which the
-  // message arrived, any crash or halt, and the facts that led to the reply.
-  Forecast told() const {
-    Forecast out;
-    const Fact* reply = answer();
-    for (const Fact& fact : facts_) {
-      const bool here = to_.client != 0 ? fact.client == to_.client : fact.node == to_.node;
-      const bool arrival = fact.event == facts_.front().event;
-      const bool stops = fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt;
-      const bool passes_on = (fact.kind == FactKind::kSend && fact.to.client == 0) ||
-                             fact.kind == FactKind::kDuplicate;
-      if (&fact == &facts_.front() || !here || passes_on) continue;
-      if (arrival || stops || (reply != nullptr && leads_to(fact, *reply))) add(out, fact);
-    }
-    if (reply == nullptr) return out;
-    if (reply->to.client == 0) out.steps.push_back(words::narrate(*reply));
-    if (reply->content != nullptr) out.answer = answer_of(*reply->content);
-    return out;
-  }
-
- private:
-  const Fact* cause(const Fact& fact) const {
-    // Fact ids are consecutive, so the index into facts_ can be computed from the id.
-    if (fact.cause < facts_.front().id) return nullptr;
-    return &facts_[static_cast<std::size_t>(fact.cause - facts_.front().id)];
-  }
-  bool leads_to(const Fact& fact, const Fact& later) const {
-    const Fact* at = &later;
-    while (at != nullptr && at != &fact) at = cause(*at);
-    return at != nullptr;
-  }
-  bool comes_of_it(const Fact& fact) const { return leads_to(facts_.front(), fact); }
-
-  std::uint64_t id_;
-  sim::Endpoint from_, to_;
-  std::vector<Fact> facts_;
-};
+  if (reply == nullptr) return out;
+  if (reply->to.client == 0) out.steps.push_back(words::narrate(*reply));
+  if (reply->content != nullptr) out.answer = answer_of(*reply->content);
+  return out;
+}
 
 // --- Forecast on a core rebuilt from a trace
 
@@ -223,10 +186,8 @@ Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message) 
     return unknown(phrase("Your program decides that"),
                    phrase("it is asked when the message arrives"));
   }
-  sim::Cluster copy = cluster.clone();
-  Trial trial(message);
-  copy.set_fact_sink(&trial);
-  const Status arrived = copy.arrive(message.id);
+  Trial trial(cluster, message);
+  const Status arrived = trial.copy().arrive(message.id);
   if (!arrived && message.unwritten) {
     return unknown(phrase("Waits"),
                    phrase("its sender's disk has to store what it says before it leaves"));
@@ -240,12 +201,8 @@ Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message) 
     lost.steps.push_back(words::narrate(*trial.end()));
     return lost;
   }
-  // A reply may have to wait for a disk sync.
-  const bool asks = message.to.client == 0 && !analysis::is_reply_type(message.type);
-  for (int writes = 0; asks && trial.answer() == nullptr && writes < kWritesMax; ++writes) {
-    if (!copy.execute(sim::Sync{message.to.node})) break;
-  }
-  return or_nothing_new(trial.told(), message);
+  trial.await_reply();
+  return or_nothing_new(forecast_of(trial, message.to), message);
 }
 
 // Tries all values for the state that the trace omits. Returns a definite forecast only if all of

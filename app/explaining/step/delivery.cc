@@ -2,30 +2,23 @@
 
 #include <algorithm>
 
-#include "app/simulation/analysis/facts.h"
-#include "app/simulation/analysis/messages.h"
 #include "kv/server.h"
 #include "raft/raft.h"
 
 namespace step {
 
 Delivery::Delivery(const sim::Cluster& before, const sim::MessageView& message)
-    : id_(message.id), from_(message.from.node), to_(message.to.node), copy_(before.clone()) {
-  copy_.set_fact_sink(this);
-  copy_.watch(*this);
+    : Trial(before, message), id_(message.id), from_(message.from.node), to_(message.to.node) {
+  copy().watch(*this);
 }
 
 void Delivery::await_reply() {
-  constexpr int kMostWrites = 64;
   handles_ = false;
-  if (end() == nullptr || analysis::is_reply_type(end()->message_type)) return;
-  for (int writes = 0; writes < kMostWrites && (stores_chunk_ || reply() == nullptr); ++writes) {
-    if (!copy_.execute(sim::Sync{to_})) break;
-  }
+  Trial::await_reply(stores_chunk_);
 }
 
 const sim::Fact* Delivery::effect(sim::FactKind kind) const {
-  for (const sim::Fact& fact : facts_) {
+  for (const sim::Fact& fact : facts()) {
     // A node that resumes takes all waiting messages in one event.
     if (fact.event != end()->event || (fact.kind == sim::FactKind::kReceive && &fact != end()))
       break;
@@ -34,15 +27,9 @@ const sim::Fact* Delivery::effect(sim::FactKind kind) const {
   return nullptr;
 }
 
-const sim::Fact* Delivery::reply() const {
-  return end() == nullptr ? nullptr : reply_to(facts_, *end());
-}
-
 void Delivery::on_fact(const sim::Fact& fact) {
-  const bool arrives = fact.kind == sim::FactKind::kReceive;
-  if (arrives) handles_ = fact.message == id_;
-  if (!facts_.empty() || (fact.message == id_ && (arrives || fact.kind == sim::FactKind::kDrop)))
-    facts_.push_back(fact);
+  if (fact.kind == sim::FactKind::kReceive) handles_ = fact.message == id_;
+  Trial::on_fact(fact);
 }
 
 SeenRule& Delivery::add(AnyRule rule, bool answer, const raft::MistakeSet& mistakes) {
@@ -82,7 +69,7 @@ void Delivery::checked(const kv::RuleCheck& check) {
   const kv::Core& core = check.server.raft();
   if (end() == nullptr || core.id() != to_) return;
   const bool of_disk = check.rule == kv::Rule::kDiskFull || check.rule == kv::Rule::kDiskFails;
-  const bool at_once = copy_.position().events == end()->event;
+  const bool at_once = copy().position().events == end()->event;
   const bool of_snapshot = stores_chunk_ && check.rule == kv::Rule::kSnapshotDamaged;
   const bool of_chunk = handles_ && check.rule >= kv::Rule::kChunkDamaged;
   if (!of_chunk && !of_snapshot && !(of_disk && at_once && check.answer)) return;
@@ -91,18 +78,6 @@ void Delivery::checked(const kv::RuleCheck& check) {
   seen.term = core.term();
   seen.commit = core.commit();
   stores_chunk_ = stores_chunk_ || check.rule == kv::Rule::kStoresChunk;
-}
-
-const sim::Fact* reply_to(const std::deque<sim::Fact>& facts, const sim::Fact& arrival) {
-  if (analysis::is_reply_type(arrival.message_type)) return nullptr;
-  for (auto fact = analysis::fact_after(facts, arrival.id); fact != facts.end(); ++fact) {
-    if (fact->kind != sim::FactKind::kSend || fact->from != arrival.to ||
-        fact->to != arrival.from || !analysis::is_reply_type(fact->message_type))
-      continue;
-    const sim::Fact* cause = analysis::arrival_before(facts, fact->cause);
-    if (cause != nullptr && cause->id == arrival.id) return &*fact;
-  }
-  return nullptr;
 }
 
 }  // namespace step

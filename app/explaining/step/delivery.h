@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <optional>
 #include <vector>
 
+#include "app/explaining/explain/trial.h"
 #include "app/explaining/step/account.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/cluster/watchers.h"
@@ -33,23 +33,16 @@ struct SeenRule {
   Effect effect() const { return answer ? info->yes : info->no; }
 };
 
-class Delivery final : private sim::Watchers, private sim::NodeWatcher, private sim::FactSink {
+class Delivery final : public explain::Trial, private sim::Watchers, private sim::NodeWatcher {
  public:
   // REQUIRES: the message is in flight between two nodes of `before`.
   Delivery(const sim::Cluster& before, const sim::MessageView& message);
-  Delivery(const Delivery&) = delete;
-  Delivery& operator=(const Delivery&) = delete;
 
-  // Let the message arrive here, with Cluster::arrive() or with the recorded event.
-  sim::Cluster& copy() { return copy_; }
-  // Then this finishes the writes that the reply waits for.
+  // Also finishes the writes of a snapshot's chunk, because its rules follow them.
   void await_reply();
 
-  // The message's arrival or loss. Null if it still waits.
-  const sim::Fact* end() const { return facts_.empty() ? nullptr : &facts_.front(); }
   // Returns the receiver's first fact of this kind that the arrival has caused at once, or null.
   const sim::Fact* effect(sim::FactKind kind) const;
-  const sim::Fact* reply() const;
   const std::vector<SeenRule>& rules() const { return rules_; }
 
  private:
@@ -66,12 +59,7 @@ class Delivery final : private sim::Watchers, private sim::NodeWatcher, private 
   raft::NodeId from_, to_;
   bool handles_ = false;       // the rules that come now are about this message
   bool stores_chunk_ = false;  // the rules for its snapshot follow once it is on the disk
-  std::deque<sim::Fact> facts_;
   std::vector<SeenRule> rules_;
-  sim::Cluster copy_;
 };
-
-// Returns the fact in which the receiver sends its reply to this arrival, or null.
-const sim::Fact* reply_to(const std::deque<sim::Fact>& facts, const sim::Fact& arrival);
 
 }  // namespace step

@@ -103,7 +103,7 @@ class MessageReader {
 
  private:
   bool is_answered() const {
-    return from_.end != nullptr && step::reply_to(from_.stage.facts(), *from_.end) != nullptr;
+    return from_.end != nullptr && explain::reply_to(from_.stage.facts(), *from_.end) != nullptr;
   }
   bool has_own_core() const { return from_.stage.view().config.program != nullptr; }
   // A trial must not call the user's program, because that call would not be part of the run.
@@ -261,7 +261,8 @@ class MessageReader {
     if (delivery == nullptr || has_own_core()) {
       remark(has_own_core() ? tr("Your program decides what {1} does with it.", receiver_)
                             : tr("This run does not report what {1} checks.", receiver_));
-      if (from_.end != nullptr) read_answer(step::reply_to(from_.stage.facts(), *from_.end), true);
+      if (from_.end != nullptr)
+        read_answer(explain::reply_to(from_.stage.facts(), *from_.end), true);
       return;
     }
     delivery->await_reply();
