@@ -42,7 +42,6 @@ raftarium_library(presenting
   pace.cc
   pictures.cc
   proof.cc
-  quick_offers.cc
   scene_script.cc
   sequence_reading.cc
   sight.cc

@@ -118,7 +118,7 @@ ControlList Controls::State::bar(const Context& context) const {
   all.push_back({{"next", tr("What happens next"), tr("Play up to the next headline")}, kNext, 1});
   if (!can_act) return all;
   if (const sim::NodeView* node = view.node(close_up.node)) {
-    all.push_back({close_up_offer(view, *node), kCommand, 2});
+    all.push_back({close_up_offer(*node), kCommand, 2});
   } else if (!has_exhibit) {
     // These buttons stand in pairs.
     int count = 0;

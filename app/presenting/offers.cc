@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/cursor.h"
@@ -19,6 +20,11 @@ bool is_stopped(const sim::NodeView& node) {
 }
 
 bool is_paused(const sim::NodeView& node) { return node.state == sim::NodeState::kPaused; }
+
+const sim::NodeView* node_at_work(const sim::ClusterView& view, raft::NodeId id) {
+  const sim::NodeView* node = view.node(id);
+  return node != nullptr && analysis::is_up(*node) ? node : nullptr;
+}
 
 std::string why_not_running(const sim::NodeView& node) {
   return is_stopped(node) ? tr("{1} is not running", words::node_label(node.id)) : "";
@@ -118,8 +124,7 @@ sim::Command cut_off(const sim::ClusterView& view, raft::NodeId node) {
 }
 
 Offer compaction(const sim::ClusterView& view) {
-  const sim::NodeView* const leader = view.node(view.leader);
-  const bool runs = leader != nullptr && why_idle(*leader).empty();
+  const bool runs = node_at_work(view, view.leader) != nullptr;
   return {sim::Compact{view.leader}, tr("Compact"),
           runs ? "" : tr("Only a running leader can compact the logs")};
 }
@@ -127,6 +132,139 @@ Offer compaction(const sim::ClusterView& view) {
 bool can_heal(const sim::ClusterView& view) {
   return std::any_of(view.links.begin(), view.links.end(),
                      [](const sim::LinkView& link) { return link.cut || link.held; });
+}
+
+raft::NodeId free_name(const sim::ClusterView& view) {
+  for (std::uint64_t id = 1; id <= sim::kMaxNodes; ++id) {
+    if (view.node({id}) == nullptr) return {id};
+  }
+  return raft::kNoNode;
+}
+
+sim::Change changed_member(raft::ConfChangeType type, raft::NodeId node) {
+  sim::Change command;
+  command.change.changes.push_back({type, node});
+  return command;
+}
+
+namespace {
+
+// Sends the request to the chosen node only if it is a leader, because a follower would refuse it.
+// A leader that is cut off accepts a write but cannot commit it.
+QuickOffer quick_request(const sim::ClusterView& view, raft::NodeId chosen, sim::Request request) {
+  const sim::NodeView* node = node_at_work(view, chosen);
+  if (node != nullptr && node->role == sim::RoleName::kLeader) request.via = chosen;
+  return request_offer(request, request.via);
+}
+
+// Of the nodes that have stopped, or else of those that have not, returns the chosen one, the
+// leader, or the first. Returns no node if there is none.
+raft::NodeId quick_target(const sim::ClusterView& view, raft::NodeId chosen, bool stopped) {
+  for (const sim::NodeView* node : {view.node(chosen), view.node(view.leader)}) {
+    if (node != nullptr && is_stopped(*node) == stopped) return node->id;
+  }
+  for (const sim::NodeView& node : view.nodes) {
+    if (is_stopped(node) == stopped) return node.id;
+  }
+  return raft::kNoNode;
+}
+
+QuickOffer quick_crash(const sim::ClusterView& view, raft::NodeId chosen) {
+  const sim::NodeView* node = view.node(quick_target(view, chosen, false));
+  if (node == nullptr) return {"crash", tr("Crash"), tr("No node is running"), {}};
+  return crash_or_restart_offer(*node);
+}
+
+QuickOffer quick_restart(const sim::ClusterView& view, raft::NodeId chosen) {
+  const sim::NodeView* node = view.node(quick_target(view, chosen, true));
+  return node == nullptr ? QuickOffer{} : crash_or_restart_offer(*node);
+}
+
+QuickOffer quick_resume(const sim::ClusterView& view, raft::NodeId chosen) {
+  raft::NodeId paused;
+  for (const sim::NodeView& node : view.nodes) {
+    if (is_paused(node) && (paused == raft::kNoNode || node.id == chosen)) paused = node.id;
+  }
+  return paused == raft::kNoNode ? QuickOffer{} : resume_offer(paused);
+}
+
+QuickOffer quick_heal() {
+  return {"heal", tr("Heal"), tr("Restore all links and release held messages"), sim::Heal{}};
+}
+
+QuickOffer quick_compact(const sim::ClusterView& view) {
+  const Offer offer = compaction(view);
+  if (!offer.possible()) return {"compact", offer.label, offer.why_not, {}};
+  return {"compact", offer.label,
+          tr("{1} proposes to replace the applied entries by a snapshot",
+             words::node_label(view.leader)),
+          offer.command};
+}
+
+}  // namespace
+
+const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chosen) {
+  if (const sim::NodeView* node = view.node(chosen)) return node;
+  if (const sim::NodeView* leader = view.node(view.leader)) return leader;
+  return view.nodes.empty() ? nullptr : &view.nodes.front();
+}
+
+QuickOffer request_offer(const sim::Request& request, raft::NodeId asked) {
+  const bool is_known = asked != raft::kNoNode;
+  const std::string name = words::node_label(asked);
+  if (sim::is_read(request.operation)) {
+    return {"read", tr("Read"),
+            is_known ? tr("A client reads a key at {1}", name)
+                     : tr("A client reads a key. It may ask other nodes before it finds a leader"),
+            request};
+  }
+  return {"write", tr("Write"),
+          is_known ? tr("A client writes a key at {1}", name)
+                   : tr("A client writes a key. It may ask other nodes before it finds a leader"),
+          request};
+}
+
+QuickOffer crash_or_restart_offer(const sim::NodeView& node) {
+  const std::string name = words::node_label(node.id);
+  if (is_stopped(node)) {
+    return {"restart", tr("Restart {1}", name), tr("{1} starts again from its disk", name),
+            sim::Restart{node.id}};
+  }
+  return {"crash", tr("Crash {1}", name),
+          tr("{1} stops, and loses what its disk has not stored", name), sim::Crash{node.id}};
+}
+
+QuickOffer resume_offer(raft::NodeId node) {
+  const std::string name = words::node_label(node);
+  return {"resume", tr("Resume {1}", name), tr("{1} goes on where it was paused", name),
+          sim::Resume{node}};
+}
+
+QuickOffer partition_offer(const sim::ClusterView& view, raft::NodeId chosen) {
+  if (view.nodes.size() < 2)
+    return {"partition", tr("Partition"), tr("A single node has no links to cut"), {}};
+  const raft::NodeId node =
+      view.node(chosen) != nullptr ? chosen : quick_target(view, chosen, false);
+  if (node == raft::kNoNode) return {"partition", tr("Partition"), tr("No node is running"), {}};
+  const std::string name = words::node_label(node);
+  for (const sim::NodeView& other : view.nodes) {
+    if (other.id == node || analysis::are_apart(view, node, other.id)) continue;
+    return {"partition", tr("Partition"), tr("Cut {1} off from all others", name),
+            cut_off(view, node)};
+  }
+  return {
+      "partition", tr("Partition"), tr("{1} is cut off already. Choose another node", name), {}};
+}
+
+BarOffers bar_offers(const sim::ClusterView& view, raft::NodeId chosen) {
+  return {quick_request(view, chosen, next_write(view)),
+          quick_request(view, chosen, next_read(view)),
+          quick_crash(view, chosen),
+          partition_offer(view, chosen),
+          quick_compact(view),
+          quick_restart(view, chosen),
+          quick_resume(view, chosen),
+          can_heal(view) ? quick_heal() : QuickOffer{}};
 }
 
 }  // namespace presenting

@@ -2,6 +2,7 @@
 // phone and a room's games all ask here.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,8 @@ namespace presenting {
 // True if the node has crashed or halted.
 bool is_stopped(const sim::NodeView& node);
 bool is_paused(const sim::NodeView& node);
+// Returns the node with this id, or null if it is missing, stopped or paused.
+const sim::NodeView* node_at_work(const sim::ClusterView& view, raft::NodeId id);
 // These return an empty string if the node has not stopped, or is at work.
 std::string why_not_running(const sim::NodeView& node);
 std::string why_idle(const sim::NodeView& node);
@@ -52,5 +55,37 @@ sim::Command cut_off(const sim::ClusterView& view, raft::NodeId node);
 Offer compaction(const sim::ClusterView& view);
 // True if a link is cut or held.
 bool can_heal(const sim::ClusterView& view);
+
+// Returns the lowest id that no node has, or kNoNode if all nine are in use.
+raft::NodeId free_name(const sim::ClusterView& view);
+sim::Change changed_member(raft::ConfChangeType type, raft::NodeId node);
+
+// --- Buttons that find their node themselves. Watch, the lecturer's screen and a room's desk have
+// them.
+
+struct QuickOffer {
+  const char* name = "";  // such as "write"
+  std::string label{};
+  std::string what{};                     // what it does, or why it is disabled
+  std::optional<sim::Command> command{};  // nullopt: disabled
+};
+
+// Returns the chosen node, else the leader, else the first node, or null if there is no node.
+const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chosen);
+
+// Write or Read. `asked` is the node that the client asks first, or kNoNode if that is unknown.
+QuickOffer request_offer(const sim::Request& request, raft::NodeId asked);
+// Restarts a node that has stopped, and crashes any other.
+QuickOffer crash_or_restart_offer(const sim::NodeView& node);
+QuickOffer resume_offer(raft::NodeId node);
+// Cuts off the chosen node, else the leader, else the first node that has not stopped.
+QuickOffer partition_offer(const sim::ClusterView& view, raft::NodeId chosen);
+
+// The buttons of the window's bar. The last three have a command only when they are needed.
+struct BarOffers {
+  QuickOffer write, read, crash, partition, compact, restart, resume, heal;
+};
+// REQUIRES: the view has a node.
+BarOffers bar_offers(const sim::ClusterView& view, raft::NodeId chosen);
 
 }  // namespace presenting

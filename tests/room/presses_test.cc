@@ -9,7 +9,7 @@
 #include "app/export/svg.h"
 #include "app/presenting/drawn_board.h"
 #include "app/presenting/lecture.h"
-#include "app/presenting/quick_offers.h"
+#include "app/presenting/offers.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/library.h"

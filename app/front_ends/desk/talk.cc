@@ -11,7 +11,6 @@
 #include "app/presenting/live/class_skip.h"
 #include "app/presenting/live/wall_names.h"
 #include "app/presenting/offers.h"
-#include "app/presenting/quick_offers.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"

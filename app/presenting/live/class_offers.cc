@@ -4,7 +4,6 @@
 #include <string>
 #include <utility>
 
-#include "app/presenting/offers.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/fact_words/labels.h"
@@ -17,13 +16,9 @@ using words::tr;
 
 constexpr std::uint64_t kSlowApplyTicks = 5;
 
-const sim::NodeView* if_at_work(const sim::NodeView* node) {
-  return node != nullptr && analysis::is_up(*node) ? node : nullptr;
-}
-
 // A client that knows the leader is preferred, because it tries another node if the leader fails.
 void aim_request(const sim::ClusterView& view, raft::NodeId chosen, sim::Request& request) {
-  const sim::NodeView* node = if_at_work(view.node(chosen));
+  const sim::NodeView* node = node_at_work(view, chosen);
   request.via = node != nullptr ? chosen : view.leader;
   if (node != nullptr || view.leader == raft::kNoNode) return;
   if (view.requests.empty() && view.leader == view.nodes.front().id) request.via = {};
@@ -39,36 +34,29 @@ void aim_request(const sim::ClusterView& view, raft::NodeId chosen, sim::Request
   }
 }
 
-QuickOffer aimed_offer(const sim::ClusterView& view, raft::NodeId chosen, QuickOffer offer) {
-  auto& request = std::get<sim::Request>(*offer.command);
+QuickOffer aimed_offer(const sim::ClusterView& view, raft::NodeId chosen, sim::Request request) {
   aim_request(view, chosen, request);
-  const raft::NodeId node = request.via != raft::kNoNode ? request.via : view.leader;
-  if (node == raft::kNoNode) return offer;
-  offer.what = sim::is_read(request.operation)
-                   ? tr("A client reads a key at {1}", words::node_label(node))
-                   : tr("A client writes a key at {1}", words::node_label(node));
-  return offer;
+  return request_offer(request, request.via != raft::kNoNode ? request.via : view.leader);
 }
 
 QuickOffer add_node_offer(const sim::ClusterView& view) {
   QuickOffer offer{"add-node", tr("Add a node"),
                    tr("Only a running leader can add a node. Try Play or Healthy cluster")};
-  const sim::NodeView* leader = if_at_work(view.node(view.leader));
+  const sim::NodeView* leader = node_at_work(view, view.leader);
   if (leader == nullptr) return offer;
-  raft::NodeId node{1};
-  while (view.node(node) != nullptr) ++node.value;
+  raft::NodeId node = free_name(view);
   // If all names are taken, a running node without a vote will do.
   for (const sim::NodeView& other : view.nodes) {
-    if (node.value > sim::kMaxNodes && analysis::is_up(other) &&
+    if (node == raft::kNoNode && analysis::is_up(other) &&
         !raft::is_voter(leader->config, other.id))
       node = other.id;
   }
-  if (node.value > sim::kMaxNodes) {
+  if (node == raft::kNoNode) {
     offer.what = tr("A cluster has at most {1} nodes", sim::kMaxNodes);
     return offer;
   }
-  sim::Change add{{}, true};
-  add.change.changes = {{raft::ConfChangeType::kAddNode, node}};
+  sim::Change add = changed_member(raft::ConfChangeType::kAddNode, node);
+  add.first_version = true;
   offer.command = add;
   offer.what = tr("{1} proposes to make {2} a voter", words::node_label(leader->id),
                   words::node_label(node));
@@ -84,9 +72,9 @@ QuickOffer local_read_offer(const sim::ClusterView& view, raft::NodeId chosen) {
       asked = &node;
   }
   for (const sim::NodeView& node : view.nodes) {
-    if (asked == nullptr) asked = if_at_work(&node);
+    if (asked == nullptr) asked = node_at_work(view, node.id);
   }
-  if (const sim::NodeView* node = if_at_work(view.node(chosen))) asked = node;
+  if (const sim::NodeView* node = node_at_work(view, chosen)) asked = node;
   if (asked == nullptr) return {"read-locally", tr("Read locally"), tr("No node is running")};
   sim::Request get = next_read(view);
   get.via = asked->id;
@@ -124,18 +112,16 @@ std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::Nod
   // With the last applied entry, a follower that has missed only one write needs a snapshot, too.
   if (bar.compact.command)
     bar.compact.command = sim::Compact{view.leader, view.node(view.leader)->applied.value};
-  return {aimed_offer(view, chosen, bar.write), aimed_offer(view, chosen, bar.read), bar.partition,
-          bar.heal, bar.compact};
+  return {aimed_offer(view, chosen, next_write(view)), aimed_offer(view, chosen, next_read(view)),
+          bar.partition, bar.heal, bar.compact};
 }
 
 std::vector<QuickOffer> class_more_offers(const sim::ClusterView& view, raft::NodeId chosen) {
   return {add_node_offer(view), local_read_offer(view, chosen), slow_apply_offer(view)};
 }
 
-QuickOffer close_up_offer(const sim::ClusterView& view, const sim::NodeView& node) {
-  const BarOffers bar = bar_offers(view, node.id);
-  QuickOffer offer = is_stopped(node) ? bar.restart : bar.crash;
-  if (is_paused(node)) offer = bar.resume;
+QuickOffer close_up_offer(const sim::NodeView& node) {
+  QuickOffer offer = is_paused(node) ? resume_offer(node.id) : crash_or_restart_offer(node);
   offer.name = "crash";
   return offer;
 }
@@ -143,7 +129,7 @@ QuickOffer close_up_offer(const sim::ClusterView& view, const sim::NodeView& nod
 std::vector<QuickOffer> class_node_offers(const sim::ClusterView& view, const sim::NodeView& node) {
   const Offers offers(node, view);
   const std::string name = words::node_label(node.id);
-  QuickOffer crash = close_up_offer(view, node);
+  QuickOffer crash = close_up_offer(node);
   crash.label = (is_paused(node) ? offers.pause_or_resume() : offers.crash_or_restart()).label;
   const Offer campaign = offers.campaign();
   QuickOffer time_out{"time-out", tr("Time out"), campaign.why_not};
@@ -151,7 +137,7 @@ std::vector<QuickOffer> class_node_offers(const sim::ClusterView& view, const si
     time_out.what = tr("{1} acts as if its election timer had run out", name);
     time_out.command = campaign.command;
   }
-  QuickOffer cut = bar_offers(view, node.id).partition;
+  QuickOffer cut = partition_offer(view, node.id);
   cut.name = "cut-off";
   cut.label = tr("Cut off");
   if (!cut.command && view.nodes.size() > 1)

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "app/presenting/quick_offers.h"
+#include "app/presenting/offers.h"
 
 namespace presenting {
 
@@ -17,7 +17,7 @@ std::vector<QuickOffer> class_more_offers(const sim::ClusterView& view, raft::No
 // Crash, Time out and Cut off, or what takes them back.
 std::vector<QuickOffer> class_node_offers(const sim::ClusterView& view, const sim::NodeView& node);
 // Crash, Restart or Resume, with the node's name.
-QuickOffer close_up_offer(const sim::ClusterView& view, const sim::NodeView& node);
+QuickOffer close_up_offer(const sim::NodeView& node);
 // Deliver, Drop and Delay.
 std::vector<QuickOffer> class_message_offers(const sim::ClusterView& view, std::uint64_t id);
 // Returns the command and those that belong to it: a new node joins its leader's side of a

@@ -11,14 +11,6 @@ namespace {
 using scene::node_label;
 using words::tr;
 
-// Returns the lowest unused node id, or 0 if all nine are in use.
-raft::NodeId free_name(const sim::ClusterView& view) {
-  for (std::uint64_t id = 1; id <= sim::kMaxNodes; ++id) {
-    if (view.node({id}) == nullptr) return {id};
-  }
-  return {};
-}
-
 enum class Membership : std::uint8_t { kNone, kLearner, kVoter };
 Membership membership_of(const sim::ClusterView& view, raft::NodeId id) {
   const raft::ConfState* members = view.members();
@@ -65,12 +57,6 @@ std::string named_label(const OnNode& action, const sim::NodeView& node) {
   return tr(words_for(action, node).named, node_label(node.id));
 }
 
-sim::Command changed_member(raft::ConfChangeType type, raft::NodeId node) {
-  sim::Change command;
-  command.change.changes.push_back({type, node});
-  return command;
-}
-
 MaybeCommand cut_off(const sim::NodeView& node, const sim::ClusterView& view) {
   return presenting::cut_off(view, node.id);
 }
@@ -105,9 +91,9 @@ MaybeCommand rot_key(const sim::NodeView& node, const sim::ClusterView&) {
 }
 
 MaybeCommand add_node(const sim::NodeView&, const sim::ClusterView& view) {
-  const raft::NodeId name = free_name(view);
+  const raft::NodeId name = presenting::free_name(view);
   if (name == raft::kNoNode) return std::nullopt;
-  return changed_member(raft::ConfChangeType::kAddNode, name);
+  return presenting::changed_member(raft::ConfChangeType::kAddNode, name);
 }
 
 sim::Command heal() { return sim::Heal{}; }
@@ -169,7 +155,7 @@ std::string why_no_removal(const sim::NodeView& node, const sim::ClusterView& vi
 
 std::string why_no_room(const sim::NodeView&, const sim::ClusterView& view) {
   if (const std::string led = why_nobody_leads(view); !led.empty()) return led;
-  return free_name(view) == raft::kNoNode ? tr("A cluster has nine nodes at most") : "";
+  return presenting::free_name(view) == raft::kNoNode ? tr("A cluster has nine nodes at most") : "";
 }
 
 std::string why_no_entry(const sim::NodeView& node, const sim::ClusterView& view) {

@@ -40,10 +40,9 @@ template <sim::DiskFaultKind kind>
 MaybeCommand disk(const sim::NodeView& node, const sim::ClusterView&) {
   return sim::DiskFault{node.id, kind};
 }
-sim::Command changed_member(raft::ConfChangeType type, raft::NodeId node);
 template <raft::ConfChangeType type>
 MaybeCommand change(const sim::NodeView& node, const sim::ClusterView&) {
-  return changed_member(type, node.id);
+  return presenting::changed_member(type, node.id);
 }
 template <presenting::Offer (Offers::*offer)() const>
 MaybeCommand offered(const sim::NodeView& node, const sim::ClusterView& view) {
