@@ -13,6 +13,7 @@
 #include "app/simulation/session/own_program.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/puzzle/puzzle.h"
 
 namespace cli {
 namespace {
@@ -119,6 +120,22 @@ Result<Exit> shot_command(const Arguments&) {
 
 #ifdef RAFTARIUM_HAS_WINDOW
 
+namespace {
+
+// Prints the errors of a lesson or a puzzle. Returns false if it cannot be played.
+bool parses(const std::string& text, const std::string& file) {
+  if (puzzle::is_puzzle(text)) {
+    const puzzle::Parsed parsed = puzzle::parse_puzzle(text, file);
+    for (const std::string& error : parsed.errors) message(error);
+    return parsed.puzzle.has_value();
+  }
+  const lesson::Parsed parsed = lesson::parse_lesson(text, file);
+  for (const std::string& error : parsed.errors) message(error);
+  return parsed.lesson.has_value();
+}
+
+}  // namespace
+
 Result<Exit> window_command(const Arguments& arguments) {
   std::optional<std::string> file;
   if (!arguments.rest().empty()) file = arguments.rest().front();
@@ -137,10 +154,9 @@ Result<Exit> window_command(const Arguments& arguments) {
     }
   }
   if (is_lesson) {
-    const lesson::Loaded loaded = lesson::load_lesson(*file);
-    if (loaded.error) return fail(Exit::kFile, *loaded.error);
-    for (const std::string& error : loaded.parsed.errors) message(error);
-    if (!loaded.parsed.lesson) return Exit::kUsage;
+    const Result<std::string> text = lesson::read_lesson_file(*file);
+    if (!text) return fail(Exit::kFile, text.error());
+    if (!parses(*text, *file)) return Exit::kUsage;
   }
   return static_cast<Exit>(ui::run_window(
       std::move(file),

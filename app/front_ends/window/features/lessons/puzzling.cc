@@ -23,16 +23,17 @@ PuzzleRun* Puzzling::puzzle() { return playback_.own_run().puzzle.get(); }
 
 bool Puzzling::takes(const std::string& path) {
   if (files::is_stream(path)) return false;
-  const auto text = lesson::read_lesson_file(path);
+  const auto text = lesson::read_lesson_file(puzzle::path_after_move(path));
   return text && puzzle::is_puzzle(*text);
 }
 
 Status Puzzling::open(const std::string& path) {
-  RAFT_TRY_ASSIGN(PuzzleRun::Opened opened, PuzzleRun::open(path));
+  const std::string file = puzzle::path_after_move(path);
+  RAFT_TRY_ASSIGN(PuzzleRun::Opened opened, PuzzleRun::open(file));
   files_.begin(std::move(opened.session));
   playback_.open_puzzle(std::move(opened.run));
   files_.forgive();
-  if (const auto text = lesson::read_lesson_file(path)) look_.expect_drawn(*text);
+  if (const auto text = lesson::read_lesson_file(file)) look_.expect_drawn(*text);
   state_.file.clear();
   state_.notice.clear();
   state_.playing = false;
