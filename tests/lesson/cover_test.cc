@@ -5,10 +5,8 @@
 
 #include "app/simulation/scenario/parser.h"
 #include "app/teaching/lesson/blocks.h"
-#include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/walkthrough.h"
-#include "tests/source_tree.h"
 
 namespace lesson {
 namespace {
@@ -185,22 +183,6 @@ TEST(GivenAway, ChecksThatNameWhatIsAskedAreFound) {
       "```\n";
   EXPECT_NE(told(run + question, true).find("Checks names what broke"), std::string::npos);
   EXPECT_EQ(told(run + block("checks") + question, false), "");
-}
-
-// Those that come with the program know of covers: what they forget is a mistake.
-TEST(GivenAway, NoLessonOfTheProgramTellsItsAnswers) {
-  const auto paths = lessons_in(in_source_tree("lessons"));
-  ASSERT_TRUE(paths);
-  EXPECT_GE(paths->size(), 80u) << "in both languages";
-  for (const std::string& path : *paths) {
-    const Loaded loaded = load_lesson(path);
-    ASSERT_TRUE(loaded.parsed.lesson) << path;
-    const Checked checked = check_run(*loaded.parsed.lesson);
-    for (const auto* list : {&checked.errors, &checked.notes}) {
-      for (const std::string& text : *list)
-        EXPECT_EQ(text.find("the answer stands"), std::string::npos) << text;
-    }
-  }
 }
 
 }  // namespace

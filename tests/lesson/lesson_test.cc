@@ -73,7 +73,7 @@ TEST(Lesson, AWayIntoStepNeedsAStopAndASentenceAndIsTheSameInATranslation) {
 
 TEST(Lesson, EachBuiltInLessonButTheFrontDoorLeadsIntoStep) {
   const std::vector<std::string> paths = *lessons_in(in_source_tree("lessons"));
-  ASSERT_FALSE(paths.empty());
+  ASSERT_GE(paths.size(), 80U) << "in both languages";
   for (const std::string& path : paths)
     EXPECT_EQ(load_lesson(path).parsed.lesson.value().way_in.has_value(), number_of(path) != 0U)
         << path;
