@@ -8,8 +8,9 @@ import sys
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent / "web"))
-from pack import ROOT, fonts, licences  # noqa: E402
+sys.path[:0] = [str(HERE.parent / "web"), str(HERE.parents[2] / "scripts/tools")]
+import licences  # noqa: E402
+from pack import ROOT, fonts  # noqa: E402
 
 ABOUT = "Five real Raft nodes to watch, step through and break, also with a Raft of your own"
 README = f"""# Raftarium
