@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <string>
 
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/parser.h"
 #include "tests/ui/every_size.h"
 
@@ -36,7 +37,7 @@ TEST(Differences, TellOfTimersButMarkNoNodeForThem) {
   ASSERT_TRUE(b.act(sim::SetTimer{follower, 3}));
   const explain::Differences all = explain::differences(a.view(), b.view());
   ASSERT_EQ(all.fields.size(), 1u);
-  EXPECT_EQ(all.fields.front().what.english(), scene::node_label(follower) + " timer");
+  EXPECT_EQ(all.fields.front().what.english(), words::node_label(follower) + " timer");
   EXPECT_FALSE(all.fields.front().a == all.fields.front().b);
   EXPECT_FALSE(all.at(follower));
 }

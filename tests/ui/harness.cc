@@ -58,7 +58,7 @@ void Harness::settle() {
 
 void Harness::draft_everything() {
   if (app_->part<Storytelling>().start() == nullptr) return;
-  app_->part<Storytelling>().start()->choose(presenting::StoryOffer::kEverything);
+  app_->part<Storytelling>().start()->choose(story_cards::StoryOffer::kEverything);
   app_->part<Storytelling>().draft_chosen();
   settle();
 }

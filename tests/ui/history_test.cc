@@ -7,6 +7,7 @@
 
 #include "app/explaining/explain/run_figures.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/source_tree.h"
@@ -199,10 +200,10 @@ TEST(HistoryView, TermsHaveAChartWithTheirLeaders) {
   EXPECT_TRUE(wide.draws("Terms over time"));
   EXPECT_TRUE(wide.draws("Log length"));
   const raft::NodeId old = wide.view().leader;
-  play(wide.session(), {"crash " + scene::node_label(old), "tick 40"});
+  play(wide.session(), {"crash " + words::node_label(old), "tick 40"});
   ASSERT_NE(wide.view().leader, old);
   wide.state().own<WatchState>().history.ticks = 80;
-  EXPECT_TRUE(wide.draws(scene::node_label(wide.view().leader)));
+  EXPECT_TRUE(wide.draws(words::node_label(wide.view().leader)));
 }
 
 TEST(HistoryView, ChartsNeverLieOverEachOther) {

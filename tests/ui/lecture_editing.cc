@@ -43,7 +43,7 @@ std::string edit_lecture_at_random(Harness& h, raft::Rng& rng) {
 
 std::string misfit_of_lecture_editor(Harness& h) {
   LectureEditor& editor = h.app().part<LectureEditor>();
-  const std::vector<presenting::DraftScene>& shown = editor.draft().scenes();
+  const std::vector<own_lecture::DraftScene>& shown = editor.draft().scenes();
   if (!editor.is_shown() || shown.empty()) return "";
   const std::string text = editor.file().text();
   const Result<lesson::Playlist> saved = lesson::parse_playlist(text, "");

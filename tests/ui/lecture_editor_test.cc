@@ -183,12 +183,12 @@ TEST_F(OwnLecture, ThePreviewIsOfTheChosenStepAndAsksOnlyWhatIsKept) {
 TEST_F(OwnLecture, AnyTitleSurvivesSaving) {
   write("r.scenario", "tick 2\n");
   write("s.md", own_story());
-  const auto first = presenting::LectureDraft::read(
+  const auto first = own_lecture::LectureDraft::read(
       "1 T\n1 s.md\n1 r.scenario\n1 r.scenario at tick:1\n", path("a.playlist"));
   for (const std::string title :
        {"fig.png", "README.md is wrong", "01-first-election", "step by step", "omit 3", "at last",
         "# 1", "heading: x", "\"a b.md\"", "title: 共识？", "notes.pdf", "\\ ' \""}) {
-    presenting::LectureDraft draft = *first;
+    own_lecture::LectureDraft draft = *first;
     for (std::size_t i = 0; i < 4; ++i) draft.rename(i, title);
     write("a.playlist", draft.text());
     const auto back = lesson::load_playlist(path("a.playlist"));
@@ -248,7 +248,7 @@ TEST_F(OwnLecture, LeadsToARunAndItsStoryAndBack) {
   w_.app().commands().run({"tick 30", "put x 1", "tick 9"});
   fill("way_back.add", "Mine");
   click("editor.step:2");
-  const presenting::ScenePreview& presses = *editor().preview_of(editor().draft().scenes().at(1));
+  const own_lecture::ScenePreview& presses = *editor().preview_of(editor().draft().scenes().at(1));
   EXPECT_FALSE(presses.of_step(presses.size() - 2)->content.clients.empty()) << "the write";
   EXPECT_TRUE(w_.app().files().would_be_lost());
   click("editor.save");
@@ -257,7 +257,7 @@ TEST_F(OwnLecture, LeadsToARunAndItsStoryAndBack) {
   w_.h().draft_everything();
   click("way_back.add");
   ASSERT_EQ(titles().size(), 3U) << w_.state().notice;
-  EXPECT_EQ(editor().draft().scenes()[2].facts->kind, presenting::SceneFacts::Kind::kStory);
+  EXPECT_EQ(editor().draft().scenes()[2].facts->kind, own_lecture::SceneFacts::Kind::kStory);
 }
 
 TEST_F(OwnLecture, AsksBeforeItLosesAnythingAndSurvivesAKill) {
@@ -304,7 +304,7 @@ TEST_F(OwnLecture, AFrameMakesOnePreviewAndALongRunIsNotPlayedToItsEnd) {
   write("a.playlist", "1 A\n1 long.scenario\n");
   begin();
   w_.app().open_by_hand(path("a.playlist"));
-  const presenting::DraftScene& run = editor().draft().scenes().at(1);
+  const own_lecture::DraftScene& run = editor().draft().scenes().at(1);
   h().frame();
   EXPECT_TRUE(editor().preview_of(run) == nullptr && w_.app().moving());
   h().frame();

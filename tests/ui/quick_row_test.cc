@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/common/action_names.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -29,14 +29,14 @@ class QuickRow : public testing::Test {
     h.key(key::kEnter);
     h.frame(4);
   }
-  std::string leader() { return scene::node_label(h.view().leader); }
+  std::string leader() { return words::node_label(h.view().leader); }
   raft::NodeId follower() { return {h.view().leader.value % 5 + 1}; }
   // The two texts that are drawn after the name in the row of a node's log.
   std::string indexes_of(raft::NodeId node) {
     std::vector<Fonts::Drawn> row = h.drawn();
     std::erase_if(row, [](const Fonts::Drawn& one) { return one.pane != "###logs"; });
     const float y = std::find_if(row.begin(), row.end(), [&](const Fonts::Drawn& one) {
-                      return one.text == scene::node_label(node);
+                      return one.text == words::node_label(node);
                     })->bottom;
     std::erase_if(row, [y](const Fonts::Drawn& one) { return std::abs(one.bottom - y) > 4; });
     return row.at(2).text + " " + row.at(3).text;  // after its term and its name
@@ -77,7 +77,7 @@ TEST_F(QuickRow, CrashTakesTheLeaderAndRestartBringsItBack) {
 }
 
 TEST_F(QuickRow, TheChosenNodeComesBeforeTheLeader) {
-  const std::string name = scene::node_label(follower());
+  const std::string name = words::node_label(follower());
   ASSERT_TRUE(h.click("node:" + name));
   EXPECT_EQ(press("quick.partition"), "partition {" + name + "}");
   EXPECT_FALSE(h.enabled("quick.partition"));
@@ -152,7 +152,7 @@ TEST_F(QuickRow, EachKindOfReadDoesWhatItsMenuSays) {
   press("quick.write");
   pass(8);
   for (const std::string mode : {"index", "lease", "log", "local"}) {
-    const std::string node = mode == "local" ? scene::node_label(old) : leader();
+    const std::string node = mode == "local" ? words::node_label(old) : leader();
     const std::uint64_t last = h.view().node(h.view().leader)->last.value;
     ASSERT_TRUE(h.click("quick.read.more"));
     ASSERT_TRUE(h.click("request.ask:" + node));
@@ -204,7 +204,7 @@ TEST_F(QuickRow, CuttingOffANodeRestoresNoLink) {
 TEST_F(QuickRow, CompactInAFollowersMenuAsksTheLeader) {
   press("quick.write");
   pass(8);
-  ASSERT_TRUE(h.right_click("node:" + scene::node_label(follower())));
+  ASSERT_TRUE(h.right_click("node:" + words::node_label(follower())));
   EXPECT_EQ(press("node.compact"), "compact " + leader());
   pass(8);
   EXPECT_GT(h.view().node(follower())->first.value, 1u);

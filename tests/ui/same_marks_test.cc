@@ -11,6 +11,7 @@
 #include "app/front_ends/pages/reading.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/watch/actions.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/teaching/lesson/library.h"
 #include "tests/source_tree.h"
@@ -22,8 +23,8 @@ namespace {
 using MarkSet = std::set<std::string>;
 
 MarkSet mark_set(const sim::ClusterView& view, const presenting::Marks& marks) {
-  using scene::node_label;
   using std::to_string;
+  using words::node_label;
   MarkSet all{"event " + to_string(view.position.events)};
   for (const raft::NodeId node : marks.pointed.nodes) all.insert("points at " + node_label(node));
   for (const auto& [from, to] : marks.pointed.links)

@@ -53,7 +53,7 @@ class StoryStartScreen : public ::testing::Test {
     press({"mode:Story"});
   }
   Storytelling& story() { return h.app().part<Storytelling>(); }
-  const presenting::StoryOffer& offer() { return story().start()->offer(); }
+  const story_cards::StoryOffer& offer() { return story().start()->offer(); }
   std::string text() { return story().document()->text(); }
   bool plays(const std::string& line) {
     return text().find("\n" + line + "\n") != std::string::npos;

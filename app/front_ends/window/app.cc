@@ -10,6 +10,7 @@
 #include "app/front_ends/window/state/layout.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/widgets/widgets.h"
+#include "app/support/characters/printable.h"
 #include "app/support/words/server_names.h"
 
 namespace ui {
@@ -59,10 +60,11 @@ bool App::look_at_files() {
 std::string App::title() {
   const Work& shown = shown_work();
   const bool is_run = shown.kind() == Writing::kRun || shown.kind() == Writing::kScenario;
-  if (!is_run && !shown.title().empty()) return scene::printable(shown.title()) + " · Raftarium";
+  if (!is_run && !shown.title().empty())
+    return characters::printable(shown.title()) + " · Raftarium";
   std::string file = state().file.empty() ? state().opened : split_path(state().file).rest;
   if (shown.kind() == Writing::kScenario && !file.empty()) file = shown.name();
-  std::string text = file.empty() ? "" : scene::printable(file) + " · ";
+  std::string text = file.empty() ? "" : characters::printable(file) + " · ";
   if (playback().run().session() != nullptr) text += tr("seed {1}", view().config.seed) + " · ";
   return text + "Raftarium";
 }

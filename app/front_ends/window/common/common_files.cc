@@ -1,10 +1,10 @@
 // Opens and writes files, or finds the feature that does.
 #include <filesystem>
 
+#include "app/checking/file_kinds/file_kind.h"
 #include "app/checking/file_kinds/wrong_file.h"
 #include "app/front_ends/window/common/common.h"
 #include "app/simulation/session/link.h"
-#include "app/simulation/session/link_file.h"
 #include "app/support/files/text_file.h"
 
 namespace ui {
@@ -12,7 +12,7 @@ namespace ui {
 Status naming_wrong_kind(const std::string& path, Status opened) {
   if (opened) return opened;
   const Error& error = opened.error();
-  const presenting::WrongFile wrong = presenting::wrong_file(path, presenting::window_as_taker());
+  const file_kinds::WrongFile wrong = file_kinds::wrong_file(path, file_kinds::window_as_taker());
   if (!wrong.instead.empty()) return Error{error.code, wrong.instead};
   if (wrong.addition.empty()) return opened;
   return Error{error.code, tr("{1}; {2}", error.message, wrong.addition)};
@@ -40,7 +40,7 @@ Status Common::open_by_name(const Opening& opening) {
   const std::string ending = files::ending_of(path);
   if (ending == ".scenario") return files_.open_scenario(path, at, core);
   if (ending == ".jsonl") return files_.open_trace(path, at);
-  if (ending == ".txt" && !session::holds_link(path)) return files_.open_interaction(path, at);
+  if (file_kinds::names_interaction(path)) return files_.open_interaction(path, at);
   if (std::optional<Status> opened = open_with_feature(opening)) return *std::move(opened);
   return files_.open_recording(path, at);
 }

@@ -11,6 +11,7 @@
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/tape_marks.h"
 #include "app/pictures/scene/term_mark.h"
+#include "app/simulation/analysis/messages.h"
 
 namespace ui::drawing {
 namespace {
@@ -98,7 +99,7 @@ Piece message_sign(const sim::MessageView& message) {
   glyph.type = message.type;
   glyph.term = glyph.sender_term = message.term;
   glyph.r = 12;
-  if (scene::is_reply_type(message.type))
+  if (analysis::is_reply_type(message.type))
     glyph.answer = message.answer_unknown ? scene::Answer::kUnknown
                    : message.refusal      ? scene::Answer::kNo
                                           : scene::Answer::kYes;

@@ -63,7 +63,7 @@ Status check_options(const ShotOptions& options) {
 void enter_story_for_shot(Storytelling& story, bool drafts_everything) {
   story.enter();
   if (drafts_everything && story.start() != nullptr) {
-    story.start()->choose(presenting::StoryOffer::kEverything);
+    story.start()->choose(story_cards::StoryOffer::kEverything);
     story.draft_chosen();
   }
   while (story.busy()) story.work();

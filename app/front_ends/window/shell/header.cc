@@ -14,6 +14,7 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 namespace {
@@ -41,12 +42,12 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
                             ? lacks_term(*leader)
                             : std::all_of(c.view.nodes.begin(), c.view.nodes.end(), lacks_term);
   std::vector<HeaderFigure> facts = {
-      {tr("term"), scene::figure_text(c.view.term.value, termless),
+      {tr("term"), words::figure_text(c.view.term.value, termless),
        tr("The highest term of any node. Each election begins a new term."), !termless},
       {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text(),
        tr("The leader takes the writes, and copies its log to the followers"), false,
        c.view.leader == raft::kNoNode && c.part<Asking>().why_not().empty()}};
-  if (leader != nullptr && leader->unknown.running) facts.back().label = scene::role_label(*leader);
+  if (leader != nullptr && leader->unknown.running) facts.back().label = words::role_label(*leader);
   const scene::Leadership leadership = scene::leadership_of(c.view);
   facts.back().wordy =
       leadership == scene::Leadership::kOlderTerm || leadership == scene::Leadership::kNoMajority;
@@ -59,7 +60,7 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
                   [](const sim::NodeView& node) { return node.unknown.commit.is_covered(); });
   facts.push_back(
       {tr("commit"),
-       scene::figure_text(commit, covered ? sim::Untold::covered() : sim::Untold(!commit_told)),
+       words::figure_text(commit, covered ? sim::Untold::covered() : sim::Untold(!commit_told)),
        tr("The log is committed up to this index. Some nodes may not know that yet.")});
   const std::string also = scene::leader_names(c.view, c.view.leader);
   if (!several && !also.empty())

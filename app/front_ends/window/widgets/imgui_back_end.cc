@@ -11,6 +11,7 @@
 #include "app/front_ends/window/widgets/pictures.h"
 #include "app/front_ends/window/widgets/quads.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
+#include "app/support/characters/printable.h"
 
 namespace ui {
 namespace {
@@ -440,7 +441,7 @@ class BackEnd {
     fonts_.note_drawn(chars);
     if (fonts_.watched() != nullptr) watch(chars, picked, at, im_color(shape.style.color));
     const ImVec2 corner{whole(at.x), whole(at.y - picked.ascent)};
-    if (scene::is_plain(chars)) return plain_text(chars, picked, corner, shape.style.color);
+    if (characters::is_plain(chars)) return plain_text(chars, picked, corner, shape.style.color);
     quads_.list().AddText(picked.font, picked.pixels, corner, im_color(shape.style.color),
                           chars.data(), chars.data() + chars.size());
   }

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/front_ends/window/widgets/text_field.h"
+#include "app/support/characters/printable.h"
 #include "app/support/characters/unicode.h"
 
 namespace ui {
@@ -11,7 +12,7 @@ std::function<float(TextPlace)> plain_widths(Surface& s, const characters::Plain
                                              const scene::Style& style) {
   return [&fonts = *s.gui().fonts, &text, style](TextPlace place) {
     const std::string_view letter = characters::bytes_at(text.line(place.paragraph), place.letter);
-    return fonts.width_in(letter == "\t" ? " " : scene::printable(letter), style);
+    return fonts.width_in(letter == "\t" ? " " : characters::printable(letter), style);
   };
 }
 

@@ -11,6 +11,7 @@
 #include "app/front_ends/window/widgets/stand_ins.h"
 #include "app/front_ends/window/widgets/text_field.h"
 #include "app/support/characters/line_breaks.h"
+#include "app/support/characters/printable.h"
 
 namespace ui {
 
@@ -251,7 +252,7 @@ void draw_floating(const scene::Pen& pen, Box box, float radius) {
 
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
                                  float room, const Style& style) {
-  const std::string clean = scene::printable(text.substr(0, 4000));
+  const std::string clean = characters::printable(text.substr(0, 4000));
   const auto wide = [&](std::string_view part) {
     return measure.width(part, style.size, style.face, style.weight);
   };

@@ -101,7 +101,7 @@ void draw_practice(PanelContext& c, scene::Box rest, const exercises::Practice& 
     logs.w -= std::min(kWidest, rest.w / 2);
     rest = {logs.right(), rest.y, rest.w - logs.w, rest.h};
   }
-  drawing::draw_logs_picture(c, logs, presenting::logs_of(practice));
+  drawing::draw_logs_picture(c, logs, log_drawings::logs_of(practice));
   draw_scrolling(c, "practice", rest, add_problem);
 }
 

@@ -27,7 +27,7 @@ float logs_editor_height(const PanelContext& c);
 
 // pictures.cc
 void draw_ballot_ring(PanelContext& c, const scene::Box& box);
-void draw_logs_picture(PanelContext& c, const scene::Box& box, const presenting::DrawnLogs& logs);
+void draw_logs_picture(PanelContext& c, const scene::Box& box, const log_drawings::DrawnLogs& logs);
 // A seat for each node, the voters first, and a bar after the majority. It takes the rest of its
 // line.
 Piece voters(const drawn::Ballot& ballot, std::size_t candidate, std::size_t nodes);

@@ -264,8 +264,8 @@ std::optional<presenting::DrawnBoard> SettingUp::for_class() const {
   if (practice_ && (state_.shown.sets_up() || proof_title() != nullptr))
     return presenting::DrawnBoard(*practice_, problems_, class_names());
   if (!state_.shown.sets_up()) return std::nullopt;
-  presenting::DrawnLogs logs =
-      presenting::logs_of(draft_.drawing(), draft_.hidden ? nullptr : &draft_.answers());
+  log_drawings::DrawnLogs logs =
+      log_drawings::logs_of(draft_.drawing(), draft_.hidden ? nullptr : &draft_.answers());
   logs.selected = draft_.selected;
   return presenting::DrawnBoard(logs, class_names());
 }

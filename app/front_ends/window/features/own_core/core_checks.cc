@@ -10,6 +10,7 @@
 #include "app/front_ends/window/features/own_core/requests.h"
 #include "app/front_ends/window/features/step/drawings/result_marks.h"
 #include "app/front_ends/window/features/step/step_state.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 namespace {
@@ -57,7 +58,7 @@ std::string check_row_remark(const CoreChecking& checks, std::size_t place) {
   if (row.verdict == CheckVerdict::kHolds && !row.suspicion.empty()) add(tr("with a suspicion"));
   if (!row.is_group()) return remark;
   const std::uint64_t cases = runs ? checks.current()->cases : row.cases;
-  add(cases == 0 ? tr("small cases") : tr("small cases: {1} tried", scene::grouped(cases)));
+  add(cases == 0 ? tr("small cases") : tr("small cases: {1} tried", words::grouped(cases)));
   if (!row.left_out.empty() && row.verdict == CheckVerdict::kHolds) add(tr("some not checked"));
   return remark;
 }

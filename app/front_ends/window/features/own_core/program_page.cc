@@ -9,6 +9,7 @@
 #include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/features/step/pages/step.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/fact_words/note.h"
 #include "app/simulation/session/session.h"
 
@@ -21,7 +22,7 @@ void draw_first_difference(PanelContext& c, Column& page, const check::Differenc
   const Touch touch = page.item(
       "core.first", {.tip = {tr("Go to this event")}, .padding = Gap::kTight}, [&](Column& item) {
         item.heading(first.suspicion ? tr("The first suspicion") : tr("The first difference"),
-                     tr("event {1}", scene::grouped(first.at.events)));
+                     tr("event {1}", words::grouped(first.at.events)));
       });
   if (touch.clicked) c.out.emplace_back(GoToPosition{first.at});
   page.card({.fill = page.theme().sunken}, [&](Column& card) {
@@ -84,7 +85,7 @@ void draw_printed(PanelContext& c, Column& page, const std::vector<session::Prin
   CoreState& core = c.state.own<CoreState>();
   const bool one = c.state.selected.kind == scene::Target::Kind::kNode;
   const raft::NodeId node = one ? c.state.selected.node : raft::kNoNode;
-  page.heading(one ? tr("What {1} printed", scene::node_label(node)) : tr("What they printed"),
+  page.heading(one ? tr("What {1} printed", words::node_label(node)) : tr("What they printed"),
                tr("newest first"));
   page.line({piece::input("core.find", core.find,
                           {.hint = tr("find in what was printed"), .mono = false})});

@@ -11,6 +11,7 @@
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/pictures/scene/ring.h"
 
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/session.h"
 
 namespace ui {
@@ -105,7 +106,7 @@ float draw_step_place(const PanelContext& c, Surface& s, const scene::Box& room)
   const session::Session* const session = c.run.session();
   const std::uint64_t all = session != nullptr ? session->tip().events : c.run.lines()->all;
   const auto place_words = [all](std::uint64_t event) {
-    return tr("event {1} of {2}", scene::grouped(event), scene::grouped(all));
+    return tr("event {1} of {2}", words::grouped(event), words::grouped(all));
   };
   const bool past = c.view.position.events < all;
   const std::string insertion = insertion_words(c);
@@ -145,7 +146,7 @@ void draw_step_bar(PanelContext& c, Surface& s, float pad, float cy) {
 std::string next_at_node_words(const PanelContext& c) {
   const raft::NodeId node = c.part<Stepping>().node();
   return node == raft::kNoNode ? tr("Next event at a node")
-                               : tr("Next event at {1}", scene::node_label(node));
+                               : tr("Next event at {1}", words::node_label(node));
 }
 
 bool step_bar_has_console(const PanelContext& c) {

@@ -14,6 +14,7 @@
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/own_program.h"
 
 namespace ui {
@@ -404,7 +405,7 @@ void Stepping::go_to_next_event_at_node() {
     if (step_until([&] { return step::happens_at(session_, at); })) return;
     playback_.go_to(session::AtPosition{from});
   }
-  state_.notice = tr("Nothing happens at {1} soon", scene::node_label(at));
+  state_.notice = tr("Nothing happens at {1} soon", words::node_label(at));
 }
 
 bool Stepping::cancel() {

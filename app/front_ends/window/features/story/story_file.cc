@@ -92,8 +92,8 @@ Status StoryFile::write(const std::string& path, const std::string& bytes) const
   // A spare copy finds the pictures beside its source.
   const bool is_spare = !folder().empty() && path.starts_with(folder() + "/");
   if (!is_spare && !origin().source.empty())
-    RAFT_TRY(presenting::copy_story_parts(split_path(os::absolute(path)).folder, text(),
-                                          origin().source));
+    RAFT_TRY(own_lecture::copy_story_parts(split_path(os::absolute(path)).folder, text(),
+                                           origin().source));
   return story::save(path, bytes, telling_.document()->images());
 }
 

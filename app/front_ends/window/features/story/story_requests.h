@@ -6,7 +6,7 @@
 #include <string>
 #include <variant>
 
-#include "app/teaching/story/played/span.h"
+#include "app/teaching/lesson/outline/span.h"
 
 namespace ui {
 
@@ -38,7 +38,7 @@ enum class Button : std::uint8_t {
 // --- The start screen
 struct AtStart {
   enum class What : std::uint8_t {
-    kChooseCard,  // `number` is that of presenting::StoryOffer::card()
+    kChooseCard,  // `number` is that of story_cards::StoryOffer::card()
     kShowAllPoints,
     kPutBack,   // `number` is a place in the strip of commands
     kLeaveOut,  // likewise

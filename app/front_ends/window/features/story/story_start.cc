@@ -8,7 +8,7 @@
 
 namespace ui {
 
-using presenting::StoryOffer;
+using story_cards::StoryOffer;
 
 StoryStart::StoryStart(std::unique_ptr<StoryOffer> offer, const session::Session& run,
                        std::uint64_t number)
@@ -117,10 +117,10 @@ scene::TapeInput StoryStart::tape() const {
   return input;
 }
 
-std::string box_in_words(const presenting::CommandBox& box) {
+std::string box_in_words(const story_cards::CommandBox& box) {
   constexpr std::size_t kMostBytes = 300;
   std::string all;
-  for (const presenting::OfferedCommand& command : box.commands) {
+  for (const story_cards::OfferedCommand& command : box.commands) {
     if (!all.empty()) all += " · ";
     all += words::tr("{1}: {2}", words::tr("tick {1}", sim::screen_text(command.at.at)),
                      characters::shortened(command.line, kMostBytes));

@@ -20,7 +20,7 @@ namespace ui {
 class StoryStart {
  public:
   // `number` tells the run from the others that the window has shown.
-  StoryStart(std::unique_ptr<presenting::StoryOffer> offer, const session::Session& run,
+  StoryStart(std::unique_ptr<story_cards::StoryOffer> offer, const session::Session& run,
              std::uint64_t number);
 
   // False once the run or the language has changed.
@@ -32,8 +32,8 @@ class StoryStart {
   void stop();
   bool is_stopped() const { return stopped_; }
 
-  const presenting::StoryOffer& offer() const { return *offer_; }
-  const presenting::StoryCard& chosen() const { return offer_->card(offer_->chosen()); }
+  const story_cards::StoryOffer& offer() const { return *offer_; }
+  const story_cards::StoryCard& chosen() const { return offer_->card(offer_->chosen()); }
   // True if the search has ended, and has found no point.
   bool has_no_choice() const;
   // `card` may be StoryOffer::kEverything.
@@ -57,7 +57,7 @@ class StoryStart {
   std::size_t first_box = 0;
 
  private:
-  std::unique_ptr<presenting::StoryOffer> offer_;
+  std::unique_ptr<story_cards::StoryOffer> offer_;
   std::uint64_t number_, work_;
   std::size_t branch_;
   sim::Position tip_;
@@ -72,7 +72,7 @@ class StoryStart {
 };
 
 // Returns the commands of a box with their ticks.
-std::string box_in_words(const presenting::CommandBox& box);
+std::string box_in_words(const story_cards::CommandBox& box);
 // The names of the widgets for a card, and for a box of the strip.
 std::string card_widget(std::size_t card);
 std::string put_back_widget(std::size_t box);

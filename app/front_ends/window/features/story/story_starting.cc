@@ -13,7 +13,7 @@ namespace ui {
 namespace {
 
 std::shared_ptr<StorySource> source_of_draft(const StoryStart& start, const story::Played* played) {
-  const presenting::StoryCard& card = start.chosen();
+  const story_cards::StoryCard& card = start.chosen();
   const session::Recording& whole = start.offer().original();
   const std::optional<session::DigestMark>& tip = whole.branch(whole.active).end;
   if (!card.point || played == nullptr || !tip) return nullptr;
@@ -37,8 +37,8 @@ Status Storytelling::open_start() {
   if (std::string why = why_no_story_of(session_); !why.empty())
     return Error{Code::kInvalidArgument, std::move(why)};
   if (start_ == nullptr || start_->is_stopped() || !start_->is_about(session_, playback_.runs())) {
-    RAFT_TRY_ASSIGN(auto offer, presenting::StoryOffer::start(session_.recording(),
-                                                              {.name = name_of_run(state_)}));
+    RAFT_TRY_ASSIGN(auto offer, story_cards::StoryOffer::start(session_.recording(),
+                                                               {.name = name_of_run(state_)}));
     start_ = std::make_shared<StoryStart>(std::move(offer), session_, playback_.runs());
   }
   start_->wants_draft = start_->has_no_choice();
@@ -100,13 +100,13 @@ void Storytelling::draft_chosen() {
   // The question about an unsaved story must not replace another dialog.
   start_->wants_draft = !start_->offer().is_chosen_ready() || state_.dialog.open != Dialog::kNone;
   if (start_->wants_draft) return;
-  if (start_->chosen().state != presenting::StoryCard::State::kWhole) return;
+  if (start_->chosen().state != story_cards::StoryCard::State::kWhole) return;
   if (start_->has_no_choice() && document_ != nullptr) back_to_story();
   file_.leave([this] { return draft_run(); });
 }
 
 Status Storytelling::draft_run() {
-  if (start_->chosen().state != presenting::StoryCard::State::kWhole) return ok();
+  if (start_->chosen().state != story_cards::StoryCard::State::kWhole) return ok();
   // Each holds a whole run.
   constexpr std::size_t kMostEarlier = 5;
   if (earlier_.size() == kMostEarlier) earlier_.erase(earlier_.begin());

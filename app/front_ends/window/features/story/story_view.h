@@ -6,7 +6,7 @@
 #include "app/explaining/explain/run_words.h"
 #include "app/presenting/for_class/deck.h"
 #include "app/presenting/stage.h"
-#include "app/teaching/story/played/played.h"
+#include "app/teaching/lesson/outline/played.h"
 
 namespace ui {
 

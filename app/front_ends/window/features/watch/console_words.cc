@@ -11,7 +11,7 @@
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "app/presenting/quick_offers.h"
+#include "app/presenting/offers.h"
 #include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/other_words.h"

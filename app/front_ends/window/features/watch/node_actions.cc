@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
 
 namespace ui {
 namespace {
 
-using scene::node_label;
+using words::node_label;
 using words::tr;
 
 enum class Membership : std::uint8_t { kNone, kLearner, kVoter };

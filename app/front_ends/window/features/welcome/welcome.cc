@@ -16,8 +16,8 @@
 #include "app/front_ends/window/features/sharing/requests.h"
 #include "app/front_ends/window/features/welcome/requests.h"
 #include "app/front_ends/window/state/outside.h"
-#include "app/pictures/scene/ring.h"
 #include "app/presenting/for_class/content.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/files/text_file.h"
 
 namespace ui {
@@ -167,7 +167,7 @@ void Welcome::crash_leader() {
   if (leader == raft::kNoNode) return;
   const bool unsaved = app_.files().unsaved();
   play();
-  app_.commands().run({"crash " + scene::node_label(leader)});
+  app_.commands().run({"crash " + words::node_label(leader)});
   if (!unsaved) app_.files().forgive();
   app_.state().playing = true;
 }

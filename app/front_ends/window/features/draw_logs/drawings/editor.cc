@@ -46,19 +46,19 @@ class LogsEditor {
   // Returns the cursor's box if it is in sight.
   std::optional<Box> draw() {
     const Draft::Judged* tried = draft_.offered ? &draft_.after(*draft_.offered) : nullptr;
-    presenting::DrawnLogs logs = presenting::logs_of(draft_.drawing(), nullptr);
+    log_drawings::DrawnLogs logs = log_drawings::logs_of(draft_.drawing(), nullptr);
     logs.fields = true;
     lay_out(logs);
     const drawn::Answers& answers = tried != nullptr ? tried->answers : draft_.answers();
-    logs = presenting::logs_of(tried != nullptr ? tried->drawing : draft_.drawing(),
-                               draft_.hidden ? nullptr : &answers);
+    logs = log_drawings::logs_of(tried != nullptr ? tried->drawing : draft_.drawing(),
+                                 draft_.hidden ? nullptr : &answers);
     logs.fields = true;
     logs.selected = draft_.selected;
     for (const auto& [entry, stretch] : answers.stretch_of) {
       if (draft_.pointed && answers.about(entry) == answers.about(*draft_.pointed))
         logs.pointed.push_back(entry);
     }
-    presenting::draw_drawn_logs(s_.pen(), logs, layout_);
+    log_drawings::draw_drawn_logs(s_.pen(), logs, layout_);
     draw_title();
     if (!draft_.dragging) draft_.offered.reset();
     for (std::size_t place = 0; place < logs.drawing.size(); ++place)
@@ -74,19 +74,20 @@ class LogsEditor {
   }
 
  private:
-  void lay_out(const presenting::DrawnLogs& logs) {
+  void lay_out(const log_drawings::DrawnLogs& logs) {
     const float margin = pane_margin(c_.layout) - 10;
     const Box room{margin, kEditorTitle - 8, s_.w() - 2 * margin,
                    s_.h() - kEditorTitle + 8 - kEditorFoot};
-    layout_ = presenting::lay_editor(logs, room, draft_.first_index);
+    layout_ = log_drawings::lay_editor(logs, room, draft_.first_index);
     if (std::exchange(draft_.follows_cursor, false) && draft_.cursor &&
         draft_.cursor->kind == CellKind::kEntry) {
       const std::size_t index = draft_.cursor->index;
       const std::size_t least = index + 2 - std::min(index + 1, layout_.columns);
-      layout_ = presenting::lay_editor(logs, room, std::min(index, std::max(layout_.first, least)));
+      layout_ =
+          log_drawings::lay_editor(logs, room, std::min(index, std::max(layout_.first, least)));
     }
     draft_.first_index = layout_.first;
-    more_right_ = presenting::lay_editor(logs, room, layout_.first + 1).first > layout_.first;
+    more_right_ = log_drawings::lay_editor(logs, room, layout_.first + 1).first > layout_.first;
   }
 
   void draw_title() {
@@ -183,7 +184,7 @@ class LogsEditor {
   PanelContext& c_;
   Surface& s_;
   Draft& draft_;
-  presenting::DrawnLayout layout_;
+  log_drawings::DrawnLayout layout_;
   bool more_right_ = false;
 };
 
@@ -191,7 +192,7 @@ void draw_choice(PanelContext& c, Surface& s, const Box& box, const drawn::Edit&
   Draft& draft = c.part<SettingUp>().draft();
   const bool entry = edit.cell.kind == CellKind::kEntry, removes = entry && edit.value == 0;
   const std::string text =
-      removes ? tr("remove") : presenting::value_text(edit.cell.kind, edit.value);
+      removes ? tr("remove") : log_drawings::value_text(edit.cell.kind, edit.value);
   const bool open = edit.cell.kind == CellKind::kTerm && draft.drawing()[edit.cell.place].term_open;
   const bool current =
       edit.value == (open ? drawn::Edit::kTermOpen : drawn::value_of(draft.drawing(), edit.cell));
@@ -248,7 +249,7 @@ void draw_chooser(PanelContext& c, const drawn::Cell& cell, const Box& at) {
 
 float logs_editor_height(const PanelContext& c) {
   return kEditorTitle - 8 + kEditorFoot +
-         presenting::editor_height(c.part<SettingUp>().draft().drawing().size(), c.layout.tabbed);
+         log_drawings::editor_height(c.part<SettingUp>().draft().drawing().size(), c.layout.tabbed);
 }
 
 void draw_logs_editor(PanelContext& c, const Box& box) {

@@ -30,7 +30,7 @@ void draw_ballot_ring(PanelContext& c, const scene::Box& box) {
   constexpr float kWords = 56, kMargin = 24;
   Draft& draft = c.part<SettingUp>().draft();
   Pane s(c.gui, "###set_up_ring", box, c.gui.theme->canvas);
-  const std::vector<scene::Box> nodes = presenting::draw_drawn_ring(
+  const std::vector<scene::Box> nodes = log_drawings::draw_drawn_ring(
       s.pen(), {0, 12, s.w(), s.h() - kWords - 16}, draft.drawing(),
       draft.hidden ? std::vector<drawn::Ballot>{} : draft.answers().ballots, draft.selected);
   for (std::size_t place = 0; place < nodes.size(); ++place) {
@@ -46,11 +46,12 @@ void draw_ballot_ring(PanelContext& c, const scene::Box& box) {
   s.list().rect({0, s.h() - 1, s.w(), 1}, 0, {.fill = s.t().divider});
 }
 
-void draw_logs_picture(PanelContext& c, const scene::Box& box, const presenting::DrawnLogs& logs) {
+void draw_logs_picture(PanelContext& c, const scene::Box& box,
+                       const log_drawings::DrawnLogs& logs) {
   constexpr float kMostRow = 68;
   Pane s(c.gui, "###drawn_logs", box, c.gui.theme->canvas);
   const scene::Box room = scene::Box{0, 0, s.w(), s.h()}.inset(c.layout.narrow ? 8 : 24);
-  presenting::draw_drawn_logs(s.pen(), logs, presenting::lay_picture(logs, room, kMostRow));
+  log_drawings::draw_drawn_logs(s.pen(), logs, log_drawings::lay_picture(logs, room, kMostRow));
 }
 
 Piece voters(const drawn::Ballot& ballot, std::size_t candidate, std::size_t nodes) {

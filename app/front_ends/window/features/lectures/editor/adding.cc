@@ -119,8 +119,8 @@ void draw_lesson_row(PanelContext& c, LectureEditor& editor, Surface& s, const s
                      const LessonEntry& entry) {
   const auto& scenes = editor.draft().scenes();
   const bool used =
-      std::any_of(scenes.begin(), scenes.end(), [&](const presenting::DraftScene& one) {
-        return one.facts->kind == presenting::SceneFacts::Kind::kLesson &&
+      std::any_of(scenes.begin(), scenes.end(), [&](const own_lecture::DraftScene& one) {
+        return one.facts->kind == own_lecture::SceneFacts::Kind::kLesson &&
                lesson::name_of(one.facts->path) == entry.name;
       });
   const std::string name = "editor.lesson:" + entry.name;

@@ -9,7 +9,7 @@
 namespace ui::lecture_screen {
 namespace {
 
-using presenting::DraftScene;
+using own_lecture::DraftScene;
 
 void draw_scene_head(PanelContext& c, LectureEditor& editor, Surface& s, const DraftScene& one) {
   const std::string remove = tr("Remove"), optional = tr("Optional");
@@ -36,9 +36,9 @@ void draw_scene_head(PanelContext& c, LectureEditor& editor, Surface& s, const D
 float draw_step_row(PanelContext& c, LectureEditor& editor, Surface& s, float top,
                     std::size_t number, bool previewed) {
   const DraftScene& one = editor.draft().scenes()[editor.chosen()];
-  const presenting::SceneFacts::Step& step = one.facts->steps[number];
-  const bool shown = presenting::shows_step(one.scene, number),
-             asked = presenting::asks_in_step(one.scene, number);
+  const own_lecture::SceneFacts::Step& step = one.facts->steps[number];
+  const bool shown = own_lecture::shows_step(one.scene, number),
+             asked = own_lecture::asks_in_step(one.scene, number);
   const std::size_t questions = shown ? step.questions.size() : 0;
   const scene::Box row{kRim, top, s.w() - 2 * kRim,
                        38 + 20 * static_cast<float>(step.questions.size())};
@@ -69,8 +69,8 @@ float draw_step_row(PanelContext& c, LectureEditor& editor, Surface& s, float to
   return row.h;
 }
 
-std::string advice_for_scene(const presenting::SceneFacts& facts) {
-  using Kind = presenting::SceneFacts::Kind;
+std::string advice_for_scene(const own_lecture::SceneFacts& facts) {
+  using Kind = own_lecture::SceneFacts::Kind;
   if (facts.kind == Kind::kTitle)
     return tr("The class sees this title while you talk. Type it in the field above.");
   if (!facts.stamp.exists) return tr("Add a file of this name, and it takes its place here.");
@@ -83,7 +83,7 @@ std::string advice_for_scene(const presenting::SceneFacts& facts) {
 
 void add_presses_of_run(PanelContext& c, LectureEditor& editor, Column& column,
                         const DraftScene& one) {
-  const presenting::ScenePreview* preview = editor.preview_of(one);
+  const own_lecture::ScenePreview* preview = editor.preview_of(one);
   if (preview == nullptr || !preview->problem().empty()) return;
   if (files::ending_of(one.scene.file) == ".raftrec")
     column.flow({piece::button("editor.make_story", {.label = tr("Make a story")},
@@ -107,13 +107,13 @@ void add_presses_of_run(PanelContext& c, LectureEditor& editor, Column& column,
 std::size_t previewed_step(const LectureView& view, const DraftScene& one) {
   if (one.facts->steps.empty()) return view.step.value_or(SIZE_MAX);
   std::size_t first = 0;
-  while (first + 1 < one.facts->steps.size() && !presenting::shows_step(one.scene, first)) ++first;
+  while (first + 1 < one.facts->steps.size() && !own_lecture::shows_step(one.scene, first)) ++first;
   return view.step.value_or(first);
 }
 
 void draw_scene_preview(LectureEditor& editor, Surface& s, const scene::Box& box,
                         const DraftScene& one) {
-  const presenting::ScenePreview* preview = editor.preview_of(one);
+  const own_lecture::ScenePreview* preview = editor.preview_of(one);
   const std::string problem = editor.problem_of(one);
   const presenting::Sight* sight = preview == nullptr || !problem.empty()
                                        ? nullptr
@@ -125,7 +125,7 @@ void draw_scene_preview(LectureEditor& editor, Surface& s, const scene::Box& box
   std::string none = one.facts->steps.empty() ? tr("This run is too long for a preview.")
                                               : tr("This step has no preview.");
   if (!one.facts->steps.empty() &&
-      !presenting::shows_step(one.scene, previewed_step(editor.view, one)))
+      !own_lecture::shows_step(one.scene, previewed_step(editor.view, one)))
     none = tr("This step is left out. It runs unseen.");
   column.text(problem.empty() ? none : problem,
               colored(soft_text(s), problem.empty() ? s.t().ink2 : s.t().danger));
@@ -152,7 +152,7 @@ void draw_chosen_scene(PanelContext& c, LectureEditor& editor, scene::Box box) {
     if (steps > 0)
       put_line(head, kRim, picture.bottom() + 28, tr("Show these steps"), width / 2, style);
     style.anchor = scene::Anchor::kEnd;
-    if (presenting::kept_parts({}, *one.facts).asked > 0)
+    if (own_lecture::kept_parts({}, *one.facts).asked > 0)
       put_line(head, kRim + width - 12, picture.bottom() + 28, tr("Ask the class"), width / 2 - 16,
                style);
   }
@@ -161,7 +161,7 @@ void draw_chosen_scene(PanelContext& c, LectureEditor& editor, scene::Box box) {
   if (steps == 0) {
     Column column(s, kRim, Gap::kMedium);
     column.text(advice_for_scene(*one.facts), soft_text(s));
-    if (one.facts->kind == presenting::SceneFacts::Kind::kRun)
+    if (one.facts->kind == own_lecture::SceneFacts::Kind::kRun)
       add_presses_of_run(c, editor, column, one);
     return column.scroll_if_needed();
   }

@@ -20,8 +20,8 @@
 
 namespace ui {
 
-using presenting::DraftScene;
-using presenting::LectureDraft;
+using own_lecture::DraftScene;
+using own_lecture::LectureDraft;
 using words::tr;
 
 LectureEditor::LectureEditor(const Parts& parts)
@@ -100,17 +100,17 @@ void LectureEditor::open(const std::string& playlist) {
 
 // --- Previews
 
-const presenting::ScenePreview* LectureEditor::preview_of(const DraftScene& one) const {
-  for (const presenting::ScenePreview& preview : previews_) {
+const own_lecture::ScenePreview* LectureEditor::preview_of(const DraftScene& one) const {
+  for (const own_lecture::ScenePreview& preview : previews_) {
     if (preview.is_of(one)) return &preview;
   }
   return nullptr;
 }
 
 std::string LectureEditor::problem_of(const DraftScene& one) const {
-  if (!one.facts->steps.empty() && presenting::kept_parts(one.scene, *one.facts).steps == 0)
+  if (!one.facts->steps.empty() && own_lecture::kept_parts(one.scene, *one.facts).steps == 0)
     return tr("All steps are left out. Choose one to show");
-  const presenting::ScenePreview* preview = preview_of(one);
+  const own_lecture::ScenePreview* preview = preview_of(one);
   return preview == nullptr ? one.facts->problem : preview->problem();
 }
 
@@ -149,7 +149,7 @@ void LectureEditor::follow() {
   const DraftScene* next = next_without_preview();
   if (next == nullptr) return;
   previews_.emplace_back(*next);
-  previews_.remove_if([this](const presenting::ScenePreview& preview) {
+  previews_.remove_if([this](const own_lecture::ScenePreview& preview) {
     return std::none_of(draft().scenes().begin(), draft().scenes().end(),
                         [&](const DraftScene& one) { return preview.is_of(one); });
   });
@@ -181,9 +181,9 @@ Status LectureEditor::add_file(std::string path) {
   RAFT_TRY(lesson::check_scene_file(path));
   if (lesson::comes_along(path) && lesson::number_of(path)) return add(split_path(path).rest);
   // In these cases the spare copy could not name the file where it is.
-  if (kInBrowser || os::is_on_share(path) || presenting::written_file_name(path).empty()) {
+  if (kInBrowser || os::is_on_share(path) || own_lecture::written_file_name(path).empty()) {
     RAFT_TRY_ASSIGN(const std::string folder, file_.make_holding_folder());
-    RAFT_TRY_ASSIGN(const std::string name, presenting::copy_scene_into(folder, path));
+    RAFT_TRY_ASSIGN(const std::string name, own_lecture::copy_scene_into(folder, path));
     path = os::beside(folder + "/", name);
   }
   LectureFile::Version next = file_.now();
@@ -201,7 +201,7 @@ Status LectureEditor::add_current_run() {
     told.catch_up();
     RAFT_TRY_ASSIGN(const std::string folder, file_.make_holding_folder());
     const std::string path = folder + "/" + stem_of_title(told.name(), "story") + ".md";
-    RAFT_TRY(presenting::copy_story_parts(folder, told.text(), parts_.story.document()->file()));
+    RAFT_TRY(own_lecture::copy_story_parts(folder, told.text(), parts_.story.document()->file()));
     RAFT_TRY(story::save(path, told.text(), parts_.story.document()->images()));
     return add(path);
   }

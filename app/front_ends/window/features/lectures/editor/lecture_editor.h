@@ -105,12 +105,12 @@ class LectureEditor {
   void take_keys();
 
   LectureFile& file() { return file_; }
-  const presenting::LectureDraft& draft() const { return file_.now().draft; }
+  const own_lecture::LectureDraft& draft() const { return file_.now().draft; }
   std::size_t chosen() const { return file_.now().chosen; }
   // Returns null until it is made.
-  const presenting::ScenePreview* preview_of(const presenting::DraftScene& one) const;
+  const own_lecture::ScenePreview* preview_of(const own_lecture::DraftScene& one) const;
   // Returns why the scene cannot be shown, or an empty string.
-  std::string problem_of(const presenting::DraftScene& one) const;
+  std::string problem_of(const own_lecture::DraftScene& one) const;
 
   LectureView view;
 
@@ -128,7 +128,7 @@ class LectureEditor {
   void make_story();
   bool has_added_run() const;
   void forgive_saved_run();
-  const presenting::DraftScene* next_without_preview() const;
+  const own_lecture::DraftScene* next_without_preview() const;
 
   Parts parts_;
   LectureFile file_;
@@ -141,7 +141,7 @@ class LectureEditor {
   AddedRun added_;
   std::string taught_;    // the playlist that Teach has opened
   std::string typed_in_;  // the field that the last change came from
-  std::list<presenting::ScenePreview> previews_;
+  std::list<own_lecture::ScenePreview> previews_;
   words::Language language_ = words::Language::kEnglish;  // of the previews
 };
 

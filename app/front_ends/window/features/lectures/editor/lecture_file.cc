@@ -32,7 +32,7 @@ Status check_playlist_size(const std::string& text) {
 }
 
 // A download cannot make a folder, so a lecture that has one also comes as a zip file.
-Status download_scene_files(const presenting::LectureDraft& draft) {
+Status download_scene_files(const own_lecture::LectureDraft& draft) {
   const std::string folder = split_path(draft.file()).folder;
   std::set<std::string> all = draft.own_files();
   const auto lies_beside = [&](const std::string& file) {
@@ -80,18 +80,19 @@ std::string LectureFile::title() const {
   return path().empty() ? first_file_name() : split_path(path()).rest;
 }
 
-std::vector<std::string> LectureFile::held_folders_of(const presenting::LectureDraft& draft) const {
+std::vector<std::string> LectureFile::held_folders_of(
+    const own_lecture::LectureDraft& draft) const {
   std::vector<std::string> found;
   if (folder().empty()) return found;
   const std::string prefix = os::normal(os::absolute(folder() + kHoldingPrefix));
-  for (const presenting::DraftScene& one : draft.scenes()) {
+  for (const own_lecture::DraftScene& one : draft.scenes()) {
     if (one.own_file.starts_with(prefix))
       found.push_back(one.own_file.substr(0, one.own_file.find('/', prefix.size())));
   }
   return found;
 }
 
-void LectureFile::replace_draft(presenting::LectureDraft draft) {
+void LectureFile::replace_draft(own_lecture::LectureDraft draft) {
   std::vector<std::string> unused = std::exchange(held_, held_folders_of(draft));
   for (const std::string& used : held_) std::erase(unused, used);
   remove_holding_folders(unused);
@@ -100,13 +101,13 @@ void LectureFile::replace_draft(presenting::LectureDraft draft) {
   unknown_ = now_.draft.unknown_line();
 }
 
-void LectureFile::start(presenting::LectureDraft draft) {
+void LectureFile::start(own_lecture::LectureDraft draft) {
   replace_draft(std::move(draft));
   begin_without_file();
 }
 
 Status LectureFile::take(const std::string& text, const std::string& file) {
-  RAFT_TRY_ASSIGN(presenting::LectureDraft draft, presenting::LectureDraft::read(text, file));
+  RAFT_TRY_ASSIGN(own_lecture::LectureDraft draft, own_lecture::LectureDraft::read(text, file));
   replace_draft(std::move(draft));
   return ok();
 }
@@ -119,7 +120,7 @@ Status LectureFile::change(Version next, bool joins) {
   std::swap(now_, next);
   if (!differs) return ok();
   history_.add(std::move(next), joins,
-               after.size() + now_.draft.scenes().size() * sizeof(presenting::DraftScene));
+               after.size() + now_.draft.scenes().size() * sizeof(own_lecture::DraftScene));
   unknown_ = now_.draft.unknown_line();
   keep();
   return ok();
@@ -160,7 +161,7 @@ Result<std::string> LectureFile::write_rehearsal() {
     RAFT_TRY_ASSIGN(rehearsals_, make_scratch_folder());
   }
   const std::string playlist = rehearsals_ + "/" + title();
-  presenting::LectureDraft copy = now_.draft;
+  own_lecture::LectureDraft copy = now_.draft;
   copy.comment_out_unknown();
   RAFT_TRY(copy.gather_beside(playlist));
   RAFT_TRY(write(playlist, copy.text()));
@@ -172,7 +173,7 @@ Status LectureFile::write(const std::string& path, const std::string& bytes) con
 }
 
 Status LectureFile::save(const std::string& path) {
-  presenting::LectureDraft other = now_.draft;
+  own_lecture::LectureDraft other = now_.draft;
   RAFT_TRY(other.gather_beside(path));
   RAFT_TRY(check_playlist_size(other.text()));
   std::swap(now_.draft, other);
@@ -186,7 +187,7 @@ Status LectureFile::save(const std::string& path) {
   note_own_lecture(state(), path);
   copied_ = other.own_files();
   for (std::size_t i = 0; i < other.scenes().size(); ++i) {
-    const presenting::DraftScene& one = now_.draft.scenes()[i];
+    const own_lecture::DraftScene& one = now_.draft.scenes()[i];
     if (one.facts->kind != other.scenes()[i].facts->kind) replaced_ = one.scene.file;
   }
   return kInBrowser ? download_scene_files(now_.draft) : ok();
@@ -199,7 +200,7 @@ void LectureFile::give_up() {
 
 void LectureFile::delete_spare(const std::string& spare) {
   if (const auto read = files::read_text_file(spare, lesson::kMaxPlaylistBytes)) {
-    if (const auto draft = presenting::LectureDraft::read(*read, spare))
+    if (const auto draft = own_lecture::LectureDraft::read(*read, spare))
       remove_holding_folders(held_folders_of(*draft));
   }
   TextWork::delete_spare(spare);

@@ -21,7 +21,7 @@ void note_own_lecture(UiState& state, const std::string& path);
 class LectureFile final : public TextWork {
  public:
   struct Version {
-    presenting::LectureDraft draft{};
+    own_lecture::LectureDraft draft{};
     std::size_t chosen = 0;  // a scene, or 0 if there is none
   };
 
@@ -31,7 +31,7 @@ class LectureFile final : public TextWork {
   const Version& now() const { return now_; }
   const std::optional<lesson::PlaylistLine>& unknown_line() const { return unknown_; }
   // Replaces the lecture, without a question, by one that has no file.
-  void start(presenting::LectureDraft draft);
+  void start(own_lecture::LectureDraft draft);
   // A change that `joins` is undone together with the one before it. Errors: the playlist would be
   // too large. Nothing has changed then.
   Status change(Version next, bool joins);
@@ -65,9 +65,9 @@ class LectureFile final : public TextWork {
   std::string first_file_name() const override;
   Status take(const std::string& text, const std::string& file) override;
   Status write(const std::string& path, const std::string& bytes) const override;
-  void replace_draft(presenting::LectureDraft draft);
+  void replace_draft(own_lecture::LectureDraft draft);
   void follow_change(const std::string& playlist);
-  std::vector<std::string> held_folders_of(const presenting::LectureDraft& draft) const;
+  std::vector<std::string> held_folders_of(const own_lecture::LectureDraft& draft) const;
   Result<std::string> make_scratch_folder();
 
   std::function<void()> shows_;

@@ -16,7 +16,7 @@ scene::Box scene_slot(const Surface& s, std::size_t place) {
 }
 
 void draw_scene_face(LectureEditor& editor, Surface& s, const scene::Box& row,
-                     const presenting::DraftScene& one) {
+                     const own_lecture::DraftScene& one) {
   const bool roomy = row.w >= 440;
   for (const float x : {0.0F, 7.0F}) {
     for (const float y : {25.0F, 32.0F, 39.0F})
@@ -24,13 +24,13 @@ void draw_scene_face(LectureEditor& editor, Surface& s, const scene::Box& row,
   }
   const scene::Box picture = roomy ? scene::Box{row.x + 34, row.y + 7, 89, 50}
                                    : scene::Box{row.x + 25, row.y + 12, 71, 40};
-  const presenting::ScenePreview* preview = editor.preview_of(one);
+  const own_lecture::ScenePreview* preview = editor.preview_of(one);
   const bool broken = !editor.problem_of(one).empty();
   draw_small_sight(s, picture, 2, preview == nullptr || broken ? nullptr : preview->thumbnail());
   const float left = picture.right() + (roomy ? 15 : 10), room = row.right() - 66 - left;
   put_line(s, left, row.y + 21, one.title(), room, colored(strong_text(s), s.t().accent));
   if (!broken) {
-    put_line(s, left, row.y + 45, presenting::summary_of(one.scene, *one.facts), room,
+    put_line(s, left, row.y + 45, own_lecture::summary_of(one.scene, *one.facts), room,
              soft_text(s));
     return;
   }
@@ -45,7 +45,7 @@ void draw_scene_face(LectureEditor& editor, Surface& s, const scene::Box& row,
 void draw_scene_row(PanelContext& c, LectureEditor& editor, Surface& s, const scene::Box& row,
                     std::size_t number) {
   if (!s.visible(row)) return;
-  const presenting::DraftScene& one = editor.draft().scenes()[number];
+  const own_lecture::DraftScene& one = editor.draft().scenes()[number];
   const std::string id = std::to_string(number + 1);
   const Touch touch = s.touch("editor.scene:" + id, {row.x, row.y, row.w - 64, row.h});
   const bool pressed = touch.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left);

@@ -9,7 +9,7 @@ namespace {
 
 void draw_minute_figures(PanelContext& c, LectureEditor& editor, Surface& s,
                          const scene::Box& box) {
-  const presenting::LectureDraft& draft = editor.draft();
+  const own_lecture::LectureDraft& draft = editor.draft();
   const scene::Style plain{.size = 16, .color = s.t().ink2};
   const float y = box.y + 24;
   float x = put_line(
@@ -33,7 +33,7 @@ void draw_minute_figures(PanelContext& c, LectureEditor& editor, Surface& s,
 
 void draw_time_block(PanelContext& c, LectureEditor& editor, Surface& s, const scene::Box& box,
                      std::size_t number) {
-  const presenting::DraftScene& one = editor.draft().scenes()[number];
+  const own_lecture::DraftScene& one = editor.draft().scenes()[number];
   const std::string name = "editor.time:" + std::to_string(number + 1);
   const Touch touch = s.touch(name, box, true, false);
   s.tip(name, touch, {one.title(), tr("{1} min", one.scene.minutes)});
@@ -45,14 +45,14 @@ void draw_time_block(PanelContext& c, LectureEditor& editor, Surface& s, const s
     paint = {s.t().select, s.t().accent, 2, paint.dash_on, paint.dash_off};
   s.list().rect(box, std::min(8.0F, box.w / 2), paint);
   const scene::Style style = colored(soft_text(s, scene::Anchor::kMiddle), s.t().ink);
-  for (const std::string& label : {one.title(), presenting::kind_words(*one.facts)}) {
+  for (const std::string& label : {one.title(), own_lecture::kind_words(*one.facts)}) {
     if (s.list().width(label, style) > box.w - 4) continue;
     put_line(s, box.x + box.w / 2, box.y + box.h / 2, label, box.w, style);
     break;
   }
 }
 
-void draw_time_scale(const presenting::LectureDraft& draft, Surface& s, const scene::Box& bar,
+void draw_time_scale(const own_lecture::LectureDraft& draft, Surface& s, const scene::Box& bar,
                      float unit) {
   const std::uint64_t total = draft.minutes(), planned = draft.planned_minutes();
   scene::Style style = soft_text(s, scene::Anchor::kEnd);
@@ -77,7 +77,7 @@ void draw_time_scale(const presenting::LectureDraft& draft, Surface& s, const sc
 void draw_time_bar(PanelContext& c, LectureEditor& editor, const scene::Box& box, float margin,
                    float bar_left) {
   Pane s(c.gui, "###editor.time", box, c.gui.theme->panel);
-  const presenting::LectureDraft& draft = editor.draft();
+  const own_lecture::LectureDraft& draft = editor.draft();
   const scene::Box bar{bar_left, box.h / 2 - 34, s.w() - margin - bar_left,
                        box.h < 100 ? 42.0F : 48.0F};
   draw_minute_figures(c, editor, s, {margin, bar.y, bar_left - margin - 8, bar.h});

@@ -4,8 +4,8 @@
 #include "app/explaining/step/account.h"
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/step/drawings/raft_log.h"
-#include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui::drawing {
 namespace {
@@ -87,7 +87,7 @@ void draw_log_card(Surface& s, const scene::Box& box, const raft::Entry& entry,
   const float base = box.y + box.h / 2 + 4.5F;
   const float x =
       s.list().text(box.x + 5, base, scene::short_count(entry.term.value), bold(style)) + 6;
-  s.list().text_within(x, base, scene::entry_label(entry), box.right() - 3 - x, style);
+  s.list().text_within(x, base, words::entry_label(entry), box.right() - 3 - x, style);
 }
 
 void draw_raft_log(Surface& s, const scene::Box& box, const step::LogState& log) {

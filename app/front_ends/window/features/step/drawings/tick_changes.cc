@@ -9,9 +9,10 @@
 
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/pictures/scene/entry_card.h"
-#include "app/pictures/scene/entry_label.h"
+#include "app/pictures/scene/fitted_label.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/tape_marks.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/server_names.h"
@@ -60,7 +61,7 @@ Piece changed_text(const Column& page, const std::string& before, const std::str
 
 Piece changed_card(const Column& page, const raft::EntryPtr& entry, const analysis::Aspects& node) {
   if (entry == nullptr) return piece::label(tr("none"), page.type().small);
-  const std::string text = scene::term_text(entry->term) + scene::entry_label(*entry);
+  const std::string text = words::term_text(entry->term) + words::entry_label(*entry);
   const Piece card =
       piece::picture({std::clamp(scene::label_width(text, 13) + 24, 60.0F, 120.0F), 22},
                      [entry, &node](Surface& s, const scene::Box& box) {

@@ -8,6 +8,7 @@
 #include "app/front_ends/window/features/step/pages/step.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/halts.h"
 
 namespace ui {
@@ -69,7 +70,7 @@ void draw_difference_card(Column& page, const step::EqualDifferences& equal, std
     if (difference.evidence.events == difference.at.events) return;
     card.gap(Gap::kSmall);
     card.text(tr("In this run, {1}. Event {2} has the proof.", difference.text.text(),
-                 scene::grouped(difference.evidence.events)),
+                 words::grouped(difference.evidence.events)),
               card.type().small);
   });
 }

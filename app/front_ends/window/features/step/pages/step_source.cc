@@ -8,6 +8,7 @@
 #include "app/front_ends/window/features/step/pages/step.h"
 #include "app/front_ends/window/features/step/requests.h"
 #include "app/front_ends/window/features/step/step_state.h"
+#include "app/support/characters/printable.h"
 
 namespace ui {
 namespace {
@@ -25,7 +26,7 @@ scene::Style style_of_line(const Column& page, const ListedLine& line) {
 void draw_code_line(Column& page, const ListedLine& line) {
   const Type& type = page.type();
   const bool lit = line.kind == ListedLine::Kind::kRan;
-  const std::string text = scene::printable(line.text);
+  const std::string text = characters::printable(line.text);
   const scene::Box row = page.picture(line_height(type.code));
   if (lit) drawing::draw_lit_line(page.surface(), row);
   Column(page.surface(), {row.x, row.y}, row.w)
@@ -128,7 +129,7 @@ void draw_step_printed(const PanelContext& c, Column& page, const step::NodeAcco
   page.text(tr("What {1} printed", words::names({node.node})), page.type().small);
   for (const std::string& printed :
        std::span(node.printed).first(std::min(node.printed.size(), kMost))) {
-    const std::string text = scene::printable(printed);
+    const std::string text = characters::printable(printed);
     page.line({drawing::quote_bar(), piece::text(text, with_face(page.type().code, text))});
   }
   if (node.printed.size() > kMost)
@@ -161,7 +162,7 @@ void draw_step_source(PanelContext& c, const scene::Box& box) {
   }
   if (lines->lack == step::NoLines::kHasLines) {
     const step::Listing& listing = lines->listing;
-    page.line({piece::label(scene::printable(listing.file),
+    page.line({piece::label(characters::printable(listing.file),
                             with_face(bold(page.type().code), listing.file)),
                piece::text(listing.caption.text(), page.type().small), piece::fill(),
                piece::touchable("step.other_folder",

@@ -34,7 +34,7 @@ Status check_is_scenario(const std::string& path, const std::string& text) {
     const scenario::ParsedWords parsed = scenario::parse_words(line, nullptr);
     if (!parsed.statements.empty()) break;
     if (!parsed.error) continue;
-    std::string why = presenting::wrong_file(path, presenting::window_as_taker()).instead;
+    std::string why = file_kinds::wrong_file(path, file_kinds::window_as_taker()).instead;
     if (why.empty()) break;
     return Error{Code::kInvalidArgument, std::move(why)};
   }

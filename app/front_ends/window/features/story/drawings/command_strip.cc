@@ -11,8 +11,8 @@
 namespace ui::drawing {
 namespace {
 
-using presenting::CommandBox;
-using presenting::CommandUse;
+using story_cards::CommandBox;
+using story_cards::CommandUse;
 
 constexpr float kCommandBoxHeight = 76;
 // A value may have a megabyte, and measuring that would stall each frame.
@@ -85,7 +85,7 @@ class CommandStrip {
     StripChip chip{place, place + 1, command_in_two_lines(first)};
     if (one.commands.size() > 1)
       chip.lines = {first, characters::shortened(one.commands.back().line, kShownCommandBytes)};
-    float wide = 24 + s_.list().width(presenting::label_of(one.use).text(), bold(label_style()));
+    float wide = 24 + s_.list().width(story_cards::label_of(one.use).text(), bold(label_style()));
     for (const std::string& line : chip.lines)
       wide = std::max(wide, s_.list().width(line, command_style(line, {})));
     chip.width = std::min(wide, 200.0F) + 2 * kInside;
@@ -220,7 +220,7 @@ class CommandStrip {
     } else {
       x = sign.x;
     }
-    s_.list().text(x, sign.y + 13, presenting::label_of(use).text(), style);
+    s_.list().text(x, sign.y + 13, story_cards::label_of(use).text(), style);
   }
 
   // A cubic Bézier curve that leaves the box downwards, and meets the dot from above.
@@ -239,13 +239,13 @@ class CommandStrip {
   void draw_dots(const CommandBox& one) {
     const scene::Color color = color_of(one.use);
     const scene::Color fill = one.use == CommandUse::kLeftOut ? s_.t().panel : color;
-    for (const presenting::OfferedCommand& command : one.commands)
+    for (const story_cards::OfferedCommand& command : one.commands)
       s_.list().circle(scale_.x_of(command.at.at), dots_, 3.5F, {fill, color, 1.2F});
   }
 
   // The name stands beside its line, and above the dots if one is in its way.
   void draw_point_mark() {
-    const presenting::StoryCard& card = start_.chosen();
+    const story_cards::StoryCard& card = start_.chosen();
     if (!card.point) return;
     const scene::Style style = bold(colored(label_style(), s_.t().danger));
     const std::string name = card.name.text();
@@ -253,7 +253,7 @@ class CommandStrip {
     const float left = x + 6 + wide <= box_.right() ? x + 6 : std::max(box_.x, x - 6 - wide);
     float y = dots_;
     for (const CommandBox& one : strip_) {
-      for (const presenting::OfferedCommand& command : one.commands) {
+      for (const story_cards::OfferedCommand& command : one.commands) {
         const float dot = scale_.x_of(command.at.at);
         if (dot > left - 3 && dot < left + wide + 3) y = dots_ - 9;
       }

@@ -13,8 +13,8 @@
 namespace ui::drawing {
 namespace {
 
-using presenting::StoryCard;
-using presenting::StoryOffer;
+using story_cards::StoryCard;
+using story_cards::StoryOffer;
 
 class PointCards {
  public:
@@ -179,7 +179,7 @@ class PointCards {
         s_.list().text(at.x, at.y, tr("and {1} more", count - i), page_.type().faint);
         return;
       }
-      const std::string remark = presenting::remark_on(card.commands[i].use).text();
+      const std::string remark = story_cards::remark_on(card.commands[i].use).text();
       const scene::Style style{.size = 13, .color = s_.t().warn, .anchor = scene::Anchor::kEnd};
       const float taken = remark.empty() ? 0 : s_.list().width(remark, style) + 10;
       draw_command(s_, at, card.commands[i].line, room - taken, s_.t().ink);

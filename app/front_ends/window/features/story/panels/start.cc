@@ -41,7 +41,7 @@ Pieces search_pieces(PanelContext& c, const Column& page) {
 
 void add_start_head(PanelContext& c, Column& page) {
   constexpr float kLargeTitle = 28;
-  const presenting::StoryOffer& offer = c.part<Storytelling>().start()->offer();
+  const story_cards::StoryOffer& offer = c.part<Storytelling>().start()->offer();
   scene::Style title = page.type().title, line = page.type().soft;
   if (!c.layout.small) {
     title.size = kLargeTitle;
@@ -62,7 +62,7 @@ void add_start_head(PanelContext& c, Column& page) {
 }
 
 void add_start_strip(PanelContext& c, Column& page) {
-  const presenting::StoryCard& card = c.part<Storytelling>().start()->chosen();
+  const story_cards::StoryCard& card = c.part<Storytelling>().start()->chosen();
   const std::string title = (card.strip_title.empty() ? card.title : card.strip_title).text();
   if (c.layout.tabbed) {
     page.text(title, page.type().subtitle);
@@ -105,13 +105,13 @@ void add_start_notes(PanelContext& c, Column& page) {
 Piece draft_button(PanelContext& c) {
   constexpr float kWider = 16, kHigh = 38;
   const StoryStart& start = *c.part<Storytelling>().start();
-  const presenting::StoryCard& card = start.chosen();
+  const story_cards::StoryCard& card = start.chosen();
   Piece draft =
       piece::button("points.draft",
                     {.label = start.wants_draft ? tr("Drafting…") : card.button_text().text(),
                      .key = c.layout.narrow ? "" : "Enter",
                      .kind = ButtonKind::kPrimary,
-                     .enabled = card.state != presenting::StoryCard::State::kFailed},
+                     .enabled = card.state != story_cards::StoryCard::State::kFailed},
                     c.sends(InStory{in_story::Button::kDraftChosen}));
   draft.measure = [plain = draft.measure](Surface& s, float room) {
     return scene::Point{plain(s, room).x + kWider, kHigh};

@@ -4,7 +4,7 @@
 #include "app/front_ends/window/features/story/panels/story.h"
 #include "app/front_ends/window/features/story/story_requests.h"
 #include "app/teaching/lesson/lines.h"
-#include "app/teaching/story/played/trimmed_steps.h"
+#include "app/teaching/lesson/outline/trimmed_steps.h"
 
 namespace ui {
 namespace {

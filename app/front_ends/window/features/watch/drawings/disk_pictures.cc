@@ -5,6 +5,7 @@
 #include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui::drawing {
 namespace {
@@ -35,7 +36,7 @@ Piece named_cylinder(const sim::NodeView& node) {
   return piece::picture({40, 42}, [&node](Surface& s, const scene::Box& box) {
     const float x = box.x + box.w / 2;
     scene::draw_cylinder(s.pen(), x - 9, box.y + 2, 18, 22, scene::disk_look(node), 0.5f);
-    s.list().text(x, box.y + 39, scene::node_label(node.id),
+    s.list().text(x, box.y + 39, words::node_label(node.id),
                   {.size = 13, .color = s.t().ink2, .anchor = scene::Anchor::kMiddle});
   });
 }

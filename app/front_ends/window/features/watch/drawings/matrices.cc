@@ -6,6 +6,7 @@
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
 
 namespace ui::drawing {
@@ -21,7 +22,7 @@ scene::Point matrix_cell(const sim::ClusterView& view, float width) {
 void draw_link_cell(PanelContext& c, Surface& s, const sim::LinkView& link, const scene::Box& box) {
   const scene::Theme& t = s.t();
   const std::string name =
-      "matrix:" + scene::node_label(link.from.node) + "->" + scene::node_label(link.to.node);
+      "matrix:" + words::node_label(link.from.node) + "->" + words::node_label(link.to.node);
   const Touch touch = s.touch(name, box);
   const sim::Command command = link.cut ? sim::Command{sim::Mend{link.from, link.to, false}}
                                         : sim::Command{sim::Cut{link.from, link.to, false}};
@@ -49,8 +50,8 @@ void draw_link_matrix(PanelContext& c, Surface& s, const scene::Box& box) {
   const auto [wide, high] = matrix_cell(c.view, box.w);
   float head = box.x + kMatrixSide + wide / 2, y = box.y + kMatrixHead + high / 2;
   for (const sim::NodeView& from : c.view.nodes) {
-    s.list().text(head, box.y + 12, scene::node_label(from.id), name);
-    s.list().text(box.x + 8, y + 4.5f, scene::node_label(from.id), name);
+    s.list().text(head, box.y + 12, words::node_label(from.id), name);
+    s.list().text(box.x + 8, y + 4.5f, words::node_label(from.id), name);
     float x = box.x + kMatrixSide + wide / 2;
     for (const sim::NodeView& to : c.view.nodes) {
       if (from.id == to.id) {
@@ -102,7 +103,7 @@ Piece vote_matrix(const sim::ClusterView& view, raft::Term term, const Elected& 
       if (first && second)
         s.list().rect({x - 12, box.y, 24, box.h}, 5,
                       {.fill = t.danger.faded(0.12f), .stroke = t.danger, .width = 1.6f * t.line});
-      s.list().text(x, box.y + 16, scene::node_label(node.id),
+      s.list().text(x, box.y + 16, words::node_label(node.id),
                     {.size = 13,
                      .color = first && second ? t.danger : t.ink3,
                      .anchor = scene::Anchor::kMiddle});
@@ -113,7 +114,7 @@ Piece vote_matrix(const sim::ClusterView& view, raft::Term term, const Elected& 
     float y = box.y + 36;
     for (const raft::NodeId leader : {one.leader, other.leader}) {
       scene::draw_term_badge(s.pen(), box.x + 9, y, 9, term);
-      s.list().text(box.x + 28, y + 4, tr("{1} as leader", scene::node_label(leader)),
+      s.list().text(box.x + 28, y + 4, tr("{1} as leader", words::node_label(leader)),
                     {.size = 14, .color = t.ink, .weight = 600});
       y += 28;
     }

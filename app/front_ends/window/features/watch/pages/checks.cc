@@ -12,6 +12,7 @@
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/checks/earlier_faults.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"
 
@@ -27,7 +28,7 @@ void draw_broken_check(PanelContext& c, Column& page, const CheckRow& row) {
   const check::Violation& violation = (*c.checks.violations)[row.first];
   const std::string name(check::property_name(row.property));
   const bool chosen = c.state.own<WatchState>().check_chosen == row.property;
-  std::string event = tr("event {1}", scene::grouped(violation.event));
+  std::string event = tr("event {1}", words::grouped(violation.event));
   if (row.times > 1) event += ", +" + std::to_string(row.times - 1);
   const Touch touch = page.item(
       "check:" + name,

@@ -5,6 +5,7 @@
 #include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/requests.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 namespace {
@@ -41,7 +42,7 @@ void draw_pair(Column& card, const std::string& a, const std::string& b) {
 void draw_first_card(Column& page, const explain::Comparison::First& first) {
   const scene::Theme& t = page.theme();
   page.card({.fill = t.sunken, .stroke = t.accent, .width = 2 * t.line}, [&](Column& card) {
-    card.heading(tr("First difference"), tr("event {1}", scene::grouped(first.at.events)));
+    card.heading(tr("First difference"), tr("event {1}", words::grouped(first.at.events)));
     draw_pair(card, first.a.text(), first.b.text());
     if (first.field.empty()) return;
     const std::string field = first.field.text() + ": ";
@@ -74,7 +75,7 @@ void draw_differences(PanelContext& c, Column& page, const explain::Differences&
              piece::fill(), piece::text(tr("read only"), type.faint)});
   page.paragraph(tr(compare.fork().events == 1 ? "The same for {1} event, up to tick {2}"
                                                : "The same for {1} events, up to tick {2}",
-                    scene::grouped(compare.fork().events), sim::screen_text(compare.fork().at)),
+                    words::grouped(compare.fork().events), sim::screen_text(compare.fork().at)),
                  type.small);
   const auto& first = compare.first();
   if (first) {

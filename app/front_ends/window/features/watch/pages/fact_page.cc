@@ -4,20 +4,19 @@
 #include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
-#include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 namespace {
 
 // In the facts of a trace, term 0 also stands for an unknown term.
 std::vector<Figure> fact_figures(const sim::Fact& fact, bool traced) {
-  std::vector<Figure> figures = {{tr("event"), scene::grouped(fact.event)},
+  std::vector<Figure> figures = {{tr("event"), words::grouped(fact.event)},
                                  {tr("tick"), sim::screen_text(fact.at)}};
   if (fact.node != raft::kNoNode) {
-    figures.push_back({tr("node"), scene::node_label(fact.node)});
+    figures.push_back({tr("node"), words::node_label(fact.node)});
     figures.push_back(
-        {tr("its term"), scene::figure_text(fact.term.value, traced && fact.term.value == 0)});
+        {tr("its term"), words::figure_text(fact.term.value, traced && fact.term.value == 0)});
   } else if (fact.message != 0) {
     figures.push_back({tr("message"), "m" + std::to_string(fact.message)});
   }
@@ -37,7 +36,7 @@ void draw_chain(PanelContext& c, Column& page, const std::string& name,
     const bool mark = std::find(marked.begin(), marked.end(), fact.id) != marked.end();
     const std::string which = fact.message != 0 && fact.kind != sim::FactKind::kRequest
                                   ? "m" + std::to_string(fact.message)
-                                  : tr("event {1}", scene::grouped(fact.event));
+                                  : tr("event {1}", words::grouped(fact.event));
     const auto texts = [&](Column& beside) {
       beside.caption(what, mark ? colored(type.heading, page.theme().danger) : type.heading,
                      sim::screen_text(fact.at), type.small_code);

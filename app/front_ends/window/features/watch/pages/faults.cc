@@ -14,6 +14,7 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/offers.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
 
 namespace ui {
@@ -41,7 +42,7 @@ void draw_link_faults(PanelContext& c, Column& page) {
   const auto split = split_of(c);
   const bool one = c.state.selected.kind == scene::Target::Kind::kNode;
   ButtonOptions cut{
-      .label = one ? tr("Cut off {1}", scene::node_label(c.state.selected.node)) : tr("Split"),
+      .label = one ? tr("Cut off {1}", words::node_label(c.state.selected.node)) : tr("Split"),
       .enabled = split.has_value()};
   if (split)
     cut.tip = {"> " + scenario::print(sim::Command{*split}),
@@ -80,7 +81,7 @@ void draw_network_faults(PanelContext& c, Column& page) {
 }
 
 void draw_node_faults(PanelContext& c, Column& page, const sim::NodeView& node) {
-  const std::string name = scene::node_label(node.id);
+  const std::string name = words::node_label(node.id);
   const presenting::Offers offers(node, c.view);
   const presenting::Offer first = offers.crash_or_restart(), second = offers.pause_or_resume();
   ButtonOptions crash{
@@ -96,7 +97,7 @@ void draw_node_faults(PanelContext& c, Column& page, const sim::NodeView& node) 
   page.gap(Gap::kSmall);
   page.line(
       {drawing::node_sign(node), piece::label(name, page.type().heading),
-       piece::text(scene::role_label(node), page.type().small), piece::fill(),
+       piece::text(words::role_label(node), page.type().small), piece::fill(),
        piece::at_least(Share::kQuarter, drawing::chip("faults.crash:" + name, std::move(crash),
                                                       c.sends(first.command))),
        piece::at_least(Share::kQuarter, drawing::chip("faults.pause:" + name, std::move(pause),
@@ -110,7 +111,7 @@ void draw_disk_faults(PanelContext& c, Column& page) {
   scene::Box place;
   Pieces disks;
   for (const sim::NodeView& node : c.view.nodes) {
-    const std::string name = scene::node_label(node.id);
+    const std::string name = words::node_label(node.id);
     std::string faults;
     for (const std::string& fault : node.disk_faults)
       faults += (faults.empty() ? "" : ", ") + fault;

@@ -7,6 +7,7 @@
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/majority.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 namespace {
@@ -50,7 +51,7 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
     const raft::Progress& progress = row.progress;
     // A leader counts its appends only while it replicates.
     const bool counts = !own && progress.state == raft::ProgressState::kReplicate;
-    rows.push_back({piece::label(scene::node_label(row.node), type.heading),
+    rows.push_back({piece::label(words::node_label(row.node), type.heading),
                     number(progress.match.value), number(progress.next.value),
                     own ? piece::label("–", type.soft) : progress_cell(progress.state, page),
                     counts ? number(progress.inflights.count()) : piece::label("–", type.code),
@@ -66,11 +67,11 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
                                                    rows);
   auto box = boxes.begin();
   for (const sim::ProgressView& row : node.progress) {
-    const std::string follower = scene::node_label(row.node);
+    const std::string follower = words::node_label(row.node);
     page.surface().tip(
         "node.progress." + follower, *box++,
         {tr("Match {1}: what {3} has acknowledged to {2}", row.progress.match.value,
-            scene::node_label(node.id), follower),
+            words::node_label(node.id), follower),
          tr("Match is certain, and next is a guess. In flight: appends without an answer"),
          "§5.3"});
   }
@@ -137,7 +138,7 @@ void draw_commit_box(Column& page, const sim::NodeView& node) {
   for (const VoterIndex& voter : held) {
     const bool counts = counted && &voter == &held[middle];
     const scene::Style style = counts ? bold(colored(type.code, page.theme().accent)) : type.code;
-    Piece pair = piece::joined({piece::label(scene::node_label(voter.node), type.faint),
+    Piece pair = piece::joined({piece::label(words::node_label(voter.node), type.faint),
                                 piece::label(std::to_string(voter.index.value), style)});
     voters.push_back(piece::grown(drawing::framed(std::move(pair), counts)));
   }
@@ -156,7 +157,7 @@ void draw_commit_box(Column& page, const sim::NodeView& node) {
 void draw_followers(PanelContext& c, Column& page, const sim::NodeView& node) {
   const bool known = node.role == sim::RoleName::kLeader && !node.progress.empty();
   if (!known && !node.unknown.match) return;
-  page.heading(tr("Followers as {1} knows them", scene::node_label(node.id)));
+  page.heading(tr("Followers as {1} knows them", words::node_label(node.id)));
   if (node.unknown.match) draw_covered_note(page);
   if (!known) return;
   draw_progress_table(c, page, node);

@@ -2,20 +2,18 @@
 #include "app/explaining/explain/knowledge.h"
 
 #include "app/front_ends/window/features/watch/pages/pane.h"
-#include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/node_glyph.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 namespace {
 
 // Returns role, term, vote, last entry and commit index.
 std::vector<std::string> known_values(const explain::Knowledge& known) {
-  using scene::figure_text;
+  using words::figure_text;
   const sim::NodeView& node = known.node;
   const sim::Unknown& unknown = node.unknown;
-  return {scene::role_label(node), figure_text(node.term.value, unknown.term),
-          unknown.vote ? figure_text(0, unknown.vote) : scene::node_label(node.vote),
+  return {words::role_label(node), figure_text(node.term.value, unknown.term),
+          unknown.vote ? figure_text(0, unknown.vote) : words::node_label(node.vote),
           figure_text(node.last.value, unknown.last) +
               (known.last_term ? ":" + std::to_string(known.last_term->value) : ""),
           figure_text(node.commit.value, unknown.commit)};
@@ -41,8 +39,8 @@ void draw_knowledge(const PanelContext& c, Column& page, std::uint64_t message) 
     rows.push_back({piece::text(labels[i], type.faint), piece::text(sender[i], type.code),
                     piece::text(receiver[i], type.code)});
   }
-  const std::string from = scene::node_label(known->sender.node.id),
-                    to = scene::node_label(known->receiver.node.id);
+  const std::string from = words::node_label(known->sender.node.id),
+                    to = words::node_label(known->receiver.node.id);
   page.table({{""},
               {tr("{1}, sending", from)},
               {known->arrived ? tr("{1}, on arrival", to) : tr("{1}, meanwhile", to)}},

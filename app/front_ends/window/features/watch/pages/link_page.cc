@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/features/watch/pages/pane.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 
@@ -10,7 +10,7 @@ void draw_link_page(PanelContext& c, Column& page) {
   const Type& type = page.type();
   const raft::NodeId from = c.state.selected.from, to = c.state.selected.to;
   const Piece title =
-      piece::label(tr("{1} to {2}", scene::node_label(from), scene::node_label(to)), type.title);
+      piece::label(tr("{1} to {2}", words::node_label(from), words::node_label(to)), type.title);
   const sim::LinkView* link = link_between(c.view, from, to);
   if (link == nullptr) {
     page.line({title});

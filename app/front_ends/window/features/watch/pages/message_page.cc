@@ -5,7 +5,7 @@
 #include "app/explaining/explain/forecast.h"
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
-#include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 namespace {
@@ -93,7 +93,7 @@ void draw_forecast(const PanelContext& c, Column& page, const sim::MessageView& 
   const explain::Forecast& forecast = c.run.forecast(message);
   if (forecast.steps.empty() && !covered) return;
   page.rule();
-  page.heading(tr("What {1} will do with it", scene::endpoint_name(message.to)),
+  page.heading(tr("What {1} will do with it", words::endpoint_name(message.to)),
                covered ? "" : tr("as things stand"));
   if (covered) return draw_covered_note(page);
   std::size_t number = 0;
@@ -139,8 +139,8 @@ void draw_message_page(PanelContext& c, Column& page) {
   }
   page.line({drawing::message_sign(*message),
              piece::label("m" + std::to_string(message->id), type.figure),
-             piece::text(tr("{1}, {2} to {3}", message->type, scene::endpoint_name(message->from),
-                            scene::endpoint_name(message->to)),
+             piece::text(tr("{1}, {2} to {3}", message->type, words::endpoint_name(message->from),
+                            words::endpoint_name(message->to)),
                          type.soft)});
   if (c.run.covers().hides(lesson::Coverable::kMessages)) {
     draw_covered_note(page);

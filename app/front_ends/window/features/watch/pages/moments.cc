@@ -15,6 +15,7 @@
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 namespace {
@@ -71,7 +72,7 @@ void draw_event_filter(PanelContext& c, const scene::Box& box) {
              piece::located(place, kinds)});
   Pieces nodes;
   for (const sim::NodeView& node : c.view.nodes) {
-    const std::string name = scene::node_label(node.id);
+    const std::string name = words::node_label(node.id);
     const bool on = explain::names_node(filter.text, node.id);
     nodes.push_back(drawing::chip(
         "events.node:" + name,
@@ -83,7 +84,7 @@ void draw_event_filter(PanelContext& c, const scene::Box& box) {
   head.gap(Gap::kSmall);
   head.line({piece::joined(nodes), piece::fill(),
              piece::text(lists_events(c)
-                             ? tr("{1} listed", scene::grouped(c.readings.events.lines().size()))
+                             ? tr("{1} listed", words::grouped(c.readings.events.lines().size()))
                              : "",
                          head.type().faint)});
   draw_kinds_menu(c);
@@ -92,7 +93,7 @@ void draw_event_filter(PanelContext& c, const scene::Box& box) {
 void draw_event(PanelContext& c, Column& row, const explain::EventLine& line) {
   const Type& type = row.type();
   const sim::Fact* fact = analysis::find_fact(c.run.facts(), line.id);
-  const std::string event = scene::grouped(line.event);
+  const std::string event = words::grouped(line.event);
   const ItemOptions options{.chosen = c.state.selected.kind == scene::Target::Kind::kFact &&
                                       c.state.selected.fact == line.id,
                             .focusable = false,

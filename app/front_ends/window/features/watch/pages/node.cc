@@ -16,8 +16,9 @@
 #include "app/front_ends/window/state/changes.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
-#include "app/presenting/quick_offers.h"
+#include "app/presenting/offers.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 namespace {
@@ -52,13 +53,13 @@ void draw_node_title(PanelContext& c, Column& page, const sim::NodeView& node) {
     // `role_since` says nothing about when a node was paused or crashed.
     if (node.state == sim::NodeState::kUp && !node.unknown.role)
       tip.what =
-          tr("{1} since tick {2}", scene::role_label(node), sim::screen_text(node.role_since));
+          tr("{1} since tick {2}", words::role_label(node), sim::screen_text(node.role_since));
     if (tip.what.empty() && !offers_expectations(c)) return;
     const Touch touch = s.touch("node.role", box, true, false);
     offer_expectation(c, touch, node.id, script::role_predicate(node), tip);
     s.tip("node.role", touch, tip);
   };
-  page.line({drawing::large_term_badge(node), piece::label(scene::node_label(node.id), type.title),
+  page.line({drawing::large_term_badge(node), piece::label(words::node_label(node.id), type.title),
              role, piece::fill(), pressing_question(c, node)});
   page.gap(Gap::kSmall);
 }

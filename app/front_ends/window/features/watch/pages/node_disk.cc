@@ -7,6 +7,7 @@
 #include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/front_ends/window/features/watch/pages/node.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/session.h"
 
@@ -42,13 +43,13 @@ void draw_crash_menu(PanelContext& c, const sim::NodeView& node) {
     items.push_back(
         {.name = point.name, .label = tr(point.label), .line = scenario::print(crash(point))});
   const int chosen = menu(c.gui, "menu.crash", c.state.menu_at,
-                          tr("Crash {1}", scene::node_label(node.id)), items);
+                          tr("Crash {1}", words::node_label(node.id)), items);
   if (chosen >= 0) c.out.emplace_back(crash(points[chosen]));
 }
 
 void draw_crash_button(PanelContext& c, Column& page, const sim::NodeView& node) {
   const bool can = c.run.why_not(Needs::kActing).empty() && explain::has_memory(node);
-  const std::string name = scene::node_label(node.id);
+  const std::string name = words::node_label(node.id);
   const std::string tip =
       can ? tr("Choose the moment, and what the disk loses") : tr("{1} is not running", name);
   scene::Box place;
@@ -118,7 +119,7 @@ void draw_crash_line(Column& page, const std::string& word, const std::string& t
 }
 
 void draw_crash_keeps(Column& page, const sim::NodeView& node, const analysis::AfterCrash& after) {
-  const std::string vote = scene::node_label(after.vote);
+  const std::string vote = words::node_label(after.vote);
   draw_crash_line(page, tr("keeps"),
                   after.last >= after.first
                       ? tr("term {1}, vote {2}, entries {3} to {4}", after.term.value, vote,

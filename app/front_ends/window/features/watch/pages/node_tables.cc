@@ -11,6 +11,7 @@
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 namespace {
@@ -119,7 +120,7 @@ void draw_database_state(Column& page, const sim::NodeView& node,
   std::string state = explain::synced_words(database);
   if (database.bytes() > 0) state = tr("{1}, {2}", bytes_text(database.bytes()), state);
   page.line({drawing::cylinder(node),
-             piece::label(scene::node_label(node.id) + ".sqlite", bold(type.code)), piece::fill(),
+             piece::label(words::node_label(node.id) + ".sqlite", bold(type.code)), piece::fill(),
              piece::text(hidden ? "" : state, bad ? type.error : type.faint)});
   page.gap(Gap::kSmall);
   std::vector<std::string> faults = node.disk_faults;

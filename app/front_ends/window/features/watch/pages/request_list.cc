@@ -10,6 +10,7 @@
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"
 
@@ -26,7 +27,7 @@ std::string asked_words(const sim::RequestView& request, const Answer& answer) {
   if (asked.operation == sim::Operation::kPut) what = "put " + asked.key + " " + asked.value;
   std::string words = what;
   if (answer.node != raft::kNoNode) {
-    const std::string node = scene::node_label(answer.node);
+    const std::string node = words::node_label(answer.node);
     const bool reads = sim::is_read(asked.operation);
     words = reads ? tr("{1} from {2}", what, node) : tr("{1} to {2}", what, node);
   }

@@ -13,6 +13,7 @@
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/stores.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 namespace {
@@ -39,7 +40,7 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
   draw_branch_letter(s, {box.x + 16, box.y + 11, 24, 24}, side);
   const std::string facts =
       tr("term {1}   leader {2}   commit {3}", side.view.led_term().value,
-         scene::node_label(side.view.leader), analysis::committed_index(side.view).value);
+         words::node_label(side.view.leader), analysis::committed_index(side.view).value);
   const scene::Style small{.size = 13, .color = t.ink2, .anchor = scene::Anchor::kEnd};
   const float w = s.list().width(facts, small);
   const bool fits = box.w - w > 170;

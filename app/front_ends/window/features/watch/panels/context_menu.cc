@@ -9,6 +9,7 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/support/characters/shortened.h"
@@ -79,7 +80,7 @@ void node_entries(Builder& b, NodePage page, const sim::NodeView& node,
   // This menu entry makes up a new value to write, so the user does not have to type one.
   sim::Request put = presenting::next_write(view);
   put.via = node.id;
-  const std::string name = scene::node_label(node.id), why_off = why_not_running(node, view);
+  const std::string name = words::node_label(node.id), why_off = why_not_running(node, view);
   b.add("node.write", tr("Write {1} through it", "x=" + put.value), "", put, why_off);
   b.entries.push_back({{"node.put", tr("Put through it…"), "", why_off.empty(), false, why_off,
                         "put KEY VALUE via " + name},
@@ -101,8 +102,8 @@ void message_entries(Builder& b, const sim::MessageView& message, const sim::Clu
   }
   if (message.from.client != 0 || message.to.client != 0) return;
   b.separator();
-  const std::string from = scene::endpoint_name(message.from),
-                    to = scene::endpoint_name(message.to);
+  const std::string from = words::endpoint_name(message.from),
+                    to = words::endpoint_name(message.to);
   const sim::Command hold = hold_or_release(message, view);
   b.add("menu.hold",
         std::holds_alternative<sim::Release>(hold) ? tr("Release link {1} to {2}", from, to)
@@ -127,7 +128,7 @@ void speed_entry(Builder& b, const sim::LinkView& link, const sim::ClusterView& 
 }
 
 void link_entries(Builder& b, const sim::LinkView& link, const sim::ClusterView& view) {
-  const std::string from = scene::endpoint_name(link.from), to = scene::endpoint_name(link.to);
+  const std::string from = words::endpoint_name(link.from), to = words::endpoint_name(link.to);
   if (link.cut) {
     b.add("menu.mend", tr("Restore this direction"), "", sim::Mend{link.from, link.to, false});
   } else {
@@ -197,7 +198,7 @@ void draw_context_menu(PanelContext& c) {
         title = tr("Entry {1}, term {2}", entry->index.value, entry->term.value);
         stop_entries(b, *entry, c.view);
       } else if (const sim::NodeView* node = c.view.node(target.node)) {
-        title = scene::node_label(node->id) + ", " + scene::role_label(*node);
+        title = words::node_label(node->id) + ", " + words::role_label(*node);
         if (c.state.own<WatchState>().menu_page == NodePage::kFirst && offers_expectations(c)) {
           expect_entry(b, tr(is_stopped(*node) ? "Expect this" : "Expect this role"),
                        script::role_predicate(*node), c.view);
@@ -209,12 +210,12 @@ void draw_context_menu(PanelContext& c) {
     case scene::Target::Kind::kMessage:
       if (const sim::MessageView* message = find_message(c.view, target.message)) {
         title = tr("m{1} {2}, {3} to {4}", message->id, message->type,
-                   scene::endpoint_name(message->from), scene::endpoint_name(message->to));
+                   words::endpoint_name(message->from), words::endpoint_name(message->to));
         message_entries(b, *message, c.view);
       }
       break;
     case scene::Target::Kind::kLink:
-      title = tr("link {1} to {2}", scene::node_label(target.from), scene::node_label(target.to));
+      title = tr("link {1} to {2}", words::node_label(target.from), words::node_label(target.to));
       if (const sim::LinkView* link = link_between(c.view, target.from, target.to))
         link_entries(b, *link, c.view);
       break;

@@ -13,6 +13,7 @@
 #include "app/pictures/scene/chart.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/checks/history.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/session.h"
 
 namespace ui {
@@ -333,7 +334,7 @@ const HeldSteps& steps_of(const PanelContext& c, raft::NodeId node) {
 }
 
 scene::ChartRow node_row(const PanelContext& c, raft::NodeId node) {
-  return {scene::node_label(node), "", node == c.view.leader, {}};
+  return {words::node_label(node), "", node == c.view.leader, {}};
 }
 
 scene::ChartInput length_chart(const PanelContext& c, const Box& box) {
@@ -419,7 +420,7 @@ scene::ChartInput terms_chart(const PanelContext& c, const Box& box) {
   input.banded = true;
   for (const scene::TapeBand& band : c.readings.tape.input.bands)
     input.bands.push_back(
-        {ticks_of(band.from), ticks_of(band.to), band.term, scene::node_label(band.leader)});
+        {ticks_of(band.from), ticks_of(band.to), band.term, words::node_label(band.leader)});
   std::vector<std::pair<sim::Instant, raft::Term>> steps;
   for (const auto& [node, held] : c.readings.figures.held()) {
     raft::Term before;

@@ -17,7 +17,6 @@
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/changes.h"
-#include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
@@ -26,6 +25,7 @@
 #include "app/presenting/stage.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/stores.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/shortened.h"
 
 namespace ui {
@@ -96,20 +96,20 @@ Tip tip_of_index(const sim::NodeView* node, scene::RowPart part) {
           "", "§5.3"};
   if (node != nullptr)
     tip.more = tr("{1}: stored up to {2}, committed up to {3}, applied up to {4}",
-                  scene::node_label(node->id),
-                  scene::figure_text(node->durable.value,
+                  words::node_label(node->id),
+                  words::figure_text(node->durable.value,
                                      node->disk_lies ? sim::Untold(true) : node->unknown.durable),
-                  scene::figure_text(node->commit.value, node->unknown.commit),
-                  scene::figure_text(node->applied.value, node->unknown.applied));
+                  words::figure_text(node->commit.value, node->unknown.commit),
+                  words::figure_text(node->applied.value, node->unknown.applied));
   return tip;
 }
 
 std::string stored_value_words(const sim::NodeView& node, const std::string& key) {
   const kv::Row* row = analysis::stored_row(node, key);
   if (row == nullptr)
-    return tr("{1} has no key {2}", scene::node_label(node.id), characters::shortened(key, 40));
-  return tr("{1} has {2}, from entry {3}", scene::node_label(node.id),
-            scene::value_label(key, row->value), row->index.value);
+    return tr("{1} has no key {2}", words::node_label(node.id), characters::shortened(key, 40));
+  return tr("{1} has {2}, from entry {3}", words::node_label(node.id),
+            words::value_label(key, row->value), row->index.value);
 }
 
 Tip tip_of_store(const sim::ClusterView& view, const sim::NodeView* node,
@@ -204,8 +204,8 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
     open_menu_on(c.state, scene::Target::of_node(holder));
     c.state.own<WatchState>().menu_entry = {{index}, cell.term};
   }
-  const std::string where = tr("Entry {1} · term {2} on {3}", index, scene::term_text(cell.term),
-                               scene::node_label(node->id));
+  const std::string where = tr("Entry {1} · term {2} on {3}", index, words::term_text(cell.term),
+                               words::node_label(node->id));
   Tip tip{where, "", "§5.3"};
   if (cell.state == scene::CellState::kMissing) return;
   const bool gives_away = cell.state == scene::CellState::kConflict &&
@@ -214,7 +214,7 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
                                                              : safety_of(*node, cell);
   if (cell.state == scene::CellState::kCompacted) {
     tip = {tr("Up to {1} the log of {2} is a snapshot", node->snapshot_index.value,
-              scene::node_label(node->id)),
+              words::node_label(node->id)),
            "", "§7"};
   }
   const raft::EntryPtr entry =

@@ -5,7 +5,9 @@
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/program.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/session.h"
+#include "app/support/characters/printable.h"
 
 namespace ui {
 namespace {
@@ -22,7 +24,7 @@ Sentence about_end() {
 }
 
 Sentence about_look(const LookAt& look) {
-  return {scene::printable(look.sentence),
+  return {characters::printable(look.sentence),
           look.lesson.empty() ? tr("The link that you opened says this.")
                               : tr("From the lesson “{1}”", look.lesson),
           "", ""};
@@ -33,7 +35,7 @@ bool is_proved_later(const check::Difference& difference) {
 }
 
 Sentence about_difference(const check::Difference& first, const sim::Position& now) {
-  const std::string event = scene::grouped(first.at.events);
+  const std::string event = words::grouped(first.at.events);
   const std::string where = first.suspicion ? tr("First suspicion, event {1}.", event)
                                             : tr("First difference, event {1}.", event);
   Sentence out{first.text.capitalised().text(),

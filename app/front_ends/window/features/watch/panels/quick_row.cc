@@ -10,7 +10,6 @@
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/presenting/offers.h"
-#include "app/presenting/quick_offers.h"
 #include "app/simulation/scenario/print.h"
 
 namespace ui {

@@ -7,6 +7,7 @@
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
 
 namespace ui {
@@ -71,7 +72,7 @@ class RequestForm {
     std::vector<piece::Option> nodes = {
         {tr_later("Any"), form_.via == raft::kNoNode, [this] { form_.via = raft::kNoNode; }}};
     for (const sim::NodeView& node : c_.view.nodes) {
-      nodes.push_back({scene::node_label(node.id), form_.via == node.id,
+      nodes.push_back({words::node_label(node.id), form_.via == node.id,
                        [this, id = node.id] { form_.via = id; }});
     }
     beside.line({piece::choice("request.ask", std::move(nodes))});
@@ -81,7 +82,7 @@ class RequestForm {
         form_.via == raft::kNoNode
             ? tr("The client asks the last leader it knows, and tries other nodes if that fails.")
             : tr("The client asks {1} once, and does not try other nodes if that fails.",
-                 scene::node_label(form_.via)),
+                 words::node_label(form_.via)),
         beside.type().faint);
   }
 
@@ -102,7 +103,7 @@ class RequestForm {
                    form_.via == raft::kNoNode
                        ? tr("A node answers from its store. The value may be old.")
                        : tr("{1} answers from its own store. The value may be old.",
-                            scene::node_label(form_.via)));
+                            words::node_label(form_.via)));
     if (!lacks_check_quorum()) return;
     const sim::Command turn_on = sim::SetOption{{}, "check-quorum", "on"};
     page_.flow(

@@ -14,6 +14,7 @@
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/sequence_reading.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace ui {
 namespace {
@@ -113,7 +114,7 @@ void explain(PanelContext& c, Surface& s, const Touch& touch, const scene::Targe
     }
   } else if (over.kind == scene::Target::Kind::kNode) {
     s.tip("sequence.node", touch,
-          {tr("{1}, as it was at the left edge", scene::node_label(over.node)),
+          {tr("{1}, as it was at the left edge", words::node_label(over.node)),
            tr("Click to inspect it now"), ""});
   }
 }

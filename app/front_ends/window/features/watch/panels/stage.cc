@@ -15,6 +15,7 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/stage.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/teaching/lesson/lesson.h"
 
 namespace ui {
@@ -38,9 +39,9 @@ Tip tip_of(const sim::ClusterView& view, const scene::Target& target) {
     case scene::Target::Kind::kNode: {
       const sim::NodeView* node = view.node(target.node);
       if (node == nullptr) return {};
-      const std::string name = scene::node_label(node->id);
-      std::string what = tr("{1}, {2} of term {3}", name, scene::role_label(*node),
-                            scene::figure_text(node->term.value, node->unknown.term));
+      const std::string name = words::node_label(node->id);
+      std::string what = tr("{1}, {2} of term {3}", name, words::role_label(*node),
+                            words::figure_text(node->term.value, node->unknown.term));
       if (node->state == sim::NodeState::kDown)
         what = tr("{1} is down: only its disk remains", name);
       if (node->state == sim::NodeState::kHalted)
@@ -51,13 +52,13 @@ Tip tip_of(const sim::ClusterView& view, const scene::Target& target) {
       const sim::MessageView* message = find_message(view, target.message);
       if (message == nullptr) return {};
       std::string what = tr("{1} m{2}, {3} to {4}", message->type, message->id,
-                            scene::endpoint_name(message->from), scene::endpoint_name(message->to));
-      std::string more = scene::message_words(*message);
+                            words::endpoint_name(message->from), words::endpoint_name(message->to));
+      std::string more = words::message_words(*message);
       if (more == message->type) more.clear();
       return {what, more.empty() ? tr("Click to see its fields") : more, ""};
     }
     case scene::Target::Kind::kLink:
-      return {tr("Link {1} to {2}", scene::node_label(target.from), scene::node_label(target.to)),
+      return {tr("Link {1} to {2}", words::node_label(target.from), words::node_label(target.to)),
               link_words(view, target.from, target.to), ""};
     case scene::Target::Kind::kFact:
     case scene::Target::Kind::kNone:
@@ -211,11 +212,11 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
 std::string place_name(const scene::Target& target) {
   switch (target.kind) {
     case scene::Target::Kind::kNode:
-      return "node:" + scene::node_label(target.node);
+      return "node:" + words::node_label(target.node);
     case scene::Target::Kind::kMessage:
       return "message:m" + std::to_string(target.message);
     case scene::Target::Kind::kLink:
-      return "link:" + scene::node_label(target.from) + "->" + scene::node_label(target.to);
+      return "link:" + words::node_label(target.from) + "->" + words::node_label(target.to);
     case scene::Target::Kind::kFact:
       return "fact:" + std::to_string(target.fact);
     case scene::Target::Kind::kNone:

@@ -16,6 +16,7 @@
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/own_core/program.h"
 #include "app/support/os/system.h"
 
@@ -110,7 +111,7 @@ void draw_mistakes(PanelContext& c, Surface& s, LabelPlaces& places) {
   for (const sim::NodeView& node : c.view.nodes) {
     const std::vector<raft::Mistake> list = node.mistakes.list();
     on.insert(list.begin(), list.end());
-    if (!list.empty()) where += (where.empty() ? "" : " ") + scene::node_label(node.id);
+    if (!list.empty()) where += (where.empty() ? "" : " ") + words::node_label(node.id);
   }
   if (on.empty()) return;
   if (c.checks.first_unexpected() == nullptr) frame_stage(s, t.danger);

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/pictures/scene/tape.h"
+#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/session.h"
 
 namespace ui {
@@ -17,7 +18,7 @@ namespace {
 // A slider for the current line of a trace, with a note beside it.
 void draw_lines(PanelContext& c, Surface& s, const ShownRun::Lines& place, const scene::Box& box) {
   const scene::Theme& t = s.t();
-  const std::string of = tr("of {1} events", scene::grouped(place.all));
+  const std::string of = tr("of {1} events", words::grouped(place.all));
   const scene::Style style{.size = 13, .color = t.ink2};
   const float w = std::min(420.0f, box.w - s.list().width(of, style) - 40);
   float end = box.x;
@@ -86,7 +87,7 @@ float draw_steps(PanelContext& c, Surface& s, float x, float cy) {
 std::string speed_words(int speed) {
   const double ticks = kSpeeds[static_cast<std::size_t>(speed)].factor * kTicksPerSecond;
   if (ticks < 1.5) return tr("{1} s per tick", std::to_string(std::lround(1 / ticks)));
-  return tr("{1} ticks/s", scene::grouped(static_cast<std::uint64_t>(std::lround(ticks))));
+  return tr("{1} ticks/s", words::grouped(static_cast<std::uint64_t>(std::lround(ticks))));
 }
 
 // Draws the position in the run at the right edge, where it matters: in the past, in a
@@ -246,7 +247,7 @@ void draw_line_slider(PanelContext& c, Surface& s, const ShownRun::Lines& place,
 }
 
 std::string event_words(const PanelContext& c) {
-  return tr(c.run.speech().place, scene::grouped(c.view.position.events));
+  return tr(c.run.speech().place, words::grouped(c.view.position.events));
 }
 
 scene::Box draw_play(PanelContext& c, Surface& s, float x, float cy) {
