@@ -6,7 +6,6 @@
 #include "app/explaining/explain/request_situation.h"
 #include "app/presenting/nearby_commands.h"
 #include "app/simulation/analysis/changes.h"
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/bookmark_name.h"
 
 namespace presenting {
@@ -57,7 +56,7 @@ Headline consequence_of(const session::RecordedCommand& action, const Headliner:
     return {.first = explain::recent_answer_words(view), .request = request.id};
   }
   if (!is_recent(action.at.at)) return {};
-  const Result<sim::Command> command = scenario::parse_command(action.line);
+  const Result<sim::Command>& command = action.parsed();
   if (!command) return {};
   const bool is_told = now.event.event == event;
   if (is_told && event_has_fact(*now.session, event, analysis::is_refusal))

@@ -9,7 +9,6 @@
 #include "app/explaining/why/trace_facts.h"
 #include "app/pictures/scene/sequence.h"
 #include "app/simulation/analysis/changes.h"
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/session.h"
 #include "app/teaching/lesson/cover.h"
 
@@ -21,7 +20,7 @@ std::optional<scene::SequenceCommand> sequence_command(const session::Session& s
                                                        std::uint64_t event) {
   const session::RecordedCommand* recorded = session.command_at(event);
   if (recorded == nullptr) return std::nullopt;
-  const Result<sim::Command> command = scenario::parse_command(recorded->line);
+  const Result<sim::Command>& command = recorded->parsed();
   if (!command) return std::nullopt;
   const analysis::Intent intent = analysis::intent_of(*command);
   const auto* disk = std::get_if<sim::DiskFault>(&*command);

@@ -52,7 +52,7 @@ void edit(session::Recording& recording, Input& input) {
   session::Branch& branch = recording.main;
   switch (input.byte() % 10) {
     case 0:
-      if (auto* command = pick(branch.commands, input)) command->line = input.text(200);
+      if (auto* command = pick(branch.commands, input)) *command = {command->at, input.text(200)};
       return;
     case 1:
       if (auto* command = pick(branch.commands, input)) move(command->at, input);

@@ -85,7 +85,7 @@ TEST(RecordingFile, RefusesImpossibleValues) {
   bad.main.commands[1].at = {};
   EXPECT_NE(error_of(encode_recording(bad)).message.find("lies before"), std::string::npos);
   bad = finished_run().recording();
-  bad.main.commands[1].line = "tick 5";
+  bad.main.commands[1] = {bad.main.commands[1].at, "tick 5"};
   EXPECT_NE(error_of(encode_recording(bad)).message.find("expected a command of the cluster"),
             std::string::npos);
   bad = finished_run().recording();

@@ -88,10 +88,14 @@ TEST(Replay, NamesTheFirstDifference) {
   bad.config.seed = 43;
   EXPECT_EQ(error(bad).code, Code::kCorruption);
   bad = good;
-  bad.main.commands[0].line = "put x 2";
+  bad.main.commands[0] = {good.main.commands[0].at, "put x 2"};
   EXPECT_EQ(error(bad).code, Code::kCorruption);
   bad = good;
-  bad.main.commands[1].line = "restart n3";
+  bad.main.commands[1] = {good.main.commands[1].at, "tick 5"};
+  EXPECT_NE(
+      error(bad).message.find("cannot be done: command:1:1: expected a command of the cluster"),
+      std::string::npos);
+  bad.main.commands[1] = {good.main.commands[1].at, "restart n3"};
   EXPECT_NE(error(bad).message.find("cannot be done"), std::string::npos);
   bad = good;
   ++bad.main.commands[2].at.events;

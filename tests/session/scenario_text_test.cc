@@ -63,7 +63,7 @@ TEST(ScenarioText, OfEveryExampleDoesTheSame) {
 TEST(ScenarioText, HoldsNothingThatATerminalObeys) {
   Recording recording = finished_run("crash n1\nexpect no violations\n").recording();
   recording.title = "a\ncrash n2\n\x1b[31m\u009b\u202e";
-  recording.main.commands[0].line = "  crash n1 # \x1b\u009b\u202e";
+  recording.main.commands[0] = {recording.main.commands[0].at, "  crash n1 # \x1b\u009b\u202e"};
   recording.main.marks.push_back(
       {MarkKind::kExpectation, {}, "expect violation liveness # \x1b\u009b\u202e"});
   const auto told = scenario_text(recording, "disks");

@@ -3,7 +3,6 @@
 #include <variant>
 
 #include "app/checking/experiment/script.h"
-#include "app/simulation/scenario/commands.h"
 #include "app/simulation/session/run_scenario.h"
 
 namespace experiment {
@@ -14,12 +13,10 @@ using words::phrase;
 constexpr std::uint64_t kLastFaultyModel = 7;
 
 bool reads_locally(const session::RecordedCommand& recorded) {
-  const auto command = scenario::parse_if<sim::Request, sim::Workload>(recorded.line);
-  if (!command) return false;
-  const auto* request = std::get_if<sim::Request>(&*command);
-  const sim::ReadMode mode =
-      request != nullptr ? request->read : std::get<sim::Workload>(*command).options.read;
-  return mode == sim::ReadMode::kLocal;
+  if (const auto* request = recorded.as<sim::Request>())
+    return request->read == sim::ReadMode::kLocal;
+  const auto* workload = recorded.as<sim::Workload>();
+  return workload != nullptr && workload->options.read == sim::ReadMode::kLocal;
 }
 
 bool is_explained(const session::Session& session, const check::Violation& violation) {
@@ -43,12 +40,9 @@ words::Phrase way_to_new_rules(RulesFrom from) {
 
 // A node notices rot and misdirected writes, so those keep the guarantees.
 bool voids_guarantees(const session::RecordedCommand& recorded) {
-  const auto command =
-      scenario::parse_if<sim::Crash, sim::DiskFault, sim::SetMistake>(recorded.line);
-  if (!command) return false;
-  if (const auto* fault = std::get_if<sim::DiskFault>(&*command))
+  if (const auto* fault = recorded.as<sim::DiskFault>())
     return fault->kind == sim::DiskFaultKind::kLie;
-  return breaks_assumptions(*command);
+  return recorded.parsed() && breaks_assumptions(*recorded.parsed());
 }
 
 words::Phrase known_faults_remark(std::uint64_t rules, RulesFrom from) {

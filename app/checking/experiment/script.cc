@@ -3,7 +3,6 @@
 #include <utility>
 #include <variant>
 
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/line.h"
 
 namespace experiment {
@@ -19,7 +18,7 @@ Result<Script> script_of(const session::Recording& recording, const sim::Positio
   const std::size_t commands = line.commands_before(end.events);
   for (std::size_t i = 0; i < commands; ++i) {
     const session::RecordedCommand& recorded = line.command(i);
-    RAFT_TRY_ASSIGN(sim::Command command, scenario::parse_command(recorded.line));
+    RAFT_TRY_ASSIGN(sim::Command command, recorded.parsed());
     script.steps.push_back({recorded.at, {recorded.at.at, recorded.at.events}, std::move(command)});
   }
   return script;

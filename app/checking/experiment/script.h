@@ -40,7 +40,7 @@ struct Script {
   bool original = false;
 };
 
-// Returns the active branch up to `end`. Errors: those of scenario::parse_command().
+// Returns the active branch up to `end`. Errors: that of a line that does not parse.
 Result<Script> script_of(const session::Recording& recording, const sim::Position& end);
 
 // True if Raft promises nothing after the command: a mistake is on, or a disk loses stored data.

@@ -5,7 +5,6 @@
 
 #include "app/checking/experiment/script.h"
 #include "app/checking/fuzz/assumptions.h"
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/session/own_program.h"
 #include "raft/node_name.h"
@@ -26,20 +25,18 @@ constexpr sim::Duration kSlowestApply{100};
 // Returns true if a command made the node's disk lose stored data that no leader sends again.
 bool was_damaged(const session::Session& session, sim::NodeId node) {
   const auto commands = session.commands();
-  return std::any_of(commands.begin(), commands.end(), [&](const auto& recorded) {
-    const Result<sim::Command> command = scenario::parse_command(recorded.line);
-    const auto* fault = command ? std::get_if<sim::DiskFault>(&*command) : nullptr;
-    return fault != nullptr && fault->node == node && experiment::damages_data(fault->kind) &&
-           fault->kind != sim::DiskFaultKind::kRotLog;
-  });
+  return std::any_of(
+      commands.begin(), commands.end(), [&](const session::RecordedCommand& recorded) {
+        const auto* fault = recorded.as<sim::DiskFault>();
+        return fault != nullptr && fault->node == node && experiment::damages_data(fault->kind) &&
+               fault->kind != sim::DiskFaultKind::kRotLog;
+      });
 }
 
 // Returns true if the command can make a call of the node's disk fail.
 bool disturbs_disk(const session::RecordedCommand& recorded, sim::NodeId node) {
-  const Result<sim::Command> command = scenario::parse_command(recorded.line);
-  if (!command) return false;
-  if (const auto* fault = std::get_if<sim::DiskFault>(&*command)) return fault->node == node;
-  const auto* crash = std::get_if<sim::Crash>(&*command);
+  if (const auto* fault = recorded.as<sim::DiskFault>()) return fault->node == node;
+  const auto* crash = recorded.as<sim::Crash>();
   return crash != nullptr && crash->node == node && crash->at == sim::CrashPoint::kIo;
 }
 

@@ -1,7 +1,5 @@
 #include "app/checking/fuzz/reached.h"
 
-#include "app/simulation/scenario/parser.h"
-
 namespace fuzz {
 
 std::string counted_name(raft::Rule rule) {
@@ -23,9 +21,7 @@ Reached ReachCounter::reached(const session::Session& session) const {
   for (const session::RecordedCommand& recorded : session.commands()) {
     const std::string& line = recorded.line;
     ++out["command " + line.substr(0, line.find(' '))];
-    const Result<sim::Command> command = scenario::parse_command(line);
-    const auto* set = command ? std::get_if<sim::SetOption>(&*command) : nullptr;
-    if (set != nullptr) ++out["option " + set->key];
+    if (const auto* set = recorded.as<sim::SetOption>()) ++out["option " + set->key];
   }
   return out;
 }

@@ -9,7 +9,6 @@
 #include "app/explaining/script/part_reasons.h"
 #include "app/explaining/why/last_leader.h"
 #include "app/simulation/fact_words/narrate.h"
-#include "app/simulation/scenario/parser.h"
 
 namespace script {
 namespace {
@@ -29,8 +28,7 @@ std::optional<scenario::ValueIs> value_to_read(const Witnessed& seen,
   const auto* recorded =
       line != seen.lines.end() ? seen.session.command_at(line->from->events + 1) : nullptr;
   if (recorded == nullptr) return std::nullopt;
-  const auto command = scenario::parse_command(recorded->line);
-  const auto* request = command ? std::get_if<sim::Request>(&*command) : nullptr;
+  const auto* request = recorded->as<sim::Request>();
   if (request == nullptr || request->operation != sim::Operation::kGet) return std::nullopt;
   return scenario::ValueIs{{}, request->key, text != nullptr ? std::optional(*text) : std::nullopt};
 }

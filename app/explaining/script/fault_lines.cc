@@ -6,7 +6,6 @@
 
 #include "app/checking/experiment/script.h"
 #include "app/explaining/explain/obstacle_words.h"
-#include "app/simulation/scenario/parser.h"
 
 namespace script {
 
@@ -30,7 +29,7 @@ void FaultLines::look(session::Session& session) {
     if (link.from.node == raft::kNoNode || link.to.node == raft::kNoNode) continue;
     note(link.from.node, link.to.node, analysis::on_link(view, link.from.node, link.to.node));
   }
-  const auto command = scenario::parse_command(recorded->line);
+  const Result<sim::Command>& command = recorded->parsed();
   if (!command) return;
   if (sim::is_one_of<sim::SetNetwork>(*command)) link_settings_.clear();
   if (const auto* link = std::get_if<sim::SetLink>(&*command))

@@ -81,7 +81,7 @@ bool LiveText::Parts::reread(const session::Recording& recording, const session:
   const bool same_commands = (same == commands.size() || commands[same].at.events >= at.events) &&
                              (same == branch.commands() ||
                               (transcriber && transcriber->can_reach(branch.command(same).at)));
-  commands.resize(same);
+  commands.erase(commands.begin() + static_cast<std::ptrdiff_t>(same), commands.end());
   for (; same < branch.commands(); ++same) commands.push_back(branch.command(same));
 
   const std::string old_head =

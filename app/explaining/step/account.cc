@@ -5,7 +5,6 @@
 #include "app/explaining/explain/plain_words.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/step/parts.h"
-#include "app/simulation/scenario/parser.h"
 #include "app/support/words/tr.h"
 #include "kv/difference.h"
 
@@ -66,9 +65,7 @@ std::vector<std::string> printed_by(raft::NodeId node, const std::deque<sim::Fac
 const sim::MessageView* delivered(const session::RecordedCommand* command,
                                   const std::deque<sim::Fact>& facts,
                                   const sim::ClusterView& before) {
-  if (command == nullptr) return nullptr;
-  const auto given = scenario::parse_command(command->line);
-  if (!given || !sim::is_one_of<sim::Deliver>(*given)) return nullptr;
+  if (command == nullptr || command->as<sim::Deliver>() == nullptr) return nullptr;
   const auto received = std::find_if(facts.begin(), facts.end(), [](const sim::Fact& fact) {
     return fact.kind == sim::FactKind::kReceive;
   });

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/world.h"
 #include "app/support/words/tr.h"
 
@@ -20,7 +19,7 @@ bool play_next_on(const session::Session& session, Copy& copy, const sim::Cluste
   }
   // Only a damaged recording has a command after an event that it lacks.
   if (cluster.has_next() && cluster.next_instant() < recorded->at.at) return false;
-  const auto command = scenario::parse_command(recorded->line);
+  const Result<sim::Command>& command = recorded->parsed();
   copy.advance_clock(recorded->at.at);
   return command && copy.execute(*command);
 }

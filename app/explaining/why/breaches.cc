@@ -8,7 +8,6 @@
 #include "app/checking/experiment/script.h"
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/explaining/why/moment.h"
-#include "app/simulation/scenario/commands.h"
 #include "app/simulation/session/own_program.h"
 
 namespace why {
@@ -64,7 +63,7 @@ void add_breaches(const session::Session& session, const std::optional<raft::Mis
   if (first != nullptr) add_violation(*first, {first->at, first->event}, answer);
   std::set<raft::Mistake> named;
   for (const session::RecordedCommand& command : session.commands()) {
-    const auto parsed = scenario::parse_if<sim::SetMistake>(command.line);
+    const Result<sim::Command>& parsed = command.parsed();
     const auto mistake = parsed ? experiment::mistake_of(*parsed) : std::nullopt;
     if (!mistake || (acting && !acting->has(*mistake))) continue;
     if (named.size() == kMostMistakes || !named.insert(*mistake).second) continue;

@@ -6,7 +6,6 @@
 #include "app/explaining/explain/obstacle_words.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/narrate.h"
-#include "app/simulation/scenario/commands.h"
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/lists.h"
 
@@ -51,9 +50,8 @@ std::optional<NodeLine> losing(const Moment& moment, NodeId node, NodeId from, N
 std::vector<analysis::Order> orders_in(const session::Session& session) {
   std::vector<analysis::Order> orders;
   for (const session::RecordedCommand& recorded : session.commands()) {
-    const auto command = scenario::parse_if<sim::Campaign>(recorded.line);
-    const auto* campaign = command ? std::get_if<sim::Campaign>(&*command) : nullptr;
-    if (campaign != nullptr) orders.push_back({campaign->node, recorded.at.events + 1});
+    if (const auto* campaign = recorded.as<sim::Campaign>())
+      orders.push_back({campaign->node, recorded.at.events + 1});
   }
   return orders;
 }

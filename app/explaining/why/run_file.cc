@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/scenario_text.h"
@@ -20,7 +19,7 @@ Status check_traps(const session::Session& session) {
   // A later `crash` for the same node replaces a trap, so go backwards.
   std::map<raft::NodeId, sim::Instant> replaced_at;
   for (auto command = commands.rbegin(); command != commands.rend(); ++command) {
-    RAFT_TRY_ASSIGN(const sim::Command parsed, scenario::parse_command(command->line));
+    RAFT_TRY_ASSIGN(const sim::Command parsed, command->parsed());
     if (!sim::is_one_of<sim::Crash>(parsed)) continue;
     const auto& crash = std::get<sim::Crash>(parsed);
     const sim::Instant deadline = command->at.at + sim::kTrapPatience;

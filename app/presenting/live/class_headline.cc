@@ -12,7 +12,6 @@
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/situation.h"
-#include "app/simulation/scenario/parser.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
@@ -65,8 +64,7 @@ Change weight_as_news(const sim::Fact& fact, const Stage& stage) {
 // A drag that must keep older cuts makes its partition link by link. The parts are the news then,
 // and not the last link. Returns an empty phrase for any other action.
 words::Phrase parting_words(const session::RecordedCommand& action, const sim::ClusterView& view) {
-  const Result<sim::Command> command = scenario::parse_command(action.line);
-  const auto* cut = command ? std::get_if<sim::Cut>(&*command) : nullptr;
+  const auto* cut = action.as<sim::Cut>();
   if (cut == nullptr || cut->from.node == raft::kNoNode || cut->to.node == raft::kNoNode) return {};
   words::Phrase parts;
   for (const analysis::Nodes& island : analysis::islands_of(view)) {

@@ -17,8 +17,7 @@ Status release_held_links(session::Session& session) {
   std::set<std::pair<sim::Endpoint, sim::Endpoint>> held;
   // The view has only the links between nodes.
   for (const session::RecordedCommand& one : session.commands()) {
-    const Result<sim::Command> command = scenario::parse_command(one.line);
-    const auto* hold = command ? std::get_if<sim::Hold>(&*command) : nullptr;
+    const auto* hold = one.as<sim::Hold>();
     if (hold != nullptr && (hold->from.client != 0 || hold->to.client != 0))
       held.emplace(hold->from, hold->to);
   }

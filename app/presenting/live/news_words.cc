@@ -7,7 +7,6 @@
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/analysis/repeats.h"
-#include "app/simulation/scenario/parser.h"
 
 namespace presenting {
 namespace {
@@ -36,8 +35,7 @@ words::Phrase entry_reason(const sim::Fact& fact, const sim::NodeView& node) {
 }  // namespace
 
 words::Phrase applying_words(const session::RecordedCommand& action, const sim::ClusterView& view) {
-  const Result<sim::Command> command = scenario::parse_command(action.line);
-  const auto* set = command ? std::get_if<sim::SetOption>(&*command) : nullptr;
+  const auto* set = action.as<sim::SetOption>();
   if (set == nullptr || set->key != "apply-latency" || set->node != raft::kNoNode ||
       view.config.program != nullptr)
     return {};

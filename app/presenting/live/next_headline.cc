@@ -10,7 +10,6 @@
 #include "app/presenting/nearby_commands.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/long_timers.h"
-#include "app/simulation/scenario/parser.h"
 
 namespace presenting {
 namespace {
@@ -39,9 +38,7 @@ std::uint64_t newest_fact_in(Venue& venue) {
 bool has_workload(const session::Session& session) {
   const std::vector<session::RecordedCommand> all = session.commands();
   for (auto one = all.rbegin(); one != all.rend(); ++one) {
-    const Result<sim::Command> command = scenario::parse_command(one->line);
-    if (const auto* workload = command ? std::get_if<sim::Workload>(&*command) : nullptr)
-      return workload->clients > 0;
+    if (const auto* workload = one->as<sim::Workload>()) return workload->clients > 0;
   }
   return false;
 }

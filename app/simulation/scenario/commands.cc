@@ -389,15 +389,6 @@ constexpr auto kHelp = [] {
 
 std::span<const CommandRow> command_table() { return kCommandTable; }
 
-std::optional<sim::Command> parse_if_type(const std::string& line, std::uint64_t types) {
-  const std::string_view word = std::string_view(line).substr(0, line.find(' '));
-  for (const CommandRow& row : kCommandTable) {
-    if ((row.syntax.types & types) == 0 || row.help.word != word) continue;
-    if (auto command = parse_command(line)) return *std::move(command);
-  }
-  return std::nullopt;
-}
-
 std::span<const CommandHelp> command_help() { return kHelp; }
 
 }  // namespace scenario

@@ -33,14 +33,4 @@ struct CommandRow {
 
 std::span<const CommandRow> command_table();
 
-// Parses a recorded line only if its row reads one of these `types`, as in Syntax::types.
-std::optional<sim::Command> parse_if_type(const std::string& line, std::uint64_t types);
-
-// Returns nullopt for a command of another kind, and spends almost no time on it.
-template <class... Kinds>
-std::optional<sim::Command> parse_if(const std::string& line) {
-  static const std::uint64_t kTypes = ((std::uint64_t{1} << sim::Command(Kinds{}).index()) | ...);
-  return parse_if_type(line, kTypes);
-}
-
 }  // namespace scenario

@@ -271,9 +271,9 @@ class Reader {
   Status read_command() {
     RAFT_TRY_ASSIGN(const recording::Command in, parse<recording::Command>());
     RAFT_TRY_ASSIGN(const sim::Position at, position(in.at()));
-    const auto command = scenario::parse_command(in.line());
-    if (!command) return bad_record(command.error().message);
-    branch().commands.push_back({at, in.line()});
+    RecordedCommand command(at, in.line());
+    if (!command.parsed()) return bad_record(command.parsed().error().message);
+    branch().commands.push_back(std::move(command));
     // The command is a world event itself, so later records must have a higher event count.
     ++last().events;
     ++branch().reached.events;
@@ -378,6 +378,11 @@ class Reader {
 };
 
 }  // namespace
+
+RecordedCommand::RecordedCommand(sim::Position before, std::string text)
+    : at(before),
+      line(std::move(text)),
+      parsed_(std::make_shared<const Result<sim::Command>>(scenario::parse_command(line))) {}
 
 std::optional<scenario::ExpectViolation> parse_expectation(std::string_view line) {
   const scenario::ParsedLine parsed = scenario::parse_line(line);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -33,10 +34,27 @@ inline constexpr std::size_t kMaxMarkBytes = kMaxRecordBytes - 64;
 // The latest allowed instant. It limits how long a replay can take.
 inline constexpr std::uint64_t kMaxInstantMillis = 1'000'000'000'000;
 
-struct RecordedCommand {
+// A command of a run. The file holds its line, which is parsed once, when the command is made.
+class RecordedCommand {
+ public:
+  RecordedCommand(sim::Position before, std::string text);
+
+  // The reader of files refuses a line that does not parse, so only a program can make such a one.
+  const Result<sim::Command>& parsed() const { return *parsed_; }
+  // Returns null if the command is of another kind, or does not parse.
+  template <class Kind>
+  const Kind* as() const {
+    return parsed() ? std::get_if<Kind>(&*parsed()) : nullptr;
+  }
+  bool operator==(const RecordedCommand& other) const {
+    return at == other.at && line == other.line;
+  }
+
   sim::Position at;  // the position before the command
-  std::string line;  // in the scenario language
-  bool operator==(const RecordedCommand&) const = default;
+  std::string line;  // in the scenario language; for another line, make a new RecordedCommand
+
+ private:
+  std::shared_ptr<const Result<sim::Command>> parsed_;
 };
 
 struct DigestMark {

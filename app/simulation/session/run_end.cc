@@ -1,7 +1,5 @@
 #include "app/simulation/session/run_end.h"
 
-#include "app/simulation/scenario/parser.h"
-
 namespace session {
 namespace {
 
@@ -15,7 +13,7 @@ bool repeat_next_event(const Session& session, sim::Cluster& cluster) {
   }
   if (cluster.has_next() && cluster.next_instant() < recorded->at.at) return false;
   cluster.advance_clock(recorded->at.at);
-  const auto command = scenario::parse_command(recorded->line);
+  const Result<sim::Command>& command = recorded->parsed();
   return command && cluster.execute(*command);
 }
 

@@ -39,7 +39,9 @@ Savepoint savepoint_of(const Session& session) {
 Session session_at(const Session& session, const Savepoint& savepoint) {
   auto& later = state_of(session);
   Recording recording = later.log.get();
-  recording.main.commands.resize(savepoint.commands);
+  std::vector<RecordedCommand>& commands = recording.main.commands;
+  commands.erase(commands.begin() + static_cast<std::ptrdiff_t>(savepoint.commands),
+                 commands.end());
   recording.main.digests.resize(savepoint.digests);
   recording.main.marks.resize(savepoint.marks);
   recording.main.end.reset();

@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/disk_images.h"
@@ -61,9 +60,7 @@ std::string scenario_head(const Recording& recording, const std::string& images_
   const std::vector<Mark> marks = line.marks();
   // A `set` command at the very start would be read as part of the header. Put a `say` before it,
   // which ends the header.
-  const auto first = line.commands() > 0 ? scenario::parse_command(line.command(0).line)
-                                         : Result<sim::Command>(Error{});
-  if (first && std::holds_alternative<sim::SetOption>(*first) &&
+  if (line.commands() > 0 && line.command(0).as<sim::SetOption>() != nullptr &&
       line.command(0).at == sim::Position{}) {
     const sim::Position at = line.command(0).at;
     const bool begun = std::any_of(marks.begin(), marks.end(), [&](const Mark& mark) {

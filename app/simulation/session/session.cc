@@ -45,7 +45,7 @@ void Session::State::on_fact(const sim::Fact& fact) {
 
 void Session::State::after_event() {
   const auto& repeated = walk->repeated();
-  if (repeated) finder().see(repeated->first, repeated->second, walk->world().last_repair());
+  if (repeated) finder().see(*repeated->parsed(), *repeated, walk->world().last_repair());
   const std::vector<check::Violation>& found = walk->world().checkers().violations();
   for (; violations_reported < found.size(); ++violations_reported) {
     finder().see(found[violations_reported]);
@@ -108,16 +108,16 @@ Status Session::State::act(const sim::Command& command) {
   const std::size_t before = log.get().active;
   if (forks) fork_here({});
   log.edit().branch(log.get().active).end.reset();
-  const sim::Position at = walk->position();
-  const std::string text = scenario::print(command);
-  if (Status done = walk->act(command, text); !done) {
+  // Replays use what the line means, as they do after the recording is saved and opened again.
+  const RecordedCommand recorded(walk->position(), scenario::print(command));
+  if (Status done = walk->act(command, recorded); !done) {
     if (forks) unfork(before);
     return done;
   }
   undone.clear();
   undo_branch.clear();
   if (!mark_changes.empty()) ++mark_changes.back().later_commands;
-  finder().see(command, {at, text}, walk->world().last_repair());
+  finder().see(command, recorded, walk->world().last_repair());
   after_event();
   return ok();
 }

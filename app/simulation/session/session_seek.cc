@@ -128,7 +128,7 @@ bool Seek::go_on() {
   }
   if (!walk.step()) return false;
   const auto& repeated = walk.repeated();
-  if (repeated) finder->see(repeated->first, repeated->second, walk.world().last_repair());
+  if (repeated) finder->see(*repeated->parsed(), *repeated, walk.world().last_repair());
   const std::vector<check::Violation>& found = walk.world().checkers().violations();
   for (; reported < found.size(); ++reported) finder->see(found[reported]);
   finder->done(walk.position().events);

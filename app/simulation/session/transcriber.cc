@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/position_text.h"
 #include "app/simulation/session/session_state.h"
@@ -52,7 +51,7 @@ Result<bool> Transcriber::wait_until(const sim::Position& to, const More& more) 
 }
 
 Status Transcriber::act(const RecordedCommand& command) {
-  RAFT_TRY_ASSIGN(sim::Command parsed, scenario::parse_command(command.line));
+  RAFT_TRY_ASSIGN(sim::Command parsed, command.parsed());
   RAFT_TRY(world_->execute(parsed));
   write(std::move(parsed));
   return ok();

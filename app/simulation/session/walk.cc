@@ -1,6 +1,5 @@
 #include "app/simulation/session/walk.h"
 
-#include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/position_text.h"
 
 namespace session {
@@ -85,21 +84,20 @@ bool Walk::step() {
 }
 
 void Walk::repeat(const RecordedCommand& recorded) {
-  const auto command = scenario::parse_command(recorded.line);
+  const Result<sim::Command>& command = recorded.parsed();
   const Status done = command ? world_->execute(*command) : Status(command.error());
   if (!done) {
     return differs("the command '" + recorded.line + "' cannot be done: " + done.error().message);
   }
-  repeated_.emplace(*command, recorded);
+  repeated_ = recorded;
   ++command_;
   note_command();
   check_end();
 }
 
-Status Walk::act(const sim::Command& command, const std::string& line) {
-  const sim::Position at = position();
+Status Walk::act(const sim::Command& command, const RecordedCommand& recorded) {
   RAFT_TRY(world_->execute(command));
-  log_->add(line_.branch(), RecordedCommand{at, line});
+  log_->add(line_.branch(), recorded);
   ++command_;
   note_command();
   return ok();

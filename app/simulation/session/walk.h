@@ -32,7 +32,7 @@ class Walk {
   // Moves the clock to `at`. REQUIRES: next_instant() is not before `at`.
   void move_clock(sim::Instant at);
   // Runs and records a command at the end of the branch. After an error nothing has changed.
-  Status act(const sim::Command& command, const std::string& line);
+  Status act(const sim::Command& command, const RecordedCommand& recorded);
   // Switches to another branch that has the same past up to this position.
   void change_line(Line line);
   // Stores the current position and digest as the end of the branch.
@@ -44,9 +44,7 @@ class Walk {
   const std::optional<sim::Position>& agreed() const { return agreed_; }
   // The recorded command that the last step() ran. Nullopt if that step ran an event from the
   // cluster's queue instead.
-  const std::optional<std::pair<sim::Command, RecordedCommand>>& repeated() const {
-    return repeated_;
-  }
+  const std::optional<RecordedCommand>& repeated() const { return repeated_; }
 
  private:
   const RecordedCommand* next_command() const;
@@ -68,7 +66,7 @@ class Walk {
   sim::Instant digest_due_;
   std::string difference_;
   std::optional<sim::Position> agreed_;
-  std::optional<std::pair<sim::Command, RecordedCommand>> repeated_;
+  std::optional<RecordedCommand> repeated_;
 };
 
 }  // namespace session

@@ -4,7 +4,6 @@
 #include <variant>
 
 #include "app/simulation/cluster/named_message.h"
-#include "app/simulation/scenario/parser.h"
 #include "app/teaching/lesson/deed.h"
 
 namespace lesson {
@@ -20,8 +19,7 @@ std::vector<sim::Command> given_since(const Moment& start, const session::Sessio
   std::vector<sim::Command> given;
   for (const session::RecordedCommand& recorded : session.commands()) {
     if (recorded.at.events < first) continue;
-    if (Result<sim::Command> command = scenario::parse_command(recorded.line))
-      given.push_back(*std::move(command));
+    if (recorded.parsed()) given.push_back(*recorded.parsed());
   }
   return given;
 }

@@ -6,7 +6,6 @@
 
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/nodes.h"
-#include "app/simulation/scenario/parser.h"
 #include "app/teaching/story/points/finders.h"
 
 namespace story::points {
@@ -74,10 +73,7 @@ void Watch::look(session::Session& session) {
     failures_ = violation_finder(*this);
   }
   const session::RecordedCommand* given = session.command_at(now().events);
-  if (given != nullptr) {
-    if (const auto command = scenario::parse_command(given->line))
-      memory_.note_command(*command, now());
-  }
+  if (given != nullptr && given->parsed()) memory_.note_command(*given->parsed(), now());
   const std::size_t violations = session.violations().size();
   const bool violates = std::exchange(violations_, violations) != violations;
   const bool pulse = given != nullptr || violates || now().at >= next_pulse_ ||
