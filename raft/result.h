@@ -18,9 +18,13 @@ enum class Code {
   kVersion,
 };
 
+// Raftarium's own programs define this, to translate a message. The libraries never set or read it.
+struct ErrorWording;
+
 struct Error {
   Code code;
   std::string message;  // one sentence, lower case, no period; names the file/field/value at fault
+  std::shared_ptr<const ErrorWording> wording{};
 };
 
 namespace raft::detail {

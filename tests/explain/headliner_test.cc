@@ -156,7 +156,7 @@ TEST(Headliner, AFailureLeadsForFiveSeconds) {
   Viewer v(kWritten);
   auto line = *scenario::parse_line("expect leader n2 and value n3 x = 2").statement;
   line.place.line = 12;
-  v.failure = explain::failure_of(line, v.run.view(), "");
+  v.failure = explain::failure_of(line, v.run.view(), {});
   v.watch(4.8);
   EXPECT_EQ(v.first(), "Line 12 fails: x on n3 is 1");
   v.watch(0.5);

@@ -11,7 +11,7 @@ namespace {
 std::string shown(std::string_view line) {
   const LexedLine lexed = lex(line);
   if (lexed.error) {
-    return std::to_string(lexed.error->column) + ": " + lexed.error->message;
+    return std::to_string(lexed.error->column) + ": " + lexed.error->message.english();
   }
   std::string out;
   for (const Token& token : lexed.tokens) {

@@ -32,7 +32,7 @@ bool runs_typed(session::Session& run, const std::string& line) {
 
 std::string meaning_of(const std::string& line, const sim::ClusterView& view) {
   const ParsedWords parsed = parse_words(line, &view);
-  std::string text = parsed.error ? parsed.error->message : "";
+  std::string text = parsed.error ? parsed.error->message.english() : "";
   for (const Statement& one : parsed.statements) text += (text.empty() ? "" : "; ") + print(one);
   return text;
 }
@@ -207,8 +207,8 @@ TEST(Spelling, AScenarioLooksNodesUpWhenItGetsThereAndRecordsTheirNames) {
 
 TEST(Spelling, ABareRestartSaysWhenNoNodeIsDown) {
   session::Session whole = after_scenario(kLedByN2), crashed = after_scenario("crash n4");
-  EXPECT_EQ(parse_words("restart", &whole.view()).error->message, "no node is down");
-  EXPECT_EQ(parse_words("resume", &crashed.view()).error->message, "no node is paused");
+  EXPECT_EQ(parse_words("restart", &whole.view()).error->message.english(), "no node is down");
+  EXPECT_EQ(parse_words("resume", &crashed.view()).error->message.english(), "no node is paused");
   EXPECT_EQ(offer_for("restart", &crashed.view()), "restart n4");
   EXPECT_EQ(offer_for("restart", nullptr), "restart all");
 }

@@ -23,6 +23,7 @@ struct LineScene {
   const sim::Cluster& answered;  // the end of the run for a request's own line, or else `after`
   const std::vector<sim::Fact>& facts;  // from the boot to `after`
   session::Session& whole;
+  std::string error;  // empty if the line has succeeded
 
   bool happened(const std::function<bool(const sim::Fact&)>& fits) const {
     return std::any_of(facts.begin(), facts.end(), [&](const sim::Fact& fact) {
@@ -228,12 +229,16 @@ void add_statement_claims(LineBook& book) {
   claim("never true", [](L l) {
     return l.succeeded && std::holds_alternative<scenario::Never>(l.statement.what);
   });
-  claim("fails: {1}", [](L l) { return !l.succeeded; });
+  book.quotation("fails: {1}", [](const Said& said, LineScene& l) {
+    return !l.succeeded && l.error.ends_with(said.text(1));
+  });
   claim("{1} is already running", [](L l) {
     return l.before.nodes_view().node(l.command<sim::Restart>().node)->state == sim::NodeState::kUp;
   });
-  claim("not possible: {1}",
-        [](L l) { return !l.before.clone().execute(std::get<sim::Command>(l.statement.what)); });
+  book.quotation("not possible: {1}", [](const Said& said, LineScene& l) {
+    const Status done = l.before.clone().execute(std::get<sim::Command>(l.statement.what));
+    return !done && done.error().message == said.text(1);
+  });
   claim("no violation", [](L l) { return l.whole.violations().empty(); });
   claim("not linearizable",
         [](L l) { return claims::trial::violates(l.whole, check::Property::kLinearizability); });
@@ -256,14 +261,15 @@ void check_lines(LineBook& book, const std::string& text) {
   for (const scenario::Statement& statement : script.statements) {
     const Line& line = runner.run().lines[static_cast<std::size_t>(statement.place.line - 1)];
     const sim::Cluster before = session.cluster().clone();
-    const bool succeeded = session.execute(statement).has_value();
+    const Status done = session.execute(statement);
+    const bool succeeded = done.has_value();
     EXPECT_EQ(line.from, before.position());
     EXPECT_EQ(line.to, session.position());
     // The false parts of a condition have claims of their own.
     if (!succeeded && !runner.run().verdict->parts.empty()) return;
     const session::Session& answered = line.requests.empty() ? session : *runner.session();
     book.check(line.result, {statement, succeeded, before, session.cluster(), answered.cluster(),
-                             list.facts, *runner.session()});
+                             list.facts, *runner.session(), done ? "" : done.error().message});
     for (const std::string& claim : book.take_false_claims())
       ADD_FAILURE() << "line " << statement.place.line << ": " << claim;
     if (!succeeded) return;

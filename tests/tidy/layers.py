@@ -39,7 +39,7 @@ SEES = {
     "files": ("raft", "os", "characters", "words"),
     "interact": ("raft", "characters"),
     "own_core": ("raft", "kv", "os", "characters"),
-    "cluster": (*CORE, "own_core"),
+    "cluster": (*CORE, "own_core", "words"),
     "analysis": ("raft", "kv", "cluster"),
     "words": ("raft", "characters"),
     "fact_words": FACT_WORDS,

@@ -13,7 +13,7 @@ FOLDERS = ("app/explaining/explain", "app/explaining/trace_run", "app/explaining
            "app/simulation/fact_words/labels.cc", "app/pictures", "app/presenting/for_class", "app/explaining/step", "app/front_ends/window",
            "app/front_ends/web", "app/front_ends/pages",
            "app/teaching/puzzle", "app/teaching/exercises", "app/export/exercise_files.cc", "app/teaching/lesson/contents.h",
-           "app/classroom", "app/front_ends/desk")
+           "app/classroom", "app/front_ends/desk", "app/simulation/cluster", "app/simulation/scenario")
 CALL = re.compile(r"\b(?:tr|tr_later|phrase)\(")
 # Sentences are made wherever somebody knows what to say. Why a node halts is kept as it is, and is a key.
 SENTENCES = re.compile(r"\bphrase\(")
@@ -29,6 +29,10 @@ ACTION_ROW = re.compile(r"^ *\{action::k\w+, Menu::k(\w+), \d+, (.*),\n(.*\}),$"
 # The rules of a table that a panel hands to tr().
 MISTAKES = "raft/mistakes.cc"
 MISTAKE_ROW = re.compile(r'^ *\{"[a-z-]+",\s*"((?:\\.|[^"\\\n])*)"\}', re.M)
+
+# The names of look-alike characters, which the lexer's errors quote.
+LOOK_ALIKES = "app/support/characters/meant.cc"
+LOOK_ALIKE_NAME = re.compile(r'\{(?:0x\w+|code), "([^"]+)"')
 
 # The title and the comments of each behaviour of `core check`, which Step shows.
 BEHAVIOURS = "app/checking/core_check/scenarios"
@@ -106,8 +110,8 @@ def used(root):
                 for literal in row[:1] + row[2:]:
                     if literal:
                         yield path, line, literal
-        if path == MISTAKES:
-            for match in MISTAKE_ROW.finditer(text):
+        if rows := {MISTAKES: MISTAKE_ROW, LOOK_ALIKES: LOOK_ALIKE_NAME}.get(path):
+            for match in rows.finditer(text):
                 yield path, text.count("\n", 0, match.start()) + 1, unescaped(match.group(1))
 
 

@@ -107,7 +107,7 @@ std::optional<std::string> missing(session::Session& session) {
   }
   const scenario::Predicate converged{scenario::Converged{}};
   if (session.holds(converged)) return std::nullopt;
-  return "not converged: " + scenario::explain(converged, session.view());
+  return "not converged: " + scenario::explain(converged, session.view()).english();
 }
 
 // Describes the first halt that only a mistake explains. Healing restarts such a node, so the

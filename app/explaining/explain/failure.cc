@@ -37,7 +37,7 @@ Failure violation_failure(const std::vector<check::Violation>& violations,
 }
 
 Failure failure_of(const scenario::Statement& statement, const sim::ClusterView& view,
-                   const std::string& error, bool condition_failed) {
+                   const Phrase& error, bool condition_failed) {
   const Phrase brief = phrase("Line {1} fails", statement.place.line);
   Headline headline{
       brief, {phrase("the line reads “{1}”", scenario::print(statement))}, HeadlineTopic::kFailure};
@@ -46,8 +46,8 @@ Failure failure_of(const scenario::Statement& statement, const sim::ClusterView&
     headline.first = phrase("{1}: {2}", brief, part->found);
     if (std::holds_alternative<scenario::Until>(statement.what))
       headline.next.push_back(situation_of(view).first);
-  } else if (const std::string own = error_without_place(statement, error); own != error) {
-    headline.next = {phrase("the error is: {1}", own)};
+  } else if (!error.empty()) {
+    headline.next = {phrase("the error is: {1}", error)};
   }
   return {view.position.events, brief, std::move(headline)};
 }

@@ -30,10 +30,10 @@ Failure failure_of(const check::Violation& violation);
 // is named by its values.
 Failure violation_failure(const std::vector<check::Violation>& violations,
                           const sim::ClusterView& view, const session::HistoryKnown* history);
-// `view` is the moment at which the statement has failed, and `error` is the session's message.
+// `view` is the moment at which the statement has failed, and `error` is the session's reason.
 Failure failure_of(const scenario::Statement& statement, const sim::ClusterView& view,
-                   const std::string& error, bool condition_failed = true);
-// Returns that message without the file and line at its start.
+                   const words::Phrase& error, bool condition_failed = true);
+// Returns the session's message without the file and line at its start.
 std::string error_without_place(const scenario::Statement& statement, const std::string& error);
 
 }  // namespace explain

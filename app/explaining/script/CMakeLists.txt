@@ -22,10 +22,8 @@ raftarium_library(script COLD
   older_run.cc
   part_reasons.cc
   option_words.cc
-  parser_words.cc
   played.cc
   reason.cc
-  refusal_words.cc
   renumber.cc
   run.cc
   runner.cc

@@ -7,6 +7,7 @@
 #include "app/explaining/script/written_line.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/script_errors.h"
+#include "app/support/words/error.h"
 #include "app/support/words/phrase.h"
 #include "raft/node_name.h"
 
@@ -28,7 +29,7 @@ Result<InsertedEffect> effect_of_lines(const std::vector<std::string>& lines,
     // After an earlier line has run, `leader` may be a node that does not lead yet.
     scenario::ParsedWords parsed = scenario::parse_words(line, &view);
     if (parsed.error && effect.changes_run) parsed = scenario::parse_words(line, nullptr);
-    if (parsed.error) return Error{Code::kInvalidArgument, parsed.error->message};
+    if (parsed.error) return words::invalid(parsed.error->message);
     for (const scenario::Statement& statement : parsed.statements) {
       if (scenario::is_only_for_header(statement)) {
         return Error{

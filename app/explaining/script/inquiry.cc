@@ -6,7 +6,6 @@
 #include <variant>
 
 #include "app/explaining/explain/answers.h"
-#include "app/explaining/script/refusal_words.h"
 #include "app/explaining/why/breaches.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/labels.h"
@@ -228,9 +227,8 @@ void Inquiry::explain_refusal() {
   Reason& reason = explanation_.reasons.front();
   reason.title = phrase("Line {1} cannot be carried out", verdict_.line);
   reason.clauses = verdict_.failure.headline.next;
+  if (!verdict_.refusal.empty()) reason.clauses = {verdict_.refusal};
   const sim::Command* command = scenario::known_command(failed);
-  const Phrase plain = command != nullptr ? refusal_words(*command, replay_->view()) : Phrase();
-  if (!plain.empty()) reason.clauses = {plain};
   const bool may_need_leader =
       !failed.unresolved.empty() ||
       (command != nullptr && sim::is_one_of<sim::Transfer, sim::Change, sim::Compact>(*command));

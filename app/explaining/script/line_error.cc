@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "app/explaining/script/completion.h"
-#include "app/explaining/script/parser_words.h"
 #include "app/explaining/script/written_line.h"
 #include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/cursor.h"
@@ -126,21 +125,6 @@ std::string_view changed_part(const WrittenWords& written, std::string_view wron
   return mended.code;
 }
 
-// Shortens the parser's longest lists, and puts keywords in quotes where they read like prose.
-Phrase expected_words(std::string_view expected) {
-  constexpr std::size_t kLongestList = 100;
-  if (expected.size() > kLongestList) expected = expected.substr(0, expected.find(" ("));
-  if (expected.ends_with(',')) expected.remove_suffix(1);
-  if (expected == "=") return phrase("the sign =");
-  if (expected == "and, or, or the end") return phrase("“and”, “or” or the end of the line");
-  if (expected == "and, or, within N or the end")
-    return phrase("“and”, “or”, “within” or the end of the line");
-  if (expected == "and, or, or a closing parenthesis")
-    return phrase("“and”, “or” or a closing parenthesis");
-  if (expected == "and, or, or for N") return phrase("“and”, “or” or a time, as in “for 10”");
-  return expectation_words(expected);
-}
-
 bool lacks_command(const WrittenWords& written) {
   if (written.words.empty() || scenario::lex(written.line).error) return false;
   const scenario::UsualWords verb = scenario::usual_verb(characters::as_meant(written.words[0]));
@@ -164,16 +148,16 @@ LineError line_error(std::string_view line, const scenario::SyntaxError& error) 
   } else if (!option.empty()) {
     out.message = phrase("There is no such option.");
   } else if (!error.expected.empty()) {
-    out.message = phrase("Expected {1}.", expected_words(error.expected));
+    out.message = phrase("Expected {1}.", error.expected);
   } else if (error.column != 0 && wrong.data() == written.code.data() && lacks_command(written) &&
              (one_word || out.offer.empty())) {
     out.message = one_word ? phrase("Expected a command. Did you mean {1}?", out.offer)
                            : phrase("Expected a command, such as tick, put, crash or expect.");
   } else {
-    out.message = parser_message_words(error.message);
-    if (!error.message.ends_with('?')) out.message = phrase("{1}.", out.message);
+    out.message = error.is_question() ? error.message : phrase("{1}.", error.message);
     // A message may begin with a word of the line, which keeps its spelling.
-    const std::string first = error.message.substr(0, error.message.find_first_of(" :"));
+    const std::string english = error.message.english(),
+                      first = english.substr(0, english.find_first_of(" :"));
     if (std::count(written.words.begin(), written.words.end(), first) == 0)
       out.message = out.message.capitalised();
   }

@@ -5,11 +5,11 @@
 #include <variant>
 
 #include "app/explaining/explain/headline.h"
-#include "app/explaining/script/refusal_words.h"
 #include "app/explaining/why/question.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/fact_words/labels.h"
+#include "app/support/words/error.h"
 
 namespace script {
 
@@ -227,20 +227,16 @@ Phrase LineWatch::result(const Line& line, const scenario::Statement& statement,
 
 Phrase result_of_failure(const scenario::Statement& statement,
                          const std::vector<explain::LinePart>& parts, session::Session& session,
-                         std::string_view error) {
+                         const Error& error) {
   if (const explain::LinePart* part = explain::first_to_blame(parts))
     return part_result(*part, session.view());
-  if (const std::string place = statement.place.text() + ": "; error.starts_with(place))
-    error.remove_prefix(place.size());
-  if (is_statement_of<sim::Command>(statement)) {
-    const sim::Command* command = scenario::known_command(statement);
-    const Phrase plain = command != nullptr ? refusal_words(*command, session.view()) : Phrase();
-    return plain.empty() ? phrase("not possible: {1}", error) : plain;
-  }
+  if (Phrase brief = words::brief_of(error); !brief.empty()) return brief;
+  if (is_statement_of<sim::Command>(statement))
+    return phrase("not possible: {1}", words::sentence_of(error));
   const Violations& violations = session.violations();
   if (is_statement_of<scenario::ExpectLinearizable>(statement)) return phrase("not linearizable");
   if (!is_statement_of<scenario::ExpectNoViolations, scenario::ExpectViolation>(statement))
-    return phrase("fails: {1}", error);
+    return phrase("fails: {1}", words::sentence_of(error));
   return violations.empty() ? phrase("no violation")
                             : explain::failure_of(violations.front()).brief;
 }

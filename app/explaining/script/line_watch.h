@@ -37,7 +37,7 @@ class LineWatch {
 // condition.
 words::Phrase result_of_failure(const scenario::Statement& statement,
                                 const std::vector<explain::LinePart>& parts,
-                                session::Session& session, std::string_view error);
+                                session::Session& session, const Error& error);
 
 // Keeps the results of the lines with requests up to date, until these are answered.
 class OpenRequests {

@@ -53,9 +53,10 @@ struct Verdict {
   std::optional<check::Violation> violation{};  // the first unexpected one
   std::optional<scenario::Statement> failed{};  // the statement at which the run stopped
   explain::Failure failure{};                   // `failed` in words
-  std::vector<explain::LinePart> parts{};       // the parts of its condition, if it has one
-  std::vector<std::size_t> idle_lines{};        // checks that could not have failed
-  bool undecided = false;                       // the check of linearizability ran out of steps
+  words::Phrase refusal{};  // the brief form of its error, such as "n2 is down"; may be empty
+  std::vector<explain::LinePart> parts{};  // the parts of its condition, if it has one
+  std::vector<std::size_t> idle_lines{};   // checks that could not have failed
+  bool undecided = false;                  // the check of linearizability ran out of steps
   sim::Position end{};
   sim::Digest digest{};  // at `end`
   // An own core was asked the same calls again, and gave other answers.

@@ -7,9 +7,9 @@
 
 #include "app/explaining/script/checkpoints.h"
 #include "app/explaining/script/line_watch.h"
-#include "app/explaining/script/parser_words.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/scenario_run.h"
+#include "app/support/words/error.h"
 
 namespace script {
 
@@ -238,15 +238,16 @@ void Runner::Parts::fail_line() {
   verdict.failed = statement;
   if (engine.outcome().condition_failed)
     verdict.parts = explain::parts_of(statement, live().view(), text_of(place));
-  verdict.failure = explain::failure_of(statement, live().view(), engine.outcome().message,
+  const Error& error = engine.outcome().error;
+  verdict.refusal = words::brief_of(error);
+  verdict.failure = explain::failure_of(statement, live().view(), words::sentence_of(error),
                                         engine.outcome().condition_failed);
   run.lines[place].state = LineState::kFailed;
   run.lines[place].to = live().position();
   for (std::size_t later = current + 1; later < active_lines(); ++later)
     run.lines[place_of(later)].state = LineState::kNotReached;
   if (options.verdict_only) return;
-  run.lines[place].result =
-      result_of_failure(statement, verdict.parts, live(), engine.outcome().message);
+  run.lines[place].result = result_of_failure(statement, verdict.parts, live(), error);
   if (current + 1 < active_lines())
     run.lines[place_of(current + 1)].result = words::phrase("not reached");
 }
@@ -257,7 +258,7 @@ void Runner::Parts::mark_idle_lines() {
     if (!why) continue;
     Line& line = run.lines[place_of(active)];
     line.state = LineState::kDone;
-    line.result = words::phrase("checks nothing: {1}", parser_message_words(*why));
+    line.result = words::phrase("checks nothing: {1}", *why);
     verdict.idle_lines.push_back(place_of(active) + 1);
   }
 }

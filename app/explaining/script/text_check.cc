@@ -26,7 +26,7 @@ namespace {
 
 scenario::ParsedWords parse_edited_line(std::string_view line) {
   if (line.size() <= scenario::kMostScriptLineBytes) return scenario::parse_words(line, nullptr);
-  return {.error = scenario::SyntaxError{0, "the line is longer than 16 MiB"}};
+  return {.error = scenario::SyntaxError{0, words::phrase("the line is longer than 16 MiB")}};
 }
 
 CheckedLine checked_line(std::string_view line) {
@@ -52,7 +52,7 @@ struct TextCheck::State {
   // an index into this list for a line, so they stay valid while other lines come and go.
   std::vector<SharedStatements> related;
   std::vector<scenario::ScriptError> related_errors;
-  std::map<std::size_t, std::string> between;  // the same errors, by line
+  std::map<std::size_t, words::Phrase> between;  // the same errors, by line
   std::map<std::size_t, LineError> explained;
 
   void check_related(std::vector<SharedStatements> now) {
@@ -82,7 +82,7 @@ struct TextCheck::State {
       between.emplace(numbers[static_cast<std::size_t>(error.line)], error.message);
     constexpr auto kMost = static_cast<std::size_t>(scenario::kMostScriptLines);
     if (lines.size() > kMost + (text->ends_with('\n') ? 0 : 1))
-      between[kMost + 1] = "a scenario has at most " + std::to_string(kMost) + " lines";
+      between[kMost + 1] = words::phrase("a scenario has at most {1} lines", kMost);
     for (const auto& [line, message] : between) {
       if (checked[line - 1].kind != CheckedLine::Kind::kWrong) wrong.push_back(line);
     }

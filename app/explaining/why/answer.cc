@@ -18,6 +18,7 @@
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/own_program.h"
+#include "app/support/words/error.h"
 #include "app/support/words/server_names.h"
 
 namespace why {
@@ -25,21 +26,23 @@ namespace {
 
 Status check_names(const Moment& moment, const Question& question) {
   const sim::ClusterView& view = moment.view;
-  if (view.nodes.empty()) return Error{Code::kNotFound, "the trace names no node"};
+  if (view.nodes.empty())
+    return words::error_of(Code::kNotFound, phrase("the trace names no node"));
   if (question.node != raft::kNoNode && view.node(question.node) == nullptr) {
-    std::string nodes;
-    for (const NodeView& node : view.nodes) nodes += " " + words::short_name(node.id);
-    return Error{Code::kNotFound, "there is no node " + words::short_name(question.node) +
-                                      "; the nodes are" + nodes};
+    std::vector<NodeId> nodes;
+    for (const NodeView& node : view.nodes) nodes.push_back(node.id);
+    return words::error_of(Code::kNotFound,
+                           phrase("there is no node {1}; the nodes are {2}",
+                                  words::short_name(question.node), words::names(nodes)));
   }
   const std::size_t requests = view.requests.size();
   if (question.asks != Asks::kNotAnswered || moment.is_trace() || question.request <= requests)
     return ok();
-  const std::string exist = requests == 0   ? "no client has sent one yet"
-                            : requests == 1 ? "the only one is r1"
-                                            : "the requests are r1 to r" + std::to_string(requests);
-  return Error{Code::kNotFound,
-               "there is no request r" + std::to_string(question.request) + "; " + exist};
+  const Phrase exist = requests == 0   ? phrase("no client has sent one yet")
+                       : requests == 1 ? phrase("the only one is r1")
+                                       : phrase("the requests are r1 to r{1}", requests);
+  return words::error_of(Code::kNotFound,
+                         phrase("there is no request r{1}; {2}", question.request, exist));
 }
 
 Answer answer_to(const Moment& moment, const Question& question) {

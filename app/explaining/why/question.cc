@@ -9,6 +9,9 @@
 #include "raft/node_name.h"
 
 namespace why {
+
+using words::phrase;
+
 namespace {
 
 // The words that begin a question, and the arguments that follow in this order.
@@ -48,12 +51,12 @@ raft::NodeId read_asked_node(scenario::Cursor& c) {
   if (!spelled_out && (word.starts_with('S') || word.starts_with('s')) && first) {
     word.remove_prefix(1);
   } else if (!spelled_out) {
-    return c.node("a node");
+    return c.node(phrase("a node"));
   }
   const auto number = word == "0" ? std::optional<std::uint64_t>(0) : scenario::to_positive(word);
   const bool exists = number && *number >= *first;
   return c.accept(exists ? std::optional(raft::NodeId{*number - *first + 1}) : std::nullopt,
-                  "a server");
+                  phrase("a server"));
 }
 
 Question read_question(scenario::Cursor& c) {
@@ -64,19 +67,19 @@ Question read_question(scenario::Cursor& c) {
     if (form.node) question.node = read_asked_node(c);
     if (form.entry) {
       question.entry =
-          c.accept(to_entry(c.next_word()), "an entry, such as 4 or 4:2 (index and term)");
+          c.accept(to_entry(c.next_word()), phrase("an entry, such as 4 or 4:2 (index and term)"));
     }
     if (form.asks == Asks::kNotAnswered) {
       question.request =
-          c.accept(scenario::to_numbered('r', c.next_word()), "a request, such as r3");
+          c.accept(scenario::to_numbered('r', c.next_word()), phrase("a request, such as r3"));
     }
-    if (form.asks == Asks::kValue) question.key = c.value("a key");
+    if (form.asks == Asks::kValue) question.key = c.value(phrase("a key"));
     return question;
   }
-  if (c.take("not")) c.fail_here("committed, applied, leader or answered");
-  c.fail_here(
+  if (c.take("not")) c.fail_here(phrase("committed, applied, leader or answered"));
+  c.fail_here(phrase(
       "a question (not committed 4, not applied n2 4, no leader, not leader n2, not answered r3, "
-      "behind n3, term n1, vote n1, commit n1, value n1 x, violated, failed)");
+      "behind n3, term n1, vote n1, commit n1, value n1 x, violated, failed)"));
   return {};
 }
 
@@ -88,10 +91,7 @@ Result<Question> parse_question(std::string_view text) {
   if (line.error) cursor.fail_at(line.error->column, line.error->message);
   Question question = read_question(cursor);
   cursor.finish();
-  if (const auto& error = cursor.error()) {
-    return Error{Code::kInvalidArgument,
-                 "column " + std::to_string(error->column) + ": " + error->message};
-  }
+  RAFT_TRY(cursor.status());
   return question;
 }
 
@@ -132,7 +132,6 @@ std::string print(const Question& question) {
 }
 
 words::Phrase title(const Question& question) {
-  using words::phrase;
   switch (question.asks) {
     case Asks::kNotCommitted:
       return phrase("Why is entry {1} not committed?", print(question.entry));

@@ -89,7 +89,7 @@ Status Talk::run_line(const std::string& line) {
   lecture_.arrive();
   const scenario::ParsedWords parsed = scenario::parse_words(
       presenting::without_wall_names(line, lecture_.names()), &session().view());
-  if (parsed.error) return Error{Code::kInvalidArgument, parsed.error->message};
+  if (parsed.error) return Error{Code::kInvalidArgument, parsed.error->message.english()};
   std::vector<sim::Command> commands;
   for (const scenario::Statement& statement : parsed.statements) {
     const auto* command = std::get_if<sim::Command>(&statement.what);

@@ -17,6 +17,7 @@
 #include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"
+#include "app/support/words/error.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
@@ -89,10 +90,8 @@ Result<std::unique_ptr<FreePlay>> FreePlay::begin(const scene::TextMeasure& meas
 
 Status FreePlay::execute(std::string_view line) {
   const scenario::ParsedWords parsed = scenario::parse_words(line, &session_.view());
-  if (parsed.error) {
-    return Error{Code::kInvalidArgument,
-                 parsed.error->message + "; try: " + scenario::offer_for(line, &session_.view())};
-  }
+  if (parsed.error)
+    return words::invalid(scenario::with_offer(parsed.error->message, line, &session_.view()));
   first_ = false;
   for (const scenario::Statement& statement : parsed.statements)
     RAFT_TRY(session_.execute(statement));

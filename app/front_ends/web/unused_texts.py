@@ -3,6 +3,7 @@
 The lessons' program needs only a third of them, and none on an English page.
 """
 
+import re
 import sys
 from pathlib import Path
 
@@ -11,6 +12,8 @@ TABLE = APP / "support/words/zh.txt"
 NOT_LINKED = [APP / "classroom", APP / "front_ends/cli", APP / "front_ends/window"]
 # The compiler may turn a shorter text into numbers, and then no search in the program finds it.
 SHORTEST = 17
+# The program has the English of this section of the table, but never translates it. An empty line ends a section.
+ERRORS = re.compile(rb"^# Errors of the parser and of commands\n(?:.+\n)*", re.M)
 
 
 def unlinked_texts() -> set[bytes]:
@@ -33,7 +36,7 @@ def without_unused_texts(wasm: bytes, language: str) -> bytes:
     if language != "zh":
         return before + b"\n" * len(table) + after
     rest = before + after
-    lines = [line for line in table.splitlines(keepends=True) if line.strip() and not line.startswith(b"#")]
+    lines = [line for line in ERRORS.sub(b"", table).splitlines(keepends=True) if line.strip() and not line.startswith(b"#")]
     unused = unlinked_texts()
 
     def is_used(english: bytes) -> bool:

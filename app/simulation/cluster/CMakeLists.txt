@@ -20,4 +20,4 @@ raftarium_library(sim
   message_pattern.cc
   other_seed.cc
   names.cc)
-target_link_libraries(sim PUBLIC own kv raft PRIVATE raft_wire storage raftarium::xxhash)
+target_link_libraries(sim PUBLIC own kv raft words PRIVATE raft_wire storage raftarium::xxhash)

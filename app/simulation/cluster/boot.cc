@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/support/words/error.h"
 #include "raft/node_name.h"
 
 namespace sim {
@@ -37,14 +38,13 @@ raft::NodeId vote_at_boot(const std::vector<Boot>& boots, raft::NodeId node) {
 Status check_boot(const Boot& boot, std::uint64_t nodes) {
   const raft::NodeId last = std::max(boot.node, boot.vote.value_or(raft::kNoNode));
   if (last.value > nodes) {
-    return Error{Code::kInvalidArgument, "there is no node " + raft::node_name(last) +
-                                             "; add the line: nodes " + std::to_string(last.value)};
+    return words::invalid(words::phrase("there is no node {1}; add the line: nodes {2}",
+                                        raft::node_name(last), last.value));
   }
   if (boot.commit.value > boot.log.size()) {
-    return Error{Code::kInvalidArgument, "commit=" + std::to_string(boot.commit.value) +
-                                             " lies beyond the log of " +
-                                             raft::node_name(boot.node) + ", which ends at index " +
-                                             std::to_string(boot.log.size())};
+    return words::invalid(
+        words::phrase("commit={1} lies beyond the log of {2}, which ends at index {3}", boot.commit,
+                      raft::node_name(boot.node), boot.log.size()));
   }
   return ok();
 }

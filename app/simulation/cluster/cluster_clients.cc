@@ -6,10 +6,14 @@
 #include "app/simulation/cluster/cluster_state.h"
 #include "app/simulation/cluster/earlier_requests.h"
 #include "app/simulation/cluster/watchers.h"
+#include "app/support/words/error.h"
 #include "raft/node_name.h"
 #include "raft/rules.h"
 
 namespace sim {
+
+using words::phrase;
+
 namespace {
 
 kv::Op op_of(Operation operation) {
@@ -81,9 +85,10 @@ Status Cluster::State::check_read_mode(ReadMode mode) const {
   if (mode != ReadMode::kLease) return ok();
   for (const auto& slot : nodes) {
     if (options_of(slot->id).check_quorum) continue;
-    return Error{Code::kInvalidArgument,
-                 "read=lease needs a lease that the members keep: set check-quorum on first (" +
-                     raft::node_name(slot->id) + " has it off)"};
+    return words::invalid(
+        phrase("read=lease needs a lease that the members keep: set check-quorum on first ({1} has "
+               "it off)",
+               raft::node_name(slot->id)));
   }
   return ok();
 }
@@ -91,7 +96,8 @@ Status Cluster::State::check_read_mode(ReadMode mode) const {
 // Starts a client's request and sends it. Fails if the client is busy or the request is invalid.
 Status Cluster::State::call(const Request& request) {
   if (request.via != raft::kNoNode && !has_node(request.via)) {
-    return Error{Code::kNotFound, "there is no node " + raft::node_name(request.via)};
+    return words::error_of(Code::kNotFound,
+                           phrase("there is no node {1}", raft::node_name(request.via)));
   }
   RAFT_TRY(
       kv::check_limits({op_of(request.operation), request.key, request.value, request.expect}));
@@ -107,9 +113,8 @@ Status Cluster::State::call(const Request& request) {
   Client& client = clients[id];
   client.id = id;
   if (client.open) {
-    return Error{Code::kInvalidArgument, "client c" + std::to_string(id) +
-                                             " still waits for request r" +
-                                             std::to_string(client.open->request)};
+    return words::invalid(
+        phrase("client c{1} still waits for request r{2}", id, client.open->request));
   }
   RequestView record;
   record.id = requests.size() + 1;

@@ -4,13 +4,32 @@
 
 #include "app/simulation/cluster/cluster_state.h"
 #include "app/simulation/cluster/message_pattern.h"
+#include "app/support/words/error.h"
 #include "raft/node_name.h"
 #include "raft/rules.h"
 
 namespace sim {
+
+using words::phrase;
+using words::Phrase;
+
 namespace {
 
-Error impossible(std::string message) { return {Code::kNotFound, std::move(message)}; }
+Error impossible(const Phrase& why) { return words::error_of(Code::kNotFound, why); }
+Error impossible(const Phrase& why, const Phrase& brief) {
+  return words::error_of(Code::kNotFound, why, brief);
+}
+
+bool is_down(const NodeSlot& slot) { return !slot.server && slot.halted.empty(); }
+
+// The brief form of a refusal that is due to the node's state.
+Phrase state_words(const NodeSlot& slot) {
+  const std::string name = raft::node_name(slot.id);
+  if (is_down(slot)) return phrase("{1} is down", name);
+  if (!slot.halted.empty()) return phrase("{1} is halted", name);
+  if (slot.paused) return phrase("{1} is paused", name);
+  return phrase("{1} is already running", name);
+}
 
 class Executor {
  public:
@@ -63,8 +82,8 @@ class Executor {
     RAFT_TRY_ASSIGN(const NodeId leader, leader_that_runs());
     for (const raft::ConfChangeSingle& single : command.change.changes) {
       if (single.node.value == 0 || single.node.value > kMaxNodes) {
-        return Error{Code::kInvalidArgument,
-                     "a cluster has the nodes n1 to n9, not " + raft::node_name(single.node)};
+        return words::invalid(
+            phrase("a cluster has the nodes n1 to n9, not {1}", raft::node_name(single.node)));
       }
       if (single.type == raft::ConfChangeType::kRemoveNode) RAFT_TRY(check_exists(single.node));
     }
@@ -94,7 +113,8 @@ class Executor {
   Status operator()(const Crash& command) {
     RAFT_TRY(check_exists(command.node));
     NodeSlot& slot = state_.node(command.node);
-    if (is_down(slot)) return impossible(raft::node_name(command.node) + " is down already");
+    if (is_down(slot))
+      return impossible(phrase("{1} is down already", raft::node_name(slot.id)), state_words(slot));
     if (command.at != CrashPoint::kNow) return state_.arm_trap(slot, command);
     state_.crash(slot, command.lose);
     return ok();
@@ -103,8 +123,8 @@ class Executor {
   Status operator()(const Sync& command) {
     RAFT_TRY(check_runs(command.node));
     if (state_.end_oldest_write(state_.node(command.node))) return ok();
-    return impossible("the disk of " + raft::node_name(command.node) +
-                      " has stored all that was written");
+    return impossible(
+        phrase("the disk of {1} has stored all that was written", raft::node_name(command.node)));
   }
 
   Status operator()(const Restart& command) {
@@ -112,8 +132,9 @@ class Executor {
     NodeSlot& slot = state_.node(command.node);
     // Crash a halted node first, so that it loses its unsynced writes.
     if (!slot.halted.empty()) state_.crash(slot, Lose::kUnsynced);
-    if (!is_down(slot)) return impossible(raft::node_name(command.node) + " is up; crash it first");
-    return state_.start(slot, false);
+    if (is_down(slot)) return state_.start(slot, false);
+    return impossible(phrase("{1} is up; crash it first", raft::node_name(slot.id)),
+                      slot.paused ? Phrase() : state_words(slot));
   }
 
   Status operator()(const Pause& command) {
@@ -130,7 +151,7 @@ class Executor {
     RAFT_TRY(check_exists(command.node));
     NodeSlot& slot = state_.node(command.node);
     if (!slot.server || !slot.paused)
-      return impossible(raft::node_name(command.node) + " is not paused");
+      return impossible(phrase("{1} is not paused", raft::node_name(slot.id)), state_words(slot));
     slot.paused = false;
     state_.tell_node(FactKind::kResume, slot);
     state_.schedule_tick(slot);
@@ -151,7 +172,7 @@ class Executor {
   Status operator()(const SetClock& command) {
     RAFT_TRY(check_exists(command.node));
     if (command.rate.numerator == 0 || command.rate.denominator == 0) {
-      return Error{Code::kInvalidArgument, "a clock's rate is above 0"};
+      return words::invalid(phrase("a clock's rate is above 0"));
     }
     NodeSlot& slot = state_.node(command.node);
     slot.clock = command.rate;
@@ -177,7 +198,7 @@ class Executor {
         RAFT_TRY(check_exists(id));
         const auto found = std::find(rest.begin(), rest.end(), id);
         if (found == rest.end()) {
-          return Error{Code::kInvalidArgument, raft::node_name(id) + " stands in two groups"};
+          return words::invalid(phrase("{1} stands in two groups", raft::node_name(id)));
         }
         rest.erase(found);
       }
@@ -230,9 +251,9 @@ class Executor {
   Status operator()(const SetNetwork& command) {
     const auto quality = network_preset(command.preset);
     if (!quality) {
-      return Error{Code::kInvalidArgument,
-                   "there is no network '" + command.preset +
-                       "'; the presets are perfect, lan, wan, lossy, adversarial"};
+      return words::invalid(
+          phrase("there is no network '{1}'; the presets are perfect, lan, wan, lossy, adversarial",
+                 command.preset));
     }
     state_.base_quality = *quality;
     state_.preset = command.preset;
@@ -242,11 +263,11 @@ class Executor {
 
   Status operator()(const SetLink& command) {
     if (command.delay && command.delay->low > command.delay->high) {
-      return Error{Code::kInvalidArgument, "a delay's range begins above its end"};
+      return words::invalid(phrase("a delay's range begins above its end"));
     }
     for (const auto& ratio : {command.loss, command.duplicate}) {
       if (ratio && (ratio->denominator == 0 || ratio->numerator > ratio->denominator)) {
-        return Error{Code::kInvalidArgument, "a ratio lies between 0 and 1"};
+        return words::invalid(phrase("a ratio lies between 0 and 1"));
       }
     }
     RAFT_TRY_ASSIGN(const auto ends, all_ends(command.from, command.to));
@@ -433,23 +454,24 @@ class Executor {
 
   using Ends = std::vector<std::pair<Endpoint, Endpoint>>;
 
-  static bool is_down(const NodeSlot& slot) { return !slot.server && slot.halted.empty(); }
-
   Status check_exists(NodeId id) const {
     if (state_.has_node(id)) return ok();
     std::string there;
     for (const auto& slot : state_.nodes)
       there += (there.empty() ? "" : " ") + raft::node_name(slot->id);
-    return impossible("there is no node " + raft::node_name(id) + "; the nodes are " + there);
+    const std::string name = raft::node_name(id);
+    return impossible(phrase("there is no node {1}; the nodes are {2}", name, there),
+                      phrase("there is no node {1}", name));
   }
 
   Status check_runs(NodeId id) const {
     RAFT_TRY(check_exists(id));
     const NodeSlot& slot = state_.node(id);
-    if (is_down(slot)) return impossible(raft::node_name(id) + " is down");
-    if (!slot.halted.empty()) return impossible(raft::node_name(id) + " is halted: " + slot.halted);
-    if (slot.paused) return impossible(raft::node_name(id) + " is paused");
-    return ok();
+    if (slot.server && slot.halted.empty() && !slot.paused) return ok();
+    const Phrase state = state_words(slot);
+    return impossible(
+        slot.halted.empty() ? state : phrase("{1}: {2}", state, Phrase::of_key(slot.halted)),
+        state);
   }
 
   // Returns the leader with the highest term. Commands for the whole cluster go to it.
@@ -463,15 +485,16 @@ class Executor {
       leader = slot->id;
       term = slot->server->raft().term();
     }
-    if (leader == raft::kNoNode) return impossible("there is no leader to ask for it");
+    if (leader == raft::kNoNode)
+      return impossible(phrase("there is no leader to ask for it"), phrase("there is no leader"));
     RAFT_TRY(check_runs(leader));
     return leader;
   }
 
   static Status check_under_way(const InFlight& message) {
     if (!message.waiting) return ok();
-    return impossible("message m" + std::to_string(message.id) + " has arrived at " +
-                      raft::node_name(message.to.node) + ", which is paused");
+    return impossible(phrase("message m{1} has arrived at {2}, which is paused", message.id,
+                             raft::node_name(message.to.node)));
   }
 
   // Returns the directed links from `from` to `to`. The endpoint `*` stands for any node.
@@ -493,7 +516,7 @@ class Executor {
       }
     }
     if (ends.empty()) {
-      return Error{Code::kInvalidArgument, "a link joins two nodes, or a node and a client"};
+      return words::invalid(phrase("a link joins two nodes, or a node and a client"));
     }
     return ends;
   }
@@ -523,14 +546,16 @@ class Executor {
     RAFT_TRY_ASSIGN(const std::uint64_t id, search(selector));
     const InFlight& found = state_.messages.at(id);
     if (found.unwritten_round == 0) return id;
-    const std::string which = "message m" + std::to_string(id);
     const NodeSlot& sender = std::as_const(state_).node(found.from.node);
     if (sender.paused || sender.server->disk_is_full()) {
-      return impossible(which + " waits for the disk of " + raft::node_name(sender.id) +
-                        ", which is " + (sender.paused ? "paused" : "full"));
+      const std::string name = raft::node_name(sender.id);
+      return impossible(
+          sender.paused
+              ? phrase("message m{1} waits for the disk of {2}, which is paused", id, name)
+              : phrase("message m{1} waits for the disk of {2}, which is full", id, name));
     }
     if (state_.link_or_default(found.from, found.to).cut) {
-      return impossible(which + " has not left, and its link is cut");
+      return impossible(phrase("message m{1} has not left, and its link is cut", id));
     }
     return id;
   }
@@ -538,7 +563,7 @@ class Executor {
   Result<std::uint64_t> search(const MessageSelector& selector) const {
     if (selector.id != 0) {
       if (state_.messages.contains(selector.id)) return selector.id;
-      return impossible("message m" + std::to_string(selector.id) + " is not in flight");
+      return impossible(phrase("message m{1} is not in flight", selector.id));
     }
     const MessagePattern pattern{selector.type, selector.from, selector.to};
     std::uint64_t seen = 0;
@@ -546,11 +571,11 @@ class Executor {
       if (!pattern.matches(message.type, message.from, message.to)) continue;
       if (++seen == selector.nth) return id;
     }
-    if (const std::string why = pattern.why_impossible(); seen == 0 && !why.empty()) {
-      return impossible("no such message is ever in flight: " + why);
+    if (const Phrase why = pattern.why_impossible(); seen == 0 && !why.empty()) {
+      return impossible(phrase("no such message is ever in flight: {1}", why));
     }
-    return impossible("only " + std::to_string(seen) + " messages of the type " + selector.type +
-                      " are in flight there");
+    return impossible(
+        phrase("only {1} messages of the type {2} are in flight there", seen, selector.type));
   }
 
   InFlight take(std::uint64_t id) {

@@ -3,9 +3,13 @@
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "app/support/words/error.h"
 #include "raft/node_name.h"
 
 namespace sim {
+
+using words::phrase;
+
 namespace {
 
 // False for a fault that the node must survive: a full disk, and rot in its log or in one copy of
@@ -86,9 +90,9 @@ void Cluster::State::learn_sequences(const kv::Server& server) {
 }
 
 Error Cluster::State::on_plain_file(const NodeSlot& slot) {
-  return {Code::kInvalidArgument, "the database of " + raft::node_name(slot.id) +
-                                      " is the plain file " + slot.file +
-                                      "; faults need a simulated disk"};
+  return words::invalid(
+      phrase("the database of {1} is the plain file {2}; faults need a simulated disk",
+             raft::node_name(slot.id), slot.file));
 }
 
 Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) {
@@ -102,7 +106,8 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
     const bool stays = raft::rule::kRotStaysRotten.in(config.rules);
     const bool rotten = stays && before >= (what.kind == storage::RotKind::kVote ? 2 : 1);
     if (!rotten && !slot.disk.rot(what, stays)) {
-      return Error{Code::kNotFound, "the disk of " + raft::node_name(slot.id) + " holds no " + row};
+      return words::error_of(Code::kNotFound,
+                             phrase("the disk of {1} holds no {2}", raft::node_name(slot.id), row));
     }
     told = "rot " + row;
     return ok();

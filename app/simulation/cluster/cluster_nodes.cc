@@ -4,6 +4,7 @@
 
 #include "app/simulation/cluster/cluster_state.h"
 #include "app/simulation/own_core/core.h"
+#include "app/support/words/error.h"
 #include "raft/assert.h"
 #include "raft/follow_model.h"
 #include "raft/node_name.h"
@@ -522,7 +523,7 @@ void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write,
 
 Status Cluster::State::arm_trap(NodeSlot& slot, const Crash& command) {
   if (command.at == CrashPoint::kIo) {
-    if (command.nth == 0) return Error{Code::kInvalidArgument, "at=io:N counts from 1"};
+    if (command.nth == 0) return words::invalid(words::phrase("at=io:N counts from 1"));
     if (!slot.file.empty()) return on_plain_file(slot);
     storage::DiskFaults faults = slot.disk.faults();
     faults.power_off_at_call = slot.disk.mutating_calls() + command.nth;

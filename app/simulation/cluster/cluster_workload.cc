@@ -3,8 +3,12 @@
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "app/support/words/error.h"
 
 namespace sim {
+
+using words::phrase;
+
 namespace {
 
 constexpr std::uint64_t kMaxWorkloadClients = 100;
@@ -14,16 +18,16 @@ constexpr std::uint64_t kMaxWorkloadClients = 100;
 Status Cluster::State::set_workload(const Workload& command) {
   const WorkloadOptions& options = command.options;
   if (command.clients > kMaxWorkloadClients) {
-    return Error{Code::kInvalidArgument, "at most 100 clients can work at once"};
+    return words::invalid(phrase("at most 100 clients can work at once"));
   }
   if (command.clients > 0 && options.operations.empty()) {
-    return Error{Code::kInvalidArgument, "a workload needs at least one kind of operation"};
+    return words::invalid(phrase("a workload needs at least one kind of operation"));
   }
   if (options.keys == 0 || options.keys > 1'000'000) {
-    return Error{Code::kInvalidArgument, "a workload uses 1 to 1000000 keys"};
+    return words::invalid(phrase("a workload uses 1 to 1000000 keys"));
   }
   if (options.think.low > options.think.high) {
-    return Error{Code::kInvalidArgument, "a workload's thinking time begins above its end"};
+    return words::invalid(phrase("a workload's thinking time begins above its end"));
   }
   if (command.clients > 0) RAFT_TRY(check_read_mode(options.read));
   workload = options;

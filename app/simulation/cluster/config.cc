@@ -5,9 +5,15 @@
 #include <optional>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "app/support/words/error.h"
+#include "app/support/words/tr.h"
 #include "raft/node_name.h"
 
 namespace sim {
+
+using words::phrase;
+using words::tr_later;
+
 namespace {
 
 std::optional<std::uint64_t> parse_number(std::string_view text) {
@@ -67,7 +73,7 @@ bool read_switch(bool& field, std::string_view text) {
 template <bool NodeOptions::*Field>
 constexpr Option switch_option(std::string_view key) {
   return {
-      key, "on or off",
+      key, tr_later("on or off"),
       [](NodeOptions& options, std::string_view text) { return read_switch(options.*Field, text); },
       [](const NodeOptions& options) { return std::string(options.*Field ? "on" : "off"); }};
 }
@@ -91,7 +97,7 @@ constexpr Option latency_option(std::string_view key) {
     if (value) options.*Field = *value;
     return value.has_value();
   };
-  return {key, "a number of ticks with at most three decimals", set,
+  return {key, tr_later("a number of ticks with at most three decimals"), set,
           [](const NodeOptions& options) { return short_text(options.*Field); }};
 }
 
@@ -110,22 +116,23 @@ bool set_read_mode(NodeOptions& options, std::string_view text) {
 using O = NodeOptions;
 constexpr std::array kOptions = {
     number_option<&O::election_tick, 2>(
-        "election-tick", "a number of ticks from 2 to 1000000000, above heartbeat-tick"),
+        "election-tick", tr_later("a number of ticks from 2 to 1000000000, above heartbeat-tick")),
     number_option<&O::heartbeat_tick, 1>("heartbeat-tick",
-                                         "a number of ticks from 1, below election-tick"),
+                                         tr_later("a number of ticks from 1, below election-tick")),
     core_only(switch_option<&O::pre_vote>("pre-vote")),
     core_only(switch_option<&O::check_quorum>("check-quorum")),
-    core_only(number_option<&O::max_size_per_message, 0>("max-size-per-msg", "a number of bytes")),
-    core_only(
-        number_option<&O::max_inflight, 1>("max-inflight", "a number of messages, at least 1")),
-    core_only(number_option<&O::max_inflight_bytes, 0>("max-inflight-bytes",
-                                                       "a number of bytes, 0 for no limit")),
-    core_only(number_option<&O::max_uncommitted_size, 0>("max-uncommitted-size",
-                                                         "a number of bytes, 0 for no limit")),
-    core_only(number_option<&O::max_committed_size, 0>("max-committed-size",
-                                                       "a number of bytes, 0 for no limit")),
+    core_only(number_option<&O::max_size_per_message, 0>("max-size-per-msg",
+                                                         tr_later("a number of bytes"))),
+    core_only(number_option<&O::max_inflight, 1>("max-inflight",
+                                                 tr_later("a number of messages, at least 1"))),
+    core_only(number_option<&O::max_inflight_bytes, 0>(
+        "max-inflight-bytes", tr_later("a number of bytes, 0 for no limit"))),
+    core_only(number_option<&O::max_uncommitted_size, 0>(
+        "max-uncommitted-size", tr_later("a number of bytes, 0 for no limit"))),
+    core_only(number_option<&O::max_committed_size, 0>(
+        "max-committed-size", tr_later("a number of bytes, 0 for no limit"))),
     core_only(switch_option<&O::fast_backtracking>("fast-backtracking")),
-    core_only({"read-mode", "safe or lease", set_read_mode,
+    core_only({"read-mode", tr_later("safe or lease"), set_read_mode,
                [](const O& o) {
                  return std::string(o.read_mode == raft::ReadMode::kLease ? "lease" : "safe");
                }}),
@@ -133,40 +140,44 @@ constexpr std::array kOptions = {
     core_only(switch_option<&O::step_down_on_removal>("step-down-on-removal")),
     core_only(switch_option<&O::conf_change_validation>("conf-change-validation")),
     core_only(switch_option<&O::answer_old_terms>("answer-old-terms")),
-    number_option<&O::log_gc_count, 0>("log-gc-count", "a number of entries, 0 for none"),
-    number_option<&O::log_gc_bytes, 0>("log-gc-bytes", "a number of bytes, 0 for none"),
-    number_option<&O::session_limit, 0>("session-limit", "a number of sessions, 0 for no limit"),
-    number_option<&O::snapshot_chunk, 1>("snapshot-chunk", "a number of bytes, at least 1"),
-    number_option<&O::snapshot_window, 1>("snapshot-window", "a number of chunks, at least 1"),
+    number_option<&O::log_gc_count, 0>("log-gc-count", tr_later("a number of entries, 0 for none")),
+    number_option<&O::log_gc_bytes, 0>("log-gc-bytes", tr_later("a number of bytes, 0 for none")),
+    number_option<&O::session_limit, 0>("session-limit",
+                                        tr_later("a number of sessions, 0 for no limit")),
+    number_option<&O::snapshot_chunk, 1>("snapshot-chunk",
+                                         tr_later("a number of bytes, at least 1")),
+    number_option<&O::snapshot_window, 1>("snapshot-window",
+                                          tr_later("a number of chunks, at least 1")),
     number_option<&O::snapshot_streams, 0>("snapshot-streams",
-                                           "a number of transfers, 0 for no limit"),
+                                           tr_later("a number of transfers, 0 for no limit")),
     number_option<&O::snapshot_rate, 0>("snapshot-rate",
-                                        "a number of bytes a tick, 0 for no limit"),
+                                        tr_later("a number of bytes a tick, 0 for no limit")),
     latency_option<&O::sync_latency>("sync-latency"),
     core_only(latency_option<&O::apply_latency>("apply-latency")),
-    Option{"tick-phase", "random or aligned", set_tick_phase,
+    Option{"tick-phase", tr_later("random or aligned"), set_tick_phase,
            [](const O& o) { return std::string(o.aligned_ticks ? "aligned" : "random"); }},
     switch_option<&O::power_safe_overwrite>("power-safe-overwrite"),
 };
 
 constexpr std::array kClusterOptions = {
-    ClusterOption{"client-timeout", "a number of ticks above 0 with at most three decimals",
-                  set_client_timeout,
-                  [](const ClusterConfig& c) { return short_text(c.client_timeout); }},
-    ClusterOption{"wire", "on or off",
+    ClusterOption{
+        "client-timeout", tr_later("a number of ticks above 0 with at most three decimals"),
+        set_client_timeout, [](const ClusterConfig& c) { return short_text(c.client_timeout); }},
+    ClusterOption{"wire", tr_later("on or off"),
                   [](ClusterConfig& c, std::string_view text) { return read_switch(c.wire, text); },
                   [](const ClusterConfig& c) { return std::string(c.wire ? "on" : "off"); }},
     ClusterOption{
-        "check-invariants", "on or off",
+        "check-invariants", tr_later("on or off"),
         [](ClusterConfig& c, std::string_view text) {
           return read_switch(c.check_invariants, text);
         },
         [](const ClusterConfig& c) { return std::string(c.check_invariants ? "on" : "off"); }},
 };
 
+// `expects` is a text that zh.txt translates.
 Error bad_value(std::string_view key, std::string_view value, std::string_view expects) {
-  return {Code::kInvalidArgument, "the value '" + std::string(value) + "' does not fit " +
-                                      std::string(key) + ": expected " + std::string(expects)};
+  return words::invalid(phrase("the value '{1}' does not fit {2}: expected {3}", value, key,
+                               words::Phrase::of_key(std::string(expects))));
 }
 
 }  // namespace
@@ -191,14 +202,14 @@ bool is_core_option(std::string_view key) {
 Status set_option(ClusterConfig& config, raft::NodeId node, std::string_view key,
                   std::string_view value, std::uint64_t last_node) {
   if (node.value > std::max(config.nodes, last_node)) {
-    return Error{Code::kNotFound, "there is no node " + raft::node_name(node)};
+    return words::error_of(Code::kNotFound, phrase("there is no node {1}", raft::node_name(node)));
   }
   for (const ClusterOption& option : kClusterOptions) {
     if (option.key != key) continue;
     ClusterConfig changed = config;
     if (!option.set(changed, value)) return bad_value(key, value, option.expects);
     if (node != raft::kNoNode) {
-      return Error{Code::kInvalidArgument, std::string(key) + " holds for all, not for one node"};
+      return words::invalid(phrase("{1} holds for all, not for one node", key));
     }
     config = std::move(changed);
     return ok();
@@ -210,8 +221,7 @@ Status set_option(ClusterConfig& config, raft::NodeId node, std::string_view key
     for (const ClusterOption& o : kClusterOptions) known += std::string(o.key) + ", ";
     for (const Option& o : kOptions) known += std::string(o.key) + ", ";
     known.resize(known.size() - 2);
-    return Error{Code::kInvalidArgument,
-                 "there is no option '" + std::string(key) + "'; the options are " + known};
+    return words::invalid(phrase("there is no option '{1}'; the options are {2}", key, known));
   }
   config.options.resize(kMaxNodes);
   ClusterConfig changed = config;
@@ -220,14 +230,15 @@ Status set_option(ClusterConfig& config, raft::NodeId node, std::string_view key
     NodeOptions& options = changed.options[i];
     if (!option->set(options, value)) return bad_value(key, value, option->expects);
     if (options.election_tick <= options.heartbeat_tick) {
-      return bad_value(key, value, "election-tick above heartbeat-tick");
+      return bad_value(key, value, tr_later("election-tick above heartbeat-tick"));
     }
     if (options.read_mode == raft::ReadMode::kLease && !options.check_quorum) {
-      return bad_value(key, value, "check-quorum on while read-mode is lease (set it first)");
+      return bad_value(key, value,
+                       tr_later("check-quorum on while read-mode is lease (set it first)"));
     }
     if (options.max_inflight_bytes > 0 &&
         options.max_inflight_bytes < options.max_size_per_message) {
-      return bad_value(key, value, "max-inflight-bytes 0, or not below max-size-per-msg");
+      return bad_value(key, value, tr_later("max-inflight-bytes 0, or not below max-size-per-msg"));
     }
   }
   config = std::move(changed);

@@ -1,10 +1,10 @@
 // How commands and predicates name messages: by a type and a link, as in `append n1->*`.
 #pragma once
 
-#include <string>
 #include <string_view>
 
 #include "app/simulation/cluster/command.h"
+#include "app/support/words/phrase.h"
 
 namespace sim {
 
@@ -34,7 +34,7 @@ struct MessagePattern {
   // `snapshot` and `snapshot-chunk` both match either form.
   bool matches(std::string_view its_type, Endpoint its_from, Endpoint its_to) const;
   // Says why no message can ever match. Empty if one can.
-  std::string why_impossible() const;
+  words::Phrase why_impossible() const;
 };
 
 }  // namespace sim

@@ -317,4 +317,8 @@ std::string offer_for(std::string_view line, const sim::ClusterView* view) {
   return "tick 10";
 }
 
+Phrase with_offer(const Phrase& message, std::string_view line, const sim::ClusterView* view) {
+  return phrase("{1}; try: {2}", message, offer_for(line, view));
+}
+
 }  // namespace scenario

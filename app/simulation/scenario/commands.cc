@@ -10,9 +10,13 @@
 
 #include "app/simulation/scenario/syntax.h"
 #include "app/simulation/scenario/text.h"
+#include "app/support/words/tr.h"
 #include "raft/node_name.h"
 
 namespace scenario {
+
+using words::tr_later;
+
 namespace {
 
 // --- Building a Syntax from a reader and a printer
@@ -89,7 +93,9 @@ std::string print_node_of(const T& command) {
 // message is "expected <expected> here".
 template <class T>
 constexpr Syntax about_node(std::string_view expected) {
-  return {[](Cursor& c, std::string_view node) -> What { return T{c.node(node)}; },
+  return {[](Cursor& c, std::string_view node) -> What {
+            return T{c.node(Phrase::of_key(std::string(node)))};
+          },
           print_if_type<T, print_node_of<T>>, kTypeBit<T>, expected};
 }
 
@@ -128,7 +134,7 @@ constexpr Syntax about_message() {
 
 template <class T>
 T read_text_of(Cursor& c) {
-  return {c.quoted("a text in quotes")};
+  return {c.quoted(phrase("a text in quotes"))};
 }
 
 template <class T>
@@ -165,23 +171,23 @@ constexpr Syntax expectation() {
 
 // seed 42
 Seed read_seed(Cursor& c) {
-  return {c.number("a seed, a number from 0 to 18446744073709551615", 0, UINT64_MAX)};
+  return {c.number(phrase("a seed, a number from 0 to 18446744073709551615"), 0, UINT64_MAX)};
 }
 
 std::string print_seed(const Seed& line) { return std::to_string(line.seed); }
 
 // nodes 3
 Nodes read_nodes(Cursor& c) {
-  return {c.number("a number of nodes from 1 to 9", 1, sim::kMaxNodes)};
+  return {c.number(phrase("a number of nodes from 1 to 9"), 1, sim::kMaxNodes)};
 }
 
 std::string print_nodes(const Nodes& line) { return std::to_string(line.nodes); }
 
 // rules 5
 Rules read_rules(Cursor& c) {
-  return {c.number("the version of a model from " + std::to_string(raft::kOldestRules) + " to " +
-                       std::to_string(sim::kModelVersion),
-                   raft::kOldestRules, sim::kModelVersion)};
+  return {c.number(
+      phrase("the version of a model from {1} to {2}", raft::kOldestRules, sim::kModelVersion),
+      raft::kOldestRules, sim::kModelVersion)};
 }
 
 std::string print_rules(const Rules& line) { return std::to_string(line.rules); }
@@ -189,10 +195,11 @@ std::string print_rules(const Rules& line) { return std::to_string(line.rules); 
 // disk-images databases
 DiskImages read_disk_images(Cursor& c) {
   const std::uint64_t column = c.column();
-  DiskImages images{c.value("a folder with n1.sqlite, n2.sqlite, …")};
-  if (images.folder.empty()) c.fail_at(column, "expected the name of a folder, found an empty one");
+  DiskImages images{c.value(phrase("a folder with n1.sqlite, n2.sqlite, …"))};
+  if (images.folder.empty())
+    c.fail_at(column, phrase("expected the name of a folder, found an empty one"));
   if (images.folder.find('\0') != std::string::npos) {
-    c.fail_at(column, "expected the name of a folder, found one with a zero byte");
+    c.fail_at(column, phrase("expected the name of a folder, found one with a zero byte"));
   }
   return images;
 }
@@ -200,13 +207,14 @@ DiskImages read_disk_images(Cursor& c) {
 std::string print_disk_images(const DiskImages& line) { return printed_value(line.folder); }
 
 // tick, tick 0.35
-Tick read_tick(Cursor& c) { return c.at_end() ? Tick{} : Tick{c.duration("a time")}; }
+Tick read_tick(Cursor& c) { return c.at_end() ? Tick{} : Tick{c.duration(phrase("a time"))}; }
 
 std::string print_tick(const Tick& tick) { return sim::short_text(tick.by); }
 
 // step, step 10
 Step read_step(Cursor& c) {
-  return c.at_end() ? Step{} : Step{c.number("a number of events from 1", 1, 1'000'000'000)};
+  return c.at_end() ? Step{}
+                    : Step{c.number(phrase("a number of events from 1"), 1, 1'000'000'000)};
 }
 
 std::string print_step(const Step& step) { return std::to_string(step.items); }
@@ -214,8 +222,10 @@ std::string print_step(const Step& step) { return std::to_string(step.items); }
 // compact, compact n1, compact to 12, compact n1 to 12
 sim::Compact read_compact(Cursor& c) {
   sim::Compact command;
-  if (!c.at_end() && c.next_word() != "to") command.node = c.node("the node that proposes it");
-  if (c.take("to")) command.to = c.number("the last index that is compacted,", 1, UINT64_MAX);
+  if (!c.at_end() && c.next_word() != "to")
+    command.node = c.node(phrase("the node that proposes it"));
+  if (c.take("to"))
+    command.to = c.number(with_comma(phrase("the last index that is compacted")), 1, UINT64_MAX);
   return command;
 }
 
@@ -228,10 +238,10 @@ std::string print_compact(const sim::Compact& command) {
 // clock n2 3/2
 sim::SetClock read_clock(Cursor& c) {
   sim::SetClock command;
-  command.node = c.node("the node whose clock changes");
+  command.node = c.node(phrase("the node whose clock changes"));
   const auto rate = to_ratio(c.next_word());
-  command.rate =
-      c.accept(rate && rate->numerator > 0 ? rate : std::nullopt, "a rate above 0, N or N/M,");
+  command.rate = c.accept(rate && rate->numerator > 0 ? rate : std::nullopt,
+                          with_comma(phrase("a rate above 0, N or N/M")));
   return command;
 }
 
@@ -241,8 +251,8 @@ std::string print_clock(const sim::SetClock& command) {
 
 // timer n3 4
 sim::SetTimer read_timer(Cursor& c) {
-  return {c.node("the node whose election timer is set"),
-          c.number("a number of its own ticks", 0, 1'000'000'000)};
+  return {c.node(phrase("the node whose election timer is set")),
+          c.number(phrase("a number of its own ticks"), 0, 1'000'000'000)};
 }
 
 std::string print_timer(const sim::SetTimer& command) {
@@ -293,11 +303,11 @@ constexpr std::array kCommandTable = {
                 "N clients work; 0 ends it"},
                syntax_of<read_clients, print_clients>()},
     CommandRow{{"campaign", "campaign nX", "starts an election at once"},
-               about_node<sim::Campaign>("the node that shall campaign")},
+               about_node<sim::Campaign>(tr_later("the node that shall campaign"))},
     CommandRow{{"transfer", "transfer nX", "hands leadership to nX"},
-               about_node<sim::Transfer>("the node that shall lead")},
+               about_node<sim::Transfer>(tr_later("the node that shall lead"))},
     CommandRow{{"forget-leader", "forget-leader nX", "lets a follower vote anew"},
-               about_node<sim::ForgetLeader>("the node that shall forget its leader")},
+               about_node<sim::ForgetLeader>(tr_later("the node that shall forget its leader"))},
     CommandRow{{"compact", "compact [nX] [to INDEX]", "a leader proposes to shorten the log"},
                syntax_of<read_compact, print_compact>()},
     CommandRow{{"crash",
@@ -306,13 +316,13 @@ constexpr std::array kCommandTable = {
                 "a node loses power"},
                syntax_of<read_crash, print_crash>()},
     CommandRow{{"sync", "sync nX", "a node's oldest write is stored on its disk"},
-               about_node<sim::Sync>("the node whose disk shall store something")},
+               about_node<sim::Sync>(tr_later("the node whose disk shall store something"))},
     CommandRow{{"restart", "restart nX", "a node starts from its disk"},
-               about_node<sim::Restart>("the node to restart")},
+               about_node<sim::Restart>(tr_later("the node to restart"))},
     CommandRow{{"pause", "pause nX", "a node stands still and keeps its memory"},
-               about_node<sim::Pause>("the node to pause")},
+               about_node<sim::Pause>(tr_later("the node to pause"))},
     CommandRow{{"resume", "resume nX", "a paused node goes on"},
-               about_node<sim::Resume>("the node to resume")},
+               about_node<sim::Resume>(tr_later("the node to resume"))},
     CommandRow{{"clock", "clock nX N/M", "the speed of a node's clock"},
                syntax_of<read_clock, print_clock>()},
     CommandRow{{"timer", "timer nX N", "its election timer fires in N own ticks"},

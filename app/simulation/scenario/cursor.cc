@@ -6,11 +6,15 @@
 #include "app/simulation/cluster/message_pattern.h"
 #include "app/simulation/scenario/text.h"
 #include "app/support/characters/shortened.h"
+#include "app/support/words/error.h"
+#include "app/support/words/tr.h"
 
 namespace scenario {
 namespace {
 
 constexpr std::uint64_t kMaxTicks = 1'000'000'000;
+
+constexpr words::Template<1> kWithComma = words::tr_later("{1},");
 
 std::string described(const Token& token) {
   if (token.kind == TokenKind::kQuoted) return in_quotes(characters::shortened(token.text, 40));
@@ -18,6 +22,8 @@ std::string described(const Token& token) {
 }
 
 }  // namespace
+
+Phrase with_comma(const Phrase& what) { return phrase(kWithComma, what); }
 
 std::uint64_t Cursor::column() const {
   return at_ < line_.tokens.size() ? line_.tokens[at_].column : line_.end_column;
@@ -61,41 +67,50 @@ bool Cursor::take(TokenKind kind) {
   return true;
 }
 
-void Cursor::fail_at(std::uint64_t column, std::string message) {
-  if (!error_) error_ = SyntaxError{column, std::move(message)};
+void Cursor::fail_at(std::uint64_t column, const Phrase& message) {
+  if (!error_) error_ = SyntaxError{column, message};
 }
 
-void Cursor::fail_here(std::string_view what) {
+void Cursor::fail_here(const Phrase& what) {
+  fail_here(what, what.key() == kWithComma.english() ? what.arguments().front() : what);
+}
+
+void Cursor::fail_here(const Phrase& what, const Phrase& in_editor) {
   if (failed()) return;
   const Token* token = peek();
-  const bool single = next_word().starts_with('\'') || next_word().ends_with('\'');
-  fail_at(column(), "expected " + std::string(what) +
-                        (token ? " here, found " + described(*token) : " here, the line ends") +
-                        (single ? "; put a text between two \"" : ""));
-  if (!single) error_->expected = what;
+  const Phrase message = token ? phrase("expected {1} here, found {2}", what, described(*token))
+                               : phrase("expected {1} here, the line ends", what);
+  if (next_word().starts_with('\'') || next_word().ends_with('\''))
+    return fail_at(column(), phrase("{1}; put a text between two \"", message));
+  error_ = SyntaxError{column(), message, in_editor};
 }
 
 void Cursor::finish() {
-  if (!at_end()) fail_here("the end of the line");
+  if (!at_end()) fail_here(phrase("the end of the line"));
 }
 
-std::string Cursor::text_if(bool fits, std::string_view what) {
+Status Cursor::status() const {
+  if (!error_) return ok();
+  return words::invalid(phrase("column {1}: {2}", error_->column, error_->message));
+}
+
+std::string Cursor::text_if(bool fits, const Phrase& what) {
   if (fits) return take_any()->text;
   fail_here(what);
   return {};
 }
 
-std::string Cursor::word(std::string_view what) { return text_if(next_is(TokenKind::kWord), what); }
+std::string Cursor::word(const Phrase& what) { return text_if(next_is(TokenKind::kWord), what); }
 
-std::string Cursor::value(std::string_view what) {
+std::string Cursor::value(const Phrase& what) {
   return text_if(next_is(TokenKind::kWord) || next_is(TokenKind::kQuoted), what);
 }
 
-std::string Cursor::quoted(std::string_view what) {
+std::string Cursor::quoted(const Phrase& what) {
   return text_if(next_is(TokenKind::kQuoted), what);
 }
 
-std::uint64_t Cursor::number(std::string_view what, std::uint64_t low, std::uint64_t high) {
+std::uint64_t Cursor::number(const Phrase& what, std::uint64_t low, std::uint64_t high) {
   const auto number = to_number(next_word());
   if (!number || *number < low || *number > high) {
     fail_here(what);
@@ -105,38 +120,41 @@ std::uint64_t Cursor::number(std::string_view what, std::uint64_t low, std::uint
   return *number;
 }
 
-sim::Duration Cursor::duration(std::string_view what) {
-  return accept(to_duration(next_word()), what,
-                " in ticks with at most three decimals, such as 0.35");
+sim::Duration Cursor::duration(const Phrase& what) {
+  const auto time = to_duration(next_word());
+  if (!time) fail_here(phrase("{1} in ticks with at most three decimals, such as 0.35", what));
+  return accept(time, what);
 }
 
-raft::NodeId Cursor::node(std::string_view what) {
-  return accept(to_node(next_word()), what, ", n1 to n9,");
+raft::NodeId Cursor::node(const Phrase& what) {
+  const auto id = to_node(next_word());
+  if (!id) fail_here(with_comma(phrase("{1}, n1 to n9", what)));
+  return accept(id, what);
 }
 
-sim::Endpoint Cursor::endpoint(std::string_view what) {
+sim::Endpoint Cursor::endpoint(const Phrase& what) {
   return accept(to_endpoint(next_word()), what);
 }
 
-DirectedLink Cursor::link(std::string_view what) { return accept(to_link(next_word()), what); }
+DirectedLink Cursor::link(const Phrase& what) { return accept(to_link(next_word()), what); }
 
-std::string Cursor::message_type(std::string_view what) {
+std::string Cursor::message_type(const Phrase& what) {
   for (const std::string_view type : sim::kMessageTypes) {
     if (take(type)) return std::string(type);
   }
   std::string list;
   for (const std::string_view type : sim::kMessageTypes) {
-    list += (list.empty() ? " " : ", ") + std::string(type);
+    list += (list.empty() ? "" : ", ") + std::string(type);
   }
-  fail_here(std::string(what) + list);
+  fail_here(phrase("{1} {2}", what, list));
   return {};
 }
 
-void Cursor::expect(TokenKind kind, std::string_view what) {
+void Cursor::expect(TokenKind kind, const Phrase& what) {
   if (!take(kind)) fail_here(what);
 }
 
-void Cursor::expect(std::string_view keyword, std::string_view what) {
+void Cursor::expect(std::string_view keyword, const Phrase& what) {
   if (!take(keyword)) fail_here(what);
 }
 

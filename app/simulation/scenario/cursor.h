@@ -11,8 +11,15 @@
 
 #include "app/simulation/cluster/command.h"
 #include "app/simulation/scenario/lexer.h"
+#include "raft/result.h"
 
 namespace scenario {
+
+using words::phrase;
+using words::Phrase;
+
+// Ends a WHAT with a comma, as in "expected a client, such as c1, here". An editor leaves it out.
+Phrase with_comma(const Phrase& what);
 
 // A token of the form name=value, split at the first '='.
 struct Option {
@@ -48,23 +55,23 @@ class Cursor {
   bool take(TokenKind kind);
 
   // Each of these functions consumes one token, or fails with "expected WHAT here, found …".
-  std::string word(std::string_view what);    // unquoted only
-  std::string value(std::string_view what);   // quoted or not: a key, a value
-  std::string quoted(std::string_view what);  // quoted only
-  std::uint64_t number(std::string_view what, std::uint64_t low, std::uint64_t high);
-  sim::Duration duration(std::string_view what);
-  raft::NodeId node(std::string_view what);
-  sim::Endpoint endpoint(std::string_view what);    // node, client or *
-  DirectedLink link(std::string_view what);         // X->Y
-  std::string message_type(std::string_view what);  // the error message lists all message types
-  void expect(TokenKind kind, std::string_view what);
-  void expect(std::string_view keyword, std::string_view what);
+  std::string word(const Phrase& what);    // unquoted only
+  std::string value(const Phrase& what);   // quoted or not: a key, a value
+  std::string quoted(const Phrase& what);  // quoted only
+  std::uint64_t number(const Phrase& what, std::uint64_t low, std::uint64_t high);
+  sim::Duration duration(const Phrase& what);
+  raft::NodeId node(const Phrase& what);
+  sim::Endpoint endpoint(const Phrase& what);    // node, client or *
+  DirectedLink link(const Phrase& what);         // X->Y
+  std::string message_type(const Phrase& what);  // the error message lists all message types
+  void expect(TokenKind kind, const Phrase& what);
+  void expect(std::string_view keyword, const Phrase& what);
 
   // Consumes the next token and returns `parsed`, the result of the caller's parsing of
-  // next_word(). If `parsed` is empty, it fails with "expected WHAT HINT here, found …".
+  // next_word(). If `parsed` is empty, it fails with "expected WHAT here, found …".
   template <class T>
-  T accept(const std::optional<T>& parsed, std::string_view what, std::string_view hint = {}) {
-    if (!parsed) fail_here(std::string(what) + std::string(hint));
+  T accept(const std::optional<T>& parsed, const Phrase& what) {
+    if (!parsed) fail_here(what);
     take_any();
     return parsed.value_or(T{});
   }
@@ -74,8 +81,8 @@ class Cursor {
   // Returns `parsed`, the result of the caller's parsing of the option's value. If `parsed` is
   // empty, it fails with "expected WHAT".
   template <class T>
-  T option_value(const Option& option, const std::optional<T>& parsed, std::string_view what) {
-    if (!parsed) fail_at(option.value_column, "expected " + std::string(what));
+  T option_value(const Option& option, const std::optional<T>& parsed, const Phrase& what) {
+    if (!parsed) fail_at(option.value_column, phrase("expected {1}", what));
     return parsed.value_or(T{});
   }
 
@@ -84,12 +91,16 @@ class Cursor {
   const Token* take_any();
 
   // Reports an error at the next token, or at a column. Only the first error is kept.
-  void fail_here(std::string_view what);  // "expected WHAT here, found …"
-  void fail_at(std::uint64_t column, std::string message);
+  void fail_here(const Phrase& what);  // "expected WHAT here, found …"
+  // An editor has little room, so it shows `in_editor` in place of `what`.
+  void fail_here(const Phrase& what, const Phrase& in_editor);
+  void fail_at(std::uint64_t column, const Phrase& message);
   void finish();  // fails if tokens are left
+  // Returns the error with its column, for a text that is no line of a file.
+  Status status() const;
 
  private:
-  std::string text_if(bool fits, std::string_view what);
+  std::string text_if(bool fits, const Phrase& what);
 
   const LexedLine& line_;
   std::size_t at_ = 0;

@@ -3,10 +3,10 @@
 #pragma once
 
 #include <optional>
-#include <string>
 #include <string_view>
 
 #include "app/simulation/scenario/predicate.h"
+#include "app/support/words/phrase.h"
 #include "raft/result.h"
 
 namespace scenario {
@@ -14,8 +14,8 @@ namespace scenario {
 // Returns why the predicate can never have the value `wanted`, or nullopt if it knows no reason. It
 // looks at each simple predicate alone, so it misses that two of them contradict each other. If
 // `cluster` is given, a node that is not in it counts as one that never exists.
-std::optional<std::string> why_never(const Predicate& predicate, bool wanted,
-                                     const sim::ClusterView* cluster = nullptr);
+std::optional<words::Phrase> why_never(const Predicate& predicate, bool wanted,
+                                       const sim::ClusterView* cluster = nullptr);
 
 // Parses a predicate that someone will wait or search for. Errors: those of parse_predicate(), and
 // kInvalidArgument if it can never be true.

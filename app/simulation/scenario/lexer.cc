@@ -6,8 +6,13 @@
 #include "app/simulation/scenario/text.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
+#include "app/support/words/tr.h"
 
 namespace scenario {
+
+using words::phrase;
+using words::Phrase;
+
 namespace {
 
 // The maximum number of tokens in a line. It limits memory, since a token takes 40 bytes, but still
@@ -22,6 +27,12 @@ std::optional<TokenKind> bracket_kind(char c) {
   return std::nullopt;
 }
 
+// Such as: a curly quote “ (U+201C)
+Phrase look_alike_words(const characters::Meant& meant) {
+  return phrase("{1}{2}", Phrase::of_key(std::string(meant.name)),
+                characters::named(meant).substr(meant.name.size()));
+}
+
 class Lexer {
  public:
   Lexer(std::string_view line, Written written) : line_(line), written_(written) {}
@@ -29,7 +40,7 @@ class Lexer {
   LexedLine run() {
     while (!out_.error) {
       if (out_.tokens.size() > kMostWords) {
-        fail(column_, "the line has more than " + std::to_string(kMostWords) + " words");
+        fail(column_, phrase("the line has more than {1} words", kMostWords));
       }
       while (!done() && at_blank()) advance();
       if (done() || here() == '#') break;
@@ -54,17 +65,18 @@ class Lexer {
     const std::size_t length = characters::character_at(line_, at_).bytes;
     const auto byte = static_cast<unsigned char>(here());
     if (length == 0) {
-      fail(column_,
-           "this byte is not UTF-8; write it as \\xHH inside quotes, or save the file in UTF-8");
+      fail(column_, phrase("this byte is not UTF-8; write it as \\xHH inside quotes, or save the "
+                           "file in UTF-8"));
     } else if ((byte < 0x20 && byte != '\t') || byte == 0x7F) {
-      fail(column_, "a control character is not allowed here; write it as \\xHH inside quotes");
+      fail(column_,
+           phrase("a control character is not allowed here; write it as \\xHH inside quotes"));
     }
     at_ += length == 0 ? 1 : length;
     ++column_;
   }
 
-  void fail(std::uint64_t column, std::string message) {
-    if (!out_.error) out_.error = SyntaxError{column, std::move(message)};
+  void fail(std::uint64_t column, const Phrase& message) {
+    if (!out_.error) out_.error = SyntaxError{column, message};
   }
 
   void read_tokens_until_blank() {
@@ -84,7 +96,7 @@ class Lexer {
     advance();
     const bool closing = kind == TokenKind::kCloseBrace || kind == TokenKind::kCloseParen;
     if (closing && !done() && here() == '#') {
-      fail(column_, "expected a space before the comment");
+      fail(column_, phrase("expected a space before the comment"));
     }
   }
 
@@ -92,10 +104,10 @@ class Lexer {
     Token token{TokenKind::kWord, "", column_};
     while (!done() && !at_blank() && !bracket_kind(here())) {
       if (here() == '"') {
-        return fail(column_, "a quote inside a bare word; quote the whole word: \"…\"");
+        return fail(column_, phrase("a quote inside a bare word; quote the whole word: \"…\""));
       }
       if (here() == '\\') {
-        return fail(column_, "a backslash inside a bare word; quote the whole word: \"…\"");
+        return fail(column_, phrase("a backslash inside a bare word; quote the whole word: \"…\""));
       }
       const std::size_t begin = at_;
       refuse_other_than_meant();
@@ -113,12 +125,15 @@ class Lexer {
     if (character.bytes < 2 || !stands_in_quotes(character.code)) return;
     characters::Meant meant = characters::meant_by(character.code);
     if (meant.ascii.empty()) {
-      if (meant.name.empty()) meant = {character.code, "a character that does not show", ""};
-      return fail(column_,
-                  characters::named(meant) + " in a bare word; delete it, or quote the word");
+      if (meant.name.empty())
+        meant = {character.code, words::tr_later("a character that does not show"), ""};
+      return fail(column_, phrase("{1} in a bare word; delete it, or quote the word",
+                                  look_alike_words(meant)));
     }
-    fail(column_, characters::named(meant) + " in a bare word; write " + std::string(meant.ascii) +
-                      " or, if it belongs there, quote the whole word: \"…\"");
+    fail(
+        column_,
+        phrase("{1} in a bare word; write {2} or, if it belongs there, quote the whole word: \"…\"",
+               look_alike_words(meant), meant.ascii));
   }
 
   void read_quoted() {
@@ -134,29 +149,30 @@ class Lexer {
       }
       if (out_.error) return;
     }
-    if (done())
-      return fail(token.column, "this quote is not closed on its line" + other_end(token));
+    if (done()) return fail(token.column, open_quote_words(token));
     advance();
-    if (!done() && here() == '#') return fail(column_, "expected a space before the comment");
+    if (!done() && here() == '#')
+      return fail(column_, phrase("expected a space before the comment"));
     if (!done() && !at_blank() && !bracket_kind(here())) {
       const std::uint64_t column = column_;
       refuse_other_than_meant();
       advance();  // if this is a control character, advance() reports that error instead
-      return fail(column, "expected a space after the closing quote");
+      return fail(column, phrase("expected a space after the closing quote"));
     }
     out_.tokens.push_back(std::move(token));
   }
 
-  // Returns a hint if a curly quote was meant to close the text. Editors often insert one.
-  static std::string other_end(const Token& token) {
+  // Adds a hint if a curly quote was meant to close the text. Editors often insert one.
+  static Phrase open_quote_words(const Token& token) {
+    Phrase open = phrase("this quote is not closed on its line");
     for (std::size_t at = token.text.size(); at > 0;) {
       const characters::Character character = characters::character_at(token.text, --at);
       const characters::Meant meant = characters::meant_by(character.code);
       if (character.bytes > 1 && meant.ascii == "\"") {
-        return "; " + characters::named(meant) + " does not end it, write \"";
+        return phrase("{1}; {2} does not end it, write \"", open, look_alike_words(meant));
       }
     }
-    return {};
+    return open;
   }
 
   void read_escape(std::string& text) {
@@ -177,7 +193,7 @@ class Lexer {
       case 'x':
         return read_hex_escape(text, column);
       default:
-        return fail(column, "expected \\\", \\\\, \\n, \\t or \\xHH");
+        return fail(column, phrase("expected \\\", \\\\, \\n, \\t or \\xHH"));
     }
     advance();
   }
@@ -187,7 +203,8 @@ class Lexer {
     const std::string_view digits = line_.substr(at_, 2);
     unsigned char byte = 0;
     const char* end = std::from_chars(digits.data(), digits.data() + digits.size(), byte, 16).ptr;
-    if (end - digits.data() != 2) return fail(column, "expected two hexadecimal digits after \\x");
+    if (end - digits.data() != 2)
+      return fail(column, phrase("expected two hexadecimal digits after \\x"));
     advance();
     advance();
     text += static_cast<char>(byte);

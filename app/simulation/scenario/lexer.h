@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "app/support/words/phrase.h"
+
 namespace scenario {
 
 enum class TokenKind : std::uint8_t {
@@ -26,8 +28,11 @@ struct Token {
 
 struct SyntaxError {
   std::uint64_t column = 1;
-  std::string message;     // lower case, no period
-  std::string expected{};  // the WHAT of a message "expected WHAT here, found …"; otherwise empty
+  words::Phrase message;     // lower case, no period
+  words::Phrase expected{};  // for an editor: the WHAT of "expected WHAT here, found …", or empty
+
+  // Such a message already proposes a word, and needs no period.
+  bool is_question() const { return message.english().ends_with('?'); }
 };
 
 struct LexedLine {

@@ -4,15 +4,19 @@
 
 #include "app/simulation/scenario/commands.h"
 #include "app/simulation/scenario/text.h"
+#include "app/support/words/tr.h"
 
 namespace scenario {
+
+using words::tr_later;
+
 namespace {
 
 struct OtherWords {
   const char *other = "", *usual = "", *doubt = "";
 };
 
-constexpr const char* kNoSuchCommand = "expected a command";
+constexpr const char* kNoSuchCommand = tr_later("expected a command");
 
 // `isolate`, `reconnect`, `add` and `remove` are no commands. spelling.cc turns them into some.
 constexpr OtherWords kOtherVerbs[] = {
@@ -39,15 +43,16 @@ constexpr OtherWords kOtherVerbs[] = {
     {"caption echo", "say"},
     {"mark", "bookmark"},
     {"stop halt shutdown down", "crash",
-     "a node can stop in two ways: crash loses its memory, and pause keeps it"},
+     tr_later("a node can stop in two ways: crash loses its memory, and pause keeps it")},
     {"restore repair fix", "reconnect",
-     "mend restores links, restart starts a node, and disk n1 ok repairs a disk"},
-    {"timeout", "campaign", "campaign starts an election, and election-tick is the timeout"},
-    {"reboot", "crash", "this takes two commands: crash, and then restart"},
+     tr_later("mend restores links, restart starts a node, and disk n1 ok repairs a disk")},
+    {"timeout", "campaign",
+     tr_later("campaign starts an election, and election-tick is the timeout")},
+    {"reboot", "crash", tr_later("this takes two commands: crash, and then restart")},
     {"elect lead leader promote vote", "campaign",
-     "campaign starts an election, and transfer asks the leader to hand over"},
-    {"next forward", "step", "step runs one event, and tick runs one tick"},
-    {"request send store client", "put", "a client writes with put, and reads with get"},
+     tr_later("campaign starts an election, and transfer asks the leader to hand over")},
+    {"next forward", "step", tr_later("step runs one event, and tick runs one tick")},
+    {"request send store client", "put", tr_later("a client writes with put, and reads with get")},
     {"run go skip play", "tick", kNoSuchCommand},
     {"block break sever", "cut", kNoSuchCommand},
     {"slow latency loss lag", "link", kNoSuchCommand},
@@ -103,8 +108,8 @@ constexpr OtherWords kOtherPhrases[] = {
     {"let @'s disk write to a wrong place", "disk @ misdirect"},
     {"let @'s disk lie about syncs", "disk @ lie"},
     {"rot @'s term and vote", "disk @ rot vote"},
-    {"rot @'s newest entry", "disk @ rot log 1", "name the entry by its index"},
-    {"rot a key of @'s store", "disk @ rot kv x", "name the key"},
+    {"rot @'s newest entry", "disk @ rot log 1", tr_later("name the entry by its index")},
+    {"rot a key of @'s store", "disk @ rot kv x", tr_later("name the key")},
     {"mend @'s disk", "disk @ ok"},
     {"make @ a voter", "add @"},
     {"make @ a learner", "change ~@"},

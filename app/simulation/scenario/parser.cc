@@ -10,20 +10,21 @@
 #include "app/simulation/scenario/spelling.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/shortened.h"
+#include "app/support/words/error.h"
 
 namespace scenario {
 namespace {
 
-std::string unknown_command(std::string_view word) {
+Phrase unknown_command(std::string_view word) {
   const std::string near = mistyped_verb(characters::as_meant(word));
-  if (near.empty()) return "expected a command, such as tick, put, crash or expect";
-  return "expected a command; did you mean " + near + "?";
+  if (near.empty()) return phrase("expected a command, such as tick, put, crash or expect");
+  return phrase("expected a command; did you mean {1}?", near);
 }
 
 What parse_what(Cursor& cursor) {
   const Token& first = *cursor.peek();
   if (first.kind != TokenKind::kWord) {
-    cursor.fail_here("a command, such as tick, put, crash or expect,");
+    cursor.fail_here(with_comma(phrase("a command, such as tick, put, crash or expect")));
     return Tick{};
   }
   for (const CommandRow& row : command_table()) {
@@ -34,11 +35,11 @@ What parse_what(Cursor& cursor) {
       cursor.finish();
       return what;
     }
-    cursor.fail_at(first.column, first.text + " is for the window's console only");
+    cursor.fail_at(first.column, phrase("{1} is for the window's console only", first.text));
     return Tick{};
   }
-  cursor.fail_at(first.column, unknown_command(first.text) + " (found '" +
-                                   characters::shortened(first.text, 40) + "')");
+  cursor.fail_at(first.column, phrase("{1} (found '{2}')", unknown_command(first.text),
+                                      characters::shortened(first.text, 40)));
   return Tick{};
 }
 
@@ -81,10 +82,11 @@ ParsedLine parse_lexed(const LexedLine& lexed, std::string_view file, std::uint6
 }
 
 Result<Statement> as_result(ParsedLine parsed, std::string_view file, std::uint64_t line_number) {
-  if (!parsed.statement && !parsed.error) parsed.error = SyntaxError{1, "expected a command"};
+  if (!parsed.statement && !parsed.error)
+    parsed.error = SyntaxError{1, phrase("expected a command")};
   if (parsed.error) {
     const Place place{std::string(file), line_number, parsed.error->column};
-    return Error{Code::kInvalidArgument, place.text() + ": " + parsed.error->message};
+    return words::at_place(place.text(), words::invalid(parsed.error->message));
   }
   return std::move(*parsed.statement);
 }
@@ -134,8 +136,8 @@ Result<std::vector<Statement>> resolve(const Statement& statement, const sim::Cl
   if (statement.unresolved.empty()) return std::vector{statement};
   ParsedWords parsed = parse_words(statement.unresolved, &view);
   if (parsed.error) {
-    return Error{Code::kUnavailable, statement.place.text() + ": " + parsed.error->message +
-                                         "; try: " + offer_for(statement.unresolved, &view)};
+    const Phrase why = with_offer(parsed.error->message, statement.unresolved, &view);
+    return words::at_place(statement.place.text(), words::error_of(Code::kUnavailable, why));
   }
   for (Statement& one : parsed.statements) one.place = statement.place;
   return std::move(parsed.statements);
@@ -148,8 +150,8 @@ ParsedLine parse_line(std::string_view line, std::string_view file, std::uint64_
   if (parsed.statements.size() == 1 && first.unresolved.empty())
     return {std::move(first), std::nullopt};
   return {std::nullopt,
-          SyntaxError{first.place.column, "expected one node by its name here, as in: " +
-                                              print(Statement{first.what, {}})}};
+          SyntaxError{first.place.column, phrase("expected one node by its name here, as in: {1}",
+                                                 print(Statement{first.what, {}}))}};
 }
 
 Result<Statement> parse_statement(std::string_view line, std::string_view file,
@@ -162,8 +164,9 @@ Result<sim::Command> parse_command(std::string_view line) {
   RAFT_TRY_ASSIGN(Statement statement,
                   as_result(parse_lexed(lex(line, Written::kByUs), kFile, 1), kFile, 1));
   if (auto* command = std::get_if<sim::Command>(&statement.what)) return std::move(*command);
-  return Error{Code::kInvalidArgument,
-               "command:1:1: expected a command of the cluster, found '" + print(statement) + "'"};
+  return words::at_place(
+      "command:1:1",
+      words::invalid(phrase("expected a command of the cluster, found '{1}'", print(statement))));
 }
 
 }  // namespace scenario

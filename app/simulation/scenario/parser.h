@@ -1,5 +1,5 @@
 // Parses text into statements. Errors are kInvalidArgument, with a message of the form
-// "FILE:LINE:COL: expected …".
+// "FILE:LINE:COL: expected …". words::sentence_of() returns the rest as a phrase.
 #pragma once
 
 #include <cstdint>

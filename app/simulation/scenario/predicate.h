@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "app/simulation/cluster/view.h"
+#include "app/support/words/phrase.h"
 
 namespace scenario {
 
@@ -89,7 +90,7 @@ std::string print(const Predicate& predicate);
 
 // Describes the values that the predicate tests, for the message of a failed `expect`: "commit n1
 // is 3, n2 leads term 4". Never empty.
-std::string explain(const Predicate& predicate, const sim::ClusterView& view);
+words::Phrase explain(const Predicate& predicate, const sim::ClusterView& view);
 
 // Counts the messages in flight that have the predicate's type and direction.
 std::uint64_t count_in_flight(const sim::ClusterView& view, const InFlightIs& predicate);

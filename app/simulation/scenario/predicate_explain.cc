@@ -1,5 +1,6 @@
 // Describes the values that a predicate tests. A failed `expect` prints them after "but".
 #include <set>
+#include <span>
 
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/scenario/convergence_words.h"
@@ -10,6 +11,10 @@
 #include "raft/node_name.h"
 
 namespace scenario {
+
+using words::phrase;
+using words::Phrase;
+
 namespace {
 
 constexpr std::uint64_t kMostEntries = 20;
@@ -18,44 +23,52 @@ std::string name_or_none(NodeId node) {
   return node == raft::kNoNode ? "none" : raft::node_name(node);
 }
 
-std::string node_state(const sim::NodeView& node) {
-  return name_or_none(node.id) + " is " + std::string(sim::node_state_name(node.state));
+// Joins by halves, because a line can have thousands of parts, and each join nests a phrase.
+Phrase all_joined(std::span<const Phrase> clauses) {
+  if (clauses.size() < 2) return clauses.empty() ? Phrase() : clauses.front();
+  const std::size_t half = clauses.size() / 2;
+  return phrase("{1}, {2}", all_joined(clauses.first(half)), all_joined(clauses.subspan(half)));
 }
 
-std::string leaders_text(const sim::ClusterView& view) {
-  std::string out;
+// States, roles and outcomes keep the words that they have in predicates.
+Phrase node_state(const sim::NodeView& node) {
+  return phrase("{1} is {2}", name_or_none(node.id), sim::node_state_name(node.state));
+}
+
+Phrase leaders_text(const sim::ClusterView& view) {
+  std::vector<Phrase> leaders;
   for (const sim::NodeView& node : view.nodes) {
     if (node.role != sim::RoleName::kLeader) continue;
-    out += (out.empty() ? "" : ", ") + name_or_none(node.id) + " leads term " +
-           std::to_string(node.term.value);
+    leaders.push_back(phrase("{1} leads term {2}", name_or_none(node.id), node.term));
   }
-  return out.empty() ? "there is no leader" : out;
+  return leaders.empty() ? phrase("there is no leader") : all_joined(leaders);
 }
 
-std::string log_text(const sim::NodeView& node) {
-  if (node.last < node.first) return name_or_none(node.id) + " holds no entry";
-  std::string out = name_or_none(node.id) + " holds";
+Phrase log_text(const sim::NodeView& node) {
+  const std::string name = name_or_none(node.id);
+  if (node.last < node.first) return phrase("{1} holds no entry", name);
+  std::string entries;
   std::uint64_t shown = 0;
   for (raft::Index at = node.first; at <= node.last; at = raft::next_index(at)) {
-    if (++shown > kMostEntries) return out + " … up to " + std::to_string(node.last.value);
-    out += " " + std::to_string(at.value) + ":" + std::to_string(node.log->entry(at)->term.value);
+    if (++shown > kMostEntries) return phrase("{1} holds{2} … up to {3}", name, entries, node.last);
+    entries +=
+        " " + std::to_string(at.value) + ":" + std::to_string(node.log->entry(at)->term.value);
   }
-  return out;
+  return phrase("{1} holds{2}", name, entries);
 }
 
-std::string request_text(const sim::RequestView& request) {
-  std::string out =
-      "r" + std::to_string(request.id) + " is " + std::string(sim::outcome_name(request.outcome));
+Phrase request_text(const sim::RequestView& request) {
+  std::string out(sim::outcome_name(request.outcome));
   if (!request.reason.empty()) out += " " + request.reason;
   if (request.has_output) {
     out += " " + (request.output ? printed_value(*request.output) : std::string("absent"));
   }
-  return out;
+  return phrase("{1} is {2}", "r" + std::to_string(request.id), out);
 }
 
-std::string convergence_text(const sim::ClusterView& view) {
-  const std::string stopped = stopped_majority_words(view).english();
-  return (stopped.empty() ? "" : stopped + ", and ") + convergence_words(view).english();
+Phrase convergence_text(const sim::ClusterView& view) {
+  const Phrase stopped = stopped_majority_words(view), rest = convergence_words(view);
+  return stopped.empty() ? rest : phrase("{1}, and {2}", stopped, rest);
 }
 
 // Describes each simple predicate. For `and` and `or`, it joins the descriptions without
@@ -65,80 +78,79 @@ struct Explainer {
 
   // Calls `say` with the node, or reports that the node does not exist.
   template <class Say>
-  std::string of(NodeId id, Say say) const {
+  Phrase of(NodeId id, Say say) const {
     const sim::NodeView* node = view.node(id);
-    return node ? say(*node) : "there is no " + name_or_none(id);
+    return node ? say(*node) : phrase("there is no {1}", name_or_none(id));
   }
 
-  std::string operator()(const LeaderIs&) const { return leaders_text(view); }
-  std::string operator()(const NoLeader&) const { return leaders_text(view); }
-  std::string operator()(const RoleIs& p) const {
+  Phrase operator()(const LeaderIs&) const { return leaders_text(view); }
+  Phrase operator()(const NoLeader&) const { return leaders_text(view); }
+  Phrase operator()(const RoleIs& p) const {
     return of(p.node, [](const sim::NodeView& node) {
-      return "the role of " + name_or_none(node.id) + " is " +
-             std::string(sim::role_name(node.role));
+      return phrase("the role of {1} is {2}", name_or_none(node.id), sim::role_name(node.role));
     });
   }
-  std::string operator()(const IsUp& p) const { return of(p.node, node_state); }
-  std::string operator()(const IsHalted& p) const { return of(p.node, node_state); }
-  std::string operator()(const NumberIs& p) const {
+  Phrase operator()(const IsUp& p) const { return of(p.node, node_state); }
+  Phrase operator()(const IsHalted& p) const { return of(p.node, node_state); }
+  Phrase operator()(const NumberIs& p) const {
     return of(p.node, [&](const sim::NodeView& node) {
-      return std::string(number_text(p.number)) + " of " + name_or_none(node.id) + " is " +
-             std::to_string(number_of(node, p.number));
+      return phrase("{1} of {2} is {3}", number_text(p.number), name_or_none(node.id),
+                    number_of(node, p.number));
     });
   }
-  std::string operator()(const VoteIs& p) const {
+  Phrase operator()(const VoteIs& p) const {
     return of(p.node, [](const sim::NodeView& node) {
-      return "the vote of " + name_or_none(node.id) + " is " + name_or_none(node.vote);
+      return phrase("the vote of {1} is {2}", name_or_none(node.id), name_or_none(node.vote));
     });
   }
-  std::string operator()(const LogIs& p) const { return of(p.node, log_text); }
-  std::string operator()(const ValueIs& p) const {
+  Phrase operator()(const LogIs& p) const { return of(p.node, log_text); }
+  Phrase operator()(const ValueIs& p) const {
     return of(p.node, [&](const sim::NodeView& node) {
       const auto row = node.rows->find(p.key);
-      return printed_value(p.key) + " on " + name_or_none(node.id) + " is " +
-             (row == node.rows->end() ? std::string("absent") : printed_value(row->second.value));
+      return phrase(
+          "{1} on {2} is {3}", printed_value(p.key), name_or_none(node.id),
+          row == node.rows->end() ? std::string("absent") : printed_value(row->second.value));
     });
   }
-  std::string operator()(const ResultIs& p) const {
+  Phrase operator()(const ResultIs& p) const {
     for (const sim::RequestView& request : view.requests) {
       if (request.id == p.request) return request_text(request);
     }
-    return "there is no request r" + std::to_string(p.request);
+    return phrase("there is no request r{1}", p.request);
   }
-  std::string operator()(const InFlightIs& p) const {
-    return std::to_string(count_in_flight(view, p)) + " " + p.type + " " + print(p.from) + "->" +
-           print(p.to) + " in flight";
+  Phrase operator()(const InFlightIs& p) const {
+    return phrase("{1} {2} {3}->{4} in flight", count_in_flight(view, p), p.type, print(p.from),
+                  print(p.to));
   }
-  std::string operator()(const ProgressIs& p) const { return progress(p.leader, p.follower); }
-  std::string operator()(const MatchIs& p) const { return progress(p.leader, p.follower); }
-  std::string operator()(const SnapshotsAre& p) const {
+  Phrase operator()(const ProgressIs& p) const { return progress(p.leader, p.follower); }
+  Phrase operator()(const MatchIs& p) const { return progress(p.leader, p.follower); }
+  Phrase operator()(const SnapshotsAre& p) const {
     const std::uint64_t begun = snapshots_begun(view, p.from, p.to);
-    return std::to_string(begun) + (begun == 1 ? " transfer was" : " transfers were") +
-           " begun there";
+    return begun == 1 ? phrase("1 transfer was begun there")
+                      : phrase("{1} transfers were begun there", begun);
   }
-  std::string operator()(const DisksAre& p) const {
+  Phrase operator()(const DisksAre& p) const {
     const std::uint64_t disks = count_disks(view, p.index, p.term);
-    return "it is on " + std::to_string(disks) + (disks == 1 ? " disk" : " disks");
+    return disks == 1 ? phrase("it is on 1 disk") : phrase("it is on {1} disks", disks);
   }
-  std::string operator()(const IsCommitted& p) const {
+  Phrase operator()(const IsCommitted& p) const {
     const raft::Term term = analysis::committed_term(view, p.index);
-    const std::string place = "index " + std::to_string(p.index.value);
     return term.value == 0
-               ? "nothing is committed at " + place
-               : "an entry of term " + std::to_string(term.value) + " is committed at " + place;
+               ? phrase("nothing is committed at index {1}", p.index)
+               : phrase("an entry of term {1} is committed at index {2}", term, p.index);
   }
-  std::string operator()(const PeersAre& p) const {
-    return view.node(p.node) == nullptr ? "there is no such node"
-                                        : "it reaches " + std::to_string(count_peers(view, p.node));
+  Phrase operator()(const PeersAre& p) const {
+    return view.node(p.node) == nullptr ? phrase("there is no such node")
+                                        : phrase("it reaches {1}", count_peers(view, p.node));
   }
-  std::string operator()(const VotersAre&) const {
+  Phrase operator()(const VotersAre&) const {
     const raft::ConfState* config = view.members();
-    return config ? "they are " + print(Predicate{VotersAre{config->voters}}).substr(9)
-                  : "there is no node";
+    return config ? phrase("they are {1}", print(Predicate{VotersAre{config->voters}}).substr(9))
+                  : phrase("there is no node");
   }
-  std::string operator()(const Converged&) const { return convergence_text(view); }
-  std::string operator()(const Not& p) const { return explain(*p.operand, view); }
-  std::string operator()(const And& p) const {
+  Phrase operator()(const Converged&) const { return convergence_text(view); }
+  Phrase operator()(const Not& p) const { return explain(*p.operand, view); }
+  Phrase operator()(const And& p) const {
     // Describe only the operands that are false.
     std::vector<PredicatePtr> failing;
     for (const PredicatePtr& operand : p.operands) {
@@ -146,36 +158,38 @@ struct Explainer {
     }
     return joined(failing.empty() ? p.operands : failing);
   }
-  std::string operator()(const Or& p) const { return joined(p.operands); }
+  Phrase operator()(const Or& p) const { return joined(p.operands); }
 
  private:
-  std::string progress(NodeId leader, NodeId follower) const {
+  Phrase progress(NodeId leader, NodeId follower) const {
     return of(leader, [&](const sim::NodeView& node) {
       for (const sim::ProgressView& known : node.progress) {
         if (known.node != follower) continue;
         ProgressIs state{leader, follower, known.progress.state};
-        return print(Predicate{state}) + " and its match is " +
-               std::to_string(known.progress.match.value);
+        return phrase("{1} and its match is {2}", print(Predicate{state}), known.progress.match);
       }
-      return name_or_none(leader) + " keeps no progress of " + name_or_none(follower) +
-             (node.role == sim::RoleName::kLeader ? "" : ", since it does not lead");
+      const Phrase none =
+          phrase("{1} keeps no progress of {2}", name_or_none(leader), name_or_none(follower));
+      return node.role == sim::RoleName::kLeader ? none
+                                                 : phrase("{1}, since it does not lead", none);
     });
   }
 
-  std::string joined(const std::vector<PredicatePtr>& operands) const {
+  Phrase joined(const std::vector<PredicatePtr>& operands) const {
     std::set<std::string> seen;
-    std::string out;
+
+    std::vector<Phrase> parts;
     for (const PredicatePtr& operand : operands) {
-      const std::string part = explain(*operand, view);
-      if (seen.insert(part).second) out += (out.empty() ? "" : ", ") + part;
+      Phrase part = explain(*operand, view);
+      if (seen.insert(part.english()).second) parts.push_back(std::move(part));
     }
-    return out;
+    return all_joined(parts);
   }
 };
 
 }  // namespace
 
-std::string explain(const Predicate& predicate, const sim::ClusterView& view) {
+Phrase explain(const Predicate& predicate, const sim::ClusterView& view) {
   return std::visit(Explainer{view}, predicate.what);
 }
 

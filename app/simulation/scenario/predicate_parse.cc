@@ -39,7 +39,7 @@ class PredicateParser {
 
   Predicate parse_not() {
     if (depth_ >= kMaxDepth) {
-      c_.fail_at(c_.column(), "more than 100 levels of not and parentheses");
+      c_.fail_at(c_.column(), phrase("more than 100 levels of not and parentheses"));
       return Predicate{Converged{}};
     }
     ++depth_;
@@ -48,7 +48,9 @@ class PredicateParser {
       out = Predicate{Not{std::make_shared<const Predicate>(parse_not())}};
     } else if (c_.take(TokenKind::kOpenParen)) {
       out = parse_or();
-      c_.expect(TokenKind::kCloseParen, "and, or, or a closing parenthesis");
+      if (!c_.take(TokenKind::kCloseParen))
+        c_.fail_here(phrase("and, or, or a closing parenthesis"),
+                     phrase("“and”, “or” or a closing parenthesis"));
     } else {
       out = parse_leaf();
     }
@@ -60,35 +62,42 @@ class PredicateParser {
     if (c_.take("leader")) return parse_leader();
     if (c_.take("no", "leader")) return Predicate{NoLeader{}};
     if (c_.take("role")) return parse_role();
-    if (c_.take("up")) return Predicate{IsUp{c_.node("a node")}};
-    if (c_.take("halted")) return Predicate{IsHalted{c_.node("a node")}};
+    if (c_.take("up")) return Predicate{IsUp{any_node()}};
+    if (c_.take("halted")) return Predicate{IsHalted{any_node()}};
     if (c_.take("vote")) return parse_vote();
     if (c_.take("log")) return parse_log();
     if (c_.take("value")) return parse_value();
     if (c_.take("result")) return parse_result();
     if (c_.take("in-flight")) return parse_in_flight();
     if (c_.take("progress")) return parse_progress();
-    if (c_.take("match")) return compared(MatchIs{c_.node("a leader"), c_.node("a follower")});
+    if (c_.take("match"))
+      return compared(MatchIs{c_.node(phrase("a leader")), c_.node(phrase("a follower"))});
     if (c_.take("disks")) return compared(with_entry(DisksAre{}));
     if (c_.take("committed")) return Predicate{with_entry(IsCommitted{})};
-    if (c_.take("peers")) return compared(PeersAre{c_.node("a node")});
+    if (c_.take("peers")) return compared(PeersAre{any_node()});
     if (c_.take("voters")) return parse_voters();
     if (c_.take("converged")) return Predicate{Converged{}};
     if (c_.take("snapshots")) return parse_snapshots();
     for (const auto& [number, word] : kNumberWords) {
-      if (c_.take(word)) return compared(NumberIs{number, c_.node("a node")});
+      if (c_.take(word)) return compared(NumberIs{number, any_node()});
     }
-    c_.fail_here(
-        "a predicate (leader, no leader, role, up, halted, term, commit, applied, first, last, "
-        "durable, length, vote, log, value, result, in-flight, progress, match, snapshots, "
-        "disks, committed, peers, voters, converged)");
+    constexpr std::string_view kAll =
+        "leader, no leader, role, up, halted, term, commit, applied, first, last, durable, length, "
+        "vote, log, value, result, in-flight, progress, match, snapshots, disks, committed, peers, "
+        "voters, converged";
+    const Phrase a_predicate = phrase("a predicate");
+    c_.fail_here(phrase("{1} ({2})", a_predicate, kAll), a_predicate);
     return {};
   }
 
-  void expect_equals() { c_.expect("=", "="); }
+  NodeId any_node() { return c_.node(phrase("a node")); }
+
+  void expect_equals() {
+    if (!c_.take("=")) c_.fail_here(Phrase::as_is("="), phrase("the sign ="));
+  }
 
   // Reads a node and the equals sign after it, such as "n1 =", and returns the node.
-  NodeId node_and_equals(std::string_view what = "a node") {
+  NodeId node_and_equals(const Phrase& what = phrase("a node")) {
     const NodeId node = c_.node(what);
     expect_equals();
     return node;
@@ -98,8 +107,8 @@ class PredicateParser {
   template <class Compared>
   Predicate compared(Compared out) {
     out.comparison =
-        c_.accept(value_named(kComparisonWords, c_.next_word()), "=, !=, <, <=, > or >=");
-    out.value = c_.number("a number", 0, UINT64_MAX);
+        c_.accept(value_named(kComparisonWords, c_.next_word()), phrase("=, !=, <, <=, > or >="));
+    out.value = c_.number(phrase("a number"), 0, UINT64_MAX);
     return Predicate{std::move(out)};
   }
 
@@ -111,7 +120,7 @@ class PredicateParser {
     out.index = {to_number(word.substr(0, colon)).value_or(0)};
     if (colon != std::string_view::npos) out.term = {to_number(word.substr(colon + 1)).value_or(0)};
     if (out.index.value == 0 || (colon != std::string_view::npos && out.term.value == 0)) {
-      c_.fail_here("an entry, such as 4 or 4:2 (index and term)");
+      c_.fail_here(phrase("an entry, such as 4 or 4:2 (index and term)"));
     } else {
       c_.take_any();
     }
@@ -120,7 +129,7 @@ class PredicateParser {
 
   Predicate parse_leader() {
     if (c_.take("any")) return Predicate{LeaderIs{}};
-    return Predicate{LeaderIs{c_.node("any, or a node")}};
+    return Predicate{LeaderIs{c_.node(phrase("any, or a node"))}};
   }
 
   Predicate parse_role() {
@@ -128,13 +137,14 @@ class PredicateParser {
     for (const sim::RoleName name : kRoles) {
       if (c_.take(sim::role_name(name))) return Predicate{RoleIs{node, name}};
     }
-    c_.fail_here("follower, pre-candidate, candidate, leader, learner or none");
+    c_.fail_here(phrase("follower, pre-candidate, candidate, leader, learner or none"));
     return {};
   }
 
   Predicate parse_vote() {
     const NodeId node = node_and_equals();
-    return Predicate{VoteIs{node, c_.take("none") ? raft::kNoNode : c_.node("none, or a node")}};
+    return Predicate{
+        VoteIs{node, c_.take("none") ? raft::kNoNode : c_.node(phrase("none, or a node"))}};
   }
 
   Predicate parse_log() {
@@ -150,22 +160,23 @@ class PredicateParser {
       log.entries.push_back({{*index}, {*term}});
       c_.take_any();
     }
-    if (log.entries.empty()) c_.fail_here("empty, or INDEX:TERM such as 1:1 2:1");
+    if (log.entries.empty()) c_.fail_here(phrase("empty, or INDEX:TERM such as 1:1 2:1"));
     return Predicate{std::move(log)};
   }
 
   Predicate parse_value() {
     ValueIs value;
-    value.node = c_.node("a node");
-    value.key = c_.value("a key");
+    value.node = any_node();
+    value.key = c_.value(phrase("a key"));
     expect_equals();
-    if (!c_.take("absent")) value.value = c_.value("absent, or a value");
+    if (!c_.take("absent")) value.value = c_.value(phrase("absent, or a value"));
     return Predicate{std::move(value)};
   }
 
   Predicate parse_result() {
     ResultIs result;
-    result.request = c_.accept(to_numbered('r', c_.next_word()), "a request, such as r1,");
+    result.request =
+        c_.accept(to_numbered('r', c_.next_word()), with_comma(phrase("a request, such as r1")));
     expect_equals();
     for (const sim::Outcome outcome : kOutcomes) {
       if (!c_.take(sim::outcome_name(outcome))) continue;
@@ -174,7 +185,7 @@ class PredicateParser {
       if (outcome == sim::Outcome::kRefused) result.reason = parse_refusal();
       return Predicate{std::move(result)};
     }
-    c_.fail_here("pending, ok, refused, dropped or unknown");
+    c_.fail_here(phrase("pending, ok, refused, dropped or unknown"));
     return {};
   }
 
@@ -186,35 +197,36 @@ class PredicateParser {
     if (c_.take("absent")) return AbsentOutput{};
     if (c_.take("true")) return true;
     if (c_.take("false")) return false;
-    return c_.value("a value, absent, true or false");
+    return c_.value(phrase("a value, absent, true or false"));
   }
 
   std::string parse_refusal() {
     for (const std::string_view reason : kRefusalWords) {
       if (c_.take(reason)) return std::string(reason);
     }
-    c_.fail_here("not-leader, stale-command, epoch-not-match, store-not-match or too-large");
+    c_.fail_here(
+        phrase("not-leader, stale-command, epoch-not-match, store-not-match or too-large"));
     return {};
   }
 
   Predicate parse_in_flight() {
-    std::string type = c_.message_type("one of");
+    std::string type = c_.message_type(phrase("one of"));
     const DirectedLink link = read_arrow(c_);
     return compared(InFlightIs{std::move(type), link.from, link.to});
   }
 
   Predicate parse_progress() {
-    ProgressIs out{c_.node("a leader"), node_and_equals("a follower")};
-    out.state =
-        c_.accept(value_named(kProgressWords, c_.next_word()), "probe, replicate or snapshot");
+    ProgressIs out{c_.node(phrase("a leader")), node_and_equals(phrase("a follower"))};
+    out.state = c_.accept(value_named(kProgressWords, c_.next_word()),
+                          phrase("probe, replicate or snapshot"));
     return Predicate{out};
   }
 
   Predicate parse_snapshots() {
     const std::uint64_t column = c_.column();
-    const DirectedLink link = c_.link("a directed link, such as n1->n3 (or *)");
+    const DirectedLink link = c_.link(phrase("a directed link, such as n1->n3 (or *)"));
     if (link.from.client != 0 || link.to.client != 0) {
-      c_.fail_at(column, "a snapshot goes from a node to a node, as in n1->n3");
+      c_.fail_at(column, phrase("a snapshot goes from a node to a node, as in n1->n3"));
     }
     return compared(SnapshotsAre{link.from.node, link.to.node});
   }
@@ -222,12 +234,12 @@ class PredicateParser {
   Predicate parse_voters() {
     VotersAre out;
     expect_equals();
-    c_.expect(TokenKind::kOpenBrace, "a set of nodes, such as {n1 n2 n3}");
+    c_.expect(TokenKind::kOpenBrace, phrase("a set of nodes, such as {n1 n2 n3}"));
     while (!c_.failed() && !c_.take(TokenKind::kCloseBrace)) {
       const std::uint64_t column = c_.column();
-      const NodeId node = c_.node("a node or a closing brace");
+      const NodeId node = c_.node(phrase("a node or a closing brace"));
       if (std::find(out.voters.begin(), out.voters.end(), node) != out.voters.end()) {
-        c_.fail_at(column, raft::node_name(node) + " is in the set twice");
+        c_.fail_at(column, phrase("{1} is in the set twice", raft::node_name(node)));
       }
       out.voters.push_back(node);
     }
@@ -243,16 +255,18 @@ class PredicateParser {
 
 Predicate parse_predicate_at(Cursor& cursor) { return PredicateParser(cursor).parse_or(); }
 
+void finish_predicate(Cursor& cursor) {
+  if (!cursor.at_end())
+    cursor.fail_here(phrase("and, or, or the end"), phrase("“and”, “or” or the end of the line"));
+}
+
 Result<Predicate> parse_predicate(std::string_view text) {
   const LexedLine line = lex(text);
   Cursor cursor(line);
   if (line.error) cursor.fail_at(line.error->column, line.error->message);
   Predicate predicate = parse_predicate_at(cursor);
-  if (!cursor.at_end()) cursor.fail_here("and, or, or the end");
-  if (const auto& error = cursor.error()) {
-    return Error{Code::kInvalidArgument,
-                 "column " + std::to_string(error->column) + ": " + error->message};
-  }
+  finish_predicate(cursor);
+  RAFT_TRY(cursor.status());
   return predicate;
 }
 

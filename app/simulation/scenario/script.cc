@@ -10,13 +10,18 @@
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/script_errors.h"
 #include "app/simulation/scenario/script_reader.h"
+#include "app/support/words/error.h"
 #include "raft/node_name.h"
 
 namespace scenario {
+
+using words::phrase;
+using words::Phrase;
+
 namespace {
 
-Error error_at(const Place& place, std::string_view message) {
-  return {Code::kInvalidArgument, place.text() + ": " + std::string(message)};
+Error error_at(const Place& place, const Phrase& message) {
+  return words::at_place(place.text(), words::invalid(message));
 }
 
 struct HeaderSet {
@@ -35,9 +40,9 @@ class ScriptParser {
     if (text.substr(0, 3) == kByteOrderMark) text.remove_prefix(3);
     const auto lines = static_cast<std::uint64_t>(std::count(text.begin(), text.end(), '\n'));
     if (lines > kMostScriptLines) {
-      return error_at({file_, kMostScriptLines + 1, 1},
-                      "a scenario has at most " + std::to_string(kMostScriptLines) +
-                          " lines, and this " + std::to_string(lines));
+      return error_at(
+          {file_, kMostScriptLines + 1, 1},
+          phrase("a scenario has at most {1} lines, and this {2}", kMostScriptLines, lines));
     }
     rest_ = text;
     return ok();
@@ -65,7 +70,7 @@ class ScriptParser {
 
  private:
   // During all_errors(), this notes the error and lets the parser go on.
-  Status refuse(const Place& place, const std::string& message) {
+  Status refuse(const Place& place, const Phrase& message) {
     if (!errors_) return error_at(place, message);
     errors_->push_back({place.line, message});
     return ok();
@@ -73,15 +78,15 @@ class ScriptParser {
 
   Status take_line(std::string_view line, std::uint64_t number) {
     if (line.size() > kMostScriptLineBytes) {
-      return error_at({file_, number, 1}, "the line is longer than 16 MiB");
+      return error_at({file_, number, 1}, phrase("the line is longer than 16 MiB"));
     }
     ParsedWords parsed = parse_words(line, nullptr, file_, number);
     if (parsed.error) {
-      const std::string& message = parsed.error->message;
+      const Phrase& message = parsed.error->message;
       // The lexer's errors say what to write instead.
-      const bool has_advice = message.ends_with('?') || words_of_line(line).empty();
+      const bool has_advice = parsed.error->is_question() || words_of_line(line).empty();
       return error_at({file_, number, parsed.error->column},
-                      message + (has_advice ? "" : "; try: " + offer_for(line, nullptr)));
+                      has_advice ? message : with_offer(message, line, nullptr));
     }
     for (Statement& statement : parsed.statements) RAFT_TRY(take_statement(statement));
     return ok();
@@ -135,9 +140,10 @@ class ScriptParser {
   // Checks that a header line comes before the first command, and only once.
   Status header_line(const Place& place, const std::string& word) {
     if (header_closed_) {
-      return refuse(place, word + " is a header line: put it before the first command");
+      return refuse(place, phrase("{1} is a header line: put it before the first command", word));
     }
-    if (!header_words_.insert(word).second) return refuse(place, word + " was given before");
+    if (!header_words_.insert(word).second)
+      return refuse(place, phrase("{1} was given before", word));
     return ok();
   }
 
@@ -165,9 +171,9 @@ class ScriptParser {
     }
     for (const auto& [node, line] : boots_) {
       const auto& [boot, place] = line;
-      if (script_.disk_images) RAFT_TRY(refuse(place, "boot does not go with disk-images"));
+      if (script_.disk_images) RAFT_TRY(refuse(place, phrase("boot does not go with disk-images")));
       if (const Status fits = sim::check_boot(boot, script_.config.nodes); !fits)
-        RAFT_TRY(refuse(place, fits.error().message));
+        RAFT_TRY(refuse(place, words::sentence_of(fits.error())));
       script_.config.boots.push_back(boot);
     }
     return ok();
@@ -179,9 +185,8 @@ class ScriptParser {
                       std::uint64_t last_node = 0) {
     const Status status = sim::set_option(config, set.node, set.key, set.value, last_node);
     if (status) return ok();
-    if (errors_) return refuse(place, status.error().message);
-    return error_at(
-        place, status.error().message + "; try: " + offer_for(print(sim::Command(set)), nullptr));
+    const Phrase why = words::sentence_of(status.error());
+    return refuse(place, errors_ ? why : with_offer(why, print(sim::Command(set)), nullptr));
   }
 
   std::string file_;

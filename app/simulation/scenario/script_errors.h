@@ -4,10 +4,10 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <string>
 #include <vector>
 
 #include "app/simulation/scenario/statement.h"
+#include "app/support/words/phrase.h"
 
 namespace scenario {
 
@@ -23,7 +23,7 @@ bool bears_on_other_lines(const Statement& statement);
 
 struct ScriptError {
   std::uint64_t line = 0;  // from the statement's place
-  std::string message;
+  words::Phrase message;
 };
 std::vector<ScriptError> errors_between_lines(std::vector<Statement> statements);
 

@@ -71,7 +71,7 @@ class Respeller {
   void splice(std::size_t at, std::size_t count, const std::string& text) {
     words_ = spliced(words_, at, count, text);
   }
-  void doubt(std::string_view why) {
+  void doubt(const Phrase& why) {
     if (out_.doubt.empty()) out_.doubt = why;
   }
   void strip_end(std::size_t at, const char* signs) {
@@ -100,9 +100,9 @@ class Respeller {
     // A sign at the end of a value or a text belongs to it.
     if (!is_listed(verb, "put cas append delete say bookmark")) {
       strip_end(words_.size() - 1, is_listed(verb, kRequestVerbs) ? "?" : "?.!;");
-      if (const auto phrase = usual_phrase(as_meant(line_of_words(words_)))) {
-        words_ = words_of_line(phrase->text);
-        doubt(phrase->doubt);
+      if (const auto whole = usual_phrase(as_meant(line_of_words(words_)))) {
+        words_ = words_of_line(whole->text);
+        doubt(Phrase::of_key(std::string(whole->doubt)));
       }
     }
     if (words_.size() == 2 && to_node(word(0))) std::swap(words_[0], words_[1]);  // n2 crashes
@@ -110,15 +110,15 @@ class Respeller {
       splice(0, 2, word(1) == "for" && to_duration(word(2)) ? "tick" : "until");
     if (words_.empty()) return;
     if (word(0).find('=') != kNowhere || word(1) == "=" || is_option_name(word(0))) {
-      doubt("expected a command");
+      doubt(phrase("expected a command"));
       splice(0, 0, word(0).find("+=") != kNowhere ? "append" : "set");
     }
     if (verb_is("timeout") && to_number(word(1))) {
-      doubt("a number can be a node or a time here");
+      doubt(phrase("a number can be a node or a time here"));
       splice(0, 1, "set election-tick");
     }
     const UsualWords usual = usual_verb(with_each_replaced(word(0), "_", "-"));
-    doubt(usual.doubt);
+    doubt(Phrase::of_key(std::string(usual.doubt)));
     other_verb_ = usual.text != word(0);
     splice(0, 1, usual.text);
   }
@@ -133,13 +133,12 @@ class Respeller {
     if (verb_is("cut mend heal isolate reconnect hold release link drop")) return read_link();
     if (verb_is("tick step")) return read_count();
     if (verb_is("compact") && words_.size() == 2 && to_number(word(1))) {
-      doubt("this can mean an entry (compact to " + word(1) + ") or a node (compact n" + word(1) +
-            ")");
+      doubt(phrase("this can mean an entry (compact to {1}) or a node (compact n{1})", word(1)));
       splice(1, 0, "to");
     }
     if (verb_is("transfer")) splice(1, words_.size(), plain_rest(1, "from to"));
     if (verb_is("transfer") && words_.size() == 3) {
-      doubt("name only the node that shall lead");
+      doubt(phrase("name only the node that shall lead"));
       splice(1, 1, "");
     }
     if (verb_is("mistake")) {
@@ -153,7 +152,7 @@ class Respeller {
     if (view_ != nullptr && words_.size() == 1 && verb_is("restart resume") &&
         std::none_of(view_->nodes.begin(), view_->nodes.end(),
                      [this](const sim::NodeView& node) { return applies_to(word(0), node); }))
-      doubt(verb_is("restart") ? "no node is down" : "no node is paused");
+      doubt(verb_is("restart") ? phrase("no node is down") : phrase("no node is paused"));
     splice(1, words_.size(), plain_rest(1, word(1) == "at" || word(1) == "on" ? word(1) : ""));
     add_line_for_each_node(1, verb_is("clock timer") ? 1 : 0);
   }
@@ -169,7 +168,7 @@ class Respeller {
     const std::size_t middle = pair.find(sign);
     if (middle == kNowhere || middle == 0) return;
     const std::string value = pair.substr(middle + 1);
-    if (value.find(sign) != kNowhere) doubt("it is not clear where the key ends");
+    if (value.find(sign) != kNowhere) doubt(phrase("it is not clear where the key ends"));
     splice(at, 1,
            pair.substr(0, middle) + " " + (value.starts_with('#') ? in_quotes(value) : value));
   }
@@ -184,7 +183,7 @@ class Respeller {
     std::string card = words_[1];
     const std::size_t plus = card.find("+="), arrow = card.find("→"), colon = card.find(':');
     if (verb_is("put append") && plus != kNowhere) {
-      if (verb_is("put")) doubt("put replaces a value, and append adds to it");
+      if (verb_is("put")) doubt(phrase("put replaces a value, and append adds to it"));
       splice(0, 2, "append " + card.erase(plus + 1, 1));
     } else if (verb_is("cas") && arrow != kNowhere && colon < arrow && colon == card.rfind(':')) {
       splice(1, 1, with_each_replaced(card.replace(colon, 1, "="), "→", " "));
@@ -199,7 +198,7 @@ class Respeller {
         to_node(word(at)) || is_listed(word(at), "leader follower followers all");
     const bool names_mode = verb_is("get") && is_listed(first, "index log lease local");
     if (!other_verb_ || (at == 1 && !names_node && !names_mode)) return;
-    doubt("expected a key; if " + first + " is one, put it in quotes");
+    doubt(phrase("expected a key; if {1} is one, put it in quotes", first));
     if (!names_node && !names_mode) return splice(1, 1, "");
     std::string rest = line_of_words(words_, at + 1);
     if (first == "index" && to_node_loosely(word(2))) return splice(0, 2, "read-index");
@@ -213,11 +212,11 @@ class Respeller {
     const std::string key = words_[1];
     const std::size_t end = std::min(key.find_first_of(",="), key.find_last_not_of(":+-*!<>") + 1);
     if (key.front() != '"' && end < key.size()) {
-      doubt("it is not clear where the key ends; put it in quotes");
+      doubt(phrase("it is not clear where the key ends; put it in quotes"));
       splice(1, 1, key.substr(0, end));
     }
     if (verb_is("put append") && word(2).starts_with('=')) {
-      doubt("it is not clear where the value begins; put it in quotes");
+      doubt(phrase("it is not clear where the value begins; put it in quotes"));
       splice(2, 1, words_[2].substr(1));
     }
   }
@@ -237,14 +236,15 @@ class Respeller {
     doubt_stray_signs();
     if (verb_is("cas scan") && word(options - 1) == "to" && words_.size() > options)
       splice(options - 1, 1, "");
-    if (verb_is("cas") && word(2).ends_with(',')) doubt("a comma would be part of the old value");
+    if (verb_is("cas") && word(2).ends_with(','))
+      doubt(phrase("a comma would be part of the old value"));
     for (std::size_t at = options; at < words_.size(); ++at) {
       if (is_listed(word(at), "index log lease local")) splice(at, 1, "read=" + word(at));
     }
     for (std::size_t at = options; at + 1 < words_.size(); ++at) {
       if (!is_listed(word(at), "via to from at on through")) continue;
       if (word(at) != "via" && to_number(word(at + 1)))
-        doubt(word(at + 1) + " can be a node or a value");
+        doubt(phrase("{1} can be a node or a value", word(at + 1)));
       splice(at, words_.size(), "via" + plain_rest(at + 1));
       return add_line_for_each_node(at + 1, 0);
     }
@@ -319,12 +319,12 @@ class Respeller {
     // A missing brace may be a line that is not finished.
     if (std::count(words_.begin(), words_.end(), "{") !=
         std::count(words_.begin(), words_.end(), "}"))
-      doubt("expected a } for each {");
+      doubt(phrase("expected a } for each {"));
     const LineWords written = words_;
     splice(1, words_.size(), text);
     const LineWords rest = words_of_line(plain_rest(1) + " |");
     if (!has_groups && rest.size() > 2)
-      doubt("it is not clear which nodes stay together: put each group in braces");
+      doubt(phrase("it is not clear which nodes stay together: put each group in braces"));
     std::string groups, group;
     for (const std::string& one : rest) {
       if (is_listed(one, "rest others") && group.empty()) continue;
@@ -339,11 +339,11 @@ class Respeller {
   }
 
   void read_members() {
-    if (to_number(word(1).substr(0, 1))) doubt("a number can be a node or a key here");
+    if (to_number(word(1).substr(0, 1))) doubt(phrase("a number can be a node or a key here"));
     std::string line = "change";
     for (const std::string& one : words_of_line(plain_rest(1))) {
       if (nodes_named(one).empty() && !is_listed(one, "node another a")) {
-        doubt("add and remove take nodes; put and delete take keys");
+        doubt(phrase("add and remove take nodes; put and delete take keys"));
         splice(0, 1, verb_is("add") ? "put" : "delete");
         return read_request();
       }
@@ -359,7 +359,7 @@ class Respeller {
     splice(1, words_.size(), with_each_replaced(text, " - ", "-"));
     const bool directed = word(1).find("->") != kNowhere;
     if (verb_is("drop") && directed) {
-      doubt("drop loses one message, and cut loses all messages on a link");
+      doubt(phrase("drop loses one message, and cut loses all messages on a link"));
       splice(0, 1, "cut");
     }
     if (verb_is("hold release link drop")) return;
@@ -379,10 +379,10 @@ class Respeller {
       return;
     }
     if (words_.size() == 3 && !takes_links && line_.find(',') == kNowhere)
-      return doubt(
-          "this can mean one link or two nodes: write n1-n2 for a link, and n1, n2 for nodes");
+      return doubt(phrase(
+          "this can mean one link or two nodes: write n1-n2 for a link, and n1, n2 for nodes"));
     if (words_.size() == 1 || (takes_links && words_.size() > 2)) return;
-    if (takes_links && cuts) doubt("a link has two ends; * stands for all other nodes");
+    if (takes_links && cuts) doubt(phrase("a link has two ends; * stands for all other nodes"));
     words_.emplace_back("*");
     add_line_for_each_node(1, 1);
   }
@@ -397,7 +397,8 @@ class Respeller {
 
   void note_leader() {
     out_.needs_cluster = view_ == nullptr;
-    if (view_ != nullptr && view_->leader == raft::kNoNode) doubt("no node leads now: name a node");
+    if (view_ != nullptr && view_->leader == raft::kNoNode)
+      doubt(phrase("no node leads now: name a node"));
   }
 
   // Returns no node if the word is not about nodes.
@@ -408,7 +409,7 @@ class Respeller {
       return {leader_name()};
     }
     if (!is_listed(name, "all everyone * followers follower")) return {};
-    if (name == "follower") doubt("it is not clear which follower is meant");
+    if (name == "follower") doubt(phrase("it is not clear which follower is meant"));
     out_.needs_cluster = view_ == nullptr;
     if (view_ == nullptr) return {verb_is("partition") ? "n9" : "n1"};
     LineWords nodes;
@@ -418,7 +419,7 @@ class Respeller {
         nodes.push_back(raft::node_name(node.id));
     }
     if (!nodes.empty()) return nodes;
-    doubt(word(0) + " applies to no node now");
+    doubt(phrase("{1} applies to no node now", word(0)));
     return {"n1"};
   }
 
@@ -431,7 +432,7 @@ class Respeller {
       if (named.empty()) break;
       // `followers 2 3` may be meant as only these two.
       if (end > at && is_listed(word(end - 1), "all followers"))
-        doubt("write either " + word(end - 1) + " or the names of nodes");
+        doubt(phrase("write either {1} or the names of nodes", word(end - 1)));
       for (const std::string& node : named) {
         if (std::count(nodes.begin(), nodes.end(), node) == 0) nodes.push_back(node);
       }
@@ -442,9 +443,9 @@ class Respeller {
       if (view_ == nullptr || nodes.size() == 1) continue;
       const sim::NodeView* const found = view_->node(*to_node(node));
       if (found == nullptr) {
-        doubt("there is no node " + node);
+        doubt(phrase("there is no node {1}", node));
       } else if (!applies_to(word(0), *found)) {
-        doubt(word(0) + " does not apply to " + node + " now");
+        doubt(phrase("{1} does not apply to {2} now", word(0), node));
       }
     }
   }
@@ -500,7 +501,7 @@ class Respeller {
   void add_line(LineWords words) {
     while (mend_wrong_word(words)) {
     }
-    if (words.empty()) doubt("the line is too long");
+    if (words.empty()) doubt(phrase("the line is too long"));
     out_.lines.push_back(line_of_words(words));
   }
 

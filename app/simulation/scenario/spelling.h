@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/simulation/cluster/view.h"
+#include "app/support/words/phrase.h"
 
 namespace scenario {
 
@@ -15,7 +16,7 @@ struct Spelling {
   // of the line.
   std::vector<std::string> lines;
   // If not empty, the line must be refused for this reason, and `lines` are only a likely meaning.
-  std::string doubt;
+  words::Phrase doubt;
   bool needs_cluster = false;  // it has `leader` or `all`, but there is no view to look them up in
 };
 // `view` may be null.

@@ -11,6 +11,8 @@ namespace scenario {
 
 // Reads a predicate. Stops at the first token that cannot belong to it, such as `within` or `for`.
 Predicate parse_predicate_at(Cursor& cursor);
+// Fails if the line goes on after a predicate.
+void finish_predicate(Cursor& cursor);
 
 inline std::string ratio_text(const sim::Ratio& ratio) {
   return std::to_string(ratio.numerator) + "/" + std::to_string(ratio.denominator);

@@ -20,12 +20,12 @@ std::vector<raft::Term> read_drawn_log(Cursor& c, const Option& option) {
     const std::size_t end = std::min(text.find(',', at), text.size());
     const auto term = to_number_up_to(text.substr(at, end - at), sim::kHighestBootTerm);
     if (term.value_or(0) == 0) {
-      c.fail_at(option.value_column + at, "expected a term from 1 to " +
-                                              std::to_string(sim::kHighestBootTerm) +
-                                              ", as in log=1,1,4 without blanks");
+      c.fail_at(option.value_column + at,
+                phrase("expected a term from 1 to {1}, as in log=1,1,4 without blanks",
+                       sim::kHighestBootTerm));
     } else if (log.size() == sim::kMostBootEntries) {
       c.fail_at(option.value_column + at,
-                "a drawn log has at most " + std::to_string(sim::kMostBootEntries) + " entries");
+                phrase("a drawn log has at most {1} entries", sim::kMostBootEntries));
     }
     log.push_back({term.value_or(0)});
     at = end + 1;
@@ -36,27 +36,28 @@ std::vector<raft::Term> read_drawn_log(Cursor& c, const Option& option) {
 }  // namespace
 
 sim::Boot read_boot(Cursor& c) {
-  sim::Boot boot{c.node("the node that boots")};
+  sim::Boot boot{c.node(phrase("the node that boots"))};
   std::set<std::string> given;
   while (const auto option = c.option()) {
     if (!given.insert(option->name).second) {
-      c.fail_at(option->column, option->name + "= was given before");
+      c.fail_at(option->column, phrase("{1} was given before", option->name + "="));
     } else if (option->name == "log") {
       boot.log = read_drawn_log(c, *option);
     } else if (option->name == "term") {
       boot.term = {c.option_value(*option, to_number_up_to(option->value, sim::kHighestBootTerm),
-                                  "a term from 0 to " + std::to_string(sim::kHighestBootTerm))};
+                                  phrase("a term from 0 to {1}", sim::kHighestBootTerm))};
     } else if (option->name == "vote") {
       boot.vote = option->value == "none" ? raft::kNoNode
                                           : c.option_value(*option, to_node(option->value),
-                                                           "a node such as n5, or none");
+                                                           phrase("a node such as n5, or none"));
     } else if (option->name == "commit") {
-      boot.commit = {c.option_value(*option, to_number(option->value), "an index")};
+      boot.commit = {c.option_value(*option, to_number(option->value), phrase("an index"))};
     } else {
-      c.fail_at(option->column, "expected log=, term=, vote= or commit=");
+      c.fail_at(option->column, phrase("expected log=, term=, vote= or commit="));
     }
   }
-  if (!given.contains("log")) c.fail_here("the terms of its entries, such as log=1,1,4 or log=,");
+  if (!given.contains("log"))
+    c.fail_here(with_comma(phrase("the terms of its entries, such as log=1,1,4 or log=")));
   return boot;
 }
 

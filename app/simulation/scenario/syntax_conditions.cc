@@ -8,7 +8,8 @@ namespace {
 // Reads the name of a property after `expect [first] violation`.
 What parse_violation(Cursor& c, bool first) {
   const std::uint64_t column = c.column();
-  const std::string name = c.word("the name of a property, such as election-safety,");
+  const std::string name =
+      c.word(with_comma(phrase("the name of a property, such as election-safety")));
   const auto property = check::property_of(name);
   if (!property) {
     std::vector<std::string_view> names;
@@ -17,8 +18,8 @@ What parse_violation(Cursor& c, bool first) {
     }
     const std::string_view near = nearest_word(name, names);
     c.fail_at(column, near.empty()
-                          ? "expected the name of a property, such as election-safety"
-                          : "expected a property; did you mean " + std::string(near) + "?");
+                          ? phrase("expected the name of a property, such as election-safety")
+                          : phrase("expected a property; did you mean {1}?", near));
   }
   return ExpectViolation{property.value_or(check::Property::kElectionSafety), first};
 }
@@ -28,8 +29,9 @@ What parse_violation(Cursor& c, bool first) {
 // Reads the arguments in a line such as `never leader any for 30`.
 Never read_never(Cursor& c) {
   Predicate predicate = parse_predicate_at(c);
-  c.expect("for", "and, or, or for N");
-  return {std::move(predicate), c.duration("a time")};
+  if (!c.take("for"))
+    c.fail_here(phrase("and, or, or for N"), phrase("“and”, “or” or a time, as in “for 10”"));
+  return {std::move(predicate), c.duration(phrase("a time"))};
 }
 
 std::string print_never(const Never& never) {
@@ -41,12 +43,13 @@ Until read_until(Cursor& c) {
   const std::uint64_t column = c.column();
   Until until{parse_predicate_at(c)};
   if (const auto why = why_never(until.predicate, true)) {
-    c.fail_at(column, "this can never be true: " + *why);
+    c.fail_at(column, phrase("this can never be true: {1}", *why));
   }
   if (c.take("within")) {
-    until.within = c.duration("a time");
+    until.within = c.duration(phrase("a time"));
   } else if (!c.at_end()) {
-    c.fail_here("and, or, within N or the end");
+    c.fail_here(phrase("and, or, within N or the end"),
+                phrase("“and”, “or”, “within” or the end of the line"));
   }
   return until;
 }
@@ -63,7 +66,7 @@ What read_expect(Cursor& c) {
   if (c.take("linearizable")) return ExpectLinearizable{};
   if (c.take("no", "violations")) return ExpectNoViolations{};
   Expect expect{parse_predicate_at(c)};
-  if (!c.at_end()) c.fail_here("and, or, or the end");
+  finish_predicate(c);
   return expect;
 }
 

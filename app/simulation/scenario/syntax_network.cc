@@ -18,7 +18,7 @@ sim::MessageSelector parse_selector(Cursor& c) {
     c.take_any();
     return selector;
   }
-  selector.type = c.message_type("a message such as m12, or one of");
+  selector.type = c.message_type(phrase("a message such as m12, or one of"));
   const DirectedLink link = read_arrow(c);
   selector.from = link.from;
   selector.to = link.to;
@@ -29,20 +29,21 @@ void take_nth(Cursor& c, sim::MessageSelector& selector) {
   const auto option = selector.id == 0 ? c.option() : std::nullopt;
   if (option) {
     const auto nth = option->name == "nth" ? to_positive(option->value) : std::nullopt;
-    if (!nth) c.fail_at(option->column, "expected nth=K with K from 1");
+    if (!nth) c.fail_at(option->column, phrase("expected nth=K with K from 1"));
     selector.nth = nth.value_or(1);
   }
 }
 
 void parse_link_option(Cursor& c, sim::SetLink& command, const Option& option) {
   if (option.name == "delay") {
-    command.delay =
-        c.option_value(option, to_range(option.value), "a delay in ticks, such as delay=0.2..0.8");
+    command.delay = c.option_value(option, to_range(option.value),
+                                   phrase("a delay in ticks, such as delay=0.2..0.8"));
   } else if (option.name == "loss" || option.name == "dup") {
-    (option.name == "loss" ? command.loss : command.duplicate) = c.option_value(
-        option, to_share(option.value), "a ratio from 0 to 1, such as " + option.name + "=1/10");
+    (option.name == "loss" ? command.loss : command.duplicate) =
+        c.option_value(option, to_share(option.value),
+                       phrase("a ratio from 0 to 1, such as {1}", option.name + "=1/10"));
   } else {
-    c.fail_at(option.column, "expected delay=A..B, loss=N/M or dup=N/M");
+    c.fail_at(option.column, phrase("expected delay=A..B, loss=N/M or dup=N/M"));
   }
 }
 
@@ -57,7 +58,7 @@ std::string nth_text(const sim::MessageSelector& s) {
 }  // namespace
 
 DirectedLink read_arrow(Cursor& c) {
-  return c.link("a directed link, such as n1->n2 (or c1, or *)");
+  return c.link(phrase("a directed link, such as n1->n2 (or c1, or *)"));
 }
 
 std::string print_arrow(const DirectedLink& link) {
@@ -71,8 +72,8 @@ sim::Cut read_cut(Cursor& c) {
     return {link.from, link.to, false};
   }
   const sim::Endpoint from =
-      c.endpoint("a directed link such as n1->n2, or the first of two nodes,");
-  return {from, c.endpoint("a node n1 to n9, a client c1.. or *"), true};
+      c.endpoint(with_comma(phrase("a directed link such as n1->n2, or the first of two nodes")));
+  return {from, c.endpoint(phrase("a node n1 to n9, a client c1.. or *")), true};
 }
 
 std::string print_cut(const sim::Cut& cut) {
@@ -92,13 +93,13 @@ sim::Partition read_partition(Cursor& c) {
   sim::Partition command;
   std::vector<raft::NodeId> seen;
   do {
-    c.expect(TokenKind::kOpenBrace, "a group of nodes, such as {n1 n2}");
+    c.expect(TokenKind::kOpenBrace, phrase("a group of nodes, such as {n1 n2}"));
     std::vector<raft::NodeId> group;
     do {
       const std::uint64_t column = c.column();
-      const raft::NodeId node = c.node("a node of the group");
+      const raft::NodeId node = c.node(phrase("a node of the group"));
       if (std::find(seen.begin(), seen.end(), node) != seen.end()) {
-        c.fail_at(column, raft::node_name(node) + " stands in two places");
+        c.fail_at(column, phrase("{1} stands in two places", raft::node_name(node)));
       }
       seen.push_back(node);
       group.push_back(node);
@@ -122,7 +123,7 @@ std::string print_partition(const sim::Partition& command) {
 // Reads the arguments in a line such as `links only n1-n2 n2-n3`.
 sim::LinksOnly read_links(Cursor& c) {
   sim::LinksOnly command;
-  c.expect("only", "the word only");
+  c.expect("only", phrase("the word only"));
   do {
     const std::string_view text = c.next_word();
     const std::size_t dash = text.find('-');
@@ -130,7 +131,7 @@ sim::LinksOnly read_links(Cursor& c) {
     const auto first = split ? to_node(text.substr(0, dash)) : std::nullopt;
     const auto second = split ? to_node(text.substr(dash + 1)) : std::nullopt;
     if (!first || !second || *first == *second) {
-      c.fail_here("a pair of nodes, such as n1-n2,");
+      c.fail_here(with_comma(phrase("a pair of nodes, such as n1-n2")));
     } else {
       command.links.emplace_back(*first, *second);
       c.take_any();
@@ -155,7 +156,7 @@ sim::SetLink read_link(Cursor& c) {
   do {
     const auto option = c.option();
     if (!option) {
-      c.fail_here("delay=A..B, loss=N/M or dup=N/M");
+      c.fail_here(phrase("delay=A..B, loss=N/M or dup=N/M"));
     } else {
       parse_link_option(c, command, *option);
     }
@@ -177,10 +178,10 @@ std::string print_link(const sim::SetLink& command) {
 // Reads the preset's name in a line such as `network wan`.
 sim::SetNetwork read_network(Cursor& c) {
   const std::uint64_t column = c.column();
-  sim::SetNetwork command{c.word("perfect, lan, wan, lossy or adversarial")};
+  const Phrase presets = phrase("perfect, lan, wan, lossy or adversarial");
+  sim::SetNetwork command{c.word(presets)};
   if (!sim::network_preset(command.preset)) {
-    c.fail_at(column, "expected perfect, lan, wan, lossy or adversarial here, found '" +
-                          command.preset + "'");
+    c.fail_at(column, phrase("expected {1} here, found {2}", presets, "'" + command.preset + "'"));
   }
   return command;
 }
@@ -200,7 +201,7 @@ std::string print_selector(const sim::MessageSelector& selector) {
 
 // Reads the arguments in a line such as `delay m12 5` or `delay append n1->n3 5 nth=2`.
 sim::DelayBy read_delay(Cursor& c) {
-  sim::DelayBy command{parse_selector(c), c.duration("a time")};
+  sim::DelayBy command{parse_selector(c), c.duration(phrase("a time"))};
   take_nth(c, command.message);
   return command;
 }

@@ -47,13 +47,14 @@ constexpr Named<DiskFaultKind> kDiskFaultWords[] = {{DiskFaultKind::kFull, "full
 void parse_crash_point(Cursor& c, sim::Crash& crash, const Option& option) {
   const std::size_t colon = option.value.find(':');
   const std::string word = option.value.substr(0, colon == std::string::npos ? colon : colon + 1);
-  crash.at = c.option_value(option, value_named(kCrashPointWords, word),
-                            "now, before-sync, after-sync, mid-apply, snapshot-chunk:K or io:N");
+  crash.at =
+      c.option_value(option, value_named(kCrashPointWords, word),
+                     phrase("now, before-sync, after-sync, mid-apply, snapshot-chunk:K or io:N"));
   if (colon == std::string::npos) return;
-  crash.nth =
-      c.option_value(option, to_positive(option.value.substr(colon + 1)),
-                     crash.at == CrashPoint::kIo ? "io:N, the N-th write to the disk, N from 1"
-                                                 : "snapshot-chunk:K, the K-th chunk, K from 1");
+  crash.nth = c.option_value(option, to_positive(option.value.substr(colon + 1)),
+                             crash.at == CrashPoint::kIo
+                                 ? phrase("io:N, the N-th write to the disk, N from 1")
+                                 : phrase("snapshot-chunk:K, the K-th chunk, K from 1"));
 }
 
 // True for the faults that accept the options `after=N`, `once` and `always`.
@@ -79,9 +80,9 @@ void take_failing_calls(Cursor& c, sim::DiskFault& fault) {
       after_given = true;
       fault.after = *after;
     } else if (option) {
-      c.fail_at(option->column, "expected after=N: so many calls still succeed");
+      c.fail_at(option->column, phrase("expected after=N: so many calls still succeed"));
     } else {
-      c.fail_here("after=N, once, always or the end");
+      c.fail_here(phrase("after=N, once, always or the end"));
     }
   }
 }
@@ -91,40 +92,43 @@ void take_failing_calls(Cursor& c, sim::DiskFault& fault) {
 // Reads the arguments in a line such as `change +n6 -n1 ~n5 joint=explicit`, `change add n6` or
 // `change leave`.
 sim::Change read_change(Cursor& c) {
-  constexpr std::string_view kChange =
-      "a change such as +n6 (voter), -n1 (out) or ~n5 (learner), or add, remove, learner, leave,";
+  const Phrase a_change = with_comma(phrase(
+      "a change such as +n6 (voter), -n1 (out) or ~n5 (learner), or add, remove, learner, leave"));
   sim::Change command;
   if (c.take("leave")) return command;
   for (const auto& [type, word] : kChangeWords) {
     if (!c.take(word)) continue;
     command.first_version = true;
-    command.change.changes.push_back({type, c.node("the node that it is about")});
+    command.change.changes.push_back({type, c.node(phrase("the node that it is about"))});
     return command;
   }
   while (!c.at_end()) {
     if (const auto option = c.option()) {
-      if (command.change.changes.empty()) c.fail_at(option->column, "expected a change before it");
-      if (option->name != "joint") c.fail_at(option->column, "expected joint=…, or the end");
-      command.change.transition = c.option_value(
-          *option, value_named(kTransitionWords, option->value), "auto, implicit or explicit");
+      if (command.change.changes.empty())
+        c.fail_at(option->column, phrase("expected a change before it"));
+      if (option->name != "joint")
+        c.fail_at(option->column, phrase("expected joint=…, or the end"));
+      command.change.transition =
+          c.option_value(*option, value_named(kTransitionWords, option->value),
+                         phrase("auto, implicit or explicit"));
       return command;
     }
     const std::string_view text = c.next_word();
     const auto type = value_named(kChangeSigns, text.substr(0, 1));
     const auto node = type ? to_node(text.substr(1)) : std::nullopt;
     if (!node) {
-      c.fail_here(kChange);
+      c.fail_here(a_change);
       break;
     }
     for (const raft::ConfChangeSingle& single : command.change.changes) {
       if (single.node == *node) {
-        c.fail_at(c.column(), raft::node_name(*node) + " stands in two places");
+        c.fail_at(c.column(), phrase("{1} stands in two places", raft::node_name(*node)));
       }
     }
     command.change.changes.push_back({*type, *node});
     c.take_any();
   }
-  if (command.change.changes.empty()) c.fail_here(kChange);
+  if (command.change.changes.empty()) c.fail_here(a_change);
   return command;
 }
 
@@ -143,18 +147,18 @@ std::string print_change(const sim::Change& c) {
 // Reads the arguments in a line such as `crash n1 lose=nothing` or `crash n1 at=before-sync`.
 sim::Crash read_crash(Cursor& c) {
   sim::Crash crash;
-  crash.node = c.node("the node to crash");
+  crash.node = c.node(phrase("the node to crash"));
   while (!c.at_end()) {
     const auto option = c.option();
     if (!option) {
-      c.fail_here("at=… or lose=… or the end");
+      c.fail_here(phrase("at=… or lose=… or the end"));
     } else if (option->name == "lose") {
       crash.lose = c.option_value(*option, value_named(kLoseWords, option->value),
-                                  "unsynced, nothing or disk");
+                                  phrase("unsynced, nothing or disk"));
     } else if (option->name == "at") {
       parse_crash_point(c, crash, *option);
     } else {
-      c.fail_at(option->column, "expected at=… or lose=unsynced|nothing|disk");
+      c.fail_at(option->column, phrase("expected at=… or lose=unsynced|nothing|disk"));
     }
   }
   return crash;
@@ -171,25 +175,26 @@ std::string print_crash(const sim::Crash& crash) {
 
 // Reads the arguments in a line such as `disk n2 full` or `disk n2 write-error after=3 always`.
 sim::DiskFault read_disk(Cursor& c) {
-  constexpr std::string_view kFaults =
-      "full, full-at BYTES, write-error, sync-error, read-error, misdirect, lie, rot or ok";
+  const Phrase faults =
+      phrase("full, full-at BYTES, write-error, sync-error, read-error, misdirect, lie, rot or ok");
   sim::DiskFault fault;
-  fault.node = c.node("the node whose disk it is");
+  fault.node = c.node(phrase("the node whose disk it is"));
   const std::uint64_t column = c.column();
   const bool rot = c.take("rot");
   const std::string words = (rot ? "rot " : "") + std::string(c.next_word());
-  fault.kind = c.accept(value_named(kDiskFaultWords, words), rot ? "log I, vote or kv K" : kFaults);
+  fault.kind =
+      c.accept(value_named(kDiskFaultWords, words), rot ? phrase("log I, vote or kv K") : faults);
   if (fault.kind == DiskFaultKind::kFullAt) {
-    fault.bytes = c.number("a number of bytes", 0, UINT64_MAX);
+    fault.bytes = c.number(phrase("a number of bytes"), 0, UINT64_MAX);
   } else if (fault.kind == DiskFaultKind::kRotLog) {
-    fault.index = c.number("the index of a log entry", 1, UINT64_MAX);
+    fault.index = c.number(phrase("the index of a log entry"), 1, UINT64_MAX);
   } else if (fault.kind == DiskFaultKind::kRotKv) {
-    fault.key = c.value("a key");
+    fault.key = c.value(phrase("a key"));
   } else if (fails_calls(fault.kind)) {
     take_failing_calls(c, fault);
   }
   if (fault.kind == DiskFaultKind::kReadError && fault.after != 0) {
-    c.fail_at(column, "reads are not counted: read-error takes no after=");
+    c.fail_at(column, phrase("reads are not counted: read-error takes no after="));
   }
   return fault;
 }
@@ -209,7 +214,7 @@ std::string print_disk(const sim::DiskFault& fault) {
 sim::SetMistake read_mistake(Cursor& c) {
   sim::SetMistake command;
   const std::uint64_t column = c.column();
-  const std::string name = c.word("the name of a mistake, such as vote-twice,");
+  const std::string name = c.word(with_comma(phrase("the name of a mistake, such as vote-twice")));
   const auto mistake = raft::mistake_of(name);
   if (!mistake) {
     std::vector<std::string_view> names;
@@ -217,15 +222,15 @@ sim::SetMistake read_mistake(Cursor& c) {
       names.push_back(raft::mistake_name(static_cast<raft::Mistake>(i)));
     }
     const std::string_view near = nearest_word(name, names);
-    c.fail_at(column, near.empty() ? "expected the name of a mistake, such as vote-twice"
-                                   : "expected the name of a mistake; did you mean " +
-                                         std::string(near) + "?");
+    c.fail_at(column, near.empty()
+                          ? phrase("expected the name of a mistake, such as vote-twice")
+                          : phrase("expected the name of a mistake; did you mean {1}?", near));
   } else {
     command.mistake = *mistake;
   }
   command.on = !c.take("off");
-  if (command.on) c.expect("on", "on or off");
-  if (!c.at_end()) command.node = c.node("a node, or the end");
+  if (command.on) c.expect("on", phrase("on or off"));
+  if (!c.at_end()) command.node = c.node(phrase("a node, or the end"));
   return command;
 }
 
@@ -237,12 +242,12 @@ std::string print_mistake(const sim::SetMistake& command) {
 // Reads the arguments in a line such as `set sync-latency 5` or `set n3 election-tick 20`.
 sim::SetOption read_set(Cursor& c) {
   sim::SetOption command;
-  if (to_node(c.next_word())) command.node = c.node("a node");
+  if (to_node(c.next_word())) command.node = c.node(phrase("a node"));
   const std::uint64_t column = c.column();
-  command.key = c.word("the name of an option");
+  command.key = c.word(phrase("the name of an option"));
   if (const std::string node = characters::as_meant(command.key); to_node(node))
-    c.fail_at(column, "did you mean " + node + "? Names of nodes are lowercase");
-  command.value = c.word("the option's value");
+    c.fail_at(column, phrase("did you mean {1}? Names of nodes are lowercase", node));
+  command.value = c.word(phrase("the option's value"));
   return command;
 }
 

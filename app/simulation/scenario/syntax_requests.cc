@@ -13,44 +13,46 @@ constexpr Named<sim::ReadMode> kReadModeWords[] = {{sim::ReadMode::kIndex, "inde
                                                    {sim::ReadMode::kLease, "lease"},
                                                    {sim::ReadMode::kLocal, "local"}};
 
-std::string take_limited(Cursor& c, std::string_view what, std::uint64_t limit) {
+std::string take_limited(Cursor& c, const Phrase& what, std::uint64_t limit) {
   const std::uint64_t column = c.column();
   std::string text = c.value(what);
   if (text.size() > limit) {
-    c.fail_at(column, std::string(what) + " has " + std::to_string(text.size()) +
-                          " bytes, at most " + std::to_string(limit) + " are allowed");
+    c.fail_at(column,
+              phrase("{1} has {2} bytes, at most {3} are allowed", what, text.size(), limit));
   }
   return text;
 }
 
-std::string take_key(Cursor& c, std::string_view what = "a key") {
+std::string take_key(Cursor& c, const Phrase& what = phrase("a key")) {
   return take_limited(c, what, kv::kMaxKeyBytes);
 }
 
-std::string take_value(Cursor& c, std::string_view what = "a value") {
+std::string take_value(Cursor& c, const Phrase& what = phrase("a value")) {
   return take_limited(c, what, kv::kMaxValueBytes);
 }
 
 sim::ReadMode parse_read_mode(Cursor& c, const Option& option) {
   return c.option_value(option, value_named(kReadModeWords, option.value),
-                        "index, log, lease or local");
+                        phrase("index, log, lease or local"));
 }
 
 void parse_named_option(Cursor& c, sim::Request& request, const Option& option) {
   if (option.name == "term") {
-    request.term = c.option_value(option, to_number(option.value), "a term, such as term=3");
+    request.term =
+        c.option_value(option, to_number(option.value), phrase("a term, such as term=3"));
   } else if (option.name == "conf-ver") {
-    request.conf_version = c.option_value(option, to_number(option.value), "a number: conf-ver=1");
+    request.conf_version =
+        c.option_value(option, to_number(option.value), phrase("a number: conf-ver=1"));
   } else if (option.name == "store") {
-    request.store = c.option_value(option, to_node(option.value), "a node: store=n2");
+    request.store = c.option_value(option, to_node(option.value), phrase("a node: store=n2"));
   } else if (option.name == "read" && sim::is_read(request.operation)) {
     request.read = parse_read_mode(c, option);
   } else {
-    c.fail_at(option.column,
-              std::string("expected an option of this request: via nX, as cX, term=T, conf-ver=V, "
-                          "store=nX") +
-                  (sim::is_read(request.operation) ? ", read=index|log|lease|local" : "") +
-                  "; found '" + option.name + "='");
+    const std::string_view read =
+        sim::is_read(request.operation) ? ", read=index|log|lease|local" : "";
+    c.fail_at(option.column, phrase("expected an option of this request: via nX, as cX, term=T, "
+                                    "conf-ver=V, store=nX{1}; found '{2}='",
+                                    read, option.name));
   }
 }
 
@@ -62,8 +64,8 @@ std::vector<sim::Operation> parse_operations(Cursor& c, const Option& option) {
     const std::size_t comma = rest.find(',');
     auto operation = value_named(kOperationWords, rest.substr(0, comma));
     if (operation == sim::Operation::kReadIndex) operation.reset();  // not allowed in a workload
-    operations.push_back(c.option_value(option, operation,
-                                        "operations with commas between, such as ops=put,get,cas"));
+    operations.push_back(c.option_value(
+        option, operation, phrase("operations with commas between, such as ops=put,get,cas")));
     if (comma == std::string_view::npos) return operations;
     rest.remove_prefix(comma + 1);
   }
@@ -72,22 +74,22 @@ std::vector<sim::Operation> parse_operations(Cursor& c, const Option& option) {
 void parse_workload_option(Cursor& c, sim::WorkloadOptions& options, const Option& option) {
   if (option.name == "reads") {
     options.reads =
-        c.option_value(option, to_share(option.value), "a ratio from 0 to 1, such as reads=1/2");
+        c.option_value(option, to_share(option.value),
+                       phrase("a ratio from 0 to 1, such as {1}", option.name + "=1/2"));
   } else if (option.name == "keys") {
     options.keys = c.option_value(option, to_positive(option.value),
-                                  "a number of keys from 1, such as keys=8");
+                                  phrase("a number of keys from 1, such as keys=8"));
   } else if (option.name == "think") {
-    options.think =
-        c.option_value(option, to_range(option.value), "a time in ticks, such as think=10..50");
+    options.think = c.option_value(option, to_range(option.value),
+                                   phrase("a time in ticks, such as think=10..50"));
   } else if (option.name == "ops") {
     options.operations = parse_operations(c, option);
   } else if (option.name == "read") {
     options.read = parse_read_mode(c, option);
   } else {
-    c.fail_at(option.column,
-              "expected reads=N/M, keys=N, think=A..B, ops=put,get,… or "
-              "read=index|log|lease|local; found '" +
-                  option.name + "='");
+    c.fail_at(option.column, phrase("expected reads=N/M, keys=N, think=A..B, ops=put,get,… or "
+                                    "read=index|log|lease|local; found '{1}='",
+                                    option.name));
   }
 }
 
@@ -95,13 +97,14 @@ void parse_workload_option(Cursor& c, sim::WorkloadOptions& options, const Optio
 void parse_request_options(Cursor& c, sim::Request& request) {
   while (!c.at_end()) {
     if (c.take("via")) {
-      request.via = c.node("the node to send to");
+      request.via = c.node(phrase("the node to send to"));
     } else if (c.take("as")) {
-      request.client = c.accept(to_numbered('c', c.next_word()), "a client, such as c1,");
+      request.client =
+          c.accept(to_numbered('c', c.next_word()), with_comma(phrase("a client, such as c1")));
     } else if (const auto option = c.option()) {
       parse_named_option(c, request, *option);
     } else {
-      c.fail_here("an option (via nX, as cX, term=T, conf-ver=V, store=nX) or the end");
+      c.fail_here(phrase("an option (via nX, as cX, term=T, conf-ver=V, store=nX) or the end"));
     }
   }
 }
@@ -160,16 +163,17 @@ sim::Request read_request(Cursor& c, sim::Operation operation) {
       request.value = take_value(c);
       break;
     case sim::Operation::kScan:
-      request.key = take_key(c, "the first key");
-      request.value = take_key(c, "the last key");
+      request.key = take_key(c, phrase("the first key"));
+      request.value = take_key(c, phrase("the last key"));
       break;
     case sim::Operation::kCas:
       request.key = take_key(c);
-      if (!c.take("absent")) request.expect = take_value(c, "the old value, or absent,");
-      request.value = take_value(c, "the new value");
+      if (!c.take("absent"))
+        request.expect = take_value(c, with_comma(phrase("the old value, or absent")));
+      request.value = take_value(c, phrase("the new value"));
       break;
     case sim::Operation::kReadIndex:
-      request.via = c.node("the node whose core is asked");
+      request.via = c.node(phrase("the node whose core is asked"));
       return request;  // `read-index` has no options
   }
   parse_request_options(c, request);
@@ -190,15 +194,16 @@ std::string print_request(const sim::Request& r) {
 // Reads the arguments in a line such as `clients 3 reads=1/4 keys=2 ops=put,get` or `clients 0`.
 sim::Workload read_clients(Cursor& c) {
   sim::Workload workload;
-  workload.clients = c.number("a number of clients, 0 to end the workload,", 0, UINT64_MAX);
+  workload.clients =
+      c.number(with_comma(phrase("a number of clients, 0 to end the workload")), 0, UINT64_MAX);
   while (workload.clients != 0 && !c.at_end()) {
     const auto option = c.option();
     if (option) {
       parse_workload_option(c, workload.options, *option);
     } else {
       c.fail_here(
-          "reads=N/M, keys=N, think=A..B, ops=put,get,…, "
-          "read=index|log|lease|local or the end");
+          phrase("reads=N/M, keys=N, think=A..B, ops=put,get,…, "
+                 "read=index|log|lease|local or the end"));
     }
   }
   return workload;

@@ -8,9 +8,13 @@
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/session_state.h"
+#include "app/support/words/error.h"
 #include "raft/node_name.h"
 
 namespace session {
+
+using words::phrase;
+using words::Phrase;
 
 namespace {
 
@@ -35,7 +39,7 @@ struct Execution::Executor {
 
   Status operator()(const scenario::Step& step) const {
     while (execution.steps_ < step.items) {
-      if (!session.next_instant()) return failure("nothing more will happen: no node runs");
+      if (!session.next_instant()) return failure(phrase("nothing more will happen: no node runs"));
       RAFT_TRY(check_traps(*session.next_instant()));
       session.step_event();
       ++execution.steps_;
@@ -49,8 +53,7 @@ struct Execution::Executor {
     RAFT_TRY_ASSIGN(const bool held, runs_into(never.predicate, end));
     if (!held) return ok();
     execution.condition_failed_ = true;
-    return failure("never failed at tick " + tick_text(session) + ": " +
-                   scenario::print(never.predicate));
+    return failed_now("never", Phrase::as_is(scenario::print(never.predicate)));
   }
 
   Status operator()(const scenario::Until& until) const {
@@ -58,31 +61,29 @@ struct Execution::Executor {
     RAFT_TRY_ASSIGN(const bool held, runs_into(until.predicate, end));
     if (held) return ok();
     execution.condition_failed_ = true;
-    return failure("until failed: " + sim::short_text(until.within) + " ticks passed, up to tick " +
-                   tick_text(session) + ", without " + scenario::print(until.predicate) + "; " +
-                   scenario::explain(until.predicate, session.view()));
+    return failure(phrase("until failed: {1} ticks passed, up to tick {2}, without {3}; {4}",
+                          sim::short_text(until.within), tick_text(session),
+                          scenario::print(until.predicate),
+                          scenario::explain(until.predicate, session.view())));
   }
 
   Status operator()(const scenario::Expect& expect) const {
     if (session.holds(expect.predicate)) return ok();
     execution.condition_failed_ = true;
-    return failure("expect failed at tick " + tick_text(session) + ": " +
-                   scenario::print(expect.predicate) + "; but " +
-                   scenario::explain(expect.predicate, session.view()));
+    return failed_now("expect", phrase("{1}; but {2}", scenario::print(expect.predicate),
+                                       scenario::explain(expect.predicate, session.view())));
   }
 
   Status operator()(const scenario::ExpectNoViolations&) const {
     RAFT_TRY(check_answers());
     if (session.violations().empty()) return ok();
-    return failure("expect no violations failed at tick " + tick_text(session) + ": " +
-                   violation_text(session.violations().front()));
+    return failed_now("expect no violations", violation_words(session.violations().front()));
   }
 
   Status operator()(const scenario::ExpectLinearizable&) const {
     RAFT_TRY_ASSIGN(const check::LinearizabilityReport report, check_answers());
     if (report.verdict != check::Verdict::kNotLinearizable) return ok();
-    return failure("expect linearizable failed at tick " + tick_text(session) + ": " +
-                   report.text.english());
+    return failed_now("expect linearizable", report.text);
   }
 
   Status operator()(const scenario::ExpectViolation& expect) const {
@@ -95,10 +96,10 @@ struct Execution::Executor {
     });
     const bool holds = first != found.end() && first->property == expect.property;
     if (!holds) {
-      return failure(scenario::print({expect, {}}) + " failed at tick " + tick_text(session) +
-                     ": " +
-                     (found.empty() ? "nothing was violated"
-                                    : "the first was " + violation_text(found.front())));
+      return failed_now(scenario::print({expect, {}}),
+                        found.empty()
+                            ? phrase("nothing was violated")
+                            : phrase("the first was {1}", violation_words(found.front())));
     }
     session.expect_violation(expect);
     return ok();
@@ -124,17 +125,20 @@ struct Execution::Executor {
   Status operator()(const sim::Boot&) const { return not_in_header("boot"); }
 
  private:
-  static Error failure(std::string message) { return {Code::kUnavailable, std::move(message)}; }
+  static Error failure(const Phrase& why) { return words::error_of(Code::kUnavailable, why); }
+
+  Error failed_now(std::string_view check, const Phrase& why) const {
+    return failure(phrase("{1} failed at tick {2}: {3}", check, tick_text(session), why));
+  }
 
   static Error not_in_header(const std::string& word) {
-    return failure(word + " is a header line: put it before the first command of a file");
+    return failure(phrase("{1} is a header line: put it before the first command of a file", word));
   }
 
   static Status check_text(const std::string& text) {
     if (text.size() <= kMaxMarkBytes) return ok();
-    return failure("a text of " + std::to_string(text.size()) +
-                   " bytes; a recording holds at most " + std::to_string(kMaxMarkBytes) +
-                   " of one");
+    return failure(phrase("a text of {1} bytes; a recording holds at most {2} of one", text.size(),
+                          kMaxMarkBytes));
   }
 
   // Runs until the predicate holds, at most until `end`. Tests it at once and after each event.
@@ -155,8 +159,8 @@ struct Execution::Executor {
   // trap is a crash command that waits for a certain event on its node.
   Status run_to(sim::Instant end) const {
     if (end.millis > kMaxInstantMillis) {
-      return failure("a run has at most " + std::to_string(kMaxInstantMillis / 1000) +
-                     " ticks, and this would go beyond them");
+      return failure(phrase("a run has at most {1} ticks, and this would go beyond them",
+                            kMaxInstantMillis / 1000));
     }
     while (const auto trap = next_deadline(end)) {
       // A trap can still fire exactly at its deadline, so run just past it.
@@ -200,8 +204,8 @@ struct Execution::Executor {
     std::string crash = scenario::print(sim::Command(trap->crash));
     const std::string node = raft::node_name(trap->crash.node);
     crash.erase(crash.find(' '), node.size() + 1);
-    return failure("the trap of " + node + " (" + crash + ") was not sprung within " +
-                   sim::short_text(sim::kTrapPatience) + " ticks");
+    return failure(phrase("the trap of {1} ({2}) was not sprung within {3} ticks", node, crash,
+                          sim::short_text(sim::kTrapPatience)));
   }
 
   // Returns the trap with the earliest deadline in [begin, instant). Traps with a deadline before
@@ -258,9 +262,10 @@ std::optional<Status> Execution::go_on(Session& session, const More& more) {
     if (paused) return std::nullopt;
     begin_.reset();
     if (listener) listener->on_done(statement, session.position(), status.has_value());
-    if (!status)
-      return Status(
-          Error{Code::kUnavailable, statement.place.text() + ": " + status.error().message});
+    if (status) continue;
+    Error error = words::at_place(statement.place.text(), status.error());
+    error.code = Code::kUnavailable;
+    return Status(std::move(error));
   }
   return ok();
 }

@@ -74,6 +74,7 @@ struct RunOutcome {
   std::optional<scenario::Statement> failed = {};  // the statement at which it stopped
   bool condition_failed = false;                   // the reason is its predicate
   std::string warning = {};                        // about the databases that it started from
+  Error error = {};                                // why `failed` has failed
 };
 
 // Replays a recording up to the target, and then runs the scenario at `path`, which must have no

@@ -92,8 +92,8 @@ PlainFolder open_plain_folder(const std::string& directory) {
 std::string idle_check(const std::vector<scenario::Statement>& statements,
                        const sim::ClusterView& cluster) {
   for (const scenario::Statement& statement : statements) {
-    const std::optional<std::string> why = why_idle(statement, cluster);
-    if (why) return statement.place.text() + ": this line checks nothing: " + *why;
+    const std::optional<words::Phrase> why = why_idle(statement, cluster);
+    if (why) return statement.place.text() + ": this line checks nothing: " + why->english();
   }
   return {};
 }
@@ -114,8 +114,8 @@ Verdict verdict_after(const check::LinearizabilityReport& report, const Session&
 
 }  // namespace
 
-std::optional<std::string> why_idle(const scenario::Statement& statement,
-                                    const sim::ClusterView& end) {
+std::optional<words::Phrase> why_idle(const scenario::Statement& statement,
+                                      const sim::ClusterView& end) {
   if (!statement.unresolved.empty()) return std::nullopt;
   if (const auto* never = std::get_if<scenario::Never>(&statement.what))
     return scenario::why_never(never->predicate, true, &end);
@@ -245,7 +245,8 @@ bool ScenarioRun::run_next(const More& more) {
   if (*status) return true;
   const bool order = std::holds_alternative<scenario::ExpectLinearizable>(statement.what);
   outcome_.exit = order ? Exit::kNotLinearizable : Exit::kFailed;
-  outcome_.message = status->error().message;
+  outcome_.error = status->error();
+  outcome_.message = outcome_.error.message;
   return true;
 }
 

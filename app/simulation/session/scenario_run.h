@@ -66,8 +66,8 @@ class ScenarioRun {
 };
 
 // Says why a `never` or `expect` could not have failed in the run that ends with this view.
-std::optional<std::string> why_idle(const scenario::Statement& statement,
-                                    const sim::ClusterView& end);
+std::optional<words::Phrase> why_idle(const scenario::Statement& statement,
+                                      const sim::ClusterView& end);
 // Returns the exit for an input that cannot be used.
 Exit exit_of_input(const Error& error);
 // Refuses a file that holds a link. One without an address begins with #, and would pass for a

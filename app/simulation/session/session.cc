@@ -9,6 +9,7 @@
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/execution.h"
 #include "app/simulation/session/session_state.h"
+#include "app/support/words/error.h"
 
 namespace session {
 namespace {
@@ -98,8 +99,10 @@ bool Session::State::may_go_on() const {
 
 Status Session::State::act(const sim::Command& command) {
   if (!may_go_on()) {
-    return Error{Code::kUnavailable, "the nodes run " + log.get().config.program->command() +
-                                         ", and nothing new can happen before you start it"};
+    return words::error_of(
+        Code::kUnavailable,
+        words::phrase("the nodes run {1}, and nothing new can happen before you start it",
+                      log.get().config.program->command()));
   }
   seek.reset();
   view.reset();
@@ -321,10 +324,14 @@ std::uint64_t rules_of(const Session& session) {
   return std::max(session.cluster().config().rules, raft::kOldestRules);
 }
 
+words::Phrase violation_words(const check::Violation& violation) {
+  return words::phrase("{1} at tick {2}, event {3}: {4}", check::property_name(violation.property),
+                       sim::short_text({violation.at.millis}), violation.event,
+                       check::text_with_earlier_faults(violation));
+}
+
 std::string violation_text(const check::Violation& violation) {
-  return std::string(check::property_name(violation.property)) + " at tick " +
-         sim::short_text({violation.at.millis}) + ", event " + std::to_string(violation.event) +
-         ": " + check::text_with_earlier_faults(violation).english();
+  return violation_words(violation).english();
 }
 
 }  // namespace session

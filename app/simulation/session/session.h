@@ -83,7 +83,8 @@ class Listener {
 };
 
 // Returns a text such as "election-safety at tick 12.5, event 200: n1 and n3 lead term 4".
-std::string violation_text(const check::Violation& violation);
+words::Phrase violation_words(const check::Violation& violation);
+std::string violation_text(const check::Violation& violation);  // in English
 
 // The targets at which a replay can stop.
 struct AtTick {

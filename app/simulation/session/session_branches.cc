@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "app/simulation/session/session_state.h"
+#include "app/support/words/error.h"
 
 namespace session {
 MilestoneFinder& Session::State::finder_of(const Line& to) {
@@ -34,9 +35,10 @@ std::string Session::State::free_name() const {
 
 Status Session::State::check_room_for_branch() const {
   if (log.get().branches() < kMaxBranches) return ok();
-  return Error{Code::kInvalidArgument, "that would begin another branch, and there are " +
-                                           std::to_string(kMaxBranches) +
-                                           ", as many as a recording holds; delete one first"};
+  return words::invalid(
+      words::phrase("that would begin another branch, and there are {1}, as many as a recording "
+                    "holds; delete one first",
+                    kMaxBranches));
 }
 
 void Session::State::fork_here(std::string name) {

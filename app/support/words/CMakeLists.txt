@@ -1,4 +1,5 @@
 raftarium_library(words
+  error.cc
   lists.cc
   phrase.cc
   reason.cc

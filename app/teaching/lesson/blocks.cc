@@ -30,7 +30,7 @@ std::optional<scenario::Predicate> read_predicate(std::string_view text, std::si
   if (parsed.error) {
     const std::size_t at = parsed.error->column + column;
     complaints.emplace_back(line, std::to_string(at > kWord.size() ? at - kWord.size() : 1) + ": " +
-                                      parsed.error->message);
+                                      parsed.error->message.english());
     return std::nullopt;
   }
   if (parsed.statement) {

@@ -197,7 +197,7 @@ class LessonReader {
       const auto parsed = scenario::parse_line(lines[i]);
       if (parsed.error) {
         complain(block.line + 1 + i,
-                 std::to_string(parsed.error->column) + ": " + parsed.error->message);
+                 std::to_string(parsed.error->column) + ": " + parsed.error->message.english());
       }
     }
     if (end_of_header_ == 0) {

@@ -139,7 +139,7 @@ class Check {
                             scenario::print(*choice.holds) +
                             (choice.right ? " is false" : " is true") + " at tick " +
                             sim::short_text({session_.position().at.millis}) + ": " +
-                            scenario::explain(*choice.holds, session_.view()));
+                            scenario::explain(*choice.holds, session_.view()).english());
     }
   }
 
@@ -194,11 +194,12 @@ Status reach(session::Session& session, const Goal& goal) {
   const Status reached =
       session.execute({scenario::Until{goal.predicate, kGoalPatience}, goal.place});
   if (reached) return ok();
-  return Error{reached.error().code, goal.place.text() + ": the goal was not reached within " +
-                                         sim::short_text(kGoalPatience) + " ticks, up to tick " +
-                                         sim::short_text({session.position().at.millis}) + ": " +
-                                         scenario::print(goal.predicate) + "; " +
-                                         scenario::explain(goal.predicate, session.view())};
+  return Error{reached.error().code,
+               goal.place.text() + ": the goal was not reached within " +
+                   sim::short_text(kGoalPatience) + " ticks, up to tick " +
+                   sim::short_text({session.position().at.millis}) + ": " +
+                   scenario::print(goal.predicate) + "; " +
+                   scenario::explain(goal.predicate, session.view()).english()};
 }
 
 Checked check_watched(const Lesson& lesson, session::Session& session,

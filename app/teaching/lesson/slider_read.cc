@@ -10,6 +10,9 @@
 #include "app/teaching/lesson/slider_trial.h"
 
 namespace lesson {
+
+using words::Phrase;  // complaints about a lesson's file stay in English
+
 namespace {
 
 using scenario::Cursor;
@@ -53,7 +56,7 @@ class SliderReader {
     complaints_.emplace_back(line, std::move(what));
   }
   void complain(std::size_t line, const std::optional<scenario::SyntaxError>& error) {
-    if (error) complain(line, std::to_string(error->column) + ": " + error->message);
+    if (error) complain(line, std::to_string(error->column) + ": " + error->message.english());
   }
 
   // Returns the first paragraph, and stores the lines below it as the rules.
@@ -94,14 +97,17 @@ class SliderReader {
     } else if (cursor.next_is("count") || cursor.next_is("average")) {
       take_measure(cursor, number, line);
     } else if (cursor.take("runs")) {
-      if (std::exchange(runs_given_, true)) cursor.fail_at(1, "runs was given before");
-      out_.runs = cursor.number("how many runs each value gets, 1 to 1000", 1, kMostRuns);
+      if (std::exchange(runs_given_, true))
+        cursor.fail_at(1, Phrase::as_is("runs was given before"));
+      out_.runs =
+          cursor.number(Phrase::as_is("how many runs each value gets, 1 to 1000"), 1, kMostRuns);
       cursor.finish();
     } else if (lexed.tokens.size() > 2 && lexed.tokens[0].text == "expect" &&
                lexed.tokens[2].text == "at") {
       claims_.emplace_back(number, line);
     } else if (cursor.next_is("seed")) {
-      cursor.fail_at(1, "the runs of a slider have the seeds from 1 on; leave this line out");
+      cursor.fail_at(
+          1, Phrase::as_is("the runs of a slider have the seeds from 1 on; leave this line out"));
     } else if (is_command(lexed.tokens[0].text)) {
       return false;
     } else {
@@ -123,68 +129,75 @@ class SliderReader {
     const std::string word = cursor.peek()->text;
     const std::string_view near = scenario::nearest_word(characters::as_meant(word), words);
     cursor.fail_at(cursor.column(),
-                   "expected value, count, average, runs or a command" +
-                       (near.empty() ? ", found '" + characters::shortened(word, 40) + "'"
-                                     : "; did you mean " + std::string(near) + "?"));
+                   Phrase::as_is("expected value, count, average, runs or a command" +
+                                 (near.empty() ? ", found '" + characters::shortened(word, 40) + "'"
+                                               : "; did you mean " + std::string(near) + "?")));
   }
 
   std::string take_name(Cursor& cursor) {
     const std::uint64_t column = cursor.column();
-    std::string name = cursor.word("a name that the sentence has between braces, such as nodes");
+    std::string name =
+        cursor.word(Phrase::as_is("a name that the sentence has between braces, such as nodes"));
     const std::string slot = "{" + name + "}";
     const std::vector<Slot> slots = slots_in(slot);
     const bool taken = name == "runs" || (name == out_.name && !name.empty()) ||
                        std::any_of(out_.measures.begin(), out_.measures.end(),
                                    [&](const Measure& measure) { return measure.name == name; });
     if (slots.empty() || slots.front().name != name) {
-      cursor.fail_at(column,
-                     "a name has letters, digits and -, and must not be that of a node or client");
+      cursor.fail_at(
+          column,
+          Phrase::as_is(
+              "a name has letters, digits and -, and must not be that of a node or client"));
     }
-    if (taken) cursor.fail_at(column, "the name " + name + " is taken");
+    if (taken) cursor.fail_at(column, Phrase::as_is("the name " + name + " is taken"));
     return name;
   }
 
   // Reads a line such as `value NAME 3..9 step 2 20 at 5`.
   void take_value(Cursor& cursor) {
-    if (!out_.name.empty()) cursor.fail_at(1, "a slider has one value, " + out_.name);
+    if (!out_.name.empty())
+      cursor.fail_at(1, Phrase::as_is("a slider has one value, " + out_.name));
     out_.name = take_name(cursor);
     while (!cursor.at_end() && !cursor.next_is("at")) {
       const std::uint64_t column = cursor.column();
       const auto range = cursor.next_is(scenario::TokenKind::kWord)
                              ? scenario::to_range(cursor.peek()->text)
                              : std::nullopt;
-      if (!range) return cursor.fail_here("values, such as 3..9 or 1 2 5 10");
+      if (!range) return cursor.fail_here(Phrase::as_is("values, such as 3..9 or 1 2 5 10"));
       cursor.take_any();
-      const sim::Duration step =
-          cursor.take("step") ? cursor.duration("a step from value to value") : sim::ticks(1);
-      if (step.millis == 0) return cursor.fail_at(column, "the step is above 0");
+      const sim::Duration step = cursor.take("step")
+                                     ? cursor.duration(Phrase::as_is("a step from value to value"))
+                                     : sim::ticks(1);
+      if (step.millis == 0) return cursor.fail_at(column, Phrase::as_is("the step is above 0"));
       if (!out_.values.empty() && range->low <= out_.values.back()) {
-        return cursor.fail_at(column, "the values ascend");
+        return cursor.fail_at(column, Phrase::as_is("the values ascend"));
       }
       if ((range->high.millis - range->low.millis) / step.millis >=
           kMostValues - out_.values.size()) {
-        return cursor.fail_at(column, "a slider has at most " + std::to_string(kMostValues) +
-                                          " values; a step leaves some out: 10..100 step 10");
+        return cursor.fail_at(column,
+                              Phrase::as_is("a slider has at most " + std::to_string(kMostValues) +
+                                            " values; a step leaves some out: 10..100 step 10"));
       }
       for (std::uint64_t at = range->low.millis; at <= range->high.millis; at += step.millis) {
         out_.values.push_back({at});
       }
     }
     out_.at = out_.values.size() / 2;
-    if (cursor.take("at")) out_.at = take_value_index(cursor, "the value at which it stands first");
+    if (cursor.take("at"))
+      out_.at = take_value_index(cursor, Phrase::as_is("the value at which it stands first"));
     cursor.finish();
     if (out_.values.size() < 2) {
-      cursor.fail_here("two values or more, such as 3..9 or 1 2 5 10");
+      cursor.fail_here(Phrase::as_is("two values or more, such as 3..9 or 1 2 5 10"));
     }
   }
 
   // Reads one of the slider's values, and returns its index.
-  std::size_t take_value_index(Cursor& cursor, std::string_view what) const {
+  std::size_t take_value_index(Cursor& cursor, const Phrase& what) const {
     const std::uint64_t column = cursor.column();
     const sim::Duration value = cursor.duration(what);
     const auto found = std::find(out_.values.begin(), out_.values.end(), value);
     if (found == out_.values.end())
-      cursor.fail_at(column, sim::short_text(value) + " is not one of the values");
+      cursor.fail_at(column, Phrase::as_is(sim::short_text(value) + " is not one of the values"));
     return static_cast<std::size_t>(found - out_.values.begin());
   }
 
@@ -194,11 +207,13 @@ class SliderReader {
     if (!counts) cursor.take("average");
     std::string name = take_name(cursor);
     if (cursor.at_end()) {
-      cursor.fail_here(counts ? "what is to hold at the end of a run, such as no leader"
-                              : "ticks, answers, or a number of a node such as commit n1");
+      cursor.fail_here(
+          Phrase::as_is(counts ? "what is to hold at the end of a run, such as no leader"
+                               : "ticks, answers, or a number of a node such as commit n1"));
     }
     if (out_.measures.size() == kMostMeasures) {
-      cursor.fail_at(1, "a slider has at most " + std::to_string(kMostMeasures) + " results");
+      cursor.fail_at(
+          1, Phrase::as_is("a slider has at most " + std::to_string(kMostMeasures) + " results"));
     }
     out_.measures.push_back({std::move(name), counts, std::string(line), number});
   }
@@ -313,7 +328,7 @@ class SliderReader {
     claim.place = {out_.file, number, cursor.column()};
     claim.source = trimmed(line);
     claim.left = read_operand(cursor);
-    const std::string sign = cursor.word("=, !=, <, <=, > or >=");
+    const std::string sign = cursor.word(Phrase::as_is("=, !=, <, <=, > or >="));
     bool found = false;
     for (int i = 0; i <= static_cast<int>(scenario::Comparison::kAtLeast); ++i) {
       const auto comparison = static_cast<scenario::Comparison>(i);
@@ -321,7 +336,8 @@ class SliderReader {
       claim.comparison = comparison;
       found = true;
     }
-    if (!found) cursor.fail_at(cursor.column(), "expected =, !=, <, <=, > or >= before this");
+    if (!found)
+      cursor.fail_at(cursor.column(), Phrase::as_is("expected =, !=, <, <=, > or >= before this"));
     claim.right = read_operand(cursor);
     cursor.finish();
     complain(number, cursor.error());
@@ -333,15 +349,13 @@ class SliderReader {
     for (std::size_t i = 0; i < out_.measures.size(); ++i) {
       if (!cursor.take(out_.measures[i].name)) continue;
       out.measure = i;
-      cursor.expect("at", "at and a value");
-      out.value = take_value_index(cursor, "one of the values");
+      cursor.expect("at", Phrase::as_is("at and a value"));
+      out.value = take_value_index(cursor, Phrase::as_is("one of the values"));
       return out;
     }
-    out.thousandths =
-        cursor
-            .duration("a result and its value, such as " + out_.measures.front().name + " at " +
-                      sim::short_text(out_.values.front()) + ", or a number")
-            .millis;
+    const std::string what = "a result and its value, such as " + out_.measures.front().name +
+                             " at " + sim::short_text(out_.values.front()) + ", or a number";
+    out.thousandths = cursor.duration(Phrase::as_is(what)).millis;
     return out;
   }
 

@@ -112,7 +112,7 @@ class Run {
   Result<bool> carry_out(const scenario::Expect& expect) {
     if (holds(expect.predicate)) return true;
     return failure("expect failed: " + scenario::print(expect.predicate) + "; but " +
-                   scenario::explain(expect.predicate, cluster_.view()));
+                   scenario::explain(expect.predicate, cluster_.view()).english());
   }
   template <class Other>
   Result<bool> carry_out(const Other&) {

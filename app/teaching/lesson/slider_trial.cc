@@ -10,6 +10,9 @@
 #include "app/teaching/lesson/lines.h"
 
 namespace lesson {
+
+using words::Phrase;
+
 namespace {
 
 bool is_name_letter(char c) {
@@ -121,7 +124,8 @@ class TrialReader {
         scenario::parse_line(std::string(kWord) + line.text().substr(byte));
     if (parsed.error) {
       const std::size_t column = std::max<std::size_t>(parsed.error->column, kWord.size() + 1);
-      complain(number, line.written(column - kWord.size() + begin - 1), parsed.error->message);
+      complain(number, line.written(column - kWord.size() + begin - 1),
+               parsed.error->message.english());
       return LastUntil{};
     }
     if (auto* const expect = std::get_if<scenario::Expect>(&parsed.statement->what)) {
@@ -135,8 +139,8 @@ class TrialReader {
   Question number(const FilledLine& line, std::size_t number) {
     const scenario::LexedLine lexed = scenario::lex(line.text());
     scenario::Cursor cursor(lexed);
-    cursor.word("average");
-    cursor.word("a name");
+    cursor.word(Phrase::as_is("average"));
+    cursor.word(Phrase::as_is("a name"));
     Question out = LastUntil{};
     if (cursor.take("answers")) {
       out = Answers{};
@@ -145,7 +149,7 @@ class TrialReader {
     }
     cursor.finish();
     if (const auto& error = cursor.error()) {
-      complain(number, line.written(error->column), error->message);
+      complain(number, line.written(error->column), error->message.english());
     }
     return out;
   }
@@ -153,9 +157,10 @@ class TrialReader {
   static NodeNumber node_number(scenario::Cursor& cursor) {
     for (int i = 0; i <= static_cast<int>(scenario::Number::kLength); ++i) {
       const auto number = static_cast<scenario::Number>(i);
-      if (cursor.take(scenario::number_text(number))) return {number, cursor.node("a node")};
+      if (cursor.take(scenario::number_text(number)))
+        return {number, cursor.node(Phrase::as_is("a node"))};
     }
-    cursor.fail_here("ticks, answers, or a number of a node such as commit n1");
+    cursor.fail_here(Phrase::as_is("ticks, answers, or a number of a node such as commit n1"));
     return {};
   }
 

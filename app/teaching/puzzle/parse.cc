@@ -195,7 +195,8 @@ class Reader {
   void boot(std::size_t line, std::string_view rest) {
     const std::string text = "boot " + std::string(rest);
     const scenario::ParsedLine parsed = scenario::parse_line(text, file_, line);
-    if (!parsed.statement) return complain(line, parsed.error ? parsed.error->message : "");
+    if (!parsed.statement)
+      return complain(line, parsed.error ? parsed.error->message.english() : "");
     const auto& state = std::get<sim::Boot>(parsed.statement->what);
     const auto same_node = [&state](const auto& other) { return other.second.node == state.node; };
     if (std::any_of(boots_.begin(), boots_.end(), same_node))
@@ -244,8 +245,8 @@ class Reader {
     each_line(block, [&](std::size_t number, std::string_view line) {
       const scenario::ParsedLine parsed = scenario::parse_line(line, file_, number);
       if (parsed.error) {
-        return complain(number,
-                        std::to_string(parsed.error->column) + ": " + parsed.error->message);
+        return complain(
+            number, std::to_string(parsed.error->column) + ": " + parsed.error->message.english());
       }
       const auto* command =
           parsed.statement ? std::get_if<sim::Command>(&parsed.statement->what) : nullptr;

@@ -468,8 +468,8 @@ void claim_lines(FailureBook& book) {
   book.claim("Line {1} cannot be carried out", [](const Said& s, At& a) {
     return a.run->outcome.failed.value().place.line == s.number(1);
   });
-  book.claim("the error is: {1}",
-             [](const Said& s, At& a) { return a.run->outcome.message.ends_with(s.text(1)); });
+  book.quotation("the error is: {1}",
+                 [](const Said& s, At& a) { return a.run->outcome.message.ends_with(s.text(1)); });
 }
 
 }  // namespace

@@ -95,9 +95,12 @@ TEST_F(FailureClaims, EachTemplateHasAClaim) {
           {"app/explaining/explain/part_words.cc", "app/simulation/scenario/convergence_words.cc",
            "app/explaining/script/false_part.cc", "app/explaining/script/fault_lines.cc",
            "app/explaining/script/inquiry.cc", "app/explaining/script/missing_value.cc",
-           "app/explaining/script/part_reasons.cc", "app/explaining/script/refusal_words.cc",
-           "app/explaining/script/write_trail.cc"})),
+           "app/explaining/script/part_reasons.cc", "app/explaining/script/write_trail.cc"})),
       "");
+  // The brief forms of the cluster's refusals.
+  EXPECT_EQ(book_.unclaimed(
+                templates_in({"app/simulation/cluster/cluster_commands.cc"}, "return phrase(")),
+            "");
 }
 
 TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {

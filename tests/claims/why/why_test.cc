@@ -396,6 +396,16 @@ class Examiner {
 
 TEST(WhyClaims, EveryTemplateHasOne) {
   std::set<std::string> templates = templates_in({"app/explaining/why"});
+  // The errors of a question that cannot be asked are no answers.
+  for (const char* error :
+       {"a node", "a server", "a key", "a request, such as r3",
+        "an entry, such as 4 or 4:2 (index and term)", "committed, applied, leader or answered",
+        "a question (not committed 4, not applied n2 4, no leader, not leader n2, not answered r3, "
+        "behind n3, term n1, vote n1, commit n1, value n1 x, violated, failed)",
+        "the trace names no node", "there is no node {1}; the nodes are {2}",
+        "there is no request r{1}; {2}", "no client has sent one yet", "the only one is r1",
+        "the requests are r1 to r{1}"})
+    EXPECT_EQ(templates.erase(error), 1U) << error;
   const CauseBook causes = cause_book();
   EXPECT_EQ(causes.outdated(templates), "");
   std::erase_if(templates, [&](const std::string& key) { return causes.unclaimed({key}).empty(); });

@@ -14,6 +14,7 @@
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
 #include "app/support/characters/shortened.h"
+#include "app/support/words/error.h"
 
 namespace ui {
 
@@ -84,7 +85,10 @@ void Commands::act(const sim::Command& command) {
   if (!state_.notice.empty()) return;
   playback_.make_way();
   const Result<bool> inserts = scripting_->prepare_for({command, {}});
-  if (!inserts) return show_error(state_, inserts.error());
+  if (!inserts) {
+    state_.notice = words::sentence_of(inserts.error()).text();
+    return;
+  }
   if (before_ && !*inserts) before_();
   Run& run = playback_.run();
   Changes& changes = playback_.readings().changes;
@@ -94,7 +98,7 @@ void Commands::act(const sim::Command& command) {
                                : run.act(command);
   state_.console.echo = scenario::print(command);
   state_.console.offer.clear();
-  state_.console.error = done ? "" : done.error().message;
+  state_.console.error = done ? "" : words::sentence_of(done.error()).text();
   if (!done) {
     state_.needs_program = lacks_program(run.session());
     return;
@@ -109,7 +113,7 @@ void Commands::run(const std::vector<std::string>& lines) {
   if (lines.size() > 1 && state_.shown.has(Show::kStep) && why_not().empty() &&
       scripting_->why_read_only().empty() && are_all_statements(lines)) {
     const Status done = scripting_->insert(lines);
-    state_.console.error = done ? "" : done.error().message;
+    state_.console.error = done ? "" : words::sentence_of(done.error()).text();
     if (done) state_.console.text.clear();
     return;
   }
@@ -148,14 +152,14 @@ void Commands::run_statements(const std::string& line) {
   };
   scenario::ParsedWords parsed = scenario::parse_words(line, &run.view());
   if (parsed.error)
-    return refuse(tr("column {1}: {2}", parsed.error->column, parsed.error->message));
+    return refuse(tr("column {1}: {2}", parsed.error->column, parsed.error->message.text()));
   if (parsed.statements.empty()) return;
   console.error = why_not();
   if (!console.error.empty()) return;
   playback_.make_way();
   const Result<bool> inserts = scripting_->prepare_for(parsed.statements.front());
   if (!inserts) {
-    console.error = inserts.error().message;
+    console.error = words::sentence_of(inserts.error()).text();
     return;
   }
   if (before_ && !*inserts) before_();
@@ -178,10 +182,7 @@ void Commands::run_statements(const std::string& line) {
     if (*inserts && &statement == &parsed.statements.back())
       done = insert_statements(parsed.statements, *scripting_, playback_, state_);
     if (!done) {
-      std::string why = done.error().message;
-      // The prefix "console:1:1: " is useless in the console.
-      const std::string place = statement.place.text() + ": ";
-      if (why.starts_with(place)) why.erase(0, place.size());
+      const std::string why = words::sentence_of(done.error()).text();
       state_.needs_program = lacks_program(run.session());
       refuse(scenario::parse_as_written(line).statement ? why : usual + ": " + why);
       if (std::holds_alternative<scenario::Seed>(statement.what) ||

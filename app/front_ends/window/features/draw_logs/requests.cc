@@ -1,5 +1,6 @@
 #include "app/front_ends/window/features/draw_logs/requests.h"
 
+#include "app/support/words/error.h"
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/draw_logs/actions.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
@@ -22,7 +23,7 @@ void carry_out(const ReadLogs& ask, Common& app) {
 
 void carry_out(const SetStartOption& ask, Common& app) {
   const Status set = app.part<SettingUp>().draft().set_option(ask.key, ask.value);
-  app.state().console.error = set ? "" : set.error().message;
+  app.state().console.error = set ? "" : words::sentence_of(set.error()).text();
 }
 
 void carry_out(const ShowProof& ask, Common& app) {

@@ -18,6 +18,7 @@
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/spelling.h"
 #include "app/support/characters/meant.h"
+#include "app/support/words/error.h"
 #include "raft/node_name.h"
 
 namespace ui {
@@ -87,7 +88,7 @@ bool typed_go_back(Common& app, const LineWords& typed) {
   const auto events = scenario::to_number(count.empty() ? "1" : count);
   if (!events) {
     console.error = tr("column {1}: {2}", typed[0].size() + 2,
-                       "expected a number of events, found '" + count + "'");
+                       tr("expected a number of events, found '{1}'", count));
     console.offer = "back 1";
     return true;
   }
@@ -120,7 +121,7 @@ bool typed_ask(Common& app, const std::string& line, const LineWords& typed) {
   if (asked) {
     app.state().console.echo = "why " + why::print(*question);
   } else {
-    app.state().console.error = asked.error().message;
+    app.state().console.error = words::sentence_of(asked.error()).text();
     app.state().console.offer = example;
   }
   return true;
