@@ -6,7 +6,7 @@
 #include <variant>
 
 #include "app/explaining/explain/causes.h"
-#include "app/explaining/why/trace_facts.h"
+#include "app/explaining/trace_run/trace_facts.h"
 #include "app/pictures/scene/sequence.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/session/session.h"
@@ -45,8 +45,8 @@ std::optional<scene::SequenceCommand> sequence_command(const session::Session& s
 struct SequenceReading::State {
   scene::SequenceDiagram diagram;
   lesson::Covers covers;
-  std::uint64_t events = 0;   // how many have been read
-  why::TraceFacts traced{2};  // a label names one entry, and only counts several
+  std::uint64_t events = 0;       // how many have been read
+  explain::TraceFacts traced{2};  // a label names one entry, and only counts several
 };
 
 SequenceReading::SequenceReading() = default;

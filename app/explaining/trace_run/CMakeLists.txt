@@ -1,4 +1,5 @@
 raftarium_library(trace_run
+  trace_facts.cc
   trace_links.cc
   trace_node.cc
   trace_run.cc

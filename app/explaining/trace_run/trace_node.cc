@@ -1,6 +1,7 @@
 #include "app/explaining/trace_run/trace_node.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace explain {
 namespace {
@@ -25,6 +26,12 @@ raft::EntryPtr entry_of(const check::TraceEntry& told) {
   entry.term = told.term;
   entry.data = told.text;
   return std::make_shared<const raft::Entry>(std::move(entry));
+}
+
+raft::Role core_role(std::string_view name) {
+  if (name == "leader") return raft::Role::kLeader;
+  if (name == "candidate") return raft::Role::kCandidate;
+  return name == "pre-candidate" ? raft::Role::kPreCandidate : raft::Role::kFollower;
 }
 
 raft::EntryPtr TraceLog::entry(raft::Index index) const {
@@ -79,6 +86,7 @@ void TraceNode::take(const check::TraceRecord& record) {
   if (kind == FactKind::kCrash) {
     state = NodeState::kDown;
     role = RoleName::kNone;
+    vote_before_crash = vote.value_or(vote_before_crash);
     vote.reset();
     commit.reset();
     applied.reset();
@@ -88,9 +96,14 @@ void TraceNode::take(const check::TraceRecord& record) {
     if (durable) last = durable;
     return;
   }
-  if (kind == FactKind::kStart || kind == FactKind::kRestart) {
+  const bool starts = kind == FactKind::kStart || kind == FactKind::kRestart;
+  if (starts) {
     state = NodeState::kUp;
     role.reset();
+    // Many traces report a restart, but not the crash before it.
+    commit.reset();
+    applied.reset();
+    stored = record.last ? std::optional(record.last->value) : std::nullopt;
     if (!record.entries.empty()) log.clear();
     log.put(record.entries);
     if (record.last) log.cut_from(record.last->value + 1);
@@ -98,10 +111,14 @@ void TraceNode::take(const check::TraceRecord& record) {
   if (kind == FactKind::kPause) state = NodeState::kPaused;
   if (kind == FactKind::kResume) state = NodeState::kUp;
   if (kind == FactKind::kHalt) state = NodeState::kHalted;
-  // Forget the vote when the term changes, unless this line reports one.
-  if (record.term != term && !record.vote) vote.reset();
-  if (record.term != term) answered.clear();
-  term = record.term;
+  // The line of a halt or of a copied message may lack the node's state, and then has the term 0.
+  const bool only_rises = kind == FactKind::kHalt || kind == FactKind::kDuplicate;
+  if (only_rises ? record.term > term : record.term != term) {
+    term = record.term;
+    vote.reset();
+    vote_before_crash = {};
+    answered.clear();
+  }
   has_term = !record.term_unknown;
   if (kind == FactKind::kReceive && record.type == "vote-reply" && record.from &&
       record.reject != true && record.message_term.value_or(term) == term) {
@@ -118,12 +135,22 @@ void TraceNode::take(const check::TraceRecord& record) {
   if (record.vote) vote = record.vote;
   if (record.commit) commit = record.commit->value;
   if (record.applied) applied = record.applied->value;
+  if (starts || kind == FactKind::kCommit)
+    commit_before = std::exchange(commit_at_line, commit.value_or(0));
+  if (record.config) config = &*record.config;
+  take_log(record, kind);
+}
+
+void TraceNode::take_log(const check::TraceRecord& record, FactKind kind) {
   // In a "durable" line, `last` refers to the disk and not to the log.
   if (record.last && kind != FactKind::kDurable) last = record.last->value;
   switch (kind) {
     case FactKind::kAppend:
       log.put(record.entries);
-      if (!record.entries.empty() && !record.last) last = record.entries.back().index.value;
+      if (record.entries.empty()) break;
+      if (stored)
+        stored = std::min(*stored, raft::previous_index(record.entries.front().index).value);
+      if (!record.last) last = record.entries.back().index.value;
       break;
     case FactKind::kApply:
       if (!record.applied && !record.entries.empty()) applied = record.entries.back().index.value;
@@ -133,10 +160,11 @@ void TraceNode::take(const check::TraceRecord& record) {
       log.cut_from(record.from_index->value);
       // The entries that take these places are not on the disk yet.
       if (durable) durable = std::min(*durable, record.from_index->value - 1);
+      if (stored) stored = std::min(*stored, record.from_index->value - 1);
       if (!record.last) last = record.from_index->value - 1;
       break;
     case FactKind::kDurable:
-      if (record.last) durable = record.last->value;
+      if (record.last) stored = durable = record.last->value;
       break;
     case FactKind::kSnapshot:
       if (!record.index) break;

@@ -1,8 +1,10 @@
 // The state of one node at a line of a trace. It holds only what the trace has reported.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
+#include <string_view>
 #include <vector>
 
 #include "app/explaining/explain/knowledge.h"
@@ -12,6 +14,8 @@
 namespace explain {
 
 raft::EntryPtr entry_of(const check::TraceEntry& told);
+// Takes a word such as "leader". A learner, or an unknown word, counts as a follower.
+raft::Role core_role(std::string_view name);
 
 // The log entries that the trace has reported, without gaps.
 class TraceLog final : public sim::LogView {
@@ -40,7 +44,13 @@ struct TraceNode {
   std::optional<sim::RoleName> role;
   sim::Instant role_since;
   std::optional<raft::NodeId> vote;
+  raft::NodeId vote_before_crash;  // in this term; after a crash, `vote` is unknown
   std::optional<std::uint64_t> commit, applied, last, durable;
+  // Like `durable`, but it also follows the log at a start, and appends that replace entries.
+  std::optional<std::uint64_t> stored;
+  // The commit index at the latest line that starts the node or commits, and at the one before.
+  std::uint64_t commit_at_line = 0, commit_before = 0;
+  const raft::ConfState* config = nullptr;  // points into the line that has reported it
   std::uint64_t snapshot_index = 0;
   raft::Term snapshot_term;
   TraceLog log;
@@ -52,6 +62,11 @@ struct TraceNode {
   // The view points into this node, and is valid until the next take().
   sim::NodeView view(raft::NodeId id);
   Knowledge knowledge(raft::NodeId id);
+
+ private:
+  void take_log(const check::TraceRecord& record, sim::FactKind kind);
 };
+
+using TraceNodes = std::map<raft::NodeId, TraceNode>;
 
 }  // namespace explain

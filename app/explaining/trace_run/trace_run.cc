@@ -3,9 +3,8 @@
 #include <algorithm>
 
 #include "app/checking/readers/trace_runs.h"
-#include "app/explaining/explain/causes.h"
 #include "app/explaining/explain/violation_lines.h"
-#include "app/explaining/trace_run/trace_node.h"
+#include "app/explaining/trace_run/trace_facts.h"
 #include "app/explaining/trace_run/trace_words.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/reach.h"
@@ -18,7 +17,6 @@ namespace {
 
 using check::TraceRecord;
 using sim::FactKind;
-using Nodes = std::map<raft::NodeId, TraceNode>;
 
 // The number of evenly spaced copies of the state. A seek replays from the nearest copy.
 constexpr std::size_t kCheckpoints = 16;
@@ -26,55 +24,19 @@ constexpr std::size_t kCheckpoints = 16;
 // The state after so many lines.
 struct Checkpoint {
   std::size_t done = 0;
-  Nodes nodes;
+  TraceNodes nodes;
   sim::CommittedTerms committed;
   std::map<std::uint64_t, std::size_t> flying;
 };
 
-std::optional<raft::Role> core_role(const TraceRecord& record) {
-  if (!record.role) return std::nullopt;
-  if (*record.role == "leader") return raft::Role::kLeader;
-  if (*record.role == "candidate") return raft::Role::kCandidate;
-  if (*record.role == "pre-candidate") return raft::Role::kPreCandidate;
-  return raft::Role::kFollower;
-}
-
 // True if in this line the node starts an election, or gives up its lead without a newer term.
 bool is_alarm(const TraceNode& before, const TraceRecord& record) {
-  const std::optional<raft::Role> role = core_role(record);
-  if (!role) return false;
+  if (!record.role) return false;
+  const raft::Role role = core_role(*record.role);
   const bool led = before.role == sim::RoleName::kLeader, rises = record.term > before.term;
   if (role == raft::Role::kFollower) return led && !rises;
   if (role == raft::Role::kLeader) return !led && rises;
   return rises || record.known == FactKind::kRole;
-}
-
-// Rebuilds a request message, if the trace has all its fields (docs/traces.md).
-std::optional<raft::Message> content_of(const TraceRecord& sent, const sim::MessageView& flight) {
-  raft::Message out;
-  out.from = flight.from.node;
-  out.to = flight.to.node;
-  out.term = flight.term;
-  if (flight.type == "vote") {
-    out.type = raft::MessageType::kVote;
-  } else if (flight.type == "pre-vote") {
-    out.type = raft::MessageType::kPreVote;
-  } else if (flight.type == "append") {
-    out.type = raft::MessageType::kAppend;
-  } else if (flight.type == "heartbeat") {
-    out.type = raft::MessageType::kHeartbeat;
-  } else {
-    return std::nullopt;
-  }
-  if (!sent.message_term && !check::is_term_certain(sent)) return std::nullopt;
-  const bool leads = flight.type == "append" || flight.type == "heartbeat";
-  if (leads && !sent.leader_commit) return std::nullopt;
-  if (flight.type != "heartbeat" && !(sent.index && sent.entry_term)) return std::nullopt;
-  out.index = sent.index.value_or(raft::Index{});
-  out.log_term = sent.entry_term.value_or(raft::Term{});
-  out.commit = sent.leader_commit.value_or(raft::Index{});
-  for (const check::TraceEntry& told : sent.entries) out.entries.push_back(entry_of(told));
-  return out;
 }
 
 }  // namespace
@@ -83,7 +45,6 @@ struct TraceRun::State {
   std::string name;
   std::vector<TraceRecord> records;
   std::vector<std::uint64_t> causes;                   // each record's cause, as a fact id, or 0
-  std::set<std::string> types;                         // owns the strings that facts point to
   std::vector<session::Milestone> milestones, passed;  // `passed` has only those up to `now`
   check::TraceReport report;
   std::vector<check::Difference> differences;
@@ -101,7 +62,7 @@ struct TraceRun::State {
 
   std::size_t done = 0;
   sim::Instant now;
-  Nodes nodes;
+  TraceNodes nodes;
   sim::CommittedTerms committed;
   std::map<std::uint64_t, std::size_t> flying;  // message id -> its send record
   std::optional<Checkpoint> recent;  // shortly before the last seek back, since steps back repeat
@@ -112,7 +73,7 @@ struct TraceRun::State {
   std::map<std::uint64_t, sim::Fact> old_facts;     // those that fact() was asked for
   std::optional<std::pair<std::uint64_t, MessageKnowledge>> knowledge;  // cached, with its message
 
-  sim::Fact fact_of(std::size_t place) const;
+  sim::Fact fact_of(std::size_t place) const { return fact_of_line(records, place, causes[place]); }
   void find_links();
   void find_milestones();
   void add_actions_of_tester();
@@ -124,85 +85,12 @@ struct TraceRun::State {
   void build_view();
 };
 
-namespace {
-
-// True if the `durable` line names a term and a vote, and shows the same log as the disk had
-// before.
-bool stores_only_term(const std::vector<TraceRecord>& records, std::size_t place) {
-  const TraceRecord& record = records[place];
-  if (!record.stored_term || !record.stored_vote) return false;
-  while (place-- > 0) {
-    const TraceRecord& before = records[place];
-    if (before.node != record.node) continue;
-    if (before.known == FactKind::kTruncate) return false;
-    if (before.known == FactKind::kDurable || before.known == FactKind::kStart ||
-        before.known == FactKind::kRestart) {
-      const bool same =
-          before.stored_term == record.stored_term && before.stored_vote == record.stored_vote;
-      return before.last == record.last && !same;
-    }
-  }
-  return false;
-}
-
-}  // namespace
-
-// Converts a record to a fact, filling the fields that narration and pictures read.
-sim::Fact TraceRun::State::fact_of(std::size_t place) const {
-  const TraceRecord& record = records[place];
-  sim::Fact fact;
-  fact.id = place + 1;
-  fact.cause = causes[place];
-  fact.event = place + 1;
-  fact.at = record.at;
-  fact.node = record.node;
-  fact.kind = record.known.value_or(FactKind::kNote);
-  fact.term = record.term;
-  fact.core.term = record.term;
-  fact.core.peer = record.candidate.value_or(raft::NodeId{});
-  fact.core.kind =
-      record.granted == false ? raft::EventKind::kVoteRefused : raft::EventKind::kVoteGranted;
-  if (const auto role = core_role(record)) fact.role = fact.core.role = *role;
-  fact.commit = record.commit.value_or(raft::Index{});
-  fact.applied = record.applied.value_or(raft::Index{});
-  fact.last = record.last.value_or(raft::Index{});
-  if (!record.entries.empty()) {
-    fact.core.index = record.entries.front().index;
-    fact.core.other_index = record.entries.back().index;
-  }
-  if (fact.kind == FactKind::kCommit) fact.core.index = fact.commit;
-  if (fact.kind == FactKind::kDurable) fact.core.index = fact.last;
-  if (fact.kind == FactKind::kDurable && stores_only_term(records, place)) {
-    fact.core.kind = raft::EventKind::kDurable;
-    fact.durable_term = *record.stored_term;
-    fact.durable_vote = *record.stored_vote;
-  }
-  if (fact.kind == FactKind::kTruncate) fact.core.index = record.from_index.value_or(raft::Index{});
-  if (fact.kind == FactKind::kSnapshot) {
-    fact.core.index = record.index.value_or(raft::Index{});
-    fact.core.term = record.entry_term.value_or(raft::Term{});
-  }
-  if (!is_about_message(fact.kind)) return fact;
-  fact.message = record.message.value_or(0);
-  const auto type = types.find(record.type);
-  if (type != types.end()) fact.message_type = *type;
-  fact.core.term = record.message_term.value_or(record.term);
-  fact.core.granted = !record.reject.value_or(false);
-  fact.has_core = record.reject.has_value();
-  const bool arrives = fact.kind == FactKind::kReceive;
-  const sim::Endpoint here{record.node, 0};
-  fact.from = record.from.value_or(arrives ? sim::Endpoint{} : here);
-  fact.to = record.to.value_or(arrives ? here : sim::Endpoint{});
-  return fact;
-}
-
 // Links each record to its cause. The trace uses its own ids, while our ids are record numbers. A
 // receive or drop record without a cause is linked to the send record with the same message number.
 void TraceRun::State::find_links() {
   std::map<std::uint64_t, std::size_t> told;
   for (std::size_t i = 0; i < records.size(); ++i) {
     const TraceRecord& record = records[i];
-    types.insert(record.type);
     reports_crashes =
         reports_crashes || record.of_tester || record.event || record.known == FactKind::kCrash;
     if (record.cuts) cuts.emplace(i, &*record.cuts);
@@ -393,14 +281,14 @@ void TraceRun::State::build_view() {
     }
   }
   for (const auto& [message, place] : flying) {
-    const sim::Fact sent = fact_of(place);
+    sim::Fact sent = fact_of(place);
     const TraceRecord& end = records[arrivals.at(message)];
+    if (sent.to == sim::Endpoint{} && end.known == FactKind::kReceive) sent.to = {end.node, 0};
     sim::MessageView flight;
     flight.id = message;
     flight.type = sent.message_type;
     flight.from = sent.from;
     flight.to = sent.to;
-    if (flight.to == sim::Endpoint{} && end.known == FactKind::kReceive) flight.to = {end.node, 0};
     flight.term = sent.core.term;
     flight.sent = sent.at;
     flight.due = end.at;
@@ -409,7 +297,7 @@ void TraceRun::State::build_view() {
     flight.answer_unknown = analysis::is_reply_type(flight.type) && !sent.has_core;
     if (flight.answer_unknown) flight.text = "its answer is not told";
     if (end.known == FactKind::kDrop) flight.fate = sim::Fate::kLostOnWay;
-    if (auto content = content_of(records[place], flight))
+    if (auto content = whole_request(records[place], sent))
       flight.message = &contents.insert_or_assign(message, *std::move(content)).first->second;
     out.messages.push_back(flight);
   }
@@ -548,6 +436,16 @@ const sim::Fact* TraceRun::fact(std::uint64_t id) const {
 
 const TraceRecord& TraceRun::line(std::size_t number) const {
   return state_->records.at(number - 1);
+}
+
+TraceNodes TraceRun::nodes_after(std::size_t lines) const {
+  const Checkpoint& from = state_->checkpoints.at(lines / state_->every);
+  TraceNodes nodes = from.nodes;
+  for (std::size_t i = from.done; i < lines; ++i) {
+    const TraceRecord& record = state_->records[i];
+    if (record.node != raft::kNoNode) nodes[record.node].take(record);
+  }
+  return nodes;
 }
 
 const LineLinks& TraceRun::links(std::size_t number) const {

@@ -14,6 +14,7 @@
 #include "app/explaining/explain/forecast.h"
 #include "app/explaining/explain/knowledge.h"
 #include "app/explaining/trace_run/trace_links.h"
+#include "app/explaining/trace_run/trace_node.h"
 #include "app/simulation/checks/differences.h"
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/cluster/view.h"
@@ -59,6 +60,8 @@ class TraceRun {
   // These two are about any line from 1 to lines(), also after the current position.
   const check::TraceRecord& line(std::size_t number) const;
   const LineLinks& links(std::size_t number) const;
+  // Returns the nodes as they are after so many lines. REQUIRES: lines < this->lines().
+  TraceNodes nodes_after(std::size_t lines) const;
   // See words::ServerNumbers.
   std::optional<std::uint64_t> first_server() const;
   const std::vector<session::Milestone>& milestones() const;

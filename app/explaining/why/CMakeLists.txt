@@ -19,7 +19,6 @@ raftarium_library(why COLD
   repairs.cc
   requests.cc
   run_file.cc
-  trace_facts.cc
   trace_moment.cc
   unreported.cc
   way_on.cc

@@ -34,23 +34,23 @@ TraceMoment::TraceMoment(const explain::TraceRun& trace) : view_(trace.view()) {
 }
 
 void TraceMoment::complete_view(bool has_disks) {
-  using Known = TraceFacts::Known;
-  const auto& nodes = read_.nodes();
+  const explain::TraceNodes& nodes = read_.nodes();
+  const explain::TraceNode unreported;
   raft::ConfState everybody;
   for (const NodeView& node : view_.nodes) everybody.voters.push_back(node.id);
   reports_.members = true;
   for (NodeView& node : view_.nodes) {
     const auto found = nodes.find(node.id);
-    const Known known = found == nodes.end() ? Known{} : found->second;
+    const explain::TraceNode& known = found == nodes.end() ? unreported : found->second;
     reports_.members = reports_.members && known.config != nullptr;
     node.config = known.config != nullptr ? *known.config : everybody;
-    if (!node.unknown.term) node.term = known.term;
     node.commit = std::max(node.commit, node.snapshot_index);
     node.applied = std::max(node.applied, node.snapshot_index);
     // A trace that reports commits may leave out the appends.
     if (std::max(node.commit, node.applied) > node.last) node.unknown.last = true;
-    node.unknown.durable = !has_disks || !known.durable;
-    node.durable = node.unknown.durable ? node.last : std::min(*known.durable, node.last);
+    node.unknown.durable = !has_disks || !known.stored;
+    node.durable =
+        node.unknown.durable ? node.last : std::min(raft::Index{*known.stored}, node.last);
     // A crash loses the entries that were not stored.
     if (node.unknown.durable && node.state == sim::NodeState::kDown) node.unknown.last = true;
     const bool stands = node.role == sim::RoleName::kCandidate || leads(node);

@@ -2,9 +2,9 @@
 // run.
 #pragma once
 
+#include "app/explaining/trace_run/trace_facts.h"
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/explaining/why/moment.h"
-#include "app/explaining/why/trace_facts.h"
 
 namespace why {
 
@@ -22,7 +22,7 @@ class TraceMoment {
   void complete_view(bool has_disks);
 
   sim::ClusterView view_;
-  TraceFacts read_;
+  explain::TraceFacts read_;
   TraceReports reports_;
 };
 
