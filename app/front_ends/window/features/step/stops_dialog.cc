@@ -28,8 +28,9 @@ void draw_stops(PanelContext& c, DialogBox& box) {
   if (c.run.session() == nullptr) return;
   const Callback play = [&] { c.out.emplace_back(StopWhen{dialog.path}); };
   if (c.state.shown.has(Show::kStep)) {
-    box.grid(2, 2, Cell::kText, [&](Column& half, std::size_t i) {
-      constexpr std::size_t kHalf = (step::kStopKinds + 1) / 2;
+    constexpr std::size_t kColumns = 2;
+    box.grid(kColumns, kColumns, Cell::kText, [&](Column& half, std::size_t i) {
+      constexpr std::size_t kHalf = (step::kStopKinds + 1) / kColumns;
       for (std::size_t kind = i * kHalf; kind < (i + 1) * kHalf && kind < step::kStopKinds; ++kind)
         draw_stop_kind(c, half, "dialog.stop:", kind);
     });
