@@ -18,9 +18,9 @@ function(raftarium_core_library name)
   target_compile_features(${library} PUBLIC cxx_std_20)
   if(RAFTARIUM_INSTALL)
     install(TARGETS ${library} EXPORT Raftarium ARCHIVE COMPONENT library INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/raftarium)
-    # wire.h needs protobuf, so it belongs to the program.
+    # wire.h needs protobuf, and the other two serve only the program.
     install(DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/raftarium COMPONENT library
-            FILES_MATCHING PATTERN "*.h" PATTERN wire.h EXCLUDE)
+            FILES_MATCHING PATTERN "*.h" PATTERN wire.h EXCLUDE PATTERN plain_update.h EXCLUDE PATTERN database_locks.h EXCLUDE)
   endif()
   set(library ${library} PARENT_SCOPE)
 endfunction()

@@ -5,6 +5,7 @@
 #include <memory>
 #include <new>
 #include <string>
+#include <tuple>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -25,7 +26,22 @@ struct Error {
   Code code;
   std::string message;  // one sentence, lower case, no period; names the file/field/value at fault
   std::shared_ptr<const ErrorWording> wording{};
+
+  // `auto [code, message] = error;` binds only the first two members.
+  template <std::size_t kMember>
+  auto& get() {
+    return std::get<kMember>(std::tie(code, message));
+  }
+  template <std::size_t kMember>
+  const auto& get() const {
+    return std::get<kMember>(std::tie(code, message));
+  }
 };
+
+template <>
+struct std::tuple_size<Error> : std::integral_constant<std::size_t, 2> {};
+template <std::size_t kMember>
+struct std::tuple_element<kMember, Error> : std::conditional<kMember == 0, Code, std::string> {};
 
 namespace raft::detail {
 

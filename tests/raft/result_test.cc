@@ -51,6 +51,17 @@ TEST(Results, AnAssignmentReplacesEitherSideWithEither) {
   }
 }
 
+TEST(Results, AnErrorBindsItsCodeAndItsMessage) {
+  const Error error{Code::kIo, "no disk"};
+  const auto& [code, message] = error;
+  EXPECT_EQ(code, Code::kIo);
+  EXPECT_EQ(&message, &error.message);
+  auto [copied_code, copied_message] = error;
+  copied_message += "!";
+  EXPECT_EQ(copied_code, Code::kIo);
+  EXPECT_EQ(error.message, "no disk");
+}
+
 TEST(Results, TheWrongSideThrows) {
   Result<int> bad = error_on_the_heap();
   EXPECT_THROW(static_cast<void>(*bad), std::bad_variant_access);

@@ -51,6 +51,7 @@ class App final : public Common {
  private:
   bool wait(const Waiting& waiting) override;
   void work(Phase phase, double seconds);
+  bool is_kept(int code, bool control);
   void handle_focus();
   void handle_keys();
   void draw_panels();

@@ -10,22 +10,14 @@
 #include "app/front_ends/window/widgets/text_field.h"
 
 namespace ui {
-namespace {
 
-// True if Tab must not begin to move the focus. Some remotes send Tab and Enter, which would press
-// a button such as "End the lecture". Shift+Tab still begins.
-bool ignores_tab(const UiState& state, const Gui& gui) {
-  const ImGuiIO& io = ImGui::GetIO();
-  const bool in_form = io.WantTextInput || state.dialog.open != Dialog::kNone || gui.menu_open ||
-                       state.welcome_open || state.shown.has_list();
-  return state.presenter.remote && class_has_picture(state) && !in_form && !io.KeyShift &&
-         gui.focus.empty();
+bool App::is_kept(int code, bool control) {
+  return std::any_of(features().begin(), features().end(),
+                     [&](const auto& feature) { return feature->keeps_key(code, control); });
 }
 
-}  // namespace
-
-// Tab moves the focus, and Enter presses the focused widget. In the console and the editor, Tab
-// completes the word being typed instead.
+// Tab moves the focus, and Enter presses the focused widget. In the editor, Tab completes the word
+// being typed instead.
 void App::handle_focus() {
   const ImGuiIO& io = ImGui::GetIO();
   gui().press = gui().focus_moved = false;
@@ -34,10 +26,9 @@ void App::handle_focus() {
   const bool enter = key_pressed(key::kEnter, false);
   if (enter && !typing && !gui().focus.empty()) gui().press = true;
   const auto& order = gui().order_before;
-  const bool completes =
-      editor_takes_tab(gui()) || (state().console.active && !state().console.text.empty()) ||
-      (typing && state().dialog.open == Dialog::kStops && !state().dialog.path.empty());
-  if (!key_pressed(key::kTab) || completes || order.empty() || ignores_tab(state(), gui())) return;
+  if (!key_pressed(key::kTab) || editor_takes_tab(gui()) || order.empty() ||
+      is_kept(key::kTab, false))
+    return;
   // A dialog or a click puts the caret into a field without giving it our focus.
   const auto found = std::find(order.begin(), order.end(), typing ? gui().edited : gui().focus);
   const std::size_t count = order.size();
@@ -75,8 +66,6 @@ void App::handle_keys() {
     // While the user types, Ctrl+Z and Ctrl+Y belong to the text field.
     if (typing && !has_sent_line && (row.action == action::kUndo || row.action == action::kRedo))
       continue;
-    // In Story's fields, Ctrl+B makes words bold.
-    if (typing && row.action == action::kBranches && state().shown.has(Show::kStory)) continue;
     if (state().dialog.open != Dialog::kNone) continue;
     // On the welcome screen, a stray letter must not change the run.
     if (welcomes && !row.control && row.code < key::kF1) continue;
@@ -85,7 +74,7 @@ void App::handle_keys() {
     const bool repeats = row.action == action::kOneEvent || row.action == action::kOneTick ||
                          row.action == action::kEventBack || row.action == action::kTickBack ||
                          row.scope == KeyScope::kInbox;
-    if (!key_pressed(row.code, repeats)) continue;
+    if (!key_pressed(row.code, repeats) || is_kept(row.code, row.control)) continue;
     const KeyScopes scopes{
         state().shown.has(Show::kStep),    state().selected.kind == scene::Target::Kind::kMessage,
         state().inbox && !state().playing, playback().comparison() != nullptr,

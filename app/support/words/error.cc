@@ -26,6 +26,14 @@ Phrase sentence_of(const Error& error) {
   return error.wording ? error.wording->sentence : Phrase::as_is(error.message);
 }
 
+std::string text_of(const Error& error) {
+  const Phrase sentence = sentence_of(error);
+  const std::string english = sentence.english();
+  std::string message = error.message;
+  const std::size_t at = message.rfind(english);
+  return at == std::string::npos ? message : message.replace(at, english.size(), sentence.text());
+}
+
 Phrase brief_of(const Error& error) { return error.wording ? error.wording->brief : Phrase(); }
 
 }  // namespace words

@@ -19,6 +19,8 @@ Error at_place(const std::string& place, Error error);
 
 // Returns the error's sentence. For an error that was made from a string, that is its message.
 Phrase sentence_of(const Error& error);
+// Returns the whole message, with its sentence in the user's language.
+std::string text_of(const Error& error);
 // Returns an empty phrase if the error has no brief form.
 Phrase brief_of(const Error& error);
 

@@ -6,6 +6,7 @@
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/simulation/scenario/print.h"
+#include "app/support/words/error.h"
 
 namespace ui {
 
@@ -58,7 +59,7 @@ std::string Common::why_no_move(Action action) {
   const auto command = command_of(action);
   if (!command) return "";
   const Status can = puzzle->game().can(session_, *command);
-  return can ? "" : can.error().message;
+  return can ? "" : words::text_of(can.error());
 }
 
 std::string Common::why_not_while_shown(const std::optional<OnWindow>& effect) const {
@@ -137,7 +138,7 @@ void open_dialog(Common& app, Dialog dialog, std::string path) {
 }
 
 void report_in_dialog(Common& app, const Status& done) {
-  app.state().dialog.error = done ? "" : done.error().message;
+  app.state().dialog.error = done ? "" : words::text_of(done.error());
 }
 
 std::string why_not_in_browser(Common& /*app*/) { return why_not_here(); }

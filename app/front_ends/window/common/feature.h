@@ -89,6 +89,9 @@ class Feature {
   // These two are asked from Watch upwards. They return true if they have used the key.
   virtual bool take_keys(const KeyboardUse& /*use*/) { return false; }
   virtual bool escape(Depth /*depth*/) { return false; }
+  // True if the feature has its own use for this key now, so that it is no shortcut, and Tab does
+  // not move the focus. Unlike take_keys(), it does not act.
+  virtual bool keeps_key(int /*code*/, bool /*control*/) { return false; }
   // Changes what another feature's action does for now, as Story does with Undo. Higher features
   // have the last word.
   virtual void adapt(Action /*action*/, OnWindow& /*effect*/) {}

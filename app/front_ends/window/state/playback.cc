@@ -17,6 +17,7 @@
 #include "app/presenting/live/class_skip.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/bookmark_name.h"
+#include "app/support/words/error.h"
 
 namespace ui {
 using words::tr;
@@ -302,7 +303,7 @@ void Playback::one_event() {
   halt();
   readings_.changes.remember(run().view());
   if (const Status done = run().step(); !done) {
-    state_.notice = done.error().message;
+    state_.notice = words::text_of(done.error());
     return ask_for_program();
   }
   readings_.changes.note(run().view());

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "app/support/words/error.h"
+
 namespace ui {
 
 std::optional<Page> page_named(std::string_view name) {
@@ -39,14 +41,14 @@ void show_dialog(UiState& state, Dialog dialog) {
 
 void close_dialog_if(UiState& state, const Status& done) {
   DialogState& dialog = state.dialog;
-  dialog.error = done ? "" : done.error().message;
+  dialog.error = done ? "" : words::text_of(done.error());
   if (done) dialog.open = Dialog::kNone;
   // Lists and the welcome screen open files without a dialog, so show the error as a notice.
   if (!done && dialog.open == Dialog::kNone) state.notice = dialog.error;
 }
 
 void show_error(UiState& state, const Status& done) {
-  if (!done) state.notice = done.error().message;
+  if (!done) state.notice = words::text_of(done.error());
 }
 
 bool may_show(UiState& state, Show wanted) {

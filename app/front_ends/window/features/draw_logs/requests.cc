@@ -1,9 +1,9 @@
 #include "app/front_ends/window/features/draw_logs/requests.h"
 
-#include "app/support/words/error.h"
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/draw_logs/actions.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
+#include "app/support/words/error.h"
 
 namespace ui {
 

@@ -27,10 +27,10 @@ class Classroom {
   // Null while no room is open.
   const host::Host* host() const { return host_.get(); }
 
-  // The lesson must not look for its goal while the class plays.
+  // While this is true, Show::kGame is open, and a lesson does not look for its goal.
   bool plays() const { return host_ != nullptr && host_->game() != nullptr; }
 
-  // Call once per frame: play() before the guide looks at the run, and show() after it.
+  // Call once per frame: play() after time has passed, and show() after the keys.
   void play(double seconds);
   // True while a game moves the run.
   bool busy() const { return played_; }

@@ -51,6 +51,16 @@ void find_bookmark_and_caption(Run& run, const scene::Told& told, DemoState& dem
   }
 }
 
+// True if Tab must not begin to move the focus. Some remotes send Tab and Enter, which would press
+// a button such as "End the lecture". Shift+Tab still begins.
+bool ignores_tab(const UiState& state, const Gui& gui) {
+  const ImGuiIO& io = ImGui::GetIO();
+  const bool in_form = io.WantTextInput || state.dialog.open != Dialog::kNone || gui.menu_open ||
+                       state.welcome_open || state.shown.has_list();
+  return state.presenter.remote && class_has_picture(state) && !in_form && !io.KeyShift &&
+         gui.focus.empty();
+}
+
 // The effect of Save, Undo and the like while the lecture editor is shown.
 template <const Action& action>
 OnWindow in_editor() {
@@ -125,6 +135,10 @@ class LecturesFeature final : public Feature {
   }
 
   bool take_keys(const KeyboardUse& use) override { return !use.covered && take_remote_key(app_); }
+
+  bool keeps_key(int code, bool /*control*/) override {
+    return code == key::kTab && ignores_tab(state_, app_.gui());
+  }
 
   bool escape(Depth depth) override {
     if (depth == Depth::kWork)

@@ -65,9 +65,8 @@ class LessonsFeature final : public Feature {
     return false;
   }
 
-  // The slider reads its keys when it is drawn. They must not move the run as well.
-  bool take_keys(const KeyboardUse& use) override {
-    return !use.covered && !state_.presenter.remote && slider_takes_key(app_.gui().focus);
+  bool keeps_key(int code, bool /*control*/) override {
+    return slider_takes(app_.gui().focus, code);
   }
 
   // A move of a puzzle consists of several commands.

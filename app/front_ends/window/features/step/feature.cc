@@ -90,6 +90,12 @@ class StepFeature final : public Feature, public StepInWatch {
     return false;
   }
 
+  // Tab completes the word in the dialog of stops.
+  bool keeps_key(int code, bool /*control*/) override {
+    return code == key::kTab && ImGui::GetIO().WantTextInput &&
+           state_.dialog.open == Dialog::kStops && !state_.dialog.path.empty();
+  }
+
   bool escape(Depth depth) override {
     if (depth == Depth::kWork) return stepping_.cancel();
     if (depth != Depth::kConsole || !scripting_.cancel()) return false;

@@ -48,6 +48,11 @@ class StoryFeature final : public Feature {
     return use.for_mode && is_shown() && story_.take_keys();
   }
 
+  // In Story's fields, Ctrl+B makes words bold.
+  bool keeps_key(int code, bool control) override {
+    return code == 'B' && control && is_shown() && ImGui::GetIO().WantTextInput;
+  }
+
   void adapt(Action action, OnWindow& effect) override {
     if (is_shown()) undo_in<edits_of_story>(action, effect);
     if (effect.use == Use::kSharing && story_.start() != nullptr)

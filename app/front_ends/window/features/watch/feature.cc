@@ -152,6 +152,11 @@ class WatchFeature final : public Feature {
     return false;
   }
 
+  // Tab completes the word in the console.
+  bool keeps_key(int code, bool /*control*/) override {
+    return code == key::kTab && state_.console.active && !state_.console.text.empty();
+  }
+
   bool escape(Depth depth) override {
     if (depth == Depth::kGesture) return std::exchange(own_.cut_from, std::nullopt).has_value();
     if (depth == Depth::kWork) return app_.playback().cancel_seek();

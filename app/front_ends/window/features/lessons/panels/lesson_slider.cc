@@ -147,10 +147,10 @@ void finish_sliders(LessonRun* run) {
   if (run != nullptr && run->sliders) run->sliders->finish();
 }
 
-bool slider_takes_key(std::string_view focus) {
-  const auto keys = {key::kLeft, key::kRight, key::kUp, key::kDown, key::kHome, key::kEnd};
-  return focus.starts_with(kSliderPrefix) &&
-         std::any_of(keys.begin(), keys.end(), [](int code) { return key_pressed(code); });
+bool slider_takes(std::string_view focus, int key) {
+  const bool moves = key == key::kLeft || key == key::kRight || key == key::kUp ||
+                     key == key::kDown || key == key::kHome || key == key::kEnd;
+  return moves && focus.starts_with(kSliderPrefix);
 }
 
 }  // namespace ui

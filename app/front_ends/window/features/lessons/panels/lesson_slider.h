@@ -40,7 +40,7 @@ void add_slider(PanelContext& c, Column& column, LessonRun& run, const lesson::S
 // Computes all results of the sliders at once, for a screenshot. `run` may be null.
 void finish_sliders(LessonRun* run);
 
-// True if a slider has the focus, and one of the keys that move it is pressed.
-bool slider_takes_key(std::string_view focus);
+// True if a focused slider uses this key. The key then does not step through the run.
+bool slider_takes(std::string_view focus, int key);
 
 }  // namespace ui
