@@ -27,7 +27,7 @@ class SharedObjects(unittest.TestCase):
 
     def test_both_presets_compile_the_program_alike(self):
         release = self.commands("release")
-        self.assertTrue(any("window_panels_pages" in command for command in release))
+        self.assertTrue(any("window_features_watch" in command for command in release))
         self.assertEqual(release - self.commands("dev"), set())
 
     def compile(self, *options):

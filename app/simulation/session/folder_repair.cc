@@ -97,11 +97,12 @@ bool is_majority_of(const raft::ConfState& members, const std::vector<raft::Node
   return !nodes.empty() && wins(members.voters) && wins(members.outgoing);
 }
 
-// True if some of the nodes are a majority of the members with which their own logs end.
+// True if some of the nodes are a majority of the members that one of them has applied, and their
+// logs have no later change.
 bool could_elect_among_themselves(const sim::ClusterView& view,
                                   const std::vector<raft::NodeId>& nodes) {
   return std::any_of(nodes.begin(), nodes.end(), [&](raft::NodeId node) {
-    const raft::ConfState members = members_at_end_of_log(*view.node(node));
+    const raft::ConfState& members = view.node(node)->config;
     std::vector<raft::NodeId> agreeing;
     std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(agreeing), [&](raft::NodeId other) {
       return members_at_end_of_log(*view.node(other)) == members;

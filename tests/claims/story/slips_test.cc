@@ -185,7 +185,7 @@ class SlipJudge {
 
 TEST(PointClaims, EachTemplateOfTheStartHasAClaim) {
   const CardBook book = card_book();
-  std::set<std::string> told = templates_in({"app/presenting/choosing"});
+  std::set<std::string> told = templates_in({"app/teaching/story_cards"});
   told.insert("{1} {2}");
   EXPECT_EQ(book.unclaimed(told), "");
   EXPECT_EQ(book.outdated(told), "");
