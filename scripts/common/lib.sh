@@ -84,7 +84,7 @@ build() {
 # generate_headers PRESET: those that protoc and glad make, for tools that read sources without building.
 generate_headers() {
   local preset=$1
-  configure "$preset"
+  build "$preset" build.ninja # the headers may have moved
   local headers
   headers=$(ninja -C "$root/build/$preset" -t targets all | sed -nE 's/^([^ :]*(\.pb|glad\/gl)\.h): .*/\1/p' | grep -v '^/')
   # shellcheck disable=SC2086  # one word for each header

@@ -39,7 +39,7 @@ Cost frames(ui::Harness& h) {
 }
 
 Cost frames_with_phones(ui::Harness& h) {
-  ui::Classroom& classroom = h.app().part<Classroom>();
+  ui::Classroom& classroom = h.app().part<ui::Classroom>();
   if (!classroom.open("127.0.0.1:0")) std::abort();
   classroom.put_away();
   h.frame(kFrames);
@@ -68,7 +68,7 @@ int main() {
   h.state().presenter.size = {1920, 1080};
   if (!h.app().open_file(in_source_tree("lessons/01-first-election.md"))) return 1;
   h.frame();
-  while (!h.app().part<Audience>().board().question.open) h.key(ui::key::kPageDown);
+  while (!h.app().part<ui::Audience>().board().question.open) h.key(ui::key::kPageDown);
   h.frame(kFrames);
   for (int round = 0; round < kRounds; ++round) {
     const Cost alone = frames(h), full = frames_with_phones(h);

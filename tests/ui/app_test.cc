@@ -8,6 +8,7 @@
 
 #include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/common/action_names.h"
+#include "app/front_ends/window/features/step/actions.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/files/scratch_folder.h"
@@ -518,6 +519,30 @@ TEST(Window, AWriteNeedsNoKeyboardAndAnotherBeginsAtTheKey) {
   h.type("y 7");
   h.frame(2);
   EXPECT_EQ(h.state().console.text, "put y 7 via n2");
+}
+
+TEST(Window, ThePalettePrefersSaveToTheOtherWaysOfSaving) {
+  Harness h(with_leader());
+  h.key('P', true);
+  h.type("save");
+  h.frame(2);
+  h.key(key::kEnter);
+  h.frame(2);
+  EXPECT_EQ(h.state().dialog.open, Dialog::kSave);
+  EXPECT_EQ(h.state().dialog.writing, Writing::kRun);
+}
+
+TEST(Window, AWrongPredicateOfAStopCanBeCorrected) {
+  Harness h(with_leader());
+  h.app().perform(action::kStepMode);
+  h.app().perform(action::kStops);
+  h.frame(3);
+  h.type("leeder");
+  h.key(key::kEnter);
+  h.frame(3);
+  ASSERT_NE(h.state().dialog.error, "");
+  h.type(" n1");
+  EXPECT_TRUE(h.state().dialog.path.ends_with(" n1")) << h.state().dialog.path;
 }
 
 TEST(Window, ThePaletteFindsAndDoes) {

@@ -1,7 +1,6 @@
 #include "app/front_ends/window/common/actions.h"
 
 #include <algorithm>
-#include <climits>
 #include <map>
 #include <unordered_map>
 #include <vector>
@@ -15,22 +14,15 @@ namespace ui {
 
 namespace {
 
-// A row without a menu stays behind the row before it, so that related actions stand together in
-// the palette and in the list of keys.
 std::vector<ActionInfo> rows_of_all_features() {
-  std::vector<std::pair<int, ActionInfo>> placed;
-  for (const FeatureInfo* feature : all_features()) {
-    int place = INT_MAX;
-    for (const ActionInfo& row : feature->actions()) {
-      if (row.menu != Menu::kNone) place = row.place;
-      placed.emplace_back(place, row);
-    }
-  }
-  std::stable_sort(placed.begin(), placed.end(),
-                   [](const auto& one, const auto& other) { return one.first < other.first; });
   std::vector<ActionInfo> rows;
-  rows.reserve(placed.size());
-  for (const auto& [place, row] : placed) rows.push_back(row);
+  for (const FeatureInfo* feature : all_features()) {
+    const std::span<const ActionInfo> own = feature->actions();
+    rows.insert(rows.end(), own.begin(), own.end());
+  }
+  std::stable_sort(rows.begin(), rows.end(), [](const ActionInfo& one, const ActionInfo& other) {
+    return one.place < other.place;
+  });
   return rows;
 }
 

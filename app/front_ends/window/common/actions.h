@@ -107,7 +107,7 @@ struct OnMessage {
 struct ActionInfo {
   Action action;
   Menu menu;
-  int place;  // a menu lists its rows by this number; 0 with Menu::kNone
+  int place;  // menus, the palette and the list of keys sort by it; rows may share a number
   std::string_view label;
   std::string_view keys;  // shortcut on a US keyboard; empty: none
   int code = 0;           // key code; 0: none
@@ -124,7 +124,7 @@ struct ActionInfo {
 
 inline constexpr bool kAfterLine = true;  // for `separator_before`
 
-// The rows of all features. Those of one menu stand in their order.
+// The rows of all features, by their `place`.
 std::span<const ActionInfo> action_table();
 const ActionInfo& info(Action action);
 // Returns the shortcut as menus, tooltips and the list of keys show it, or an empty string.

@@ -9,7 +9,6 @@
 #include <string>
 
 #include "app/front_ends/window/common/actions.h"
-#include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/common/dialogs.h"
 #include "app/simulation/session/session.h"
 

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/explaining/explain/printed_log.h"
+#include "app/simulation/scenario/text.h"
 #include "app/support/characters/shortened.h"
 
 namespace ui {

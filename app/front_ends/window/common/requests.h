@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "app/front_ends/window/common/actions.h"
-#include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/cluster/command.h"
 

@@ -6,6 +6,7 @@
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/front_ends/window/state/leaving.h"
 #include "app/front_ends/window/state/outside.h"
+#include "app/simulation/session/recording.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"

@@ -58,17 +58,17 @@ std::string why_not_again(Common& app) {
 // Each row has two lines: first the key and the texts, then the effect and `why_off`.
 // clang-format off
 constexpr auto kOwnCoreActions = std::to_array<ActionInfo>({
-    {action::kOwnCore, Menu::kSession, 360, "Own core…", "", 0, false, "Let the nodes run your own program as their Raft", "It starts only when you say so.",
+    {action::kOwnCore, Menu::kSession, 470, "Own core…", "", 0, false, "Let the nodes run your own program as their Raft", "It starts only when you say so.",
      OnWindow{.act = ask_for_core, .why_off = why_no_own_core, .use = Use::kOtherRun}},
-    {action::kBuildAgain, Menu::kNone, 0, "Run your core again", "", 0, false, "Replay this run with the current version of your program", "The whole scenario runs, and your position stays.",
+    {action::kBuildAgain, Menu::kNone, 480, "Run your core again", "", 0, false, "Replay this run with the current version of your program", "The whole scenario runs, and your position stays.",
      OnWindow{.act = build_again, .why_off = why_not_again, .use = Use::kRun}},
-    {action::kCheckCore, Menu::kNone, 0, "Check your core", "", 0, false, "Try the behaviours and the small cases with your program", "",
+    {action::kCheckCore, Menu::kNone, 490, "Check your core", "", 0, false, "Try the behaviours and the small cases with your program", "",
      OnWindow{.act = check_core, .why_off = why_not_again, .needs = Needs::kActing, .use = Use::kRun, .opens = Show::kStep}},
-    {action::kStopChecks, Menu::kNone, 0, "Stop checking your core", "", 0, false, "Stop, and keep the verdicts so far", "",
+    {action::kStopChecks, Menu::kNone, 500, "Stop checking your core", "", 0, false, "Stop, and keep the verdicts so far", "",
      OnWindow{.act = [](Common& app) { app.part<CoreChecking>().stop(); }, .why_off = why_no_checks_run}},
-    {action::kEditCheck, Menu::kNone, 0, "Edit a copy", "", 0, false, "Make this check your own scenario", "",
+    {action::kEditCheck, Menu::kNone, 510, "Edit a copy", "", 0, false, "Make this check your own scenario", "",
      OnWindow{.act = [](Common& app) { app.part<CoreChecking>().edit_copy(); }, .within = Show::kCheck}},
-    {action::kLeaveCheck, Menu::kNone, 0, "Back to my run", "", 0, false, "Close this check, and return to your own run and text", "",
+    {action::kLeaveCheck, Menu::kNone, 520, "Back to my run", "", 0, false, "Close this check, and return to your own run and text", "",
      OnWindow{.act = [](Common& app) { app.part<CoreChecking>().close(); }, .within = Show::kCheck}},
 });
 // clang-format on

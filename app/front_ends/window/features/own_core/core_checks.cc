@@ -1,5 +1,8 @@
 #include "app/front_ends/window/features/own_core/core_checks.h"
 
+#include <algorithm>
+#include <cmath>
+
 #include <cstddef>
 #include <utility>
 

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "app/front_ends/window/state/program.h"
+#include "app/front_ends/window/state/waiting.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
 #include "raft/result.h"

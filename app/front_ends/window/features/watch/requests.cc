@@ -28,7 +28,9 @@ void carry_out(const CompareWith& ask, Common& app) { app.playback().compare_wit
 void carry_out(const EndComparison& /*ask*/, Common& app) { app.playback().end_comparison(); }
 
 void carry_out(const StopWhen& ask, Common& app) {
-  close_dialog_if(app.state(), app.playback().stop_when(ask.predicate));
+  const Status added = app.playback().stop_when(ask.predicate);
+  close_dialog_if(app.state(), added);
+  if (!added) app.state().dialog.fresh = true;  // the field takes the keyboard again
 }
 
 void carry_out(const ForgetStop& ask, Common& app) {

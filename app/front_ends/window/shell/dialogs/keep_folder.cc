@@ -111,8 +111,9 @@ void draw_folder_trouble(PanelContext& c, DialogBox& box) {
       break;
     case Kind::kLostMinority:
       advice =
-          tr("A majority still has every committed entry. The nodes of these files can start "
-             "from a copy of the newest database. Damaged files are moved to a subfolder.");
+          tr("A majority still has every committed entry. Raftarium can replace each of these "
+             "files in the folder with a copy of the newest database. It moves damaged files to a "
+             "subfolder first.");
       foot.yes = tr("Start from a copy");
       foot.on_yes = answers(Answer::kStartWithout);
       break;

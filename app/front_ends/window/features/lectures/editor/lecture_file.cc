@@ -8,6 +8,7 @@
 
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/recent.h"
+#include "app/simulation/session/recording.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"

@@ -8,6 +8,7 @@
 #include <memory>
 
 #include "app/explaining/script/trials.h"
+#include "app/front_ends/window/state/ui_state.h"
 #include "app/front_ends/window/state/waiting.h"
 
 namespace script {

@@ -7,6 +7,7 @@
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/presenting/for_class/step_picture.h"
+#include "raft/node_name.h"
 
 namespace ui {
 
