@@ -17,7 +17,7 @@ struct Line {
 };
 using Group = std::vector<Line>;
 
-enum Place : std::uint8_t {
+enum KeyGroup : std::uint8_t {
   kRemote,
   kFile,
   kSession,
@@ -27,10 +27,10 @@ enum Place : std::uint8_t {
   kComparing,
   kLesson,
   kView,
-  kPlaces,
+  kKeyGroups,
 };
 
-Place place_of(const ActionInfo& row) {
+KeyGroup group_of_key(const ActionInfo& row) {
   if (row.on_node() != nullptr) return kNode;
   if (row.scope == KeyScope::kMessage || row.scope == KeyScope::kInbox) return kMessage;
   if (row.scope == KeyScope::kCompare || row.action == action::kCompare) return kComparing;
@@ -50,15 +50,15 @@ bool yields_to_remote(const ActionInfo& row) {
 
 // In a lecture, the keys of a remote come first, and replace their usual meanings.
 std::vector<Group> groups(bool lecture) {
-  const std::array<std::string, kPlaces> headings = {tr("In a lecture"),
-                                                     tr("File"),
-                                                     tr("Session"),
-                                                     tr("A chosen node"),
-                                                     tr("A chosen message, and the inbox"),
-                                                     tr("With lecturer's notes, or a room"),
-                                                     tr("Comparing"),
-                                                     tr("Lesson"),
-                                                     tr("View and help")};
+  const std::array<std::string, kKeyGroups> headings = {tr("In a lecture"),
+                                                        tr("File"),
+                                                        tr("Session"),
+                                                        tr("A chosen node"),
+                                                        tr("A chosen message, and the inbox"),
+                                                        tr("With lecturer's notes, or a room"),
+                                                        tr("Comparing"),
+                                                        tr("Lesson"),
+                                                        tr("View and help")};
   std::vector<Group> out;
   for (const std::string& heading : headings) out.push_back({{"", heading}});
   out[kNode].push_back({tr("1 to 9"), tr("Choose a node")});
@@ -67,7 +67,7 @@ std::vector<Group> groups(bool lecture) {
   out[kRemote].push_back({tr("Left, Up"), tr("Back")});
   for (const ActionInfo& row : action_table()) {
     if (lecture && yields_to_remote(row)) continue;
-    if (!row.keys.empty()) out[place_of(row)].push_back({key_of(row), tr(row.label)});
+    if (!row.keys.empty()) out[group_of_key(row)].push_back({key_of(row), tr(row.label)});
   }
   out[kRemote].push_back({".", tr(info(action::kBlack).label)});
   if (!lecture) out.erase(out.begin() + kRemote);
