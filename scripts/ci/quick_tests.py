@@ -30,7 +30,7 @@ def last_lines(junit: Path, count_of_all: int) -> str:
     results = [test.get("status") for test in xml.etree.ElementTree.parse(junit).getroot().iter("testcase")]
     passed, failed = results.count("run"), results.count("fail")
     not_run = len(results) - passed - failed
-    return (f"{passed} passed, {failed} failed" + (f", {not_run} could not run here" if not_run else "") +
+    return (f"{passed} passed, {failed} failed" + (f", {not_run} skipped" if not_run else "") +
             f"\nAt least {count_of_all - len(results)} more tests are left to: scripts/test --all")
 
 

@@ -62,7 +62,7 @@ class BeforeAnythingIsBuilt(unittest.TestCase):
         cases = "".join(f'<testcase status="{status}"/>' for status in ("run", "run", "fail", "notrun", "disabled"))
         junit.write_text(f"<testsuite>{cases}</testsuite>", encoding="utf-8")
         self.assertEqual(quick_tests.last_lines(junit, 12),
-                         "2 passed, 1 failed, 2 could not run here\nAt least 7 more tests are left to: scripts/test --all")
+                         "2 passed, 1 failed, 2 skipped\nAt least 7 more tests are left to: scripts/test --all")
 
 
 class TheSources(unittest.TestCase):
