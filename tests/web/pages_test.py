@@ -492,7 +492,7 @@ class Pages(Visit):
 
     def test_each_lesson_and_puzzle_has_its_pages_and_no_link_is_dead(self) -> None:
         site = PAGES / "site"
-        sources = [path for folder in ("lessons", "assets/puzzles") for path in Path(folder).glob("[0-9]*.md")]
+        sources = [path.relative_to(folder.parent) for folder in (Path("lessons"), Path("assets/puzzles")) for path in folder.glob("[0-9]*.md")]
         self.assertGreater(len(sources), 70)
         for page in [site / language / source.with_suffix(".html") for source in sources for language in ("", "zh")] + list(site.rglob("index.html")):
             html = page.read_text(encoding="utf-8")

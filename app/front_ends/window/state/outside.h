@@ -39,8 +39,8 @@ bool can_have_menu_entry();
 bool has_menu_entry();
 Status set_menu_entry(bool wanted);
 
-// In a browser, opens the file picker, whose result goes to Common::open_by_hand(). On a desktop, does
-// nothing and returns false.
+// In a browser, opens the file picker, whose result goes to Common::open_by_hand(). On a desktop,
+// does nothing and returns false.
 bool pick_file();
 
 // Returns the base address for links to runs: the current page if it came from a host, or else
