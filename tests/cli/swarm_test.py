@@ -22,6 +22,10 @@ class SwarmTest(CliCase):
         _, (summary,) = self.swarm("1..2", "--reached")
         self.assertTrue(any(one["count"] == 0 and not one["reason"] for one in summary["reached"]))
 
+    def test_a_new_node_starts_with_a_first_member_that_the_first_change_removed(self):
+        exit_code, (summary,) = self.swarm("799082960..799082960")
+        self.assertEqual((exit_code, summary["failures"]), (0, 0))
+
     def test_a_fault_of_model_7_is_found_replayed_and_shrunk(self):
         exit_code, (found, _) = self.swarm("1..1000", "--rules", "7", "--out", self.path("found"))
         self.assertNotEqual(exit_code, 0)

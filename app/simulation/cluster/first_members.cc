@@ -39,13 +39,21 @@ std::optional<raft::ConfState> first_members(
   for (const auto& store : stores) newest.add(store->conf_version(), store->config());
   std::optional<raft::ConfState> best = newest.members();
   // A node that has applied nothing may have had a wrong start, so a store counts by its entries.
-  std::uint64_t best_weight = 0;
+  // Two starts can lead to the same members, as when the first change removes the last node. Then
+  // the number of stores decides, because one that has applied nothing still has the true start.
+  std::pair<std::uint64_t, std::size_t> best_weight;
   raft::ConfState tried;
   for (std::uint64_t id = 1; id <= kMaxNodes; ++id) {
     tried.voters.push_back({id});
-    std::uint64_t weight = 0;
-    for (const auto& store : stores) weight += leads_to(tried, *store) ? store->applied().value : 0;
-    if (weight <= best_weight) continue;
+    std::uint64_t entries = 0;
+    std::size_t agreeing = 0;
+    for (const auto& store : stores) {
+      if (!leads_to(tried, *store)) continue;
+      entries += store->applied().value;
+      ++agreeing;
+    }
+    const std::pair weight{entries, agreeing};
+    if (entries == 0 || weight <= best_weight) continue;
     best = tried;
     best_weight = weight;
   }
