@@ -117,22 +117,22 @@ void shorten_waits(std::vector<Beat>& beats) {
 
 }  // namespace
 
-Stir stir_between(class_picture::Content before, class_picture::Content after) {
-  using class_picture::Message;
-  const auto are_equal_after = [&](void (*simplify)(class_picture::Content&)) {
+Stir stir_between(picture::Content before, picture::Content after) {
+  using picture::Message;
+  const auto are_equal_after = [&](void (*simplify)(picture::Content&)) {
     simplify(before);
     simplify(after);
     return before == after;
   };
   if (before == after) return Stir::kNone;
-  if (are_equal_after([](class_picture::Content& content) {
-        for (class_picture::Node& node : content.nodes) node.timer = 0;
+  if (are_equal_after([](picture::Content& content) {
+        for (picture::Node& node : content.nodes) node.timer = 0;
         std::erase_if(content.messages, [](const Message& message) {
-          return message.kind == class_picture::MessageKind::kDot;
+          return message.kind == picture::MessageKind::kDot;
         });
       }))
     return Stir::kRoutine;
-  if (are_equal_after([](class_picture::Content& content) {
+  if (are_equal_after([](picture::Content& content) {
         for (Message& message : content.messages) message.share = 0;
       }))
     return Stir::kTravel;
@@ -142,13 +142,13 @@ Stir stir_between(class_picture::Content before, class_picture::Content after) {
 
 Result<std::vector<Beat>> beats_of(session::Session& session, const story::Span& span,
                                    const std::vector<story::Span>& trimmed,
-                                   const std::function<class_picture::Content()>& look, Stir most) {
+                                   const std::function<picture::Content()>& look, Stir most) {
   std::vector<Beat> beats;
   if (span.from == span.to) return beats;
   RAFT_TRY(approach(session, span.to, span.from.at));
   const std::vector<BeatEnd> ends = events_to_see(session, span, trimmed);
   RAFT_TRY(approach(session, span.from));
-  class_picture::Content seen = look();
+  picture::Content seen = look();
   for (const BeatEnd& end : ends) {
     const sim::Instant begin = session.position().at;
     const bool is_trimmed =
@@ -159,7 +159,7 @@ Result<std::vector<Beat>> beats_of(session::Session& session, const story::Span&
       last = is_trimmed || from.at >= end.at.at;
       RAFT_TRY(
           run_on(session, last ? end.at.at : end_of_beat(begin, from.at, end.at.at), end.at, last));
-      class_picture::Content before = std::exchange(seen, look());
+      picture::Content before = std::exchange(seen, look());
       const Stir stir = stir_between(std::move(before), seen);
       if (stir > most) return beats;
       beats.push_back(

@@ -6,7 +6,7 @@
 #include <functional>
 #include <vector>
 
-#include "app/pictures/class_picture/content.h"
+#include "app/pictures/signs/content.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/session/session.h"
 #include "app/teaching/lesson/outline/span.h"
@@ -21,7 +21,7 @@ enum class Stir : std::uint8_t {
   kMessages,  // such a message is sent, delivered or lost
   kState,     // a node, a log, a client or the network changes
 };
-Stir stir_between(class_picture::Content before, class_picture::Content after);
+Stir stir_between(picture::Content before, picture::Content after);
 
 struct Beat {
   story::Span span{};
@@ -37,7 +37,7 @@ struct Beat {
 // first beat that stirs more than `most`. Errors: those of approach().
 Result<std::vector<Beat>> beats_of(session::Session& session, const story::Span& span,
                                    const std::vector<story::Span>& trimmed,
-                                   const std::function<class_picture::Content()>& look,
+                                   const std::function<picture::Content()>& look,
                                    Stir most = Stir::kState);
 
 // Gives the beats their seconds. The action begins at once, and is spread over the `wanted` seconds

@@ -18,26 +18,26 @@
 namespace exporter {
 namespace {
 
-using class_picture::Content;
+using picture::Content;
 
 constexpr std::uint64_t kSampleMillis = 125;
 // A shape may be this far from its true place while it moves.
 constexpr float kMostOff = 12;
 
 // One for wide windows, and one for phones. The words stand beside the picture, as HTML.
-std::vector<class_picture::Frame> page_frames(const presenting::ClassScene& moments) {
+std::vector<picture::Frame> page_frames(const presenting::ClassScene& moments) {
   std::size_t nodes = 0;
   for (std::size_t press = 0; press < moments.size(); ++press)
     nodes = std::max(nodes, moments.needs(press).nodes.size());
   const auto rows = static_cast<float>(nodes);
-  std::vector<class_picture::Frame> frames = {
+  std::vector<picture::Frame> frames = {
       {{0, 0, 1060, std::clamp(60 + 48 * rows, 370.0F, 480.0F)}, 0.8F, false, 18},
-      class_picture::inset_frame({0, 0, 374, std::clamp(90 + 42 * rows, 280.0F, 380.0F)})};
+      picture::inset_frame({0, 0, 374, std::clamp(90 + 42 * rows, 280.0F, 380.0F)})};
   constexpr float kAroundExhibit = 16, kHighest = 480;
   for (std::size_t press = 0; press < moments.size(); ++press) {
     if (!moments.content(press).exhibit) continue;
-    for (class_picture::Frame& frame : frames) {
-      const float least = class_picture::least_exhibit_height(moments.content(press), frame.narrow);
+    for (picture::Frame& frame : frames) {
+      const float least = picture::least_exhibit_height(moments.content(press), frame.narrow);
       frame.box.h =
           std::clamp(std::ceil((least + kAroundExhibit) * frame.scale), frame.box.h, kHighest);
     }
@@ -70,11 +70,11 @@ std::vector<float> places_in(const scene::DisplayList& list) {
 // Films one scene in one frame.
 class Reel {
  public:
-  Reel(ShapeBook& book, const class_picture::Frame& frame, const class_picture::Needs& needs)
+  Reel(ShapeBook& book, const picture::Frame& frame, const picture::Needs& needs)
       : book_(book), frame_(frame), needs_(needs) {}
 
   // Takes the next picture, `millis` after the last one. `glide` is moved on.
-  void take(const Content& content, class_picture::Glide& glide, std::uint64_t millis) {
+  void take(const Content& content, picture::Glide& glide, std::uint64_t millis) {
     glide.pass(static_cast<double>(millis) / 1000);
     Sample sample{content, glide, scene::DisplayList(book_.measure())};
     draw({sample.list, *book_.themes().front()}, content, glide);
@@ -103,19 +103,19 @@ class Reel {
  private:
   struct Sample {
     Content content;
-    class_picture::Glide glide;  // as it was before the picture
-    scene::DisplayList list;     // in the first theme
+    picture::Glide glide;     // as it was before the picture
+    scene::DisplayList list;  // in the first theme
     std::vector<float> places{};
     std::uint64_t millis = 0;
   };
 
-  void draw(const scene::Pen& pen, const Content& content, class_picture::Glide& glide) const {
-    class_picture::draw(pen, frame_, {content, needs_, {}, {}, &glide, false});
+  void draw(const scene::Pen& pen, const Content& content, picture::Glide& glide) const {
+    picture::draw(pen, frame_, {content, needs_, {}, {}, &glide, false});
   }
 
   Ids ids_of(const Sample& sample) const {
     return book_.ids([&](const scene::Theme& theme, scene::DisplayList& list) {
-      class_picture::Glide glide = sample.glide;
+      picture::Glide glide = sample.glide;
       draw({list, theme}, sample.content, glide);
     });
   }
@@ -136,8 +136,8 @@ class Reel {
   }
 
   ShapeBook& book_;
-  class_picture::Frame frame_;
-  const class_picture::Needs& needs_;
+  picture::Frame frame_;
+  const picture::Needs& needs_;
   std::vector<Sample> samples_;
 };
 
@@ -183,7 +183,7 @@ Result<std::vector<Content>> contents_to(session::Session& session, const presen
   for (const sim::Position& at : way.positions) {
     RAFT_TRY(play_to(session, span_to(deck.outline(), press), at));
     contents.push_back(deck.scene().on_the_way(press, session, stage));
-    for (class_picture::Node& node : contents.back().nodes)
+    for (picture::Node& node : contents.back().nodes)
       node.timer = std::floor(node.timer * kTimerSteps) / kTimerSteps;
   }
   contents.push_back(deck.scene().content(press));
@@ -198,8 +198,8 @@ Result<std::string> class_page_data(session::Session& session, Options options,
   RAFT_TRY_ASSIGN(const presenting::Deck deck, presenting::Deck::of(options.story, session));
   options.story = std::make_shared<const story::Outline>(deck.outline());
   const presenting::ClassScene& moments = deck.scene();
-  const std::vector<class_picture::Frame> frames = page_frames(moments);
-  std::vector<class_picture::Glide> glides(frames.size());
+  const std::vector<picture::Frame> frames = page_frames(moments);
+  std::vector<picture::Glide> glides(frames.size());
   ShapeBook book(measure, page_themes(options.theme));
   json::List reels, described, sizes;
   for (std::size_t press = 0; press < deck.size(); ++press) {
@@ -215,10 +215,10 @@ Result<std::string> class_page_data(session::Session& session, Options options,
       by_frame.add(reel.keys(options.even_speed));
     }
     reels.add_line(by_frame);
-    described.add(json::list_of(
-        class_picture::description_of(contents.back(), moments.needs(press).form), page_string));
+    described.add(json::list_of(picture::description_of(contents.back(), moments.needs(press).form),
+                                page_string));
   }
-  for (const class_picture::Frame& frame : frames)
+  for (const picture::Frame& frame : frames)
     sizes.add(json::List{std::lround(frame.box.w), std::lround(frame.box.h)});
   // How many milliseconds of a reel the page plays in a second. An even speed is in the reel
   // itself.

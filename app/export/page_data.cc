@@ -7,7 +7,7 @@
 #include "app/export/page_story.h"
 #include "app/export/picture.h"
 #include "app/export/walk.h"
-#include "app/pictures/scene/tape.h"
+#include "app/pictures/desk_picture/tape.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/analysis/messages.h"

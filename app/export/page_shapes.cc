@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/pictures/class_picture/palette.h"
+#include "app/pictures/signs/palette.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/support/files/image.h"
 
@@ -52,7 +52,7 @@ json::List colors_json(const Themes& themes) {
     json::Object colors;
     colors.add("name", theme->name);
     for (const auto& [name, color] : {std::pair{"canvas", theme->canvas},
-                                      {"paper", class_picture::palette_for(*theme).paper},
+                                      {"paper", picture::palette_for(*theme).paper},
                                       {"panel", theme->panel},
                                       {"raised", theme->raised},
                                       {"select", theme->select},

@@ -4,7 +4,7 @@
 #include <charconv>
 
 #include "app/pictures/class_picture/description.h"
-#include "app/pictures/scene/leadership.h"
+#include "app/pictures/desk_picture/leadership.h"
 #include "app/presenting/caption.h"
 #include "app/presenting/for_class/close_ups.h"
 #include "app/simulation/analysis/entries.h"
@@ -159,8 +159,8 @@ Status Picture::open_close_up(session::Session& session, const std::string& name
 
 void Picture::draw_for_class(session::Session& session) {
   if (close_up_words_) {
-    class_picture::draw({list_, theme_}, class_picture::slide_frame(page_),
-                        {close_up_, free_play_.needs(), *close_up_words_});
+    picture::draw({list_, theme_}, picture::slide_frame(page_),
+                  {close_up_, free_play_.needs(), *close_up_words_});
     return;
   }
   presenting::check_answers(session);
@@ -172,22 +172,22 @@ void Picture::draw_for_class(session::Session& session) {
                            .session = &session});
   glide_.pass(frame_seconds_);
   // In a film, counts come and go, and the caption must not make way for them.
-  class_picture::Content uncounted = free_play_.content();
+  picture::Content uncounted = free_play_.content();
   uncounted.counts.clear();
-  class_picture::draw({list_, theme_}, class_picture::slide_frame(page_),
-                      {free_play_.content(), free_play_.needs(), free_play_.words(),
-                       class_picture::usual_bands(), &glide_, true, film_ ? &uncounted : nullptr});
+  picture::draw({list_, theme_}, picture::slide_frame(page_),
+                {free_play_.content(), free_play_.needs(), free_play_.words(),
+                 picture::usual_bands(), &glide_, true, film_ ? &uncounted : nullptr});
 }
 
 std::string Picture::class_description() const {
-  const class_picture::Words& said = close_up_words_ ? *close_up_words_ : free_play_.words();
+  const picture::Words& said = close_up_words_ ? *close_up_words_ : free_play_.words();
   std::string text = said.headline.empty() ? "" : words::tr("{1}.", said.headline);
   const auto add = [&text](const std::string& more) { text += (text.empty() ? "" : " ") + more; };
-  for (const class_picture::Paragraph& paragraph : said.text) {
-    for (const class_picture::Run& run : paragraph) add(run.text);
+  for (const picture::Paragraph& paragraph : said.text) {
+    for (const picture::Run& run : paragraph) add(run.text);
   }
-  for (const std::string& line : class_picture::description_of(
-           close_up_words_ ? close_up_ : free_play_.content(), class_picture::Form::kFreePlay))
+  for (const std::string& line : picture::description_of(
+           close_up_words_ ? close_up_ : free_play_.content(), picture::Form::kFreePlay))
     add(line);
   return text;
 }

@@ -72,9 +72,9 @@ class Picture {
   std::vector<std::string> names_;
   presenting::Stage stage_;
   presenting::FreePlay free_play_;
-  class_picture::Glide glide_;
-  class_picture::Content close_up_;
-  std::optional<class_picture::Words> close_up_words_;
+  picture::Glide glide_;
+  picture::Content close_up_;
+  std::optional<picture::Words> close_up_words_;
 };
 
 }  // namespace exporter

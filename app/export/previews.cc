@@ -54,17 +54,17 @@ float draw_page_button(const scene::Pen& pen, scene::Point at, const std::string
 // The page scrolls what has no room, so the sketch clips it.
 void draw_scene_words(const scene::Pen& pen, const story::Scene& scene, const scene::Box& box) {
   float y = box.y;
-  class_picture::Marks marks;
-  const class_picture::Brush brush(pen.list, class_picture::palette_for(pen.t), marks, {}, 1);
-  const auto add = [&](const lesson::Text& text, float size, class_picture::Font font) {
-    const class_picture::Paragraph runs = presenting::runs_of(text, {});
-    const class_picture::TextBlock block(brush, std::span(&runs, 1), box.w, size, font);
+  picture::Marks marks;
+  const picture::Brush brush(pen.list, picture::palette_for(pen.t), marks, {}, 1);
+  const auto add = [&](const lesson::Text& text, float size, picture::Font font) {
+    const picture::Paragraph runs = presenting::runs_of(text, {});
+    const picture::TextBlock block(brush, std::span(&runs, 1), box.w, size, font);
     block.draw(brush, {box.x, y + 6}, pen.t.ink);
     y += block.height() + 12;
   };
   pen.list.push_clip(box);
-  add(scene.with_styles(scene.title), 24, class_picture::Font::kStrong);
-  for (const lesson::Text& paragraph : scene.text) add(paragraph, 19, class_picture::Font::kPlain);
+  add(scene.with_styles(scene.title), 24, picture::Font::kStrong);
+  for (const lesson::Text& paragraph : scene.text) add(paragraph, 19, picture::Font::kPlain);
   float x = box.x;
   for (const story::Option& option : scene.options) {
     if (x > box.x && x + pen.list.width(option.text, {.size = 17}) + 60 > box.right()) {
@@ -83,7 +83,7 @@ Status draw_story_page(const scene::Pen& pen, session::Session& session, Options
   constexpr float kControls = kPreview.h - kPreviewButton - 12;
   if (options.view == View::kClass) {
     RAFT_TRY_ASSIGN(const presenting::Deck deck, presenting::Deck::of(options.story, session));
-    class_picture::draw(
+    picture::draw(
         pen, {kStage, 0.8F, false, 18},
         {deck.scene().content(number), deck.scene().needs(number), {}, {}, nullptr, false});
     options.story = std::make_shared<const story::Outline>(deck.outline());

@@ -116,8 +116,8 @@ class ShotPlanner {
     const bool was_open =
         page > 1 && slides_.has_exhibit(page - 1) && outline_.scenes[page - 2].step == scene.step;
     std::string checks;
-    if (const class_picture::MessageCloseUp* message = slides_.opened_message(page)) {
-      for (const class_picture::MessageCheck& check : message->checks) checks += check.text + " ";
+    if (const picture::MessageCloseUp* message = slides_.opened_message(page)) {
+      for (const picture::MessageCheck& check : message->checks) checks += check.text + " ";
     }
     return (was_open ? 0 : kFieldsSeconds) +
            (checks.empty() ? 0 : reading_seconds({.title = checks}));

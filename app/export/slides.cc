@@ -16,14 +16,14 @@
 namespace exporter {
 namespace {
 
-using class_picture::Font;
+using picture::Font;
 using story::SceneKind;
 
 constexpr float kSlideMargin = 44, kSlideFoot = 34, kLeastPicture = 230;
 
 // Paragraphs and tables of one look.
 struct SlideText {
-  std::vector<class_picture::Paragraph> paragraphs{};
+  std::vector<picture::Paragraph> paragraphs{};
   scene::Color color{};
   Font font = Font::kPlain;
   float share = 1;       // of the body's size
@@ -31,8 +31,7 @@ struct SlideText {
   bool indented = false;
 };
 
-std::vector<class_picture::Paragraph> one_paragraph(const story::Scene& scene,
-                                                    const std::string& text) {
+std::vector<picture::Paragraph> one_paragraph(const story::Scene& scene, const std::string& text) {
   return {presenting::runs_of(scene.with_styles(text), {})};
 }
 
@@ -42,7 +41,7 @@ class Words {
   Words(const scene::DisplayList& list, std::vector<SlideText> texts, scene::Point room,
         float largest)
       : texts_(std::move(texts)), size_(largest) {
-    const class_picture::Ruler ruler(list.measure(), 1);
+    const picture::Ruler ruler(list.measure(), 1);
     for (;; size_ -= std::min(1.0F, size_ / 12)) {
       blocks_.clear();
       height_ = 0;
@@ -59,12 +58,12 @@ class Words {
 
   float height() const { return height_; }
   void draw(const scene::Pen& pen, scene::Point corner, scene::PartKind kind) const {
-    class_picture::Marks marks;
-    const class_picture::Brush brush(pen.list, class_picture::palette_for(pen.t), marks, corner, 1);
+    picture::Marks marks;
+    const picture::Brush brush(pen.list, picture::palette_for(pen.t), marks, corner, 1);
     for (std::size_t i = 0; i < texts_.size(); ++i) {
       const SlideText& text = texts_[i];
       const scene::PartScope scope(pen.list, text.marker.empty() ? kind : scene::PartKind::kOption);
-      class_picture::TextBlock(brush, text.marker, blocks_[i].at.x, size_, text.font)
+      picture::TextBlock(brush, text.marker, blocks_[i].at.x, size_, text.font)
           .draw(brush, {0, blocks_[i].at.y}, text.color);
       blocks_[i].lines.draw(brush, blocks_[i].at, text.color);
     }
@@ -73,7 +72,7 @@ class Words {
  private:
   struct Placed {
     scene::Point at;
-    class_picture::TextBlock lines;
+    picture::TextBlock lines;
   };
 
   std::vector<SlideText> texts_;
@@ -91,8 +90,8 @@ std::vector<SlideText> texts_of_scene(const story::Scene& scene, const scene::Th
     all.push_back({one_paragraph(scene, option.text), answer && !right ? theme.ink3 : theme.ink,
                    right ? Font::kStrong : Font::kPlain, 1, option_letter(i), true});
     if (!right) continue;
-    class_picture::Paragraph& runs = all.back().paragraphs.front();
-    runs.insert(runs.begin(), class_picture::Run{words::tr("Right: {1}", "")});
+    picture::Paragraph& runs = all.back().paragraphs.front();
+    runs.insert(runs.begin(), picture::Run{words::tr("Right: {1}", "")});
     if (!option.comment.empty())
       all.push_back(
           {one_paragraph(scene, option.comment), theme.ink, Font::kPlain, 0.9F, "", true});
@@ -116,20 +115,19 @@ void draw_title_page(const scene::Pen& pen, const story::Outline& outline, bool 
   goal.draw(pen, {2 * kSlideMargin, top + title.height() + kGap}, scene::PartKind::kSentence);
 }
 
-void draw_class_title(const scene::Pen& pen, const class_picture::Frame& frame,
+void draw_class_title(const scene::Pen& pen, const picture::Frame& frame,
                       const story::Outline& outline, bool shows_goal, float progress) {
   constexpr float kTitle = 72, kGoal = 36, kGap = 28, kSide = 112;
-  class_picture::Marks marks = class_picture::draw(pen, frame, {{}, {}, {.progress = progress}});
-  const class_picture::Brush brush(pen.list, class_picture::palette_for(pen.t), marks, {},
-                                   frame.scale);
+  picture::Marks marks = picture::draw(pen, frame, {{}, {}, {.progress = progress}});
+  const picture::Brush brush(pen.list, picture::palette_for(pen.t), marks, {}, frame.scale);
   const float left = frame.narrow ? frame.margin : kSide, high = frame.box.h / frame.scale;
   const float width = frame.box.w / frame.scale - 2 * left;
   for (float share = 1;; share *= 0.9F) {
-    const class_picture::TextBlock title(brush, lesson::with_names(outline.title, outline.names),
-                                         width, share * kTitle, Font::kStrong);
-    const class_picture::TextBlock goal(
-        brush, lesson::with_names(shows_goal ? outline.goal : "", outline.names), width,
-        share * kGoal, Font::kPlain);
+    const picture::TextBlock title(brush, lesson::with_names(outline.title, outline.names), width,
+                                   share * kTitle, Font::kStrong);
+    const picture::TextBlock goal(brush,
+                                  lesson::with_names(shows_goal ? outline.goal : "", outline.names),
+                                  width, share * kGoal, Font::kPlain);
     const float spare = high - title.height() - kGap - goal.height();
     if (spare < kSide && share * kGoal > 1) continue;
     {
@@ -144,26 +142,26 @@ void draw_class_title(const scene::Pen& pen, const class_picture::Frame& frame,
 
 // Beside the logs, a slide leaves out heartbeats and most timers. A film shows them as free play
 // does.
-void add_routine(const class_picture::Content& free_play, class_picture::Content& content) {
-  using class_picture::Message;
+void add_routine(const picture::Content& free_play, picture::Content& content) {
+  using picture::Message;
   // Only a leader has lanes for them.
   const auto leads = [&content](raft::NodeId id) {
-    const class_picture::Node* node = content.node(id);
-    return node != nullptr && node->role == class_picture::Role::kLeader &&
-           node->health == class_picture::Health::kUp;
+    const picture::Node* node = content.node(id);
+    return node != nullptr && node->role == picture::Role::kLeader &&
+           node->health == picture::Health::kUp;
   };
   for (const Message& dot : free_play.messages) {
     const auto has_its_lane = [&dot](const Message& one) {
-      return one.id == dot.id || (one.kind != class_picture::MessageKind::kDot &&
+      return one.id == dot.id || (one.kind != picture::MessageKind::kDot &&
                                   std::minmax(one.from, one.to) == std::minmax(dot.from, dot.to));
     };
-    if ((leads(dot.from) || leads(dot.to)) && dot.kind == class_picture::MessageKind::kDot &&
-        dot.passage == class_picture::Passage::kOnItsWay &&
+    if ((leads(dot.from) || leads(dot.to)) && dot.kind == picture::MessageKind::kDot &&
+        dot.passage == picture::Passage::kOnItsWay &&
         std::none_of(content.messages.begin(), content.messages.end(), has_its_lane))
       content.messages.push_back(dot);
   }
-  for (class_picture::Node& node : content.nodes) {
-    const class_picture::Node* same = free_play.node(node.id);
+  for (picture::Node& node : content.nodes) {
+    const picture::Node* same = free_play.node(node.id);
     if (node.timer == 0 && same != nullptr) node.timer = same->timer;
   }
 }
@@ -179,8 +177,8 @@ story::Scene lead_in_to(story::Scene scene) {
   return scene;
 }
 
-class_picture::Content content_of_card(const class_picture::SharedExhibit& card) {
-  class_picture::Content content;
+picture::Content content_of_card(const picture::SharedExhibit& card) {
+  picture::Content content;
   content.exhibit = card;
   return content;
 }
@@ -231,20 +229,20 @@ void Slides::draw(scene::DisplayList& list, session::Session& session, std::size
   draw_view(pen, session, page, motion.leads_in ? lead_in_to(scene) : scene);
 }
 
-class_picture::Content Slides::content_now(session::Session& session, std::size_t page) {
+picture::Content Slides::content_now(session::Session& session, std::size_t page) {
   if (!deck_) {
     stage_.show(session, outline_->scenes[page - 1].covers, {});
     return presenting::content_of(stage_, {});
   }
-  class_picture::Content content = deck_->scene().on_the_way(page - 1, session, stage_);
-  if (!content.exhibit && deck_->scene().needs(page - 1).form == class_picture::Form::kRows)
+  picture::Content content = deck_->scene().on_the_way(page - 1, session, stage_);
+  if (!content.exhibit && deck_->scene().needs(page - 1).form == picture::Form::kRows)
     add_routine(presenting::content_of(stage_, {}), content);
   return content;
 }
 
-const class_picture::MessageCloseUp* Slides::opened_message(std::size_t page) const {
+const picture::MessageCloseUp* Slides::opened_message(std::size_t page) const {
   if (!deck_) return nullptr;
-  return class_picture::exhibit_in<class_picture::MessageCloseUp>(deck_->scene().content(page - 1));
+  return picture::exhibit_in<picture::MessageCloseUp>(deck_->scene().content(page - 1));
 }
 
 bool Slides::has_exhibit(std::size_t page) const {
@@ -252,7 +250,7 @@ bool Slides::has_exhibit(std::size_t page) const {
 }
 
 std::vector<std::string> Slides::description(session::Session& session, std::size_t page) {
-  using class_picture::description_of, class_picture::Form;
+  using picture::description_of, picture::Form;
   if (page == 0 && deck_ && card_) return description_of(content_of_card(card_), Form::kRing);
   if (page == 0) return {};
   if (!deck_) return description_of(content_now(session, page), Form::kFreePlay);
@@ -261,21 +259,21 @@ std::vector<std::string> Slides::description(session::Session& session, std::siz
 
 void Slides::draw_for_class(const scene::Pen& pen, session::Session& session, std::size_t page,
                             const Motion& motion) {
-  const class_picture::Frame frame = class_picture::slide_frame({0, 0, size_.x, size_.y});
+  const picture::Frame frame = picture::slide_frame({0, 0, size_.x, size_.y});
   const float progress =
       static_cast<float>(before_ + page) /
       static_cast<float>(std::max<std::size_t>(all_ == 0 ? pages() : all_, 2) - 1);
   if (page == 0 && card_) {
-    class_picture::draw(pen, frame, {content_of_card(card_), {}, {.progress = progress}});
+    picture::draw(pen, frame, {content_of_card(card_), {}, {.progress = progress}});
     return;
   }
   if (page == 0) return draw_class_title(pen, frame, *outline_, shows_goal_, progress);
   const std::size_t press = page - 1;
-  class_picture::Words shown =
+  picture::Words shown =
       motion.leads_in ? presenting::words_of(lead_in_to(outline_->scenes[press]), outline_->names)
                       : deck_->words(press);
   shown.progress = progress;
-  const class_picture::Content content =
+  const picture::Content content =
       motion.arrived ? deck_->scene().content(press) : content_now(session, page);
   deck_->draw(pen, frame, press, {&shown, &content, motion.glide});
 }
@@ -350,9 +348,9 @@ std::vector<std::string> words_of_page(const story::Outline& outline, std::size_
   if (page == 0) return {outline.title, outline.goal};
   std::vector<std::string> words = {outline.scenes[page - 1].title};
   for (const SlideText& one : texts_of_scene(outline.scenes[page - 1], scene::light_theme())) {
-    for (const class_picture::Paragraph& paragraph : one.paragraphs) {
+    for (const picture::Paragraph& paragraph : one.paragraphs) {
       std::string text = one.marker.empty() ? "" : one.marker + ". ";
-      for (const class_picture::Run& run : paragraph) text += run.text;
+      for (const picture::Run& run : paragraph) text += run.text;
       for (const std::string_view line : lesson::lines_of(text)) words.emplace_back(line);
     }
   }

@@ -11,7 +11,7 @@
 #include "app/presenting/for_class/deck.h"
 #include "app/teaching/lesson/outline/outline.h"
 
-namespace class_picture {
+namespace picture {
 struct MessageCloseUp;
 }
 
@@ -30,7 +30,7 @@ class Slides {
   // For a story among others: `before` pages come before it, and all have `all` together.
   void set_place(std::size_t before, std::size_t all);
   // The class picture then shows this card in place of the title page.
-  void set_card(class_picture::SharedExhibit card) { card_ = std::move(card); }
+  void set_card(picture::SharedExhibit card) { card_ = std::move(card); }
   // Call before draw(). It moves the session. Errors: those of Session::seek().
   Status prepare(session::Session& session);
   // Moves the session to the page's moment, and draws it. Errors: those of approach().
@@ -40,17 +40,17 @@ class Slides {
   struct Motion {
     bool arrived = true;    // the session is at the page's moment
     bool leads_in = false;  // a question is not asked yet, or an answer is not given yet
-    class_picture::Glide* glide = nullptr;
+    picture::Glide* glide = nullptr;
   };
   // Replaces the list's content.
   void draw(scene::DisplayList& list, session::Session& session, std::size_t page,
             const Motion& motion);
   // What the stage holds at the session's moment, which may lie before or after the page's own.
-  class_picture::Content content_now(session::Session& session, std::size_t page);
+  picture::Content content_now(session::Session& session, std::size_t page);
   // True if a close-up or a figure takes the place of the cluster. REQUIRES: page > 0.
   bool has_exhibit(std::size_t page) const;
   // Returns null unless the page is the close-up of a message. REQUIRES: page > 0.
-  const class_picture::MessageCloseUp* opened_message(std::size_t page) const;
+  const picture::MessageCloseUp* opened_message(std::size_t page) const;
   // Says in words what the page's picture shows. Call it after show().
   std::vector<std::string> description(session::Session& session, std::size_t page);
 
@@ -66,7 +66,7 @@ class Slides {
   const scene::Theme& theme_;
   scene::Point size_;
   std::size_t before_ = 0, all_ = 0;  // pages; 0: the story stands alone
-  class_picture::SharedExhibit card_;
+  picture::SharedExhibit card_;
   ViewPainter painter_;
   std::optional<presenting::Deck> deck_;  // for the class picture
   presenting::Stage stage_;

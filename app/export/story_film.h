@@ -36,7 +36,7 @@ class StoryFilm {
   std::size_t shot_ = 0;
   std::uint64_t frame_ = 0;
   std::optional<std::uint64_t> drawn_;
-  class_picture::Glide glide_;
+  picture::Glide glide_;
 };
 
 }  // namespace exporter

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/sequence.h"
+#include "app/pictures/desk_picture/sequence.h"
 #include "app/presenting/pictures.h"
 
 namespace exporter {

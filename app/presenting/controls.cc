@@ -53,7 +53,7 @@ bool follows_script(const Controls::Context& context) {
 bool class_sees_holds(const Controls::Context& context) {
   const story::Scene* scene =
       follows_script(context) ? context.lecture->press().in_outline() : nullptr;
-  return scene == nullptr || subject_of(scene->focus, class_picture::Form::kRows).held;
+  return scene == nullptr || subject_of(scene->focus, picture::Form::kRows).held;
 }
 
 Status leave_script(const Controls::Context& context) {
@@ -317,7 +317,7 @@ void Controls::show(const Context& context, const Stage& stage, Sight& sight) {
   if (!state.close_up && state.why_none.empty()) return;
   const std::vector<std::string> names = wall_names_in(context);
   if (state.close_up) {
-    class_picture::Content content = content_of(stage, {.names = names, .numbers = true});
+    picture::Content content = content_of(stage, {.names = names, .numbers = true});
     content.warning = sight.content.warning;
     auto words = state.close_ups.show(stage, context.venue.session(), state.close_up, content);
     if (!words) {
@@ -335,7 +335,7 @@ void Controls::show(const Context& context, const Stage& stage, Sight& sight) {
   // The last sentence says what would help.
   if (said.next.size() > 1) said.next.erase(said.next.begin(), said.next.end() - 1);
   said.next.insert(said.next.begin(), state.why_none);
-  class_picture::Words words = words_for_class(said, names, sight.content);
+  picture::Words words = words_for_class(said, names, sight.content);
   if (!words.headline.empty()) sight.words.headline = std::move(words.headline);
   sight.words.text = std::move(words.text);
 }

@@ -16,9 +16,9 @@ lesson::Text as_text(const words::Phrase& phrase, const std::vector<std::string>
   return {span};
 }
 
-class_picture::Log class_log_of(const log_drawings::DrawnLogs& logs, const drawn::Node& node) {
-  using class_picture::EntryState;
-  class_picture::Log log{.last = node.log.size()};
+picture::Log class_log_of(const log_drawings::DrawnLogs& logs, const drawn::Node& node) {
+  using picture::EntryState;
+  picture::Log log{.last = node.log.size()};
   for (std::size_t index = 1; index <= node.log.size(); ++index) {
     const drawn::Entry entry = drawn::entry_at(node.log, index);
     const auto fate = logs.fates.find(entry);
@@ -48,19 +48,19 @@ std::string fields_text(const drawn::Node& node, const std::vector<std::string>&
   return text;
 }
 
-class_picture::Content drawn_content(const log_drawings::DrawnLogs& logs,
-                                     const std::vector<std::string>& names) {
-  class_picture::Content content;
+picture::Content drawn_content(const log_drawings::DrawnLogs& logs,
+                               const std::vector<std::string>& names) {
+  picture::Content content;
   content.islands = {{}};
   // Named rows are one node's log before and after a message.
   const bool one_node = !logs.names.empty();
   for (std::size_t place = 0; place < logs.drawing.size(); ++place) {
     const drawn::Node& node = logs.drawing[place];
     const raft::NodeId id = drawn::id_of(place);
-    class_picture::Node& shown = content.nodes.emplace_back();
+    picture::Node& shown = content.nodes.emplace_back();
     shown.id = id;
     shown.name = lesson::name_of_node(one_node ? drawn::id_of(0) : id, names);
-    if (node.down) shown.health = class_picture::Health::kDown;
+    if (node.down) shown.health = picture::Health::kDown;
     if (!node.term_open && !one_node) shown.term = node.term;
     shown.log = class_log_of(logs, node);
     if (one_node) shown.note.text = words::Phrase::as_is(logs.names[place]);
@@ -100,7 +100,7 @@ std::vector<std::string> paper_names(std::string_view figure) {
 DrawnBoard::DrawnBoard(const log_drawings::DrawnLogs& logs, const std::vector<std::string>& names)
     : sight_{.content = drawn_content(logs, names),
              .words = {.headline = words::tr("Drawn logs")},
-             .room = {.form = class_picture::Form::kRows}},
+             .room = {.form = picture::Form::kRows}},
       names_(names) {
   const auto is_doomed = [](const auto& one) { return one.second == drawn::Fate::kDoomed; };
   if (std::any_of(logs.fates.begin(), logs.fates.end(), is_doomed))

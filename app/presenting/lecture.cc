@@ -29,7 +29,7 @@ void set_progress(const lesson::Playlist& playlist, std::size_t scene, SceneScri
 }
 
 bool speaks_of_holding(const lesson::Focus& focus) {
-  return subject_of(focus, class_picture::Form::kRows).held;
+  return subject_of(focus, picture::Form::kRows).held;
 }
 
 }  // namespace
@@ -333,7 +333,7 @@ Sight Lecture::show(const Pacing& pacing) {
   const bool asked_before =
       before.kind() == SceneKind::kQuestion && before.in_outline()->question == scene->question;
   sight.words.text = asked_before ? before.sight.words.text : decltype(sight.words.text){};
-  for (class_picture::Option& option : sight.words.options) option.right = false;
+  for (picture::Option& option : sight.words.options) option.right = false;
   return sight;
 }
 

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "app/pictures/scene/ring.h"
-#include "app/pictures/scene/simple_logs.h"
+#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/desk_picture/simple_logs.h"
 
 namespace session {
 struct HistoryKnown;

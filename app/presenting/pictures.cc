@@ -4,7 +4,7 @@
 
 #include "app/explaining/explain/compare.h"
 #include "app/explaining/explain/row_note.h"
-#include "app/pictures/scene/ring_input.h"
+#include "app/pictures/desk_picture/ring_input.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/checks/newer.h"
 #include "app/simulation/session/history_known.h"

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/scene/departures.h"
-#include "app/pictures/scene/drift.h"
-#include "app/pictures/scene/logs.h"
+#include "app/pictures/desk_picture/departures.h"
+#include "app/pictures/desk_picture/drift.h"
+#include "app/pictures/desk_picture/logs.h"
 #include "app/presenting/marks.h"
 
 namespace explain {

@@ -267,8 +267,8 @@ Result<OpenedScene> open_lesson(lesson::Lesson lesson, const lesson::Scene& scen
   return opened;
 }
 
-class_picture::SharedExhibit card_before(const lesson::Playlist& playlist, std::size_t number) {
-  class_picture::NewRunCard card;
+picture::SharedExhibit card_before(const lesson::Playlist& playlist, std::size_t number) {
+  picture::NewRunCard card;
   const lesson::Scene* before = nullptr;
   for (std::size_t i = 0; i < playlist.scenes.size(); ++i) {
     const lesson::Scene& scene = playlist.scenes[i];
@@ -279,7 +279,7 @@ class_picture::SharedExhibit card_before(const lesson::Playlist& playlist, std::
     card.scenes.push_back(scene.title);
   }
   if (card.now == 0) return {};
-  return class_picture::SharedExhibit(class_picture::Exhibit{std::move(card)});
+  return picture::SharedExhibit(picture::Exhibit{std::move(card)});
 }
 
 Result<story::Outline> picture_outline(const lesson::Playlist& playlist, std::size_t number) {
@@ -308,7 +308,7 @@ Result<OpenedScene> open_scene(const lesson::Playlist& playlist, std::size_t num
     return open_without_run(std::move(outline));
   }
   RAFT_TRY_ASSIGN(OpenedScene opened, open_with_run(path, scene));
-  if (const class_picture::SharedExhibit card = card_before(playlist, number)) {
+  if (const picture::SharedExhibit card = card_before(playlist, number)) {
     std::vector<Press>& presses = opened.script.presses;
     Press first = presses.front();
     first.is_card = true;

@@ -42,7 +42,7 @@ struct OpenedScene {
 // step or a moment that is not there.
 Result<OpenedScene> open_scene(const lesson::Playlist& playlist, std::size_t number);
 // Returns the card with which the scene begins, if its run is another one than the class saw last.
-class_picture::SharedExhibit card_before(const lesson::Playlist& playlist, std::size_t number);
+picture::SharedExhibit card_before(const lesson::Playlist& playlist, std::size_t number);
 // Returns the one slide of a scene that shows a picture. Errors: those of files::read_image().
 Result<story::Outline> picture_outline(const lesson::Playlist& playlist, std::size_t number);
 // The run is at the lesson's end.

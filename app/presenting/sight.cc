@@ -10,15 +10,12 @@
 
 namespace presenting {
 
-class_picture::Needs Sight::needs() const {
-  return deck == nullptr ? room : deck->scene().needs(press);
-}
+picture::Needs Sight::needs() const { return deck == nullptr ? room : deck->scene().needs(press); }
 
-class_picture::Marks Sight::draw(const scene::Pen& pen, const class_picture::Frame& frame,
-                                 class_picture::Glide* glide) const {
+picture::Marks Sight::draw(const scene::Pen& pen, const picture::Frame& frame,
+                           picture::Glide* glide) const {
   if (deck != nullptr) return deck->draw(pen, frame, press, {&words, &content, glide});
-  return class_picture::draw(pen, frame,
-                             {content, room, words, class_picture::usual_bands(), glide});
+  return picture::draw(pen, frame, {content, room, words, picture::usual_bands(), glide});
 }
 
 Sight LiveSight::show(const Stage& stage, const FreePlay::Setting& setting) {

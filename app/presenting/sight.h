@@ -12,18 +12,18 @@
 namespace presenting {
 
 struct Sight {
-  class_picture::Content content{};
-  class_picture::Words words{};
+  picture::Content content{};
+  picture::Words words{};
   // A press of a deck has that deck's layout, and any other sight keeps `room`.
   std::shared_ptr<const Deck> deck{};
   std::size_t press = 0;
-  class_picture::Needs room{.form = class_picture::Form::kFreePlay, .counts = 1};
+  picture::Needs room{.form = picture::Form::kFreePlay, .counts = 1};
   bool fleeting = false;  // time passes, so the messages are soon elsewhere
   bool operator==(const Sight&) const = default;
 
-  class_picture::Needs needs() const;
-  class_picture::Marks draw(const scene::Pen& pen, const class_picture::Frame& frame,
-                            class_picture::Glide* glide = nullptr) const;
+  picture::Needs needs() const;
+  picture::Marks draw(const scene::Pen& pen, const picture::Frame& frame,
+                      picture::Glide* glide = nullptr) const;
 };
 
 // The sight of a run without a script.

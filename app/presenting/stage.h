@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "app/explaining/explain/gone_entries.h"
-#include "app/pictures/scene/tick_shares.h"
+#include "app/pictures/desk_picture/tick_shares.h"
 #include "app/presenting/marks.h"
 #include "app/simulation/cluster/compiled_once.h"
 #include "app/simulation/session/session.h"

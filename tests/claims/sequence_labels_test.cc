@@ -9,7 +9,7 @@
 #include <variant>
 
 #include "app/explaining/trace_run/trace_run.h"
-#include "app/pictures/scene/sequence.h"
+#include "app/pictures/desk_picture/sequence.h"
 #include "app/presenting/sequence_reading.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/teaching/lesson/cover.h"
@@ -319,8 +319,8 @@ void expect_true_sequence(StopBook& book, const Run& run, bool also_as_trace) {
 }
 
 TEST(SequenceClaims, EachLabelHasOne) {
-  const auto templates = templates_in(
-      {"app/pictures/scene/sequence_labels.cc", "app/pictures/scene/sequence_model.cc"});
+  const auto templates = templates_in({"app/pictures/desk_picture/sequence_labels.cc",
+                                       "app/pictures/desk_picture/sequence_model.cc"});
   EXPECT_EQ(book_of_stops().unclaimed(templates), "");
   EXPECT_EQ(book_of_stops().outdated(templates), "");
 }

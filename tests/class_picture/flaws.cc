@@ -4,15 +4,15 @@
 #include <cmath>
 
 #include "app/export/font_files.h"
-#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/signs/brush.h"
 #include "app/support/characters/printable.h"
 
 namespace flaws {
 namespace {
 
-using class_picture::EntryState;
-using class_picture::Mark;
-using class_picture::MarkKind;
+using picture::EntryState;
+using picture::Mark;
+using picture::MarkKind;
 
 struct Text {
   std::string text;
@@ -49,13 +49,12 @@ bool belong_together(const Mark& one, const Mark& other) {
 // A text lies within one mark, or else it touches none.
 std::string of_text(const Text& text, const Drawn& picture) {
   const auto holds = [&](const Mark& mark) {
-    return !mark.is_area() && class_picture::is_inside(text.mark.box, mark.box.inset(-0.5F));
+    return !mark.is_area() && picture::is_inside(text.mark.box, mark.box.inset(-0.5F));
   };
   const auto touches = [&](const Mark& mark) {
     return !mark.is_area() && overlap(text.mark, mark);
   };
-  if (!class_picture::is_inside(text.mark.box, picture.frame.box))
-    return "outside: " + text.text + "\n";
+  if (!picture::is_inside(text.mark.box, picture.frame.box)) return "outside: " + text.text + "\n";
   if (text.text.ends_with("…") && text.text.size() < 20) return "cut: " + text.text + "\n";
   if (std::any_of(picture.marks.begin(), picture.marks.end(), holds) ||
       std::none_of(picture.marks.begin(), picture.marks.end(), touches))
@@ -70,8 +69,7 @@ bool crosses(const Drawn& picture, const scene::Shape& path, const scene::Box& b
     if (std::max(from.y, to.y) < box.y || std::min(from.y, to.y) > box.bottom()) continue;
     const int steps = 1 + static_cast<int>(std::hypot(to.x - from.x, to.y - from.y) / 6);
     for (int step = 0; step <= steps; ++step) {
-      if (box.contains(class_picture::between(
-              from, to, class_picture::real(step) / class_picture::real(steps))))
+      if (box.contains(picture::between(from, to, picture::real(step) / picture::real(steps))))
         return true;
     }
   }
@@ -83,7 +81,7 @@ std::string without_blanks(std::string text) {
   return text;
 }
 
-bool is_true_of(const sim::NodeView& node, const class_picture::Stretch& shown, raft::Index index) {
+bool is_true_of(const sim::NodeView& node, const picture::Stretch& shown, raft::Index index) {
   if (index < node.first || index > node.last) return false;
   const raft::EntryPtr entry = node.log->entry(index);
   if (entry == nullptr || entry->term != shown.term) return shown.term.value == 0;
@@ -122,7 +120,7 @@ bool has_rival_up_to(const sim::ClusterView& view, const sim::NodeView& node, ra
 std::string of_log(const Drawn& picture, const sim::ClusterView& view, const sim::NodeView& node) {
   std::uint64_t shown = 0;
   for (const Mark& mark : picture.marks) {
-    const class_picture::Stretch& part = mark.entries;
+    const picture::Stretch& part = mark.entries;
     if (mark.node != node.id) continue;
     if (mark.kind == MarkKind::kSnapshot &&
         (part.last + 1 != node.first.value || part.term != node.snapshot_term))
@@ -180,14 +178,14 @@ std::vector<Mark> Drawn::all(MarkKind kind) const {
   return found;
 }
 
-Drawn drawn(const class_picture::Frame& frame, const Drawing& draw) {
+Drawn drawn(const picture::Frame& frame, const Drawing& draw) {
   Drawn picture{frame};
   picture.marks = draw({picture.list, scene::light_theme()}, frame);
   return picture;
 }
 
-std::vector<class_picture::Frame> slide_frames() {
-  using class_picture::slide_frame;
+std::vector<picture::Frame> slide_frames() {
+  using picture::slide_frame;
   return {slide_frame({0, 0, 1280, 720}), slide_frame({0, 0, 1024, 768}),
           slide_frame({0, 0, 1920, 1080}), slide_frame({0, 0, 390, 664})};
 }
@@ -204,7 +202,7 @@ std::string of_layout(const Drawn& picture) {
   }
   const Mark* const marks = picture.marks.data();
   for (std::size_t i = 0; i < picture.marks.size(); ++i) {
-    if (!class_picture::is_inside(marks[i].box, picture.frame.box))
+    if (!picture::is_inside(marks[i].box, picture.frame.box))
       found += "outside: " + place_of(marks[i]) + "\n";
     for (std::size_t k = 0; k < i; ++k) {
       if (overlap(marks[i], marks[k]) && !belong_together(marks[i], marks[k]))
@@ -215,14 +213,14 @@ std::string of_layout(const Drawn& picture) {
 }
 
 std::string of_covering(const Drawn& picture) {
-  const scene::Color red = class_picture::palette_for(scene::light_theme()).danger;
+  const scene::Color red = picture::palette_for(scene::light_theme()).danger;
   const std::vector<Text> texts = texts_of(picture);
   std::string found;
   for (const scene::Shape& shape : picture.list.shapes()) {
     const bool is_disc = shape.kind == scene::ShapeKind::kCircle;
     if (!is_disc && (shape.kind != scene::ShapeKind::kPath || shape.paint.stroke != red)) continue;
     const scene::Box disc =
-        class_picture::box_around({shape.box.x, shape.box.y}, 2 * shape.box.w, 2 * shape.box.w);
+        picture::box_around({shape.box.x, shape.box.y}, 2 * shape.box.w, 2 * shape.box.w);
     for (const Text& text : texts) {
       // A line may pass under a filled shape.
       const auto shields = [&](const Mark& mark) {
@@ -239,18 +237,18 @@ std::string of_covering(const Drawn& picture) {
 
 std::string of_sizes(const Drawn& picture) {
   for (const Text& text : texts_of(picture)) {
-    if (text.size < 0.999F * class_picture::kSmallestText * picture.frame.scale)
+    if (text.size < 0.999F * picture::kSmallestText * picture.frame.scale)
       return "too small: " + text.text + "\n";
   }
   return "";
 }
 
-std::string of_words(const Drawn& picture, const class_picture::Words& words) {
+std::string of_words(const Drawn& picture, const picture::Words& words) {
   std::vector<std::string> wanted = {words.headline};
-  for (const class_picture::Option& option : words.options) wanted.push_back(option.text);
-  for (const class_picture::Paragraph& paragraph : words.text) {
+  for (const picture::Option& option : words.options) wanted.push_back(option.text);
+  for (const picture::Paragraph& paragraph : words.text) {
     wanted.emplace_back();
-    for (const class_picture::Run& run : paragraph) wanted.back() += run.text;
+    for (const picture::Run& run : paragraph) wanted.back() += run.text;
   }
   const std::string all = without_blanks(picture.text());
   std::string found;

@@ -13,19 +13,19 @@ namespace flaws {
 const scene::TextMeasure& real_fonts();
 
 struct Drawn {
-  class_picture::Frame frame;
+  picture::Frame frame;
   scene::DisplayList list{real_fonts()};
-  class_picture::Marks marks{};
+  picture::Marks marks{};
 
   // All texts in their order, with a line end after each.
   std::string text() const;
-  std::vector<class_picture::Mark> all(class_picture::MarkKind kind) const;
+  std::vector<picture::Mark> all(picture::MarkKind kind) const;
 };
-using Drawing = std::function<class_picture::Marks(const scene::Pen&, const class_picture::Frame&)>;
-Drawn drawn(const class_picture::Frame& frame, const Drawing& draw);
+using Drawing = std::function<picture::Marks(const scene::Pen&, const picture::Frame&)>;
+Drawn drawn(const picture::Frame& frame, const Drawing& draw);
 
 // 1280x720, 1024x768, 1920x1080 and 390x664.
-std::vector<class_picture::Frame> slide_frames();
+std::vector<picture::Frame> slide_frames();
 
 // Texts that are cut, and things that overlap or leave the frame.
 std::string of_layout(const Drawn& picture);
@@ -34,7 +34,7 @@ std::string of_covering(const Drawn& picture);
 // Texts below the smallest size.
 std::string of_sizes(const Drawn& picture);
 // Words that the picture lacks.
-std::string of_words(const Drawn& picture, const class_picture::Words& words);
+std::string of_words(const Drawn& picture, const picture::Words& words);
 // Marks that contradict the run. `view` is the whole truth, also where a lesson hides some of it.
 std::string of_state(const Drawn& picture, const sim::ClusterView& view);
 

@@ -13,7 +13,7 @@
 namespace presenting {
 namespace {
 
-using class_picture::MarkKind;
+using picture::MarkKind;
 using testing::HasSubstr;
 using testing::Not;
 
@@ -26,7 +26,7 @@ std::string flaws_in(const session::Recording& recording, std::uint64_t seed) {
   const std::uint64_t events =
       session::Session::replay(recording, session::AtEnd{})->position().events;
   session::Session session = *session::Session::replay(recording, session::AtEvent{0});
-  const std::vector<class_picture::Frame> frames = flaws::slide_frames();
+  const std::vector<picture::Frame> frames = flaws::slide_frames();
   std::string found;
   const auto check = [&](const char* form, std::uint64_t turn, const flaws::Drawing& draw) {
     const flaws::Drawn picture = flaws::drawn(frames[turn % frames.size()], draw);
@@ -57,8 +57,8 @@ std::string flaws_in(const session::Recording& recording, std::uint64_t seed) {
   for (std::size_t cue = 0; cue < scene.size(); ++cue) {
     EXPECT_TRUE(session.seek(session::AtPosition{scene.cue(cue).at}));
     check("a scene", cue + seed, [&](const auto& pen, const auto& frame) {
-      return class_picture::draw(
-          pen, frame, {scene.content(cue), scene.needs(cue), {}, class_picture::usual_bands()});
+      return picture::draw(pen, frame,
+                           {scene.content(cue), scene.needs(cue), {}, picture::usual_bands()});
     });
   }
   return found;
@@ -142,7 +142,7 @@ TEST(FreePlay, AViolationShowsWhatWasCommittedAndWhoLacksIt) {
   EXPECT_THAT(run.picture().text(), HasSubstr("Leader completeness is violated"));
   EXPECT_THAT(run.picture().text(), HasSubstr("leads without x=1"));
   EXPECT_THAT(run.picture().text(), HasSubstr("Mistake on: vote-without-log-check"));
-  EXPECT_THAT(run.play.content().highlights, testing::ElementsAre(class_picture::Highlight{2, 2}));
+  EXPECT_THAT(run.play.content().highlights, testing::ElementsAre(picture::Highlight{2, 2}));
 }
 
 TEST(FreePlay, AViolationMarksTheEntryThatItsSentenceNames) {
@@ -152,7 +152,7 @@ TEST(FreePlay, AViolationMarksTheEntryThatItsSentenceNames) {
       "crash n1\nheal\ncampaign n5\nuntil leader n5\n");
   EXPECT_THAT(run.picture().text(), HasSubstr("lacks entry 3"));
   EXPECT_THAT(run.picture().text(), HasSubstr("leads without y=2"));
-  EXPECT_THAT(run.play.content().highlights, testing::ElementsAre(class_picture::Highlight{3, 3}));
+  EXPECT_THAT(run.play.content().highlights, testing::ElementsAre(picture::Highlight{3, 3}));
 }
 
 TEST(FreePlay, DrawnLogsKeepAllTheirColumnsAndTheAnswersToAVote) {

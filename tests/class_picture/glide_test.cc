@@ -3,10 +3,10 @@
 
 #include <cmath>
 
-#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/signs/brush.h"
 #include "tests/class_picture/flaws.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 Content three_nodes(Role first, std::uint64_t last) {
@@ -84,4 +84,4 @@ TEST(Glide, AfterAJumpNothingMoves) {
 }
 
 }  // namespace
-}  // namespace class_picture
+}  // namespace picture

@@ -12,10 +12,10 @@
 namespace presenting {
 namespace {
 
-using class_picture::Content;
-using class_picture::Form;
-using class_picture::Mark;
-using class_picture::MarkKind;
+using picture::Content;
+using picture::Form;
+using picture::Mark;
+using picture::MarkKind;
 using testing::ElementsAre;
 using testing::HasSubstr;
 
@@ -32,10 +32,10 @@ Content hall_content(const std::string& commands, Form form = Form::kFreePlay) {
 
 flaws::Drawn on_wall(const Content& content, Form form = Form::kFreePlay,
                      const std::string& headline = "H") {
-  class_picture::Words words{.headline = headline, .text = {{{"A sentence."}}}};
+  picture::Words words{.headline = headline, .text = {{{"A sentence."}}}};
   if (form == Form::kFreePlay) words.clock = {19};
   return flaws::drawn(flaws::slide_frames().front(), [&](const auto& pen, const auto& frame) {
-    return class_picture::draw(pen, frame, {content, {.form = form}, words});
+    return picture::draw(pen, frame, {content, {.form = form}, words});
   });
 }
 
@@ -144,13 +144,13 @@ std::string flaws_in_motion(const session::Recording& recording, std::uint64_t s
   constexpr std::uint64_t kPictures = 60;
   const words::LanguageScope language(seed % 3 == 0 ? words::Language::kChinese
                                                     : words::Language::kEnglish);
-  const class_picture::Frame frame = flaws::slide_frames().at(seed % 2);
+  const picture::Frame frame = flaws::slide_frames().at(seed % 2);
   const std::uint64_t events =
       session::Session::replay(recording, session::AtEnd{})->position().events;
   session::Session session = *session::Session::replay(recording, session::AtEvent{0});
   Stage stage;
   FreePlay play;
-  class_picture::Glide glide;
+  picture::Glide glide;
   for (std::uint64_t turn = 1; turn <= kPictures; ++turn) {
     while (session.position().events < events * turn / kPictures && session.step_event()) {
     }

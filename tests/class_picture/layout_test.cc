@@ -3,7 +3,7 @@
 
 #include "tests/class_picture/flaws.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 Content cluster_of(std::uint64_t nodes, const std::vector<Stretch>& stretches) {
@@ -76,4 +76,4 @@ TEST(ClassLayout, OneToNineNodesWithHugeLogsAndTermsFit) {
 }
 
 }  // namespace
-}  // namespace class_picture
+}  // namespace picture

@@ -12,7 +12,7 @@
 namespace presenting {
 namespace {
 
-using class_picture::MarkKind;
+using picture::MarkKind;
 using testing::HasSubstr;
 using testing::Not;
 
@@ -21,7 +21,7 @@ Deck deck_of(story::Played& played, const story::Outline& outline) {
 }
 
 flaws::Drawn drawn(const Deck& deck, std::size_t press,
-                   const class_picture::Frame& frame = flaws::slide_frames().front()) {
+                   const picture::Frame& frame = flaws::slide_frames().front()) {
   return flaws::drawn(
       frame, [&](const auto& pen, const auto& in) { return deck.draw(pen, in, press, {}); });
 }
@@ -34,7 +34,7 @@ std::string flaws_of(story::Played& played, const story::Outline& outline) {
     // tests/claims/close_ups compares the close-ups with the run.
     const bool is_cluster = !deck.scene().content(press).exhibit;
     const bool has_wall = !played.lesson.steps[outline.scenes[press].step].wall.empty();
-    for (const class_picture::Frame& frame : flaws::slide_frames()) {
+    for (const picture::Frame& frame : flaws::slide_frames()) {
       const flaws::Drawn picture = drawn(deck, press, frame);
       // A long text gets a smaller stage. What is written for a class is not long.
       const std::string own = flaws::of_layout(picture) +
@@ -133,7 +133,7 @@ TEST(ClassPresses, EachHeadingIsAPressWhereItStands) {
 TEST(ClassPresses, TheNodesKeepTheirPlacesWithinAScene) {
   story::Played run = played(kOneWrite);
   const Deck deck = deck_of(run, story::outline_for_class(run));
-  for (const class_picture::Frame& frame : flaws::slide_frames()) {
+  for (const picture::Frame& frame : flaws::slide_frames()) {
     const auto first = drawn(deck, 0, frame).all(MarkKind::kNode);
     for (std::size_t press = 1; press < deck.size() && !frame.narrow; ++press) {
       const auto later = drawn(deck, press, frame).all(MarkKind::kNode);
@@ -146,14 +146,13 @@ TEST(ClassPresses, TheNodesKeepTheirPlacesWithinAScene) {
 TEST(ClassPresses, WhatIsCoveredIsNeitherDrawnNorCountedNorRead) {
   story::Played run = played(kOneWrite);
   const Deck deck = deck_of(run, story::outline_for_class(run));
-  const class_picture::Content &asked = deck.scene().content(2),
-                               &answered = deck.scene().content(3);
+  const picture::Content &asked = deck.scene().content(2), &answered = deck.scene().content(3);
   EXPECT_FALSE(asked.nodes[2].log);
   EXPECT_THAT(asked.counts, testing::IsEmpty());
-  EXPECT_THAT(class_picture::description_of(asked, class_picture::Form::kRows),
+  EXPECT_THAT(picture::description_of(asked, picture::Form::kRows),
               testing::Contains("n3 is in term 1. Its log is not shown."));
   EXPECT_THAT(
-      class_picture::description_of(answered, class_picture::Form::kRows),
+      picture::description_of(answered, picture::Form::kRows),
       testing::AllOf(
           testing::Contains(
               "n1 leads term 1. Entry 1 of term 1: committed. Entry 2 of term 1, x=1: committed."),
@@ -177,7 +176,7 @@ TEST(ClassPresses, ShowOnlyLeavesOutWhatTheFocusDoesNotName) {
   const auto last_press = [](const std::string& focus) {
     story::Played run = played(kOneWrite + ("## End\n```focus\n" + focus + "\n```\nText.\n"));
     const Deck deck = deck_of(run, story::outline_for_class(run));
-    const class_picture::Content& content = deck.scene().content(4);
+    const picture::Content& content = deck.scene().content(4);
     return std::vector{content.messages.size(), content.clients.size(), content.counts.size()};
   };
   EXPECT_THAT(last_press("log 2"), testing::ElementsAre(2, 1, 1));

@@ -1,14 +1,14 @@
 // Which entries keep their columns when the logs are too long for the class picture.
 #include <gmock/gmock.h>
 
-#include "app/pictures/class_picture/columns.h"
-#include "app/pictures/class_picture/kept_entries.h"
+#include "app/pictures/signs/columns.h"
+#include "app/pictures/signs/kept_entries.h"
 #include "app/presenting/for_class/content.h"
 #include "app/presenting/for_class/step_picture.h"
 #include "tests/claims/untidy.h"
 #include "tests/class_picture/flaws.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 using testing::ElementsAre;
@@ -137,4 +137,4 @@ TEST_F(LongLogs, StepKeepsTheEntryOfItsEventInANarrowPane) {
 }
 
 }  // namespace
-}  // namespace class_picture
+}  // namespace picture

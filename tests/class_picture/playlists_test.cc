@@ -23,24 +23,23 @@
 namespace presenting {
 namespace {
 
-using class_picture::Font;
-using class_picture::TextBlock;
+using picture::Font;
+using picture::TextBlock;
 
 // The width of a slide of 1280x720 within its margins.
 constexpr float kLineWidth = 1168;
 
 struct Press {
-  class_picture::Words words;
+  picture::Words words;
   std::string shown;  // all texts, also those of the picture
   bool is_answer = false;
   std::string flaws{};
 };
 
-std::string sentence_of(const class_picture::Words& words, bool only_bold) {
+std::string sentence_of(const picture::Words& words, bool only_bold) {
   std::string text;
-  for (const class_picture::Paragraph& paragraph : words.text) {
-    for (const class_picture::Run& run : paragraph)
-      text += run.strong || !only_bold ? run.text : " ";
+  for (const picture::Paragraph& paragraph : words.text) {
+    for (const picture::Run& run : paragraph) text += run.strong || !only_bold ? run.text : " ";
   }
   return text;
 }
@@ -49,7 +48,7 @@ std::size_t lines_of(const std::string& text, float width, float size) {
   return TextBlock({flaws::real_fonts(), 1}, text, width, size, Font::kStrong).lines();
 }
 
-std::string flaws_of_sentence(const class_picture::Words& words) {
+std::string flaws_of_sentence(const picture::Words& words) {
   const std::regex two_sentences(R"(([.?!]"? |。|？|！)(?!”$).)");
   const TextBlock text({flaws::real_fonts(), 1}, words.text, kLineWidth, 32, Font::kPlain);
   if (words.text.size() != 1 || std::regex_search(sentence_of(words, false), two_sentences))
@@ -57,11 +56,11 @@ std::string flaws_of_sentence(const class_picture::Words& words) {
   return text.lines() > (words.options.empty() ? 2 : 1) ? "the sentence is too long\n" : "";
 }
 
-std::string flaws_of_options(const flaws::Drawn& slide, const class_picture::Words& words) {
+std::string flaws_of_options(const flaws::Drawn& slide, const picture::Words& words) {
   constexpr float kBesideText = 82;
-  const std::vector<class_picture::Mark> cards = slide.all(class_picture::MarkKind::kOption);
+  const std::vector<picture::Mark> cards = slide.all(picture::MarkKind::kOption);
   std::string found;
-  for (const class_picture::Mark& card : cards) {
+  for (const picture::Mark& card : cards) {
     const std::string& text = words.options.at(card.number).text;
     if (card.box.y != cards.front().box.y || lines_of(text, card.box.w - kBesideText, 28) > 1)
       found += "the option is too long: " + text + "\n";
@@ -75,7 +74,7 @@ bool has_word(const std::string& text, const std::string& word) {
 
 // A class should see what it is asked about. So no fault, request or election may be commanded
 // between a question and its answer, unless the question's sentence announces it as still to come.
-std::string flaws_of_premise(const class_picture::Words& question,
+std::string flaws_of_premise(const picture::Words& question,
                              const std::vector<session::RecordedCommand>& commands,
                              std::size_t before_question) {
   static const std::regex kVisible(
@@ -90,7 +89,7 @@ std::string flaws_of_premise(const class_picture::Words& question,
 }
 
 // `stage` has the texts of the picture alone.
-std::string flaws_of_subject(const class_picture::Words& words, const std::string& stage) {
+std::string flaws_of_subject(const picture::Words& words, const std::string& stage) {
   struct Need {
     std::regex said, drawn;
   };
@@ -118,7 +117,7 @@ std::string flaws_of_subject(const class_picture::Words& words, const std::strin
 }
 
 std::string text_of_stage(const Deck& deck, std::size_t number) {
-  const class_picture::Words none;
+  const picture::Words none;
   const auto draw = [&](const auto& pen, const auto& frame) {
     return deck.draw(pen, frame, number, {.words = &none});
   };
@@ -133,9 +132,9 @@ void add_presses(const std::string& path, const lesson::Scene& scene, std::vecto
   std::size_t earlier_commands = 0;
   for (std::size_t number = 0; number < deck.size(); ++number) {
     // The bar of progress alone is no change.
-    class_picture::Words words = deck.words(number);
+    picture::Words words = deck.words(number);
     words.progress.reset();
-    const auto draw = [&](const class_picture::Frame& frame) {
+    const auto draw = [&](const picture::Frame& frame) {
       return flaws::drawn(frame, [&](const auto& pen, const auto& in) {
         return deck.draw(pen, in, number, {.words = &words});
       });
@@ -144,7 +143,7 @@ void add_presses(const std::string& path, const lesson::Scene& scene, std::vecto
     Press press{words, slide.text(), outline->scenes[number].kind == story::SceneKind::kAnswer,
                 flaws_of_sentence(words) + flaws_of_options(slide, words)};
     ASSERT_TRUE(played.session.seek(session::AtPosition{deck.scene().cue(number).at}));
-    for (const class_picture::Frame& frame : flaws::slide_frames()) {
+    for (const picture::Frame& frame : flaws::slide_frames()) {
       const flaws::Drawn picture = draw(frame);
       press.flaws +=
           flaws::of_layout(picture) + flaws::of_sizes(picture) + flaws::of_words(picture, words);

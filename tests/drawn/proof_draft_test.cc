@@ -50,12 +50,11 @@ void expect_lesson_of(const std::string& witness) {
       presenting::Deck::of(std::make_shared<Outline>(outline_of(played)), played.session);
   ASSERT_EQ(deck->size(), document.steps());
   for (std::size_t press = 0; press < deck->size(); ++press) {
-    const class_picture::Content& content = deck->scene().content(press);
-    EXPECT_EQ(deck->scene().needs(press).form, class_picture::Form::kRows);
+    const picture::Content& content = deck->scene().content(press);
+    EXPECT_EQ(deck->scene().needs(press).form, picture::Form::kRows);
     EXPECT_EQ(content.islands.size(), 1U);
     EXPECT_TRUE(content.cuts.empty() && content.clients.empty());
-    for (const class_picture::Node& node : content.nodes)
-      EXPECT_TRUE(node.log.value().commands.empty());
+    for (const picture::Node& node : content.nodes) EXPECT_TRUE(node.log.value().commands.empty());
   }
 }
 

@@ -4,9 +4,9 @@
 #include "app/explaining/explain/gone_entries.h"
 #include "app/explaining/explain/row_note.h"
 #include "app/explaining/trace_run/trace_run.h"
-#include "app/pictures/scene/leadership.h"
-#include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/ring_input.h"
+#include "app/pictures/desk_picture/leadership.h"
+#include "app/pictures/desk_picture/log_cells.h"
+#include "app/pictures/desk_picture/ring_input.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/run_scenario.h"
 

@@ -379,7 +379,7 @@ tick 6
 ```
 )");
   const presenting::Deck deck = *presenting::Deck::of(options.story, played->session);
-  EXPECT_EQ(deck.scene().needs(0).form, class_picture::Form::kRows);
+  EXPECT_EQ(deck.scene().needs(0).form, picture::Form::kRows);
 }
 
 TEST_F(LessonFilm, ATaskIsAStepWithoutWhatItSaysToAMouse) {

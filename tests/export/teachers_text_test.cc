@@ -184,7 +184,7 @@ TEST(TeachersText, AnyTableFitsItsSlideWithAllItsWords) {
     ASSERT_TRUE(document.problems().empty()) << document.problems().front().text << table;
     const auto deck =
         presenting::Deck::of(options_to_show(document).story, document.played()->session);
-    for (const class_picture::Frame& frame : flaws::slide_frames()) {
+    for (const picture::Frame& frame : flaws::slide_frames()) {
       const flaws::Drawn drawn = flaws::drawn(
           frame, [&](const auto& pen, const auto& in) { return deck->draw(pen, in, 0, {}); });
       EXPECT_EQ(flaws::of_layout(drawn), "") << table;

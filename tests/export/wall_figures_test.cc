@@ -27,7 +27,7 @@
 namespace presenting {
 namespace {
 
-using class_picture::exhibit_in;
+using picture::exhibit_in;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
@@ -61,12 +61,12 @@ class WallFigures : public testing::Test {
     return *Lecture::begin(*lesson::load_playlist(path("a.playlist")), venue);
   }
   static flaws::Drawn drawn(const Sight& sight,
-                            const class_picture::Frame& frame = flaws::slide_frames().front()) {
+                            const picture::Frame& frame = flaws::slide_frames().front()) {
     return flaws::drawn(frame,
                         [&](const auto& pen, const auto& in) { return sight.draw(pen, in); });
   }
   static void expect_no_flaw(const Sight& sight) {
-    for (const class_picture::Frame& frame : flaws::slide_frames()) {
+    for (const picture::Frame& frame : flaws::slide_frames()) {
       const flaws::Drawn picture = drawn(sight, frame);
       EXPECT_EQ(flaws::of_layout(picture) + flaws::of_sizes(picture), "")
           << sight.words.headline << " at " << frame.box.w;
@@ -83,8 +83,8 @@ TEST_F(WallFigures, TheLargestCodeFitsBesideNineNodes) {
   replace("nodes 3", "nodes 9");
   const Sight code = presses()[kCode].sight;
   expect_no_flaw(code);
-  EXPECT_EQ(drawn(code).all(class_picture::MarkKind::kNode).size(), 9U);
-  const auto& lines = exhibit_in<class_picture::Listing>(code.content)->lines;
+  EXPECT_EQ(drawn(code).all(picture::MarkKind::kNode).size(), 9U);
+  const auto& lines = exhibit_in<picture::Listing>(code.content)->lines;
   ASSERT_EQ(lines.size(), 12U);
   EXPECT_EQ(lines[0].text.size(), 60U);
   EXPECT_THAT(drawn(code).text(), HasSubstr(lines[0].text));
@@ -94,12 +94,12 @@ TEST_F(WallFigures, TheLargestCodeFitsBesideNineNodes) {
 
 TEST_F(WallFigures, AFocusOpensACloseUpUnlessItNamesALogOrALink) {
   const std::vector<Press> all = presses();
-  EXPECT_TRUE(exhibit_in<class_picture::NodeCloseUp>(all[kDisk].sight.content));
+  EXPECT_TRUE(exhibit_in<picture::NodeCloseUp>(all[kDisk].sight.content));
   EXPECT_THAT(all[kDisk].sight.words.text, Not(IsEmpty()));
   EXPECT_THAT(drawn(all[kDisk].sight).text(), HasSubstr("x=1"));
   // A second message waits on the link, but the answer shows the one that the question was about.
   const auto message = [&](std::size_t press) {
-    return exhibit_in<class_picture::MessageCloseUp>(all[press].sight.content);
+    return exhibit_in<picture::MessageCloseUp>(all[press].sight.content);
   };
   ASSERT_TRUE(message(kMessage) && message(kDelivered));
   EXPECT_EQ(message(kMessage)->id, message(kDelivered)->id);
@@ -123,11 +123,10 @@ TEST_F(WallFigures, APressShowsTheDiskJustBeforeAQuestionUnlessItIsCovered) {
 
 TEST_F(WallFigures, APremiseComesBeforeItsQuestionAndAnAnswersCodeAfterTheRun) {
   Lecture lecture = lecture_of("1 a.md");
-  EXPECT_EQ(lecture.script().presses[kBefore].sight.content.nodes[1].health,
-            class_picture::Health::kUp);
+  EXPECT_EQ(lecture.script().presses[kBefore].sight.content.nodes[1].health, picture::Health::kUp);
   ASSERT_TRUE(lecture.go_to({0, kAsked}));
-  const class_picture::Content asked = lecture.show({}).content;
-  EXPECT_EQ(asked.nodes[1].health, class_picture::Health::kDown);
+  const picture::Content asked = lecture.show({}).content;
+  EXPECT_EQ(asked.nodes[1].health, picture::Health::kDown);
   EXPECT_EQ(asked.nodes[0].note.text.text(), "store: x=1, y=2");
   EXPECT_EQ(asked.nodes[2].note.text.text(), "store: ?");
   ASSERT_TRUE(lecture.next(true) && lecture.moving());
@@ -152,9 +151,9 @@ TEST_F(WallFigures, AnOmittedStepRunsUnseenAndAnOmittedQuestionShowsItsResult) {
 
 TEST_F(WallFigures, AFirstPressKeepsTheClientThatHasJustHeardItsAnswer) {
   Lecture lecture = lecture_of("1 05-how-many-can-fail.md omit 1,2?");
-  const std::vector<class_picture::Client> clients = lecture.show({}).content.clients;
+  const std::vector<picture::Client> clients = lecture.show({}).content.clients;
   ASSERT_EQ(clients.size(), 1U);
-  EXPECT_EQ(clients.front().hearing, class_picture::Hearing::kDone);
+  EXPECT_EQ(clients.front().hearing, picture::Hearing::kDone);
 }
 
 TEST_F(WallFigures, ACloseUpKeepsItsSubjectIfEarlierPressesAreOmitted) {
@@ -222,7 +221,7 @@ TEST_F(WallFigures, TheFirstElectionComesAfterTheShortestTimeoutThatIsShown) {
   const ClassScene scene = *ClassScene::of(
       run, {{.focus = {1, "", {{lesson::FocusKind::kShow, {}, {}, 0, "timeout"}}}}});
   std::set<std::uint64_t> timeouts;
-  for (const class_picture::Node& node : scene.content(0).nodes)
+  for (const picture::Node& node : scene.content(0).nodes)
     timeouts.insert(std::stoull(node.note.text.arguments().at(0).text()));
   while (run.view().term.value == 0) ASSERT_TRUE(run.step_event());
   EXPECT_EQ((run.position().at.millis + 999) / 1000, *timeouts.begin());
@@ -351,7 +350,7 @@ TEST_F(WallFigures, StorysEditsKeepThemWhole) {
   story::Document document(text, path("a.md"));
   ASSERT_TRUE(document.join_with_next(0));
   text = document.text();
-  EXPECT_TRUE(exhibit_in<class_picture::Illustration>(presses()[kDisk].sight.content)) << text;
+  EXPECT_TRUE(exhibit_in<picture::Illustration>(presses()[kDisk].sight.content)) << text;
 }
 
 TEST_F(WallFigures, ReadersGetThemUnlessTheProseHasItsOwn) {

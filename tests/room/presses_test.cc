@@ -24,7 +24,7 @@ using Place = Lecture::Place;
 std::string svg_of(const Sight& sight) {
   const scene::RoughMeasure measure;
   scene::DisplayList list(measure);
-  sight.draw({list, scene::projector_theme()}, class_picture::slide_frame({0, 0, 1280, 720}));
+  sight.draw({list, scene::projector_theme()}, picture::slide_frame({0, 0, 1280, 720}));
   return exporter::svg_of(list, 1280, 720);
 }
 
@@ -201,7 +201,7 @@ TEST_F(Presses, OfAnOpenLessonShowItsOwnSessionAtTheSameMoments) {
     ASSERT_TRUE(alone->go_to({0, SIZE_MAX}));
     Stage stage;
     const Sight& last = alone->press().sight;
-    const class_picture::Content content = last.deck->scene().on_the_way(last.press, run(), stage);
+    const picture::Content content = last.deck->scene().on_the_way(last.press, run(), stage);
     for (std::size_t i = 0; i < content.nodes.size(); ++i)
       EXPECT_TRUE(content.nodes[i] == last.content.nodes[i]) << i;
     EXPECT_TRUE(walk.return_to(run()));
@@ -214,7 +214,7 @@ TEST(DrawnForAClass, HasEachEntryAndThePapersNames) {
   ASSERT_EQ(sight.content.nodes.size(), figure.size());
   EXPECT_EQ(sight.content.nodes.back().name, "(f)");
   for (std::size_t place = 0; place < figure.size(); ++place) {
-    const class_picture::Log& log = *sight.content.nodes[place].log;
+    const picture::Log& log = *sight.content.nodes[place].log;
     ASSERT_EQ(log.last, figure[place].log.size());
     for (std::size_t index = 1; index <= log.last; ++index)
       EXPECT_EQ(log.stretch_at(index)->term, figure[place].log[index - 1]);

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <functional>
 
-#include "app/pictures/scene/seats.h"
-#include "app/pictures/scene/tape.h"
+#include "app/pictures/desk_picture/seats.h"
+#include "app/pictures/desk_picture/tape.h"
 #include "app/presenting/pictures.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"

@@ -8,7 +8,7 @@ raftarium_test(scene_test
   tape_test.cc
   term_mark_test.cc
   theme_test.cc
-  LIBS scene)
+  LIBS desk_picture)
 
 raftarium_test(sequence_test
   sequence_test.cc

@@ -1,4 +1,4 @@
-#include "app/pictures/scene/chart.h"
+#include "app/pictures/desk_picture/chart.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "app/pictures/scene/history.h"
+#include "app/pictures/desk_picture/history.h"
 
 #include <gtest/gtest.h>
 

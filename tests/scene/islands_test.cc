@@ -1,9 +1,9 @@
 // A cut network as islands, on stages of every width.
-#include "app/pictures/scene/islands.h"
+#include "app/pictures/desk_picture/islands.h"
 
 #include <gtest/gtest.h>
 
-#include "app/pictures/scene/ring_input.h"
+#include "app/pictures/desk_picture/ring_input.h"
 #include "tests/scene/sample_view.h"
 
 namespace scene {

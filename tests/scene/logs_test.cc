@@ -1,9 +1,9 @@
 #include <gtest/gtest.h>
 
-#include "app/pictures/scene/logs.h"
+#include "app/pictures/desk_picture/logs.h"
 
-#include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/simple_logs.h"
+#include "app/pictures/desk_picture/log_cells.h"
+#include "app/pictures/desk_picture/simple_logs.h"
 #include "app/simulation/fact_words/labels.h"
 #include "tests/scene/sample_view.h"
 

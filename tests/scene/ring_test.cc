@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "app/pictures/scene/ring_input.h"
+#include "app/pictures/desk_picture/ring_input.h"
 
 #include <cmath>
 

@@ -1,5 +1,5 @@
 // The sequence diagram of real runs: which messages it shows, and how it arranges them.
-#include "app/pictures/scene/sequence.h"
+#include "app/pictures/desk_picture/sequence.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // What stands for entries that have no card of their own.
-#include "app/pictures/scene/simple_columns.h"
+#include "app/pictures/desk_picture/simple_columns.h"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/tape.h"
+#include "app/pictures/desk_picture/tape.h"
 
 namespace scene {
 namespace {

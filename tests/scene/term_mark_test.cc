@@ -5,8 +5,8 @@
 #include <cmath>
 #include <functional>
 
-#include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/node_glyph.h"
+#include "app/pictures/desk_picture/log_cells.h"
+#include "app/pictures/desk_picture/node_glyph.h"
 
 namespace scene {
 namespace {

@@ -66,8 +66,8 @@ TEST(PointDeck, ALookBackShowsTheLogThatTheMessageHasFound) {
                                          story.played()->session);
   ASSERT_TRUE(deck && step < deck->size() && deck->scene().content(step).exhibit);
   const auto& opened =
-      std::get<class_picture::MessageCloseUp>(deck->scene().content(step).exhibit->shown);
-  EXPECT_EQ(opened.receiver.node.log.value_or(class_picture::Log{}).commands.at(3), "x=2");
+      std::get<picture::MessageCloseUp>(deck->scene().content(step).exhibit->shown);
+  EXPECT_EQ(opened.receiver.node.log.value_or(picture::Log{}).commands.at(3), "x=2");
 }
 
 TEST(PointDeck, TellsTheChosenViolationAndNotTheOneBeforeIt) {

@@ -11,7 +11,7 @@ GROUPS = {
     "simulation": ("own_core", "cluster", "analysis", "fact_words", "checks", "scenario", "session"),
     "checking": ("readers", "interact", "explore", "experiment", "fuzz", "small_cases", "core_check", "drawn", "file_kinds"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story", "story_cards", "own_lecture"),
-    "pictures": ("scene", "class_picture", "log_drawings"),
+    "pictures": ("scene", "signs", "desk_picture", "class_picture", "log_drawings"),
     "explaining": ("explain", "trace_run", "node_page", "why", "step", "script"),
     "classroom": ("room", "host", "wall", "network"),
     "front_ends": ("window", "pages", "desk", "bench", "cli", "web", "node"),
@@ -26,7 +26,8 @@ FACT_WORDS = (*CLUSTER, "analysis", "words", "fact_words")
 SIMULATION = (*FACT_WORDS, "files", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers", "experiment")
 EXPLAIN = (*SESSION, "explain", "trace_run", "node_page")
-PRESENTING = (*EXPLAIN, "drawn", "lesson", "scene", "class_picture", "log_drawings", "why", "step", "exercises", "story", "presenting")
+DESK_PICTURE = ("scene", "signs", "desk_picture")
+PRESENTING = (*EXPLAIN, "drawn", "lesson", *DESK_PICTURE, "class_picture", "log_drawings", "why", "step", "exercises", "story", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
 WINDOW = (*HOST, "core_check", "explore", "script", "progress", "puzzle", "wall", "network", "file_kinds", "story_cards", "own_lecture", "window")
 # Each folder sees itself and these.
@@ -59,19 +60,21 @@ SEES = {
     "progress": (*SESSION, "lesson"),
     "puzzle": (*SESSION, "explore", "lesson"),
     "scene": FACT_WORDS,
-    "class_picture": (*FACT_WORDS, "scene"),
+    "signs": (*FACT_WORDS, "scene"),
+    "desk_picture": (*FACT_WORDS, "scene", "signs"),
+    "class_picture": (*FACT_WORDS, "scene", "signs"),
     # It makes the inputs of pictures, such as the marks on the tape.
-    "explain": (*SESSION, "scene"),
+    "explain": (*SESSION, *DESK_PICTURE),
     "trace_run": (*SESSION, "explain"),
     "node_page": (*SESSION, "explain"),
     "why": (*EXPLAIN, "drawn"),
     "step": EXPLAIN,
     "script": (*EXPLAIN, "drawn", "why", "step"),
     "file_kinds": (*SESSION, "drawn"),
-    "log_drawings": (*FACT_WORDS, "drawn", "exercises", "scene"),
+    "log_drawings": (*FACT_WORDS, "drawn", "exercises", *DESK_PICTURE),
     "story_cards": (*SESSION, "lesson", "story", "presenting"),
     "own_lecture": PRESENTING,
-    "exercises": (*SESSION, "drawn", "lesson", "scene", "explain", "step"),
+    "exercises": (*SESSION, "drawn", "lesson", *DESK_PICTURE, "explain", "step"),
     "story": (*SESSION, "lesson", "explain", "why", "step"),
     "presenting": PRESENTING,
     "export": PRESENTING,
@@ -106,7 +109,7 @@ BUILDS_ON = {
 OWN_TO_FEATURES = re.compile(r"std::to_array<ActionInfo>|\bDialogInfo \w+\[\]|\bpublic Feature\b")
 
 # These folders observe the simulation. They see its values, never the cluster that makes them.
-VALUES_ONLY = {PATH[name] for name in ("analysis", "fact_words", "checks", "readers", "scene")}
+VALUES_ONLY = {PATH[name] for name in ("analysis", "fact_words", "checks", "readers", *DESK_PICTURE)}
 SIM_VALUES = {f"{PATH['cluster']}/{name}" for name in (
     "chunked.h", "quick_map.h", "command.h", "config.h", "digest.h", "earlier_requests.h", "fact.h", "fact_names.h",
     "names.h", "time.h", "view.h")}

@@ -238,7 +238,7 @@ class Layers(TreeTest):
 
     def test_the_analysis_has_no_words_and_no_judge_uses_it(self):
         for path, name in [("app/simulation/analysis/a.cc", "app/support/words/phrase.h"),
-                           ("app/simulation/analysis/a.cc", "app/pictures/scene/ring.h"),
+                           ("app/simulation/analysis/a.cc", "app/pictures/desk_picture/ring.h"),
                            ("app/simulation/checks/a.cc", "app/simulation/analysis/reach.h"),
                            ("tests/claims/a.cc", "app/simulation/analysis/reach.h")]:
             with self.subTest(path=path, name=name):

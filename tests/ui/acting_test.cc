@@ -95,7 +95,7 @@ class MouseLecturer {
   }
   std::string wall_text() {
     std::string text = presenting::all_text_of(sight().words);
-    for (const std::string& line : description_of(sight().content, class_picture::Form::kRows))
+    for (const std::string& line : description_of(sight().content, picture::Form::kRows))
       text += "\n" + line;
     return text;
   }
@@ -169,7 +169,7 @@ TEST_P(ActingOn, TimeWaitsDuringADragAndEscCancelsIt) {
 TEST_P(ActingOn, ADragOnAScriptedRingLeavesTheScriptAndOneClickReturns) {
   MouseLecturer l(GetParam());
   l.open_lecture(1, 1);
-  ASSERT_EQ(l.sight().needs().form, class_picture::Form::kRing);
+  ASSERT_EQ(l.sight().needs().form, picture::Form::kRing);
   const presenting::Sight slide = l.sight();
   l.hold(l.at("node:n2"), l.at("node:n1"));
   EXPECT_FALSE(l.h.app().part<Lecture>().now()->improvises());
@@ -215,11 +215,11 @@ class UsualQuestion : public testing::Test, public MouseLecturer {
     click({"bar.script"});
     EXPECT_TRUE(sight().content == slide_.content && sight().words == slide_.words);
   }
-  const class_picture::Node& node(std::uint64_t id) { return *sight().content.node({id}); }
-  bool client_hears(class_picture::Hearing hearing) {
+  const picture::Node& node(std::uint64_t id) { return *sight().content.node({id}); }
+  bool client_hears(picture::Hearing hearing) {
     return wait(25, [&] {
       const auto& clients = sight().content.clients;
-      return std::any_of(clients.begin(), clients.end(), [&](const class_picture::Client& one) {
+      return std::any_of(clients.begin(), clients.end(), [&](const picture::Client& one) {
         return one.request == h.view().requests.size() && one.hearing == hearing;
       });
     });
@@ -227,7 +227,7 @@ class UsualQuestion : public testing::Test, public MouseLecturer {
   bool another_leads() {
     return wait(15, [&] {
       const std::uint64_t leader = h.view().leader.value;
-      return leader > 1 && node(leader).role == class_picture::Role::kLeader;
+      return leader > 1 && node(leader).role == picture::Role::kLeader;
     });
   }
 
@@ -240,7 +240,7 @@ TEST_F(UsualQuestion, WhatIfTheLeaderCrashesNow) {
   wait(2);
   click({"node:n1", "class.crash", "bar.play"});
   EXPECT_TRUE(another_leads());
-  EXPECT_TRUE(client_hears(class_picture::Hearing::kDone)) << wall_text();
+  EXPECT_TRUE(client_hears(picture::Hearing::kDone)) << wall_text();
 }
 
 TEST_F(UsualQuestion, WhatIfALinkWorksOnlyOneWay) {
@@ -253,7 +253,7 @@ TEST_F(UsualQuestion, WhatIfALinkWorksOnlyOneWay) {
 
 TEST_F(UsualQuestion, WhatIfAFollowerIsDownDuringACompaction) {
   click({"node:n4", "class.crash", "bar.write", "bar.play"});
-  ASSERT_TRUE(client_hears(class_picture::Hearing::kDone));
+  ASSERT_TRUE(client_hears(picture::Hearing::kDone));
   click({"bar.compact"});
   ASSERT_TRUE(wait(10, [&] { return node(1).log->compacted > node(4).log->last; }));
   click({"class.crash"});
@@ -279,7 +279,7 @@ TEST_F(UsualQuestion, CanAReadBeStale) {
   click({"bar.partition", "bar.play"});
   ASSERT_TRUE(another_leads());
   click({"bar.write"});
-  ASSERT_TRUE(client_hears(class_picture::Hearing::kDone));
+  ASSERT_TRUE(client_hears(picture::Hearing::kDone));
   click({"bar.more", "bar.read-locally"});
   EXPECT_TRUE(wait(10, [&] { return sight().words.alarmed; })) << wall_text();
 }

@@ -3,7 +3,7 @@
 
 #include <cmath>
 
-#include "app/pictures/scene/drift.h"
+#include "app/pictures/desk_picture/drift.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -13,7 +13,7 @@
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/puzzling.h"
 #include "app/front_ends/window/features/story/storytelling.h"
-#include "app/pictures/scene/sequence.h"
+#include "app/pictures/desk_picture/sequence.h"
 
 namespace ui {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
-#include "app/pictures/scene/fact_sign.h"
+#include "app/pictures/desk_picture/fact_sign.h"
 #include "app/simulation/analysis/facts.h"
 #include "tests/ui/harness.h"
 

@@ -53,7 +53,7 @@ TEST(Welcome, BothPagesFitEverywhere) {
 }
 
 TEST(Welcome, TheCardsShowAnElectionAWriteAndTwoLeaders) {
-  using class_picture::MessageKind;
+  using picture::MessageKind;
   Welcomed h;
   const WelcomePage page = h.app().part<Welcome>().page();
   const auto messages = [&](std::size_t card, MessageKind kind) {
@@ -62,12 +62,11 @@ TEST(Welcome, TheCardsShowAnElectionAWriteAndTwoLeaders) {
   };
   EXPECT_EQ(messages(0, MessageKind::kYes), 2);
   EXPECT_EQ(messages(1, MessageKind::kEntries), 4);
-  const class_picture::Content& cut = *page.cards[2].picture;
+  const picture::Content& cut = *page.cards[2].picture;
   EXPECT_EQ(cut.islands.size(), 2U);
-  EXPECT_EQ(
-      std::count_if(cut.nodes.begin(), cut.nodes.end(),
-                    [](const auto& node) { return node.role == class_picture::Role::kLeader; }),
-      2);
+  EXPECT_EQ(std::count_if(cut.nodes.begin(), cut.nodes.end(),
+                          [](const auto& node) { return node.role == picture::Role::kLeader; }),
+            2);
 }
 
 TEST(Welcome, EnterBeginsLessonZeroAndLettersDoNothing) {

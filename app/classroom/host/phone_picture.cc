@@ -13,12 +13,12 @@
 namespace host {
 namespace {
 
-using class_picture::Form;
+using picture::Form;
 
 // A partition would sort the nodes, so its links are drawn as cut one by one.
-void keep_nodes_in_place(class_picture::Content& content) {
-  class_picture::Island all;
-  for (const class_picture::Node& node : content.nodes) {
+void keep_nodes_in_place(picture::Content& content) {
+  picture::Island all;
+  for (const picture::Node& node : content.nodes) {
     for (const raft::NodeId other : all.nodes) {
       if (content.island_of(other) == content.island_of(node.id)) continue;
       content.cuts.emplace_back(other, node.id);
@@ -30,33 +30,33 @@ void keep_nodes_in_place(class_picture::Content& content) {
   content.counts.clear();
   content.clients.clear();
   content.numbers = false;
-  for (class_picture::Node& node : content.nodes) node.note = {};
+  for (picture::Node& node : content.nodes) node.note = {};
 }
 
 // A picture from a file must fit into a room's limit, although base64 makes it larger by a third.
-void shrink_illustration(class_picture::Content& content) {
-  const auto* found = class_picture::exhibit_in<class_picture::Illustration>(content);
+void shrink_illustration(picture::Content& content) {
+  const auto* found = picture::exhibit_in<picture::Illustration>(content);
   if (found == nullptr) return;
   // The host asks twice a second, so the last result is kept.
   static scene::SharedImage original, coarse;
   if (std::exchange(original, found->image) != found->image)
     coarse = files::image_within(original, room::kMostPictureBytes * 2 / 3);
-  content.exhibit = class_picture::SharedExhibit(class_picture::Exhibit{
-      class_picture::Illustration{coarse, found->aspect, found->description}});
+  content.exhibit = picture::SharedExhibit(
+      picture::Exhibit{picture::Illustration{coarse, found->aspect, found->description}});
 }
 
 }  // namespace
 
 room::Picture phone_picture(const presenting::Sight& sight, const room::Slide& slide) {
   constexpr float kWidth = 350, kRingHeight = 320, kLowRing = 220, kAboveRows = 50, kMostRows = 340;
-  class_picture::Content content = sight.content;
-  class_picture::Needs needs = sight.needs();
+  picture::Content content = sight.content;
+  picture::Needs needs = sight.needs();
   // Pictures come too seldom to follow a message in flight.
   if (sight.fleeting || slide.game) content.messages.clear();
   // The players tap on nodes.
   if (slide.game && !content.nodes.empty()) content.exhibit = {};
   shrink_illustration(content);
-  if (slide.game && content.nodes.size() <= class_picture::kMostOnRing) {
+  if (slide.game && content.nodes.size() <= picture::kMostOnRing) {
     keep_nodes_in_place(content);
     needs = {.form = Form::kRing};
   }
@@ -65,24 +65,24 @@ room::Picture phone_picture(const presenting::Sight& sight, const room::Slide& s
   scene::Box box{0, 0, kWidth, needs.form == Form::kRing ? ring : std::min(rows, kMostRows)};
   if (content.exhibit) {
     constexpr float kAroundExhibit = 48, kLowest = 140;
-    const float least = class_picture::least_exhibit_height(content, true) + kAroundExhibit;
-    box.h = std::max(kLowest, std::ceil(least * class_picture::inset_frame(box).scale));
+    const float least = picture::least_exhibit_height(content, true) + kAroundExhibit;
+    box.h = std::max(kLowest, std::ceil(least * picture::inset_frame(box).scale));
   }
   room::Picture picture{.width = static_cast<std::uint64_t>(box.w),
                         .height = static_cast<std::uint64_t>(box.h)};
-  for (const std::string& sentence : class_picture::description_of(content, needs.form))
+  for (const std::string& sentence : picture::description_of(content, needs.form))
     picture.sentence += (picture.sentence.empty() ? "" : " ") + sentence;
   const scene::RoughMeasure measure;  // a phone draws with its own fonts
   for (const bool dark : {false, true}) {
     scene::DisplayList list(measure);
-    const class_picture::Marks marks = class_picture::draw(
-        {list, dark ? scene::dark_theme() : scene::light_theme()}, class_picture::inset_frame(box),
+    const picture::Marks marks = picture::draw(
+        {list, dark ? scene::dark_theme() : scene::light_theme()}, picture::inset_frame(box),
         {.content = content, .needs = needs, .words = {}, .paper = false});
     std::string svg = exporter::svg_of(list, box.w, box.h);
     if (svg.size() <= room::kMostPictureBytes)
       (dark ? picture.dark : picture.light) = std::move(svg);
-    for (const class_picture::Mark& mark : marks) {
-      if (dark || mark.kind != class_picture::MarkKind::kNode) continue;
+    for (const picture::Mark& mark : marks) {
+      if (dark || mark.kind != picture::MarkKind::kNode) continue;
       picture.places.push_back(
           {mark.node.value, static_cast<std::uint64_t>(std::max(0.0F, mark.box.x + mark.box.w / 2)),
            static_cast<std::uint64_t>(std::max(0.0F, mark.box.y + mark.box.h / 2))});

@@ -8,7 +8,7 @@
 namespace wall {
 namespace {
 
-using class_picture::Option;
+using picture::Option;
 using words::tr;
 
 // Returns false, and sets nothing, if nobody has voted on these options.
@@ -21,7 +21,7 @@ bool set_shares(std::vector<Option>& options, const std::vector<std::uint64_t>& 
   return true;
 }
 
-void add_votes(class_picture::Words& shown, const Voters& voters, bool decided) {
+void add_votes(picture::Words& shown, const Voters& voters, bool decided) {
   const bool by_hands = set_shares(shown.options, voters.hands, &Option::share);
   shown.tallied = by_hands || voters.host != nullptr;
   const host::Poll* poll = voters.host == nullptr ? nullptr : voters.host->polls().shown();
@@ -37,7 +37,7 @@ void add_votes(class_picture::Words& shown, const Voters& voters, bool decided) 
   if (poll->question.second) shown.text = {{{tr("Talk it over, then vote again."), true}}};
 }
 
-class_picture::Words gremlin_words(const host::Game& game) {
+picture::Words gremlin_words(const host::Game& game) {
   const std::string seconds = std::to_string(game.seconds_left());
   return {
       .headline = tr(game.time_is_up() ? "Time is up" : "Break one thing") +

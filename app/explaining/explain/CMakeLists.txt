@@ -31,5 +31,5 @@ raftarium_library(explain
   violation_lines.cc
   wire_fields.cc
 )
-target_link_libraries(explain PUBLIC readers words scene session scenario check sim
+target_link_libraries(explain PUBLIC readers words desk_picture session scenario check sim
   PRIVATE storage protobuf::libprotobuf)

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/desk_picture/log_cells.h"
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/fact_words/labels.h"

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "app/pictures/scene/simple_logs.h"
+#include "app/pictures/desk_picture/simple_logs.h"
 #include "app/support/words/phrase.h"
 
 namespace explain {

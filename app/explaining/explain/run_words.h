@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/scene/ring.h"
-#include "app/pictures/scene/tape.h"
+#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/desk_picture/tape.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/session.h"
 

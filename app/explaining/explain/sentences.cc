@@ -4,8 +4,8 @@
 #include <variant>
 #include <vector>
 
-#include "app/pictures/scene/islands.h"
-#include "app/pictures/scene/logs.h"
+#include "app/pictures/desk_picture/islands.h"
+#include "app/pictures/desk_picture/logs.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"

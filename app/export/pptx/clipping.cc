@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "app/export/pptx/fonts.h"
-#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/signs/brush.h"
 #include "app/support/characters/unicode.h"
 
 namespace exporter::pptx {
@@ -27,7 +27,7 @@ void cut_at_edge(std::vector<Polyline>& pieces, const Polyline& line, bool close
   for (const scene::Point to : line) {
     const float before = depth_inside(clip, edge, from), after = depth_inside(clip, edge, to);
     if ((before < 0) != (after < 0)) {
-      piece.push_back(class_picture::between(from, to, before / (before - after)));
+      piece.push_back(picture::between(from, to, before / (before - after)));
       if (after < 0 && !closed) pieces.push_back(std::exchange(piece, {}));
     }
     if (after >= 0) piece.push_back(to);
@@ -61,7 +61,7 @@ bool clip_label(Label& label, const scene::Box& clip) {
   for (std::string_view rest = whole, one; !rest.empty(); rest.remove_prefix(one.size())) {
     one = characters::bytes_at(rest, 0);
     const float width = DeckMeasure().width_in(one, run.style);
-    if (clip.contains({x + width / 2, class_picture::centre_of(label.box).y})) {
+    if (clip.contains({x + width / 2, picture::centre_of(label.box).y})) {
       if (run.text.empty()) label.box.x = x;
       run.text += one;
       label.box.w = x + width - label.box.x;
@@ -92,11 +92,11 @@ scene::Box shared_box(const scene::Box& one, const scene::Box& other) {
 }
 
 void add_clipped(std::vector<Figure>& figures, Figure figure, const scene::Box& clip) {
-  if (class_picture::is_inside(figure.box, clip)) return figures.push_back(std::move(figure));
+  if (picture::is_inside(figure.box, clip)) return figures.push_back(std::move(figure));
   const scene::Box seen = shared_box(figure.box, clip);
   if (!(seen.w >= 0 && seen.h >= 0)) return;  // also if it is not a number
   if (figure.kind == FigureKind::kEllipse) {
-    const scene::Point centre = class_picture::centre_of(figure.box);
+    const scene::Point centre = picture::centre_of(figure.box);
     figure.kind = FigureKind::kPolygon;
     figure.points = scene::polygon(centre.x, centre.y, figure.box.w / 2, 72);
   }

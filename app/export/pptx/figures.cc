@@ -5,12 +5,12 @@
 
 #include "app/export/pptx/clipping.h"
 #include "app/export/pptx/fonts.h"
-#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/signs/brush.h"
 
 namespace exporter::pptx {
 namespace {
 
-using class_picture::centre_of;
+using picture::centre_of;
 using scene::PartKind;
 using scene::ShapeKind;
 
@@ -73,7 +73,7 @@ bool take_shape(Figure& figure, const scene::DisplayList& list, const scene::Sha
     return false;
   } else if (shape.kind == ShapeKind::kCircle) {
     figure.kind = FigureKind::kEllipse;
-    figure.box = class_picture::box_around({box.x, box.y}, 2 * box.w, 2 * box.w);
+    figure.box = picture::box_around({box.x, box.y}, 2 * box.w, 2 * box.w);
   } else if (shape.kind == ShapeKind::kImage) {
     figure.kind = FigureKind::kImage;
     figure.image = list.image_of(shape);
@@ -138,12 +138,12 @@ bool join_labels(Figure& left, const Figure& right) {
 bool put_into_shape(std::vector<Figure>& below, const Figure& text) {
   if (text.kind != FigureKind::kLabel) return false;
   const scene::Point middle = centre_of(text.box);
-  const scene::Box letters = class_picture::box_around(middle, text.box.w, 0.6F * text.box.h);
+  const scene::Box letters = picture::box_around(middle, text.box.w, 0.6F * text.box.h);
   const bool centred = text.label.anchor == scene::Anchor::kMiddle;
   for (auto shape = below.rbegin(); shape != below.rend() && shape->owner == text.owner; ++shape) {
     const scene::Box shared = shared_box(shape->box, letters);
     if (shared.w < 0 || shared.h < 0) continue;
-    const bool surrounds = class_picture::is_inside(letters, shape->box);
+    const bool surrounds = picture::is_inside(letters, shape->box);
     // A candidate's ring and a timer lie between a circle and its name.
     const bool in_node = text.owner != nullptr && text.owner->kind == PartKind::kNode;
     if ((surrounds || in_node) && shape->paint.stroke.visible() && !shape->paint.fill.visible())

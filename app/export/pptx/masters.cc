@@ -4,7 +4,7 @@
 
 #include "app/export/pptx/fonts.h"
 #include "app/export/pptx/xml.h"
-#include "app/pictures/class_picture/palette.h"
+#include "app/pictures/signs/palette.h"
 #include "app/support/words/tr.h"
 
 namespace exporter::pptx {
@@ -18,12 +18,10 @@ constexpr const char* kThemeBackground =
     R"(<p:bg><p:bgRef idx="1001"><a:schemeClr val="bg1"/></p:bgRef></p:bg>)";
 constexpr int kAccents = 6;
 
-bool has_dark_paper(const class_picture::Palette& palette) {
-  return palette.paper.g < palette.ink.g;
-}
+bool has_dark_paper(const picture::Palette& palette) { return palette.paper.g < palette.ink.g; }
 
 std::string colour_scheme(const scene::Theme& theme) {
-  const class_picture::Palette& c = class_picture::palette_for(theme);
+  const picture::Palette& c = picture::palette_for(theme);
   const bool dark = has_dark_paper(c);
   std::string xml;
   const auto add = [&xml](const std::string& name, scene::Color color) {
@@ -161,7 +159,7 @@ void add_slide_master(Package& package, scene::Point slide, const scene::Theme& 
   for (int level = 1; level <= 5; ++level) levels += level_style(24, false, "l", level);
   std::string xml =
       element("p:cSld", "", kThemeBackground + layout_shapes(Layout::kTitleAndSentence, slide));
-  xml += colour_map(has_dark_paper(class_picture::palette_for(theme)));
+  xml += colour_map(has_dark_paper(picture::palette_for(theme)));
   xml += element("p:sldLayoutIdLst", "", layouts);
   xml += element("p:txStyles", "",
                  element("p:titleStyle", "", level_style(33, true)) +

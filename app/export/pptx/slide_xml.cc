@@ -9,7 +9,7 @@
 #include "app/export/pptx/shape_names.h"
 #include "app/export/pptx/shape_xml.h"
 #include "app/export/pptx/text_xml.h"
-#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/signs/brush.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/words/tr.h"
 
@@ -26,7 +26,7 @@ class SlideComposer {
  public:
   SlideComposer(const DrawnSlide& slide, Package& package, Relationships& relationships)
       : slide_(slide),
-        palette_(class_picture::palette_for(slide.theme)),
+        palette_(picture::palette_for(slide.theme)),
         page_{0, 0, slide.size.x, slide.size.y},
         units_(slide.size),
         package_(package),
@@ -72,7 +72,7 @@ class SlideComposer {
     if (figures_.empty()) return "";
     const Figure& first = figures_.front();
     if (first.kind != FigureKind::kRectangle || first.paint.stroke.visible() ||
-        !first.label.runs.empty() || !class_picture::is_inside(page_, first.box))
+        !first.label.runs.empty() || !picture::is_inside(page_, first.box))
       return "";
     const scene::Color paper = first.paint.fill;
     figures_.erase(figures_.begin());
@@ -165,7 +165,7 @@ class SlideComposer {
   }
 
   const DrawnSlide& slide_;
-  const class_picture::Palette& palette_;
+  const picture::Palette& palette_;
   scene::Box page_;
   Units units_;
   Package& package_;

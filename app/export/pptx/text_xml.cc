@@ -5,7 +5,7 @@
 
 #include "app/export/pptx/chinese_fit.h"
 #include "app/export/pptx/fonts.h"
-#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/signs/brush.h"
 #include "app/support/characters/unicode.h"
 
 namespace exporter::pptx {
@@ -108,8 +108,7 @@ std::string TextXml::run(const scene::ProseRun& text) const {
 }
 
 std::string TextXml::label(const Label& text, const scene::Box& shape) const {
-  const scene::Point own = class_picture::centre_of(text.box),
-                     middle = class_picture::centre_of(shape);
+  const scene::Point own = picture::centre_of(text.box), middle = picture::centre_of(shape);
   std::string xml = empty_element("a:pPr", alignment_of(text.anchor));
   for (const scene::ProseRun& one : text.runs) xml += run(one);
   return body_properties(units_, false, {own.x - middle.x, own.y - middle.y}) +

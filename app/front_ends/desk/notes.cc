@@ -82,7 +82,7 @@ std::string buttons_html(const std::vector<presenting::Button>& buttons) {
 std::string messages_html(Talk& talk) {
   constexpr std::size_t kMostMessages = 12;
   if (talk.sight().fleeting) return "";
-  const std::vector<class_picture::Message>& shown = talk.sight().content.messages;
+  const std::vector<picture::Message>& shown = talk.sight().content.messages;
   const std::vector<std::string>& names = talk.lecture().names();
   std::string html;
   for (std::size_t i = 0; i < std::min(shown.size(), kMostMessages); ++i) {

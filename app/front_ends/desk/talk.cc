@@ -222,7 +222,7 @@ void Talk::draw(Wall& shape, const host::Host& host, const scene::TextMeasure& m
   } else if (wall::invites(&host)) {
     wall::draw_invitation(pen, shape.box, host);
   } else {
-    sight_.draw(pen, class_picture::slide_frame(shape.box), &shape.glide);
+    sight_.draw(pen, picture::slide_frame(shape.box), &shape.glide);
   }
   shape.svg = exporter::svg_of(list, shape.box.w, shape.box.h);
 }
@@ -240,11 +240,10 @@ room::Desk Talk::desk(const host::Host& host, const scene::TextMeasure& measure)
     const presenting::Sight sight = wall::preview(*press.sight, {&host}, press.answers);
     const scene::Box& box = walls_.front().box;
     scene::DisplayList list(measure);
-    sight.draw({list, scene::projector_theme()}, class_picture::slide_frame(box));
+    sight.draw({list, scene::projector_theme()}, picture::slide_frame(box));
     next = exporter::svg_of(list, box.w, box.h);
   }
-  for (const std::string& sentence :
-       class_picture::description_of(sight_.content, sight_.needs().form))
+  for (const std::string& sentence : picture::description_of(sight_.content, sight_.needs().form))
     said += " " + sentence;
   return {.language = std::string(words::language_name(words::language())),
           .wall = walls_[0].svg,

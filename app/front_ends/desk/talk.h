@@ -49,7 +49,7 @@ class Talk {
   // The wall has one of these for each of its shapes.
   struct Wall {
     scene::Box box;
-    class_picture::Glide glide{};
+    picture::Glide glide{};
     std::string svg{};
   };
   Talk(std::unique_ptr<presenting::OwnVenue> venue, presenting::Lecture lecture,

@@ -6,7 +6,7 @@
 #include "app/explaining/explain/answers.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
-#include "app/pictures/scene/cutting.h"
+#include "app/pictures/desk_picture/cutting.h"
 #include "app/support/words/tr.h"
 
 namespace pages {

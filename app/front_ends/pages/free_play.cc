@@ -9,7 +9,7 @@
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/node_sheet.h"
-#include "app/pictures/scene/cutting.h"
+#include "app/pictures/desk_picture/cutting.h"
 #include "app/presenting/caption.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
@@ -303,7 +303,7 @@ std::string FreePlay::tape_html(const Room& room) {
 
 void FreePlay::show_close_up(const Room& room, Frame& frame) {
   close_up_canvas_.show(session_);
-  const std::optional<class_picture::Words> said = close_up_canvas_.open(session_, close_up_);
+  const std::optional<picture::Words> said = close_up_canvas_.open(session_, close_up_);
   if (!said) {
     close_up_ = {};
     frame.moving = true;

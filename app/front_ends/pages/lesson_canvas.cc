@@ -14,21 +14,20 @@ namespace pages {
 namespace {
 
 std::string class_svg(const scene::TextMeasure& measure, const Room& room,
-                      const class_picture::Content& content, const class_picture::Needs& needs,
-                      class_picture::Glide* glide = nullptr,
-                      class_picture::Marks* marks = nullptr) {
-  class_picture::Frame frame = class_picture::inset_frame({0, 0, room.w, room.h});
+                      const picture::Content& content, const picture::Needs& needs,
+                      picture::Glide* glide = nullptr, picture::Marks* marks = nullptr) {
+  picture::Frame frame = picture::inset_frame({0, 0, room.w, room.h});
   // Beside a text the room is nearly square, so a ring can be larger than rows.
   const float ring_scale = std::min(room.w / 720, room.h / 520);
-  if (needs.form == class_picture::Form::kRing && ring_scale > frame.scale && !content.exhibit) {
+  if (needs.form == picture::Form::kRing && ring_scale > frame.scale && !content.exhibit) {
     frame.scale = ring_scale;
     frame.narrow = true;
   }
   scene::DisplayList list(measure);
-  const class_picture::Words none;
-  const class_picture::Marks drawn =
-      class_picture::draw({list, theme_of(room)}, frame,
-                          {.content = content, .needs = needs, .words = none, .glide = glide});
+  const picture::Words none;
+  const picture::Marks drawn =
+      picture::draw({list, theme_of(room)}, frame,
+                    {.content = content, .needs = needs, .words = none, .glide = glide});
   if (marks != nullptr) *marks = drawn;
   return exporter::svg_of(list, room.w, room.h);
 }
@@ -44,19 +43,19 @@ void LessonCanvas::show(const Section& section, std::size_t cue, const lesson::C
 }
 
 void LessonCanvas::show(session::Session& session) {
-  static const class_picture::Needs kNoNeeds;
+  static const picture::Needs kNoNeeds;
   stage_.show(session);
   content_ = presenting::content_of(stage_, {});
   needs_ = &kNoNeeds;
 }
 
-std::optional<class_picture::Words> LessonCanvas::open(const session::Session& session,
-                                                       const presenting::CloseUpOf& what) {
+std::optional<picture::Words> LessonCanvas::open(const session::Session& session,
+                                                 const presenting::CloseUpOf& what) {
   return close_ups_.show(stage_, &session, what, content_);
 }
 
 presenting::CloseUpOf LessonCanvas::at(scene::Point point) const {
-  using class_picture::MarkKind;
+  using picture::MarkKind;
   if (const auto* node = mark_at(drawn_, MarkKind::kNode, point)) return {node->node};
   const auto* message = mark_at(drawn_, MarkKind::kMessage, point);
   return {.message = message == nullptr ? 0 : message->number};
@@ -79,7 +78,7 @@ Status LessonCanvas::show_end(const Section& section) {
 std::string LessonCanvas::draw(const Room& room, double seconds, raft::NodeId pointed) {
   if (room.calm) glide_.jump();
   glide_.pass(seconds);
-  class_picture::Content content = content_;
+  picture::Content content = content_;
   if (content.node(pointed) != nullptr) content.highlighted_nodes = {pointed};
   return class_svg(measure_, room, content, *needs_, room.calm ? nullptr : &glide_, &drawn_);
 }
@@ -89,11 +88,11 @@ std::string LessonCanvas::still_html(const Room& room) const {
       room, [this](const Room& themed) { return class_svg(measure_, themed, content_, *needs_); });
 }
 
-std::string LessonCanvas::card_html(const Room& room, class_picture::Form form) const {
+std::string LessonCanvas::card_html(const Room& room, picture::Form form) const {
   // A card is too small for a close-up.
-  class_picture::Content cluster = content_;
+  picture::Content cluster = content_;
   cluster.exhibit = {};
-  const class_picture::Needs needs = class_picture::needs_of(cluster, form);
+  const picture::Needs needs = picture::needs_of(cluster, form);
   return in_both_themes(
       room, [&](const Room& themed) { return class_svg(measure_, themed, cluster, needs); });
 }
@@ -106,7 +105,7 @@ void LessonCanvas::arrive() {
 bool LessonCanvas::shows_stores() const {
   return !content_.exhibit &&
          std::none_of(content_.nodes.begin(), content_.nodes.end(),
-                      [](const class_picture::Node& node) { return node.value.empty(); });
+                      [](const picture::Node& node) { return node.value.empty(); });
 }
 
 std::string LessonCanvas::sentence() const {
@@ -120,14 +119,14 @@ std::string LessonCanvas::note() const {
 std::string LessonCanvas::announcement() const {
   if (!shows_stores() && !content_.exhibit) return escaped(sentence()) + " " + note();
   std::string html;
-  for (const std::string& line : class_picture::description_of(content_, needs_->form))
+  for (const std::string& line : picture::description_of(content_, needs_->form))
     html += escaped(line) + " ";
   return html + note();
 }
 
 std::string LessonCanvas::description_html() const {
   std::string items;
-  for (const std::string& line : class_picture::description_of(content_, needs_->form))
+  for (const std::string& line : picture::description_of(content_, needs_->form))
     items += text_in("li", "", line);
   return element(
       "ul",

@@ -6,8 +6,8 @@
 
 #include "app/front_ends/pages/canvas.h"
 #include "app/front_ends/pages/outline.h"
-#include "app/pictures/class_picture/glide.h"
-#include "app/pictures/class_picture/mark.h"
+#include "app/pictures/signs/glide.h"
+#include "app/pictures/signs/mark.h"
 #include "app/presenting/for_class/close_ups.h"
 
 namespace pages {
@@ -23,8 +23,8 @@ class LessonCanvas {
   // Takes the current moment of a run without a lesson.
   void show(session::Session& session);
   // Call after show(). Returns the close-up's words, or nullopt if the run has no such thing.
-  std::optional<class_picture::Words> open(const session::Session& session,
-                                           const presenting::CloseUpOf& what);
+  std::optional<picture::Words> open(const session::Session& session,
+                                     const presenting::CloseUpOf& what);
   // Returns the node or the message at this point of the last draw(), if any.
   presenting::CloseUpOf at(scene::Point point) const;
   bool has_exhibit() const { return static_cast<bool>(content_.exhibit); }
@@ -36,7 +36,7 @@ class LessonCanvas {
   // Draws the moment in both themes.
   std::string still_html(const Room& room) const;
   // The same for a card of the list, which has its own form and keeps no room for other moments.
-  std::string card_html(const Room& room, class_picture::Form form) const;
+  std::string card_html(const Room& room, picture::Form form) const;
   // Call after a jump in time.
   void arrive();
   bool moving() const { return glide_.moving(); }
@@ -58,10 +58,10 @@ class LessonCanvas {
  private:
   const scene::TextMeasure& measure_;
   presenting::Stage stage_;
-  class_picture::Content content_;
-  const class_picture::Needs* needs_ = nullptr;
-  class_picture::Glide glide_;
-  class_picture::Marks drawn_;
+  picture::Content content_;
+  const picture::Needs* needs_ = nullptr;
+  picture::Glide glide_;
+  picture::Marks drawn_;
   presenting::CloseUps close_ups_;
 };
 

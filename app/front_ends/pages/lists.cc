@@ -48,11 +48,10 @@ Result<ListCard> lesson_card(const std::string& path, const Site& site) {
   std::string text = lesson.title + " " + lesson.goal + " ";
   for (const auto* prose : lesson::parts_of<lesson::Prose>(lesson.steps))
     text += plain_prose(prose->blocks);
-  return ListCard{card.title.empty() ? lesson.title : card.title,
-                  card.idea.empty() ? lesson.goal : card.idea,
-                  canvas.card_html(kCardRoom, card.logs ? class_picture::Form::kRows
-                                                        : class_picture::Form::kRing),
-                  std::move(text)};
+  return ListCard{
+      card.title.empty() ? lesson.title : card.title, card.idea.empty() ? lesson.goal : card.idea,
+      canvas.card_html(kCardRoom, card.logs ? picture::Form::kRows : picture::Form::kRing),
+      std::move(text)};
 }
 
 Result<ListCard> puzzle_card(const std::string& path, const Site& site) {

@@ -267,7 +267,7 @@ Frame Reading::frame(double seconds, const Room& room) {
   const bool recalled = inside_ == nullptr && standing.done > 0 && standing.outcome.empty();
   if (settles || (movement_.over() && recalled)) settle();
   if (settles) said_ = canvas_.announcement();
-  const std::optional<class_picture::Words> close_up = canvas_.open(session(), tapped_);
+  const std::optional<picture::Words> close_up = canvas_.open(session(), tapped_);
   if (!close_up) tapped_ = {};
   Frame frame;
   frame.picture = canvas_.draw(room, seconds, pointed_);

@@ -9,7 +9,7 @@
 #include "app/explaining/explain/sentences.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
-#include "app/pictures/scene/logs.h"
+#include "app/pictures/desk_picture/logs.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/words/reason.h"
 #include "app/support/words/tr.h"

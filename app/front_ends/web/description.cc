@@ -17,9 +17,9 @@
 #include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/features/welcome/welcome.h"
 #include "app/pictures/class_picture/description.h"
-#include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/node_glyph.h"
-#include "app/pictures/scene/ring.h"
+#include "app/pictures/desk_picture/log_cells.h"
+#include "app/pictures/desk_picture/node_glyph.h"
+#include "app/pictures/desk_picture/ring.h"
 #include "app/presenting/for_class/content.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/json_writer.h"
@@ -90,8 +90,8 @@ std::vector<std::string> logs_words(ui::App& app) {
     return {};
   presenting::Stage stage;
   app.playback().run().show_on(stage);
-  constexpr auto kRows = class_picture::Form::kRows;
-  return class_picture::description_of(
+  constexpr auto kRows = picture::Form::kRows;
+  return picture::description_of(
       presenting::content_of(stage, {.form = kRows, .hides_mistakes = true}), kRows);
 }
 
@@ -177,8 +177,8 @@ std::string describe_story_start(ui::App& app, const ui::StoryStart& start) {
     if (!text.empty()) now += " " + text;
   std::vector<std::string> picture;
   if (chosen.deck != nullptr)
-    picture = class_picture::description_of(chosen.deck->scene().content(chosen.press),
-                                            chosen.deck->scene().needs(chosen.press).form);
+    picture = picture::description_of(chosen.deck->scene().content(chosen.press),
+                                      chosen.deck->scene().needs(chosen.press).form);
   return spoken_json(now, lines, picture).text();
 }
 
@@ -216,8 +216,7 @@ std::string describe_welcome(ui::App& app) {
     choices.push_back(text);
   }
   if (!app.state().notice.empty()) now += " " + app.state().notice;
-  return spoken_json(now, choices,
-                     class_picture::description_of(page.cluster, class_picture::Form::kRing))
+  return spoken_json(now, choices, picture::description_of(page.cluster, picture::Form::kRing))
       .text();
 }
 

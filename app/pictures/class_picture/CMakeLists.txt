@@ -1,38 +1,26 @@
 raftarium_library(class_picture
   PRECOMPILED app/simulation/cluster/view.h
-  brush.cc
   buttons.cc
   close_up_description.cc
-  columns.cc
-  content.cc
   description.cc
   drag.cc
-  entry_signs.cc
   exhibit.cc
   figures.cc
-  glide.cc
   grid.cc
   head.cc
-  kept_entries.cc
   log_strip.cc
-  mark.cc
   message_close_up.cc
-  needs.cc
   new_run_card.cc
   node_close_up.cc
-  node_sign.cc
   option_cards.cc
-  palette.cc
   picture.cc
   ring.cc
   row_cuts.cc
   row_logs.cc
   row_side.cc
   rows.cc
-  side_signs.cc
   small_cluster.cc
   text_block.cc
-  tokens.cc
   traffic.cc
 )
-target_link_libraries(class_picture PUBLIC scene PRIVATE characters)
+target_link_libraries(class_picture PUBLIC signs PRIVATE characters)

@@ -5,9 +5,9 @@
 #include <cmath>
 #include <utility>
 
-#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/signs/brush.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 constexpr float kBarButton = 46, kTallBarButton = 56, kBetweenBarRows = 6, kButtonSign = 22;
@@ -273,4 +273,4 @@ void draw_card(const scene::Pen& pen, const ButtonSet& card, const Mark& node,
   }
 }
 
-}  // namespace class_picture
+}  // namespace picture

@@ -9,7 +9,7 @@
 
 #include "app/pictures/class_picture/picture.h"
 
-namespace class_picture {
+namespace picture {
 
 enum class ButtonSign : std::uint8_t { kNone, kPlay, kPause, kBack };
 
@@ -54,4 +54,4 @@ std::optional<scene::Point> place_for_card(const ButtonSet& card, const Mark& no
 void draw_card(const scene::Pen& pen, const ButtonSet& card, const Mark& node,
                const std::string& lit);
 
-}  // namespace class_picture
+}  // namespace picture

@@ -5,7 +5,7 @@
 #include "app/pictures/class_picture/node_close_up.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 using words::tr;
@@ -88,4 +88,4 @@ std::vector<std::string> described(const MessageCloseUp& message, const Content&
   return lines;
 }
 
-}  // namespace class_picture
+}  // namespace picture

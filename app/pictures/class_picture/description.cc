@@ -3,13 +3,13 @@
 #include <algorithm>
 
 #include "app/pictures/class_picture/exhibit.h"
-#include "app/pictures/class_picture/signs.h"
-#include "app/pictures/class_picture/tokens.h"
+#include "app/pictures/signs/signs.h"
+#include "app/pictures/signs/tokens.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 using words::tr;
@@ -195,4 +195,4 @@ std::vector<std::string> description_of(const Content& content, Form form) {
   return lines;
 }
 
-}  // namespace class_picture
+}  // namespace picture

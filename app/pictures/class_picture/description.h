@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/class_picture/needs.h"
+#include "app/pictures/signs/needs.h"
 
-namespace class_picture {
+namespace picture {
 
 // Returns a few sentences for the network, each node, the messages, each client and each count.
 // Like the picture, it tells the logs only in the form of rows.
@@ -15,4 +15,4 @@ std::vector<std::string> description_of(const Content& content, Form form);
 // The sentences about one log.
 std::string log_description(const std::optional<Log>& log);
 
-}  // namespace class_picture
+}  // namespace picture

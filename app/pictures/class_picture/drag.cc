@@ -4,9 +4,9 @@
 #include <array>
 #include <cmath>
 
-#include "app/pictures/class_picture/signs.h"
+#include "app/pictures/signs/signs.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 void read_node_drag(const Frame& frame, const Content& content, const Marks& marks, Drag& drag) {
@@ -131,4 +131,4 @@ void draw_drag(const scene::Pen& pen, const Frame& frame, const Marks& marks, co
   brush.disc(to, held.w / 2, {}, edge);
 }
 
-}  // namespace class_picture
+}  // namespace picture

@@ -6,7 +6,7 @@
 
 #include "app/pictures/class_picture/picture.h"
 
-namespace class_picture {
+namespace picture {
 
 struct Drag {
   enum class Kind : std::uint8_t {
@@ -34,4 +34,4 @@ Drag read_drag(const Frame& frame, const Content& content, const Marks& marks, N
 // The picture may be another one than that of read_drag(), such as the class's.
 void draw_drag(const scene::Pen& pen, const Frame& frame, const Marks& marks, const Drag& drag);
 
-}  // namespace class_picture
+}  // namespace picture

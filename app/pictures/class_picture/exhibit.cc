@@ -2,7 +2,11 @@
 
 #include "app/pictures/class_picture/stage.h"
 
-namespace class_picture {
+namespace picture {
+
+SharedExhibit::SharedExhibit(Exhibit exhibit)
+    : exhibit_(std::make_shared<const Exhibit>(std::move(exhibit))),
+      equal_([](const Exhibit& one, const Exhibit& other) { return one == other; }) {}
 
 float least_exhibit_height(const Content& content, bool narrow) {
   return std::visit([narrow](const auto& kind) { return least_height(kind, narrow); },
@@ -18,4 +22,4 @@ std::vector<std::string> exhibit_description(const Content& content) {
                     content.exhibit->shown);
 }
 
-}  // namespace class_picture
+}  // namespace picture

@@ -11,7 +11,7 @@
 #include "app/pictures/class_picture/new_run_card.h"
 #include "app/pictures/class_picture/node_close_up.h"
 
-namespace class_picture {
+namespace picture {
 
 struct Stage;
 
@@ -32,4 +32,4 @@ float least_exhibit_height(const Content& content, bool narrow);
 void draw_exhibit(const Stage& stage);
 std::vector<std::string> exhibit_description(const Content& content);
 
-}  // namespace class_picture
+}  // namespace picture

@@ -11,7 +11,7 @@
 #include "app/support/characters/unicode.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 // A column and a row of code, as parts of the font's size.
@@ -214,4 +214,4 @@ std::vector<std::string> described(const UnreadPicture& picture, const Content& 
   return {words::tr("{1}.", picture.description), words::tr("{1}.", picture.advice)};
 }
 
-}  // namespace class_picture
+}  // namespace picture

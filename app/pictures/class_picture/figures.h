@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/class_picture/content.h"
 #include "app/pictures/scene/display_list.h"
+#include "app/pictures/signs/content.h"
 
-namespace class_picture {
+namespace picture {
 
 struct Stage;
 
@@ -44,4 +44,4 @@ float least_height(const UnreadPicture& picture, bool narrow);
 void draw_on(const Stage& stage, const UnreadPicture& picture);
 std::vector<std::string> described(const UnreadPicture& picture, const Content& content);
 
-}  // namespace class_picture
+}  // namespace picture

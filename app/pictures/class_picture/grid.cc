@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/pictures/class_picture/tokens.h"
+#include "app/pictures/signs/tokens.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 constexpr float kIndexes = 42, kRoomyPitch = 48, kSmallPitch = 60;
@@ -409,4 +409,4 @@ bool rows_have_room_for_count(const Ruler& ruler, const Needs& needs, float widt
          wanted_logs_width(ruler, needs, room) <= room;
 }
 
-}  // namespace class_picture
+}  // namespace picture

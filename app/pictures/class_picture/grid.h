@@ -4,11 +4,11 @@
 
 #include <vector>
 
-#include "app/pictures/class_picture/columns.h"
-#include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/stage.h"
+#include "app/pictures/signs/columns.h"
+#include "app/pictures/signs/signs.h"
 
-namespace class_picture {
+namespace picture {
 
 struct Row {
   const Node* node = nullptr;
@@ -56,4 +56,4 @@ float stores_width(const Ruler& ruler, const Content& content, float pitch);
 // The width of a note, with its lost entry.
 float note_width(const Ruler& ruler, const Note& note);
 
-}  // namespace class_picture
+}  // namespace picture

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <array>
 
-#include "app/pictures/class_picture/signs.h"
+#include "app/pictures/signs/signs.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 constexpr float kHeadGap = 28, kClockSign = 28, kLaptopRim = 7, kAfterLaptop = 11;
@@ -84,4 +84,4 @@ void draw_head_signs(const Brush& brush, Point end, const Content& content, cons
   draw_clock(brush, {x, end.y}, clock);
 }
 
-}  // namespace class_picture
+}  // namespace picture

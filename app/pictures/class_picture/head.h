@@ -1,12 +1,12 @@
 // What stands at the right of the headline in free play: the newest client, and the tick.
 #pragma once
 
-#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/signs/brush.h"
 
-namespace class_picture {
+namespace picture {
 
 float head_signs_width(const Ruler& ruler, const Content& content, const Clock& clock);
 // `end` is their right end, at the middle of their height.
 void draw_head_signs(const Brush& brush, Point end, const Content& content, const Clock& clock);
 
-}  // namespace class_picture
+}  // namespace picture

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "app/pictures/class_picture/grid.h"
-#include "app/pictures/class_picture/tokens.h"
+#include "app/pictures/signs/tokens.h"
 
-namespace class_picture {
+namespace picture {
 
 // A lower row has no room for two tracks with words.
 inline constexpr float kLeastSplitPitch = 70;
@@ -33,4 +33,4 @@ void draw_cuts(const Stage& stage, const Grid& grid, std::vector<Lane>& lanes, L
 void draw_traffic(const Stage& stage, const Grid& grid, const std::vector<Lane>& lanes,
                   Lines& lines);
 
-}  // namespace class_picture
+}  // namespace picture

@@ -5,11 +5,11 @@
 #include <cmath>
 #include <utility>
 
-#include "app/pictures/class_picture/signs.h"
 #include "app/pictures/scene/parts.h"
+#include "app/pictures/signs/signs.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 constexpr float kStripGap = 12, kAfterTerm = 14, kRoomyStrip = 500;
@@ -214,4 +214,4 @@ std::string figure_or_unknown(const std::optional<std::uint64_t>& value) {
   return value ? std::to_string(*value) : "?";
 }
 
-}  // namespace class_picture
+}  // namespace picture

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/signs/brush.h"
 
-namespace class_picture {
+namespace picture {
 
 class LogStrip {
  public:
@@ -56,4 +56,4 @@ void draw_pointer(const Brush& brush, std::vector<Point> points, const Edge& edg
 // Returns "?" if there is no value.
 std::string figure_or_unknown(const std::optional<std::uint64_t>& value);
 
-}  // namespace class_picture
+}  // namespace picture

@@ -7,13 +7,13 @@
 #include <string_view>
 
 #include "app/pictures/class_picture/log_strip.h"
-#include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/stage.h"
 #include "app/pictures/class_picture/text_block.h"
 #include "app/pictures/scene/parts.h"
+#include "app/pictures/signs/signs.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 using words::tr;
@@ -382,4 +382,4 @@ void draw_on(const Stage& stage, const MessageCloseUp& message) {
   MessagePainter(stage, message).draw();
 }
 
-}  // namespace class_picture
+}  // namespace picture

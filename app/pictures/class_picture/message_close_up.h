@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/class_picture/content.h"
+#include "app/pictures/signs/content.h"
 
-namespace class_picture {
+namespace picture {
 
 struct Stage;
 
@@ -66,4 +66,4 @@ float least_height(const MessageCloseUp& message, bool narrow);
 void draw_on(const Stage& stage, const MessageCloseUp& message);
 std::vector<std::string> described(const MessageCloseUp& message, const Content& content);
 
-}  // namespace class_picture
+}  // namespace picture

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/stage.h"
 #include "app/pictures/class_picture/text_block.h"
 #include "app/pictures/scene/parts.h"
+#include "app/pictures/signs/signs.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 std::string new_run_sentence() { return words::tr("The last scene’s entries do not carry over."); }
@@ -107,4 +107,4 @@ std::vector<std::string> described(const NewRunCard& card, const Content& /*cont
           new_run_sentence()};
 }
 
-}  // namespace class_picture
+}  // namespace picture

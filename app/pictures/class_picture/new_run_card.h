@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/class_picture/content.h"
+#include "app/pictures/signs/content.h"
 
-namespace class_picture {
+namespace picture {
 
 struct Stage;
 
@@ -20,4 +20,4 @@ float least_height(const NewRunCard& card, bool narrow);
 void draw_on(const Stage& stage, const NewRunCard& card);
 std::vector<std::string> described(const NewRunCard& card, const Content& content);
 
-}  // namespace class_picture
+}  // namespace picture

@@ -5,14 +5,14 @@
 #include <array>
 
 #include "app/pictures/class_picture/log_strip.h"
-#include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/small_cluster.h"
 #include "app/pictures/class_picture/stage.h"
 #include "app/pictures/class_picture/text_block.h"
 #include "app/pictures/scene/parts.h"
+#include "app/pictures/signs/signs.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 using words::tr;
@@ -537,4 +537,4 @@ float least_height(const NodeCloseUp& inside, bool narrow) {
 
 void draw_on(const Stage& stage, const NodeCloseUp& inside) { InsidePainter(stage, inside).draw(); }
 
-}  // namespace class_picture
+}  // namespace picture

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/class_picture/content.h"
+#include "app/pictures/signs/content.h"
 
-namespace class_picture {
+namespace picture {
 
 struct Stage;
 
@@ -96,4 +96,4 @@ float least_height(const NodeCloseUp& inside, bool narrow);
 void draw_on(const Stage& stage, const NodeCloseUp& inside);
 std::vector<std::string> described(const NodeCloseUp& inside, const Content& content);
 
-}  // namespace class_picture
+}  // namespace picture

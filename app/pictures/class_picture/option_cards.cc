@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/pictures/class_picture/signs.h"
 #include "app/pictures/scene/parts.h"
+#include "app/pictures/signs/signs.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 constexpr float kGap = 12, kIndent = 70, kRightRim = 12, kTickRoom = 56, kTally = 26;
@@ -125,4 +125,4 @@ void OptionCards::draw(const Brush& brush, Point corner) const {
   }
 }
 
-}  // namespace class_picture
+}  // namespace picture

@@ -5,7 +5,7 @@
 
 #include "app/pictures/class_picture/text_block.h"
 
-namespace class_picture {
+namespace picture {
 
 class OptionCards {
  public:
@@ -31,4 +31,4 @@ class OptionCards {
 // "A", "B" and so on.
 std::string option_letter(std::size_t place);
 
-}  // namespace class_picture
+}  // namespace picture

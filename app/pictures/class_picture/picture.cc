@@ -6,11 +6,11 @@
 #include "app/pictures/class_picture/exhibit.h"
 #include "app/pictures/class_picture/head.h"
 #include "app/pictures/class_picture/option_cards.h"
-#include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/stage.h"
 #include "app/pictures/scene/parts.h"
+#include "app/pictures/signs/signs.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 constexpr float kWidest = 1500, kPhoneWidth = 669, kPhoneMargin = 28;
@@ -417,4 +417,4 @@ Marks draw(const scene::Pen& pen, const Frame& frame, const Picture& picture) {
   }
 }
 
-}  // namespace class_picture
+}  // namespace picture

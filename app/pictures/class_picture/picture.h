@@ -5,12 +5,12 @@
 
 #include <span>
 
-#include "app/pictures/class_picture/glide.h"
-#include "app/pictures/class_picture/mark.h"
-#include "app/pictures/class_picture/needs.h"
 #include "app/pictures/scene/glyphs.h"
+#include "app/pictures/signs/glide.h"
+#include "app/pictures/signs/mark.h"
+#include "app/pictures/signs/needs.h"
 
-namespace class_picture {
+namespace picture {
 
 // Where the picture stands in a display list, and how large its parts are.
 struct Frame {
@@ -55,4 +55,4 @@ struct Picture {
 };
 Marks draw(const scene::Pen& pen, const Frame& frame, const Picture& picture);
 
-}  // namespace class_picture
+}  // namespace picture

@@ -4,12 +4,12 @@
 #include <optional>
 #include <set>
 
-#include "app/pictures/class_picture/signs.h"
 #include "app/pictures/class_picture/stage.h"
-#include "app/pictures/class_picture/tokens.h"
+#include "app/pictures/signs/signs.h"
+#include "app/pictures/signs/tokens.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 using words::tr;
@@ -341,4 +341,4 @@ class Ring {
 
 void draw_ring(const Stage& stage) { Ring(stage).draw(); }
 
-}  // namespace class_picture
+}  // namespace picture

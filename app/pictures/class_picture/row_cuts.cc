@@ -7,7 +7,7 @@
 #include "app/pictures/class_picture/lanes.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 class RowCuts {
@@ -205,4 +205,4 @@ void draw_cuts(const Stage& stage, const Grid& grid, std::vector<Lane>& lanes, L
   if (!stage.content.cuts.empty()) RowCuts(stage, grid, lanes, lines).draw();
 }
 
-}  // namespace class_picture
+}  // namespace picture

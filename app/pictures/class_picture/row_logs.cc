@@ -5,7 +5,7 @@
 #include "app/pictures/scene/parts.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 using words::tr;
@@ -206,4 +206,4 @@ void draw_notes(const Stage& stage, const Grid& grid) {
   }
 }
 
-}  // namespace class_picture
+}  // namespace picture

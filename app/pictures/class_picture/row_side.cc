@@ -6,7 +6,7 @@
 #include "app/pictures/scene/parts.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 // In a lower row, the values of a store stand side by side.
@@ -81,4 +81,4 @@ void draw_side(const Stage& stage, const Grid& grid) {
   for (const Row& row : grid.rows) draw_store(stage, grid, row, end + grid.store / 2);
 }
 
-}  // namespace class_picture
+}  // namespace picture

@@ -3,10 +3,10 @@
 
 #include "app/pictures/class_picture/grid.h"
 #include "app/pictures/class_picture/lanes.h"
-#include "app/pictures/class_picture/tokens.h"
+#include "app/pictures/signs/tokens.h"
 #include "app/support/words/tr.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 using words::tr;
@@ -299,4 +299,4 @@ void draw_rows(const Stage& stage) {
   mark_areas(stage, grid);
 }
 
-}  // namespace class_picture
+}  // namespace picture

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "app/pictures/class_picture/signs.h"
 #include "app/pictures/scene/parts.h"
+#include "app/pictures/signs/signs.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 constexpr std::uint64_t kSmallPlaces = 7;
@@ -66,4 +66,4 @@ void draw_small_cluster(const Brush& brush, const Content& content, const Box& b
   }
 }
 
-}  // namespace class_picture
+}  // namespace picture

@@ -2,9 +2,9 @@
 // words.
 #pragma once
 
-#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/signs/brush.h"
 
-namespace class_picture {
+namespace picture {
 
 inline constexpr float kSmallClusterWidth = 172;
 
@@ -13,4 +13,4 @@ Box small_cluster_row(const Content& content, const Box& box, NodeId node);
 // Nine nodes need a box that is 360 high. Each node leaves its mark.
 void draw_small_cluster(const Brush& brush, const Content& content, const Box& box);
 
-}  // namespace class_picture
+}  // namespace picture

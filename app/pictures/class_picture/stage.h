@@ -1,11 +1,11 @@
 // The stage is the part of the class picture that shows the cluster: as a ring, or as rows.
 #pragma once
 
-#include "app/pictures/class_picture/brush.h"
-#include "app/pictures/class_picture/glide.h"
-#include "app/pictures/class_picture/needs.h"
+#include "app/pictures/signs/brush.h"
+#include "app/pictures/signs/glide.h"
+#include "app/pictures/signs/needs.h"
 
-namespace class_picture {
+namespace picture {
 
 struct Stage {
   const Brush& brush;
@@ -27,4 +27,4 @@ void draw_rows(const Stage& stage);
 // Returns true if rows of this width can spare the side for a count.
 bool rows_have_room_for_count(const Ruler& ruler, const Needs& needs, float width);
 
-}  // namespace class_picture
+}  // namespace picture

@@ -9,7 +9,7 @@
 #include "app/support/characters/table_measure.h"
 #include "app/support/characters/unicode.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 constexpr float kLineHeight = 1.25F, kParagraphGap = 0.25F, kAroundTable = 0.5F;
@@ -272,4 +272,4 @@ void TextBlock::draw(const Brush& brush, Point corner, Color color) const {
   }
 }
 
-}  // namespace class_picture
+}  // namespace picture

@@ -5,13 +5,13 @@
 #include <span>
 #include <vector>
 
-#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/signs/brush.h"
 
 namespace scene {
 struct Prose;
 }
 
-namespace class_picture {
+namespace picture {
 
 class TextBlock {
  public:
@@ -65,4 +65,4 @@ class TextBlock {
   float size_ = 0, height_ = 0, widest_ = 0;
 };
 
-}  // namespace class_picture
+}  // namespace picture

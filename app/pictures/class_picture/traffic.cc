@@ -8,7 +8,7 @@
 
 #include "app/pictures/class_picture/lanes.h"
 
-namespace class_picture {
+namespace picture {
 namespace {
 
 constexpr float kArrowRoom = 24;
@@ -273,4 +273,4 @@ void draw_traffic(const Stage& stage, const Grid& grid, const std::vector<Lane>&
     draw_on_cut(stage, grid, **newest, used);
 }
 
-}  // namespace class_picture
+}  // namespace picture

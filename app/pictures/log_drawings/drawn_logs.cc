@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "app/checking/drawn/edit.h"
-#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/desk_picture/log_cells.h"
 #include "app/support/characters/printable.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/exercises/practice.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/pictures/scene/node_glyph.h"
+#include "app/pictures/desk_picture/node_glyph.h"
 #include "app/support/words/tr.h"
 #include "raft/node_name.h"
 

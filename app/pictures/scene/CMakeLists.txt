@@ -1,54 +1,11 @@
 raftarium_library(scene
   PRECOMPILED app/simulation/cluster/view.h
   answer_sign.cc
-  chart.cc
-  client_words.cc
-  cutting.cc
-  departures.cc
   display_list.cc
-  drift.cc
-  fact_sign.cc
   fitted_label.cc
   glyphs.cc
-  history.cc
-  island_layout.cc
-  islands.cc
-  leadership.cc
-  log_cells.cc
-  logs.cc
-  node_glyph.cc
   parts.cc
-  ring.cc
-  ring_bare.cc
-  ring_bare_clients.cc
-  ring_cards.cc
-  ring_clients.cc
-  ring_held.cc
-  ring_inbox.cc
-  ring_layout.cc
-  ring_links.cc
-  ring_messages.cc
-  ring_multitude.cc
-  ring_pointed.cc
-  seats.cc
-  sequence.cc
-  sequence_arrows.cc
-  sequence_axis.cc
-  sequence_ground.cc
-  sequence_labels.cc
-  sequence_lines.cc
-  sequence_model.cc
-  sequence_plan.cc
-  sequence_signs.cc
-  sequence_stops.cc
-  simple_columns.cc
-  simple_layout.cc
-  simple_logs.cc
-  simple_stores.cc
-  tape.cc
-  tape_marks.cc
   term_mark.cc
   theme.cc
-  tick_shares.cc
 )
 target_link_libraries(scene PUBLIC fact_words sim raft PRIVATE characters)

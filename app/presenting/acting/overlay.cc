@@ -4,16 +4,16 @@
 #include <cmath>
 #include <utility>
 
-#include "app/pictures/class_picture/palette.h"
+#include "app/pictures/signs/palette.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {
 namespace {
 
-using class_picture::ButtonFace;
-using class_picture::ButtonSign;
-using class_picture::Mark;
-using class_picture::MarkKind;
+using picture::ButtonFace;
+using picture::ButtonSign;
+using picture::Mark;
+using picture::MarkKind;
 using words::tr;
 
 // The overlay's own buttons and groups. The groups of Controls are not negative.
@@ -55,9 +55,9 @@ void add_bar_faces(const Offered& offered, bool more, std::vector<ButtonFace>& f
 
 // True below all that a slide shows. A lecturer who points at its words must not move them.
 bool calls_for_bar(const Overlay::Ground& ground, scene::Point point) {
-  if (class_picture::handle_box(ground.frame).contains(point)) return true;
+  if (picture::handle_box(ground.frame).contains(point)) return true;
   const float clear = point.y - 16 * ground.frame.scale;
-  return point.y >= class_picture::bar_box(ground.frame).y &&
+  return point.y >= picture::bar_box(ground.frame).y &&
          std::all_of(ground.marks.begin(), ground.marks.end(),
                      [clear](const Mark& mark) { return mark.box.bottom() < clear; });
 }
@@ -91,21 +91,21 @@ bool Overlay::escape() {
 // Returns false if the picture has no place for the card.
 bool Overlay::lay_node_buttons(const scene::TextMeasure& measure, const Ground& ground,
                                const Offered& offered) {
-  const class_picture::ButtonSet before = std::exchange(card_, {});
-  const Mark* node = class_picture::mark_of_node(ground.marks, chosen_);
+  const picture::ButtonSet before = std::exchange(card_, {});
+  const Mark* node = picture::mark_of_node(ground.marks, chosen_);
   if (node == nullptr || offered.node.empty() || ground.frame.narrow) return false;
   // The card waits until its node has stopped gliding, or else it would jump around.
   if (std::exchange(chosen_at_, node->box).value_or(node->box) != node->box) return true;
   // The picture on the lecturer's screen may be too small for buttons in its own scale.
   constexpr float kLeastScale = 0.48F;
-  card_ = class_picture::lay_card(measure, node_faces(offered),
-                                  std::max(kLeastScale, ground.frame.scale));
+  card_ =
+      picture::lay_card(measure, node_faces(offered), std::max(kLeastScale, ground.frame.scale));
   card_.move_to({before.box.x, before.box.y});
-  if (!before.buttons.empty() && class_picture::card_may_lie(card_.box, ground.marks)) return true;
+  if (!before.buttons.empty() && picture::card_may_lie(card_.box, ground.marks)) return true;
   scene::Box room = ground.frame.box.inset(4 * ground.frame.scale);
   room.y += 88 * ground.frame.scale;  // the headline stays free
-  room.h = class_picture::bar_box(ground.frame).y - room.y;
-  if (const auto corner = class_picture::place_for_card(card_, *node, ground.marks, room)) {
+  room.h = picture::bar_box(ground.frame).y - room.y;
+  if (const auto corner = picture::place_for_card(card_, *node, ground.marks, room)) {
     card_.move_to(*corner);
     return true;
   }
@@ -132,14 +132,13 @@ void Overlay::lay(const scene::TextMeasure& measure, const Ground& ground, const
     raised_ = !faces.empty() || (raised_ && kind_ == Kind::kForClass);
     if (kind_ != Kind::kOnlyPicture) add_bar_faces(offered, more_, faces);
     const scene::Box room =
-        kind_ == Kind::kOnlyBar ? ground.frame.box : class_picture::bar_box(ground.frame);
-    if (has_room)
-      bar_ = class_picture::lay_bar(measure, std::move(faces), room, ground.frame.scale);
+        kind_ == Kind::kOnlyBar ? ground.frame.box : picture::bar_box(ground.frame);
+    if (has_room) bar_ = picture::lay_bar(measure, std::move(faces), room, ground.frame.scale);
   }
   if (kind_ == Kind::kForClass && bar_.buttons.empty()) {
     handle_ = {.name = kHandleButton,
                .label = tr("Show the buttons"),
-               .box = class_picture::handle_box(ground.frame)};
+               .box = picture::handle_box(ground.frame)};
   }
 }
 
@@ -171,15 +170,15 @@ Intent Overlay::click_at(const Ground& ground, scene::Point point) const {
   // A direct hit comes first. Dots and zigzags are small, so a near miss counts too.
   for (const float reach : {0.0F, 14 * ground.frame.scale}) {
     const auto find = [&](MarkKind kind) {
-      return class_picture::mark_near(ground.marks, kind, point, reach);
+      return picture::mark_near(ground.marks, kind, point, reach);
     };
     if (const Mark* message = find(MarkKind::kMessage)) return intent::OpenMessage{message->number};
     if (const Mark* node = find(MarkKind::kNode)) return intent::ChooseNode{node->node};
     for (const Mark* zigzag : {find(MarkKind::kCut), find(MarkKind::kPartition)}) {
       if (zigzag != nullptr && rewires_)
-        return Rewiring{.restored = class_picture::links_of(ground.sight.content, *zigzag)};
+        return Rewiring{.restored = picture::links_of(ground.sight.content, *zigzag)};
     }
-    if (const Mark* option = class_picture::mark_at(ground.marks, MarkKind::kOption, point))
+    if (const Mark* option = picture::mark_at(ground.marks, MarkKind::kOption, point))
       return intent::PickOption{static_cast<std::size_t>(option->number)};
   }
   return intent::ChooseNode{};
@@ -236,8 +235,8 @@ Intent Overlay::point(const Ground& ground, const Pointer& pointer) {
       grip_->moved = true;
     const auto* held = std::get_if<intent::ChooseNode>(&grip_->click);
     if (grip_->moved && rewires_) {
-      drag_ = class_picture::read_drag(ground.frame, ground.sight.content, ground.marks,
-                                       held == nullptr ? raft::kNoNode : held->node, from, to);
+      drag_ = picture::read_drag(ground.frame, ground.sight.content, ground.marks,
+                                 held == nullptr ? raft::kNoNode : held->node, from, to);
     }
   }
   return pointer.down ? Intent{} : release(pointer);
@@ -248,17 +247,17 @@ void Overlay::draw(const scene::Pen& pen, const Ground& ground) const {
   const ButtonFace* under = pointer_ && !is_gripped() ? button_at(*pointer_) : nullptr;
   const std::string lit = under == nullptr ? "" : under->name;
   pen.list.push_alpha(opacity());
-  class_picture::draw_bar(pen, bar_, lit);
-  if (handle_ && !ground.sight.words.above_bar) class_picture::draw_handle(pen, ground.frame);
-  const Mark* node = class_picture::mark_of_node(ground.marks, chosen_);
-  if (node != nullptr && drag_.kind == class_picture::Drag::Kind::kNone) {
+  picture::draw_bar(pen, bar_, lit);
+  if (handle_ && !ground.sight.words.above_bar) picture::draw_handle(pen, ground.frame);
+  const Mark* node = picture::mark_of_node(ground.marks, chosen_);
+  if (node != nullptr && drag_.kind == picture::Drag::Kind::kNone) {
     if (card_.buttons.empty()) {
       const float width = 5 * ground.frame.scale;
       const scene::Box ring = node->box.inset(-width / 2);
       pen.list.rect(ring, ring.w / 2,
-                    {.stroke = class_picture::palette_for(pen.t).highlight_edge, .width = width});
+                    {.stroke = picture::palette_for(pen.t).highlight_edge, .width = width});
     } else {
-      class_picture::draw_card(pen, card_, *node, lit);
+      picture::draw_card(pen, card_, *node, lit);
     }
   }
   pen.list.pop_alpha();

@@ -36,7 +36,7 @@ struct ReturnToScript {};
 // What the lecturer has asked for. A drag is one that was released.
 using Intent = std::variant<std::monostate, intent::PressButton, intent::ExplainRefusal,
                             intent::ChooseNode, intent::OpenMessage, intent::PickOption,
-                            intent::ReturnToScript, Rewiring, class_picture::Drag>;
+                            intent::ReturnToScript, Rewiring, picture::Drag>;
 
 // What can be done at this moment.
 struct Offered {
@@ -55,9 +55,9 @@ class Overlay {
 
   // The picture under the overlay. For kOnlyBar, the frame is the bar's room.
   struct Ground {
-    class_picture::Frame frame;
+    picture::Frame frame;
     const Sight& sight;
-    const class_picture::Marks& marks;
+    const picture::Marks& marks;
   };
   struct Pointer {
     std::optional<scene::Point> at{};  // none: it is elsewhere, or the finger is lifted
@@ -76,9 +76,9 @@ class Overlay {
   void draw(const scene::Pen& pen, const Ground& ground) const;
 
   // The buttons in sight. Their names begin with "bar." or, for a node's buttons, with "class.".
-  std::vector<const class_picture::ButtonFace*> buttons() const;
+  std::vector<const picture::ButtonFace*> buttons() const;
   // Presses a button without the pointer.
-  Intent press(const class_picture::ButtonFace& button);
+  Intent press(const picture::ButtonFace& button);
   // Keeps the buttons in sight for a few more seconds.
   void wake() { rested_ = 0; }
   // Gives the picture its room back, as for the next slide.
@@ -86,7 +86,7 @@ class Overlay {
   // Cancels a drag, or closes More. Returns false if there was neither.
   bool escape();
 
-  const class_picture::Drag& drag() const { return drag_; }
+  const picture::Drag& drag() const { return drag_; }
   // True while a button of the mouse is held on the picture. Time should wait, so that the rows and
   // messages stay under the pointer.
   bool is_gripped() const { return grip_ && grip_->button.empty(); }
@@ -109,14 +109,14 @@ class Overlay {
   float opacity() const;
   bool lay_node_buttons(const scene::TextMeasure& measure, const Ground& ground,
                         const Offered& offered);
-  const class_picture::ButtonFace* button_at(scene::Point point) const;
+  const picture::ButtonFace* button_at(scene::Point point) const;
   void follow(const Ground& ground, const Pointer& pointer);
   Intent click_at(const Ground& ground, scene::Point point) const;
   Intent release(const Pointer& pointer);
 
   Kind kind_;
-  class_picture::ButtonSet bar_, card_;
-  std::optional<class_picture::ButtonFace> handle_;
+  picture::ButtonSet bar_, card_;
+  std::optional<picture::ButtonFace> handle_;
   raft::NodeId chosen_;
   std::optional<scene::Box> chosen_at_;  // in the last frame
   bool rewires_ = false, raised_ = false, more_ = false;
@@ -126,7 +126,7 @@ class Overlay {
   double unseen_ = 0;      // seconds until buttons that have just appeared take a press
   std::optional<scene::Point> pointer_;
   std::optional<Grip> grip_;
-  class_picture::Drag drag_;
+  picture::Drag drag_;
 };
 
 }  // namespace presenting

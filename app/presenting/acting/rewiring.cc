@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "app/pictures/scene/cutting.h"
+#include "app/pictures/desk_picture/cutting.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
@@ -13,7 +13,7 @@
 namespace presenting {
 namespace {
 
-using class_picture::Drag;
+using picture::Drag;
 using words::tr;
 
 template <class Item>
@@ -138,11 +138,11 @@ void preview_drag(const Stage& stage, const Drag& drag, Sight& sight) {
   if (drag.kind == Drag::Kind::kLine && islands.size() > sight.content.islands.size())
     sight.content.planned = islands_for_class(after, stage.covers());
   std::vector<std::string> names;
-  for (const class_picture::Node& node : sight.content.nodes) {
+  for (const picture::Node& node : sight.content.nodes) {
     while (names.size() < node.id.value) names.push_back(raft::node_name({names.size() + 1}));
     names[static_cast<std::size_t>(node.id.value) - 1] = node.name;
   }
-  class_picture::Words& said = sight.words;
+  picture::Words& said = sight.words;
   said.headline = lesson::with_names(drag_headline(stage.view(), drag, rewiring, islands), names);
   said.alarmed = false;
   std::string hint = rewiring.cut.empty() ? tr("Esc cancels.") : tr("Release to cut. Esc cancels.");

@@ -15,10 +15,10 @@ struct Rewiring {
   Links cut{}, restored{};
 };
 
-Rewiring rewiring_of(const sim::ClusterView& view, const class_picture::Drag& drag);
+Rewiring rewiring_of(const sim::ClusterView& view, const picture::Drag& drag);
 // Returns no command if nothing would change.
 std::vector<sim::Command> commands_for(const sim::ClusterView& view, const Rewiring& rewiring);
 // Makes the headline ask for what a release would do, and adds the islands that would result.
-void preview_drag(const Stage& stage, const class_picture::Drag& drag, Sight& sight);
+void preview_drag(const Stage& stage, const picture::Drag& drag, Sight& sight);
 
 }  // namespace presenting

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/pictures/class_picture/kept_entries.h"
+#include "app/pictures/signs/kept_entries.h"
 #include "app/presenting/for_class/close_ups.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/presenting/for_class/shown_values.h"
@@ -12,7 +12,7 @@
 namespace presenting {
 namespace {
 
-using class_picture::Form;
+using picture::Form;
 
 // True if some log holds more than the empty entries of its first leaders.
 bool has_writes(const sim::ClusterView& view) {
@@ -35,7 +35,7 @@ bool has_rows(const std::vector<Cue>& cues, const sim::ClusterView& end) {
   const auto is_about_nodes = [](const lesson::Focus& focus) {
     return names_panel(focus, "ring") || names_panel(focus, "store");
   };
-  if (end.nodes.size() > class_picture::kMostOnRing) return true;
+  if (end.nodes.size() > picture::kMostOnRing) return true;
   // A lesson about the stores may still have a step about the logs.
   const lesson::Focus& first = cues.front().focus;
   if (names_panel(first, "store") && names_panel(first, "ring")) return false;
@@ -61,18 +61,15 @@ lesson::Covers without_forecast(const lesson::Covers& covers, const sim::Cluster
 }
 
 // True if it counts an election that is won, or the copies of an entry that is committed.
-bool has_finished_count(const class_picture::Content& content) {
+bool has_finished_count(const picture::Content& content) {
   if (content.counts.empty()) return false;
-  const class_picture::Count& count = content.counts.front();
-  return std::any_of(
-      content.nodes.begin(), content.nodes.end(), [&](const class_picture::Node& node) {
-        if (count.index == 0)
-          return node.id == count.candidate && node.role == class_picture::Role::kLeader;
-        const class_picture::Stretch* entry =
-            node.log ? node.log->stretch_at(count.index) : nullptr;
-        return entry != nullptr && entry->term == count.term &&
-               entry->state == class_picture::EntryState::kCommitted;
-      });
+  const picture::Count& count = content.counts.front();
+  return std::any_of(content.nodes.begin(), content.nodes.end(), [&](const picture::Node& node) {
+    if (count.index == 0) return node.id == count.candidate && node.role == picture::Role::kLeader;
+    const picture::Stretch* entry = node.log ? node.log->stretch_at(count.index) : nullptr;
+    return entry != nullptr && entry->term == count.term &&
+           entry->state == picture::EntryState::kCommitted;
+  });
 }
 
 }  // namespace
@@ -172,9 +169,10 @@ void ClassScene::choose_close_up(const sim::ClusterView& view) {
 }
 
 // Returns what a close-up says by itself.
-std::vector<class_picture::Paragraph> ClassScene::add_exhibit(
-    std::size_t number, const session::Session& session, const Stage& stage,
-    class_picture::Content& content) const {
+std::vector<picture::Paragraph> ClassScene::add_exhibit(std::size_t number,
+                                                        const session::Session& session,
+                                                        const Stage& stage,
+                                                        picture::Content& content) const {
   const Moment& moment = moments_[number];
   const CloseUpOf opened{.node = moment.opened_node,
                          .message = moment.opened_message,
@@ -182,7 +180,7 @@ std::vector<class_picture::Paragraph> ClassScene::add_exhibit(
   content.exhibit = moment.cue.figure;
   if (content.exhibit || !opened) return {};
   const auto open_on = [&](const Stage& shown) {
-    return CloseUps().show(shown, &session, opened, content).value_or(class_picture::Words()).text;
+    return CloseUps().show(shown, &session, opened, content).value_or(picture::Words()).text;
   };
   const bool asks = number + 1 < size() && cue(number + 1).answers && !moment.cue.answers;
   if (opened.message == 0 || asks || is_in_flight(stage.view(), opened.message))
@@ -195,19 +193,19 @@ std::vector<class_picture::Paragraph> ClassScene::add_exhibit(
   return open_on(own);
 }
 
-const class_picture::Needs& ClassScene::needs(std::size_t number) const {
+const picture::Needs& ClassScene::needs(std::size_t number) const {
   return moments_[number].subject.form == Form::kRing ? ring_ : rows_;
 }
 
-class_picture::Content ClassScene::on_the_way(std::size_t number, session::Session& session,
-                                              Stage& stage) const {
+picture::Content ClassScene::on_the_way(std::size_t number, session::Session& session,
+                                        Stage& stage) const {
   return on_the_way(number, session, stage, cue(number).covers);
 }
 
-class_picture::Content ClassScene::on_the_way(std::size_t number, session::Session& session,
-                                              Stage& stage, const lesson::Covers& covers) const {
+picture::Content ClassScene::on_the_way(std::size_t number, session::Session& session, Stage& stage,
+                                        const lesson::Covers& covers) const {
   const Moment &goal = moments_[number], &before = moments_[std::max<std::size_t>(number, 1) - 1];
-  class_picture::Content content = cluster_at(number, session, stage, covers);
+  picture::Content content = cluster_at(number, session, stage, covers);
   const bool arrived = session.position() == goal.cue.at;
   const bool stays_open = number > 0 && before.opened_node == goal.opened_node &&
                           before.opened_message == goal.opened_message;
@@ -222,28 +220,28 @@ class_picture::Content ClassScene::on_the_way(std::size_t number, session::Sessi
   return content;
 }
 
-class_picture::Content ClassScene::cluster_at(std::size_t number, session::Session& session,
-                                              Stage& stage, const lesson::Covers& covers) const {
+picture::Content ClassScene::cluster_at(std::size_t number, session::Session& session, Stage& stage,
+                                        const lesson::Covers& covers) const {
   const Moment& goal = moments_[number];
   check_answers(session);
   stage.show(session, covers, goal.subject.pointed);
   // While the run moves, the class sees all messages travel.
   Subject subject = goal.subject;
   subject.only_named_links = subject.only_named_links && session.position() == goal.cue.at;
-  class_picture::Content content = content_of(stage, subject);
+  picture::Content content = content_of(stage, subject);
   add_shown_values(stage.view(), subject, content);
   if (shows_value(goal.cue.focus, "nodes")) content.highlighted_nodes = subject.pointed.nodes;
   if (subject.form != Form::kRing && !subject.only_terms)
     name_entries(stage.view(), goal.cue.text, content);
-  if (goal.cue.slides > 1) class_picture::keep_for_slide(content, goal.cue.slide);
+  if (goal.cue.slides > 1) picture::keep_for_slide(content, goal.cue.slide);
   // A red frame around code would say that the code is the mistake.
   if (goal.cue.figure) content.warning = {};
   // What the scene has kept no room for would shift the layout while it passes.
   if (goal.content.nodes.empty()) return content;
   if (needs(number).counts < content.counts.size()) content.counts.clear();
   if (needs(number).client_command.empty()) content.clients.clear();
-  for (class_picture::Node& node : content.nodes) {
-    const class_picture::Node* then = goal.content.node(node.id);
+  for (picture::Node& node : content.nodes) {
+    const picture::Node* then = goal.content.node(node.id);
     if (then == nullptr || then->note.text.empty()) node.note = {};
   }
   return content;

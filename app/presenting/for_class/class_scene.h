@@ -16,10 +16,10 @@ struct Cue {
   lesson::Covers covers{};
   lesson::Focus focus{};
   bool hides_mistakes = false;
-  std::string text{};  // its words; the entries that they name keep their commands
-  class_picture::SharedExhibit figure{};  // code or a picture
-  bool answers = false;                   // it is the answer to the cue before it
-  std::size_t slide = 0, slides = 1;      // see story::Scene
+  std::string text{};                 // its words; the entries that they name keep their commands
+  picture::SharedExhibit figure{};    // code or a picture
+  bool answers = false;               // it is the answer to the cue before it
+  std::size_t slide = 0, slides = 1;  // see story::Scene
   std::uint64_t news_after = UINT64_MAX;  // see story::Scene; only the first cue needs it
 };
 
@@ -33,41 +33,36 @@ class ClassScene {
   std::size_t size() const { return moments_.size(); }
   const Cue& cue(std::size_t number) const { return moments_[number].cue; }
   // What the picture shows at a cue. It needs no run.
-  const class_picture::Content& content(std::size_t number) const {
-    return moments_[number].content;
-  }
-  const class_picture::Needs& needs(std::size_t number) const;
+  const picture::Content& content(std::size_t number) const { return moments_[number].content; }
+  const picture::Needs& needs(std::size_t number) const;
   // What the cue's close-up says by itself. It is empty without a close-up.
-  const std::vector<class_picture::Paragraph>& own_text(std::size_t number) const {
+  const std::vector<picture::Paragraph>& own_text(std::size_t number) const {
     return moments_[number].own_text;
   }
   // What it shows while the session is on its way to that cue.
-  class_picture::Content on_the_way(std::size_t number, session::Session& session,
-                                    Stage& stage) const;
+  picture::Content on_the_way(std::size_t number, session::Session& session, Stage& stage) const;
   // The same with other covers than the cue's, for a reader who has answered a later question.
-  class_picture::Content on_the_way(std::size_t number, session::Session& session, Stage& stage,
-                                    const lesson::Covers& covers) const;
+  picture::Content on_the_way(std::size_t number, session::Session& session, Stage& stage,
+                              const lesson::Covers& covers) const;
 
  private:
   struct Moment {
     Cue cue;
     Subject subject;
-    class_picture::Content content{};
+    picture::Content content{};
     raft::NodeId opened_node{};  // or the message, if the cue has a close-up
     std::uint64_t opened_message = 0;
-    std::vector<class_picture::Paragraph> own_text{};
+    std::vector<picture::Paragraph> own_text{};
   };
   void choose_close_up(const sim::ClusterView& view);
-  std::vector<class_picture::Paragraph> add_exhibit(std::size_t number,
-                                                    const session::Session& session,
-                                                    const Stage& stage,
-                                                    class_picture::Content& content) const;
-  class_picture::Content cluster_at(std::size_t number, session::Session& session, Stage& stage,
-                                    const lesson::Covers& covers) const;
+  std::vector<picture::Paragraph> add_exhibit(std::size_t number, const session::Session& session,
+                                              const Stage& stage, picture::Content& content) const;
+  picture::Content cluster_at(std::size_t number, session::Session& session, Stage& stage,
+                              const lesson::Covers& covers) const;
 
   std::vector<Moment> moments_;
-  class_picture::Needs ring_{.form = class_picture::Form::kRing};
-  class_picture::Needs rows_{.form = class_picture::Form::kRows};
+  picture::Needs ring_{.form = picture::Form::kRing};
+  picture::Needs rows_{.form = picture::Form::kRows};
 };
 
 }  // namespace presenting

@@ -8,7 +8,7 @@
 namespace presenting {
 namespace {
 
-using class_picture::Hearing;
+using picture::Hearing;
 
 Hearing hearing_of(const sim::RequestView& request) {
   if (request.outcome == sim::Outcome::kPending) return Hearing::kWaits;
@@ -16,11 +16,10 @@ Hearing hearing_of(const sim::RequestView& request) {
   return request.outcome == sim::Outcome::kOk ? Hearing::kDone : Hearing::kRefused;
 }
 
-class_picture::Client client_of(const sim::RequestView& request) {
+picture::Client client_of(const sim::RequestView& request) {
   const sim::Request& asked = request.request;
-  class_picture::Client client{
-      request.id, "", hearing_of(request),
-      request.answered == raft::kNoNode ? request.asked : request.answered};
+  picture::Client client{request.id, "", hearing_of(request),
+                         request.answered == raft::kNoNode ? request.asked : request.answered};
   if (asked.operation == sim::Operation::kGet && client.hearing == Hearing::kDone) {
     client.command = if_short(request.output ? asked.key + "=" + *request.output
                                              : words::tr("no {1}", asked.key));
@@ -41,10 +40,10 @@ constexpr std::size_t kMostRequestsLookedAt = 16;
 
 // Free play shows the newest client, and an older one that still waits. Beside a stale read stands
 // the write that it has missed.
-void add_newest_client(const Stage& stage, class_picture::Content& content) {
+void add_newest_client(const Stage& stage, picture::Content& content) {
   if (const auto stale = newest_stale_read(stage)) {
     content.clients = {client_of(*stale->write), client_of(*stale->read)};
-    for (class_picture::Client& client : content.clients) client.spoken_of = true;
+    for (picture::Client& client : content.clients) client.spoken_of = true;
     return;
   }
   const sim::Requests& requests = stage.view().requests;
@@ -65,7 +64,7 @@ void add_newest_client(const Stage& stage, class_picture::Content& content) {
 
 // Those that have just asked, heard an answer or lost one, and those that wait for a leader.
 // Clients that only make load are left out.
-void add_clients(const Stage& stage, const Subject& subject, class_picture::Content& content) {
+void add_clients(const Stage& stage, const Subject& subject, picture::Content& content) {
   if (subject.is_free_play()) return add_newest_client(stage, content);
   constexpr std::size_t kMostClients = 2;
   const sim::Requests& requests = stage.view().requests;
@@ -92,8 +91,7 @@ void add_clients(const Stage& stage, const Subject& subject, class_picture::Cont
     const bool in_hand =
         waits && asked->role == sim::RoleName::kLeader && asked->role_since <= request.called;
     if (!news && !in_hand && !(subject.clients && (waits || content.clients.empty()))) continue;
-    class_picture::Client& client =
-        *content.clients.insert(content.clients.begin(), client_of(request));
+    picture::Client& client = *content.clients.insert(content.clients.begin(), client_of(request));
     client.spoken_of = subject.clients || just_lost;
     if (lost) client.hearing = Hearing::kAnswerLost;
     if (content.clients.size() == kMostClients) return;

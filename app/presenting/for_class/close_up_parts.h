@@ -18,14 +18,14 @@ class Delivery;
 namespace presenting {
 
 struct CloseUp {
-  class_picture::Exhibit exhibit;
-  class_picture::Words words;
+  picture::Exhibit exhibit;
+  picture::Words words;
 };
 
 // --- node_inside.cc
 struct NodeSources {
   const Stage& stage;
-  const class_picture::Content& content;
+  const picture::Content& content;
   const sim::NodeView& node;
   explain::NodeDatabase* database = nullptr;  // null in a trace
   // Of a node that is down. Both are null if they are not known.
@@ -35,13 +35,12 @@ struct NodeSources {
 CloseUp node_close_up(const NodeSources& from);
 
 // --- node_inside_words.cc
-class_picture::Words inside_words(const NodeSources& from,
-                                  const class_picture::NodeCloseUp& inside);
+picture::Words inside_words(const NodeSources& from, const picture::NodeCloseUp& inside);
 
 // --- message_inside.cc
 struct MessageSources {
   const Stage& stage;
-  const class_picture::Content& content;
+  const picture::Content& content;
   const session::Session* session = nullptr;  // null in a trace
   std::uint64_t id = 0;
   const sim::Fact* end = nullptr;          // its arrival or loss; null while it is in flight
@@ -60,13 +59,12 @@ struct VerdictSetting {
 // Sets the checks and the comparison, marks what decides, and returns the headline.
 // REQUIRES: the message has reached its receiver in the delivery.
 std::string add_verdict(const step::Delivery& delivery, const sim::MessageView& message,
-                        const class_picture::Content& content, VerdictSetting setting,
-                        class_picture::MessageCloseUp& out);
+                        const picture::Content& content, VerdictSetting setting,
+                        picture::MessageCloseUp& out);
 
 // --- close_ups.cc
 // The log has the commands around these entries, and around both ends of each log.
-std::optional<class_picture::Log> log_around(const sim::ClusterView& view,
-                                             const sim::NodeView& node,
-                                             std::vector<std::uint64_t> entries);
+std::optional<picture::Log> log_around(const sim::ClusterView& view, const sim::NodeView& node,
+                                       std::vector<std::uint64_t> entries);
 
 }  // namespace presenting

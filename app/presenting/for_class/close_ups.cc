@@ -60,7 +60,7 @@ struct CloseUps::Kept {
   }
 
   std::optional<CloseUp> of_node(const Stage& stage, const session::Session* session,
-                                 const class_picture::Content& content) {
+                                 const picture::Content& content) {
     const raft::NodeId id = key.what.node;
     if (stage.view().node(id) == nullptr || content.node(id) == nullptr) return std::nullopt;
     NodeSources from{stage, content, *stage.view().node(id)};
@@ -82,7 +82,7 @@ struct CloseUps::Kept {
   }
 
   std::optional<CloseUp> of_message(const Stage& stage, const session::Session* session,
-                                    const class_picture::Content& content) {
+                                    const picture::Content& content) {
     const std::uint64_t id = key.what.message;
     MessageSources from{stage, content, session, id};
     if (step::message_in(stage.view(), id) == nullptr) {
@@ -109,14 +109,12 @@ struct CloseUps::Kept {
   explain::NodeDatabase database;
   EarlierCopy earlier;
   CloseUpKey key;
-  class_picture::SharedExhibit exhibit;
-  class_picture::Words said;
+  picture::SharedExhibit exhibit;
+  picture::Words said;
 };
 
-std::optional<class_picture::Words> CloseUps::show(const Stage& stage,
-                                                   const session::Session* session,
-                                                   const CloseUpOf& what,
-                                                   class_picture::Content& content) {
+std::optional<picture::Words> CloseUps::show(const Stage& stage, const session::Session* session,
+                                             const CloseUpOf& what, picture::Content& content) {
   if (!what) return std::nullopt;
   if (kept_ == nullptr) kept_ = std::make_shared<Kept>();
   Kept& kept = *kept_;
@@ -126,7 +124,7 @@ std::optional<class_picture::Words> CloseUps::show(const Stage& stage,
                  stage.covers(),
                  words::language(),
                  !content.warning.empty()};
-  for (const class_picture::Node& node : content.nodes) key.names.push_back(node.name);
+  for (const picture::Node& node : content.nodes) key.names.push_back(node.name);
   if (session == nullptr || key != kept.key) {
     kept.key = std::move(key);
     std::optional<CloseUp> made = what.node != raft::kNoNode
@@ -134,7 +132,7 @@ std::optional<class_picture::Words> CloseUps::show(const Stage& stage,
                                       : kept.of_message(stage, session, content);
     kept.exhibit = {};
     if (made) {
-      kept.exhibit = class_picture::SharedExhibit(std::move(made->exhibit));
+      kept.exhibit = picture::SharedExhibit(std::move(made->exhibit));
       kept.said = std::move(made->words);
     }
   }
@@ -155,15 +153,14 @@ std::uint64_t oldest_message_on(const sim::ClusterView& view, raft::NodeId from,
   return heartbeat;
 }
 
-std::optional<class_picture::Log> log_around(const sim::ClusterView& view,
-                                             const sim::NodeView& node,
-                                             std::vector<std::uint64_t> entries) {
+std::optional<picture::Log> log_around(const sim::ClusterView& view, const sim::NodeView& node,
+                                       std::vector<std::uint64_t> entries) {
   // A strip opens eight neighbours, which can leave the ninth alone in its column.
   constexpr std::uint64_t kAround = 9;
   // A close-up shows what the node itself knows, and hatches only what a crash has taken.
   sim::NodeView unaware = node;
   unaware.foretells = false;
-  std::optional<class_picture::Log> log = log_of(view, unaware, {});
+  std::optional<picture::Log> log = log_of(view, unaware, {});
   if (!log) return log;
   // A column also ends where any log that is shown with this one begins or ends.
   entries.insert(entries.end(), {log->last, node.first.value});

@@ -6,7 +6,7 @@
 #include <memory>
 #include <optional>
 
-#include "app/pictures/class_picture/content.h"
+#include "app/pictures/signs/content.h"
 
 namespace session {
 class Session;
@@ -38,8 +38,8 @@ class CloseUps {
   // use others. It hides what the stage's covers hide, and a covered forecast hides the verdict.
   // Returns nullopt and changes nothing if the run has no such node or message.
   // `session` is null for a trace. REQUIRES: `content` is content_of() this stage.
-  std::optional<class_picture::Words> show(const Stage& stage, const session::Session* session,
-                                           const CloseUpOf& what, class_picture::Content& content);
+  std::optional<picture::Words> show(const Stage& stage, const session::Session* session,
+                                     const CloseUpOf& what, picture::Content& content);
 
  private:
   struct Kept;

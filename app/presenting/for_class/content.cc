@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "app/pictures/scene/islands.h"
-#include "app/pictures/scene/node_glyph.h"
+#include "app/pictures/desk_picture/islands.h"
+#include "app/pictures/desk_picture/node_glyph.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/island_verdict.h"
 #include "app/simulation/analysis/reach.h"
@@ -17,11 +17,11 @@
 namespace presenting {
 namespace {
 
-using class_picture::Content;
-using class_picture::Form;
-using class_picture::Health;
-using class_picture::Node;
-using class_picture::Role;
+using picture::Content;
+using picture::Form;
+using picture::Health;
+using picture::Node;
+using picture::Role;
 using words::phrase;
 
 Health health_of(const sim::NodeView& node) {
@@ -187,9 +187,9 @@ void add_highlights(const Subject& subject, Content& content) {
 
 // Where a highlighted entry is doomed, the notes say which one is committed instead.
 void note_fates(Content& content, std::uint64_t index) {
-  using class_picture::EntryState;
+  using picture::EntryState;
   const auto is = [index](const Node& node, EntryState state) {
-    const class_picture::Stretch* stretch = node.log ? node.log->stretch_at(index) : nullptr;
+    const picture::Stretch* stretch = node.log ? node.log->stretch_at(index) : nullptr;
     return stretch != nullptr && stretch->state == state;
   };
   if (std::none_of(content.nodes.begin(), content.nodes.end(),
@@ -234,12 +234,12 @@ void add_notes(const sim::ClusterView& view, const Subject& subject, Content& co
 // A proof cuts the network anew for each message. That is only its means, and would shuffle the
 // rows. So it shows the terms, and the messages that arrive.
 void keep_to_logs(Content& content) {
-  std::erase_if(content.messages, [&content](const class_picture::Message& message) {
+  std::erase_if(content.messages, [&content](const picture::Message& message) {
     const bool is_cut =
         content.is_cut(message.from, message.to) || content.is_cut(message.to, message.from);
-    const bool answers = message.kind >= class_picture::MessageKind::kYes &&
-                         message.kind <= class_picture::MessageKind::kNo;
-    return message.passage == class_picture::Passage::kLost || (is_cut && !answers);
+    const bool answers =
+        message.kind >= picture::MessageKind::kYes && message.kind <= picture::MessageKind::kNo;
+    return message.passage == picture::Passage::kLost || (is_cut && !answers);
   });
   content.cuts.clear();
   content.islands = {{}};
@@ -278,9 +278,9 @@ const sim::Fact* last_fact(const Stage& stage, const std::function<bool(const si
   return nullptr;
 }
 
-std::vector<class_picture::Island> islands_for_class(const sim::ClusterView& view,
-                                                     const lesson::Covers& covers) {
-  std::vector<class_picture::Island> islands;
+std::vector<picture::Island> islands_for_class(const sim::ClusterView& view,
+                                               const lesson::Covers& covers) {
+  std::vector<picture::Island> islands;
   for (std::vector<raft::NodeId>& nodes : analysis::islands_of(view)) {
     const analysis::Strength strength = analysis::strength_of(view, nodes);
     // One figure and one word cannot tell the other cases.
@@ -290,8 +290,8 @@ std::vector<class_picture::Island> islands_for_class(const sim::ClusterView& vie
       islands.push_back({std::move(nodes)});
       continue;
     }
-    class_picture::Island island{std::move(nodes), strength.tally.voters.have,
-                                 strength.tally.outgoing.of == 0 ? strength.tally.voters.of : 0};
+    picture::Island island{std::move(nodes), strength.tally.voters.have,
+                           strength.tally.outgoing.of == 0 ? strength.tally.voters.of : 0};
     // With two lists of voters, this verdict is what a question asks for.
     const bool answers =
         strength.tally.outgoing.of != 0 && covers.hides(lesson::Coverable::kForecast);

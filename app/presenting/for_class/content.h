@@ -12,21 +12,20 @@
 namespace presenting {
 
 // REQUIRES: the run has not moved since Stage::show().
-class_picture::Content content_of(const Stage& stage, const Subject& subject);
+picture::Content content_of(const Stage& stage, const Subject& subject);
 
 // Returns the islands of the network, with what the class may know of their size.
-std::vector<class_picture::Island> islands_for_class(const sim::ClusterView& view,
-                                                     const lesson::Covers& covers);
+std::vector<picture::Island> islands_for_class(const sim::ClusterView& view,
+                                               const lesson::Covers& covers);
 
 // Gives the logs the commands that the picture may show. Call it again after a change of the
 // content's highlights or named entries.
-void add_commands(const sim::ClusterView& view, class_picture::Content& content);
+void add_commands(const sim::ClusterView& view, picture::Content& content);
 // Finds the entries that a text names by index ("entries 3–5", "条目 4") or by command ("x=3"), and
 // lets them keep their commands in the picture.
-void name_entries(const sim::ClusterView& view, std::string_view text,
-                  class_picture::Content& content);
+void name_entries(const sim::ClusterView& view, std::string_view text, picture::Content& content);
 // Returns the headline, the text and the options, each on a line of its own.
-std::string all_text_of(const class_picture::Words& words);
+std::string all_text_of(const picture::Words& words);
 
 // "Election safety is broken"
 words::Phrase violation_title(const check::Violation& violation);

@@ -10,10 +10,10 @@ namespace presenting {
 inline constexpr std::size_t kShortText = 16;
 
 // Returns what the circle of a node shows, without its name and its timer.
-class_picture::Node circle_of(const sim::ClusterView& view, const sim::NodeView& node);
+picture::Node circle_of(const sim::ClusterView& view, const sim::NodeView& node);
 // Returns nullopt if the log is hidden, or if a trace does not tell how long it is.
-std::optional<class_picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
-                                         const Subject& subject);
+std::optional<picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
+                                   const Subject& subject);
 // Returns "" for an empty entry, and nullopt if the command is too long to be shown whole.
 std::optional<std::string> command_of(const raft::Entry& entry,
                                       std::size_t most_columns = kShortText);
@@ -27,14 +27,14 @@ raft::EntryPtr entry_of(const sim::NodeView& node, std::uint64_t index);
 // Returns the newest of the latest facts that fits and is not hidden, or null.
 const sim::Fact* last_fact(const Stage& stage, const std::function<bool(const sim::Fact&)>& fits);
 
-void add_counts(const Stage& stage, const Subject& subject, class_picture::Content& content);
+void add_counts(const Stage& stage, const Subject& subject, picture::Content& content);
 // Call after add_counts().
-void add_messages(const Stage& stage, const Subject& subject, class_picture::Content& content);
+void add_messages(const Stage& stage, const Subject& subject, picture::Content& content);
 // REQUIRES: the fact is the arrival of a message between nodes.
-class_picture::Message arrived_message(const sim::Fact& arrival);
-void add_clients(const Stage& stage, const Subject& subject, class_picture::Content& content);
+picture::Message arrived_message(const sim::Fact& arrival);
+void add_clients(const Stage& stage, const Subject& subject, picture::Content& content);
 // Marks the facts that contradict each other.
-void add_violation(const Stage& stage, const Subject& subject, class_picture::Content& content);
+void add_violation(const Stage& stage, const Subject& subject, picture::Content& content);
 
 // True if the fact can be a headline. The picture shows a lost message by itself.
 bool is_news(const sim::Fact& fact);

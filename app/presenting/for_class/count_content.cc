@@ -2,7 +2,7 @@
 // is no count.
 #include <algorithm>
 
-#include "app/pictures/scene/islands.h"
+#include "app/pictures/desk_picture/islands.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/majority.h"
@@ -10,7 +10,7 @@
 namespace presenting {
 namespace {
 
-using class_picture::Count;
+using picture::Count;
 using words::phrase;
 
 // A joint configuration needs two majorities, and so it gets two counts.
@@ -32,15 +32,14 @@ void add_for_voters(const sim::ClusterView& view, const raft::ConfState& members
   }
 }
 
-void count_candidates(const sim::ClusterView& view, class_picture::Content& content) {
+void count_candidates(const sim::ClusterView& view, picture::Content& content) {
   constexpr std::size_t kMostCounts = 2;
   std::vector<const sim::NodeView*> candidates;
   for (const sim::NodeView& node : view.nodes) {
     // A trace does not tell what a candidate has counted.
     if (node.unknown.vote.is_covered() || node.unknown.disk) return;
-    const class_picture::Node& shown = *content.node(node.id);
-    if (shown.steps_forward() && shown.role != class_picture::Role::kLeader)
-      candidates.push_back(&node);
+    const picture::Node& shown = *content.node(node.id);
+    if (shown.steps_forward() && shown.role != picture::Role::kLeader) candidates.push_back(&node);
   }
   while (candidates.size() > kMostCounts) {
     candidates.erase(
@@ -65,7 +64,7 @@ void count_candidates(const sim::ClusterView& view, class_picture::Content& cont
 }
 
 // A leader stops counting when it has won.
-void count_winner(const Stage& stage, class_picture::Content& content) {
+void count_winner(const Stage& stage, picture::Content& content) {
   const sim::NodeView* leader = stage.view().node(stage.view().leader);
   if (leader == nullptr) return;
   const sim::Fact* won = last_fact(stage, [leader](const sim::Fact& fact) {
@@ -172,7 +171,7 @@ EntryId oldest_open_entry(const sim::ClusterView& view, bool of_own_term) {
 }
 
 // For as long as a change of the members is the newest entry, a count shows the new majority.
-void count_members(const sim::ClusterView& view, class_picture::Content& content) {
+void count_members(const sim::ClusterView& view, picture::Content& content) {
   const sim::NodeView* leader = view.node(view.leader);
   if (leader == nullptr || content.islands.size() > 1 || scene::covers_majority(view)) return;
   const raft::EntryPtr newest = entry_of(*leader, leader->last.value);
@@ -202,9 +201,9 @@ EntryId entry_at(const sim::ClusterView& view, std::uint64_t index) {
   return entry == nullptr ? EntryId{} : EntryId{index, entry->term};
 }
 
-void add_counts(const Stage& stage, const Subject& subject, class_picture::Content& content) {
+void add_counts(const Stage& stage, const Subject& subject, picture::Content& content) {
   const sim::ClusterView& view = stage.view();
-  const bool ring = subject.form == class_picture::Form::kRing;
+  const bool ring = subject.form == picture::Form::kRing;
   if (ring && subject.stores) return;
   // In a script, each island shows its own size.
   const bool has_copies =

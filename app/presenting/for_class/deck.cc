@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "app/pictures/class_picture/exhibit.h"
-#include "app/pictures/class_picture/kept_entries.h"
+#include "app/pictures/signs/kept_entries.h"
 #include "app/presenting/live/snapshot_remark.h"
 #include "app/support/files/image.h"
 #include "app/support/words/tr.h"
@@ -16,8 +16,8 @@
 namespace presenting {
 namespace {
 
-using class_picture::Exhibit;
-using class_picture::SharedExhibit;
+using picture::Exhibit;
+using picture::SharedExhibit;
 using story::SceneKind;
 
 // A figure that is missing, damaged or too large leaves the stage to the cluster. `lesson check`
@@ -28,11 +28,11 @@ SharedExhibit exhibit_of_figure(const lesson::Block& figure, const story::Outlin
     const auto image = path ? files::read_image(*path) : path.error();
     const std::string description = figure.text.empty() ? figure.code : lesson::plain(figure.text);
     if (!image && image.error().code == files::kOtherPictureFormat)
-      return SharedExhibit(Exhibit{class_picture::UnreadPicture{
-          description, lesson::advice_to_convert(figure, outline.file)}});
+      return SharedExhibit(Exhibit{
+          picture::UnreadPicture{description, lesson::advice_to_convert(figure, outline.file)}});
     if (!image) return {};
     const files::Pixels& size = (*image)->pixels;
-    return SharedExhibit(Exhibit{class_picture::Illustration{
+    return SharedExhibit(Exhibit{picture::Illustration{
         *image, static_cast<float>(size.width) / static_cast<float>(size.height), description}});
   }
   // Nobody could read more than this.
@@ -40,7 +40,7 @@ SharedExhibit exhibit_of_figure(const lesson::Block& figure, const story::Outlin
   const std::vector<std::string> lines = lesson::code_lines(figure);
   if (lines.size() > kMostLines || figure.code.size() > kMostBytes) return {};
   const auto marked = lesson::marked_lines(figure);
-  class_picture::Listing listing;
+  picture::Listing listing;
   for (std::size_t i = 0; i < lines.size(); ++i)
     listing.lines.push_back(
         {lesson::with_names(lines[i], outline.names), marked && marked->contains(i + 1)});
@@ -75,10 +75,9 @@ std::vector<Cue> split_slides(const ClassScene& whole, std::vector<story::Scene>
   const std::vector<story::Scene> unsplit = std::exchange(scenes, {});
   std::vector<Cue> cues;
   for (std::size_t i = 0; i < unsplit.size(); ++i) {
-    const bool has_logs =
-        whole.needs(i).form != class_picture::Form::kRing && !whole.content(i).exhibit;
+    const bool has_logs = whole.needs(i).form != picture::Form::kRing && !whole.content(i).exhibit;
     Cue cue = whole.cue(i);
-    cue.slides = has_logs ? class_picture::slides_needed(whole.content(i)) : 1;
+    cue.slides = has_logs ? picture::slides_needed(whole.content(i)) : 1;
     for (; cue.slide < cue.slides; ++cue.slide) {
       scenes.push_back(slide_of_scene(unsplit[i], cue.slide, cue.slides));
       cues.push_back(cue);
@@ -87,17 +86,17 @@ std::vector<Cue> split_slides(const ClassScene& whole, std::vector<story::Scene>
   return cues;
 }
 
-void add_own_text(story::Scene& scene, const std::vector<class_picture::Paragraph>& text) {
+void add_own_text(story::Scene& scene, const std::vector<picture::Paragraph>& text) {
   if (scene.kind != SceneKind::kStep || !scene.text.empty()) return;
-  for (const class_picture::Paragraph& paragraph : text) {
+  for (const picture::Paragraph& paragraph : text) {
     lesson::Text& spans = scene.text.emplace_back();
-    for (const class_picture::Run& run : paragraph)
+    for (const picture::Run& run : paragraph)
       spans.push_back({.text = run.text, .strong = run.strong});
   }
 }
 
 // Returns true if the scene has the remark now. At a question, it could give the answer away.
-bool add_snapshot_remark(story::Scene& scene, const class_picture::Content& content) {
+bool add_snapshot_remark(story::Scene& scene, const picture::Content& content) {
   const words::Phrase remark = snapshot_remark(content);
   if (remark.empty() || scene.kind == SceneKind::kQuestion || content.exhibit) return false;
   const std::string sentence = words::tr("{1}.", remark.text());
@@ -109,19 +108,19 @@ bool add_snapshot_remark(story::Scene& scene, const class_picture::Content& cont
 
 }  // namespace
 
-class_picture::Paragraph runs_of(const lesson::Text& text, const std::vector<std::string>& names) {
-  class_picture::Paragraph runs;
+picture::Paragraph runs_of(const lesson::Text& text, const std::vector<std::string>& names) {
+  picture::Paragraph runs;
   for (const lesson::Span& span : text)
     runs.push_back({lesson::with_names(span.text, names), span.strong, span.emphasis, span.code,
                     lesson::is_web_address(span.link) ? span.link : "", span.cell});
   return runs;
 }
 
-class_picture::Words words_of(const story::Scene& scene, const std::vector<std::string>& names) {
+picture::Words words_of(const story::Scene& scene, const std::vector<std::string>& names) {
   const auto renamed = [&names](const std::string& text) {
     return lesson::with_names(text, names);
   };
-  class_picture::Words words{.headline = renamed(scene.title)};
+  picture::Words words{.headline = renamed(scene.title)};
   for (const story::Option& option : scene.options) {
     const bool right = scene.kind == story::SceneKind::kAnswer && option.right;
     words.options.push_back({renamed(option.text), right});
@@ -158,29 +157,28 @@ Result<Deck> Deck::of(std::shared_ptr<const story::Outline> outline, session::Se
   return deck;
 }
 
-class_picture::Bands Deck::bands(const scene::TextMeasure& measure,
-                                 const class_picture::Frame& frame, bool tallied) const {
+picture::Bands Deck::bands(const scene::TextMeasure& measure, const picture::Frame& frame,
+                           bool tallied) const {
   constexpr std::size_t kMostKept = 4;
   for (const KeptBands& kept : kept_) {
     if (kept.frame == frame && kept.tallied == tallied) return kept.bands;
   }
-  std::vector<class_picture::Words> all = words_;
-  for (class_picture::Words& words : all) words.tallied = tallied;
+  std::vector<picture::Words> all = words_;
+  for (picture::Words& words : all) words.tallied = tallied;
   if (kept_.size() == kMostKept) kept_.erase(kept_.begin());
-  kept_.push_back({frame, tallied, class_picture::bands_for(measure, frame, all)});
+  kept_.push_back({frame, tallied, picture::bands_for(measure, frame, all)});
   return kept_.back().bands;
 }
 
-class_picture::Marks Deck::draw(const scene::Pen& pen, const class_picture::Frame& frame,
-                                std::size_t press, const Changes& changes) const {
-  const class_picture::Words& shown = changes.words == nullptr ? words_[press] : *changes.words;
+picture::Marks Deck::draw(const scene::Pen& pen, const picture::Frame& frame, std::size_t press,
+                          const Changes& changes) const {
+  const picture::Words& shown = changes.words == nullptr ? words_[press] : *changes.words;
   const bool moves = changes.glide != nullptr && changes.content != nullptr &&
                      !changes.content->nodes.empty() && *changes.content != scene_.content(press);
-  return class_picture::draw(
-      pen, frame,
-      {changes.content == nullptr ? scene_.content(press) : *changes.content, scene_.needs(press),
-       shown, bands(pen.list.measure(), frame, shown.tallied), changes.glide, true,
-       moves ? &scene_.content(press) : nullptr});
+  return picture::draw(pen, frame,
+                       {changes.content == nullptr ? scene_.content(press) : *changes.content,
+                        scene_.needs(press), shown, bands(pen.list.measure(), frame, shown.tallied),
+                        changes.glide, true, moves ? &scene_.content(press) : nullptr});
 }
 
 }  // namespace presenting

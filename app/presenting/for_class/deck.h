@@ -15,9 +15,9 @@
 namespace presenting {
 
 // Returns a lesson's paragraph or table as the class picture takes it.
-class_picture::Paragraph runs_of(const lesson::Text& text, const std::vector<std::string>& names);
+picture::Paragraph runs_of(const lesson::Text& text, const std::vector<std::string>& names);
 // The words of a scene, without the progress bar. `names` are those of Outline::names.
-class_picture::Words words_of(const story::Scene& scene, const std::vector<std::string>& names);
+picture::Words words_of(const story::Scene& scene, const std::vector<std::string>& names);
 
 class Deck {
  public:
@@ -28,29 +28,29 @@ class Deck {
   std::size_t size() const { return words_.size(); }
   const story::Outline& outline() const { return *outline_; }
   const ClassScene& scene() const { return scene_; }
-  const class_picture::Words& words(std::size_t press) const { return words_[press]; }
+  const picture::Words& words(std::size_t press) const { return words_[press]; }
 
   // What a front end changes about a press.
   struct Changes {
-    const class_picture::Words* words = nullptr;      // such as words() with the class's votes
-    const class_picture::Content* content = nullptr;  // from ClassScene::on_the_way()
-    class_picture::Glide* glide = nullptr;
+    const picture::Words* words = nullptr;      // such as words() with the class's votes
+    const picture::Content* content = nullptr;  // from ClassScene::on_the_way()
+    picture::Glide* glide = nullptr;
   };
-  class_picture::Marks draw(const scene::Pen& pen, const class_picture::Frame& frame,
-                            std::size_t press, const Changes& changes) const;
+  picture::Marks draw(const scene::Pen& pen, const picture::Frame& frame, std::size_t press,
+                      const Changes& changes) const;
 
  private:
-  class_picture::Bands bands(const scene::TextMeasure& measure, const class_picture::Frame& frame,
-                             bool tallied) const;
+  picture::Bands bands(const scene::TextMeasure& measure, const picture::Frame& frame,
+                       bool tallied) const;
 
   std::shared_ptr<const story::Outline> outline_;
   ClassScene scene_;
-  std::vector<class_picture::Words> words_;
+  std::vector<picture::Words> words_;
   // Wrapping all words takes longer than a frame, so the latest results are kept.
   struct KeptBands {
-    class_picture::Frame frame;
+    picture::Frame frame;
     bool tallied = false;
-    class_picture::Bands bands;
+    picture::Bands bands;
   };
   mutable std::vector<KeptBands> kept_;
 };

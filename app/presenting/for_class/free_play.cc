@@ -41,8 +41,8 @@ bool FreePlay::is_violation_news(const Stage& stage, const Setting& setting) {
 // Drawn logs are long, so they get rows, and the width that free play keeps for numbers. The room
 // for their lane only grows.
 void FreePlay::keep_room(bool of_drawn_logs) {
-  using class_picture::Form;
-  class_picture::Needs needs{.form = of_drawn_logs ? Form::kRows : Form::kFreePlay, .counts = 1};
+  using picture::Form;
+  picture::Needs needs{.form = of_drawn_logs ? Form::kRows : Form::kFreePlay, .counts = 1};
   if (of_drawn_logs) {
     needs_.add(content_);
     needs.last = needs_.last;
@@ -69,7 +69,7 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   if (stage.alarm())
     subject.news_after = stage.alarm()->event - (broken && stage.alarm()->event > 0 ? 1 : 0);
   subject.clients = !setting.proves_drawing;
-  const class_picture::Highlight& cell = headline_->cell();
+  const picture::Highlight& cell = headline_->cell();
   // The count is about the entry of the headline, if that has one.
   if (const sim::NodeView* teller = stage.view().node(cell.row);
       teller != nullptr && subject.counts_oldest) {
@@ -79,7 +79,7 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   }
   content_ = content_of(stage, subject);
   keep_room(drawn);
-  const class_picture::Node* node = content_.node(cell.row);
+  const picture::Node* node = content_.node(cell.row);
   if (!broken && node != nullptr && node->log && node->log->stretch_at(cell.last) != nullptr)
     content_.highlights.push_back(cell);
 
@@ -102,12 +102,11 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   if (!drawn) name_entries(stage.view(), all_text_of(words_), content_);
 }
 
-class_picture::Marks FreePlay::draw(const scene::Pen& pen, const class_picture::Frame& frame,
-                                    class_picture::Glide* glide,
-                                    const class_picture::Words* words) const {
-  return class_picture::draw(
+picture::Marks FreePlay::draw(const scene::Pen& pen, const picture::Frame& frame,
+                              picture::Glide* glide, const picture::Words* words) const {
+  return picture::draw(
       pen, frame,
-      {content_, needs_, words == nullptr ? words_ : *words, class_picture::usual_bands(), glide});
+      {content_, needs_, words == nullptr ? words_ : *words, picture::usual_bands(), glide});
 }
 
 }  // namespace presenting

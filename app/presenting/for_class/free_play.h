@@ -33,17 +33,16 @@ class FreePlay {
   // Call after a jump in time.
   void arrive() { *this = {}; }
 
-  const class_picture::Content& content() const { return content_; }
-  const class_picture::Words& words() const { return words_; }
-  const class_picture::Needs& needs() const { return needs_; }
+  const picture::Content& content() const { return content_; }
+  const picture::Words& words() const { return words_; }
+  const picture::Needs& needs() const { return needs_; }
   // The event that the headline tells. It is 0 if the headline tells the situation.
   std::uint64_t event() const { return event_; }
   // Returns true in the first picture of a violation. A front end then stops time.
   bool meets_violation() const { return meets_violation_; }
   // `words` replace words() if they are not null.
-  class_picture::Marks draw(const scene::Pen& pen, const class_picture::Frame& frame,
-                            class_picture::Glide* glide = nullptr,
-                            const class_picture::Words* words = nullptr) const;
+  picture::Marks draw(const scene::Pen& pen, const picture::Frame& frame,
+                      picture::Glide* glide = nullptr, const picture::Words* words = nullptr) const;
 
  private:
   bool is_violation_news(const Stage& stage, const Setting& setting);
@@ -53,9 +52,9 @@ class FreePlay {
   std::uint64_t event_ = 0;
   bool shown_ = false, meets_violation_ = false;
   std::optional<sim::Position> violation_seen_;
-  class_picture::Content content_;
-  class_picture::Words words_;
-  class_picture::Needs needs_;
+  picture::Content content_;
+  picture::Words words_;
+  picture::Needs needs_;
 };
 
 }  // namespace presenting

@@ -1,8 +1,8 @@
 // Reads a node's log for the class picture. A log may be very long, so it looks at few entries.
 #include <algorithm>
 
-#include "app/pictures/class_picture/kept_entries.h"
-#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/desk_picture/log_cells.h"
+#include "app/pictures/signs/kept_entries.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/fact_words/labels.h"
@@ -14,8 +14,8 @@
 namespace presenting {
 namespace {
 
-using class_picture::EntryState;
-using class_picture::Stretch;
+using picture::EntryState;
+using picture::Stretch;
 
 // Apart from those that matter most, only the newest entries can have room for their commands. This
 // is how many letters the widest logs hold, if each cell takes two more than its command.
@@ -142,10 +142,10 @@ bool has_drawn_logs(const sim::ClusterView& view) {
          std::any_of(view.nodes.begin(), view.nodes.end(), begins_drawn);
 }
 
-std::optional<class_picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
-                                         const Subject& subject) {
+std::optional<picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
+                                   const Subject& subject) {
   if (node.unknown.last) return std::nullopt;
-  class_picture::Log log{.last = node.last.value};
+  picture::Log log{.last = node.last.value};
   if (node.snapshot_index.value > 0) {
     log.compacted = node.first.value - 1;
     log.snapshot_term = node.snapshot_term;
@@ -155,7 +155,7 @@ std::optional<class_picture::Log> log_of(const sim::ClusterView& view, const sim
   return log;
 }
 
-void add_commands(const sim::ClusterView& view, class_picture::Content& content) {
+void add_commands(const sim::ClusterView& view, picture::Content& content) {
   if (!content.commands) return;
   const bool has_newest =
       std::any_of(content.nodes.begin(), content.nodes.end(),
@@ -164,7 +164,7 @@ void add_commands(const sim::ClusterView& view, class_picture::Content& content)
     // Most logs are alike, so an entry is read again only if it differs from the one before.
     raft::EntryPtr read;
     std::optional<std::string> command;
-    for (class_picture::Node& out : content.nodes) {
+    for (picture::Node& out : content.nodes) {
       if (!out.log || out.log->commands.contains(index)) continue;
       const sim::NodeView& node = *view.node(out.id);
       const raft::EntryPtr entry = entry_of(node, index);
@@ -179,11 +179,11 @@ void add_commands(const sim::ClusterView& view, class_picture::Content& content)
     return command ? characters::columns_of(*command) : 0;
   };
   std::size_t letters = has_newest ? kLettersInRow : 0;
-  for (std::uint64_t index = class_picture::last_index_of(content);
-       index > 0 && letters < kLettersInRow; --index)
+  for (std::uint64_t index = picture::last_index_of(content); index > 0 && letters < kLettersInRow;
+       --index)
     letters += 2 + std::max<std::size_t>(3, add(index, kShortText));
-  for (const std::uint64_t index : class_picture::spoken_entries(content)) add(index, kSpokenText);
-  for (const std::uint64_t index : class_picture::helpful_entries(content)) add(index, kShortText);
+  for (const std::uint64_t index : picture::spoken_entries(content)) add(index, kSpokenText);
+  for (const std::uint64_t index : picture::helpful_entries(content)) add(index, kShortText);
 }
 
 }  // namespace presenting

@@ -8,9 +8,9 @@
 namespace presenting {
 namespace {
 
-using class_picture::Message;
-using class_picture::MessageKind;
-using class_picture::Passage;
+using picture::Message;
+using picture::MessageKind;
+using picture::Passage;
 using words::phrase;
 
 // The picture has no room for more. Beyond it, the oldest are shown.
@@ -126,13 +126,12 @@ void add_flying(const sim::ClusterView& view, const Subject& subject, std::vecto
     const bool in_vain = view.node(message.to)->state == sim::NodeState::kDown;
     if (in_vain && !pointed && !subject.is_free_play() && flying.type.ends_with("-reply")) continue;
     // A script shows a leader's heartbeats on the ring, and no other dots unless it points at them.
-    const bool beats =
-        subject.form == class_picture::Form::kRing && !flying.type.ends_with("-reply");
+    const bool beats = subject.form == picture::Form::kRing && !flying.type.ends_with("-reply");
     if (message.kind == MessageKind::kDot && !subject.is_free_play() && !pointed && !beats)
       continue;
     // Neither does the ring speak of entries.
     const bool of_logs = flying.type.starts_with("append");
-    if (subject.form == class_picture::Form::kRing && !pointed && (of_logs || subject.stores)) {
+    if (subject.form == picture::Form::kRing && !pointed && (of_logs || subject.stores)) {
       if (!beats) continue;
       message.kind = MessageKind::kDot;
     }
@@ -158,7 +157,7 @@ void leave_link_to_rare_messages(std::vector<Message>& all) {
 // Only the last word on each link counts: a loss that a later message has made up for is not shown.
 void add_lost(const Stage& stage, const Subject& subject, std::vector<Message>& all) {
   if (stage.covers().hides(lesson::Coverable::kMessages) ||
-      (subject.form == class_picture::Form::kRing && subject.stores))
+      (subject.form == picture::Form::kRing && subject.stores))
     return;
   const double seconds_ticks = std::max(1.0, kLostSeconds * subject.ticks_per_second);
   const sim::Duration stays{
@@ -211,7 +210,7 @@ std::uint64_t reply_behind(const Stage& stage, const Message& answer) {
 }
 
 // In the rows of a script, the answers behind a count stay at the start of their lanes.
-void add_arrived(const Stage& stage, const class_picture::Count& count, std::vector<Message>& all) {
+void add_arrived(const Stage& stage, const picture::Count& count, std::vector<Message>& all) {
   const sim::ClusterView& view = stage.view();
   const sim::NodeView* asker = view.node(count.index == 0 ? count.candidate : view.leader);
   if (asker == nullptr || count.outgoing) return;
@@ -247,7 +246,7 @@ void add_arrived(const Stage& stage, const class_picture::Count& count, std::vec
 
 }  // namespace
 
-class_picture::Message arrived_message(const sim::Fact& arrival) {
+picture::Message arrived_message(const sim::Fact& arrival) {
   sim::MessageView message = analysis::message_of(arrival);
   // A trace's fact has no content, and need not tell the answer.
   if (arrival.content == nullptr) message.term = arrival.core.term;
@@ -259,12 +258,12 @@ class_picture::Message arrived_message(const sim::Fact& arrival) {
   return out;
 }
 
-void add_messages(const Stage& stage, const Subject& subject, class_picture::Content& content) {
+void add_messages(const Stage& stage, const Subject& subject, picture::Content& content) {
   add_flying(stage.view(), subject, content.messages);
   leave_link_to_rare_messages(content.messages);
   add_lost(stage, subject, content.messages);
-  for (const class_picture::Count& count : content.counts) {
-    if (subject.form == class_picture::Form::kRows || (subject.of_drawn_logs && count.index == 0))
+  for (const picture::Count& count : content.counts) {
+    if (subject.form == picture::Form::kRows || (subject.of_drawn_logs && count.index == 0))
       add_arrived(stage, count, content.messages);
   }
   if (!subject.only_named_links) return;

@@ -15,10 +15,10 @@
 namespace presenting {
 namespace {
 
-using class_picture::MessageCheck;
-using class_picture::MessageEnd;
-using class_picture::Passage;
 using lesson::Coverable;
+using picture::MessageCheck;
+using picture::MessageEnd;
+using picture::Passage;
 using raft::MessageType;
 using words::tr;
 
@@ -174,7 +174,7 @@ class MessageReader {
     const bool has_no_term = name == "term" && whole_.message != nullptr && whole_.term.value == 0;
     if (name == "context") return;
     if (has_no_term) return out_.fields.push_back({name, tr("none")});
-    class_picture::MessageField& out = out_.fields.emplace_back();
+    picture::MessageField& out = out_.fields.emplace_back();
     out = {name == "entries" ? "entries[]" : name, "?"};
     out.points = name.starts_with("prevLog") || name.starts_with("last") || name == "matchIndex";
     if (hides_field(name)) return;
@@ -184,7 +184,7 @@ class MessageReader {
       (name.ends_with("Term") ? pointed_.term.value : pointed_.index) = field.value.number;
     if (field.value.kind != step::Value::Kind::kEntries) return;
     out_.last_entry = content.entries.back()->index.value;
-    out.value = class_picture::entries_name(content.entries.front()->index.value, out_.last_entry);
+    out.value = picture::entries_name(content.entries.front()->index.value, out_.last_entry);
     out.entries_term = content.entries.back()->term;
   }
 
@@ -252,7 +252,7 @@ class MessageReader {
     const sim::Fact* end = delivery != nullptr ? delivery->end() : from_.end;
     if (end != nullptr && end->kind == sim::FactKind::kDrop) return read_loss(*end);
     if (delivery != nullptr && end == nullptr) {
-      const bool paused = out_.receiver.node.health == class_picture::Health::kPaused;
+      const bool paused = out_.receiver.node.health == picture::Health::kPaused;
       headline_ = paused ? tr("The message has to wait: {1} is paused", receiver_)
                          : tr("The message has to wait for {1}'s disk",
                               whole_.unwritten ? sender_ : receiver_);
@@ -287,7 +287,7 @@ class MessageReader {
     out_.checks = {{tr("{1} does not get it, and {2} is not told.", receiver_, sender_),
                     MessageCheck::Sign::kFailed}};
     out_.receiver.pointed = 0;
-    if (from_.end == nullptr && out_.receiver.node.health == class_picture::Health::kUp)
+    if (from_.end == nullptr && out_.receiver.node.health == picture::Health::kUp)
       remark(tr("A delivery by hand would still reach {1}.", receiver_));
   }
 
@@ -295,7 +295,7 @@ class MessageReader {
     if (send == nullptr || send->content == nullptr) return;
     const raft::Message& reply = *send->content;
     const bool of_vote = analysis::is_vote_type(send->message_type);
-    class_picture::MessageAnswer& answer = out_.answer;
+    picture::MessageAnswer& answer = out_.answer;
     answer.heading = sent ? tr("{1} answers", receiver_) : tr("{1} will answer", receiver_);
     // The reply to an old leader may say nothing but its term.
     answer.refuses = reply.reject || (whole_.term.value != 0 && reply.term > whole_.term);
@@ -315,7 +315,7 @@ class MessageReader {
   MessageType type_ = MessageType::kHup;
   std::string sender_, receiver_, headline_;
   EntryId pointed_;
-  class_picture::MessageCloseUp out_;
+  picture::MessageCloseUp out_;
 };
 
 }  // namespace

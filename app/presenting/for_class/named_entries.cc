@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "app/pictures/class_picture/kept_entries.h"
+#include "app/pictures/signs/kept_entries.h"
 #include "app/presenting/for_class/content_parts.h"
 
 namespace presenting {
@@ -33,7 +33,7 @@ void add_listed_indexes(std::string_view text, std::vector<std::uint64_t>& named
   while (const std::uint64_t first = take_index(text)) {
     const std::uint64_t last =
         skip_one_of(text, {"–", "-", "to", "到", "至"}) ? take_index(text) : 0;
-    class_picture::add_range(first, std::max(first, last), named);
+    picture::add_range(first, std::max(first, last), named);
     if (!skip_one_of(text, {", and", ",", "and", "or", "、", "和", "与", "或"})) return;
   }
 }
@@ -52,14 +52,13 @@ bool quotes_command(std::string_view text, std::string_view command) {
 }
 
 // Of several entries with one command, the newest counts.
-void add_quoted_writes(const sim::ClusterView& view, std::string text,
-                       class_picture::Content& content) {
+void add_quoted_writes(const sim::ClusterView& view, std::string text, picture::Content& content) {
   constexpr std::uint64_t kSearched = 64;
   constexpr std::size_t kLongestEntry = 128;
   for (std::size_t at = text.find(" = "); at != std::string::npos; at = text.find(" = ", at))
     text.replace(at, 3, "=");
   const auto most = static_cast<std::size_t>(std::count(text.begin(), text.end(), '='));
-  const std::uint64_t last = class_picture::last_index_of(content);
+  const std::uint64_t last = picture::last_index_of(content);
   std::vector<std::string> found;
   for (std::uint64_t index = last; index > 0 && last - index < kSearched && found.size() < most;
        --index) {
@@ -80,8 +79,7 @@ void add_quoted_writes(const sim::ClusterView& view, std::string text,
 
 }  // namespace
 
-void name_entries(const sim::ClusterView& view, std::string_view text,
-                  class_picture::Content& content) {
+void name_entries(const sim::ClusterView& view, std::string_view text, picture::Content& content) {
   content.named.clear();
   for (const std::string_view word :
        {"entry", "Entry", "entries", "Entries", "index", "Index", "条目", "索引"}) {
@@ -93,13 +91,13 @@ void name_entries(const sim::ClusterView& view, std::string_view text,
   add_commands(view, content);
 }
 
-std::string all_text_of(const class_picture::Words& words) {
+std::string all_text_of(const picture::Words& words) {
   std::string text = words.headline;
-  for (const class_picture::Paragraph& paragraph : words.text) {
+  for (const picture::Paragraph& paragraph : words.text) {
     text += '\n';
-    for (const class_picture::Run& run : paragraph) text += run.text;
+    for (const picture::Run& run : paragraph) text += run.text;
   }
-  for (const class_picture::Option& option : words.options) text += '\n' + option.text;
+  for (const picture::Option& option : words.options) text += '\n' + option.text;
   return text;
 }
 

@@ -16,10 +16,10 @@
 namespace presenting {
 namespace {
 
-using class_picture::EntryState;
-using class_picture::NodeCloseUp;
-using class_picture::StoreLine;
-using class_picture::TermAndVote;
+using picture::EntryState;
+using picture::NodeCloseUp;
+using picture::StoreLine;
+using picture::TermAndVote;
 using words::tr;
 
 std::optional<std::uint64_t> figure_if_told(std::uint64_t value, sim::Untold untold) {
@@ -131,7 +131,7 @@ class InsideReader {
     return reads_file() && !from_.database->stored() &&
            from_.database->stored().error().code == Code::kNotFound;
   }
-  std::optional<class_picture::Log> log_in(const sim::NodeView& node) const {
+  std::optional<picture::Log> log_in(const sim::NodeView& node) const {
     return log_around(from_.stage.view(), node, {node_.applied.value, node_.commit.value});
   }
 
@@ -176,7 +176,7 @@ class InsideReader {
 
   void read_memory() {
     const sim::NodeView& node = *memory_;
-    class_picture::NodeMemory& out = out_.memory;
+    picture::NodeMemory& out = out_.memory;
     out.role = explain::follows_leader(node)
                    ? tr("follower of {1}", name_in(from_.content, node.leader))
                    : words::role_label(node);
@@ -219,14 +219,14 @@ class InsideReader {
   }
 
   void read_unstored_log() {
-    std::optional<class_picture::Log> log = log_in(*memory_);
+    std::optional<picture::Log> log = log_in(*memory_);
     if (!log) return;
     if (disk_) {
       const std::uint64_t shared = shared_with_disk().value;
       if (memory_->first <= disk_->first) log->compacted = 0;
       std::erase_if(log->stretches,
-                    [shared](const class_picture::Stretch& part) { return part.last <= shared; });
-      for (class_picture::Stretch& part : log->stretches) {
+                    [shared](const picture::Stretch& part) { return part.last <= shared; });
+      for (picture::Stretch& part : log->stretches) {
         part.first = std::max(part.first, shared + 1);
         part.state = out_.memory.lost ? EntryState::kDoomed : EntryState::kUnsynced;
       }
@@ -236,7 +236,7 @@ class InsideReader {
   }
 
   void read_machine() {
-    class_picture::StateMachine& out = out_.machine;
+    picture::StateMachine& out = out_.machine;
     out.said_to_be_on_disk = from_.database != nullptr && !explain::hides_crash(node_);
     out.store = {{"?", false}};
     const bool of_disk = out_.memory.lost;
@@ -271,8 +271,8 @@ class InsideReader {
   }
 
   void add_remarks() {
-    class_picture::NodeMemory& memory = out_.memory;
-    class_picture::NodeDisk& disk = out_.disk;
+    picture::NodeMemory& memory = out_.memory;
+    picture::NodeDisk& disk = out_.disk;
     if (explain::hides_crash(node_)) return;
     disk.remark = disk_trouble();
     disk.faulty = !disk.remark.empty();

@@ -11,7 +11,7 @@
 namespace presenting {
 namespace {
 
-using class_picture::NodeCloseUp;
+using picture::NodeCloseUp;
 using words::Phrase;
 using words::phrase;
 
@@ -31,11 +31,11 @@ std::vector<Phrase> unstored_clauses(const NodeSources& from, const NodeCloseUp&
       add(phrase("term {1}", term.value_or(0)));
     }
   }
-  const class_picture::Log& log = inside.memory.log;
+  const picture::Log& log = inside.memory.log;
   if (!inside.disk.log) return clauses;
   if (log.compacted > 0) add(phrase("the new snapshot"));
   if (!log.stretches.empty())
-    add(Phrase::as_is(class_picture::entries_name(log.stretches.front().first, log.last)));
+    add(Phrase::as_is(picture::entries_name(log.stretches.front().first, log.last)));
   return clauses;
 }
 
@@ -52,7 +52,7 @@ std::vector<Phrase> running_clauses(const NodeSources& from, const NodeCloseUp& 
   }
   if (inside.machine.waiting > 0)
     clauses.push_back(phrase("entry {1} is committed, but not applied", inside.machine.waiting));
-  for (const class_picture::StoreLine& line : inside.machine.store) {
+  for (const picture::StoreLine& line : inside.machine.store) {
     if (line.outdated && line.is_value)
       clauses.push_back(phrase("its store still has {1}", line.text));
   }
@@ -81,7 +81,7 @@ std::vector<Phrase> running_clauses(const NodeSources& from, const NodeCloseUp& 
 std::vector<Phrase> crashed_clauses(const NodeSources& from, const NodeCloseUp& inside) {
   std::vector<Phrase> clauses = unstored_clauses(from, inside);
   const sim::NodeView* before = from.before_crash;
-  const class_picture::Log& lost = inside.memory.log;
+  const picture::Log& lost = inside.memory.log;
   if (before != nullptr && inside.machine.applied &&
       *inside.machine.applied < before->applied.value)
     clauses.push_back(phrase("its store falls back from entry {1} to entry {2}", before->applied,
@@ -94,7 +94,7 @@ std::vector<Phrase> crashed_clauses(const NodeSources& from, const NodeCloseUp& 
   if (clauses.size() != 1 || lost.stretches.empty() || view.config.program != nullptr)
     return clauses;
   const std::uint64_t first = lost.stretches.front().first;
-  const std::string entries = class_picture::entries_name(first, lost.last);
+  const std::string entries = picture::entries_name(first, lost.last);
   if (before->role == sim::RoleName::kFollower && before->durable.value < first &&
       before->mistakes.list().empty())
     clauses = {phrase("{1} had not confirmed {2}", name_in(from.content, inside.node), entries)};
@@ -114,7 +114,7 @@ Phrase crash_headline(const NodeSources& from, const NodeCloseUp& inside, const 
 
 }  // namespace
 
-class_picture::Words inside_words(const NodeSources& from, const NodeCloseUp& inside) {
+picture::Words inside_words(const NodeSources& from, const NodeCloseUp& inside) {
   constexpr std::size_t kMostSentences = 2;
   const std::string name = name_in(from.content, inside.node);
   Phrase headline = phrase("Inside {1}", name);
@@ -135,7 +135,7 @@ class_picture::Words inside_words(const NodeSources& from, const NodeCloseUp& in
     const std::string sentence = words::tr("{1}.", clauses[i].capitalised().text());
     text = i == 0 ? sentence : words::tr("{1} {2}", text, sentence);
   }
-  class_picture::Words said{.headline = headline.text()};
+  picture::Words said{.headline = headline.text()};
   if (!text.empty()) said.text = {{{text}}};
   return said;
 }

@@ -49,20 +49,20 @@ std::string values_of_keys(const sim::NodeView& node, const std::vector<std::str
 }  // namespace
 
 void add_shown_values(const sim::ClusterView& view, const Subject& subject,
-                      class_picture::Content& content) {
-  for (class_picture::Node& out : content.nodes) {
+                      picture::Content& content) {
+  for (picture::Node& out : content.nodes) {
     const sim::NodeView& node = *view.node(out.id);
     // A note about a violation or a lost entry matters more.
     if (out.note.danger) continue;
     if (!subject.keys.empty()) {
       const std::string values = values_of_keys(node, subject.keys);
-      const bool in_circle = subject.form == class_picture::Form::kRing && subject.keys.size() == 1;
+      const bool in_circle = subject.form == picture::Form::kRing && subject.keys.size() == 1;
       out.value = in_circle ? values : "";
       if (!in_circle) out.note = {values.empty() ? words::Phrase() : phrase("store: {1}", values)};
     }
     if (subject.node_terms && out.term) out.note = {phrase("term {1}", *out.term)};
-    if (out.health != class_picture::Health::kUp) continue;
-    if (subject.timeouts && node.timer && out.role != class_picture::Role::kLeader &&
+    if (out.health != picture::Health::kUp) continue;
+    if (subject.timeouts && node.timer && out.role != picture::Role::kLeader &&
         raft::is_voter(node.config, node.id))
       out.note = {phrase("timeout {1}", node.timer->limit)};
     if (!subject.members) continue;

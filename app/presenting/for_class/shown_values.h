@@ -1,7 +1,7 @@
 // The notes beside the nodes for `show members`, `show timeout`, `show term` and `show key`.
 #pragma once
 
-#include "app/pictures/class_picture/content.h"
+#include "app/pictures/signs/content.h"
 #include "app/presenting/for_class/subject.h"
 #include "app/simulation/cluster/view.h"
 
@@ -9,6 +9,6 @@ namespace presenting {
 
 // REQUIRES: the content shows the nodes of this view.
 void add_shown_values(const sim::ClusterView& view, const Subject& subject,
-                      class_picture::Content& content);
+                      picture::Content& content);
 
 }  // namespace presenting

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "app/explaining/why/answer.h"
-#include "app/pictures/scene/fact_sign.h"
+#include "app/pictures/desk_picture/fact_sign.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/facts.h"
 
@@ -23,7 +23,7 @@ void for_latest_facts(const Stage& stage, const std::function<void(const sim::Fa
 }
 
 // Returns the entry after which a refused append wanted to go on, or nothing.
-class_picture::Highlight refused_entry(const Stage& stage, const sim::Fact& refusal) {
+picture::Highlight refused_entry(const Stage& stage, const sim::Fact& refusal) {
   constexpr int kMostCauses = 6;
   const sim::Fact* cause = &refusal;
   for (int i = 0; i < kMostCauses && cause != nullptr; ++i) {
@@ -36,13 +36,13 @@ class_picture::Highlight refused_entry(const Stage& stage, const sim::Fact& refu
   return {};
 }
 
-class_picture::Highlight entry_of_step(const Stage& stage, const sim::Fact& fact) {
+picture::Highlight entry_of_step(const Stage& stage, const sim::Fact& fact) {
   if (fact.kind == sim::FactKind::kAppend)
     return {fact.core.index.value, fact.core.other_index.value, fact.node};
   if (fact.kind == sim::FactKind::kCommit)
     return {fact.core.index.value, fact.core.index.value, fact.node};
   const bool refuses = fact.message_type == "append-reply" && fact.content && fact.content->reject;
-  return refuses ? refused_entry(stage, fact) : class_picture::Highlight{};
+  return refuses ? refused_entry(stage, fact) : picture::Highlight{};
 }
 
 bool quotes_clause(const words::Phrase& text, const words::Phrase& clause) {
@@ -66,10 +66,10 @@ std::vector<const why::NodeLine*> lines_in_text(const why::Answer& answer) {
 
 }  // namespace
 
-class_picture::Highlight entries_of_step(const Stage& stage) {
-  class_picture::Highlight found;
+picture::Highlight entries_of_step(const Stage& stage) {
+  picture::Highlight found;
   for_latest_facts(stage, [&](const sim::Fact& fact) {
-    const class_picture::Highlight cell = entry_of_step(stage, fact);
+    const picture::Highlight cell = entry_of_step(stage, fact);
     if (found.first == 0 && cell.first > 0 && cell.first <= cell.last) found = cell;
   });
   return found;
@@ -100,21 +100,19 @@ MarkedMessage message_of_answer(const Stage& stage, const why::Answer& answer) {
   return {};
 }
 
-class_picture::Content step_content(const Stage& stage, raft::NodeId node,
-                                    const MarkedMessage& marked) {
+picture::Content step_content(const Stage& stage, raft::NodeId node, const MarkedMessage& marked) {
   const std::uint64_t event = stage.view().position.events;
   Subject subject{.numbers = true,
                   .hides_counts = true,
                   .news_after = event - std::min<std::uint64_t>(event, 1)};
   if (marked.id != 0) subject.pointed.links = {{marked.from, marked.to}};
-  class_picture::Content content = content_of(stage, subject);
+  picture::Content content = content_of(stage, subject);
   content.stores = false;
-  for (class_picture::Node& one : content.nodes) one.store.clear();
+  for (picture::Node& one : content.nodes) one.store.clear();
   content.highlighted_nodes.clear();
   if (content.node(node) != nullptr) content.highlighted_nodes = {node};
   std::uint64_t last = 0;
-  for (const class_picture::Node& one : content.nodes)
-    last = std::max(last, one.log ? one.log->last : 0);
+  for (const picture::Node& one : content.nodes) last = std::max(last, one.log ? one.log->last : 0);
 
   std::set<std::uint64_t> worded{marked.id};
   for_latest_facts(stage, [&](const sim::Fact& fact) {
@@ -123,25 +121,25 @@ class_picture::Content step_content(const Stage& stage, raft::NodeId node,
     if (fact.kind == sim::FactKind::kReceive && is_between_nodes(fact) && fact.message == marked.id)
       content.messages.push_back(arrived_message(fact));
   });
-  if (const class_picture::Highlight cell = entries_of_step(stage);
+  if (const picture::Highlight cell = entries_of_step(stage);
       content.highlights.empty() && cell.first > 0 && cell.last <= last)
     content.highlights.push_back(cell);
-  for (class_picture::Message& message : content.messages) {
-    if (!worded.contains(message.id)) message.kind = class_picture::MessageKind::kDot;
+  for (picture::Message& message : content.messages) {
+    if (!worded.contains(message.id)) message.kind = picture::MessageKind::kDot;
   }
   add_commands(stage.view(), content);
   return content;
 }
 
-class_picture::Marks draw_step_picture(const scene::Pen& pen, const scene::Box& box,
-                                       const class_picture::Content& content) {
+picture::Marks draw_step_picture(const scene::Pen& pen, const scene::Box& box,
+                                 const picture::Content& content) {
   // Its smallest text is as large as that of the panes around it.
   constexpr float kScale = 14.0F / 24, kLeastWide = 860, kMargin = 44;
-  const class_picture::Frame frame{box, kScale, box.w / kScale < kLeastWide, kMargin};
-  const class_picture::Needs needs{.form = class_picture::Form::kFreePlay, .wide_lane = true};
-  const class_picture::Words words;
-  return class_picture::draw(pen, frame,
-                             {.content = content, .needs = needs, .words = words, .paper = false});
+  const picture::Frame frame{box, kScale, box.w / kScale < kLeastWide, kMargin};
+  const picture::Needs needs{.form = picture::Form::kFreePlay, .wide_lane = true};
+  const picture::Words words;
+  return picture::draw(pen, frame,
+                       {.content = content, .needs = needs, .words = words, .paper = false});
 }
 
 }  // namespace presenting

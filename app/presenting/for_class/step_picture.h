@@ -25,13 +25,12 @@ MarkedMessage message_of_answer(const Stage& stage, const why::Answer& answer);
 
 // Only the marked message and those of the latest event get a word. `node` is highlighted.
 // REQUIRES: the run has not moved since Stage::show().
-class_picture::Content step_content(const Stage& stage, raft::NodeId node,
-                                    const MarkedMessage& marked);
-class_picture::Marks draw_step_picture(const scene::Pen& pen, const scene::Box& box,
-                                       const class_picture::Content& content);
+picture::Content step_content(const Stage& stage, raft::NodeId node, const MarkedMessage& marked);
+picture::Marks draw_step_picture(const scene::Pen& pen, const scene::Box& box,
+                                 const picture::Content& content);
 
 // Returns the entries that the latest event has appended, committed or refused. `first` is 0 if
 // there are none.
-class_picture::Highlight entries_of_step(const Stage& stage);
+picture::Highlight entries_of_step(const Stage& stage);
 
 }  // namespace presenting

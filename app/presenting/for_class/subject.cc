@@ -27,7 +27,7 @@ bool shows_value(const lesson::Focus& focus, std::string_view value) {
   return has_item(focus, lesson::FocusKind::kShow, value);
 }
 
-Subject subject_of(const lesson::Focus& focus, class_picture::Form form) {
+Subject subject_of(const lesson::Focus& focus, picture::Form form) {
   const auto shows = [&focus](std::string_view value) { return shows_value(focus, value); };
   const bool only = shows("only"), terms = shows("terms");
   constexpr std::string_view kKey = "key ";

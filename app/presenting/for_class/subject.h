@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/class_picture/needs.h"
+#include "app/pictures/signs/needs.h"
 #include "app/presenting/marks.h"
 #include "app/teaching/lesson/lesson.h"
 
@@ -17,7 +17,7 @@ struct EntryId {
 };
 
 struct Subject {
-  class_picture::Form form = class_picture::Form::kFreePlay;
+  picture::Form form = picture::Form::kFreePlay;
   std::vector<std::string> names{};  // of n1, n2 and so on, if they have others
   Pointed pointed{};
   // The values that the words speak of.
@@ -38,7 +38,7 @@ struct Subject {
   bool only_terms = false;      // the picture leaves out commands, clients and cuts
   double ticks_per_second = 0;  // of a live picture; 0: time stands still
 
-  bool is_free_play() const { return form == class_picture::Form::kFreePlay; }
+  bool is_free_play() const { return form == picture::Form::kFreePlay; }
 };
 
 bool names_panel(const lesson::Focus& focus, std::string_view panel);
@@ -46,6 +46,6 @@ bool is_about_logs(const lesson::Focus& focus);
 // True if the focus has `show VALUE`.
 bool shows_value(const lesson::Focus& focus, std::string_view value);
 // Fills in what a lesson's `focus` says.
-Subject subject_of(const lesson::Focus& focus, class_picture::Form form);
+Subject subject_of(const lesson::Focus& focus, picture::Form form);
 
 }  // namespace presenting

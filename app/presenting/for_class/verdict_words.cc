@@ -11,7 +11,7 @@
 namespace presenting {
 namespace {
 
-using class_picture::MessageCheck;
+using picture::MessageCheck;
 using step::SeenRule;
 using words::tr;
 using words::tr_later;
@@ -63,8 +63,8 @@ std::string compared_figures(const char* pattern, std::uint64_t theirs, std::uin
 class VerdictWriter {
  public:
   VerdictWriter(const step::Delivery& delivery, const sim::MessageView& message,
-                const class_picture::Content& content, VerdictSetting setting,
-                class_picture::MessageCloseUp& out)
+                const picture::Content& content, VerdictSetting setting,
+                picture::MessageCloseUp& out)
       : delivery_(delivery),
         message_(message),
         content_(content),
@@ -95,7 +95,7 @@ class VerdictWriter {
 
  private:
   void mark_field(std::string_view name) {
-    for (class_picture::MessageField& field : out_.fields)
+    for (picture::MessageField& field : out_.fields)
       field.decides = field.decides || field.name == name;
   }
   // This field decides, and the logs do not. So no arrow points at them.
@@ -113,9 +113,8 @@ class VerdictWriter {
   }
   // The arrows move from the previous entry, which matches, to the first one that does not.
   void compare_conflict(std::uint64_t index) {
-    const auto term_at = [index](const class_picture::MessageEnd& end) {
-      const class_picture::Stretch* entry =
-          end.node.log ? end.node.log->stretch_at(index) : nullptr;
+    const auto term_at = [index](const picture::MessageEnd& end) {
+      const picture::Stretch* entry = end.node.log ? end.node.log->stretch_at(index) : nullptr;
       return entry == nullptr ? 0 : entry->term.value;
     };
     const std::vector<raft::EntryPtr>& sent = message_.message->entries;
@@ -311,7 +310,7 @@ class VerdictWriter {
                     *cut = delivery_.effect(sim::FactKind::kTruncate);
     if (added == nullptr) return;
     const std::string entries =
-        class_picture::entries_name(added->core.index.value, added->core.other_index.value);
+        picture::entries_name(added->core.index.value, added->core.other_index.value);
     if (cut == nullptr) return (void)decide(kAddsEntries, entries);
     remark(tr("{1} removes what conflicts, and adds {2}.", to_, entries));
     has_other_reason_ = true;
@@ -414,7 +413,7 @@ class VerdictWriter {
       return rule_.answer ? term_is_old(kRefusesIt) : term_is_current();
     if (rule == kv::Rule::kSnapshotNotNeeded) return snapshot_is_old();
     if (rule == kv::Rule::kStoresChunk) {
-      if (!setting_.done && out_.passage == class_picture::Passage::kArrived)
+      if (!setting_.done && out_.passage == picture::Passage::kArrived)
         remark(tr("{1} first has to write it to its disk, which takes time.", to_));
       return (void)decide(kKeepsChunk);
     }
@@ -441,9 +440,9 @@ class VerdictWriter {
 
   const step::Delivery& delivery_;
   const sim::MessageView& message_;
-  const class_picture::Content& content_;
+  const picture::Content& content_;
   VerdictSetting setting_;
-  class_picture::MessageCloseUp& out_;
+  picture::MessageCloseUp& out_;
   std::string from_, to_, headline_;
   std::uint64_t index_ = 0;  // the message's
   SeenRule rule_;            // the one that is being read
@@ -456,8 +455,8 @@ class VerdictWriter {
 }  // namespace
 
 std::string add_verdict(const step::Delivery& delivery, const sim::MessageView& message,
-                        const class_picture::Content& content, VerdictSetting setting,
-                        class_picture::MessageCloseUp& out) {
+                        const picture::Content& content, VerdictSetting setting,
+                        picture::MessageCloseUp& out) {
   return VerdictWriter(delivery, message, content, setting, out).write();
 }
 

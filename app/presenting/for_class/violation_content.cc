@@ -53,8 +53,7 @@ raft::EntryPtr entry_to_mark(const Stage& stage, const Subject& subject) {
   return betrayed_entry(stage.view(), {});
 }
 
-class_picture::Note note_for(const Stage& stage, const sim::NodeView& node,
-                             const raft::Entry& entry) {
+picture::Note note_for(const Stage& stage, const sim::NodeView& node, const raft::Entry& entry) {
   const raft::EntryPtr own = entry_of(node, entry.index.value);
   if (own != nullptr && node.commit >= entry.index)
     return {own->term == entry.term ? phrase("committed") : phrase("committed, too"),
@@ -76,7 +75,7 @@ class_picture::Note note_for(const Stage& stage, const sim::NodeView& node,
 
 }  // namespace
 
-void add_violation(const Stage& stage, const Subject& subject, class_picture::Content& content) {
+void add_violation(const Stage& stage, const Subject& subject, picture::Content& content) {
   using enum check::Property;
   const check::Violation& violation = *stage.alarm();
   const bool of_entries =
@@ -89,7 +88,7 @@ void add_violation(const Stage& stage, const Subject& subject, class_picture::Co
   content.highlights = {{entry->index.value, entry->index.value}};
   content.highlighted_nodes.clear();
   content.numbers = false;
-  for (class_picture::Node& node : content.nodes)
+  for (picture::Node& node : content.nodes)
     node.note = note_for(stage, *stage.view().node(node.id), *entry);
 }
 

@@ -27,7 +27,7 @@ using words::phrase;
 // While time runs, news stays long enough to be read.
 constexpr double kNewsSeconds = 1.5;
 
-class_picture::Highlight cell_of(const sim::Fact& fact) {
+picture::Highlight cell_of(const sim::Fact& fact) {
   if (fact.kind == FactKind::kCommit)
     return {fact.core.index.value, fact.core.index.value, fact.node};
   if (fact.kind != FactKind::kAppend || fact.entries.empty() || fact.entries.back() == nullptr)
@@ -288,9 +288,9 @@ void ClassHeadline::follow(const Stage& stage, const FreePlay::Setting& setting)
     shown_.next = {news_.told.why};
 }
 
-const class_picture::Words& ClassHeadline::words_for(const explain::Headline& headline,
-                                                     const std::vector<std::string>& names,
-                                                     const class_picture::Content& content) {
+const picture::Words& ClassHeadline::words_for(const explain::Headline& headline,
+                                               const std::vector<std::string>& names,
+                                               const picture::Content& content) {
   const bool has_count = !content.counts.empty();
   if (headline.first != kept_.headline.first || headline.next != kept_.headline.next ||
       names != kept_.names || has_count != kept_.has_count || words::language() != kept_.language)
@@ -299,11 +299,11 @@ const class_picture::Words& ClassHeadline::words_for(const explain::Headline& he
   return kept_.text;
 }
 
-class_picture::Words words_for_class(const explain::Headline& headline,
-                                     const std::vector<std::string>& names,
-                                     const class_picture::Content& content) {
+picture::Words words_for_class(const explain::Headline& headline,
+                               const std::vector<std::string>& names,
+                               const picture::Content& content) {
   const std::size_t most_columns = content.counts.empty() ? 116 : 80;
-  class_picture::Words out{.headline = lesson::with_names(if_readable(headline.first), names)};
+  picture::Words out{.headline = lesson::with_names(if_readable(headline.first), names)};
   std::string text;
   for (const words::Phrase& one : headline.next) {
     std::string sentence = if_readable(one);

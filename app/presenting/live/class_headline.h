@@ -28,18 +28,18 @@ class ClassHeadline {
   const explain::Headline& headline() const { return shown_; }
   // The event that the first line tells. It is 0 if that line tells the situation.
   std::uint64_t event() const { return news_.told.event; }
-  const class_picture::Highlight& cell() const { return news_.cell; }
+  const picture::Highlight& cell() const { return news_.cell; }
   bool tells_new_leader() const { return news_.change == analysis::Change::kLeader; }
   // Returns words_for_class(), which it calls only if the result may differ from the last one.
-  const class_picture::Words& words_for(const explain::Headline& headline,
-                                        const std::vector<std::string>& names,
-                                        const class_picture::Content& content);
+  const picture::Words& words_for(const explain::Headline& headline,
+                                  const std::vector<std::string>& names,
+                                  const picture::Content& content);
 
  private:
   struct News {
     scene::Told told{};
-    class_picture::Highlight cell{};  // the entry that it speaks of, if any
-    bool rule_first = false;          // the rule behind it says more than the situation
+    picture::Highlight cell{};  // the entry that it speaks of, if any
+    bool rule_first = false;    // the rule behind it says more than the situation
     analysis::Change change{};
   };
   struct KeptWords {
@@ -47,7 +47,7 @@ class ClassHeadline {
     std::vector<std::string> names{};
     bool has_count = false;
     words::Language language{};
-    class_picture::Words text{};
+    picture::Words text{};
   };
   static News news_of(const sim::Fact& fact, const Stage& stage, const FreePlay::Setting& setting);
   void find_news(const Stage& stage, const FreePlay::Setting& setting);
@@ -65,13 +65,13 @@ class ClassHeadline {
   bool ran_ = false;                     // time was running then
 };
 
-inline class_picture::Clock clock_of(const sim::ClusterView& view, bool runs) {
+inline picture::Clock clock_of(const sim::ClusterView& view, bool runs) {
   return {view.position.at.millis / 1000, runs};
 }
 
 // Returns the headline with as many of its sentences as fit beside the content's counts.
-class_picture::Words words_for_class(const explain::Headline& headline,
-                                     const std::vector<std::string>& names,
-                                     const class_picture::Content& content);
+picture::Words words_for_class(const explain::Headline& headline,
+                               const std::vector<std::string>& names,
+                               const picture::Content& content);
 
 }  // namespace presenting

@@ -1,11 +1,11 @@
 // A leader whose log shows "snapshot 1–5" may send "1–7". Free play and slides say why.
 #pragma once
 
-#include "app/pictures/class_picture/content.h"
+#include "app/pictures/signs/content.h"
 
 namespace presenting {
 
 // Returns a sentence without its full stop. It is empty unless the picture shows such a message.
-words::Phrase snapshot_remark(const class_picture::Content& content);
+words::Phrase snapshot_remark(const picture::Content& content);
 
 }  // namespace presenting

@@ -6,4 +6,4 @@ raftarium_library(exercises COLD
   practice.cc
   sheets.cc
   you_are_the_node.cc)
-target_link_libraries(exercises PUBLIC drawn scene PRIVATE lesson step)
+target_link_libraries(exercises PUBLIC drawn desk_picture PRIVATE lesson step)

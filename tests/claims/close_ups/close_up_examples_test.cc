@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "app/explaining/trace_run/trace_run.h"
-#include "app/pictures/class_picture/signs.h"
+#include "app/pictures/signs/signs.h"
 #include "app/presenting/for_class/class_scene.h"
 #include "app/presenting/for_class/content.h"
 #include "app/simulation/scenario/parser.h"
@@ -120,7 +120,7 @@ Opened recalled(session::Session& session, raft::NodeId from, raft::NodeId to) {
 
 std::string what_decides(const Opened& close_up) {
   std::string text;
-  for (const class_picture::MessageField& field : close_up.message().fields) {
+  for (const picture::MessageField& field : close_up.message().fields) {
     if (field.decides) text += field.name + ": ";
   }
   return text + close_up.message().comparison;
@@ -140,10 +140,10 @@ TEST(CloseUps, TheTermTheVoteOrTheConflictIsMarkedIfItDecides) {
   EXPECT_EQ(conflict.message().receiver.pointed, 3U);
 }
 
-class_picture::Content rows_of(session::Session& session, presenting::Subject subject) {
+picture::Content rows_of(session::Session& session, presenting::Subject subject) {
   presenting::Stage stage;
   stage.show(session);
-  subject.form = class_picture::Form::kRows;
+  subject.form = picture::Form::kRows;
   return presenting::content_of(stage, subject);
 }
 
@@ -155,7 +155,7 @@ TEST(CloseUps, ALostAnswerHasItsClientAndTheRepeatIsMarkedOnlyIfItWasSkipped) {
     presenting::Subject subject{.only_named_clients = true};
     EXPECT_TRUE(rows_of(session, subject).clients.empty());
     give(session, "drop reply n1->*");
-    EXPECT_EQ(class_picture::hearing_word(rows_of(session, subject).clients.at(0).hearing),
+    EXPECT_EQ(picture::hearing_word(rows_of(session, subject).clients.at(0).hearing),
               "answer lost");
     give(session, "until applied n1 = 4 within 90");
     subject.pointed.entries = {3, 4};
@@ -246,10 +246,10 @@ TEST(CloseUps, AnAnswerThatStaysOnASlideOpensItsReply) {
       played_to_end("nodes 5\n" + kLed + "crash n3\ncrash n4\ncrash n5\nput x 2 via n1\ntick 3\n");
   presenting::Stage stage;
   stage.show(session);
-  const class_picture::Content slide =
-      presenting::content_of(stage, {.form = class_picture::Form::kRows, .counted = {3, {1}}});
+  const picture::Content slide =
+      presenting::content_of(stage, {.form = picture::Form::kRows, .counted = {3, {1}}});
   ASSERT_FALSE(slide.messages.empty());
-  ASSERT_EQ(slide.messages.back().passage, class_picture::Passage::kArrived);
+  ASSERT_EQ(slide.messages.back().passage, picture::Passage::kArrived);
   EXPECT_THAT(opened(session, {.message = slide.messages.back().id}).all_text(),
               HasSubstr("matchIndex 3"));
 }

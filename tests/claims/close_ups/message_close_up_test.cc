@@ -13,7 +13,7 @@
 namespace close_up_claims {
 namespace {
 
-using class_picture::MessageCheck;
+using picture::MessageCheck;
 using sim::NodeState;
 using sim::RoleName;
 
@@ -55,7 +55,7 @@ class RealArrival final : public sim::FactSink {
     const std::size_t colon = headline.find(": ");
     expect_claim(deeds(), headline.substr(0, colon));
     if (colon != std::string::npos) expect_claim(reasons(), headline.substr(colon + 2));
-    const class_picture::MessageCloseUp& shown = close_up.message();
+    const picture::MessageCloseUp& shown = close_up.message();
     for (const MessageCheck& one : shown.checks) {
       EXPECT_TRUE(one.sign != MessageCheck::Sign::kFailed || &one == &shown.checks.back() || lost_);
       // tests/step checks the rules that keep their own words.
@@ -71,7 +71,7 @@ class RealArrival final : public sim::FactSink {
       }
     }
     check_what_decides(shown);
-    for (const class_picture::MessageField& field : shown.fields) {
+    for (const picture::MessageField& field : shown.fields) {
       if (field.name != "result") expect_claim(labels(), field.name + " " + field.value);
     }
     if (flight_.message != nullptr) {
@@ -81,11 +81,11 @@ class RealArrival final : public sim::FactSink {
   }
 
  private:
-  void check_what_decides(const class_picture::MessageCloseUp& shown) const {
+  void check_what_decides(const picture::MessageCloseUp& shown) const {
     const bool deposes = was().role == RoleName::kLeader && flight_.term > was().term;
     const bool voted = was().vote != raft::kNoNode && was().vote != sent_.from && !says_yes();
     bool by_field = false;
-    for (const class_picture::MessageField& field : shown.fields) {
+    for (const picture::MessageField& field : shown.fields) {
       if (!field.decides) continue;
       by_field = shown.sender.pointed + shown.receiver.pointed == 0;
       expect_claim({{"term", [&](Numbers) { return deposes || flight_.term < was().term; }},

@@ -12,7 +12,7 @@
 namespace close_up_claims {
 namespace {
 
-using class_picture::NodeCloseUp;
+using picture::NodeCloseUp;
 using sim::NodeState;
 
 // The node of a copy is crashed, unless it is down, and then started.
@@ -28,14 +28,14 @@ class RealRestart {
   void check(const Opened& close_up) const {
     const NodeCloseUp& inside = close_up.node();
     // A crash may still complete a write that is under way.
-    const bool is_settled = close_up.content.node(id_)->health == class_picture::Health::kDown ||
-                            now().pending_epochs == 0;
+    const bool is_settled =
+        close_up.content.node(id_)->health == picture::Health::kDown || now().pending_epochs == 0;
     if (is_settled && found().state == NodeState::kUp && !found().damage &&
         now().mistakes.list().empty())
       check_disk(inside);
     if (!inside.memory.role.empty()) check_memory(inside);
     if (inside.machine.skipped.index > 0) check_skipped(inside.machine.skipped);
-    for (const class_picture::StoreLine& line : inside.machine.store) {
+    for (const picture::StoreLine& line : inside.machine.store) {
       const std::size_t sign = line.text.find('=');
       if (sign == std::string::npos) continue;
       EXPECT_EQ(
@@ -64,15 +64,15 @@ class RealRestart {
   const sim::NodeView& down() const { return *down_.nodes_view().node(id_); }
   const sim::NodeView& found() const { return *up_.nodes_view().node(id_); }
 
-  static void check_terms(const class_picture::Log& log, const sim::NodeView& node) {
-    for (const class_picture::Stretch& part : log.stretches) {
+  static void check_terms(const picture::Log& log, const sim::NodeView& node) {
+    for (const picture::Stretch& part : log.stretches) {
       EXPECT_EQ(part.term.value, term_of(node, part.first));
       EXPECT_EQ(part.term.value, term_of(node, part.last));
     }
   }
 
   void check_disk(const NodeCloseUp& inside) const {
-    const class_picture::NodeDisk& disk = inside.disk;
+    const picture::NodeDisk& disk = inside.disk;
     ASSERT_TRUE(disk.log);
     EXPECT_EQ(disk.term_and_vote.term, found().term.value);
     EXPECT_EQ(disk.term_and_vote.vote, found().vote);
@@ -85,7 +85,7 @@ class RealRestart {
     EXPECT_EQ(inside.machine.applied, down().applied.value);
   }
 
-  void check_skipped(const class_picture::SkippedRepeat& skipped) const {
+  void check_skipped(const picture::SkippedRepeat& skipped) const {
     const raft::EntryPtr repeat = now().log->entry({skipped.index});
     const kv::Command write = *kv::decode(repeat->data);
     const raft::Index written = now().rows->find(write.key)->second.index;
@@ -96,16 +96,15 @@ class RealRestart {
 
   // Disk and memory together have the node's whole state.
   void check_memory(const NodeCloseUp& inside) const {
-    const class_picture::NodeMemory& memory = inside.memory;
+    const picture::NodeMemory& memory = inside.memory;
     EXPECT_EQ(memory.commit, now().commit.value);
-    const class_picture::TermAndVote both =
-        memory.term_and_vote.value_or(inside.disk.term_and_vote);
+    const picture::TermAndVote both = memory.term_and_vote.value_or(inside.disk.term_and_vote);
     EXPECT_EQ(both.term, now().term.value);
     EXPECT_EQ(both.vote, now().vote);
     check_terms(memory.log, now());
     EXPECT_GE(std::max(memory.log.last, inside.disk.log ? inside.disk.log->last : 0),
               now().last.value);
-    std::vector<class_picture::FollowerIndexes> followers;
+    std::vector<picture::FollowerIndexes> followers;
     for (const sim::ProgressView& row : now().progress)
       followers.push_back({row.node, row.progress.next.value, row.progress.match.value});
     EXPECT_EQ(memory.followers, followers);

@@ -11,46 +11,44 @@ namespace close_up_claims {
 namespace {
 
 flaws::Drawn drawn_in(const Opened& close_up, std::size_t number) {
-  std::vector<class_picture::Frame> frames = flaws::slide_frames();
-  frames.push_back(class_picture::inset_frame({0, 0, 560, 520}));
-  const class_picture::Needs needs;
-  return flaws::drawn(frames[number % frames.size()], [&](const scene::Pen& pen,
-                                                          const class_picture::Frame& frame) {
-    return class_picture::draw(pen, frame, {close_up.content, needs, close_up.words});
-  });
+  std::vector<picture::Frame> frames = flaws::slide_frames();
+  frames.push_back(picture::inset_frame({0, 0, 560, 520}));
+  const picture::Needs needs;
+  return flaws::drawn(frames[number % frames.size()],
+                      [&](const scene::Pen& pen, const picture::Frame& frame) {
+                        return picture::draw(pen, frame, {close_up.content, needs, close_up.words});
+                      });
 }
 
 }  // namespace
 
-const class_picture::NodeCloseUp& Opened::node() const {
-  return std::get<class_picture::NodeCloseUp>(content.exhibit->shown);
+const picture::NodeCloseUp& Opened::node() const {
+  return std::get<picture::NodeCloseUp>(content.exhibit->shown);
 }
 
-const class_picture::MessageCloseUp& Opened::message() const {
-  return std::get<class_picture::MessageCloseUp>(content.exhibit->shown);
+const picture::MessageCloseUp& Opened::message() const {
+  return std::get<picture::MessageCloseUp>(content.exhibit->shown);
 }
 
 std::string Opened::sentence() const { return words.text.empty() ? "" : words.text[0][0].text; }
 
 std::string Opened::all_text() const {
   std::string text = drawn_in(*this, 0).text();
-  for (const std::string& line : description_of(content, class_picture::Form::kRows))
-    text += line + "\n";
+  for (const std::string& line : description_of(content, picture::Form::kRows)) text += line + "\n";
   return text;
 }
 
 std::string Opened::flaws(std::size_t frame) const {
   const flaws::Drawn picture = drawn_in(*this, frame);
-  class_picture::Words wanted = words;
+  picture::Words wanted = words;
   const auto want = [&wanted](const std::string& text) { wanted.options.push_back({text}); };
-  if (const auto* inside = class_picture::exhibit_in<class_picture::NodeCloseUp>(content)) {
+  if (const auto* inside = picture::exhibit_in<picture::NodeCloseUp>(content)) {
     for (const char* name : {"currentTerm", "votedFor", "lastApplied"}) want(name);
     want(inside->memory.timer);
     if (inside->memory.commit) want("commitIndex" + std::to_string(*inside->memory.commit));
     if (inside->disk.faulty) want(inside->disk.remark);
   } else {
-    for (const class_picture::MessageField& field : message().fields)
-      want(field.name + field.value);
+    for (const picture::MessageField& field : message().fields) want(field.name + field.value);
     if (!message().checks.empty()) want(message().checks.back().text);
     want(message().answer.field);
   }

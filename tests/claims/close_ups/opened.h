@@ -14,11 +14,11 @@
 namespace close_up_claims {
 
 struct Opened {
-  class_picture::Content content;
-  class_picture::Words words;
+  picture::Content content;
+  picture::Words words;
 
-  const class_picture::NodeCloseUp& node() const;
-  const class_picture::MessageCloseUp& message() const;
+  const picture::NodeCloseUp& node() const;
+  const picture::MessageCloseUp& message() const;
   std::string sentence() const;
   // All that is drawn on a slide, and all that a screen reader says.
   std::string all_text() const;

@@ -271,19 +271,19 @@ void add_class_claims(Book<ClassMoment>& book) {
   book.states_nothing({"store: {1}", "match {1}, next {2}"});
 }
 
-std::string false_claims(Book<ClassMoment>& book, const class_picture::Content& content,
+std::string false_claims(Book<ClassMoment>& book, const picture::Content& content,
                          ClassMoment moment) {
   if (!content.highlights.empty()) moment.highlighted = content.highlights.front().first;
   book.check(content.warning, moment);
-  for (const class_picture::Count& count : content.counts) {
+  for (const picture::Count& count : content.counts) {
     moment.count = &count;
     book.check(count.what, moment);
   }
-  for (const class_picture::Message& message : content.messages) {
+  for (const picture::Message& message : content.messages) {
     moment.message = &message;
     book.check(message.reason, moment);
   }
-  for (const class_picture::Node& node : content.nodes) {
+  for (const picture::Node& node : content.nodes) {
     moment.node = node.id;
     book.check(node.word, moment);
     book.check(node.note.text, moment);

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/pictures/class_picture/brush.h"
+#include "app/pictures/signs/brush.h"
 #include "app/presenting/acting/overlay.h"
 #include "raft/rng.h"
 #include "tests/claims/untidy.h"
@@ -97,8 +97,8 @@ bool names_all_parts(const std::string& said, const NodeNumbers& all, const CutL
 }
 
 struct DrawnRun {
-  DrawnRun(session::Session& session, class_picture::Form form, const scene::Box& box)
-      : frame(class_picture::slide_frame(box)) {
+  DrawnRun(session::Session& session, picture::Form form, const scene::Box& box)
+      : frame(picture::slide_frame(box)) {
     stage.show(session);
     sight = presenting::LiveSight().show(stage, {.session = &session});
     sight.room.form = form;
@@ -108,14 +108,14 @@ struct DrawnRun {
   presenting::Overlay::Ground ground() const { return {frame, sight, marks}; }
 
   scene::RoughMeasure measure;
-  class_picture::Frame frame;
+  picture::Frame frame;
   presenting::Stage stage;
   presenting::Sight sight;
-  class_picture::Marks marks;
+  picture::Marks marks;
 };
 
 TEST(DragClaims, AReleaseDoesWhatThePreviewHasSaid) {
-  using class_picture::Form;
+  using picture::Form;
   std::set<std::string> kinds;
   for (const std::uint64_t seed : seeds_to_play(12)) {
     auto session = session::Session::replay(untidy_run(seed).recording, session::AtEnd{});
@@ -125,16 +125,15 @@ TEST(DragClaims, AReleaseDoesWhatThePreviewHasSaid) {
       DrawnRun run(*session, i % 2 == 0 ? Form::kRing : Form::kFreePlay, {0, 0, 1280, 720});
       const auto& nodes = run.sight.content.nodes;
       const auto some_point = [&, on_node = rng.below(2) == 0]() -> scene::Point {
-        if (!on_node)
-          return {class_picture::real(rng.below(1280)), class_picture::real(rng.below(600))};
+        if (!on_node) return {picture::real(rng.below(1280)), picture::real(rng.below(600))};
         const raft::NodeId node = nodes[rng.below(nodes.size())].id;
-        return class_picture::centre_of(mark_of_node(run.marks, node)->box);
+        return picture::centre_of(mark_of_node(run.marks, node)->box);
       };
       presenting::Overlay overlay;
       overlay.lay(run.measure, run.ground(), {.rewires = true});
       overlay.point(run.ground(), {some_point(), true, true});
       overlay.point(run.ground(), {some_point(), false, true});
-      if (overlay.drag().kind == class_picture::Drag::Kind::kNone) continue;
+      if (overlay.drag().kind == picture::Drag::Kind::kNone) continue;
       presenting::preview_drag(run.stage, overlay.drag(), run.sight);
       const CutLinks before = cut_links_of(session->view());
       const presenting::Rewiring rewiring =
@@ -142,14 +141,13 @@ TEST(DragClaims, AReleaseDoesWhatThePreviewHasSaid) {
       for (const sim::Command& command : commands_for(session->view(), rewiring))
         ASSERT_TRUE(session->act(command));
       NodeNumbers all;
-      for (const class_picture::Node& node : nodes) all.insert(node.id.value);
+      for (const picture::Node& node : nodes) all.insert(node.id.value);
       const std::string& said = run.sight.words.headline;
       const std::string kind = kind_if_true(said, all, before, cut_links_of(session->view()));
       EXPECT_NE(kind, "") << "seed " << seed << ", drag " << i << ": " << said;
       kinds.insert(kind);
       if (kind == "cut off" || (kind == "move" && !rewiring.cut.empty())) {
-        const class_picture::Words then =
-            DrawnRun(*session, Form::kFreePlay, run.frame.box).sight.words;
+        const picture::Words then = DrawnRun(*session, Form::kFreePlay, run.frame.box).sight.words;
         EXPECT_TRUE(then.alarmed ||
                     names_all_parts(then.headline, all, cut_links_of(session->view())))
             << "seed " << seed << ", drag " << i << ": " << then.headline;
@@ -165,7 +163,7 @@ TEST(DragClaims, AReleaseDoesWhatThePreviewHasSaid) {
 }
 
 TEST(DragClaims, ANodesButtonsCoverNoLogAndNoNode) {
-  using enum class_picture::MarkKind;
+  using enum picture::MarkKind;
   const std::vector<presenting::Button> four = {
       {"crash", "Crash"}, {"b", "Time out"}, {"c", "Cut off"}, {"d", "Close-up"}};
   for (const std::uint64_t seed : seeds_to_play(6)) {
@@ -174,13 +172,13 @@ TEST(DragClaims, ANodesButtonsCoverNoLogAndNoNode) {
                                    : claims::Run(untidy_run(seed));
     auto session = session::Session::replay(played.recording, session::AtEnd{});
     ASSERT_TRUE(session);
-    const DrawnRun run(*session, class_picture::Form::kFreePlay, {0, 0, 1024, 768});
-    for (const class_picture::Node& node : run.sight.content.nodes) {
+    const DrawnRun run(*session, picture::Form::kFreePlay, {0, 0, 1024, 768});
+    for (const picture::Node& node : run.sight.content.nodes) {
       presenting::Overlay overlay(presenting::Overlay::Kind::kOnlyPicture);
       overlay.lay(run.measure, run.ground(), {.node = four, .chosen = node.id});
       EXPECT_EQ(overlay.buttons().size(), four.size()) << "seed " << seed << ", " << node.name;
-      for (const class_picture::ButtonFace* button : overlay.buttons()) {
-        for (const class_picture::Mark& mark : run.marks) {
+      for (const picture::ButtonFace* button : overlay.buttons()) {
+        for (const picture::Mark& mark : run.marks) {
           const bool must_show =
               mark.kind == kEntries || mark.kind == kSnapshot || mark.kind == kNode;
           EXPECT_FALSE(must_show && overlap({.box = button->box}, mark)) << "seed " << seed;

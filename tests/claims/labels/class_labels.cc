@@ -214,14 +214,14 @@ void add_wall_labels(LabelBook& book) {
 }
 
 void read_wall(LabelBook& book, Glance& g, const scene::DisplayList& list,
-               const class_picture::Marks& marks) {
-  using class_picture::MarkKind;
+               const picture::Marks& marks) {
+  using picture::MarkKind;
   std::map<NodeId, std::size_t> shown_keys;
   for (const scene::Shape& shape : list.shapes()) {
     if (shape.kind != scene::ShapeKind::kText) continue;
     const std::string text(list.text_of(shape));
     const scene::Point middle{shape.box.x + shape.box.w / 2, shape.box.y - shape.box.h / 3};
-    if (const class_picture::Mark* store = mark_at(marks, MarkKind::kStore, middle)) {
+    if (const picture::Mark* store = mark_at(marks, MarkKind::kStore, middle)) {
       g.about = {.node = store->node};
       if (text.starts_with("+") && shape.style.face != scene::Face::kMono) {
         book.check("store", std::to_string(shown_keys[store->node]) + " keys " + text, g);
@@ -229,7 +229,7 @@ void read_wall(LabelBook& book, Glance& g, const scene::DisplayList& list,
       }
       if (!text.starts_with("no ")) ++shown_keys[store->node];
       book.check("wall store", text, g);
-    } else if (const class_picture::Mark* client = mark_at(marks, MarkKind::kClient, middle)) {
+    } else if (const picture::Mark* client = mark_at(marks, MarkKind::kClient, middle)) {
       g.about = {.request = client->number};
       if (book.knows("wall client", text)) book.check("wall client", text, g);
     } else if (book.knows("wall", text)) {
@@ -281,12 +281,12 @@ void add_spoken_network(LabelBook& book) {
 }
 
 void read_tokens(LabelBook& book, Glance& g, const scene::DisplayList& list,
-                 const class_picture::Marks& marks) {
+                 const picture::Marks& marks) {
   for (const scene::Shape& shape : list.shapes()) {
     if (shape.kind != scene::ShapeKind::kText || shape.style.face == scene::Face::kMono) continue;
-    const class_picture::Mark* token =
-        class_picture::mark_at(marks, class_picture::MarkKind::kMessage,
-                               {shape.box.x + shape.box.w / 2, shape.box.y - shape.box.h / 3});
+    const picture::Mark* token =
+        picture::mark_at(marks, picture::MarkKind::kMessage,
+                         {shape.box.x + shape.box.w / 2, shape.box.y - shape.box.h / 3});
     if (token == nullptr || token->round) continue;
     g.about = {.message = token->number};
     book.check("token", std::string(list.text_of(shape)), g);
@@ -294,20 +294,20 @@ void read_tokens(LabelBook& book, Glance& g, const scene::DisplayList& list,
 }
 
 // The sentences name no message, so each message is described alone.
-void read_spoken(LabelBook& book, Glance& g, class_picture::Content content) {
+void read_spoken(LabelBook& book, Glance& g, picture::Content content) {
   constexpr std::size_t kMostMessages = 6;
-  const std::vector<class_picture::Message> messages = std::exchange(content.messages, {});
+  const std::vector<picture::Message> messages = std::exchange(content.messages, {});
   content.warning = {};
   content.clients.clear();
-  for (const std::string& line : description_of(content, class_picture::Form::kFreePlay))
+  for (const std::string& line : description_of(content, picture::Form::kFreePlay))
     book.check_sentences("spoken", line, g);
   content.counts.clear();
   std::size_t read = 0;
-  for (const class_picture::Message& message : messages) {
-    if (message.kind == class_picture::MessageKind::kDot || ++read > kMostMessages) continue;
+  for (const picture::Message& message : messages) {
+    if (message.kind == picture::MessageKind::kDot || ++read > kMostMessages) continue;
     content.messages = {message};
     g.about = {.message = message.id};
-    book.check("spoken", description_of(content, class_picture::Form::kRing).back(), g);
+    book.check("spoken", description_of(content, picture::Form::kRing).back(), g);
   }
 }
 
@@ -327,11 +327,11 @@ void read_class_labels(LabelBook& book, Glance& g, const presenting::Stage& stag
   const scene::Box box{0, 0, 1920, 1080};
   presenting::FreePlay play;
   play.show(stage, {});
-  const class_picture::Marks marks = play.draw(pen, class_picture::slide_frame(box));
+  const picture::Marks marks = play.draw(pen, picture::slide_frame(box));
   read_tokens(book, g, list, marks);
   read_wall(book, g, list, marks);
   read_spoken(book, g, play.content());
-  for (const class_picture::Island& island : play.content().islands) {
+  for (const picture::Island& island : play.content().islands) {
     g.about = {.island = island.nodes};
     if (island.voters > 0)
       book.check("island", std::to_string(island.running) + " of " + std::to_string(island.voters),

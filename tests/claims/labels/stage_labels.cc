@@ -7,7 +7,7 @@
 
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/explain/sentences.h"
-#include "app/pictures/scene/tape_marks.h"
+#include "app/pictures/desk_picture/tape_marks.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/scenario/parser.h"

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/class_picture/palette.h"
+#include "app/pictures/signs/palette.h"
 #include "app/presenting/pictures.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/claims/labels/labels.h"
@@ -335,7 +335,7 @@ TEST(StagePictures, TheInboxIsReadableInASmallWindow) {
 
 TEST(StagePictures, TheLightThemeHasTheColoursOfTheClassPicture) {
   const scene::Theme& theme = scene::light_theme();
-  const class_picture::Palette& palette = class_picture::palette_for(theme);
+  const picture::Palette& palette = picture::palette_for(theme);
   for (std::size_t i = 0; i < theme.terms.size(); ++i)
     EXPECT_EQ(theme.terms[i], palette.terms[i].fill);
   session::Session run = stage_run(kStageLed);

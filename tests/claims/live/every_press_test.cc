@@ -91,16 +91,16 @@ class EveryPress : public testing::TestWithParam<Way>,
  private:
   struct Kept {
     sim::Cluster cluster;
-    class_picture::Content content;
+    picture::Content content;
     std::string words;
     bool tells_event;
   };
   bool wall_shows(const Fact& fact) const {
-    const class_picture::Content& wall = sight.content;
+    const picture::Content& wall = sight.content;
     if (fact.kind == FactKind::kRequest)
       return !wall.clients.empty() && wall.clients.back().request == fact.message &&
-             wall.clients.back().hearing != class_picture::Hearing::kWaits;
-    const class_picture::Node& shown = *wall.node(fact.node);
+             wall.clients.back().hearing != picture::Hearing::kWaits;
+    const picture::Node& shown = *wall.node(fact.node);
     if (fact.kind == FactKind::kRole) return shown.steps_forward() && shown.term == fact.term;
     return shown.follows == fact.from.node;
   }

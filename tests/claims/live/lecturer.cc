@@ -81,8 +81,8 @@ bool Lecturer::what_happens_next() {
 
 std::string Lecturer::words() const {
   std::string text = sight.words.headline + ".";
-  for (const class_picture::Paragraph& paragraph : sight.words.text) {
-    for (const class_picture::Run& part : paragraph) text += " " + part.text;
+  for (const picture::Paragraph& paragraph : sight.words.text) {
+    for (const picture::Run& part : paragraph) text += " " + part.text;
   }
   return text;
 }

@@ -17,9 +17,9 @@ namespace {
 struct LiveMoment {
   const Record& record;
   const sim::Cluster& cluster;
-  Event told = 0;                   // the event of the headline
-  sim::Position since{};            // where "What happens next" was pressed
-  class_picture::Highlight cell{};  // the entry of the headline
+  Event told = 0;             // the event of the headline
+  sim::Position since{};      // where "What happens next" was pressed
+  picture::Highlight cell{};  // the entry of the headline
 };
 
 bool is_progress(const Fact& fact) {

@@ -10,7 +10,7 @@
 namespace claims {
 namespace {
 
-using class_picture::Hearing;
+using picture::Hearing;
 using testing::HasSubstr;
 
 TEST(ClassQuestions, EachPressOffersTheSameHealthyClusterAndEachSceneComesBack) {
@@ -81,7 +81,7 @@ TEST_F(ClassQuestion, AndIfALinkWorksOnlyOneWay) {
   ASSERT_TRUE(controls.act(context(), {sim::Cut{{{1}}, {{3}}}}) && press("play"));
   EXPECT_THAT(words(), HasSubstr("from n1 to n3"));
   EXPECT_TRUE(reads_within(5, "election"));
-  EXPECT_EQ(sight.content.nodes[2].role, class_picture::Role::kCandidate);
+  EXPECT_EQ(sight.content.nodes[2].role, picture::Role::kCandidate);
   EXPECT_TRUE(what_happens_next() && reads_within(0, "n1 steps down"));
 }
 

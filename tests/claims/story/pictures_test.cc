@@ -6,7 +6,7 @@
 #include "app/explaining/explain/gone_entries.h"
 #include "app/explaining/explain/row_note.h"
 #include "app/export/picture.h"
-#include "app/pictures/scene/leadership.h"
+#include "app/pictures/desk_picture/leadership.h"
 #include "raft/rng.h"
 #include "tests/claims/story/picture_claims.h"
 #include "tests/claims/story/rare_runs.h"
@@ -94,8 +94,8 @@ TEST(PictureClaims, HoldInUntidyRuns) {
 }
 
 TEST(PictureClaims, EachTemplateHasAClaim) {
-  const std::set<std::string> templates =
-      templates_in({"app/pictures/scene/leadership.cc", "app/explaining/explain/row_note.cc"});
+  const std::set<std::string> templates = templates_in(
+      {"app/pictures/desk_picture/leadership.cc", "app/explaining/explain/row_note.cc"});
   EXPECT_EQ(picture_book().unclaimed(templates), "");
   EXPECT_EQ(picture_book().outdated(templates), "");
 }

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/pictures/scene/ring.h"
+#include "app/pictures/desk_picture/ring.h"
 
 namespace ui {
 

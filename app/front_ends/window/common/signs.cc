@@ -4,13 +4,13 @@
 #include "app/explaining/explain/moments.h"
 #include "app/front_ends/window/common/answer_look.h"
 #include "app/front_ends/window/common/signs.h"
-#include "app/pictures/class_picture/palette.h"
-#include "app/pictures/scene/fact_sign.h"
-#include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/node_glyph.h"
-#include "app/pictures/scene/ring.h"
-#include "app/pictures/scene/tape_marks.h"
+#include "app/pictures/desk_picture/fact_sign.h"
+#include "app/pictures/desk_picture/log_cells.h"
+#include "app/pictures/desk_picture/node_glyph.h"
+#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/desk_picture/tape_marks.h"
 #include "app/pictures/scene/term_mark.h"
+#include "app/pictures/signs/palette.h"
 #include "app/simulation/analysis/messages.h"
 
 namespace ui::drawing {
@@ -285,7 +285,7 @@ void draw_logo(const scene::Pen& pen, scene::Point centre, float r) {
   for (const scene::Point& corner : corners)
     pen.list.circle(corner.x, corner.y, 0.3F * r, {.fill = pen.t.ink});
   pen.list.circle(corners[0].x, corners[0].y, 0.42F * r,
-                  {.fill = class_picture::palette_for(pen.t).crown});
+                  {.fill = picture::palette_for(pen.t).crown});
 }
 
 }  // namespace ui::drawing

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "app/pictures/scene/node_glyph.h"
+#include "app/pictures/desk_picture/node_glyph.h"
 
 namespace ui {
 namespace {

@@ -4,7 +4,7 @@
 #include <map>
 #include <vector>
 
-#include "app/pictures/scene/simple_logs.h"
+#include "app/pictures/desk_picture/simple_logs.h"
 #include "app/simulation/cluster/view.h"
 
 namespace ui {

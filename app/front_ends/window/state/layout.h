@@ -5,8 +5,8 @@
 
 #include <cstddef>
 
-#include "app/pictures/scene/simple_logs.h"
-#include "app/pictures/scene/tape.h"
+#include "app/pictures/desk_picture/simple_logs.h"
+#include "app/pictures/desk_picture/tape.h"
 
 namespace ui {
 

@@ -11,7 +11,7 @@
 #include "app/explaining/explain/forecast.h"
 #include "app/explaining/step/stop_kinds.h"
 #include "app/front_ends/window/state/shown_run.h"
-#include "app/pictures/scene/tape.h"
+#include "app/pictures/desk_picture/tape.h"
 #include "app/presenting/caption.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/session/session.h"

@@ -10,7 +10,7 @@
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/run.h"
-#include "app/pictures/scene/fact_sign.h"
+#include "app/pictures/desk_picture/fact_sign.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/play.h"

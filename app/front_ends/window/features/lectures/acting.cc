@@ -72,8 +72,8 @@ void Acting::ask(presenting::Intent intent) {
   if (!std::holds_alternative<std::monostate>(intent)) asked_.push_back(std::move(intent));
 }
 
-const class_picture::Drag& Acting::drag() const {
-  static const class_picture::Drag kNoDrag;
+const picture::Drag& Acting::drag() const {
+  static const picture::Drag kNoDrag;
   for (const auto& overlay : overlays_) {
     if (overlay && overlay->is_gripped()) return overlay->drag();
   }
@@ -181,7 +181,7 @@ Status Acting::carry_out(const presenting::Intent& intent, const Act& act) {
   std::vector<sim::Command> commands;
   if (const auto* rewiring = std::get_if<presenting::Rewiring>(&intent))
     commands = presenting::commands_for(view, *rewiring);
-  if (const auto* dropped = std::get_if<class_picture::Drag>(&intent))
+  if (const auto* dropped = std::get_if<picture::Drag>(&intent))
     commands = presenting::commands_for(view, presenting::rewiring_of(view, *dropped));
   if (commands.empty()) return ok();
   RAFT_TRY(controls_.act(context(act), commands));

@@ -33,7 +33,7 @@ class Acting {
   // Keeps the intent until the frame is drawn.
   void ask(presenting::Intent intent);
   // The drag on any of the screens, which all of them show.
-  const class_picture::Drag& drag() const;
+  const picture::Drag& drag() const;
   // The words for each widget of the picture in this frame, for screen readers.
   std::map<std::string, std::string> labels;
 

@@ -117,8 +117,8 @@ void Audience::follow(double seconds, std::optional<presenting::DrawnBoard> draw
   wall::add_room(sight_, voters(), board_.question.decided);
 }
 
-const class_picture::Marks& Audience::draw(Place place, const scene::Pen& pen,
-                                           const scene::Box& box, const presenting::Sight& sight) {
+const picture::Marks& Audience::draw(Place place, const scene::Pen& pen, const scene::Box& box,
+                                     const presenting::Sight& sight) {
   Kept& kept = kept_[static_cast<std::size_t>(place)];
   const bool glides = place != Place::kNextPress && guide_.moves() && !state_.reduced_motion;
   const bool same_place = kept.list && kept.box == box && kept.fonts == look_.atlas_version() &&
@@ -135,7 +135,7 @@ const class_picture::Marks& Audience::draw(Place place, const scene::Pen& pen,
   }
   pen.list.clear();
   kept.glide.pass(seconds_);
-  kept.marks = sight.draw(pen, class_picture::slide_frame(box), glides ? &kept.glide : nullptr);
+  kept.marks = sight.draw(pen, picture::slide_frame(box), glides ? &kept.glide : nullptr);
   moving_ = moving_ || kept.glide.moving();
   kept.sight = sight;
   kept.box = box;

@@ -45,8 +45,8 @@ class Audience {
 
   // Each place keeps its last picture, because most frames show the same again.
   enum class Place : std::uint8_t { kThisWindow, kSecondWindow, kNextPress };
-  const class_picture::Marks& draw(Place place, const scene::Pen& pen, const scene::Box& box,
-                                   const presenting::Sight& sight);
+  const picture::Marks& draw(Place place, const scene::Pen& pen, const scene::Box& box,
+                             const presenting::Sight& sight);
   bool moving() const { return moving_; }
 
  private:
@@ -56,9 +56,9 @@ class Audience {
     const scene::Theme* theme = nullptr;
     words::Language language{};
     std::uint64_t fonts = 0, jumps = 0, frame = 0;
-    class_picture::Glide glide{};
+    picture::Glide glide{};
     std::optional<scene::DisplayList> list{};
-    class_picture::Marks marks{};
+    picture::Marks marks{};
   };
   double ticks_per_second() const;
   void show_run(double seconds, const std::string* proof, const std::vector<std::string>& names);

@@ -9,7 +9,7 @@
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/own_lines.h"
 #include "app/explaining/step/stops.h"
-#include "app/pictures/scene/tape.h"
+#include "app/pictures/desk_picture/tape.h"
 #include "app/pictures/scene/target.h"
 
 namespace step {

@@ -11,7 +11,7 @@
 #include "app/front_ends/window/features/step/stepping.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
 #include "app/front_ends/window/features/watch/requests.h"
-#include "app/pictures/scene/simple_logs.h"
+#include "app/pictures/desk_picture/simple_logs.h"
 #include "app/simulation/analysis/nodes.h"
 
 namespace ui {

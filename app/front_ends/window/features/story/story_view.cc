@@ -91,7 +91,7 @@ std::size_t StoryView::press_of(std::size_t step, const sim::Position& position)
   return found;
 }
 
-class_picture::Content StoryView::content(std::size_t press) {
+picture::Content StoryView::content(std::size_t press) {
   const presenting::ClassScene& moments = (*deck_)->scene();
   if (moments.cue(press).at == at_) return moments.content(press);
   return moments.on_the_way(press, session(), stage_);

@@ -35,7 +35,7 @@ class StoryView {
   // Both REQUIRE: deck() is not null. Returns the press that tells the step at this position.
   std::size_t press_of(std::size_t step, const sim::Position& position) const;
   // What the class picture of this press shows at the shown moment.
-  class_picture::Content content(std::size_t press);
+  picture::Content content(std::size_t press);
   scene::TapeInput& tape();
 
  private:

@@ -274,7 +274,7 @@ void Storytelling::toggle_focus(const std::string& item) {
   const auto is_node = [](std::string_view one) { return one.starts_with("node "); };
   bool lacks_highlight = is_node(item);
   if (view_.deck() != nullptr) {
-    const class_picture::Content content = view_.content(press());
+    const picture::Content content = view_.content(press());
     for (const raft::NodeId node : content.highlighted_nodes) {
       if (item == "node " + raft::node_name(node)) lacks_highlight = false;
     }

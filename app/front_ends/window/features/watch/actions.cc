@@ -9,7 +9,7 @@
 #include "app/front_ends/window/features/watch/node_actions.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/outside.h"
-#include "app/pictures/scene/fact_sign.h"
+#include "app/pictures/desk_picture/fact_sign.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/session/own_program.h"
 

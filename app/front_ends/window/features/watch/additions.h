@@ -7,7 +7,7 @@
 
 #include "app/explaining/step/tick.h"
 #include "app/front_ends/window/common/panels.h"
-#include "app/pictures/scene/simple_logs.h"
+#include "app/pictures/desk_picture/simple_logs.h"
 
 namespace ui {
 

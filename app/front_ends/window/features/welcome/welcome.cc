@@ -23,7 +23,7 @@
 namespace ui {
 namespace {
 
-using class_picture::Content;
+using picture::Content;
 using words::tr;
 using Way = FromWelcome::What;
 
@@ -42,8 +42,8 @@ Content play_until(session::Session& run, const presenting::Subject& subject, st
 }
 
 std::array<Content, 3> play_card_pictures() {
-  using class_picture::Form;
-  using class_picture::MessageKind;
+  using picture::Form;
+  using picture::MessageKind;
   const auto messages = [](MessageKind kind) {
     return [kind](const Content& content) {
       return std::count_if(content.messages.begin(), content.messages.end(), [&](const auto& one) {
@@ -53,7 +53,7 @@ std::array<Content, 3> play_card_pictures() {
   };
   const auto leaders = [](const Content& content) {
     return std::count_if(content.nodes.begin(), content.nodes.end(),
-                         [](const auto& one) { return one.role == class_picture::Role::kLeader; });
+                         [](const auto& one) { return one.role == picture::Role::kLeader; });
   };
   std::array<Content, 3> all;
   Result<session::Session> run = session::Session::start({});
@@ -243,8 +243,8 @@ WelcomePage Welcome::page() {
   page.target = target();
   const UiState& state = app_.state();
   const double speed = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state.speed)].factor;
-  page.cluster = presenting::content_of(
-      app_.playback().stage(), {.form = class_picture::Form::kRing, .ticks_per_second = speed});
+  page.cluster = presenting::content_of(app_.playback().stage(),
+                                        {.form = picture::Form::kRing, .ticks_per_second = speed});
   if (!state.notice.empty()) {
     page.caption = state.notice;
   } else if (page.target != raft::kNoNode) {

@@ -37,7 +37,7 @@ class Welcome {
   bool lectures_ = false;                    // the second page is shown
   std::vector<WelcomeChoice> own_lectures_;  // read when that page opens
   // For the three cards. They are moments of a short run, which is played when it is first needed.
-  std::optional<std::array<class_picture::Content, 3>> pictures_;
+  std::optional<std::array<picture::Content, 3>> pictures_;
 };
 
 }  // namespace ui

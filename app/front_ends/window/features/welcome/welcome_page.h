@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/front_ends/window/common/requests.h"
-#include "app/pictures/class_picture/content.h"
+#include "app/pictures/signs/content.h"
 
 namespace ui {
 
@@ -14,20 +14,20 @@ struct WelcomeChoice {
   std::string name;  // of its widget
   std::string title;
   Request request;
-  std::string line{};                               // below the title
-  const class_picture::Content* picture = nullptr;  // not owned
-  bool as_slide = false;                            // the picture is a slide, not a ring
-  std::optional<Request> slides{};                  // for a button on a lecture's card
-  std::optional<Request> edit{};                    // likewise
+  std::string line{};                         // below the title
+  const picture::Content* picture = nullptr;  // not owned
+  bool as_slide = false;                      // the picture is a slide, not a ring
+  std::optional<Request> slides{};            // for a button on a lecture's card
+  std::optional<Request> edit{};              // likewise
   std::string edit_label{};
 };
 
 struct WelcomePage {
   std::string title, line;
   std::vector<WelcomeChoice> cards, links;
-  class_picture::Content cluster;  // the user's run
-  std::string caption;             // below the cluster
-  raft::NodeId target;             // the leader, if a click may crash it
+  picture::Content cluster;  // the user's run
+  std::string caption;       // below the cluster
+  raft::NodeId target;       // the leader, if a click may crash it
 };
 
 struct PanelContext;

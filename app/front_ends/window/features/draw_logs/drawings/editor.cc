@@ -4,7 +4,7 @@
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/draw_logs/requests.h"
 #include "app/front_ends/window/features/draw_logs/set_up.h"
-#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/desk_picture/log_cells.h"
 #include "raft/node_name.h"
 
 namespace ui::drawing {

@@ -42,8 +42,8 @@ void draw_small_sight(Surface& s, const scene::Box& box, float radius,
   if (sight == nullptr) return;
   // The slide's square corners must stay inside the round ones.
   const float height = box.h - radius, width = height * 16 / 9;
-  const class_picture::Frame frame =
-      class_picture::slide_frame({box.x + (box.w - width) / 2, box.y + radius / 2, width, height});
+  const picture::Frame frame =
+      picture::slide_frame({box.x + (box.w - width) / 2, box.y + radius / 2, width, height});
   constexpr float kLeastReadable = 80;
   if (height >= kLeastReadable) {
     sight->draw({s.list(), wall}, frame);

@@ -13,8 +13,8 @@ namespace {
 using presenting::Overlay;
 
 // Returns "" for a mark that takes no clicks.
-std::string widget_of_mark(const class_picture::Mark& mark) {
-  using class_picture::MarkKind;
+std::string widget_of_mark(const picture::Mark& mark) {
+  using picture::MarkKind;
   switch (mark.kind) {
     case MarkKind::kNode:
       return "node:" + raft::node_name(mark.node);
@@ -32,13 +32,13 @@ std::string widget_of_mark(const class_picture::Mark& mark) {
 }
 
 // The marks stay until the next frame, because Audience keeps them.
-void name_class_marks(PanelContext& c, const Surface& s, const class_picture::Marks& marks) {
+void name_class_marks(PanelContext& c, const Surface& s, const picture::Marks& marks) {
   c.gui.widgets.add_later(
       [&marks, origin = s.at(0, 0), k = c.gui.k, wall = c.gui.picture,
        asks = c.part<Audience>().board().question.open](WidgetRegistry::Places& all) {
-        for (const class_picture::Mark& mark : marks) {
+        for (const picture::Mark& mark : marks) {
           const std::string name = widget_of_mark(mark);
-          if (name.empty() || (mark.kind == class_picture::MarkKind::kOption && !asks)) continue;
+          if (name.empty() || (mark.kind == picture::MarkKind::kOption && !asks)) continue;
           all[(wall ? "wall." : "") + name] = {
               {origin.x + k * mark.box.x, origin.y + k * mark.box.y},
               {origin.x + k * mark.box.right(), origin.y + k * mark.box.bottom()}};
@@ -49,7 +49,7 @@ void name_class_marks(PanelContext& c, const Surface& s, const class_picture::Ma
 // The overlay reads the mouse itself. These widgets are for Tab, Enter, tooltips and the UI dump.
 void add_button_widgets(PanelContext& c, Surface& s, Overlay& overlay) {
   Acting& acting = c.part<Audience>().acting();
-  for (const class_picture::ButtonFace* button : overlay.buttons()) {
+  for (const picture::ButtonFace* button : overlay.buttons()) {
     const scene::Box& box = button->box;
     if (c.gui.picture) {
       c.gui.widgets.add("wall." + button->name, s.at(box.x, box.y), s.at(box.right(), box.bottom()),
@@ -91,11 +91,11 @@ std::optional<std::size_t> draw_class_controls(PanelContext& c, Surface& s,
   overlay.draw(pen, ground);
   add_button_widgets(c, s, overlay);
   if (screen != Acting::Screen::kLecturerBar) {
-    class_picture::draw_drag(pen, ground.frame, ground.marks, acting.drag());
+    picture::draw_drag(pen, ground.frame, ground.marks, acting.drag());
     name_class_marks(c, s, ground.marks);
     // A node's menu has the rarer faults.
     if (s.touch("stage", ground.frame.box, true, false).right_clicked) {
-      if (const auto* node = mark_at(ground.marks, class_picture::MarkKind::kNode, s.mouse()))
+      if (const auto* node = mark_at(ground.marks, picture::MarkKind::kNode, s.mouse()))
         open_menu_on(c.state, scene::Target::of_node(node->node));
     }
   }

@@ -16,8 +16,8 @@
 namespace ui {
 namespace {
 
-using class_picture::Mark;
-using class_picture::MarkKind;
+using picture::Mark;
+using picture::MarkKind;
 
 void pick_class_option(PanelContext& c, std::size_t place) {
   if (!c.part<Audience>().board().question.open) return;
@@ -37,7 +37,7 @@ Acting::Screen screen_of(const PanelContext& c) {
 
 namespace {
 
-void touch_options_and_nodes(PanelContext& c, Surface& s, const class_picture::Marks& marks) {
+void touch_options_and_nodes(PanelContext& c, Surface& s, const picture::Marks& marks) {
   for (const Mark& mark : marks) {
     if (mark.kind == MarkKind::kOption && c.part<Audience>().board().question.open &&
         s.touch("question.answer:" + std::to_string(mark.number + 1), mark.box).clicked)
@@ -61,15 +61,15 @@ void draw_class_view(PanelContext& c, const scene::Box& box, const scene::Theme&
       !c.part<Audience>().sight().words.above_bar)
     raised.emplace(c.part<Audience>().sight()).words.above_bar = true;
   const presenting::Sight& sight = raised ? *raised : c.part<Audience>().sight();
-  const class_picture::Marks& marks = c.part<Audience>().draw(
+  const picture::Marks& marks = c.part<Audience>().draw(
       c.gui.picture ? Audience::Place::kSecondWindow : Audience::Place::kThisWindow, pen, all,
       sight);
   s.flush();
   // In a light theme, the picture has the colour of the lecturer's screen around it.
   if (c.layout.notes) s.list().rect(all, 0, {.stroke = s.t().divider, .width = 2});
   if (acting.is_on()) {
-    const auto option = draw_class_controls(c, s, theme, screen_of(c),
-                                            {class_picture::slide_frame(all), sight, marks});
+    const auto option =
+        draw_class_controls(c, s, theme, screen_of(c), {picture::slide_frame(all), sight, marks});
     if (option) pick_class_option(c, *option);
     // A button lights up by itself, and the pointer's ring would cover its label.
     if (acting.overlay(screen_of(c)).has_pointer_on_buttons()) {

@@ -94,7 +94,7 @@ void point_for_class(PanelContext& c, Surface& s) {
   }
   if (pointing.seconds <= 0 || hall.frozen || hall.black) return;
   // The mark is a ring, so that it does not hide what the lecturer points at.
-  const float scale = class_picture::slide_frame({0, 0, s.w(), s.h()}).scale;
+  const float scale = picture::slide_frame({0, 0, s.w(), s.h()}).scale;
   const float radius = 44 * scale;
   const scene::Box ring{pointing.at.x * s.w() - radius, pointing.at.y * s.h() - radius, 2 * radius,
                         2 * radius};

@@ -4,7 +4,7 @@
 #include "app/explaining/step/account.h"
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/step/drawings/raft_log.h"
-#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/desk_picture/log_cells.h"
 #include "app/simulation/fact_words/labels.h"
 
 namespace ui::drawing {

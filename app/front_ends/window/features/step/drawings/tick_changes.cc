@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "app/front_ends/window/features/watch/panels/bar.h"
-#include "app/pictures/scene/entry_card.h"
+#include "app/pictures/desk_picture/entry_card.h"
+#include "app/pictures/desk_picture/log_cells.h"
+#include "app/pictures/desk_picture/tape_marks.h"
 #include "app/pictures/scene/fitted_label.h"
-#include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/tape_marks.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/words/lists.h"

@@ -12,7 +12,7 @@
 #include "app/front_ends/window/features/step/pages/step.h"
 #include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
-#include "app/pictures/scene/tape_marks.h"
+#include "app/pictures/desk_picture/tape_marks.h"
 
 namespace ui {
 namespace {

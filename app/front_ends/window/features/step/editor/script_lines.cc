@@ -6,7 +6,7 @@
 #include "app/front_ends/window/features/step/editor/script_pane.h"
 #include "app/front_ends/window/features/step/requests.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
-#include "app/pictures/scene/tape_marks.h"
+#include "app/pictures/desk_picture/tape_marks.h"
 
 namespace ui {
 namespace {

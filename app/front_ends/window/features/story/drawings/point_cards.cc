@@ -155,15 +155,14 @@ class PointCards {
       return;
     }
     const presenting::ClassScene& scene = card.deck->scene();
-    class_picture::Content content = scene.content(card.press);
+    picture::Content content = scene.content(card.press);
     content.warning = {};  // its red frame would look like the frame of the chosen card
     // A card shows one moment, so it keeps no room for the deck's other slides.
-    const class_picture::Needs needs =
-        class_picture::needs_of(content, scene.needs(card.press).form);
+    const picture::Needs needs = picture::needs_of(content, scene.needs(card.press).form);
     const float scale = std::min(box.w / 1140, box.h / 430);
     s_.list().push_clip(box);
-    class_picture::draw(s_.pen(), {box, scale, false, 34},
-                        {.content = content, .needs = needs, .words = {}, .paper = false});
+    picture::draw(s_.pen(), {box, scale, false, 34},
+                  {.content = content, .needs = needs, .words = {}, .paper = false});
     s_.list().pop_clip();
   }
 

@@ -12,8 +12,8 @@ Piece step_picture(PanelContext& c, std::size_t step) {
     const std::size_t press = c.part<Storytelling>().view().press_of(
         step, c.part<Storytelling>().document()->played()->span_of(step).to);
     scene::DisplayList large(s.list().measure());
-    class_picture::draw({large, s.t()}, {{0, 0, box.w / kScale, box.h / kScale}, 1, true, kMargin},
-                        {deck->scene().content(press), deck->scene().needs(press), {}});
+    picture::draw({large, s.t()}, {{0, 0, box.w / kScale, box.h / kScale}, 1, true, kMargin},
+                  {deck->scene().content(press), deck->scene().needs(press), {}});
     copy_scaled(large, {box.x, box.y}, kScale, Texts::kLeftOut, s.list());
     s.list().rect(box, 0, {.stroke = s.t().divider, .width = 1});
   });

@@ -7,17 +7,17 @@ namespace ui::drawing {
 namespace {
 
 // A slide has the wide layout, so a pane that is a little too narrow for it draws smaller.
-class_picture::Frame stage_frame(const scene::Box& box) {
+picture::Frame stage_frame(const scene::Box& box) {
   constexpr float kLeastWidth = 460, kWideLayout = 860;
-  const class_picture::Frame inset = class_picture::inset_frame(box);
+  const picture::Frame inset = picture::inset_frame(box);
   if (!inset.narrow || box.w < kLeastWidth) return inset;
   return {box, box.w / kWideLayout, false, inset.margin};
 }
 
 // Returns what a click on the mark adds to a `focus`, or an empty text.
-std::string focus_item(const class_picture::Mark& mark) {
-  if (mark.kind == class_picture::MarkKind::kNode) return "node " + raft::node_name(mark.node);
-  if (mark.kind != class_picture::MarkKind::kEntries || mark.entries.first != mark.entries.last)
+std::string focus_item(const picture::Mark& mark) {
+  if (mark.kind == picture::MarkKind::kNode) return "node " + raft::node_name(mark.node);
+  if (mark.kind != picture::MarkKind::kEntries || mark.entries.first != mark.entries.last)
     return "";
   return "log " + std::to_string(mark.entries.first);
 }
@@ -32,7 +32,7 @@ void draw_story_stage(PanelContext& c, const scene::Box& box) {
   const presenting::Deck* deck = view.deck();
   if (deck == nullptr) return;
   const std::size_t press = c.part<Storytelling>().press();
-  class_picture::Words shown = presenting::words_of(
+  picture::Words shown = presenting::words_of(
       c.part<Storytelling>().typed.as_typed(press, deck->outline()), deck->outline().names);
   if (s.h() < kLeastForText) {
     shown.text.clear();
@@ -40,16 +40,16 @@ void draw_story_stage(PanelContext& c, const scene::Box& box) {
   }
   if (s.h() < kLeastForTitle) shown.headline.clear();
   const scene::Box all{0, 0, s.w(), s.h()};
-  const class_picture::Marks marks = class_picture::draw(
-      s.pen(), stage_frame(all),
-      {view.content(press), deck->scene().needs(press), shown,
-       s.h() < kLeastForText ? class_picture::Bands{} : class_picture::usual_bands()});
+  const picture::Marks marks =
+      picture::draw(s.pen(), stage_frame(all),
+                    {view.content(press), deck->scene().needs(press), shown,
+                     s.h() < kLeastForText ? picture::Bands{} : picture::usual_bands()});
   const Touch touch = s.touch("stage", all, true, false);
-  for (const class_picture::Mark& mark : marks) {
+  for (const picture::Mark& mark : marks) {
     const std::string item = focus_item(mark);
     if (item.empty()) continue;
     const std::string node = raft::node_name(mark.node);
-    const bool is_node = mark.kind == class_picture::MarkKind::kNode;
+    const bool is_node = mark.kind == picture::MarkKind::kNode;
     c.gui.widgets.add(
         is_node ? "node:" + node : "entry:" + node + ":" + std::to_string(mark.entries.first),
         s.at(mark.box.x, mark.box.y), s.at(mark.box.right(), mark.box.bottom()), true);

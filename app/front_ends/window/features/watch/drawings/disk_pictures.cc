@@ -3,8 +3,8 @@
 
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/drawings/drawings.h"
-#include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/ring.h"
+#include "app/pictures/desk_picture/log_cells.h"
+#include "app/pictures/desk_picture/ring.h"
 #include "app/simulation/fact_words/labels.h"
 
 namespace ui::drawing {

@@ -24,19 +24,19 @@ void draw_step_stage(PanelContext& c, Surface& s, scene::Box box, float margin) 
   Column title(s, {margin, head.y}, std::max(1.0F, head.w - 2 * margin));
   const scene::Style& style = c.layout.small ? title.type().subtitle : title.type().title;
   title.line({piece::text(c.state.headliner.first_line(), style)});
-  class_picture::Content content = presenting::step_content(
+  picture::Content content = presenting::step_content(
       c.stage, shows_one_event(c) ? c.part<StepInWatch>().node() : c.state.selected_node(),
       marked_message(c));
   content.warning = {};  // the stage has its own frame and pills for that
-  const class_picture::Marks marks = presenting::draw_step_picture(s.pen(), box, content);
+  const picture::Marks marks = presenting::draw_step_picture(s.pen(), box, content);
   if (!c.gui.picture) touch_class_marks(c, s, marks);
 }
 
-void touch_class_marks(PanelContext& c, Surface& s, const class_picture::Marks& marks) {
+void touch_class_marks(PanelContext& c, Surface& s, const picture::Marks& marks) {
   UiState& state = c.state;
   const bool acts = !state.shown.hides_run();
-  for (const class_picture::Mark& mark : marks) {
-    if (mark.kind != class_picture::MarkKind::kNode || !acts) continue;
+  for (const picture::Mark& mark : marks) {
+    if (mark.kind != picture::MarkKind::kNode || !acts) continue;
     const scene::Target target = scene::Target::of_node(mark.node);
     const Touch touch = s.touch("node:" + raft::node_name(mark.node), mark.box, true, false);
     // In a puzzle or a game, a node has no buttons.

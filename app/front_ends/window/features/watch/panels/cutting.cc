@@ -1,5 +1,5 @@
 // The user can drag a line across the ring to cut every link that the line crosses.
-#include "app/pictures/scene/cutting.h"
+#include "app/pictures/desk_picture/cutting.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 

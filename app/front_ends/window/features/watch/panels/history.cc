@@ -1,5 +1,5 @@
 // The history view: the clients' operations on a time axis, and charts of the run.
-#include "app/pictures/scene/history.h"
+#include "app/pictures/desk_picture/history.h"
 #include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
@@ -10,8 +10,8 @@
 #include "app/explaining/explain/run_figures.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
-#include "app/pictures/scene/chart.h"
-#include "app/pictures/scene/ring.h"
+#include "app/pictures/desk_picture/chart.h"
+#include "app/pictures/desk_picture/ring.h"
 #include "app/simulation/checks/history.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/session.h"

@@ -1,5 +1,5 @@
 // The sequence view: zoom with the wheel, pan by dragging, click to choose.
-#include "app/pictures/scene/sequence.h"
+#include "app/pictures/desk_picture/sequence.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 
@@ -11,7 +11,7 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/common/panels.h"
-#include "app/pictures/scene/ring.h"
+#include "app/pictures/desk_picture/ring.h"
 #include "app/presenting/sequence_reading.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/labels.h"

@@ -1,6 +1,6 @@
 // Bookmarks and captions on the tape: a click goes there, a drag moves one, and a right-click names
 // or deletes it.
-#include "app/pictures/scene/tape_marks.h"
+#include "app/pictures/desk_picture/tape_marks.h"
 #include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/requests.h"

@@ -8,7 +8,7 @@
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/requests.h"
-#include "app/pictures/scene/tape.h"
+#include "app/pictures/desk_picture/tape.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/session.h"
 

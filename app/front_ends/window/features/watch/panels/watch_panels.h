@@ -9,8 +9,8 @@
 #include "app/front_ends/window/features/watch/pages/pages.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/class_picture/picture.h"
-#include "app/pictures/scene/ring.h"
-#include "app/pictures/scene/tape.h"
+#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/desk_picture/tape.h"
 #include "app/presenting/for_class/step_picture.h"
 
 namespace ui {
@@ -53,6 +53,6 @@ void draw_step_stage(PanelContext& c, Surface& s, scene::Box box, float margin);
 // Returns the message of the open answer, or else that of the step.
 presenting::MarkedMessage marked_message(const PanelContext& c);
 // Takes the clicks on the nodes of a class picture that is drawn on `s`.
-void touch_class_marks(PanelContext& c, Surface& s, const class_picture::Marks& marks);
+void touch_class_marks(PanelContext& c, Surface& s, const picture::Marks& marks);
 
 }  // namespace ui

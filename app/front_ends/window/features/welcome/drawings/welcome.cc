@@ -84,10 +84,9 @@ class WelcomeScreen {
 
   void draw_cluster() const {
     if (cluster_.h <= 0) return;
-    const class_picture::Marks marks =
-        drawing::draw_live_cluster(s_.pen(), cluster_, page_.cluster);
-    for (const class_picture::Mark& mark : marks) {
-      if (mark.kind != class_picture::MarkKind::kNode || mark.node != page_.target) continue;
+    const picture::Marks marks = drawing::draw_live_cluster(s_.pen(), cluster_, page_.cluster);
+    for (const picture::Mark& mark : marks) {
+      if (mark.kind != picture::MarkKind::kNode || mark.node != page_.target) continue;
       const Touch touch = s_.touch("welcome.leader", mark.box);
       if (touch.hovered) {
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);

@@ -1,0 +1,47 @@
+raftarium_library(desk_picture
+  PRECOMPILED app/simulation/cluster/view.h
+  chart.cc
+  client_words.cc
+  cutting.cc
+  departures.cc
+  drift.cc
+  fact_sign.cc
+  history.cc
+  island_layout.cc
+  islands.cc
+  leadership.cc
+  log_cells.cc
+  logs.cc
+  node_glyph.cc
+  ring.cc
+  ring_bare.cc
+  ring_bare_clients.cc
+  ring_cards.cc
+  ring_clients.cc
+  ring_held.cc
+  ring_inbox.cc
+  ring_layout.cc
+  ring_links.cc
+  ring_messages.cc
+  ring_multitude.cc
+  ring_pointed.cc
+  seats.cc
+  sequence.cc
+  sequence_arrows.cc
+  sequence_axis.cc
+  sequence_ground.cc
+  sequence_labels.cc
+  sequence_lines.cc
+  sequence_model.cc
+  sequence_plan.cc
+  sequence_signs.cc
+  sequence_stops.cc
+  simple_columns.cc
+  simple_layout.cc
+  simple_logs.cc
+  simple_stores.cc
+  tape.cc
+  tape_marks.cc
+  tick_shares.cc
+)
+target_link_libraries(desk_picture PUBLIC signs PRIVATE characters)

@@ -1,0 +1,261 @@
+#include "app/pictures/desk_picture/tape_marks.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/simulation/analysis/reach.h"
+#include "app/support/words/server_names.h"
+#include "app/support/words/tr.h"
+
+namespace scene {
+namespace {
+
+constexpr float kSignWidth = 16;
+// A mark that would stand further from its moment is left out. The tape's tooltip still names it.
+constexpr float kMostShift = 3 * kSignWidth;
+
+std::string repair_label(analysis::Repair repair) {
+  using words::tr;
+  if (repair == analysis::Repair::kRestoredAll) return tr("healed");
+  if (repair == analysis::Repair::kRestoredSome) return tr("partly healed");
+  return repair == analysis::Repair::kReleased ? tr("messages released") : tr("nothing to heal");
+}
+
+std::string mark_words(const TapeEvent& event) {
+  using words::tr;
+  const std::string node = words::short_name(event.node);
+  switch (event.mark) {
+    case TapeMark::kCrash:
+      return tr("{1} crashes", node);
+    case TapeMark::kRestart:
+      return tr("{1} restarts", node);
+    case TapeMark::kPause:
+      return tr("{1} pauses", node);
+    case TapeMark::kResume:
+      return tr("{1} resumes", node);
+    case TapeMark::kHalt:
+      return tr("{1} halts", node);
+    case TapeMark::kCut:
+      if (event.peer != raft::kNoNode)
+        return tr(event.one_way ? "{1} → {2} is cut" : "{1} – {2} is cut", node,
+                  words::short_name(event.peer));
+      return event.node == raft::kNoNode ? tr("links cut") : tr("{1} is cut off", node);
+    case TapeMark::kHeal:
+      return repair_label(event.repair);
+    case TapeMark::kCompaction:
+      return tr("{1} compacts", node);
+    case TapeMark::kSnapshotSent:
+      return tr("snapshot for {1}", node);
+    case TapeMark::kSnapshotInstalled:
+      return tr("{1} installs", node);
+    case TapeMark::kRetry:
+      return tr("{1} tries again", event.text);
+    case TapeMark::kWrite:
+      return event.put ? tr("write {1}", event.text) : event.text;
+    case TapeMark::kBookmark:
+    case TapeMark::kViolation:
+    case TapeMark::kStop:
+    case TapeMark::kFailure:
+    case TapeMark::kCaption:
+      break;
+  }
+  return event.text;
+}
+
+// Returns how many nodes the mark stands for. Four or more that crash or restart at one instant
+// share the first one's mark, because not all of their signs would find room.
+std::size_t nodes_in_mark(const TapeInput& input, const TapeEvent* first) {
+  if (first->mark != TapeMark::kCrash && first->mark != TapeMark::kRestart) return 1;
+  const TapeEvent* const end = input.events.data() + input.events.size();
+  std::size_t count = 1;
+  while (first + count != end && first[count].at == first->at && first[count].mark == first->mark &&
+         first[count].node != first->node)
+    ++count;
+  return count < 4 ? 1 : count;
+}
+
+std::string shared_mark_words(const TapeInput& input, const TapeEvent* first) {
+  const std::size_t nodes = nodes_in_mark(input, first);
+  if (nodes == 1 && first->line != 0)
+    return words::tr("line {1}: {2}", first->line, mark_words(*first));
+  if (nodes == 1) return mark_words(*first);
+  return words::tr(first->mark == TapeMark::kCrash ? "{1} nodes crash" : "{1} nodes restart",
+                   nodes);
+}
+
+// The stretches of the row of marks that signs and words have taken, each from left to right.
+using TakenStretches = std::vector<std::pair<float, float>>;
+
+// Each mark's words stand at its right if they fit there, or else at its left.
+TakenStretches draw_mark_words(const Pen& pen, const TapeInput& input,
+                               const std::vector<PlacedMark>& marks, const TapeScale& scale,
+                               float baseline) {
+  constexpr float kBeside = kSignWidth / 2 + 3, kApart = 6, kLeastRoom = 30, kWidest = 200;
+  TakenStretches stretches;
+  float taken = scale.x0 - kBeside;
+  for (std::size_t i = 0; i < marks.size(); ++i) {
+    const float x = marks[i].x;
+    const bool fails = marks[i].event->mark == TapeMark::kFailure;
+    const Style style{
+        .size = 13, .color = fails ? pen.t.danger : pen.t.ink2, .weight = fails ? 600 : 400};
+    const float end = i + 1 < marks.size() ? marks[i + 1].x - kBeside - kApart : scale.x1;
+    const float right = end - x - kBeside, left = x - kBeside - taken;
+    taken = x + kBeside + kApart;
+    stretches.emplace_back(x - kSignWidth / 2, x + kSignWidth / 2);
+    if (std::max(left, right) < kLeastRoom) continue;
+    const std::string text =
+        shortened(pen.list.measure(), shared_mark_words(input, marks[i].event), kWidest, style);
+    const float wide = pen.list.width(text, style);
+    if (wide <= right) {
+      taken = pen.list.text(x + kBeside, baseline, text, style) + kApart;
+      stretches.back().second = taken;
+    } else if (wide <= left) {
+      pen.list.text(x - kBeside - wide, baseline, text, style);
+      stretches.back().first = x - kBeside - wide - kApart;
+    }
+  }
+  return stretches;
+}
+
+struct CloseWrites {
+  const TapeEvent* last = nullptr;
+  std::size_t count = 0;
+};
+
+// Groups the writes whose signs would touch. The newest group is first.
+std::vector<CloseWrites> newest_writes(const TapeInput& input, const TapeScale& scale) {
+  constexpr std::size_t kMostGroups = 12;
+  std::vector<CloseWrites> groups;
+  for (auto event = input.events.rbegin(); event != input.events.rend(); ++event) {
+    if (event->mark != TapeMark::kWrite || event->at < scale.start) continue;
+    if (groups.empty() ||
+        scale.x_of(groups.back().last->at) - scale.x_of(event->at) >= kSignWidth) {
+      if (groups.size() == kMostGroups) break;
+      groups.push_back({&*event});
+    }
+    ++groups.back().count;
+  }
+  return groups;
+}
+
+// The newest writes get the room that the other marks have left. Close ones share a mark.
+void draw_write_marks(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
+                      const TakenStretches& faults) {
+  constexpr float kBeside = 11, kHalf = 6, kApart = 8;
+  TakenStretches taken = faults;
+  const Style style{.size = 13, .color = pen.t.ink2};
+  const auto take = [&](float from, float to) {
+    if (from < scale.x0 - kBeside || to > scale.x1 + kBeside) return false;
+    for (const auto& [left, right] : taken) {
+      if (left < to && from < right) return false;
+    }
+    taken.emplace_back(from, to);
+    return true;
+  };
+  for (const CloseWrites& writes : newest_writes(input, scale)) {
+    const std::string text =
+        writes.count == 1 ? mark_words(*writes.last) : words::tr("{1} writes", writes.count);
+    const float moment = scale.x_of(writes.last->at), wide = kBeside + pen.list.width(text, style);
+    // If a fault's words are in its place, the mark follows them, with a line to its moment.
+    float x = moment;
+    for (const auto& [from, to] : faults) {
+      if (from < moment && moment - kHalf < to) x = to + kHalf + kApart;
+    }
+    const bool right = take(x - kHalf, x + wide + kApart);
+    if (!right && !take(x - wide - kApart, x + kHalf)) continue;
+    if (x > moment)
+      pen.list.path({{moment, y + 12}, {moment, y + 9}, {x, y + 9}, {x, y}}, false,
+                    {.stroke = pen.t.ink3, .width = 1});
+    draw_tape_sign(pen, x, y, TapeMark::kWrite);
+    pen.list.text(right ? x + kBeside : x - wide, y + 4.5F, text, style);
+  }
+}
+
+}  // namespace
+
+std::vector<PlacedMark> place_marks(const TapeInput& input, const TapeScale& scale) {
+  std::vector<const TapeEvent*> events;
+  for (const auto* kind : {&input.events, &input.stops, &input.captions}) {
+    const auto merged = static_cast<std::ptrdiff_t>(events.size());
+    for (std::size_t i = 0; i < kind->size(); i += nodes_in_mark(input, &(*kind)[i])) {
+      if ((*kind)[i].mark != TapeMark::kWrite) events.push_back(&(*kind)[i]);
+    }
+    std::inplace_merge(events.begin(), events.begin() + merged, events.end(),
+                       [](const TapeEvent* a, const TapeEvent* b) { return a->at < b->at; });
+  }
+  std::vector<PlacedMark> placed;
+  for (const TapeEvent* event : events) {
+    const float moment = scale.x_of(event->at);
+    const float x = placed.empty() ? moment : std::max(moment, placed.back().x + kSignWidth);
+    const bool is_alarm = event->mark == TapeMark::kViolation || event->mark == TapeMark::kFailure;
+    if (x - moment <= kMostShift && x <= scale.x1) {
+      placed.push_back({event, moment, x});
+    } else if (is_alarm && !placed.empty() && moment <= scale.x1) {
+      placed.back() = {event, moment, placed.back().x};  // it is never crowded out
+    }
+  }
+  return placed;
+}
+
+void draw_tape_sign(const Pen& pen, float x, float y, TapeMark mark) {
+  DisplayList& list = pen.list;
+  switch (mark) {
+    case TapeMark::kCrash:
+    case TapeMark::kFailure:
+      return draw_icon(pen, Icon::kCross, x, y, pen.t.danger, 0.9F);
+    case TapeMark::kHalt:
+      return list.rect({x - 5, y - 5, 10, 10}, 2, {.fill = pen.t.danger});
+    case TapeMark::kStop:
+      return list.rect({x - 4.5F, y - 4.5F, 9, 9}, 1.5F, {.fill = pen.t.ink});
+    case TapeMark::kRestart:
+      return draw_icon(pen, Icon::kRestart, x, y, pen.t.ink);
+    case TapeMark::kPause:
+      return draw_icon(pen, Icon::kPause, x, y, pen.t.ink, 0.7F);
+    case TapeMark::kResume:
+      return draw_icon(pen, Icon::kPlay, x, y, pen.t.ink, 0.65F);
+    case TapeMark::kHeal:
+      return draw_icon(pen, Icon::kHeal, x, y, pen.t.ink);
+    case TapeMark::kRetry:
+      list.arc(x, y, 4.5F, 60, 350, pen.rounded(pen.t.ink, 1.6F));
+      return list.path({{x - 1.5F, y - 7.5F}, {x + 3, y - 4.5F}, {x - 1.5F, y - 1.5F}}, true,
+                       {.fill = pen.t.ink});
+    case TapeMark::kViolation:
+      return list.path({{x, y - 7}, {x + 7, y + 5}, {x - 7, y + 5}}, true, {.fill = pen.t.danger});
+    case TapeMark::kCut:
+      for (const float side : {-2.6F, 2.6F})
+        list.line({x + side + 1.6F, y - 5}, {x + side - 1.6F, y + 5},
+                  {.stroke = pen.t.danger, .width = 2.2F, .round = true});
+      return;
+    case TapeMark::kCompaction:
+    case TapeMark::kSnapshotSent:
+    case TapeMark::kSnapshotInstalled:
+      for (const float down : {-4.0F, 0.0F, 4.0F})
+        list.line({x - 5.5F, y + down}, {x + 5.5F, y + down}, {.stroke = pen.t.ink, .width = 2});
+      return;
+    case TapeMark::kBookmark:
+      // Draw a ribbon with a notch in two halves, because filled paths must be convex.
+      for (const float side : {-4.5F, 4.5F})
+        list.path({{x, y - 6.5F}, {x + side, y - 6.5F}, {x + side, y + 6.5F}, {x, y + 2.5F}}, true,
+                  {.fill = pen.t.ink});
+      return;
+    case TapeMark::kCaption:
+      list.rect({x - 6, y - 6, 12, 9}, 2, {.fill = pen.t.ink});
+      return list.path({{x - 3, y + 2}, {x + 2, y + 2}, {x - 3, y + 7}}, true, {.fill = pen.t.ink});
+    case TapeMark::kWrite:
+      return list.rect({x - 4.5F, y - 4.5F, 9, 9}, 2.5F, {.fill = pen.t.ink});
+  }
+}
+
+void draw_tape_marks(const Pen& pen, const TapeInput& input, const TapeScale& scale, float band) {
+  const float y = band - (input.form == TapeForm::kFull ? 14.0F : 12.0F);
+  const std::vector<PlacedMark> marks = place_marks(input, scale);
+  for (const PlacedMark& mark : marks) {
+    pen.list.line({mark.x, y + 8}, {mark.moment, band}, {.stroke = pen.t.ink3, .width = 1});
+    draw_tape_sign(pen, mark.x, y, mark.event->mark);
+  }
+  const TakenStretches taken = draw_mark_words(pen, input, marks, scale, y + 4.5F);
+  // Step's stops have nearly the same sign.
+  if (input.stops.empty()) draw_write_marks(pen, input, scale, y, taken);
+}
+
+}  // namespace scene

@@ -1,0 +1,16 @@
+raftarium_library(signs
+  PRECOMPILED app/simulation/cluster/view.h
+  brush.cc
+  columns.cc
+  content.cc
+  entry_signs.cc
+  glide.cc
+  kept_entries.cc
+  mark.cc
+  needs.cc
+  node_sign.cc
+  palette.cc
+  side_signs.cc
+  tokens.cc
+)
+target_link_libraries(signs PUBLIC scene PRIVATE characters)

@@ -1,0 +1,140 @@
+#include "app/pictures/signs/brush.h"
+
+#include <algorithm>
+
+#include "app/support/characters/printable.h"
+
+namespace picture {
+namespace {
+
+// Half the height of a capital letter, as a part of the font's size.
+constexpr float kHalfCapital = 0.362F;
+
+scene::Style style_of(const Type& type, float scale) {
+  scene::Style style{.size = type.size * scale, .color = type.color, .anchor = type.anchor};
+  style.italic = type.italic;
+  if (type.font == Font::kStrong) style.weight = 600;
+  if (type.font == Font::kPlainCode) style.face = scene::Face::kMono;
+  if (type.font == Font::kCode) {
+    style.face = scene::Face::kMono;
+    style.weight = 700;
+  }
+  return style;
+}
+
+}  // namespace
+
+float Ruler::width(std::string_view text, float size, Font font) const {
+  const scene::Style style = style_of({.size = size, .font = font}, scale_);
+  if (characters::is_plain(text)) return measure_->width_in(text, style) / scale_;
+  return measure_->width_in(characters::printable(text), style) / scale_;
+}
+
+Brush::Brush(scene::DisplayList& list, const Palette& palette, Marks& marks, Point origin,
+             float scale)
+    : Ruler(list.measure(), scale),
+      list_(list),
+      palette_(palette),
+      marks_(marks),
+      origin_(origin) {}
+
+Brush Brush::shrunk(Point corner, float factor) const {
+  return {list_, palette_, marks_, placed(corner), scale() * factor};
+}
+
+Point Brush::placed(Point point) const {
+  return {origin_.x + point.x * scale(), origin_.y + point.y * scale()};
+}
+
+Box Brush::placed(const Box& box) const {
+  const Point corner = placed(Point{box.x, box.y});
+  return {corner.x, corner.y, box.w * scale(), box.h * scale()};
+}
+
+scene::Style Brush::style(const Type& type) const { return style_of(type, scale()); }
+
+scene::Paint Brush::paint(Color fill, const Edge& edge) const {
+  if (edge.width == 0) return {.fill = fill};
+  return {fill, edge.color, edge.width * scale(), edge.dash * scale(), edge.gap * scale(), true};
+}
+
+void Brush::box(Box box, float radius, Color fill, Edge edge) const {
+  const Box inner = box.inset(std::min({edge.width, box.w, box.h}) / 2);
+  list_.rect(placed(inner), std::min({radius, inner.w / 2, inner.h / 2}) * scale(),
+             paint(fill, edge));
+}
+
+void Brush::disc(Point centre, float r, Color fill, Edge edge) const {
+  const Point at = placed(centre);
+  list_.circle(at.x, at.y, (r - edge.width / 2) * scale(), paint(fill, edge));
+}
+
+void Brush::arc(Point centre, float r, float share, Edge edge) const {
+  const Point at = placed(centre);
+  list_.arc(at.x, at.y, r * scale(), 0, 360 * share, paint({}, edge));
+}
+
+void Brush::path(std::span<const Point> points, bool closed, Color fill, const Edge& edge) const {
+  std::vector<Point> scaled(points.begin(), points.end());
+  for (Point& point : scaled) point = placed(point);
+  list_.path(scaled, closed, paint(fill, edge));
+}
+
+void Brush::line(std::span<const Point> points, Edge edge) const {
+  if (points.size() > 1) path(points, false, {}, edge);
+}
+
+void Brush::shape(std::span<const Point> points, Color fill, Edge edge) const {
+  path(points, true, fill, edge);
+}
+
+void Brush::text(Point at, std::string_view text, const Type& type) const {
+  if (text.empty()) return;
+  const Point base = placed(Point{at.x, at.y + kHalfCapital * type.size});
+  list_.text(base.x, base.y, text, style_of(type, scale()));
+}
+
+Box Brush::box_of(Point at, std::string_view text, const Type& type) const {
+  Box box = box_around(at, width(text, type), type.size);
+  if (type.anchor == Anchor::kStart) box.x = at.x;
+  if (type.anchor == Anchor::kEnd) box.x = at.x - box.w;
+  return box;
+}
+
+void Brush::take(Mark mark) const {
+  mark.box = placed(mark.box);
+  marks_.push_back(mark);
+}
+
+bool Brush::is_free(Box box, bool round) const {
+  const Mark wanted{.box = placed(box), .round = round};
+  const Box& own = wanted.box;
+  return std::none_of(marks_.begin(), marks_.end(), [&](const Mark& taken) {
+    // Most marks are far away, and this test is much cheaper than overlap().
+    const bool touches = taken.box.y < own.bottom() && own.y < taken.box.bottom() &&
+                         taken.box.x < own.right() && own.x < taken.box.right();
+    return touches && !taken.is_area() && overlap(wanted, taken);
+  });
+}
+
+void Brush::label(Point at, std::string_view words, const Type& type) const {
+  text(at, words, type);
+  take({.box = box_of(at, words, type)});
+}
+
+bool Brush::try_label(Point at, std::string_view words, const Type& type, const Box& room) const {
+  const Box box = box_of(at, words, type);
+  if (words.empty() || !is_inside(box, room) || !is_free(box.inset(-2))) return false;
+  text(at, words, type);
+  take({.box = box});
+  return true;
+}
+
+bool is_inside(const Box& box, const Box& room) {
+  constexpr float kRounding = 0.05F;
+  const Box outer = room.inset(-kRounding);
+  return box.x >= outer.x && box.y >= outer.y && box.right() <= outer.right() &&
+         box.bottom() <= outer.bottom();
+}
+
+}  // namespace picture

@@ -1,0 +1,88 @@
+// Fits the logs of one moment into a width. Nothing scrolls: the entries that matter most get a
+// column, and each stretch between them becomes one fold.
+#pragma once
+
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "app/pictures/signs/brush.h"
+#include "app/pictures/signs/needs.h"
+
+namespace picture {
+
+struct Column {
+  std::uint64_t first = 0, last = 0;
+  bool wide = false;  // it shows commands
+  float x = 0, w = 0;
+  bool opening = false;  // it is still gliding to its width, and has no room for text
+
+  bool is_fold() const { return first < last; }
+  // "7" or "25–30"
+  std::string heading() const;
+};
+
+struct Columns {
+  std::vector<Column> all;
+  float gap = 0;
+
+  float width() const { return all.empty() ? 0 : all.back().x + all.back().w; }
+  // Returns where the entries begin and end. In a fold, each has its true part of the width.
+  // REQUIRES: a column has `first`, and one has `last`.
+  std::pair<float, float> span(std::uint64_t first, std::uint64_t last) const;
+};
+
+class ColumnChoice {
+ public:
+  struct Look {
+    float text_size = 28;  // of the commands
+    bool compact = false;  // a cell is never wider than its text needs, so it keeps its width
+  };
+  // The ruler and the content must outlive it.
+  ColumnChoice(const Ruler& ruler, const Content& content, Look look);
+
+  // Each of these returns the least room that shows some entries with their commands.
+  float width_with(const std::vector<std::uint64_t>& entries) const;
+  float spoken_width() const { return width_with(spoken_); }
+  float whole_width() const;
+
+  // The first column begins at 0.
+  Columns fit(float room) const;
+
+ private:
+  struct Spacing;
+  // What the cells at an index need for their texts. A width is 0 if no cell has such a text.
+  struct Texts {
+    std::uint64_t index = 0;
+    float command = 0, term = 0;
+  };
+  using Plan = std::vector<Column>;
+
+  Texts texts_at(std::uint64_t index) const;
+  Column sized(Column column, const Spacing& spacing) const;
+  Plan all_folded(const Spacing& spacing) const;
+  Plan all_single(const Spacing& spacing) const;
+  // Takes `part` out of its fold, unless the columns would then be wider than the room.
+  bool unfold(Plan& plan, const Column& part, const Spacing& spacing, float room) const;
+  bool add_needed(Plan& plan, const Spacing& spacing, float room) const;
+  void add_others(Plan& plan, const Spacing& spacing, float room) const;
+  void widen_mixed_folds(Plan& plan, float spare) const;
+
+  const Ruler& ruler_;
+  const Content& content_;
+  Look look_;
+  std::uint64_t last_;
+  std::vector<std::uint64_t> spoken_;
+  // All logs have compacted the entries up to the first index, and some up to the second.
+  std::uint64_t gone_ = 0, compacted_ = 0;
+  std::uint64_t shortest_snapshot_ = 0;
+  bool only_terms_ = false;
+  float digit_ = 0, narrow_ = 0, term_ = 0, snapshot_ = 0;
+  mutable std::vector<Texts> measured_;
+};
+
+// Returns the width that the longest logs of a scene would like to have. Logs that show only terms
+// adapt to the room.
+float wanted_logs_width(const Ruler& ruler, const Needs& needs, float room);
+
+}  // namespace picture

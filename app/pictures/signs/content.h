@@ -1,0 +1,252 @@
+// What the class picture shows of one moment. It is plain data without pointers into a run, so it
+// can be kept, compared, drawn at any size, and read aloud. What is not known is not in it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/simulation/cluster/compiled_once.h"
+#include "app/support/characters/table_cells.h"
+#include "app/support/words/phrase.h"
+#include "raft/types.h"
+
+namespace picture {
+
+using raft::NodeId;
+using raft::Term;
+
+enum class Role : std::uint8_t { kFollower, kPreCandidate, kCandidate, kLeader };
+enum class Health : std::uint8_t { kUp, kDown, kPaused, kHalted };
+
+enum class EntryState : std::uint8_t {
+  kCommitted,  // as far as its node knows
+  kStored,
+  kUnsynced,
+  kDoomed,  // another entry is committed at its index
+  kUntold,  // it is in the log, and nothing more may be said
+};
+
+// Neighbouring entries that look alike. Term 0 means that their term is not known.
+struct Stretch {
+  std::uint64_t first = 0, last = 0;
+  Term term{};
+  EntryState state = EntryState::kStored;
+  bool operator==(const Stretch&) const = default;
+};
+
+struct Log {
+  std::uint64_t compacted = 0;  // a snapshot stands for the entries up to here
+  Term snapshot_term{};
+  std::string snapshot_values{};  // such as "x=1 y=2"; empty: not shown
+  std::uint64_t last = 0;
+  std::vector<Stretch> stretches{};
+  // By index. An entry without a command has "". A command that is left out has no key.
+  std::map<std::uint64_t, std::string> commands{};
+  bool operator==(const Log&) const = default;
+
+  // Returns null if the log has no such entry, or only in its snapshot.
+  const Stretch* stretch_at(std::uint64_t index) const;
+};
+
+// A few words beside a node's log, or beside the node on the ring.
+struct Note {
+  words::Phrase text{};
+  bool danger = false;
+  // If this is not 0, a lost entry of this term and with this command follows the words.
+  Term lost_term{};
+  std::string lost_command{};
+  bool operator==(const Note&) const = default;
+};
+
+struct Node {
+  NodeId id{};
+  std::string name{};
+  Role role = Role::kFollower;
+  Health health = Health::kUp;
+  std::optional<Term> term{};
+  bool learner = false;
+  words::Phrase word{};  // such as "learner" or "paused"
+  NodeId follows{};
+  float timer = 0;  // the part of its election timeout that has passed; 0: not shown
+  std::optional<Log> log{};
+  std::optional<std::uint64_t> commit{}, applied{};
+  std::string value{};  // from its store, such as "x=1"; empty: not shown
+  Note note{};
+  std::vector<std::string> store{};  // its values of the keys that were written last
+  std::size_t further_keys = 0;      // how many other keys its store holds
+  bool operator==(const Node&) const = default;
+
+  bool steps_forward() const { return role != Role::kFollower; }
+};
+
+enum class MessageKind : std::uint8_t {
+  kDot,  // nothing worth a word
+  kVoteRequest,
+  kPreVoteRequest,
+  kTakeOver,
+  kHeartbeat,
+  kCommit,  // an append that only says that the entries up to `last` are committed
+  kYes,
+  kNo,
+  kUntold,  // an answer that is hidden
+  kEntries,
+  kHas,  // the sender has the entries up to `last`
+  kSnapshot,
+};
+
+enum class Passage : std::uint8_t { kOnItsWay, kHeld, kLost, kArrived };
+
+struct Message {
+  std::uint64_t id = 0;
+  NodeId from{}, to{};
+  MessageKind kind = MessageKind::kDot;
+  Term term{};
+  std::uint64_t first = 0, last = 0;  // of its entries or its snapshot
+  Term last_term{};
+  std::string command{};  // of its only entry; may be left out
+  Passage passage = Passage::kOnItsWay;
+  float share = 0.5F;      // how much of its way it has done
+  bool streak = false;     // it is too fast to see, and only colours its line
+  words::Phrase reason{};  // of a refusal that has arrived
+  bool operator==(const Message&) const = default;
+};
+
+// Nodes that can reach each other.
+struct Island {
+  std::vector<NodeId> nodes{};
+  std::size_t running = 0, voters = 0;  // `voters` is 0 if one number cannot tell
+  std::optional<bool> majority{};
+  bool operator==(const Island&) const = default;
+};
+
+// "3 of 5": the votes of a candidate, or the disks that hold an entry.
+struct Count {
+  words::Phrase what{};
+  std::size_t have = 0, of = 0;
+  bool shows_majority = true;
+  // Its subject: a node and its term, or an entry. The voters may be those that a change replaces.
+  NodeId candidate{};
+  std::uint64_t index = 0;
+  Term term{};
+  bool outgoing = false;
+  bool spoken_of = false;  // it is drawn, even if the stage must give way for it
+  bool operator==(const Count&) const = default;
+};
+
+// With kAnswerLost, the client still waits, and does not know of the loss.
+enum class Hearing : std::uint8_t { kWaits, kDone, kReads, kRefused, kGivesUp, kAnswerLost };
+
+struct Client {
+  std::uint64_t request = 0;
+  std::string command{};  // for kReads, what it has read
+  Hearing hearing = Hearing::kWaits;
+  NodeId asks{};
+  bool spoken_of = false;  // it keeps its place, even if the logs must give way for it
+  bool operator==(const Client&) const = default;
+};
+
+// The yellow patch under the cells that the words speak of.
+struct Highlight {
+  std::uint64_t first = 0, last = 0;
+  NodeId row{};  // 0: all rows
+  bool operator==(const Highlight&) const = default;
+};
+
+// Holds an Exhibit (class_picture/exhibit.h), or none. Copies share it, and two are compared by
+// their values.
+struct Exhibit;
+class SharedExhibit {
+ public:
+  SharedExhibit() = default;
+  explicit SharedExhibit(Exhibit exhibit);
+  explicit operator bool() const { return exhibit_ != nullptr; }
+  const Exhibit* operator->() const { return exhibit_.get(); }
+  bool operator==(const SharedExhibit& other) const;
+
+ private:
+  std::shared_ptr<const Exhibit> exhibit_;
+  // Only the class picture knows what an Exhibit holds, so its constructor brings the comparison.
+  bool (*equal_)(const Exhibit&, const Exhibit&) = nullptr;
+};
+
+struct Content {
+  RAFTARIUM_COMPILED_ONCE(Content);
+
+  std::vector<Node> nodes{};
+  std::vector<Message> messages{};
+  std::vector<Island> islands{};                  // a whole network is one island
+  std::vector<std::pair<NodeId, NodeId>> cuts{};  // from and to, within an island
+  std::vector<Count> counts{};
+  std::vector<Client> clients{};
+  std::vector<Highlight> highlights{};
+  std::vector<NodeId> highlighted_nodes{};
+  // The entries that the words name. Like highlighted ones, they keep their commands.
+  std::vector<std::uint64_t> named{};
+  // The islands that a drag would make. They lie under the rows, which keep their places.
+  std::vector<Island> planned{};
+  bool commands = true;     // false: the logs are not meant to show their commands
+  bool stores = false;      // shows each node's store beside its numbers
+  bool numbers = false;     // shows each node's commit and applied index
+  words::Phrase warning{};  // a mistake or a violation, which gives a red frame
+  SharedExhibit exhibit{};  // the stage shows it in place of the cluster
+  bool operator==(const Content&) const;
+
+  const Node* node(NodeId id) const;  // null if there is none
+  // Returns the number of islands for an unknown node.
+  std::size_t island_of(NodeId id) const;
+  // True if this direction is cut, within an island or between two.
+  bool is_cut(NodeId from, NodeId to) const;
+};
+
+// A paragraph is a row of these, and so is a table; see characters::table_rows().
+struct Run {
+  std::string text{};
+  bool strong = false;
+  bool italic = false, code = false;
+  std::string link{};  // a web address; empty: it is no link
+  characters::CellStart cell{};
+  bool operator==(const Run&) const = default;
+};
+using Paragraph = std::vector<Run>;
+
+struct Option {
+  std::string text{};
+  bool right = false;  // set it only with the answer
+  // Its part of the class's votes, from 0 to 1, and that in the vote before.
+  std::optional<float> share{}, earlier_share{};
+  bool operator==(const Option&) const = default;
+};
+
+struct Clock {
+  std::uint64_t tick = 0;
+  bool runs = false;
+  bool operator==(const Clock&) const = default;
+};
+
+// What stands above and below the stage. Each part may be empty.
+struct Words {
+  std::string headline{};
+  bool alarmed = false;  // the headline is red
+  std::vector<Paragraph> text{};
+  std::vector<Option> options{};
+  bool tallied = false;  // the options keep room for their shares
+  std::string corner{};  // a short line at the top edge, such as a room's code
+  std::optional<float> progress{};
+  // Free play shows its tick beside the headline. The newest client then stands there, too, and the
+  // lower edge stays empty for the bar.
+  std::optional<Clock> clock{};
+  bool above_bar = false;  // the picture leaves bar_box() empty, also without a clock
+  // The headline and the options once more, as far as they have styles.
+  std::vector<Paragraph> styled{};
+  bool operator==(const Words&) const = default;
+
+  // Returns the headline or an option with its styles.
+  Paragraph with_styles(const std::string& plain) const;
+};
+
+}  // namespace picture

@@ -1,0 +1,197 @@
+// Draws a node, and the small signs that other files share.
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <numbers>
+
+#include "app/pictures/scene/parts.h"
+#include "app/pictures/signs/signs.h"
+#include "app/support/words/tr.h"
+
+namespace picture {
+namespace {
+
+constexpr float kBadge = 16, kRingGap = 11, kTimerGap = 9;
+// The crown's height, as a part of its width.
+constexpr float kCrownHeight = 0.62F;
+
+Point offset(Point from, float scale, float x, float y) {
+  return {from.x + scale * x, from.y + scale * y};
+}
+
+// `foot` is the middle of its lower edge.
+void draw_crown(const Brush& brush, Point foot, float w, NodeId node) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kCrown);
+  const Palette& c = brush.colours();
+  const Point left = offset(foot, w, -0.4F, 0), right = offset(foot, w, 0.4F, 0);
+  const std::array outline = {left,
+                              offset(foot, w, -0.5F, -0.5F),
+                              offset(foot, w, -0.22F, -0.28F),
+                              offset(foot, w, 0, -kCrownHeight),
+                              offset(foot, w, 0.22F, -0.28F),
+                              offset(foot, w, 0.5F, -0.5F),
+                              right};
+  // Only convex shapes can be filled, so each point is one.
+  brush.shape(std::array{left, outline[1], outline[2], foot}, c.crown);
+  brush.shape(std::array{left, outline[2], outline[3], outline[4], right}, c.crown);
+  brush.shape(std::array{foot, outline[4], outline[5], right}, c.crown);
+  brush.shape(outline, {}, {c.crown_edge, w / 20});
+  const float h = kCrownHeight * w;
+  brush.take({MarkKind::kCrown, {foot.x - w / 2, foot.y - h, w, h}, false, node});
+}
+
+bool is_stopped(const Node& node) {
+  return node.health == Health::kDown || node.health == Health::kHalted;
+}
+
+std::string term_figure(const Node& node) {
+  return node.term ? std::to_string(node.term->value) : "?";
+}
+
+void draw_badge(const Brush& brush, const Node& node, const NodeLook& look) {
+  const Palette& c = brush.colours();
+  const bool of_term = node.health == Health::kUp;
+  const float w =
+      std::max(2 * kBadge, of_term ? brush.width(term_figure(node), kSmallestText) + 10 : 0);
+  // A wide badge would reach the log.
+  const bool left = look.badge_left || w > 2 * kBadge;
+  const Point at = left ? Point{look.at.x - look.r - 2 - w / 2, look.at.y}
+                        : Point{look.at.x + std::max(30.0F, 0.8F * look.r),
+                                look.at.y - std::max(24.0F, 0.7F * look.r)};
+  const Box box = box_around(at, w, 2 * kBadge);
+  Color fill = is_stopped(node) ? c.danger : c.ink;
+  if (of_term) fill = c.of(node.term.value_or(Term{})).edge;
+  if (!left) brush.box(box.inset(-3), kBadge + 3, c.paper);
+  brush.box(box, kBadge, fill);
+  brush.take({MarkKind::kBadge, box, !left, node.id});
+  if (of_term)
+    return brush.text(at, term_figure(node), {.color = c.on_ink, .anchor = Anchor::kMiddle});
+  for (const float side : {-1.0F, 1.0F}) {
+    if (is_stopped(node)) {
+      brush.line({offset(at, 6, -1, side), offset(at, 6, 1, -side)}, {c.on_ink, 3.5F});
+    } else {
+      brush.line({offset(at, 1, 4.5F * side, -6), offset(at, 1, 4.5F * side, 6)}, {c.on_ink, 4});
+    }
+  }
+}
+
+void draw_name(const Brush& brush, const Node& node, const NodeLook& look, Point at, float r,
+               Color ink) {
+  Type name{std::max(kSmallestText, 0.84F * r), ink, Font::kStrong, Anchor::kMiddle};
+  if (!look.second_line.empty()) {
+    name.size = 0.68F * r;
+    brush.text({at.x, at.y + 0.38F * r}, look.second_line,
+               {kSmallestText, ink, look.second_font, Anchor::kMiddle});
+    at.y -= 0.22F * r;
+  }
+  const float room = 1.7F * r, wide = brush.width(node.name, name);
+  if (wide > room) name.size = std::max(kSmallestText, std::floor(name.size * room / wide));
+  brush.text(at, node.name, name);
+}
+
+}  // namespace
+
+void draw_cross(const Brush& brush, Point centre) {
+  for (const float side : {-9.0F, 9.0F})
+    brush.line({{centre.x - 9, centre.y + side}, {centre.x + 9, centre.y - side}},
+               {brush.colours().danger, 5});
+}
+
+void draw_tick(const Brush& brush, Point centre, float r, Color color) {
+  brush.line({offset(centre, r, -0.8F, 0.05F), offset(centre, r, -0.25F, 0.6F),
+              offset(centre, r, 0.8F, -0.6F)},
+             {color, 0.42F * r});
+}
+
+void draw_zigzag(const Brush& brush, Point from, Point to, float step) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kCut);
+  const float length = std::hypot(to.x - from.x, to.y - from.y);
+  const int steps = std::max(2, static_cast<int>(length / step));
+  float swing = 3.5F / length;
+  std::vector<Point> points;
+  for (int i = 0; i <= steps; ++i, swing = -swing) {
+    const Point on = between(from, to, real(i) / real(steps));
+    points.push_back(offset(on, swing, to.y - from.y, from.x - to.x));
+  }
+  brush.line(points, {brush.colours().danger, 2.8F});
+}
+
+std::string cut_words(const Content& content, NodeId one, NodeId other) {
+  const bool both = content.is_cut(one, other) && content.is_cut(other, one);
+  if (both ? other < one : !content.is_cut(one, other)) std::swap(one, other);
+  const std::string &from = content.node(one)->name, &to = content.node(other)->name;
+  return both ? words::tr("{1}–{2} cut", from, to) : words::tr("{1}→{2} cut", from, to);
+}
+
+std::vector<std::pair<NodeId, NodeId>> cut_links(const Content& content) {
+  std::vector<std::pair<NodeId, NodeId>> links;
+  for (const auto& [from, to] : content.cuts) {
+    if (from < to || !content.is_cut(to, from)) links.emplace_back(from, to);
+  }
+  return links;
+}
+
+void draw_highlight(const Brush& brush, const Box& box, float radius) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kHighlight);
+  brush.box(box, radius, brush.colours().highlight, {brush.colours().highlight_edge, 1.5F});
+}
+
+std::string role_word(Role role) {
+  if (role == Role::kLeader) return words::tr("leader");
+  return role == Role::kCandidate ? words::tr("candidate") : words::tr("pre-vote");
+}
+
+bool has_badge(const Node& node, const NodeLook& look) {
+  return node.health != Health::kUp || look.term_badge;
+}
+
+void draw_node(const Brush& brush, const Node& node, const NodeLook& look) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kNode, {node.id.value}, node.name);
+  const Palette& c = brush.colours();
+  const Term term = node.term.value_or(Term{});
+  const TermColours own = c.of(term);
+  const bool leads = node.role == Role::kLeader, stands = node.steps_forward() && !leads;
+  const bool tight = look.within > 0;
+  Point at = look.at;
+  float r = look.r;
+  if (tight && node.steps_forward()) r = std::min(r, leads ? 0.77F * look.within : look.within - 6);
+  // The circle makes room for its timer, as long as its name still fits.
+  if (tight && node.timer > 0) r = std::min(r, std::max(19.0F, look.within - 8));
+  const float crown = tight ? 2 * (look.within - r) / kCrownHeight : std::min(1.08F * r, 45.0F);
+  if (tight && leads) at.y += look.within - r;
+
+  Color ink = own.on_fill;
+  if (is_stopped(node)) {
+    brush.disc(at, r, c.line);
+    ink = c.ink;
+  } else if (term.value == 0 || node.learner) {
+    brush.disc(at, r, own.tint, {own.edge, 3});
+    if (term.value != 0) ink = c.ink;
+  } else {
+    brush.disc(at, r, own.fill);
+  }
+  float reach = r;
+  if (stands) {
+    reach = tight ? look.within : r + kRingGap;
+    const float width = tight ? 3 : 4;
+    const float dash = std::numbers::pi_v<float> * (reach - width / 2) / 14;
+    // Its timer runs along the dashes, which are pale then.
+    const Color dashes = node.timer > 0 ? c.slot : c.ink;
+    brush.disc(at, reach, {},
+               node.role == Role::kCandidate ? Edge{dashes, width, dash, dash}
+                                             : dotted(dashes, width, dash));
+    if (node.timer > 0)
+      brush.arc(at, reach - width / 2, node.timer, {tight ? c.ink : c.second_ink, width + 1});
+  } else if (node.timer > 0) {
+    const float around = tight ? std::min(r + kTimerGap, look.within - 2) : r + kTimerGap;
+    brush.arc(at, around, node.timer, {tight ? c.ink : c.second_ink, tight ? 4.0F : 5.0F});
+    reach = std::max(r, around + 2);
+  }
+  brush.take(
+      {MarkKind::kNode, box_around(at, 2 * reach, 2 * reach), true, node.id, {.term = term}});
+  if (leads) draw_crown(brush, {at.x, at.y - r + 1}, std::min(crown, 1.2F * r), node.id);
+  draw_name(brush, node, look, at, r, ink);
+  if (has_badge(node, look)) draw_badge(brush, node, look);
+}
+
+}  // namespace picture

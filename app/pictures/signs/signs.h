@@ -1,0 +1,67 @@
+// The signs for nodes, entries, clients and counts. Each function leaves its marks.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/pictures/signs/brush.h"
+
+namespace picture {
+
+void draw_tick(const Brush& brush, Point centre, float r, Color color);
+void draw_cross(const Brush& brush, Point centre);
+// The red line of a cut.
+void draw_zigzag(const Brush& brush, Point from, Point to, float step);
+// "n2→n1 cut" for one direction, and "n3–n4 cut" for both. REQUIRES: one of them is cut.
+std::string cut_words(const Content& content, NodeId one, NodeId other);
+// Returns each link that has a cut once, in a direction that is cut.
+std::vector<std::pair<NodeId, NodeId>> cut_links(const Content& content);
+void draw_highlight(const Brush& brush, const Box& box, float radius);
+
+struct NodeLook {
+  Point at{};
+  float r = 37;
+  // The crown, the candidate's ring and the timer stay within this radius. 0: they have room.
+  float within = 0;
+  std::string second_line{};  // below its name
+  Font second_font = Font::kStrong;
+  bool term_badge = false;
+  bool badge_left = false;  // a badge stands left of the circle, not on it
+};
+void draw_node(const Brush& brush, const Node& node, const NodeLook& look);
+// Returns true if draw_node() gives the node a badge.
+bool has_badge(const Node& node, const NodeLook& look);
+// "leader", "candidate" or "pre-vote"
+std::string role_word(Role role);
+
+// A cell shows `command` if that is not null and fits, or else its term. Many entries get two thin
+// edges before their cell if they are `stacked`.
+struct CellLook {
+  NodeId node{};
+  const std::string* command = nullptr;
+  float size = 28;
+  bool stacked = false;
+  bool blank = false;  // the caller writes on the cell, and leaves its mark
+};
+void draw_entries(const Brush& brush, Box box, const Stretch& entries, const CellLook& look);
+// The place of an entry that the words speak of, but that a log lacks.
+void draw_missing_entry(const Brush& brush, const Box& box);
+// A stack of sheets. `values` follow the word if they fit. It leaves no mark.
+void draw_sheets(const Brush& brush, const Box& box, Term term, const std::string& word,
+                 const std::string& values);
+
+std::string hearing_word(Hearing hearing);
+Point client_size(const Ruler& ruler, const std::string& command);
+void draw_client(const Brush& brush, const Box& box, const Client& client);
+// Returns the look of the line from a client to its node. A lost answer gets its cross at `middle`.
+Edge mark_client_line(const Brush& brush, const Client& client, Point middle);
+
+// A count stands upright at the stage's side, or lies in the foot.
+Point standing_count_size(bool large);
+void draw_standing_count(const Brush& brush, const Box& box, const Count& count, bool large);
+inline constexpr float kLyingCountHeight = 84;
+float lying_count_width(const Ruler& ruler, const Count& count);
+void draw_lying_count(const Brush& brush, Point corner, const Count& count);
+
+}  // namespace picture

@@ -1,0 +1,77 @@
+// Draws messages: a word or a dot that travels along a line.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/pictures/signs/brush.h"
+
+namespace picture {
+
+// "vote?", "entries 3–5" and so on. A dot has no word.
+std::string word_of(const Message& message);
+
+// What is drawn for one message, and how large it is.
+class Token {
+ public:
+  // `sender` is a name to put before the word, for a message whose line does not show it.
+  Token(const Ruler& ruler, Message message, float height, const std::string& sender = "",
+        bool brief = false);
+  // The same message without its command, or else with a shorter word, or else as a dot.
+  Token smaller(const Ruler& ruler) const;
+
+  bool is_dot() const { return message_.kind == MessageKind::kDot; }
+  float width() const { return width_; }
+  Box box_at(Point centre) const { return box_around(centre, width_, height_); }
+  bool fits_at(const Brush& brush, Point centre) const;
+  void draw(const Brush& brush, Point centre) const;
+
+ private:
+  float text_size() const;
+  float padding() const { return height_ < 40 ? 20 : 30; }
+  void draw_word(const Brush& brush, const Box& box) const;
+  void draw_entries(const Brush& brush, const Box& box) const;
+
+  Message message_;
+  std::string sender_, word_;
+  float width_ = 0, height_ = 0;
+  bool brief_ = false;
+  float gate_ = 0;  // the part of the width for the sign that it is held
+};
+
+// Lines lie under everything that has a mark. So they are collected, and drawn last.
+class Lines {
+ public:
+  // They will lie above what the list has now.
+  explicit Lines(const Brush& brush) : brush_(brush), below_(brush.list().shapes().size()) {}
+
+  // Thin lines lie under thick ones.
+  void add(std::vector<Point> points, Edge edge);
+  // The line ends in an arrow. REQUIRES: it has at least two points.
+  void add_arrow(std::vector<Point> points, Edge edge);
+  // The way done is solid. The rest is dotted, and ends in an arrow. `done` runs from the sender to
+  // the token, and `rest` from there to the receiver.
+  void add_way(const Message& message, std::vector<Point> done, std::vector<Point> rest);
+  // The upright parts of all lines leave a gap for this text.
+  void avoid(const Box& text) { texts_.push_back(text.inset(-5)); }
+  void draw();
+
+ private:
+  struct Line {
+    std::vector<Point> points;
+    Edge edge;
+    bool filled = false;
+  };
+  void draw_around_texts(std::span<const Point> points, const Edge& edge) const;
+
+  const Brush& brush_;
+  std::vector<Box> texts_;
+  std::size_t below_;
+  std::vector<Line> idle_, busy_;
+};
+
+// Returns the messages in the order in which they get their places: words before dots, and the one
+// nearest to its goal first.
+std::vector<const Message*> by_precedence(const std::vector<Message>& messages);
+
+}  // namespace picture
