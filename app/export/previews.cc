@@ -55,7 +55,7 @@ float draw_page_button(const scene::Pen& pen, scene::Point at, const std::string
 void draw_scene_words(const scene::Pen& pen, const story::Scene& scene, const scene::Box& box) {
   float y = box.y;
   picture::Marks marks;
-  const picture::Brush brush(pen.list, picture::palette_for(pen.t), marks, {}, 1);
+  const picture::Brush brush(pen, {}, 1, &marks);
   const auto add = [&](const lesson::Text& text, float size, picture::Font font) {
     const picture::Paragraph runs = presenting::runs_of(text, {});
     const picture::TextBlock block(brush, std::span(&runs, 1), box.w, size, font);

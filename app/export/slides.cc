@@ -59,7 +59,7 @@ class Words {
   float height() const { return height_; }
   void draw(const scene::Pen& pen, scene::Point corner, scene::PartKind kind) const {
     picture::Marks marks;
-    const picture::Brush brush(pen.list, picture::palette_for(pen.t), marks, corner, 1);
+    const picture::Brush brush(pen, corner, 1, &marks);
     for (std::size_t i = 0; i < texts_.size(); ++i) {
       const SlideText& text = texts_[i];
       const scene::PartScope scope(pen.list, text.marker.empty() ? kind : scene::PartKind::kOption);
@@ -119,7 +119,7 @@ void draw_class_title(const scene::Pen& pen, const picture::Frame& frame,
                       const story::Outline& outline, bool shows_goal, float progress) {
   constexpr float kTitle = 72, kGoal = 36, kGap = 28, kSide = 112;
   picture::Marks marks = picture::draw(pen, frame, {{}, {}, {.progress = progress}});
-  const picture::Brush brush(pen.list, picture::palette_for(pen.t), marks, {}, frame.scale);
+  const picture::Brush brush(pen, {}, frame.scale, &marks);
   const float left = frame.narrow ? frame.margin : kSide, high = frame.box.h / frame.scale;
   const float width = frame.box.w / frame.scale - 2 * left;
   for (float share = 1;; share *= 0.9F) {

@@ -15,6 +15,7 @@ raftarium_library(presenting
   for_class/free_play.cc
   for_class/log_content.cc
   for_class/message_content.cc
+  for_class/message_words.cc
   for_class/named_entries.cc
   for_class/message_inside.cc
   for_class/node_inside.cc

@@ -167,9 +167,8 @@ ButtonSet lay_bar(const scene::TextMeasure& measure, std::vector<ButtonFace> but
 }
 
 void draw_bar(const scene::Pen& pen, const ButtonSet& bar, const std::string& lit) {
-  Marks unused;
   const Palette& c = palette_for(pen.t);
-  const Brush brush(pen.list, c, unused, {}, bar.scale);
+  const Brush brush(pen, {}, bar.scale);
   for (auto first = bar.buttons.begin(); first != bar.buttons.end();) {
     const auto end = std::find_if(first, bar.buttons.end(), [&first](const ButtonFace& one) {
       return one.group != first->group || one.box.y != first->box.y;
@@ -192,9 +191,8 @@ Box handle_box(const Frame& frame) {
 }
 
 void draw_handle(const scene::Pen& pen, const Frame& frame) {
-  Marks unused;
   const Palette& c = palette_for(pen.t);
-  const Brush brush(pen.list, c, unused, centre_of(handle_box(frame)), frame.scale);
+  const Brush brush(pen, centre_of(handle_box(frame)), frame.scale);
   brush.box({-60, -9, 120, 18}, 9, c.second_ink);
   brush.line({{-9, 3}, {0, -4}, {9, 3}}, {c.paper, 3});
 }
@@ -248,9 +246,8 @@ std::optional<Point> place_for_card(const ButtonSet& card, const Mark& node, con
 void draw_card(const scene::Pen& pen, const ButtonSet& card, const Mark& node,
                const std::string& lit) {
   constexpr float kCorner = 13, kHalfTail = 9;
-  Marks unused;
   const Palette& c = palette_for(pen.t);
-  const Brush brush(pen.list, c, unused, {}, card.scale);
+  const Brush brush(pen, {}, card.scale);
   const Box box = times(card.box, 1 / card.scale), circle = times(node.box, 1 / card.scale);
   brush.box(box, kCorner, c.paper, {c.slot, 2});
   // A tail points to the node, from the straight part of the side that faces it.

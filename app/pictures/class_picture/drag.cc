@@ -96,9 +96,8 @@ Drag read_drag(const Frame& frame, const Content& content, const Marks& marks, N
 
 void draw_drag(const scene::Pen& pen, const Frame& frame, const Marks& marks, const Drag& drag) {
   if (drag.kind == Drag::Kind::kNone) return;
-  Marks unused;
   const Palette& c = palette_for(pen.t);
-  const Brush brush(pen.list, c, unused, {frame.box.x, frame.box.y}, frame.scale);
+  const Brush brush(pen, {frame.box.x, frame.box.y}, frame.scale);
   const Point size{frame.box.w / frame.scale, frame.box.h / frame.scale};
   const auto in_units = [&size](Point point, const Box& picture) {
     return Point{(point.x - picture.x) / picture.w * size.x,

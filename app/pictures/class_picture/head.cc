@@ -67,17 +67,11 @@ void draw_head_signs(const Brush& brush, Point end, const Content& content, cons
   const Palette& c = brush.colours();
   float x = end.x - head_signs_width(brush, content, clock) + kHeadGap;
   for (const Client& client : clients_in_head(content)) {
-    const bool served = client.hearing == Hearing::kDone || client.hearing == Hearing::kReads;
-    const Color frame = served || client.hearing == Hearing::kWaits ? c.ink : c.danger;
     const float laptop = laptop_width(brush, client);
     const Box all{x, end.y - 21, head_client_width(brush, content, client), 47};
-    const Box screen{x + kLaptopRim, all.y, laptop - 2 * kLaptopRim, 39};
-    brush.box(screen, 7, served ? c.ink : c.paper, {frame, 3});
-    brush.box({x, all.bottom() - 5, laptop, 5}, 2.5F, frame);
-    brush.text({x + laptop / 2, end.y - 3}, client.command,
-               {kSmallestText, served ? c.on_ink : c.ink, Font::kCode, Anchor::kMiddle});
+    draw_laptop(brush, {x, all.y, laptop, all.h}, client, kSmallestText);
     brush.text({x + laptop + kAfterLaptop, end.y}, words_beside(content, client),
-               {kSmallestText, frame, Font::kPlain});
+               {kSmallestText, colour_of(c, client), Font::kPlain});
     brush.take({.kind = MarkKind::kClient, .box = all, .number = client.request});
     x = all.right() + kHeadGap;
   }

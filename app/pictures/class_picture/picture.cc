@@ -108,7 +108,7 @@ class Composer {
       : picture_(picture),
         needs_(needs),
         frame_(frame),
-        brush_(pen.list, palette_for(pen.t), marks, {frame.box.x, frame.box.y}, frame.scale),
+        brush_(pen, {frame.box.x, frame.box.y}, frame.scale, &marks),
         inner_(inner_of(frame)),
         words_(brush_, picture.words, frame, picture.content) {
     const Bands own = words_.bands();

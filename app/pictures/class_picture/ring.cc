@@ -19,7 +19,6 @@ constexpr float kRadius = 56, kLeastForTwoLines = 50, kCrownRoom = 30, kRingRoom
 constexpr float kLeastHalfWidth = 360;
 constexpr std::size_t kMostOnLinks = 40, kMostNamedCuts = 3;
 
-float distance(Point a, Point b) { return std::hypot(a.x - b.x, a.y - b.y); }
 // Returns the point `by` to the right of `on`, seen in the direction from `from` to `to`.
 Point beside(Point on, Point from, Point to, float by) {
   const float scale = by / std::max(1.0F, distance(from, to));

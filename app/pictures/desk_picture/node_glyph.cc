@@ -143,9 +143,7 @@ void draw_node(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
       list.circle(dot.x, dot.y, (hot ? 4.4f : 3.6f) * k * pen.t.line, {.fill = c});
     }
     if (running && glyph.role == RoleName::kLeader)
-      (glyph.in_vain ? draw_hollow_crown : draw_crown)(
-          pen, x, y - r - (pen.t.crown.visible() ? 15 : 19) * k,
-          (pen.t.crown.visible() ? 27 : 22) * k, pen.t.ink);
+      (glyph.in_vain ? draw_hollow_crown : draw_crown)(pen, x, y - r - 19 * k, 22 * k, pen.t.ink);
   }
   if (glyph.selected) draw_selection(pen, x, y, r + 20 * k, 3 * k);
   if (glyph.hovered) list.circle(x, y, r + 20 * k, pen.stroked(pen.t.accent.faded(0.6f), 1.5f * k));

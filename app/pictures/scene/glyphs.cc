@@ -182,8 +182,7 @@ void draw_hollow_crown(const Pen& pen, float x, float y, float w, Color color) {
 
 void draw_crown(const Pen& pen, float x, float y, float w, Color color) {
   const float h = w * 0.62f;
-  const bool golden = color == pen.t.ink && pen.t.crown.visible();
-  const Paint fill{.fill = golden ? pen.t.crown : color};
+  const Paint fill{.fill = color};
   // Filled paths must be convex, so draw the three teeth and the base separately.
   pen.list.path(
       {{x - w / 2, y}, {x - w / 2, y - h}, {x - w * 0.22f, y - h * 0.45f}, {x - w * 0.22f, y}},
@@ -197,7 +196,6 @@ void draw_crown(const Pen& pen, float x, float y, float w, Color color) {
   pen.list.path(
       {{x + w * 0.22f, y}, {x + w * 0.22f, y - h * 0.45f}, {x + w / 2, y - h}, {x + w / 2, y}},
       true, fill);
-  if (golden) return draw_crown_edge(pen, x, y, w, pen.stroked(pen.t.crown_edge, 1.1F));
   pen.list.rect({x - w / 2, y + w * 0.08f, w, w * 0.13f}, 0, fill);
 }
 

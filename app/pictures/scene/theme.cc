@@ -16,14 +16,13 @@ constexpr Color kWhite = hex(0xFFFFFF);
 constexpr std::array<Color, 8> kDarkTerms = {hex(0x3FC3FE), hex(0xB761C0), hex(0xFD9565),
                                              hex(0x93D9DD), hex(0x549507), hex(0xDDD698),
                                              hex(0x5196FF), hex(0xC792A5)};
-// The class picture has these, too, so a lesson and the window look alike.
+// Successive terms also differ in grey.
 constexpr std::array<Color, 8> kLightTerms = {hex(0x4FB9F7), hex(0x8B41AA), hex(0xEF8650),
                                               hex(0x8BE5D3), hex(0x193687), hex(0xE74F87),
                                               hex(0xE6BC3A), hex(0x338046)};
 constexpr std::array<Color, 8> kLightLines = {hex(0x1479BD), hex(0x8B41AA), hex(0xC24C17),
                                               hex(0x0F8070), hex(0x193687), hex(0xBF3470),
                                               hex(0x8C6C08), hex(0x338046)};
-constexpr Color kCrownGold = hex(0xFFB81F), kCrownEdge = hex(0x8A5A00);
 constexpr std::array<Color, 8> kOnDark = {kNight, kNight, kNight, kNight,
                                           kNight, kNight, kNight, kNight};
 constexpr std::array<Color, 8> kOnLight = {kNight, kWhite, kNight, kNight,
@@ -78,9 +77,7 @@ const Theme& light_theme() {
                                .floor = {0xFF, 0xFF, 0xFF, 204},
                                .terms = kLightTerms,
                                .on_terms = kOnLight,
-                               .term_lines = kLightLines,
-                               .crown = kCrownGold,
-                               .crown_edge = kCrownEdge};
+                               .term_lines = kLightLines};
   return theme;
 }
 
@@ -108,9 +105,7 @@ const Theme& projector_theme() {
                                .floor = {0xF2, 0xF4, 0xF7, 204},
                                .terms = kLightTerms,
                                .on_terms = kOnLight,
-                               .term_lines = kLightLines,
-                               .crown = kCrownGold,
-                               .crown_edge = kCrownEdge};
+                               .term_lines = kLightLines};
   return theme;
 }
 

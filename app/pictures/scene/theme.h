@@ -24,7 +24,6 @@ struct Theme {
   std::array<Color, 8> terms;
   std::array<Color, 8> on_terms;
   std::array<Color, 8> term_lines{};  // for thin lines and for text, where `terms` is too pale
-  Color crown{}, crown_edge{};
 
   // Terms cycle through eight colours (see term_mark.h). Term 0 is grey and drawn hollow.
   Color term(raft::Term t) const { return t.value == 0 ? control : terms[(t.value - 1) % 8]; }

@@ -10,6 +10,7 @@ raftarium_library(signs
   needs.cc
   node_sign.cc
   palette.cc
+  rim_marks.cc
   side_signs.cc
   tokens.cc
 )

@@ -1,6 +1,7 @@
 #include "app/pictures/signs/brush.h"
 
 #include <algorithm>
+#include <array>
 
 #include "app/support/characters/printable.h"
 
@@ -30,16 +31,16 @@ float Ruler::width(std::string_view text, float size, Font font) const {
   return measure_->width_in(characters::printable(text), style) / scale_;
 }
 
-Brush::Brush(scene::DisplayList& list, const Palette& palette, Marks& marks, Point origin,
-             float scale)
-    : Ruler(list.measure(), scale),
-      list_(list),
-      palette_(palette),
+Brush::Brush(const scene::Pen& pen, Point origin, float scale, Marks* marks)
+    : Ruler(pen.list.measure(), scale),
+      list_(pen.list),
+      theme_(pen.t),
+      palette_(palette_for(pen.t)),
       marks_(marks),
       origin_(origin) {}
 
 Brush Brush::shrunk(Point corner, float factor) const {
-  return {list_, palette_, marks_, placed(corner), scale() * factor};
+  return Brush(pen(), placed(corner), scale() * factor, marks_);
 }
 
 Point Brush::placed(Point point) const {
@@ -75,7 +76,12 @@ void Brush::arc(Point centre, float r, float share, Edge edge) const {
 }
 
 void Brush::path(std::span<const Point> points, bool closed, Color fill, const Edge& edge) const {
-  std::vector<Point> scaled(points.begin(), points.end());
+  // Most paths are short, and need no memory from the heap.
+  constexpr std::size_t kShort = 8;
+  std::array<Point, kShort> few;
+  std::vector<Point> many(points.size() > kShort ? points.size() : 0);
+  const std::span<Point> scaled(many.empty() ? few.data() : many.data(), points.size());
+  std::copy(points.begin(), points.end(), scaled.begin());
   for (Point& point : scaled) point = placed(point);
   list_.path(scaled, closed, paint(fill, edge));
 }
@@ -103,13 +109,14 @@ Box Brush::box_of(Point at, std::string_view text, const Type& type) const {
 
 void Brush::take(Mark mark) const {
   mark.box = placed(mark.box);
-  marks_.push_back(mark);
+  if (marks_ != nullptr) marks_->push_back(mark);
 }
 
 bool Brush::is_free(Box box, bool round) const {
+  if (marks_ == nullptr) return true;
   const Mark wanted{.box = placed(box), .round = round};
   const Box& own = wanted.box;
-  return std::none_of(marks_.begin(), marks_.end(), [&](const Mark& taken) {
+  return std::none_of(marks_->begin(), marks_->end(), [&](const Mark& taken) {
     // Most marks are far away, and this test is much cheaper than overlap().
     const bool touches = taken.box.y < own.bottom() && own.y < taken.box.bottom() &&
                          taken.box.x < own.right() && own.x < taken.box.right();

@@ -1,10 +1,12 @@
-// Draws in the units of the class picture, which are pixels of a 1280x720 projector, and scales
-// them into a display list. It keeps a mark for each thing, so that later things find free places.
+// Draws in the units of the signs, which are pixels of a 1280x720 projector, and scales them into a
+// display list. It keeps a mark for each thing, so that later things find free places.
 #pragma once
 
+#include <cmath>
 #include <span>
 #include <string_view>
 
+#include "app/pictures/scene/glyphs.h"
 #include "app/pictures/signs/mark.h"
 #include "app/pictures/signs/palette.h"
 
@@ -46,6 +48,8 @@ inline Point between(Point from, Point to, float share) {
   return {from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share};
 }
 
+inline float distance(Point a, Point b) { return std::hypot(a.x - b.x, a.y - b.y); }
+
 // Measures text in the picture's units.
 class Ruler {
  public:
@@ -66,13 +70,15 @@ class Ruler {
 
 class Brush : public Ruler {
  public:
-  // The point (0, 0) lies at `origin` in the list. The references must outlive the brush.
-  Brush(scene::DisplayList& list, const Palette& palette, Marks& marks, Point origin, float scale);
+  // The point (0, 0) lies at `origin` in the list. The list and the marks must outlive the brush.
+  // Without `marks`, it keeps none, and finds every place free.
+  explicit Brush(const scene::Pen& pen, Point origin = {}, float scale = 1, Marks* marks = nullptr);
   // Returns a brush that draws smaller, and whose point (0, 0) is this one's `corner`.
   Brush shrunk(Point corner, float factor) const;
 
   const Palette& colours() const { return palette_; }
   scene::DisplayList& list() const { return list_; }
+  scene::Pen pen() const { return {list_, theme_}; }
 
   void box(Box box, float radius, Color fill, Edge edge = {}) const;
   void disc(Point centre, float r, Color fill, Edge edge = {}) const;
@@ -110,8 +116,9 @@ class Brush : public Ruler {
   void path(std::span<const Point> points, bool closed, Color fill, const Edge& edge) const;
 
   scene::DisplayList& list_;
+  const scene::Theme& theme_;
   const Palette& palette_;
-  Marks& marks_;
+  Marks* marks_;
   Point origin_;
 };
 

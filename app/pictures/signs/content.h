@@ -1,5 +1,6 @@
-// What the class picture shows of one moment. It is plain data without pointers into a run, so it
-// can be kept, compared, drawn at any size, and read aloud. What is not known is not in it.
+// What a picture shows of one moment, at a desk or before a class. It is plain data without
+// pointers into a run, so it can be kept, compared, drawn at any size, and read aloud. What is not
+// known is not in it.
 #pragma once
 
 #include <cstdint>
@@ -22,6 +23,10 @@ using raft::Term;
 
 enum class Role : std::uint8_t { kFollower, kPreCandidate, kCandidate, kLeader };
 enum class Health : std::uint8_t { kUp, kDown, kPaused, kHalted };
+
+enum class Disk : std::uint8_t { kSound, kFull, kFails, kLies, kWiped };
+// Whether a node differs from itself in another branch. kFirst: the branches first differ there.
+enum class Difference : std::uint8_t { kNone, kDiffers, kFirst };
 
 enum class EntryState : std::uint8_t {
   kCommitted,  // as far as its node knows
@@ -79,6 +84,16 @@ struct Node {
   Note note{};
   std::vector<std::string> store{};  // its values of the keys that were written last
   std::size_t further_keys = 0;      // how many other keys its store holds
+  bool without_majority = false;     // a leader that reaches too few voters to commit
+  Disk disk = Disk::kSound;
+  std::string clock{};    // how fast its clock runs, such as "8×"; empty: at the usual speed
+  bool own_core = false;  // the user's program is its core
+  bool violates = false;  // it takes part in a violation
+  Difference difference = Difference::kNone;
+  // A desk has room for these beside the node: its role, a remark in a long and a short wording,
+  // and what the user's program has just printed.
+  words::Phrase title{}, remark{}, brief_remark{};
+  std::string printed{};
   bool operator==(const Node&) const = default;
 
   bool steps_forward() const { return role != Role::kFollower; }
@@ -92,28 +107,44 @@ enum class MessageKind : std::uint8_t {
   kHeartbeat,
   kCommit,  // an append that only says that the entries up to `last` are committed
   kYes,
+  kDoesNotFit,  // the sender lacks the entry `last`, or has another one there
   kNo,
   kUntold,  // an answer that is hidden
   kEntries,
   kHas,  // the sender has the entries up to `last`
   kSnapshot,
+  // These three bring their own word in Message::said.
+  kAsks,
+  kAnswers,
+  kRefuses,
 };
 
 enum class Passage : std::uint8_t { kOnItsWay, kHeld, kLost, kArrived };
 
 struct Message {
   std::uint64_t id = 0;
-  NodeId from{}, to{};
+  NodeId from{}, to{};  // one of them is 0 if that end is a client
   MessageKind kind = MessageKind::kDot;
   Term term{};
   std::uint64_t first = 0, last = 0;  // of its entries or its snapshot
   Term last_term{};
-  std::string command{};  // of its only entry; may be left out
+  std::string command{};  // of its only entry, or of a request; may be left out
   Passage passage = Passage::kOnItsWay;
-  float share = 0.5F;      // how much of its way it has done
-  bool streak = false;     // it is too fast to see, and only colours its line
-  words::Phrase reason{};  // of a refusal that has arrived
+  float share = 0.5F;                   // how much of its way it has done
+  bool streak = false;                  // it is too fast to see, and only colours its line
+  words::Phrase reason{};               // of a refusal that has arrived
+  words::Phrase said{};                 // such as "write" or "not the leader"
+  std::uint64_t client = 0;             // the client that sends it or gets it
+  std::uint64_t chunk = 0, chunks = 0;  // the part of a snapshot that it carries
+  bool duplicate = false;               // the network has made it as a copy
+  bool unsent = false;                  // it waits for its sender's disk
+  std::uint64_t loss = 0;               // the id of the fact in which it was lost
+  float opacity = 1;                    // the mark of a loss fades
   bool operator==(const Message&) const = default;
+  bool is_answer() const {
+    return (kind >= MessageKind::kYes && kind <= MessageKind::kUntold) ||
+           kind == MessageKind::kHas || kind >= MessageKind::kAnswers;
+  }
 };
 
 // Nodes that can reach each other.
@@ -121,7 +152,17 @@ struct Island {
   std::vector<NodeId> nodes{};
   std::size_t running = 0, voters = 0;  // `voters` is 0 if one number cannot tell
   std::optional<bool> majority{};
+  words::Phrase verdict{};  // replaces "majority" or "no majority" where one word cannot tell
+  words::Phrase remark{};   // such as "n1 hears only n2"
   bool operator==(const Island&) const = default;
+};
+
+// One direction of a link that is not cut, but does not carry its messages as usual.
+struct TroubledLink {
+  NodeId from{}, to{};
+  bool held = false, lossy = false;
+  std::string loss{};  // such as "1/4"; empty: not shown
+  bool operator==(const TroubledLink&) const = default;
 };
 
 // "3 of 5": the votes of a candidate, or the disks that hold an entry.
@@ -147,6 +188,12 @@ struct Client {
   Hearing hearing = Hearing::kWaits;
   NodeId asks{};
   bool spoken_of = false;  // it keeps its place, even if the logs must give way for it
+  std::uint64_t id = 0;    // see Message::client
+  bool cut = false;        // its link to the node that it asks is cut, in one direction or both
+  float timer = 0;         // the part of its wait that has passed; 0: not shown
+  // A desk has room for these below the laptop: "c1 waits for n2", then "retries in 8 ticks".
+  std::vector<words::Phrase> lines{};
+  bool objected = false;  // its second line says what the checks have against its answer
   bool operator==(const Client&) const = default;
 };
 
@@ -181,8 +228,10 @@ struct Content {
   std::vector<Message> messages{};
   std::vector<Island> islands{};                  // a whole network is one island
   std::vector<std::pair<NodeId, NodeId>> cuts{};  // from and to, within an island
+  std::vector<TroubledLink> troubled_links{};
   std::vector<Count> counts{};
   std::vector<Client> clients{};
+  std::size_t further_clients = 0;  // how many are left out
   std::vector<Highlight> highlights{};
   std::vector<NodeId> highlighted_nodes{};
   // The entries that the words name. Like highlighted ones, they keep their commands.

@@ -5,6 +5,7 @@
 #include <numbers>
 
 #include "app/pictures/scene/parts.h"
+#include "app/pictures/scene/term_mark.h"
 #include "app/pictures/signs/signs.h"
 #include "app/support/words/tr.h"
 
@@ -17,27 +18,6 @@ constexpr float kCrownHeight = 0.62F;
 
 Point offset(Point from, float scale, float x, float y) {
   return {from.x + scale * x, from.y + scale * y};
-}
-
-// `foot` is the middle of its lower edge.
-void draw_crown(const Brush& brush, Point foot, float w, NodeId node) {
-  const scene::PartScope part(brush.list(), scene::PartKind::kCrown);
-  const Palette& c = brush.colours();
-  const Point left = offset(foot, w, -0.4F, 0), right = offset(foot, w, 0.4F, 0);
-  const std::array outline = {left,
-                              offset(foot, w, -0.5F, -0.5F),
-                              offset(foot, w, -0.22F, -0.28F),
-                              offset(foot, w, 0, -kCrownHeight),
-                              offset(foot, w, 0.22F, -0.28F),
-                              offset(foot, w, 0.5F, -0.5F),
-                              right};
-  // Only convex shapes can be filled, so each point is one.
-  brush.shape(std::array{left, outline[1], outline[2], foot}, c.crown);
-  brush.shape(std::array{left, outline[2], outline[3], outline[4], right}, c.crown);
-  brush.shape(std::array{foot, outline[4], outline[5], right}, c.crown);
-  brush.shape(outline, {}, {c.crown_edge, w / 20});
-  const float h = kCrownHeight * w;
-  brush.take({MarkKind::kCrown, {foot.x - w / 2, foot.y - h, w, h}, false, node});
 }
 
 bool is_stopped(const Node& node) {
@@ -90,6 +70,25 @@ void draw_name(const Brush& brush, const Node& node, const NodeLook& look, Point
 }
 
 }  // namespace
+
+void draw_crown(const Brush& brush, Point foot, float w, bool hollow) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kCrown);
+  const Palette& c = brush.colours();
+  const Point left = offset(foot, w, -0.4F, 0), right = offset(foot, w, 0.4F, 0);
+  const std::array outline = {left,
+                              offset(foot, w, -0.5F, -0.5F),
+                              offset(foot, w, -0.22F, -0.28F),
+                              offset(foot, w, 0, -kCrownHeight),
+                              offset(foot, w, 0.22F, -0.28F),
+                              offset(foot, w, 0.5F, -0.5F),
+                              right};
+  if (hollow) return brush.shape(outline, {}, {c.crown_edge, w / 12});
+  // Only convex shapes can be filled, so each point is one.
+  brush.shape(std::array{left, outline[1], outline[2], foot}, c.crown);
+  brush.shape(std::array{left, outline[2], outline[3], outline[4], right}, c.crown);
+  brush.shape(std::array{foot, outline[4], outline[5], right}, c.crown);
+  brush.shape(outline, {}, {c.crown_edge, w / 20});
+}
 
 void draw_cross(const Brush& brush, Point centre) {
   for (const float side : {-9.0F, 9.0F})
@@ -169,6 +168,8 @@ void draw_node(const Brush& brush, const Node& node, const NodeLook& look) {
     if (term.value != 0) ink = c.ink;
   } else {
     brush.disc(at, r, own.fill);
+    scene::hatch_term(brush.pen(), brush.placed(at), r * brush.scale(), term,
+                      scene::TermGround::kFilled);
   }
   float reach = r;
   if (stands) {
@@ -189,9 +190,15 @@ void draw_node(const Brush& brush, const Node& node, const NodeLook& look) {
   }
   brush.take(
       {MarkKind::kNode, box_around(at, 2 * reach, 2 * reach), true, node.id, {.term = term}});
-  if (leads) draw_crown(brush, {at.x, at.y - r + 1}, std::min(crown, 1.2F * r), node.id);
+  if (leads) {
+    const float w = std::min(crown, 1.2F * r), h = kCrownHeight * w;
+    const Point foot{at.x, at.y - r + (node.without_majority ? -2.0F : 1.0F)};
+    draw_crown(brush, foot, w, node.without_majority);
+    brush.take({MarkKind::kCrown, {at.x - w / 2, at.y - r + 1 - h, w, h}, false, node.id});
+  }
   draw_name(brush, node, look, at, r, ink);
   if (has_badge(node, look)) draw_badge(brush, node, look);
+  if (!tight) draw_rim_marks(brush, node, at, r);
 }
 
 }  // namespace picture

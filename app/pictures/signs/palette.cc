@@ -11,27 +11,30 @@ constexpr Color rgb(std::uint32_t value) {
 constexpr Color kInk = rgb(0x161D2B), kPaper = rgb(0xFFFFFF), kGold = rgb(0xFFB81F);
 constexpr Color kHighlightEdge = rgb(0xD9A400);
 
-// Successive terms also differ in grey, and with each kind of colour blindness.
-constexpr Palette kLight{.paper = kPaper,
-                         .plate = rgb(0xF0F2F6),
-                         .line = rgb(0xC9D0DB),
-                         .slot = rgb(0x7F8A9C),
-                         .ink = kInk,
-                         .second_ink = rgb(0x535E70),
-                         .on_ink = kPaper,
-                         .danger = rgb(0xBE1E2D),
-                         .crown = kGold,
-                         .crown_edge = rgb(0x8A5A00),
-                         .highlight = rgb(0xFFEA94),
-                         .highlight_edge = kHighlightEdge,
-                         .terms = {{{rgb(0x4FB9F7), kInk, rgb(0xCDE9FD), rgb(0x1479BD)},
-                                    {rgb(0x8B41AA), kPaper, rgb(0xD9B0EC), rgb(0x8B41AA)},
-                                    {rgb(0xEF8650), kInk, rgb(0xFFCBAD), rgb(0xC24C17)},
-                                    {rgb(0x8BE5D3), kInk, rgb(0xD5F8EF), rgb(0x0F8070)},
-                                    {rgb(0x193687), kPaper, rgb(0x9FB4F3), rgb(0x193687)},
-                                    {rgb(0xE74F87), kInk, rgb(0xFAC3D9), rgb(0xBF3470)},
-                                    {rgb(0xE6BC3A), kInk, rgb(0xF3EBC0), rgb(0x8C6C08)},
-                                    {rgb(0x338046), kPaper, rgb(0xB4DDB6), rgb(0x338046)}}}};
+// The fills of entries that are stored but not committed, on white paper.
+constexpr std::array<Color, 8> kLightTints = {rgb(0xCDE9FD), rgb(0xD9B0EC), rgb(0xFFCBAD),
+                                              rgb(0xD5F8EF), rgb(0x9FB4F3), rgb(0xFAC3D9),
+                                              rgb(0xF3EBC0), rgb(0xB4DDB6)};
+
+Palette light_palette() {
+  const scene::Theme& window = scene::light_theme();
+  Palette light{.paper = kPaper,
+                .plate = rgb(0xF0F2F6),
+                .line = rgb(0xC9D0DB),
+                .slot = rgb(0x7F8A9C),
+                .ink = kInk,
+                .second_ink = rgb(0x535E70),
+                .on_ink = kPaper,
+                .danger = rgb(0xBE1E2D),
+                .crown = kGold,
+                .crown_edge = rgb(0x8A5A00),
+                .highlight = rgb(0xFFEA94),
+                .highlight_edge = kHighlightEdge,
+                .terms = {}};
+  for (std::size_t i = 0; i < light.terms.size(); ++i)
+    light.terms[i] = {window.terms[i], window.on_terms[i], kLightTints[i], window.term_lines[i]};
+  return light;
+}
 
 // It has the dark window's colours, because both can be in sight together.
 Palette dark_palette() {
@@ -64,7 +67,7 @@ TermColours Palette::of(raft::Term term) const {
 }
 
 const Palette& palette_for(const scene::Theme& theme) {
-  static const Palette kDark = dark_palette();
+  static const Palette kDark = dark_palette(), kLight = light_palette();
   return theme.name == scene::dark_theme().name ? kDark : kLight;
 }
 

@@ -1,4 +1,4 @@
-// The colours of the class picture, in a light and a dark form.
+// The colours of the signs, in a light and a dark form. The terms have those of the theme.
 #pragma once
 
 #include <array>

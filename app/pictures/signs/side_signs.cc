@@ -11,33 +11,11 @@ namespace {
 
 using words::tr;
 
-constexpr float kScreenHeight = 56, kKeyboardRim = 10, kClientHeight = 104;
+constexpr float kLaptopHeight = 67, kScreenHeight = 56, kKeyboardRim = 10, kClientHeight = 104;
 constexpr float kSeatPitch = 2.28F;  // in radii
 constexpr float kLyingSeat = 16, kLyingGap = 20, kLyingFigure = 40;
 
 float seats_width(const Count& count, float r) { return r * (kSeatPitch * real(count.of - 1) + 2); }
-
-// One seat for each voter, and a bracket under those that a majority needs.
-void draw_seats(const Brush& brush, Point left, float r, const Count& count) {
-  const Palette& c = brush.colours();
-  for (std::size_t i = 0; i < count.of; ++i) {
-    const Point at{left.x + r + real(i) * kSeatPitch * r, left.y};
-    if (i >= count.have) {
-      brush.disc(at, r, c.paper, {c.slot, 2.5F});
-      continue;
-    }
-    brush.disc(at, r, c.ink);
-    draw_tick(brush, at, 0.48F * r, c.on_ink);
-  }
-  if (!count.shows_majority) return;
-  const std::size_t needed = analysis::majority_of(count.of);
-  const float from = left.x + 2, to = left.x + seats_width({.of = needed}, r) - 2;
-  const float top = left.y + r + 6, low = top + 7;
-  brush.line({{from, top}, {from, low}, {to, low}, {to, top}}, {c.second_ink, 2.5F});
-  const std::string word = tr("majority");
-  const Type type{kSmallestText, c.second_ink, Font::kPlain};
-  brush.text({std::max(left.x, (from + to - brush.width(word, type)) / 2), low + 19}, word, type);
-}
 
 std::string figures_of(const Count& count) { return tr("{1} of {2}", count.have, count.of); }
 
@@ -72,31 +50,73 @@ Point client_size(const Ruler& ruler, const std::string& command) {
   return {std::max(kLeastWidth, screen + 2 * kKeyboardRim), kClientHeight};
 }
 
-void draw_client(const Brush& brush, const Box& box, const Client& client) {
-  const scene::PartScope part(brush.list(), scene::PartKind::kClient);
+Color colour_of(const Palette& palette, const Client& client) {
+  return client.hearing <= Hearing::kReads ? palette.ink : palette.danger;
+}
+
+void draw_laptop(const Brush& brush, const Box& box, const Client& client, float text_size) {
   const Palette& c = brush.colours();
   const bool served = client.hearing == Hearing::kDone || client.hearing == Hearing::kReads;
-  const Color frame = served || client.hearing == Hearing::kWaits ? c.ink : c.danger;
-  const float middle = centre_of(box).x;
-  const float wide = std::max(104.0F, brush.width(client.command, 28, Font::kCode) + 26);
-  const Box screen{middle - wide / 2, box.y, wide, kScreenHeight};
-  brush.box(screen, 9, served ? c.ink : c.paper, {frame, 4});
-  brush.box({screen.x - kKeyboardRim, screen.bottom() + 4, wide + 2 * kKeyboardRim, 7}, 3.5F,
-            frame);
+  const Color frame = colour_of(c, client);
+  // The parts keep the proportions of the largest laptop.
+  const float unit = box.h / kLaptopHeight, rim = kKeyboardRim * unit;
+  const Box screen{box.x + rim, box.y, box.w - 2 * rim, kScreenHeight * unit};
+  brush.box(screen, 9 * unit, served ? c.ink : c.paper, {frame, 4 * unit});
+  // The keyboard fills up while the client waits.
+  Box keyboard{box.x, box.bottom() - 7 * unit, box.w, 7 * unit};
+  if (client.timer > 0) {
+    brush.box(keyboard, keyboard.h / 2, c.slot);
+    keyboard.w = std::max(keyboard.h, keyboard.w * client.timer);
+  }
+  brush.box(keyboard, keyboard.h / 2, frame);
   brush.text(centre_of(screen), client.command,
-             {28, served ? c.on_ink : c.ink, Font::kCode, Anchor::kMiddle});
+             {text_size, served ? c.on_ink : c.ink, Font::kCode, Anchor::kMiddle});
+}
+
+void draw_client(const Brush& brush, const Box& box, const Client& client) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kClient);
+  const float middle = centre_of(box).x;
+  const float wide =
+      std::max(104.0F, brush.width(client.command, 28, Font::kCode) + 26) + 2 * kKeyboardRim;
+  draw_laptop(brush, {middle - wide / 2, box.y, wide, kLaptopHeight}, client, 28);
   brush.text({middle, box.bottom() - 15}, hearing_word(client.hearing),
-             {kSmallestText, frame, Font::kStrong, Anchor::kMiddle});
+             {kSmallestText, colour_of(brush.colours(), client), Font::kStrong, Anchor::kMiddle});
   brush.take({.kind = MarkKind::kClient, .box = box, .number = client.request});
 }
 
 Edge mark_client_line(const Brush& brush, const Client& client, Point middle) {
   const Palette& c = brush.colours();
+  if (client.cut) {
+    brush.disc(middle, 15, c.paper);
+    draw_zigzag(brush, {middle.x - 7, middle.y + 14}, {middle.x + 7, middle.y - 14}, 7);
+    return dotted(c.danger, 4, 10);
+  }
   if (client.hearing == Hearing::kWaits) return dotted(c.ink, 4, 10);
   if (client.hearing != Hearing::kAnswerLost) return {c.ink, 4};
   brush.disc(middle, 15, c.paper);
   draw_cross(brush, middle);
   return dotted(c.danger, 4, 10);
+}
+
+void draw_seats(const Brush& brush, Point left, float r, const Count& count) {
+  const Palette& c = brush.colours();
+  for (std::size_t i = 0; i < count.of; ++i) {
+    const Point at{left.x + r + real(i) * kSeatPitch * r, left.y};
+    if (i >= count.have) {
+      brush.disc(at, r, c.paper, {c.slot, 2.5F});
+      continue;
+    }
+    brush.disc(at, r, c.ink);
+    draw_tick(brush, at, 0.48F * r, c.on_ink);
+  }
+  if (!count.shows_majority) return;
+  const std::size_t needed = analysis::majority_of(count.of);
+  const float from = left.x + 2, to = left.x + seats_width({.of = needed}, r) - 2;
+  const float top = left.y + r + 6, low = top + 7;
+  brush.line({{from, top}, {from, low}, {to, low}, {to, top}}, {c.second_ink, 2.5F});
+  const std::string word = tr("majority");
+  const Type type{kSmallestText, c.second_ink, Font::kPlain};
+  brush.text({std::max(left.x, (from + to - brush.width(word, type)) / 2), low + 19}, word, type);
 }
 
 Point standing_count_size(bool large) { return {212, large ? 226.0F : 166.0F}; }

@@ -11,6 +11,10 @@ namespace picture {
 
 void draw_tick(const Brush& brush, Point centre, float r, Color color);
 void draw_cross(const Brush& brush, Point centre);
+// `foot` is the middle of its lower edge. A leader without a majority has a hollow one.
+void draw_crown(const Brush& brush, Point foot, float w, bool hollow = false);
+// A cylinder in the box, which looks as its fault does. It is filled to `level`, from 0 to 1.
+void draw_disk(const Brush& brush, const Box& box, Disk disk, float level);
 // The red line of a cut.
 void draw_zigzag(const Brush& brush, Point from, Point to, float step);
 // "n2→n1 cut" for one direction, and "n3–n4 cut" for both. REQUIRES: one of them is cut.
@@ -30,6 +34,9 @@ struct NodeLook {
   bool badge_left = false;  // a badge stands left of the circle, not on it
 };
 void draw_node(const Brush& brush, const Node& node, const NodeLook& look);
+// Draws the marks on the rim of a node's circle: a faulty disk, a clock of another speed, an own
+// core, a violation and a difference. draw_node() calls it, unless the node must keep `within`.
+void draw_rim_marks(const Brush& brush, const Node& node, Point centre, float r);
 // Returns true if draw_node() gives the node a badge.
 bool has_badge(const Node& node, const NodeLook& look);
 // "leader", "candidate" or "pre-vote"
@@ -53,10 +60,19 @@ void draw_sheets(const Brush& brush, const Box& box, Term term, const std::strin
 
 std::string hearing_word(Hearing hearing);
 Point client_size(const Ruler& ruler, const std::string& command);
+// Only the laptop, which fills the box. It leaves no mark.
+void draw_laptop(const Brush& brush, const Box& box, const Client& client, float text_size);
+// The laptop, with a word below it.
 void draw_client(const Brush& brush, const Box& box, const Client& client);
-// Returns the look of the line from a client to its node. A lost answer gets its cross at `middle`.
+// Returns the colour of a client's frame and words.
+Color colour_of(const Palette& palette, const Client& client);
+// Returns the look of the line from a client to its node. A lost answer gets its cross at `middle`,
+// and a cut link its zigzag.
 Edge mark_client_line(const Brush& brush, const Client& client, Point middle);
 
+// One seat for each voter, and a bracket under those that a majority needs. `left` is the middle of
+// the first seat's left edge.
+void draw_seats(const Brush& brush, Point left, float r, const Count& count);
 // A count stands upright at the stage's side, or lies in the foot.
 Point standing_count_size(bool large);
 void draw_standing_count(const Brush& brush, const Box& box, const Count& count, bool large);

@@ -15,18 +15,76 @@ namespace {
 using words::tr;
 using enum MessageKind;
 
-constexpr float kDotSize = 22, kWayWidth = 4, kArrow = 14, kPauseBars = 34;
+constexpr float kDotSize = 22, kQuietDot = 12, kWayWidth = 4, kArrow = 14, kPauseBars = 34;
 
 // It never names what the message has carried, because the sender still has that.
 std::string lost_word(const Message& message) {
-  const MessageKind kind = message.kind;
-  const bool answers = kind == kYes || kind == kNo || kind == kUntold || kind == kHas;
-  return answers ? tr("answer is lost") : tr("message is lost");
+  if (message.is_answer()) return tr("answer is lost");
+  return message.client != 0 ? tr("request is lost") : tr("message is lost");
+}
+
+bool is_approval(MessageKind kind) { return kind == kYes || kind == kHas || kind == kAnswers; }
+bool is_refusal(MessageKind kind) { return kind == kNo || kind == kDoesNotFit || kind == kRefuses; }
+
+// A client's traffic has no term, and so no term's colour.
+Color edge_of(const Palette& c, const Message& message) {
+  return message.client != 0 ? c.ink : c.of(message.term).edge;
+}
+
+// Draws the box or the pill of a message that carries nothing. Returns the colour for its word.
+Color draw_plate(const Brush& brush, const Box& box, const Message& message, float edge) {
+  const Palette& c = brush.colours();
+  const float corner = 0.18F * box.h;
+  if (message.passage == Passage::kLost) {
+    brush.box(box, corner, c.paper, {c.danger, edge, 2 * edge, 2.3F * edge});
+    return c.danger;
+  }
+  if (is_approval(message.kind)) {
+    brush.box(box, box.h / 2, c.ink);
+    return c.on_ink;
+  }
+  if (!message.is_answer()) {
+    brush.box(box, corner, c.paper, {edge_of(c, message), edge});
+    return c.ink;
+  }
+  const Color colour = is_refusal(message.kind) ? c.danger : c.second_ink;
+  brush.box(box, box.h / 2, c.paper, {colour, edge});
+  return colour;
+}
+
+int rank_of(const Message& message) {
+  if (message.kind == kDot) return 8;
+  if (message.passage == Passage::kLost || is_refusal(message.kind)) return 0;
+  if (message.client != 0) return 1;
+  if (message.kind == kSnapshot) return 3;
+  if (message.kind == kEntries) return 4;
+  if (message.kind == kHas) return 5;
+  if (message.kind == kCommit) return 6;
+  return message.kind == kHeartbeat ? 7 : 2;
+}
+
+// Returns the shares of the line at which it enters and leaves the box. It misses the box unless
+// the first is the smaller.
+std::pair<float, float> passage_through(const Box& box, Point from, Point to) {
+  float enters = 0, leaves = 1;
+  const auto clip = [&](float start, float end, float low, float high) {
+    if (start == end) {
+      if (start < low || start > high) leaves = 0;
+      return;
+    }
+    const float one = (low - start) / (end - start), other = (high - start) / (end - start);
+    enters = std::max(enters, std::min(one, other));
+    leaves = std::min(leaves, std::max(one, other));
+  };
+  clip(from.x, to.x, box.x, box.right());
+  clip(from.y, to.y, box.y, box.bottom());
+  return {enters, leaves};
 }
 
 std::string brief_word_of(const Message& message) {
   if (message.kind != kDot && message.passage == Passage::kLost) return tr("lost");
   if (message.kind == kSnapshot) return tr("snapshot");
+  if (message.kind == kDoesNotFit) return tr("no");
   if (message.kind != kEntries || message.first == message.last) return word_of(message);
   return std::to_string(message.first) + "–" + std::to_string(message.last);
 }
@@ -48,8 +106,14 @@ std::string word_of(const Message& message) {
       return tr("commit {1}", message.last);
     case kYes:
       return tr("yes");
+    case kDoesNotFit:
+      return tr("{1} does not fit", message.last);
     case kNo:
       return tr("no");
+    case kAsks:
+    case kAnswers:
+    case kRefuses:
+      return message.said.text() + (message.command.empty() ? "" : " " + message.command);
     case kUntold:
       return "?";
     case kEntries:
@@ -58,7 +122,8 @@ std::string word_of(const Message& message) {
     case kHas:
       return tr("has {1}", message.last);
     case kSnapshot:
-      return message.last == 0 ? tr("snapshot") : tr("snapshot 1–{1}", message.last);
+      return message.last == 0 || message.chunks > 1 ? tr("snapshot")
+                                                     : tr("snapshot 1–{1}", message.last);
     case kDot:
       break;
   }
@@ -73,7 +138,8 @@ Token::Token(const Ruler& ruler, Message message, float height, const std::strin
       height_(height),
       brief_(brief) {
   if (is_dot()) {
-    width_ = height_ = kDotSize;
+    // A message that has only lost its word stays larger than one that has nothing to tell.
+    width_ = height_ = brief || message_.passage == Passage::kHeld ? kDotSize : kQuietDot;
     return;
   }
   const bool lost = message_.passage == Passage::kLost;
@@ -82,10 +148,10 @@ Token::Token(const Ruler& ruler, Message message, float height, const std::strin
   if (lost) height_ = std::min(height_, 42.0F);
   width_ = ruler.width(word_, text_size()) + padding();
   if (lost) return;
-  if (message_.kind == kYes || message_.kind == kHas) width_ += 62 - padding();
-  if (message_.kind == kNo || message_.kind == kUntold) width_ = std::max(width_, 104.0F);
-  if (message_.kind == kEntries && !message_.command.empty())
-    width_ += ruler.width(message_.command, 26, Font::kCode) + 22;
+  if (is_approval(message_.kind)) width_ += 62 - padding();
+  if (message_.kind == kNo || message_.kind == kUntold) width_ = std::max(width_, 2.1F * height_);
+  if (const std::string second = part(); !second.empty())
+    width_ += ruler.width(second, 26, Font::kCode) + 22;
   if (message_.passage == Passage::kHeld)
     gate_ = kPauseBars + ruler.width(tr("held"), kSmallestText) + 6;
   width_ += gate_;
@@ -93,21 +159,28 @@ Token::Token(const Ruler& ruler, Message message, float height, const std::strin
 
 Token Token::smaller(const Ruler& ruler) const {
   Message less = message_;
-  if (!less.command.empty()) {
+  bool brief = brief_;
+  if (!less.command.empty() || less.chunk != 0) {
     less.command.clear();
+    less.chunk = 0;
   } else if (less.passage == Passage::kHeld) {
     less.passage = Passage::kOnItsWay;
-  } else if (!brief_) {
-    return {ruler, std::move(less), height_, sender_, true};
-  } else {
+  } else if (std::exchange(brief, true)) {
     less.kind = kDot;
   }
-  return {ruler, std::move(less), height_, sender_};
+  return {ruler, std::move(less), height_, sender_, brief};
+}
+
+// The second half of a token: an entry's command, or the number of a snapshot's chunk.
+std::string Token::part() const {
+  if (message_.kind == kEntries) return message_.command;
+  const bool counts = message_.kind == kSnapshot && message_.chunks > 1 && message_.chunk != 0;
+  return counts ? tr("{1} of {2}", message_.chunk, message_.chunks) : "";
 }
 
 float Token::text_size() const {
-  const bool long_word =
-      message_.kind == kEntries || message_.kind == kSnapshot || message_.passage == Passage::kLost;
+  const bool long_word = message_.kind == kEntries || message_.kind >= kSnapshot ||
+                         message_.kind == kDoesNotFit || message_.passage == Passage::kLost;
   return long_word || height_ < 44 ? kSmallestText : 28;
 }
 
@@ -115,14 +188,20 @@ bool Token::fits_at(const Brush& brush, Point centre) const {
   return brush.is_free(box_at(centre).inset(-1), is_dot());
 }
 
-void Token::draw_entries(const Brush& brush, const Box& box) const {
+void Token::draw_entries(const Brush& brush, const Box& whole) const {
   const Palette& c = brush.colours();
   const TermColours own = c.of(message_.last_term);
+  Box box = whole;
+  if (message_.kind == kSnapshot) {
+    draw_sheets(brush, box, message_.last_term, part().empty() ? word_ : "", "");
+    if (part().empty()) return;
+    box = {box.x, box.y + 0.22F * box.h, box.w, 0.78F * box.h};
+  }
   const Box name{box.x, box.y, brush.width(word_, kSmallestText) + padding(), box.h};
-  if (!message_.command.empty()) {
+  if (const std::string second = part(); !second.empty()) {
     brush.box(box, 9, own.tint, {own.edge, 3});
     brush.box({name.right() - 12, box.y, 12, box.h}, 0, own.edge);
-    brush.text({(name.right() + box.right()) / 2 - 1, centre_of(box).y}, message_.command,
+    brush.text({(name.right() + box.right()) / 2 - 1, centre_of(box).y}, second,
                {26, c.ink, Font::kCode, Anchor::kMiddle});
   }
   brush.box(name, 9, own.edge);
@@ -130,28 +209,30 @@ void Token::draw_entries(const Brush& brush, const Box& box) const {
 }
 
 void Token::draw_word(const Brush& brush, const Box& box) const {
-  const Palette& c = brush.colours();
-  Type type{text_size(), c.ink, Font::kStrong, Anchor::kMiddle};
-  Point at{centre_of(box).x, centre_of(box).y - 1};
-  if (message_.passage == Passage::kLost) {
-    brush.box(box, 8, c.paper, {c.danger, 3, 6, 7});
-    type.color = c.danger;
-  } else if (message_.kind == kEntries) {
+  const bool lost = message_.passage == Passage::kLost;
+  if (!lost && (message_.kind == kEntries || message_.kind == kSnapshot))
     return draw_entries(brush, box);
-  } else if (message_.kind == kSnapshot) {
-    return draw_sheets(brush, box, message_.last_term, word_, "");
-  } else if (message_.kind == kYes || message_.kind == kHas) {
-    brush.box(box, box.h / 2, c.ink);
-    draw_tick(brush, {box.x + 26, at.y + 1}, 10.5F, c.on_ink);
+  const Type type{text_size(), draw_plate(brush, box, message_, 3), Font::kStrong, Anchor::kMiddle};
+  Point at{centre_of(box).x, centre_of(box).y - 1};
+  if (!lost && is_approval(message_.kind)) {
+    draw_tick(brush, {box.x + 26, at.y + 1}, 10.5F, type.color);
     at.x += 13;
-    type.color = c.on_ink;
-  } else if (message_.kind == kNo || message_.kind == kUntold) {
-    type.color = message_.kind == kNo ? c.danger : c.second_ink;
-    brush.box(box, box.h / 2, c.paper, {type.color, 3});
-  } else {
-    brush.box(box, 8, c.paper, {c.of(message_.term).edge, 3});
   }
   brush.text(at, word_, type);
+}
+
+void Token::draw_dot(const Brush& brush, Point centre) const {
+  const Palette& c = brush.colours();
+  const float r = width_ / 2;
+  if (message_.passage == Passage::kLost) {
+    for (const float side : {-r, r})
+      brush.line({{centre.x - r, centre.y + side}, {centre.x + r, centre.y - side}}, {c.danger, 3});
+    return;
+  }
+  const Color colour = edge_of(c, message_);
+  if (message_.unsent) return brush.disc(centre, r, c.paper, {colour, 2.5F});
+  brush.disc(centre, r, colour);
+  if (message_.duplicate) brush.disc(centre, r + 5, {}, {colour, 2});
 }
 
 void Token::draw(const Brush& brush, Point centre) const {
@@ -164,10 +245,10 @@ void Token::draw(const Brush& brush, Point centre) const {
               .round = is_dot(),
               .node = message_.from,
               .number = message_.id});
-  if (is_dot()) {
-    const TermColours own = c.of(message_.term);
-    return brush.disc(centre, kDotSize / 2, message_.term.value == 0 ? own.edge : own.fill);
-  }
+  brush.list().push_alpha(message_.opacity);
+  // A duplicate lies on the edge of the message that it copies.
+  if (message_.duplicate && !is_dot())
+    brush.box({box.x + 5, box.y - 6, box.w - gate_, box.h}, 0.3F * box.h, c.paper, {c.slot, 2.5F});
   if (gate_ > 0) {
     brush.box(box, box.h / 2, c.paper);
     box.w -= gate_;
@@ -175,7 +256,31 @@ void Token::draw(const Brush& brush, Point centre) const {
       brush.box({box.right() + x, centre.y - 12, 6, 24}, 2, c.ink);
     brush.text({box.right() + kPauseBars, centre.y}, tr("held"), {.color = c.ink});
   }
-  draw_word(brush, box);
+  if (is_dot()) {
+    draw_dot(brush, centre);
+  } else {
+    draw_word(brush, box);
+  }
+  brush.list().pop_alpha();
+}
+
+void draw_wordless(const Brush& brush, Point centre, float r, const Message& message) {
+  const Palette& c = brush.colours();
+  const Box box = box_around(centre, 2.1F * r, 1.5F * r);
+  const bool lost = message.passage == Passage::kLost;
+  if (message.duplicate)
+    brush.box({box.x + 0.3F * r, box.y - 0.3F * r, box.w, box.h}, 0.4F * r, {}, {c.slot, r / 8});
+  if (!lost && (message.kind == kDot || message.kind == kHeartbeat))
+    return brush.disc(centre, 0.45F * r, edge_of(c, message));
+  if (!lost && message.kind == kSnapshot)
+    return draw_sheets(brush, box_around(centre, box.w, 1.8F * r), message.last_term, "", "");
+  if (!lost && message.kind == kEntries)
+    return brush.box(box, 0.18F * box.h, c.of(message.last_term).edge);
+  const Color ink = draw_plate(brush, box, message, r / 6);
+  if (lost) return;
+  if (is_approval(message.kind)) return draw_tick(brush, centre, 0.48F * r, ink);
+  if (is_refusal(message.kind))
+    brush.line({{centre.x - 0.4F * r, centre.y}, {centre.x + 0.4F * r, centre.y}}, {ink, r / 5});
 }
 
 void Lines::add(std::vector<Point> points, Edge edge) {
@@ -185,7 +290,7 @@ void Lines::add(std::vector<Point> points, Edge edge) {
 void Lines::add_way(const Message& message, std::vector<Point> done, std::vector<Point> rest) {
   const Palette& c = brush_.colours();
   if (message.passage == Passage::kLost) return add(std::move(done), {c.line, 3.5F});
-  const Color color = c.of(message.term).edge;
+  const Color color = edge_of(c, message);
   add(std::move(done), {color, kWayWidth});
   add_arrow(std::move(rest), dotted(color, kWayWidth, 10));
 }
@@ -206,20 +311,20 @@ void Lines::add_arrow(std::vector<Point> points, Edge edge) {
   busy_.push_back({std::move(points), edge});
 }
 
-void Lines::draw_around_texts(std::span<const Point> points, const Edge& edge) const {
-  for (const Box& text : texts_) {
+void Lines::draw_around_texts(std::span<const Point> points, const Edge& edge,
+                              std::size_t first_text) const {
+  for (std::size_t text = first_text; text < texts_.size(); ++text) {
     for (std::size_t i = 1; i < points.size(); ++i) {
       const Point from = points[i - 1], to = points[i];
-      if (std::abs(from.x - to.x) > 0.1F || from.x < text.x || from.x > text.right()) continue;
-      const Point leaves{from.x, std::clamp(from.y, text.y, text.bottom())};
-      const Point returns{to.x, std::clamp(to.y, text.y, text.bottom())};
-      if (leaves.y == returns.y) continue;
+      const auto [enters, leaves] = passage_through(texts_[text], from, to);
+      if (enters >= leaves) continue;
       const auto split = points.begin() + static_cast<std::ptrdiff_t>(i);
       std::vector<Point> before(points.begin(), split), after(split, points.end());
-      before.push_back(leaves);
-      after.insert(after.begin(), returns);
-      draw_around_texts(before, edge);
-      return draw_around_texts(after, edge);
+      if (enters > 0) before.push_back(between(from, to, enters));
+      draw_around_texts(before, edge, text + 1);
+      // The rest may come back into the same text, so it begins a little beyond the edge.
+      if (leaves < 0.999F) after.insert(after.begin(), between(from, to, leaves + 0.001F));
+      return draw_around_texts(after, edge, text);
     }
   }
   brush_.line(points, edge);
@@ -246,8 +351,8 @@ std::vector<const Message*> by_precedence(const std::vector<Message>& messages) 
   sorted.reserve(messages.size());
   for (const Message& message : messages) sorted.push_back(&message);
   const auto rank = [](const Message* one) {
-    const int late = std::max(static_cast<int>(one->passage), static_cast<int>(Passage::kHeld));
-    return std::tuple(one->kind == kDot, late, -one->share, one->id, one);
+    const bool arrived = one->passage == Passage::kArrived;
+    return std::tuple(one->kind == kDot, arrived, rank_of(*one), -one->share, one->id, one);
   };
   std::sort(sorted.begin(), sorted.end(),
             [&](const Message* a, const Message* b) { return rank(a) < rank(b); });

@@ -17,7 +17,7 @@ class Token {
   // `sender` is a name to put before the word, for a message whose line does not show it.
   Token(const Ruler& ruler, Message message, float height, const std::string& sender = "",
         bool brief = false);
-  // The same message without its command, or else with a shorter word, or else as a dot.
+  // The same message without its command or chunk, or else with a shorter word, or else as a dot.
   Token smaller(const Ruler& ruler) const;
 
   bool is_dot() const { return message_.kind == MessageKind::kDot; }
@@ -29,6 +29,8 @@ class Token {
  private:
   float text_size() const;
   float padding() const { return height_ < 40 ? 20 : 30; }
+  std::string part() const;
+  void draw_dot(const Brush& brush, Point centre) const;
   void draw_word(const Brush& brush, const Box& box) const;
   void draw_entries(const Brush& brush, const Box& box) const;
 
@@ -52,7 +54,7 @@ class Lines {
   // The way done is solid. The rest is dotted, and ends in an arrow. `done` runs from the sender to
   // the token, and `rest` from there to the receiver.
   void add_way(const Message& message, std::vector<Point> done, std::vector<Point> rest);
-  // The upright parts of all lines leave a gap for this text.
+  // All lines leave a gap for this text.
   void avoid(const Box& text) { texts_.push_back(text.inset(-5)); }
   void draw();
 
@@ -62,7 +64,8 @@ class Lines {
     Edge edge;
     bool filled = false;
   };
-  void draw_around_texts(std::span<const Point> points, const Edge& edge) const;
+  void draw_around_texts(std::span<const Point> points, const Edge& edge,
+                         std::size_t first_text = 0) const;
 
   const Brush& brush_;
   std::vector<Box> texts_;
@@ -70,8 +73,13 @@ class Lines {
   std::vector<Line> idle_, busy_;
 };
 
-// Returns the messages in the order in which they get their places: words before dots, and the one
-// nearest to its goal first.
+// Draws a message in a square of this radius, for lists and diagrams that have its words elsewhere.
+// It has the shape and the colours of its token.
+void draw_wordless(const Brush& brush, Point centre, float r, const Message& message);
+
+// Returns the messages in the order in which they get their places, so the last ones lose their
+// words first. Refusals and losses come first, then clients, votes, snapshots, entries, "has" and
+// "commit", and dots last. Among equals, the one nearest to its goal comes first.
 std::vector<const Message*> by_precedence(const std::vector<Message>& messages);
 
 }  // namespace picture

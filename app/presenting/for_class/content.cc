@@ -106,6 +106,23 @@ std::string value_of(const sim::NodeView& node, const std::optional<std::string>
                                           : *key + "=" + row->second.value);
 }
 
+picture::Disk disk_of(const sim::NodeView& node) {
+  using enum sim::DiskFaultKind;
+  if (node.unknown.disk) return picture::Disk::kSound;
+  if (node.disk_fault == kLie || (node.disk_fault == kOk && node.disk_lies))
+    return picture::Disk::kLies;
+  if (node.disk_fault == kFull || node.disk_fault == kFullAt)
+    return node.disk_full ? picture::Disk::kFull : picture::Disk::kSound;
+  return node.disk_fault == kOk ? picture::Disk::kSound : picture::Disk::kFails;
+}
+
+std::string speed_of_clock(const sim::NodeView& node) {
+  const sim::Ratio speed = node.clock;
+  if (speed.numerator == speed.denominator) return "";
+  const std::string below = speed.denominator == 1 ? "" : "/" + std::to_string(speed.denominator);
+  return std::to_string(speed.numerator) + below + "×";
+}
+
 Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subject) {
   Node out{.id = node.id,
            .name = lesson::name_of_node(node.id, subject.names),
@@ -113,7 +130,10 @@ Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subje
            .health = health_of(node),
            .follows = node.state == sim::NodeState::kDown ? raft::kNoNode : node.leader,
            .timer = timer_of(stage, node, subject),
-           .log = log_of(stage.view(), node, subject)};
+           .log = subject.logs ? log_of(stage.view(), node, subject) : std::nullopt,
+           .without_majority = scene::leads_in_vain(stage.view(), node),
+           .disk = disk_of(node),
+           .clock = speed_of_clock(node)};
   if (!node.unknown.term) out.term = node.term;
   if (!node.unknown.commit) out.commit = node.commit.value;
   if (!node.unknown.applied) out.applied = node.applied.value;

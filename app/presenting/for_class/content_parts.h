@@ -24,6 +24,8 @@ bool has_drawn_logs(const sim::ClusterView& view);
 // Returns null if the node has no such entry, or if it is not known.
 raft::EntryPtr entry_of(const sim::NodeView& node, std::uint64_t index);
 
+// Returns what the leader knows of the peer, or null.
+const raft::Progress* progress_of(const sim::NodeView& leader, raft::NodeId peer);
 // Returns the newest of the latest facts that fits and is not hidden, or null.
 const sim::Fact* last_fact(const Stage& stage, const std::function<bool(const sim::Fact&)>& fits);
 

@@ -1,8 +1,12 @@
-// Names the messages for the class picture: those on their way, those just lost, and the answers
-// that a count rests on.
+// Chooses the messages of a picture, and their places: those on their way, those just lost, and the
+// answers that a count rests on.
 #include <algorithm>
+#include <map>
+#include <tuple>
+#include <utility>
 
 #include "app/presenting/for_class/content_parts.h"
+#include "app/presenting/for_class/message_words.h"
 #include "app/simulation/analysis/messages.h"
 
 namespace presenting {
@@ -17,141 +21,112 @@ using words::phrase;
 constexpr std::size_t kMostMessages = 200, kMostLost = 12;
 // In free play, nobody can read a quicker word, or see a quicker dot.
 constexpr double kWordSeconds = 0.5, kDotSeconds = 0.1, kLostSeconds = 1.5;
-
-// `content` is null if it is hidden, or if a trace does not tell it.
-void name_append(const raft::Message* content, bool pointed, Message& out) {
-  if (content == nullptr) return;
-  if (content->entries.empty()) {
-    out.last = content->commit.value;
-    if (pointed && out.last > 0) out.kind = MessageKind::kCommit;
-    return;
-  }
-  const raft::EntryPtr& newest = content->entries.back();
-  if (newest == nullptr) return;
-  out.kind = MessageKind::kEntries;
-  out.first = content->index.value + 1;
-  out.last = content->index.value + content->entries.size();
-  out.last_term = newest->term;
-  if (out.first == out.last) out.command = command_of(*newest).value_or("");
-}
-
-void name_answer(const sim::MessageView& message, Message& out) {
-  if (message.answer_unknown) {
-    out.kind = MessageKind::kUntold;
-  } else if (message.refusal) {
-    out.kind = MessageKind::kNo;
-  } else if (message.type != "append-reply") {
-    out.kind = MessageKind::kYes;
-  } else if (message.message != nullptr && message.message->index.value > 0) {
-    out.kind = MessageKind::kHas;
-    out.last = message.message->index.value;
-  }
-}
-
-// A message on a link that the lesson points at gets a word, even if it is a routine one.
-Message named(const sim::MessageView& message, bool pointed) {
-  Message out{
-      .id = message.id, .from = message.from.node, .to = message.to.node, .term = message.term};
-  const std::string_view type = message.type;
-  if (type == "vote") out.kind = MessageKind::kVoteRequest;
-  if (type == "pre-vote") out.kind = MessageKind::kPreVoteRequest;
-  if (type == "timeout-now") out.kind = MessageKind::kTakeOver;
-  if (type == "heartbeat" && pointed) out.kind = MessageKind::kHeartbeat;
-  if (type == "append") name_append(message.message, pointed, out);
-  if (type == "vote-reply" || type == "pre-vote-reply" || type == "append-reply")
-    name_answer(message, out);
-  const raft::Snapshot* snapshot = message.snapshot;
-  if (snapshot == nullptr && message.message != nullptr) snapshot = message.message->snapshot.get();
-  if (type == "snapshot" || (snapshot != nullptr && !type.ends_with("-reply"))) {
-    out.kind = MessageKind::kSnapshot;
-    if (snapshot != nullptr) out.last = snapshot->index.value;
-    if (snapshot != nullptr) out.last_term = snapshot->term;
-  }
-  return out;
-}
-
-const raft::Progress* progress_of(const sim::NodeView& leader, raft::NodeId peer) {
-  for (const sim::ProgressView& row : leader.progress) {
-    if (row.node == peer) return &row.progress;
-  }
-  return nullptr;
-}
-
-bool is_old_news(const sim::ClusterView& view, const Message& message) {
-  const sim::NodeView* leader = view.node(message.to);
-  const raft::Progress* known = leader == nullptr ? nullptr : progress_of(*leader, message.from);
-  return message.kind == MessageKind::kHas && known != nullptr && leader->term == message.term &&
-         known->match.value >= message.last;
-}
-
-bool repeats_answer(const std::vector<Message>& earlier, const Message& message) {
-  return message.kind == MessageKind::kHas &&
-         std::any_of(earlier.begin(), earlier.end(), [&](const Message& one) {
-           return one.kind == message.kind && one.from == message.from && one.to == message.to &&
-                  one.last == message.last;
-         });
-}
+constexpr float kWhereLost = 0.5F;
 
 bool is_pointed(const Subject& subject, raft::NodeId from, raft::NodeId to) {
   const auto& links = subject.pointed.links;
   return std::count(links.begin(), links.end(), std::pair(from, to)) > 0;
 }
 
+// A client has no node, so its number tells its links apart.
+std::tuple<raft::NodeId, raft::NodeId, std::uint64_t> direction_of(const Message& message) {
+  return {message.from, message.to, message.client};
+}
+
+bool has_both_ends(const sim::ClusterView& view, const Subject& subject, const sim::Endpoint& from,
+                   const sim::Endpoint& to) {
+  const auto is_drawn = [&](const sim::Endpoint& end) {
+    return end.client != 0 ? subject.client_traffic : view.node(end.node) != nullptr;
+  };
+  return is_drawn(from) && is_drawn(to);
+}
+
+float share_flown(const sim::MessageView& message, sim::Instant now) {
+  if (*message.due <= message.sent) return 1;
+  const auto done = static_cast<float>(now.millis - std::min(now.millis, message.sent.millis));
+  return std::min(1.0F, done / static_cast<float>((*message.due - message.sent).millis));
+}
+
 void set_place(const sim::MessageView& flying, analysis::Course course, sim::Instant now,
                const Subject& subject, Message& out) {
   constexpr float kWhereHeld = 0.6F, kScriptStart = 0.4F;
   const bool moves = flying.due && course != analysis::Course::kHeld;
-  out.share = moves ? scene::message_share(flying, now) : kWhereHeld;
+  out.share = moves ? share_flown(flying, now) : kWhereHeld;
   if (moves && !subject.is_free_play() && subject.ticks_per_second <= 0)
     out.share = kScriptStart + out.share * (1 - kScriptStart);
-  if (course == analysis::Course::kLostOnWay) out.share = std::min(out.share, 0.5F);
+  if (course == analysis::Course::kLostOnWay || course == analysis::Course::kLostAtCut)
+    out.share = std::min(out.share, kWhereLost);
   if (course == analysis::Course::kHeld && (subject.is_free_play() || subject.held))
     out.passage = Passage::kHeld;
+  // Its word would tell of something that the disk may yet lose.
+  if (course == analysis::Course::kUnsent) {
+    out.kind = MessageKind::kDot;
+    out.share = 0;
+    out.unsent = true;
+  }
   if (!flying.due || subject.ticks_per_second <= 0) return;
   const double ticks = static_cast<double>((*flying.due - flying.sent).millis) / 1000;
   if (ticks / subject.ticks_per_second < kWordSeconds) out.kind = MessageKind::kDot;
   out.streak = ticks / subject.ticks_per_second < kDotSeconds;
 }
 
+// A script shows only what its step is about. Returns false if it leaves the message out.
+bool fit_to_script(const sim::ClusterView& view, const Subject& subject, std::string_view type,
+                   Message& message) {
+  const bool replies = analysis::is_reply_type(type), ring = subject.form == picture::Form::kRing;
+  const sim::NodeView* receiver = view.node(message.to);
+  if (replies && receiver != nullptr && receiver->state == sim::NodeState::kDown) return false;
+  // The ring does not speak of entries. It shows a leader's heartbeats, and no other dots.
+  if (message.kind == MessageKind::kCommit || message.kind >= MessageKind::kAsks ||
+      (ring && (type.starts_with("append") || subject.stores)))
+    message.kind = MessageKind::kDot;
+  return message.kind != MessageKind::kDot || (ring && !replies);
+}
+
 void add_flying(const sim::ClusterView& view, const Subject& subject, std::vector<Message>& all) {
   for (const sim::MessageView& flying : view.messages) {
-    const analysis::Course course = analysis::course_of(view, flying);
-    if (course == analysis::Course::kUnsent || view.node(flying.from.node) == nullptr ||
-        view.node(flying.to.node) == nullptr)
+    const bool pointed = flying.id == subject.opened_message || subject.names_all ||
+                         is_pointed(subject, flying.from.node, flying.to.node);
+    if (!has_both_ends(view, subject, flying.from, flying.to) ||
+        (flying.unwritten && !subject.all_messages) ||
+        (!subject.heartbeat_replies && !pointed && flying.due && flying.type == "heartbeat-reply"))
       continue;
-    const bool pointed = is_pointed(subject, flying.from.node, flying.to.node);
-    Message message = named(flying, pointed);
-    if (!pointed && (is_old_news(view, message) || repeats_answer(all, message)))
-      message.kind = MessageKind::kDot;
-    const bool in_vain = view.node(message.to)->state == sim::NodeState::kDown;
-    if (in_vain && !pointed && !subject.is_free_play() && flying.type.ends_with("-reply")) continue;
-    // A script shows a leader's heartbeats on the ring, and no other dots unless it points at them.
-    const bool beats = subject.form == picture::Form::kRing && !flying.type.ends_with("-reply");
-    if (message.kind == MessageKind::kDot && !subject.is_free_play() && !pointed && !beats)
+    Message message = worded_message(view, flying, pointed);
+    if (!pointed && !subject.is_free_play() && !fit_to_script(view, subject, flying.type, message))
       continue;
-    // Neither does the ring speak of entries.
-    const bool of_logs = flying.type.starts_with("append");
-    if (subject.form == picture::Form::kRing && !pointed && (of_logs || subject.stores)) {
-      if (!beats) continue;
-      message.kind = MessageKind::kDot;
+    if (message.kind == MessageKind::kDot && subject.names_all) {
+      message.kind = MessageKind::kAsks;
+      message.said = words::Phrase::as_is(std::string(flying.type));
     }
-    set_place(flying, course, view.position.at, subject, message);
+    set_place(flying, analysis::course_of(view, flying), view.position.at, subject, message);
     all.push_back(std::move(message));
     if (all.size() == kMostMessages) return;
   }
 }
 
-// A row has room for one word, and a heartbeat must not take it from a snapshot or an order.
-void leave_link_to_rare_messages(std::vector<Message>& all) {
-  std::vector<std::pair<raft::NodeId, raft::NodeId>> taken;
-  for (const Message& one : all) {
-    if (one.kind == MessageKind::kSnapshot || one.kind == MessageKind::kTakeOver)
-      taken.emplace_back(one.from, one.to);
+// Each direction of a link shows one word: that of the message nearest to its receiver. A heartbeat
+// that has a word leaves it to any other message, and an opened message always keeps its own.
+void keep_one_word_each_way(const Subject& subject, std::vector<Message>& all) {
+  const auto claim = [&subject](const Message& one) {
+    const bool routine = one.kind == MessageKind::kHeartbeat ||
+                         (one.kind == MessageKind::kCommit && !subject.is_free_play());
+    return std::tuple(one.id == subject.opened_message, !routine, one.share);
+  };
+  std::map<decltype(direction_of(Message{})), Message*> nearest;
+  for (Message& message : all) {
+    if (message.kind == MessageKind::kDot) continue;
+    const auto [known, fresh] = nearest.try_emplace(direction_of(message), &message);
+    if (fresh) continue;
+    Message* loser =
+        claim(message) > claim(*known->second) ? std::exchange(known->second, &message) : &message;
+    loser->kind = MessageKind::kDot;
   }
-  std::erase_if(all, [&taken](const Message& one) {
-    return (one.kind == MessageKind::kHeartbeat || one.kind == MessageKind::kCommit) &&
-           std::count(taken.begin(), taken.end(), std::pair(one.from, one.to)) > 0;
-  });
+}
+
+float share_of_loss(sim::Loss why) {
+  const bool at_receiver = why == sim::Loss::kReceiverDown || why == sim::Loss::kReceiverHalted ||
+                           why == sim::Loss::kReceiverCrashed;
+  return at_receiver ? 1 : kWhereLost;
 }
 
 // Only the last word on each link counts: a loss that a later message has made up for is not shown.
@@ -159,23 +134,34 @@ void add_lost(const Stage& stage, const Subject& subject, std::vector<Message>& 
   if (stage.covers().hides(lesson::Coverable::kMessages) ||
       (subject.form == picture::Form::kRing && subject.stores))
     return;
-  const double seconds_ticks = std::max(1.0, kLostSeconds * subject.ticks_per_second);
-  const sim::Duration stays{
-      static_cast<std::uint64_t>(1000 * (subject.is_free_play() ? seconds_ticks : 8))};
-  std::vector<std::pair<raft::NodeId, raft::NodeId>> settled;
+  double ticks = subject.ticks_per_second > 0 ? kLostSeconds * subject.ticks_per_second : 1;
+  if (!subject.is_free_play()) ticks = 8;
+  const sim::Duration stays{static_cast<std::uint64_t>(1000 * ticks)};
+  const sim::Instant now = stage.view().position.at;
+  std::vector<std::pair<sim::Endpoint, sim::Endpoint>> settled;
   std::size_t count = 0;
   last_fact(stage, [&](const sim::Fact& fact) {
-    if (fact.event <= subject.news_after || fact.at + stays < stage.view().position.at) return true;
-    const std::pair link{fact.from.node, fact.to.node};
+    if (fact.event <= subject.news_after || fact.at + stays < now) return true;
+    const std::pair link{fact.from, fact.to};
     const bool ends = fact.kind == sim::FactKind::kDrop || fact.kind == sim::FactKind::kReceive;
-    if (!ends || fact.content == nullptr || std::count(settled.begin(), settled.end(), link) > 0)
+    if (!ends || std::count(settled.begin(), settled.end(), link) > 0 ||
+        !has_both_ends(stage.view(), subject, fact.from, fact.to))
       return false;
-    Message message = named(analysis::message_of(fact), false);
-    if (message.kind == MessageKind::kDot) return false;
-    settled.push_back(link);
+    const auto* why = std::get_if<sim::Loss>(&fact.detail);
+    // A cut or a crash is in sight, and takes a heartbeat in every tick.
+    const bool by_chance =
+        why == nullptr || *why == sim::Loss::kOnTheWay || *why == sim::Loss::kByHand;
+    const bool shows_dot = subject.all_messages && by_chance && fact.kind == sim::FactKind::kDrop;
+    if (!shows_dot && analysis::is_heartbeat_type(fact.message_type)) return false;
+    Message message = worded_message(fact, false);
+    if (message.kind == MessageKind::kDot && !shows_dot) return false;
+    if (message.kind != MessageKind::kDot) settled.push_back(link);
     if (fact.kind == sim::FactKind::kReceive) return false;
-    message.passage = Passage::kLost;
-    message.command.clear();
+    message.share = why == nullptr ? kWhereLost : share_of_loss(*why);
+    // It fades in the last third of its time.
+    if (subject.is_free_play() && subject.ticks_per_second > 0)
+      message.opacity = std::min(1.0F, 3 * static_cast<float>((fact.at + stays - now).millis) /
+                                           static_cast<float>(stays.millis + 1));
     all.push_back(std::move(message));
     return ++count == kMostLost;
   });
@@ -247,12 +233,7 @@ void add_arrived(const Stage& stage, const picture::Count& count, std::vector<Me
 }  // namespace
 
 picture::Message arrived_message(const sim::Fact& arrival) {
-  sim::MessageView message = analysis::message_of(arrival);
-  // A trace's fact has no content, and need not tell the answer.
-  if (arrival.content == nullptr) message.term = arrival.core.term;
-  message.refusal = arrival.content != nullptr ? arrival.content->reject : !arrival.core.granted;
-  message.answer_unknown = arrival.content == nullptr && !arrival.has_core;
-  Message out = named(message, true);
+  Message out = worded_message(arrival, true);
   out.passage = Passage::kArrived;
   out.share = 1;
   return out;
@@ -260,8 +241,8 @@ picture::Message arrived_message(const sim::Fact& arrival) {
 
 void add_messages(const Stage& stage, const Subject& subject, picture::Content& content) {
   add_flying(stage.view(), subject, content.messages);
-  leave_link_to_rare_messages(content.messages);
   add_lost(stage, subject, content.messages);
+  if (!subject.names_all) keep_one_word_each_way(subject, content.messages);
   for (const picture::Count& count : content.counts) {
     if (subject.form == picture::Form::kRows || (subject.of_drawn_logs && count.index == 0))
       add_arrived(stage, count, content.messages);

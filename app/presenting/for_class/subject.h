@@ -1,4 +1,4 @@
-// What a class picture is about. It shows that, and leaves out the rest.
+// What a picture is about. It shows that, and leaves out the rest.
 #pragma once
 
 #include <cstdint>
@@ -37,6 +37,13 @@ struct Subject {
   bool of_drawn_logs = false;   // free play leaves out commands, and keeps the answers to a vote
   bool only_terms = false;      // the picture leaves out commands, clients and cuts
   double ticks_per_second = 0;  // of a live picture; 0: time stands still
+  bool logs = true;             // false: another picture shows them
+  bool client_traffic = false;  // requests and answers travel between clients and nodes
+  bool heartbeat_replies = true;
+  // Also shows the messages that wait for a disk, and the loss of those that have no word.
+  bool all_messages = false;
+  bool names_all = false;            // even a heartbeat has its word, as a list needs it
+  std::uint64_t opened_message = 0;  // it has its word, whatever it is
 
   bool is_free_play() const { return form == picture::Form::kFreePlay; }
 };

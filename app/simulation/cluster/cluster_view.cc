@@ -281,8 +281,11 @@ MessageView view_message(const InFlight& message, const Cluster::State& state) {
                    message.chunk_reply->verdict == kv::ChunkVerdict::kNotNeeded;
     view.text = verdict_text(message.chunk_reply->verdict);
   } else if (message.type == "request") {
-    view.text = describe(state.request(message.traffic->request).request);
+    view.request = message.traffic->request;
+    view.text = describe(state.request(view.request).request);
   } else {
+    view.request = message.traffic->request;
+    view.answer = &message.traffic->answer;
     view.refusal = message.traffic->answer.error != kv::ErrorKind::kNone;
     view.text = view.refusal ? "refused" : "ok";
   }

@@ -18,6 +18,10 @@
 #include "kv/store.h"
 #include "raft/raw_node.h"
 
+namespace kv {
+struct Answer;
+}
+
 namespace sim {
 
 // A set of nodes is a number in which bit i - 1 stands for node i.
@@ -215,7 +219,9 @@ struct MessageView {
   std::uint64_t chunk = 0;                 // the snapshot chunk that it carries or answers; 0: none
   std::uint64_t chunks = 0;                // the snapshot's number of chunks; 0 in a reply
   const raft::Snapshot* snapshot = nullptr;  // the snapshot that it carries a part of
-  bool at_receiver = false;  // it has crossed its link, and waits until the receiver takes it
+  bool at_receiver = false;   // it has crossed its link, and waits until the receiver takes it
+  std::uint64_t request = 0;  // client traffic: the id of its request
+  const kv::Answer* answer = nullptr;  // what a reply tells the client
 };
 
 // A client gives up a request at this timeout.

@@ -181,6 +181,8 @@ void Covers::cover(sim::MessageView& message) const {
   message.message = nullptr;
   message.wire = nullptr;
   message.snapshot = nullptr;
+  message.answer = nullptr;
+  message.request = 0;
   message.bytes = 0;
   message.text.clear();
 }
