@@ -159,7 +159,6 @@ void PageData::moment(session::Session& session, const std::deque<sim::Fact>& fr
     trimmed = trimmed && (scene == nullptr || scene->at.events != event);
   }
   if (!trimmed) take_pictures(session, scene);
-  sprites_.add(moments_, session);
   if (!options_.follows_story()) {
     take_table(view);
     take_facts(session, fresh);
@@ -172,20 +171,15 @@ void PageData::take_pictures(session::Session& session, const story::Scene* scen
   stage_.show(session, scene == nullptr ? lesson::Covers{} : scene->covers,
               presenting::pointed_by(scene == nullptr ? nullptr : &scene->focus));
   const sim::ClusterView& view = stage_.view();
-  // Remove the messages in flight. The page draws them separately, as sprites.
-  sim::ClusterView ground = view;
-  std::erase_if(ground.messages, [](const auto& message) { return message.due.has_value(); });
-  // Lost messages are sprites, too. The timers move only with their ticks, which keeps the page
-  // small.
-  presenting::Marks marks = stage_.marks();
-  marks.lost.clear();
-  marks.tick_share.clear();
+  picture::DrawnRing ring;
   ring_.add(moments_, [&](const scene::Theme& theme, scene::DisplayList& list) {
-    draw_page_ring(ground, marks, theme, list);
+    ring = presenting::draw_ring({list, theme}, stage_,
+                                 {.box = kPageRing, .bare = true, .for_each_event = true});
   });
+  sprites_.add(moments_, view, ring);
   logs_->add(moments_, [&](const scene::Theme& theme, scene::DisplayList& list) {
     presenting::draw_logs(
-        {list, theme}, view, marks,
+        {list, theme}, view, stage_.marks(),
         {.box = {0, 0, kLogsWidth, logs_height_}, .upright = true, .legend = true, .notes = false});
   });
 }

@@ -27,12 +27,7 @@ void ViewPainter::draw(const scene::Pen& pen, session::Session& session, const V
     return draw_ring_and_logs(pen, look);
   if (look.view == View::kSequence) return draw_sequence(pen, session, look);
   if (look.view == View::kRing) {
-    presenting::draw_ring(pen, view, stage_.marks(),
-                          {.box = look.box,
-                           .kind = presenting::RingKind::kAlone,
-                           .small = look.small,
-                           .labels = !look.plain,
-                           .clients = look.plain});
+    presenting::draw_ring(pen, stage_, {.box = look.box, .bare = look.plain});
     return;
   }
   if (!look.plain) pen.list.rect(look.box, 0, {.fill = pen.t.panel});
@@ -50,7 +45,7 @@ void ViewPainter::draw_ring_and_logs(const scene::Pen& pen, const ViewLook& look
     ring.h = 0.55F * look.box.h;
     logs = {logs.x, ring.bottom(), logs.w, logs.h - ring.h};
   }
-  presenting::draw_ring(pen, view, stage_.marks(), {.box = ring, .clients = look.plain});
+  presenting::draw_ring(pen, stage_, {.box = ring, .bare = true});
   if (!look.plain) pen.list.rect(logs, 0, {.fill = pen.t.panel});
   presenting::draw_logs(pen, view, stage_.marks(),
                         {.box = rows_in(logs, view.nodes.size(), 120),

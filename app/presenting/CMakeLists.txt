@@ -15,7 +15,6 @@ raftarium_library(presenting
   for_class/free_play.cc
   for_class/log_content.cc
   for_class/message_content.cc
-  for_class/message_words.cc
   for_class/named_entries.cc
   for_class/message_inside.cc
   for_class/node_inside.cc
@@ -25,6 +24,10 @@ raftarium_library(presenting
   for_class/subject.cc
   for_class/verdict_words.cc
   for_class/violation_content.cc
+  for_desk/clients.cc
+  for_desk/content.cc
+  for_desk/remarks.cc
+  for_desk/ring.cc
   headliner.cc
   idle_skip.cc
   lecture.cc

@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "app/pictures/desk_picture/ring.h"
 #include "app/pictures/desk_picture/simple_logs.h"
 
 namespace session {
@@ -28,12 +27,11 @@ struct Pointed {
 struct Marks {
   Pointed pointed{};
   std::vector<raft::NodeId> broken{};  // the nodes of all violations so far
-  std::vector<scene::LostMessage> lost{};
   std::vector<scene::GoneEntry> gone{};
   raft::Index overdue{};                       // see analysis::overdue_index()
-  std::map<raft::NodeId, float> tick_share{};  // see scene::RingInput
+  std::map<raft::NodeId, float> tick_share{};  // see scene::TickShares
   bool foretells = true;                       // the logs may show what will happen to an entry
-  std::vector<raft::NodeId> led{};             // see scene::RingInput
+  std::vector<raft::NodeId> led{};             // they are down, and led their terms
   // The verdicts on the clients' answers, or null. They belong to the run.
   const session::HistoryKnown* history = nullptr;
 };

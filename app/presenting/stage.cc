@@ -68,7 +68,6 @@ void Stage::mark(const RunNow& run, const lesson::Covers& covers, Pointed pointe
   ticks_.follow(run.view);
   gone_.update(run.facts, run.view, run.milestones);
   marks_.pointed = std::move(pointed);
-  marks_.lost = explain::lost_messages(run.facts, run.view.position.at);
   marks_.gone = gone_.list();
   marks_.overdue = analysis::overdue_index(run.view, run.facts);
   marks_.tick_share = ticks_.shares();

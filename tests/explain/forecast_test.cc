@@ -12,7 +12,6 @@
 
 #include "app/checking/readers/trace_file.h"
 #include "app/explaining/trace_run/trace_run.h"
-#include "app/pictures/desk_picture/ring.h"
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/session/session.h"
 

@@ -6,7 +6,7 @@
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/pictures/desk_picture/log_cells.h"
-#include "app/pictures/desk_picture/ring_input.h"
+#include "app/pictures/scene/target.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/run_scenario.h"
 

@@ -1,9 +1,7 @@
 // A cut network as islands, on stages of every width.
-#include "app/pictures/desk_picture/islands.h"
 
 #include <gtest/gtest.h>
 
-#include "app/pictures/desk_picture/ring_input.h"
 #include "tests/scene/sample_view.h"
 
 namespace scene {

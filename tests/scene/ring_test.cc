@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "app/pictures/desk_picture/ring_input.h"
+#include "app/pictures/scene/target.h"
+#include "app/simulation/analysis/messages.h"
 
 #include <cmath>
 

@@ -6,7 +6,6 @@
 #include <functional>
 
 #include "app/pictures/desk_picture/log_cells.h"
-#include "app/pictures/desk_picture/node_glyph.h"
 
 namespace scene {
 namespace {

@@ -138,7 +138,7 @@ LIBRARIES = [
 ]
 
 # A front end that filled these itself could forget a mark.
-SCENE_INPUT = re.compile(r"\bscene::(Ring|Logs|SimpleLogs)Input\b(?!::)")
+SCENE_INPUT = re.compile(r"\bscene::(Logs|SimpleLogs)Input\b(?!::)")
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 

@@ -3,7 +3,6 @@
 
 #include <cmath>
 
-#include "app/pictures/desk_picture/drift.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -16,7 +16,7 @@
 
 #include "app/front_ends/window/state/layout.h"
 #include "app/front_ends/window/state/lesson_run.h"
-#include "app/pictures/desk_picture/ring_input.h"
+#include "app/pictures/scene/target.h"
 #include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 

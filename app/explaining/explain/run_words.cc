@@ -56,21 +56,6 @@ std::vector<Reasoned> why_list(const std::deque<sim::Fact>& facts, raft::NodeId 
   return out;
 }
 
-std::vector<scene::LostMessage> lost_messages(const std::deque<sim::Fact>& facts,
-                                              sim::Instant now) {
-  std::vector<scene::LostMessage> out;
-  for (auto fact = facts.rbegin(); fact != facts.rend() && out.size() < 12; ++fact) {
-    if (fact->at.millis + 1000 < now.millis) break;
-    if (fact->kind != sim::FactKind::kDrop || fact->message_type == "heartbeat-reply") continue;
-    scene::LostMessage lost{
-        fact->message, std::string(fact->message_type), fact->from, fact->to, {}};
-    if (const auto* why = std::get_if<sim::Loss>(&fact->detail)) lost.why = *why;
-    if (const sim::Fact* sent = analysis::find_fact(facts, fact->cause)) lost.term = sent->term;
-    out.push_back(std::move(lost));
-  }
-  return out;
-}
-
 namespace {
 
 constexpr std::pair<session::MilestoneKind, scene::TapeMark> kTapeMarks[] = {

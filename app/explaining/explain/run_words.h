@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/desk_picture/ring.h"
 #include "app/pictures/desk_picture/tape.h"
+#include "app/pictures/scene/target.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/session.h"
 
@@ -33,9 +33,6 @@ struct Reasoned {
 // Lists a node's decisions, newest first. The texts omit the node's name, which the heading shows.
 std::vector<Reasoned> why_list(const std::deque<sim::Fact>& facts, raft::NodeId node,
                                std::size_t most, const Words& words);
-
-// Messages lost within the last tick.
-std::vector<scene::LostMessage> lost_messages(const std::deque<sim::Fact>& facts, sim::Instant now);
 
 // Converts milestones to the bands and marks of the timeline, incrementally.
 class TapeBuilder {

@@ -4,7 +4,7 @@
 #include <variant>
 #include <vector>
 
-#include "app/pictures/desk_picture/islands.h"
+#include "app/pictures/desk_picture/leadership.h"
 #include "app/pictures/desk_picture/logs.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/fact_words/labels.h"

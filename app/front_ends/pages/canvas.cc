@@ -89,18 +89,18 @@ std::string Canvas::draw(session::Session& session, const Room& room, const Look
 
 void Canvas::draw_ring(const Room& room, const Look& look, scene::Box box) {
   presenting::RingLook ring_look{.box = box,
+                                 .bare = true,
+                                 .clients = look.words || look.client_row,
                                  .puzzle = look.puzzle,
-                                 .clients = look.words,
-                                 .motion = &motion_,
-                                 .request = look.request,
                                  .skipping = look.skipping,
-                                 .client_row = look.client_row};
+                                 .ticks_per_second = look.ticks_per_second,
+                                 .motion = &motion_,
+                                 .request = look.request};
   if (look.selected != raft::kNoNode) ring_look.selected = scene::Target::of_node(look.selected);
-  ring_ = presenting::draw_ring({list_, theme_of(room)}, view(), marks(), ring_look);
+  ring_ = presenting::draw_ring({list_, theme_of(room)}, stage_, ring_look);
   if (!look.cut) return;
   const auto [from, to] = *look.cut;
-  scene::draw_parting(view(), ring(), scene::parting_of(view(), ring(), from, to), from, to,
-                      theme_of(room), list_);
+  scene::draw_parting({list_, theme_of(room)}, view(), ring_, from, to);
 }
 
 void Canvas::draw_logs(const Room& room, const Look& look, scene::Box box) {

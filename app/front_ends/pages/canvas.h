@@ -36,6 +36,7 @@ struct Look {
   std::optional<std::pair<scene::Point, scene::Point>> cut{};  // a line that is being drawn
   bool client_row = false, skipping = false;                   // see presenting::RingLook
   std::uint64_t request = 0;                                   // likewise
+  double ticks_per_second = 0;                                 // likewise
 };
 
 class Canvas {
@@ -54,7 +55,7 @@ class Canvas {
   // moves.
   const sim::ClusterView& view() const { return stage_.view(); }
   const presenting::Marks& marks() const { return stage_.marks(); }
-  const scene::RingLayout& ring() const { return ring_.layout; }
+  const picture::DrawnRing& ring() const { return ring_; }
   const scene::SimpleLogsLayout& logs() const { return logs_; }
   const std::vector<scene::HitRegion>& hits() const { return ring_.hits; }
   // A line of HTML about a violated property, or else about a client's latest answer. May be empty.
@@ -67,7 +68,7 @@ class Canvas {
   scene::DisplayList list_;
   presenting::Stage stage_;
   presenting::Motion motion_;
-  presenting::DrawnRing ring_;
+  picture::DrawnRing ring_;
   scene::SimpleLogsLayout logs_;
   std::string note_;
 };

@@ -145,7 +145,7 @@ Status FreePlay::cut(std::string_view line, bool ends) {
   }
   const sim::ClusterView& view = session_.view();
   for (const sim::Command& command :
-       scene::commands_of(view, scene::parting_of(view, canvas_.ring(), from, to))) {
+       scene::commands_of(view, scene::parting_of(view, canvas_.ring().places, from, to))) {
     RAFT_TRY(session_.act(command));
     first_ = false;
     playing_ = true;
@@ -326,6 +326,7 @@ Frame FreePlay::frame(double seconds, const Room& room) {
   Look look{.ring = !logs_, .logs = logs_, .upright = true, .selected = chosen_, .cut = line_};
   look.client_row = true;
   look.skipping = skip_.is_on();
+  look.ticks_per_second = runs() ? kTicksPerSecond : 0;
   look.request = headliner_.headline().request;
   if (const sim::NodeView* newest = explain::newest_log(session_.view());
       tapped_ || newest != nullptr)

@@ -10,6 +10,9 @@
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
 #include "app/pictures/desk_picture/logs.h"
+#include "app/pictures/scene/term_mark.h"
+#include "app/pictures/signs/message_words.h"
+#include "app/pictures/signs/tokens.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/words/reason.h"
 #include "app/support/words/tr.h"
@@ -29,9 +32,8 @@ std::string move_sign(const scene::TextMeasure& measure, const sim::ClusterView&
   scene::DisplayList list(measure);
   const scene::Pen pen{list, dark ? scene::dark_theme() : scene::light_theme()};
   if (message != nullptr) {
-    scene::MessageGlyph glyph = scene::glyph_of(view, *message);
-    glyph.r = 11;
-    scene::draw_message(pen, kSize / 2, kSize / 2, glyph);
+    picture::draw_wordless(picture::Brush(pen), {kSize / 2, kSize / 2}, 13,
+                           picture::worded_message(view, *message, true));
   } else if (const sim::NodeView* node = view.node(move.node)) {
     scene::draw_term_badge(pen, kSize / 2, kSize / 2, 11, node->term);
   }
@@ -74,7 +76,7 @@ Status Solving::tap(scene::Point point) {
   float nearest = 24;
   std::uint64_t message = 0;
   for (const scene::HitRegion& region : canvas_.hits()) {
-    const float distance = std::hypot(region.a.x - point.x, region.a.y - point.y);
+    const float distance = region.distance_to(point);
     if (region.target.kind != scene::Target::Kind::kMessage || distance > nearest) continue;
     nearest = distance;
     message = region.target.message;

@@ -1,30 +1,15 @@
 raftarium_library(desk_picture
   PRECOMPILED app/simulation/cluster/view.h
   chart.cc
-  client_words.cc
   cutting.cc
-  departures.cc
-  drift.cc
+  desk_clients.cc
+  desk_ring.cc
   fact_sign.cc
   history.cc
-  island_layout.cc
-  islands.cc
+  inbox.cc
   leadership.cc
   log_cells.cc
   logs.cc
-  node_glyph.cc
-  ring.cc
-  ring_bare.cc
-  ring_bare_clients.cc
-  ring_cards.cc
-  ring_clients.cc
-  ring_held.cc
-  ring_inbox.cc
-  ring_layout.cc
-  ring_links.cc
-  ring_messages.cc
-  ring_multitude.cc
-  ring_pointed.cc
   seats.cc
   sequence.cc
   sequence_arrows.cc

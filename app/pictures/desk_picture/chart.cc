@@ -5,6 +5,7 @@
 #include <cstdio>
 
 #include "app/pictures/scene/term_mark.h"
+#include "app/pictures/signs/signs.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -169,7 +170,7 @@ class Plot {
       const float high = std::max(4.0f, step - 8);
       const float words = words_y(row, base, high, most);
       list_.text_within(in_.box.x, words, row.label, 68, {.size = 13, .color = t_.ink2});
-      if (row.leads) draw_crown(pen_, in_.box.x + 36, words, 12, t_.ink);
+      if (row.leads) picture::draw_crown(picture::Brush(pen_), {in_.box.x + 36, words}, 14);
       list_.text(plot_.x - 8, words, row.now,
                  {.size = 13, .color = t_.ink, .face = Face::kMono, .anchor = Anchor::kEnd});
       list_.line({plot_.x, base}, {plot_.right(), base}, {.stroke = t_.divider});

@@ -2,7 +2,10 @@
 
 #include <string>
 
-#include "app/pictures/desk_picture/ring_parts.h"
+#include "app/pictures/desk_picture/leadership.h"
+#include "app/pictures/signs/ring_places.h"
+#include "app/pictures/signs/signs.h"
+#include "app/simulation/analysis/nodes.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/support/words/tr.h"
@@ -13,6 +16,12 @@ using words::tr;
 
 namespace {
 
+// Returns a positive number if `p` lies on one side of the line from `a` to `b`, and a negative
+// number if it lies on the other.
+float side_of(Point a, Point b, Point p) {
+  return (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
+}
+
 bool cross(Point a, Point b, Point p, Point q) {
   return side_of(a, b, p) * side_of(a, b, q) < 0 && side_of(p, q, a) * side_of(p, q, b) < 0;
 }
@@ -22,7 +31,8 @@ bool cross(Point a, Point b, Point p, Point q) {
 bool is_whole(const sim::ClusterView& view, const std::vector<std::vector<raft::NodeId>>& islands) {
   return std::none_of(view.links.begin(), view.links.end(), [&](const sim::LinkView& link) {
     return link.cut && std::any_of(islands.begin(), islands.end(), [&](const auto& island) {
-             return holds(island, link.from.node) && holds(island, link.to.node);
+             return analysis::lists(island, link.from.node) &&
+                    analysis::lists(island, link.to.node);
            });
   });
 }
@@ -35,17 +45,18 @@ std::vector<sim::Command> commands_of(const sim::ClusterView& view, const Partin
   return out;
 }
 
-Parting parting_of(const sim::ClusterView& view, const RingLayout& layout, Point from, Point to) {
+Parting parting_of(const sim::ClusterView& view, const std::map<NodeId, Point>& places, Point from,
+                   Point to) {
   Parting out;
   for (const auto& island : analysis::islands_of(view)) {
     std::vector<std::pair<NodeId, NodeId>> crossed, between;
     std::vector<NodeId> left, right;
     for (std::size_t i = 0; i < island.size(); ++i) {
-      const Point p = layout.places.at(island[i]);
+      const Point p = places.at(island[i]);
       (side_of(from, to, p) > 0 ? left : right).push_back(island[i]);
       for (std::size_t j = i + 1; j < island.size(); ++j) {
         if (analysis::are_apart(view, island[i], island[j])) continue;
-        const Point q = layout.places.at(island[j]);
+        const Point q = places.at(island[j]);
         if (cross(from, to, p, q)) crossed.emplace_back(island[i], island[j]);
         if (side_of(from, to, p) * side_of(from, to, q) < 0)
           between.emplace_back(island[i], island[j]);
@@ -67,20 +78,24 @@ Parting parting_of(const sim::ClusterView& view, const RingLayout& layout, Point
   return out;
 }
 
-void draw_parting(const sim::ClusterView& view, const RingLayout& layout, const Parting& parting,
-                  Point from, Point to, const Theme& theme, DisplayList& list) {
-  const Pen pen{list, theme};
+void draw_parting(const Pen& pen, const sim::ClusterView& view, const picture::DrawnRing& ring,
+                  Point from, Point to) {
+  const Theme& theme = pen.t;
+  DisplayList& list = pen.list;
+  const Parting parting = parting_of(view, ring.places, from, to);
   for (const auto& [a, b] : parting.links)
-    list.line(layout.places.at(a), layout.places.at(b),
-              pen.dashed(theme.danger.faded(0.8f), 1.6f, 3, 6));
-  list.line(from, to, pen.rounded(theme.danger, 3));
+    list.line(ring.places.at(a), ring.places.at(b),
+              pen.dashed(theme.danger.faded(0.8F), 1.6F, 3, 6));
+  if (from != to) picture::draw_zigzag(picture::Brush(pen), from, to, 9);
   if (parting.empty()) return;
   std::string words;
   if (parting.parts) {
     for (const auto& island : parting.islands) {
       const analysis::Strength strength = analysis::strength_of(view, island);
       const bool majority = strength.tally.is_majority() && !covers_majority(view);
-      list.path(outline_of(layout, island, layout.r + 20, 30), true,
+      std::vector<Point> nodes;
+      for (const NodeId node : island) nodes.push_back(ring.places.at(node));
+      list.path(picture::hull_of(nodes, ring.r + 20), true,
                 majority ? pen.stroked(theme.accent, 2) : pen.dashed(theme.control, 1.8f, 6, 5));
       words += (words.empty() ? "" : "  |  ") +
                (covers_majority(view)

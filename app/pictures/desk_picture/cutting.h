@@ -4,7 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/desk_picture/desk_ring.h"
+#include "app/simulation/cluster/view.h"
 
 namespace scene {
 
@@ -15,14 +16,15 @@ struct Parting {
   bool empty() const { return links.empty(); }
 };
 
-Parting parting_of(const sim::ClusterView& view, const RingLayout& layout, Point from, Point to);
+Parting parting_of(const sim::ClusterView& view, const std::map<NodeId, Point>& places, Point from,
+                   Point to);
 // True if no link inside any of the islands is cut. `partition` would restore such a link.
 bool is_whole(const sim::ClusterView& view, const std::vector<std::vector<NodeId>>& islands);
 // Returns the commands that make the cut.
 std::vector<sim::Command> commands_of(const sim::ClusterView& view, const Parting& parting);
 
 // Draws the line and a preview of its effect.
-void draw_parting(const sim::ClusterView& view, const RingLayout& layout, const Parting& parting,
-                  Point from, Point to, const Theme& theme, DisplayList& list);
+void draw_parting(const Pen& pen, const sim::ClusterView& view, const picture::DrawnRing& ring,
+                  Point from, Point to);
 
 }  // namespace scene

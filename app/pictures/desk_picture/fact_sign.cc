@@ -3,13 +3,15 @@
 #include <algorithm>
 
 #include "app/pictures/desk_picture/log_cells.h"
-#include "app/pictures/desk_picture/node_glyph.h"
-#include "app/pictures/desk_picture/ring.h"
-#include "app/simulation/analysis/messages.h"
+#include "app/pictures/scene/term_mark.h"
+#include "app/pictures/signs/message_words.h"
+#include "app/pictures/signs/signs.h"
+#include "app/pictures/signs/tokens.h"
 
 namespace scene {
 namespace {
 
+using picture::MessageKind;
 using sim::Fact;
 using sim::FactKind;
 
@@ -19,8 +21,7 @@ void draw_entry(const Pen& pen, float x, float y, float r, CellState state, raft
 
 void draw_role(const Pen& pen, float x, float y, const Fact& fact, float r) {
   if (fact.core.role == raft::Role::kLeader) {
-    draw_term_disc(pen, x, y, r, fact.term, 1.6f);
-    draw_crown(pen, x, y + r * 0.5f, r * 1.15f, pen.t.on_term(fact.term));
+    picture::draw_small_leader(picture::Brush(pen), {x, y}, r, fact.term);
   } else if (fact.core.role == raft::Role::kFollower) {
     pen.list.circle(x, y, r * 0.7f, pen.stroked(pen.t.term_line(fact.term), 2));
   } else {
@@ -29,23 +30,6 @@ void draw_role(const Pen& pen, float x, float y, const Fact& fact, float r) {
 }
 
 }  // namespace
-
-MessageGlyph message_glyph(const Fact& fact, float r) {
-  MessageGlyph glyph{.type = fact.message_type, .r = r};
-  // A fact from a trace has no `content`. For a reply, `has_core` is set if its result is known.
-  glyph.term = fact.content ? fact.content->term : fact.core.term;
-  glyph.sender_term = glyph.term;
-  if (analysis::is_reply_type(fact.message_type)) {
-    const bool no = fact.content ? fact.content->reject : fact.has_core && !fact.core.granted;
-    glyph.answer = no ? Answer::kNo : Answer::kYes;
-    const bool of_trace = !fact.content && fact.message_type != "reply";
-    if (of_trace && !fact.has_core) glyph.answer = Answer::kUnknown;
-  }
-  if (fact.message_type == "append" && fact.content)
-    glyph.label = std::to_string(fact.content->entries.size());
-  if (fact.message_type == "request") glyph.label = "r";
-  return glyph;
-}
 
 void draw_fact_sign(const Pen& pen, float x, float y, const Fact& fact, float r) {
   switch (fact.kind) {
@@ -70,11 +54,9 @@ void draw_fact_sign(const Pen& pen, float x, float y, const Fact& fact, float r)
       draw_role(pen, x, y, fact, r);
       return;
     case FactKind::kVote: {
-      const std::string_view type = fact.core.pre_vote ? "pre-vote-reply" : "vote-reply";
-      const Answer answer =
-          fact.core.kind == raft::EventKind::kVoteGranted ? Answer::kYes : Answer::kNo;
-      draw_message(pen, x, y, {.type = type, .term = fact.term, .answer = answer, .r = r});
-      return;
+      const bool granted = fact.core.kind == raft::EventKind::kVoteGranted;
+      return picture::draw_wordless(picture::Brush(pen), {x, y}, r,
+                                    {.kind = granted ? MessageKind::kYes : MessageKind::kNo});
     }
     case FactKind::kAppend:
       draw_entry(pen, x, y, r, CellState::kUnsynced, fact.term);
@@ -92,19 +74,14 @@ void draw_fact_sign(const Pen& pen, float x, float y, const Fact& fact, float r)
       draw_entry(pen, x, y, r, CellState::kConflict, fact.term);
       return;
     case FactKind::kSnapshot:
-      draw_message(pen, x, y, {.type = "snapshot", .term = fact.core.term, .r = r});
-      return;
+      return picture::draw_wordless(picture::Brush(pen), {x, y}, r,
+                                    {.kind = MessageKind::kSnapshot, .last_term = fact.core.term});
     case FactKind::kSend:
     case FactKind::kReceive:
     case FactKind::kDrop:
-    case FactKind::kDuplicate: {
-      MessageGlyph glyph = message_glyph(fact, r);
-      glyph.lost = fact.kind == FactKind::kDrop;
-      glyph.duplicate = fact.kind == FactKind::kDuplicate;
-      if (glyph.label.size() > 2) glyph.label.clear();
-      draw_message(pen, x, y, glyph);
-      return;
-    }
+    case FactKind::kDuplicate:
+      return picture::draw_wordless(picture::Brush(pen), {x, y}, r,
+                                    picture::worded_message(fact, true));
     case FactKind::kCommand:
       pen.list.text(x, y + r * 0.6f, ">",
                     {.size = r * 1.9f,

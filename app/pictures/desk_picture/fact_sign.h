@@ -10,7 +10,5 @@ namespace scene {
 
 // `r` is half the height of the sign.
 void draw_fact_sign(const Pen& pen, float x, float y, const sim::Fact& fact, float r);
-// The sign for the message that the fact sends, receives or drops.
-MessageGlyph message_glyph(const sim::Fact& fact, float r);
 
 }  // namespace scene

@@ -6,7 +6,6 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/desk_picture/ring.h"
 #include "app/pictures/desk_picture/tape.h"
 
 namespace scene {

@@ -2,15 +2,24 @@
 
 #include <algorithm>
 
-#include "app/pictures/desk_picture/islands.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/simulation/analysis/followers.h"
 #include "app/simulation/analysis/nodes.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/simulation/fact_words/labels.h"
 
 namespace scene {
 
 using words::phrase;
 using words::Phrase;
+
+bool covers_majority(const sim::ClusterView& view) {
+  return !view.nodes.empty() && view.nodes.front().unknown.majority;
+}
+
+bool leads_in_vain(const sim::ClusterView& view, const sim::NodeView& node) {
+  return analysis::is_up(node) && analysis::leads(node) && !covers_majority(view) &&
+         analysis::is_cut_off(view, node);
+}
 
 Leadership leadership_of(const sim::ClusterView& view) {
   const sim::NodeView* leader = view.node(view.leader);

@@ -17,6 +17,11 @@ enum class Leadership : std::uint8_t {
   kNoMajority,  // the leader reaches too few voters to commit
   kLeads,
 };
+// True if a lesson hides how many nodes make a majority.
+bool covers_majority(const sim::ClusterView& view);
+// True for a leader that is cut off, unless a lesson hides that.
+bool leads_in_vain(const sim::ClusterView& view, const sim::NodeView& node);
+
 Leadership leadership_of(const sim::ClusterView& view);
 
 // Returns the names of all leaders other than `except`, separated by spaces.

@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "app/pictures/desk_picture/ring_parts.h"
+#include "app/pictures/desk_picture/leadership.h"
+#include "app/simulation/analysis/nodes.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/fact_words/labels.h"
 #include "raft/conf_change.h"
@@ -10,6 +11,7 @@
 namespace scene {
 namespace {
 
+using raft::NodeId;
 using Move = Seat::Move;
 
 // In radii.
@@ -129,9 +131,9 @@ Seats seats_of(const sim::ClusterView& view) {
     if (voters->empty()) continue;
     std::vector<Seat>& row = seats.rows.emplace_back();
     for (const NodeId node : *voters) {
-      const bool leaves = !holds(members->voters, node) || is_proposed(node, false);
-      const bool joins = joint && !holds(members->outgoing, node);
-      row.push_back({node, holds(counted, node),
+      const bool leaves = !analysis::lists(members->voters, node) || is_proposed(node, false);
+      const bool joins = joint && !analysis::lists(members->outgoing, node);
+      row.push_back({node, analysis::lists(counted, node),
                      leaves  ? Move::kLeaves
                      : joins ? Move::kJoins
                              : Move::kStays});
@@ -139,8 +141,8 @@ Seats seats_of(const sim::ClusterView& view) {
     std::stable_partition(row.begin(), row.end(), [](const Seat& seat) { return seat.counts; });
   }
   for (const sim::NodeView& node : view.nodes) {
-    const bool waits = is_proposed(node.id, true) && !holds(members->voters, node.id);
-    if (waits || holds(members->learners, node.id))
+    const bool waits = is_proposed(node.id, true) && !analysis::lists(members->voters, node.id);
+    if (waits || analysis::lists(members->learners, node.id))
       seats.standing.push_back({node.id, false, waits ? Move::kJoins : Move::kStays});
   }
   return seats;

@@ -7,11 +7,11 @@
 #include <functional>
 #include <vector>
 
-#include "app/pictures/desk_picture/ring.h"
 #include "app/pictures/desk_picture/sequence_axis.h"
 #include "app/pictures/desk_picture/sequence_model.h"
 #include "app/pictures/desk_picture/sequence_plan.h"
 #include "app/pictures/scene/glyphs.h"
+#include "app/pictures/scene/target.h"
 
 namespace scene {
 

@@ -169,7 +169,7 @@ class SequenceArrows {
     c_.hits.push_back({target, true, a, b, is_faint ? 3.0F : 4.0F});
     const sim::Fact* send = stands_out ? analysis::find_fact(c_.in.facts, transit.send) : nullptr;
     if (send == nullptr || transit.is_of_client() || (c_.in.hides && c_.in.hides(*send))) return;
-    draw_message(pen_, (a.x + b.x) / 2, (a.y + b.y) / 2, message_glyph(*send, 9));
+    draw_fact_sign(pen_, (a.x + b.x) / 2, (a.y + b.y) / 2, *send, 9);
   }
 
   const SequenceCanvas& c_;

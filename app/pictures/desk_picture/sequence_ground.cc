@@ -4,7 +4,6 @@
 #include <iterator>
 #include <string>
 
-#include "app/pictures/desk_picture/node_glyph.h"
 #include "app/pictures/desk_picture/sequence_parts.h"
 #include "app/pictures/scene/parts.h"
 #include "app/simulation/fact_words/labels.h"

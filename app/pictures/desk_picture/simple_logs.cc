@@ -6,15 +6,15 @@
 #include <string>
 
 #include "app/pictures/desk_picture/entry_card.h"
-#include "app/pictures/desk_picture/islands.h"
+#include "app/pictures/desk_picture/leadership.h"
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/desk_picture/logs.h"
-#include "app/pictures/desk_picture/node_glyph.h"
 #include "app/pictures/desk_picture/simple_columns.h"
 #include "app/pictures/desk_picture/simple_stores.h"
 #include "app/pictures/scene/fitted_label.h"
 #include "app/pictures/scene/parts.h"
 #include "app/pictures/scene/term_mark.h"
+#include "app/pictures/signs/signs.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/printable.h"
@@ -172,7 +172,7 @@ void SimpleDrawing::names(const sim::NodeView& node, const SimpleRow& row) {
     list.text(x + 26 + layout.name_w * static_cast<float>(i), y + 0.36F * style.size,
               words::short_name(i == 0 ? row.node : row.equals[i - 1]), style);
   if (analysis::leads(node))
-    (leads_in_vain(view, node) ? draw_hollow_crown : draw_crown)(pen, x + 60, y + 4, 15, t.ink);
+    picture::draw_crown(picture::Brush(pen), {x + 60, y + 5}, 17, leads_in_vain(view, node));
 }
 
 void SimpleDrawing::fit(SimpleLabel& label, float room) const {

@@ -5,6 +5,7 @@ raftarium_library(scene
   fitted_label.cc
   glyphs.cc
   parts.cc
+  target.cc
   term_mark.cc
   theme.cc
 )

@@ -1,4 +1,4 @@
-// The small signs that the pictures share: messages, marks and icons. A solid shape is final, an
+// The small marks and icons that the pictures share. A solid shape is final, an
 // outlined one is not final yet, and a dashed one may disappear. `x` and `y` give the centre.
 #pragma once
 
@@ -39,36 +39,12 @@ struct Pen {
   }
 };
 
-enum class Answer : std::uint8_t { kRequest, kYes, kNo, kUnknown };
-
-struct MessageGlyph {
-  std::string_view type{};  // the name used in scenarios, such as "append" or "vote-reply"
-  raft::Term term{};
-  raft::Term sender_term{};  // for pre-votes: the sender's current term
-  Answer answer = Answer::kRequest;
-  std::string label{};     // the number of entries, or the text of a client's request
-  raft::Index replaces{};  // for a snapshot: its last entry; 0: draw only a small sign
-  float r = 13;
-  bool lost = false;
-  bool duplicate = false;
-  bool selected = false;
-};
-void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph);
-// The width of a snapshot that is drawn as the entries it replaces. 0 for any other sign.
-float snapshot_width(const TextMeasure& measure, const MessageGlyph& glyph);
-
-// In the light themes, a crown in the colour of ink is golden, as in the class picture.
-void draw_crown(const Pen& pen, float x, float y, float width, Color color);  // y: bottom
-// The crown of a leader that has no majority.
-void draw_hollow_crown(const Pen& pen, float x, float y, float width, Color color);
 // These draw a leader's match and next index for a follower. The match index is a disc. The next
 // index is a filled triangle in replicate state, a hollow one in probe state, and a hollow square
 // in snapshot state.
 enum class NextKind : std::uint8_t { kProbe, kReplicate, kSnapshot };
 void draw_match_mark(const Pen& pen, float x, float y, float r);
 void draw_next_mark(const Pen& pen, float x, float y, NextKind kind, float r);
-// Marks a cut link with two short bars across it. The link runs in the direction `degrees`.
-void draw_cut_mark(const Pen& pen, float x, float y, float degrees, float scale);
 void draw_warning(const Pen& pen, float x, float y, float scale, Color color, bool solid);
 // Four short arcs around something that is selected.
 void draw_selection(const Pen& pen, float x, float y, float r, float width);

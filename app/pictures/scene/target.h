@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
+#include "app/pictures/scene/display_list.h"
 #include "app/support/words/phrase.h"
 #include "raft/types.h"
 
@@ -24,6 +26,18 @@ struct Target {
   // True if this is the node, or a fact that happened at it.
   bool is_at(NodeId id) const { return (kind == Kind::kNode || kind == Kind::kFact) && node == id; }
 };
+
+// An area in which the mouse points at `target`. It is a disc, or a strip along a line (a lane).
+struct HitRegion {
+  Target target;
+  bool is_lane = false;
+  Point a, b;       // the ends of a lane; a disc has its centre at `a`
+  float reach = 0;  // radius, or half the width
+  float distance_to(Point point) const;
+};
+
+// Returns the target of the last region that contains the point, because that one lies on top.
+Target hit(const std::vector<HitRegion>& regions, Point point);
 
 struct Told {
   std::uint64_t event = 0;

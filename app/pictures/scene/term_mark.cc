@@ -1,4 +1,5 @@
 #include "app/pictures/scene/term_mark.h"
+#include "app/simulation/fact_words/labels.h"
 
 #include <algorithm>
 #include <array>
@@ -96,6 +97,30 @@ void hatch_term(const Pen& pen, Point centre, float r, raft::Term term, TermGrou
                  return Stretch{-half, half};
                });
   }
+}
+
+void draw_term_disc(const Pen& pen, float x, float y, float r, raft::Term term,
+                    float hollow_width) {
+  if (term.value == 0) {
+    pen.list.circle(x, y, r, pen.stroked(pen.t.control, hollow_width).with_fill(pen.t.canvas));
+    return;
+  }
+  pen.list.circle(x, y, r, pen.filled(pen.t.term(term)));
+  hatch_term(pen, {x, y}, r, term, TermGround::kFilled);
+}
+
+void draw_term_badge(const Pen& pen, float x, float y, float r, raft::Term term,
+                     sim::Untold untold) {
+  draw_term_disc(pen, x, y, r, term, 1.6f);
+  const std::string number = words::figure_text(term.value, untold);
+  const float share = number.size() <= 1 ? 1.44f : number.size() == 2 ? 1.2f : 0.85f;
+  const float size = std::min(r * share, 15.0f);
+  pen.list.text(x, y + size * 0.36f, number,
+                {.size = size,
+                 .color = pen.t.on_term(term),
+                 .face = Face::kMono,
+                 .weight = 700,
+                 .anchor = Anchor::kMiddle});
 }
 
 void draw_term_rect(const Pen& pen, Box box, float radius, raft::Term term) {

@@ -7,10 +7,14 @@ raftarium_library(signs
   glide.cc
   kept_entries.cc
   mark.cc
+  message_words.cc
   needs.cc
   node_sign.cc
   palette.cc
   rim_marks.cc
+  ring.cc
+  ring_places.cc
+  ring_traffic.cc
   side_signs.cc
   tokens.cc
 )

@@ -100,6 +100,11 @@ void Brush::text(Point at, std::string_view text, const Type& type) const {
   list_.text(base.x, base.y, text, style_of(type, scale()));
 }
 
+std::string Brush::fitted(const std::string& text, const Type& type, float room) const {
+  if (text.empty()) return text;
+  return scene::shortened(list_.measure(), text, room * scale(), style(type));
+}
+
 Box Brush::box_of(Point at, std::string_view text, const Type& type) const {
   Box box = box_around(at, width(text, type), type.size);
   if (type.anchor == Anchor::kStart) box.x = at.x;

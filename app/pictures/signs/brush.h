@@ -95,6 +95,8 @@ class Brush : public Ruler {
   }
   // `at.y` is the middle of the capital letters. This leaves no mark: it is for text on a shape.
   void text(Point at, std::string_view text, const Type& type) const;
+  // Returns as much of the text as fits into the room, with … at the end if it was cut.
+  std::string fitted(const std::string& text, const Type& type, float room) const;
   Box box_of(Point at, std::string_view text, const Type& type) const;
 
   // The box of the mark is in the picture's units.

@@ -175,7 +175,8 @@ struct Count {
   std::uint64_t index = 0;
   Term term{};
   bool outgoing = false;
-  bool spoken_of = false;  // it is drawn, even if the stage must give way for it
+  bool spoken_of = false;   // it is drawn, even if the stage must give way for it
+  std::size_t refused = 0;  // the last seats, whose voters have said no
   bool operator==(const Count&) const = default;
 };
 

@@ -90,6 +90,11 @@ void draw_crown(const Brush& brush, Point foot, float w, bool hollow) {
   brush.shape(outline, {}, {c.crown_edge, w / 20});
 }
 
+void draw_small_leader(const Brush& brush, Point centre, float r, Term term) {
+  brush.disc(offset(centre, r, 0, 0.4F), 0.7F * r, brush.colours().of(term).fill);
+  draw_crown(brush, offset(centre, r, 0, -0.25F), 1.35F * r);
+}
+
 void draw_cross(const Brush& brush, Point centre) {
   for (const float side : {-9.0F, 9.0F})
     brush.line({{centre.x - 9, centre.y + side}, {centre.x + 9, centre.y - side}},

@@ -103,7 +103,10 @@ void draw_seats(const Brush& brush, Point left, float r, const Count& count) {
   for (std::size_t i = 0; i < count.of; ++i) {
     const Point at{left.x + r + real(i) * kSeatPitch * r, left.y};
     if (i >= count.have) {
-      brush.disc(at, r, c.paper, {c.slot, 2.5F});
+      const bool refuses = i + count.refused >= count.of;
+      brush.disc(at, r, c.paper, {refuses ? c.danger : c.slot, 2.5F});
+      if (refuses)
+        brush.line({{at.x - r / 2.5F, at.y}, {at.x + r / 2.5F, at.y}}, {c.danger, r / 5});
       continue;
     }
     brush.disc(at, r, c.ink);

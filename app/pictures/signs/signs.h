@@ -13,6 +13,8 @@ void draw_tick(const Brush& brush, Point centre, float r, Color color);
 void draw_cross(const Brush& brush, Point centre);
 // `foot` is the middle of its lower edge. A leader without a majority has a hollow one.
 void draw_crown(const Brush& brush, Point foot, float w, bool hollow = false);
+// A crowned disc in a square of this radius, for lists and diagrams.
+void draw_small_leader(const Brush& brush, Point centre, float r, Term term);
 // A cylinder in the box, which looks as its fault does. It is filled to `level`, from 0 to 1.
 void draw_disk(const Brush& brush, const Box& box, Disk disk, float level);
 // The red line of a cut.

@@ -21,6 +21,7 @@ class Token {
   Token smaller(const Ruler& ruler) const;
 
   bool is_dot() const { return message_.kind == MessageKind::kDot; }
+  bool has_command() const { return !message_.command.empty(); }
   float width() const { return width_; }
   Box box_at(Point centre) const { return box_around(centre, width_, height_); }
   bool fits_at(const Brush& brush, Point centre) const;
@@ -47,6 +48,8 @@ class Lines {
   // They will lie above what the list has now.
   explicit Lines(const Brush& brush) : brush_(brush), below_(brush.list().shapes().size()) {}
 
+  // The same, from now on.
+  void begin_here() { below_ = brush_.list().shapes().size(); }
   // Thin lines lie under thick ones.
   void add(std::vector<Point> points, Edge edge);
   // The line ends in an arrow. REQUIRES: it has at least two points.

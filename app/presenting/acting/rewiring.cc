@@ -106,9 +106,7 @@ Rewiring rewiring_of(const sim::ClusterView& view, const Drag& drag) {
   };
   if (drag.kind == Drag::Kind::kLine &&
       std::all_of(view.nodes.begin(), view.nodes.end(), is_drawn)) {
-    scene::RingLayout layout;
-    layout.places = drag.places;
-    const scene::Parting parting = scene::parting_of(view, layout, drag.from, drag.to);
+    const scene::Parting parting = scene::parting_of(view, drag.places, drag.from, drag.to);
     for (const auto& [one, other] : parting.links) add_both_ways(rewiring.cut, one, other);
   }
   return without_idle_links(view, std::move(rewiring));

@@ -62,6 +62,8 @@ void add_newest_client(const Stage& stage, picture::Content& content) {
 
 }  // namespace
 
+picture::Client laptop_of(const sim::RequestView& request) { return client_of(request); }
+
 // Those that have just asked, heard an answer or lost one, and those that wait for a leader.
 // Clients that only make load are left out.
 void add_clients(const Stage& stage, const Subject& subject, picture::Content& content) {

@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "app/pictures/desk_picture/islands.h"
-#include "app/pictures/desk_picture/node_glyph.h"
+#include "app/pictures/desk_picture/leadership.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/island_verdict.h"
 #include "app/simulation/analysis/reach.h"
@@ -300,7 +299,14 @@ const sim::Fact* last_fact(const Stage& stage, const std::function<bool(const si
 
 std::vector<picture::Island> islands_for_class(const sim::ClusterView& view,
                                                const lesson::Covers& covers) {
+  // A trace may have a thousand nodes, and nobody could read their islands.
+  constexpr std::size_t kMostNodes = 40;
   std::vector<picture::Island> islands;
+  if (view.nodes.size() > kMostNodes) {
+    for (const sim::NodeView& node : view.nodes)
+      (islands.empty() ? islands.emplace_back() : islands.back()).nodes.push_back(node.id);
+    return islands;
+  }
   for (std::vector<raft::NodeId>& nodes : analysis::islands_of(view)) {
     const analysis::Strength strength = analysis::strength_of(view, nodes);
     // One figure and one word cannot tell the other cases.

@@ -3,11 +3,13 @@
 
 #include <functional>
 
+#include "app/pictures/signs/message_words.h"
 #include "app/presenting/for_class/content.h"
 
 namespace presenting {
 
-inline constexpr std::size_t kShortText = 16;
+using picture::if_short;
+using picture::kShortText;
 
 // Returns what the circle of a node shows, without its name and its timer.
 picture::Node circle_of(const sim::ClusterView& view, const sim::NodeView& node);
@@ -17,15 +19,11 @@ std::optional<picture::Log> log_of(const sim::ClusterView& view, const sim::Node
 // Returns "" for an empty entry, and nullopt if the command is too long to be shown whole.
 std::optional<std::string> command_of(const raft::Entry& entry,
                                       std::size_t most_columns = kShortText);
-// Returns the text if it is short enough for a cell or a laptop, or else "".
-std::string if_short(std::string text, std::size_t most_columns = kShortText);
 // True if a log holds an entry of a drawing, and no log has grown long since.
 bool has_drawn_logs(const sim::ClusterView& view);
 // Returns null if the node has no such entry, or if it is not known.
 raft::EntryPtr entry_of(const sim::NodeView& node, std::uint64_t index);
 
-// Returns what the leader knows of the peer, or null.
-const raft::Progress* progress_of(const sim::NodeView& leader, raft::NodeId peer);
 // Returns the newest of the latest facts that fits and is not hidden, or null.
 const sim::Fact* last_fact(const Stage& stage, const std::function<bool(const sim::Fact&)>& fits);
 
@@ -34,6 +32,8 @@ void add_counts(const Stage& stage, const Subject& subject, picture::Content& co
 void add_messages(const Stage& stage, const Subject& subject, picture::Content& content);
 // REQUIRES: the fact is the arrival of a message between nodes.
 picture::Message arrived_message(const sim::Fact& arrival);
+// Returns the laptop of the request's client.
+picture::Client laptop_of(const sim::RequestView& request);
 void add_clients(const Stage& stage, const Subject& subject, picture::Content& content);
 // Marks the facts that contradict each other.
 void add_violation(const Stage& stage, const Subject& subject, picture::Content& content);

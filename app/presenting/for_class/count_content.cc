@@ -2,7 +2,7 @@
 // is no count.
 #include <algorithm>
 
-#include "app/pictures/desk_picture/islands.h"
+#include "app/pictures/desk_picture/leadership.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/majority.h"

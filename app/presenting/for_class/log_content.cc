@@ -100,13 +100,6 @@ std::string snapshot_values_of(const sim::NodeView& node) {
 
 }  // namespace
 
-std::string if_short(std::string text, std::size_t most_columns) {
-  if (text.size() > 3 * most_columns) return "";
-  if (characters::is_plain(text)) return text.size() <= most_columns ? text : "";
-  text = characters::printable(text);
-  return characters::columns_of(text) <= most_columns ? text : "";
-}
-
 std::optional<std::string> command_of(const raft::Entry& entry, std::size_t most_columns) {
   if (entry.type == raft::EntryType::kNormal && entry.data.empty()) return "";
   std::string label = words::entry_label(entry);

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "app/presenting/for_class/content_parts.h"
-#include "app/presenting/for_class/message_words.h"
 #include "app/simulation/analysis/messages.h"
 
 namespace presenting {
@@ -91,9 +90,11 @@ void add_flying(const sim::ClusterView& view, const Subject& subject, std::vecto
         (flying.unwritten && !subject.all_messages) ||
         (!subject.heartbeat_replies && !pointed && flying.due && flying.type == "heartbeat-reply"))
       continue;
-    Message message = worded_message(view, flying, pointed);
+    Message message = picture::worded_message(view, flying, pointed);
     if (!pointed && !subject.is_free_play() && !fit_to_script(view, subject, flying.type, message))
       continue;
+    if (message.kind == MessageKind::kEntries && message.first == message.last)
+      message.command = command_of(*flying.message->entries.back()).value_or("");
     if (message.kind == MessageKind::kDot && subject.names_all) {
       message.kind = MessageKind::kAsks;
       message.said = words::Phrase::as_is(std::string(flying.type));
@@ -153,7 +154,7 @@ void add_lost(const Stage& stage, const Subject& subject, std::vector<Message>& 
         why == nullptr || *why == sim::Loss::kOnTheWay || *why == sim::Loss::kByHand;
     const bool shows_dot = subject.all_messages && by_chance && fact.kind == sim::FactKind::kDrop;
     if (!shows_dot && analysis::is_heartbeat_type(fact.message_type)) return false;
-    Message message = worded_message(fact, false);
+    Message message = picture::worded_message(fact, false);
     if (message.kind == MessageKind::kDot && !shows_dot) return false;
     if (message.kind != MessageKind::kDot) settled.push_back(link);
     if (fact.kind == sim::FactKind::kReceive) return false;
@@ -214,7 +215,7 @@ void add_arrived(const Stage& stage, const picture::Count& count, std::vector<Me
     const auto lists = [&](const std::vector<raft::NodeId>& nodes) {
       return count.index == 0 && std::count(nodes.begin(), nodes.end(), peer.id) > 0;
     };
-    const raft::Progress* known = waits ? progress_of(*asker, peer.id) : nullptr;
+    const raft::Progress* known = waits ? picture::progress_of(*asker, peer.id) : nullptr;
     if (lists(asker->votes.granted)) {
       answer.kind = MessageKind::kYes;
     } else if (lists(asker->votes.rejected)) {
@@ -233,7 +234,9 @@ void add_arrived(const Stage& stage, const picture::Count& count, std::vector<Me
 }  // namespace
 
 picture::Message arrived_message(const sim::Fact& arrival) {
-  Message out = worded_message(arrival, true);
+  Message out = picture::worded_message(arrival, true);
+  if (out.kind == MessageKind::kEntries && out.first == out.last)
+    out.command = command_of(*arrival.content->entries.back()).value_or("");
   out.passage = Passage::kArrived;
   out.share = 1;
   return out;

@@ -1,5 +1,7 @@
 #include "app/simulation/analysis/messages.h"
 
+#include <algorithm>
+
 #include "app/simulation/analysis/reach.h"
 
 namespace analysis {
@@ -15,6 +17,17 @@ Course course_of(const ClusterView& view, const sim::MessageView& message) {
   if (receiver == nullptr || is_up(*receiver)) return Course::kArrives;
   return receiver->state == sim::NodeState::kPaused ? Course::kWaitsForResume
                                                     : Course::kLostAtReceiver;
+}
+
+std::vector<const sim::MessageView*> in_order_of_arrival(const ClusterView& view) {
+  std::vector<const sim::MessageView*> order;
+  for (const sim::MessageView& message : view.messages) order.push_back(&message);
+  std::stable_sort(order.begin(), order.end(),
+                   [](const sim::MessageView* a, const sim::MessageView* b) {
+                     if (!a->due || !b->due) return a->due.has_value() && !b->due.has_value();
+                     return *a->due < *b->due;
+                   });
+  return order;
 }
 
 sim::MessageView message_of(const Fact& fact) {

@@ -22,6 +22,9 @@ inline constexpr sim::Duration kUntilDelivered = sim::ticks(1'000'000);
 Course course_of(const ClusterView& view, const sim::MessageView& message);
 constexpr bool is_lost(Course course) { return course >= Course::kLostAtCut; }
 
+// The messages in the order in which they are due. Held messages come last.
+std::vector<const sim::MessageView*> in_order_of_arrival(const ClusterView& view);
+
 // Returns what the fact of its arrival or loss still knows of a message. It points into the fact.
 sim::MessageView message_of(const Fact& fact);
 

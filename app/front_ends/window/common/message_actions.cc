@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/target.h"
+#include "app/simulation/analysis/messages.h"
 
 namespace ui {
 
@@ -37,7 +38,7 @@ const sim::MessageView* chosen_message(const scene::Target& chosen, const sim::C
 }
 
 scene::Target message_after(const sim::ClusterView& view, const scene::Target& chosen, int by) {
-  const auto order = scene::in_order_of_arrival(view);
+  const auto order = analysis::in_order_of_arrival(view);
   if (order.empty()) return {};
   const auto found = std::find(order.begin(), order.end(), chosen_message(chosen, view));
   const int last = static_cast<int>(order.size()) - 1;

@@ -6,11 +6,12 @@
 #include "app/front_ends/window/common/signs.h"
 #include "app/pictures/desk_picture/fact_sign.h"
 #include "app/pictures/desk_picture/log_cells.h"
-#include "app/pictures/desk_picture/node_glyph.h"
-#include "app/pictures/desk_picture/ring.h"
 #include "app/pictures/desk_picture/tape_marks.h"
 #include "app/pictures/scene/term_mark.h"
+#include "app/pictures/signs/message_words.h"
 #include "app/pictures/signs/palette.h"
+#include "app/pictures/signs/signs.h"
+#include "app/pictures/signs/tokens.h"
 #include "app/simulation/analysis/messages.h"
 
 namespace ui::drawing {
@@ -45,10 +46,9 @@ void draw_moment_sign(const Pen& pen, const session::Milestone& moment, float x,
   const scene::Theme& t = pen.t;
   switch (moment.kind) {
     case MilestoneKind::kLeader:
-      scene::draw_term_disc(pen, x, y, 10, moment.term, 2);
-      return scene::draw_crown(pen, x, y + 3, 11, t.on_term(moment.term));
+      return picture::draw_small_leader(picture::Brush(pen), {x, y}, 10, moment.term);
     case MilestoneKind::kCut:
-      return scene::draw_cut_mark(pen, x, y, 90, 1);
+      return picture::draw_zigzag(picture::Brush(pen, {x, y}, 0.75F), {0, -12}, {0, 12}, 6);
     case MilestoneKind::kHeal:
       return scene::draw_icon(pen, scene::Icon::kHeal, x, y, t.ink, 0.9f);
     case MilestoneKind::kCrash:
@@ -95,20 +95,10 @@ Piece node_sign(const sim::NodeView& node) {
 }
 
 Piece message_sign(const sim::MessageView& message) {
-  scene::MessageGlyph glyph;
-  glyph.type = message.type;
-  glyph.term = glyph.sender_term = message.term;
-  glyph.r = 12;
-  if (analysis::is_reply_type(message.type))
-    glyph.answer = message.answer_unknown ? scene::Answer::kUnknown
-                   : message.refusal      ? scene::Answer::kNo
-                                          : scene::Answer::kYes;
-  if (message.type == "append" && message.message != nullptr)
-    glyph.label = std::to_string(message.message->entries.size());
-  if (message.type == "request") glyph.label = "r";
-  return centred(kLargeSign, [glyph](const Pen& pen, float x, float y) {
-    scene::draw_message(pen, x, y, glyph);
-  });
+  return centred(kLargeSign,
+                 [sign = picture::worded_message(message)](const Pen& pen, float x, float y) {
+                   picture::draw_wordless(picture::Brush(pen), {x, y}, 12, sign);
+                 });
 }
 
 Piece fact_sign(const PanelContext& c, const sim::Fact* fact, bool large) {
@@ -185,14 +175,13 @@ Piece step_number(std::size_t number) {
   });
 }
 
-Piece vote_pips(const scene::VotePips& votes) {
-  scene::VotePips large = votes;
-  large.size = 7;
-  large.gap = 9;
-  // The row of vote marks starts in this piece and extends beyond its right edge.
-  return centred({14, 22}, [large](const Pen& pen, float x, float y) {
-    scene::draw_pips(pen, x - large.size, y, large);
-  });
+Piece seats(const picture::Count& count) {
+  // The row of seats starts in this piece and extends beyond its right edge.
+  return centred({14, count.shows_majority ? 52.0F : 22.0F},
+                 [count](const Pen& pen, float x, float y) {
+                   const scene::Point left{x - 7, y - (count.shows_majority ? 15.0F : 0.0F)};
+                   picture::draw_seats(picture::Brush(pen, left, 0.55F), {}, 16, count);
+                 });
 }
 
 Piece folded_arrow() {

@@ -7,6 +7,7 @@
 
 #include "app/explaining/explain/answers.h"
 #include "app/front_ends/window/common/panels.h"
+#include "app/pictures/signs/content.h"
 
 namespace scene {
 struct VotePips;
@@ -33,7 +34,7 @@ Piece undecided();
 Piece tick_box(bool ticked);
 Piece radio_button(bool chosen);
 Piece step_number(std::size_t number);
-Piece vote_pips(const scene::VotePips& votes);
+Piece seats(const picture::Count& count);
 Piece folded_arrow();
 // A placeholder for something that a lesson hides.
 Piece cover();

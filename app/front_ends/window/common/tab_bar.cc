@@ -4,8 +4,6 @@
 #include <string>
 #include <utility>
 
-#include "app/pictures/desk_picture/node_glyph.h"
-
 namespace ui {
 namespace {
 

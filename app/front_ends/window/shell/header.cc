@@ -11,7 +11,6 @@
 #include "app/front_ends/window/shell/panels.h"
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/pictures/desk_picture/log_cells.h"
-#include "app/pictures/desk_picture/node_glyph.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/fact_words/labels.h"

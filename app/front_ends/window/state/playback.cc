@@ -446,7 +446,7 @@ void Playback::notice_jump() {
 void Playback::arrive() {
   forget_past();
   readings_.changes.forget();
-  for (presenting::Motion& motion : readings_.motion) motion.drift = {};
+  for (presenting::Motion& motion : readings_.motion) motion.glide.jump();
   flow_ = {};
   state_.signals.jump.send();
   state_.stepped.reset();

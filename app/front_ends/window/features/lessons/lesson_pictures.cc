@@ -34,7 +34,7 @@ Status draw_lesson_run(const scene::Pen& pen, const std::string& path) {
     presenting::draw_logs(pen, stage.view(), stage.marks(),
                           {.box = box, .upright = true, .notes = false, .stores = false});
   } else {
-    presenting::draw_ring(pen, stage.view(), stage.marks(), {.box = box});
+    presenting::draw_ring(pen, stage, {.box = box, .bare = true, .clients = false});
   }
   return ok();
 }

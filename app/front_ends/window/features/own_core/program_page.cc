@@ -8,7 +8,7 @@
 #include "app/front_ends/window/features/own_core/core_state.h"
 #include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/features/step/pages/step.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/target.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/fact_words/note.h"
 #include "app/simulation/session/session.h"

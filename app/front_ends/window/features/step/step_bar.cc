@@ -9,7 +9,6 @@
 #include "app/front_ends/window/features/step/stepping.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
-#include "app/pictures/desk_picture/ring.h"
 
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/session.h"

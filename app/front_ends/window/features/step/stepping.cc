@@ -13,7 +13,7 @@
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/target.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/own_program.h"
 

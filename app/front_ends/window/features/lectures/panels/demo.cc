@@ -11,7 +11,7 @@
 #include "app/front_ends/window/features/lectures/panels/class_view.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/pictures/desk_picture/leadership.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/target.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/presenting/for_class/content.h"
 #include "app/teaching/lesson/node_names.h"

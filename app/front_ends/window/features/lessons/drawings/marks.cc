@@ -1,4 +1,6 @@
 #include "app/front_ends/window/features/lessons/drawings/marks.h"
+#include "app/pictures/signs/message_words.h"
+#include "app/pictures/signs/tokens.h"
 
 #include <algorithm>
 #include <utility>
@@ -57,9 +59,8 @@ Piece move_sign(const sim::ClusterView& view, const sim::MessageView* message) {
   return piece::picture({16, 16}, [&view, message](Surface& s, const Box& box) {
     const float x = box.x + 6, y = box.y + 8;
     if (message == nullptr) return s.list().circle(x, y, 3.5f, {.fill = s.t().accent});
-    scene::MessageGlyph glyph = scene::glyph_of(view, *message);
-    glyph.r = 7;
-    scene::draw_message(s.pen(), x, y, glyph);
+    picture::draw_wordless(picture::Brush(s.pen()), {x, y}, 7,
+                           picture::worded_message(view, *message, true));
   });
 }
 

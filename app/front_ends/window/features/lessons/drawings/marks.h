@@ -5,7 +5,6 @@
 #include <functional>
 
 #include "app/front_ends/window/widgets/pieces.h"
-#include "app/pictures/desk_picture/ring.h"
 #include "app/teaching/lesson/walkthrough.h"
 
 namespace ui::drawing {

@@ -10,7 +10,7 @@
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/target.h"
 #include "app/support/words/reason.h"
 #include "app/teaching/puzzle/standing.h"
 

@@ -4,7 +4,6 @@
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/pictures/desk_picture/log_cells.h"
-#include "app/pictures/desk_picture/ring.h"
 #include "app/simulation/fact_words/labels.h"
 
 namespace ui::drawing {

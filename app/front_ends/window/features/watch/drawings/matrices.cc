@@ -4,8 +4,7 @@
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
-#include "app/pictures/desk_picture/node_glyph.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/term_mark.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
 

@@ -10,7 +10,7 @@
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/target.h"
 #include "app/simulation/checks/earlier_faults.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/history_known.h"

@@ -4,7 +4,6 @@
 
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
-#include "app/pictures/desk_picture/ring.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/fact_words/labels.h"

@@ -13,7 +13,7 @@
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/desk_picture/fact_sign.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/target.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/labels.h"
 

@@ -14,10 +14,11 @@
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/changes.h"
-#include "app/pictures/desk_picture/node_glyph.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/target.h"
+#include "app/presenting/for_desk/content.h"
 #include "app/presenting/offers.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/majority.h"
 #include "app/simulation/fact_words/labels.h"
 
 namespace ui {
@@ -100,11 +101,12 @@ void draw_node_values(PanelContext& c, Column& page, const sim::NodeView& node,
 
 void draw_node_votes(Column& page, const sim::NodeView& node) {
   if (node.role != sim::RoleName::kCandidate && node.role != sim::RoleName::kPreCandidate) return;
-  const scene::VotePips votes = scene::vote_pips(node);
+  const picture::Count votes = presenting::votes_of(node);
   page.heading(tr(node.role == sim::RoleName::kCandidate ? "Votes" : "Pre-votes"),
-               votes.quorum == 0 ? tr("{1} of ?", votes.granted)
-                                 : tr("{1} of {2} needed", votes.granted, votes.quorum));
-  page.line({drawing::vote_pips(votes)});
+               votes.shows_majority
+                   ? tr("{1} of {2} needed", votes.have, analysis::majority_of(votes.of))
+                   : tr("{1} of ?", votes.have));
+  if (votes.of > 0) page.line({drawing::seats(votes)});
 }
 
 Piece decisions_button(PanelContext& c, raft::NodeId node) {

@@ -6,7 +6,6 @@
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/front_ends/window/features/watch/pages/node.h"
-#include "app/pictures/desk_picture/ring.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/session.h"

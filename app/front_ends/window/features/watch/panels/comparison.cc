@@ -10,7 +10,7 @@
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/desk_picture/logs.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/target.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/fact_words/labels.h"
@@ -59,21 +59,16 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
   constexpr float kAboveRing = kTitle + 32;
   presenting::RingLook look{
       .box = {box.x, box.y + kAboveRing, box.w, std::max(1.0f, box.h - kAboveRing)},
-      .kind = presenting::RingKind::kAlone,
-      .labels = true,
       .heartbeat_replies = c.state.own<WatchState>().heartbeat_replies,
       .differences = &all,
       .request = headline.request};
-  // A low stage gives its room to the nodes, and not to the words beside them.
-  if (look.box.h < 340) {
-    look.kind = presenting::RingKind::kBare;
-    look.client_row = look.box.h >= 280;
-  }
   if (c.state.selected.kind == scene::Target::Kind::kNode) look.selected = c.state.selected;
   if (c.compare->first()) look.differs_first = c.compare->first()->node;
-  const presenting::Marks marks{.lost = explain::lost_messages(side.facts, side.view.position.at)};
-  const std::vector<scene::HitRegion> hits =
-      presenting::draw_ring(s.pen(), side.view, marks, look).hits;
+  presenting::Stage stage;
+  const std::vector<session::Milestone> no_milestones;
+  stage.show({side.view, side.facts, no_milestones, {}, side.view.position.events}, c.run.covers(),
+             {});
+  const std::vector<scene::HitRegion> hits = presenting::draw_ring(s.pen(), stage, look).hits;
   const std::string name = std::string("compare.stage.") + side.letter;
   const Touch touch = s.touch(name, look.box, true, false);
   const scene::Target over = touch.hovered ? scene::hit(hits, s.mouse()) : scene::Target{};

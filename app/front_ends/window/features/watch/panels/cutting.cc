@@ -11,8 +11,8 @@
 
 namespace ui {
 
-bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
-                    const scene::RingLayout& layout, const scene::Target& over) {
+bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch, const picture::DrawnRing& ring,
+                    const scene::Target& over) {
   constexpr float kShortest = 24;  // a shorter drag counts as a click
   std::optional<scene::Point>& begun = c.state.own<WatchState>().cut_from;
   if (touch.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
@@ -25,11 +25,11 @@ bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
   const bool drawn = std::hypot(to.x - from.x, to.y - from.y) >= kShortest;
   if (!touch.held) begun.reset();
   if (!drawn) return false;
-  const scene::Parting parting = scene::parting_of(c.view, layout, from, to);
   if (touch.held) {
-    scene::draw_parting(c.view, layout, parting, from, to, s.t(), s.list());
+    scene::draw_parting(s.pen(), c.view, ring, from, to);
   } else {
-    for (sim::Command& command : scene::commands_of(c.view, parting))
+    for (sim::Command& command :
+         scene::commands_of(c.view, scene::parting_of(c.view, ring.places, from, to)))
       c.out.emplace_back(std::move(command));
   }
   return true;

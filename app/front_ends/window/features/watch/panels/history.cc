@@ -11,7 +11,6 @@
 #include "app/explaining/explain/run_words.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/desk_picture/chart.h"
-#include "app/pictures/desk_picture/ring.h"
 #include "app/simulation/checks/history.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/session.h"

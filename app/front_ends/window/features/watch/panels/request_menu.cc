@@ -6,7 +6,6 @@
 
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
-#include "app/pictures/desk_picture/ring.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
 

@@ -11,7 +11,7 @@
 
 #include "app/explaining/explain/causes.h"
 #include "app/front_ends/window/common/panels.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/target.h"
 #include "app/presenting/sequence_reading.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/labels.h"

@@ -10,10 +10,9 @@
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/lesson_run.h"
-#include "app/pictures/desk_picture/client_words.h"
 #include "app/pictures/desk_picture/log_cells.h"
-#include "app/pictures/desk_picture/node_glyph.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/target.h"
+#include "app/presenting/for_class/subject.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/teaching/lesson/lesson.h"
@@ -61,6 +60,7 @@ Tip tip_of(const sim::ClusterView& view, const scene::Target& target) {
       return {tr("Link {1} to {2}", words::node_label(target.from), words::node_label(target.to)),
               link_words(view, target.from, target.to), ""};
     case scene::Target::Kind::kFact:
+      return {tr("Message m{1} is lost", target.message), tr("Click to see why"), ""};
     case scene::Target::Kind::kNone:
       return {};
   }
@@ -96,14 +96,6 @@ StageBoxes split_stage(StageView view, const scene::Box& stage, bool beside) {
   return out;
 }
 
-presenting::RingKind ring_kind(const PanelContext& c) {
-  using presenting::RingKind;
-  // Demo mode and the view Both have their words and controls outside the ring's box.
-  const bool alone =
-      c.state.shown.has(Show::kDemo) || c.gui.picture || c.state.stage_view == StageView::kBoth;
-  return alone ? RingKind::kAlone : RingKind::kSimple;
-}
-
 // A message that has arrived is no longer drawn, so its link stands for it.
 scene::Target target_of_marked(const PanelContext& c) {
   const presenting::MarkedMessage marked = marked_message(c);
@@ -112,25 +104,23 @@ scene::Target target_of_marked(const PanelContext& c) {
   return {.kind = scene::Target::Kind::kLink, .from = marked.from, .to = marked.to};
 }
 
-presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool small,
-                               const scene::Box& head) {
+// The ring begins below the head of the stage, if that lies in its box.
+presenting::RingLook ring_look(PanelContext& c, scene::Box box, const scene::Box& head) {
   const UiState& state = c.state;
+  const float top = std::max(box.y, head.bottom());
+  box = {box.x, top, box.w, box.bottom() - top};
   presenting::RingLook look{.box = box,
-                            .kind = ring_kind(c),
-                            .small = small,
-                            .labels = true,
                             .puzzle = c.puzzle != nullptr,
                             .inbox = state.inbox && !state.playing,
                             .heartbeat_replies = state.own<WatchState>().heartbeat_replies,
+                            .skipping = state.skipping,
                             .selected = state.selected,
                             .hovered = state.hovered,
                             .keyboard_focus = state.own<WatchState>().keyboard_focus,
-                            .motion = &c.motion,
-                            .skipping = state.skipping};
-  if (head.w > 0) {
-    look.request = state.headliner.headline().request;
-    if (look.kind == presenting::RingKind::kSimple) look.headline = head;
-  }
+                            .motion = &c.motion};
+  if (state.playing)
+    look.ticks_per_second = 10 * kSpeeds[static_cast<std::size_t>(state.speed)].factor;
+  if (head.w > 0) look.request = state.headliner.headline().request;
   if (state.selected.kind == scene::Target::Kind::kNone && shows_one_event(c) &&
       c.part<StepInWatch>().node() != raft::kNoNode)
     look.selected = scene::Target::of_node(c.part<StepInWatch>().node());
@@ -144,55 +134,46 @@ Tip client_tip(const PanelContext& c, const sim::RequestView* request) {
   const session::HistoryKnown* history = c.stage.marks().history;
   if (request == nullptr || history == nullptr) return {tr("Click to see all requests"), "", ""};
   const explain::Answer answer = explain::answer_of(c.view.requests, *request, *history);
-  std::string what = scene::client_words(c.view, *request).request;
+  std::string what = sim::describe(request->request);
   if (request->outcome == sim::Outcome::kOk && sim::is_read(request->request.operation))
     what += " → " + answer.value;
   return {tr("{1}: {2}", "r" + std::to_string(request->id), what),
           tr("{1}: {2}", tr(explain::verdict_name(answer.verdict)), answer.reason.text()), ""};
 }
 
-void frame_focused_clients(const PanelContext& c, Surface& s, const scene::RingTexts& texts) {
+bool focuses_on_clients(const PanelContext& c) {
   const lesson::Focus* focus = c.lesson == nullptr ? nullptr : c.lesson->focus();
-  if (focus == nullptr || texts.clients.empty()) return;
-  const scene::Box first = texts.clients.front().box, last = texts.clients.back().box;
-  const scene::Box all{first.x - 3, first.y - 4,
-                       std::max(first.right(), last.right()) - first.x + 8,
-                       std::max(first.bottom(), last.bottom()) - first.y + 3};
-  for (const lesson::FocusItem& item : focus->items) {
-    if (item.kind == lesson::FocusKind::kPanel && item.panel == "clients")
-      s.list().rect(all, 8, s.pen().stroked(s.t().accent, 2));
-  }
+  return focus != nullptr && presenting::names_panel(*focus, "clients");
 }
 
-void touch_clients(PanelContext& c, Surface& s, const scene::RingTexts& texts) {
-  for (const scene::RingTexts::Client& client : texts.clients) {
-    const bool others = client.request == nullptr;
+void touch_clients(PanelContext& c, Surface& s, const picture::Marks& marks) {
+  for (const picture::Mark& mark : marks) {
+    if (mark.kind != picture::MarkKind::kClient) continue;
+    if (focuses_on_clients(c))
+      s.list().rect(mark.box.inset(-4), 8, s.pen().stroked(s.t().accent, 2));
+    const sim::RequestView* request =
+        mark.number == 0 ? nullptr : &c.view.requests[mark.number - 1];
     const std::string name =
-        others ? "stage.clients" : "client:c" + std::to_string(client.request->client);
-    const scene::Box square = scene::Box{client.at.x, client.at.y, 0, 0}.inset(-22);
-    const Touch touch = s.touch(name, others ? client.box : square, true, false);
-    if (touch.hovered) s.tip(name, touch, client_tip(c, client.request));
+        request == nullptr ? "stage.clients" : "client:c" + std::to_string(request->client);
+    const Touch touch = s.touch(name, mark.box, true, false);
+    if (touch.hovered) s.tip(name, touch, client_tip(c, request));
     if (touch.clicked && !c.state.shown.has(Show::kDemo) && c.puzzle == nullptr)
       open_requests(c.state);
   }
 }
 
-void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
+void draw_ring(PanelContext& c, Surface& s, const scene::Box& box,
                std::vector<scene::HitRegion>& hits, const scene::Box& head = {}) {
   UiState& state = c.state;
   c.motion.now = ImGui::GetTime();
   c.motion.reduced = state.reduced_motion;
-  presenting::DrawnRing ring =
-      presenting::draw_ring(s.pen(), c.view, c.stage.marks(), ring_look(c, box, small, head));
-  const scene::RingLayout& layout = ring.layout;
+  picture::DrawnRing ring = presenting::draw_ring(s.pen(), c.stage, ring_look(c, box, head));
   hits = std::move(ring.hits);
-
   if (c.gui.picture) return;
-  frame_focused_clients(c, s, ring.texts);
-  touch_clients(c, s, ring.texts);
+  touch_clients(c, s, ring.marks);
   const Touch touch = s.touch("stage", box, true, false);
   const scene::Target over = touch.hovered ? scene::hit(hits, s.mouse()) : scene::Target{};
-  if (cut_with_mouse(c, s, touch, layout, over)) return;
+  if (cut_with_mouse(c, s, touch, ring, over)) return;
   if (touch.hovered || state.stage_view == StageView::kRing) state.hovered = over;
   if (over.kind != scene::Target::Kind::kNone) s.tip(tip_name(over), touch, tip_of(c.view, over));
   if (touch.clicked) {
@@ -271,7 +252,7 @@ void draw_stage(PanelContext& c) {
   if (state.shown.has(Show::kDemo) || c.gui.picture) {
     const StageBoxes boxes = split_stage(shown, {0, 0, s.w(), s.h()}, c.layout.beside);
     std::vector<scene::HitRegion> shown_hits;
-    if (boxes.has_ring) draw_ring(c, s, boxes.ring, s.h() < 450, shown_hits);
+    if (boxes.has_ring) draw_ring(c, s, boxes.ring, shown_hits);
     if (boxes.has_sequence) draw_sequence(c, s, boxes.sequence, shown_hits);
     name_places(c, s, std::move(shown_hits));
     return;
@@ -296,8 +277,7 @@ void draw_stage(PanelContext& c) {
   const StageBoxes boxes = split_stage(shown, stage, c.layout.beside);
   // History leaves room for one row of tabs by itself.
   if (shown == StageView::kHistory) draw_history(c, s, from(head.bottom() - (small ? 34 : 46)));
-  if (boxes.has_ring)
-    draw_ring(c, s, boxes.ring, small || state.stage_view == StageView::kBoth, ring_hits, head);
+  if (boxes.has_ring) draw_ring(c, s, boxes.ring, ring_hits, head);
   if (boxes.has_sequence) draw_sequence(c, s, boxes.sequence, hits);
   if (shown == StageView::kBoth) {
     const scene::Box& b = boxes.sequence;

@@ -14,7 +14,7 @@
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/desk_picture/fact_sign.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/scene/target.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/own_core/program.h"

@@ -9,8 +9,9 @@
 #include "app/front_ends/window/features/watch/pages/pages.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/class_picture/picture.h"
-#include "app/pictures/desk_picture/ring.h"
+#include "app/pictures/desk_picture/desk_ring.h"
 #include "app/pictures/desk_picture/tape.h"
+#include "app/pictures/scene/target.h"
 #include "app/presenting/for_class/step_picture.h"
 
 namespace ui {
@@ -36,8 +37,8 @@ void draw_context_menu(PanelContext& c);
 
 // Returns true while the user drags a line across the ring. The caller must then not treat the
 // release as a click. `over` is the target under the mouse.
-bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
-                    const scene::RingLayout& layout, const scene::Target& over);
+bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch, const picture::DrawnRing& ring,
+                    const scene::Target& over);
 
 // Draws the sequence view, and adds its clickable regions to `hits`.
 void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,

@@ -1,17 +1,16 @@
-#include "app/presenting/for_class/message_words.h"
+#include "app/pictures/signs/message_words.h"
 
 #include <string>
 #include <string_view>
 
-#include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/messages.h"
+#include "app/support/characters/line_breaks.h"
+#include "app/support/characters/printable.h"
 #include "kv/server.h"
 
-namespace presenting {
+namespace picture {
 namespace {
 
-using picture::Message;
-using picture::MessageKind;
 using words::Phrase;
 using words::phrase;
 
@@ -34,7 +33,6 @@ void name_append(const raft::Message* content, Message& out) {
   out.first = content->index.value + 1;
   out.last = content->index.value + content->entries.size();
   out.last_term = newest->term;
-  if (out.first == out.last) out.command = command_of(*newest).value_or("");
 }
 
 void name_reply(const sim::MessageView& message, Message& out) {
@@ -93,10 +91,12 @@ void name_between_nodes(const sim::MessageView& message, Message& out) {
 void name_client_traffic(const sim::MessageView& message, const sim::Request* request,
                          Message& out) {
   if (message.to.client != 0) {
-    if (message.answer == nullptr || message.answer_unknown || request == nullptr) {
+    if (message.answer == nullptr || message.answer_unknown) {
       out.kind = MessageKind::kUntold;
     } else if (message.refusal) {
       say(MessageKind::kRefuses, refusal_words(message.answer->error), out);
+    } else if (request == nullptr) {
+      say(MessageKind::kAnswers, phrase("answer"), out);
     } else {
       const kv::Output& output = message.answer->output;
       say(MessageKind::kAnswers, answer_words(*request, output.value, output.rows.size()), out);
@@ -142,6 +142,13 @@ bool is_old_news(const sim::ClusterView& view, const Message& message) {
 
 }  // namespace
 
+std::string if_short(std::string text, std::size_t most_columns) {
+  if (text.size() > 3 * most_columns) return "";
+  if (characters::is_plain(text)) return text.size() <= most_columns ? text : "";
+  text = characters::printable(text);
+  return characters::columns_of(text) <= most_columns ? text : "";
+}
+
 const raft::Progress* progress_of(const sim::NodeView& leader, raft::NodeId peer) {
   for (const sim::ProgressView& row : leader.progress) {
     if (row.node == peer) return &row.progress;
@@ -158,18 +165,20 @@ Message worded_message(const sim::ClusterView& view, const sim::MessageView& mes
   return out;
 }
 
+Message worded_message(const sim::MessageView& message) { return worded(message, nullptr, true); }
+
 Message worded_message(const sim::Fact& fact, bool even_routine) {
   sim::MessageView message = analysis::message_of(fact);
   // A trace's fact has no content, and need not tell the answer.
   if (fact.content == nullptr) message.term = fact.core.term;
-  message.refusal = fact.content != nullptr ? fact.content->reject
-                                            : fact.has_core && !fact.core.granted;
+  message.refusal =
+      fact.content != nullptr ? fact.content->reject : fact.has_core && !fact.core.granted;
   message.answer_unknown = fact.content == nullptr && !fact.has_core;
   message.duplicate = fact.kind == sim::FactKind::kDuplicate;
   Message out = worded(message, nullptr, even_routine);
   if (!even_routine && out.kind == MessageKind::kCommit) out.kind = MessageKind::kDot;
   if (fact.kind == sim::FactKind::kDrop) {
-    out.passage = picture::Passage::kLost;
+    out.passage = Passage::kLost;
     out.loss = fact.id;
     out.command.clear();
   }
@@ -208,4 +217,4 @@ Phrase refusal_words(kv::ErrorKind error) {
                                                 : phrase("not taken into its log");
 }
 
-}  // namespace presenting
+}  // namespace picture

@@ -1,0 +1,221 @@
+// The messages of the ring, and the lines between clients and nodes.
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include "app/pictures/signs/ring.h"
+#include "app/pictures/signs/signs.h"
+
+namespace picture {
+namespace {
+
+// How far a word may stand beside its way. It goes further only after it has dropped its command.
+constexpr float kNearWay = 32, kFarFromWay = 176;
+// Beyond these many words, a ring is too full for a long search.
+constexpr std::size_t kMostSearched = 10;
+// Dots keep to the right of their link, as on a road, and so do two words that meet.
+constexpr float kDotLane = 12, kWordLane = 8;
+
+// Returns the moves along a way (x) and away from it (y) that a token may make, the least first.
+std::vector<Point> moves_of_token() {
+  std::vector<Point> moves;
+  for (int aside = -11; aside <= 11; ++aside) {
+    for (int along = -14; along <= 14; ++along)
+      moves.push_back({real(18 * along), real(16 * aside)});
+  }
+  // Sliding costs less than leaving the way, and falling behind less than running ahead.
+  const auto cost = [](Point move) {
+    return std::abs(move.x) + (move.x > 0 ? 1.0F : 0.0F) + 2.5F * std::abs(move.y) +
+           (move.y < 0 ? 20.0F : 0.0F);
+  };
+  std::stable_sort(moves.begin(), moves.end(), [&](Point a, Point b) { return cost(a) < cost(b); });
+  return moves;
+}
+
+Way shifted(const Way& way, float right) {
+  return {beside(way.from, way.from, way.to, right), beside(way.to, way.from, way.to, right),
+          way.bow};
+}
+
+}  // namespace
+
+Point Way::at(float share) const {
+  const Point straight = between(from, to, share);
+  const float off = 4 * share * (1 - share);
+  return {straight.x + off * bow.x, straight.y + off * bow.y};
+}
+
+std::vector<Point> Way::part(float first, float last) const {
+  const int pieces = bow == Point{} ? 1 : 1 + static_cast<int>(16 * std::abs(last - first));
+  std::vector<Point> points;
+  for (int i = 0; i <= pieces; ++i)
+    points.push_back(at(first + (last - first) * real(i) / real(pieces)));
+  return points;
+}
+
+// A line through another node would seem to end there, so the way bends around it.
+Way Ring::client_way(std::uint64_t client, NodeId node) const {
+  const Point goal = places_.at.at(node);
+  auto laptop = laptops_.find(client);
+  if (laptop == laptops_.end()) laptop = laptops_.find(0);
+  // A client that is not drawn is a point between its node and the ring's centre.
+  const Point inside =
+      places_.at.size() > 2 ? places_.centre : Point{goal.x, places_.room.bottom()};
+  if (laptop == laptops_.end()) return {inside, rim(node, inside)};
+  const Box edge = laptop->second.inset(-8);
+  const Point start{std::clamp(goal.x, edge.x, edge.right()),
+                    std::clamp(goal.y, edge.y + edge.h / 3, edge.bottom() - edge.h / 3)};
+  const Point from = edge.contains(start) && start.x > edge.x
+                         ? Point{start.x, goal.y < start.y ? edge.y : edge.bottom()}
+                         : start;
+  const auto passes_node = [&](const Way& way) {
+    for (int step = 1; step < 16; ++step) {
+      const Point on = way.at(real(step) / 16);
+      const bool in_ring_room = on.y > places_.room.y && on.y < places_.room.bottom();
+      const auto is_near = [&](const auto& other) {
+        return other.first != node && distance(on, other.second) < places_.r + 28;
+      };
+      if ((!in_ring_room && step > 8) || std::any_of(places_.at.begin(), places_.at.end(), is_near))
+        return true;
+    }
+    return false;
+  };
+  for (const int bend : {0, 1, -1, 2, -2, 3, -3, 5, -5}) {
+    const Point pull = beside(between(from, goal, 0.5F), from, goal, 1.2F * places_.r * real(bend));
+    Way way{from, rim(node, bend == 0 ? from : pull)};
+    const Point middle = way.at(0.5F);
+    if (bend != 0) way.bow = {(pull.x - middle.x) / 2, (pull.y - middle.y) / 2};
+    if (!passes_node(way)) return way;
+  }
+  return {from, rim(node, from)};
+}
+
+void Ring::connect(const Client& client, const Box& laptop) {
+  laptops_[client.id] = laptop;
+  const Point corner{std::min(bounds_.x, laptop.x), bounds_.y};
+  bounds_ = {corner.x, corner.y, bounds_.right() - corner.x,
+             std::max(bounds_.bottom(), laptop.bottom()) - corner.y};
+  const auto travels = [&client](const Message& message) {
+    return message.client == client.id && message.kind != MessageKind::kDot;
+  };
+  if (!places_.at.contains(client.asks) ||
+      std::any_of(content_.messages.begin(), content_.messages.end(), travels))
+    return;
+  const Way way = client_way(client.id, client.asks);
+  // Without a place for its cross or zigzag, the line is only red.
+  Edge edge = dotted(brush_.colours().danger, 4, 10);
+  for (const float share : {0.5F, 0.3F, 0.15F}) {
+    const Box sign = box_around(way.at(share), 30, 30);
+    const bool marked = client.cut || client.hearing == Hearing::kAnswerLost;
+    if (marked && !brush_.is_free(sign, true)) continue;
+    edge = mark_client_line(brush_, client, way.at(share));
+    if (marked) brush_.take({.kind = MarkKind::kBadge, .box = sign, .round = true});
+    break;
+  }
+  lines_.add(way.part(0, 1), edge);
+}
+
+std::optional<Way> Ring::way_of(const Message& message) const {
+  const bool has_from = places_.at.contains(message.from), has_to = places_.at.contains(message.to);
+  if (message.client != 0 && has_to) return client_way(message.client, message.to);
+  if (message.client != 0 && has_from) {
+    const Way there = client_way(message.client, message.from);
+    return Way{there.to, there.from, there.bow};
+  }
+  if (!has_from || !has_to || message.from == message.to) return std::nullopt;
+  const auto& cuts = content_.cuts;
+  if (std::count(cuts.begin(), cuts.end(), std::pair(message.from, message.to)) > 0)
+    return cut_way(message.from, message.to);
+  return way_between(message.from, message.to);
+}
+
+// Returns a free place that is as near to the message's true place as possible.
+std::optional<Point> Ring::place_for(const Token& token, const Way& way, float share,
+                                     float most_aside) const {
+  static const std::vector<Point> kMoves = moves_of_token();
+  const float length = std::max(1.0F, distance(way.from, way.to));
+  const Point right = beside({}, way.from, way.to, 1);
+  const Box size = token.box_at({});
+  // At both ends, the token leaves room for a little of its line.
+  const float half = std::min(size.w / 2 / std::max(0.01F, std::abs(right.y)),
+                              size.h / 2 / std::max(0.01F, std::abs(right.x)));
+  const float end = std::min(0.5F, (half + (token.is_dot() ? 0.0F : 18.0F)) / length);
+  const float own = end + (1 - 2 * end) * share;
+  for (const Point move : kMoves) {
+    const float along = own + move.x / length;
+    const float margin = std::abs(move.y) > kNearWay ? 0 : end - 0.001F;
+    if (std::abs(move.y) > most_aside || along < margin || along > 1 - margin) continue;
+    const Point on = way.at(along), at{on.x + move.y * right.x, on.y + move.y * right.y};
+    if (is_inside(token.box_at(at), bounds_) && token.fits_at(brush_, at)) return at;
+  }
+  return std::nullopt;
+}
+
+void Ring::draw_word(const Message& message, const Way& way, float most_aside) {
+  Token token(brush_, message, places_.ry < 170 ? 40 : 44);
+  std::optional<Point> at;
+  while (true) {
+    const float aside = token.has_command() ? std::min(most_aside, kNearWay) : most_aside;
+    at = place_for(token, way, message.share, aside);
+    if (at || token.is_dot()) break;
+    token = token.smaller(brush_);
+  }
+  if (!at) return;
+  token.draw(brush_, *at);
+  // The red line of a cut shows where this message ends.
+  if (message.client == 0 && content_.island_of(message.from) == content_.island_of(message.to) &&
+      content_.is_cut(message.from, message.to))
+    return;
+  // A way that bends keeps its curve up to the token's place.
+  float share = 0.5F;
+  for (int step = 0; step <= 16; ++step) {
+    if (distance(way.at(real(step) / 16), *at) < distance(way.at(share), *at))
+      share = real(step) / 16;
+  }
+  std::vector<Point> done = way.part(0, share), rest = way.part(share, 1);
+  done.back() = rest.front() = *at;
+  lines_.add_way(message, std::move(done), std::move(rest));
+}
+
+void Ring::draw_messages(const std::vector<Message>& messages) {
+  std::set<Direction> worded, lined;
+  for (const Message& message : messages) {
+    if (message.kind != MessageKind::kDot && message.client == 0)
+      worded.emplace(message.from, message.to);
+  }
+  std::size_t words = 0;
+  // Dots that fly need not keep clear of each other, so all get their places before one is drawn.
+  std::vector<std::pair<Token, Point>> dots;
+  for (const Message* message : by_precedence(messages)) {
+    const std::optional<Way> way = way_of(*message);
+    if (!way || message->passage == Passage::kArrived) continue;
+    if (message->kind != MessageKind::kDot) {
+      const bool meets = worded.contains({message->to, message->from});
+      draw_word(*message, shifted(*way, meets ? kWordLane : 0),
+                ++words <= kMostSearched ? kFarFromWay : 0);
+      continue;
+    }
+    const Direction link = std::minmax(message->from, message->to);
+    const bool cut = message->client == 0 && content_.is_cut(message->from, message->to);
+    const bool has_line =
+        cut || worded.contains(link) || worded.contains({link.second, link.first});
+    if ((message->streak || !mesh_) && !has_line && lined.insert(link).second) {
+      const Edge streak{brush_.colours().of(message->term).edge, 3};
+      lines_.add(way->part(0, 1), message->streak ? streak : Edge{brush_.colours().line, 2.5F});
+    }
+    if (message->streak) continue;
+    const Token dot(brush_, *message, 0);
+    const bool waits = message->passage == Passage::kHeld || message->unsent;
+    const Way lane = shifted(*way, mesh_ || has_line ? kDotLane : 0);
+    const std::optional<Point> at = place_for(dot, lane, message->share, waits ? kNearWay : 0);
+    if (at && waits) dot.draw(brush_, *at);
+    if (at && !waits) dots.emplace_back(dot, *at);
+  }
+  for (const auto& [dot, at] : dots) {
+    // Without a desk's small scale, two dots in one place would read as one.
+    if (mesh_ || dot.fits_at(brush_, at)) dot.draw(brush_, at);
+  }
+  lines_.draw();
+}
+
+}  // namespace picture
