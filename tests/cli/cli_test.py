@@ -407,7 +407,7 @@ class CliTest(CliCase):
     def test_recover_lists_nothing(self):
         os.environ["XDG_STATE_HOME"] = self.folder.name
         self.addCleanup(os.environ.pop, "XDG_STATE_HOME")
-        self.check(0, "no session was left behind", "recover")
+        self.check(0, "no run was left behind", "recover")
         self.assertEqual(self.run_cli("recover", "--json").out, "[]\n")
 
     def test_damaged_recordings(self):

@@ -29,6 +29,8 @@ OTHER_LANGUAGES = ("scenario", "raft", "go", "cpp", "html", "sql", "goal", "pred
 
 # What the menu of a node calls an action: "Crash it", and "Restart it" where it takes that back.
 ON_NODE = re.compile(r'\.(?:words|back) = \{tr_later\("([^"]+)"\)')
+# Menus whose title is not their name in the table of actions.
+MENU_TITLES = {"Session": "Run"}
 # Keys that are no action of the table: Tab goes from button to button, a figure chooses a node.
 # F8 begins a new run in a browser. Alt+Up and Alt+Down move a scene in the lecture editor.
 MORE_KEYS = {"Tab", "F8", "Alt+Up", "Alt+Down", *"123456789"}
@@ -98,6 +100,7 @@ def window(root: Path) -> Window:
         label, key, *_ = [words.unescaped(word) for word in words.LITERAL.findall(told)]
         for text in (label, *ON_NODE.findall(does)):
             found.keys.setdefault(text, key)
+        menu = MENU_TITLES.get(menu, menu)
         if menu != "None":
             found.keys[f"{menu} > {label}"] = key
             found.keys[f"{chinese.get(menu)} > {chinese.get(label)}"] = key
@@ -151,7 +154,7 @@ def check_window(root: Path, path: str, shown: Window) -> list[Problem]:
                 continue
             if not shown.shows(text):
                 problems.append(Problem(path, number, f"neither a key nor a text of the window: {text}"))
-            # `**Session > Stop when…** (**U**)`, or the two in neighbouring cells of a table.
+            # `**Run > Stop when…** (**U**)`, or the two in neighbouring cells of a table.
             key = re.match(r"(?: \(| \| )\*\*([^*]+)\*\*", line[bold.end():])
             if key and text in shown.keys and key[1] != shown.keys[text]:
                 problems.append(Problem(path, number, f"the key of {text} is {shown.keys[text] or 'none'}, not {key[1]}"))

@@ -173,7 +173,7 @@ TEST_F(Keeping, QuittingAsksAboutEachByNameAndEscTakesBackAllAnswers) {
   work_in_run();
   draw();
   type_title("mine");
-  const Names questions = {"Save the run “seed 1”?", "Save the drawing “Untitled”?",
+  const Names questions = {"Save the run “Untitled”?", "Save the drawing “Untitled”?",
                            "Save the story “mine”?"};
   for (const int last : {static_cast<int>(key::kEscape), static_cast<int>('D')}) {
     ASSERT_FALSE(w.state().quit);

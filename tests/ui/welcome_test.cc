@@ -127,7 +127,7 @@ TEST(Welcome, KeysAndTheBrowsersTextLeadToALecture) {
   const auto says = [&](const std::string& text) {
     return web::description(h.app()).find(text) != std::string::npos;
   };
-  EXPECT_TRUE(says("Raftarium: See how servers agree") && says("Play: Crash servers"));
+  EXPECT_TRUE(says("Raftarium: See how servers agree") && says("Try it: Crash nodes"));
   EXPECT_TRUE(says("n" + std::to_string(h.view().leader.value) + " leads term 1."));
   h.key(key::kDown);
   EXPECT_TRUE(says(R"("now":"Teach a class: Ready lectures)"));

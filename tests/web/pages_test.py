@@ -280,7 +280,7 @@ class Pages(Visit):
             self.assertEqual([node["kv"] for node in self.user.state()["nodes"] if node["status"] == "up"], [{"x": "4"}] * 2)
             for way in ("Next lesson: First election", "Puzzles", "Download the program"):
                 self.sees("footer", way)
-            self.use("Play freely")
+            self.use("Try it")
             self.user.wait("location.pathname === '/index.html'")
             self.user.open(SERVER + "/index.html")
             self.assertEqual(self.user.get("location.pathname"), "/index.html")

@@ -10,7 +10,7 @@ namespace cli {
 Result<Exit> recover_command(const Arguments& arguments) {
   const std::string folder = session::journal_folder();
   if (folder.empty()) {
-    return fail(Exit::kFile, "there is no home folder, so no session was kept");
+    return fail(Exit::kFile, "there is no home folder, so no run was kept");
   }
   const std::vector<session::LeftBehind> found = session::left_behind(folder);
   if (arguments.has("--json")) {
@@ -23,7 +23,7 @@ Result<Exit> recover_command(const Arguments& arguments) {
     print_line(json::list_of(found, json_of).text());
     return Exit::kOk;
   }
-  if (found.empty()) message("no session was left behind");
+  if (found.empty()) message("no run was left behind");
   for (const session::LeftBehind& left : found) {
     if (!left.problem.empty()) {
       print_line(left.problem);

@@ -107,7 +107,7 @@ std::string manual(std::string_view version) {
       ".TP\n.I *.scenario\nwhat happens to a cluster, line by line, as text\n"
       ".TP\n.I *.raftrec\nrecordings: all branches of a run, with digests\n"
       ".TP\n.IR *.raftlesson \", \" *.md\nlessons: Markdown with runs in it\n"
-      ".TP\n.I ~/.local/state/raftarium\nsessions that are running, for \\fBraftarium recover\\fR\n"
+      ".TP\n.I ~/.local/state/raftarium\nruns that are open, for \\fBraftarium recover\\fR\n"
       ".TP\n.I /usr/share/raftarium\nlessons and examples\n";
   return out;
 }

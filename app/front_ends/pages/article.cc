@@ -73,7 +73,7 @@ std::string ways_on_html(const std::string& path, const Site& site) {
     return element("a", link + attribute("class", "plain"), escaped(label));
   };
   return way(link_to(site.root, "puzzles/index"), tr("Puzzles")) +
-         way(link_to(site.root, "start", "&play"), tr("Play freely")) +
+         way(link_to(site.root, "start", "&play"), tr("Try it")) +
          way(attribute("href", site.root + "downloads/index.html") + " data-on-site",
              tr("Download the program"));
 }

@@ -161,7 +161,7 @@ Result<Page> list_page(const std::string& folder, const Site& site) {
       "div", attribute("class", "side"),
       go_on_html(folder) + search +
           element("a", link_to(site.root, "start", "&play"),
-                  icon("ring") + text_in("span", "", tr("Play freely"))) +
+                  icon("ring") + text_in("span", "", tr("Try it"))) +
           element("nav", attribute("class", "chapters") + attribute("aria-label", tr("Chapters")),
                   text_in("h2", "", tr("Chapters")) + contents) +
           (lessons ? playlists_html(site) : ""));

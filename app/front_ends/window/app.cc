@@ -64,8 +64,10 @@ std::string App::title() {
     return characters::printable(shown.title()) + " · Raftarium";
   std::string file = state().file.empty() ? state().opened : split_path(state().file).rest;
   if (shown.kind() == Writing::kScenario && !file.empty()) file = shown.name();
+  const bool has_seed = playback().run().session() != nullptr;
+  if (has_seed && file.empty()) file = tr("Run");
   std::string text = file.empty() ? "" : characters::printable(file) + " · ";
-  if (playback().run().session() != nullptr) text += tr("seed {1}", view().config.seed) + " · ";
+  if (has_seed) text += tr("seed {1}", view().config.seed) + " · ";
   return text + "Raftarium";
 }
 

@@ -65,7 +65,7 @@ Result<std::unique_ptr<Journal>> Journal::create(const std::string& folder,
                                                  std::function<double()> seconds) {
   if (folder.empty()) {
     return Error{Code::kIo,
-                 "there is no home folder, so sessions are not kept; a crash of "
+                 "there is no home folder, so runs are not kept; a crash of "
                  "the program would lose them"};
   }
   RAFT_TRY(files::make_private_folder(folder));
@@ -75,7 +75,7 @@ Result<std::unique_ptr<Journal>> Journal::create(const std::string& folder,
     return os::open_file(path, os::Opening::kNewPrivate);
   });
   if (!file) {
-    constexpr const char* kWhat = "no file can be made and locked in it, so sessions are not kept";
+    constexpr const char* kWhat = "no file can be made and locked in it, so runs are not kept";
     return Error{Code::kIo, files::io_error(folder, kWhat, errno).message};
   }
   files::sync_folder_of(path);

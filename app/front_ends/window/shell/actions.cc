@@ -124,7 +124,7 @@ constexpr auto kShellActions = std::to_array<ActionInfo>({
      OnWindow{.act = [](Common& app) { app.state().scale = 1; }, .keeps_welcome = true}},
     {action::kSettings, Menu::kView, 1430, "Settings…", "Ctrl+,", ',', true, "Theme, size, language, motion", "They are kept for the next start.",
      OnWindow{.act = open_settings, .keeps_welcome = true}},
-    {action::kPalette, Menu::kHelp, 1750, "Find a command…", "Ctrl+P", 'P', true, "Type to find any command", "",
+    {action::kPalette, Menu::kHelp, 1750, "Find an action…", "Ctrl+P", 'P', true, "Type to find any action", "",
      OnWindow{.act = open_palette, .keeps_welcome = true}},
     {action::kManual, Menu::kHelp, 1760, "Manual", "", 0, false, "First steps, how to teach and debug, and the reference", "",
      OnWindow{.act = [](Common& app) { open_dialog(app, Dialog::kManual); }}},

@@ -16,16 +16,18 @@ namespace {
 
 struct MenuTitle {
   Menu which;
-  const char *label, *id, *about;
+  const char *widget, *label, *id, *about;
 };
 constexpr MenuTitle kMenus[] = {
-    {Menu::kFile, tr_later("File"), "menu.file", tr_later("Open, save and share runs")},
-    {Menu::kSession, tr_later("Session"), "menu.session",
+    {Menu::kFile, "menu:File", tr_later("File"), "menu.file",
+     tr_later("Open, save and share runs")},
+    {Menu::kSession, "menu:Session", tr_later("Run"), "menu.session",
      tr_later("Move through time, and act on the cluster")},
-    {Menu::kView, tr_later("View"), "menu.view",
+    {Menu::kView, "menu:View", tr_later("View"), "menu.view",
      tr_later("Choose what the window shows, and how it looks")},
-    {Menu::kLesson, tr_later("Lesson"), "menu.lesson", tr_later("Lessons, puzzles and lectures")},
-    {Menu::kHelp, tr_later("Help"), "menu.help", tr_later("The manual and the keys")}};
+    {Menu::kLesson, "menu:Lesson", tr_later("Lesson"), "menu.lesson",
+     tr_later("Lessons, puzzles and lectures")},
+    {Menu::kHelp, "menu:Help", tr_later("Help"), "menu.help", tr_later("The manual and the keys")}};
 
 // An action on a lesson, a puzzle or a lecture is listed only while one is open.
 bool is_in_menu_now(const ActionInfo& row, const Shown& shown) {
@@ -77,14 +79,14 @@ void explain_in_header(Surface& s, const scene::Box& box, const Tip& tip) {
 float draw_menus(PanelContext& c, Surface& s, float x, float gap) {
   std::optional<std::pair<const char*, float>> wanted;  // the menu to open, and its left edge
   Menu open = Menu::kNone;
-  for (const auto& [which, label, id, about] : kMenus) {
+  for (const auto& [which, widget, label, id, about] : kMenus) {
     if (ImGui::IsPopupOpen(id)) open = which;
   }
-  for (const auto& [which, label, id, about] : kMenus) {
+  for (const auto& [which, widget, label, id, about] : kMenus) {
     const std::string word = tr(label);
     const float w = s.list().width(word, {.size = 14});
     const scene::Box box{x - gap / 2, 8, w + gap, 28};
-    const Touch touch = s.touch(std::string("menu:") + label, box);
+    const Touch touch = s.touch(widget, box);
     explain_in_header(s, box, {tr(about)});
     const bool over = box.contains(s.mouse());
     if (touch.hovered || open == which)
@@ -106,7 +108,7 @@ float draw_menus(PanelContext& c, Surface& s, float x, float gap) {
     c.state.menu_at = s.at(wanted->second, 42);
     ImGui::OpenPopup(wanted->first);
   }
-  for (const auto& [which, label, id, about] : kMenus) draw_menu(c, which, id, "");
+  for (const auto& [which, widget, label, id, about] : kMenus) draw_menu(c, which, id, "");
   return x;
 }
 

@@ -382,7 +382,7 @@ bool Files::would_be_lost() const {
 
 std::string Files::name() const {
   if (!state_.file.empty()) return split_path(state_.file).rest;
-  return state_.opened.empty() ? tr("seed {1}", session_.cluster().config().seed) : state_.opened;
+  return state_.opened.empty() ? tr("Untitled") : state_.opened;
 }
 
 std::string Files::path() const {

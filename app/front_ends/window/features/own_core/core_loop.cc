@@ -190,9 +190,8 @@ void CoreLoop::follow(double seconds) {
   if (!allowed_[watched_command_].build.empty() || !needs_build(watched_command_, unplayed_))
     return again();
   // To play the old program would blame the new source for its faults.
-  report(
-      {LoopStage::kBroken, words::phrase("Your core is not built yet"),
-       words::phrase("Build it and run it again, or give a build command in Session > Own core…")});
+  report({LoopStage::kBroken, words::phrase("Your core is not built yet"),
+          words::phrase("Build it and run it again, or give a build command in Run > Own core…")});
 }
 
 void CoreLoop::again() {

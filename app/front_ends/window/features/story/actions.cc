@@ -24,7 +24,7 @@ void open_story(Common& app) {
 constexpr auto kStoryActions = std::to_array<ActionInfo>({
     {action::kStoryMode, Menu::kMode, 910, "Story", "Ctrl+4", key::k1 + 3, true, "Turn this run into a lesson, or edit the open lesson", "",
      OnWindow{.act = open_story, .on = [](const UiState& state) { return state.shown.has(Show::kStory); }, .opens = Show::kStory, .needs_run = true}},
-    {action::kMakeLesson, Menu::kLesson, 1450, "Make a lesson of this run", "", 0, false, "Turn this run into a lesson, or edit the open lesson", "",
+    {action::kMakeLesson, Menu::kLesson, 1450, "Open this run in Story", "", 0, false, "Turn this run into a lesson, or edit the open lesson", "",
      OnWindow{.act = open_story, .opens = Show::kStory}},
 });
 // clang-format on

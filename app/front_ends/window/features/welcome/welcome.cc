@@ -203,12 +203,11 @@ void Welcome::add_ways(WelcomePage& page) {
   const bool english = app_.state().language == words::Language::kEnglish;
   page.title = "Raftarium";
   page.line = tr("See how servers agree, even when some fail.");
-  // The Chinese of "Play" is that of a film's button.
   page.cards = {learn(),
                 {"welcome.teach", tr("Teach a class"), FromWelcome{Way::kTeach},
                  tr("Ready lectures, slides and exercises."), &(*pictures_)[1], true},
-                {"welcome.play", english ? "Play" : tr("Play freely"), FromWelcome{Way::kPlay},
-                 tr("Crash servers and cut cables."), &(*pictures_)[2]}};
+                {"welcome.play", tr("Try it"), FromWelcome{Way::kPlay},
+                 tr("Crash nodes and cut links."), &(*pictures_)[2]}};
   page.links = {{"welcome.figures", tr("Draw the paper’s figures"), FromWelcome{Way::kFigures}},
                 {"welcome.open", tr("Open a file…"), action::kOpen}};
   // The link names the other language, so that a reader of only that one finds it.

@@ -52,7 +52,7 @@ bool yields_to_remote(const ActionInfo& row) {
 std::vector<Group> groups(bool lecture) {
   const std::array<std::string, kKeyGroups> headings = {tr("In a lecture"),
                                                         tr("File"),
-                                                        tr("Session"),
+                                                        tr("Run"),
                                                         tr("A chosen node"),
                                                         tr("A chosen message, and the inbox"),
                                                         tr("With lecturer's notes, or a room"),

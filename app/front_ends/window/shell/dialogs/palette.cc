@@ -160,7 +160,7 @@ void draw_palette(PanelContext& c, DialogBox& box) {
       box.pick_list({.count = items.size(),
                      .name = [&](std::size_t i) { return "palette:" + items[i].label; },
                      .row = [&](Column& row, std::size_t i) { draw_palette_row(row, items[i]); },
-                     .empty = items.empty() ? tr("No command matches.") : ""});
+                     .empty = items.empty() ? tr("No action matches.") : ""});
   box.foot(Pieces{
       dialog.error.empty()
           ? piece::text(tr("Enter runs it, Up and Down choose, Esc closes"), box.type().faint)

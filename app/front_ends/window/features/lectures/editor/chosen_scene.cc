@@ -77,7 +77,7 @@ std::string advice_for_scene(const own_lecture::SceneFacts& facts) {
   if (facts.kind == Kind::kPicture) return tr("Without a headline, the picture fills the slide.");
   if (facts.kind != Kind::kRun) return "";
   return tr(
-      "Each press goes to the run’s next bookmark, or else to its next turning point. For your own "
+      "Each press goes to the run’s next bookmark, or else to its next key moment. For your own "
       "words and questions, make a story of it.");
 }
 

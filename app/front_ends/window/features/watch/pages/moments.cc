@@ -29,7 +29,7 @@ bool lists_events(const PanelContext& c) {
 constexpr struct {
   const char* name;
   const char* label;
-} kMomentKinds[] = {{"events.turning_points", tr_later("Turning points")},
+} kMomentKinds[] = {{"events.turning_points", tr_later("Key moments")},
                     {"events.all", tr_later("All events")},
                     {"events.decisions", tr_later("Decisions")},
                     {"events.messages", tr_later("Messages")},
@@ -173,10 +173,10 @@ void draw_turning_points(PanelContext& c, Column& page) {
     if (!session::is_before(c.view.position, milestone.at)) current = &milestone;
   }
   if (moments.empty())
-    return page.paragraph(
-        wanted.empty() ? tr("Nothing has happened yet.")
-                       : tr("No turning point matches. Clear the filter, or list all events."),
-        type.soft);
+    return page.paragraph(wanted.empty()
+                              ? tr("Nothing has happened yet.")
+                              : tr("No moment matches. Clear the filter, or list all events."),
+                          type.soft);
   page.long_list(moments.size(), [&](Column& row, std::size_t newer) {
     const std::size_t i = moments.size() - 1 - newer;
     const session::Milestone& moment = *moments[i];

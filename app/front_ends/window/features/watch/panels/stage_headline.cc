@@ -144,7 +144,7 @@ void draw_skip_sign(PanelContext& c, Surface& s, scene::Point corner) {
   const float end = s.list().text(x, box.y + 18.5F, tr("Turn off"), style);
   s.list().line({x, box.y + 21.5F}, {end, box.y + 21.5F}, {.stroke = style.color, .width = 1});
   s.tip("skip.off", touch,
-        {tr("Wait for timers at the chosen speed"), tr("Session > Go to turns it on again"), ""});
+        {tr("Wait for timers at the chosen speed"), tr("Run > Go to turns it on again"), ""});
   if (touch.clicked) c.out.emplace_back(action::kSkipIdle);
 }
 
