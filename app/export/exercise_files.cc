@@ -119,9 +119,9 @@ std::string phone_sheets_html(const ExerciseSet& set) {
   for (std::size_t i = 0; i < set.problems.size(); ++i) {
     const Problem& problem = set.problems[i];
     if (i % exercises::kProblemsOnSheet == 0)
-      html +=
-          tag("h1", escaped(words::tr("Raft: sheet {1}", i / exercises::kProblemsOnSheet + 1))) +
-          paragraph_html(exercises::legend().text());
+      html += tag("h1", escaped(words::tr("Raft: exercises, page {1}",
+                                          i / exercises::kProblemsOnSheet + 1))) +
+              paragraph_html(exercises::legend().text());
     std::string options;
     for (const auto& option : problem.options) options += tag("li", escaped(option.text.text()));
     html += tag("h2", exercises::number_of(i)) + paragraph_html(problem.question.text()) +

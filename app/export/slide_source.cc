@@ -58,8 +58,7 @@ Result<std::size_t> SlideSource::find(const SlideName& name) const {
   const std::string step = std::to_string(name.step), number = std::to_string(name.number);
   if (name.step == 0 && name.number <= size_) return name.number - 1;
   if (name.step == 0) return choose("there is no slide " + number, "slide:", size_);
-  if (is_playlist_)
-    return choose("each lesson of a playlist counts its own steps", "slide:", size_);
+  if (is_playlist_) return choose("each lesson of a lecture counts its own steps", "slide:", size_);
   const std::vector<story::Scene>& scenes = parts_.front()->slides.outline()->scenes;
   std::size_t steps = 0, slides = 0;
   for (std::size_t i = 0; i < scenes.size(); ++i) {

@@ -259,7 +259,7 @@ Result<OpenedScene> open_lesson(lesson::Lesson lesson, const lesson::Scene& scen
   if (outline.scenes.empty())
     return Error{
         Code::kInvalidArgument,
-        words::tr("{1}: no step is left to show. Check step and omit in the playlist", file)};
+        words::tr("{1}: no step is left to show. Check step and omit in the lecture", file)};
   OpenedScene opened{{.lesson = std::move(played.lesson)}, {std::move(played.session), {}, file}};
   use_class_names(*opened.script.lesson);
   RAFT_TRY(add_deck(opened.script, std::move(outline), *opened.run.session));

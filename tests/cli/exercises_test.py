@@ -111,7 +111,7 @@ class Exercises(CliCase):
         problems = self.problems("--count", "6", "--seed", "4711", "--pdf", self.path("p.pdf"))
         text = subprocess.run(["pdftotext", "-layout", self.path("p.pdf"), "-"], capture_output=True, text=True, check=True).stdout
         first, second, key = (" ".join(page.split()) for page in text.split("\f")[:-1])
-        self.assertTrue(first.startswith("Raft: sheet 1") and second.startswith("Raft: sheet 2"))
+        self.assertTrue(first.startswith("Raft: exercises, page 1") and second.startswith("Raft: exercises, page 2"))
         self.assertNotIn("4711", first + second)
         for problem in problems:
             letter = "ABCD"[[option["right"] for option in problem["options"]].index(True)]

@@ -11,7 +11,7 @@ from cli_case import PROGRAM, SCENARIOS, CliCase
 ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
 KINDS = {
     "r.raftrec": "a recording", "link.url": "a link to a run", "s.scenario": "a scenario", "t.jsonl": "a trace", "l.md": "a lesson",
-    "z.md": "a puzzle", "y.playlist": "a playlist", "i.txt": "an interaction test of etcd", "o.log": "a printed log",
+    "z.md": "a puzzle", "y.playlist": "a lecture", "i.txt": "an interaction test of etcd", "o.log": "a printed log",
     "my.rules": "a file of rules for printed logs", "h.jsonl": "a history of requests", "d.txt": "a drawing of logs", "n.sqlite": "a database",
     "a.json": "a file of handed-in answers", "e.json": "a run that was exported as data", "p.png": "a picture", "folder": "a folder",
     "f.pdf": "a PDF document", "w.html": "a web page"}
@@ -96,7 +96,7 @@ class WrongFiles(CliCase):
     def test_no_command_that_reads_a_file_is_missing_here(self):
         for name in re.findall(r"^  ([a-z]+(?: [a-z-]+)?) +[a-z]", self.cli("--help").out.split("\noptions")[0], re.MULTILINE):
             usage = next((line for line in self.cli(name + " --help").out.splitlines() if line.startswith("usage")), "")
-            if re.search("FILE|DIR|TRACE|PLAYLIST", usage):
+            if re.search("FILE|DIR|TRACE|LECTURE", usage):
                 words = usage.split()[2:4]
                 command = " ".join(words if words[1].isalpha() and words[1].islower() else words[:1])
                 self.assertTrue(any(line.startswith(command + " ") for line, _, _ in COMMANDS), command)

@@ -116,7 +116,7 @@ TEST(OwnLogs, TheLargestDrawingFitsAndALargerOneIsRefused) {
   EXPECT_GT(texts_on_sheets(*problems_about(drawing, {Kind::kEntry}, 1)).size(), 150U);
   drawing[0].log.push_back(log.back());
   EXPECT_EQ(all_about(drawing).error().message,
-            "n1 has 21 entries, and a sheet has room for 20. Shorten that log.");
+            "n1 has 21 entries, and an exercise has room for 20. Shorten that log.");
 }
 
 TEST(TooManyProblems, AreRefusedBeforeTheFirstIsMade) {

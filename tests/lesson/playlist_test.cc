@@ -52,7 +52,7 @@ TEST(Playlist, SaysWhatIsWrongAndWhere) {
   EXPECT_EQ(message("8 01.md step two\n"),
             "a.playlist:1: expected a number of 1 or more after step");
   EXPECT_EQ(message("title: nothing\n"),
-            "a.playlist:1: the playlist has no scene: add a line such as 8 01-first-election.md");
+            "a.playlist:1: the lecture has no scene: add a line such as 8 01-first-election.md");
   EXPECT_NE(message(std::string(kMaxPlaylistBytes + 1, '#')), "");
   std::string many;
   for (std::size_t i = 0; i <= kMostScenes; ++i) many += "1 x\n";

@@ -406,7 +406,7 @@ TEST(Window, OpenSaysWhatAWrongFileIsAndWhatItTakes) {
   EXPECT_EQ(
       error_for("h.jsonl", history),
       ": is a history of requests, but the window takes a recording, a scenario, a trace, a "
-      "lesson, a puzzle, a playlist, a drawing of logs, an interaction test of etcd or a folder; "
+      "lesson, a puzzle, a lecture, a drawing of logs, an interaction test of etcd or a folder; "
       "raftarium check reads it");
   EXPECT_EQ(error_for("run.txt", "nodes 3\ntick 5\n"),
             ": is a scenario; give it a name that ends in .scenario");

@@ -205,7 +205,7 @@ TEST_F(StoryMode, WhatFollowsTheStoryStartsWithTheClassPicture) {
   EXPECT_EQ(h.app().part<Exporting>().view(), exporter::View::kLogs);
   press({"share:Picture"});
   EXPECT_EQ(h.app().part<Exporting>().view(), exporter::View::kLogs);
-  press({"export.view:For a class"});
+  press({"export.view:Class"});
   EXPECT_EQ(h.app().part<Exporting>().view(), exporter::View::kClass);
   press({"share:Web page", "export.steps:As it ran"});
   share("Web page");

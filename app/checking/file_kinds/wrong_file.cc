@@ -28,7 +28,7 @@ constexpr std::array<KindWords, 17> kKindWords = {{
     {FileKind::kTrace, tr_later("a trace"), "view", ".jsonl"},
     {FileKind::kLesson, tr_later("a lesson"), "lesson play", ".md"},
     {FileKind::kPuzzle, tr_later("a puzzle"), "lesson play", ".md"},
-    {FileKind::kPlaylist, tr_later("a playlist"), "room", ".playlist"},
+    {FileKind::kPlaylist, tr_later("a lecture"), "room", ".playlist"},
     {FileKind::kInteraction, tr_later("an interaction test of etcd"), "interact", ".txt"},
     {FileKind::kPrintedLog, tr_later("a printed log"), "", ""},
     {FileKind::kRules, tr_later("a file of rules for printed logs"), "view --rules", ""},

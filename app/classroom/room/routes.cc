@@ -221,13 +221,13 @@ HttpResponse Routes::from_lecturer(const HttpRequest& request, double now) {
   if (request.path == "/order") {
     Result<Order> order = from_json<Order>(request.body);
     if (!order) return complaint(400, order.error().message);
-    if (!site_.plays) return complaint(409, "this room plays no playlist");
+    if (!site_.plays) return complaint(409, "this room plays no lecture");
     if (orders_.size() == kMostWaitingActs) return refused(Refusal::kTooFast);
     orders_.push_back(std::move(order->order));
     return json_response("{}");
   }
   if (site_.plays)
-    return complaint(409, "this room plays a playlist itself; start it without one for a window");
+    return complaint(409, "this room plays a lecture itself; start it without one for a window");
   Result<Word> word = from_json<Word>(request.body);
   if (!word) return complaint(400, word.error().message);
   if (const auto fault = fault_of(*word)) return complaint(400, *fault);

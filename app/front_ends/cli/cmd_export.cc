@@ -191,7 +191,7 @@ Result<Exit> export_playlist(const Arguments& arguments, const std::string& file
                              const exporter::Options& options, const std::string& out) {
   if (!options.needs_slides())
     return usage_error(file +
-                       ": a playlist can only become slides; give --slides OUT.pptx or OUT.pdf, or "
+                       ": a lecture can only become slides; give --slides OUT.pptx or OUT.pdf, or "
                        "--at slide:N for the picture of one");
   RAFT_TRY_ASSIGN(const std::string name,
                   arguments.language(lesson::is_translation(file) ? "zh" : "en"));
@@ -235,7 +235,7 @@ Result<Exit> export_command(const Arguments& arguments) {
                                std::filesystem::exists(built_in, ignored))
     return export_playlist(arguments, built_in, options, out);
   if (arguments.has("--lang"))
-    return usage_error("--lang needs a playlist; a lesson has the language of its file");
+    return usage_error("--lang needs a lecture; a lesson has the language of its file");
   const std::optional<std::string> lesson_path = lesson_named(file);
   const bool chinese = lesson_path && lesson::is_translation(*lesson_path);
   const words::LanguageScope language(chinese ? words::Language::kChinese

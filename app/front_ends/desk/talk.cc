@@ -59,7 +59,7 @@ Result<Talk> Talk::begin(lesson::Playlist playlist, std::string program) {
     if (files::ending_of(scene.file) == ".jsonl")
       return Error{Code::kInvalidArgument, lesson::path_of(playlist, scene) +
                                                ": a room cannot show a trace; start it without a "
-                                               "playlist, and open that in the window"};
+                                               "lecture, and open that in the window"};
     if (i > 0) RAFT_TRY(presenting::open_scene(playlist, i));
   }
   auto venue = std::make_unique<presenting::OwnVenue>();

@@ -95,8 +95,7 @@ std::string playlists_html(const Site& site) {
       html += element("a", link_to(site.root, "start", "&window&lesson=" + playlist->file),
                       icon("play") + text_in("span", "", playlist->title));
   }
-  return element("div", attribute("class", "playlists"),
-                 text_in("h2", "", tr("For a class")) + html);
+  return element("div", attribute("class", "playlists"), text_in("h2", "", tr("Lectures")) + html);
 }
 
 // The page's script fills in the placeholders, because only the browser knows the progress.

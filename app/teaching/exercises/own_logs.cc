@@ -86,7 +86,7 @@ Result<std::vector<Problem>> problems_about(const drawn::Drawing& drawing,
     if (drawing[place].log.size() <= kMostEntriesOnSheet) continue;
     return Error{
         Code::kInvalidArgument,
-        words::phrase("{1} has {2} entries, and a sheet has room for {3}. Shorten that log.",
+        words::phrase("{1} has {2} entries, and an exercise has room for {3}. Shorten that log.",
                       drawn::id_of(place), drawing[place].log.size(), kMostEntriesOnSheet)
             .text()};
   }

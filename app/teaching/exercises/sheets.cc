@@ -166,7 +166,7 @@ void draw_sheets(const scene::TextMeasure& measure, std::span<const Problem> pro
     const std::size_t row = i % kProblemsOnSheet;
     if (row == 0) {
       // The seed would let a student make the key, so only the key names it.
-      begin_page(list, tr("Raft: sheet {1}", i / kProblemsOnSheet + 1), legend().text());
+      begin_page(list, tr("Raft: exercises, page {1}", i / kProblemsOnSheet + 1), legend().text());
       list.text(kPage.x / 2 + 20, 66, tr("Name:"), kBody);
       y = problems[i].own ? draw_own_logs(list, problems[i]) : kHead;
     }

@@ -258,7 +258,7 @@ class LessonReader {
       if (!answer) continue;
       if (!step.goal()) {
         complain(answer->line,
-                 "`raft do` needs a block `goal` in its step: when has the learner done it?");
+                 "`raft do` needs a block `goal` in its step: when has the student done it?");
       }
       if (answer->statements.empty()) {
         complain(answer->line, "the model answer has no command");

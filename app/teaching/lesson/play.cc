@@ -78,7 +78,7 @@ class Check {
     const bool by_hand = commands.doing == Doing::kByHand;
     if (by_hand && session_.holds(step.goal()->predicate)) {
       out_.notes.push_back(step.goal()->place.text() +
-                           ": the goal holds before the learner has done anything");
+                           ": the goal holds before the student has done anything");
     }
     given_away_.act(commands);
     for (const scenario::Statement& statement : commands.statements) {

@@ -33,7 +33,7 @@ Result<Playlist> playlist_of(const std::vector<PlaylistLine>& lines, const std::
   }
   if (out.scenes.empty())
     return wrong(std::max<std::size_t>(1, lines.size()),
-                 "the playlist has no scene: add a line such as 8 01-first-election.md");
+                 "the lecture has no scene: add a line such as 8 01-first-election.md");
   if (out.title.empty()) out.title = name_of(file);
   return out;
 }
@@ -95,7 +95,7 @@ std::string problem_with_steps(const std::string& path, const Scene& scene) {
   for (std::size_t step = std::max<std::size_t>(scene.step, 1); step <= steps; ++step) {
     if (std::count(scene.omitted.begin(), scene.omitted.end(), step) == 0) return "";
   }
-  return words::tr("{1}: no step is left to show. Check step and omit in the playlist", scene.file);
+  return words::tr("{1}: no step is left to show. Check step and omit in the lecture", scene.file);
 }
 
 std::string first_advice_to_convert(const std::string& file) {

@@ -136,7 +136,7 @@ Result<std::vector<PlaylistLine>> read_playlist_lines(std::string_view text,
     return Error{Code::kInvalidArgument,
                  at_line(file, 1,
                          "is larger than " + files::size_text(kMaxPlaylistBytes) +
-                             ", the limit for a playlist")};
+                             ", the limit for a lecture")};
   }
   std::vector<PlaylistLine> all;
   const std::string clean = normalised(text);
@@ -154,7 +154,7 @@ Result<std::vector<PlaylistLine>> read_playlist_lines(std::string_view text,
       if (all.back().kind == Kind::kScene && ++scenes > kMostScenes) {
         return Error{Code::kInvalidArgument,
                      at_line(file, number,
-                             "a playlist has at most " + std::to_string(kMostScenes) + " scenes")};
+                             "a lecture has at most " + std::to_string(kMostScenes) + " scenes")};
       }
     }
     all.back().written += std::string(whole) + "\n";

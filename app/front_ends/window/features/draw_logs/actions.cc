@@ -50,7 +50,7 @@ constexpr auto kDrawLogsActions = std::to_array<ActionInfo>({
      OnWindow{.act = copy_scenario, .within = Show::kSetUp}},
     {action::kExercises, Menu::kNone, 950, "Make exercises…", "", 0, false, "Write problems about logs, with a key, for paper, Moodle or Canvas", "",
      OnWindow{.act = ask_for_exercises, .keeps_welcome = true}},
-    {action::kOwnSheet, Menu::kNone, 960, "Put these logs on a sheet", "", 0, false, "Write problems about the logs that you have drawn, with a key", "",
+    {action::kOwnSheet, Menu::kNone, 960, "Make exercises from these logs", "", 0, false, "Write problems about the logs that you have drawn, with a key", "",
      OnWindow{.act = ask_for_own_sheet, .within = Show::kSetUp}},
     {action::kPlayFromHere, Menu::kNone, 970, "Play from here", "", 0, false, "Start a new run from these logs. All nodes are followers", "",
      OnWindow{.act = play_from_here, .within = Show::kSetUp}},

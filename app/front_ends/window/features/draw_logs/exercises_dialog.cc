@@ -24,14 +24,14 @@ void add_problem_choices(PanelContext& c, Column& box, Exercising& sheets) {
     box.text(tr("The problems are about the logs that you have drawn. Each comes with its answer "
                 "and the reason."),
              box.type().soft);
-    box.row(tr("Problems"), tr("A sheet has four."),
-            {piece::either("exercises.sheets", tr_later("One sheet"), tr_later("All"),
+    box.row(tr("Problems"), tr("A page has four."),
+            {piece::either("exercises.sheets", tr_later("One page"), tr_later("All"),
                            sheets.one_sheet)});
     return;
   }
   box.text(tr("Each problem has other logs, and comes with its answer and the reason."),
            box.type().soft);
-  box.row(tr("Problems"), tr("A sheet has four."),
+  box.row(tr("Problems"), tr("A page has four."),
           {number_choice("exercises.count", sheets.order.count, {kOneSheet, kFew, kUsual, kMany})});
   box.row(tr("Level"), exercises::level_words(sheets.order.level).text(),
           {number_choice("exercises.level", sheets.order.level,
@@ -58,14 +58,14 @@ void add_file_choices(PanelContext& c, Column& box, Exercising& sheets) {
   }
   if (c.state.in_browser) box.text(tr("Only PDF needs the desktop program."), box.type().small);
   if (sheets.is_for_paper()) {
-    box.row(tr("The key has a file of its own"), tr("Then students can get the sheets' file."),
+    box.row(tr("The key has a file of its own"), tr("Then students can get the exercises' file."),
             {piece::toggle("exercises.key_apart", sheets.key_apart)});
   }
 }
 
 void add_sheet_preview(PanelContext& c, Column& box, Exercising& sheets) {
   bool shows_sheet = !sheets.shows_key;
-  box.line({piece::either("exercises.preview", tr_later("First sheet"), tr_later("Its key"),
+  box.line({piece::either("exercises.preview", tr_later("First page"), tr_later("Its key"),
                           shows_sheet)});
   sheets.shows_key = !shows_sheet;
   box.gap(Gap::kSmall);

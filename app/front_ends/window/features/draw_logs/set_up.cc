@@ -46,7 +46,7 @@ void add_buttons(PanelContext& c, Column& bar, bool has_starts) {
     return;
   }
   pieces.insert(pieces.end(), {action_button(c, action::kExercises, {.label = tr("Exercises…")}),
-                               action_button(c, action::kOwnSheet, {.label = tr("Sheet…")}),
+                               action_button(c, action::kOwnSheet, {.label = tr("Own exercises…")}),
                                piece::fill(), play_button(c)});
   bar.text(notice, bar.type().small);
   bar.flow(pieces, Gap::kTight);

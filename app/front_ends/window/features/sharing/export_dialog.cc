@@ -152,7 +152,7 @@ Piece view_choice(PanelContext& c) {
     options.push_back(option(tr_later("Ring"), View::kRing));
     options.push_back(option(tr_later("Sequence"), View::kSequence));
   }
-  if (for_class) options.insert(options.begin(), option(tr_later("For a class"), View::kClass));
+  if (for_class) options.insert(options.begin(), option(tr_later("Class"), View::kClass));
   return piece::choice("export.view", std::move(options));
 }
 
@@ -267,7 +267,7 @@ void draw_export(PanelContext& c, DialogBox& box) {
   }
   add_preview_of(c, box);
   if (state.lesson) {
-    box.paragraph(tr("A Markdown file. Learners open it in Raftarium, answer its questions and do "
+    box.paragraph(tr("A Markdown file. Students open it in Raftarium, answer its questions and do "
                      "its tasks."),
                   box.type().small);
   } else {

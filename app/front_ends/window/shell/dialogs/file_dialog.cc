@@ -38,7 +38,7 @@ const char* kind_name(FileKind kind) {
     case FileKind::kInteraction:
       return tr_later("cores");
     case FileKind::kPlaylist:
-      return tr_later("playlist");
+      return tr_later("lecture");
     case FileKind::kDrawing:
       return tr_later("drawing");
     case FileKind::kDatabase:
@@ -219,7 +219,7 @@ std::string hint_of(const DialogState& dialog, const Column& box) {
     return dialog.sought == Sought::kScenePicture ? tr("PNG or JPEG picture")
                                                   : tr("Recording, scenario, trace or story");
   if (dialog.open == Dialog::kOpen)
-    return tr("Recording, scenario, trace, lesson, playlist, drawing or folder of databases");
+    return tr("Recording, scenario, trace, lesson, lecture, drawing or folder of databases");
   if (kInBrowser) return tr("File to write");
   const std::string folder = os::absolute(split_path(meant_path(dialog.path)).folder);
   std::string words = tr("In the folder {1}", folder);

@@ -22,7 +22,7 @@ std::string about_size(const UiState& state, long shown) {
   const long chosen = percent(state.scale), room = percent(state.room);
   if (chosen > room) return tr("{1} % was chosen; this window has room for {2} %", chosen, room);
   if (shown > chosen)
-    return tr("{1} % was chosen; the projector theme is larger where there is room", chosen);
+    return tr("{1} % was chosen; high contrast is larger where there is room", chosen);
   return tr("75 to 300 %");
 }
 
@@ -63,7 +63,7 @@ Piece theme_choice(const PanelContext& c, std::string name) {
       std::move(name),
       {{tr_later("Dark"), theme == "dark", c.sends(action::kDark)},
        {tr_later("Light"), theme == "light", c.sends(action::kLight)},
-       {tr_later("Projector"), theme == "projector", c.sends(action::kProjector)}});
+       {tr_later("High contrast"), theme == "projector", c.sends(action::kProjector)}});
 }
 
 Piece language_choice(const PanelContext& c, std::string name) {
@@ -77,7 +77,7 @@ Piece language_choice(const PanelContext& c, std::string name) {
 void draw_settings(PanelContext& c, DialogBox& box) {
   UiState& state = c.state;
   box.row(tr("Theme"), "", {theme_choice(c, "settings.theme")});
-  box.row(tr("Dark picture in demo mode"), tr("until Raftarium ends"),
+  box.row(tr("Dark class picture"), tr("until Raftarium ends"),
           {piece::toggle("settings.dark_picture", state.own<DemoState>().dark)});
   box.row(tr("Language"), "", {language_choice(c, "settings.language")});
   draw_size_row(c, box);

@@ -173,8 +173,8 @@ void draw_lecture_notes(PanelContext& c, const scene::Box& box, presenting::Lect
   Column column(s, scene::Point{0, length(Gap::kMedium)}, box.w);
   const scene::Style style{.size = c.layout.small ? 16.0F : 22.0F, .color = s.t().ink};
   if (lecture == nullptr) {
-    column.paragraph(tr("Notes stand in lessons. Open one [F2], or a playlist: lessons and "
-                        "runs in their order, with minutes."),
+    column.paragraph(tr("Notes stand in lessons. Open one [F2], or a lecture: lessons and runs in "
+                        "their order, with minutes."),
                      column.type().soft);
   } else {
     column.paragraph(lecture->upcoming(wall::covers(c.part<Classroom>().host())).remark,

@@ -29,7 +29,7 @@ float draw_top_buttons(PanelContext& c, LectureEditor& editor, Surface& s, scene
       {.label = tr("Save"),
        .key = roomy ? key_of(info(action::kSave)) : "",
        .kind = ButtonKind::kPrimary,
-       .tip = {tr("Write the playlist, and copy your files beside it")}},
+       .tip = {tr("Write the lecture, and copy your files beside it")}},
       action::kSave);
   add("editor.teach",
       {.label = tr("Teach"),
@@ -84,7 +84,7 @@ void draw_remark(PanelContext& c, LectureEditor& editor, scene::Box& rest, float
     column.beside(
         piece::none(),
         [&](Column& middle) {
-          middle.text(tr("Line {1} of the playlist is kept, but not understood: {2}",
+          middle.text(tr("Line {1} of the lecture is kept, but not understood: {2}",
                          unknown->scene.line, unknown->error),
                       middle.type().body);
         },

@@ -54,7 +54,7 @@ void draw_story_stage(PanelContext& c, const scene::Box& box) {
         is_node ? "node:" + node : "entry:" + node + ":" + std::to_string(mark.entries.first),
         s.at(mark.box.x, mark.box.y), s.at(mark.box.right(), mark.box.bottom()), true);
     if (!touch.hovered || !mark.box.contains(s.mouse())) continue;
-    s.tip("story.focus", touch, {tr("Click to point learners at this, or to stop that")});
+    s.tip("story.focus", touch, {tr("Click to point students at this, or to stop that")});
     if (touch.clicked) c.out.emplace_back(InStory{in_story::ToggleFocus{item}});
   }
 }

@@ -67,7 +67,7 @@ void add_tasks(PanelContext& c, Column& page) {
   const Storytelling& story = c.part<Storytelling>();
   if (story.tasks().empty()) return;
   page.rule();
-  page.heading(tr("Let the learner do this"));
+  page.heading(tr("Let the student do this"));
   for (std::size_t i = 0; i < story.tasks().size(); ++i) {
     const story::Task& task = story.tasks()[i];
     page.row(task.goal, task.command,
@@ -95,8 +95,8 @@ void add_ask(PanelContext& c, Column& page) {
       story.proposals().empty()
           ? tr("The run offers no question after step {1}. Write your own, or choose another step.",
                step + 1)
-          : tr("Learners answer after step {1}. You can change the "
-               "words, but the run decides what is right.",
+          : tr("Students answer after step {1}. You can change the words, but the run decides what "
+               "is right.",
                step + 1),
       page.type().small);
   for (std::size_t i = 0; i < story.proposals().size(); ++i) {

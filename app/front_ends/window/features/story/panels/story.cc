@@ -94,7 +94,7 @@ void add_ending(PanelContext& c, Column& foot) {
     foot.gap(Gap::kSmall);
   }
   foot.line({piece::grown(story_button(
-                 "try", {.label = tr("Try as a learner"), .enabled = document.played() != nullptr},
+                 "try", {.label = tr("Try as a student"), .enabled = document.played() != nullptr},
                  c.sends(InStory{in_story::Button::kTryAsLearner}))),
              piece::grown(action_button(c, action::kExport, {.kind = ButtonKind::kPrimary}))});
 }
@@ -185,7 +185,7 @@ void draw_story(PanelContext& c) {
 void draw_trial_bar(PanelContext& c) {
   Pane s(c.gui, "###proof", c.layout.banner, c.gui.theme->select);
   draw_centred(s, pane_margin(c.layout), [&](Column& bar) {
-    bar.line({piece::text(tr("You see your story as a learner does."), bar.type().body),
+    bar.line({piece::text(tr("You see your story as a student does."), bar.type().body),
               piece::fill(),
               action_button(c, action::kStoryMode,
                             {.label = tr("Back to the story"), .kind = ButtonKind::kPrimary})});

@@ -47,8 +47,8 @@ void add_way_into_step(PanelContext& c, Column& page) {
   const std::vector<story::WayInOffer>& offers = story.ways_in();
   page.text(
       offers.empty()
-          ? tr("At the end, learners can open one event. Step {1} offers none.", story.step() + 1)
-          : tr("At the end, learners can open one event. Step {1} offers these:", story.step() + 1),
+          ? tr("At the end, students can open one event. Step {1} offers none.", story.step() + 1)
+          : tr("At the end, students can open one event. Step {1} offers these:", story.step() + 1),
       page.type().faint);
   Pieces links;
   for (std::size_t i = 0; i < offers.size(); ++i) {
