@@ -173,7 +173,7 @@ class Why(CliCase):
         answer = self.ask(trace, "violated")
         self.assertRegex(answer["answer"], "violated election-safety .* no experiment can find the cause")
         self.assertIsNone(answer["needs"])
-        self.assertIn("Not all properties could be checked", self.ask(trace, "violated", "--at", "event:1")["answer"])
+        self.assertIn("Not all checks could be made", self.ask(trace, "violated", "--at", "event:1")["answer"])
 
     def test_bad_input(self):
         scenario = self.write("cut.scenario", CUT)

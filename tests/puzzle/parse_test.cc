@@ -50,7 +50,7 @@ TEST(PuzzleFile, SaysWhatIsWrongAndWhere) {
   };
   for (const Case& one : std::initializer_list<Case>{
            {"elections 9\ngoal no leader\n", "p.md:13: elections expects a number from 1 to 7"},
-           {"elections 1\ngoal violation x\n", "p.md:14: there is no property 'x'"},
+           {"elections 1\ngoal violation x\n", "p.md:14: there is no check 'x'"},
            {"elections 1\ngoal refused x\n", "p.md:14: there is no rule 'x'; there is older-log"},
            {"elections 1\ngoal value n1 x = 1\n", "p.md:14: a search cannot test"},
            {"elections 1\nmistake x\n", "p.md:14: there is no mistake 'x'"},

@@ -150,12 +150,11 @@ TEST(Parser, NamesTheErrorAndItsPlace) {
                 "f:7:11: expected reads=N/M, keys=N, think=A..B, ops=put,get,… or "
                 "read=index|log|lease|local; found 'size='"},
            Case{"clients 0 keys=3", "f:7:11: expected the end of the line here, found 'keys=3'"},
-           Case{"expect violation monotone",
-                "f:7:18: expected a property; did you mean monotonic?"},
+           Case{"expect violation monotone", "f:7:18: expected a check; did you mean monotonic?"},
            Case{"expect first violation safety",
-                "f:7:24: expected the name of a property, such as election-safety"},
+                "f:7:24: expected the name of a check, such as election-safety"},
            Case{"expect violation",
-                "f:7:17: expected the name of a property, such as election-safety, here, the line "
+                "f:7:17: expected the name of a check, such as election-safety, here, the line "
                 "ends"},
            Case{"expect linearizable x", "f:7:21: expected the end of the line here, found 'x'"},
            Case{"tick -1",

@@ -83,7 +83,7 @@ TEST(StageHeadline, TheHeaderKeepsTheCommitIndexBesideNoMajority) {
     if (one.pane == "###header") header.insert(one.text);
   }
   EXPECT_TRUE(header.contains("n2, no majority") && header.contains("commit"));
-  EXPECT_TRUE(h.draws("n2 still leads term 1, but cannot commit") && h.draws("14 properties hold"));
+  EXPECT_TRUE(h.draws("n2 still leads term 1, but cannot commit") && h.draws("14 checks hold"));
 }
 
 TEST(StageHeadline, ADeafLeaderIsPromisedNoElection) {

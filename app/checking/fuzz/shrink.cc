@@ -278,7 +278,7 @@ Result<Shrunk> shrink(const session::Recording& recording, const ShrinkProgress&
   }
   RAFT_TRY_ASSIGN(session::Session whole, session::Session::replay(recording));
   const Error nothing{Code::kInvalidArgument,
-                      "no property is violated in it, so that there is nothing to shrink"};
+                      "no check is violated in it, so that there is nothing to shrink"};
   const std::optional<Goal> goal = goal_of(whole);
   if (!goal) return nothing;
   const sim::Position end = goal->healing ? *healing_of(whole) : whole.position();

@@ -116,7 +116,7 @@ words::Phrase held_words(const ChecksView& checks, bool brief) {
   if (checks.checking)
     return brief ? phrase("checking …") : phrase("checking what clients heard …");
   if (checks.held == 0) return phrase("nothing checked");
-  return phrase("{1} properties hold", checks.held);
+  return phrase("{1} checks hold", checks.held);
 }
 
 }  // namespace explain

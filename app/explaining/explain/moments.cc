@@ -45,7 +45,7 @@ MomentWords moment_words(const session::Milestone& moment) {
     case MilestoneKind::kBookmark:
       return {moment.text, ""};
     case MilestoneKind::kViolation:
-      return {tr("A property is violated"), moment.text};
+      return {tr("A check is violated"), moment.text};
     case MilestoneKind::kDifference: {
       const words::Narration told = words::difference_words(moment.node, *moment.difference);
       return {told.what.capitalised().text(), told.reason.text()};

@@ -59,7 +59,7 @@ constexpr std::array<StopKind, kStopKinds> kKinds = {{
      [](const Fact& fact) { return fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt; }},
     {"apply", tr_later("entries are applied"), tr_later("{1} applies"),
      [](const Fact& fact) { return fact.kind == FactKind::kApply; }},
-    {"violation", tr_later("a property is violated"), tr_later("a property is violated"),
+    {"violation", tr_later("a check is violated"), tr_later("a check is violated"),
      [](const Fact&) { return false; }},
     {"difference", tr_later("a core differs from Raft's rules"), tr_later("{1} differs"),
      [](const Fact&) { return false; }},

@@ -113,7 +113,7 @@ Answer answer_about_violation(const session::Session& session) {
   Answer answer = nothing_violated(session.position().at);
   const session::HistoryKnown& history = session.history_known();
   if (history.upto < session.position().events || !history.undecided.empty())
-    answer.more.push_back(phrase("not all properties could be checked"));
+    answer.more.push_back(phrase("not all checks could be made"));
   return answer;
 }
 
@@ -130,7 +130,7 @@ Answer answer_about_violation(const explain::TraceRun& trace) {
   }
   Answer answer = nothing_violated(trace.view().position.at);
   if (trace.report().checked.size() < check::kProperties)
-    answer.more.push_back(phrase("not all properties could be checked"));
+    answer.more.push_back(phrase("not all checks could be made"));
   return answer;
 }
 

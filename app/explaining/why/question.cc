@@ -155,7 +155,7 @@ words::Phrase title(const Question& question) {
       return phrase("Where does {1}'s value of {2} come from?", question.node,
                     scenario::printed_value(question.key));
     case Asks::kViolated:
-      return phrase("Why is a property violated?");
+      return phrase("Why is a check violated?");
   }
   return {};
 }

@@ -86,7 +86,7 @@ Result<double> with_session(const Emit& emit, const std::string& name, bool with
           emit, name, with_puts, [&](sim::Request put) { return session.act(std::move(put)); },
           [&](sim::Instant at) { session.run_until(at); }));
   if (!session.violations().empty()) {
-    return Error{Code::kCorruption, "the run violates a property: " +
+    return Error{Code::kCorruption, "the run violates a check: " +
                                         session::violation_text(session.violations().front())};
   }
   return cpu;

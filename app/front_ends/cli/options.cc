@@ -181,7 +181,7 @@ constexpr std::array kInteractOptions = {
 };
 
 constexpr std::array kViewOptions = {
-    OptionSpec{"--check", "", "check the properties and print a report, without a window"},
+    OptionSpec{"--check", "", "make the checks and print a report, without a window"},
     OptionSpec{"--rules", "FILE",
                "read a printed log with these rules, or with the built-in dslogs (MIT labs) or "
                "etcd; without a log, print the rules"},
@@ -505,7 +505,7 @@ constexpr std::array<std::pair<Exit, std::string_view>, 9> kExitCodes = {{
     {Exit::kFile,
      "a file cannot be read or written, or is damaged or too new; or there is no display"},
     {Exit::kReplay, "a replay differs from its recording"},
-    {Exit::kViolated, "a property is violated"},
+    {Exit::kViolated, "a check is violated"},
     {Exit::kNotLinearizable, "a history is not linearizable"},
     {Exit::kNoProgress,
      "no progress: no leader, no answer or a halted node, although no fault explains it"},

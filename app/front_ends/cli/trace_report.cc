@@ -26,7 +26,7 @@ void print_folded_properties(const check::TraceReport& report) {
   for (const check::Property property : report.checked) add_name(checked, property);
   if (!checked.empty()) print_one_line("checked: " + checked);
   print_one_line("not checked: " + std::to_string(report.not_checked.size()) +
-                 " properties; add `| cat` to see which, and what each needs");
+                 " checks; add `| cat` to see which, and what each needs");
 }
 
 void print_violations(const check::PackedRun& run, const check::TraceReport& report) {

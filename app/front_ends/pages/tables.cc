@@ -191,7 +191,7 @@ std::string checks_html(const std::vector<check::Violation>& violations) {
   std::string html;
   for (const check::Violation& violation : violations)
     html += text_in("p", "aside broken", violation_words(violation));
-  return html.empty() ? text_in("p", "aside", tr("No property is violated so far.")) : html;
+  return html.empty() ? text_in("p", "aside", tr("No check is violated so far.")) : html;
 }
 
 }  // namespace

@@ -9,7 +9,7 @@ namespace {
 What parse_violation(Cursor& c, bool first) {
   const std::uint64_t column = c.column();
   const std::string name =
-      c.word(with_comma(phrase("the name of a property, such as election-safety")));
+      c.word(with_comma(phrase("the name of a check, such as election-safety")));
   const auto property = check::property_of(name);
   if (!property) {
     std::vector<std::string_view> names;
@@ -17,9 +17,8 @@ What parse_violation(Cursor& c, bool first) {
       names.push_back(check::property_name(static_cast<check::Property>(i)));
     }
     const std::string_view near = nearest_word(name, names);
-    c.fail_at(column, near.empty()
-                          ? phrase("expected the name of a property, such as election-safety")
-                          : phrase("expected a property; did you mean {1}?", near));
+    c.fail_at(column, near.empty() ? phrase("expected the name of a check, such as election-safety")
+                                   : phrase("expected a check; did you mean {1}?", near));
   }
   return ExpectViolation{property.value_or(check::Property::kElectionSafety), first};
 }

@@ -213,7 +213,7 @@ class Reader {
     const std::string word = take_keyword(rest);
     if (word == "violation") {
       out_.goal.violation = check::property_of(characters::in_small_letters(rest));
-      if (!out_.goal.violation) complain(line, "there is no property '" + shown(rest) + "'");
+      if (!out_.goal.violation) complain(line, "there is no check '" + shown(rest) + "'");
     } else if (word == "refused") {
       out_.goal.refused = explore::defence_of(characters::in_small_letters(rest));
       if (out_.goal.refused) return;
@@ -223,7 +223,7 @@ class Reader {
     } else {
       auto predicate = scenario::parse_predicate(text);
       if (!predicate) {
-        return complain(line, "a goal is violation PROPERTY, refused RULE or a predicate; " +
+        return complain(line, "a goal is violation CHECK, refused RULE or a predicate; " +
                                   predicate.error().message);
       }
       if (const Status known = explore::check_goal(*predicate); !known)

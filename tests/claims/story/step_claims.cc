@@ -342,7 +342,7 @@ void add_violation_claims(StoryBook& book) {
   };
   book.claim("Nothing goes wrong",
              [=](const Said&, Reading& r) { return r.is_marked(is_clean(r)); });
-  book.claim("Despite the mistake, this run has violated no property.",
+  book.claim("Despite the mistake, this run has violated no check.",
              [=](const Said&, Reading& r) { return is_clean(r) && had_mistake(r, ""); });
   for (const char* key : {"The mistake: {1}.", "What happens if {1}?", "the mistake {1}"})
     book.claim(key, is_to_blame);

@@ -156,11 +156,11 @@ void add_way_claims(WhyBook& book) {
            std::none_of(all.begin(), all.end(), [&](const auto& one) { return one.event <= now; });
   });
   // The histories of these runs are short enough to be checked.
-  for (const char* key : {"not all properties could be checked",
+  for (const char* key : {"not all checks could be made",
                           "a trace cannot be played again, so no experiment can find the cause"})
     book.claim(key, [](const Said&, Reading& r) { return r.source->is_trace; });
   book.states_nothing(
-      {"Why is a property violated?",
+      {"Why is a check violated?",
        "violation of {1}",
        "besides, {1}",
        "{1} if you {2}",

@@ -123,7 +123,7 @@ explain::NodeDatabase* SessionRun::database(raft::NodeId node) const {
 }
 
 RunWords SessionRun::speech() const {
-  return {tr_later("event {1}"), tr_later("{1} properties hold since event 1.")};
+  return {tr_later("event {1}"), tr_later("{1} checks hold since event 1.")};
 }
 
 // Returns the results of the checks. Also continues the linearizability check within a time budget

@@ -63,7 +63,7 @@ class TracedRun final : public Run {
   }
 
   RunWords speech() const override {
-    return {tr_later("event {1}"), tr_later("{1} properties hold in the whole trace.")};
+    return {tr_later("event {1}"), tr_later("{1} checks hold in the whole trace.")};
   }
 
   std::string why_not(Needs needs) const override {

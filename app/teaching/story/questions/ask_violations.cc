@@ -159,10 +159,9 @@ std::vector<std::string> wrong_properties(const Played& played) {
         const bool names_it =
             text == breach_words(row.property).text() || text == promise_words(row.property).text();
         if (!names_it || breaks(played.chronicle.headlines(span), row.property)) continue;
-        errors.push_back(lesson::at_line(
-            played.lesson.file, choice.line,
-            words::tr("The next step does not violate this property. Move its end, or remove the "
-                      "question.")));
+        errors.push_back(lesson::at_line(played.lesson.file, choice.line,
+                                         words::tr("The next step does not violate this check. "
+                                                   "Move its end, or remove the question.")));
       }
     }
   }

@@ -132,7 +132,7 @@ StepWords moral_or_standing(const Passage& passage, const Plot& plot) {
                     ? phrase("In the end, {1} leads without a majority", leader->id)
                     : phrase("In the end, {1} leads term {2}", leader->id, leader->term);
   if (works && errs && !violates)
-    point.text = phrase("Despite the mistake, this run has violated no property.");
+    point.text = phrase("Despite the mistake, this run has violated no check.");
   return point;
 }
 

@@ -59,9 +59,8 @@ constexpr TourStep kTour[] = {
          "you see."),
      faults_box},
     {tr_later("The checks"),
-     tr_later(
-         "Raft's properties are checked during the run. If one is violated, the run continues, and "
-         "you see here which one and why. Now try this: choose the leader and press C."),
+     tr_later("Checks test Raft's rules during the run. If one is violated, the run continues, and "
+              "you see here which one and why. Now try this: choose the leader and press C."),
      [](const PanelContext& c) { return around_widget(c, "verdict", c.layout.stage); }}};
 
 void add_tour_step(PanelContext& c, Column& column, std::size_t step) {

@@ -50,7 +50,7 @@ void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) 
   const auto open = [&](const Touch& touch, const std::string& more) {
     s.tip("verdict", touch,
           checks.covered ? Tip{tr("Hidden until you answer"), "", ""}
-                         : Tip{tr("{1} properties hold up to now", checks.held), more, ""});
+                         : Tip{tr("{1} checks hold up to now", checks.held), more, ""});
     if (!touch.clicked || checks.covered) return;
     const bool steps = c.state.shown.has(Show::kStep);
     // Step names a violation in the event in which it happens.
@@ -70,8 +70,8 @@ void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) 
     words = tr(checks.broken == 1 ? "{1} expected violation" : "{1} expected violations",
                checks.broken);
   if (broken != nullptr)
-    words = tr(checks.broken == 1 ? "{1} property is violated" : "{1} properties are violated",
-               checks.broken);
+    words =
+        tr(checks.broken == 1 ? "{1} check is violated" : "{1} checks are violated", checks.broken);
   // A trace is checked as a whole, so its first violation may still lie ahead.
   const bool is_ahead = broken != nullptr && c.run.shown_trace() != nullptr &&
                         c.run.event_of(checks.violations->front()) > c.view.position.events;
