@@ -75,7 +75,7 @@ TEST(Sharing, ALinkThatIsPastedIntoOpenOpensAsItsRun) {
   h.frame(3);
   h.replace(session::link_to("", sent.recording(), sent.position(), ""));
   h.frame(2);
-  EXPECT_TRUE(h.draws("Press Enter to open this link."));
+  EXPECT_TRUE(h.draws("Press Enter to open this web address."));
   h.key(key::kEnter);
   h.settle();
   EXPECT_EQ(h.session().position(), sent.position());

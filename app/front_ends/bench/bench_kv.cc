@@ -68,7 +68,7 @@ class Servers {
       RAFT_TRY(run());
       for (const kv::Answer& answer : leader().take_answers()) {
         if (answer.error != kv::ErrorKind::kNone) {
-          return Error{Code::kUnavailable, "a put was refused"};
+          return Error{Code::kUnavailable, "a write was refused"};
         }
         ++answered;
       }

@@ -36,13 +36,13 @@ std::string manual_link_html(const Site& site) {
 }
 
 std::string start_bar(const Site& site) {
-  const std::string menu =
-      button({"new", "", tr("Start again")}) +
-      element("button", attribute("data-copy", tr("Link copied")), escaped(tr("Copy link"))) +
-      element("a", link_to("", "lessons/index"), escaped(tr("All lessons"))) +
-      element("a", link_to("", "start", "&window") + " data-moment",
-              escaped(tr("Open the full program"))) +
-      manual_link_html(site) + other_language_html(site);
+  const std::string menu = button({"new", "", tr("Start again")}) +
+                           element("button", attribute("data-copy", tr("Link copied")),
+                                   escaped(tr("Copy web address"))) +
+                           element("a", link_to("", "lessons/index"), escaped(tr("All lessons"))) +
+                           element("a", link_to("", "start", "&window") + " data-moment",
+                                   escaped(tr("Open the full program"))) +
+                           manual_link_html(site) + other_language_html(site);
   return element("header", attribute("class", "bar"),
                  element("h1", "", icon("logo") + text_in("span", "", "Raftarium")) +
                      part("span", "standing") + other_language_html(site) +

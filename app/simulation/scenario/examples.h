@@ -21,7 +21,7 @@ inline constexpr ShippedExample kShippedExamples[] = {
     {"client-retries", words::tr_later("A client tries again")},
     {"pre-vote", words::tr_later("Pre-vote protects the leader")},
     {"transfer", words::tr_later("The leader hands over")},
-    {"new-member", words::tr_later("A new member joins")},
+    {"new-member", words::tr_later("A new node joins")},
     {"two-votes", words::tr_later("A mistake: voting twice")},
 };
 

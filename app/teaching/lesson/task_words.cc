@@ -193,8 +193,8 @@ struct TaskTeller {
       listed += (listed.empty() ? "" : " / ") + words::named_nodes(group).text();
     }
     if (groups.size() == 1) return phrase("Separate {1} from the other nodes", listed);
-    if (groups.size() > 2) return phrase("Split the network into these groups: {1}", listed);
-    return phrase("Split the network, with {1} on one side and {2} on the other",
+    if (groups.size() > 2) return phrase("Partition the network into these groups: {1}", listed);
+    return phrase("Partition the network, with {1} on one side and {2} on the other",
                   words::named_nodes(groups[0]), words::named_nodes(groups[1]));
   }
   Phrase operator()(const sim::LinksOnly& c) const {

@@ -187,7 +187,7 @@ std::vector<WordsOfKind> words_of_other_kinds() {
         "The leader commits each write once a majority has stored it. All nodes apply the writes "
         "in the order of the log."}},
       {kNewMember,
-       {"A new member joins", "new member", "a change of members"},
+       {"A new node joins", "new node", "a change of members"},
        {"The members change through the log"},
        {"How does a running cluster change its members?",
         "One change at a time is committed like a write. So the cluster never has two majorities "
@@ -198,7 +198,7 @@ std::vector<WordsOfKind> words_of_other_kinds() {
        {"How can a node get the log without slowing the cluster down?",
         "So no commit waits while it catches up. Afterwards, it can become a voter."}},
       {kRemovedMember,
-       {"A member is removed", "removal", "a member that leaves"},
+       {"A node is removed", "removal", "a node that leaves"},
        {"The members change through the log"},
        {"How does a running cluster change its members?",
         "One change at a time is committed like a write. So the cluster never has two majorities "
@@ -271,7 +271,7 @@ void add_variant_claims(StoryBook& book) {
     });
   };
   with_sequel("A node deposes leaders again and again", kDisruption, story::Sequel::Kind::kAgain);
-  with_sequel("A new member is a learner first", kLearner, story::Sequel::Kind::kPromoted);
+  with_sequel("A new node is a learner first", kLearner, story::Sequel::Kind::kPromoted);
 
   book.claim("An uncommitted entry is replaced", [](const Said&, Reading& r) {
     return std::ranges::any_of(outcomes_of(*r.run, kLogRepair),

@@ -205,9 +205,9 @@ constexpr UsualPointWords kUsualPointWords[] = {
      tr_later("The log puts all writes into one order"),
      tr_later("The leader commits each write once a majority has stored it. All nodes apply "
               "the writes in the order of the log.")},
-    {PointKind::kNewMember, tr_later("A new member joins"),
+    {PointKind::kNewMember, tr_later("A new node joins"),
 
-     tr_later("new member"), tr_later("a change of members"),
+     tr_later("new node"), tr_later("a change of members"),
      tr_later("How does a running cluster change its members?"),
      tr_later("The members change through the log"),
      tr_later("One change at a time is committed like a write. So the cluster never has two "
@@ -218,9 +218,9 @@ constexpr UsualPointWords kUsualPointWords[] = {
      tr_later("How can a node get the log without slowing the cluster down?"),
      tr_later("A learner does not count for a majority"),
      tr_later("So no commit waits while it catches up. Afterwards, it can become a voter.")},
-    {PointKind::kRemovedMember, tr_later("A member is removed"),
+    {PointKind::kRemovedMember, tr_later("A node is removed"),
 
-     tr_later("removal"), tr_later("a member that leaves"),
+     tr_later("removal"), tr_later("a node that leaves"),
      tr_later("How does a running cluster change its members?"),
      tr_later("The members change through the log"),
      tr_later("One change at a time is committed like a write. So the cluster never has two "
@@ -338,7 +338,7 @@ PointWords words_of(const Point& point) {
     said.deck_title = phrase("a lost message");
   }
   if (point.kind == kLearner && point.has(Sequel::Kind::kPromoted))
-    said.title = phrase("A new member is a learner first");
+    said.title = phrase("A new node is a learner first");
   if (point.kind == kViolation && point.property)
     said.title = phrase("“{1}” is violated", title_of_property(*point.property));
   if (point.kind == kHalt || point.is_violation()) name_cause_of_failure(point, said);

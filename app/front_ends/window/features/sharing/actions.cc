@@ -36,9 +36,9 @@ constexpr auto kSharingActions = std::to_array<ActionInfo>({
      OnWindow{.act = make_short_film, .why_off = why_not_in_browser, .needs = Needs::kSaving, .use = Use::kRun, .needs_run = true}},
     {action::kCopySlide, Menu::kNone, 140, "Copy this slide", "", 0, false, "Put the step's slide on the clipboard, as a picture", "",
      OnWindow{.act = [](Common& app) { app.part<Exporting>().copy_slide(); }, .why_off = [](Common& app) { return app.part<Exporting>().why_no_slide(); }, .use = Use::kSharing, .within = Show::kStory}},
-    {action::kCopyLink, Menu::kFile, 150, "Copy link", "", 0, false, "Copy an address that shows this run at this moment", "Nothing is sent to anybody. A browser needs a site's address in the link. If the link has none, enter one in Settings.",
+    {action::kCopyLink, Menu::kFile, 150, "Copy web address", "", 0, false, "Copy an address that shows this run at this moment", "Nothing is sent to anybody. For a browser, the web address must name a site. If it names none, enter one in Settings.",
      OnWindow{.act = copy_link, .needs = Needs::kSaving, .use = Use::kRun, .needs_run = true}},
-    {action::kCopyLinkSaying, Menu::kFile, 160, "Copy link with a sentence…", "", 0, false, "Copy a link that also says what to look at", "",
+    {action::kCopyLinkSaying, Menu::kFile, 160, "Copy web address with a sentence…", "", 0, false, "Copy a web address that also says what to look at", "",
      OnWindow{.act = ask_for_link_sentence, .needs = Needs::kSaving, .use = Use::kRun, .needs_run = true}},
 });
 // clang-format on
@@ -70,18 +70,18 @@ void copy_link_with(Common& app, const std::string& sentence) {
   const std::string page = page_address(app.look().settings().page);
   if (kInBrowser && page.empty()) {
     return offer_a_file(
-        tr("This page is on your disk, so a link would not work for others: send them the run as a "
-           "file"));
+        tr("This page is on your disk, so its web address would not work for others: send them the "
+           "run as a file"));
   }
   const std::string link =
       session::link_to(page, app.session().recording(), app.session().position(), sentence);
   if (link.size() > session::kLongestLink) {
-    return offer_a_file(
-        tr("This run is too long for a link ({1} characters): save it as a file", link.size()));
+    return offer_a_file(tr(
+        "This run is too long for a web address ({1} characters): save it as a file", link.size()));
   }
   ImGui::SetClipboardText(link.c_str());
   app.state().notice = page.empty() ? tr("Copied. To open it: raftarium \"LINK\"")
-                                    : tr("The link to this moment is copied");
+                                    : tr("The web address of this moment is copied");
 }
 
 }  // namespace ui

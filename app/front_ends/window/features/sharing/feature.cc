@@ -45,7 +45,7 @@ class SharingFeature final : public Feature {
 
 constexpr DialogInfo kSharingDialogs[] = {
     {Dialog::kExport, tr_later("Share"), DialogWidth::kCode, draw_export},
-    {Dialog::kLink, tr_later("Copy link"), DialogWidth::kNarrow, draw_link},
+    {Dialog::kLink, tr_later("Copy web address"), DialogWidth::kNarrow, draw_link},
 };
 
 }  // namespace

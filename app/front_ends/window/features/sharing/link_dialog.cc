@@ -13,7 +13,7 @@ void draw_link(PanelContext& c, DialogBox& box) {
       {piece::input("link.sentence", dialog.path,
                     {.hint = tr("Watch n3's log."), .focus = dialog.fresh, .mono = false}, copy)});
   box.error();
-  box.foot({.yes = tr("Copy link"), .on_yes = copy, .any_enter = false});
+  box.foot({.yes = tr("Copy web address"), .on_yes = copy, .any_enter = false});
 }
 
 }  // namespace ui

@@ -59,9 +59,9 @@ void draw_debug_dialog(PanelContext& c, DialogBox& box) {
 void draw_source_folder(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
   const Callback choose = [&] { c.out.emplace_back(ChooseSource{dialog.path}); };
-  box.paragraph(
-      tr("Step shows only files below this folder. They enter no recording, link or export."),
-      box.type().small);
+  box.paragraph(tr("Step shows only files below this folder. They enter no recording, web address "
+                   "or export."),
+                box.type().small);
   box.field(tr("Folder"),
             {piece::input("source.folder", dialog.path, {.focus = dialog.fresh}, choose)});
   box.error();

@@ -54,9 +54,8 @@ constexpr TourStep kTour[] = {
               "link or a message opens here, too. Moments lists what has happened."),
      [](const PanelContext& c) { return c.layout.has_pane ? c.layout.pane : c.layout.stage; }},
     {tr_later("Faults"),
-     tr_later(
-         "Cut links, split the cluster, slow the network, crash nodes [F3]. Or right-click what "
-         "you see."),
+     tr_later("Cut links, make a partition, slow the network, crash nodes [F3]. Or right-click "
+              "what you see."),
      faults_box},
     {tr_later("The checks"),
      tr_later("Checks test Raft's rules during the run. If one is violated, the run continues, and "

@@ -157,7 +157,7 @@ std::string file_dialog_verb(const DialogState& dialog) {
 }
 
 std::string instead_of_files(const DialogState& dialog) {
-  return session::is_link(dialog.path) ? tr("Press Enter to open this link.")
+  return session::is_link(dialog.path) ? tr("Press Enter to open this web address.")
                                        : tr("Nothing here can be opened.");
 }
 

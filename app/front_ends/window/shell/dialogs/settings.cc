@@ -89,7 +89,7 @@ void draw_settings(PanelContext& c, DialogBox& box) {
                          [&] { state.pane_width = state.logs_height = 0; })});
   draw_progress_row(c, box);
   box.field(
-      tr("The address of the page that links lead to"),
+      tr("The page that copied web addresses lead to"),
       {piece::input("settings.page", state.page_address, {.hint = "https://example.org/raft/"})});
   if (!state.page_address.empty() && !room::is_page_address(state.page_address)) {
     box.text(tr("For other people's browsers, the address must begin with https:// or http://, and "

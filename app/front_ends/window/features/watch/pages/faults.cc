@@ -41,7 +41,7 @@ void draw_link_faults(PanelContext& c, Column& page) {
   const auto split = split_of(c);
   const bool one = c.state.selected.kind == scene::Target::Kind::kNode;
   ButtonOptions cut{
-      .label = one ? tr("Cut off {1}", words::node_label(c.state.selected.node)) : tr("Split"),
+      .label = one ? tr("Cut off {1}", words::node_label(c.state.selected.node)) : tr("Partition"),
       .enabled = split.has_value()};
   if (split)
     cut.tip = {"> " + scenario::print(sim::Command{*split}),

@@ -81,7 +81,7 @@ void node_entries(Builder& b, NodePage page, const sim::NodeView& node,
   put.via = node.id;
   const std::string name = words::node_label(node.id), why_off = why_not_running(node, view);
   b.add("node.write", tr("Write {1} through it", "x=" + put.value), "", put, why_off);
-  b.entries.push_back({{"node.put", tr("Put through it…"), "", why_off.empty(), false, why_off,
+  b.entries.push_back({{"node.put", tr("Write through it…"), "", why_off.empty(), false, why_off,
                         "put KEY VALUE via " + name},
                        Typed{"put  via " + name, std::string_view("put ").size()}});
   for (const auto& [to, label] : kNodePages)

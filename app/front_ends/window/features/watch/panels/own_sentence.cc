@@ -25,7 +25,7 @@ Sentence about_end() {
 
 Sentence about_look(const LookAt& look) {
   return {characters::printable(look.sentence),
-          look.lesson.empty() ? tr("The link that you opened says this.")
+          look.lesson.empty() ? tr("The web address that you opened says this.")
                               : tr("From the lesson “{1}”", look.lesson),
           "", ""};
 }
