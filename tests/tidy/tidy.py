@@ -14,6 +14,7 @@ import listed
 import literals
 import literature
 import manual
+import names
 import pasted
 import places
 import portable
@@ -21,16 +22,16 @@ import steps
 import words
 
 CHECKS = {module.__name__: module.check for module in (layers, listed, determinism, portable, places, length, literals, words,
-                                                      steps, cited, links, literature, manual, pasted, contents)}
+                                                      steps, cited, links, literature, manual, pasted, contents, names)}
 ROOT = Path(__file__).resolve().parent.parent.parent
 
 
-def main(names):
-    unknown = [name for name in names if name not in CHECKS]
+def main(chosen):
+    unknown = [name for name in chosen if name not in CHECKS]
     if unknown:
         print(f"tidy: no check is called {unknown[0]}; there are: {' '.join(CHECKS)}", file=sys.stderr)
         return 1
-    problems = [problem for name in names or CHECKS for problem in CHECKS[name](ROOT)]
+    problems = [problem for name in chosen or CHECKS for problem in CHECKS[name](ROOT)]
     for problem in problems:
         print(problem)
     return 1 if problems else 0

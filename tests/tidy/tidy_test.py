@@ -15,6 +15,7 @@ import listed
 import literals
 import literature
 import manual
+import names
 import pasted
 import places
 import portable
@@ -58,6 +59,12 @@ class OneName(TreeTest):
         for text, name in [("It is durable", "stored"), ("its noop", "no-op"), ("entry 4·2", "4:2"), ("A property is broken", "violated")]:
             self.assert_bad(words, words.TABLE, f"{text}\n\t文\n", words.TABLE + ":2", name)
         self.assert_good(words, words.TABLE, "vote-not-durable is on\n\t文\n")
+
+    def test_a_former_name_is_found(self):
+        self.assert_bad(names, words.TABLE, "Leave demo mode\n\t文\n", words.TABLE + ":2", "class picture")
+        self.assert_bad(names, "lessons/zh/a.md", "网线断了\n", "lessons/zh/a.md:1", "link")
+        self.assert_bad(names, "docs/a.md", "Open a playlist.\n", "docs/a.md:1", "lecture")
+        self.assert_good(names, "docs/a.md", "Open `monday.playlist`, [a lecture](b.md#a-playlist).\n")
 
 
 class Literals(TreeTest):
