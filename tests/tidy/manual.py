@@ -147,6 +147,8 @@ def check_commands(root: Path, path: str, commands: CommandLine) -> list[Problem
 def check_window(root: Path, path: str, shown: Window) -> list[Problem]:
     problems = []
     for number, line in enumerate(read(root, path).splitlines(), 1):
+        if path == "CHANGELOG.md" and re.match(r"## \d", line):
+            break  # a released version keeps the names that it had
         line = CODE.sub(lambda code: " " * len(code[0]), line)
         for bold in BOLD.finditer(line):
             text = bold[1]

@@ -8,7 +8,7 @@
 
 namespace network {
 
-// `plays` is true if the room plays a lecture itself. Its wall then needs the fonts.
+// `plays` is true if the room plays a playlist itself. Its wall then needs the fonts.
 room::Site room_site(bool plays);
 
 // Returns a file of the folder `page`, which the build embeds.

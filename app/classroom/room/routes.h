@@ -38,7 +38,7 @@ struct HttpResponse {
 struct Site {
   std::map<std::string, HttpResponse> files{};  // by path; "/program" may be missing
   std::vector<std::string> names{};             // host names that lead here, in lower case
-  bool plays = false;                           // the room plays a lecture itself
+  bool plays = false;                           // the room plays a playlist itself
 };
 
 HttpResponse file_response(std::string type, std::string bytes, std::string policy = {});

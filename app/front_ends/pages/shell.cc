@@ -37,7 +37,7 @@ std::string manual_link_html(const Site& site) {
 
 std::string start_bar(const Site& site) {
   const std::string menu = button({"new", "", tr("Start again")}) +
-                           element("button", attribute("data-copy", tr("Link copied")),
+                           element("button", attribute("data-copy", tr("Web address copied")),
                                    escaped(tr("Copy web address"))) +
                            element("a", link_to("", "lessons/index"), escaped(tr("All lessons"))) +
                            element("a", link_to("", "start", "&window") + " data-moment",

@@ -39,7 +39,7 @@ enum class Part : std::uint8_t { kRequests, kDisks, kStores };
 // Texts that differ between a simulated run and a trace. Pass them to tr().
 struct RunWords {
   const char* place;  // names a position, such as "event {1}"
-  const char* held;   // reports success, such as "{1} checks hold since event 1."
+  const char* held;   // reports success, such as "{1} properties hold since event 1."
 };
 
 class ShownRun {
