@@ -10,6 +10,8 @@
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/pictures/desk_picture/simple_columns.h"
+#include "app/presenting/for_desk/ring.h"
+#include "app/presenting/stage.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/run_scenario.h"
@@ -171,25 +173,23 @@ TEST(Islands, LieApartOnEveryStage) {
                           "{n2} {n1 n3 n4 n5}"}) {
     session::Session session =
         session_after("seed 1\nnodes 5\ntick 1\npartition " + std::string(cut) + "\n");
-    for (const auto& [w, h, small] : {std::tuple{1412.0f, 600.0f, false},
-                                      {684.0f, 376.0f, true},
-                                      {632.0f, 300.0f, true},
-                                      {1000.0f, 420.0f, false},
-                                      {1018.0f, 580.0f, false},
-                                      {1260.0f, 580.0f, false}}) {
-      const scene::RingLayout layout = scene::layout_ring(session.view(), {{0, 0, w, h}, small});
-      ASSERT_GT(layout.islands.size(), 1u);
-      for (const scene::Island& island : layout.islands) {
-        for (const raft::NodeId node : island.nodes) {
-          const scene::Point p = layout.places.at(node);
-          EXPECT_GT(p.x - layout.r, 0) << cut << " " << w;
-          EXPECT_LT(p.x + layout.r, w) << cut << " " << w;
-          EXPECT_LT(p.y + layout.r, h) << cut << " " << w;
-          for (const auto& [other, q] : layout.places) {
-            if (other == node) continue;
-            EXPECT_GT(std::hypot(p.x - q.x, p.y - q.y), 2 * layout.r) << cut << " " << w;
-          }
-        }
+    presenting::Stage stage;
+    stage.show(session);
+    for (const auto& [w, h] : {std::pair{1412.0F, 600.0F},
+                               {684.0F, 376.0F},
+                               {632.0F, 300.0F},
+                               {1000.0F, 420.0F},
+                               {1018.0F, 580.0F},
+                               {1260.0F, 580.0F}}) {
+      const scene::RoughMeasure measure;
+      scene::DisplayList list(measure);
+      const picture::DrawnRing ring =
+          presenting::draw_ring({list, scene::dark_theme()}, stage, {.box = {0, 0, w, h}});
+      ASSERT_GT(ring.content.islands.size(), 1U);
+      for (const auto& [node, p] : ring.places) {
+        EXPECT_TRUE((scene::Box{0, 0, w, h}.inset(ring.r).contains(p))) << cut << " " << w;
+        for (const auto& [other, q] : ring.places)
+          EXPECT_TRUE(other == node || std::hypot(p.x - q.x, p.y - q.y) > 2 * ring.r) << cut;
       }
     }
   }

@@ -7,6 +7,8 @@
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/scene/target.h"
+#include "app/presenting/for_desk/ring.h"
+#include "app/presenting/stage.h"
 #include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/run_scenario.h"
 
@@ -34,13 +36,12 @@ scene::CellView cell(const sim::ClusterView& view, std::uint64_t node, std::uint
   return scene::cell_view(*view.node({node}), index, view.node(view.leader));
 }
 
-std::string ring_texts(const sim::ClusterView& view) {
+std::string ring_texts(session::Session session) {
   const scene::RoughMeasure measure;
   scene::DisplayList list(measure);
-  std::vector<scene::HitRegion> hits;
-  scene::RingInput input;
-  input.stage = {0, 0, 1200, 700};
-  scene::build_ring(view, input, scene::dark_theme(), list, hits);
+  presenting::Stage stage;
+  stage.show(session);
+  presenting::draw_ring({list, scene::dark_theme()}, stage, {.box = {0, 0, 1440, 560}});
   std::string texts;
   for (const scene::Shape& shape : list.shapes()) {
     if (shape.kind == scene::ShapeKind::kText) texts += std::string(list.text_of(shape)) + "|";
@@ -96,13 +97,12 @@ expect first violation leader-completeness
   EXPECT_EQ(cell(session.view(), 4, 2).term, raft::Term{1});
 }
 
-TEST(Truth, ALeaderShowsTheVotesThatHaveArrived) {
+TEST(Truth, ANewLeaderShowsTheVotesThatElectedIt) {
   const std::string elected =
-      "nodes 5\nnetwork perfect\nhold n4->n1\nhold n5->n1\ncampaign n1\ntick 2\n"
-      "expect leader n1 and vote n5 = n1\n";
-  EXPECT_NE(ring_texts(run_of(elected).view()).find("|3 of 5 voted for it|"), std::string::npos);
-  EXPECT_NE(ring_texts(run_of(elected + "drop vote-reply n5->n1\nheal\ntick 2\n").view())
-                .find("|4 of 5 voted for it|"),
+      "nodes 5\nnetwork perfect\nhold n4->n1\nhold n5->n1\ncampaign n1\nuntil leader n1\n";
+  EXPECT_NE(ring_texts(run_of(elected)).find("|3| of 5|votes elected n1|"), std::string::npos);
+  // A late vote has elected nobody.
+  EXPECT_NE(ring_texts(run_of(elected + "deliver vote-reply n4->n1\n")).find("|3| of 5|"),
             std::string::npos);
 }
 

@@ -7,6 +7,7 @@
 #include "app/pictures/desk_picture/seats.h"
 #include "app/pictures/desk_picture/tape.h"
 #include "app/presenting/pictures.h"
+#include "app/presenting/stage.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/walkthrough.h"
@@ -84,8 +85,12 @@ TEST(SnapshotOnItsWay, NamesTheEntriesThatItReplaces) {
     if (carrier == view.messages.end()) return;
     seen = true;
     scene::DisplayList list(measure);
-    presenting::draw_ring({list, scene::light_theme()}, view, {}, {.box = {0, 0, 600, 460}});
-    const std::string label = "1–" + std::to_string(carrier->snapshot->index.value);
+    presenting::Stage stage;
+    stage.show(session);
+    presenting::draw_ring(
+        {list, scene::light_theme()}, stage,
+        {.box = {0, 0, 600, 460}, .selected = scene::Target::of_message(carrier->id)});
+    const std::string label = "snapshot 1–" + std::to_string(carrier->snapshot->index.value);
     const auto texts = texts_of(list);
     EXPECT_TRUE(std::any_of(texts.begin(), texts.end(),
                             [&](const auto& text) { return text.first == label; }));

@@ -1,14 +1,13 @@
 raftarium_test(scene_test
   chart_test.cc
   history_test.cc
-  islands_test.cc
   logs_test.cc
   ring_test.cc
   simple_columns_test.cc
   tape_test.cc
   term_mark_test.cc
   theme_test.cc
-  LIBS desk_picture)
+  LIBS presenting)
 
 raftarium_test(sequence_test
   sequence_test.cc

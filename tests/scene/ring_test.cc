@@ -1,3 +1,4 @@
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "app/pictures/scene/target.h"
@@ -5,9 +6,12 @@
 
 #include <cmath>
 
+#include "app/presenting/for_desk/ring.h"
+#include "app/presenting/stage.h"
 #include "app/simulation/own_core/program.h"
 #include "app/support/characters/printable.h"
 #include "tests/scene/sample_view.h"
+#include "tests/scene/unreadable.h"
 
 namespace scene {
 namespace {
@@ -15,9 +19,14 @@ namespace {
 constexpr Box kStage{0, 0, 1412, 620};
 
 struct Drawn {
-  explicit Drawn(const sim::ClusterView& view, RingInput input = {}) {
-    if (input.stage.w == 0) input.stage = kStage;
-    build_ring(view, input, dark_theme(), list, hits);
+  explicit Drawn(const sim::ClusterView& view, presenting::RingLook look = {},
+                 const std::deque<sim::Fact>& facts = {}) {
+    if (look.box.w == 0) look.box = kStage;
+    const std::vector<session::Milestone> milestones;
+    presenting::Stage stage;
+    stage.show({view, facts, milestones, {}, view.position.events}, {}, {});
+    ring = presenting::draw_ring({list, dark_theme()}, stage, look);
+    flaws = unreadable(list, look.box);
   }
   bool says(std::string_view words) const {
     for (const Shape& shape : list.shapes()) {
@@ -28,8 +37,8 @@ struct Drawn {
     return false;
   }
   std::optional<Point> place_of(const Target& target) const {
-    for (const HitRegion& region : hits) {
-      if (region.target == target) return region.a;
+    for (const HitRegion& region : ring.hits) {
+      if (region.target == target) return picture::between(region.a, region.b, 0.5F);
     }
     return std::nullopt;
   }
@@ -41,7 +50,8 @@ struct Drawn {
   }
   RoughMeasure measure;
   DisplayList list{measure};
-  std::vector<HitRegion> hits;
+  picture::DrawnRing ring;
+  std::string flaws;
 };
 
 Target node_target(std::uint64_t id) {
@@ -80,9 +90,9 @@ TEST(Ring, AMultitudeIsDrawnAsOne) {
     EXPECT_TRUE(drawn.says("n2"));
     EXPECT_FALSE(drawn.says("n3"));
     EXPECT_GE(drawn.circles(dark_theme().term({4})), count);
-    const Point p = layout_ring(sample.view, {kStage}).places.at({50});
+    const Point p = drawn.ring.places.at({50});
     if (count == 100) {
-      EXPECT_EQ(hit(drawn.hits, p), node_target(50));
+      EXPECT_EQ(hit(drawn.ring.hits, p), node_target(50));
     }
     const std::size_t shapes = drawn.list.shapes().size();
     if (before > 0) {
@@ -95,17 +105,17 @@ TEST(Ring, AMultitudeIsDrawnAsOne) {
 TEST(Ring, NodesAnswerToTheMouseAtTheirPlaces) {
   const Sample sample;
   const Drawn drawn(sample.view);
-  const RingLayout layout = layout_ring(sample.view, {kStage});
+  const picture::DrawnRing layout = Drawn(sample.view).ring;
   for (const auto& [node, place] : layout.places) {
-    EXPECT_EQ(hit(drawn.hits, place), node_target(node.value));
+    EXPECT_EQ(hit(drawn.ring.hits, place), node_target(node.value));
     EXPECT_TRUE(kStage.contains(place));
   }
-  EXPECT_EQ(hit(drawn.hits, {3, 3}).kind, Target::Kind::kNone);
+  EXPECT_EQ(hit(drawn.ring.hits, {3, 3}).kind, Target::Kind::kNone);
 }
 
 TEST(Ring, MessageFliesWithTime) {
   Sample sample;
-  const RingLayout layout = layout_ring(sample.view, {kStage});
+  const picture::DrawnRing layout = Drawn(sample.view).ring;
   const Point goal = layout.places.at({3});
   float before = 1e9f;
   for (const std::uint64_t now : {342000ull, 342350ull, 342700ull, 343000ull}) {
@@ -125,7 +135,7 @@ TEST(Ring, LostMessageBreaksHalfWay) {
   const Drawn whole(sample.view);
   sample.view.messages[0].fate = sim::Fate::kLostOnWay;
   const Drawn lost(sample.view);
-  const RingLayout layout = layout_ring(sample.view, {kStage});
+  const picture::DrawnRing layout = Drawn(sample.view).ring;
   const Point p = layout.places.at({2}), q = layout.places.at({3});
   const auto at = lost.place_of(message_target(7));
   ASSERT_TRUE(at);
@@ -134,49 +144,47 @@ TEST(Ring, LostMessageBreaksHalfWay) {
   EXPECT_NE(whole.place_of(message_target(7))->x, at->x);
 }
 
-TEST(Ring, MessagesThatWouldHideEachOtherAreSmallAndHaveNoWords) {
+TEST(Ring, OfManyMessagesInOneDirectionOnlyTheNearestHasAWord) {
   Sample sample;
-  const auto numbers = [&](const Drawn& drawn) {
-    std::size_t count = 0;
-    for (const Shape& shape : drawn.list.shapes())
-      count += shape.kind == ShapeKind::kText && drawn.list.text_of(shape) == "2" &&
-               shape.style.weight == 700;
-    return count;
-  };
-  ASSERT_EQ(numbers(Drawn(sample.view)), 1u);  // of entries
-  const std::size_t alone = Drawn(sample.view).list.shapes().size();
   const sim::MessageView one = sample.view.messages[0];
   for (std::uint64_t i = 1; i < 60; ++i) {
     sim::MessageView more = one;
     more.id = 100 + i;
-    more.sent = {one.sent.millis + i};
+    more.sent = {one.sent.millis + 5 * i};
     sample.view.messages.push_back(more);
   }
+  const auto worded = [](const Drawn& drawn) {
+    std::vector<std::uint64_t> ids;
+    for (const picture::Mark& mark : drawn.ring.marks) {
+      if (mark.kind == picture::MarkKind::kMessage && !mark.round) ids.push_back(mark.number);
+    }
+    return ids;
+  };
   const Drawn crowd(sample.view);
-  EXPECT_EQ(numbers(crowd), 0u);
-  // A sign each, and no trails.
-  EXPECT_LT(crowd.list.shapes().size(), alone + 60);
+  EXPECT_THAT(worded(crowd), testing::ElementsAre(7));
+  EXPECT_EQ(crowd.flaws, "");
   for (std::uint64_t i = 1; i < 60; ++i) EXPECT_TRUE(crowd.place_of(message_target(100 + i)));
-  RingInput input;
-  input.selected = message_target(130);
-  EXPECT_EQ(numbers(Drawn(sample.view, input)), 1u);
+  EXPECT_THAT(worded(Drawn(sample.view, {.selected = message_target(130)})),
+              testing::ElementsAre(130));
 }
 
 TEST(Ring, TwoLanesPerLink) {
-  const Lane there = lane({0, 0}, {100, 0}, 10, 6), back = lane({100, 0}, {0, 0}, 10, 6);
-  EXPECT_FLOAT_EQ(there.from.y, 6);  // to the right of its direction, seen from the sender
-  EXPECT_FLOAT_EQ(back.from.y, -6);
-  EXPECT_FLOAT_EQ(there.from.x, 10);
-  EXPECT_FLOAT_EQ(there.to.x, 90);
+  const Drawn drawn(Sample().view);
+  // n5 and n2 stand at one height. Each direction keeps to its right, as seen from the sender.
+  const auto there = drawn.place_of({.kind = Target::Kind::kLink, .from = {5}, .to = {2}});
+  const auto back = drawn.place_of({.kind = Target::Kind::kLink, .from = {2}, .to = {5}});
+  ASSERT_TRUE(there && back);
+  EXPECT_GT(there->y, drawn.ring.places.at({5}).y + 4);
+  EXPECT_LT(back->y, drawn.ring.places.at({5}).y - 4);
 }
 
 TEST(Ring, HiddenHeartbeatAnswersCanBeShown) {
   Sample sample;
   sample.view.messages[0].type = "heartbeat-reply";
   EXPECT_FALSE(Drawn(sample.view).place_of(message_target(7)));
-  RingInput input;
-  input.stage = kStage;
-  input.show_heartbeat_replies = true;
+  presenting::RingLook input;
+  input.box = kStage;
+  input.heartbeat_replies = true;
   EXPECT_TRUE(Drawn(sample.view, input).place_of(message_target(7)));
 }
 
@@ -184,29 +192,6 @@ TEST(Ring, SaysWhatADownNodesDiskKeeps) {
   Sample sample;
   sample.view.nodes[4].state = sim::NodeState::kDown;
   EXPECT_TRUE(Drawn(sample.view).says("keeps term 4, 6 entries"));
-}
-
-// Words that lie over other words, as "a / b"; none: empty.
-std::string words_over_words(const DisplayList& list) {
-  struct Place {
-    std::string text;
-    Box box;
-  };
-  std::vector<Place> places;
-  for (const Shape& shape : list.shapes()) {
-    if (shape.kind != ShapeKind::kText || shape.count == 0) continue;
-    const std::string text(list.text_of(shape));
-    if (text.find_first_not_of(' ') == std::string::npos) continue;
-    const Box box{shape.box.x + 0.5f, shape.box.y - 0.75f * shape.style.size, shape.box.w - 1,
-                  0.8f * shape.style.size};
-    for (const Place& other : places) {
-      if (box.x < other.box.right() && other.box.x < box.right() && box.y < other.box.bottom() &&
-          other.box.y < box.bottom())
-        return other.text + " / " + text;
-    }
-    places.push_back({text, box});
-  }
-  return "";
 }
 
 // So many nodes in a narrow stage, every link lossy, requests waiting at the leader.
@@ -247,11 +232,10 @@ TEST(Ring, WordsKeepApartWhereItIsNarrow) {
   for (const std::size_t nodes : {3u, 4u, 5u, 6u, 7u, 8u}) {
     const Sample sample = narrow_sample(nodes);
     for (const float w : {440.0f, 460.0f, 480.0f, 620.0f}) {
-      RingInput input;
-      input.stage = {0, 0, w, 363};
-      input.small = true;
+      presenting::RingLook input;
+      input.box = {0, 0, w, 363};
       const Drawn drawn(sample.view, input);
-      EXPECT_EQ(words_over_words(drawn.list), "") << nodes << " nodes, " << w;
+      EXPECT_EQ(drawn.flaws, "") << nodes << " nodes, " << w;
       // The dashes alone do not say how much is lost.
       EXPECT_TRUE(drawn.says("1/2")) << nodes << " nodes, " << w;
     }
@@ -262,142 +246,145 @@ TEST(Ring, CardsFitOnAPhone) {
   for (const std::size_t nodes : {1u, 2u, 3u, 4u, 5u}) {
     const Sample sample = narrow_sample(nodes);
     for (const float w : {360.0f, 390.0f, 430.0f}) {
-      RingInput input;
-      input.stage = {0, 0, w, w};
-      input.small = true;
+      presenting::RingLook input;
+      input.box = {0, 0, w, w};
       const Drawn drawn(sample.view, input);
-      EXPECT_EQ(words_over_words(drawn.list), "") << nodes << " nodes, " << w;
-      const RingLayout layout = layout_ring(sample.view, {input.stage, true});
+      EXPECT_EQ(drawn.flaws, "") << nodes << " nodes, " << w;
+      const picture::DrawnRing& layout = drawn.ring;
       EXPECT_TRUE(drawn.says("follower"));
       for (const auto& [node, place] : layout.places) {
-        EXPECT_GE(place.x - layout.r - layout.rim, 0) << nodes << " nodes, " << w;
-        EXPECT_LE(place.x + layout.r + layout.rim, w) << nodes << " nodes, " << w;
+        EXPECT_GE(place.x - layout.r, 0) << nodes << " nodes, " << w;
+        EXPECT_LE(place.x + layout.r, w) << nodes << " nodes, " << w;
       }
     }
   }
 }
 
-// Returns the middles of the strokes that make the crosses of lost messages.
-std::vector<Point> crosses_of(const sim::ClusterView& view, RingInput input, LostMessage lost) {
-  const auto red_strokes = [&] {
-    const Drawn drawn(view, input);
-    std::vector<Point> middles;
-    for (const Shape& shape : drawn.list.shapes()) {
-      if (shape.kind != ShapeKind::kPath || shape.count != 2) continue;
-      const Color red = dark_theme().danger, own = shape.paint.stroke;
-      if (own.r != red.r || own.g != red.g || own.b != red.b) continue;
-      const auto ends = drawn.list.points(shape);
-      middles.push_back({(ends[0].x + ends[1].x) / 2, (ends[0].y + ends[1].y) / 2});
-    }
-    return middles;
-  };
-  const std::vector<Point> without = red_strokes();
-  input.lost = {std::move(lost)};
-  std::vector<Point> with = red_strokes();
-  std::erase_if(with, [&](Point p) { return std::count(without.begin(), without.end(), p) > 0; });
-  return with;
+sim::Fact loss_of(const Sample& sample, std::uint64_t from, std::uint64_t to, sim::Loss why) {
+  sim::Fact fact;
+  fact.id = fact.message = 40 + 5 * from + to;
+  fact.event = sample.view.position.events;
+  fact.at = sample.view.position.at;
+  fact.kind = sim::FactKind::kDrop;
+  fact.message_type = "append";
+  fact.content = std::make_shared<const raft::Message>(sample.messages.front());
+  fact.from = {{from}, 0};
+  fact.to = {{to}, 0};
+  fact.detail = why;
+  return fact;
 }
 
-TEST(Ring, NoCrossLiesOnANodeThatRuns) {
+TEST(Ring, ALostMessageSaysSoBesideTheNodesAndOpensItsLoss) {
   for (std::uint64_t alone = 1; alone <= 5; ++alone) {
     Sample sample;
+    sample.view.messages.clear();
     for (sim::LinkView& link : sample.view.links)
       link.cut = (link.from.node.value == alone) != (link.to.node.value == alone);
-    for (const float width : {700.0f, 960.0f, 1412.0f}) {
-      RingInput input;
-      input.stage = {0, 0, width, 480};
-      const RingLayout layout = layout_ring(sample.view, {input.stage});
-      input.layout = &layout;
+    for (const float width : {460.0F, 700.0F, 1412.0F}) {
       for (const sim::LinkView& link : sample.view.links) {
         if (!link.cut) continue;
-        for (const sim::Loss why : {sim::Loss::kCut, sim::Loss::kCutMeanwhile}) {
-          const auto crosses =
-              crosses_of(sample.view, input, {40, "append", link.from, link.to, {4}, why});
-          ASSERT_EQ(crosses.size(), 2u) << "a cross has two strokes";
-          for (const auto& [node, place] : layout.places) {
-            ASSERT_GT(std::hypot(crosses[0].x - place.x, crosses[0].y - place.y),
-                      layout.r + layout.message_r)
-                << "on n" << node.value << " while n" << alone << " is cut off, at " << width;
-          }
-        }
+        const sim::Fact loss =
+            loss_of(sample, link.from.node.value, link.to.node.value, sim::Loss::kCut);
+        const Drawn drawn(sample.view, {.box = {0, 0, width, 420}}, {loss});
+        EXPECT_TRUE(drawn.says("message is lost")) << alone << " " << width;
+        EXPECT_EQ(drawn.flaws, "") << alone << " " << width;
+        EXPECT_TRUE(drawn.place_of(
+            {.kind = Target::Kind::kFact, .fact = loss.id, .message = loss.message}));
       }
     }
   }
 }
 
-TEST(Ring, ANodeThatIsBackIsNotSaidToBeDown) {
-  Sample sample;
-  const LostMessage lost{40, "append", {{2}, 0}, {{3}, 0}, {4}, sim::Loss::kReceiverDown};
-  EXPECT_TRUE(crosses_of(sample.view, {}, lost).empty());
-  sample.view.nodes[2].state = sim::NodeState::kDown;
-  EXPECT_EQ(crosses_of(sample.view, {}, lost).size(), 2u);
-}
-
-TEST(Ring, LabelsOfLostMessagesKeepApart) {
+TEST(Ring, TheMarkOfALossFadesAndIsGoneAfterOneAndAHalfSeconds) {
   Sample sample;
   sample.view.messages.clear();
-  std::vector<LostMessage> ways;
-  for (std::uint64_t a = 1; a <= 5; ++a) {
-    for (std::uint64_t b = 1; b <= 5; ++b) {
-      if (a == b) continue;
-      LostMessage lost;
-      lost.id = 40 + ways.size();
-      lost.type = "append";
-      lost.from = {{a}, 0};
-      lost.to = {{b}, 0};
-      lost.term = {4};
-      lost.why = sim::Loss::kOnTheWay;
-      ways.push_back(lost);
-      lost.id += 1;
-      lost.why = sim::Loss::kCut;
-      ways.push_back(lost);
-    }
-  }
-  std::size_t both = 0;
-  for (const float w : {460.0f, 700.0f, 900.0f}) {
-    for (const LostMessage& one : ways) {
-      for (const LostMessage& other : ways) {
-        if (one.id == other.id) continue;
-        RingInput input;
-        input.stage = {0, 0, w, 420};
-        input.small = true;
-        input.lost = {one, other};
-        const Drawn drawn(sample.view, input);
-        // Their grounds, which reach beyond the words, must not touch, and lie on no message.
-        std::vector<Box> grounds;
-        for (std::size_t i = 1; i < drawn.list.shapes().size(); ++i) {
-          const Shape& shape = drawn.list.shapes()[i];
-          if (shape.kind == ShapeKind::kText &&
-              drawn.list.text_of(shape).find(" lost") != std::string_view::npos)
-            grounds.push_back(drawn.list.shapes()[i - 1].box);
-        }
-        ASSERT_LE(grounds.size(), 2u);
-        for (const Shape& shape : drawn.list.shapes()) {
-          if (shape.kind != ShapeKind::kRect || shape.paint.dash_on == 0) continue;
-          const Box& sign = shape.box;
-          for (const Box& ground : grounds) {
-            EXPECT_FALSE(ground.contains({sign.x + sign.w / 2, sign.y + sign.h / 2}))
-                << w << ": m" << one.id << " and m" << other.id;
-          }
-        }
-        if (grounds.size() < 2) continue;
-        ++both;
-        EXPECT_TRUE(grounds[0].right() < grounds[1].x || grounds[1].right() < grounds[0].x ||
-                    grounds[0].bottom() < grounds[1].y || grounds[1].bottom() < grounds[0].y)
-            << w << ": m" << one.id << " and m" << other.id;
-      }
-    }
-  }
-  EXPECT_GT(both, 500u);
+  const std::deque facts{loss_of(sample, 2, 3, sim::Loss::kOnTheWay)};
+  const auto opacity_after = [&](std::uint64_t milliseconds) {
+    sample.view.position.at = facts.front().at + sim::Duration{2 * milliseconds};
+    const Drawn drawn(sample.view, {.ticks_per_second = 2}, facts);
+    return drawn.says("message is lost") ? drawn.ring.content.messages.front().opacity : 0.0F;
+  };
+  EXPECT_EQ(opacity_after(900), 1);
+  EXPECT_NEAR(opacity_after(1250), 0.5, 0.01);
+  EXPECT_EQ(opacity_after(1510), 0);
 }
 
-TEST(Ring, NamesThePartition) {
+TEST(Ring, AQuickFlightIsADotUntilTimeStops) {
+  const Sample sample;
+  EXPECT_TRUE(Drawn(sample.view, {.ticks_per_second = 1.9}).says("entries 19–20"));
+  const Drawn quick(sample.view, {.ticks_per_second = 2.1});
+  EXPECT_FALSE(quick.says("entries"));
+  EXPECT_TRUE(quick.place_of(message_target(7)));
+  EXPECT_TRUE(Drawn(sample.view).says("entries 19–20"));
+}
+
+void part(Sample& sample, const std::vector<std::uint64_t>& side) {
+  const auto is_on_it = [&side](const sim::Endpoint& end) {
+    return std::count(side.begin(), side.end(), end.node.value) > 0;
+  };
+  for (sim::LinkView& link : sample.view.links) link.cut = is_on_it(link.from) != is_on_it(link.to);
+}
+
+TEST(Ring, APartitionMovesNoNodeIfAZigzagCanDivideThem) {
   Sample sample;
-  sample.view.partition = {{{1}, {2}}, {{3}, {4}, {5}}};
-  const RingLayout layout = layout_bare_ring(sample.view, kStage, false);
-  RingInput input;
-  input.layout = &layout;
-  EXPECT_TRUE(Drawn(sample.view, input).says("partition {n1 n2} {n3 n4 n5}"));
+  const auto whole = Drawn(sample.view).ring.places;
+  for (const std::vector<std::uint64_t>& side :
+       {std::vector<std::uint64_t>{1}, {3}, {1, 2}, {1, 5}, {3, 4}}) {
+    part(sample, side);
+    const Drawn drawn(sample.view);
+    EXPECT_EQ(drawn.ring.places, whole) << side.front();
+    EXPECT_TRUE(drawn.says("no majority, " + std::to_string(side.size()) + " of 5"));
+    EXPECT_TRUE(drawn.says("majority, " + std::to_string(5 - side.size()) + " of 5"));
+    EXPECT_EQ(drawn.flaws, "");
+  }
+}
+
+TEST(Ring, NodesGlideToTheirSideUnlessMotionIsReduced) {
+  for (const bool reduced : {false, true}) {
+    Sample sample;
+    presenting::Motion motion{.reduced = reduced};
+    const auto whole = Drawn(sample.view, {.motion = &motion}).ring.places;
+    EXPECT_FALSE(motion.moving());
+    part(sample, {1, 3});
+    const auto parted = Drawn(sample.view).ring.places;
+    EXPECT_NE(parted, whole);
+    EXPECT_EQ(Drawn(sample.view, {.motion = &motion}).ring.places, reduced ? parted : whole);
+    EXPECT_EQ(motion.moving(), !reduced);
+    motion.now += 1;
+    EXPECT_EQ(Drawn(sample.view, {.motion = &motion}).ring.places, parted);
+    EXPECT_FALSE(motion.moving());
+  }
+}
+
+TEST(Unreadable, FindsEachKindOfFlaw) {
+  const RoughMeasure measure;
+  const Color ink{1, 1, 1, 255};
+  const auto flaw = [&](const std::function<void(DisplayList&)>& before,
+                        const std::function<void(DisplayList&)>& after) {
+    DisplayList list(measure);
+    before(list);
+    list.text(20, 30, "word", {.color = ink});
+    after(list);
+    return unreadable(list, {0, 0, 100, 100});
+  };
+  const auto nothing = [](DisplayList&) {};
+  const auto line = [&](DisplayList& list) { list.line({0, 0}, {60, 50}, {.stroke = ink}); };
+  const auto plate = [&](DisplayList& list) { list.rect({10, 10, 60, 30}, 0, {.fill = ink}); };
+  const auto line_and_plate = [&](DisplayList& list) { line(list), plate(list); };
+  EXPECT_EQ(flaw(line_and_plate, nothing), "");
+  EXPECT_THAT(flaw(line, nothing), testing::HasSubstr("crossed"));
+  EXPECT_THAT(flaw(plate, line), testing::HasSubstr("crossed"));
+  EXPECT_THAT(flaw(nothing, plate), testing::HasSubstr("covered"));
+  EXPECT_THAT(flaw([&](DisplayList& list) { list.circle(20, 25, 6, {.fill = ink}); }, nothing),
+              testing::HasSubstr("overlaps a sign"));
+  EXPECT_THAT(flaw(nothing, [&](DisplayList& list) { list.text(30, 34, "x", {.color = ink}); }),
+              testing::HasSubstr("overlaps “x”"));
+  EXPECT_THAT(flaw(
+                  [](DisplayList& list) {
+                    list.push_clip({0, 0, 30, 100});
+                  },
+                  nothing),
+              testing::HasSubstr("clipped"));
 }
 
 TEST(Ring, EverySizeOfClusterAndStageFits) {
@@ -406,29 +393,12 @@ TEST(Ring, EverySizeOfClusterAndStageFits) {
     sample.view.nodes.resize(nodes);
     for (const Box stage :
          {Box{0, 0, 684, 376}, kStage, Box{0, 0, 300, 200}, Box{0, 0, 3600, 1700}}) {
-      RingInput input;
-      input.stage = stage;
-      input.small = stage.w < 1000;
+      presenting::RingLook input;
+      input.box = stage;
       const Drawn drawn(sample.view, input);
-      for (const auto& [node, place] : layout_ring(sample.view, {stage, input.small}).places)
-        EXPECT_TRUE(stage.contains(place));
+      for (const auto& [node, place] : drawn.ring.places) EXPECT_TRUE(stage.contains(place));
     }
   }
-}
-
-// Of the texts, where they lie.
-std::vector<Box> text_boxes(const Drawn& drawn) {
-  std::vector<Box> out;
-  for (const Shape& shape : drawn.list.shapes()) {
-    if (shape.kind != ShapeKind::kText) continue;
-    const float h = 0.7f * shape.style.size;
-    out.push_back({shape.box.x + 1, shape.box.y - h, shape.box.w - 2, h});
-  }
-  return out;
-}
-
-bool overlap(const Box& a, const Box& b) {
-  return a.x < b.right() && b.x < a.right() && a.y < b.bottom() && b.y < a.bottom();
 }
 
 TEST(Ring, NoTextLiesOverAnotherHoweverManyNodesThereAre) {
@@ -443,18 +413,7 @@ TEST(Ring, NoTextLiesOverAnotherHoweverManyNodesThereAre) {
     }
     for (const Box stage : {Box{0, 0, 684, 376}, kStage, Box{0, 0, 460, 430}, Box{0, 0, 620, 330},
                             Box{0, 0, 900, 330}}) {
-      if (stage.w < 500 && nodes % 2 == 0) continue;  // nobody has room there beside a node
-      RingInput input;
-      input.stage = stage;
-      input.small = stage.w < 1000;
-      const std::vector<Box> boxes = text_boxes(Drawn(sample.view, input));
-      for (std::size_t i = 0; i < boxes.size(); ++i) {
-        for (std::size_t j = i + 1; j < boxes.size(); ++j) {
-          EXPECT_FALSE(overlap(boxes[i], boxes[j]))
-              << nodes << " nodes on " << stage.w << "x" << stage.h << ": " << boxes[i].x << ","
-              << boxes[i].y << " and " << boxes[j].x << "," << boxes[j].y;
-        }
-      }
+      EXPECT_EQ(Drawn(sample.view, {.box = stage}).flaws, "") << nodes << " nodes, " << stage.w;
     }
   }
 }
@@ -467,11 +426,12 @@ TEST(Ring, WhatIsHeldIsSeenBetweenNodesAndOnTheWayToAClient) {
     sim::MessageView answer = held;
     answer.id = 9;
     answer.type = "reply";
+    answer.message = nullptr;
     answer.from = {{1}, 0};
     answer.to = {{}, 1};
     sample.view.messages = {held, answer};
-    RingInput input;
-    input.stage = kStage;
+    presenting::RingLook input;
+    input.box = kStage;
     input.inbox = inbox;
     const Drawn drawn(sample.view, input);
     EXPECT_TRUE(drawn.place_of(message_target(held.id))) << inbox;
@@ -492,8 +452,8 @@ TEST(Ring, QueuesThatWaitAtOneNodeStandApart) {
     held.due.reset();
     sample.view.messages.push_back(held);
   }
-  RingInput input;
-  input.stage = {0, 0, 518, 390};
+  presenting::RingLook input;
+  input.box = {0, 0, 518, 390};
   const Drawn drawn(sample.view, input);
   for (std::uint64_t a = 1; a <= 4; ++a) {
     for (std::uint64_t b = 5; b <= 6; ++b) {
@@ -513,22 +473,21 @@ TEST(Inbox, MessagesWaitBesideTheirReceiverTheNextDueOnTop) {
   held.id = 5;
   held.due.reset();
   sample.view.messages = {held, sample.view.messages.front(), later};
-  const auto order = in_order_of_arrival(sample.view);
+  const auto order = analysis::in_order_of_arrival(sample.view);
   ASSERT_EQ(order.size(), 3u);
   EXPECT_EQ(order[0]->id, 7u);
   EXPECT_EQ(order[1]->id, 8u);
   EXPECT_EQ(order[2]->id, 5u);
-  RingInput input;
-  input.stage = kStage;
+  presenting::RingLook input;
+  input.box = kStage;
   input.inbox = true;
   const Drawn drawn(sample.view, input);
   const auto first = drawn.place_of(message_target(7)), second = drawn.place_of(message_target(8));
   ASSERT_TRUE(first && second);
   EXPECT_LT(first->y, second->y);
-  EXPECT_EQ(first->x, second->x);
-  const Point node = layout_ring(sample.view, {kStage}).places.at({3});
+  const Point node = drawn.ring.places.at({3});
   EXPECT_LT(std::abs(first->y - node.y), 90);
-  EXPECT_TRUE(drawn.says("m7"));
+  EXPECT_TRUE(drawn.says("n2: entries 19–20"));
 }
 
 TEST(Text, HostileTextBecomesPrintable) {

@@ -6,6 +6,7 @@
 #include <functional>
 
 #include "app/pictures/desk_picture/log_cells.h"
+#include "app/pictures/signs/signs.h"
 
 namespace scene {
 namespace {
@@ -35,10 +36,7 @@ TEST(TermMark, TermsOfOneColourLookDifferent) {
         draw_cell(pen, {0, 0, 24, 20}, {CellState::kUnsynced, term}, 13);
       },
       [](const Pen& pen, raft::Term term) {
-        MessageGlyph heartbeat;
-        heartbeat.type = "heartbeat";
-        heartbeat.term = term;
-        draw_message(pen, 50, 50, heartbeat);
+        picture::draw_node(picture::Brush(pen), {.term = term}, {.at = {50, 50}});
       }};
   for (const Draw& draw : shapes) {
     EXPECT_EQ(lines_of(draw, 1), lines_of(draw, 8));

@@ -245,7 +245,7 @@ class Layers(TreeTest):
 
     def test_the_analysis_has_no_words_and_no_judge_uses_it(self):
         for path, name in [("app/simulation/analysis/a.cc", "app/support/words/phrase.h"),
-                           ("app/simulation/analysis/a.cc", "app/pictures/desk_picture/ring.h"),
+                           ("app/simulation/analysis/a.cc", "app/pictures/desk_picture/desk_ring.h"),
                            ("app/simulation/checks/a.cc", "app/simulation/analysis/reach.h"),
                            ("tests/claims/a.cc", "app/simulation/analysis/reach.h")]:
             with self.subTest(path=path, name=name):
@@ -262,8 +262,8 @@ class Layers(TreeTest):
                 self.assert_bad(layers, path, f"return {code};\n", f"{path}:1", advice)
 
     def test_only_the_presenter_fills_the_input_of_a_scene(self):
-        self.assert_bad(layers, "app/front_ends/pages/a.cc", "scene::RingInput input;\n", "app/front_ends/pages/a.cc:1", "pictures.h")
-        self.assert_good(layers, "app/presenting/pictures.cc", "scene::RingInput input;\n")
+        self.assert_bad(layers, "app/front_ends/pages/a.cc", "scene::SimpleLogsInput input;\n", "app/front_ends/pages/a.cc:1", "pictures.h")
+        self.assert_good(layers, "app/presenting/pictures.cc", "scene::SimpleLogsInput input;\n")
 
     def test_the_windows_folders_have_an_order(self):
         for low, high in (("widgets/a.h", "state/a.h"), ("common/a.h", "features/watch/a.h"),

@@ -59,45 +59,5 @@ TEST(Cutting, AClickAndWhatBeginsAtANodeCutNothing) {
   EXPECT_EQ(h.session().commands().size(), before);
 }
 
-scene::RingLayout layout(float x, std::vector<std::vector<raft::NodeId>> groups) {
-  scene::RingLayout out;
-  out.places = {{{1}, {x, 0}}, {{2}, {x + 100, 0}}};
-  for (auto& nodes : groups) {
-    scene::Island island;
-    island.nodes = std::move(nodes);
-    out.islands.push_back(std::move(island));
-  }
-  return out;
-}
-
-TEST(Drift, TakesTheNodesToTheirIslandAndNoFurther) {
-  scene::Drift drift;
-  scene::RingLayout whole = layout(0, {});
-  drift.follow(whole, 10, false);
-  EXPECT_FALSE(drift.moving());  // what is drawn first is there at once
-  scene::RingLayout cut = layout(300, {{{1}}, {{2}}});
-  drift.follow(cut, 10, false);
-  EXPECT_TRUE(drift.moving());
-  EXPECT_FLOAT_EQ(cut.places.at({1}).x, 0);
-  cut = layout(300, {{{1}}, {{2}}});
-  drift.follow(cut, 10.3, false);
-  EXPECT_GT(cut.places.at({1}).x, 150);  // fast at first
-  EXPECT_LT(cut.places.at({1}).x, 300);
-  cut = layout(300, {{{1}}, {{2}}});
-  drift.follow(cut, 11, false);
-  EXPECT_FLOAT_EQ(cut.places.at({1}).x, 300);
-  EXPECT_FALSE(drift.moving());
-}
-
-TEST(Drift, JumpsForThoseWhoWantNoMotion) {
-  scene::Drift drift;
-  scene::RingLayout whole = layout(0, {});
-  drift.follow(whole, 10, true);
-  scene::RingLayout cut = layout(300, {{{1}}, {{2}}});
-  drift.follow(cut, 10, true);
-  EXPECT_FLOAT_EQ(cut.places.at({1}).x, 300);
-  EXPECT_FALSE(drift.moving());
-}
-
 }  // namespace
 }  // namespace ui

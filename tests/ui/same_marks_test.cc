@@ -32,7 +32,6 @@ MarkSet mark_set(const sim::ClusterView& view, const presenting::Marks& marks) {
   for (const std::uint64_t index : marks.pointed.entries)
     all.insert("points at " + to_string(index));
   for (const raft::NodeId node : marks.broken) all.insert("broken " + node_label(node));
-  for (const scene::LostMessage& lost : marks.lost) all.insert("lost m" + to_string(lost.id));
   for (const scene::GoneEntry& gone : marks.gone)
     all.insert("gone " + to_string(gone.index) + " on " + node_label(gone.node));
   for (const sim::NodeView& node : view.nodes) {
@@ -134,19 +133,24 @@ TEST(SameMarks, ALinkAndAViolatingNodeAreMarkedEverywhere) {
 TEST(SameMarks, EachMarkAddsToThePicture) {
   session::Session session = with_leader();
   session.tick(sim::ticks(5));
-  const auto shapes = [&](const presenting::Marks& marks) {
+  const auto shapes = [&](const presenting::Pointed& pointed,
+                          std::vector<check::Violation> found = {}) {
     const scene::RoughMeasure measure;
     scene::DisplayList list(measure);
     const scene::Pen pen{list, scene::light_theme()};
-    presenting::draw_ring(pen, session.view(), marks, {.box = {0, 0, 600, 400}});
-    presenting::draw_logs(pen, session.view(), marks, {.box = {0, 400, 600, 300}});
+    presenting::Stage stage;
+    stage.show({session.view(), session.facts(), session.milestones(), found, 1}, {}, pointed);
+    presenting::draw_ring(pen, stage, {.box = {0, 0, 600, 400}});
+    presenting::draw_logs(pen, session.view(), stage.marks(), {.box = {0, 400, 600, 300}});
     return list.shapes().size();
   };
   const raft::NodeId one{1}, two{2};
-  EXPECT_GT(shapes({.pointed = {.nodes = {one}}}), shapes({}));
-  EXPECT_GT(shapes({.pointed = {.links = {{one, two}}}}), shapes({}));
-  EXPECT_GT(shapes({.pointed = {.entries = {1}}}), shapes({}));
-  EXPECT_GT(shapes({.broken = {one}}), shapes({}));
+  EXPECT_GT(shapes({.nodes = {one}}), shapes({}));
+  EXPECT_GT(shapes({.links = {{one, two}}}), shapes({}));
+  EXPECT_GT(shapes({.entries = {1}}), shapes({}));
+  check::Violation violation;
+  violation.nodes = {one};
+  EXPECT_GT(shapes({}, {violation}), shapes({}));
 }
 
 TEST(SameMarks, AnExpectedViolationDoesNotHideALaterOne) {

@@ -17,6 +17,8 @@
 #include "app/front_ends/window/state/layout.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/pictures/scene/target.h"
+#include "app/presenting/for_desk/ring.h"
+#include "app/presenting/stage.h"
 #include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 
@@ -312,11 +314,13 @@ TEST(ReducedMotion, NothingPulsesAndMessagesGoInSteps) {
   scene::RoughMeasure measure;
   const auto picture = [&](bool jumps) {
     scene::DisplayList list(measure);
-    std::vector<scene::HitRegion> hits;
-    scene::RingInput input;
-    input.stage = {0, 0, 1000, 700};
-    input.jumps = jumps;
-    scene::build_ring(h.view(), input, scene::dark_theme(), list, hits);
+    presenting::Stage stage;
+    stage.show(h.session());
+    presenting::Motion motion{.reduced = jumps};
+    const std::vector<scene::HitRegion> hits =
+        presenting::draw_ring({list, scene::dark_theme()}, stage,
+                              {.box = {0, 0, 1000, 700}, .motion = &motion})
+            .hits;
     std::vector<scene::Point> places;
     for (const scene::HitRegion& hit : hits) {
       if (hit.target.kind == scene::Target::Kind::kMessage) places.push_back(hit.a);

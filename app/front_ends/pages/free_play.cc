@@ -25,6 +25,8 @@
 namespace pages {
 namespace {
 
+constexpr double kTicksPerSecond = 0.8;
+
 using words::node_label;
 using words::tr;
 
@@ -216,7 +218,6 @@ Status FreePlay::act(std::string_view line) {
 }
 
 void FreePlay::pass(double seconds) {
-  constexpr double kTicksPerSecond = 0.8;
   if (!skips_idle_ || !skip_.pass(session_, seconds, kTicksPerSecond))
     session_.tick(flow_.due(seconds, kTicksPerSecond));
 }

@@ -6,7 +6,9 @@
 #include "app/pictures/desk_picture/fact_sign.h"
 #include "app/pictures/desk_picture/sequence_parts.h"
 #include "app/pictures/scene/parts.h"
+#include "app/pictures/signs/brush.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/simulation/analysis/messages.h"
 
 namespace scene {
 namespace {
@@ -117,10 +119,10 @@ class SequenceArrows {
       // One that is held, or waits at a paused node, stays short.
       if (flight->due && *flight->due >= c_.in.view.position.at) {
         b.x = c_.x_of_now();
-        share = 0.15F + 0.75F * message_share(*flight, c_.in.view.position.at);
+        share = 0.15F + 0.75F * analysis::share_flown(*flight, c_.in.view.position.at);
       }
     }
-    draw_one(transit, a, Lane{a, b}.at(share), is_faint);
+    draw_one(transit, a, picture::between(a, b, share), is_faint);
   }
 
   Color color_of(const Transit& transit) const {
@@ -136,14 +138,16 @@ class SequenceArrows {
     if (a.x < left) {
       // Its sender is out of sight. It starts between two lines, so that no other seems to send it.
       const float rows =
-          (Lane{a, b}.at((left - a.x) / (b.x - a.x)).y - c_.g.first_node) / c_.g.node_gap;
+          (picture::between(a, b, (left - a.x) / (b.x - a.x)).y - c_.g.first_node) / c_.g.node_gap;
       const float between =
           c_.g.first_node + c_.g.node_gap * (std::round(rows) + (b.y > a.y ? 0.5F : -0.5F));
       const float share = b.y == a.y ? 1 : (between - a.y) / (b.y - a.y);
-      a = Lane{a, b}.at(
-          share < 0.95F && Lane{a, b}.at(share).x < right ? share : (left - a.x) / (b.x - a.x));
+      a = picture::between(a, b,
+                           share < 0.95F && picture::between(a, b, share).x < right
+                               ? share
+                               : (left - a.x) / (b.x - a.x));
     }
-    if (b.x > right) b = Lane{a, b}.at((right - a.x) / (b.x - a.x));
+    if (b.x > right) b = picture::between(a, b, (right - a.x) / (b.x - a.x));
     const Target target = target_of_transit(transit);
     const bool stands_out = is_selected(transit) || c_.in.hovered == target;
     if (c_.in.lit != nullptr) is_faint = !c_.is_lit(target.fact);

@@ -40,17 +40,11 @@ bool has_both_ends(const sim::ClusterView& view, const Subject& subject, const s
   return is_drawn(from) && is_drawn(to);
 }
 
-float share_flown(const sim::MessageView& message, sim::Instant now) {
-  if (*message.due <= message.sent) return 1;
-  const auto done = static_cast<float>(now.millis - std::min(now.millis, message.sent.millis));
-  return std::min(1.0F, done / static_cast<float>((*message.due - message.sent).millis));
-}
-
 void set_place(const sim::MessageView& flying, analysis::Course course, sim::Instant now,
                const Subject& subject, Message& out) {
   constexpr float kWhereHeld = 0.6F, kScriptStart = 0.4F;
   const bool moves = flying.due && course != analysis::Course::kHeld;
-  out.share = moves ? share_flown(flying, now) : kWhereHeld;
+  out.share = moves ? analysis::share_flown(flying, now) : kWhereHeld;
   if (moves && !subject.is_free_play() && subject.ticks_per_second <= 0)
     out.share = kScriptStart + out.share * (1 - kScriptStart);
   if (course == analysis::Course::kLostOnWay || course == analysis::Course::kLostAtCut)

@@ -30,6 +30,12 @@ std::vector<const sim::MessageView*> in_order_of_arrival(const ClusterView& view
   return order;
 }
 
+float share_flown(const sim::MessageView& message, sim::Instant now) {
+  if (!message.due || *message.due <= message.sent) return 1;
+  const auto done = static_cast<float>(now.millis - std::min(now.millis, message.sent.millis));
+  return std::min(1.0F, done / static_cast<float>((*message.due - message.sent).millis));
+}
+
 sim::MessageView message_of(const Fact& fact) {
   sim::MessageView message;
   message.id = fact.message;

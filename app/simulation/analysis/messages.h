@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string_view>
+#include <vector>
 #include "app/simulation/analysis/moment.h"
 
 namespace analysis {
@@ -22,6 +23,8 @@ inline constexpr sim::Duration kUntilDelivered = sim::ticks(1'000'000);
 Course course_of(const ClusterView& view, const sim::MessageView& message);
 constexpr bool is_lost(Course course) { return course >= Course::kLostAtCut; }
 
+// How far a message has flown, from 0 to 1.
+float share_flown(const sim::MessageView& message, sim::Instant now);
 // The messages in the order in which they are due. Held messages come last.
 std::vector<const sim::MessageView*> in_order_of_arrival(const ClusterView& view);
 

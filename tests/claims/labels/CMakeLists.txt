@@ -7,6 +7,7 @@ raftarium_test(label_claims_tests
   labels_test.cc
   log_labels.cc
   node_labels.cc
+  picture_test.cc
   row_labels.cc
   stage_labels.cc
   stage_test.cc

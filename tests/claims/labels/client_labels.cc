@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "kv/server.h"
 #include "tests/claims/labels/labels.h"
 
 namespace claims {
@@ -19,9 +20,17 @@ const Fact* client_fact(const Glance& g, FactKind kind, bool outgoing) {
   });
 }
 
-bool has_asked(const Said& s, Glance& g) {
+bool has_asked(const Glance& g, NodeId node) {
   return own_request(g).outcome == sim::Outcome::kPending &&
-         client_fact(g, FactKind::kSend, true)->to.node == s.node(1);
+         client_fact(g, FactKind::kSend, true)->to.node == node;
+}
+
+// True if the first word names the client, and the request is its latest.
+bool names_client(const Said& s, const Glance& g) {
+  for (std::uint64_t id = g.about.request + 1; id <= g.cluster.request_count(); ++id) {
+    if (g.cluster.request(id)->client == s.number(1)) return false;
+  }
+  return own_request(g).client == s.number(1);
 }
 
 bool is_since_asking(const Glance& g, const Fact* fact) {
@@ -59,13 +68,12 @@ bool acts_in(const Glance& g, std::uint64_t ticks, bool retries) {
 }
 
 void add_waiting_labels(LabelBook& book) {
-  book.claim("client", "asked @", has_asked);
-  book.claim("client", "asked @, no answer", has_asked);
-  for (const char* pattern : {"@ refused", "@ said: not leader"}) {
-    book.claim("client", pattern, [](const Said& s, Glance& g) {
-      return has_asked(s, g) && is_since_asking(g, client_fact(g, FactKind::kReceive, false));
-    });
-  }
+  book.claim("client", "c# waits", [](const Said& s, Glance& g) {
+    return names_client(s, g) && own_request(g).outcome == sim::Outcome::kPending;
+  });
+  book.claim("client", "c# waits for @", [](const Said& s, Glance& g) {
+    return names_client(s, g) && has_asked(g, s.node(2));
+  });
   for (const bool retries : {true, false}) {
     const std::string verb = retries ? "retries" : "gives up";
     book.claim("client", verb + " in # ticks",
@@ -73,24 +81,19 @@ void add_waiting_labels(LabelBook& book) {
     book.claim("client", verb + " within a tick",
                [retries](const Said&, Glance& g) { return acts_in(g, 1, retries); });
   }
-  book.claim("client", "a reply is on its way", [](const Said&, Glance& g) {
-    const std::vector<sim::MessageView> flying = g.cluster.view().messages;
-    return std::any_of(flying.begin(), flying.end(), [&](const sim::MessageView& one) {
-      return one.to.client == own_request(g).client && trial::arrives(g.cluster, one.id) == true;
-    });
-  });
-  book.claim("ring", "request lost", [](const Said&, Glance& g) {
+  book.claim("client", "request lost", [](const Said&, Glance& g) {
     const Fact* lost = client_fact(g, FactKind::kDrop, true);
     const Fact* arrived = client_fact(g, FactKind::kReceive, true);
     return is_since_asking(g, lost) &&
            (arrived == nullptr ||
             arrived->message != client_fact(g, FactKind::kSend, true)->message);
   });
-  book.claim("ring", "answer lost", [](const Said&, Glance& g) {
+  book.claim("client", "answer lost", [](const Said&, Glance& g) {
     return is_since_asking(g, client_fact(g, FactKind::kDrop, false));
   });
-  book.claim("ring", "@ crashed before it answered", [](const Said& s, Glance& g) {
-    return has_asked(s, g) && is_since_asking(g, g.record.last(0, g.now, [&](const Fact& fact) {
+  book.claim("client", "@ crashed meanwhile", [](const Said& s, Glance& g) {
+    return has_asked(g, s.node(1)) &&
+           is_since_asking(g, g.record.last(0, g.now, [&](const Fact& fact) {
              return fact.kind == FactKind::kCrash && fact.node == s.node(1);
            }));
   });
@@ -100,26 +103,32 @@ void add_ending_labels(LabelBook& book) {
   const auto ended = [](sim::Outcome outcome) {
     return [outcome](const Said&, Glance& g) { return own_request(g).outcome == outcome; };
   };
-  const auto refused = [](const char* reason) {
-    return [reason](const Said&, Glance& g) { return own_request(g).reason == reason; };
-  };
-  book.claim("client", "@ answered:", [](const Said& s, Glance& g) {
-    return own_request(g).outcome == sim::Outcome::kOk && has_heard_from(g, s.node(1));
+  book.claim("client", "c# heard “*”", [&book](const Said& s, Glance& g) {
+    return names_client(s, g) && own_request(g).outcome == sim::Outcome::kOk &&
+           book.check("client", s.text(2), g);
   });
-  book.claim("client", "@ answered: *", [&book](const Said& s, Glance& g) {
-    return has_heard_from(g, s.node(1)) && book.check("client", s.text(2), g);
+  book.claim("client", "from @",
+             [](const Said& s, Glance& g) { return has_heard_from(g, s.node(1)); });
+  book.claim("client", "c# was refused", [](const Said& s, Glance& g) {
+    return names_client(s, g) && own_request(g).returned &&
+           own_request(g).outcome != sim::Outcome::kOk;
   });
-  book.claim("client", "@ refused:", [](const Said& s, Glance& g) {
-    return own_request(g).returned && own_request(g).outcome != sim::Outcome::kOk &&
-           has_heard_from(g, s.node(1));
-  });
-  book.claim("client", "gave up", ended(sim::Outcome::kUnknown));
+  book.claim("client", "c# gave up", ended(sim::Outcome::kUnknown));
   book.claim("client", "outcome unknown", ended(sim::Outcome::kUnknown));
-  book.claim("client", "not taken into its log", ended(sim::Outcome::kDropped));
-  book.claim("client", "not the leader", refused("not-leader"));
-  book.claim("client", "the term is over", refused("stale-command"));
-  book.claim("client", "members changed", refused("epoch-not-match"));
-  book.claim("client", "the wrong node", refused("store-not-match"));
+  using enum kv::ErrorKind;
+  for (const auto& [reason, error] : {std::pair{"not the leader", kNotLeader},
+                                      {"the term is over", kStaleCommand},
+                                      {"members changed", kEpochNotMatch},
+                                      {"the wrong node", kStoreNotMatch},
+                                      {"too large", kTooLarge},
+                                      {"not taken into its log", kDropped}}) {
+    book.claim("client", std::string("@: ") + reason, [error = error](const Said& s, Glance& g) {
+      const sim::RequestView& request = own_request(g);
+      const kv::ErrorKind heard = request.returned ? request.refusal : request.turned_away;
+      return has_heard_from(g, s.node(1)) &&
+             (request.outcome == sim::Outcome::kDropped ? error == kDropped : heard == error);
+    });
+  }
   book.claim("client", "done", [](const Said&, Glance& g) {
     const auto entries = g.record.entries_of(own_request(g));
     return own_request(g).output != "false" &&
@@ -145,34 +154,30 @@ void add_ending_labels(LabelBook& book) {
   });
   book.claim("client", "contradicts others",
              [](const Said&, Glance& g) { return !g.record.violations().empty(); });
-  book.claim("client", "* is absent", [](const Said& s, Glance& g) {
+  book.claim("client", "no *", [](const Said& s, Glance& g) {
     return own_request(g).request.key == s.text(1) && own_request(g).has_output &&
            !own_request(g).output;
   });
+  book.claim("client", "absent", [](const Said&, Glance& g) { return !own_request(g).output; });
+  book.claim("client", "a long value",
+             [](const Said&, Glance& g) { return own_request(g).output.has_value(); });
 }
 
 }  // namespace
 
 void add_client_labels(LabelBook& book) {
-  book.states_nothing("client", {"client"});
-  book.claim("client", "c#", [](const Said& s, Glance& g) {
-    for (std::uint64_t id = g.about.request + 1; id <= g.cluster.request_count(); ++id) {
-      if (g.cluster.request(id)->client == s.number(1)) return false;
-    }
-    return own_request(g).client == s.number(1);
-  });
-  book.claim("client", "write *", [](const Said& s, Glance& g) {
-    return shows("put " + s.text(1), sim::describe(own_request(g).request));
-  });
-  book.claim("client", "read *", [](const Said& s, Glance& g) {
-    return shows("get " + s.text(1), sim::describe(own_request(g).request));
-  });
+  for (const bool reads : {true, false}) {
+    book.claim("client", reads ? "a read" : "a write", [reads](const Said&, Glance& g) {
+      return sim::is_read(own_request(g).request.operation) == reads;
+    });
+  }
   add_waiting_labels(book);
   add_ending_labels(book);
   // Another request, or a value that was read.
   book.claim("client", "*", [](const Said& s, Glance& g) {
     const sim::RequestView& request = own_request(g);
     return shows(s.text(1), sim::describe(request.request)) ||
+           shows("put " + s.text(1), sim::describe(request.request)) ||
            (request.output && shows(s.text(1), request.request.key + "=" + *request.output));
   });
 }

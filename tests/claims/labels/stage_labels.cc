@@ -8,6 +8,7 @@
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/explain/sentences.h"
 #include "app/pictures/desk_picture/tape_marks.h"
+#include "app/pictures/signs/ring_places.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/scenario/parser.h"
@@ -48,23 +49,6 @@ bool counts_island(const Said& s, Glance& g) {
     return rules(centre) == any_on_island(g, rules) && partners.size() == s.number(1) &&
            (partners.empty() || voters.size() == s.number(2));
   });
-}
-
-bool counts_voters_of_leader(const Said& s, Glance& g) {
-  const auto has_voted = [&g](NodeId id) {
-    return id == g.about.node || nullptr != g.record.last(0, g.now, [&](const Fact& fact) {
-      return fact.kind == FactKind::kReceive && fact.message_type == "vote-reply" &&
-             fact.from.node == id && fact.node == g.about.node && !fact.content->reject &&
-             fact.content->term.value == g.own().term;
-    });
-  };
-  return g.nodes_that(has_voted).size() == s.number(1) &&
-         g.own().members.voters.size() == s.number(2);
-}
-
-bool was_dropped(const Said& s, Glance& g) {
-  g.about.message = s.number(1);
-  return g.message_fact(FactKind::kDrop, g.now) != nullptr;
 }
 
 bool keeps_on_disk(const Said& s, Glance& g) {
@@ -127,15 +111,6 @@ bool counts_votes(const Said& s, Glance& g) {
          s.number(3) == g.own().members.voters.size() / 2 + 1;
 }
 
-bool holds_request(const Glance& g, bool stored, const Said* named = nullptr) {
-  const std::vector<EntryName> entries = g.record.entries_of(*g.cluster.request(g.about.request));
-  return std::any_of(entries.begin(), entries.end(), [&](EntryName entry) {
-    return (named == nullptr ||
-            (named->number(1) == entry.index && named->number(2) == entry.term)) &&
-           g.record.holds(g.about.node, entry, g.now) && stored == (entry.index <= g.own().durable);
-  });
-}
-
 void add_role_notes(LabelBook& book) {
   for (const char* pattern : {"# followe@ answe@", "# answe@ it"})
     book.claim("ring", pattern,
@@ -150,14 +125,6 @@ void add_role_notes(LabelBook& book) {
     }
     return false;
   });
-  book.claim("ring", "has a copy", [](const Said&, Glance& g) { return holds_request(g, true); });
-  for (const char* pattern : {"has entry #:#", "has #:#"})
-    book.claim("ring", pattern,
-               [](const Said& s, Glance& g) { return holds_request(g, true, &s); });
-  book.claim("ring", "entry #:# not stored yet",
-             [](const Said& s, Glance& g) { return holds_request(g, false, &s); });
-  for (const char* pattern : {"copy not stored yet", "not on disk"})
-    book.claim("ring", pattern, [](const Said&, Glance& g) { return holds_request(g, false); });
   book.claim("ring", "catches up", [](const Said&, Glance& g) {
     const NodeId leader = g.record.leader(g.now);
     return g.own().commit < g.node(leader).commit && lists(tried_partners(g, leader), g.about.node);
@@ -170,22 +137,11 @@ void add_link_labels(LabelBook& book) {
   const auto is_cut = [](const Glance& g, NodeId from, NodeId to) {
     return has_link_that(g, from, to, [](const sim::LinkView& link) { return link.cut; });
   };
-  book.claim("ring", "@ → @ is cut", [is_cut](const Said& s, Glance& g) {
+  book.claim("ring", "@→@ cut", [is_cut](const Said& s, Glance& g) {
     return is_cut(g, s.node(1), s.node(2)) && !is_cut(g, s.node(2), s.node(1));
   });
-  book.claim("ring", "@–@ is cut", [is_cut](const Said& s, Glance& g) {
+  book.claim("ring", "@–@ cut", [is_cut](const Said& s, Glance& g) {
     return is_cut(g, s.node(1), s.node(2)) && is_cut(g, s.node(2), s.node(1));
-  });
-  book.claim("ring", "chunk # of #", [](const Said& s, Glance& g) {
-    return nullptr != g.record.last(0, g.now, [&](const Fact& fact) {
-      return fact.kind == FactKind::kSend && fact.chunk == s.number(1) &&
-             fact.chunks == s.number(2);
-    });
-  });
-  book.claim("ring", "heartbeats", [](const Said&, Glance& g) {
-    return !g.nodes_that([&g](NodeId id) {
-               return g.node(id).leads() && g.node(id).runs();
-             }).empty();
   });
   book.claim("ring", "+# clien@", [](const Said& s, Glance& g) {
     std::set<std::uint64_t> clients;
@@ -196,12 +152,12 @@ void add_link_labels(LabelBook& book) {
 }
 
 void add_ring_labels(LabelBook& book) {
-  book.claim("island", "Majority", [](const Said&, Glance& g) {
+  book.claim("island", "majority", [](const Said&, Glance& g) {
     return g.is_broken() || g.can_act_undelayed(g.about.island);
   });
-  book.claim("island", "No majority",
+  book.claim("island", "no majority",
              [](const Said&, Glance& g) { return !g.can_act(g.about.island); });
-  book.claim("island", "No majority for @", [](const Said& s, Glance& g) {
+  book.claim("island", "no majority for @", [](const Said& s, Glance& g) {
     return lists(g.about.island, s.node(1)) && !g.can_act({s.node(1)});
   });
   book.claim("island", "# of #", counts_island);
@@ -211,11 +167,9 @@ void add_ring_labels(LabelBook& book) {
   });
   book.claim("island", "nobody can be elected",
              [](const Said&, Glance& g) { return !g.can_act(g.about.island); });
-  book.claim("island", "nobody leads yet", [](const Said&, Glance& g) {
+  book.claim("island", "nobody leads now", [](const Said&, Glance& g) {
     return !any_on_island(g, [&g](NodeId id) { return g.node(id).leads() && g.node(id).runs(); });
   });
-  book.claim("island", "@ leads term #",
-             [](const Said& s, Glance& g) { return leads_term(g, s.node(1), s.number(2)); });
   book.claim("island", "@ still leads term #",
              [](const Said& s, Glance& g) { return leads_term(g, s.node(1), s.number(2)); });
   book.claim("island", "@ hears only *",
@@ -224,9 +178,7 @@ void add_ring_labels(LabelBook& book) {
              [](const Said& s, Glance& g) { return tried_speakers(g, s.node(1)).empty(); });
   book.claim("ring", "leader",
              [](const Said&, Glance& g) { return g.own().runs() && g.own().leads(); });
-  book.claim("ring", "# of # voted for it", counts_voters_of_leader);
   book.claim("ring", "disk keeps term #, # @", keeps_on_disk);
-  book.claim("ring", "m# lost*", was_dropped);
   book.claim("ring", "follower", [](const Said&, Glance& g) {
     return g.own().runs() && g.own().role == sim::RoleName::kFollower;
   });
@@ -376,59 +328,46 @@ void add_tape_labels(LabelBook& book) {
   });
 }
 
-// Returns how far the text's nearer end is from the point.
-float label_distance(const scene::Box& text, scene::Point point) {
-  return std::hypot(std::clamp(point.x, text.x, text.right()) - point.x, text.y - point.y);
-}
-
+// Each word is checked as a word about the node, side or client to which the model gives it.
+// picture_test.cc sees to it that the words of messages are true.
 void read_ring(LabelBook& book, Glance& g, const presenting::Stage& stage, const scene::Box& box) {
   const scene::RoughMeasure measure;
   scene::DisplayList list(measure);
-  const presenting::DrawnRing ring =
-      presenting::draw_ring({list, scene::light_theme()}, stage.view(), stage.marks(),
-                            {.box = box,
-                             .kind = presenting::RingKind::kSimple,
-                             .small = false,
-                             .labels = true,
-                             .skipping = g.now % 2 == 0});
-  const scene::RingLayout& layout = ring.layout;
-  // The line and the copies are those of the oldest open request.
-  std::uint64_t oldest = 1;
-  while (oldest < g.cluster.request_count() &&
-         g.cluster.request(oldest)->outcome != sim::Outcome::kPending)
-    ++oldest;
+  const picture::DrawnRing ring = presenting::draw_ring({list, scene::light_theme()}, stage,
+                                                        {.box = box, .skipping = g.now % 2 == 0});
+  const auto read = [&](const char* place, const std::string& text) {
+    if (book.knows(place, text)) book.check(place, text, g);
+  };
+  for (const picture::Node& node : ring.content.nodes) {
+    g.about = {node.id};
+    for (const words::Phrase* words : {&node.title, &node.remark, &node.brief_remark})
+      read("ring", words->english());
+  }
+  for (const picture::Client& client : ring.content.clients) {
+    g.about = {.request = client.request};
+    book.check("client", client.command, g);
+    for (const words::Phrase& line : client.lines) book.check("client", line.english(), g);
+  }
   for (const scene::Shape& shape : list.shapes()) {
     if (shape.kind != scene::ShapeKind::kText) continue;
     const std::string text(list.text_of(shape));
-    const auto nearer = [&shape](scene::Point a, scene::Point b) {
-      return label_distance(shape.box, a) < label_distance(shape.box, b);
+    if (text.ends_with(" cut") || text.starts_with('+')) read("ring", text);
+    // A caption is about the side of the node that a reader finds nearest.
+    const auto away = [&shape](const auto& node) {
+      return picture::distance(scene::Box{shape.box.x, shape.box.y - 12, shape.box.w, 12},
+                               node.second);
     };
-    const scene::Point middle{shape.box.x + shape.box.w / 2, shape.box.y - 4};
-    const auto client = std::find_if(
-        ring.texts.clients.begin(), ring.texts.clients.end(),
-        [&](const auto& one) { return one.request != nullptr && one.box.contains(middle); });
-    if (client != ring.texts.clients.end()) {
-      g.about = {.request = client->request->id};
-      book.check("client", text, g);
-    } else if (!layout.islands.empty() && book.knows("island", text)) {
-      g.about = {.island = std::min_element(layout.islands.begin(), layout.islands.end(),
-                                            [&](const auto& a, const auto& b) {
-                                              return nearer(a.words, b.words);
-                                            })
-                               ->nodes};
-      book.check("island", text, g);
-    } else if (book.knows("ring", text)) {
-      g.about = {
-          std::min_element(layout.places.begin(), layout.places.end(),
-                           [&](const auto& a, const auto& b) { return nearer(a.second, b.second); })
-              ->first};
-      // The lines of a card are read together.
-      for (const scene::RingTexts::Card& card : ring.texts.cards) {
-        if (card.box.contains(middle)) g.about.node = card.node;
-      }
-      g.about.request = oldest;
-      book.check("ring", text, g);
-    }
+    const auto nearest =
+        std::min_element(ring.places.begin(), ring.places.end(),
+                         [&](const auto& a, const auto& b) { return away(a) < away(b); });
+    if (ring.content.islands.size() < 2 || text.find("majority, ") == std::string::npos) continue;
+    g.about = {.island = ring.content.islands[ring.content.island_of(nearest->first)].nodes};
+    read("island", text);
+  }
+  for (const picture::Island& island : ring.content.islands) {
+    g.about = {.island = island.nodes};
+    read("island", island.verdict.english());
+    read("island", island.remark.english());
   }
 }
 

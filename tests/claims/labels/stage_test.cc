@@ -14,6 +14,7 @@
 #include "app/simulation/session/run_scenario.h"
 #include "tests/claims/labels/labels.h"
 #include "tests/claims/untidy.h"
+#include "tests/scene/unreadable.h"
 #include "tests/ui/harness.h"
 
 namespace claims {
@@ -65,19 +66,14 @@ session::Session stage_run(const std::string& text) {
   return *session::Session::replay(run_of_text(text).recording, session::AtEnd{});
 }
 
-presenting::RingLook watch_look(float w = 1280, float h = 410) {
-  return {.box = {0, 0, w, h},
-          .kind = presenting::RingKind::kSimple,
-          .labels = true,
-          .headline = {0, 0, std::min(620.0F, w - 300), 98}};
-}
+presenting::RingLook watch_look(float w = 1280, float h = 340) { return {.box = {0, 0, w, h}}; }
 
 struct StagePicture {
   explicit StagePicture(session::Session& run, const presenting::RingLook& look = watch_look()) {
     presenting::check_answers(run);
     presenting::Stage stage;
     stage.show(run);
-    ring = presenting::draw_ring({list, scene::light_theme()}, stage.view(), stage.marks(), look);
+    ring = presenting::draw_ring({list, scene::light_theme()}, stage, look);
     for (const scene::Shape& shape : list.shapes()) {
       if (shape.kind == scene::ShapeKind::kText) texts.emplace_back(list.text_of(shape));
     }
@@ -91,35 +87,9 @@ struct StagePicture {
                          });
   }
 
-  // Lists the words that lie under other words, a crown, a lost message or the headline, or off the
-  // stage.
-  std::string covered(const presenting::RingLook& look) const {
-    std::vector<scene::Box> taken{look.headline};
-    for (const scene::Shape& shape : list.shapes()) {
-      const bool crown = shape.paint.fill == scene::light_theme().crown;
-      const bool cross = shape.paint.stroke == scene::light_theme().danger.faded(0.85F);
-      for (std::size_t i = 0;
-           shape.kind == scene::ShapeKind::kPath && (crown || cross) && i < shape.count; ++i)
-        taken.push_back({list.points(shape)[i].x, list.points(shape)[i].y, 0.1F, 0.1F});
-    }
-    std::string found;
-    for (const scene::Shape& shape : list.shapes()) {
-      // A message in flight passes over anything with its bold figure.
-      if (shape.kind != scene::ShapeKind::kText || shape.count < 2 || shape.style.weight == 700)
-        continue;
-      const float h = 0.7F * shape.style.size;
-      const scene::Box box{shape.box.x + 1, shape.box.y - h, shape.box.w - 2, h};
-      if (overlaps_any(box, taken) || !look.box.contains({box.x, box.y}) ||
-          !look.box.contains({box.right(), box.bottom()}))
-        found += std::string(list.text_of(shape)) + "|";
-      taken.push_back(box);
-    }
-    return found;
-  }
-
   scene::RoughMeasure measure;
   scene::DisplayList list{measure};
-  presenting::DrawnRing ring;
+  picture::DrawnRing ring;
   std::vector<std::string> texts;
 };
 
@@ -140,71 +110,54 @@ std::vector<std::string> true_words(const std::string& text) {
 }
 
 TEST(StagePictures, AClientShowsItsRequestAndItsTimer) {
-  EXPECT_THAT(true_words(kStageRetry),
-              has_all("c1", "write x=2", "asked n2, no answer", "retries in 8 ticks",
-                      "request lost", "led term 1", "3 followers answer"));
+  EXPECT_THAT(true_words(kStageRetry), has_all("x=2", "c1 waits for n2", "retries in 8 ticks",
+                                               "request lost", "led term 1", "3 followers answer"));
 }
 
 TEST(StagePictures, ALostRequestStaysWithItsClient) {
   EXPECT_THAT(true_words("until leader n2 and converged\ncrash n5\nput x 1 via n5\ntick 3\nrestart "
                          "n5\ntick 100\n"),
-              has_all("asked n5, no answer", "gives up in 97 ticks", "request lost"));
+              has_all("c1 waits for n5", "gives up in 97 ticks", "request lost"));
   const std::string waits = kStageLed + "partition {n1}\nput x 1 via n1\ntick 3\n";
-  EXPECT_THAT(true_words(waits), has_all("asked n1", "has a copy"));
+  EXPECT_THAT(true_words(waits), has_all("c1 waits for n1", "x=1"));
   EXPECT_THAT(true_words(waits + "crash n1\nrestart n1\ntick 1\n"),
-              Contains("n1 crashed before it answered"));
+              Contains("n1 crashed meanwhile"));
   EXPECT_THAT(true_words(kStageLed + "cut n1->c1\nput x 1\ntick 9\n"), Contains("answer lost"));
 }
 
-TEST(StagePictures, ACopyIsNamedIfTwoWritesWait) {
-  const auto words =
-      true_words(kStageLed + "partition {n1 n2}\nput x 1 via n1\nput y 2 via n1\ntick 3\n");
-  EXPECT_THAT(words, Contains(testing::StartsWith("has entry ")));
-  EXPECT_THAT(words, Not(Contains("has a copy")));
-}
-
-TEST(StagePictures, AllCopiesAreNamedOrNone) {
-  session::Session run =
-      stage_run(kStageLed + "link *->n1 delay=9\nput x 1 via n1\nput y 2 via n1\ntick 3\n");
-  std::vector<std::ptrdiff_t> named;
-  for (int width = 330; width < 900; width += 10) {
-    const StagePicture picture(run, watch_look(static_cast<float>(width), 370));
-    named.push_back(
-        std::count_if(picture.texts.begin(), picture.texts.end(),
-                      [](const std::string& text) { return text.starts_with("has "); }));
-  }
-  EXPECT_THAT(named, testing::Each(testing::AnyOf(0, 5)));
-  EXPECT_THAT(named, Contains(5));
+TEST(StagePictures, TheCountNamesItsEntryIfTwoWritesWait) {
+  EXPECT_THAT(true_words(kStageLed + "partition {n1 n2}\nput x 1 via n1\nput y 2 via n1\ntick 3\n"),
+              has_all("2", " of 5", "copies of entry 2"));
 }
 
 TEST(StagePictures, ALessonsClientHearsThatItsCasChangedNothing) {
   session::Session run = stage_run(kStageLed + "cas x 1 2\ntick 5\n");
-  const StagePicture picture(run, {.box = {0, 0, 500, 330}, .clients = true});
-  EXPECT_THAT(picture.texts, Contains(testing::StartsWith("nothing ch")));
+  const StagePicture picture(run, {.box = {0, 0, 500, 330}, .bare = true});
+  EXPECT_THAT(picture.texts, Contains(testing::HasSubstr("nothing ch")));
 }
 
 TEST(StagePictures, AnAnswerStaysUntilTheNextRequest) {
   const std::string written = kStageLed + "put x 1\ntick 30\n";
   EXPECT_THAT(true_words(written + "link n2->c1 delay=5\nget x via n2\ntick 2\n"),
-              Contains("a reply is on its way"));
-  EXPECT_THAT(true_words(written), has_all("write x=1", "n1 answered:", "done"));
-  EXPECT_THAT(true_words(written + "get x\ntick 0.01\n"), Not(Contains("done")));
+              Contains("not the leader"));
+  EXPECT_THAT(true_words(written), has_all("x=1", "c1 heard “done”", "from n1"));
+  EXPECT_THAT(true_words(written + "get x\ntick 0.01\n"), Not(Contains("c1 heard “done”")));
   EXPECT_THAT(true_words(written + "get x\nget y\ndelete z\ntick 9\n"),
-              has_all("x=1", "y is absent", "nothing changed"));
+              has_all("c1 heard “x=1”", "c2 heard “no y”", "c3 heard “nothing changed”"));
   EXPECT_THAT(
       true_words(written + "partition {n5}\nput x 2\ntick 6\nget x via n5 read=local\ntick 3\n"),
-      has_all("n5 answered: x=1", "stale: x was 2"));
+      has_all("c1 heard “x=1”", "stale: x was 2"));
 }
 
 TEST(StagePictures, IslandsShowTheirCutsAndWhomTheLeaderHears) {
   EXPECT_THAT(true_words(kStageFaults),
-              has_all("n4 → n3 is cut", "n3 hears only n1 and n2", "catches up", "has a copy",
-                      "chunk 3 of 3", "1 vote, needs 3", "n5 refused:", "not the leader"));
+              has_all("n4→n3 cut", "n3 hears only n1 and n2", "catches up", "3 of 3",
+                      "1 vote, needs 3", "n5: not the leader"));
   session::Session run =
       stage_run(kStageLed + "partition {n5}\ncut n1->n2\ncut n2->n1\ncut n3->n4\n");
   const StagePicture picture(run);
-  EXPECT_EQ(picture.arrowheads(scene::light_theme().danger), 3);
-  EXPECT_EQ(picture.arrowheads(scene::light_theme().control), 1);
+  EXPECT_EQ(picture.arrowheads(picture::palette_for(scene::light_theme()).danger), 1);
+  EXPECT_EQ(picture.arrowheads(picture::palette_for(scene::light_theme()).slot), 1);
 }
 
 TEST(StagePictures, AMessageToAnotherIslandFliesAroundTheNodes) {
@@ -216,8 +169,8 @@ TEST(StagePictures, AMessageToAnotherIslandFliesAroundTheNodes) {
     for (const scene::HitRegion& hit : picture.ring.hits) {
       if (hit.target.message == 0) continue;
       ++seen;
-      for (const auto& [node, p] : picture.ring.layout.places)
-        EXPECT_GT(std::hypot(hit.a.x - p.x, hit.a.y - p.y), picture.ring.layout.r) << node.value;
+      for (const auto& [node, p] : picture.ring.places)
+        EXPECT_GT(std::hypot(hit.a.x - p.x, hit.a.y - p.y), picture.ring.r) << node.value;
     }
   }
   EXPECT_GE(seen, 4U * 14);
@@ -227,11 +180,12 @@ TEST(StagePictures, TheThreeClientsThatWaitedLongestAreShown) {
   std::string text = kStageLed + "put a 1 as c9\ntick 6\ncrash n1\n";
   for (const char* client : {"7", "5", "6", "1", "2", "3", "4"})
     text += std::string("put x 1 as c") + client + "\n";
-  EXPECT_THAT(true_words(text + "tick 3\n"), has_all("c5", "c6", "c7", "+5 clients"));
+  EXPECT_THAT(true_words(text + "tick 3\n"),
+              has_all("c5 waits for n1", "c6 waits for n1", "c7 waits for n1", "+5 clients"));
   ui::Harness window(stage_run(text), 1280, 720);
   presenting::RingLook look = watch_look();
   look.request = 8;
-  EXPECT_THAT(StagePicture(window.session(), look).texts, Contains("c4"));
+  EXPECT_THAT(StagePicture(window.session(), look).texts, Contains("c4 waits for n1"));
   ASSERT_TRUE(window.click("stage.clients"));
   EXPECT_EQ(window.state().stage_view, ui::StageView::kHistory);
 }
@@ -242,8 +196,12 @@ TEST(StagePictures, HeartbeatsStandStillInASkip) {
   for (const bool skipping : {false, true}) {
     look.skipping = skipping;
     const StagePicture picture(run, look);
-    const scene::Theme& t = scene::light_theme();
-    EXPECT_EQ(picture.arrowheads(t.term_line({2}).faded(0.75F).over(t.canvas)), skipping ? 3 : 0);
+    const std::vector<picture::Message>& messages = picture.ring.content.messages;
+    EXPECT_EQ(
+        std::count_if(messages.begin(), messages.end(), [](const auto& one) { return one.streak; }),
+        skipping ? 3 : 0);
+    EXPECT_EQ(std::count(picture.texts.begin(), picture.texts.end(), "heartbeat"),
+              skipping ? 1 : 0);
     EXPECT_EQ(std::none_of(picture.ring.hits.begin(), picture.ring.hits.end(),
                            [](const auto& hit) { return hit.target.message != 0; }),
               skipping);
@@ -253,7 +211,7 @@ TEST(StagePictures, HeartbeatsStandStillInASkip) {
 TEST(StagePictures, NineNodesAreSmallAndDropTheWordFollower) {
   session::Session run = stage_run("nodes 9\n" + kStageLed);
   const StagePicture picture(run);
-  EXPECT_EQ(picture.ring.layout.r, 26);
+  EXPECT_LT(picture.ring.r, 26);
   EXPECT_THAT(picture.texts, testing::AllOf(Contains("leader"), Not(Contains("follower"))));
 }
 
@@ -262,7 +220,7 @@ TEST(StagePictures, NineNodesKeepApartInALowWindow) {
        {"", "partition {n1 n2}\n", "partition {n1 n2} {n3 n4}\n", "partition {n1 n2 n3} {n4}\n"}) {
     session::Session run = stage_run("nodes 9\n" + kStageLed + "put x 1\n" + cut);
     for (const float h : {190.0F, 220.0F, 260.0F, 340.0F}) {
-      const scene::RingLayout layout = StagePicture(run, watch_look(800, h)).ring.layout;
+      const picture::DrawnRing layout = StagePicture(run, watch_look(800, h)).ring;
       for (const auto& [one, p] : layout.places) {
         for (const auto& [other, q] : layout.places)
           ASSERT_TRUE(one == other || std::hypot(p.x - q.x, p.y - q.y) > 2 * layout.r) << cut << h;
@@ -275,7 +233,8 @@ void expect_nothing_covered(session::Session& run, const std::string& name) {
   for (const presenting::RingLook& look :
        {watch_look(), watch_look(880, 410), watch_look(1064, 560), watch_look(1024, 340),
         watch_look(684, 440)})
-    EXPECT_EQ(StagePicture(run, look).covered(look), "") << look.box.w << ": " << name;
+    EXPECT_EQ(scene::unreadable(StagePicture(run, look).list, look.box), "")
+        << look.box.w << ": " << name;
 }
 
 TEST(StagePictures, NoCrownAndNoLostMessageCoversALabel) {
@@ -325,7 +284,7 @@ TEST(StagePictures, TheInboxIsReadableInASmallWindow) {
     window.state().playing = false;
     window.state().pane_open = pane;
     window.frame(3);
-    EXPECT_TRUE(window.draws("heartbeat-reply"));
+    EXPECT_TRUE(window.draws("n2: has 2"));
     for (const ui::Fonts::Drawn& one : window.drawn())
       EXPECT_FALSE(one.pane == "###stage" && one.text.size() < 20 && one.text.ends_with("…"))
           << one.text;

@@ -167,11 +167,12 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box,
   UiState& state = c.state;
   c.motion.now = ImGui::GetTime();
   c.motion.reduced = state.reduced_motion;
-  picture::DrawnRing ring = presenting::draw_ring(s.pen(), c.stage, ring_look(c, box, head));
+  const presenting::RingLook look = ring_look(c, box, head);
+  picture::DrawnRing ring = presenting::draw_ring(s.pen(), c.stage, look);
   hits = std::move(ring.hits);
   if (c.gui.picture) return;
   touch_clients(c, s, ring.marks);
-  const Touch touch = s.touch("stage", box, true, false);
+  const Touch touch = s.touch("stage", look.box, true, false);
   const scene::Target over = touch.hovered ? scene::hit(hits, s.mouse()) : scene::Target{};
   if (cut_with_mouse(c, s, touch, ring, over)) return;
   if (touch.hovered || state.stage_view == StageView::kRing) state.hovered = over;
