@@ -124,7 +124,7 @@ DeskRoom::DeskRoom(const Box& box)
       ring(Box{0, 0, box.w / scale, box.h / scale}.inset(kDeskMargin)) {}
 
 void DeskRoom::make_room_at_sides(bool has_clients) {
-  constexpr float kLeastForColumn = 1200, kLeastForCount = 1560, kLeastForRow = 400;
+  constexpr float kLeastForColumn = 1200, kLeastForCount = 1560, kLeastForRow = 360;
   const Box whole = ring;
   if (whole.w >= kLeastForCount) {
     count = {whole.right() - kCountColumn, whole.y, kCountColumn, whole.h};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/pictures/signs/signs.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
@@ -222,10 +223,7 @@ void draw_tape_sign(const Pen& pen, float x, float y, TapeMark mark) {
     case TapeMark::kViolation:
       return list.path({{x, y - 7}, {x + 7, y + 5}, {x - 7, y + 5}}, true, {.fill = pen.t.danger});
     case TapeMark::kCut:
-      for (const float side : {-2.6F, 2.6F})
-        list.line({x + side + 1.6F, y - 5}, {x + side - 1.6F, y + 5},
-                  {.stroke = pen.t.danger, .width = 2.2F, .round = true});
-      return;
+      return picture::draw_zigzag(picture::Brush(pen, {x, y}, 0.65F), {0, -9}, {0, 9}, 4.5F);
     case TapeMark::kCompaction:
     case TapeMark::kSnapshotSent:
     case TapeMark::kSnapshotInstalled:

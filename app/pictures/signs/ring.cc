@@ -12,9 +12,8 @@ namespace {
 
 using words::tr;
 
-// The radii from which a node has room for its term, for a name of the usual size, and for any
-// name.
-constexpr float kLeastForTwoLines = 46, kLeastForName = 30, kLeastForSmallName = 17;
+// The radii from which a node has room for a name of the usual size, and for any name.
+constexpr float kLeastForName = 30, kLeastForSmallName = 17;
 constexpr float kLabelGap = 22, kRemarkText = 22, kAboveCrown = 30, kLineHeight = 1.2F;
 // More would hide the messages.
 constexpr std::size_t kMostNamedCuts = 3, kMostInMesh = 7;
@@ -312,10 +311,13 @@ bool Ring::label_island(const Island& island, const std::vector<Line>& lines) {
   }
   const float degrees = 57.3F * std::atan2((middle.x - centre.x) / std::max(1.0F, places_.rx),
                                            (centre.y - middle.y) / std::max(1.0F, places_.ry));
-  for (const float out : {1.0F, 0.0F, -1.0F}) {
+  // The first round keeps off the left, where the lines of a desk's clients come from.
+  for (const auto& [out, leftmost] :
+       {std::pair{1.0F, -0.3F}, {1.0F, -1.0F}, {0.0F, -1.0F}, {-1.0F, -1.0F}}) {
     for (int turn = 0; turn < 21; ++turn) {
       const int steps = (turn % 2 == 0 ? turn : -turn - 1) / 2;
       const Point unit = scene::polar(0, 0, 1, degrees + 10 * real(steps));
+      if (unit.x < leftmost) continue;
       const float gap = places_.r / 2 + kLabelGap;
       Box box = box_around({centre.x + unit.x * (places_.rx + out * (gap + size.x / 2)),
                             centre.y + unit.y * (places_.ry + out * (gap + size.y / 2))},

@@ -72,8 +72,8 @@ class Ring {
   // These are in ring_traffic.cc.
   Way client_way(std::uint64_t client, NodeId node) const;
   std::optional<Way> way_of(const Message& message) const;
-  std::optional<Point> place_for(const Token& token, const Way& way, float share,
-                                 float most_aside) const;
+  std::optional<Point> place_for(const Token& token, const Way& way, float share, float most_aside,
+                                 NodeId ashore = {}) const;
   void draw_word(const Message& message, const Way& way, float most_aside);
 
   const Brush& brush_;

@@ -99,7 +99,10 @@ RingPlaces ring_places(const Content& content, const RingRoom& room) {
   if (content.nodes.size() == 1) ring.order = {content.nodes.front().id};
   const std::size_t count = ring.order.size();
   const std::vector<Point> units = unit_places(count, room.box.w > 1.4F * room.box.h);
-  ring.r = std::min({kNodeRadius, room.box.h / (count > 4 ? 5.6F : 5.2F), room.box.w / 7});
+  // In a low room, the nodes leave some of it to the messages, as long as they can show their
+  // terms.
+  const float wanted = std::clamp(room.box.h / 8.5F, kLeastForTwoLines, kNodeRadius);
+  ring.r = std::min({wanted, room.box.h / (count > 4 ? 5.6F : 5.2F), room.box.w / 7});
   fit_ellipse(units, room.margin, ring);
   // Many nodes shrink, until a message can pass between two neighbours.
   for (std::size_t i = 1; i < count && count > 5; ++i) {

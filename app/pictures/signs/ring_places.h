@@ -10,6 +10,9 @@
 
 namespace picture {
 
+// A node of this radius has room for its term below its name.
+inline constexpr float kLeastForTwoLines = 46;
+
 struct RingRoom {
   Box box{};
   // The nodes that get a place, by the sides of a partition. Some may not be there yet.

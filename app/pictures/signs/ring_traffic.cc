@@ -32,6 +32,14 @@ std::vector<Point> moves_of_token() {
   return moves;
 }
 
+// Returns the sender of a message that a partition stops, or else no node. Beyond the zigzag, the
+// message would seem to have got through.
+NodeId stopping_side(const Content& content, const Message& message) {
+  const bool apart = message.client == 0 && content.islands.size() > 1 &&
+                     content.island_of(message.from) != content.island_of(message.to);
+  return apart && message.share < 1 ? message.from : raft::kNoNode;
+}
+
 Way shifted(const Way& way, float right) {
   return {beside(way.from, way.from, way.to, right), beside(way.to, way.from, way.to, right),
           way.bow};
@@ -129,9 +137,10 @@ std::optional<Way> Ring::way_of(const Message& message) const {
   return way_between(message.from, message.to);
 }
 
-// Returns a free place that is as near to the message's true place as possible.
+// Returns a free place that is as near to the message's true place as possible. If `ashore` names a
+// node, the place lies on that node's side of the partition.
 std::optional<Point> Ring::place_for(const Token& token, const Way& way, float share,
-                                     float most_aside) const {
+                                     float most_aside, NodeId ashore) const {
   static const std::vector<Point> kMoves = moves_of_token();
   const float length = std::max(1.0F, distance(way.from, way.to));
   const Point right = beside({}, way.from, way.to, 1);
@@ -146,7 +155,10 @@ std::optional<Point> Ring::place_for(const Token& token, const Way& way, float s
     const float margin = std::abs(move.y) > kNearWay ? 0 : end - 0.001F;
     if (std::abs(move.y) > most_aside || along < margin || along > 1 - margin) continue;
     const Point on = way.at(along), at{on.x + move.y * right.x, on.y + move.y * right.y};
-    if (is_inside(token.box_at(at), bounds_) && token.fits_at(brush_, at)) return at;
+    if (!is_inside(token.box_at(at), bounds_) || !token.fits_at(brush_, at)) continue;
+    if (ashore == raft::kNoNode ||
+        content_.island_of(places_.nearest_to({at.x, at.y, 0, 0})) == content_.island_of(ashore))
+      return at;
   }
   return std::nullopt;
 }
@@ -156,7 +168,7 @@ void Ring::draw_word(const Message& message, const Way& way, float most_aside) {
   std::optional<Point> at;
   while (true) {
     const float aside = token.has_command() ? std::min(most_aside, kNearWay) : most_aside;
-    at = place_for(token, way, message.share, aside);
+    at = place_for(token, way, message.share, aside, stopping_side(content_, message));
     if (at || token.is_dot()) break;
     token = token.smaller(brush_);
   }
@@ -207,7 +219,8 @@ void Ring::draw_messages(const std::vector<Message>& messages) {
     const Token dot(brush_, *message, 0);
     const bool waits = message->passage == Passage::kHeld || message->unsent;
     const Way lane = shifted(*way, mesh_ || has_line ? kDotLane : 0);
-    const std::optional<Point> at = place_for(dot, lane, message->share, waits ? kNearWay : 0);
+    const std::optional<Point> at = place_for(dot, lane, message->share, waits ? kNearWay : 0,
+                                              stopping_side(content_, *message));
     if (at && waits) dot.draw(brush_, *at);
     if (at && !waits) dots.emplace_back(dot, *at);
   }

@@ -99,12 +99,14 @@ void add_flying(const sim::ClusterView& view, const Subject& subject, std::vecto
   }
 }
 
-// Each direction of a link shows one word: that of the message nearest to its receiver. A heartbeat
-// that has a word leaves it to any other message, and an opened message always keeps its own.
+// Each direction of a link shows one word: that of the message nearest to its receiver. A routine
+// message that a lesson points at leaves it to any other message, and an opened message always
+// keeps its own.
 void keep_one_word_each_way(const Subject& subject, std::vector<Message>& all) {
   const auto claim = [&subject](const Message& one) {
-    const bool routine = one.kind == MessageKind::kHeartbeat ||
-                         (one.kind == MessageKind::kCommit && !subject.is_free_play());
+    const bool routine =
+        one.kind == MessageKind::kHeartbeat ||
+        (one.kind == MessageKind::kCommit && is_pointed(subject, one.from, one.to));
     return std::tuple(one.id == subject.opened_message, !routine, one.share);
   };
   std::map<decltype(direction_of(Message{})), Message*> nearest;
