@@ -6,6 +6,7 @@
 
 #include <cmath>
 
+#include "app/pictures/signs/brush.h"
 #include "app/presenting/for_desk/ring.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/own_core/program.h"
@@ -19,7 +20,7 @@ namespace {
 constexpr Box kStage{0, 0, 1412, 620};
 
 struct Drawn {
-  explicit Drawn(const sim::ClusterView& view, presenting::RingLook look = {},
+  explicit Drawn(const sim::ClusterView& view, presenting::RingLook look = {.box = kStage},
                  const std::deque<sim::Fact>& facts = {}) {
     if (look.box.w == 0) look.box = kStage;
     const std::vector<session::Milestone> milestones;
@@ -164,7 +165,7 @@ TEST(Ring, OfManyMessagesInOneDirectionOnlyTheNearestHasAWord) {
   EXPECT_THAT(worded(crowd), testing::ElementsAre(7));
   EXPECT_EQ(crowd.flaws, "");
   for (std::uint64_t i = 1; i < 60; ++i) EXPECT_TRUE(crowd.place_of(message_target(100 + i)));
-  EXPECT_THAT(worded(Drawn(sample.view, {.selected = message_target(130)})),
+  EXPECT_THAT(worded(Drawn(sample.view, {.box = kStage, .selected = message_target(130)})),
               testing::ElementsAre(130));
 }
 
@@ -301,7 +302,7 @@ TEST(Ring, TheMarkOfALossFadesAndIsGoneAfterOneAndAHalfSeconds) {
   const std::deque facts{loss_of(sample, 2, 3, sim::Loss::kOnTheWay)};
   const auto opacity_after = [&](std::uint64_t milliseconds) {
     sample.view.position.at = facts.front().at + sim::Duration{2 * milliseconds};
-    const Drawn drawn(sample.view, {.ticks_per_second = 2}, facts);
+    const Drawn drawn(sample.view, {.box = kStage, .ticks_per_second = 2}, facts);
     return drawn.says("message is lost") ? drawn.ring.content.messages.front().opacity : 0.0F;
   };
   EXPECT_EQ(opacity_after(900), 1);
@@ -311,8 +312,8 @@ TEST(Ring, TheMarkOfALossFadesAndIsGoneAfterOneAndAHalfSeconds) {
 
 TEST(Ring, AQuickFlightIsADotUntilTimeStops) {
   const Sample sample;
-  EXPECT_TRUE(Drawn(sample.view, {.ticks_per_second = 1.9}).says("entries 19–20"));
-  const Drawn quick(sample.view, {.ticks_per_second = 2.1});
+  EXPECT_TRUE(Drawn(sample.view, {.box = kStage, .ticks_per_second = 1.9}).says("entries 19–20"));
+  const Drawn quick(sample.view, {.box = kStage, .ticks_per_second = 2.1});
   EXPECT_FALSE(quick.says("entries"));
   EXPECT_TRUE(quick.place_of(message_target(7)));
   EXPECT_TRUE(Drawn(sample.view).says("entries 19–20"));
@@ -333,7 +334,8 @@ TEST(Ring, APartitionMovesNoNodeIfAZigzagCanDivideThem) {
     part(sample, side);
     const Drawn drawn(sample.view);
     EXPECT_EQ(drawn.ring.places, whole) << side.front();
-    EXPECT_TRUE(drawn.says("no majority, " + std::to_string(side.size()) + " of 5"));
+    EXPECT_TRUE(drawn.says("no majority, " + std::to_string(side.size()) + " of 5"))
+        << side.front();
     EXPECT_TRUE(drawn.says("majority, " + std::to_string(5 - side.size()) + " of 5"));
     EXPECT_EQ(drawn.flaws, "");
   }
@@ -343,15 +345,16 @@ TEST(Ring, NodesGlideToTheirSideUnlessMotionIsReduced) {
   for (const bool reduced : {false, true}) {
     Sample sample;
     presenting::Motion motion{.reduced = reduced};
-    const auto whole = Drawn(sample.view, {.motion = &motion}).ring.places;
+    const auto whole = Drawn(sample.view, {.box = kStage, .motion = &motion}).ring.places;
     EXPECT_FALSE(motion.moving());
     part(sample, {1, 3});
     const auto parted = Drawn(sample.view).ring.places;
     EXPECT_NE(parted, whole);
-    EXPECT_EQ(Drawn(sample.view, {.motion = &motion}).ring.places, reduced ? parted : whole);
+    EXPECT_EQ(Drawn(sample.view, {.box = kStage, .motion = &motion}).ring.places,
+              reduced ? parted : whole);
     EXPECT_EQ(motion.moving(), !reduced);
     motion.now += 1;
-    EXPECT_EQ(Drawn(sample.view, {.motion = &motion}).ring.places, parted);
+    EXPECT_EQ(Drawn(sample.view, {.box = kStage, .motion = &motion}).ring.places, parted);
     EXPECT_FALSE(motion.moving());
   }
 }
@@ -486,7 +489,8 @@ TEST(Inbox, MessagesWaitBesideTheirReceiverTheNextDueOnTop) {
   ASSERT_TRUE(first && second);
   EXPECT_LT(first->y, second->y);
   const Point node = drawn.ring.places.at({3});
-  EXPECT_LT(std::abs(first->y - node.y), 90);
+  for (const auto& [other, place] : drawn.ring.places)
+    EXPECT_LE(picture::distance(*second, node), picture::distance(*second, place)) << other.value;
   EXPECT_TRUE(drawn.says("n2: entries 19–20"));
 }
 

@@ -78,6 +78,7 @@ struct Sample {
     }
     raft::Message append;
     append.type = raft::MessageType::kAppend;
+    append.index = {18};
     append.entries = {logs[1]->entry({19}), logs[1]->entry({20})};
     messages.push_back(append);
     sim::MessageView flying;

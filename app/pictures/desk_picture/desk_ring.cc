@@ -32,7 +32,7 @@ void draw_desk_counts(const Brush& brush, const Box& room, const std::vector<Cou
 
 // The seats stand above the count, or else shrink until they fit between the nodes.
 void draw_members(const Brush& brush, const DeskRoom& room, const scene::Seats& seats, Ring& ring) {
-  for (int r = 20; r >= 10 && !seats.rows.empty(); r -= 2) {
+  for (int r = 22; r >= 12 && !seats.rows.empty(); r -= 2) {
     const Point size = scene::seats_size(seats, {.r = real(r)});
     Box box = box_around(ring.places().centre, size.x, size.y);
     if (room.count.w > 0) box = {room.count.right() - size.x, room.count.y, size.x, size.y};
@@ -152,6 +152,9 @@ DrawnRing draw_desk_ring(const scene::Pen& pen, const DeskRoom& room, Content co
   const Brush brush(pen, room.origin, room.scale, &drawn.marks);
   // A wide ring keeps room for the words beside its outer nodes.
   RingRoom ring_room{room.ring, {}, std::clamp((room.ring.w - 760) / 2, 0.0F, 170.0F), look.glide};
+  const auto has_tag = [](const Node& node) { return !node.clock.empty(); };
+  if (std::any_of(shown.nodes.begin(), shown.nodes.end(), has_tag))
+    ring_room.margin = std::max(ring_room.margin, 70.0F);
   for (const Island& island : shown.islands) ring_room.sides.push_back(island.nodes);
   Ring ring(brush, shown, ring_room, true);
   ring.draw_ground();

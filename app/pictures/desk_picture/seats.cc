@@ -59,8 +59,8 @@ float standing_width(const Seats& seats) {
 // An arrow points into the seat of a node that joins, and out of the seat of one that leaves.
 void draw_move(const Pen& pen, Move move, Point at, float r) {
   if (move == Move::kStays) return;
-  const Point badge{at.x + 0.9F * r, at.y - 0.9F * r};
-  const float heading = move == Move::kLeaves ? 45 : 225, size = 0.6F * r;
+  const Point badge{at.x + 1.05F * r, at.y - 1.05F * r};
+  const float heading = move == Move::kLeaves ? 45 : 225, size = 0.5F * r;
   pen.list.circle(badge.x, badge.y, size + 1, {.fill = pen.t.canvas});
   pen.list.circle(badge.x, badge.y, size,
                   {.fill = move == Move::kLeaves ? pen.t.danger : pen.t.ink2});

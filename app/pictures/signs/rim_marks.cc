@@ -15,7 +15,7 @@ constexpr float kMarkRadius = 17, kTagHeight = 28, kTagText = 22;
 
 // Clears a round place on the rim, and returns its centre.
 Point clear_place(const Brush& brush, NodeId node, Point centre, float r, float degrees) {
-  const Point at = scene::polar(centre.x, centre.y, r + 9, degrees);
+  const Point at = scene::polar(centre.x, centre.y, r + kMarkRadius - 2, degrees);
   brush.disc(at, kMarkRadius, brush.colours().paper);
   brush.take({MarkKind::kBadge, box_around(at, 2 * kMarkRadius, 2 * kMarkRadius), true, node});
   return at;
@@ -99,7 +99,8 @@ void draw_rim_marks(const Brush& brush, const Node& node, Point centre, float r)
   }
   if (node.violates) {
     const Point at = brush.placed(clear_place(brush, node.id, centre, r, 308));
-    scene::draw_warning(brush.pen(), at.x, at.y, 1.5F * brush.scale(), brush.colours().danger, true);
+    scene::draw_warning(brush.pen(), at.x, at.y, 1.5F * brush.scale(), brush.colours().danger,
+                        true);
   }
   if (node.difference != Difference::kNone) {
     const Point at =

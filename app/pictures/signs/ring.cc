@@ -32,8 +32,10 @@ NodeLook look_on_ring(const Ruler& ruler, const Node& node, float r) {
   } else if (node.health != Health::kDown && node.health != Health::kHalted) {
     look.second_line = term_line(node);
   }
+  // The circle is this wide at the foot of the second line.
+  const float foot = 0.38F * r + 9, room = 2 * std::sqrt(r * r - foot * foot);
   if (r < kLeastForTwoLines ||
-      ruler.width(look.second_line, kSmallestText, look.second_font) > 1.7F * r) {
+      ruler.width(look.second_line, kSmallestText, look.second_font) > room) {
     look.second_line.clear();
     look.term_badge = node.value.empty() && node.term != Term{} && !has_long_term(node);
   }
@@ -349,8 +351,15 @@ void Ring::draw_caption(const Island& island) {
   if (island.voters > 0 && island.majority)
     counted.text = tr("{1}, {2}", verdict.text, tr("{1} of {2}", island.running, island.voters));
   const Line remark{island.remark.text(), {kRemarkText, c.second_ink, Font::kPlain}};
-  if (!remark.text.empty() && label_island(island, {counted, remark})) return;
-  if (!label_island(island, {counted})) label_island(island, {verdict});
+  // A narrow ring needs that room for its messages.
+  constexpr float kLeastForRemark = 880;
+  if (!remark.text.empty() && places_.room.w >= kLeastForRemark &&
+      label_island(island, {counted, remark}))
+    return;
+  if (label_island(island, {counted})) return;
+  const auto has_room = [&](NodeId node) { return label_node(node, {counted}); };
+  if (std::none_of(island.nodes.begin(), island.nodes.end(), has_room))
+    label_island(island, {verdict});
 }
 
 void Ring::draw_labels() {

@@ -147,12 +147,16 @@ std::vector<Divide> RingPlaces::divides(const Content& content) const {
   Point bend = between(a, b, 0.5F);
   const Point node = at.at(nearest_to({bend.x, bend.y, 0, 0}));
   const float clear = r + 26, away = std::max(1.0F, distance(node, bend));
-  if (away < clear) bend = between(node, bend, clear / away);
-  const auto beyond = [&](Point strait) {
-    const float share = 1 + 1.4F * r / std::max(1.0F, distance(bend, strait));
-    return kept_in(room.inset(6), between(bend, strait, share));
-  };
-  return {{{beyond(a), bend, beyond(b)}, 0}};
+  const Box inner = room.inset(6);
+  if (away >= clear) {
+    const float beyond = 1.4F * r / std::max(1.0F, distance(a, b));
+    return {
+        {{kept_in(inner, between(a, b, -beyond)), kept_in(inner, between(a, b, 1 + beyond))}, 0}};
+  }
+  bend = between(node, bend, (clear + 0.3F * r) / away);
+  // The first point of each strait lies outside the ring.
+  return {{{kept_in(inner, straits[0].points[0]), a, bend, b, kept_in(inner, straits[1].points[0])},
+           0}};
 }
 
 }  // namespace picture

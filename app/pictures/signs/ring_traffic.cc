@@ -40,6 +40,12 @@ NodeId stopping_side(const Content& content, const Message& message) {
   return apart && message.share < 1 ? message.from : raft::kNoNode;
 }
 
+// A partition stops a message at the share 0.5 of its link, which is the end of its way.
+float share_on_way(const Content& content, const Message& message) {
+  const bool stops = stopping_side(content, message) != raft::kNoNode;
+  return stops ? std::min(1.0F, 2 * message.share) : message.share;
+}
+
 Way shifted(const Way& way, float right) {
   return {beside(way.from, way.from, way.to, right), beside(way.to, way.from, way.to, right),
           way.bow};
@@ -71,11 +77,10 @@ Way Ring::client_way(std::uint64_t client, NodeId node) const {
       places_.at.size() > 2 ? places_.centre : Point{goal.x, places_.room.bottom()};
   if (laptop == laptops_.end()) return {inside, rim(node, inside)};
   const Box edge = laptop->second.inset(-8);
-  const Point start{std::clamp(goal.x, edge.x, edge.right()),
-                    std::clamp(goal.y, edge.y + edge.h / 3, edge.bottom() - edge.h / 3)};
-  const Point from = edge.contains(start) && start.x > edge.x
-                         ? Point{start.x, goal.y < start.y ? edge.y : edge.bottom()}
-                         : start;
+  // The way leaves a laptop on the side that faces its node, but never through a row's words.
+  Point from{goal.x < edge.x ? edge.x : edge.right(), centre_of(edge).y};
+  if (edge.y > places_.room.bottom() - 8 || (goal.x >= edge.x && goal.x <= edge.right()))
+    from = {centre_of(edge).x, goal.y < edge.y ? edge.y : edge.bottom()};
   const auto passes_node = [&](const Way& way) {
     for (int step = 1; step < 16; ++step) {
       const Point on = way.at(real(step) / 16);
@@ -134,7 +139,17 @@ std::optional<Way> Ring::way_of(const Message& message) const {
   const auto& cuts = content_.cuts;
   if (std::count(cuts.begin(), cuts.end(), std::pair(message.from, message.to)) > 0)
     return cut_way(message.from, message.to);
-  return way_between(message.from, message.to);
+  const Way way = way_between(message.from, message.to);
+  if (stopping_side(content_, message) == raft::kNoNode) return way;
+  // The way ends about where the sender's side does.
+  int step = 2;
+  for (; step < 10; ++step) {
+    const Point next = way.at(real(step + 1) / 12);
+    if (content_.island_of(places_.nearest_to({next.x, next.y, 0, 0})) !=
+        content_.island_of(message.from))
+      break;
+  }
+  return Way{way.from, way.at(real(step) / 12)};
 }
 
 // Returns a free place that is as near to the message's true place as possible. If `ashore` names a
@@ -152,9 +167,11 @@ std::optional<Point> Ring::place_for(const Token& token, const Way& way, float s
   const float own = end + (1 - 2 * end) * share;
   for (const Point move : kMoves) {
     const float along = own + move.x / length;
-    const float margin = std::abs(move.y) > kNearWay ? 0 : end - 0.001F;
-    if (std::abs(move.y) > most_aside || along < margin || along > 1 - margin) continue;
-    const Point on = way.at(along), at{on.x + move.y * right.x, on.y + move.y * right.y};
+    const bool on_way = along >= end - 0.001F && along <= 1.001F - end;
+    if (std::abs(move.y) > most_aside || (!on_way && std::abs(move.y) <= kNearWay)) continue;
+    // Beyond its ends, a way goes straight on.
+    const Point on = along < 0 || along > 1 ? between(way.from, way.to, along) : way.at(along);
+    const Point at{on.x + move.y * right.x, on.y + move.y * right.y};
     if (!is_inside(token.box_at(at), bounds_) || !token.fits_at(brush_, at)) continue;
     if (ashore == raft::kNoNode ||
         content_.island_of(places_.nearest_to({at.x, at.y, 0, 0})) == content_.island_of(ashore))
@@ -164,11 +181,21 @@ std::optional<Point> Ring::place_for(const Token& token, const Way& way, float s
 }
 
 void Ring::draw_word(const Message& message, const Way& way, float most_aside) {
-  Token token(brush_, message, places_.ry < 170 ? 40 : 44);
+  // Many losses would fill the ring with one and the same sentence.
+  const auto is_lost = [](const Message& one) {
+    return one.passage == Passage::kLost && one.kind != MessageKind::kDot;
+  };
+  const bool brief = is_lost(message) &&
+                     std::count_if(content_.messages.begin(), content_.messages.end(), is_lost) > 2;
+  Token token(brush_, message, places_.ry < 170 ? 40 : 44, "", brief);
   std::optional<Point> at;
   while (true) {
     const float aside = token.has_command() ? std::min(most_aside, kNearWay) : most_aside;
-    at = place_for(token, way, message.share, aside, stopping_side(content_, message));
+    at = place_for(token, way, share_on_way(content_, message), aside,
+                   stopping_side(content_, message));
+    // Its line still ends on the sender's side.
+    if (!at && !token.has_command() && stopping_side(content_, message) != raft::kNoNode)
+      at = place_for(token, way, share_on_way(content_, message), aside);
     if (at || token.is_dot()) break;
     token = token.smaller(brush_);
   }
@@ -219,8 +246,9 @@ void Ring::draw_messages(const std::vector<Message>& messages) {
     const Token dot(brush_, *message, 0);
     const bool waits = message->passage == Passage::kHeld || message->unsent;
     const Way lane = shifted(*way, mesh_ || has_line ? kDotLane : 0);
-    const std::optional<Point> at = place_for(dot, lane, message->share, waits ? kNearWay : 0,
-                                              stopping_side(content_, *message));
+    const std::optional<Point> at =
+        place_for(dot, lane, share_on_way(content_, *message), waits ? kNearWay : 0,
+                  stopping_side(content_, *message));
     if (at && waits) dot.draw(brush_, *at);
     if (at && !waits) dots.emplace_back(dot, *at);
   }

@@ -336,6 +336,8 @@ void Lines::draw() {
   std::optional<scene::PartScope> arrow;  // a head, and the line after it
   for (const Line& line : busy_) {
     if (line.filled) {
+      const Point tip = line.points.front(), base = between(line.points[1], line.points[2], 0.5F);
+      if (scene::overlaps_any(box_around(between(tip, base, 0.5F), 10, 10), texts_)) continue;
       arrow.emplace(brush_.list(), scene::PartKind::kArrow);
       brush_.shape(line.points, line.edge.color, line.edge);
     } else {

@@ -106,10 +106,16 @@ picture::Client desk_client(const Stage& stage, const sim::RequestView& request)
   } else if (request.outcome == sim::Outcome::kOk) {
     const Phrase objection = objection_to(stage, request);
     client.objected = !objection.empty();
-    client.lines = {
-        phrase("{1} heard “{2}”", name,
-               picture::answer_words(request.request, request.output, request.rows.size())),
-        client.objected ? objection : phrase("from {1}", request.answered)};
+    const Phrase answer =
+        picture::answer_words(request.request, request.output, request.rows.size());
+    client.lines = {phrase("{1} heard “{2}”", name, answer),
+                    client.objected ? objection : phrase("from {1}", request.answered)};
+    // A long answer gets a line of its own.
+    constexpr std::size_t kLongestAnswer = 8;
+    if (if_short(answer.text(), kLongestAnswer).empty()) {
+      client.lines = {phrase("{1} heard from {2}", name, request.answered), answer};
+      if (client.objected) client.lines.push_back(objection);
+    }
   } else {
     const kv::ErrorKind error =
         request.outcome == sim::Outcome::kDropped ? kv::ErrorKind::kDropped : request.refusal;

@@ -131,8 +131,11 @@ void add_node_remarks(const Stage& stage, const RingLook& look, picture::Content
     picture::Node& out = content.nodes[i];
     out.title = title_of(view, node);
     // The disc and the crown tell these roles.
+    const raft::ConfState* members = view.members();
     const bool is_plain =
-        out.title == phrase("follower") || (look.bare && out.title == phrase("leader"));
+        analysis::is_known_to_run(node) && !node.unknown.role &&
+        (node.role == RoleName::kFollower || (look.bare && analysis::leads(node))) &&
+        (members == nullptr || members->outgoing.empty());
     if (is_plain && (look.bare || look.inbox || view.nodes.size() > kMostWithTitles))
       out.title = {};
     Remark remark = remark_of(stage, look, node);

@@ -107,6 +107,10 @@ void add_ending_labels(LabelBook& book) {
     return names_client(s, g) && own_request(g).outcome == sim::Outcome::kOk &&
            book.check("client", s.text(2), g);
   });
+  book.claim("client", "c# heard from @", [](const Said& s, Glance& g) {
+    return names_client(s, g) && own_request(g).outcome == sim::Outcome::kOk &&
+           has_heard_from(g, s.node(2));
+  });
   book.claim("client", "from @",
              [](const Said& s, Glance& g) { return has_heard_from(g, s.node(1)); });
   book.claim("client", "c# was refused", [](const Said& s, Glance& g) {

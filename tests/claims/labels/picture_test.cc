@@ -35,7 +35,7 @@ std::vector<Desk> desks_of_window() {
   std::vector<Desk> desks;
   for (const auto& [w, h] : {std::pair{1024, 768}, {1280, 720}, {1920, 1080}}) {
     for (const std::string mode : {"Watch", "Step"}) {
-      ui::Harness window(ui::with_leader(), w, h);
+      ui::Harness window(ui::with_leader(), static_cast<float>(w), static_cast<float>(h));
       EXPECT_TRUE(window.click("mode:" + mode));
       window.state().stage_view = ui::StageView::kRing;
       window.frame(3);
@@ -226,7 +226,7 @@ class ThousandMoments : public testing::Test {
         read("seed " + to_string(seed) + ", event " + to_string(run.position().events), run, stage);
       }
     }
-    EXPECT_EQ(reading_.flaws, "");
+    EXPECT_TRUE(reading_.flaws.empty()) << reading_.flaws;
   }
 
   std::unique_ptr<scene::TextMeasure> fonts_ = *exporter::load_text_measure();

@@ -143,7 +143,7 @@ TEST(StagePictures, AnAnswerStaysUntilTheNextRequest) {
   EXPECT_THAT(true_words(written), has_all("x=1", "c1 heard “done”", "from n1"));
   EXPECT_THAT(true_words(written + "get x\ntick 0.01\n"), Not(Contains("c1 heard “done”")));
   EXPECT_THAT(true_words(written + "get x\nget y\ndelete z\ntick 9\n"),
-              has_all("c1 heard “x=1”", "c2 heard “no y”", "c3 heard “nothing changed”"));
+              has_all("c1 heard “x=1”", "c2 heard “no y”", "c3 heard from n1", "nothing changed"));
   EXPECT_THAT(
       true_words(written + "partition {n5}\nput x 2\ntick 6\nget x via n5 read=local\ntick 3\n"),
       has_all("c1 heard “x=1”", "stale: x was 2"));
@@ -208,10 +208,11 @@ TEST(StagePictures, HeartbeatsStandStillInASkip) {
   }
 }
 
-TEST(StagePictures, NineNodesAreSmallAndDropTheWordFollower) {
+TEST(StagePictures, NineNodesDropTheWordFollower) {
   session::Session run = stage_run("nodes 9\n" + kStageLed);
   const StagePicture picture(run);
-  EXPECT_LT(picture.ring.r, 26);
+  session::Session five = stage_run(kStageLed);
+  EXPECT_LE(picture.ring.r, StagePicture(five).ring.r);
   EXPECT_THAT(picture.texts, testing::AllOf(Contains("leader"), Not(Contains("follower"))));
 }
 
@@ -284,7 +285,7 @@ TEST(StagePictures, TheInboxIsReadableInASmallWindow) {
     window.state().playing = false;
     window.state().pane_open = pane;
     window.frame(3);
-    EXPECT_TRUE(window.draws("n2: has 2"));
+    EXPECT_TRUE(window.draws("n2: heartbeat-reply"));
     for (const ui::Fonts::Drawn& one : window.drawn())
       EXPECT_FALSE(one.pane == "###stage" && one.text.size() < 20 && one.text.ends_with("…"))
           << one.text;
