@@ -11,6 +11,7 @@
 #include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/node_actions.h"
 #include "app/front_ends/window/state/layout.h"
+#include "app/simulation/analysis/messages.h"
 #include "app/simulation/scenario/parser.h"
 #include "kv/server.h"
 #include "tests/ui/harness.h"
@@ -218,9 +219,9 @@ TEST(Inbox, KeysGoThroughWhatIsDue) {
   const auto chosen = [&] { return h.state().selected.message; };
   ASSERT_EQ(h.state().selected.kind, scene::Target::Kind::kMessage);
   std::uint64_t first = chosen();
-  EXPECT_EQ(first, scene::in_order_of_arrival(h.view()).front()->id);
+  EXPECT_EQ(first, analysis::in_order_of_arrival(h.view()).front()->id);
   h.key(key::kDown);
-  EXPECT_EQ(chosen(), scene::in_order_of_arrival(h.view())[1]->id);
+  EXPECT_EQ(chosen(), analysis::in_order_of_arrival(h.view())[1]->id);
   h.key(key::kUp);
   EXPECT_EQ(chosen(), first);
   const sim::Instant before = h.session().position().at;
@@ -250,7 +251,7 @@ TEST(Inbox, AClickChoosesAndTheMenuActs) {
   ASSERT_TRUE(h.click("view.more") && h.click("view.inbox"));
   h.frame(2);
   // What is not among the first of its queue has no place; the first of all has.
-  const std::uint64_t id = scene::in_order_of_arrival(h.view()).front()->id;
+  const std::uint64_t id = analysis::in_order_of_arrival(h.view()).front()->id;
   const std::string name = "message:m" + std::to_string(id);
   h.state().selected = {};
   h.frame(2);

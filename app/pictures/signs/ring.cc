@@ -33,7 +33,7 @@ NodeLook look_on_ring(const Ruler& ruler, const Node& node, float r) {
     look.second_line = term_line(node);
   }
   // The circle is this wide at the foot of the second line.
-  const float foot = 0.38F * r + 9, room = 2 * std::sqrt(r * r - foot * foot);
+  const float foot = 0.38F * r + 9, room = 2 * std::sqrt(r * r - foot * foot) - 3;
   if (r < kLeastForTwoLines ||
       ruler.width(look.second_line, kSmallestText, look.second_font) > room) {
     look.second_line.clear();

@@ -32,15 +32,15 @@ std::vector<Point> moves_of_token() {
   return moves;
 }
 
-// Returns the sender of a message that a partition stops, or else no node. Beyond the zigzag, the
-// message would seem to have got through.
+// Returns the sender of a message that a cut stops, or else no node. Beyond the zigzag, the message
+// would seem to have got through.
 NodeId stopping_side(const Content& content, const Message& message) {
-  const bool apart = message.client == 0 && content.islands.size() > 1 &&
-                     content.island_of(message.from) != content.island_of(message.to);
-  return apart && message.share < 1 ? message.from : raft::kNoNode;
+  const bool stops =
+      message.client == 0 && message.share < 1 && content.is_cut(message.from, message.to);
+  return stops ? message.from : raft::kNoNode;
 }
 
-// A partition stops a message at the share 0.5 of its link, which is the end of its way.
+// A cut stops a message at the share 0.5 of its link, which is the end of its way.
 float share_on_way(const Content& content, const Message& message) {
   const bool stops = stopping_side(content, message) != raft::kNoNode;
   return stops ? std::min(1.0F, 2 * message.share) : message.share;
@@ -136,11 +136,12 @@ std::optional<Way> Ring::way_of(const Message& message) const {
     return Way{there.to, there.from, there.bow};
   }
   if (!has_from || !has_to || message.from == message.to) return std::nullopt;
-  const auto& cuts = content_.cuts;
-  if (std::count(cuts.begin(), cuts.end(), std::pair(message.from, message.to)) > 0)
-    return cut_way(message.from, message.to);
   const Way way = way_between(message.from, message.to);
   if (stopping_side(content_, message) == raft::kNoNode) return way;
+  if (content_.island_of(message.from) == content_.island_of(message.to)) {
+    const Way red = cut_way(message.from, message.to);
+    return Way{red.from, red.at(0.42F)};
+  }
   // The way ends about where the sender's side does.
   int step = 2;
   for (; step < 10; ++step) {
@@ -153,7 +154,7 @@ std::optional<Way> Ring::way_of(const Message& message) const {
 }
 
 // Returns a free place that is as near to the message's true place as possible. If `ashore` names a
-// node, the place lies on that node's side of the partition.
+// node, the place lies on that node's side of the zigzag.
 std::optional<Point> Ring::place_for(const Token& token, const Way& way, float share,
                                      float most_aside, NodeId ashore) const {
   static const std::vector<Point> kMoves = moves_of_token();
@@ -168,6 +169,7 @@ std::optional<Point> Ring::place_for(const Token& token, const Way& way, float s
   for (const Point move : kMoves) {
     const float along = own + move.x / length;
     const bool on_way = along >= end - 0.001F && along <= 1.001F - end;
+    if (ashore != raft::kNoNode && along > 1) continue;
     if (std::abs(move.y) > most_aside || (!on_way && std::abs(move.y) <= kNearWay)) continue;
     // Beyond its ends, a way goes straight on.
     const Point on = along < 0 || along > 1 ? between(way.from, way.to, along) : way.at(along);

@@ -139,7 +139,8 @@ Token::Token(const Ruler& ruler, Message message, float height, const std::strin
       brief_(brief) {
   if (is_dot()) {
     // A message that has only lost its word stays larger than one that has nothing to tell.
-    width_ = height_ = brief || message_.passage == Passage::kHeld ? kDotSize : kQuietDot;
+    const bool large = brief || message_.passage == Passage::kHeld || message_.duplicate;
+    width_ = height_ = large ? kDotSize : kQuietDot;
     return;
   }
   const bool lost = message_.passage == Passage::kLost;
@@ -231,8 +232,8 @@ void Token::draw_dot(const Brush& brush, Point centre) const {
   }
   const Color colour = edge_of(c, message_);
   if (message_.unsent) return brush.disc(centre, r, c.paper, {colour, 2.5F});
-  brush.disc(centre, r, colour);
-  if (message_.duplicate) brush.disc(centre, r + 5, {}, {colour, 2});
+  brush.disc(centre, message_.duplicate ? kQuietDot / 2 : r, colour);
+  if (message_.duplicate) brush.disc(centre, r, {}, {colour, 2});
 }
 
 void Token::draw(const Brush& brush, Point centre) const {
@@ -248,7 +249,8 @@ void Token::draw(const Brush& brush, Point centre) const {
   brush.list().push_alpha(message_.opacity);
   // A duplicate lies on the edge of the message that it copies.
   if (message_.duplicate && !is_dot())
-    brush.box({box.x + 5, box.y - 6, box.w - gate_, box.h}, 0.3F * box.h, c.paper, {c.slot, 2.5F});
+    brush.box({box.x + 4, box.y - 4, box.w - gate_ - 1, box.h}, 0.3F * box.h, c.paper,
+              {c.slot, 2.5F});
   if (gate_ > 0) {
     brush.box(box, box.h / 2, c.paper);
     box.w -= gate_;
