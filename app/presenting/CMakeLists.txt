@@ -2,6 +2,7 @@ raftarium_library(presenting
   PRECOMPILED app/simulation/session/session.h
   acting/overlay.cc
   acting/rewiring.cc
+  bar_buttons.cc
   branches.cc
   caption.cc
   controls.cc

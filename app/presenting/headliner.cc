@@ -1,9 +1,11 @@
 #include "app/presenting/headliner.h"
 
+#include <algorithm>
 #include <utility>
 #include <variant>
 
 #include "app/explaining/explain/request_situation.h"
+#include "app/explaining/explain/surprises.h"
 #include "app/presenting/nearby_commands.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/session/bookmark_name.h"
@@ -35,13 +37,14 @@ bool has_entries_for(const sim::Compact& compact, const sim::ClusterView& view) 
   return compact.to > 0 ? compact.to >= node->first.value : node->applied > node->first;
 }
 
-// Returns no headline if the usual one is the command's consequence.
-Headline consequence_of(const session::RecordedCommand& action, const Headliner::Now& now,
-                        HeadlineTopic usual) {
+// Returns no headline if the usual one is the command's consequence. A fresh action was given a few
+// seconds ago, however many ticks have passed.
+Headline consequence_of(const session::RecordedCommand& action, bool is_fresh,
+                        const Headliner::Now& now, HeadlineTopic usual) {
   using enum HeadlineTopic;
   const sim::ClusterView& view = now.view;
   const std::uint64_t event = action.at.events + 1;
-  // A headline stays for two seconds, which is one tick at the usual speed. A request takes longer.
+  // A request takes longer than the other commands.
   const auto is_recent = [&](sim::Instant at, std::uint64_t ticks = 1) {
     return view.position.at < at + sim::ticks(ticks);
   };
@@ -55,7 +58,7 @@ Headline consequence_of(const session::RecordedCommand& action, const Headliner:
       return {};
     return {.first = explain::recent_answer_words(view), .request = request.id};
   }
-  if (!is_recent(action.at.at)) return {};
+  if (!is_fresh && !is_recent(action.at.at)) return {};
   const Result<sim::Command>& command = action.parsed();
   if (!command) return {};
   const bool is_told = now.event.event == event;
@@ -84,6 +87,29 @@ Headline consequence_of(const session::RecordedCommand& action, const Headliner:
   return is_told ? event_as_headline(now.event) : Headline{};
 }
 
+// A lasting situation, or a node that is behind, gives way to a compaction and to a request.
+Headline change_or_request(const sim::ClusterView& view, const Headline& usual) {
+  using enum HeadlineTopic;
+  if (usual.topic == kElection || usual.topic == kNoLeader) return usual;
+  // Without a majority, a compaction stays a proposal for ever.
+  Headline found =
+      usual.topic >= kRequest ? explain::headline_about(view, kCompaction) : Headline{};
+  if (found.first.empty()) found = explain::headline_about(view, kRequest);
+  return found.first.empty() ? usual : found;
+}
+
+// The second line names the trouble of the cluster, or else a surprise, if the first line does not.
+Headline with_background(Headline headline, const Headline& usual, const Headline& surprise) {
+  using enum HeadlineTopic;
+  if (headline.topic == kRequest && (usual.topic == kNoMajority || usual.topic == kOldLeader)) {
+    headline.next = {usual.first};
+    if (!usual.next.empty()) headline.next.push_back(usual.next.front());
+  } else if (!surprise.first.empty() && (headline.topic >= kRequest || headline.request != 0)) {
+    headline.next = {surprise.first, surprise.next.front()};
+  }
+  return headline;
+}
+
 // Returns the user's own words for this moment. They last until the next notable event.
 words::Phrase note_for_headline(const Headliner::Now& now) {
   words::Phrase note;
@@ -101,6 +127,7 @@ words::Phrase note_for_headline(const Headliner::Now& now) {
 // True while the failure is the headline. That ends after some seconds, at the user's next action,
 // or at a step to an event. While time stands, each jump counts as two seconds.
 bool Headliner::failure_leads(const Now& now) {
+  constexpr double kJumpSeconds = 2;
   const sim::Position at = now.view.position;
   const std::uint64_t work = now.session != nullptr ? now.session->work() : 0;
   const bool has_moved = std::exchange(before_, at) != at;
@@ -110,7 +137,7 @@ bool Headliner::failure_leads(const Now& now) {
     return false;
   }
   if (now.runs) failure_age_ += now.seconds;
-  if (has_moved && !now.runs) failure_age_ += kStaysSeconds;
+  if (has_moved && !now.runs) failure_age_ += kJumpSeconds;
   if (has_acted || (has_moved && now.events == Events::kFirst)) failure_age_ = kFailureSeconds;
   if (failure_ != now.failure.brief || (!now.runs && at.events == now.failure.event))
     failure_age_ = 0;
@@ -118,24 +145,42 @@ bool Headliner::failure_leads(const Now& now) {
   return failure_age_ < kFailureSeconds;
 }
 
+// Returns the shown headline with the numbers of now, or no headline if it has become false.
+Headline Headliner::if_still_true(const Now& now) const {
+  if (shown_.first == surprise_.first) return surprise_;
+  Headline again = explain::headline_about(now.view, shown_.topic, shown_.request);
+  const bool is_same = again.first.key() == shown_.first.key() && again.request == shown_.request;
+  return is_same ? again : Headline{};
+}
+
 Headline Headliner::situation(const Now& now) {
   const session::RecordedCommand* action =
       now.session != nullptr ? nearby_commands(*now.session).last : nullptr;
   const std::uint64_t event = action != nullptr ? action->at.events + 1 : 0;
-  if (std::exchange(action_, event) == event && seen_.holds) {
-    Headline again = explain::headline_about(now.view, shown_.topic, shown_.request);
-    if (!again.first.empty() && again.first.key() == shown_.first.key() &&
-        again.request == shown_.request)
-      return again;
+  const bool has_acted = std::exchange(action_, event) != event;
+  const bool is_recent = action != nullptr && now.view.position.at < action->at.at + sim::ticks(1);
+  if (has_acted || !now.runs) action_stays_ = is_recent ? kActionSeconds : 0;
+  if (has_acted) stays_ = std::max(kStaysSeconds, action_stays_);
+
+  const bool for_class = now.events == Events::kNever;
+  const Headline usual = explain::situation_of(now.view);
+  const Headline surprise = for_class || now.session == nullptr
+                                ? Headline{}
+                                : explain::recent_surprise(now.session->facts(), now.view);
+  Headline out = !has_acted && seen_.holds ? if_still_true(now) : Headline{};
+  if (out.first.empty() && action != nullptr) {
+    out = consequence_of(*action, action_stays_ > 0, now, usual.topic);
+    if (usual.topic < HeadlineTopic::kRequest && out.topic != HeadlineTopic::kEvent)
+      out.next.clear();
+    if (out.next.empty()) out.next = {usual.first};
   }
-  Headline usual = explain::situation_of(now.view);
-  if (action == nullptr) return usual;
-  Headline consequence = consequence_of(*action, now, usual.topic);
-  if (consequence.first.empty()) return usual;
-  if (usual.topic < HeadlineTopic::kRequest && consequence.topic != HeadlineTopic::kEvent)
-    consequence.next.clear();
-  if (consequence.next.empty()) consequence.next = {usual.first};
-  return consequence;
+  if (for_class) return out.first.empty() ? usual : out;
+  // The trouble that a fresh action has caused is its consequence.
+  const bool has_caused_it = action_stays_ > 0 && usual.topic < HeadlineTopic::kRequest;
+  if (out.first.empty() && has_caused_it) return usual;
+  if (out.first.empty() && !surprise.first.empty()) return surprise_ = surprise;
+  return with_background(out.first.empty() ? change_or_request(now.view, usual) : out, usual,
+                         surprise);
 }
 
 void Headliner::follow(const Now& now) {
@@ -145,11 +190,12 @@ void Headliner::follow(const Now& now) {
     seen_ = {};
     return;
   }
-  age_ += now.seconds;
+  stays_ -= now.seconds;
+  if (now.runs) action_stays_ -= now.seconds;
   Seen seen{.at = now.view.position,
             .work = work_ + 1,
             .events = now.events,
-            .holds = now.runs && age_ < kStaysSeconds};
+            .holds = now.runs && stays_ > 0};
   constexpr std::uint64_t kCountdownStep = 100;  // thousandths of a tick
   if (now.runs) seen.at.at.millis -= seen.at.at.millis % kCountdownStep;
   if (now.session != nullptr) seen.moment = now.session->cluster().moment();
@@ -158,11 +204,14 @@ void Headliner::follow(const Now& now) {
   if (const words::Phrase note = note_for_headline(now); !note.empty()) {
     next = {note, {next.first}};
   } else if (next.first.empty() || (now.events == Events::kFirst && !now.event.what.empty())) {
+    const bool is_surprise = !next.first.empty() && next.first == surprise_.first;
     next = event_as_headline(now.event);
+    if (is_surprise) next.next.push_back(surprise_.first);
   } else if (now.session == nullptr && !now.event.what.empty()) {
     next.next = {now.event.what};
   }
-  if (next.topic != shown_.topic || next.first.key() != shown_.first.key()) age_ = 0;
+  if (next.topic != shown_.topic || next.first.key() != shown_.first.key())
+    stays_ = std::max(kStaysSeconds, action_stays_);
   shown_ = std::move(next);
 }
 

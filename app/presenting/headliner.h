@@ -1,5 +1,7 @@
 // Chooses the headline from frame to frame. A headline stays long enough to be read, but goes as
-// soon as it is false. A failure comes first, and then the consequence of the latest action.
+// soon as it is false. The first of these that applies wins: a failure, the consequence of the
+// latest action, a surprise, an election or a compaction, the oldest waiting request, and the
+// lasting situation.
 #pragma once
 
 #include <cstdint>
@@ -20,13 +22,14 @@ namespace presenting {
 
 class Headliner {
  public:
-  static constexpr double kStaysSeconds = 2, kFailureSeconds = 5;
+  static constexpr double kStaysSeconds = 3, kActionSeconds = 5, kFailureSeconds = 5;
 
   // When the words of the latest event take the first line.
   enum class Events : std::uint8_t {
     kIfNoConsequence,  // for an action that leaves the situation as it is, such as a refused one
     kFirst,            // the user has stepped to the event
     kOnly,             // in a lesson or puzzle, whose answers the situation could give away
+    kNever,            // before a class, which has its own news, and wants only the situation
   };
   struct Now {
     const sim::ClusterView& view;
@@ -47,6 +50,7 @@ class Headliner {
 
  private:
   bool failure_leads(const Now& now);
+  explain::Headline if_still_true(const Now& now) const;
   explain::Headline situation(const Now& now);
 
   struct Seen {
@@ -59,8 +63,10 @@ class Headliner {
   };
   Seen seen_;
   explain::Headline shown_;
-  double age_ = 0;
-  std::uint64_t action_ = 0;  // the event of the latest command
+  explain::Headline surprise_;  // the latest one that was the headline
+  double stays_ = 0;            // the seconds for which the headline still stays
+  std::uint64_t action_ = 0;    // the event of the latest command
+  double action_stays_ = 0;     // the seconds for which its consequence still comes first
   words::Phrase failure_;
   double failure_age_ = 0;
   sim::Position before_;    // the position at the last call

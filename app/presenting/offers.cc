@@ -149,14 +149,6 @@ sim::Change changed_member(raft::ConfChangeType type, raft::NodeId node) {
 
 namespace {
 
-// Sends the request to the chosen node only if it is a leader, because a follower would refuse it.
-// A leader that is cut off accepts a write but cannot commit it.
-QuickOffer quick_request(const sim::ClusterView& view, raft::NodeId chosen, sim::Request request) {
-  const sim::NodeView* node = node_at_work(view, chosen);
-  if (node != nullptr && node->role == sim::RoleName::kLeader) request.via = chosen;
-  return request_offer(request, request.via);
-}
-
 // Of the nodes that have stopped, or else of those that have not, returns the chosen one, the
 // leader, or the first. Returns no node if there is none.
 raft::NodeId quick_target(const sim::ClusterView& view, raft::NodeId chosen, bool stopped) {
@@ -178,18 +170,6 @@ QuickOffer quick_crash(const sim::ClusterView& view, raft::NodeId chosen) {
 QuickOffer quick_restart(const sim::ClusterView& view, raft::NodeId chosen) {
   const sim::NodeView* node = view.node(quick_target(view, chosen, true));
   return node == nullptr ? QuickOffer{} : crash_or_restart_offer(*node);
-}
-
-QuickOffer quick_resume(const sim::ClusterView& view, raft::NodeId chosen) {
-  raft::NodeId paused;
-  for (const sim::NodeView& node : view.nodes) {
-    if (is_paused(node) && (paused == raft::kNoNode || node.id == chosen)) paused = node.id;
-  }
-  return paused == raft::kNoNode ? QuickOffer{} : resume_offer(paused);
-}
-
-QuickOffer quick_heal() {
-  return {"heal", tr("Heal"), tr("Restore all links and release held messages"), sim::Heal{}};
 }
 
 QuickOffer quick_compact(const sim::ClusterView& view) {
@@ -240,6 +220,11 @@ QuickOffer resume_offer(raft::NodeId node) {
           sim::Resume{node}};
 }
 
+QuickOffer heal_offer(const sim::ClusterView& view) {
+  if (!can_heal(view)) return {"heal", tr("Heal"), tr("No link is cut")};
+  return {"heal", tr("Heal"), tr("Restore all links and release held messages"), sim::Heal{}};
+}
+
 QuickOffer partition_offer(const sim::ClusterView& view, raft::NodeId chosen) {
   if (view.nodes.size() < 2)
     return {"partition", tr("Partition"), tr("A single node has no links to cut"), {}};
@@ -257,14 +242,17 @@ QuickOffer partition_offer(const sim::ClusterView& view, raft::NodeId chosen) {
 }
 
 BarOffers bar_offers(const sim::ClusterView& view, raft::NodeId chosen) {
-  return {quick_request(view, chosen, next_write(view)),
-          quick_request(view, chosen, next_read(view)),
+  // A follower would refuse the request, so only a chosen leader gets it.
+  const sim::NodeView* node = node_at_work(view, chosen);
+  sim::Request write = next_write(view), read = next_read(view);
+  if (node != nullptr && node->role == sim::RoleName::kLeader) write.via = read.via = chosen;
+  return {request_offer(write, write.via),
+          request_offer(read, read.via),
           quick_crash(view, chosen),
           partition_offer(view, chosen),
           quick_compact(view),
           quick_restart(view, chosen),
-          quick_resume(view, chosen),
-          can_heal(view) ? quick_heal() : QuickOffer{}};
+          heal_offer(view)};
 }
 
 }  // namespace presenting

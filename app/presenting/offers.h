@@ -78,12 +78,13 @@ QuickOffer request_offer(const sim::Request& request, raft::NodeId asked);
 // Restarts a node that has stopped, and crashes any other.
 QuickOffer crash_or_restart_offer(const sim::NodeView& node);
 QuickOffer resume_offer(raft::NodeId node);
+QuickOffer heal_offer(const sim::ClusterView& view);
 // Cuts off the chosen node, else the leader, else the first node that has not stopped.
 QuickOffer partition_offer(const sim::ClusterView& view, raft::NodeId chosen);
 
-// The buttons of the window's bar. The last three have a command only when they are needed.
+// The buttons before a class. The window's own bar is in bar_buttons.h.
 struct BarOffers {
-  QuickOffer write, read, crash, partition, compact, restart, resume, heal;
+  QuickOffer write, read, crash, partition, compact, restart, heal;
 };
 // REQUIRES: the view has a node.
 BarOffers bar_offers(const sim::ClusterView& view, raft::NodeId chosen);

@@ -108,7 +108,7 @@ TEST(Headliner, AfterAHealItSaysWhyANodeStaysBehind) {
   EXPECT_LT(v.watch(30, [&] { return v.first().ends_with("all five stores agree"); }), 20);
 }
 
-TEST(Headliner, AHeadlineStaysTwoSecondsUnlessItIsFalse) {
+TEST(Headliner, AHeadlineStaysUnlessItIsFalse) {
   Viewer v(kLedByN2 + "crash n1\ntimer n3 1\ncut n2->n3\n");
   const std::string before = v.first();
   ASSERT_EQ(before, "n2 leads, and n1 is down");
@@ -126,19 +126,47 @@ TEST(Headliner, AnActionsConsequenceComesFirst) {
   v.give("put y 5");
   EXPECT_EQ(v.first(), "The write y=5 is on its way to n2");
   v.watch(7);
-  EXPECT_EQ(v.first(), usual);
+  EXPECT_EQ(v.first(), "The write y=5 waits: n2 knows of 2 copies and needs 3");
+  EXPECT_EQ(v.second().at(0), usual + ".");
   v.give("get x read=local via n2");
   EXPECT_LT(v.watch(4, [&] { return v.first() == "The read of x has returned 1"; }), 4);
   v.give("transfer n2");
   EXPECT_EQ(v.first(), "n2 leads already: nothing is handed over");
 }
 
-TEST(Headliner, BesideAnOldLeaderItFollowsARequestThatHasMovedOn) {
+TEST(Headliner, AWaitingRequestComesBeforeAnOldLeader) {
   Viewer v(kWritten + "partition {n2}\nput x 2\ncampaign n3\ntick 5\n");
-  EXPECT_EQ(v.second().at(1), "Without an answer, c1 tries n3 in 15 ticks.");
+  EXPECT_EQ(v.first(), "The write x=2 waits: n2 knows of 1 copy and needs 3");
   v.watch(9, [&] { return v.run.view().requests.back().attempts > 1; });
-  EXPECT_EQ(v.first(), "n2 still leads term 1, but cannot commit");
-  EXPECT_EQ(v.second().at(1), "The write x=2 is on its way to n3.");
+  EXPECT_EQ(v.first(), "The write x=2 is on its way to n3");
+  EXPECT_EQ(v.second().at(0), "n2 still leads term 1, but cannot commit.");
+}
+
+TEST(Headliner, AnActionsConsequenceStaysFiveSeconds) {
+  Viewer v(kWritten);
+  v.give("transfer n2");
+  const std::string refusal = v.first();
+  EXPECT_NEAR(v.watch(9, [&] { return v.first() != refusal; }), 5, 0.3);
+}
+
+TEST(Headliner, SaysWhyAHealthyFollowerRefusesAnAppend) {
+  const std::string start = "set apply-latency 0.5\ntick 16.474\n";
+  const std::string why = "n1 refused an append that overtook entry 2";
+  Viewer looking(start + "put x 1\ntick 3.5\n");
+  Viewer watching(start);
+  watching.give("put x 1");
+  watching.watch(4.5);
+  for (const Viewer* v : {&looking, &watching})
+    EXPECT_TRUE(v->first() == why || v->second().at(0) == why + ".") << v->first();
+}
+
+TEST(Headliner, ASkippedRepeatStaysThreeSeconds) {
+  Viewer v(kWritten + "set apply-latency 8\nput y 5\ntick 5\ncrash n2\n");
+  const auto tells_it = [&] {
+    return v.first().ends_with("skipped entry 5, which repeats entry 3");
+  };
+  ASSERT_LT(v.watch(60, tells_it), 60);
+  EXPECT_GE(v.watch(9, [&] { return !tells_it(); }), 3);
 }
 
 TEST(Headliner, SaysSoIfACompactionOrARetryChangesNothing) {

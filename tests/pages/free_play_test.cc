@@ -15,7 +15,7 @@ TEST(FreePlay, BeginsWithALeaderAndHasTheNextOneAfterASkip) {
   EXPECT_TRUE(reader.is("cluster"));
   EXPECT_TRUE(reader.shows("words", "Nobody leads"));
   reader.wait(1.5);
-  EXPECT_TRUE(reader.shows("note", "Skipping idle time"));
+  EXPECT_TRUE(reader.shows("note", "Fast forward"));
   EXPECT_TRUE(reader.shows("words", "times out in"));
   reader.wait(4);
   EXPECT_TRUE(reader.shows("words", "leads, and n2 is down"));

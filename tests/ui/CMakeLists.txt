@@ -5,6 +5,7 @@ raftarium_test_library(ui_harness every_size.cc harness.cc lecture_editing.cc un
 raftarium_test(ui_test_of_modes
   PRECOMPILED tests/ui/harness.h
   app_test.cc
+  calm_watch_test.cc
   quick_row_test.cc
   stage_test.cc
   stepping_test.cc

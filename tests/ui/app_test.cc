@@ -584,7 +584,7 @@ TEST(Window, TabReachesWhatCanBePressedAndEnterPressesIt) {
     reached.insert(h.app().gui().focus);
   }
   for (const char* name : {"menu:File", "play", "event", "tick", "speed", "view:Sequence",
-                           "verdict", "tab:Checks", "mode:Step", "console"})
+                           "view:Class", "tab:Checks", "mode:Step", "console"})
     EXPECT_EQ(reached.count(name), 1u) << name;
   EXPECT_EQ(reached.count("stage"), 0u);
   // Enter does what a click does.

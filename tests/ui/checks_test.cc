@@ -56,6 +56,8 @@ TEST(Checks, AHealthyRunHoldsAndSaysWhatItDoesNotCheck) {
   // What clients heard is checked all along.
   EXPECT_EQ(checks.held, check::kProperties);
   EXPECT_EQ(h.state().page, Page::kNode);
+  EXPECT_FALSE(h.has("verdict"));
+  h.show_details();
   ASSERT_TRUE(h.click("verdict"));
   EXPECT_EQ(h.state().page, Page::kChecks);
   ASSERT_TRUE(h.has("check:election-safety"));

@@ -38,6 +38,7 @@ TEST(StageHeadline, AWriteAfterACrashShowsItsWaitWhichIsSkippedUnlessThatIsOff) 
   ASSERT_TRUE(within_seconds(h, 2, [&] { return h.has("skip.off"); }));
   EXPECT_EQ(h.words_over_words("###stage"), std::vector<std::string>{});
   EXPECT_TRUE(h.draws("c1 tries n3"));
+  EXPECT_TRUE(h.draws("fast forward") && !h.draws("2 s per tick"));
   ASSERT_TRUE(h.click("skip.off"));
   const auto is_answered = [&] { return h.view().open_requests.empty(); };
   EXPECT_FALSE(within_seconds(h, 8, is_answered));
@@ -83,7 +84,7 @@ TEST(StageHeadline, TheHeaderKeepsTheCommitIndexBesideNoMajority) {
     if (one.pane == "###header") header.insert(one.text);
   }
   EXPECT_TRUE(header.contains("n2, no majority") && header.contains("commit"));
-  EXPECT_TRUE(h.draws("n2 still leads term 1, but cannot commit") && h.draws("14 checks hold"));
+  EXPECT_TRUE(h.draws("n2 still leads term 1, but cannot commit"));
 }
 
 TEST(StageHeadline, ADeafLeaderIsPromisedNoElection) {
@@ -122,6 +123,18 @@ bool has_come_to_rest(const sim::ClusterView& view) {
          std::none_of(view.links.begin(), view.links.end(), lags);
 }
 
+// Cuts off the leader, or else the first node that has links. Returns false if none has.
+bool choose_some_cut(Harness& h) {
+  if (h.enabled("cut.leader")) return h.click("cut.leader");
+  h.click("cut.node");
+  h.frame(2);
+  for (int node = 1; node <= 5; ++node) {
+    if (h.click("cut.node:n" + std::to_string(node))) return true;
+  }
+  h.key(key::kEscape);
+  return false;
+}
+
 TEST(StageHeadline, EachClickOnTheBarShowsItsConsequenceOrWhatItWaitsFor) {
   constexpr std::array kButtons = {"quick.write",     "quick.read",    "quick.crash",
                                    "quick.partition", "quick.compact", "quick.restart",
@@ -155,6 +168,7 @@ TEST(StageHeadline, EachClickOnTheBarShowsItsConsequenceOrWhatItWaitsFor) {
       const std::string said = headliner.first_line();
       const std::uint64_t requests = h.view().requests.size();
       ASSERT_TRUE(h.click(button));
+      if (button == "quick.partition" && !choose_some_cut(h)) continue;
       clicked.insert(button);
       SCOPED_TRACE("seed " + std::to_string(seed) + ", click " + std::to_string(click) + ": " +
                    h.state().console.echo);

@@ -1,7 +1,10 @@
-// Write, Crash, Partition and Compact with one click each, and what the console and the logs add.
+// Write, Crash, Partition and Compact with their menus, and what the console and the logs add.
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <initializer_list>
+#include <map>
+#include <string>
 
 #include "app/front_ends/window/common/action_names.h"
 #include "app/simulation/fact_words/labels.h"
@@ -18,6 +21,14 @@ class QuickRow : public testing::Test {
     EXPECT_TRUE(h.click(name));
     EXPECT_EQ(h.state().console.error, "");
     EXPECT_TRUE(h.draws(h.state().console.echo)) << h.state().notice;
+    return h.state().console.echo;
+  }
+  // Clicks through a menu.
+  std::string choose(std::initializer_list<std::string> names) {
+    for (const std::string& name : names) {
+      EXPECT_TRUE(h.enabled(name) && h.click(name)) << name;
+      h.frame(2);
+    }
     return h.state().console.echo;
   }
   void pass(std::uint64_t ticks) {
@@ -64,65 +75,82 @@ TEST_F(QuickRow, WriteCountsOnFromTheValueAndThenHidesItsTip) {
   EXPECT_TRUE(h.draws("put x 44"));
 }
 
-TEST_F(QuickRow, CrashTakesTheLeaderAndRestartBringsItBack) {
-  EXPECT_FALSE(h.has("quick.restart") || h.has("quick.heal"));
-  const std::string first = leader();
-  EXPECT_TRUE(h.draws("Crash " + first));
-  EXPECT_EQ(press("quick.crash"), "crash " + first);
+TEST_F(QuickRow, ASecondClickOnCrashLeaderCrashesNoOtherNode) {
+  EXPECT_FALSE(h.enabled("quick.restart") || h.enabled("quick.heal"));
+  // A leader that is cut off stays behind when the others elect a new one.
+  choose({"quick.partition", "cut.leader"});
   pass(40);
-  ASSERT_NE(leader(), first);
-  EXPECT_TRUE(h.draws("Restart " + first));
-  EXPECT_EQ(press("quick.restart"), "restart " + first);
-  EXPECT_FALSE(h.has("quick.restart"));
+  const std::string second = leader();
+  EXPECT_EQ(press("quick.crash"), "crash " + second);
+  const std::size_t commands = h.session().commands().size();
+  ASSERT_TRUE(h.click("quick.crash"));
+  EXPECT_EQ(h.session().commands().size(), commands);
+  EXPECT_TRUE(h.draws("Crash leader") && h.draws("Restart all"));
 }
 
-TEST_F(QuickRow, TheChosenNodeComesBeforeTheLeader) {
-  const std::string name = words::node_label(follower());
-  ASSERT_TRUE(h.click("node:" + name));
-  EXPECT_EQ(press("quick.partition"), "partition {" + name + "}");
-  EXPECT_FALSE(h.enabled("quick.partition"));
+TEST_F(QuickRow, TheArrowsListTheNodesAndRestartAllBringsAllBack) {
+  for (const std::string node : {"n1", "n3", "n4"})
+    EXPECT_EQ(choose({"quick.crash.more", "crash:" + node}), "crash " + node);
+  EXPECT_EQ(choose({"quick.restart.more", "restart:n3"}), "restart n3");
+  press("quick.restart");
+  for (const sim::NodeView& node : h.view().nodes) EXPECT_EQ(node.state, sim::NodeState::kUp);
+  EXPECT_FALSE(h.enabled("quick.restart") || h.enabled("quick.restart.more"));
+}
+
+TEST_F(QuickRow, ASelectedNodeChangesNoTarget) {
+  ASSERT_TRUE(h.click("node:" + words::node_label(follower())) && h.click("pane.close"));
+  const std::string first = leader();
+  EXPECT_EQ(choose({"quick.partition", "cut.leader"}), "partition {" + first + "}");
   EXPECT_EQ(press("quick.heal"), "heal");
-  EXPECT_EQ(press("quick.crash"), "crash " + name);
-  // It could only refuse these two.
+  ASSERT_TRUE(h.click("node:" + first));
   EXPECT_EQ(press("quick.write"), "put x 1");
-  pass(6);
-  EXPECT_EQ(press("quick.compact"), "compact " + leader());
+  pass(8);
+  h.state().selected = scene::Target::of_node(follower());
+  EXPECT_EQ(press("quick.compact"), "compact " + first);
+  EXPECT_EQ(press("quick.crash"), "crash " + first);
 }
 
-TEST_F(QuickRow, AChosenLeaderThatIsCutOffGetsTheWrite) {
-  const raft::NodeId old = h.view().leader;
-  pass(4);
-  ASSERT_TRUE(h.click("node:" + leader()));
-  press("quick.partition");
-  press("quick.write");
-  pass(2);
-  EXPECT_EQ(h.view().node(old)->last.value, 2u);
-  EXPECT_EQ(h.view().node(old)->commit.value, 1u);
+TEST_F(QuickRow, PartitionNamesTheNodesOfItsCutsAndKeepsThemWhileItIsOpen) {
+  ASSERT_EQ(leader(), "n2");
+  choose({"quick.partition"});
+  ASSERT_TRUE(h.session().act(sim::Campaign{{4}}));
+  pass(8);
+  ASSERT_EQ(leader(), "n4");
+  EXPECT_TRUE(h.draws("n2 | n1 n3 n4 n5") && h.draws("n2 n3 | n1 n4 n5"));
+  EXPECT_EQ(choose({"cut.minority"}), "partition {n2 n3}");
+  EXPECT_EQ(choose({"quick.partition", "cut.link", "cut.link:n1-n5"}), "cut n1 n5");
+  EXPECT_EQ(choose({"quick.partition", "cut.way", "cut.way:n5->n4"}), "cut n5->n4");
 }
 
-TEST_F(QuickRow, TheTipOfWriteAgreesWithWhereTheWriteGoes) {
-  const auto shows_tip = [&](const std::string& begin) {
-    EXPECT_TRUE(h.hover("quick.write"));
-    h.frame(60);
-    const std::vector<Fonts::Drawn> texts = h.drawn();
-    return std::any_of(texts.begin(), texts.end(),
-                       [&](const Fonts::Drawn& one) { return one.text.starts_with(begin); });
+TEST_F(QuickRow, NoButtonMovesWhateverHappens) {
+  const auto places = [&] {
+    std::map<std::string, float> all;
+    h.frame(2);
+    for (const auto& [name, place] : h.app().gui().widgets.all()) {
+      if (name.starts_with("quick.")) all[name] = place.min.x;
+    }
+    return all;
   };
-  // A new client asks n1 first.
-  do {
-    press("quick.crash");
-    pass(40);
-    press("quick.restart");
-  } while (h.view().leader.value == 1);
-  EXPECT_TRUE(shows_tip("A client writes a key. It may ask other nodes"));
+  const auto before = places();
+  for (const char* line : {"crash n2", "pause n1", "partition {n3}", "tick 9", "back 5"}) {
+    h.app().commands().run({line});
+    h.settle();
+    EXPECT_EQ(places(), before) << line;
+  }
+}
+
+TEST_F(QuickRow, TheTipOfCompactSaysThatTheLastEntryStays) {
+  pass(4);
+  EXPECT_FALSE(h.enabled("quick.compact"));
   press("quick.write");
-  EXPECT_NE(h.view().requests[0].asked, h.view().leader);
-  pass(10);
-  EXPECT_EQ(h.view().requests[0].answered, h.view().leader);
-  ASSERT_TRUE(h.click("node:" + leader()));
-  EXPECT_TRUE(shows_tip("A client writes a key at " + leader()));
-  press("quick.write");
-  EXPECT_EQ(h.view().requests[1].asked, h.view().leader);
+  pass(8);
+  ASSERT_TRUE(h.hover("quick.compact"));
+  EXPECT_EQ(h.app().gui().tip.value().what,
+            "n2 proposes to replace all applied entries but the last by a snapshot");
+  const raft::Index applied = h.view().node({2})->applied;
+  press("quick.compact");
+  pass(8);
+  EXPECT_EQ(h.view().node({2})->first, applied);
 }
 
 TEST_F(QuickRow, ReadGetsWhatTheMenuOfWriteWrote) {
@@ -182,6 +210,9 @@ TEST_F(QuickRow, TimePassesAsTheSpeedSays) {
   pass(6);
   EXPECT_TRUE(h.draws("2 s per tick"));
   ASSERT_TRUE(h.click("speed"));
+  EXPECT_FALSE(h.has("speed:0"));
+  choose({"speed.all", "speed:0", "speed"});
+  EXPECT_TRUE(h.has("speed:0") && !h.has("speed:1"));
   ASSERT_TRUE(h.click("speed:6"));
   EXPECT_TRUE(h.draws("5 ticks/s"));
   const sim::Instant before = h.view().position.at;
@@ -197,8 +228,7 @@ TEST_F(QuickRow, CuttingOffANodeRestoresNoLink) {
     const std::uint64_t from = link.from.node.value, to = link.to.node.value;
     EXPECT_EQ(link.cut, from == 1 || to == 1 || from == 3 || to == 3 || (from == 4 && to == 5));
   }
-  h.key(key::k1 + 1);
-  EXPECT_EQ(press("quick.partition"), "cut n2 *");
+  EXPECT_EQ(choose({"quick.partition", "cut.node", "cut.node:n2"}), "cut n2 *");
 }
 
 TEST_F(QuickRow, CompactInAFollowersMenuAsksTheLeader) {
@@ -295,18 +325,18 @@ TEST(QuickRowSizes, ItIsWholeAndCoversNoWord) {
       Harness h(with_leader(), size.x, size.y);
       h.state().language = language;
       h.frame(3);
-      const auto last = h.app().gui().widgets.find("quick.compact");
-      ASSERT_TRUE(last) << size.x;
-      EXPECT_LT(last->max.x, size.x);
-      EXPECT_EQ(h.words_over_words("###time"), std::vector<std::string>{}) << size.x;
+      const bool is_phone = size.x < 800;
       EXPECT_EQ(h.words_over_words("###logs"), std::vector<std::string>{}) << size.x;
-      for (const char* name : {"quick.partition", "quick.crash", "quick.read.more"})
-        ASSERT_TRUE(h.click(name)) << name << size.x;
-      for (const char* name : {"quick.restart", "quick.heal", "request.key", "request.send"}) {
+      for (const char* name :
+           {"quick.partition", "cut.leader", "quick.crash", is_phone ? "quick.more" : "quick.heal",
+            is_phone ? "more.heal" : "quick.restart", "quick.read.more", "request.key"}) {
         const auto place = h.app().gui().widgets.find(name);
-        ASSERT_TRUE(place) << name << size.x;
+        ASSERT_TRUE(place && place->enabled) << name << size.x;
         EXPECT_LT(place->max.x, size.x);
+        h.click(name);
       }
+      for (const char* name : {is_phone ? "quick.more" : "quick.compact", "request.send"})
+        EXPECT_LT(h.app().gui().widgets.find(name).value().max.x, size.x) << name;
       for (const char* pane : {"###time", "###request"})
         EXPECT_EQ(h.words_over_words(pane), std::vector<std::string>{}) << size.x;
     }

@@ -132,6 +132,9 @@ class RandomDebugger {
     const std::string name = pick(names);
     note(name);
     h_.click(name);
+    if (name == "quick.partition" && !h_.click(pick<std::string>({"cut.leader", "cut.node"})))
+      return;
+    if (h_.app().gui().menu_open && !h_.click("cut.node:n1")) h_.key(key::kEscape);
   }
 
   void leave_field() {

@@ -166,10 +166,13 @@ class RandomUser {
     } else if (kind == 3) {
       const std::string line = one_of<std::string>(
           {"put x 1", "get x", "tick 7", "say \"look\"", "heal", "Read", "kill leader",
-           "restart all", "show 2", "stop 1", "quick.read.more", "quick.write.more"});
+           "restart all", "show 2", "stop 1", "quick.read.more", "quick.write.more",
+           "quick.partition", "quick.crash.more", "quick.restart.more", "view:Class"});
       done_ += "'" + line + "', ";
       if (h_.click(line)) {
-        h_.click("request.send");
+        for (const char* row : {"request.send", "cut.leader", "crash:n1", "restart:n1"})
+          h_.click(row);
+        if (app.gui().menu_open) h_.key(key::kEscape);
       } else {
         app.commands().run({line});
       }

@@ -300,6 +300,7 @@ TEST(ShownInWindow, StepComesBackAfterDemoMode) {
 TEST(ShownInWindow, AClickOnTheVerdictInStepOpensTheChecks) {
   Harness h(with_leader());
   h.key('2', true);
+  h.show_details();
   ASSERT_TRUE(h.click("verdict"));
   h.frame(2);
   EXPECT_TRUE(h.draws("Election safety"));

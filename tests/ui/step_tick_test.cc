@@ -183,9 +183,10 @@ TEST(StepTick, TheBarResumesAPausedNode) {
     h.app().commands().run({"pause n2"});
     h.app().perform(mode);
     h.settle();
-    click_in_step(h, "quick.resume");
+    click_in_step(h, "quick.restart.more");
+    click_in_step(h, "resume:n2");
     EXPECT_EQ(h.view().node({2})->state, sim::NodeState::kUp);
-    EXPECT_FALSE(h.has("quick.resume"));
+    EXPECT_FALSE(h.enabled("quick.restart.more"));
   }
 }
 

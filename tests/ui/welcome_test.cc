@@ -84,7 +84,7 @@ TEST(Welcome, EnterBeginsLessonZeroAndLettersDoNothing) {
 TEST(Welcome, LessonZeroIsClickedToItsEndWithTheButtonsOfItsTasks) {
   const std::vector<std::vector<std::string>> tasks = {{"quick.write"},
                                                        {"quick.crash"},
-                                                       {"quick.partition"},
+                                                       {"quick.partition", "cut.leader"},
                                                        {"quick.heal"},
                                                        {"quick.crash", "quick.write"}};
   for (const bool chinese : {false, true}) {

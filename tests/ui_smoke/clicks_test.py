@@ -29,8 +29,10 @@ def tick_until(window, what, holds):
     raise Failure(f"not within 80 ticks: {what}")
 
 
-def press(window, button, line):
+def press(window, button, line, row=None):
     window.click(f"quick.{button}")
+    if row:
+        window.click(row)
     window.wait_for(f"the console to show '{line}'", lambda dump: dump["line"] == line)
 
 
@@ -50,7 +52,7 @@ def write(window):
 
 def partition(window):
     old = leader(window.dump())
-    press(window, "partition", f"partition {{n{old}}}")
+    press(window, "partition", f"partition {{n{old}}}", "cut.leader")
     tick_until(window, "another leader", lambda dump: leader(dump) not in (None, old))
 
 

@@ -26,6 +26,7 @@ raftarium_library(explain
   run_words.cc
   sentences.cc
   situation.cc
+  surprises.cc
   timer_words.cc
   trial.cc
   violation_lines.cc

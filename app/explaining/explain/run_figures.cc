@@ -100,14 +100,14 @@ void RunFigures::hold(const sim::Fact& fact) {
   steps.push_back(now);
 }
 
-void RunFigures::settle(const raft::Entry& entry) {
+void RunFigures::settle(const raft::Entry& entry, bool is_new_write) {
   if (entry.index <= settled_) return;
   settled_ = entry.index;
   const auto appended = waiting_.find({entry.index, entry.term});
   const auto commit =
       std::lower_bound(commits_.begin(), commits_.end(), entry.index,
                        [](const auto& known, raft::Index index) { return known.first < index; });
-  if (appended != waiting_.end() && commit != commits_.end()) {
+  if (is_new_write && appended != waiting_.end() && commit != commits_.end()) {
     latencies_.push_back(
         {commit->second, commit->second.millis - appended->second.millis, entry.term});
   }
@@ -117,12 +117,16 @@ void RunFigures::settle(const raft::Entry& entry) {
 
 void RunFigures::applied(const sim::Fact& fact) {
   for (const raft::EntryPtr& entry : fact.entries) {
-    settle(*entry);
-    if (entry->type != raft::EntryType::kNormal || entry->data.empty()) continue;
-    const auto command = kv::decode(entry->data);
-    if (!command || command->client == 0) continue;
-    effects_.try_emplace({command->client, command->sequence},
-                         Effect{fact.at, entry->term, entry->index});
+    // The entries of a trace cannot be decoded. They count as writes.
+    bool is_new_write = entry->type == raft::EntryType::kNormal && !entry->data.empty();
+    if (const auto command = kv::decode(entry->data); is_new_write && command) {
+      is_new_write = command->op != kv::Op::kCompact && !kv::is_read(command->op);
+      const Effect effect{fact.at, entry->term, entry->index};
+      if (command->client != 0 &&
+          !effects_.try_emplace({command->client, command->sequence}, effect).second)
+        is_new_write = false;
+    }
+    settle(*entry, is_new_write);
   }
 }
 

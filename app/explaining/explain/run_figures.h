@@ -48,6 +48,7 @@ class RunFigures {
   void update(const std::deque<sim::Fact>& facts, const sim::ClusterView& view);
 
   std::optional<Effect> effect_of(const sim::RequestView& request) const;
+  // One for each write. Compactions, reads and repeated requests have none.
   const std::vector<Latency>& latencies() const { return latencies_; }
   // Returns the states that each node's log has gone through, sorted by time.
   const std::map<raft::NodeId, std::vector<Held>>& held() const { return held_; }
@@ -61,7 +62,7 @@ class RunFigures {
   void take(const sim::Fact& fact);
   void hold(const sim::Fact& fact);
   void applied(const sim::Fact& fact);
-  void settle(const raft::Entry& entry);
+  void settle(const raft::Entry& entry, bool is_new_write);
   void counted(const sim::Fact& fact);
 
   std::uint64_t seen_ = 0, oldest_ = 0;  // ids of the newest and the oldest fact seen

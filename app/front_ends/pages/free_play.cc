@@ -238,7 +238,7 @@ void FreePlay::follow_headline(double seconds) {
 std::string FreePlay::note_html() {
   if (!remark_.empty()) return text_in("span", "remark", remark_);
   if (skip_.is_on())
-    return escaped(tr("Skipping idle time")) + button({"skip", "", tr("Turn off"), "skip"});
+    return escaped(tr("Fast forward")) + button({"skip", "", tr("Turn off"), "skip"});
   if (!skips_idle_ && skip_.timer(session_).by > session_.position().at + sim::ticks(2))
     return button({"skip", "", tr("Skip idle time"), "skip"});
   // In the cluster, the client shows its own answer.

@@ -13,6 +13,7 @@
 #include <string>
 #include <utility>
 
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/web/browser.h"
 #include "app/front_ends/web/description.h"
 #include "app/front_ends/web/input.h"
@@ -153,8 +154,7 @@ void keep_spares(ui::TextWork& work, const char* name, const std::string& ending
 }
 
 Status begin_window() {
-  RAFT_TRY_ASSIGN(session::Session session,
-                  session::Session::start(sim::with_visible_applying({})));
+  RAFT_TRY_ASSIGN(session::Session session, explain::start_new_run());
   ImGui::CreateContext();
   ImGuiIO& io = ImGui::GetIO();
   io.BackendFlags |= ImGuiBackendFlags_HasMouseCursors;

@@ -276,6 +276,7 @@ void ClassHeadline::follow(const Stage& stage, const FreePlay::Setting& setting)
                        .session = setting.session,
                        .event = no_event,
                        .failure = no_failure,
+                       .events = Headliner::Events::kNever,
                        .runs = setting.ticks_per_second > 0,
                        .seconds = seconds,
                        .with_notes = false});

@@ -527,6 +527,44 @@ void add_timer_claims(Book<H>& book) {
              }));
 }
 
+// True if the node has received an append that was sent after this one, and refused it, before this
+// one has arrived or was lost.
+bool is_overtaken_append(const H& h, const Fact& sent) {
+  const Fact* ended = h.record.last(sent.event, h.now, [&](const Fact& fact) {
+    return fact.message == sent.message &&
+           (fact.kind == FactKind::kReceive || fact.kind == FactKind::kDrop);
+  });
+  return nullptr != h.record.last(sent.event, ended ? ended->event : h.now, [&](const Fact& fact) {
+    const auto is_later = [&](const Fact& one) {
+      return one.kind == FactKind::kReceive && one.from == sent.from && one.message > sent.message;
+    };
+    return fact.node == sent.to.node && fact.has_core &&
+           fact.core.kind == raft::EventKind::kAppendRefused &&
+           h.record.last(fact.event, fact.event, is_later) != nullptr;
+  });
+}
+
+void add_surprise_claims(Book<H>& book) {
+  book.claim("{1} refused an append that overtook entry {2}", [](S s, H& h) {
+    return nullptr != h.record.last(0, h.now, [&](const Fact& sent) {
+      if (sent.kind != FactKind::kSend || sent.message_type != "append") return false;
+      const std::uint64_t before = sent.content->index.value;
+      return sent.to.node == s.node(1) && before < s.number(2) &&
+             s.number(2) <= before + sent.content->entries.size() && is_overtaken_append(h, sent);
+    });
+  });
+  book.claim("{1} skipped entry {2}, which repeats entry {3}", [](S s, H& h) {
+    const sim::NodeView& node = *h.view.node(s.node(1));
+    const auto repeat = kv::decode(node.log->entry({s.number(2)})->data);
+    const auto first = kv::decode(node.log->entry({s.number(3)})->data);
+    return node.applied.value >= s.number(2) && repeat->client == first->client &&
+           repeat->sequence == first->sequence &&
+           node.rows->find(first->key)->second.index.value == s.number(3);
+  });
+  book.states_nothing({"messages can arrive out of order, and a log must have no gap",
+                       "a request takes effect only once, even if its client sends it again"});
+}
+
 }  // namespace
 
 void add_situation_claims(Book<H>& book) {
@@ -537,6 +575,7 @@ void add_situation_claims(Book<H>& book) {
   add_agreement_claims(book);
   add_fault_claims(book);
   add_timer_claims(book);
+  add_surprise_claims(book);
   // The sentence around an amount judges it. The others are rules of Raft, advice, or ignorance.
   book.states_nothing({"{1} tick",
                        "{1} ticks",

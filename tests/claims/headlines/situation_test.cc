@@ -8,6 +8,7 @@
 #include <map>
 #include <string>
 
+#include "app/explaining/explain/surprises.h"
 #include "app/explaining/trace_run/trace_run.h"
 #include "tests/claims/headlines/situation_claims.h"
 #include "tests/claims/traces.h"
@@ -35,7 +36,11 @@ class HeadlineClaims : public testing::Test {
       if (played.command_at(now) != nullptr) times.clear();
       if (trace) trace->seek(written.lines_through(now));
       const sim::ClusterView& view = played.view();
-      for (const explain::Headline& headline : all_headlines(trace ? trace->view() : view)) {
+      std::vector<explain::Headline> headlines = all_headlines(trace ? trace->view() : view);
+      if (explain::Headline surprise = explain::recent_surprise(played.facts(), view);
+          !trace && !surprise.first.empty())
+        headlines.push_back(std::move(surprise));
+      for (const explain::Headline& headline : headlines) {
         const std::uint64_t request =
             headline.request > 0 ? headline.request : view.requests.size();
         const HeadlineScene scene{record, played.cluster(), view, played.cluster().request(request),
@@ -75,10 +80,11 @@ class HeadlineClaims : public testing::Test {
 };
 
 TEST_F(HeadlineClaims, EachTemplateHasAClaim) {
-  EXPECT_EQ(book_.unclaimed(templates_in({"app/explaining/explain/situation.cc",
-                                          "app/explaining/explain/request_situation.cc",
-                                          "app/explaining/explain/timer_words.cc"})),
-            "");
+  EXPECT_EQ(
+      book_.unclaimed(templates_in(
+          {"app/explaining/explain/situation.cc", "app/explaining/explain/request_situation.cc",
+           "app/explaining/explain/surprises.cc", "app/explaining/explain/timer_words.cc"})),
+      "");
 }
 
 TEST_F(HeadlineClaims, HoldInUntidyRuns) {

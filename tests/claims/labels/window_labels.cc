@@ -31,14 +31,24 @@ void add_header_labels(LabelBook& book) {
   book.claim("header", "leader @, no majority", [](const Said& s, Glance& g) {
     return g.node(s.node(1)).leads() && !g.commits(s.node(1));
   });
+  book.claim("header", "old leader @", [](const Said& s, Glance& g) {
+    const std::uint64_t term = g.node(s.node(1)).term;
+    return g.node(s.node(1)).leads() && !g.commits(s.node(1)) &&
+           !g.nodes_that([&](NodeId id) { return g.node(id).term > term; }).empty();
+  });
   book.claim("header", "other leader *", [](const Said& s, Glance& g) {
     return s.nodes(1) == g.nodes_that([&g](NodeId id) {
       return g.node(id).leads() && id != g.record.leader(g.now);
     });
   });
   // After a violation, a shorter log can replace what was committed.
-  book.claim("header", "commit #", [](const Said& s, Glance& g) {
+  const auto is_highest = [](const Said& s, Glance& g) {
     return g.is_broken() ? s.number(1) <= g.highest_commit() : s.number(1) == g.highest_commit();
+  };
+  book.claim("header", "highest commit #", is_highest);
+  book.claim("header", "commit #", [is_highest](const Said& s, Glance& g) {
+    const NodeId leader = g.record.leader(g.now);
+    return is_highest(s, g) && (leader == raft::kNoNode || g.node(leader).commit >= s.number(1));
   });
 }
 

@@ -6,6 +6,7 @@
 #include <map>
 #include <thread>
 
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/sharing/export_state.h"
@@ -56,8 +57,7 @@ Result<int> code_of_key(const std::string& name) {
 class Reader {
  public:
   explicit Reader(const Desk& desk)
-      : desk_(desk),
-        window_(*session::Session::start(sim::with_visible_applying({})), desk.width, desk.height) {
+      : desk_(desk), window_(*explain::start_new_run(), desk.width, desk.height) {
     ui::App& app = window_.app();
     app.part<ui::Guide>().set_moves(true);           // as in a real window
     app.part<ui::Diagnosing>().set_allowance(1000);  // a busy machine must get the same results

@@ -39,6 +39,11 @@ std::string short_value(const std::string& text) {
   return characters::shortened(text, kMostBytes);
 }
 
+Piece close_button(const scene::Theme& t, std::string name, Callback close) {
+  return piece::touchable(std::move(name), piece::icon(scene::Icon::kCross, t.ink2),
+                          {tr("Close"), "", "Esc"}, std::move(close));
+}
+
 MenuItem menu_item_of(const PanelContext& c, const ActionInfo& row) {
   const auto* window = std::get_if<OnWindow>(&row.does);
   const bool opens_menu = window != nullptr && window->submenu;

@@ -25,6 +25,8 @@ void draw_scrolling(PanelContext& c, std::string_view name, const scene::Box& bo
 void draw_foot(PanelContext& c, const char* id, scene::Box& rest, const Column::Content& content);
 // A button with the action's label and tooltip, unless the options have their own.
 Piece action_button(PanelContext& c, Action action, ButtonOptions options = {});
+// The cross that closes a pane, as Esc does.
+Piece close_button(const scene::Theme& t, std::string name, Callback close);
 MenuItem menu_item_of(const PanelContext& c, const ActionInfo& row);
 // Draws what a build or a core printed when it failed.
 void draw_failed_output(Column& card, const std::vector<std::string>& lines);

@@ -64,7 +64,7 @@ bool touch_tab_button(Surface& s, const std::string& name, const scene::Box& box
 }
 
 void draw_close_button(Surface& s, const scene::Box& box, bool& open) {
-  if (touch_tab_button(s, "pane.close", box, tr("Close the pane"))) open = false;
+  if (touch_tab_button(s, "pane.close", box, tr("Close") + " [Esc]")) open = false;
   const float x = box.x + box.w / 2, y = box.y + box.h / 2;
   for (const float d : {-4.5f, 4.5f})
     s.list().line({x - 4.5f, y - d}, {x + 4.5f, y + d},

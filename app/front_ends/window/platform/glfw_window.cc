@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/common/recovering.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
@@ -452,7 +453,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   if (language == words::Language::kChinese) {
     if (const auto font = Fonts::find_han(); !font) return fail(font.error().message);
   }
-  auto started = session::Session::start(sim::with_visible_applying({}));
+  auto started = explain::start_new_run();
   if (!started) return fail(started.error().message);
   session::Session session = *std::move(started);
   const imgui::Context context;

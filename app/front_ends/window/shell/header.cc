@@ -6,12 +6,14 @@
 #include "app/front_ends/window/features/step/verdict.h"
 #include "app/front_ends/window/features/story/actions.h"
 #include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/shell/menu_bar.h"
 #include "app/front_ends/window/shell/panels.h"
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/scene/term_mark.h"
+#include "app/presenting/bar_buttons.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/fact_words/labels.h"
 
@@ -50,6 +52,10 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
   const scene::Leadership leadership = scene::leadership_of(c.view);
   facts.back().wordy =
       leadership == scene::Leadership::kOlderTerm || leadership == scene::Leadership::kNoMajority;
+  if (leadership == scene::Leadership::kOlderTerm && presenting::leader_is_old(c.view)) {
+    facts.back() = {tr("old leader"), words::node_label(c.view.leader),
+                    tr("It is cut off, and has not heard of the newer term")};
+  }
   const std::uint64_t commit = analysis::committed_index(c.view).value;
   const bool commit_told =
       commit > 0 || std::any_of(c.view.nodes.begin(), c.view.nodes.end(),
@@ -57,8 +63,11 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
   const bool covered =
       std::any_of(c.view.nodes.begin(), c.view.nodes.end(),
                   [](const sim::NodeView& node) { return node.unknown.commit.is_covered(); });
+  // Beside a leader's name, "commit" would be read as that leader's commit index.
+  const bool leader_lags =
+      leader != nullptr && !covered && !leader->unknown.commit && leader->commit.value < commit;
   facts.push_back(
-      {tr("commit"),
+      {leader_lags ? tr("highest commit") : tr("commit"),
        words::figure_text(commit, covered ? sim::Untold::covered() : sim::Untold(!commit_told)),
        tr("The log is committed up to this index. Some nodes may not know that yet.")});
   const std::string also = scene::leader_names(c.view, c.view.leader);
@@ -124,8 +133,8 @@ void explain_between(Surface& s, float left, float right, const std::string& abo
   explain_in_header(s, {left, 8, right - left, 28}, {about});
 }
 
-// Draws the tick at the right edge, with the seed or the file's name, since a browser has no title
-// bar for them. The header is taken up to `left`. Returns where the other figures must end.
+// Draws the tick at the right edge, with the file's name, since a browser has no title
+// bar for it. The header is taken up to `left`. Returns where the other figures must end.
 float draw_name_and_tick(const PanelContext& c, Surface& s, float left) {
   const scene::Theme& t = s.t();
   const bool dense = c.layout.tabbed;
@@ -133,8 +142,6 @@ float draw_name_and_tick(const PanelContext& c, Surface& s, float left) {
   const bool named = s.w() >= kRoomForName;
   const Style word{.size = 14, .color = t.ink2, .anchor = Anchor::kEnd};
   float right = s.w() - (dense ? 16.0f : 24.0f);
-  const std::string seed = std::to_string(c.view.config.seed);
-  const Style seed_style{.size = 14, .color = t.ink, .face = Face::kMono, .anchor = Anchor::kEnd};
   if (named && !c.run.file().empty()) {
     const std::string shown =
         scene::shortened(s.list().measure(), split_path(c.run.file()).rest, 200, word);
@@ -142,34 +149,28 @@ float draw_name_and_tick(const PanelContext& c, Surface& s, float left) {
     explain_between(s, right - s.list().width(shown, word), right,
                     tr("This run comes from {1}", c.run.file()));
     right -= s.list().width(shown, word) + (dense ? 18.0f : 30.0f);
-  } else if (named) {
-    const float seed_end = right;
-    const std::string shown = scene::shortened(s.list().measure(), seed, 90, seed_style);
-    s.list().text(right, 28, shown, seed_style);
-    right -= s.list().width(shown, seed_style) + 8;
-    s.list().text(right, 28, tr("seed"), word);
-    explain_between(
-        s, right - s.list().width(tr("seed"), word), seed_end,
-        tr("The seed decides all that is random. The same seed and commands give the same run."));
-    right -= s.list().width(tr("seed"), word) + (dense ? 18.0f : 30.0f);
   }
   const Style tick{
       .size = 18, .color = t.ink, .face = Face::kMono, .weight = 600, .anchor = Anchor::kEnd};
-  const std::string now = sim::screen_text(c.view.position.at);
+  const std::string now = tick_words(c, c.view.position.at);
   s.list().text(right, 28.4f, now, tick);
   const float tick_end = right;
   // Leave room for a few digits, so that the other figures stay put.
-  right -=
-      std::max(s.list().width(now, tick), c.layout.narrow ? 0 : s.list().width("00.000", tick)) + 8;
+  right -= std::max(s.list().width(now, tick),
+                    c.layout.narrow ? 0 : s.list().width(tick_words(c, {10'000}), tick)) +
+           8;
   // On a phone, leave out the word "tick" to make room for the menus.
   const float tick_w = s.list().width(tr("tick"), word);
   if (right - tick_w > left) {
     s.list().text(right, 28, tr("tick"), word);
     right -= tick_w + 16;
   }
-  explain_between(
-      s, right + 8, tick_end,
-      tr("The time since the run began. Heartbeats and election timeouts are counted in ticks."));
+  std::string exact = tr("tick {1}", sim::screen_text(c.view.position.at));
+  if (c.run.session() != nullptr) exact += " · " + tr("seed {1}", c.view.config.seed);
+  explain_in_header(
+      s, {right + 8, 8, tick_end - right - 8, 28},
+      {tr("The time since the run began. Heartbeats and election timeouts are counted in ticks."),
+       exact});
   return right;
 }
 

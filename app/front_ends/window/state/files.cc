@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/checking/explore/interaction_trace.h"
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/state/built_in_texts.h"
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/state/outside.h"
@@ -42,7 +43,9 @@ Files::Files(session::Session& session, UiState& state, Playback& playback, Leav
       session_(session),
       state_(state),
       playback_(playback),
-      keeping_(std::make_unique<Keeping>(state)) {}
+      keeping_(std::make_unique<Keeping>(state)) {
+  if (explain::has_only_settings(session)) forgive();
+}
 
 Files::~Files() = default;
 
@@ -140,8 +143,7 @@ Status Files::start(std::uint64_t seed, std::uint64_t nodes,
   config.seed = seed;
   config.nodes = nodes;
   config.program = std::move(program);
-  RAFT_TRY_ASSIGN(session::Session started,
-                  session::Session::start(sim::with_visible_applying(config)));
+  RAFT_TRY_ASSIGN(session::Session started, explain::start_new_run(config));
   RAFT_TRY(check_program(started));
   begin(std::move(started));
   state_.file.clear();

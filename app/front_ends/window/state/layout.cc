@@ -71,7 +71,7 @@ Layout with_lesson_in_pane(Layout l, const LayoutWishes& wishes, bool instead) {
   return l;
 }
 
-// In Step, the class picture has the logs in it, and the source takes their place.
+// The class picture has the logs in it. In Step, the source takes their place.
 Layout with_step_stage(Layout l, const LayoutWishes& wishes) {
   constexpr float kAboveRows = 132, kRow = 40, kLeastSource = 170, kRingShare = 0.55F;
   l.class_stage = wishes.class_rows > 0;

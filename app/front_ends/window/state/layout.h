@@ -24,7 +24,7 @@ struct Layout {
   bool quick_beside = false;
   float quick_above = 0;  // height of their own row; 0 if there is none
   scene::Box source;  // in Step: the student's source, below the stage. Empty if it is not there
-  bool class_stage = false;  // in Step: the stage is the class picture
+  bool class_stage = false;  // the stage is the class picture
   scene::Box banner;         // below the header, while a run proves an answer of Draw logs
   scene::Box console;        // used in demo mode, while the user types
   scene::Box alarm;          // used in demo mode, while a property is broken
@@ -46,7 +46,7 @@ struct LayoutWishes {
   bool step = false;           // the mode Step, whose right pane is always open
   bool script = false;         // in that mode: the run has commands and stops
   bool source = false;         // in that mode: it shows the student's source
-  std::size_t class_rows = 0;  // in that mode: the rows of the class picture; 0: another stage
+  std::size_t class_rows = 0;  // the rows of the class picture on the stage; 0: another stage
   bool footnote = false;       // a remark stands below the tape
   bool banner = false;
   bool faults = false;

@@ -89,7 +89,7 @@ class Playback {
   const presenting::Stage& stage();
   void lay_tape();
 
-  // --- Steps. Errors appear as a notice in the console's line.
+  // --- Steps. Errors appear as a notice.
   void one_event();
   void one_tick();
   // Plays one tick slowly enough to follow. A tick that is still playing is finished first.

@@ -50,7 +50,7 @@ constexpr std::array<ShowRow, static_cast<std::size_t>(Show::kCount)> kShowRows 
     {.show = Show::kPuzzleList, .closes = joined({kLists, {Show::kComparison}}), .covers = kOtherModes},
     {.show = Show::kDemo, .closes = joined({kLists, {Show::kComparison}}), .covers = {Show::kStep, Show::kStory}},
     {.show = Show::kNotes, .closes = {Show::kDemo}, .covers = {Show::kStep, Show::kStory}},
-    {.show = Show::kLecture, .missing = tr_later("No lecture is open")},
+    {.show = Show::kLecture, .closes = kLists, .missing = tr_later("No lecture is open")},
     // A mode that only waits must not come back while the game goes on.
     {.show = Show::kGame, .closes = joined({kHideTheRun, kLists, {Show::kComparison}})},
 }};

@@ -102,6 +102,8 @@ struct ConsoleState {
   std::size_t nodes = 0;           // the cluster's size, for completion
   std::optional<std::string> put;  // replaces the field's text in the next frame
   bool active = false;
+
+  bool is_typed_in() const { return active || focus || awaited; }
 };
 
 enum class StageView : std::uint8_t { kRing, kSequence, kBoth, kHistory };
@@ -219,7 +221,7 @@ struct UiState {
   bool tabbed = false;  // the last frame showed the side panes as tabs
   scene::Target selected, hovered;
   ConsoleState console;
-  std::string notice;  // a message for the user, shown in the console
+  std::string notice;  // a message for the user
   // What the rest of the window must know about a lecture.
   struct Presenter {
     bool wall = false;        // the second window, for the class, is requested or open
@@ -278,7 +280,7 @@ bool time_waits(const UiState& state);
 void show_dialog(UiState& state, Dialog dialog);
 // Closes the dialog on success, and shows the error otherwise.
 void close_dialog_if(UiState& state, const Status& done);
-// Shows the error, if there is one, in the console's line.
+// Shows the error, if there is one, as a notice.
 void show_error(UiState& state, const Status& done);
 
 // Returns false, and shows the reason as a notice, if the thing cannot open now.

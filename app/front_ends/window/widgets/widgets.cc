@@ -300,6 +300,33 @@ MenuGrid menu_grid(const std::vector<MenuItem>& items, float room, std::size_t m
   }
 }
 
+float label_indent(const MenuItem& item) { return item.sign ? kMenuSignWidth + 28 : 16; }
+
+// Returns true if the item was clicked.
+bool draw_menu_item(Surface& s, const MenuItem& item, const Box& row) {
+  const scene::Theme& t = s.t();
+  const Box inner{row.x + 5, row.y, row.w - 10, row.h};
+  const Touch touch = s.touch(item.name, inner, item.enabled, !item.is_hint);
+  if (!item.enabled && !item.why_off.empty()) s.tip(item.name, touch, {item.why_off, "", ""});
+  if (item.enabled && !item.line.empty()) s.tip(item.name, touch, {"> " + item.line, "", ""});
+  const bool lit = touch.hovered && item.enabled, dimmed = !item.enabled && !item.is_hint;
+  const float middle = row.y + row.h / 2, baseline = row.y + row.h * 0.67f;
+  if (dimmed) s.list().push_alpha(0.42f);
+  if (lit) s.list().rect(inner, 5, {.fill = t.select, .stroke = t.accent, .width = 1.5f * t.line});
+  if (item.sign) item.sign(s.pen(), {row.x + 16 + kMenuSignWidth / 2, middle});
+  const Color ink = item.is_hint ? t.ink2 : t.ink;
+  s.list().text(row.x + label_indent(item), baseline, item.label,
+                {.size = 14, .color = lit ? t.accent : ink});
+  if (item.checked)
+    scene::draw_icon(s.pen(), scene::Icon::kCheck, row.right() - 22, middle, t.ink2);
+  if (!item.key.empty()) {
+    s.list().text(row.right() - 16 - (item.checked ? 22.0f : 0.0f), baseline, item.key,
+                  {.size = 13, .color = t.ink3, .face = Face::kMono, .anchor = Anchor::kEnd});
+  }
+  if (dimmed) s.list().pop_alpha();
+  return touch.clicked;
+}
+
 // If most items are disabled, one last line stands for them, with their most frequent reason.
 std::vector<MenuItem> without_mostly_grey(const std::vector<MenuItem>& all) {
   std::vector<MenuItem> kept;
@@ -308,7 +335,7 @@ std::vector<MenuItem> without_mostly_grey(const std::vector<MenuItem>& all) {
   for (const MenuItem& item : all) {
     if (item.name.empty()) {
       if (!kept.empty() && !kept.back().name.empty()) kept.push_back(item);
-    } else if (item.enabled) {
+    } else if (item.enabled || item.is_hint) {
       kept.push_back(item);
       ++enabled;
     } else {
@@ -339,19 +366,20 @@ int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,
   float column_width = 180;
   for (const MenuItem& item : items) {
     const float keys = item.key.empty() ? 0 : gui.fonts->width(item.key, 13, Face::kMono, 400) + 28;
-    column_width =
-        std::max(column_width, gui.fonts->width(item.label, 14, Face::kSans, 400) + keys + 50);
+    column_width = std::max(column_width, gui.fonts->width(item.label, 14, Face::kSans, 400) +
+                                              keys + label_indent(item) + 34);
   }
   column_width = std::max(column_width, gui.fonts->width(title, 13, Face::kSans, 400) + 32);
   const ImVec2 display = gui.display;
   const float frame = title.empty() ? 16.0f : 44.0f;
   const float top = place == MenuPlace::kBelow ? at.y / gui.k : 6;
-  const MenuGrid grid = menu_grid(items, display.y / gui.k - top - 6 - frame,
+  const float bottom = (place == MenuPlace::kAbove ? at.y : display.y) / gui.k;
+  const MenuGrid grid = menu_grid(items, bottom - top - 6 - frame,
                                   static_cast<std::size_t>((display.x / gui.k - 4) / column_width));
   const float wide = column_width * static_cast<float>(grid.columns), h = grid.height + frame;
   const float row_height = grid.row_height;
   const float x = std::max(0.0f, std::min(at.x, display.x - (wide + 4) * gui.k)),
-              y = std::max(0.0f, std::min(at.y, display.y - (h + 6) * gui.k));
+              y = std::max(0.0f, std::min(at.y, (bottom - h - 6) * gui.k));
   ImGui::SetNextWindowPos({std::round(x - kMargin * gui.k), std::round(y - kMargin * gui.k)});
   ImGui::SetNextWindowSize(
       {std::round((wide + 2 * kMargin) * gui.k), std::round((h + 2 * kMargin) * gui.k)});
@@ -382,27 +410,7 @@ int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,
         row += kSeparatorHeight;
         continue;
       }
-      const Touch touch =
-          s.touch(item.name, {left + 5, row, column_width - 10, row_height}, item.enabled);
-      if (!item.enabled && !item.why_off.empty()) s.tip(item.name, touch, {item.why_off, "", ""});
-      if (item.enabled && !item.line.empty()) s.tip(item.name, touch, {"> " + item.line, "", ""});
-      if (!item.enabled) s.list().push_alpha(0.42f);
-      const bool lit = touch.hovered && item.enabled;
-      if (lit)
-        s.list().rect({left + 5, row, column_width - 10, row_height}, 5,
-                      {.fill = t.select, .stroke = t.accent, .width = 1.5f * t.line});
-      s.list().text(left + 16, row + row_height * 0.67f, item.label,
-                    {.size = 14, .color = lit ? t.accent : t.ink});
-      if (item.checked)
-        scene::draw_icon(s.pen(), scene::Icon::kCheck, left + column_width - 22,
-                         row + row_height / 2, t.ink2);
-      if (!item.key.empty()) {
-        s.list().text(left + column_width - 16 - (item.checked ? 22.0f : 0.0f),
-                      row + row_height * 0.67f, item.key,
-                      {.size = 13, .color = t.ink3, .face = Face::kMono, .anchor = Anchor::kEnd});
-      }
-      if (!item.enabled) s.list().pop_alpha();
-      if (touch.clicked) {
+      if (draw_menu_item(s, item, {left, row, column_width, row_height})) {
         const auto is_it = [&item](const MenuItem& one) { return one.name == item.name; };
         chosen = static_cast<int>(std::find_if(all.begin(), all.end(), is_it) - all.begin());
       }

@@ -1,6 +1,7 @@
 // Buttons and the like, in the project's own look. Each registers its name, so that tests find it.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -76,9 +77,14 @@ struct MenuItem {
   bool checked = false;
   std::string why_off{};  // tooltip when disabled
   std::string line{};     // its scenario command, shown as a tooltip
+  bool is_hint = false;   // it is disabled, but its words are not dimmed
+  // Draws a picture before the label, around this centre. It may be kMenuSignWidth wide.
+  std::function<void(const scene::Pen&, scene::Point)> sign{};
 };
-// A menu that is too high either moves up, or stays below its point and takes more columns.
-enum class MenuPlace : std::uint8_t { kNear, kBelow };
+inline constexpr float kMenuSignWidth = 40;
+// A menu that is too high either moves up, or stays below or above its point and takes more
+// columns.
+enum class MenuPlace : std::uint8_t { kNear, kBelow, kAbove };
 // Draws the popup `id` if it is open. Returns the index of the chosen item, or -1. If most items
 // are disabled, it leaves those out. REQUIRES: the items have different names.
 int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,

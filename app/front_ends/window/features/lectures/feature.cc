@@ -28,7 +28,7 @@ namespace ui {
 namespace {
 
 bool is_used(const ConsoleState& console) {
-  return console.active || console.focus || console.awaited || !console.error.empty();
+  return console.is_typed_in() || !console.error.empty();
 }
 
 // Sets the title to the name of the last bookmark, and the note to the text of the last `say`. The

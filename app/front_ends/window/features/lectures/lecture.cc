@@ -57,7 +57,6 @@ Status Lecture::open(const std::string& path) {
   start_clock();
   // The notes would close demo mode, so they open before it.
   const bool demo = state_.shown.has(Show::kDemo);
-  state_.shown.close(Show::kLessonList);
   state_.shown.open(Show::kLecture);
   state_.shown.open(Show::kNotes);
   if (demo) state_.shown.open(Show::kDemo);

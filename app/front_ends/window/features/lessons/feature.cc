@@ -69,6 +69,12 @@ class LessonsFeature final : public Feature {
     return slider_takes(app_.gui().focus, code);
   }
 
+  bool escape(Depth depth) override {
+    if (depth != Depth::kView || !state_.shown.has_list()) return false;
+    app_.perform(state_.shown.has(Show::kLessonList) ? action::kLessons : action::kPuzzles);
+    return true;
+  }
+
   // A move of a puzzle consists of several commands.
   void adapt(Action action, OnWindow& effect) override {
     if (action == action::kUndo && puzzling_.puzzle() != nullptr)

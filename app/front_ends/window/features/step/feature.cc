@@ -134,7 +134,6 @@ class StepFeature final : public Feature, public StepInWatch {
   void draw_bar(PanelContext& c, Surface& s, float pad, float cy) const override {
     draw_step_bar(c, s, pad, cy);
   }
-  void draw_notice(PanelContext& c, scene::Box& rest) const override { draw_step_notice(c, rest); }
   void draw_pane(PanelContext& c, const scene::Box& box) const override { draw_step_pane(c, box); }
   void mark_rows(const PanelContext& c, Surface& s,
                  const scene::SimpleLogsLayout& rows) const override {

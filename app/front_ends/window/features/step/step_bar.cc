@@ -123,9 +123,11 @@ float draw_step_place(const PanelContext& c, Surface& s, const scene::Box& room)
 }  // namespace
 
 void draw_step_bar(PanelContext& c, Surface& s, float pad, float cy) {
-  constexpr float kSpeedFrom = 640, kConsole = 280;
+  constexpr float kSpeedFrom = 640, kConsole = 280, kConsoleFrom = 1880;
   const auto rest = [&](float x) { return scene::Box{x, cy - 15, s.w() - pad - x, 30}; };
-  const bool has_console = step_bar_has_console(c);
+  // In a narrower window, the console takes the place of the actions while the user types.
+  const bool has_console =
+      c.run.session() != nullptr && (c.layout.w >= kConsoleFrom || c.state.console.is_typed_in());
   const bool has_actions = c.layout.quick_beside || c.layout.quick_above > 0;
   float x = draw_play(c, s, pad, cy).right() + 4;
   if (has_console && !has_actions) return draw_console(c, s, rest(x));
@@ -134,7 +136,7 @@ void draw_step_bar(PanelContext& c, Surface& s, float pad, float cy) {
   if (!has_actions) return;
   scene::Box room = c.layout.quick_beside ? rest(x) : scene::Box{pad, 9, s.w() - 2 * pad, 30};
   if (const auto lines = c.run.lines()) return draw_line_slider(c, s, *lines, room.inset(8));
-  if (c.layout.w >= kStepConsoleFrom) {
+  if (c.layout.w >= kConsoleFrom) {
     room = rest(draw_quick_row(c, s, {room.x, room.y, room.w - kConsole, room.h}) + 16);
   } else if (!has_console) {
     draw_quick_row(c, s, room);
@@ -146,12 +148,6 @@ std::string next_at_node_words(const PanelContext& c) {
   const raft::NodeId node = c.part<Stepping>().node();
   return node == raft::kNoNode ? tr("Next event at a node")
                                : tr("Next event at {1}", words::node_label(node));
-}
-
-bool step_bar_has_console(const PanelContext& c) {
-  const ConsoleState& console = c.state.console;
-  return c.run.session() != nullptr &&
-         (c.layout.w >= kStepConsoleFrom || console.active || console.focus || console.awaited);
 }
 
 }  // namespace ui

@@ -33,6 +33,7 @@ target_sources(ui PRIVATE
   pages/shared.cc
   pages/wire_bytes.cc
   panels/bar.cc
+  panels/choice_menu.cc
   panels/class_stage.cc
   panels/comparison.cc
   panels/console.cc
@@ -42,6 +43,7 @@ target_sources(ui PRIVATE
   panels/expect_this.cc
   panels/history.cc
   panels/logs.cc
+  panels/notice.cc
   panels/options_dialog.cc
   panels/own_sentence.cc
   panels/quick_row.cc

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "app/explaining/explain/causes.h"
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/common/message_actions.h"
 #include "app/front_ends/window/common/scripted_run.h"
@@ -35,7 +36,7 @@ void toggle_inbox(Common& app) {
   state.inbox = !state.inbox;
   if (!state.inbox) return;
   state.playing = false;
-  if (state.stage_view == StageView::kSequence) state.stage_view = StageView::kRing;
+  show_view(state, state.stage_view == StageView::kSequence ? StageView::kRing : state.stage_view);
   if (chosen_message(state.selected, app.view()) == nullptr) step_message<1>(app);
 }
 
@@ -99,7 +100,8 @@ std::string why_no_cause(Common& app) {
 void undo(Common& app) { app.playback().undo(); }
 void redo(Common& app) { app.playback().redo(); }
 std::string why_no_undo(Common& app) {
-  return app.session().can_undo() ? "" : tr("Nothing to undo");
+  const bool has_action = app.session().can_undo() && !explain::has_only_settings(app.session());
+  return has_action ? "" : tr("Nothing to undo");
 }
 std::string why_no_redo(Common& app) {
   return app.session().can_redo() ? "" : tr("Nothing to redo");
@@ -168,7 +170,7 @@ constexpr auto kWatchActions = std::to_array<ActionInfo>({
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Start an election"), tr_later("Start an election at {1}")}, .command = offered<&Offers::campaign>, .why_off = why_not_offered<&Offers::campaign>}},
     {action::kTransfer, Menu::kNone, 630, "Hand leadership to the chosen node", "L", 'L', false, "The leader hands leadership to the chosen node", "It brings the node up to date, then asks it to start an election.",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Hand leadership to it"), tr_later("Hand leadership to {1}")}, .command = to_node<sim::Transfer>, .why_off = why_no_transfer}},
-    {action::kCompactLog, Menu::kNone, 640, "Compact the logs", "G", 'G', false, "The leader proposes to replace the applied entries by a snapshot", "A follower that is behind gets the snapshot then.",
+    {action::kCompactLog, Menu::kNone, 640, "Compact the logs", "G", 'G', false, "The leader proposes to replace all applied entries but the last by a snapshot", "A follower that is behind gets the snapshot then.",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Compact the logs"), tr_later("Compact the logs")}, .command = compact_logs, .why_off = why_no_compaction, .any_node = true}},
     {action::kCutOff, Menu::kNone, 650, "Cut off the chosen node", "X", 'X', false, "Cut the chosen node off from all others", "",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Cut it off"), tr_later("Cut {1} off")}, .command = cut_off}},
@@ -219,13 +221,13 @@ constexpr auto kWatchActions = std::to_array<ActionInfo>({
     {action::kMoreViews, Menu::kView, 1030, "Ring and other views", "", 0, false, "Choose how the run is drawn", "",
      OnWindow{.submenu = Menu::kMoreViews}},
     {action::kRing, Menu::kMoreViews, 1040, "Ring", "R", 'R', false, "The nodes in a ring, messages flying between them", "",
-     OnWindow{.act = [](Common& app) { app.state().stage_view = StageView::kRing; }, .on = [](const UiState& state) { return state.stage_view == StageView::kRing; }, .use = Use::kRun}, kAfterLine},
+     OnWindow{.act = [](Common& app) { show_view(app.state(), StageView::kRing); }, .on = [](const UiState& state) { return state.stage_view == StageView::kRing; }, .use = Use::kRun}, kAfterLine},
     {action::kSequence, Menu::kMoreViews, 1050, "Sequence", "S", 'S', false, "A line per node, time to the right, an arrow per message", "The wheel zooms, dragging moves.",
-     OnWindow{.act = [](Common& app) { app.state().stage_view = StageView::kSequence; }, .on = [](const UiState& state) { return state.stage_view == StageView::kSequence; }, .use = Use::kRun}},
+     OnWindow{.act = [](Common& app) { show_view(app.state(), StageView::kSequence); }, .on = [](const UiState& state) { return state.stage_view == StageView::kSequence; }, .use = Use::kRun}},
     {action::kBoth, Menu::kMoreViews, 1060, "Ring and sequence", "B", 'B', false, "The ring and the sequence side by side", "",
-     OnWindow{.act = [](Common& app) { app.state().stage_view = StageView::kBoth; }, .on = [](const UiState& state) { return state.stage_view == StageView::kBoth; }, .use = Use::kRun}},
+     OnWindow{.act = [](Common& app) { show_view(app.state(), StageView::kBoth); }, .on = [](const UiState& state) { return state.stage_view == StageView::kBoth; }, .use = Use::kRun}},
     {action::kHistory, Menu::kMoreViews, 1070, "History and charts", "Y", 'Y', false, "What clients asked, as bars; latency, messages, lag and log length", "",
-     OnWindow{.act = [](Common& app) { app.state().stage_view = StageView::kHistory; }, .on = [](const UiState& state) { return state.stage_view == StageView::kHistory; }, .use = Use::kRun}},
+     OnWindow{.act = [](Common& app) { show_view(app.state(), StageView::kHistory); }, .on = [](const UiState& state) { return state.stage_view == StageView::kHistory; }, .use = Use::kRun}},
     {action::kInbox, Menu::kMoreViews, 1080, "Inbox", "I", 'I', false, "While time is stopped, messages wait beside their receivers", "Enter delivers the chosen one, Del drops it, Up and Down choose.",
      OnWindow{.act = toggle_inbox, .on = [](const UiState& state) { return state.inbox; }, .use = Use::kRun}, kAfterLine},
     {action::kNextMessage, Menu::kNone, 1090, "Choose the next message", "Down", key::kDown, false, "In the inbox: the message that is due next", "",

@@ -26,9 +26,8 @@ class StepInWatch {
   // The label of the action that goes to the next event at a node.
   virtual std::string next_at_node_label(const PanelContext& c) const = 0;
 
-  // These replace Watch's bar and its tabs. The notice takes its room from `rest`.
+  // These replace Watch's bar and its tabs.
   virtual void draw_bar(PanelContext& c, Surface& s, float pad, float cy) const = 0;
-  virtual void draw_notice(PanelContext& c, scene::Box& rest) const = 0;
   virtual void draw_pane(PanelContext& c, const scene::Box& box) const = 0;
   // Marks the values in the logs' rows that are not as the failed line expects.
   virtual void mark_rows(const PanelContext& c, Surface& s,

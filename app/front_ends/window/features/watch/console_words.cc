@@ -159,8 +159,8 @@ bool typed_press(Common& app, const LineWords& typed) {
   }
   const sim::ClusterView& view = app.playback().run().view();
   if (view.nodes.empty()) return false;
-  // The label of a button does what the button does.
-  const presenting::BarOffers bar = presenting::bar_offers(view, app.state().selected_node());
+  // The label of a button does what the button does. Partition cuts off the leader.
+  const presenting::BarOffers bar = presenting::bar_offers(view, raft::kNoNode);
   for (const presenting::QuickOffer* offer : {&bar.write, &bar.read, &bar.partition}) {
     if (word != offer->name || !offer->command) continue;
     app.commands().act(*offer->command);

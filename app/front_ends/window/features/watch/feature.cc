@@ -130,6 +130,8 @@ class WatchFeature final : public Feature {
     wishes.alarm = readings.stage.alarm().has_value();
     wishes.compare = playback.comparison() != nullptr;
     wishes.quick = run.why_not(Needs::kActing).empty() && !wishes.compare;
+    if (own_.class_stage.value_or(false) && offers_class_view(state_))
+      wishes.class_rows = std::max<std::size_t>(app_.view().nodes.size(), 1);
   }
 
   bool draw(Place place, PanelContext& c) override {
@@ -141,6 +143,7 @@ class WatchFeature final : public Feature {
     if (place == Place::kLogs && one_branch && c.layout.has_logs) draw_logs(c, c.layout.logs);
     if (place == Place::kPane && one_branch && c.layout.has_pane) draw_right_pane(c);
     if (place == Place::kPane) draw_time(c);
+    if (place == Place::kBorders && !(one_branch && c.layout.has_pane)) draw_floating_notice(c);
     if (place == Place::kMenus) draw_context_menu(c);
     return false;
   }
@@ -164,6 +167,7 @@ class WatchFeature final : public Feature {
       return clear_console() || std::exchange(state_.needs_program, false);
     if (depth == Depth::kView) return close_view();
     if (depth != Depth::kSelection) return false;
+    if (state_.notice.empty() && state_.console.error.empty()) close_pane();
     state_.selected = {};
     state_.console.error.clear();
     state_.notice.clear();
@@ -186,6 +190,15 @@ class WatchFeature final : public Feature {
     state_.console.text.clear();
     state_.console.error.clear();
     return true;
+  }
+
+  // Closes the faults, or else the right pane. Step always has its right pane.
+  void close_pane() {
+    const Shown& shown = state_.shown;
+    if (shown.hides_run() || shown.has(Show::kDemo) || shown.has(Show::kNotes)) return;
+    const bool had_faults = std::exchange(state_.faults_open, false);
+    if (state_.page == Page::kFaults) state_.page = Page::kNode;
+    if ((!had_faults || state_.tabbed) && !shown.has(Show::kStep)) state_.pane_open = false;
   }
 
   bool close_view() {

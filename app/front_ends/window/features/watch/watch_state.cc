@@ -28,8 +28,19 @@ void open_table(UiState& state, raft::NodeId node, const std::string& table) {
   unfold_whole_table(state.own<WatchState>().node_page, table);
 }
 
+bool offers_class_view(const UiState& state) {
+  const Shown& shown = state.shown;
+  return !shown.has(Show::kLesson) && !shown.has(Show::kPuzzle) && !shown.has(Show::kComparison);
+}
+
+void show_view(UiState& state, StageView view) {
+  state.stage_view = view;
+  std::optional<bool>& class_stage = state.own<WatchState>().class_stage;
+  if (class_stage || state.shown.has(Show::kStep)) class_stage = false;
+}
+
 void open_requests(UiState& state) {
-  state.stage_view = StageView::kHistory;
+  show_view(state, StageView::kHistory);
   state.own<WatchState>().history.list = true;
   state.own<WatchState>().history.newer = 0;
 }

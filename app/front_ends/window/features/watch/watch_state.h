@@ -12,6 +12,7 @@
 #include "app/explaining/explain/failure.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/scene/display_list.h"
+#include "app/presenting/bar_buttons.h"
 #include "app/simulation/cluster/command.h"
 #include "app/simulation/session/recording.h"
 
@@ -26,6 +27,16 @@ struct RequestMenu {
   std::string key, value;
   raft::NodeId via;  // no node: the client chooses
   sim::ReadMode read = sim::ReadMode::kIndex;
+};
+
+// The menu of Crash leader, Restart all or Partition. It keeps the choices that it opened with, so
+// that no row changes under the pointer.
+struct ChoiceMenu {
+  std::string button;   // the name of the widget that opened it
+  scene::Point corner;  // that button's top left corner, in the bar's pane
+  std::vector<presenting::Choice> choices;
+  std::string hint;
+  bool opens = false;  // in this frame
 };
 
 struct LogsState {
@@ -87,8 +98,8 @@ struct SearchState {
 
 struct WatchState {
   // --- The stage
-  // In Step, the stage is the class picture. Until the user chooses, it is that where source is
-  // shown.
+  // The stage is the class picture. Until the user chooses, it is that only where Step shows
+  // source.
   std::optional<bool> class_stage;
   bool heartbeat_replies = false;
   bool keyboard_focus = false;
@@ -123,6 +134,8 @@ struct WatchState {
 
   // --- The bar, the tape and the dialogs
   RequestMenu request_menu;
+  ChoiceMenu choice_menu;
+  bool all_speeds = false;  // the open list of speeds has more than the usual five
   struct Marks {
     std::optional<session::Mark> edited{};  // in the dialog; none: it adds one
     bool caption = true;                    // the dialog adds a caption, not a bookmark
@@ -136,6 +149,10 @@ struct WatchState {
 void open_menu_on(UiState& state, const scene::Target& target);
 // Selects the node, and shows all rows of this table of its database, such as "kv".
 void open_table(UiState& state, raft::NodeId node, const std::string& table);
+// False in lessons and puzzles, whose texts point at the ring and the logs.
+bool offers_class_view(const UiState& state);
+// Shows this view on the stage, also in place of the class picture.
+void show_view(UiState& state, StageView view);
 // Shows the list of requests in the history view.
 void open_requests(UiState& state);
 // Turns the right pane to a name of page_named(), without opening it. Returns false for another

@@ -242,8 +242,12 @@ WelcomePage Welcome::page() {
   page.target = target();
   const UiState& state = app_.state();
   const double speed = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state.speed)].factor;
-  page.cluster = presenting::content_of(app_.playback().stage(),
-                                        {.form = picture::Form::kRing, .ticks_per_second = speed});
+  // Of the answers that clients have heard, only the last one is shown.
+  page.cluster =
+      presenting::content_of(app_.playback().stage(), {.form = picture::Form::kRing,
+                                                       .clients = true,
+                                                       .news_after = app_.view().position.events,
+                                                       .ticks_per_second = speed});
   if (!state.notice.empty()) {
     page.caption = state.notice;
   } else if (page.target != raft::kNoNode) {

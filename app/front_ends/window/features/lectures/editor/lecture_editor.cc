@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/common/action_names.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lectures/requests.h"
@@ -207,8 +208,8 @@ Status LectureEditor::add_current_run() {
   }
   if (std::string why = parts_.playback.run().why_not(Needs::kSaving); !why.empty())
     return Error{Code::kUnavailable, std::move(why)};
-  if (parts_.playback.run().session()->tip().at.millis == 0 &&
-      parts_.playback.run().session()->work() == 0 &&
+  const session::Session& run = *parts_.playback.run().session();
+  if (run.tip().at.millis == 0 && (run.work() == 0 || explain::has_only_settings(run)) &&
       parts_.playback.run().view().config.boots.empty())
     return Error{Code::kUnavailable,
                  tr("Nothing has happened in the current run yet. Click “Play a run” first")};

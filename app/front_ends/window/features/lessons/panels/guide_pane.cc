@@ -93,10 +93,8 @@ void add_guide_head(Column& column, const std::string& number, const std::string
 
 void add_list_head(PanelContext& c, Column& column, const std::string& name,
                    const std::string& title, Action toggle) {
-  const std::string key = key_of(info(toggle));
   column.line({piece::text(title, column.type().title), piece::fill(),
-               piece::touchable(name + ".close", piece::key(key, column.theme().ink3),
-                                {tr("Close the list [{1}]", key)}, c.sends(toggle))});
+               close_button(column.theme(), name + ".close", c.sends(toggle))});
   column.gap(Gap::kMedium);
 }
 

@@ -7,8 +7,6 @@
 namespace ui {
 
 // --- step_panes.cc
-// Shows the console's notice or error while the bar has no console. It takes its room from `rest`.
-void draw_step_notice(PanelContext& c, scene::Box& rest);
 // The right pane. In a small window its tabs also hold the scenario and the stops.
 void draw_step_pane(PanelContext& c, scene::Box rest);
 // Begins one of the parts of an account.

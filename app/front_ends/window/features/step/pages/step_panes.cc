@@ -1,5 +1,3 @@
-#include <algorithm>
-
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/common/tab_bar.h"
 #include "app/front_ends/window/features/step/actions.h"
@@ -12,7 +10,6 @@
 #include "app/front_ends/window/features/watch/pages/pages.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
-#include "app/support/characters/shortened.h"
 
 namespace ui {
 namespace {
@@ -121,24 +118,6 @@ void draw_step_section(const PanelContext& c, Column& page, const std::string& t
   page.line({piece::label(title, page.type().heading), piece::fill(),
              piece::text(aside, page.type().faint)});
   page.gap(Gap::kTight);
-}
-
-void draw_step_notice(PanelContext& c, scene::Box& rest) {
-  constexpr std::size_t kLongest = 400;
-  const bool is_error = !c.state.console.error.empty();
-  std::string& note = is_error ? c.state.console.error : c.state.notice;
-  if (note.empty() || step_bar_has_console(c)) return;
-  const float margin = pane_margin(c.layout);
-  const Column::Content content = [&](Column& column) {
-    column.text(characters::shortened(note, kLongest),
-                is_error ? column.type().error : column.type().body);
-  };
-  const float height = height_of(c.gui, rest.w, margin, Gap::kSmall, content);
-  Pane s(c.gui, "###step_notice", cut_bottom(rest, std::min(height, rest.h / 2)),
-         c.gui.theme->select);
-  Column column(s, margin, Gap::kSmall);
-  content(column);
-  if (s.touch("step.notice", column.used(), true, false).clicked) note.clear();
 }
 
 void draw_step_pane(PanelContext& c, scene::Box rest) {

@@ -170,9 +170,7 @@ void draw_causes(const PanelContext& c, Column& page, const why::Answer& answer)
 void draw_open_question(PanelContext& c, Column& page) {
   const Asking::Open& open = *c.part<Asking>().open();
   const Type& type = page.type();
-  const Piece close =
-      piece::touchable("answer.close", piece::icon(scene::Icon::kCross, page.theme().ink2),
-                       {tr("Close"), "", "Esc"}, c.sends(CloseQuestion{}));
+  const Piece close = close_button(page.theme(), "answer.close", c.sends(CloseQuestion{}));
   page.between({},
                [&](Column& middle) {
                  middle.text(why::title(open.question).text(),

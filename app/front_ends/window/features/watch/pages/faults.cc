@@ -1,5 +1,4 @@
 // The page "Faults": cut links, change the network, crash nodes and break disks.
-#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -12,6 +11,7 @@
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/scene/target.h"
+#include "app/presenting/bar_buttons.h"
 #include "app/presenting/offers.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
@@ -24,15 +24,7 @@ std::optional<sim::Command> split_of(const PanelContext& c) {
   if (c.view.nodes.size() < 2) return std::nullopt;
   if (c.state.selected.kind == scene::Target::Kind::kNode)
     return presenting::cut_off(c.view, c.state.selected.node);
-  std::vector<raft::NodeId> minority;
-  const std::size_t count = c.view.nodes.size(), some = std::max<std::size_t>(1, (count - 1) / 2);
-  std::size_t at = 0;
-  for (std::size_t i = 0; i < count; ++i) {
-    if (c.view.nodes[i].id == c.view.leader) at = i;
-  }
-  for (std::size_t i = 0; i < some; ++i) minority.push_back(c.view.nodes[(at + i) % count].id);
-  std::sort(minority.begin(), minority.end());
-  return sim::Partition{{minority}};
+  return sim::Partition{{presenting::minority_with_leader(c.view)}};
 }
 
 void draw_link_faults(PanelContext& c, Column& page) {
@@ -132,9 +124,7 @@ void draw_disk_faults(PanelContext& c, Column& page) {
 
 void draw_titled_faults(PanelContext& c, Column& page) {
   page.line({piece::text(tr("Faults"), page.type().title), piece::fill(),
-             piece::touchable("faults.close",
-                              piece::key(key_of(info(action::kFaults)), page.theme().ink3),
-                              {tr("Close this pane [F3]")}, c.sends(action::kFaults))});
+             close_button(page.theme(), "faults.close", c.sends(action::kFaults))});
   page.gap(Gap::kLarge);
   draw_faults(c, page);
   drawing::draw_right_border(page.surface());

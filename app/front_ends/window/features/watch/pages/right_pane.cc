@@ -4,6 +4,7 @@
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/pages/pages.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
 
 namespace ui {
 namespace {
@@ -70,7 +71,7 @@ void draw_right_pane(PanelContext& c) {
   constexpr float kBorder = 1;
   const scene::Box& pane = c.layout.pane;
   scene::Box rest{pane.x + kBorder, pane.y, pane.w - kBorder, pane.h};
-  if (c.state.shown.has(Show::kStep)) c.part<StepInWatch>().draw_notice(c, rest);
+  draw_notice_in_pane(c, rest);
   if (c.part<Asking>().open() != nullptr) {
     draw_scrolling(c, "answer", rest, draw_open_question);
   } else if (c.state.shown.has(Show::kStep) && !(c.layout.tabbed && c.state.faults_open)) {

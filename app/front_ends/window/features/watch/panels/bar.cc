@@ -40,11 +40,12 @@ float bar_label_width(Surface& s, const std::string& label) {
   return s.list().width(label, {.size = 14});
 }
 
-void draw_bar_arrow(Surface& s, scene::Point centre, BarArrow way) {
-  const float x = centre.x, y = centre.y, tip = way == BarArrow::kLeft ? -2.0F : 2.0F;
-  if (way == BarArrow::kDown) {
+void draw_bar_arrow(Surface& s, scene::Point centre, BarArrow way, bool enabled) {
+  const float x = centre.x, y = centre.y;
+  const float tip = way == BarArrow::kLeft || way == BarArrow::kUp ? -2.0F : 2.0F;
+  if (way == BarArrow::kDown || way == BarArrow::kUp) {
     s.list().path({{x - 4, y - tip}, {x, y + tip}, {x + 4, y - tip}}, false,
-                  {.stroke = s.t().ink2, .width = 1.5F});
+                  {.stroke = enabled ? s.t().ink2 : s.t().ink2.faded(0.42F), .width = 1.5F});
   } else {
     s.list().path({{x - tip, y - 4}, {x + tip, y}, {x - tip, y + 4}}, false,
                   {.stroke = s.t().ink, .width = 1.5F});

@@ -1,15 +1,38 @@
-// The class picture as the stage of Step, below the first line of the headline.
+// The class picture as the stage of Watch or Step, below the headline.
 #include <algorithm>
+#include <cstddef>
 
 #include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
+#include "app/presenting/for_class/content.h"
 #include "app/presenting/for_class/step_picture.h"
 #include "raft/node_name.h"
 
 namespace ui {
+namespace {
+
+// Watch shows all that a class sees in free play, as large as the stage allows.
+void draw_free_play_stage(PanelContext& c, Surface& s, const scene::Box& box) {
+  const double speed = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(c.state.speed)].factor;
+  picture::Content content =
+      presenting::content_of(c.stage, {.clients = true,
+                                       .numbers = true,
+                                       .counts_oldest = true,
+                                       .news_after = c.view.position.events,
+                                       .ticks_per_second = c.state.playing ? speed : 0});
+  content.warning = {};  // the stage has its own frame and pills for that
+  const picture::Needs needs{.form = picture::Form::kFreePlay, .counts = 1};
+  const picture::Words none;
+  const picture::Marks marks =
+      picture::draw(s.pen(), picture::inset_frame(box),
+                    {.content = content, .needs = needs, .words = none, .paper = false});
+  if (!c.gui.picture) touch_class_marks(c, s, marks);
+}
+
+}  // namespace
 
 presenting::MarkedMessage marked_message(const PanelContext& c) {
   const Asking::Open* const question = c.part<Asking>().open();
@@ -19,6 +42,7 @@ presenting::MarkedMessage marked_message(const PanelContext& c) {
 }
 
 void draw_step_stage(PanelContext& c, Surface& s, scene::Box box, float margin) {
+  if (!c.state.shown.has(Show::kStep)) return draw_free_play_stage(c, s, box);
   constexpr float kHeadline = 34;
   const scene::Box head = cut_top(box, kHeadline);
   Column title(s, {margin, head.y}, std::max(1.0F, head.w - 2 * margin));
@@ -44,7 +68,7 @@ void touch_class_marks(PanelContext& c, Surface& s, const picture::Marks& marks)
       open_menu_on(state, target);
     } else if (touch.clicked) {
       state.selected = state.selected == target ? scene::Target{} : target;
-      if (state.shown.has(Show::kStep) && state.selected == target) show_selection(state);
+      if (c.layout.class_stage && state.selected == target) show_selection(state);
     }
   }
   if (s.touch("stage", {0, 0, s.w(), s.h()}, true, false).clicked) state.selected = {};

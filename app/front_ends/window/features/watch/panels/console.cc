@@ -198,15 +198,12 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   InputOptions options;
   options.focus = console.focus;
   options.hint = console_hint(s, console.active, box.w - 44);
-  // The last action or error appears at the right end of the line.
-  std::string note = !console.error.empty()    ? console.error
-                     : !c.state.notice.empty() ? c.state.notice
-                                               : console.echo;
   const bool wrong = !console.error.empty();
-  const float hint_w = s.list().width(options.hint, {.size = 14, .face = scene::Face::kMono}),
-              note_w = s.list().width(note, {.size = 14, .face = scene::Face::kMono});
-  const bool both_fit = hint_w + note_w + 60 < box.w;
-  if (console.text.empty() && !note.empty() && !(console.active && both_fit)) options.hint.clear();
+  // The command of the last action appears at the right end of the line.
+  const std::string echo = wrong || !console.text.empty() ? "" : console.echo;
+  const scene::Style echo_style{.size = 13, .color = t.ink2, .face = scene::Face::kMono};
+  const float hint_w = s.list().width(options.hint, {.size = 15, .face = scene::Face::kMono});
+  if (hint_w + s.list().width(echo, echo_style) + 60 > box.w && !echo.empty()) options.hint.clear();
   console.nodes = c.view.nodes.size();
   if (paste_lines(c)) console.put = console.text;
   bool active = false;
@@ -236,32 +233,18 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   s.list().text(box.x + 10, box.y + 20, ">",
                 {.size = 14, .color = t.ink3, .face = scene::Face::kMono});
   if (active && !wrong) draw_help(c, s, box);
-  if (note.empty() && console.text.empty() && options.hint.empty())
+  if (echo.empty() && console.text.empty() && options.hint.empty())
     s.list().text_within(box.x + 28, box.y + 20, tr("Type a command"), box.w - 36,
                          {.size = 13, .color = t.ink3});
-  if (note.empty()) return;
-  const bool line = !wrong && c.state.notice.empty();
-  const scene::Style style{.size = 13,
-                           .color = wrong ? t.danger : t.ink2,
-                           .face = line ? scene::Face::kMono : scene::Face::kSans};
-  const float typed =
-      console.text.empty()
-          ? 30
-          : s.list().width(console.text.substr(0, 400), {.size = 15, .face = scene::Face::kMono}) +
-                46;
-  const float room = box.w - typed - 14;
-  const bool fits = console.offer.empty() && s.list().width(note, style) <= room;
-  if ((active || c.layout.class_picture) && !fits && (wrong || console.text.empty()))
-    return draw_above(c, s, box, note, style);
-  if (!console.offer.empty()) note = tr("Try:") + " " + console.offer + " · " + note;
-  if (room < 40) return;
-  const std::string shown = scene::shortened(s.list().measure(), note, room, style);
-  const float w = s.list().width(shown, style);
-  const float x = console.text.empty() && !active ? box.x + 28 : box.right() - 12 - w;
-  s.list().text(x, box.y + 20, shown, style);
-  if (wrong || !c.state.notice.empty()) {
-    const Touch touch = s.touch("console.note", {x, box.y, w, box.h}, true, false);
-    s.tip("console.note", touch, {note, wrong ? tr("Nothing was changed") : "", ""});
+  const std::string shown = scene::shortened(s.list().measure(), echo, box.w - 44, echo_style);
+  const float x = active ? box.right() - 12 - s.list().width(shown, echo_style) : box.x + 28;
+  if (!shown.empty()) s.list().text(x, box.y + 20, shown, echo_style);
+  // The screens for a class have no other place for an error or a long notice.
+  const bool for_class = c.layout.notes || c.state.shown.has(Show::kDemo);
+  if (wrong && (for_class || console.is_typed_in())) {
+    draw_above(c, s, box, console.error, {.size = 13, .color = t.danger});
+  } else if (for_class && console.text.empty() && !c.state.notice.empty()) {
+    draw_above(c, s, box, c.state.notice, {.size = 13, .color = t.ink2});
   }
 }
 

@@ -1,28 +1,32 @@
-// Write, Read, Crash, Partition, Compact, Restart, Resume and Heal: a row of buttons beside or
-// above the time controls. Each works without a selected node. Step has less room, and adds the
-// menu More.
+// The buttons from Write to Compact, beside or above the time controls. Their places depend only on
+// the room. The menu More has those that do not fit, and in Step some other actions.
 #include <algorithm>
 #include <cmath>
+#include <cstddef>
+#include <string>
+#include <variant>
 #include <vector>
 
 #include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
-#include "app/presenting/offers.h"
-#include "app/simulation/scenario/print.h"
 
 namespace ui {
 namespace {
 
-struct QuickButton {
-  const presenting::QuickOffer* offer = nullptr;
-  float label_width = 0;
-  bool begins_group = false;
+using presenting::BarButton;
 
-  // Returns null unless the button sends a request, and so has a menu.
-  const sim::Request* request() const {
-    return offer->command ? std::get_if<sim::Request>(&*offer->command) : nullptr;
+struct QuickButton {
+  BarButton which = BarButton::kWrite;
+  presenting::Choice choice{};
+  float label_width = 0;
+
+  std::string name() const { return "quick." + choice.name; }
+  bool has_arrow() const { return which != BarButton::kHeal && which != BarButton::kCompact; }
+  bool begins_group() const {
+    return which == BarButton::kCrash || which == BarButton::kPartition ||
+           which == BarButton::kCompact;
   }
 };
 
@@ -30,65 +34,74 @@ struct QuickButton {
 struct QuickSpacing {
   float ease = 1;
 
-  float padding() const { return 6 + 20 * ease; }
-  float arrow() const { return 16 + 9 * ease; }
-  float gap(const QuickButton& next) const { return 2 + (next.begins_group ? 22.0F : 4.0F) * ease; }
+  float padding() const { return 8 + 18 * ease; }
+  float arrow(const QuickButton& one) const { return one.has_arrow() ? 16 + 9 * ease : 0; }
+  float gap(const QuickButton& next) const {
+    return 2 + (next.begins_group() ? 22.0F : 4.0F) * ease;
+  }
   float width(const std::vector<QuickButton>& buttons) const {
     float sum = -gap(buttons.front());
     for (const QuickButton& one : buttons)
-      sum += gap(one) + one.label_width + padding() + (one.request() != nullptr ? arrow() : 0);
+      sum += gap(one) + one.label_width + padding() + arrow(one);
     return sum;
   }
 };
 
-std::vector<QuickButton> quick_buttons(PanelContext& c, Surface& s,
-                                       const presenting::BarOffers& offers, float room) {
-  // A button keeps its width when it names another node, so that its neighbours stay put.
-  const QuickButton crash{&offers.crash, bar_label_width(s, tr("Crash {1}", "n0")), true},
-      restart{&offers.restart, bar_label_width(s, tr("Restart {1}", "n0")), true};
-  const auto plain = [&s](const presenting::QuickOffer& offer, bool begins_group = false) {
-    return QuickButton{&offer, bar_label_width(s, offer.label), begins_group};
-  };
-  std::vector<QuickButton> all = {plain(offers.write), plain(offers.read), crash,
-                                  plain(offers.partition), plain(offers.compact)};
-  if (offers.restart.command) all.push_back(restart);
-  if (offers.resume.command) all.push_back(plain(offers.resume, !offers.restart.command));
-  if (offers.heal.command)
-    all.push_back(plain(offers.heal, !offers.restart.command && !offers.resume.command));
-  if (c.state.shown.has(Show::kStep)) {
-    // The menu More has those that find no room.
-    for (const presenting::QuickOffer* spare :
-         {&offers.compact, &offers.partition, &offers.read, &offers.resume, &offers.heal}) {
-      if (QuickSpacing{0.25F}.width(all) <= room) break;
-      std::erase_if(all, [spare](const QuickButton& one) { return one.offer == spare; });
-    }
-    return all;
+std::vector<QuickButton> quick_buttons(const PanelContext& c, Surface& s) {
+  using enum BarButton;
+  std::vector<QuickButton> all;
+  for (const BarButton which : {kWrite, kRead, kCrash, kRestart, kPartition, kHeal, kCompact}) {
+    QuickButton& one = all.emplace_back(QuickButton{which, presenting::bar_button(c.view, which)});
+    if (which == kCrash && c.layout.narrow) one.choice.label = tr("Crash");
+    one.label_width = bar_label_width(s, one.choice.label);
   }
-  if (QuickSpacing{0}.width(all) <= room) return all;
-  // On a phone, Restart, Heal and Resume take the places of Crash, Partition and Compact.
-  const sim::NodeView* const chosen = c.view.node(c.state.selected_node());
-  const bool restarts =
-      offers.restart.command && (chosen == nullptr || presenting::is_stopped(*chosen));
-  return {plain(offers.write), plain(offers.read), restarts ? restart : crash,
-          plain(offers.heal.command ? offers.heal : offers.partition),
-          plain(offers.resume.command ? offers.resume : offers.compact)};
+  return all;
 }
 
-// Draws the arrow at the right end of the button `whole`. Its menu begins with the button's
-// request.
-void draw_menu_arrow(PanelContext& c, Surface& s, const std::string& name, const scene::Box& whole,
-                     float width, const sim::Request& request) {
-  RequestMenu& form = c.state.own<WatchState>().request_menu;
-  const scene::Box box{whole.right() - width, whole.y, width, whole.h};
-  const bool open = form.open == request.operation && form.frame + 1 == ImGui::GetFrameCount();
-  const bool clicked = bar_part(
-      s, name, box,
-      {.kind = open ? ButtonKind::kChosen : ButtonKind::kPlain,
-       .tip = {sim::is_read(request.operation) ? tr("Choose the key, the node and the kind of read")
-                                               : tr("Choose the key, the value and the node")}});
+// Removes buttons from `shown` until the others fit. Returns the removed ones, in their order.
+std::vector<QuickButton> take_spare_buttons(std::vector<QuickButton>& shown, float room) {
+  using enum BarButton;
+  std::vector<QuickButton> spare;
+  for (const BarButton which : {kCompact, kHeal, kRestart, kPartition, kRead}) {
+    if (QuickSpacing{0}.width(shown) <= room) break;
+    const auto found = std::find_if(shown.begin(), shown.end(),
+                                    [which](const QuickButton& one) { return one.which == which; });
+    spare.insert(spare.begin(), *found);
+    shown.erase(found);
+  }
+  return spare;
+}
+
+void press_quick_button(PanelContext& c, const presenting::Choice& choice) {
+  for (const sim::Command& command : choice.commands) c.out.emplace_back(command);
+  c.state.own<WatchState>().request_menu.open.reset();
+}
+
+// Draws the arrow `box` at the right end of a button. Returns true if it was clicked.
+bool draw_menu_arrow(Surface& s, const QuickButton& one, const scene::Box& box,
+                     const ButtonOptions& options) {
+  const bool clicked = bar_part(s, one.name() + ".more", box, options);
   s.list().line({box.x, box.y}, {box.x, box.bottom()},
                 {.stroke = s.t().control.faded(0.45F), .width = 1});
-  draw_bar_arrow(s, {box.x + box.w / 2, box.y + box.h / 2}, BarArrow::kDown);
+  draw_bar_arrow(s, {box.x + box.w / 2, box.y + box.h / 2},
+                 options.kind == ButtonKind::kChosen ? BarArrow::kUp : BarArrow::kDown,
+                 options.enabled);
+  return clicked;
+}
+
+ButtonKind kind_of_opener(bool open) { return open ? ButtonKind::kChosen : ButtonKind::kPlain; }
+
+// The menu of Write or Read begins with the button's request.
+void draw_request_arrow(PanelContext& c, Surface& s, const QuickButton& one,
+                        const scene::Box& whole, const scene::Box& box) {
+  const auto& request = std::get<sim::Request>(one.choice.commands.front());
+  RequestMenu& form = c.state.own<WatchState>().request_menu;
+  const bool open = form.open == request.operation && form.frame + 1 == ImGui::GetFrameCount();
+  const bool clicked = draw_menu_arrow(
+      s, one, box,
+      {.kind = kind_of_opener(open),
+       .tip = {sim::is_read(request.operation) ? tr("Choose the key, the node and the kind of read")
+                                               : tr("Choose the key, the value and the node")}});
   if (open == clicked) return;
   form.frame = ImGui::GetFrameCount();
   form.button = {whole.x + c.layout.time.x, whole.y + c.layout.time.y, whole.w, whole.h};
@@ -100,38 +113,79 @@ void draw_menu_arrow(PanelContext& c, Surface& s, const std::string& name, const
   form.via = request.via;
 }
 
+// Partition is one part, because it only opens its menu.
+void draw_partition_button(PanelContext& c, Surface& s, const QuickButton& one,
+                           const scene::Box& whole, const scene::Box& arrow) {
+  const bool open = shows_choices_of(c, one.name());
+  const bool enabled = presenting::has_choices(c.view, one.which);
+  if (bar_part(s, one.name(), whole,
+               {.kind = kind_of_opener(open), .enabled = enabled, .tip = {one.choice.what}}))
+    open_choices(c, one.name(), whole, one.which);
+  const float cy = whole.y + whole.h / 2;
+  s.list().text((whole.x + arrow.x - one.label_width) / 2, cy + 5, one.choice.label,
+                {.size = 14, .color = enabled ? s.t().ink : s.t().ink.faded(0.42F)});
+  draw_bar_arrow(s, {arrow.right() - arrow.w / 2 - 3, cy}, open ? BarArrow::kUp : BarArrow::kDown,
+                 enabled);
+}
+
+void draw_quick_button(PanelContext& c, Surface& s, const QuickButton& one, const scene::Box& whole,
+                       float arrow_width) {
+  const scene::Box part{whole.x, whole.y, whole.w - arrow_width, whole.h};
+  const scene::Box arrow{part.right(), whole.y, arrow_width, whole.h};
+  draw_bar_frame(s, whole);
+  if (one.which == BarButton::kPartition) return draw_partition_button(c, s, one, whole, arrow);
+  if (bar_part(s, one.name(), part,
+               {.label = one.choice.label,
+                .enabled = one.choice.possible(),
+                .tip = {one.choice.what, lines_of(one.choice)}}))
+    press_quick_button(c, one.choice);
+  if (!one.has_arrow()) return;
+  if (one.which == BarButton::kWrite || one.which == BarButton::kRead)
+    return draw_request_arrow(c, s, one, whole, arrow);
+  if (draw_menu_arrow(s, one, arrow,
+                      {.kind = kind_of_opener(shows_choices_of(c, one.name())),
+                       .enabled = presenting::has_choices(c.view, one.which),
+                       .tip = {tr("Choose a node")}}))
+    open_choices(c, one.name(), whole, one.which);
+}
+
+// A button whose arrow lists nodes or cuts leads to that list.
 void draw_more_actions(PanelContext& c, Surface& s, const scene::Box& box,
-                       const presenting::BarOffers& offers, const std::vector<QuickButton>& shown) {
+                       const std::vector<QuickButton>& spare) {
   constexpr const char* kMenu = "menu.more_actions";
   draw_bar_frame(s, box);
   if (bar_part(s, "quick.more", box, {})) ImGui::OpenPopup(kMenu);
-  s.list().text(box.x + 9, box.y + box.h / 2 + 5, tr("More"), {.size = 14, .color = s.t().ink});
-  draw_bar_arrow(s, {box.right() - 12, box.y + box.h / 2}, BarArrow::kDown);
+  s.list().text(box.x + 8, box.y + box.h / 2 + 5, tr("More"), {.size = 14, .color = s.t().ink});
+  draw_bar_arrow(s, {box.right() - 11, box.y + box.h / 2}, BarArrow::kDown);
   if (!ImGui::IsPopupOpen(kMenu)) return;
   std::vector<MenuItem> items;
-  std::vector<Request> requests;
-  for (const presenting::QuickOffer* offer :
-       {&offers.read, &offers.partition, &offers.compact, &offers.resume, &offers.heal}) {
-    const auto is_it = [offer](const QuickButton& one) { return one.offer == offer; };
-    if (!offer->command || std::any_of(shown.begin(), shown.end(), is_it)) continue;
-    items.push_back({.name = std::string("more.") + offer->name,
-                     .label = offer->label,
-                     .line = scenario::print(*offer->command)});
-    requests.emplace_back(*offer->command);
+  std::vector<Callback> effects;
+  for (const QuickButton& one : spare) {
+    const bool lists = one.which == BarButton::kRestart || one.which == BarButton::kPartition;
+    items.push_back(
+        {.name = "more." + one.choice.name,
+         .label = one.which == BarButton::kRestart ? tr("Restart") : one.choice.label,
+         .key = lists ? "›" : "",
+         .enabled = lists ? presenting::has_choices(c.view, one.which) : one.choice.possible(),
+         .why_off = one.choice.what,
+         .line = lists ? "" : lines_of(one.choice)});
+    effects.emplace_back([&c, &one, &box, lists] {
+      lists ? open_choices(c, "quick.more", box, one.which) : press_quick_button(c, one.choice);
+    });
   }
   const auto add = [&](Action action, const std::string& label) {
     const std::string why_off = c.why_off(action);
     items.push_back({"more." + std::string(action.name), label, key_of(info(action)),
                      why_off.empty(), false, why_off});
-    requests.emplace_back(action);
+    effects.push_back(c.sends(action));
   };
   for (const Action action : {action::kFaults, action::kOptions})
     add(action, tr(info(action).label));
   add(action::kPropose, tr("Type a command"));
-  add(action::kNextAtNode, c.part<StepInWatch>().next_at_node_label(c));
-  const float height = 30 * static_cast<float>(items.size()) + 24;
-  const int chosen = menu(c.gui, kMenu, s.at(box.x, box.y - height), "", items);
-  if (chosen >= 0) c.out.push_back(requests[static_cast<std::size_t>(chosen)]);
+  if (c.state.shown.has(Show::kStep))
+    add(action::kNextAtNode, c.part<StepInWatch>().next_at_node_label(c));
+  const int chosen = menu(c.gui, kMenu, s.at(box.x, box.y), "", items, MenuPlace::kAbove);
+  if (chosen >= 0) effects[static_cast<std::size_t>(chosen)]();
 }
 
 // A check takes no commands, so the row has the two ways to a run that does.
@@ -156,34 +210,23 @@ float draw_ways_out_of_check(PanelContext& c, Surface& s, const scene::Box& room
 float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room) {
   if (c.view.nodes.empty()) return room.x;
   if (c.state.shown.has(Show::kCheck)) return draw_ways_out_of_check(c, s, room);
-  const bool steps = c.state.shown.has(Show::kStep);
-  const float more = steps ? std::round(bar_label_width(s, tr("More"))) + 37 : 0;
-  const presenting::BarOffers offers = presenting::bar_offers(c.view, c.state.selected_node());
-  const std::vector<QuickButton> buttons = quick_buttons(c, s, offers, room.w - more);
+  std::vector<QuickButton> buttons = quick_buttons(c, s);
+  const bool has_more = c.state.shown.has(Show::kStep) || QuickSpacing{0}.width(buttons) > room.w;
+  const float more = has_more ? std::round(bar_label_width(s, tr("More"))) + 33 : 0;
+  const std::vector<QuickButton> spare = take_spare_buttons(buttons, room.w - more);
   const float least = QuickSpacing{0}.width(buttons), most = QuickSpacing{1}.width(buttons);
   const QuickSpacing spacing{std::clamp((room.w - more - least) / (most - least), 0.0F, 1.0F)};
   float x = room.x - spacing.gap(buttons.front());
   for (const QuickButton& one : buttons) {
-    const presenting::QuickOffer& offer = *one.offer;
-    const float gap = spacing.gap(one), arrow = one.request() != nullptr ? spacing.arrow() : 0;
+    const float gap = spacing.gap(one), arrow = std::floor(spacing.arrow(one));
     if (gap > 12) draw_bar_divider(s, {std::round(x + gap / 2) + 0.5F, room.y + room.h / 2});
-    const scene::Box part{std::round(x + gap), room.y,
-                          std::floor(one.label_width + spacing.padding()), room.h};
-    const scene::Box whole{part.x, part.y, part.w + arrow, part.h};
-    const std::string name = std::string("quick.") + offer.name;
-    draw_bar_frame(s, whole);
-    const ButtonOptions options{
-        .label = offer.label,
-        .enabled = offer.command.has_value(),
-        .tip = {offer.what, offer.command ? scenario::print(*offer.command) : ""}};
-    if (bar_part(s, name, part, options) && offer.command) {
-      c.out.emplace_back(*offer.command);
-      c.state.own<WatchState>().request_menu.open.reset();
-    }
-    if (arrow > 0) draw_menu_arrow(c, s, name + ".more", whole, arrow, *one.request());
+    const scene::Box whole{std::round(x + gap), room.y,
+                           std::floor(one.label_width + spacing.padding()) + arrow, room.h};
+    draw_quick_button(c, s, one, whole, arrow);
     x = whole.right();
   }
-  if (steps) draw_more_actions(c, s, {x + 5, room.y, more - 5, room.h}, offers, buttons);
+  if (has_more) draw_more_actions(c, s, {x + 3, room.y, more - 3, room.h}, spare);
+  draw_choice_menu(c, s);
   return x + more;
 }
 

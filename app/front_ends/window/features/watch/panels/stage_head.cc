@@ -42,6 +42,12 @@ struct LabelPlaces {
   }
 };
 
+// Checks that hold are news only in a trace, for an own core, and under All details.
+bool has_verdict_to_show(const PanelContext& c) {
+  return c.checks.broken > 0 || c.checks.covered || c.state.details || c.run.session() == nullptr ||
+         c.view.config.program != nullptr;
+}
+
 // Says how many properties hold. An unexpected violation gives the stage a red frame, and the
 // header names it.
 void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) {
@@ -219,15 +225,14 @@ float draw_view_tabs(PanelContext& c, Surface& s, const scene::Box& row, bool at
   UiState& state = c.state;
   std::vector<std::string> views = {tr_later("Ring"), tr_later("Sequence")};
   std::vector<StageView> which = {StageView::kRing, StageView::kSequence};
-  // A fifth word would cover the top node, so in Step "Class" takes the place of "Both".
-  const bool steps = state.shown.has(Show::kStep);
-  if ((c.layout.beside || c.layout.stacked) && (!steps || state.stage_view == StageView::kBoth)) {
+  // The key B and the menu View lead to Both.
+  if (state.stage_view == StageView::kBoth) {
     views.emplace_back(tr_later("Both"));
     which.push_back(StageView::kBoth);
   }
   views.emplace_back(tr_later("History"));
   which.push_back(StageView::kHistory);
-  if (steps) views.emplace_back(tr_later("Class"));
+  if (offers_class_view(state)) views.emplace_back(tr_later("Class"));
   const auto at = static_cast<std::size_t>(
       c.layout.class_stage
           ? std::ssize(which)
@@ -235,8 +240,8 @@ float draw_view_tabs(PanelContext& c, Surface& s, const scene::Box& row, bool at
   const float w = segmented_width(s, views);
   const auto view = static_cast<std::size_t>(segmented(
       s, "view", at_right ? row.right() - w : row.x, row.y, views, static_cast<int>(at), row.h));
-  if (view != at && view < which.size()) state.stage_view = which[view];
-  if (view != at && steps) state.own<WatchState>().class_stage = view == which.size();
+  if (view != at && view < which.size()) show_view(state, which[view]);
+  if (view != at && view == which.size()) state.own<WatchState>().class_stage = true;
   return w;
 }
 
@@ -246,12 +251,12 @@ scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
   const bool small = c.layout.small;
   const bool over_ring = c.state.stage_view == StageView::kRing && !c.layout.class_stage;
   follow_headline(c);
-  // The class picture has its own line for the headline, and an upright phone has a caption.
+  // In Step the class picture has its own line for the headline. An upright phone has a caption.
   constexpr float kBesideFrom = 560, kLowestStage = 120, kWidestText = 596;
-  const bool has_headline =
-      !c.layout.class_stage && !c.layout.has_caption && s.h() - top >= kLowestStage;
-  // Step has one more tab, and the sentences of its events are longer.
   const bool steps = c.state.shown.has(Show::kStep);
+  const bool has_headline =
+      !(steps && c.layout.class_stage) && !c.layout.has_caption && s.h() - top >= kLowestStage;
+  // The sentences of Step's events are longer.
   const bool beside = has_headline && s.w() >= kBesideFrom + (steps ? 240.0F : 0.0F);
   const float margin = small && !beside ? 12 : 24;
   scene::Box row{margin, top + (small ? 8.0F : 18.0F), s.w() - 2 * margin, small ? 26.0F : 28.0F};
@@ -259,7 +264,7 @@ scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
   const float tabs = draw_view_tabs(c, s, row, beside);
   LabelPlaces places{row.right(), beside ? row.y + 30 : row.y,
                      (over_ring && beside) || (!beside && small)};
-  draw_verdict(c, s, places, beside ? row.w : row.w - tabs);
+  if (has_verdict_to_show(c)) draw_verdict(c, s, places, beside ? row.w : row.w - tabs);
   if (over_ring) places = {row.right(), row.y + (beside ? 62.0F : 32.0F), true};
   const float first_label = places.y;
   draw_mistakes(c, s, places);
@@ -285,7 +290,8 @@ scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
     head.h += small ? 64.0F : 68.0F;
   }
   if (c.state.skipping)
-    draw_skip_sign(c, s, c.layout.class_stage ? scene::Point{margin, head.bottom() + 6} : sign);
+    draw_skip_sign(c, s,
+                   steps && c.layout.class_stage ? scene::Point{margin, head.bottom() + 6} : sign);
   return head;
 }
 

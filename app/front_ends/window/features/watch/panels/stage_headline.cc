@@ -126,7 +126,7 @@ void draw_stage_headline(PanelContext& c, Surface& s, const scene::Box& box, flo
 }
 
 float skip_sign_width(Surface& s) {
-  return s.list().width(tr("Skipping idle time"), kSkipSignStyle) +
+  return s.list().width(tr("Fast forward"), kSkipSignStyle) +
          s.list().width(tr("Turn off"), kSkipSignStyle) + 62;
 }
 
@@ -138,7 +138,7 @@ void draw_skip_sign(PanelContext& c, Surface& s, scene::Point corner) {
     scene::draw_icon(s.pen(), scene::Icon::kPlay, box.x + x, box.y + 14, t.ink, 0.65F);
   scene::Style style = kSkipSignStyle;
   style.color = t.ink;
-  const float x = s.list().text(box.x + 36, box.y + 18.5F, tr("Skipping idle time"), style) + 12;
+  const float x = s.list().text(box.x + 36, box.y + 18.5F, tr("Fast forward"), style) + 12;
   const Touch touch = s.touch("skip.off", {x - 6, box.y, box.right() - x + 6, box.h});
   style.color = touch.hovered ? t.ink : t.ink2;
   const float end = s.list().text(x, box.y + 18.5F, tr("Turn off"), style);

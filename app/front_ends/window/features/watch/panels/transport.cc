@@ -1,5 +1,9 @@
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <iterator>
+#include <string>
+#include <vector>
 
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/run_words.h"
@@ -15,7 +19,7 @@
 namespace ui {
 namespace {
 
-// A slider for the current line of a trace, with a note beside it.
+// A slider for the current line of a trace.
 void draw_lines(PanelContext& c, Surface& s, const ShownRun::Lines& place, const scene::Box& box) {
   const scene::Theme& t = s.t();
   const std::string of = tr("of {1} events", words::grouped(place.all));
@@ -27,10 +31,6 @@ void draw_lines(PanelContext& c, Surface& s, const ShownRun::Lines& place, const
     end += w + 26;
   }
   s.list().text(end, box.y + 20, of, style);
-  end += s.list().width(of, style) + 20;
-  const std::string& note = c.state.notice;
-  if (!note.empty() && box.right() - end > 60)
-    s.list().text_within(end, box.y + 20, note, box.right() - end, {.size = 13, .color = t.ink3});
 }
 
 // Warns at the bottom if the run boots from logs that cannot occur. A lesson may ask just that.
@@ -90,24 +90,54 @@ std::string speed_words(int speed) {
   return tr("{1} ticks/s", words::grouped(static_cast<std::uint64_t>(std::lround(ticks))));
 }
 
+// Lists five speeds and the chosen one. The last row leads to all speeds.
+void draw_speed_menu(PanelContext& c, const char* id, ImVec2 at) {
+  constexpr std::array kUsualSpeeds = {kFirstSpeed - 1, kFirstSpeed, kFirstSpeed + 1, 6, 9};
+  bool& lists_all = c.state.own<WatchState>().all_speeds;
+  std::vector<MenuItem> items;
+  std::vector<int> speeds;
+  for (int i = 0; i < static_cast<int>(kSpeeds.size()); ++i) {
+    const bool is_chosen = i == c.state.speed;
+    if (!lists_all && !is_chosen && std::count(kUsualSpeeds.begin(), kUsualSpeeds.end(), i) == 0)
+      continue;
+    speeds.push_back(i);
+    items.push_back(
+        {.name = "speed:" + std::to_string(i), .label = speed_words(i), .checked = is_chosen});
+  }
+  if (!lists_all) items.push_back({.name = "speed.all", .label = tr("All speeds"), .key = "›"});
+  const int chosen = menu(c.gui, id, at, "", items, MenuPlace::kAbove);
+  if (chosen < 0) return;
+  if (chosen < std::ssize(speeds)) {
+    c.state.speed = speeds[static_cast<std::size_t>(chosen)];
+  } else {
+    lists_all = true;
+    ImGui::OpenPopup(id);
+  }
+}
+
 // Draws the position in the run at the right edge, where it matters: in the past, in a
-// trace and under All details. Returns the width that it takes.
-float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
+// trace and under All details. Returns the width that it takes of `room`.
+float draw_moment(PanelContext& c, Surface& s, float pad, float cy, float room) {
   const scene::Theme& t = s.t();
   const bool past = c.readings.tape.input.now < c.readings.tape.input.tip;
   const session::Session* const session = c.run.session();
   if (c.layout.narrow || !(past || c.state.details || session == nullptr)) return 0;
   std::string place = event_words(c);
   if (past) {
-    place = tr("tick {1} of {2}", sim::short_text({c.view.position.at.millis}),
-               sim::short_text({c.readings.tape.input.tip.millis}));
+    place = tr("tick {1} of {2}", tick_words(c, c.view.position.at),
+               tick_words(c, c.readings.tape.input.tip));
   }
   const scene::Style style{.size = 13,
                            .color = past ? t.warn : t.ink2,
                            .weight = past ? 600 : 400,
                            .anchor = scene::Anchor::kEnd};
   // The least width keeps the bar still while the digits change.
-  const float wide = std::max(s.list().width(place, style), past ? 136.0F : 84.0F);
+  float wide = std::max(s.list().width(place, style), past ? 124.0F : 84.0F);
+  if (wide > room) {
+    if (!past) return 0;
+    place = tr("past");
+    wide = s.list().width(place, style);
+  }
   s.list().text(s.w() - pad, cy + 5, place, style);
   if (past) {
     s.tip("past", s.touch("past", {s.w() - pad - wide, cy - 14, wide, 28}),
@@ -182,13 +212,14 @@ Tip tape_tip(const PanelContext& c, const scene::TapeScale& scale, float x) {
 }
 
 void draw_watch_bar(PanelContext& c, Surface& s, float pad, float cy) {
-  constexpr float kLeastConsole = 190;
-  const float right = s.w() - pad - draw_moment(c, s, pad, cy);
+  // The position takes its room from the console, so that the buttons stay where they are.
+  constexpr float kUsualConsole = 230, kLeastConsole = 150;
   float x = draw_speed(c, s, draw_steps(c, s, pad, cy) + 6, cy) + 14;
   if (c.layout.quick_beside) {
     draw_bar_divider(s, {x - 12.5F, cy});
-    x = draw_quick_row(c, s, {x, cy - 15, right - kLeastConsole - x, 30}) + 16;
+    x = draw_quick_row(c, s, {x, cy - 15, s.w() - pad - kUsualConsole - x, 30}) + 16;
   }
+  const float right = s.w() - pad - draw_moment(c, s, pad, cy, s.w() - pad - x - kLeastConsole);
   if (c.layout.quick_above > 0) draw_quick_row(c, s, {pad, 9, s.w() - 2 * pad, 30});
   const scene::Box line{x, cy - 15, right - x, 30};
   if (const auto lines = c.run.lines(); lines && line.w > 60) {
@@ -246,6 +277,12 @@ void draw_line_slider(PanelContext& c, Surface& s, const ShownRun::Lines& place,
         GoToEvent{static_cast<std::uint64_t>(std::lround(static_cast<double>(now * lines)))});
 }
 
+std::string tick_words(const PanelContext& c, sim::Instant at) {
+  if (c.state.details || c.state.shown.has(Show::kStep) || c.run.session() == nullptr)
+    return sim::screen_text(at);
+  return std::to_string(at.millis / 1000) + "." + std::to_string(at.millis % 1000 / 100);
+}
+
 std::string event_words(const PanelContext& c) {
   return tr(c.run.speech().place, words::grouped(c.view.position.events));
 }
@@ -264,29 +301,26 @@ float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
   constexpr const char* kMenu = "menu.speed_list";
   UiState& state = c.state;
   const scene::Style style{.size = 13, .color = state.slowed ? s.t().warn : s.t().ink2};
-  const std::string label = speed_words(state.speed);
+  const std::string label = state.skipping ? tr("fast forward") : speed_words(state.speed);
   // The usual speeds take the same room, so that the buttons beside them stay put.
-  const float wide = std::max(s.list().width(label, style), s.list().width(speed_words(0), style));
+  const float wide =
+      std::max({s.list().width(speed_words(state.speed), style),
+                s.list().width(speed_words(0), style), s.list().width(tr("fast forward"), style)});
   const scene::Box box{x, cy - 15, std::round(wide) + 26, 30};
   const Tip tip{tr("Choose how fast time passes") + " [" + key_of(info(action::kSlower)) + " " +
                     key_of(info(action::kFaster)) + "]",
                 state.slowed ? tr("The simulation cannot keep pace: time passes more slowly") : ""};
-  if (bar_part(s, "speed", box, {.tip = tip})) ImGui::OpenPopup(kMenu);
+  if (bar_part(s, "speed", box, {.tip = tip})) {
+    state.own<WatchState>().all_speeds = false;
+    ImGui::OpenPopup(kMenu);
+  }
   const float end = s.list().text(x + 6, cy + 4.6F, label, style);
   if (state.slowed) {
     scene::draw_warning(s.pen(), end + 11, cy, 0.8F, s.t().warn, false);
   } else {
     draw_bar_arrow(s, {end + 10, cy}, BarArrow::kDown);
   }
-  if (!ImGui::IsPopupOpen(kMenu)) return box.right();
-  std::vector<MenuItem> items;
-  for (int i = 0; i < static_cast<int>(kSpeeds.size()); ++i)
-    items.push_back({.name = "speed:" + std::to_string(i),
-                     .label = speed_words(i),
-                     .checked = i == state.speed});
-  const float height = 30 * static_cast<float>(items.size()) + 24;
-  const int chosen = menu(c.gui, kMenu, s.at(x, box.y - height), "", items);
-  if (chosen >= 0) state.speed = chosen;
+  if (ImGui::IsPopupOpen(kMenu)) draw_speed_menu(c, kMenu, s.at(x, box.y));
   return box.right();
 }
 

@@ -48,8 +48,12 @@ void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
 void draw_history(PanelContext& c, Surface& s, const scene::Box& box);
 
 void draw_console(PanelContext& c, Surface& s, const scene::Box& box);
+// The notice takes its room from the bottom of the right pane. Without that pane, it floats above
+// the bar.
+void draw_notice_in_pane(PanelContext& c, scene::Box& rest);
+void draw_floating_notice(PanelContext& c);
 
-// The class picture as the stage of Step.
+// The class picture as the stage of Watch or Step.
 void draw_step_stage(PanelContext& c, Surface& s, scene::Box box, float margin);
 // Returns the message of the open answer, or else that of the step.
 presenting::MarkedMessage marked_message(const PanelContext& c);

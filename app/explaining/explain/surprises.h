@@ -1,0 +1,15 @@
+// The headline for something that looks wrong but is right, such as a write that a store skips.
+#pragma once
+
+#include <deque>
+
+#include "app/explaining/explain/situation.h"
+#include "app/simulation/cluster/fact.h"
+
+namespace explain {
+
+// Returns the latest surprise of the last two ticks, or no headline. It speaks of the past, so it
+// stays true. `facts` end at the moment of the view.
+Headline recent_surprise(const std::deque<sim::Fact>& facts, const sim::ClusterView& view);
+
+}  // namespace explain

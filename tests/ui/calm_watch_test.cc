@@ -1,0 +1,161 @@
+// What keeps Watch calm and true: new runs, the header, panes, notices and the view Class.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "app/explaining/explain/first_start.h"
+#include "app/front_ends/window/features/lessons/actions.h"
+#include "app/front_ends/window/features/welcome/welcome.h"
+#include "app/simulation/session/run_scenario.h"
+#include "raft/rng.h"
+#include "tests/source_tree.h"
+#include "tests/ui/harness.h"
+
+namespace ui {
+namespace {
+
+session::Session run_under_model_7(const std::string& lines) {
+  return session::run_scenario_text("rules 7\nset apply-latency 0.5\n" + lines, "test", {})
+      .session.value();
+}
+
+// Three writes and a compaction. c1 writes x=1 and x=2, and later x=3.
+session::Session three_writes() {
+  return run_under_model_7(
+      "tick 63.057\ncrash n2\ntick 32.524\nput x 1\ntick 5\npartition {n1}\nput x 2\ntick 6.67\n"
+      "put x 3\ntick 1.625\ncompact n3\ntick 3.292\nrestart n2\ntick 6\n");
+}
+
+std::string words_in_pane(Harness& h, const std::string& pane) {
+  std::string all;
+  for (const Fonts::Drawn& one : h.drawn()) {
+    if (one.pane == pane) all += one.text + " ";
+  }
+  return all;
+}
+
+TEST(CalmWatch, InANewRunNoFollowerRefusesAnAppendAndNoClientWaitsLong) {
+  Harness h(started());
+  ASSERT_TRUE(h.app().files().start(1, 5));
+  session::Session& run = h.session();
+  explain::play_first_election(run);
+  raft::Rng rng(1, 0);
+  for (int i = 0; i < 60; ++i) {
+    h.app().commands().run({"put x " + std::to_string(i)});
+    run.tick(sim::Duration{rng.below(3000)});
+  }
+  run.tick(sim::ticks(8));
+  for (const sim::Fact& fact : run.facts())
+    ASSERT_FALSE(fact.has_core && fact.core.kind == raft::EventKind::kAppendRefused) << fact.event;
+  for (const sim::RequestView& request : run.view().requests) EXPECT_EQ(request.timeouts, 0U);
+  const session::Session replayed = *session::Session::replay(run.recording());
+  EXPECT_EQ(replayed.cluster().config().client_timeout, sim::ticks(8));
+  EXPECT_EQ(replayed.cluster().view().network_preset, "perfect");
+}
+
+TEST(CalmWatch, TheSettingsOfANewRunAreNoWorkOfTheUser) {
+  Harness h(*explain::start_new_run());
+  h.app().begin_first_start(false);
+  EXPECT_FALSE(h.app().files().unsaved());
+  EXPECT_EQ(h.app().why_off(action::kUndo), "Nothing to undo");
+  h.app().commands().run({"put x 1"});
+  EXPECT_TRUE(h.app().files().unsaved());
+  EXPECT_EQ(h.app().why_off(action::kUndo), "");
+}
+
+TEST(CalmWatch, TheHeaderDoesNotGiveAnOldLeaderTheCommitIndexOfOthers) {
+  Harness h(run_under_model_7("tick 17.157\ncut n1 n2\nheal\nput x 5\nput y 2\ncrash n1\n"
+                              "restart n1\ntick 2.848\npartition {n2}\ntick 11.175\nput x 6\n"
+                              "tick 2.147\nput x 7\ntick 7.087\nget x\ntick 5.03\nput x 8\n"
+                              "tick 3.233\ncrash n3\ntick 0.393\n"),
+            1280, 720);
+  ASSERT_EQ(h.view().node({2})->commit.value, 2U);
+  const std::string header = words_in_pane(h, "###header");
+  EXPECT_TRUE(header.ends_with("49.0 tick term 4 old leader n2 highest commit 4 ")) << header;
+  h.show_details();
+  EXPECT_TRUE(h.draws("49.070"));
+}
+
+TEST(CalmWatch, TheWelcomePageShowsTheLastWrite) {
+  Harness h(three_writes());
+  h.key(key::kF1);
+  const WelcomePage page = h.app().part<Welcome>().page();
+  ASSERT_EQ(page.cluster.clients.size(), 1U);
+  EXPECT_EQ(page.cluster.clients.front().command, "x=3");
+}
+
+TEST(CalmWatch, TheChartOfLatenciesCountsOnlyWrites) {
+  Harness h(three_writes());
+  h.app().commands().run({"get x read=log", "tick 8"});
+  h.key('Y');
+  EXPECT_TRUE(h.draws("ticks, 3 writes"));
+}
+
+TEST(CalmWatch, ALectureIsInSightAfterEitherList) {
+  for (const Action list : {action::kLessons, action::kPuzzles}) {
+    Harness h(started(), 1280, 720);
+    ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
+    h.app().perform(list);
+    h.key(key::kF1);
+    ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/lecture.playlist")));
+    h.frame(2);
+    EXPECT_FALSE(h.state().shown.has_list() || h.has("menu:File"));
+  }
+}
+
+TEST(CalmWatch, EachPaneClosesWithItsCrossAndWithEscape) {
+  struct Closable {
+    int opening_key;
+    const char *cross, *cross_if_tabbed;
+  };
+  for (const float width : {1920.0F, 1024.0F}) {
+    Harness h(with_leader(), width, 768);
+    h.state().pane_open = false;
+    for (const Closable& pane : {Closable{key::k1, "pane.close", "pane.close"},
+                                 {key::kF3, "faults.close", "pane.close"},
+                                 {key::kF2, "lessons.close", "lessons.close"},
+                                 {key::kF7, "puzzles.close", "puzzles.close"}}) {
+      const std::string cross = width > 1024 ? pane.cross : pane.cross_if_tabbed;
+      for (const bool by_key : {false, true}) {
+        h.key(pane.opening_key);
+        h.frame(2);
+        ASSERT_TRUE(h.has(cross)) << cross << width;
+        by_key ? h.key(key::kEscape) : void(h.click(cross));
+        h.frame(2);
+        EXPECT_FALSE(h.has(cross) || h.has("pane.close")) << cross << width << by_key;
+      }
+    }
+  }
+}
+
+TEST(CalmWatch, ANoticeStandsOutsideTheConsole) {
+  for (const bool pane_open : {false, true}) {
+    Harness h(with_leader(), 1440, 900);
+    h.state().pane_open = pane_open;
+    h.key('M');
+    const std::string notice = h.state().notice;
+    EXPECT_TRUE(h.draws(notice) && h.draws("Type a command"));
+    EXPECT_EQ(words_in_pane(h, "###time").find(notice), std::string::npos);
+    ASSERT_TRUE(h.click("notice.close"));
+    EXPECT_EQ(h.state().notice, "");
+  }
+}
+
+TEST(CalmWatch, ClassIsOneClickAwayAndItsTabsStayInPlace) {
+  Harness h(three_writes(), 1440, 900);
+  EXPECT_FALSE(h.has("view:Both"));
+  const auto tab_place = [&] { return h.app().gui().widgets.find("view:Ring").value().min.x; };
+  const float before = tab_place();
+  ASSERT_TRUE(h.click("view:Class"));
+  EXPECT_EQ(words_in_pane(h, "###logs"), "");
+  EXPECT_TRUE(h.has("node:n1") && h.has("quick.write"));
+  EXPECT_EQ(h.words_over_words("###stage"), std::vector<std::string>{});
+  EXPECT_EQ(tab_place(), before);
+  h.key('R');
+  EXPECT_NE(words_in_pane(h, "###logs"), "");
+}
+
+}  // namespace
+}  // namespace ui
