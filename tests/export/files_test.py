@@ -178,8 +178,8 @@ class FilesTest(unittest.TestCase):
         self.assertNotIn(b"/JavaScript", with_objects_unpacked(self.export("b.pdf", recording=self.hostile)))
         if shutil.which("pdftotext"):
             words = subprocess.run(["pdftotext", self.path("a.pdf"), "-"], capture_output=True, check=True).stdout.decode()
-            self.assertIn("Majority, 3 of 5", words)
-            self.assertIn("No majority, 2 of 5", words)
+            self.assertIn("majority, 3 of 5", words)
+            self.assertIn("no majority, 2 of 5", words)
 
     def test_json(self):
         run = json.loads(self.export("a.json"))

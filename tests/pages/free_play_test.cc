@@ -58,7 +58,7 @@ TEST(FreePlay, AWriteToACrashedLeaderSaysWhyItWaitsAndTheWaitIsSkipped) {
   reader.wait(8);
   EXPECT_EQ(reader.view().requests.back().outcome, sim::Outcome::kOk);
   EXPECT_TRUE(reader.shows("note", ": x=2"));
-  EXPECT_EQ(reader.drawn("c1"), 1U);
+  EXPECT_EQ(reader.drawn("c1 heard “done”"), 1U);
 }
 
 TEST(FreePlay, TheHeadlineOfAStaleReadNamesItsValuesAsTheWindowDoes) {

@@ -127,10 +127,11 @@ TEST_F(CoverTest, ALogIsCoveredWhereverItStands) {
 
 TEST_F(CoverTest, AMajorityIsNotCountedForTheLearner) {
   open("partition {n1} {n2 n3}\n", "majority");
-  EXPECT_EQ(count("A majority?"), 2);
-  EXPECT_EQ(count("No majority"), 0);
+  EXPECT_EQ(count("a majority?"), 2);
+  EXPECT_EQ(count("no majority, 1 of 3"), 0);
   answer();
-  EXPECT_EQ(count("A majority?"), 0);
+  EXPECT_EQ(count("a majority?"), 0);
+  EXPECT_EQ(count("no majority, 1 of 3"), 1);
 }
 
 // The answer stays hidden even if the learner lets time run while the question is open.

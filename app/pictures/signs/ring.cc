@@ -55,17 +55,17 @@ void keep_zigzag_free(const Brush& brush, Point from, Point to, std::size_t isla
 
 }  // namespace
 
-Ring::Ring(const Brush& brush, const Content& content, const RingRoom& room, bool mesh)
+Ring::Ring(const Brush& brush, const Content& content, const RingRoom& room, bool on_desk)
     : brush_(brush),
       content_(content),
       glide_(room.glide),
-      mesh_(mesh),
+      on_desk_(on_desk),
       places_(ring_places(content, room)),
       lines_(brush),
       bounds_(room.box) {}
 
 void Ring::draw_ground() {
-  const Color plate = brush_.colours().plate.faded(mesh_ ? 0.55F : 1);
+  const Color plate = brush_.colours().plate.faded(on_desk_ ? 0.55F : 1);
   if (content_.islands.size() <= 1 && places_.at.size() > 2) {
     static const std::vector<Point> kCircle = scene::polygon(0, 0, 1, 72);
     std::vector<Point> ellipse = kCircle;
@@ -116,14 +116,14 @@ void Ring::draw_nodes(NodeId named) {
   }
   const auto cuts = cut_links(content_);
   for (const auto& [from, to] : cuts) draw_cut(from, to, cuts.size() <= kMostNamedCuts);
-  if (mesh_) draw_mesh();
+  if (on_desk_) draw_mesh();
 }
 
 Point Ring::rim(NodeId node, Point towards) const {
   const Point from = places_.at.at(node);
   const Node& own = *content_.node(node);
   // On a desk, each follower has a timer.
-  float gap = own.steps_forward() || own.timer > 0 || mesh_ ? 17 : 8;
+  float gap = own.steps_forward() || own.timer > 0 || on_desk_ ? 17 : 8;
   if (own.role == Role::kLeader)
     gap = from.y - towards.y > 1.7F * std::abs(from.x - towards.x) ? 42 : 8;
   gap *= std::min(1.0F, places_.r / kLeastForName);
@@ -282,7 +282,7 @@ void Ring::draw_labels(const Node& node) {
     const bool calm = !node.steps_forward() && node.health == Health::kUp && node.word.empty();
     lines.push_back({node.title.text(),
                      calm ? Type{kRemarkText, c.second_ink, Font::kPlain} : Type{.color = c.ink}});
-  } else if (!mesh_) {
+  } else if (!on_desk_) {
     // A scene about the stores does not speak of roles.
     if (node.steps_forward() && node.value.empty())
       lines.push_back({role_word(node.role), {28, c.ink}});
@@ -347,24 +347,29 @@ void Ring::draw_caption(const Island& island) {
   if (verdict.text.empty() && island.majority)
     verdict.text = strong ? tr("majority") : tr("no majority");
   if (verdict.text.empty()) return;
-  Line counted = verdict;
-  if (island.voters > 0 && island.majority)
-    counted.text = tr("{1}, {2}", verdict.text, tr("{1} of {2}", island.running, island.voters));
+  Line counted = verdict, figures{"", verdict.type};
+  if (island.voters > 0 && island.majority) {
+    figures.text = tr("{1} of {2}", island.running, island.voters);
+    counted.text = tr("{1}, {2}", verdict.text, figures.text);
+  }
   const Line remark{island.remark.text(), {kRemarkText, c.second_ink, Font::kPlain}};
   // A narrow ring needs that room for its messages.
   constexpr float kLeastForRemark = 880;
   if (!remark.text.empty() && places_.room.w >= kLeastForRemark &&
       label_island(island, {counted, remark}))
     return;
-  if (label_island(island, {counted})) return;
-  const auto has_room = [&](NodeId node) { return label_node(node, {counted}); };
-  if (std::none_of(island.nodes.begin(), island.nodes.end(), has_room))
-    label_island(island, {verdict});
+  for (const std::vector<Line>& lines : {std::vector{counted}, {verdict, figures}, {verdict}}) {
+    const auto has_room = [&](NodeId node) { return label_node(node, lines); };
+    if (label_island(island, lines) ||
+        std::any_of(island.nodes.begin(), island.nodes.end(), has_room))
+      return;
+  }
 }
 
 void Ring::draw_labels() {
   for (const Island& island : content_.islands) {
-    if (content_.islands.size() > 1) draw_caption(island);
+    // A class may not have heard of majorities yet, so there the lesson's text names them.
+    if (on_desk_ && content_.islands.size() > 1) draw_caption(island);
   }
   // Followers have least to say, so they take the room that is left.
   for (const bool forward : {true, false}) {

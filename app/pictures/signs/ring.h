@@ -25,9 +25,9 @@ struct Way {
 
 class Ring {
  public:
-  // The brush must keep marks. It and the content must outlive the ring. With `mesh`, each link
-  // that works has a thin line.
-  Ring(const Brush& brush, const Content& content, const RingRoom& room, bool mesh);
+  // The brush must keep marks. It and the content must outlive the ring. On a desk, each link
+  // that works has a thin line, and each side of a partition a caption.
+  Ring(const Brush& brush, const Content& content, const RingRoom& room, bool on_desk);
 
   const RingPlaces& places() const { return places_; }
   Lines& lines() { return lines_; }
@@ -79,7 +79,7 @@ class Ring {
   const Brush& brush_;
   const Content& content_;
   Glide* glide_;
-  bool mesh_;
+  bool on_desk_;
   RingPlaces places_;
   Lines lines_;
   std::map<std::uint64_t, Box> laptops_;  // by client; 0 stands for all that are left out

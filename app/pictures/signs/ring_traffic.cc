@@ -240,14 +240,14 @@ void Ring::draw_messages(const std::vector<Message>& messages) {
     const bool cut = message->client == 0 && content_.is_cut(message->from, message->to);
     const bool has_line =
         cut || worded.contains(link) || worded.contains({link.second, link.first});
-    if ((message->streak || !mesh_) && !has_line && lined.insert(link).second) {
+    if ((message->streak || !on_desk_) && !has_line && lined.insert(link).second) {
       const Edge streak{brush_.colours().of(message->term).edge, 3};
       lines_.add(way->part(0, 1), message->streak ? streak : Edge{brush_.colours().line, 2.5F});
     }
     if (message->streak) continue;
     const Token dot(brush_, *message, 0);
     const bool waits = message->passage == Passage::kHeld || message->unsent;
-    const Way lane = shifted(*way, mesh_ || has_line ? kDotLane : 0);
+    const Way lane = shifted(*way, on_desk_ || has_line ? kDotLane : 0);
     const std::optional<Point> at =
         place_for(dot, lane, share_on_way(content_, *message), waits ? kNearWay : 0,
                   stopping_side(content_, *message));
@@ -256,7 +256,7 @@ void Ring::draw_messages(const std::vector<Message>& messages) {
   }
   for (const auto& [dot, at] : dots) {
     // Without a desk's small scale, two dots in one place would read as one.
-    if (mesh_ || dot.fits_at(brush_, at)) dot.draw(brush_, at);
+    if (on_desk_ || dot.fits_at(brush_, at)) dot.draw(brush_, at);
   }
   lines_.draw();
 }

@@ -33,7 +33,8 @@ picture::DrawnRing draw_ring(const scene::Pen& pen, const Stage& stage, const Ri
                          .pointed_links = stage.marks().pointed.links};
   if (needs_seats(view, content)) desk.seats = scene::seats_of(view);
   if (Motion* const motion = look.motion) {
-    if (motion->reduced) motion->glide.jump();
+    // In a box of another size, the old places of the nodes mean nothing.
+    if (std::exchange(motion->box, look.box) != look.box || motion->reduced) motion->glide.jump();
     motion->glide.pass(motion->now - std::exchange(motion->drawn_at, motion->now));
     desk.glide = &motion->glide;
     if (look.puzzle && !look.inbox) content.messages = motion->glide.travel(content.messages);

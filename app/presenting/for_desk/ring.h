@@ -19,6 +19,7 @@ struct Motion {
   double now = 0;  // seconds
   bool reduced = false;
   double drawn_at = 0;
+  scene::Box box{};  // of the last picture
   picture::Glide glide{};
   bool moving() const { return glide.moving(); }
 };

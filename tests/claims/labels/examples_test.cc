@@ -79,7 +79,7 @@ TEST(LabelExamples, WhatACrashKeepsOfAnOwnCoreIsNotKnown) {
 
 TEST(LabelExamples, AnIslandSaysWhoLacksTheMajority) {
   const std::string cuts = "partition {n1 n2 n3 n4}\ncut *->n1\n";
-  EXPECT_THAT(pane_after("stage", cuts), HasSubstr("No majority for n1"));
+  EXPECT_THAT(pane_after("stage", cuts), HasSubstr("no majority for n1"));
   EXPECT_THAT(pane_after("stage", cuts + "crash n2\n"), testing::Not(HasSubstr("for n1")));
 }
 

@@ -12,6 +12,7 @@
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/scene/target.h"
+#include "app/pictures/signs/brush.h"
 #include "app/presenting/for_class/subject.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/fact_words/labels.h"
@@ -216,11 +217,14 @@ void name_places(PanelContext& c, Surface& s, std::vector<scene::HitRegion> hits
   c.gui.widgets.add_later([hits = std::move(hits), origin, k](WidgetRegistry::Places& places) {
     // If two regions have the same name, the one drawn last wins.
     for (auto region = hits.rbegin(); region != hits.rend(); ++region) {
-      const float along = !region->is_lane                                    ? 0
-                          : region->target.kind == scene::Target::Kind::kLink ? 0.3f
-                                                                              : 0.5f;
-      const ImVec2 at{origin.x + k * (region->a.x + (region->b.x - region->a.x) * along),
-                      origin.y + k * (region->a.y + (region->b.y - region->a.y) * along)};
+      const bool is_link = region->target.kind == scene::Target::Kind::kLink;
+      scene::Point on = region->is_lane ? picture::between(region->a, region->b, 0.5F) : region->a;
+      // A link is named where no message lies on it.
+      for (const float along : {0.3F, 0.15F, 0.6F, 0.85F}) {
+        if (is_link) on = picture::between(region->a, region->b, along);
+        if (!is_link || scene::hit(hits, on) == region->target) break;
+      }
+      const ImVec2 at{origin.x + k * on.x, origin.y + k * on.y};
       places.emplace(place_name(region->target),
                      WidgetRegistry::Place{{at.x - 2, at.y - 2}, {at.x + 2, at.y + 2}, true});
     }
