@@ -131,12 +131,12 @@ TEST(CalmWatch, EachPaneClosesWithItsCrossAndWithEscape) {
 }
 
 TEST(CalmWatch, ANoticeStandsOutsideTheConsole) {
-  for (const bool pane_open : {false, true}) {
-    Harness h(with_leader(), 1440, 900);
-    h.state().pane_open = pane_open;
+  for (const float width : {1440.0F, 1280.0F, 390.0F}) {
+    Harness h(with_leader(), width, 664);
+    h.state().pane_open = width != 1280;
     h.key('M');
     const std::string notice = h.state().notice;
-    EXPECT_TRUE(h.draws(notice) && h.draws("Type a command"));
+    EXPECT_TRUE(h.draws(notice) && h.draws("Type a command") == (width > 390));
     EXPECT_EQ(words_in_pane(h, "###time").find(notice), std::string::npos);
     ASSERT_TRUE(h.click("notice.close"));
     EXPECT_EQ(h.state().notice, "");

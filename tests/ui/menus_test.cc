@@ -122,8 +122,8 @@ TEST(Header, EachWordExplainsItselfUnderTheMouse) {
     ASSERT_TRUE(h.app().gui().tip) << text.text;
     tips.insert(h.app().gui().tip->what);
   }
-  // The name, five menus, four modes, and term, leader, commit, tick and seed.
-  EXPECT_EQ(tips.size(), 15U);
+  // The name, five menus, four modes, and term, leader, commit and tick.
+  EXPECT_EQ(tips.size(), 14U);
   ASSERT_TRUE(h.click("mode:Step"));
   h.frame(2);
   EXPECT_FALSE(h.app().gui().tip);

@@ -132,9 +132,6 @@ class RandomDebugger {
     const std::string name = pick(names);
     note(name);
     h_.click(name);
-    if (name == "quick.partition" && !h_.click(pick<std::string>({"cut.leader", "cut.node"})))
-      return;
-    if (h_.app().gui().menu_open && !h_.click("cut.node:n1")) h_.key(key::kEscape);
   }
 
   void leave_field() {
@@ -168,6 +165,8 @@ class RandomDebugger {
     note(name);
     if (name == "M") return h_.key('M');
     h_.click(name);
+    h_.click("cut.leader");
+    if (h_.app().gui().menu_open) h_.key(key::kEscape);
   }
 
   void expect_role() {

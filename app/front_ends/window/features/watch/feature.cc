@@ -143,7 +143,7 @@ class WatchFeature final : public Feature {
     if (place == Place::kLogs && one_branch && c.layout.has_logs) draw_logs(c, c.layout.logs);
     if (place == Place::kPane && one_branch && c.layout.has_pane) draw_right_pane(c);
     if (place == Place::kPane) draw_time(c);
-    if (place == Place::kBorders && !(one_branch && c.layout.has_pane)) draw_floating_notice(c);
+    if (place == Place::kBorders) draw_floating_notice(c);
     if (place == Place::kMenus) draw_context_menu(c);
     return false;
   }

@@ -13,6 +13,11 @@ bool notice_is_error(const ConsoleState& console) {
   return !console.error.empty() && !console.is_typed_in();
 }
 
+// On a phone, the pane is too low.
+bool pane_has_notice(const PanelContext& c) {
+  return c.layout.has_pane && !c.layout.narrow && c.compare == nullptr;
+}
+
 // Returns an empty string if there is nothing to show.
 std::string notice_text(const UiState& state) {
   constexpr std::size_t kLongest = 400;
@@ -37,7 +42,7 @@ Column::Content notice_content(PanelContext& c, const std::string& text) {
 
 void draw_notice_in_pane(PanelContext& c, scene::Box& rest) {
   const std::string text = notice_text(c.state);
-  if (text.empty()) return;
+  if (text.empty() || !pane_has_notice(c)) return;
   const float margin = pane_margin(c.layout);
   const Column::Content content = notice_content(c, text);
   const float height = height_of(c.gui, rest.w, margin, Gap::kSmall, content);
@@ -49,7 +54,8 @@ void draw_notice_in_pane(PanelContext& c, scene::Box& rest) {
 void draw_floating_notice(PanelContext& c) {
   constexpr float kMargin = 12, kAround = 6, kCross = 40, kWidest = 640;
   const std::string text = notice_text(c.state);
-  if (text.empty() || c.state.dialog.open != Dialog::kNone || c.state.tour) return;
+  if (text.empty() || pane_has_notice(c)) return;
+  if (c.state.dialog.open != Dialog::kNone || c.state.tour) return;
   const scene::Box& stage = c.layout.stage;
   const scene::Style body = Type(*c.gui.theme).body;
   const float wanted = c.gui.fonts->width(text, body.size, body.face, body.weight);
