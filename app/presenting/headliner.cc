@@ -16,6 +16,9 @@ namespace {
 using explain::Headline;
 using explain::HeadlineTopic;
 
+// Before a class, time runs twice as fast, and news takes turns with the situation.
+constexpr double kStaysBeforeClass = 2;
+
 Headline event_as_headline(const scene::Told& event) {
   Headline out{event.what};
   if (!event.why.empty()) out.next = {event.why};
@@ -158,11 +161,11 @@ Headline Headliner::situation(const Now& now) {
       now.session != nullptr ? nearby_commands(*now.session).last : nullptr;
   const std::uint64_t event = action != nullptr ? action->at.events + 1 : 0;
   const bool has_acted = std::exchange(action_, event) != event;
-  const bool is_recent = action != nullptr && now.view.position.at < action->at.at + sim::ticks(1);
-  if (has_acted || !now.runs) action_stays_ = is_recent ? kActionSeconds : 0;
-  if (has_acted) stays_ = std::max(kStaysSeconds, action_stays_);
-
   const bool for_class = now.events == Events::kNever;
+  const bool is_recent = action != nullptr && now.view.position.at < action->at.at + sim::ticks(1);
+  if (has_acted || !now.runs) action_stays_ = is_recent && !for_class ? kActionSeconds : 0;
+  if (has_acted && !for_class) stays_ = std::max(kStaysSeconds, action_stays_);
+
   const Headline usual = explain::situation_of(now.view);
   const Headline surprise = for_class || now.session == nullptr
                                 ? Headline{}
@@ -211,7 +214,8 @@ void Headliner::follow(const Now& now) {
     next.next = {now.event.what};
   }
   if (next.topic != shown_.topic || next.first.key() != shown_.first.key())
-    stays_ = std::max(kStaysSeconds, action_stays_);
+    stays_ =
+        now.events == Events::kNever ? kStaysBeforeClass : std::max(kStaysSeconds, action_stays_);
   shown_ = std::move(next);
 }
 
