@@ -27,9 +27,10 @@ set(joined_folders
   "app/front_ends/window/features/(lectures|sharing|welcome)"
   "app/front_ends/window/features/(lessons|own_core)"
   "app/front_ends/window/features/step"
+  "app/front_ends/window/features/watch/pages"
   "app/front_ends/window/features/watch"
   "app/front_ends/window(/platform)?$"
-  "app/presenting/(acting|for_class|live)"
+  "app/presenting/(acting|for_class|for_desk|live)"
   "app/teaching/story/(document|drafting)"
   "app/teaching/story/(played|points|questions|telling)")
 
