@@ -28,6 +28,7 @@ raftarium_library(presenting
   for_desk/clients.cc
   for_desk/content.cc
   for_desk/remarks.cc
+  for_desk/logs.cc
   for_desk/ring.cc
   headliner.cc
   idle_skip.cc
@@ -45,7 +46,6 @@ raftarium_library(presenting
   nearby_commands.cc
   offers.cc
   pace.cc
-  pictures.cc
   proof.cc
   scene_script.cc
   sequence_reading.cc

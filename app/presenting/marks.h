@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/explaining/explain/repeated_entries.h"
 #include "app/pictures/desk_picture/simple_logs.h"
 
 namespace session {
@@ -34,6 +35,7 @@ struct Marks {
   std::vector<raft::NodeId> led{};             // they are down, and led their terms
   // The verdicts on the clients' answers, or null. They belong to the run.
   const session::HistoryKnown* history = nullptr;
+  std::vector<explain::RepeatedEntry> repeats{};
 };
 
 }  // namespace presenting

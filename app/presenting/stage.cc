@@ -52,7 +52,7 @@ void Stage::show(session::Session& session, const lesson::Covers& covers, Pointe
   view_ = &session.view();
   covered_ = covers.any() ? std::optional(covers.seen(*view_)) : std::nullopt;
   mark({view(), session.facts(), session.milestones(), session.violations(),
-        session.position().events, &session.history_known()},
+        session.position().events, &session.history_known(), &session},
        covers, std::move(pointed));
 }
 
@@ -66,9 +66,11 @@ void Stage::mark(const RunNow& run, const lesson::Covers& covers, Pointed pointe
   milestones_ = &run.milestones;
   covers_ = covers;
   ticks_.follow(run.view);
-  gone_.update(run.facts, run.view, run.milestones);
+  if (run.has_logs) gone_.update(run.facts, run.view, run.milestones);
   marks_.pointed = std::move(pointed);
   marks_.gone = gone_.list();
+  if (run.session != nullptr) repeats_.update(run.facts, *run.session, run.view);
+  marks_.repeats = repeats_.list();
   marks_.overdue = analysis::overdue_index(run.view, run.facts);
   marks_.tick_share = ticks_.shares();
   marks_.foretells = !covers.hides(lesson::Coverable::kForecast);
@@ -92,6 +94,7 @@ void Stage::mark(const RunNow& run, const lesson::Covers& covers, Pointed pointe
 void Stage::arrive() {
   ticks_.forget();
   gone_ = {};
+  repeats_ = {};
 }
 
 void check_answers(session::Session& session) {

@@ -31,6 +31,8 @@ struct RunNow {
   std::span<const check::Violation> violations;
   std::uint64_t event;  // later violations are not shown
   const session::HistoryKnown* history = nullptr;
+  const session::Session* session = nullptr;  // null: no skipped entries are marked
+  bool has_logs = true;  // false: the stage lasts for one ring, and reads no facts for the logs
 };
 
 class Stage {
@@ -68,6 +70,7 @@ class Stage {
   std::optional<check::Violation> alarm_;
   scene::TickShares ticks_;
   explain::GoneEntries gone_;
+  explain::RepeatedEntries repeats_;
 };
 
 // Checks what the clients have heard, for a limited number of steps. Call it before each picture,

@@ -125,11 +125,12 @@ TEST(FreePlay, AMessageIsLostAndNotItsEntry) {
   EXPECT_THAT(run.picture().text(), Not(HasSubstr("2 is lost")));
 }
 
-TEST(FreePlay, ALongCommandIsLeftOutWhole) {
+TEST(FreePlay, ALongCommandNamesOnlyItsKey) {
   const Played run(std::string(kLed) + "put a-long-key " + std::string(300, 'v') +
                    "\ntick 3\nput x 1\ntick 3\n");
   EXPECT_THAT(run.picture().text(), HasSubstr("x=1"));
-  EXPECT_THAT(run.picture().text(), Not(HasSubstr("a-long")));
+  EXPECT_THAT(run.picture().text(), HasSubstr("\nwrite a-long-key\n"));
+  EXPECT_THAT(run.picture().text(), Not(HasSubstr("vv")));
   EXPECT_EQ(flaws::of_layout(run.picture()), "");
 }
 

@@ -1,4 +1,4 @@
-// The simple view: cards of entries, what is gone, islands, moments.
+// The simple view: what is gone, islands, moments.
 #include <gtest/gtest.h>
 
 #include <cmath>
@@ -9,7 +9,6 @@
 #include "app/explaining/explain/row_note.h"
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/pictures/desk_picture/leadership.h"
-#include "app/pictures/desk_picture/simple_columns.h"
 #include "app/presenting/for_desk/ring.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/analysis/reach.h"
@@ -193,110 +192,6 @@ TEST(Islands, LieApartOnEveryStage) {
       }
     }
   }
-}
-
-TEST(SimpleColumns, ShowEveryEntryOnceAndTheNewestAlone) {
-  for (const std::uint64_t writes : {0u, 1u, 5u, 40u, 400u}) {
-    std::string text = "seed 1\nnodes 3\ncampaign n1\nuntil leader n1\n";
-    for (std::uint64_t i = 0; i < writes; ++i) text += "put k" + std::to_string(i % 9) + " 1\n";
-    text += "until converged within 200\n";
-    session::Session session = session_after(text);
-    const std::uint64_t last = session.view().nodes[0].last.value;
-    for (const float width : {300.0f, 700.0f, 1500.0f}) {
-      const auto columns = scene::simple_columns(session.view(), {.width = width});
-      ASSERT_FALSE(columns.empty());
-      std::uint64_t next = 1;
-      float x = 0;
-      for (const scene::SimpleColumn& column : columns) {
-        EXPECT_EQ(column.first, next);
-        EXPECT_NEAR(column.x, x, 0.01f);
-        next = column.last + 1;
-        x += column.w;
-      }
-      EXPECT_EQ(next, last + 1);
-      EXPECT_LE(x, width + 1) << writes << " writes";
-      EXPECT_FALSE(columns.back().folded);
-    }
-  }
-}
-
-std::string texts(const sim::ClusterView& view, scene::SimpleLogsInput input) {
-  const scene::RoughMeasure measure;
-  scene::DisplayList list(measure);
-  const scene::SimpleLogsLayout layout = scene::layout_simple_logs(view, input);
-  scene::build_simple_logs(view, input, layout, scene::dark_theme(), list);
-  std::string out;
-  for (const scene::Shape& shape : list.shapes()) {
-    if (shape.kind == scene::ShapeKind::kText) out += std::string(list.text_of(shape)) + "|";
-  }
-  return out;
-}
-
-TEST(SimpleLogs, SayWhatWasWrittenAndExplainOnlyWhatIsThere) {
-  session::Session session = session_after(std::string(kCut));
-  scene::SimpleLogsInput input;
-  input.panel = {0, 0, 1400, 312};
-  input.legend = true;
-  const std::string cut = texts(session.view(), input);
-  for (const char* words :
-       {"|no-op|", "|x=1|", "|x=mine|", "|x=new|", "|committed: stays for ever|",
-        "|on this disk, not known to be committed|"})
-    EXPECT_NE(cut.find(words), std::string::npos) << words << " in " << cut;
-  EXPECT_EQ(cut.find("a crash may take it"), std::string::npos);
-  EXPECT_EQ(cut.find("replaced by"), std::string::npos);
-
-  session = session_after(std::string(kCut) + std::string(kHealed));
-  GoneEntries gone;
-  gone.update(session.facts(), session.view(), session.milestones());
-  scene::SimpleLogsInput healed = input;
-  healed.gone = gone.list();
-  const std::string whole = texts(session.view(), healed);
-  EXPECT_NE(whole.find("|x=mine|"), std::string::npos) << whole;
-  EXPECT_NE(whole.find("replaced by the new leader's"), std::string::npos) << whole;
-}
-
-TEST(SimpleLogs, StrikeFoldedEntriesThatCannotStay) {
-  std::string scenario = "campaign n1\nuntil converged\npartition {n1}\n";
-  for (int write = 1; write <= 40; ++write) scenario += "put x 1 via n1\n";
-  session::Session session = session_after(scenario + "campaign n2\ntick 8\n");
-  scene::SimpleLogsInput input;
-  input.panel = {0, 0, 900, 312};
-  const scene::RoughMeasure measure;
-  scene::DisplayList list(measure);
-  const scene::SimpleLogsLayout layout = scene::layout_simple_logs(session.view(), input);
-  scene::build_simple_logs(session.view(), input, layout, scene::dark_theme(), list);
-  const auto block = std::find_if(layout.columns.begin(), layout.columns.end(),
-                                  [](const auto& one) { return one.folded && one.last > 2; });
-  ASSERT_NE(block, layout.columns.end());
-  EXPECT_TRUE(
-      std::any_of(list.shapes().begin(), list.shapes().end(), [&](const scene::Shape& shape) {
-        return shape.kind == scene::ShapeKind::kPath &&
-               shape.paint.stroke == scene::dark_theme().danger &&
-               list.points(shape)->x > block->x && list.points(shape)->x < block->x + block->w;
-      }));
-}
-
-TEST(SimpleLogs, HaveTheCommitAndAppliedIndexUnlessTheyAreCovered) {
-  session::Session session = session_after("until leader any\nput a 1\nput b 2\ntick 5\n");
-  sim::ClusterView view = session.view();
-  view.nodes[0].applied = {1};
-  view.nodes[1].unknown.commit = view.nodes[1].unknown.applied = sim::Untold::covered();
-  scene::SimpleLogsInput input;
-  input.panel = {0, 0, 1000, 312};
-  const std::string all = texts(view, input);
-  for (const char* part : {"|commit|applied|", "|n1|3|1|", "|n2|?|?|", "|n3|3|3|"})
-    EXPECT_NE(all.find(part), std::string::npos) << part << " in " << all;
-}
-
-TEST(SimpleLogs, ShortenAKeyBeforeItsValue) {
-  session::Session session = session_after("until leader any\nput color green\ntick 5\n");
-  scene::SimpleLogsInput input;
-  input.panel = {0, 0, 240, 312};
-  const std::string narrow = texts(session.view(), input);
-  EXPECT_NE(narrow.find("…=green|"), std::string::npos) << narrow;
-  input.panel.w = 1400;
-  const std::string wide = texts(session.view(), input);
-  EXPECT_NE(wide.find("|color=green|"), std::string::npos) << wide;
 }
 
 TEST(Moments, TellTheRunInAFewLines) {

@@ -30,10 +30,10 @@ TEST(TermMark, TermsOfOneColourLookDifferent) {
   const std::vector<Draw> shapes = {
       [](const Pen& pen, raft::Term term) { draw_term_disc(pen, 50, 50, 10, term, 1); },
       [](const Pen& pen, raft::Term term) {
-        draw_cell(pen, {0, 0, 24, 20}, {CellState::kCommitted, term}, 13);
+        draw_lone_entry(pen, {0, 0, 24, 20}, term, picture::EntryState::kCommitted, 13);
       },
       [](const Pen& pen, raft::Term term) {
-        draw_cell(pen, {0, 0, 24, 20}, {CellState::kUnsynced, term}, 13);
+        draw_lone_entry(pen, {0, 0, 24, 20}, term, picture::EntryState::kUnsynced, 13);
       },
       [](const Pen& pen, raft::Term term) {
         picture::draw_node(picture::Brush(pen), {.term = term}, {.at = {50, 50}});

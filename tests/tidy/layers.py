@@ -207,7 +207,7 @@ def check(root):
         if path.startswith("app/") and folder not in MAY_SEE:
             problems.append(Problem(path, 1, f"folder {folder} has no place in the picture of layers"))
         for number, line in enumerate(code_only(read(root, path)).split("\n"), 1):
-            if SCENE_INPUT.search(line) and path.startswith("app/") and path != "app/presenting/pictures.cc":
+            if SCENE_INPUT.search(line) and path.startswith("app/") and path != "app/presenting/for_desk/logs.cc":
                 problems.append(Problem(path, number, "draw ring and logs with app/presenting/pictures.h"))
             if OWN_TO_FEATURES.search(line) and not is_in(path, (PATH["window"] + "/features", PATH["window"] + "/shell")):
                 problems.append(Problem(path, number, "this belongs into the folder of a feature"))

@@ -7,7 +7,7 @@
 
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/layout.h"
-#include "app/presenting/pictures.h"
+#include "app/presenting/for_desk/logs.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/ui/harness.h"
@@ -53,6 +53,10 @@ struct DrawnRows {
       out += (out.empty() ? "" : " ") + text;
     }
     return out;
+  }
+  bool ends_a_column(std::uint64_t index) const {
+    return std::any_of(layout.columns.all.begin(), layout.columns.all.end(),
+                       [index](const picture::Column& column) { return column.last == index; });
   }
   std::string store(std::uint64_t node) const { return texts(node, layout.store, layout.right); }
   std::string log(std::uint64_t node) const { return texts(node, layout.cards, layout.cards_end); }
@@ -144,9 +148,9 @@ TEST(Rows, EachNodeShowsItsOwnSnapshot) {
     for (const float width : {1064.0F, 1280.0F, 1440.0F, 1920.0F}) {
       const DrawnRows rows(run, {.box = {0, 0, width, 186}});
       for (const sim::NodeView& node : run.view().nodes) {
-        const std::string log = rows.log(node.id.value),
-                          end = "to " + std::to_string(node.first.value - 1);
-        EXPECT_TRUE(log.starts_with(end) || log.starts_with("compacted " + end))
+        const std::string log = rows.log(node.id.value);
+        EXPECT_TRUE(log.starts_with("1 snapshot 1–" + std::to_string(node.first.value - 1)) ||
+                    (log.starts_with("1 snapshot") && rows.ends_a_column(node.first.value - 1)))
             << width << ": " << log;
       }
     }
@@ -158,7 +162,7 @@ TEST(Rows, AReplacedEntryLiesClearOfTheNewOne) {
       "partition {n1}\nput x old via n1\ncampaign n2\ntick 6\nset n1 sync-latency 1\nheal\nuntil "
       "commit n1 = 2\n");
   const DrawnRows rows(run);
-  const scene::SimpleColumn& column = rows.layout.columns.at(1);
+  const picture::Column& column = rows.layout.columns.all.at(1);
   int outlines = 0;
   for (const scene::Shape& shape : rows.list.shapes()) {
     if (shape.paint.stroke != rows.t.term_line({1}) || shape.box.x < column.x) continue;
@@ -228,7 +232,7 @@ TEST(Rows, AllDetailsAddsMatchAndNext) {
   h.frame(2);
   EXPECT_FALSE(h.draws("match index"));
   h.show_details();
-  for (const char* text : {"match index", "next index", "no-op", "Key-value store"})
+  for (const char* text : {"match index", "next index", "term 1", "Key-value store"})
     EXPECT_TRUE(h.draws(text)) << text;
 }
 

@@ -317,9 +317,10 @@ TEST(Logs, HoverTellsTheEntryInFull) {
   ASSERT_TRUE(place);
   const float k = h.app().gui().k;
   scene::Box panel{0, 0, (place->max.x - place->min.x) / k, (place->max.y - place->min.y) / k};
-  const scene::SimpleLogsLayout g = presenting::layout_logs(h.view(), {}, {.box = panel});
+  const scene::SimpleLogsLayout g =
+      presenting::layout_logs(scene::RoughMeasure(), h.view(), {}, {.box = panel});
   imgui::add_pointer(
-      {place->min.x + (g.columns[1].x + 30) * k, place->min.y + (g.rows[0].y + 5) * k});
+      {place->min.x + (g.columns.all[1].x + 30) * k, place->min.y + (g.rows[0].y + 5) * k});
   h.frame(60);
   ASSERT_TRUE(h.app().gui().tip);
   EXPECT_NE(h.app().gui().tip->what.find("put pear=5"), std::string::npos)

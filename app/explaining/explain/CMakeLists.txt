@@ -19,6 +19,7 @@ raftarium_library(explain
   part_words.cc
   plain_words.cc
   printed_log.cc
+  repeated_entries.cc
   request_situation.cc
   row_note.cc
   rule_behind.cc

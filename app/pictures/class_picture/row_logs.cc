@@ -55,7 +55,12 @@ void draw_indexes(const Stage& stage, const Grid& grid) {
     const Type type{named && lit && column.w > 100 ? kNoteSize : kSmallestText,
                     lit ? c.ink : c.second_ink, lit ? Font::kStrong : Font::kPlain,
                     Anchor::kMiddle};
-    brush.try_label({column.x + column.w / 2, grid.index_y},
+    const Point at{column.x + column.w / 2, grid.index_y};
+    const Box own{column.x - 3, at.y - 20, column.w + 6, 40};
+    if (brush.try_label(at, skipped_heading(stage.content, column),
+                        {kSmallestText, type.color, Font::kPlain, Anchor::kMiddle}, own))
+      continue;
+    brush.try_label(at,
                     named && (column.wide || (!column.is_fold() && column.w > 100))
                         ? tr("entry {1}", column.first)
                         : column.heading(),
@@ -74,16 +79,17 @@ void draw_single(const Stage& stage, const Grid& grid, const Row& row, const Col
     if (is_highlighted(stage.content, column, row.node->id)) draw_missing_entry(stage.brush, box);
     return;
   }
-  const auto command = log.commands.find(column.first);
   const Stretch entry{column.first, column.first, stretch->term, stretch->state};
-  const bool shown = column.wide && command != log.commands.end();
   const float landed =
       stage.glide == nullptr ? 1 : stage.glide->drop(row.node->id, column.first, stretch->term);
   box.y -= (1 - landed) * (grid.pitch - box.h) / 2;
   stage.brush.list().push_alpha(0.3F + 0.7F * landed);
-  draw_entries(
-      stage.brush, box, entry,
-      {row.node->id, shown ? &command->second : nullptr, grid.text_size, false, column.opening});
+  draw_entries(stage.brush, box, entry,
+               {.node = row.node->id,
+                .command = column.wide ? log.command_at(column.first) : nullptr,
+                .size = grid.text_size,
+                .blank = column.opening,
+                .skipped = log.has_skipped(column.first)});
   stage.brush.list().pop_alpha();
   if (column.opening) stage.brush.take({MarkKind::kEntries, box, false, row.node->id, entry});
 }
@@ -91,20 +97,40 @@ void draw_single(const Stage& stage, const Grid& grid, const Row& row, const Col
 // Where unlike entries share a column, each stretch is a stripe of its true length.
 void draw_fold(const Stage& stage, const Grid& grid, const Row& row, const Column& column) {
   const Log& log = *row.node->log;
-  for (Stretch part : log.stretches) {
-    part.first = std::max(part.first, column.first);
-    part.last = std::min(part.last, column.last);
-    if (part.first > part.last) continue;
-    const bool whole = part.first == column.first && part.last == column.last;
-    const Box box = cells_of(grid, row, part.first, part.last);
-    draw_entries(stage.brush, box, part,
-                 {row.node->id, nullptr, grid.text_size, whole && box.w > 40});
+  // Where terms are compared, a fold shows its term.
+  const bool counted = stage.content.commands && !stage.needs.shows_only_terms();
+  for (const Stripe& stripe : grid.columns.stripes(log, column)) {
+    const bool whole = stripe.entries.first == column.first && stripe.entries.last == column.last;
+    draw_entries(stage.brush,
+                 {stripe.x, row.look.at.y - grid.cell_height / 2, stripe.w, grid.cell_height},
+                 stripe.entries,
+                 {.node = row.node->id,
+                  .size = grid.text_size,
+                  .stacked = whole && stripe.w > 40,
+                  .counted = counted});
   }
   if (log.last < column.first || log.last >= column.last) return;
   const Point end{grid.columns.span(log.last, log.last).second + 10, row.look.at.y};
   stage.brush.try_label(end, tr("to {1}", log.last),
                         {kSmallestText, stage.brush.colours().second_ink, Font::kPlain},
                         {end.x, stage.box.y, grid.columns.width() - end.x, stage.box.h});
+}
+
+// Draws the post after the committed entries, and the line under the applied ones.
+void draw_log_marks(const Stage& stage, const Grid& grid, const Row& row) {
+  const Node& node = *row.node;
+  if (const std::uint64_t applied = std::min(node.applied.value_or(0), node.log->last); applied > 0)
+    draw_applied_line(stage.brush, cells_of(grid, row, 1, applied));
+  const std::uint64_t commit = std::min(node.commit.value_or(0), node.log->last);
+  if (commit == 0) return;
+  const bool ends_column = std::any_of(grid.columns.all.begin(), grid.columns.all.end(),
+                                       [commit](const Column& one) { return one.last == commit; });
+  // Within a stripe, the post would cross its text.
+  const Stretch* stretch = node.log->stretch_at(commit);
+  if (!ends_column && stretch != nullptr && stretch->last != commit) return;
+  const float x = grid.columns.span(commit, commit).second;
+  draw_commit_post(stage.brush, {x + (ends_column ? grid.columns.gap / 2 : 0), row.look.at.y},
+                   grid.cell_height);
 }
 
 void draw_log(const Stage& stage, const Grid& grid, const Row& row) {
@@ -126,6 +152,8 @@ void draw_log(const Stage& stage, const Grid& grid, const Row& row) {
     if (column.last <= log.compacted) continue;
     (column.is_fold() ? draw_fold : draw_single)(stage, grid, row, column);
   }
+  if (stage.content.numbers || stage.needs.form == Form::kFreePlay)
+    draw_log_marks(stage, grid, row);
 }
 
 // Returns where the row's log and its highlights end.

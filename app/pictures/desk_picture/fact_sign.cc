@@ -16,7 +16,15 @@ using sim::Fact;
 using sim::FactKind;
 
 void draw_entry(const Pen& pen, float x, float y, float r, CellState state, raft::Term term) {
-  draw_cell(pen, {x - r * 1.1f, y - r * 0.85f, r * 2.2f, r * 1.7f}, {state, term}, r * 1.2f);
+  using enum picture::EntryState;
+  const Box box = picture::box_around({x, y}, r * 2.2f, r * 1.7f);
+  picture::EntryState look = state == CellState::kUnsynced ? kUnsynced : kCommitted;
+  if (state == CellState::kDurable) look = kStored;
+  if (state == CellState::kConflict) look = kDoomed;
+  draw_lone_entry(pen, box, term, look, r * 1.2f);
+  const picture::Brush brush(pen, {box.x, box.y}, 0.6f);
+  if (state == CellState::kApplied)
+    picture::draw_applied_line(brush, {0, 0, box.w / brush.scale(), box.h / brush.scale()});
 }
 
 void draw_role(const Pen& pen, float x, float y, const Fact& fact, float r) {

@@ -4,88 +4,72 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/desk_picture/logs.h"
-#include "app/pictures/desk_picture/simple_columns.h"
-#include "app/pictures/desk_picture/simple_logs.h"
-#include "app/pictures/desk_picture/simple_stores.h"
-#include "app/simulation/analysis/entries.h"
-#include "app/simulation/analysis/stores.h"
+#include "app/pictures/desk_picture/simple_parts.h"
+#include "app/pictures/signs/kept_entries.h"
+#include "app/simulation/analysis/nodes.h"
+#include "app/support/words/tr.h"
 
 namespace scene {
 namespace {
 
+using picture::Content;
+
 // Heights.
 constexpr float kRowsHead = 32, kRowsFoot = 4, kRowsLegend = 28;
-constexpr float kRowsWater = 10;  // between the rows of two islands
-constexpr float kReplacedLine = 16, kProgressLine = 7, kStoreLine = 18, kNoteLine = 18;
+constexpr float kRowsPartition = 10, kLeastPartition = 5;  // between the rows of two islands
+constexpr float kReplacedLine = 16, kProgressLine = 8, kStoreLine = 18, kNoteLine = 18;
 constexpr float kLowRow = 20;  // equal nodes share a row rather than get lower ones
+constexpr float kLowestRow = 12;
 
-constexpr std::size_t kNamesInRow = 4;  // more would take too much room from the cards
+constexpr std::size_t kNamesInRow = 4;  // more would take too much room from the cells
 
 using RowGroups = std::vector<std::vector<SimpleRow>>;
 
-bool has_replaced_entry(const std::vector<GoneEntry>& gone, raft::NodeId node) {
-  return std::any_of(gone.begin(), gone.end(),
-                     [node](const GoneEntry& entry) { return entry.node == node && !entry.crash; });
+bool has_replaced_entry(const picture::Node& node) {
+  return node.log && std::any_of(node.log->former.begin(), node.log->former.end(),
+                                 [](const picture::FormerEntry& entry) { return !entry.crash; });
 }
 
 // Returns a row for each node, in one group for each island.
-RowGroups row_groups(const sim::ClusterView& view, const SimpleLogsInput& input) {
+RowGroups row_groups(const Content& content) {
   RowGroups groups;
   std::size_t count = 0;
-  for (const auto& island : input.islands) {
+  for (const picture::Island& island : content.islands) {
     groups.emplace_back();
-    for (const raft::NodeId node : island) groups.back().push_back({node});
-    count += island.size();
+    for (const raft::NodeId node : island.nodes) groups.back().push_back({node});
+    count += island.nodes.size();
   }
-  if (groups.size() > 1 && count == view.nodes.size()) return groups;
+  if (groups.size() > 1 && count == content.nodes.size()) return groups;
   groups.assign(1, {});
-  for (const sim::NodeView& node : view.nodes) groups.back().push_back({node.id});
+  for (const picture::Node& node : content.nodes) groups.back().push_back({node.id});
   return groups;
 }
 
 // True if the node's row has a mark that is only about this node.
-bool needs_own_row(const sim::ClusterView& view, const SimpleLogsInput& input,
-                   const sim::NodeView& node) {
-  const auto is_its = [&node](const auto& mark) { return mark.node == node.id; };
-  return analysis::leads(node) || node.id == input.selected || node.log == nullptr ||
-         node.unknown.commit.is_covered() || node.unknown.store || node.unknown.term.is_covered() ||
-         snapshot_for(view, node) != nullptr ||
-         std::any_of(input.gone.begin(), input.gone.end(), is_its) ||
-         std::any_of(input.changed.begin(), input.changed.end(), is_its);
+bool needs_own_row(const SimpleLogsInput& input, const picture::Node& node) {
+  return node.role == picture::Role::kLeader || node.id == input.selected || node.covered ||
+         !node.log || !node.log->former.empty() || node.log->coming.last > 0 ||
+         std::any_of(input.changed.begin(), input.changed.end(),
+                     [&node](const ChangedIndexes& mark) { return mark.node == node.id; });
 }
 
-bool have_equal_rows(const SimpleLogsLayout& g, const sim::NodeView& a, const sim::NodeView& b) {
-  if (a.state != b.state || a.term != b.term || a.first != b.first || a.last != b.last ||
-      a.durable != b.durable || a.commit != b.commit || a.applied != b.applied ||
-      a.snapshot_term != b.snapshot_term || a.unknown != b.unknown || a.reason != b.reason ||
-      a.disk_full != b.disk_full || a.rows->size() != b.rows->size())
-    return false;
-  const auto same_entry = [&](const SimpleColumn& column) {
-    const raft::Index index{std::min(column.last, a.last.value)};
-    const raft::EntryPtr one = analysis::entry_at(a, index), other = analysis::entry_at(b, index);
-    return one == other || (one && other && one->term == other->term && one->data == other->data);
-  };
-  const auto same_value = [&](const KeyColumn& column) {
-    const kv::Row *one = analysis::stored_row(a, column.key),
-                  *other = analysis::stored_row(b, column.key);
-    return one == other || (one != nullptr && other != nullptr && *one == *other);
-  };
-  return std::all_of(g.columns.begin(), g.columns.end(), same_entry) &&
-         std::all_of(g.keys.begin(), g.keys.end(), same_value);
+bool have_equal_rows(const picture::Node& a, const picture::Node& b) {
+  return a.health == b.health && a.learner == b.learner && a.term == b.term &&
+         a.commit == b.commit && a.applied == b.applied && a.log == b.log && a.table == b.table &&
+         a.note == b.note;
 }
 
-std::vector<SimpleRow> merged_rows(const sim::ClusterView& view, const SimpleLogsInput& input,
-                                   const SimpleLogsLayout& g, const std::vector<SimpleRow>& rows) {
+std::vector<SimpleRow> merged_rows(const Content& content, const SimpleLogsInput& input,
+                                   const std::vector<SimpleRow>& rows) {
   std::vector<SimpleRow> out;
   for (const SimpleRow& row : rows) {
-    const sim::NodeView& node = *view.node(row.node);
+    const picture::Node& node = *content.node(row.node);
     const auto equal = std::find_if(out.begin(), out.end(), [&](const SimpleRow& above) {
-      const sim::NodeView& other = *view.node(above.node);
-      return above.equals.size() + 1 < kNamesInRow && !needs_own_row(view, input, other) &&
-             have_equal_rows(g, node, other);
+      const picture::Node& other = *content.node(above.node);
+      return above.equals.size() + 1 < kNamesInRow && !needs_own_row(input, other) &&
+             have_equal_rows(node, other);
     });
-    if (equal == out.end() || needs_own_row(view, input, node)) {
+    if (equal == out.end() || needs_own_row(input, node)) {
       out.push_back(row);
     } else {
       equal->equals.push_back(row.node);
@@ -94,18 +78,41 @@ std::vector<SimpleRow> merged_rows(const sim::ClusterView& view, const SimpleLog
   return out;
 }
 
-// Returns the height that each row can have, without the lines below its cards.
-float row_pitch(const SimpleLogsInput& input, const RowGroups& groups, bool with_replaced) {
-  float room = input.panel.h - kRowsHead - kRowsFoot + kRowsWater, rows = 0;
-  if (input.upright) room -= kNoteLine * static_cast<float>(input.notes.size());
+// How the rows share the panel's height.
+struct RowSpacing {
+  float pitch = 0;  // of each row, without the lines below its cells
+  float partition = kRowsPartition;
+  bool replaced = true;  // replaced entries get their line
+};
+
+float row_pitch(const Content& content, const SimpleLogsInput& input, const RowGroups& groups,
+                const RowSpacing& spacing) {
+  float room = input.panel.h - kRowsHead - kRowsFoot + spacing.partition, rows = 0;
   if (input.upright && input.legend) room -= kRowsLegend;
   for (const auto& group : groups) {
-    room -= kRowsWater;
+    room -= spacing.partition;
     rows += static_cast<float>(group.size());
-    for (const SimpleRow& row : group)
-      room -= with_replaced && has_replaced_entry(input.gone, row.node) ? kReplacedLine : 0;
+    for (const SimpleRow& row : group) {
+      const picture::Node& node = *content.node(row.node);
+      if (spacing.replaced && has_replaced_entry(node)) room -= kReplacedLine;
+      if (input.upright && !node.note.text.empty()) room -= kNoteLine;
+    }
   }
   return std::floor(room / std::max(rows, 1.0F)) - (input.progress ? kProgressLine : 0);
+}
+
+// In a low panel, first the replaced entries give way, and then the gaps of a partition.
+RowSpacing row_spacing(const Content& content, const SimpleLogsInput& input,
+                       const RowGroups& groups, StorePlace place) {
+  const float lowest = place == StorePlace::kBelow ? 14 + kStoreLine : 14;
+  RowSpacing spacing;
+  for (const RowSpacing& tried :
+       {RowSpacing{}, RowSpacing{.replaced = false}, RowSpacing{0, kLeastPartition, false}}) {
+    spacing = tried;
+    spacing.pitch = row_pitch(content, input, groups, spacing);
+    if (spacing.pitch >= lowest) break;
+  }
+  return spacing;
 }
 
 // This depends on neither islands nor notes, so that the columns keep their place during a run.
@@ -115,106 +122,141 @@ StorePlace store_place(const SimpleLogsInput& input, float height_of_each) {
   return height_of_each >= 40 ? StorePlace::kBelow : StorePlace::kSqueezed;
 }
 
-// True if one of the first keys reads like "color=red", and not like "x=1".
-bool has_wordy_store(const sim::ClusterView& view) {
-  constexpr std::size_t kLookedAt = 8, kTerse = 4;
-  const sim::NodeView* newest = analysis::newest_store(view);
-  if (newest == nullptr) return false;
-  std::size_t looked = 0;
-  for (const auto& [key, row] : *newest->rows) {
-    if (key.size() + row.value.size() > kTerse) return true;
-    if (++looked == kLookedAt) break;
-  }
-  return false;
+// True if a shown value reads like "color=red", and not like "x=1".
+bool has_wordy_store(const Content& content) {
+  constexpr std::size_t kTerse = 5;
+  return std::any_of(content.nodes.begin(), content.nodes.end(), [](const picture::Node& node) {
+    return node.table && std::any_of(node.table->values.begin(), node.table->values.end(),
+                                     [](const picture::StoredValue& value) {
+                                       return value.label.size() > kTerse;
+                                     });
+  });
 }
 
-void place_indexes(const sim::ClusterView& view, float width, SimpleLogsLayout& g) {
-  // A trace reports no stores.
-  const bool has_store = std::any_of(view.nodes.begin(), view.nodes.end(),
-                                     [](const sim::NodeView& node) { return !node.unknown.disk; });
+void place_indexes(const Content& content, float width, SimpleLogsLayout& g) {
   g.cards_end = g.commit = g.applied = g.store = g.right;
   if (g.place == StorePlace::kBelow) {
-    const float each = last_index(view) < 100 ? 68 : 84;
+    const float each = picture::last_index_of(content) < 100 ? 68 : 84;
     g.commit = g.left + 20 + each / 2;
     g.applied = g.commit + each;
-    if (has_store) g.store = g.applied + each / 2 + 38;
+    if (content.stores) g.store = g.applied + each / 2 + 38;
   } else if (g.place == StorePlace::kBeside) {
-    if (has_store) g.store -= std::round(std::min(0.3F * width - 80, 460.0F));
-    g.applied = g.store - (has_store ? 54.0F : 26.0F);
-    g.commit = g.applied - 74;
-    g.cards_end = g.commit - 40;
+    if (content.stores) g.store -= std::round(std::min(0.3F * width - 80, 460.0F));
+    g.applied = g.store - (content.stores ? 44.0F : 26.0F);
+    g.commit = g.applied - 70;
+    g.cards_end = g.commit - 34;
   } else if (g.place == StorePlace::kSqueezed) {
-    const float least = width >= 440 && has_wordy_store(view) ? 112 : 52;
-    if (has_store) g.store -= std::round(std::max(0.25F * width - 44, least));
+    const float least = width >= 440 && has_wordy_store(content) ? 112 : 52;
+    if (content.stores) g.store -= std::round(std::max(0.25F * width - 44, least));
     const float each = width >= 540 ? 52 : 35;
     g.applied = g.store - each / 2 - 3;
     g.commit = g.applied - each;
-    g.cards_end = g.commit - each / 2 + 2;
+    g.cards_end = g.commit - each / 2;
   }
 }
 
-void place_columns(const sim::ClusterView& view, const SimpleLogsInput& input,
+// Places the circle, the crown, `names` names and the term before each log.
+void place_names(const TextMeasure& measure, const Content& content, float width, std::size_t names,
+                 SimpleLogsLayout& g) {
+  constexpr float kBeforeNames = 31, kLeastNamedCell = 18;
+  std::size_t letters = 2;
+  std::uint64_t highest = 10;
+  for (const picture::Node& node : content.nodes) {
+    letters = std::max(letters, node.name.size());
+    highest = std::max(highest, node.term.value_or(raft::Term{}).value);
+  }
+  const float name_w = 5 + 9 * picture::real(letters);
+  g.name_w = names == 1 && letters == 2 && g.cell_h >= kLeastNamedCell ? 0 : name_w;
+  g.names = g.left + kBeforeNames;
+  g.term = g.names + name_w * picture::real(names);
+  g.term_word =
+      width - (g.term - g.names - name_w) >= (g.place == StorePlace::kSqueezed ? 600.0F : 400.0F);
+  const std::string figure(std::to_string(highest).size(), '0');
+  g.cards = g.term + 4 +
+            std::ceil(measure.width_in(g.term_word ? words::tr("term {1}", figure) : figure,
+                                       {.size = kRowTermSize}));
+}
+
+// Returns how many entries from `first` on have a column each.
+std::uint64_t cells_from(const picture::Columns& columns, std::uint64_t first) {
+  std::uint64_t count = 0;
+  for (const picture::Column& column : columns.all) {
+    if (!column.is_fold() && column.first == first + count) ++count;
+  }
+  return count;
+}
+
+void place_columns(const TextMeasure& measure, const Content& content, const SimpleLogsInput& input,
                    SimpleLogsLayout& g) {
-  // Tall rows have larger letters.
-  ColumnRoom room{
-      .width = g.cards_end - g.cards, .letter = card_text_size(g.cell_h), .last = input.last};
+  constexpr float kAfterCells = 8;  // for the commit post
+  const float scale = g.text_size / picture::kSmallestText;
+  const picture::Ruler ruler(measure, scale);
+  float room = std::max(8.0F, g.cards_end - g.cards - kAfterCells);
   // A wide panel keeps room for the notes and the legend.
-  room.width -= std::clamp(room.width - 720, 0.0F, 180.0F);
-  room.wanted = input.pointed;
-  for (const GoneEntry& entry : input.gone) {
-    room.wanted.push_back(entry.index);
-    room.last = std::max(room.last, entry.index);
-  }
-  const auto fill = [&] {
-    g.columns = simple_columns(view, room);
-    g.scroll.count = 0;
-    for (SimpleColumn& column : g.columns) {
-      column.x += g.cards;
-      if (!column.folded && g.scroll.count++ == 0) g.scroll.first = column.first;
-    }
+  room -= std::clamp(room - 720, 0.0F, 180.0F);
+  const auto fit = [&](std::uint64_t first) {
+    g.columns =
+        picture::ColumnChoice(ruler, content,
+                              {.text_size = picture::kSmallestText, .desk = true, .first = first})
+            .fit(room / scale);
   };
-  g.scroll.first = last_index(view) + 1;
-  fill();
-  g.scroll.newest = g.scroll.first;
-  g.scroll.oldest = std::min(oldest_held(view), g.scroll.newest);
-  if (g.scroll.oldest == g.scroll.newest) return;
-  g.bar = {g.cards + 2, input.panel.y + 5, g.cards_end - g.cards - 4, 4};
-  if (input.first == 0 || input.first >= g.scroll.newest) return;
-  room.first = std::max(input.first, g.scroll.oldest);
-  fill();
+  fit(0);
+  SimpleLogsLayout::Scroll& scroll = g.scroll;
+  scroll.newest = picture::last_index_of(content) + 1;
+  for (auto one = g.columns.all.rbegin(); one != g.columns.all.rend() && !one->is_fold(); ++one)
+    scroll.newest = one->first;
+  scroll.first = scroll.newest;
+  scroll.oldest = std::min(scroll.newest, picture::oldest_held(content));
+  if (scroll.oldest < scroll.newest) {
+    g.bar = {g.cards, input.panel.y + 5, g.cards_end - g.cards - kAfterCells, 4};
+    if (input.first != 0 && input.first < scroll.newest)
+      fit(scroll.first = std::max(input.first, scroll.oldest));
+  }
+  scroll.count = cells_from(g.columns, scroll.first);
+  g.columns.gap *= scale;
+  g.columns.rim *= scale;
+  for (picture::Column& column : g.columns.all) {
+    column.x = g.cards + column.x * scale;
+    column.w *= scale;
+  }
 }
 
-// Sets the heights of cards and keys. Returns the gap between two rows.
+// Sets the heights of cells, keys and texts. Returns the gap between two rows.
 float size_rows(float pitch, SimpleLogsLayout& g) {
   const bool below = g.place == StorePlace::kBelow;
-  pitch = std::clamp(pitch - (below ? kStoreLine : 0), 12.0F, 42.0F);
-  const float gap = pitch <= kLowRow ? 2 : std::max(4.0F, pitch - (below ? 28.0F : 34.0F));
+  pitch = std::clamp(pitch - (below ? kStoreLine : 0), kLowestRow, 42.0F);
+  // The line under the applied entries lies in the gap.
+  const float gap = std::max({3.0F, std::round(pitch / 5), below ? pitch - 28 : 0});
   g.cell_h = pitch - gap;
   g.store_h = below ? kStoreLine - 2 : g.cell_h;
+  g.text_size = std::clamp(g.cell_h - 3, 10.0F, 13.0F);
+  if (g.cell_h >= 24) g.text_size = g.cell_h >= 32 ? 15 : 14;
   return gap;
 }
 
-void stack_rows(const SimpleLogsInput& input, const RowGroups& groups, float gap, bool replaced,
-                SimpleLogsLayout& g) {
+// Rows that would leave the panel are left out.
+void stack_rows(const Content& content, const SimpleLogsInput& input, const RowGroups& groups,
+                const RowSpacing& spacing, float gap, SimpleLogsLayout& g) {
   float y = input.panel.y + kRowsHead;
   for (const auto& group : groups) {
     if (&group != &groups.front()) {
-      g.waters.push_back(y + (kRowsWater - gap) / 2);
-      y += kRowsWater;
+      g.partitions.push_back(y + (spacing.partition - gap) / 2 + 1);
+      y += spacing.partition;
     }
     for (SimpleRow row : group) {
+      const picture::Node& node = *content.node(row.node);
       row.y = row.store = y;
       y += g.cell_h + (input.progress ? kProgressLine : 0);
-      if (replaced && has_replaced_entry(input.gone, row.node)) {
-        row.replaced = y + 2;
+      if (spacing.replaced && has_replaced_entry(node)) {
+        row.replaced = y + 4;
         y += kReplacedLine;
       }
       if (g.place == StorePlace::kBelow) {
-        row.store = y + 2;
+        row.store = y + 3;
         y += kStoreLine;
       }
-      for (const auto& note : input.notes)
-        y += input.upright && note.first == row.node ? kNoteLine : 0;
+      if (input.upright && !node.note.text.empty()) y += kNoteLine;
+      if (y > input.panel.bottom()) return;
       row.bottom = y;
       y += gap;
       g.rows.push_back(row);
@@ -235,7 +277,7 @@ RowsHeights rows_heights(std::size_t nodes, std::size_t islands, const std::vect
     if (!entry.crash && !analysis::lists(replacing, entry.node)) replacing.push_back(entry.node);
   }
   const float fixed = kRowsHead + kRowsFoot + (progress ? kProgressLine * rows : 0);
-  const float more = kRowsWater * static_cast<float>(std::max<std::size_t>(islands, 1) - 1) +
+  const float more = kRowsPartition * static_cast<float>(std::max<std::size_t>(islands, 1) - 1) +
                      kReplacedLine * static_cast<float>(replacing.size());
   const auto all = [rows](float budget, float least, float most) {
     return rows * std::clamp(std::floor(budget / rows), least, most);
@@ -244,36 +286,30 @@ RowsHeights rows_heights(std::size_t nodes, std::size_t islands, const std::vect
           fixed + std::min(more, 2 * kReplacedLine) + all(108, 13, 18)};
 }
 
-SimpleLogsLayout layout_simple_logs(const sim::ClusterView& view, const SimpleLogsInput& input) {
+SimpleLogsLayout layout_simple_logs(const TextMeasure& measure, const Content& content,
+                                    const SimpleLogsInput& input) {
   SimpleLogsLayout g;
   const Box& panel = input.panel;
-  const std::size_t nodes = std::max<std::size_t>(view.nodes.size(), 1);
+  const Content& widest = input.both == nullptr ? content : *input.both;
+  const std::size_t nodes = std::max<std::size_t>(content.nodes.size(), 1);
   g.place = store_place(input, (panel.h - kRowsHead - kRowsFoot) / static_cast<float>(nodes));
-  const bool wide = g.place == StorePlace::kBeside;
-  g.left = panel.x + (wide ? 24.0F : 14.0F);
-  g.right = panel.right() - (wide ? 24.0F : 14.0F);
+  const float margin = g.place == StorePlace::kBeside ? 24 : 14;
+  g.left = panel.x + margin;
+  g.right = panel.right() - margin;
   g.head = panel.y + 23;
-  g.cards = g.left + (wide ? 78.0F : 70.0F);
-  g.name_w = nodes > 9 ? 30 : 22;
-  RowGroups groups = row_groups(view, input);
-  const bool merges =
-      input.merges && !input.progress && panel.w >= 600 && row_pitch(input, groups, true) < kLowRow;
+  RowGroups groups = row_groups(content);
+  const bool merges = input.merges && !input.progress && panel.w >= 600 &&
+                      row_pitch(content, input, groups, {}) < kLowRow;
   if (merges) {
-    const auto names = static_cast<float>(std::min(nodes, kNamesInRow));
-    g.cards = std::max(g.cards, g.left + 26 + g.name_w * names);
+    for (auto& group : groups) group = merged_rows(content, input, group);
   }
-  place_indexes(view, panel.w, g);
-  const float lowest = g.place == StorePlace::kBelow ? 14 + kStoreLine : 14;
-  const auto fits_replaced = [&] { return row_pitch(input, groups, true) >= lowest; };
-  float gap = size_rows(merges ? 26 : row_pitch(input, groups, fits_replaced()), g);
-  place_columns(view, input, g);
-  place_keys(view, g);
-  if (merges) {
-    for (auto& group : groups) group = merged_rows(view, input, g, group);
-    gap = size_rows(std::min(26.0F, row_pitch(input, groups, fits_replaced())), g);
-    g.value_size = std::min(g.value_size, g.store_h - 2);
-  }
-  stack_rows(input, groups, gap, fits_replaced(), g);
+  const RowSpacing spacing = row_spacing(content, input, groups, g.place);
+  const float gap = size_rows(merges ? std::min(26.0F, spacing.pitch) : spacing.pitch, g);
+  place_names(measure, widest, panel.w, merges ? std::min(nodes, kNamesInRow) : 1, g);
+  place_indexes(widest, panel.w, g);
+  place_columns(measure, widest, input, g);
+  place_keys(content, g);
+  stack_rows(content, input, groups, spacing, gap, g);
   return g;
 }
 
@@ -286,13 +322,14 @@ SimpleHit hit_simple_logs(const SimpleLogsLayout& g, Point p) {
   bool in_log = p.x < g.cards_end;
   for (const SimpleRow& row : g.rows) {
     if (p.y < row.y - 2 || p.y >= row.bottom + 6) continue;
-    const auto name = static_cast<std::size_t>(std::max(0.0F, (p.x - g.left - 24) / g.name_w));
+    const auto name =
+        static_cast<std::size_t>(std::max(0.0F, (p.x - g.names + 2) / std::max(g.name_w, 1.0F)));
     hit.node = name >= 1 && name <= row.equals.size() ? row.equals[name - 1] : row.node;
     if (g.place == StorePlace::kBelow) in_log = p.y < row.store;
   }
   if (in_log || p.x >= g.right) {
-    for (const SimpleColumn& column : g.columns) {
-      if (p.x >= column.x && p.x < column.x + column.w) hit.column = &column;
+    for (const picture::Column& column : g.columns.all) {
+      if (p.x >= column.x && p.x < column.x + column.w + g.columns.gap) hit.column = &column;
     }
     return hit;
   }

@@ -1,5 +1,5 @@
 // The rows: for each node its log, its commit and applied indexes, and its key-value store. Each
-// entry is a card that says what it writes. Entries without room fold into blocks, so a log of a
+// entry is a cell with its term and its command. Entries without room share a fold, so a log of a
 // million entries costs as much as one of twenty.
 #pragma once
 
@@ -10,7 +10,8 @@
 #include <vector>
 
 #include "app/pictures/scene/glyphs.h"
-#include "app/simulation/cluster/view.h"
+#include "app/pictures/signs/columns.h"
+#include "raft/message.h"
 
 namespace scene {
 
@@ -31,37 +32,23 @@ struct ChangedIndexes {
   bool row = false;  // the whole row is lit, because the shown tick has changed the node
 };
 
+// Where the rows stand, and what the user has chosen. picture::Content says what they show.
 struct SimpleLogsInput {
   Box panel;
   bool legend = false;      // explain the visible marks, as far as there is room
-  bool foretells = true;    // strike out entries that a newer leader will replace
   bool upright = false;     // for a phone's whole screen: notes stand below their rows
   bool stores = true;       // false: only the logs
-  bool progress = false;    // mark the leader's match and next index below each follower's log
+  bool progress = false;    // keep room for the leader's match and next index below each log
   bool merges = false;      // equal nodes share a row if the panel is too low
   bool overview = false;    // show the scroll bar, if there is something to scroll to
-  std::uint64_t first = 0;  // the index of the leftmost card; 0: show the newest entries
-  std::uint64_t last = 0;   // the columns reach at least this far
-  raft::Index overdue;      // see analysis::overdue_index()
+  std::uint64_t first = 0;  // the index of the leftmost cell; 0: show the newest entries
   raft::NodeId selected;
   std::optional<std::uint64_t> hovered_index;
-  std::vector<GoneEntry> gone;
   std::vector<ChangedIndexes> changed;
   // Entries that differ from another run. They get a frame, even if this log lacks them.
   std::vector<std::pair<raft::NodeId, std::uint64_t>> boxed;
-  // Indexes that a lesson points at. They get a frame across all rows.
-  std::vector<std::uint64_t> pointed;
-  // A few words about a log, which are shown where there is room.
-  std::vector<std::pair<raft::NodeId, std::string>> notes;
-  // The rows are grouped by these islands. Empty: the nodes appear in their order.
-  std::vector<std::vector<raft::NodeId>> islands;
-};
-
-// A column for the entries `first` to `last`. It shows a single entry or a folded block.
-struct SimpleColumn {
-  std::uint64_t first = 0, last = 0;
-  bool folded = false;
-  float x = 0, w = 0;
+  // The nodes of both runs, so that their rows get the same columns. Null: there is only one run.
+  const picture::Content* both = nullptr;
 };
 
 struct KeyColumn {
@@ -72,7 +59,7 @@ struct KeyColumn {
 struct SimpleRow {
   raft::NodeId node;
   std::vector<raft::NodeId> equals{};  // further nodes that share the row
-  float y = 0;                         // the top of its cards
+  float y = 0;                         // the top of its cells
   float replaced = 0;                  // the top of its replaced entries; 0: they are not shown
   float store = 0;                     // the top of its indexes and its store
   float bottom = 0;
@@ -82,27 +69,30 @@ struct SimpleRow {
 enum class StorePlace : std::uint8_t { kNowhere, kBeside, kSqueezed, kBelow };
 
 struct SimpleLogsLayout {
-  std::vector<SimpleColumn> columns;
+  picture::Columns columns;  // in the units of the display list, like all that follows
   std::vector<KeyColumn> keys;
   std::vector<SimpleRow> rows;
-  std::vector<float> waters;  // y of the dotted lines between islands
+  std::vector<float> partitions;  // y of the zigzags between islands
   StorePlace place = StorePlace::kBeside;
   float head = 0;  // the baseline of the headings
   float cell_h = 26, store_h = 26;
-  float name_w = 0;      // of each name in a shared row
-  float value_size = 0;  // the font size of the store
+  float name_w = 0;                      // of each name; 0: the names stand in their circles
+  float text_size = 13, value_size = 0;  // the font sizes of the cells and of the store
+  bool term_word = true;                 // a row says "term 2", and not only "2"
   // From left to right. `commit` and `applied` are the middles of their columns, and `store` equals
   // `right` if no store is shown.
-  float left = 0, cards = 0, cards_end = 0, commit = 0, applied = 0, store = 0, right = 0;
+  float left = 0, names = 0, term = 0, cards = 0, cards_end = 0;
+  float commit = 0, applied = 0, store = 0, right = 0;
   Box legend;  // below the rows; empty if the legend stands among the headings
-  Box bar;     // the scroll bar; empty if each entry has a card
-  // SimpleLogsInput::first can go from `oldest` to `newest`. There are `count` cards from `first`.
+  Box bar;     // the scroll bar; empty if each entry has a cell
+  // SimpleLogsInput::first can go from `oldest` to `newest`. There are `count` cells from `first`.
   struct Scroll {
     std::uint64_t oldest = 1, newest = 1, first = 1, count = 0;
   };
   Scroll scroll;
 };
-SimpleLogsLayout layout_simple_logs(const sim::ClusterView& view, const SimpleLogsInput& input);
+SimpleLogsLayout layout_simple_logs(const TextMeasure& measure, const picture::Content& content,
+                                    const SimpleLogsInput& input);
 
 // The heights that the rows ask for. In the least one, equal nodes share a row.
 struct RowsHeights {
@@ -116,12 +106,12 @@ struct SimpleHit {
   std::optional<raft::NodeId> node;
   RowPart part = RowPart::kLog;
   // These two point into the layout.
-  const SimpleColumn* column = nullptr;
+  const picture::Column* column = nullptr;
   const KeyColumn* key = nullptr;
 };
 SimpleHit hit_simple_logs(const SimpleLogsLayout& layout, Point p);
 
-void build_simple_logs(const sim::ClusterView& view, const SimpleLogsInput& input,
-                       const SimpleLogsLayout& layout, const Theme& theme, DisplayList& list);
+void build_simple_logs(const picture::Content& content, const SimpleLogsInput& input,
+                       const SimpleLogsLayout& layout, const Pen& pen);
 
 }  // namespace scene

@@ -1,19 +1,18 @@
-#include "app/pictures/desk_picture/simple_stores.h"
-
+// The right part of the rows: the commit index, the applied index and a few keys of the store.
 #include <algorithm>
+#include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "app/pictures/desk_picture/log_cells.h"
+#include "app/pictures/desk_picture/simple_parts.h"
 #include "app/pictures/scene/fitted_label.h"
-#include "app/simulation/analysis/stores.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/pictures/signs/signs.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
 
-using analysis::ValueAge;
+using picture::ValueAge;
 using words::tr;
 
 namespace {
@@ -23,17 +22,29 @@ constexpr float kKeyGap = 4, kKeyPadding = 8;
 // Returns "+12" for the keys that have no column.
 std::string more_keys_text(std::size_t count) { return count == 0 ? "" : "+" + short_count(count); }
 
-std::size_t keys_left_out(const sim::NodeView& node, const std::vector<KeyColumn>& keys) {
-  if (!analysis::has_known_store(node)) return 0;
-  std::size_t count = node.rows->size();
-  for (const KeyColumn& column : keys) count -= node.rows->count(column.key);
+// REQUIRES: the table has a value of this key.
+const picture::StoredValue& value_in(const picture::StoreTable& table, const std::string& key) {
+  return *std::find_if(table.values.begin(), table.values.end(),
+                       [&key](const picture::StoredValue& one) { return one.key == key; });
+}
+
+std::size_t keys_left_out(const picture::Node& node, const std::vector<KeyColumn>& keys) {
+  if (!node.table) return 0;
+  std::size_t count = node.table->keys;
+  for (const KeyColumn& column : keys)
+    count -= value_in(*node.table, column.key).label.empty() ? 0U : 1U;
   return count;
 }
 
-bool is_in_a_store(const sim::ClusterView& view, const std::string& key) {
-  return std::any_of(view.nodes.begin(), view.nodes.end(), [&key](const sim::NodeView& node) {
-    return analysis::stored_row(node, key) != nullptr;
-  });
+// Returns 0 if no store has the key.
+float widest_label(const picture::Content& content, const std::string& key) {
+  const std::string* longest = nullptr;
+  for (const picture::Node& node : content.nodes) {
+    if (!node.table) continue;
+    const std::string& label = value_in(*node.table, key).label;
+    if (longest == nullptr || label.size() > longest->size()) longest = &label;
+  }
+  return longest == nullptr ? 0 : label_width(*longest, 1);
 }
 
 // One way to set the keys. Each takes less room than the one before.
@@ -48,7 +59,7 @@ constexpr KeyFit kKeyFits[] = {{15, 72, 400, 120}, {15, 48, 400, 72}, {13, 36, 4
 // `widths` are those of the keys' texts at font size 1.
 bool fit_keys(const std::vector<float>& widths, float room, SimpleLogsLayout& g) {
   for (const KeyFit& fit : kKeyFits) {
-    g.value_size = std::min(fit.size, std::max(g.store_h - 5, std::min(12.0F, g.store_h - 1)));
+    g.value_size = std::min(fit.size, std::max(g.store_h - 5, std::min(12.0F, g.store_h + 1)));
     const float least = std::min(fit.least, g.place == StorePlace::kBelow ? 40.0F : room);
     float taken = fit.note - kKeyGap;
     for (std::size_t i = 0; i < g.keys.size(); ++i) {
@@ -60,43 +71,38 @@ bool fit_keys(const std::vector<float>& widths, float room, SimpleLogsLayout& g)
   return false;
 }
 
-bool has_entries_to_apply(const sim::NodeView& node) {
-  return node.state != sim::NodeState::kDown && !node.unknown.commit && !node.unknown.applied &&
-         node.applied < node.commit;
-}
-
-void draw_row_indexes(const Pen& pen, const sim::NodeView& node, const SimpleLogsInput& input,
-                      const SimpleLogsLayout& g, float mid) {
+void draw_row_indexes(const RowsCanvas& c, const picture::Node& node, float mid) {
+  const SimpleLogsLayout& g = c.layout;
+  const Theme& t = c.pen.t;
   ChangedIndexes changed;
-  for (const ChangedIndexes& one : input.changed) {
+  for (const ChangedIndexes& one : c.input.changed) {
     if (one.node != node.id) continue;
     changed.commit |= one.commit;
     changed.applied |= one.applied;
   }
-  const bool wide = g.place == StorePlace::kBeside, below = g.place == StorePlace::kBelow;
-  const auto figure = [&](float x, const char* name, raft::Index index, sim::Untold untold,
+  const bool wide = g.place == StorePlace::kBeside;
+  const auto figure = [&](float x, const char* name, const std::optional<std::uint64_t>& index,
                           bool lit) {
-    Style style{.size = std::min(wide ? 15.0F : 13.0F, g.store_h),
-                .color = node.state == sim::NodeState::kDown ? pen.t.ink3 : pen.t.ink,
+    constexpr std::uint64_t kTooLong = 10'000'000;
+    Style style{.size = std::min(wide ? 15.0F : 13.0F, g.store_h + 1),
+                .color = node.health == picture::Health::kDown ? t.ink3 : t.ink,
                 .face = Face::kMono,
-                .weight = lit && !untold ? 700 : 400,
+                .weight = lit && index ? 700 : 400,
                 .anchor = Anchor::kMiddle};
-    std::string text =
-        wide || untold ? words::figure_text(index.value, untold) : short_count(index.value);
-    if (below) {
+    std::string text = figure_or_sign(node, index ? &*index : nullptr);
+    if (index && (!wide || *index >= kTooLong)) text = short_count(*index);
+    if (g.place == StorePlace::kBelow) {
       text = tr(name) + " " + text;
-      style = {.size = 12, .color = pen.t.ink2, .anchor = Anchor::kMiddle};
+      style = {.size = 12, .color = t.ink2, .anchor = Anchor::kMiddle};
     }
-    const float base = mid + 0.35F * style.size, end = pen.list.text(x, base, text, style);
-    if (lit && !untold)
-      pen.list.line({2 * x - end, base + 3}, {end, base + 3}, pen.stroked(pen.t.accent, 2));
+    if (lit && index)
+      c.pen.list.rect(picture::box_around({x, mid}, c.pen.list.width(text, style) + 6,
+                                          std::min(g.store_h + 2, 21.0F)),
+                      4, {.fill = t.accent.faded(0.2F)});
+    c.pen.list.text(x, mid + 0.35F * style.size, text, style);
   };
-  if (const float step = g.applied - g.commit; !below && has_entries_to_apply(node)) {
-    pen.list.rect({g.commit - 0.4F * step, mid - g.store_h / 2 + 1, 1.8F * step, g.store_h - 2},
-                  g.store_h / 2 - 1, pen.stroked(pen.t.ink2, 1.2F));
-  }
-  figure(g.commit, "commit", node.commit, node.unknown.commit, changed.commit);
-  figure(g.applied, "applied", node.applied, node.unknown.applied, changed.applied);
+  figure(g.commit, "commit", node.commit, changed.commit);
+  figure(g.applied, "applied", node.applied, changed.applied);
 }
 
 Color color_of_age(const Theme& t, ValueAge age, bool down) {
@@ -105,36 +111,45 @@ Color color_of_age(const Theme& t, ValueAge age, bool down) {
   return age == ValueAge::kOld || down ? t.ink3 : t.ink;
 }
 
-std::string store_note(const sim::ClusterView& view, const sim::NodeView& node, ValueAge worst) {
-  if (worst == ValueAge::kDiverged) return tr("differs");
-  if (node.state == sim::NodeState::kDown) return node.rows->empty() ? "" : tr("on its disk");
-  const raft::Index newest = analysis::newest_store(view)->applied;
-  if (worst != ValueAge::kCurrent && node.commit < newest)
-    return tr("{1} behind", newest.value - node.applied.value);
-  return has_entries_to_apply(node) ? tr("{1} to apply", node.commit.value - node.applied.value)
-                                    : "";
+void draw_stored_value(const RowsCanvas& c, const picture::StoredValue& value, const Box& box,
+                       bool down) {
+  const Theme& t = c.pen.t;
+  Style style{.size = c.layout.value_size,
+              .color = color_of_age(t, value.age, down),
+              .face = Face::kMono,
+              .weight = 600,
+              .anchor = Anchor::kMiddle};
+  std::string text = "–";
+  if (!value.label.empty()) {
+    // Below a log, boxes would seem to belong to its cells.
+    if (c.layout.place != StorePlace::kBelow)
+      c.pen.list.rect(box, 4, {.fill = t.ink2.faded(style.color == t.ink ? 0.17F : 0.07F)});
+    text = fitted_label(c.pen.list.measure(), value.label, box.w - kKeyPadding + 4, style);
+  } else if (widest_label(c.content, value.key) == 0) {
+    // No other row names this column's key.
+    style = {.size = std::min(13.0F, box.h + 1), .color = style.color, .anchor = Anchor::kMiddle};
+    const std::string named = tr("no {1}", value.key);
+    if (c.pen.list.width(named, style) <= box.w) text = named;
+  }
+  c.pen.list.text(box.x + box.w / 2, box.y + box.h / 2 + 0.35F * style.size, text, style);
 }
 
 }  // namespace
 
-void place_keys(const sim::ClusterView& view, SimpleLogsLayout& g) {
-  constexpr std::size_t kShownKeys = 3;
-  if (g.store >= g.right) return;
+void place_keys(const picture::Content& content, SimpleLogsLayout& g) {
+  const auto known = std::find_if(content.nodes.begin(), content.nodes.end(),
+                                  [](const picture::Node& node) { return node.table.has_value(); });
+  if (g.store >= g.right || known == content.nodes.end()) return;
   std::vector<float> widths;
-  for (std::string& key : analysis::keys_to_show(view, kShownKeys)) {
-    const kv::Row* longest = nullptr;
-    for (const sim::NodeView& node : view.nodes) {
-      const kv::Row* row = analysis::stored_row(node, key);
-      if (longest == nullptr || (row != nullptr && row->value.size() > longest->value.size()))
-        longest = row;
-    }
-    widths.push_back(
-        label_width(words::value_label(key, longest == nullptr ? "no" : longest->value), 1));
-    g.keys.push_back({std::move(key)});
+  for (const picture::StoredValue& value : known->table->values) {
+    const float widest = widest_label(content, value.key);
+    widths.push_back(widest > 0 ? widest : label_width("no " + value.key, 1));
+    g.keys.push_back({value.key});
   }
   for (; !g.keys.empty(); g.keys.pop_back()) {
     std::size_t more = 0;
-    for (const sim::NodeView& node : view.nodes) more = std::max(more, keys_left_out(node, g.keys));
+    for (const picture::Node& node : content.nodes)
+      more = std::max(more, keys_left_out(node, g.keys));
     const float room =
         g.right - g.store - (more == 0 ? 0 : label_width(more_keys_text(more), 13) + 6);
     if (fit_keys(widths, room, g)) break;
@@ -151,78 +166,62 @@ void place_keys(const sim::ClusterView& view, SimpleLogsLayout& g) {
   }
 }
 
-void draw_store_heads(const Pen& pen, const SimpleLogsLayout& g) {
+void draw_store_heads(const RowsCanvas& c) {
+  const SimpleLogsLayout& g = c.layout;
+  DisplayList& list = c.pen.list;
   if (g.place == StorePlace::kNowhere || g.place == StorePlace::kBelow) return;
-  const bool wide = g.place == StorePlace::kBeside, has_store = g.store < g.right;
-  const Style name{.size = 13, .color = pen.t.ink2, .anchor = Anchor::kMiddle};
-  const float step = g.applied - g.commit;
-  const bool in_full = step >= 50;
-  pen.list.text(g.commit, g.head, in_full ? tr("commit") : tr("com."), name);
-  pen.list.text(g.applied, g.head, in_full ? tr("applied") : tr("app."), name);
-  for (int i = 0; wide && i < (has_store ? 3 : 2); ++i)
-    pen.list.text(g.commit + (static_cast<float>(i) - 0.5F) * step, g.head, "→",
-                  {.size = 13, .color = pen.t.ink3, .anchor = Anchor::kMiddle});
-  if (!has_store) return;
-  pen.list.text(g.store, g.head, wide ? tr("Key-value store") : tr("Store"),
-                {.size = 14, .color = pen.t.ink, .weight = 600});
+  const bool wide = g.place == StorePlace::kBeside, in_full = g.applied - g.commit >= 50;
+  const Style name{.size = 13, .color = c.pen.t.ink2, .anchor = Anchor::kMiddle};
+  const float commit_end = list.text(g.commit, g.head, in_full ? tr("commit") : tr("com."), name);
+  const float half =
+      list.text(g.applied, g.head, in_full ? tr("applied") : tr("app."), name) - g.applied;
+  // The headings wear the marks that stand for them in the logs.
+  if (wide) {
+    const Box post = c.for_brush({commit_end + 5, g.head - 11, 0, 12});
+    picture::draw_commit_post(c.brush, picture::centre_of(post), post.h);
+    picture::draw_applied_line(c.brush, c.for_brush({g.applied - half, g.head, 2 * half, 3}));
+  }
+  if (g.store < g.right)
+    list.text(g.store, g.head, wide ? tr("Key-value store") : tr("Store"),
+              {.size = 14, .color = c.pen.t.ink, .weight = 600});
 }
 
-float draw_store_row(const Pen& pen, const sim::ClusterView& view, const SimpleLogsInput& input,
-                     const SimpleLogsLayout& g, const SimpleRow& row) {
+float draw_store_row(const RowsCanvas& c, const picture::Node& node, const SimpleRow& row) {
+  const SimpleLogsLayout& g = c.layout;
   if (g.place == StorePlace::kNowhere) return g.right;
-  const sim::NodeView& node = *view.node(row.node);
-  const Theme& t = pen.t;
+  const Theme& t = c.pen.t;
+  DisplayList& list = c.pen.list;
   const float mid = row.store + g.store_h / 2;
-  draw_row_indexes(pen, node, input, g, mid);
+  draw_row_indexes(c, node, mid);
   if (g.store >= g.right) return g.right;
-  // Below a log, the values have a name and no boxes, or they would seem to belong to the cards.
-  const bool below = g.place == StorePlace::kBelow;
-  if (below && !g.keys.empty())
-    pen.list.text(g.store - 1, mid + 4.2F, tr("store:"),
-                  {.size = 12, .color = t.ink2, .anchor = Anchor::kEnd});
+  if (g.place == StorePlace::kBelow && !g.keys.empty())
+    list.text(g.store - 1, mid + 4.2F, tr("store:"),
+              {.size = 12, .color = t.ink2, .anchor = Anchor::kEnd});
   float end = g.keys.empty() ? g.store : g.keys.back().x + g.keys.back().w;
-  if (!analysis::has_known_store(node)) {
+  if (!node.table) {
     end = std::max(end, g.store + 48);
-    draw_covered(pen, {g.store, row.store, end - g.store, g.store_h});
+    draw_covered(c.pen, {g.store, row.store, end - g.store, g.store_h});
     return end;
   }
-  Style words{.size = std::min(13.0F, g.store_h), .color = t.ink3};
+  Style words{.size = std::min(13.0F, g.store_h + 1), .color = t.ink3};
   const float base = mid + 0.35F * words.size;
   if (g.keys.empty())
-    return g.place == StorePlace::kBeside ? pen.list.text(end, base, tr("no keys"), words) : end;
-  ValueAge worst = ValueAge::kCurrent;
-  for (const KeyColumn& column : g.keys) {
-    const ValueAge age = analysis::value_age(view, node, column.key, input.overdue);
-    worst = std::max(worst, age);
-    Style style{.size = g.value_size,
-                .color = color_of_age(t, age, node.state == sim::NodeState::kDown),
-                .face = Face::kMono,
-                .weight = 600,
-                .anchor = Anchor::kMiddle};
-    std::string text = "–";
-    if (const kv::Row* stored = analysis::stored_row(node, column.key)) {
-      if (!below)
-        pen.list.rect({column.x, row.store, column.w, g.store_h}, 4,
-                      {.fill = t.ink2.faded(style.color == t.ink ? 0.17F : 0.07F)});
-      text = fitted_label(pen.list.measure(), words::value_label(column.key, stored->value),
-                          column.w - kKeyPadding + 4, style);
-    } else if (!is_in_a_store(view, column.key)) {
-      // No other row names this column's key.
-      style = {.size = words.size, .color = style.color, .anchor = Anchor::kMiddle};
-      const std::string named = tr("no {1}", column.key);
-      if (pen.list.width(named, style) <= column.w) text = named;
-    }
-    pen.list.text(column.x + column.w / 2, mid + 0.35F * style.size, text, style);
-  }
+    return g.place == StorePlace::kBeside ? list.text(end, base, tr("no keys"), words) : end;
+  const bool down = node.health == picture::Health::kDown;
+  for (const KeyColumn& column : g.keys)
+    draw_stored_value(c, value_in(*node.table, column.key),
+                      {column.x, row.store, column.w, g.store_h}, down);
   if (const std::size_t more = keys_left_out(node, g.keys); more > 0)
-    end = pen.list.text(end + 6, base, more_keys_text(more),
-                        {.size = words.size, .color = t.ink2, .face = Face::kMono});
-  const std::string note = store_note(view, node, worst);
+    end = list.text(end + 6, base, more_keys_text(more),
+                    {.size = words.size, .color = t.ink2, .face = Face::kMono});
+  ValueAge worst = ValueAge::kCurrent;
+  for (const picture::StoredValue& value : node.table->values) worst = std::max(worst, value.age);
+  const std::string remark = node.table->remark.text();
   words.color = color_of_age(t, worst, true);
-  if (note.empty() || end + pen.list.width(note, words) > g.right) return end;
-  end = pen.list.text(end + 9, base, note, words);
+  if (remark.empty() || end + list.width(remark, words) > g.right) return end;
+  end = list.text(end + 9, base, remark, words);
   // The log's note would mostly repeat that the node is behind.
-  return node.state == sim::NodeState::kDown ? end : g.right;
+  return down ? end : g.right;
 }
 
 }  // namespace scene

@@ -144,11 +144,10 @@ void draw_log_row(const scene::Pen& pen, const DrawnLogs& logs, const DrawnLayou
     const drawn::Entry entry = drawn::entry_at(node.log, index);
     const auto fate = logs.fates.find(entry);
     const bool doomed = fate != logs.fates.end() && fate->second == drawn::Fate::kDoomed;
-    const scene::CellState state = doomed                       ? scene::CellState::kConflict
-                                   : index <= node.commit.value ? scene::CellState::kCommitted
-                                                                : scene::CellState::kDurable;
+    using enum picture::EntryState;
+    const picture::EntryState state = index <= node.commit.value ? kCommitted : kStored;
     const Box box = layout.box_of({place, Cell::Kind::kEntry, index});
-    scene::draw_cell(pen, box, {state, entry.term, doomed}, size);
+    scene::draw_lone_entry(pen, box, entry.term, doomed ? kDoomed : state, size);
     if (std::find(logs.pointed.begin(), logs.pointed.end(), entry) != logs.pointed.end())
       pen.list.rect(box.inset(-1.5F), 6, pen.stroked(pen.t.accent, 2));
   }

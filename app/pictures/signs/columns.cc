@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstddef>
 
 #include "app/pictures/signs/kept_entries.h"
+#include "app/pictures/signs/signs.h"
 #include "app/support/words/tr.h"
 
 namespace picture {
@@ -11,8 +13,6 @@ namespace {
 
 constexpr float kNarrow = 48, kWidestTerm = 84, kStack = 14, kEndlessRoom = 1e6F;
 constexpr float kRoomyCell = 107, kRoomyPad = 28, kRoomyGap = 10, kTightGap = 6;
-// No picture has room for more columns than these.
-constexpr std::uint64_t kMostSingle = 40;
 
 float digits_in(std::uint64_t number) { return number < 10 ? 1 : 1 + digits_in(number / 10); }
 
@@ -26,6 +26,19 @@ float total_width(const std::vector<Column>& columns, float gap) {
   float sum = -gap;
   for (const Column& column : columns) sum += column.w + gap;
   return sum;
+}
+
+// Returns how many stripes a log has in the fold at most, up to a few.
+std::ptrdiff_t most_stripes(const Content& content, const Column& fold) {
+  constexpr std::ptrdiff_t kFew = 4;
+  std::ptrdiff_t most = 0;
+  for (const Node& node : content.nodes) {
+    if (!node.log) continue;
+    const Stretch* oldest = node.log->stretch_at(std::max(fold.first, node.log->compacted + 1));
+    const Stretch* newest = node.log->stretch_at(std::min(fold.last, node.log->last));
+    if (oldest != nullptr && newest != nullptr) most = std::max(most, newest - oldest + 1);
+  }
+  return std::min(most, kFew);
 }
 
 Columns lined_up(std::vector<Column> columns, float gap) {
@@ -42,6 +55,7 @@ Columns lined_up(std::vector<Column> columns, float gap) {
 struct ColumnChoice::Spacing {
   float least = 0, pad = 16, gap = kTightGap;
   bool bare_terms = false;  // an empty entry reads "2", and not "term 2"
+  float widest_command = kEndlessRoom;
 };
 
 std::string Column::heading() const {
@@ -52,10 +66,56 @@ std::pair<float, float> Columns::span(std::uint64_t first, std::uint64_t last) c
   const auto edge = [this](std::uint64_t index, std::uint64_t after) {
     const Column& column = *std::partition_point(
         all.begin(), all.end() - 1, [index](const Column& one) { return one.last < index; });
-    return column.x +
-           column.w * real(index + after - column.first) / real(column.last - column.first + 1);
+    const std::uint64_t before = index + after - column.first, all = column.last - column.first + 1;
+    const float kept = before == 0 || before == all ? 0 : std::min(rim, column.w / 3);
+    return column.x + kept + (column.w - 2 * kept) * real(before) / real(all);
   };
   return {edge(first, 0), edge(last, 1)};
+}
+
+std::vector<Stripe> Columns::stripes(const Log& log, const Column& fold, float least) const {
+  std::vector<Stripe> found;
+  for (Stretch part : log.stretches) {
+    part.first = std::max(part.first, fold.first);
+    part.last = std::min(part.last, fold.last);
+    if (part.first <= part.last) found.push_back({part});
+  }
+  if (found.empty()) return found;
+  const std::uint64_t first = found.front().entries.first, last = found.back().entries.last;
+  auto [x, end] = span(first, last);
+  // A log that ends inside the fold may reach further than its share, but not the fold's end.
+  if (last < fold.last)
+    end = std::max(end, std::min(x + least * real(found.size()), fold.x + fold.w - least / 3));
+  // What is committed stays apart from what is not.
+  const auto may_join = [](const Stripe& one, const Stripe& next) {
+    return (one.entries.state == EntryState::kCommitted) ==
+           (next.entries.state == EntryState::kCommitted);
+  };
+  while (least * real(found.size()) > end - x + 0.01F) {
+    const auto pair = std::adjacent_find(found.begin(), found.end(), may_join);
+    if (pair == found.end()) break;
+    const Stretch older = pair[0].entries, next = pair[1].entries;
+    pair[1].entries = {older.first, next.last, older.term == next.term ? next.term : Term{},
+                       older.state == next.state ? next.state : EntryState::kUntold};
+    found.erase(pair);
+  }
+  least = std::min(least, (end - x) / real(found.size()));
+  const float each = (end - x - least * real(found.size())) / real(last - first + 1);
+  for (Stripe& stripe : found) {
+    stripe.x = x;
+    stripe.w = least + each * real(stripe.entries.last - stripe.entries.first + 1);
+    x += stripe.w;
+  }
+  return found;
+}
+
+std::string skipped_heading(const Content& content, const Column& column) {
+  const auto skips = [&column](const Node& node) {
+    return node.log && node.log->has_skipped(column.first);
+  };
+  return !column.is_fold() && std::any_of(content.nodes.begin(), content.nodes.end(), skips)
+             ? words::tr("{1} skipped", column.first)
+             : "";
 }
 
 ColumnChoice::ColumnChoice(const Ruler& ruler, const Content& content, Look look)
@@ -80,11 +140,13 @@ ColumnChoice::ColumnChoice(const Ruler& ruler, const Content& content, Look look
     lacks_commands = lacks_commands || log.compacted + log.commands.size() < log.last;
     for (const auto& one : log.commands) has_commands = has_commands || !one.second.empty();
   }
-  only_terms_ = !look.compact && lacks_commands && !has_commands;
+  only_terms_ = !look.compact && !look.desk && lacks_commands && !has_commands;
   const float figure = digits_in(highest.value) * digit_;
   narrow_ = std::max(kNarrow, figure + 10);
   term_ = ruler.width(words::tr("term {1}", ""), kSmallestText, Font::kPlain) + figure;
-  if (compacted_ > 0) snapshot_ = ruler.width(words::tr("snapshot"), kSmallestText) + 20;
+  if (look.desk) before_command_ = term_part_width(highest);
+  if (compacted_ > 0)
+    snapshot_ = before_command_ + ruler.width(words::tr("snapshot"), kSmallestText) + 20;
 }
 
 ColumnChoice::Texts ColumnChoice::texts_at(std::uint64_t index) const {
@@ -93,14 +155,21 @@ ColumnChoice::Texts ColumnChoice::texts_at(std::uint64_t index) const {
   }
   Texts texts{index};
   const std::string* before = nullptr;
+  const auto measure = [&](const std::string* command) {
+    if (command == nullptr || (before != nullptr && *before == *command)) return;
+    before = command;
+    if (command->empty()) texts.term = term_;
+    texts.command = std::max(texts.command, ruler_.width(*command, look_.text_size, Font::kCode));
+  };
   for (const Node& node : content_.nodes) {
     if (!node.log) continue;
-    const auto found = node.log->commands.find(index);
-    if (found == node.log->commands.end() || (before != nullptr && *before == found->second))
-      continue;
-    before = &found->second;
-    if (before->empty()) texts.term = term_;
-    texts.command = std::max(texts.command, ruler_.width(*before, look_.text_size, Font::kCode));
+    measure(node.log->command_at(index));
+    for (const FormerEntry& entry : node.log->former)
+      measure(entry.index == index ? &entry.command : nullptr);
+  }
+  if (const std::string heading = skipped_heading(content_, {index, index}); !heading.empty()) {
+    texts.heading = ruler_.width(heading, kSmallestText, Font::kPlain);
+    texts.command += ruler_.width("()", look_.text_size, Font::kCode);
   }
   return measured_.emplace_back(texts);
 }
@@ -109,10 +178,18 @@ Column ColumnChoice::sized(Column column, const Spacing& spacing) const {
   const bool folds = column.is_fold();
   const float heading = digits_in(column.last) + (folds ? digits_in(column.first) + 0.8F : 0);
   column.w = std::max(narrow_ + (folds ? kStack : 0), std::ceil(heading * digit_) + 4);
-  if (folds && column.first == 1 && column.last <= compacted_)
+  // A desk is short of room, so each column of a snapshot brings only its share of the width.
+  const bool shares = look_.desk && column.last < shortest_snapshot_;
+  if (folds && column.first == 1 && column.last <= compacted_ && !shares)
     column.w = std::max(column.w, snapshot_);
-  if (column.last <= shortest_snapshot_)
-    column.w = std::max(column.w, std::ceil(snapshot_ / real(shortest_snapshot_)));
+  if (column.last <= shortest_snapshot_) {
+    const float count = look_.desk ? real(column.last - column.first + 1) : 1;
+    column.w = std::max(column.w, std::ceil(snapshot_ * count / real(shortest_snapshot_)));
+  }
+  if (folds && look_.desk) {
+    const float stripes = real(most_stripes(content_, column)) * (before_command_ + 5) + 12;
+    column.w = std::max(column.w, std::min(stripes, spacing.widest_command));
+  }
   if (!column.wide) return column;
   Texts texts = only_terms_ ? Texts{} : texts_at(column.first);
   if (spacing.bare_terms && !std::binary_search(spoken_.begin(), spoken_.end(), column.first))
@@ -121,11 +198,13 @@ Column ColumnChoice::sized(Column column, const Spacing& spacing) const {
   if (spacing.pad < kRoomyPad && texts.command > 3.3F * look_.text_size)
     texts.command *= kSmallestText / look_.text_size;
   column.wide = texts.command > 0 || texts.term > 0;
+  if (texts.command > 0)
+    texts.command = before_command_ + std::min(texts.command, spacing.widest_command);
   // A second digit needs more room in the heading.
   if (column.wide && spacing.least > 0 && column.first > 9) column.w = std::max(column.w, 100.0F);
   if (column.wide || only_terms_ || spacing.pad == kRoomyPad)
     column.w = std::max({column.w, spacing.least, std::ceil(texts.command) + spacing.pad,
-                         std::floor(texts.term) + 12});
+                         std::floor(texts.term) + 12, texts.heading + 4});
   return column;
 }
 
@@ -215,8 +294,70 @@ void ColumnChoice::widen_mixed_folds(Plan& plan, float spare) const {
   }
 }
 
+ColumnChoice::Plan ColumnChoice::newest_at_desk(const Spacing& spacing, float room) const {
+  constexpr std::uint64_t kLongestConflict = 24;
+  Plan plan = all_folded(spacing);
+  if (last_ > gone_) {
+    for (const bool wide : {false, true}) unfold(plan, {last_, last_, wide}, spacing, room);
+  }
+  add_needed(plan, spacing, room);
+  // Entries in conflict rather show only their terms than fold.
+  const std::uint64_t conflict = first_conflict_of(content_);
+  if (conflict > 0 && last_ - conflict < kLongestConflict) {
+    Plan single = plan;
+    for (std::uint64_t index = conflict; index <= last_; ++index)
+      unfold(single, {index, index}, spacing, kEndlessRoom);
+    if (total_width(single, spacing.gap) <= room) plan = std::move(single);
+  }
+  std::uint64_t index = newest_held(content_, last_);
+  for (std::uint64_t count = 0; index > 0 && count < kEnoughAtDesk; ++count) {
+    const bool fits = unfold(plan, {index, index, true}, spacing, room);
+    if (!fits && (conflict == 0 || index < conflict)) break;
+    index = newest_held(content_, index - 1);
+  }
+  return plan;
+}
+
+ColumnChoice::Plan ColumnChoice::scrolled_at_desk(const Spacing& spacing, float room) const {
+  const std::uint64_t first = std::min(look_.first, last_);
+  Plan plan = all_folded(spacing);
+  unfold(plan, {first, first}, spacing, kEndlessRoom);
+  unfold(plan, {first, first, true}, spacing, room);
+  if (gone_ > 0 && gone_ < first) unfold(plan, {1, gone_}, spacing, room);
+  for (std::uint64_t index = first + 1; index <= last_ && index - first < kMostSingle; ++index) {
+    if (!unfold(plan, {index, index, true}, spacing, room)) break;
+  }
+  return plan;
+}
+
+Columns ColumnChoice::fit_at_desk(float room) const {
+  constexpr float kWidestCommand = 200, kRoomForNote = 280, kRim = 36;
+  const Spacing tight{.gap = kRoomyGap, .widest_command = std::min(kWidestCommand, 0.4F * room)};
+  Plan plan = look_.first == 0 ? newest_at_desk(tight, room) : scrolled_at_desk(tight, room);
+  // A few cells get wider, in steps, so that they do not move with each new entry.
+  for (const Spacing& roomy : {Spacing{124, 20, kRoomyGap, false, 2 * kWidestCommand},
+                               Spacing{100, 16, kRoomyGap, false, kWidestCommand}}) {
+    Plan wider = plan;
+    for (Column& column : wider) column.w = std::max(column.w, sized(column, roomy).w);
+    if (total_width(wider, kRoomyGap) > room - kRoomForNote) continue;
+    plan = std::move(wider);
+    break;
+  }
+  const float spare = room - total_width(plan, kRoomyGap);
+  if (spare > 0) widen_mixed_folds(plan, std::max(spare / 3, spare - kRoomForNote));
+  if (spare < 0) {
+    const float gaps = kRoomyGap * real(plan.size() - 1);
+    const float share = std::max(0.0F, room - gaps) / (room - spare - gaps);
+    for (Column& column : plan) column.w *= share;
+  }
+  Columns columns = lined_up(std::move(plan), kRoomyGap);
+  columns.rim = kRim;
+  return columns;
+}
+
 Columns ColumnChoice::fit(float room) const {
   if (last_ == 0) return {};
+  if (look_.desk) return fit_at_desk(room);
   // In a cell of this width, "entry 8" fits above it.
   const Spacing headed{92, 16, 8}, tight;
   if (real(last_) * kNarrow <= room && whole_width() <= room) {
@@ -244,7 +385,7 @@ Columns ColumnChoice::fit(float room) const {
 }
 
 float wanted_logs_width(const Ruler& ruler, const Needs& needs, float room) {
-  if (needs.last > kMostSingle) return kEndlessRoom;
+  if (needs.last > ColumnChoice::kMostSingle) return kEndlessRoom;
   if (needs.shows_only_terms())
     return real(needs.last) * (term_cell_width(needs.last, room) + kTightGap) - kTightGap;
   float width = real(needs.last) * (kRoomyCell + kRoomyGap) - kRoomyGap;

@@ -1,5 +1,5 @@
-// Fits the logs of one moment into a width. Nothing scrolls: the entries that matter most get a
-// column, and each stretch between them becomes one fold.
+// Fits the logs of one moment into a width. The entries that matter most get a column, and each
+// stretch between them becomes one fold.
 #pragma once
 
 #include <cstdint>
@@ -20,16 +20,30 @@ struct Column {
   bool is_fold() const { return first < last; }
   // "7" or "25–30"
   std::string heading() const;
+  bool has(std::uint64_t index) const { return first <= index && index <= last; }
+};
+
+// Returns "9 skipped" if a store has skipped the column's entry, or else "".
+std::string skipped_heading(const Content& content, const Column& column);
+
+// The entries of one stretch within a fold.
+struct Stripe {
+  Stretch entries{};
+  float x = 0, w = 0;
 };
 
 struct Columns {
   std::vector<Column> all;
   float gap = 0;
+  float rim = 0;  // what ends inside a fold stays this far from its edges
 
   float width() const { return all.empty() ? 0 : all.back().x + all.back().w; }
   // Returns where the entries begin and end. In a fold, each has its true part of the width.
   // REQUIRES: a column has `first`, and one has `last`.
   std::pair<float, float> span(std::uint64_t first, std::uint64_t last) const;
+  // Returns what a log has in a fold. Each stripe is at least `least` wide. If there are too many
+  // for that, the oldest become one stripe without a term.
+  std::vector<Stripe> stripes(const Log& log, const Column& fold, float least = 0) const;
 };
 
 class ColumnChoice {
@@ -37,7 +51,15 @@ class ColumnChoice {
   struct Look {
     float text_size = 28;  // of the commands
     bool compact = false;  // a cell is never wider than its text needs, so it keeps its width
+    // At a desk, a cell has its term beside its command, and the user can scroll.
+    bool desk = false;
+    std::uint64_t first = 0;  // the single columns begin here; 0: they end with the newest entry
   };
+  // Further columns of entries on which all logs agree would only cost time to draw.
+  static constexpr std::uint64_t kEnoughAtDesk = 10;
+  // No picture has room for more columns than these.
+  static constexpr std::uint64_t kMostSingle = 40;
+
   // The ruler and the content must outlive it.
   ColumnChoice(const Ruler& ruler, const Content& content, Look look);
 
@@ -54,7 +76,7 @@ class ColumnChoice {
   // What the cells at an index need for their texts. A width is 0 if no cell has such a text.
   struct Texts {
     std::uint64_t index = 0;
-    float command = 0, term = 0;
+    float command = 0, term = 0, heading = 0;
   };
   using Plan = std::vector<Column>;
 
@@ -67,6 +89,9 @@ class ColumnChoice {
   bool add_needed(Plan& plan, const Spacing& spacing, float room) const;
   void add_others(Plan& plan, const Spacing& spacing, float room) const;
   void widen_mixed_folds(Plan& plan, float spare) const;
+  Plan newest_at_desk(const Spacing& spacing, float room) const;
+  Plan scrolled_at_desk(const Spacing& spacing, float room) const;
+  Columns fit_at_desk(float room) const;
 
   const Ruler& ruler_;
   const Content& content_;
@@ -78,6 +103,7 @@ class ColumnChoice {
   std::uint64_t shortest_snapshot_ = 0;
   bool only_terms_ = false;
   float digit_ = 0, narrow_ = 0, term_ = 0, snapshot_ = 0;
+  float before_command_ = 0;
   mutable std::vector<Texts> measured_;
 };
 

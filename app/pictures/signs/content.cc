@@ -10,6 +10,15 @@ const Stretch* Log::stretch_at(std::uint64_t index) const {
   return found != stretches.end() && found->first <= index ? &*found : nullptr;
 }
 
+const std::string* Log::command_at(std::uint64_t index) const {
+  const auto found = commands.find(index);
+  return found == commands.end() ? nullptr : &found->second;
+}
+
+bool Log::has_skipped(std::uint64_t index) const {
+  return std::binary_search(skipped.begin(), skipped.end(), index);
+}
+
 bool SharedExhibit::operator==(const SharedExhibit& other) const {
   return exhibit_ == other.exhibit_ ||
          (exhibit_ && other.exhibit_ && equal_(*exhibit_, *other.exhibit_));

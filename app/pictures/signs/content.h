@@ -44,6 +44,23 @@ struct Stretch {
   bool operator==(const Stretch&) const = default;
 };
 
+// An entry that a log has just lost. A desk still shows it for a while.
+struct FormerEntry {
+  std::uint64_t index = 0;
+  Term term{};
+  std::string command{};  // empty: it has none, or that is not known
+  bool crash = false;     // true: lost in a crash; false: replaced
+  bool operator==(const FormerEntry&) const = default;
+};
+
+// A snapshot that the leader is sending to a node.
+struct ComingSnapshot {
+  std::uint64_t last = 0;  // 0: none is coming
+  Term term{};
+  std::uint64_t stored_chunks = 0, chunks = 0;
+  bool operator==(const ComingSnapshot&) const = default;
+};
+
 struct Log {
   std::uint64_t compacted = 0;  // a snapshot stands for the entries up to here
   Term snapshot_term{};
@@ -52,10 +69,43 @@ struct Log {
   std::vector<Stretch> stretches{};
   // By index. An entry without a command has "". A command that is left out has no key.
   std::map<std::uint64_t, std::string> commands{};
+  // The applied entries that the store has skipped, because they repeat a request. Ascending.
+  std::vector<std::uint64_t> skipped{};
+  std::vector<FormerEntry> former{};
+  ComingSnapshot coming{};
   bool operator==(const Log&) const = default;
 
   // Returns null if the log has no such entry, or only in its snapshot.
   const Stretch* stretch_at(std::uint64_t index) const;
+  // Returns null if the command is left out.
+  const std::string* command_at(std::uint64_t index) const;
+  bool has_skipped(std::uint64_t index) const;
+};
+
+// How a node's value of a key compares with the others; see analysis::ValueAge.
+enum class ValueAge : std::uint8_t { kCurrent, kOld, kLate, kDiverged };
+
+struct StoredValue {
+  std::string key{};
+  std::string label{};  // such as "x=1"; empty: the store lacks the key
+  ValueAge age = ValueAge::kCurrent;
+  bool operator==(const StoredValue&) const = default;
+};
+
+// A node's key-value store, as a desk shows it.
+struct StoreTable {
+  std::vector<StoredValue> values{};  // of the same keys at each node, the most important first
+  std::size_t keys = 0;               // how many it holds in all
+  words::Phrase remark{};             // such as "5 behind"
+  bool operator==(const StoreTable&) const = default;
+};
+
+// What a leader knows of a follower's log.
+struct Progress {
+  enum class Sending : std::uint8_t { kProbes, kEntries, kSnapshot };
+  std::uint64_t match = 0, next = 0;
+  Sending sending = Sending::kProbes;
+  bool operator==(const Progress&) const = default;
 };
 
 // A few words beside a node's log, or beside the node on the ring.
@@ -94,6 +144,10 @@ struct Node {
   // and what the user's program has just printed.
   words::Phrase title{}, remark{}, brief_remark{};
   std::string printed{};
+  // The rows of a desk also show these.
+  std::optional<StoreTable> table{};  // nullopt: it is hidden, or cannot be read
+  std::optional<Progress> progress{};
+  bool covered = false;  // a lesson hides the values that it lacks
   bool operator==(const Node&) const = default;
 
   bool steps_forward() const { return role != Role::kFollower; }

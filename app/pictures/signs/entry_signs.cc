@@ -1,8 +1,12 @@
-// Draws entries and snapshots.
+// Draws entries, snapshots, and the marks for a log's commit index and applied index.
 #include <algorithm>
+#include <string>
 
+#include "app/pictures/scene/fitted_label.h"
 #include "app/pictures/scene/parts.h"
+#include "app/pictures/scene/term_mark.h"
 #include "app/pictures/signs/signs.h"
+#include "app/support/characters/printable.h"
 #include "app/support/words/tr.h"
 
 namespace picture {
@@ -10,6 +14,9 @@ namespace {
 
 // The corners of a cell, as a part of its height.
 constexpr float kCorner = 0.17F;
+// The width of a figure in the smallest code font.
+constexpr float kFigure = 0.6F * kSmallestText;
+constexpr float kStackEdges = 14, kLeastCommand = 3 * kFigure;
 
 void draw_hatching(const Brush& brush, const Box& box) {
   constexpr float kEvery = 13, kInset = 3;
@@ -26,61 +33,173 @@ void draw_hatching(const Brush& brush, const Box& box) {
   }
 }
 
-// Returns the first of a cell's possible texts that fits, or "".
-std::string text_of(const Brush& brush, const Stretch& entries, const CellLook& look, float room,
-                    Type& type) {
-  if (look.command != nullptr) {
-    const bool empty = look.command->empty();
-    type.font = empty ? Font::kPlain : Font::kCode;
-    type.size = empty ? std::max(kSmallestText, 0.9F * look.size) : look.size;
-    std::string text = empty ? words::tr("term {1}", entries.term.value) : *look.command;
-    if (brush.width(text, type) <= room - (empty ? 14.0F : 4.0F)) return text;
-    type.size = kSmallestText;
-    if (brush.width(text, type) <= room) return text;
-  }
-  std::string figure = entries.term.value == 0 ? "?" : std::to_string(entries.term.value);
+// What a cell says: one text, or its term and a text beside it.
+struct CellWords {
+  std::string term{}, text{};
+  Type type{};  // of the text
+};
+
+// Entries of several terms, or a trace's entry, may have no term.
+std::string figure_of(const Stretch& entries) {
+  if (entries.term.value != 0) return std::to_string(entries.term.value);
+  return entries.first < entries.last ? "…" : "?";
+}
+
+// Returns the text that a cell would like to show, or "" if it has only its term.
+CellWords wanted_words(const Stretch& entries, const CellLook& look) {
+  const Type plain{.size = std::max(kSmallestText, 0.9F * look.size), .font = Font::kPlain};
+  if (look.counted && entries.first < entries.last)
+    return {"", words::tr("{1} entries", entries.last - entries.first + 1), plain};
+  if (look.command == nullptr) return {};
+  if (look.command->empty()) return {"", words::tr("term {1}", entries.term.value), plain};
+  if (look.skipped)
+    return {"", "(" + *look.command + ")", {.size = look.size, .font = Font::kPlainCode}};
+  return {"", *look.command, {.size = look.size, .font = Font::kCode}};
+}
+
+CellWords term_alone(const Brush& brush, const Stretch& entries, const CellLook& look, float room) {
+  std::string figure = look.with_term || entries.term.value != 0 ? figure_of(entries) : "?";
+  Type type{.size = kSmallestText, .font = Font::kPlainCode};
+  if (look.skipped && brush.width("(" + figure + ")", type) <= room)
+    return {"", "(" + figure + ")", type};
   type.font = Font::kCode;
-  for (const float size : {std::min(32.0F, 1.15F * look.size), kSmallestText}) {
+  const float largest = look.with_term ? kSmallestText : std::min(32.0F, 1.15F * look.size);
+  for (const float size : {largest, kSmallestText}) {
     type.size = size;
-    if (brush.width(figure, type) <= room) return figure;
+    if (brush.width(figure, type) <= room) return {"", std::move(figure), type};
   }
-  return "";
+  return {};
+}
+
+// Returns the first of a cell's possible words that fit.
+CellWords words_within(const Brush& brush, const Stretch& entries, const CellLook& look,
+                       float room) {
+  CellWords words = wanted_words(entries, look);
+  if (words.text.empty()) return term_alone(brush, entries, look, room);
+  const bool is_command = words.type.font != Font::kPlain;
+  if (look.with_term && (is_command || entries.first < entries.last)) {
+    const float rest = room - term_part_width(entries.term) - 4;
+    words.term = figure_of(entries);
+    if (is_command && rest >= kLeastCommand) {
+      // Most commands fit, and plain ones need not be measured to know that.
+      if (kFigure * real(words.text.size()) > rest || !characters::is_plain(words.text))
+        words.text = scene::fitted_label(brush.list().measure(), words.text, rest * brush.scale(),
+                                         brush.style(words.type));
+      return words;
+    }
+    return brush.width(words.text, words.type) <= rest ? words
+                                                       : term_alone(brush, entries, look, room);
+  }
+  if (brush.width(words.text, words.type) <= room - (is_command ? 4.0F : 14.0F)) return words;
+  words.type.size = kSmallestText;
+  return brush.width(words.text, words.type) <= room ? words
+                                                     : term_alone(brush, entries, look, room);
+}
+
+// `plate` lies under each text, if it is visible.
+void write_on_cell(const Brush& brush, Box box, const CellWords& words, Term term, Color ink,
+                   Color plate) {
+  const auto write = [&](const Box& place, const std::string& text, Type type) {
+    type.color = ink;
+    type.anchor = Anchor::kMiddle;
+    if (plate.visible() && !text.empty())
+      brush.box(box_around(centre_of(place), std::min(brush.width(text, type) + 12, place.w - 5),
+                           std::min(type.size, place.h - 5)),
+                6, plate);
+    brush.text(centre_of(place), text, type);
+  };
+  if (!words.term.empty()) {
+    const float part = term_part_width(term);
+    write({box.x + 1, box.y, part, box.h}, words.term, {.font = Font::kPlainCode});
+    if (!plate.visible())
+      brush.box({box.x + part - 1, box.y + 0.18F * box.h, 1.8F, 0.64F * box.h}, 0, ink.faded(0.3F));
+    box = {box.x + part, box.y, box.w - part, box.h};
+  }
+  write(box, words.text, words.type);
+}
+
+// The colours of what is committed. Without a term, it is grey.
+TermColours solid_colours(const Palette& c, Term term) {
+  return term.value == 0 ? TermColours{c.line, c.ink, {}, {}} : c.of(term);
+}
+
+// Returns the colour for the text on it.
+Color draw_cell_ground(const Brush& brush, const Box& box, const Stretch& entries) {
+  const Palette& c = brush.colours();
+  const TermColours own = c.of(entries.term);
+  const float corner = kCorner * box.h, width = box.h > 44 && box.w > 64 ? 3 : 2;
+  switch (entries.state) {
+    case EntryState::kCommitted:
+      brush.box(box, corner, solid_colours(c, entries.term).fill);
+      return solid_colours(c, entries.term).on_fill;
+    case EntryState::kStored:
+      brush.box(box, corner, own.tint, {own.edge, width});
+      break;
+    case EntryState::kUnsynced:
+      brush.box(box, corner, c.paper, {own.edge, width, 7, 7});
+      break;
+    case EntryState::kDoomed:
+      brush.box(box, corner, own.tint);
+      draw_hatching(brush, box);
+      brush.box(box, corner, {}, {c.danger, width + 0.5F});
+      break;
+    case EntryState::kUntold:
+      brush.box(box, corner, own.tint, {c.line, 2});
+      break;
+  }
+  return c.ink;
+}
+
+// Returns the box of the top sheet.
+Box draw_stack(const Brush& brush, const Box& box, Color fill) {
+  const float step = 0.11F * box.h, narrower = std::min(10.0F, box.w / 6);
+  for (const float k : {0.0F, 1.0F}) {
+    const float inset = (2 - k) * narrower;
+    brush.box({box.x + inset, box.y + k * step, box.w - 2 * inset, 0.62F * step}, 2, fill);
+  }
+  const Box top{box.x, box.y + 2 * step, box.w, box.h - 2 * step};
+  brush.box(top, kCorner * box.h, fill);
+  return top;
 }
 
 }  // namespace
+
+float term_part_width(Term term) {
+  float width = kFigure + 14;
+  for (std::uint64_t rest = term.value; rest >= 10; rest /= 10) width += kFigure;
+  return width;
+}
 
 void draw_entries(const Brush& brush, Box box, const Stretch& entries, const CellLook& look) {
   const scene::PartScope part(brush.list(), scene::PartKind::kEntries,
                               {.first = entries.first, .last = entries.last});
   const Palette& c = brush.colours();
-  const TermColours own = c.of(entries.term);
-  const bool solid = entries.state == EntryState::kCommitted && entries.term.value != 0;
+  const bool solid = entries.state == EntryState::kCommitted;
+  const bool doomed = entries.state == EntryState::kDoomed;
   if (!look.blank) brush.take({MarkKind::kEntries, box, false, look.node, entries});
   if (look.stacked) {
+    const Color edges = solid ? solid_colours(c, entries.term).fill : c.of(entries.term).edge;
     for (const float k : {0.0F, 1.0F}) {
       const Point at{box.x + 5.5F + 5 * k, centre_of(box).y};
-      brush.box(box_around(at, 3, box.h * (0.52F + 0.24F * k)), 1.5F, solid ? own.fill : own.edge);
+      brush.box(box_around(at, 3, box.h * (0.52F + 0.24F * k)), 1.5F, edges);
     }
-    box = {box.x + 14, box.y, box.w - 14, box.h};
+    box = {box.x + kStackEdges, box.y, box.w - kStackEdges, box.h};
   }
-  Type type{.color = solid ? own.on_fill : c.ink, .anchor = Anchor::kMiddle};
-  const std::string text = look.blank ? "" : text_of(brush, entries, look, box.w - 4, type);
-  const float corner = kCorner * box.h, width = box.h > 44 && box.w > 64 ? 3 : 2;
-  if (solid) {
-    brush.box(box, corner, own.fill);
-  } else if (entries.state == EntryState::kUnsynced) {
-    brush.box(box, corner, c.paper, {own.edge, width, 7, 7});
-  } else if (entries.state == EntryState::kDoomed) {
-    brush.box(box, corner, own.tint);
-    draw_hatching(brush, box);
-    const float plate = std::min(brush.width(text, type) + 12, box.w);
-    if (!text.empty()) brush.box(box_around(centre_of(box), plate, type.size), 6, own.tint);
-    brush.box(box, corner, {}, {c.danger, width + 0.5F});
-  } else {
-    const bool untold = entries.state == EntryState::kUntold;
-    brush.box(box, corner, own.tint, untold ? Edge{c.line, 2} : Edge{own.edge, width});
-  }
-  brush.text(centre_of(box), text, type);
+  const Color ink = draw_cell_ground(brush, box, entries);
+  if (look.with_term && !doomed)
+    scene::hatch_term(brush.pen(), brush.placed(box), entries.term,
+                      solid ? scene::TermGround::kFilled : scene::TermGround::kOutlined);
+  if (look.blank) return;
+  write_on_cell(brush, box, words_within(brush, entries, look, box.w - 4), entries.term, ink,
+                doomed ? c.of(entries.term).tint : Color{});
+}
+
+void draw_commit_post(const Brush& brush, Point at, float cell_height) {
+  brush.box(box_around({at.x, at.y + 1.5F}, 4, cell_height + 7), 2, brush.colours().ink);
+}
+
+void draw_applied_line(const Brush& brush, const Box& cells) {
+  brush.box({cells.x + 1, cells.bottom() + 2, cells.w - 2, 3}, 0, brush.colours().ink);
 }
 
 void draw_missing_entry(const Brush& brush, const Box& box) {
@@ -90,15 +209,8 @@ void draw_missing_entry(const Brush& brush, const Box& box) {
 void draw_sheets(const Brush& brush, const Box& box, Term term, const std::string& word,
                  const std::string& values) {
   const scene::PartScope part(brush.list(), scene::PartKind::kSnapshot);
-  const Palette& c = brush.colours();
-  const TermColours own = term.value == 0 ? TermColours{c.line, c.ink, {}, {}} : c.of(term);
-  const float step = 0.11F * box.h, narrower = std::min(10.0F, box.w / 6);
-  for (const float k : {0.0F, 1.0F}) {
-    const float inset = (2 - k) * narrower;
-    brush.box({box.x + inset, box.y + k * step, box.w - 2 * inset, 0.62F * step}, 2, own.fill);
-  }
-  const Box top{box.x, box.y + 2 * step, box.w, box.h - 2 * step};
-  brush.box(top, kCorner * box.h, own.fill);
+  const TermColours own = solid_colours(brush.colours(), term);
+  const Box top = draw_stack(brush, box, own.fill);
   Type type{top.h >= 44 ? 28 : kSmallestText, own.on_fill};
   const std::string before = words::tr("{1}: {2}", word, "");
   const float lead = brush.width(before, type) + 6;
@@ -112,6 +224,20 @@ void draw_sheets(const Brush& brush, const Box& box, Term term, const std::strin
   type.anchor = Anchor::kMiddle;
   if (brush.width(word, type) + 8 > box.w) type.size = kSmallestText;
   if (brush.width(word, type) + 8 <= box.w) brush.text(middle, word, type);
+}
+
+void draw_sheets_with_term(const Brush& brush, const Box& box, Term term, std::uint64_t last) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kSnapshot);
+  const TermColours own = solid_colours(brush.colours(), term);
+  const Box top = draw_stack(brush, box, own.fill);
+  const Stretch newest{last, last, term};
+  CellWords words{figure_of(newest), words::tr("snapshot 1–{1}", last), {.font = Font::kPlain}};
+  const auto fits = [&] {
+    return term_part_width(term) + brush.width(words.text, words.type) + 8 <= top.w;
+  };
+  if (!fits()) words.text = words::tr("snapshot");
+  if (!fits()) words = term_alone(brush, newest, {.with_term = true}, top.w - 4);
+  write_on_cell(brush, top, words, term, own.on_fill, {});
 }
 
 }  // namespace picture

@@ -42,9 +42,33 @@ std::vector<std::uint64_t> slide_starts(const Content& content) {
 
 std::uint64_t last_index_of(const Content& content) {
   std::uint64_t last = 0;
-  for (const Node& node : content.nodes) last = std::max(last, node.log ? node.log->last : 0);
+  for (const Node& node : content.nodes) {
+    if (!node.log) continue;
+    last = std::max({last, node.log->last, node.log->coming.last});
+    for (const FormerEntry& entry : node.log->former) last = std::max(last, entry.index);
+  }
   for (const Highlight& highlight : content.highlights) last = std::max(last, highlight.last);
   return last;
+}
+
+std::uint64_t oldest_held(const Content& content) {
+  std::uint64_t oldest = last_index_of(content) + 1;
+  for (const Node& node : content.nodes) {
+    if (node.log && !node.log->stretches.empty())
+      oldest = std::min(oldest, node.log->stretches.front().first);
+  }
+  return oldest;
+}
+
+std::uint64_t newest_held(const Content& content, std::uint64_t up_to) {
+  std::uint64_t held = 0, end = 0;
+  for (const Node& node : content.nodes) {
+    if (!node.log) continue;
+    end = std::max(end, node.log->last);
+    const std::uint64_t own = std::min(up_to, node.log->last);
+    if (own > node.log->compacted) held = std::max(held, own);
+  }
+  return up_to > end ? up_to : held;
 }
 
 void add_range(std::uint64_t first, std::uint64_t last, std::vector<std::uint64_t>& entries) {
@@ -65,20 +89,26 @@ std::vector<std::uint64_t> spoken_entries(const Content& content) {
   return entries;
 }
 
-std::vector<std::uint64_t> helpful_entries(const Content& content) {
-  const std::uint64_t last = last_index_of(content);
-  std::uint64_t conflict = last + 1, lacking = last + 1;
+std::uint64_t first_conflict_of(const Content& content) {
+  std::uint64_t conflict = UINT64_MAX;
   for (const Node& node : content.nodes) {
-    if (!node.log) continue;
-    lacking = std::min(lacking, node.log->last + 1);
-    for (const Node* other = content.nodes.data(); other != &node; ++other) {
+    for (const Node* other = content.nodes.data(); node.log && other != &node; ++other) {
       if (other->log)
         conflict = std::min(conflict, first_conflict(*node.log, *other->log, conflict));
     }
   }
+  return conflict == UINT64_MAX ? 0 : conflict;
+}
+
+std::vector<std::uint64_t> helpful_entries(const Content& content) {
+  const std::uint64_t last = last_index_of(content), conflict = first_conflict_of(content);
+  std::uint64_t lacking = last + 1;
+  for (const Node& node : content.nodes) {
+    if (node.log) lacking = std::min(lacking, node.log->last + 1);
+  }
   // Two versions of an entry say more than the end of a short log.
-  std::vector<std::uint64_t> entries{conflict <= last ? conflict : lacking, last};
-  if (lacking < conflict && conflict <= last) entries.push_back(lacking);
+  std::vector<std::uint64_t> entries{conflict > 0 ? conflict : lacking, last};
+  if (lacking < conflict) entries.push_back(lacking);
   for (const std::uint64_t index : spoken_entries(content)) {
     entries.push_back(index - 1);
     entries.push_back(index + 1);

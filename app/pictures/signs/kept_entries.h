@@ -10,12 +10,18 @@
 
 namespace picture {
 
-// Returns the last index that a log holds or a highlight marks.
+// Returns the last index that a log holds, has just lost or is about to get, or a highlight marks.
 std::uint64_t last_index_of(const Content& content);
+// Returns the lowest index that some log still has, or the one after the last if there is none.
+std::uint64_t oldest_held(const Content& content);
+// Returns the highest index up to this one that a log holds or that lies beyond all logs, or 0.
+std::uint64_t newest_held(const Content& content, std::uint64_t up_to);
 // Adds all entries of a short range, and both ends of a long one.
 void add_range(std::uint64_t first, std::uint64_t last, std::vector<std::uint64_t>& entries);
 // Returns the entries that are named or highlighted, ascending.
 std::vector<std::uint64_t> spoken_entries(const Content& content);
+// Returns the first index at which two logs have entries of different terms, or 0.
+std::uint64_t first_conflict_of(const Content& content);
 // Returns the entries that get a column next, in this order: the first at which the logs differ,
 // the newest, and the neighbours of the spoken ones.
 std::vector<std::uint64_t> helpful_entries(const Content& content);

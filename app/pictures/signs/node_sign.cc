@@ -35,13 +35,13 @@ void draw_badge(const Brush& brush, const Node& node, const NodeLook& look) {
       std::max(2 * kBadge, of_term ? brush.width(term_figure(node), kSmallestText) + 10 : 0);
   // A wide badge would reach the log.
   const bool left = look.badge_left || w > 2 * kBadge;
-  const Point at = left ? Point{look.at.x - look.r - 2 - w / 2, look.at.y}
-                        : Point{look.at.x + std::max(30.0F, 0.8F * look.r),
-                                look.at.y - std::max(24.0F, 0.7F * look.r)};
+  Point at{look.at.x + std::max(30.0F, 0.8F * look.r), look.at.y - std::max(24.0F, 0.7F * look.r)};
+  if (left) at = {look.at.x - look.r - 2 - w / 2, look.at.y};
+  if (look.badge_right) at = {look.at.x + look.r + 4 + w / 2, look.at.y};
   const Box box = box_around(at, w, 2 * kBadge);
   Color fill = is_stopped(node) ? c.danger : c.ink;
   if (of_term) fill = c.of(node.term.value_or(Term{})).edge;
-  if (!left) brush.box(box.inset(-3), kBadge + 3, c.paper);
+  if (!left && !look.badge_right) brush.box(box.inset(-3), kBadge + 3, c.paper);
   brush.box(box, kBadge, fill);
   brush.take({MarkKind::kBadge, box, !left, node.id});
   if (of_term)

@@ -34,6 +34,7 @@ struct NodeLook {
   Font second_font = Font::kStrong;
   bool term_badge = false;
   bool badge_left = false;  // a badge stands left of the circle, not on it
+  bool badge_right = false;
 };
 void draw_node(const Brush& brush, const Node& node, const NodeLook& look);
 // Draws the marks on the rim of a node's circle: a faulty disk, a clock of another speed, an own
@@ -51,14 +52,25 @@ struct CellLook {
   const std::string* command = nullptr;
   float size = 28;
   bool stacked = false;
-  bool blank = false;  // the caller writes on the cell, and leaves its mark
+  bool blank = false;      // the caller writes on the cell, and leaves its mark
+  bool with_term = false;  // the term stays beside the command, which is shortened to fit
+  bool skipped = false;    // the store has skipped it as a duplicate
+  bool counted = false;    // many entries say how many they are, if that fits
 };
 void draw_entries(const Brush& brush, Box box, const Stretch& entries, const CellLook& look);
+// The room that a cell `with_term` takes before its command.
+float term_part_width(Term term);
+// The post after a log's last committed entry. `at` is its middle.
+void draw_commit_post(const Brush& brush, Point at, float cell_height);
+// The line under a log's applied entries. `cells` is their box.
+void draw_applied_line(const Brush& brush, const Box& cells);
 // The place of an entry that the words speak of, but that a log lacks.
 void draw_missing_entry(const Brush& brush, const Box& box);
 // A stack of sheets. `values` follow the word if they fit. It leaves no mark.
 void draw_sheets(const Brush& brush, const Box& box, Term term, const std::string& word,
                  const std::string& values);
+// The same stack with its term and, if that fits, its last index.
+void draw_sheets_with_term(const Brush& brush, const Box& box, Term term, std::uint64_t last);
 
 std::string hearing_word(Hearing hearing);
 Point client_size(const Ruler& ruler, const std::string& command);

@@ -173,7 +173,7 @@ std::optional<picture::Log> log_around(const sim::ClusterView& view, const sim::
       const raft::EntryPtr found = log->commands.contains(index) ? nullptr : entry_of(node, index);
       // A trace may tell an entry's term, but not its command.
       if (found == nullptr || (found->data.empty() && node.unknown.disk)) continue;
-      const std::optional<std::string> command = command_of(*found);
+      const std::optional<std::string> command = short_cell_command(*found);
       if (command || only_terms) log->commands[index] = command.value_or("");
     }
   }

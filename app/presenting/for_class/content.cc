@@ -105,16 +105,6 @@ std::string value_of(const sim::NodeView& node, const std::optional<std::string>
                                           : *key + "=" + row->second.value);
 }
 
-picture::Disk disk_of(const sim::NodeView& node) {
-  using enum sim::DiskFaultKind;
-  if (node.unknown.disk) return picture::Disk::kSound;
-  if (node.disk_fault == kLie || (node.disk_fault == kOk && node.disk_lies))
-    return picture::Disk::kLies;
-  if (node.disk_fault == kFull || node.disk_fault == kFullAt)
-    return node.disk_full ? picture::Disk::kFull : picture::Disk::kSound;
-  return node.disk_fault == kOk ? picture::Disk::kSound : picture::Disk::kFails;
-}
-
 std::string speed_of_clock(const sim::NodeView& node) {
   const sim::Ratio speed = node.clock;
   if (speed.numerator == speed.denominator) return "";
@@ -136,6 +126,7 @@ Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subje
   if (!node.unknown.term) out.term = node.term;
   if (!node.unknown.commit) out.commit = node.commit.value;
   if (!node.unknown.applied) out.applied = node.applied.value;
+  if (out.log) add_skipped(node, stage.marks(), *out.log);
   set_word(stage.view(), node, out);
   return out;
 }
@@ -278,6 +269,16 @@ words::Phrase mistakes_words(const sim::ClusterView& view) {
 }
 
 }  // namespace
+
+picture::Disk disk_of(const sim::NodeView& node) {
+  using enum sim::DiskFaultKind;
+  if (node.unknown.disk) return picture::Disk::kSound;
+  if (node.disk_fault == kLie || (node.disk_fault == kOk && node.disk_lies))
+    return picture::Disk::kLies;
+  if (node.disk_fault == kFull || node.disk_fault == kFullAt)
+    return node.disk_full ? picture::Disk::kFull : picture::Disk::kSound;
+  return node.disk_fault == kOk ? picture::Disk::kSound : picture::Disk::kFails;
+}
 
 Node circle_of(const sim::ClusterView& view, const sim::NodeView& node) {
   Node out{.id = node.id, .role = role_of(node), .health = health_of(node)};

@@ -30,6 +30,13 @@ std::string all_text_of(const picture::Words& words);
 // "Election safety is broken"
 words::Phrase violation_title(const check::Violation& violation);
 
+// Returns what an entry's cell says: "" for a no-op, "x=1", or "x=2 if x=1" for a compare-and-swap.
+std::string cell_command(const raft::Entry& entry);
+// Returns how the node's entry looks. `leader` may be null.
+picture::Stretch entry_look(const sim::NodeView& node, std::uint64_t index,
+                            const sim::NodeView* leader);
+picture::Disk disk_of(const sim::NodeView& node);
+
 // Returns the entry at this index in the leader's log, or else in the first log that has one.
 EntryId entry_at(const sim::ClusterView& view, std::uint64_t index);
 

@@ -16,6 +16,22 @@ picture::Node circle_of(const sim::ClusterView& view, const sim::NodeView& node)
 // Returns nullopt if the log is hidden, or if a trace does not tell how long it is.
 std::optional<picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
                                    const Subject& subject);
+// How closely a log is read.
+struct LogReading {
+  std::uint64_t singly = 0;  // so many of the newest entries are read one by one
+  // The entries before these have at most so many stretches. The oldest of them may have no term.
+  std::size_t most_stretches = 0;
+};
+// Returns a log without commands.
+picture::Log read_log(const sim::ClusterView& view, const sim::NodeView& node, LogReading reading);
+void add_skipped(const sim::NodeView& node, const Marks& marks, picture::Log& log);
+// Gives these entries their commands, however long those are.
+void add_whole_commands(const sim::ClusterView& view, const std::vector<std::uint64_t>& entries,
+                        picture::Content& content);
+// Returns the text of a cell that never shortens it. A long command only names its key. Returns
+// nullopt if even that is too long.
+std::optional<std::string> short_cell_command(const raft::Entry& entry,
+                                              std::size_t most_columns = kShortText);
 // Returns "" for an empty entry, and nullopt if the command is too long to be shown whole.
 std::optional<std::string> command_of(const raft::Entry& entry,
                                       std::size_t most_columns = kShortText);

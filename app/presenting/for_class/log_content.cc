@@ -1,13 +1,16 @@
-// Reads a node's log for the class picture. A log may be very long, so it looks at few entries.
+// Reads a node's log for a picture. A log may be very long, so it looks at few entries.
 #include <algorithm>
+#include <utility>
 
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/signs/kept_entries.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/cluster/command.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/characters/printable.h"
+#include "app/support/characters/shortened.h"
 #include "app/support/words/tr.h"
 #include "kv/command.h"
 
@@ -22,43 +25,93 @@ using picture::Stretch;
 constexpr std::size_t kLettersInRow = 72;
 // A command that the words speak of may be this long.
 constexpr std::size_t kSpokenText = 32;
-// A mistake can put terms out of order, so the newest entries are read one by one.
-constexpr std::uint64_t kReadSingly = 64;
-
-Stretch look_of(const sim::NodeView& node, std::uint64_t index, const sim::NodeView* leader) {
-  using enum scene::CellState;
-  const scene::CellView cell = scene::cell_view(node, index, leader);
-  Stretch look{index, index, cell.term, EntryState::kUntold};
-  if (cell.state == kCommitted || cell.state == kApplied) {
-    look.state = EntryState::kCommitted;
-  } else if (cell.doomed) {
-    look.state = EntryState::kDoomed;
-  } else if (cell.state != kHeld && cell.state != kMissing && !node.unknown.durable) {
-    look.state = index <= node.durable.value ? EntryState::kStored : EntryState::kUnsynced;
-  }
-  return look;
-}
+// A mistake can put terms out of order, so a class sees the newest entries read one by one.
+constexpr LogReading kClassReading{.singly = 64, .most_stretches = 64};
 
 bool look_alike(const Stretch& one, const Stretch& other) {
   return one.term == other.term && one.state == other.state;
 }
 
-std::vector<Stretch> stretches_of(const sim::NodeView& node, const sim::NodeView* leader) {
+// Returns the stretch that ends with `last`. Terms never decrease along a log, so a binary search
+// finds its start.
+Stretch stretch_up_to(const sim::NodeView& node, std::uint64_t last, const sim::NodeView* leader) {
+  Stretch stretch = entry_look(node, last, leader);
+  std::uint64_t before = node.first.value - 1;
+  for (const raft::Index border : {node.commit, node.durable}) {
+    if (border.value < last) before = std::max(before, border.value);
+  }
+  // Most stretches reach back to that border, so the search looks there first.
+  for (std::uint64_t middle = before + 1; before + 1 < stretch.first;
+       middle = before + (stretch.first - before) / 2)
+    (look_alike(stretch, entry_look(node, middle, leader)) ? stretch.first : before) = middle;
+  return stretch;
+}
+
+std::vector<Stretch> stretches_of(const sim::NodeView& node, const sim::NodeView* leader,
+                                  LogReading reading) {
   std::vector<Stretch> stretches;
-  const std::uint64_t last = node.last.value, old = last - std::min(last, kReadSingly);
-  for (std::uint64_t index = node.first.value; index <= last; index = stretches.back().last + 1) {
-    Stretch next = look_of(node, index, leader);
-    for (std::uint64_t beyond = old + 1; next.last + 1 < beyond;) {
-      const std::uint64_t middle = next.last + (beyond - next.last) / 2;
-      (look_alike(next, look_of(node, middle, leader)) ? next.last : beyond) = middle;
-    }
+  for (std::uint64_t last = node.last.value; last >= node.first.value;
+       last = stretches.back().first - 1) {
+    const bool singly = node.last.value - last < reading.singly;
+    Stretch next = singly ? entry_look(node, last, leader) : stretch_up_to(node, last, leader);
+    if (!singly && --reading.most_stretches == 0 && next.first > node.first.value)
+      next = {node.first.value,
+              last,
+              {},
+              next.state == EntryState::kCommitted ? next.state : EntryState::kUntold};
     if (!stretches.empty() && look_alike(stretches.back(), next)) {
-      stretches.back().last = next.last;
+      stretches.back().first = next.first;
     } else {
       stretches.push_back(next);
     }
   }
+  std::reverse(stretches.begin(), stretches.end());
   return stretches;
+}
+
+// Gives an entry a stretch of its own, because the search has not found its term.
+void correct_stretches(const Stretch& entry, std::vector<Stretch>& stretches) {
+  auto place = std::find_if(stretches.begin(), stretches.end(),
+                            [&entry](const Stretch& one) { return one.last >= entry.first; });
+  const Stretch whole = std::exchange(*place, entry);
+  if (entry.last < whole.last)
+    place = stretches.insert(place + 1, {entry.last + 1, whole.last, whole.term, whole.state}) - 1;
+  if (whole.first < entry.first)
+    stretches.insert(place, {whole.first, entry.first - 1, whole.term, whole.state});
+}
+
+// Gives each log its command at this index, which `text_of` words. Returns the last of them.
+template <class TextOf>
+std::optional<std::string> add_commands_at(const sim::ClusterView& view, std::uint64_t index,
+                                           picture::Content& content, const TextOf& text_of) {
+  // Most logs are alike, so an entry is read again only if it differs from the one before.
+  raft::EntryPtr read;
+  std::optional<std::string> command;
+  for (picture::Node& out : content.nodes) {
+    const Stretch* stretch = out.log ? out.log->stretch_at(index) : nullptr;
+    if (stretch == nullptr || out.log->commands.contains(index)) continue;
+    const sim::NodeView& node = *view.node(out.id);
+    const raft::EntryPtr entry = entry_of(node, index);
+    if (entry == nullptr) continue;
+    if (entry->term != stretch->term)
+      correct_stretches(entry_look(node, index, view.node(view.leader)), out.log->stretches);
+    // A trace may tell an entry's term, but not its command.
+    if (entry->data.empty() && node.unknown.disk) continue;
+    if (read == nullptr || (read != entry && *read != *entry)) {
+      read = entry;
+      command = text_of(*entry);
+    }
+    if (command) out.log->commands.emplace_hint(out.log->commands.begin(), index, *command);
+  }
+  return command;
+}
+
+// Returns what a write does to its key, without its values. Returns "" for other commands.
+std::string key_and_deed(const kv::Command& command) {
+  const std::string key = characters::shortened(command.key, 3 * kSpokenText);
+  if (command.op == kv::Op::kPut) return words::tr("write {1}", key);
+  if (command.op == kv::Op::kAppend) return words::tr("add to {1}", key);
+  return command.op == kv::Op::kCas ? words::tr("swap {1}", key) : "";
 }
 
 bool is_compaction(const raft::Entry& entry) {
@@ -114,6 +167,54 @@ std::optional<std::string> command_of(const raft::Entry& entry, std::size_t most
   return label;
 }
 
+std::string cell_command(const raft::Entry& entry) {
+  if (entry.type != raft::EntryType::kNormal) {
+    const std::string label = words::entry_label(entry);
+    return label.starts_with("~n") ? words::tr("learner {1}", label.substr(1)) : label;
+  }
+  if (entry.data.empty()) return "";
+  const Result<kv::Command> command = kv::decode(entry.data);
+  if (!command) return words::entry_label(entry);
+  if (command->op == kv::Op::kPut) return words::value_label(command->key, command->value);
+  if (command->op == kv::Op::kCompact) return words::tr("compact");
+  if (command->op != kv::Op::kAppend && command->op != kv::Op::kCas)
+    return words::entry_label(entry);
+  // The clients in the background make up values that tell a reader nothing.
+  if (command->client >= sim::kFirstWorkloadClient) return key_and_deed(*command);
+  if (command->op == kv::Op::kAppend) return words::entry_label(entry);
+  return words::tr("{1} if {2}", words::value_label(command->key, command->value),
+                   command->expect ? words::value_label(command->key, *command->expect)
+                                   : words::tr("no {1}", characters::shortened(command->key, 40)));
+}
+
+std::optional<std::string> short_cell_command(const raft::Entry& entry, std::size_t most_columns) {
+  const std::string whole = cell_command(entry);
+  if (whole.empty()) return "";
+  if (is_drawn(entry, whole)) return std::nullopt;
+  std::string text = if_short(whole, most_columns);
+  if (text.empty() && entry.type == raft::EntryType::kNormal) {
+    const Result<kv::Command> command = kv::decode(entry.data);
+    if (command) text = if_short(key_and_deed(*command), most_columns);
+  }
+  // A batch is named only by its first command.
+  if (text.empty() || text.ends_with("…")) return std::nullopt;
+  return text;
+}
+
+Stretch entry_look(const sim::NodeView& node, std::uint64_t index, const sim::NodeView* leader) {
+  using enum scene::CellState;
+  const scene::CellView cell = scene::cell_view(node, index, leader);
+  Stretch look{index, index, cell.term, EntryState::kUntold};
+  if (cell.state == kCommitted || cell.state == kApplied) {
+    look.state = EntryState::kCommitted;
+  } else if (cell.doomed) {
+    look.state = EntryState::kDoomed;
+  } else if (cell.state != kHeld && cell.state != kMissing && !node.unknown.durable) {
+    look.state = index <= node.durable.value ? EntryState::kStored : EntryState::kUnsynced;
+  }
+  return look;
+}
+
 raft::EntryPtr entry_of(const sim::NodeView& node, std::uint64_t index) {
   return analysis::entry_at(node, {index});
 }
@@ -135,17 +236,34 @@ bool has_drawn_logs(const sim::ClusterView& view) {
          std::any_of(view.nodes.begin(), view.nodes.end(), begins_drawn);
 }
 
-std::optional<picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
-                                   const Subject& subject) {
-  if (node.unknown.last) return std::nullopt;
+picture::Log read_log(const sim::ClusterView& view, const sim::NodeView& node, LogReading reading) {
   picture::Log log{.last = node.last.value};
   if (node.snapshot_index.value > 0) {
     log.compacted = node.first.value - 1;
     log.snapshot_term = node.snapshot_term;
-    if (!subject.is_free_play()) log.snapshot_values = snapshot_values_of(node);
   }
-  log.stretches = stretches_of(node, view.node(view.leader));
+  log.stretches = stretches_of(node, view.node(view.leader), reading);
   return log;
+}
+
+std::optional<picture::Log> log_of(const sim::ClusterView& view, const sim::NodeView& node,
+                                   const Subject& subject) {
+  if (node.unknown.last) return std::nullopt;
+  picture::Log log = read_log(view, node, kClassReading);
+  if (node.snapshot_index.value > 0 && !subject.is_free_play())
+    log.snapshot_values = snapshot_values_of(node);
+  return log;
+}
+
+void add_skipped(const sim::NodeView& node, const Marks& marks, picture::Log& log) {
+  for (const explain::RepeatedEntry& entry : marks.repeats) {
+    if (explain::has_skipped(node, entry)) log.skipped.push_back(entry.index.value);
+  }
+}
+
+void add_whole_commands(const sim::ClusterView& view, const std::vector<std::uint64_t>& entries,
+                        picture::Content& content) {
+  for (const std::uint64_t index : entries) add_commands_at(view, index, content, cell_command);
 }
 
 void add_commands(const sim::ClusterView& view, picture::Content& content) {
@@ -154,22 +272,10 @@ void add_commands(const sim::ClusterView& view, picture::Content& content) {
       std::any_of(content.nodes.begin(), content.nodes.end(),
                   [](const auto& node) { return node.log && !node.log->commands.empty(); });
   const auto add = [&](std::uint64_t index, std::size_t most_columns) {
-    // Most logs are alike, so an entry is read again only if it differs from the one before.
-    raft::EntryPtr read;
-    std::optional<std::string> command;
-    for (picture::Node& out : content.nodes) {
-      if (!out.log || out.log->commands.contains(index)) continue;
-      const sim::NodeView& node = *view.node(out.id);
-      const raft::EntryPtr entry = entry_of(node, index);
-      // A trace may tell an entry's term, but not its command.
-      if (entry == nullptr || (entry->data.empty() && node.unknown.disk)) continue;
-      if (read == nullptr || (read != entry && *read != *entry)) {
-        read = entry;
-        command = command_of(*entry, most_columns);
-      }
-      if (command) out.log->commands[index] = *command;
-    }
-    return command ? characters::columns_of(*command) : 0;
+    const auto text_of = [most_columns](const raft::Entry& entry) {
+      return short_cell_command(entry, most_columns);
+    };
+    return characters::columns_of(add_commands_at(view, index, content, text_of).value_or(""));
   };
   std::size_t letters = has_newest ? kLettersInRow : 0;
   for (std::uint64_t index = picture::last_index_of(content); index > 0 && letters < kLettersInRow;

@@ -88,7 +88,7 @@ void add_flying(const sim::ClusterView& view, const Subject& subject, std::vecto
     if (!pointed && !subject.is_free_play() && !fit_to_script(view, subject, flying.type, message))
       continue;
     if (message.kind == MessageKind::kEntries && message.first == message.last)
-      message.command = command_of(*flying.message->entries.back()).value_or("");
+      message.command = short_cell_command(*flying.message->entries.back()).value_or("");
     if (message.kind == MessageKind::kDot && subject.names_all) {
       message.kind = MessageKind::kAsks;
       message.said = words::Phrase::as_is(std::string(flying.type));
@@ -232,7 +232,7 @@ void add_arrived(const Stage& stage, const picture::Count& count, std::vector<Me
 picture::Message arrived_message(const sim::Fact& arrival) {
   Message out = picture::worded_message(arrival, true);
   if (out.kind == MessageKind::kEntries && out.first == out.last)
-    out.command = command_of(*arrival.content->entries.back()).value_or("");
+    out.command = short_cell_command(*arrival.content->entries.back()).value_or("");
   out.passage = Passage::kArrived;
   out.share = 1;
   return out;

@@ -21,6 +21,8 @@ void add_log_labels(LabelBook& book);
 void read_log_labels(LabelBook& book, Glance& g, const presenting::Stage& stage);
 
 // The rows as they are drawn: snapshots, indexes, and the stores with their colours.
+// True if the node has applied this entry of its log, and an earlier entry had the same request.
+bool has_skipped_repeat(const Glance& g, std::uint64_t index);
 void add_row_labels(LabelBook& book);
 void read_row_labels(LabelBook& book, Glance& g, const presenting::Stage& stage);
 // The words beside a client on the stage, and on its line. read_stage_labels() reads them.

@@ -96,11 +96,13 @@ TEST(LabelClaims, HoldAtEachEventOfRareRuns) {
   const std::string start =
       "nodes 3\nset election-tick 100\nnetwork perfect\ncampaign n1\nuntil converged\ntick 1\n";
   const Event started = Record(run_of_text(start).recording).end();
-  for (const char* rest : {"set sync-latency 0.6\nput x 1\nuntil commit n1 = 2\ncrash n1\ntick 1\n",
-                           "partition {n1}\nput x 1 via n1\nput y 1 via n1\ncampaign n2\ntick "
-                           "4\nset n1 sync-latency 1\nheal\ntick 5\n",
-                           "crash n3\nput x 1\ntick 2\ncompact\ntick 2\nrestart n3\ntick 5\n",
-                           "change +n4\ntick 4\n"}) {
+  for (const char* rest :
+       {"set sync-latency 0.6\nput x 1\nuntil commit n1 = 2\ncrash n1\ntick 1\n",
+        "partition {n1}\nput x 1 via n1\nput y 1 via n1\ncampaign n2\ntick "
+        "4\nset n1 sync-latency 1\nheal\ntick 5\n",
+        "crash n3\nput x 1\ntick 2\ncompact\ntick 2\nrestart n3\ntick 5\n", "change +n4\ntick 4\n",
+        "put x 1\nuntil in-flight reply n1->* = 1\ndrop reply n1->*\ncrash n1\ncampaign n2\nuntil "
+        "applied n3 = 4\ntick 1\n"}) {
     const claims::Run run = run_of_text(start + rest);
     const Record record(run.recording);
     LabelMoments moments;

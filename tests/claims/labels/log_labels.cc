@@ -121,6 +121,8 @@ void add_tooltip_labels(LabelBook& book) {
   book.claim("tooltip", "Committed and applied to its key-value store", [](const Said&, Glance& g) {
     return g.record.commit(g.about.entry, g.now) && g.own().applied >= g.about.entry.index;
   });
+  book.claim("tooltip", "It repeats a request, so the store has skipped it",
+             [](const Said&, Glance& g) { return has_skipped_repeat(g, g.about.entry.index); });
   book.claim("tooltip", "This log contradicts a committed entry, so this entry will be overwritten",
              [](const Said&, Glance& g) {
                return g.is_broken() || g.loses(g.about.node).contains(g.about.entry.index);

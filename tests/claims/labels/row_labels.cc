@@ -2,8 +2,10 @@
 #include <optional>
 #include <string>
 
-#include "app/presenting/pictures.h"
+#include "app/pictures/scene/parts.h"
+#include "app/presenting/for_desk/logs.h"
 #include "app/presenting/stage.h"
+#include "kv/command.h"
 #include "tests/claims/labels/labels.h"
 
 namespace claims {
@@ -48,11 +50,49 @@ bool was_overtaken_two_ticks_ago(const Glance& g) {
   return false;
 }
 
+bool is_sent_a_snapshot(const Glance& g) {
+  return g.record.last(0, g.now, [&g](const Fact& fact) {
+    return fact.kind == FactKind::kSend && fact.to.node == g.about.node && fact.chunks > 0;
+  }) != nullptr;
+}
+
 bool gets_snapshot(const Said& s, Glance& g) {
   return g.own().last < s.number(1) && s.number(1) <= g.node(g.record.leader(g.now)).applied &&
-         g.record.last(0, g.now, [&g](const Fact& fact) {
-           return fact.kind == FactKind::kSend && fact.to.node == g.about.node && fact.chunks > 0;
-         }) != nullptr;
+         is_sent_a_snapshot(g);
+}
+
+// The first two places of a cell's claim are its first and its last index.
+bool has_only_term(const Said& s, Glance& g) {
+  for (std::uint64_t index = s.number(1); index <= s.number(2); ++index) {
+    if (g.own_entry(index).term != s.number(3)) return false;
+  }
+  return true;
+}
+
+void add_cell_claims(LabelBook& book) {
+  book.claim("cell", "# to #: #", has_only_term);
+  book.claim("cell", "# to #: term #", [](const Said& s, Glance& g) {
+    return has_only_term(s, g) && g.own().entry(s.number(1))->data.empty();
+  });
+  book.claim("cell", "# to #: # entries",
+             [](const Said& s, Glance&) { return s.number(2) + 1 - s.number(1) == s.number(3); });
+  book.claim("cell", "# to #: skipped",
+             [](const Said& s, Glance& g) { return has_skipped_repeat(g, s.number(1)); });
+}
+
+// A cell's command is checked only for the parentheses of a skipped entry.
+void read_cell_text(LabelBook& book, Glance& g, const scene::Part& part, const std::string& text,
+                    bool is_code) {
+  if (text == "…") return;
+  if (part.kind == scene::PartKind::kSnapshot) {
+    book.check("snapshot", text, g);
+    return;
+  }
+  const std::string range =
+      std::to_string(part.subject.first) + " to " + std::to_string(part.subject.last) + ": ";
+  if (text.starts_with('(')) book.check("cell", range + "skipped", g);
+  if (!is_code || text.find_first_not_of("0123456789") == std::string::npos)
+    book.check("cell", range + text, g);
 }
 
 void add_store_claims(LabelBook& book) {
@@ -131,6 +171,20 @@ std::string name_of_color(scene::Color color) {
 
 }  // namespace
 
+bool has_skipped_repeat(const Glance& g, std::uint64_t index) {
+  const raft::EntryPtr entry = g.own().entry(index);
+  const Result<kv::Command> write = kv::decode(entry->data);
+  const auto repeats = [&](const raft::EntryPtr& other) {
+    const Result<kv::Command> first = kv::decode(other->data);
+    return other->index < entry->index && first && first->client == write->client &&
+           first->sequence >= write->sequence;
+  };
+  return write && g.own().applied >= index && g.record.last(0, g.now, [&](const Fact& fact) {
+    return fact.kind == FactKind::kApply &&
+           std::any_of(fact.entries.begin(), fact.entries.end(), repeats);
+  }) != nullptr;
+}
+
 void add_row_labels(LabelBook& book) {
   add_store_claims(book);
   add_store_tooltip_claims(book);
@@ -138,12 +192,13 @@ void add_row_labels(LabelBook& book) {
              [](const Said& s, Glance& g) { return g.own().commit == s.number(1); });
   book.claim("row", "applied #",
              [](const Said& s, Glance& g) { return g.own().applied == s.number(1); });
-  book.claim("row", "compacted to # · term #", [](const Said& s, Glance& g) {
-    return g.own().first == s.number(1) + 1 && g.own().snapshot_term == s.number(2);
-  });
-  for (const char* pattern : {"compacted to #", "to #"})
-    book.claim("row", pattern,
-               [](const Said& s, Glance& g) { return g.own().first == s.number(1) + 1; });
+  book.claim("row", "term #", [](const Said& s, Glance& g) { return g.own().term == s.number(1); });
+  book.claim("snapshot", "#",
+             [](const Said& s, Glance& g) { return g.own().snapshot_term == s.number(1); });
+  book.claim("snapshot", "snapshot", [](const Said&, Glance& g) { return g.own().first > 1; });
+  book.claim("snapshot", "snapshot 1–#",
+             [](const Said& s, Glance& g) { return g.own().first == s.number(1) + 1; });
+  book.claim("row", "snapshot", [](const Said&, Glance& g) { return is_sent_a_snapshot(g); });
   book.claim("row", "snapshot to # · # of # chunks", [](const Said& s, Glance& g) {
     const sim::NodeView& node = *g.cluster.nodes_view().node(g.about.node);
     return gets_snapshot(s, g) && node.staged_chunks == s.number(2) &&
@@ -151,15 +206,14 @@ void add_row_labels(LabelBook& book) {
   });
   book.claim("row", "a snapshot up to # is being sent", gets_snapshot);
   book.claim("row", "snapshot to #", gets_snapshot);
-  book.claim("row", "# entries within # to #", [](const Said& s, Glance& g) {
-    return std::max(s.number(2), g.own().first) + s.number(1) <=
-           std::min(s.number(3), g.own().last) + 1;
-  });
+  add_cell_claims(book);
 }
 
 void read_row_labels(LabelBook& book, Glance& g, const presenting::Stage& stage) {
   const scene::RoughMeasure measure;
   scene::DisplayList list(measure);
+  scene::Parts parts;
+  list.keep_parts(parts);
   // At every other event the panel is so low that equal nodes share a row.
   const float height =
       g.now % 2 == 0 ? 400 : 36 + 18 * static_cast<float>(stage.view().nodes.size());
@@ -189,10 +243,11 @@ void read_row_labels(LabelBook& book, Glance& g, const presenting::Stage& stage)
         } else if (hit.part != scene::RowPart::kLog) {
           book.check("row", (hit.part == scene::RowPart::kCommit ? "commit " : "applied ") + text,
                      g);
-        } else if (hit.column != nullptr && shape.style.face == scene::Face::kSans) {
-          const std::string span = " within " + std::to_string(hit.column->first) + " to " +
-                                   std::to_string(hit.column->last);
-          book.check("row", text.ends_with(" entries") ? text + span : text, g);
+        } else if (shape.part != 0 && hit.column != nullptr) {
+          read_cell_text(book, g, parts.all[shape.part - 1U], text,
+                         shape.style.face == scene::Face::kMono);
+        } else if (shape.box.x >= layout.term - 1 && shape.style.face == scene::Face::kSans) {
+          book.check("row", text, g);
         }
       }
     }

@@ -41,6 +41,12 @@ Piece marked(Piece piece, Draw draw) {
   return out;
 }
 
+void draw_blank_cell(const Pen& pen, scene::Point centre, raft::Term term,
+                     picture::EntryState state) {
+  picture::draw_entries(picture::Brush(pen, centre, 0.5F), picture::box_around({}, 38, 28),
+                        {0, 0, term, state}, {.blank = true, .with_term = true});
+}
+
 void draw_moment_sign(const Pen& pen, const session::Milestone& moment, float x, float y) {
   using session::MilestoneKind;
   const scene::Theme& t = pen.t;
@@ -56,14 +62,13 @@ void draw_moment_sign(const Pen& pen, const session::Milestone& moment, float x,
     case MilestoneKind::kRestart:
       return scene::draw_icon(pen, scene::Icon::kRestart, x, y, t.ink, 0.9f);
     case MilestoneKind::kOverwrite:
-      pen.list.rect({x - 6, y - 1, 16, 10}, 3, pen.stroked(t.ink2, 1.4f));
-      return scene::draw_term_rect(pen, {x - 10, y - 8, 17, 11}, 3, moment.term);
+      return draw_blank_cell(pen, {x, y}, moment.term, picture::EntryState::kDoomed);
     case MilestoneKind::kCompaction:
     case MilestoneKind::kSnapshotSent:
     case MilestoneKind::kSnapshotInstalled:
       return scene::draw_tape_sign(pen, x, y, scene::TapeMark::kCompaction);
     case MilestoneKind::kFirstCommit:
-      return scene::draw_term_rect(pen, {x - 9, y - 7, 18, 14}, 3, moment.term);
+      return draw_blank_cell(pen, {x, y}, moment.term, picture::EntryState::kCommitted);
     case MilestoneKind::kViolation:
       return scene::draw_warning(pen, x, y, 0.9f, t.danger, true);
     case MilestoneKind::kDifference:

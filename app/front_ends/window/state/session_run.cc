@@ -106,7 +106,7 @@ scene::Told SessionRun::told() const { return presenting::caption_of(session_, s
 
 void SessionRun::show_on(presenting::Stage& stage) {
   stage.show({view(), facts(), session_.milestones(), session_.violations(),
-              session_.position().events, &session_.history_known()},
+              session_.position().events, &session_.history_known(), &session_},
              covers(), presenting::pointed_by(lesson == nullptr ? nullptr : lesson->focus()));
 }
 

@@ -198,9 +198,8 @@ void draw_choice(PanelContext& c, Surface& s, const Box& box, const drawn::Edit&
       edit.value == (open ? drawn::Edit::kTermOpen : drawn::value_of(draft.drawing(), edit.cell));
   const Touch touch = s.touch("drawn.choice:" + (removes ? "remove" : text), box, true, false);
   if (entry && !removes) {
-    scene::draw_cell(
-        s.pen(), box,
-        {current ? scene::CellState::kCommitted : scene::CellState::kDurable, {edit.value}}, 14);
+    using enum picture::EntryState;
+    scene::draw_lone_entry(s.pen(), box, {edit.value}, current ? kCommitted : kStored, 14);
   } else {
     s.list().rect(box, 5, {.fill = current ? s.t().accent : s.t().sunken, .stroke = s.t().divider});
     s.list().text(box.x + box.w / 2, box.y + box.h / 2 + 4.5F, text,

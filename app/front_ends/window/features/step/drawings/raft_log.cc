@@ -5,12 +5,14 @@
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/step/drawings/raft_log.h"
 #include "app/pictures/desk_picture/log_cells.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/pictures/signs/signs.h"
+#include "app/presenting/for_class/content.h"
 
 namespace ui::drawing {
 namespace {
 
-constexpr float kLogCard = 78, kLogSnapshot = 96, kLogGap = 26, kLogHeight = 26, kMarkerLine = 17;
+constexpr float kLogCard = 78, kLogSnapshot = 112, kLogGap = 26, kLogHeight = 26, kMarkerLine = 17;
+constexpr float kLogScale = 13 / picture::kSmallestText;
 
 // A marker's label. It ends at the marker's line, unless the left edge is in the way.
 struct MarkerLabel {
@@ -70,32 +72,22 @@ LogPlaces places_of(Surface& s, const step::LogState& log, float width) {
   return places;
 }
 
-// As in the logs, a card is filled if it is committed, and dashed if it is not on the disk.
 void draw_log_card(Surface& s, const scene::Box& box, const raft::Entry& entry,
                    const step::LogState& log) {
-  const scene::Pen pen = s.pen();
-  const scene::Color color = s.t().term(entry.term), edge = s.t().term_line(entry.term);
-  const bool committed = log.committed && entry.index <= *log.committed;
-  const bool unstable = log.stabled && entry.index > *log.stabled;
-  s.list().rect(box.inset(1), 4,
-                committed  ? pen.filled(color)
-                : unstable ? pen.dashed(edge, 2, 5, 3.5F)
-                           : pen.stroked(edge, 2).with_fill(color.faded(0.16F).over(s.t().panel)));
-  const scene::Style style{.size = 13,
-                           .color = committed ? s.t().on_term(entry.term) : s.t().ink,
-                           .face = scene::Face::kMono};
-  const float base = box.y + box.h / 2 + 4.5F;
-  const float x =
-      s.list().text(box.x + 5, base, scene::short_count(entry.term.value), bold(style)) + 6;
-  s.list().text_within(x, base, words::entry_label(entry), box.right() - 3 - x, style);
+  using enum picture::EntryState;
+  picture::EntryState state = log.stabled && entry.index > *log.stabled ? kUnsynced : kStored;
+  if (log.committed && entry.index <= *log.committed) state = kCommitted;
+  const std::string command = presenting::cell_command(entry);
+  scene::draw_lone_entry(s.pen(), box, entry.term, state, 13, &command);
 }
 
 void draw_raft_log(Surface& s, const scene::Box& box, const step::LogState& log) {
   const LogPlaces places = places_of(s, log, box.w);
   const scene::Style faint{.size = 13, .color = s.t().ink2};
   if (log.snapshot.value > 0)
-    scene::draw_snapshot_block(s.pen(), {box.x, box.y, kLogSnapshot - 3, kLogHeight}, log.snapshot,
-                               log.snapshot_term, 13, true);
+    picture::draw_sheets_with_term(picture::Brush(s.pen(), {box.x, box.y}, kLogScale),
+                                   {0, 0, (kLogSnapshot - 3) / kLogScale, kLogHeight / kLogScale},
+                                   log.snapshot_term, log.snapshot.value);
   if (places.gap) s.list().text(box.x + places.cards - kLogGap + 6, box.y + 17, "…", faint);
   if (log.entries.empty() && log.snapshot.value == 0 && log.last == raft::Index{})
     s.list().text(box.x + 6, box.y + 17, tr("Its log is empty."), faint);

@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "app/front_ends/window/features/watch/panels/bar.h"
-#include "app/pictures/desk_picture/entry_card.h"
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/desk_picture/tape_marks.h"
 #include "app/pictures/scene/fitted_label.h"
+#include "app/presenting/for_class/content.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/words/lists.h"
@@ -61,13 +61,19 @@ Piece changed_text(const Column& page, const std::string& before, const std::str
 
 Piece changed_card(const Column& page, const raft::EntryPtr& entry, const analysis::Aspects& node) {
   if (entry == nullptr) return piece::label(tr("none"), page.type().small);
-  const std::string text = words::term_text(entry->term) + words::entry_label(*entry);
+  using enum picture::EntryState;
+  const std::uint64_t index = entry->index.value;
+  picture::EntryState state = node[Aspect::kStored] < index ? kUnsynced : kStored;
+  if (!node[Aspect::kStored]) state = kUntold;
+  if (node[Aspect::kCommit] >= index) state = kCommitted;
+  const std::string command = presenting::cell_command(*entry),
+                    text = words::term_text(entry->term) + command;
   const Piece card =
       piece::picture({std::clamp(scene::label_width(text, 13) + 24, 60.0F, 120.0F), 22},
-                     [entry, &node](Surface& s, const scene::Box& box) {
-                       scene::draw_entry_card(s.pen(), box, entry, node);
+                     [term = entry->term, state, command](Surface& s, const scene::Box& box) {
+                       scene::draw_lone_entry(s.pen(), box, term, state, 13, &command);
                      });
-  const auto reaches = [&](Aspect index) { return node[index] >= entry->index.value ? "+" : "-"; };
+  const auto reaches = [&](Aspect aspect) { return node[aspect] >= index ? "+" : "-"; };
   return known_by(text + reaches(Aspect::kStored) + reaches(Aspect::kCommit), card);
 }
 

@@ -4,6 +4,8 @@
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/pictures/desk_picture/log_cells.h"
+#include "app/pictures/signs/signs.h"
+#include "app/presenting/for_class/content.h"
 #include "app/simulation/fact_words/labels.h"
 
 namespace ui::drawing {
@@ -26,15 +28,16 @@ void draw_lost_cell(Surface& s, float x, float y) {
 Piece cylinder(const sim::NodeView& node) {
   return piece::picture({16, 20}, [&node](Surface& s, const scene::Box& box) {
     const float level = 0.25f + static_cast<float>(node.disk_bytes) / 4194304.0f;
-    scene::draw_cylinder(s.pen(), box.x, box.y, box.w, box.h, scene::disk_look(node),
-                         std::min(0.9f, level));
+    picture::draw_disk(picture::Brush(s.pen()), box, presenting::disk_of(node),
+                       std::min(0.9f, level));
   });
 }
 
 Piece named_cylinder(const sim::NodeView& node) {
   return piece::picture({40, 42}, [&node](Surface& s, const scene::Box& box) {
     const float x = box.x + box.w / 2;
-    scene::draw_cylinder(s.pen(), x - 9, box.y + 2, 18, 22, scene::disk_look(node), 0.5f);
+    picture::draw_disk(picture::Brush(s.pen()), {x - 9, box.y + 2, 18, 22},
+                       presenting::disk_of(node), 0.5f);
     s.list().text(x, box.y + 39, words::node_label(node.id),
                   {.size = 13, .color = s.t().ink2, .anchor = scene::Anchor::kMiddle});
   });
@@ -87,15 +90,15 @@ Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader, ra
     const std::uint64_t count = std::min(fitting, last - node.first.value + 1);
     for (std::uint64_t i = last - count + 1; i <= last; ++i, x += kStep) {
       s.list().text(x + kWide / 2, box.y + 13, std::to_string(i), head);
-      scene::CellView cell = scene::cell_view(node, i, leader);
-      scene::draw_cell(s.pen(), {x, box.y + 21, kWide, 20}, cell, 13);
+      picture::Stretch cell = presenting::entry_look(node, i, leader);
+      scene::draw_lone_entry(s.pen(), {x, box.y + 21, kWide, 20}, cell.term, cell.state, 13);
       // After a restart, a node's commit index is the last index that it applied durably.
-      if (cell.state != scene::CellState::kConflict && i > applied.value)
-        cell.state = scene::CellState::kDurable;
+      if (cell.state != picture::EntryState::kDoomed && i > applied.value)
+        cell.state = picture::EntryState::kStored;
       if (i > survives.value) {
         draw_lost_cell(s, x + kWide / 2, box.y + 59);
       } else {
-        scene::draw_cell(s.pen(), {x, box.y + 49, kWide, 20}, cell, 13);
+        scene::draw_lone_entry(s.pen(), {x, box.y + 49, kWide, 20}, cell.term, cell.state, 13);
       }
     }
   });

@@ -9,7 +9,6 @@
 #include "app/front_ends/window/common/panels.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
-#include "app/pictures/desk_picture/logs.h"
 #include "app/pictures/scene/target.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/stores.h"
@@ -66,8 +65,13 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
   if (c.compare->first()) look.differs_first = c.compare->first()->node;
   presenting::Stage stage;
   const std::vector<session::Milestone> no_milestones;
-  stage.show({side.view, side.facts, no_milestones, {}, side.view.position.events}, c.run.covers(),
-             {});
+  stage.show({.view = side.view,
+              .facts = side.facts,
+              .milestones = no_milestones,
+              .violations = {},
+              .event = side.view.position.events,
+              .has_logs = false},
+             c.run.covers(), {});
   const std::vector<scene::HitRegion> hits = presenting::draw_ring(s.pen(), stage, look).hits;
   const std::string name = std::string("compare.stage.") + side.letter;
   const Touch touch = s.touch(name, look.box, true, false);
@@ -78,16 +82,15 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
 
 void draw_side_logs(PanelContext& c, Surface& s, const scene::Box& box, const Side& side,
                     const explain::Differences& all) {
-  // Both sides end at the same index, and have their nodes in the same order.
-  const std::uint64_t last =
-      std::max(scene::last_index(c.view), scene::last_index(c.compare->b().view()));
+  // Both sides have the same columns, and their nodes in the same order.
+  const sim::ClusterView& other = &side.view == &c.view ? c.compare->b().view() : c.view;
   const scene::SimpleLogsLayout rows = presenting::draw_logs(
       s.pen(), side.view, {.overdue = analysis::overdue_index(side.view, side.facts)},
       {.box = box,
        .islands = false,
        .progress = c.state.details,
        .selected = c.state.selected_node(),
-       .last = last,
+       .other = &other,
        .differences = &all});
   draw_branch_letter(s, {rows.left + 36, rows.head - 15, 20, 20}, side);
 }
@@ -116,9 +119,9 @@ void draw_comparison(PanelContext& c) {
   }
   if (c.layout.has_logs) {
     Pane s(c.gui, "###compare_logs", logs, t.panel);
-    const float half = std::round(s.w() / 2);
+    const float half = std::floor(s.w() / 2);
     draw_side_logs(c, s, {0, 0, half, s.h()}, sides[0], all);
-    draw_side_logs(c, s, {half, 0, s.w() - half, s.h()}, sides[1], all);
+    draw_side_logs(c, s, {half, 0, half, s.h()}, sides[1], all);
     s.list().line({half, 0}, {half, s.h()}, {.stroke = t.divider, .width = 1});
     s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = t.divider, .width = 1});
   }

@@ -19,9 +19,9 @@
 #include "app/front_ends/window/state/changes.h"
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/desk_picture/logs.h"
-#include "app/pictures/desk_picture/simple_columns.h"
 #include "app/pictures/scene/target.h"
 #include "app/presenting/for_class/step_picture.h"
+#include "app/presenting/for_desk/logs.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/stores.h"
@@ -39,28 +39,22 @@ void scroll_logs_to(LogsState& state, const scene::SimpleLogsLayout& g, double f
   state.shown_at = 0;
 }
 
-std::uint64_t leftmost_card(const LogsState& state) {
+std::uint64_t leftmost_cell(const LogsState& state) {
   return state.follow ? 0 : static_cast<std::uint64_t>(std::llround(state.first));
 }
 
-// Returns the entry of Step's event if the newest cards would fold it, or else 0.
-std::uint64_t card_for_step(const PanelContext& c, const presenting::LogsLook& look) {
-  const std::uint64_t index = presenting::entries_of_step(c.stage).first;
-  if (index == 0) return 0;
-  const auto scroll = presenting::layout_logs(c.view, c.stage.marks(), look).scroll;
-  return index >= scroll.oldest && index < scroll.first ? index : 0;
-}
-
-// Scrolls to the entry, unless it has a card already.
-void bring_into_sight(PanelContext& c, presenting::LogsLook look, std::uint64_t index) {
+// Scrolls to the entry, unless it has a cell already.
+void bring_into_sight(PanelContext& c, Surface& s, presenting::LogsLook look, std::uint64_t index) {
   LogsState& state = c.state.own<WatchState>().logs;
-  // The cards differ in width, so an attempt to centre the entry may miss it.
+  // The cells differ in width, so an attempt to centre the entry may miss it.
   for (const double share : {0.5, 0.0}) {
-    look.first = leftmost_card(state);
-    const scene::SimpleLogsLayout g = presenting::layout_logs(c.view, c.stage.marks(), look);
+    look.first = leftmost_cell(state);
+    const scene::SimpleLogsLayout g =
+        presenting::layout_logs(s.list().measure(), c.view, c.stage.marks(), look);
     if (index < g.scroll.oldest || index >= g.scroll.newest)
       return scroll_logs_to(state, g, static_cast<double>(g.scroll.newest));
-    if (index >= g.scroll.first && index < g.scroll.first + g.scroll.count) return;
+    const auto shows = [index](const picture::Column& one) { return one.wide && one.has(index); };
+    if (std::any_of(g.columns.all.begin(), g.columns.all.end(), shows)) return;
     scroll_logs_to(state, g,
                    static_cast<double>(index) - share * static_cast<double>(g.scroll.count));
   }
@@ -68,23 +62,23 @@ void bring_into_sight(PanelContext& c, presenting::LogsLook look, std::uint64_t 
 
 void scroll_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
                        const scene::SimpleLogsLayout& g, bool in_bar) {
-  constexpr float kUsualCard = 64;
+  constexpr float kUsualCell = 64;
   LogsState& state = c.state.own<WatchState>().logs;
   const ImGuiIO& io = ImGui::GetIO();
   if (touch.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) state.dragging_bar = in_bar;
   if (!touch.held || g.bar.w <= 0) state.dragging_bar = false;
-  const auto cards = static_cast<double>(g.scroll.count),
+  const auto cells = static_cast<double>(g.scroll.count),
              newest = static_cast<double>(g.scroll.newest);
   if (state.dragging_bar) {
     const auto share = static_cast<double>((s.mouse().x - g.bar.x) / g.bar.w);
     return scroll_logs_to(state, g,
-                          share * static_cast<double>(scene::last_index(c.view)) - cards / 2);
+                          share * static_cast<double>(scene::last_index(c.view)) - cells / 2);
   }
   double back = 0;
   if (touch.hovered)
-    back = static_cast<double>(io.MouseWheel + io.MouseWheelH) * std::clamp(cards / 2, 1.0, 3.0);
+    back = static_cast<double>(io.MouseWheel + io.MouseWheelH) * std::clamp(cells / 2, 1.0, 3.0);
   if (touch.held && ImGui::IsMouseDragging(ImGuiMouseButton_Left))
-    back += static_cast<double>(io.MouseDelta.x / (kUsualCard * s.gui().k));
+    back += static_cast<double>(io.MouseDelta.x / (kUsualCell * s.gui().k));
   if (back != 0)
     scroll_logs_to(state, g, (state.follow ? newest : std::min(state.first, newest)) - back);
 }
@@ -212,6 +206,10 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
                           c.run.covers().hides(lesson::Coverable::kForecast);
   tip.more = gives_away || node->unknown.commit.is_covered() ? tr("Hidden until you answer")
                                                              : safety_of(*node, cell);
+  for (const explain::RepeatedEntry& repeat : c.stage.marks().repeats) {
+    if (repeat.index.value == index && explain::has_skipped(*node, repeat))
+      tip.more = tr("It repeats a request, so the store has skipped it");
+  }
   if (cell.state == scene::CellState::kCompacted) {
     tip = {tr("Up to {1} the log of {2} is a snapshot", node->snapshot_index.value,
               words::node_label(node->id)),
@@ -229,17 +227,18 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
 void touch_log(PanelContext& c, Surface& s, const Touch& touch, const presenting::LogsLook& look,
                const scene::SimpleLogsLayout& g, const scene::SimpleHit& hit) {
   const sim::NodeView& node = *c.view.node(*hit.node);
-  const scene::SimpleColumn* const column = hit.column;
+  const picture::Column* const column = hit.column;
   const bool in_snapshot =
-      column != nullptr && s.mouse().x < scene::edge_after(g.columns, node.first.value - 1);
+      column != nullptr && node.first.value > column->first &&
+      s.mouse().x < g.columns.span(1, node.first.value - 1).second + g.columns.gap;
   const bool in_log = column != nullptr && column->first <= node.last.value;
-  if (in_log && column->first < column->last && !in_snapshot) {
+  if (in_log && column->is_fold() && !in_snapshot) {
     s.tip("logs.folded", touch,
-          {scene::agree_on(c.view, *column)
+          {scene::logs_agree_on(c.view, column->first, column->last)
                ? tr("Entries {1} to {2}, on which all agree", column->first, column->last)
                : tr("Entries {1} to {2}, for which there is no room", column->first, column->last),
            tr("Click to see each of them"), ""});
-    if (touch.clicked) bring_into_sight(c, look, std::min(column->last, node.last.value));
+    if (touch.clicked) bring_into_sight(c, s, look, std::min(column->last, node.last.value));
     return;
   }
   if (touch.clicked) choose_in_logs(c, node.id);
@@ -269,11 +268,11 @@ void draw_logs(PanelContext& c, const scene::Box& box) {
   const std::uint64_t last = scene::last_index(c.view);
   if (state.shown_at != 0 && state.shown_at != last) state.follow = true;
   if (const auto index = std::exchange(state.show, std::nullopt)) {
-    bring_into_sight(c, look, *index);
+    bring_into_sight(c, s, look, *index);
     state.shown_at = last;
   }
-  look.first = leftmost_card(state);
-  if (state.follow && shows_one_event(c)) look.first = card_for_step(c, look);
+  look.first = leftmost_cell(state);
+  if (shows_one_event(c)) look.kept = presenting::entries_of_step(c.stage).first;
   Touch touch = s.touch("logs", look.box, true, false);
   touch.clicked = touch.clicked && ImGui::GetMouseDragDelta().x == 0;
   if (touch.hovered) look.mouse = s.mouse();
