@@ -5,9 +5,11 @@ The scenarios of this kind are in tests/scenarios, where each is a test.
 import json
 import os
 import pty
+import re
 import subprocess
 import sys
 import unittest
+import zipfile
 from pathlib import Path
 
 from cli_case import PROGRAM, SCENARIOS, CliCase
@@ -30,6 +32,27 @@ class Case(CliCase):
     def printed(self, exit_code, rules, **logs):
         files = [self.write(f"{name}.log", text) for name, text in logs.items()]
         return self.ends(exit_code, "view", "--check", "--rules", self.write("my.rules", rules), *files)
+
+
+class CellsOfSlides(Case):
+    def slides(self, name):
+        """The texts of each slide of the scenario's draft."""
+        self.ends(0, "export", FAULTS / "story" / f"{name}.scenario", "--slides", self.path("a.pptx"))
+        with zipfile.ZipFile(self.path("a.pptx")) as deck:
+            return [re.findall(r"<a:t>([^<]*)", deck.read(part).decode())
+                    for part in deck.namelist() if part.startswith("ppt/slides/slide")]
+
+    def test_writes_in_the_background_name_their_keys(self):
+        texts = [text for slide in self.slides("snapshot-under-load") for text in slide]
+        self.assertEqual([text for text in texts if re.search(r"→1\d\d|\+=", text)], [])
+        for cell in ("swap k1", "add to k2", "3 entries"):
+            self.assertIn(cell, texts)
+
+    def test_the_entry_of_a_stale_value_keeps_its_command(self):
+        stale = [slide for slide in self.slides("sleeping-leader") if "returns a stale value" in "".join(slide)]
+        self.assertEqual(len(stale), 1)
+        for cell in ("door=open", "door=shut"):
+            self.assertGreaterEqual(stale[0].count(cell), 4, stale[0])
 
 
 class Traces(Case):

@@ -2,6 +2,7 @@
 // It only chooses columns: a miss folds an entry, and never makes the picture wrong.
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
 #include "app/pictures/signs/kept_entries.h"
 #include "app/presenting/for_class/content_parts.h"
@@ -87,7 +88,12 @@ void name_entries(const sim::ClusterView& view, std::string_view text, picture::
          at = text.find(word, at + 1))
       add_listed_indexes(text.substr(at + word.size()), content.named);
   }
-  if (content.commands) add_quoted_writes(view, std::string(text), content);
+  // What a client has read is as much the slide's subject as what its text quotes.
+  std::string quoted(text);
+  for (const picture::Client& client : content.clients) {
+    if (client.hearing == picture::Hearing::kReads) quoted += "\n" + client.command;
+  }
+  if (content.commands) add_quoted_writes(view, std::move(quoted), content);
   add_commands(view, content);
 }
 
