@@ -14,7 +14,8 @@ std::size_t Sprites::sprite_of(const picture::Message& dot, scene::Point from, s
   const auto ids_at = [&](scene::Point at) {
     return book_->ids([&](const scene::Theme& theme, scene::DisplayList& list) {
       const picture::Brush brush({list, theme}, at, picture::DeskRoom(kPageRing).scale);
-      picture::Token(brush, {.term = dot.term}, 0).draw(brush, {});
+      const picture::Message plain{.term = dot.term};
+      picture::draw_dot(brush, {}, plain, picture::dot_size(plain));
     });
   };
   known->second = sprites_.number(json::List().add(json::List{1000, ids_at(from), ids_at(to)}));

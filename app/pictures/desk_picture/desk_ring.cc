@@ -1,6 +1,7 @@
 #include "app/pictures/desk_picture/desk_ring.h"
 
 #include <algorithm>
+#include <optional>
 
 #include "app/pictures/desk_picture/desk_parts.h"
 #include "app/pictures/signs/signs.h"
@@ -88,11 +89,14 @@ void add_links(const Brush& brush, const DeskLook& look, Ring& ring,
 }
 
 // A lost message is gone, so a click opens the fact of its loss.
-Target target_of(const Content& content, std::uint64_t id) {
-  const auto message = std::find_if(content.messages.begin(), content.messages.end(),
-                                    [id](const Message& one) { return one.id == id; });
-  if (message == content.messages.end() || message->loss == 0) return Target::of_message(id);
-  return {.kind = Target::Kind::kFact, .fact = message->loss, .message = id};
+Target target_of(const std::vector<Message>& messages, std::uint64_t id) {
+  // The lost messages come last.
+  for (auto message = messages.rbegin(); message != messages.rend(); ++message) {
+    if (message->id == id && message->loss != 0)
+      return {.kind = Target::Kind::kFact, .fact = message->loss, .message = id};
+    if (message->id != 0 && message->loss == 0) break;
+  }
+  return Target::of_message(id);
 }
 
 // Adds the regions of nodes and messages, and frames the message that is chosen.
@@ -103,7 +107,7 @@ void add_signs(const scene::Pen& pen, const DeskLook& look, DrawnRing& drawn) {
     if (mark.kind == MarkKind::kNode)
       drawn.hits.push_back({Target::of_node(mark.node), false, middle, middle, drawn.r + 6});
     if (mark.kind != MarkKind::kMessage || mark.number == 0) continue;
-    const Target target = target_of(drawn.content, mark.number);
+    const Target target = target_of(drawn.content.messages, mark.number);
     drawn.hits.push_back({target,
                           !mark.round,
                           {middle.x - long_half, middle.y},
@@ -149,6 +153,7 @@ DrawnRing draw_desk_ring(const scene::Pen& pen, const DeskRoom& room, Content co
   const Content& shown = drawn.content;
   if (shown.nodes.empty()) return drawn;
   drawn.marks.reserve(8 * shown.nodes.size() + shown.messages.size());
+  drawn.hits.reserve(drawn.marks.capacity());
   const Brush brush(pen, room.origin, room.scale, &drawn.marks);
   // A wide ring keeps room for the words beside its outer nodes.
   RingRoom ring_room{room.ring, {}, std::clamp((room.ring.w - 760) / 2, 0.0F, 170.0F), look.glide};
@@ -164,14 +169,15 @@ DrawnRing draw_desk_ring(const scene::Pen& pen, const DeskRoom& room, Content co
   draw_desk_counts(brush, room.count, shown.counts);
   draw_members(brush, room, look.seats, ring);
   draw_desk_clients(brush, room, shown, ring);
-  std::vector<Message> flying =
-      look.inbox ? draw_inboxes(brush, shown, look, ring) : shown.messages;
-  if (!look.flying_dots)
-    std::erase_if(flying, [](const Message& message) {
+  std::optional<std::vector<Message>> some;
+  if (look.inbox) some = draw_inboxes(brush, shown, look, ring);
+  if (!look.flying_dots) {
+    std::erase_if(some.emplace(shown.messages), [](const Message& message) {
       return message.kind == MessageKind::kDot && message.passage == Passage::kOnItsWay;
     });
+  }
   ring.draw_labels();
-  ring.draw_messages(flying);
+  ring.draw_messages(some ? *some : shown.messages);
   drawn.r = ring.places().r * room.scale;
   for (const auto& [node, at] : ring.places().at) drawn.places[node] = brush.placed(at);
   add_signs(pen, look, drawn);

@@ -129,6 +129,25 @@ bool Brush::is_free(Box box, bool round) const {
   });
 }
 
+std::vector<std::pair<float, float>> Brush::taken_along(Point from, Point to, float size) const {
+  std::vector<std::pair<float, float>> parts;
+  if (marks_ == nullptr) return parts;
+  const Point start = placed(from), end = placed(to);
+  for (const Mark& mark : *marks_) {
+    // A circle leaves the corners of its box free.
+    const float corner = mark.round ? 0.08F * mark.box.w : 0;
+    const auto part = passage_through(mark.box.inset(corner - size * scale() / 2), start, end);
+    if (!mark.is_area() && part.first < part.second) parts.push_back(part);
+  }
+  std::sort(parts.begin(), parts.end());
+  std::vector<std::pair<float, float>> joined;
+  for (const auto& part : parts) {
+    if (joined.empty() || part.first > joined.back().second) joined.push_back(part);
+    joined.back().second = std::max(joined.back().second, part.second);
+  }
+  return joined;
+}
+
 void Brush::label(Point at, std::string_view words, const Type& type) const {
   text(at, words, type);
   take({.box = box_of(at, words, type)});
@@ -140,6 +159,26 @@ bool Brush::try_label(Point at, std::string_view words, const Type& type, const 
   text(at, words, type);
   take({.box = box});
   return true;
+}
+
+std::pair<float, float> passage_through(const Box& box, Point from, Point to) {
+  // Most boxes are far away, and this test needs no division.
+  if (std::max(from.x, to.x) < box.x || std::min(from.x, to.x) > box.right() ||
+      std::max(from.y, to.y) < box.y || std::min(from.y, to.y) > box.bottom())
+    return {1, 0};
+  float enters = 0, leaves = 1;
+  const auto clip = [&](float start, float end, float low, float high) {
+    if (start == end) {
+      if (start < low || start > high) leaves = 0;
+      return;
+    }
+    const float one = (low - start) / (end - start), other = (high - start) / (end - start);
+    enters = std::max(enters, std::min(one, other));
+    leaves = std::min(leaves, std::max(one, other));
+  };
+  clip(from.x, to.x, box.x, box.right());
+  clip(from.y, to.y, box.y, box.bottom());
+  return {enters, leaves};
 }
 
 bool is_inside(const Box& box, const Box& room) {

@@ -5,6 +5,8 @@
 #include <cmath>
 #include <span>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "app/pictures/scene/glyphs.h"
 #include "app/pictures/signs/mark.h"
@@ -48,7 +50,12 @@ inline Point between(Point from, Point to, float share) {
   return {from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share};
 }
 
-inline float distance(Point a, Point b) { return std::hypot(a.x - b.x, a.y - b.y); }
+inline float distance(Point a, Point b) {
+  return std::sqrt((a.x - b.x) * (a.x - b.x) + (a.y - b.y) * (a.y - b.y));
+}
+// Returns the shares of the line at which it enters and leaves the box. It misses the box unless
+// the first is the smaller.
+std::pair<float, float> passage_through(const Box& box, Point from, Point to);
 
 // Measures text in the picture's units.
 class Ruler {
@@ -102,6 +109,9 @@ class Brush : public Ruler {
   // The box of the mark is in the picture's units.
   void take(Mark mark) const;
   bool is_free(Box box, bool round = false) const;
+  // Returns the parts of the line on which a square of this size would not be free, as shares of
+  // its length. They are ascending, and do not touch each other.
+  std::vector<std::pair<float, float>> taken_along(Point from, Point to, float size) const;
   // Draws text that stands alone.
   void label(Point at, std::string_view text, const Type& type) const;
   // The same, but only if its place is free and inside `room`. Returns false otherwise.

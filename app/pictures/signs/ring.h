@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -75,6 +77,7 @@ class Ring {
   std::optional<Point> place_for(const Token& token, const Way& way, float share, float most_aside,
                                  NodeId ashore = {}) const;
   void draw_word(const Message& message, const Way& way, float most_aside);
+  void draw_dots(std::span<const Message* const> dots, const std::set<Direction>& worded);
 
   const Brush& brush_;
   const Content& content_;

@@ -218,46 +218,82 @@ void Ring::draw_word(const Message& message, const Way& way, float most_aside) {
   lines_.add_way(message, std::move(done), std::move(rest));
 }
 
+// Dots may be many, so each direction works out only once where its lane is free. They need not
+// keep clear of each other.
+void Ring::draw_dots(std::span<const Message* const> dots, const std::set<Direction>& worded) {
+  struct DotLane {
+    const Message* first;
+    Way way;
+    std::vector<std::pair<float, float>> taken;
+  };
+  std::vector<DotLane> lanes;
+  std::vector<std::pair<const Message*, Point>> placed;
+  placed.reserve(dots.size());
+  for (const Message* dot : dots) {
+    auto lane = std::find_if(lanes.begin(), lanes.end(), [dot](const DotLane& one) {
+      return one.first->from == dot->from && one.first->to == dot->to &&
+             one.first->client == dot->client;
+    });
+    if (lane == lanes.end()) {
+      const std::optional<Way> way = way_of(*dot);
+      if (!way) continue;
+      const bool has_line = (dot->client == 0 && content_.is_cut(dot->from, dot->to)) ||
+                            worded.contains({dot->from, dot->to}) ||
+                            worded.contains({dot->to, dot->from});
+      if (dot->streak && !has_line)
+        lines_.add(way->part(0, 1), {brush_.colours().of(dot->term).edge, 3});
+      if (!dot->streak && !has_line && !on_desk_)
+        lines_.add(way->part(0, 1), {brush_.colours().line, 2.5F});
+      const Way own = shifted(*way, on_desk_ || has_line ? kDotLane : 0);
+      lane = lanes.insert(lanes.end(),
+                          {dot, own, brush_.taken_along(own.from, own.to, dot_size(*dot, true))});
+    }
+    float share = share_on_way(content_, *dot);
+    for (const auto& [enters, leaves] : lane->taken) {
+      if (share < enters || share > leaves) continue;
+      const bool back = leaves >= 1 || (enters > 0 && share - enters < leaves - share);
+      share = back ? enters - 0.001F : leaves + 0.001F;
+    }
+    const Point at = lane->way.at(share);
+    const float size = dot_size(*dot);
+    // A lane that bends has other obstacles than its straight line.
+    if (!dot->streak && share >= 0 &&
+        (lane->way.bow == Point{} || brush_.is_free(box_around(at, size, size))))
+      placed.emplace_back(dot, at);
+  }
+  for (const auto& [dot, at] : placed) {
+    // At a projector's size, two dots in one place would read as one.
+    const float size = dot_size(*dot);
+    if (on_desk_ || brush_.is_free(box_around(at, size, size), true))
+      draw_dot(brush_, at, *dot, size);
+  }
+}
+
 void Ring::draw_messages(const std::vector<Message>& messages) {
-  std::set<Direction> worded, lined;
+  std::set<Direction> worded;
   for (const Message& message : messages) {
     if (message.kind != MessageKind::kDot && message.client == 0)
       worded.emplace(message.from, message.to);
   }
   std::size_t words = 0;
-  // Dots that fly need not keep clear of each other, so all get their places before one is drawn.
-  std::vector<std::pair<Token, Point>> dots;
+  std::vector<const Message*> dots;
   for (const Message* message : by_precedence(messages)) {
-    const std::optional<Way> way = way_of(*message);
-    if (!way || message->passage == Passage::kArrived) continue;
-    if (message->kind != MessageKind::kDot) {
+    const bool is_dot = message->kind == MessageKind::kDot;
+    if (message->passage == Passage::kArrived) continue;
+    if (is_dot && message->passage != Passage::kHeld) {
+      dots.push_back(message);
+    } else if (const std::optional<Way> way = way_of(*message); way && is_dot) {
+      // Held messages wait side by side, so that each can be clicked.
+      const Token dot(brush_, *message, 0);
+      if (const auto at = place_for(dot, shifted(*way, kDotLane), message->share, kNearWay))
+        dot.draw(brush_, *at);
+    } else if (way) {
       const bool meets = worded.contains({message->to, message->from});
       draw_word(*message, shifted(*way, meets ? kWordLane : 0),
                 ++words <= kMostSearched ? kFarFromWay : 0);
-      continue;
     }
-    const Direction link = std::minmax(message->from, message->to);
-    const bool cut = message->client == 0 && content_.is_cut(message->from, message->to);
-    const bool has_line =
-        cut || worded.contains(link) || worded.contains({link.second, link.first});
-    if ((message->streak || !on_desk_) && !has_line && lined.insert(link).second) {
-      const Edge streak{brush_.colours().of(message->term).edge, 3};
-      lines_.add(way->part(0, 1), message->streak ? streak : Edge{brush_.colours().line, 2.5F});
-    }
-    if (message->streak) continue;
-    const Token dot(brush_, *message, 0);
-    const bool waits = message->passage == Passage::kHeld || message->unsent;
-    const Way lane = shifted(*way, on_desk_ || has_line ? kDotLane : 0);
-    const std::optional<Point> at =
-        place_for(dot, lane, share_on_way(content_, *message), waits ? kNearWay : 0,
-                  stopping_side(content_, *message));
-    if (at && waits) dot.draw(brush_, *at);
-    if (at && !waits) dots.emplace_back(dot, *at);
   }
-  for (const auto& [dot, at] : dots) {
-    // Without a desk's small scale, two dots in one place would read as one.
-    if (on_desk_ || dot.fits_at(brush_, at)) dot.draw(brush_, at);
-  }
+  draw_dots(dots, worded);
   lines_.draw();
 }
 

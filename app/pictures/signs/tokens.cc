@@ -53,7 +53,6 @@ Color draw_plate(const Brush& brush, const Box& box, const Message& message, flo
 }
 
 int rank_of(const Message& message) {
-  if (message.kind == kDot) return 8;
   if (message.passage == Passage::kLost || is_refusal(message.kind)) return 0;
   if (message.client != 0) return 1;
   if (message.kind == kSnapshot) return 3;
@@ -61,24 +60,6 @@ int rank_of(const Message& message) {
   if (message.kind == kHas) return 5;
   if (message.kind == kCommit) return 6;
   return message.kind == kHeartbeat ? 7 : 2;
-}
-
-// Returns the shares of the line at which it enters and leaves the box. It misses the box unless
-// the first is the smaller.
-std::pair<float, float> passage_through(const Box& box, Point from, Point to) {
-  float enters = 0, leaves = 1;
-  const auto clip = [&](float start, float end, float low, float high) {
-    if (start == end) {
-      if (start < low || start > high) leaves = 0;
-      return;
-    }
-    const float one = (low - start) / (end - start), other = (high - start) / (end - start);
-    enters = std::max(enters, std::min(one, other));
-    leaves = std::min(leaves, std::max(one, other));
-  };
-  clip(from.x, to.x, box.x, box.right());
-  clip(from.y, to.y, box.y, box.bottom());
-  return {enters, leaves};
 }
 
 std::string brief_word_of(const Message& message) {
@@ -138,9 +119,7 @@ Token::Token(const Ruler& ruler, Message message, float height, const std::strin
       height_(height),
       brief_(brief) {
   if (is_dot()) {
-    // A message that has only lost its word stays larger than one that has nothing to tell.
-    const bool large = brief || message_.passage == Passage::kHeld || message_.duplicate;
-    width_ = height_ = large ? kDotSize : kQuietDot;
+    width_ = height_ = dot_size(message_, brief);
     return;
   }
   const bool lost = message_.passage == Passage::kLost;
@@ -222,33 +201,43 @@ void Token::draw_word(const Brush& brush, const Box& box) const {
   brush.text(at, word_, type);
 }
 
-void Token::draw_dot(const Brush& brush, Point centre) const {
+float dot_size(const Message& message, bool lost_word) {
+  return lost_word || message.passage == Passage::kHeld || message.duplicate ? kDotSize : kQuietDot;
+}
+
+void draw_dot(const Brush& brush, Point centre, const Message& message, float size) {
+  const scene::PartScope part(brush.list(), scene::PartKind::kMessage,
+                              {message.from.value, message.to.value});
+  brush.take({.kind = MarkKind::kMessage,
+              .box = box_around(centre, size, size),
+              .round = true,
+              .node = message.from,
+              .number = message.id});
   const Palette& c = brush.colours();
-  const float r = width_ / 2;
-  if (message_.passage == Passage::kLost) {
+  const float r = size / 2;
+  if (message.passage == Passage::kLost) {
     for (const float side : {-r, r})
-      brush.line({{centre.x - r, centre.y + side}, {centre.x + r, centre.y - side}}, {c.danger, 3});
+      brush.line({{centre.x - r, centre.y + side}, {centre.x + r, centre.y - side}},
+                 {c.danger.faded(message.opacity), 3});
     return;
   }
-  const Color colour = edge_of(c, message_);
-  if (message_.unsent) return brush.disc(centre, r, c.paper, {colour, 2.5F});
-  brush.disc(centre, message_.duplicate ? kQuietDot / 2 : r, colour);
-  if (message_.duplicate) brush.disc(centre, r, {}, {colour, 2});
+  const Color colour = edge_of(c, message);
+  if (message.unsent) return brush.disc(centre, r, c.paper, {colour, 2.5F});
+  brush.disc(centre, message.duplicate ? kQuietDot / 2 : r, colour);
+  if (message.duplicate) brush.disc(centre, r, {}, {colour, 2});
 }
 
 void Token::draw(const Brush& brush, Point centre) const {
+  if (is_dot()) return draw_dot(brush, centre, message_, width_);
   const scene::PartScope part(brush.list(), scene::PartKind::kMessage,
                               {message_.from.value, message_.to.value});
   const Palette& c = brush.colours();
   Box box = box_at(centre);
-  brush.take({.kind = MarkKind::kMessage,
-              .box = box,
-              .round = is_dot(),
-              .node = message_.from,
-              .number = message_.id});
+  brush.take(
+      {.kind = MarkKind::kMessage, .box = box, .node = message_.from, .number = message_.id});
   brush.list().push_alpha(message_.opacity);
   // A duplicate lies on the edge of the message that it copies.
-  if (message_.duplicate && !is_dot())
+  if (message_.duplicate)
     brush.box({box.x + 4, box.y - 4, box.w - gate_ - 1, box.h}, 0.3F * box.h, c.paper,
               {c.slot, 2.5F});
   if (gate_ > 0) {
@@ -258,11 +247,7 @@ void Token::draw(const Brush& brush, Point centre) const {
       brush.box({box.right() + x, centre.y - 12, 6, 24}, 2, c.ink);
     brush.text({box.right() + kPauseBars, centre.y}, tr("held"), {.color = c.ink});
   }
-  if (is_dot()) {
-    draw_dot(brush, centre);
-  } else {
-    draw_word(brush, box);
-  }
+  draw_word(brush, box);
   brush.list().pop_alpha();
 }
 
@@ -356,9 +341,11 @@ std::vector<const Message*> by_precedence(const std::vector<Message>& messages) 
   for (const Message& message : messages) sorted.push_back(&message);
   const auto rank = [](const Message* one) {
     const bool arrived = one->passage == Passage::kArrived;
-    return std::tuple(one->kind == kDot, arrived, rank_of(*one), -one->share, one->id, one);
+    return std::tuple(arrived, rank_of(*one), -one->share, one->id, one);
   };
-  std::sort(sorted.begin(), sorted.end(),
+  // Dots may be many, and their order does not matter.
+  const auto has_word = [](const Message* one) { return one->kind != kDot; };
+  std::sort(sorted.begin(), std::stable_partition(sorted.begin(), sorted.end(), has_word),
             [&](const Message* a, const Message* b) { return rank(a) < rank(b); });
   return sorted;
 }

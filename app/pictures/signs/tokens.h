@@ -11,6 +11,12 @@ namespace picture {
 // "vote?", "entries 3–5" and so on. A dot has no word.
 std::string word_of(const Message& message);
 
+// The width of a message that has no word. One that has only `lost_word` stays larger than one that
+// has nothing to tell.
+float dot_size(const Message& message, bool lost_word = false);
+// Draws the message as a dot of this width, and leaves its mark.
+void draw_dot(const Brush& brush, Point centre, const Message& message, float size);
+
 // What is drawn for one message, and how large it is.
 class Token {
  public:
@@ -31,7 +37,6 @@ class Token {
   float text_size() const;
   float padding() const { return height_ < 40 ? 20 : 30; }
   std::string part() const;
-  void draw_dot(const Brush& brush, Point centre) const;
   void draw_word(const Brush& brush, const Box& box) const;
   void draw_entries(const Brush& brush, const Box& box) const;
 

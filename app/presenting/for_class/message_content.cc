@@ -77,6 +77,7 @@ bool fit_to_script(const sim::ClusterView& view, const Subject& subject, std::st
 }
 
 void add_flying(const sim::ClusterView& view, const Subject& subject, std::vector<Message>& all) {
+  all.reserve(std::min(view.messages.size(), kMostMessages) + kMostLost);
   for (const sim::MessageView& flying : view.messages) {
     const bool pointed = flying.id == subject.opened_message || subject.names_all ||
                          is_pointed(subject, flying.from.node, flying.to.node);
