@@ -22,7 +22,16 @@ using words::tr;
 constexpr double kSecondsOfTickButton = 0.8;
 
 struct Control {
-  enum class Deed : std::uint8_t { kCommand, kPlay, kTick, kNext, kAllNodes, kCloseUp, kHealthy };
+  enum class Deed : std::uint8_t {
+    kCommand,
+    kPlay,
+    kTick,
+    kNext,
+    kAllNodes,
+    kCloseUp,
+    kAllColumns,
+    kHealthy
+  };
   QuickOffer offer;
   Deed deed = Deed::kCommand;
   int group = 0;
@@ -81,6 +90,10 @@ struct Controls::State {
   void notice_turn(const Context& context);
 
   raft::NodeId chosen;
+  // The highest term and the leader when the chosen node went down.
+  std::optional<std::pair<raft::Term, raft::NodeId>> chosen_down_in;
+  bool keeps_layout = false;   // free play has the layout of the slide that it has left
+  bool wants_columns = false;  // the lecturer has asked for the usual layout instead
   CloseUpOf close_up;
   CloseUps close_ups;
   std::optional<NextHeadline> next;
@@ -133,6 +146,11 @@ ControlList Controls::State::more(const Context& context) const {
   if (context.venue.session() == nullptr || close_up) return all;
   for (QuickOffer& offer : class_more_offers(view_in(context.venue), chosen))
     all.push_back({std::move(offer)});
+  if (keeps_layout) {
+    all.push_back({{"columns", tr("Logs and stores"),
+                    tr("Show each node's log, commit index, applied index and store")},
+                   Control::Deed::kAllColumns});
+  }
   all.push_back({{"healthy", tr("Healthy cluster"),
                   tr("Start again with a leader, two writes and no faults")},
                  Control::Deed::kHealthy,
@@ -168,7 +186,14 @@ void Controls::State::notice_turn(const Context& context) {
   if (std::exchange(turn, now).value_or(now) != now) {
     chosen = {};
     close_up = {};
+    wants_columns = false;
     stop();
+  }
+  // The buttons of a node that is down would lie over the election that follows.
+  if (chosen_down_in) {
+    const sim::ClusterView& view = view_in(context.venue);
+    if (*chosen_down_in != std::pair(view.term, view.leader)) chosen = {};
+    if (chosen == raft::kNoNode) chosen_down_in.reset();
   }
   if (context.playing || left_at != run_moment_of(context.venue)) stop();
 }
@@ -202,7 +227,10 @@ Status Controls::State::start_time(const Context& context, Control::Deed deed) {
   RAFT_TRY(leave_script(context));
   context.playing = deed == kPlay;
   if (deed == kTick) tick_end = view_in(context.venue).position.at + sim::ticks(1);
-  if (deed == kNext) next.emplace(context.venue);
+  if (deed == kNext) {
+    next.emplace(context.venue);
+    chosen = {};
+  }
   left_at = run_moment_of(context.venue);
   return ok();
 }
@@ -246,6 +274,10 @@ Status Controls::press(const Context& context, std::string_view name) {
     open_node(context, state.chosen);
     return ok();
   }
+  if (found->deed == kAllColumns) {
+    state.wants_columns = true;
+    return ok();
+  }
   if (found->deed != kHealthy) return state.start_time(context, found->deed);
   RAFT_TRY(context.lecture != nullptr ? context.lecture->start_healthy()
                                       : branch_off_healthy(*context.venue.session()));
@@ -266,12 +298,18 @@ Status Controls::act(const Context& context, const std::vector<sim::Command>& co
   };
   RAFT_TRY(context.lecture != nullptr ? context.lecture->as_one_action(run) : run());
   // A node that is down keeps its buttons, so that its restart takes one click.
-  const sim::NodeView* node = view_in(context.venue).node(state_->chosen);
+  const sim::ClusterView& view = view_in(context.venue);
+  const sim::NodeView* node = view.node(state_->chosen);
   if (node == nullptr || node->state != sim::NodeState::kDown) state_->chosen = {};
+  state_->chosen_down_in = {view.term, view.leader};
   return ok();
 }
 
-void Controls::choose(raft::NodeId node) { state_->chosen = node; }
+void Controls::choose(raft::NodeId node) {
+  state_->chosen = node;
+  state_->chosen_down_in.reset();
+}
+
 raft::NodeId Controls::chosen() const { return state_->chosen; }
 
 void Controls::open_node(const Context& context, raft::NodeId node) {
@@ -314,6 +352,8 @@ void Controls::pass(const Context& context, double seconds, const std::function<
 void Controls::show(const Context& context, const Stage& stage, Sight& sight) {
   State& state = *state_;
   state.notice_turn(context);
+  if (state.wants_columns) sight.left_deck = nullptr;
+  state.keeps_layout = sight.left_deck != nullptr;
   if (!state.close_up && state.why_none.empty()) return;
   const std::vector<std::string> names = wall_names_in(context);
   if (state.close_up) {

@@ -48,7 +48,7 @@ class Controls {
   std::vector<Button> bar(const Context& context) const;
   // What the bar's "More" opens. If this is empty, the bar has no such button.
   std::vector<Button> more(const Context& context) const;
-  // Those of the chosen node: at most four.
+  // Those of the chosen node: at most six.
   std::vector<Button> node_buttons(const Context& context) const;
   // Presses a button of these three lists. Errors: there is no such button, or it is disabled.
   Status press(const Context& context, std::string_view name);
@@ -70,8 +70,8 @@ class Controls {
   void pass(const Context& context, double seconds, const std::function<bool()>& has_time = {});
   bool moving() const;
   double ticks_per_second() const;  // of that motion; 0 if there is none
-  // Puts the close-up into the sight, or the reason why nothing happens next.
-  // REQUIRES: `stage` and `sight` show the present moment.
+  // Puts the close-up into the sight, or the reason why nothing happens next, and chooses its
+  // layout. REQUIRES: `stage` and `sight` show the present moment.
   void show(const Context& context, const Stage& stage, Sight& sight);
 
  private:

@@ -32,6 +32,14 @@ bool speaks_of_holding(const lesson::Focus& focus) {
   return subject_of(focus, picture::Form::kRows).held;
 }
 
+void keep_layout(const Sight& slide, Sight& free_play) {
+  const bool fits = slide.needs().form != picture::Form::kRing ||
+                    free_play.content.nodes.size() <= picture::kMostOnRing;
+  if (!fits || slide.content.exhibit || slide.content.nodes.empty()) return;
+  free_play.left_deck = slide.deck;
+  free_play.press = slide.press;
+}
+
 }  // namespace
 
 Result<Lecture> Lecture::begin(lesson::Playlist playlist, Venue& venue) {
@@ -302,6 +310,9 @@ Sight Lecture::show_live(const Pacing& pacing) {
   }
   if (!live_) live_.emplace();
   Sight sight = live_->show(stage_, setting);
+  // A healthy cluster shares no events with the script, and so has nothing to keep.
+  if (scene != nullptr && setting.untold_until == scene->at.events && !pacing.game)
+    keep_layout(press().sight, sight);
   const std::uint64_t event = live_->play().event();
   std::erase_if(headlines_, [&](const auto& one) {
     return one.first == event || one.first > stage_.view().position.events;

@@ -15,6 +15,8 @@ picture::Needs Sight::needs() const { return deck == nullptr ? room : deck->scen
 picture::Marks Sight::draw(const scene::Pen& pen, const picture::Frame& frame,
                            picture::Glide* glide) const {
   if (deck != nullptr) return deck->draw(pen, frame, press, {&words, &content, glide});
+  if (left_deck != nullptr)
+    return left_deck->draw_free_play(pen, frame, press, content, words, glide);
   return picture::draw(pen, frame, {content, room, words, picture::usual_bands(), glide});
 }
 

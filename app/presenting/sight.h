@@ -19,6 +19,8 @@ struct Sight {
   std::size_t press = 0;
   picture::Needs room{.form = picture::Form::kFreePlay, .counts = 1};
   bool fleeting = false;  // time passes, so the messages are soon elsewhere
+  // Free play keeps the layout of the press that it has left. That is `press` of this deck.
+  std::shared_ptr<const Deck> left_deck{};
   bool operator==(const Sight&) const = default;
 
   picture::Needs needs() const;

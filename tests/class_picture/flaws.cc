@@ -5,7 +5,9 @@
 
 #include "app/export/font_files.h"
 #include "app/pictures/signs/brush.h"
+#include "app/pictures/signs/tokens.h"
 #include "app/support/characters/printable.h"
+#include "tests/scene/unreadable.h"
 
 namespace flaws {
 namespace {
@@ -231,6 +233,24 @@ std::string of_covering(const Drawn& picture) {
                         std::none_of(picture.marks.begin(), picture.marks.end(), shields))
         found += "covered: " + text.text + "\n";
     }
+  }
+  return found;
+}
+
+std::string of_lines(const Drawn& picture) {
+  return scene::unreadable(picture.list, picture.frame.box);
+}
+
+std::string of_messages(const Drawn& picture, const picture::Content& content) {
+  const std::vector<Mark> tokens = picture.all(MarkKind::kMessage);
+  std::string found;
+  for (const picture::Message& message : content.messages) {
+    const auto is_its_word = [&message](const Mark& token) {
+      return token.number == message.id && !token.round;
+    };
+    if (message.kind != picture::MessageKind::kDot &&
+        std::none_of(tokens.begin(), tokens.end(), is_its_word))
+      found += "no word for message " + std::to_string(message.id) + ": " + word_of(message) + "\n";
   }
   return found;
 }

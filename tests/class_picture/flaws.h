@@ -31,6 +31,10 @@ std::vector<picture::Frame> slide_frames();
 std::string of_layout(const Drawn& picture);
 // Texts that a cut's red line crosses, or that a later circle covers.
 std::string of_covering(const Drawn& picture);
+// Texts that any line or sign crosses, unless that passes behind a plate.
+std::string of_lines(const Drawn& picture);
+// Messages whose word is due, but not drawn.
+std::string of_messages(const Drawn& picture, const picture::Content& content);
 // Texts below the smallest size.
 std::string of_sizes(const Drawn& picture);
 // Words that the picture lacks.

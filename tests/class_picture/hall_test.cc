@@ -72,12 +72,13 @@ TEST(Hall, StoresShowTheTwoKeysWrittenLast) {
   EXPECT_THAT(hall_content(many + "tick 9\n").nodes[1].store, ElementsAre("k21=1", "k22=1"));
 }
 
-TEST(Hall, ALongHeadlineShrinksBesideTheClientAndMovesNothing) {
+TEST(Hall, ALongHeadlineShrinksAboveTheClientAndMovesNothing) {
   const Content content = hall_content("put y 6 via n2\ntick 0.5\n");
   const scene::Box row = on_wall(content).all(MarkKind::kRow).at(0).box;
   for (std::string headline = "A word"; headline.size() < 120; headline += " and more") {
     const flaws::Drawn picture = on_wall(content, Form::kFreePlay, headline);
-    EXPECT_THAT(picture.text(), HasSubstr("y=6\nwaits for n2\ntick 19\n"));
+    EXPECT_THAT(picture.text(), HasSubstr("y=6\nc1\nwaits for n2\n"));
+    EXPECT_THAT(picture.text(), HasSubstr("tick 19\n"));
     EXPECT_EQ(wall_flaws(picture) + flaws::of_words(picture, {.headline = headline}), "");
     EXPECT_EQ(picture.all(MarkKind::kRow).at(0).box, row) << headline;
   }
@@ -114,7 +115,7 @@ TEST(Hall, NoZigzagRunsThroughAClient) {
       const flaws::Drawn picture = on_wall(
           hall_content("partition {" + island + "}\nput x 1 via n2\ntick 0.5\n", form), form);
       EXPECT_THAT(picture.text(), HasSubstr("client waits"));
-      EXPECT_EQ(wall_flaws(picture), "") << island;
+      EXPECT_EQ(wall_flaws(picture) + flaws::of_lines(picture), "") << island;
     }
   }
 }
@@ -160,6 +161,8 @@ std::string flaws_in_motion(const session::Recording& recording, std::uint64_t s
     const flaws::Drawn picture = flaws::drawn(
         frame, [&](const auto& pen, const auto& in) { return play.draw(pen, in, &glide); });
     std::string found = wall_flaws(picture) + flaws::of_state(picture, session.view());
+    // This check is slow.
+    if (turn % 5 == 0) found += flaws::of_lines(picture);
     std::size_t marked = 0;
     for (const Mark& mark : picture.all(MarkKind::kCut))
       marked += links_of(play.content(), mark).size();

@@ -11,8 +11,10 @@
 #include <utility>
 #include <vector>
 
+#include "app/pictures/class_picture/drag.h"
 #include "app/pictures/class_picture/text_block.h"
 #include "app/presenting/for_class/deck.h"
+#include "app/presenting/sight.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/outline/played.h"
@@ -116,6 +118,56 @@ std::string flaws_of_subject(const picture::Words& words, const std::string& sta
   return found;
 }
 
+// A filled cell means that its node knows of the commit. So words that call a pale entry committed
+// must name that difference.
+std::string flaws_of_commit(const picture::Words& words, const picture::Content& content) {
+  const std::string said = words.headline + " " + sentence_of(words, false);
+  if (content.counts.empty() || content.counts.front().index == 0 || !words.options.empty() ||
+      !has_word(said, R"((It|entry \d+) is committed)") || has_word(said, "know"))
+    return "";
+  const auto is_filled = [index = content.counts.front().index](const picture::Node& node) {
+    const picture::Stretch* entry = node.log ? node.log->stretch_at(index) : nullptr;
+    return entry != nullptr && entry->state == picture::EntryState::kCommitted;
+  };
+  return std::any_of(content.nodes.begin(), content.nodes.end(), is_filled)
+             ? ""
+             : "the words call an entry committed, but all its cells are pale\n";
+}
+
+// The window leaves room for its bar. Free play must then begin with the slide's nodes and logs in
+// their places.
+std::string flaws_of_free_play(const Deck& deck, std::size_t number, session::Session& session) {
+  picture::Words words = deck.words(number);
+  words.above_bar = true;
+  const picture::Frame frame = flaws::slide_frames().at(number % 3);
+  const flaws::Drawn slide = flaws::drawn(frame, [&](const auto& pen, const auto& in) {
+    return deck.draw(pen, in, number, {.words = &words});
+  });
+  std::string found = flaws::of_layout(slide) + flaws::of_sizes(slide);
+  const picture::Content& content = deck.scene().content(number);
+  if (content.exhibit) return found;
+  Stage stage;
+  stage.show(session);
+  Sight sight = LiveSight().show(stage, {.names = deck.outline().names});
+  sight.words.above_bar = true;
+  const flaws::Drawn play = flaws::drawn(frame, [&](const auto& pen, const auto& in) {
+    return deck.draw_free_play(pen, in, number, sight.content, sight.words, nullptr);
+  });
+  found += flaws::of_layout(play) + flaws::of_lines(play) + flaws::of_state(play, session.view());
+  // `show terms` hides a partition.
+  if (sight.content.islands.size() != content.islands.size()) return found;
+  for (const picture::Node& node : content.nodes) {
+    const auto place = [&node](const flaws::Drawn& picture) {
+      return picture::centre_of(picture::mark_of_node(picture.marks, node.id)->box);
+    };
+    // A hidden role may show now.
+    if (node.role == sight.content.node(node.id)->role &&
+        picture::distance(place(slide), place(play)) > 1)
+      found += "free play moves " + node.name + "\n";
+  }
+  return found;
+}
+
 std::string text_of_stage(const Deck& deck, std::size_t number) {
   const picture::Words none;
   const auto draw = [&](const auto& pen, const auto& frame) {
@@ -151,12 +203,14 @@ void add_presses(const std::string& path, const lesson::Scene& scene, std::vecto
       if (!deck.scene().content(number).exhibit)
         press.flaws += flaws::of_state(picture, played.session.view());
     }
+    press.flaws += flaws_of_free_play(deck, number, played.session);
     // A translation has the same commands and the same focus as its original.
     if (!lesson::is_translation(path)) {
       const std::vector<session::RecordedCommand> commands = played.session.commands();
       if (press.is_answer)
         press.flaws += flaws_of_premise(all.back().words, commands, earlier_commands);
       earlier_commands = commands.size();
+      press.flaws += flaws_of_commit(words, deck.scene().content(number));
       const std::optional<lesson::Block>& figure = deck.outline().scenes[number].figure;
       if (!figure || figure->kind != lesson::BlockKind::kPicture)
         press.flaws += flaws_of_subject(words, text_of_stage(deck, number));

@@ -4,7 +4,7 @@
 #include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
 #include <algorithm>
 #include <functional>
@@ -196,6 +196,36 @@ TEST_P(ActingOn, AMessageOpensWithAClickAndIsDropped) {
   l.h.key(key::kEscape);
   EXPECT_FALSE(l.sight().content.exhibit);
   EXPECT_TRUE(l.has("bar.write"));
+}
+
+TEST_P(ActingOn, AnAnswerOpensWithAClickAndIsDropped) {
+  MouseLecturer l(GetParam());
+  l.h.app().commands().run({"put x 2", "until in-flight reply n1->* = 1"});
+  l.h.settle();
+  for (const sim::MessageView& message : l.h.view().messages) {
+    if (message.to.client == 0) continue;
+    l.click({"class.message:" + std::to_string(message.id), "bar.drop", "bar.all-nodes"});
+    break;
+  }
+  EXPECT_TRUE(l.comes("answer lost"));
+}
+
+TEST_P(ActingOn, NoNodeMovesWhenTheBarComesOrAtTheFirstAction) {
+  for (const std::size_t scene : {1U, 2U}) {
+    MouseLecturer l(GetParam());
+    l.open_lecture(scene, 2);
+    const auto places = [&l] {
+      std::vector<float> all;
+      for (const char* node : {"node:n1", "node:n2", "node:n5"})
+        all.insert(all.end(), {l.at(node).x, l.at(node).y});
+      return all;
+    };
+    const std::vector<float> before = places();
+    if (!l.has("bar.write")) l.reach_bar();
+    EXPECT_THAT(places(), testing::Pointwise(testing::FloatNear(1), before));
+    l.click({"bar.write"});
+    EXPECT_THAT(places(), testing::Pointwise(testing::FloatNear(1), before));
+  }
 }
 
 INSTANTIATE_TEST_SUITE_P(EachScreen, ActingOn,

@@ -3,6 +3,7 @@
 
 #include "app/front_ends/desk/talk.h"
 #include "app/front_ends/pages/html.h"
+#include "app/pictures/class_picture/description.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/node_names.h"
 
@@ -82,13 +83,14 @@ std::string buttons_html(const std::vector<presenting::Button>& buttons) {
 std::string messages_html(Talk& talk) {
   constexpr std::size_t kMostMessages = 12;
   if (talk.sight().fleeting) return "";
-  const std::vector<picture::Message>& shown = talk.sight().content.messages;
-  const std::vector<std::string>& names = talk.lecture().names();
+  const picture::Content& content = talk.sight().content;
   std::string html;
-  for (std::size_t i = 0; i < std::min(shown.size(), kMostMessages); ++i) {
-    html += order_button("message " + std::to_string(shown[i].id),
-                         tr("Message {1}→{2}", lesson::name_of_node(shown[i].from, names),
-                            lesson::name_of_node(shown[i].to, names)));
+  for (std::size_t i = 0; i < std::min(content.messages.size(), kMostMessages); ++i) {
+    const picture::Message& message = content.messages[i];
+    html += order_button(
+        "message " + std::to_string(message.id),
+        tr("Message {1}→{2}", picture::name_of_end(content, message.from, message.client),
+           picture::name_of_end(content, message.to, message.client)));
   }
   return html;
 }

@@ -1,6 +1,7 @@
 raftarium_library(class_picture
   PRECOMPILED app/simulation/cluster/view.h
   buttons.cc
+  client_strip.cc
   close_up_description.cc
   description.cc
   drag.cc
@@ -20,6 +21,7 @@ raftarium_library(class_picture
   row_side.cc
   rows.cc
   small_cluster.cc
+  stray_words.cc
   text_block.cc
   traffic.cc
 )

@@ -11,7 +11,7 @@ namespace picture {
 namespace {
 
 constexpr float kBarButton = 46, kTallBarButton = 56, kBetweenBarRows = 6, kButtonSign = 22;
-constexpr float kCardButton = 38, kCardRim = 6, kCardGap = 4, kCardTail = 12;
+constexpr float kLowestBarButton = 38, kCardButton = 35, kCardRim = 6, kCardGap = 4, kCardTail = 12;
 
 Box times(const Box& box, float factor) {
   return {box.x * factor, box.y * factor, box.w * factor, box.h * factor};
@@ -94,7 +94,7 @@ Point nearest_in(const Box& box, Point point) {
 bool bars_card(const Mark& mark) {
   return mark.kind == MarkKind::kEntries || mark.kind == MarkKind::kSnapshot ||
          mark.kind == MarkKind::kStore || mark.kind == MarkKind::kNode ||
-         mark.kind == MarkKind::kOption;
+         mark.kind == MarkKind::kCrown || mark.kind == MarkKind::kOption;
 }
 
 // The card should be near its node, in line with it, and hide little. The unit is a length.
@@ -139,7 +139,7 @@ ButtonSet lay_bar(const scene::TextMeasure& measure, std::vector<ButtonFace> but
   for (const ButtonFace& button : buttons) faces.push_back(face_width({measure, scale}, button));
   std::vector<BarRow> rows = bar_rows(buttons, faces, room.w / scale);
   const auto free_pitch = [&] { return (room.h / scale + kBetweenBarRows) / real(rows.size()); };
-  while (free_pitch() < kCardButton + kBetweenBarRows) {
+  while (free_pitch() < kLowestBarButton + kBetweenBarRows) {
     scale *= 0.97F;
     rows = bar_rows(buttons, faces, room.w / scale);
   }

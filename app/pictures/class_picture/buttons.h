@@ -40,13 +40,13 @@ ButtonSet lay_bar(const scene::TextMeasure& measure, std::vector<ButtonFace> but
                   const scene::Box& room, float scale);
 // `lit` is the name of the button under the pointer.
 void draw_bar(const scene::Pen& pen, const ButtonSet& bar, const std::string& lit);
-// A small sign at the bottom edge shows where the bar is while a slide has no room for it.
+// A small sign at the bottom edge shows where the bar is while a slide hides it.
 scene::Box handle_box(const Frame& frame);
 void draw_handle(const scene::Pen& pen, const Frame& frame);
 
 // The card has two columns, and stands at (0, 0).
 ButtonSet lay_card(const scene::TextMeasure& measure, std::vector<ButtonFace> buttons, float scale);
-// True if a card in this box covers no log, no node and no option.
+// True if a card in this box covers no log, node, crown or option.
 bool card_may_lie(const scene::Box& box, const Marks& marks);
 // Returns the best corner for the card near its node and inside `room`, if it may lie anywhere.
 std::optional<scene::Point> place_for_card(const ButtonSet& card, const Mark& node,

@@ -80,7 +80,8 @@ std::vector<std::string> described(const MessageCloseUp& message, const Content&
     SpokenList standing;
     standing.add(end->role);
     if (end->node.term) standing.add(tr("term {1}", end->node.term->value));
-    lines.push_back(tr("{1} {2}", standing.under(end->node.name), log_description(end->node.log)));
+    const std::string line = standing.under(end->node.name);
+    lines.push_back(end->is_client ? line : tr("{1} {2}", line, log_description(end->node.log)));
   }
   for (const MessageCheck& check : message.checks) lines.push_back(check.text);
   if (!message.answer.heading.empty())

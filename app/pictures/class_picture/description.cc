@@ -95,6 +95,13 @@ std::string log_words(const Node& node) {
   return text;
 }
 
+// A full disk is the node's word already.
+std::string disk_words(Disk disk) {
+  if (disk == Disk::kWiped) return tr("disk wiped");
+  if (disk == Disk::kFails) return tr("disk fails");
+  return disk == Disk::kLies ? tr("disk lies") : "";
+}
+
 std::string node_words(const Content& content, const Node& node, Form form) {
   const auto figure = [](const std::optional<std::uint64_t>& value) {
     return value ? std::to_string(*value) : "?";
@@ -102,6 +109,9 @@ std::string node_words(const Content& content, const Node& node, Form form) {
   std::string text = standing_of(node);
   if (!node.word.empty() && node.health != Health::kHalted)
     append(text, tr("It is marked: {1}.", node.word.text()));
+  if (!node.clock.empty()) append(text, tr("It is marked: {1}.", tr("clock {1}", node.clock)));
+  if (const std::string disk = disk_words(node.disk); !disk.empty())
+    append(text, tr("It is marked: {1}.", disk));
   if (node.timer > 0)
     append(text, tr("Its timer is at {1} percent.", static_cast<int>(100 * node.timer)));
   if (!node.value.empty()) append(text, tr("Its store: {1}.", node.value));
@@ -151,7 +161,8 @@ std::string messages_words(const Content& content) {
   std::size_t count = 0;
   for (const Message* message : by_precedence(content.messages)) {
     if (message->kind == MessageKind::kDot || ++count > kMostMessages) continue;
-    const std::string from = name_of(content, message->from), to = name_of(content, message->to);
+    const std::string from = name_of_end(content, message->from, message->client);
+    const std::string to = name_of_end(content, message->to, message->client);
     std::string word = word_of(*message);
     if (!message->reason.empty()) word = tr("{1}, {2}", word, message->reason.text());
     if (message->passage == Passage::kLost) {
@@ -168,7 +179,18 @@ std::string messages_words(const Content& content) {
   return text;
 }
 
+std::string duplicates_words(const Content& content) {
+  const auto count = std::count_if(content.messages.begin(), content.messages.end(),
+                                   [](const Message& message) { return message.duplicate; });
+  return count == 0 ? ""
+                    : tr("Duplicates among the messages: {1}.", static_cast<std::size_t>(count));
+}
+
 }  // namespace
+
+std::string name_of_end(const Content& content, NodeId node, std::uint64_t client) {
+  return node == NodeId{} && client != 0 ? "c" + std::to_string(client) : name_of(content, node);
+}
 
 std::string log_description(const std::optional<Log>& log) { return log_words({.log = log}); }
 
@@ -181,11 +203,15 @@ std::vector<std::string> description_of(const Content& content, Form form) {
   }
   lines.push_back(network_words(content));
   for (const Node& node : content.nodes) lines.push_back(node_words(content, node, form));
+  lines.push_back(duplicates_words(content));
   lines.push_back(messages_words(content));
   for (const Client& client : content.clients) {
     lines.push_back(tr("A client at {1}, {2}: {3}.", name_of(content, client.asks), client.command,
-                       hearing_word(client.hearing)));
+                       client_word(client)));
+    if (client.cut && client.request != 0) append(lines.back(), tr("Its link is cut."));
   }
+  if (content.further_clients > 0)
+    lines.push_back(tr("Further clients: {1}.", content.further_clients));
   for (const Count& count : content.counts) {
     lines.push_back(tr("{1}: {2} of {3}.", count.what.capitalised().text(), count.have, count.of));
     if (count.shows_majority)

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
+#include <utility>
 
 #include "app/pictures/signs/tokens.h"
 #include "app/support/words/tr.h"
@@ -15,6 +17,7 @@ constexpr float kLaneForWords = 250, kWidestNotes = 340, kLeastLogs = 230, kUsua
 
 // Long logs get at least this much before anything that the words do not speak of.
 constexpr float kFairLogs = 560;
+constexpr float kLeastBesideNotes = 170;
 // In free play, the logs begin this far from the stage's edge, and further with two nodes in front.
 constexpr float kBeforeLogs = 317, kSecondInFreePlay = 184, kFreePlayRadius = 31, kNumberWidth = 98;
 
@@ -68,6 +71,8 @@ class Gridder {
     const ColumnChoice choice(stage_.brush, stage_.content, {grid_.text_size, is_free_play()});
     if (stage_.narrow) {
       choose_for_phone(choice);
+    } else if (stage_.slide != nullptr) {
+      keep_places(grid_for(*stage_.slide), choice);
     } else if (is_free_play()) {
       choose_for_free_play(choice);
     } else {
@@ -76,7 +81,9 @@ class Gridder {
     const std::vector<Client>& clients = stage_.content.clients;
     const bool has_clients = stage_.narrow ? !stage_.needs.client_command.empty()
                                            : stage_.needs.speaks_of_clients && !clients.empty();
-    if (!is_free_play()) lay_down(widths_.lane == 0 || (has_clients && widths_.aside == 0));
+    if (!is_free_play())
+      lay_down(kept_ ? kept_->caption > 0
+                     : widths_.lane == 0 || (has_clients && widths_.aside == 0));
     lay_across(choice);
     choose_fronts();
     for (Row& row : grid_.rows) place(row);
@@ -129,7 +136,26 @@ class Gridder {
       widths_.lane =
           std::clamp(std::min(spare, box_.w / 2 - widths_.nodes), kLaneForWords, kWidestLane);
     }
+    // The notes stand between the logs and the numbers, so the logs fold to make room for them.
+    const float notes = stage_.live ? std::exchange(widths_.notes, 0.0F) : 0;
     make_room_for_spoken(choice);
+    most_for_logs_ =
+        std::max({room_beside(widths_) - notes, kLeastBesideNotes, choice.spoken_width()});
+    if (notes == 0) most_for_logs_ = box_.w;
+  }
+
+  // Nodes and logs stay where the slide has had them. Logs that grow may take all room at their
+  // right.
+  void keep_places(Grid slide, const ColumnChoice& choice) {
+    widths_ = widths_for(needs_of(stage_.content, Form::kRows));
+    widths_.aside = slide.aside;
+    widths_.lane = slide.lane;
+    widths_.nodes = slide.logs - box_.x - slide.aside - slide.lane;
+    for (float* part : {&widths_.notes, &widths_.number}) {
+      if (room_beside(widths_) < std::max(kLeastBesideNotes, choice.spoken_width())) *part = 0;
+    }
+    if (stage_.needs.last <= stage_.slide->needs.last) most_for_logs_ = slide.fitted;
+    kept_ = std::move(slide);
   }
 
   // The commands in the logs matter more than what stands around them, unless the words speak of
@@ -154,7 +180,7 @@ class Gridder {
   // nodes stand still, but only as far as that costs no column.
   void choose_for_slide(const ColumnChoice& choice) {
     Needs own = needs_of(stage_.content, Form::kRows);
-    if (stage_.clients_in_head) own.client_command.clear();
+    if (stage_.live) own.client_command.clear();
     widths_ = widths_for(own);
     make_room_for_logs(choice, own);
     make_room_for_spoken(choice);
@@ -198,7 +224,7 @@ class Gridder {
       shore = 0;
     }
     if (room() < kRoomyPitch * count_) {
-      gap = 12;
+      gap = 8;
       shore = 0;
     }
     if (room() < kRoomyPitch * count_) grid_.caption = 0;
@@ -224,6 +250,13 @@ class Gridder {
     return grid_.pitch < kRoomyPitch ? grid_.r : std::max(grid_.r, 26.0F);
   }
 
+  float widest_marks() const {
+    float widest = 0;
+    for (const Node& node : stage_.content.nodes)
+      widest = std::max(widest, marks_box(stage_.brush, node, {}).w);
+    return widest > 0 ? widest + 12 : 0;
+  }
+
   // The lane takes what the logs leave.
   void lay_across(const ColumnChoice& choice) {
     const bool has_lane = widths_.lane > 0;
@@ -233,15 +266,16 @@ class Gridder {
         stage_.brush.width(std::to_string(stage_.needs.highest_term.value), kSmallestText);
     float before_heads =
         has_badges_left() || stage_.needs.highest_term.value > 9 ? std::max(22.0F, badge) : 0;
-    if (has_lane) before_heads = 2 * front_radius();
+    before_heads = has_lane ? 2 * front_radius() : before_heads + widest_marks();
     const float chosen_room = room_beside(widths_);
-    widths_.nodes = before_heads + heads;
+    if (!kept_) widths_.nodes = before_heads + heads;
     const float room = room_beside(widths_);
-    grid_.columns = choice.fit(has_lane ? std::min(room, chosen_room) : room);
+    grid_.fitted = std::min({room, has_lane ? chosen_room : room, most_for_logs_});
+    grid_.columns = choice.fit(grid_.fitted);
     grid_.aside = widths_.aside;
     grid_.lane = widths_.lane;
     grid_.short_lane = has_short_lane();
-    if (has_lane && !is_free_play()) {
+    if (has_lane && !is_free_play() && !kept_) {
       const float logs =
           std::max(grid_.columns.width(), wanted_logs_width(stage_.brush, stage_.needs, room));
       grid_.lane = std::min(kWidestLane, widths_.lane + std::max(0.0F, room - logs));
@@ -344,8 +378,22 @@ class Gridder {
     row.shown = glide.appear(id, static_cast<std::size_t>(&row - grid_.rows.data()));
   }
 
+  // The red line of a cut needs the upper half of the lane, too.
+  bool has_remarks_above(const Row& row) const {
+    const Node& node = *row.node;
+    const auto& cuts = stage_.content.cuts;
+    const auto is_own = [&node](const auto& cut) {
+      return cut.first == node.id || cut.second == node.id;
+    };
+    return has_short_lane() && grid_.pitch >= kLeastSplitPitch && !row.in_front() &&
+           (!node.word.empty() || marks_box(stage_.brush, node, {}).w > 0) &&
+           std::none_of(cuts.begin(), cuts.end(), is_own);
+  }
+
   void dress(Row& row) const {
     NodeLook& look = row.look;
+    row.remarks_above = has_remarks_above(row);
+    look.rim_marks = false;
     look.r = grid_.r;
     look.within = std::min(grid_.pitch / 2, grid_.r + 11);
     look.badge_left = has_badges_left();
@@ -386,7 +434,9 @@ class Gridder {
   const Box& box_;
   std::vector<std::vector<NodeId>> groups_;
   float count_ = 0, resting_head_ = 0;
+  float most_for_logs_ = box_.w;
   Widths widths_;
+  std::optional<Grid> kept_;  // that of Stage::slide
   Grid grid_;
 };
 

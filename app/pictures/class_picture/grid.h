@@ -10,6 +10,9 @@
 
 namespace picture {
 
+// A lower row has no room for two tracks with words.
+inline constexpr float kLeastSplitPitch = 60;
+
 struct Row {
   const Node* node = nullptr;
   NodeLook look{};  // where the node is now, also while it glides
@@ -17,6 +20,8 @@ struct Row {
   // 0: it stands furthest to the front; 1: it is the second there; 2: it stands back.
   std::size_t rank = 2;
   float shown = 1;  // how far it has faded in
+  // Its word and its marks stand in the upper half of its lane, so that messages pass below them.
+  bool remarks_above = false;
   bool in_front() const { return rank < 2; }
 };
 
@@ -36,6 +41,7 @@ struct Grid {
   float number = 0;           // the width of the columns for commit and applied; 0: there are none
   float store = 0;            // likewise, for the stores
   float side = 0;             // where the room of the logs ends
+  float fitted = 0;           // the width into which the columns were fitted
   bool short_lane = false;    // messages keep less room around them
   bool arriving = false;      // the nodes are still gliding in from a ring
   Columns columns;            // from `logs` on

@@ -1,12 +1,13 @@
-// What stands at the right of the headline in free play: the newest client, and the tick.
+// The tick, which stands at the right of the headline in free play.
 #pragma once
 
 #include "app/pictures/signs/brush.h"
 
 namespace picture {
 
-float head_signs_width(const Ruler& ruler, const Content& content, const Clock& clock);
-// `end` is their right end, at the middle of their height.
-void draw_head_signs(const Brush& brush, Point end, const Content& content, const Clock& clock);
+// The width includes the gap to the headline.
+float clock_width(const Ruler& ruler, const Clock& clock);
+// `end` is its right end, at the middle of its height.
+void draw_clock(const Brush& brush, Point end, const Clock& clock);
 
 }  // namespace picture

@@ -171,6 +171,12 @@ class MessagePainter {
     const scene::PartScope part(brush_.list(), scene::PartKind::kLog, {end.node.id.value});
     const Node& node = end.node;
     const float y = centre_of(row).y, r = std::min(kEndCircle, row.h / 2 + 4);
+    if (end.is_client) {
+      const Box laptop = box_around({row.x + kEndCircle, y}, 2 * kEndCircle + 12, 48);
+      draw_laptop(brush_, laptop, {.command = node.name}, kSmallestText);
+      brush_.take({.kind = MarkKind::kClient, .box = laptop});
+      return brush_.label({row.x + 90, y}, end.role, {28, c_.ink});
+    }
     const bool crowned = above > 0 && node.role == Role::kLeader;
     draw_node(brush_, node, {.at = {row.x + kEndCircle, y}, .r = r, .within = crowned ? 0 : r + 3});
     const std::string term = tr("term {1}", node.term ? std::to_string(node.term->value) : "?");

@@ -25,6 +25,7 @@ struct MessageEnd {
   std::string role{};
   std::uint64_t pointed = 0;  // the entry that an arrow points at; 0: none
   std::string caption{};      // beside that arrow
+  bool is_client = false;     // then `node` has only a name
   bool operator==(const MessageEnd&) const = default;
 };
 

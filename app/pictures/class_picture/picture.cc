@@ -18,8 +18,9 @@ constexpr float kUsualHead = 108, kUsualFoot = 96, kMostKeptFoot = 190, kMostKep
 constexpr float kBelowFoot = 20, kAboveFoot = 16, kAboveOptions = 8, kTab = 32, kBesideCount = 32;
 // Below this, the words shrink too, not only the stage.
 constexpr float kSmallestStage = 0.5F;
-// Free play has a lower head and foot, and a stage that reaches into the margins.
-constexpr float kLiveHead = 90, kLiveFoot = 90, kLiveMiddle = 54, kLiveLeft = 21, kLiveRight = 32;
+// Free play has its clients in the head, a lower foot, and a stage that reaches into the margins.
+constexpr float kLiveHead = 114, kLiveHeadline = kLiveHead - kAboveStage;
+constexpr float kLiveFoot = 90, kLiveMiddle = 54, kLiveLeft = 21, kLiveRight = 32;
 constexpr float kBelowBar = 14, kAboveBar = 4;
 
 float bar_height(const Frame& frame) { return frame.narrow ? 190 : 46; }
@@ -49,7 +50,7 @@ TextBlock live_headline_of(const Ruler& ruler, const Words& words, float width, 
   }
   for (const float size : {32.0F, 28.0F}) {
     TextBlock headline(ruler, words.headline, width, size, Font::kStrong);
-    if (top + headline.height() <= kLiveHead) return headline;
+    if (top + headline.height() <= kLiveHeadline) return headline;
   }
   return {ruler, words.headline, width, kSmallestText, Font::kStrong};
 }
@@ -69,10 +70,10 @@ struct Wrapped {
       : live(shows_clock(words, frame)), options(ruler, words, inner_of(frame).w, frame.narrow) {
     const float width = inner_of(frame).w;
     if (live) {
-      const float room = std::max(200.0F, width - head_signs_width(ruler, content, *words.clock));
-      top = content.warning.empty() && words.corner.empty() ? 10 : kTab - 2;
+      const float room = std::max(200.0F, width - clock_width(ruler, *words.clock));
+      top = content.warning.empty() && words.corner.empty() ? 10 : kTab - 3;
       headline = live_headline_of(ruler, words, room, top);
-      top = std::clamp(kLiveHead - headline.height(), top,
+      top = std::clamp(kLiveHeadline - headline.height(), top,
                        std::max(top, kLiveMiddle - headline.height() / 2));
       text = text_of(ruler, words, {width, kLiveFoot - kAboveFoot}, false);
     } else {
@@ -89,7 +90,7 @@ struct Wrapped {
   Bands bands() const {
     Bands bands{0, text.height() + options.height()};
     if (headline.lines() > 0) bands.head = std::max(kUsualHead, kTab + headline.height() + 2);
-    if (live) bands.head = std::max(kLiveHead, top + headline.height());
+    if (live) bands.head = std::max(kLiveHeadline, top + headline.height()) + kAboveStage;
     if (text.lines() > 0 && options.height() > 0) bands.foot += kAboveOptions;
     if (bands.foot > 0) bands.foot = std::max(bands.foot, live ? kLiveFoot : kUsualFoot);
     return bands;
@@ -100,6 +101,19 @@ struct Wrapped {
   TextBlock headline, text;
   OptionCards options;
 };
+
+Needs needs_in_frame(const Picture& picture, const Frame& frame) {
+  Needs needs = picture.needs;
+  needs.add(picture.content);
+  if (picture.slide != nullptr) {
+    needs.client_command = picture.needs.client_command;
+  } else if (shows_clock(picture.words, frame)) {
+    needs.client_command.clear();
+    needs.speaks_of_clients = false;
+  }
+  if (needs.form == Form::kRing && needs.nodes.size() > kMostOnRing) needs.form = Form::kRows;
+  return needs;
+}
 
 class Composer {
  public:
@@ -114,6 +128,12 @@ class Composer {
     const Bands own = words_.bands();
     const Bands kept = words_.live ? Bands{kLiveHead, kLiveFoot} : picture.bands;
     float head = std::max(own.head, kept.head);
+    // A slide that may turn into free play has its head already. An exhibit has no clients.
+    if (picture.content.exhibit && words_.live) {
+      head -= kAboveStage - 6;
+    } else if (!picture.content.exhibit && picture.words.above_bar && !frame.narrow) {
+      head = std::max(head, kLiveHead);
+    }
     if (!picture.content.warning.empty() || !picture.words.corner.empty())
       head = std::max(head, kTab);
     // An exhibit takes all room that its words leave, unless they change while time passes.
@@ -124,13 +144,17 @@ class Composer {
     const float end = inner_.h - (has_bar ? kBelowBar + bar_height(frame) + kAboveBar : 0);
     foot_ = {inner_.x, end - (has_bar ? 0 : kBelowFoot) - foot, inner_.w, foot};
     stage_ = {inner_.x, head, inner_.w,
-              (foot > 0 ? foot_.y : end) - (words_.live ? kAboveBar : kAboveFoot) - head};
+              (foot > 0 ? foot_.y : end) - (has_bar ? kAboveBar : kAboveFoot) - head};
     if (needs.form == Form::kFreePlay && !picture.content.exhibit &&
         frame.margin >= Frame{}.margin) {
       stage_.x -= kLiveLeft;
       stage_.w += kLiveLeft + kLiveRight;
     }
-    place_counts();
+    if (picture.slide != nullptr) {
+      keep_stage_of(*picture.slide, marks);
+    } else {
+      place_counts();
+    }
   }
 
   // Returns how large the stage can be drawn, from 0 to 1.
@@ -164,9 +188,7 @@ class Composer {
       words_.headline.draw(brush_, {inner_.x, words_.top},
                            picture_.words.alarmed ? c.danger : c.ink);
     }
-    if (words_.live)
-      draw_head_signs(brush_, {inner_.right(), kLiveMiddle + 1}, picture_.content,
-                      *picture_.words.clock);
+    if (words_.live) draw_clock(brush_, {inner_.right(), kLiveMiddle + 1}, *picture_.words.clock);
     if (!picture_.content.nodes.empty()) draw_stage();
     if (exhibit_in<NewRunCard>(picture_.content) != nullptr)
       draw_exhibit(
@@ -182,10 +204,11 @@ class Composer {
 
  private:
   bool is_ring() const { return needs_.form == Form::kRing; }
+  bool is_free_play() const { return needs_.form == Form::kFreePlay || picture_.slide != nullptr; }
   float least_stage() const {
     if (picture_.content.exhibit) return least_exhibit_height(picture_.content, frame_.narrow);
     if (is_ring()) return 200;
-    return 30 + 12 * real(needs_.groups_for(picture_.content).size()) +
+    return 34 + 8 * real(needs_.groups_for(picture_.content).size()) +
            36 * real(needs_.nodes.size());
   }
 
@@ -196,6 +219,19 @@ class Composer {
                                        [](const Node& node) { return !node.note.text.empty(); });
     const bool is_free = !has_notes && !content.numbers && content.islands.size() <= 1;
     return at_side_ && (is_ring() || is_free);
+  }
+
+  // The counts keep the slide's side until longer logs need it.
+  void keep_stage_of(const Picture& slide, Marks& marks) {
+    slide_needs_ = needs_in_frame(slide, frame_);
+    const Composer before(brush_.pen(), frame_, slide, slide_needs_, marks);
+    slide_stage_ = before.stage_;
+    slide_at_side_ = before.at_side_;
+    const float top = std::max(stage_.y, slide_stage_.y);
+    stage_ = {slide_stage_.x, top, slide_stage_.w,
+              std::min(stage_.bottom(), slide_stage_.bottom()) - top};
+    at_side_ = slide_at_side_ && (is_ring() || needs_.last <= slide_needs_.last) &&
+               stage_.h >= real(needs_.counts) * standing_count_size(false).y;
   }
 
   void place_counts() {
@@ -228,9 +264,20 @@ class Composer {
     const float factor = std::max(0.1F, stage_scale());
     const Brush brush = brush_.shrunk({stage_.x, stage_.y}, factor);
     const Content& content = picture_.content;
-    const bool travels = picture_.glide != nullptr && needs_.form != Form::kFreePlay;
+    const bool travels = picture_.glide != nullptr && !is_free_play();
     const std::vector<Message> travelled =
         travels ? picture_.glide->travel(content.messages) : std::vector<Message>{};
+    std::optional<Stage> slide;
+    if (picture_.slide != nullptr) {
+      const Content& shown = picture_.slide->content;
+      slide.emplace(Stage{brush,
+                          shown,
+                          shown.messages,
+                          slide_needs_,
+                          {0, 0, slide_stage_.w / factor, slide_stage_.h / factor},
+                          frame_.narrow,
+                          slide_at_side_});
+    }
     const Stage stage{brush,
                       content,
                       travels ? travelled : content.messages,
@@ -239,7 +286,8 @@ class Composer {
                       frame_.narrow,
                       at_side_,
                       picture_.glide,
-                      words_.live};
+                      words_.live,
+                      slide ? &*slide : nullptr};
     if (content.exhibit) return draw_exhibit(stage);
     if (counts_stand()) draw_standing_counts();
     (is_ring() ? draw_ring : draw_rows)(stage);
@@ -308,7 +356,7 @@ class Composer {
       words_.text = std::move(beside);
       return true;
     }
-    if (needs_.form == Form::kFreePlay) words_.text = {};
+    if (is_free_play()) words_.text = {};
     return words_.text.lines() == 0;
   }
 
@@ -322,8 +370,8 @@ class Composer {
       const Box tab{inner_.right() - width, 0, width, kTab};
       if (width <= inner_.w) {
         const scene::PartScope part(brush_.list(), scene::PartKind::kWarning);
-        brush_.box(tab, 10, c.danger);
         brush_.box({tab.x, 0, tab.w, 12}, 0, c.danger);
+        brush_.box(tab, 10, c.danger);
         brush_.label(centre_of(tab), warning, {.color = c.on_ink, .anchor = Anchor::kMiddle});
         free.w -= width + 12;
       }
@@ -341,18 +389,11 @@ class Composer {
   float text_top_ = 0;
   bool at_side_ = false, counts_in_foot_ = false;
   std::optional<float> count_row_;  // its top
+  // Those of Picture::slide.
+  Needs slide_needs_;
+  Box slide_stage_;
+  bool slide_at_side_ = false;
 };
-
-Needs needs_in_frame(const Picture& picture, const Frame& frame) {
-  Needs needs = picture.needs;
-  needs.add(picture.content);
-  if (shows_clock(picture.words, frame)) {
-    needs.client_command.clear();
-    needs.speaks_of_clients = false;
-  }
-  if (needs.form == Form::kRing && needs.nodes.size() > kMostOnRing) needs.form = Form::kRows;
-  return needs;
-}
 
 }  // namespace
 
@@ -396,7 +437,9 @@ Marks draw(const scene::Pen& pen, const Frame& frame, const Picture& picture) {
                         picture.words,
                         picture.bands,
                         picture.glide,
-                        picture.paper};
+                        picture.paper,
+                        nullptr,
+                        picture.slide};
   const Needs needs = needs_in_frame(arrived, frame);
   Frame smaller = frame;
   // Even a phone's layout needs this width.

@@ -52,6 +52,9 @@ struct Picture {
   // What the picture will show when the run has arrived. The words stand as they will then, so that
   // they never wrap anew while they are read.
   const Content* arrival = nullptr;
+  // The slide that this free play has left. Nodes and logs stay where that slide has them, and
+  // `needs` must be the slide's.
+  const Picture* slide = nullptr;
 };
 Marks draw(const scene::Pen& pen, const Frame& frame, const Picture& picture);
 

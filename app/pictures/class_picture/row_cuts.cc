@@ -10,6 +10,9 @@
 namespace picture {
 namespace {
 
+// In a lower row, the track of a cut has no room for a label.
+constexpr float kLeastRoomyCut = 68;
+
 class RowCuts {
  public:
   RowCuts(const Stage& stage, const Grid& grid, std::vector<Lane>& lanes, Lines& lines)
@@ -24,6 +27,7 @@ class RowCuts {
     std::vector<Link> links, left_out;
     for (const auto& [from, to] : cut_links(stage_.content))
       links.push_back({grid_.row_of(from), grid_.row_of(to), stage_.content.is_cut(to, from)});
+    if (would_tangle(links) && write_rest(words_for_all(links))) return;
     // Short arcs lie inside long ones. The links of the nodes in front come before all arcs.
     for (std::ptrdiff_t length = 0; length < std::ssize(grid_.rows); ++length) {
       for (const Link& link : links) {
@@ -59,6 +63,35 @@ class RowCuts {
   std::string words_for(const Link& link) const {
     return cut_words(stage_.content, link.from->node->id, link.to->node->id);
   }
+  // On a slide, several one-way cuts are clearer as words, unless they all begin or end in front.
+  // Free play needs their zigzags for a click.
+  bool would_tangle(const std::vector<Link>& links) const {
+    constexpr std::ptrdiff_t kTangle = 3;
+    const auto is_one_way = [](const Link& link) { return !link.both_ways; };
+    const auto is_off_trunk = [](const Link& link) {
+      return link.from->rank > 0 && link.to->rank > 0;
+    };
+    return !stage_.is_free_play() &&
+           std::count_if(links.begin(), links.end(), is_one_way) >= kTangle &&
+           std::any_of(links.begin(), links.end(), is_off_trunk);
+  }
+  // "n1, n3, n4 → n5 cut" if the cuts share their receiver or their sender, or else each of them.
+  std::string words_for_all(const std::vector<Link>& links) const {
+    std::string senders, receivers, each;
+    const auto add = [](std::string& list, const std::string& item) {
+      if (list != item) list = list.empty() ? item : words::tr("{1}, {2}", list, item);
+    };
+    for (const Link& link : links) {
+      add(senders, link.from->node->name);
+      add(receivers, link.to->node->name);
+      add(each, words_for(link));
+    }
+    const Link& first = links.front();
+    const bool shares_end = senders == first.from->node->name || receivers == first.to->node->name;
+    const auto is_two_way = [](const Link& link) { return link.both_ways; };
+    if (!shares_end || std::any_of(links.begin(), links.end(), is_two_way)) return each;
+    return words::tr("{1}→{2} cut", senders + " ", " " + receivers);
+  }
   bool take(const Link& link, const Box& box) const {
     if (!brush_.is_free(box)) return false;
     brush_.take({.kind = MarkKind::kCut,
@@ -73,7 +106,7 @@ class RowCuts {
     const bool outwards = link.from->rank < link.to->rank;
     const Row &trunk = outwards ? *link.from : *link.to, &row = outwards ? *link.to : *link.from;
     Lane& lane = lane_of(row);
-    const bool roomy = grid_.pitch >= kLeastSplitPitch;
+    const bool roomy = grid_.pitch >= kLeastRoomyCut;
     const float apart = roomy ? 16 : grid_.pitch / 4, middle = row.y + (roomy ? 5.0F : 0);
     const float y = lane.cuts == 0 ? middle - apart : middle + apart, half = apart - 2;
     std::vector<Point> way = way_from(grid_, &trunk, y);
@@ -172,8 +205,13 @@ class RowCuts {
     };
     if (is_inside(box, stage_.box) && brush_.is_free(box) &&
         std::none_of(arcs_.begin(), arcs_.end(), crosses) &&
-        std::none_of(grid_.rows.begin(), grid_.rows.end(), passes))
+        std::none_of(grid_.rows.begin(), grid_.rows.end(), passes)) {
+      // It may reach into the tray of the row above.
+      const Palette& c = brush_.colours();
+      brush_.box(box, 6, stage_.content.islands.size() > 1 ? c.plate : c.paper);
       brush_.label(label.at, label.text, type);
+      lines_.avoid(box.inset(3));
+    }
   }
 
   // Cuts that have no room for a line are named at the first free place.
@@ -181,8 +219,11 @@ class RowCuts {
     const Box room{stage_.box.x, stage_.box.y, stage_.box.w, stage_.box.h + 16};
     const float below = std::min(grid_.plates.back().bottom + 20, room.bottom() - 14);
     for (const float y : {grid_.index_y, below}) {
+      // In free play, the foot begins right below the rows.
+      if (stage_.live && y != grid_.index_y) break;
       for (int step = 0; step < 16; ++step) {
-        if (brush_.try_label({room.x + real(step) * 40, y}, text, {.color = red_.color}, room))
+        if (try_label_between(lines_, brush_, {room.x + real(step) * 40, y}, text,
+                              {.color = red_.color}, room))
           return true;
       }
     }

@@ -89,8 +89,9 @@ void draw_tray(const Stage& stage, const Grid& grid, const Row& row) {
   if (stage.content.numbers && grid.number > 0 && !is_parted(stage))
     end = stage.box.right() - (grid.store > 0 ? 7.0F : 0);
   const Point at = row.look.at;
-  stage.brush.box({at.x, at.y - high / 2, end + (high - grid.cell_height) / 2 - at.x, high},
-                  0.17F * grid.cell_height + 6, is_parted(stage) ? c.paper : c.plate);
+  stage.brush.box(
+      {at.x, at.y - high / 2, end + std::min(9.0F, (high - grid.cell_height) / 2) - at.x, high},
+      0.17F * grid.cell_height + 6, is_parted(stage) ? c.paper : c.plate);
 }
 
 std::string term_after_role(const Node& node) {
@@ -137,8 +138,8 @@ void draw_caption(const Stage& stage, const Grid& grid, std::size_t place) {
   };
   std::string right = is_parted(stage) ? size_of(content.islands[place]) : "";
   for (const Client& client : content.clients) {
-    if (is_here(client.asks) && !stage.clients_in_head)
-      right = tr("{1}: {2}", client.command, hearing_word(client.hearing));
+    if (is_here(client.asks) && !stage.live)
+      right = tr("{1}: {2}", client.command, client_word(client));
   }
   const Node* named = nullptr;
   for (const Row& row : grid.rows) {
@@ -166,7 +167,7 @@ void draw_clients(const Stage& stage, const Grid& grid, Lines& lines) {
     // It stays on its node's side of a partition.
     if (row != nullptr && is_parted(stage))
       wanted =
-          std::min(wanted, grid.plates[stage.content.island_of(client.asks)].bottom + 10 - size.y);
+          std::min(wanted, grid.plates[stage.content.island_of(client.asks)].bottom + 2 - size.y);
     for (const float shift : {0.0F, 1.0F, -1.0F, 2.0F, -2.0F}) {
       const float y = std::min(wanted + shift * (size.y + 6), stage.box.bottom() - size.y);
       const Box box{stage.box.x + 6, std::max(y, stage.box.y), size.x, size.y};
@@ -176,8 +177,8 @@ void draw_clients(const Stage& stage, const Grid& grid, Lines& lines) {
       const auto is_in_lane = [&](const Message& one) {
         return one.from == client.asks || one.to == client.asks;
       };
-      if (row == nullptr ||
-          (row->rank > 0 && std::any_of(stage.messages.begin(), stage.messages.end(), is_in_lane)))
+      if (row == nullptr || (row->rank > 0 && !client.cut &&
+                             std::any_of(stage.messages.begin(), stage.messages.end(), is_in_lane)))
         break;
       const Point to{row->look.at.x - row->look.r - 8, row->look.at.y};
       const float corner = std::min(to.x, stage.box.x + grid.aside - 8);
@@ -189,7 +190,7 @@ void draw_clients(const Stage& stage, const Grid& grid, Lines& lines) {
   }
 }
 
-void draw_island_sizes(const Stage& stage, const Grid& grid) {
+void draw_island_sizes(const Stage& stage, const Grid& grid, Lines& lines) {
   const Brush& brush = stage.brush;
   for (const Shore& shore : shores_of(stage, grid)) {
     const Island& island = *shore.island;
@@ -200,9 +201,10 @@ void draw_island_sizes(const Stage& stage, const Grid& grid) {
     // A client may stand in the middle.
     for (const float y : {centre_of(room).y - high / 2, bottom - high - 6, top + 6}) {
       if (y < top || !brush.is_free({room.x + 24, y, room.w - 40, high})) continue;
-      brush.try_label({room.x + 24, y + 20}, size_of(island), {36, brush.colours().ink}, room);
-      brush.try_label({room.x + 24, y + 57}, verdict,
-                      {kSmallestText, brush.colours().second_ink, Font::kPlain}, room);
+      try_label_between(lines, brush, {room.x + 24, y + 20}, size_of(island),
+                        {36, brush.colours().ink}, room);
+      try_label_between(lines, brush, {room.x + 24, y + 57}, verdict,
+                        {kSmallestText, brush.colours().second_ink, Font::kPlain}, room);
       break;
     }
   }
@@ -222,6 +224,8 @@ void draw_sizes_after_logs(const Stage& stage, const Grid& grid) {
     if (size.empty()) continue;
     if (room.y >= top && room.x > grid.logs &&
         brush.is_free({room.x - 12, top, kWide + 12, bottom - top})) {
+      // A highlight may run through the whole row.
+      brush.box({room.x - 10, room.y, kWide + 10, room.h}, 14, brush.colours().plate);
       brush.try_label({room.x, room.y + 19}, size, {36, brush.colours().ink}, room);
       brush.try_label({room.x, room.y + 56}, verdict, plain, room);
     } else if (!verdict.empty() && stage.content.planned.empty()) {
@@ -235,21 +239,39 @@ void draw_sizes_after_logs(const Stage& stage, const Grid& grid) {
   }
 }
 
-void draw_labels(const Stage& stage, const Grid& grid, const Row& row, Lines& lines) {
+// A node in front has its marks and its role at its right.
+void draw_role(const Stage& stage, const Grid& grid, const Row& row, Lines& lines) {
   const Node& node = *row.node;
   const NodeLook& look = row.look;
-  if (row.in_front()) {
-    float x = look.at.x + look.r + (node.role == Role::kLeader ? 18.0F : 26.0F);
-    if (has_badge(node, look)) x += 12;
-    return lines.avoid(
-        write_role(stage.brush, node, role_word(node.role), {x, look.at.y}, grid.logs - 8));
+  float x = look.at.x + look.r + (node.role == Role::kLeader ? 18.0F : 26.0F);
+  if (has_badge(node, look)) x += 12;
+  const Box marks = marks_box(stage.brush, node, {x, look.at.y});
+  if (marks.w > 0 && stage.brush.is_free(marks)) {
+    draw_marks_in_line(stage.brush, node, marks);
+    x = marks.right() + 4;
+  }
+  lines.avoid(write_role(stage.brush, node, role_word(node.role), {x, look.at.y}, grid.logs - 8));
+}
+
+// Any other node has its marks and its word at its left.
+void draw_remarks(const Stage& stage, const Grid& grid, const Row& row, Lines& lines) {
+  const Brush& brush = stage.brush;
+  const Node& node = *row.node;
+  const float y = row.look.at.y - (row.remarks_above ? grid.pitch / 4 : 0);
+  float end = row.look.at.x - row.look.r;
+  Box marks = marks_box(brush, node, {0, y});
+  for (const float gap : {12.0F, 38.0F, 64.0F, 100.0F}) {
+    marks.x = end - gap - marks.w;
+    if (marks.w == 0 || !brush.is_free(marks) || marks.x < stage.box.x - 18) continue;
+    draw_marks_in_line(brush, node, marks);
+    end = marks.x + 6;
+    break;
   }
   if (grid.lane == 0 || node.word.empty()) return;
-  for (const float gap : {12.0F, 46.0F, 64.0F}) {
-    const Type type{kSmallestText, stage.brush.colours().ink, Font::kPlain, Anchor::kEnd};
-    if (stage.brush.try_label({look.at.x - look.r - gap, look.at.y}, node.word.text(), type,
-                              stage.box))
-      return;
+  const Type type{kSmallestText, brush.colours().ink, Font::kPlain, Anchor::kEnd};
+  // The arrow of a client's line may end above it.
+  for (const float gap : {row.remarks_above && marks.w == 0 ? 22.0F : 12.0F, 46.0F, 64.0F}) {
+    if (try_label_between(lines, brush, {end - gap, y}, node.word.text(), type, stage.box)) return;
   }
 }
 
@@ -279,19 +301,22 @@ void draw_rows(const Stage& stage) {
   for (const Row& row : grid.rows) draw_node(stage.brush, *row.node, row.look);
   draw_side(stage, grid);
   draw_logs(stage, grid);
-  for (const Row& row : grid.rows) draw_labels(stage, grid, row, lines);
+  for (const Row& row : grid.rows)
+    (row.in_front() ? draw_role : draw_remarks)(stage, grid, row, lines);
   if (grid.aside > 0) {
-    if (!stage.clients_in_head) draw_clients(stage, grid, lines);
-    draw_island_sizes(stage, grid);
+    if (!stage.live) draw_clients(stage, grid, lines);
+    draw_island_sizes(stage, grid, lines);
   }
   for (std::size_t i = 0; grid.caption > 0 && i < stage.content.islands.size(); ++i)
     draw_caption(stage, grid, i);
   draw_notes(stage, grid);
-  if (grid.aside == 0 && (grid.short_lane || !stage.content.planned.empty()))
+  if (grid.aside == 0 && (grid.short_lane || stage.live || !stage.content.planned.empty()))
     draw_sizes_after_logs(stage, grid);
   std::vector<Lane> lanes = lanes_of(stage, grid);
   draw_cuts(stage, grid, lanes, lines);
-  if (grid.lane > 0) draw_traffic(stage, grid, lanes, lines);
+  std::vector<const Message*> stray;
+  if (stage.live) stray = draw_client_strip(stage, grid, lines);
+  if (grid.lane > 0) draw_traffic(stage, grid, lanes, stray, lines);
   lines.draw();
   const std::size_t zigzags = stage.brush.list().shapes().size();
   draw_partitions(stage, grid);

@@ -15,9 +15,18 @@ struct Stage {
   Box box;
   bool narrow = false;  // as on a phone: nothing stands beside the cluster
   bool counts_at_side = false;
-  Glide* glide = nullptr;  // null: a still picture
-  bool clients_in_head = false;
+  Glide* glide = nullptr;        // null: a still picture
+  bool live = false;             // it shows free play on a wall, where rows have client_strip()
+  const Stage* slide = nullptr;  // free play has left this slide, and the rows keep their places
+
+  bool is_free_play() const { return live || needs.form == Form::kFreePlay; }
 };
+
+// The strip for the clients begins this far above the stage.
+inline constexpr float kAboveStage = 30;
+inline Box client_strip(const Stage& stage) {
+  return {stage.box.x, stage.box.y - kAboveStage, stage.box.w, 36};
+}
 
 // The width that counts take at the stage's right side.
 inline constexpr float kCountSide = 244, kRingCountSide = 300;

@@ -35,14 +35,19 @@ void draw_badge(const Brush& brush, const Node& node, const NodeLook& look) {
       std::max(2 * kBadge, of_term ? brush.width(term_figure(node), kSmallestText) + 10 : 0);
   // A wide badge would reach the log.
   const bool left = look.badge_left || w > 2 * kBadge;
-  Point at{look.at.x + std::max(30.0F, 0.8F * look.r), look.at.y - std::max(24.0F, 0.7F * look.r)};
+  Point at{look.at.x + std::max(std::clamp(look.r + 2, 30.0F, 33.0F), 0.8F * look.r),
+           look.at.y - std::max(26.0F, 0.7F * look.r)};
   if (left) at = {look.at.x - look.r - 2 - w / 2, look.at.y};
   if (look.badge_right) at = {look.at.x + look.r + 4 + w / 2, look.at.y};
   const Box box = box_around(at, w, 2 * kBadge);
   Color fill = is_stopped(node) ? c.danger : c.ink;
   if (of_term) fill = c.of(node.term.value_or(Term{})).edge;
-  if (!left && !look.badge_right) brush.box(box.inset(-3), kBadge + 3, c.paper);
-  brush.box(box, kBadge, fill);
+  if (left || look.badge_right) {
+    brush.box(box, kBadge, fill);
+  } else {
+    brush.disc(at, kBadge + 3, c.paper);
+    brush.disc(at, kBadge, fill);
+  }
   brush.take({MarkKind::kBadge, box, !left, node.id});
   if (of_term)
     return brush.text(at, term_figure(node), {.color = c.on_ink, .anchor = Anchor::kMiddle});
@@ -158,8 +163,10 @@ void draw_node(const Brush& brush, const Node& node, const NodeLook& look) {
   const bool tight = look.within > 0;
   Point at = look.at;
   float r = look.r;
-  if (tight && node.steps_forward()) r = std::min(r, leads ? 0.77F * look.within : look.within - 6);
-  // The circle makes room for its timer, as long as its name still fits.
+  // The circle makes room for its crown, its ring and its timer, as long as its name still fits.
+  const float least = std::min(19.0F, look.within - 3);
+  if (tight && node.steps_forward())
+    r = std::min(r, std::max(least, leads ? 0.77F * look.within : look.within - 6));
   if (tight && node.timer > 0) r = std::min(r, std::max(19.0F, look.within - 8));
   const float crown = tight ? 2 * (look.within - r) / kCrownHeight : std::min(1.08F * r, 45.0F);
   if (tight && leads) at.y += look.within - r;
@@ -203,7 +210,7 @@ void draw_node(const Brush& brush, const Node& node, const NodeLook& look) {
   }
   draw_name(brush, node, look, at, r, ink);
   if (has_badge(node, look)) draw_badge(brush, node, look);
-  if (!tight) draw_rim_marks(brush, node, at, r);
+  if (!tight && look.rim_marks) draw_rim_marks(brush, node, at, r);
 }
 
 }  // namespace picture

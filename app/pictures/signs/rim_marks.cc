@@ -11,7 +11,9 @@
 namespace picture {
 namespace {
 
-constexpr float kMarkRadius = 17, kTagHeight = 28, kTagText = 22;
+constexpr float kMarkRadius = 17, kTagHeight = 28, kTagText = kSmallestText;
+// A tag has this much room for a sign before its word.
+constexpr float kTagSign = 22, kBetweenTags = 4;
 
 // Clears a round place on the rim, and returns its centre.
 Point clear_place(const Brush& brush, NodeId node, Point centre, float r, float degrees) {
@@ -37,7 +39,7 @@ void draw_tag(const Brush& brush, NodeId node, const Box& box, const std::string
 
 void draw_clock_tag(const Brush& brush, const Node& node, Point corner) {
   constexpr float kFace = 9;
-  Box box = tag_for(brush, node.clock, 2 * kFace + 2);
+  Box box = tag_for(brush, node.clock, kTagSign);
   box.x = corner.x;
   box.y = corner.y;
   draw_tag(brush, node.id, box, node.clock);
@@ -45,6 +47,15 @@ void draw_clock_tag(const Brush& brush, const Node& node, Point corner) {
   const Edge edge{brush.colours().ink, 2};
   brush.disc(face, kFace, {}, edge);
   brush.line({{face.x, face.y - 4.5F}, face, {face.x + 3.5F, face.y}}, edge);
+}
+
+// A wiped disk is sound again, so its sign alone would not explain the empty log.
+std::string word_on_disk_tag(Disk disk) { return disk == Disk::kWiped ? words::tr("wiped") : ""; }
+
+float disk_tag_width(const Ruler& ruler, Disk disk) {
+  if (disk == Disk::kSound) return 0;
+  const std::string word = word_on_disk_tag(disk);
+  return word.empty() ? kTagSign + 8 : tag_for(ruler, word, kTagSign).w;
 }
 
 }  // namespace
@@ -83,8 +94,11 @@ void draw_disk(const Brush& brush, const Box& box, Disk disk, float level) {
     brush.line({at(0.72F, 0.42F), at(0.28F, 0.8F)}, edge);
   }
   if (disk == Disk::kWiped) brush.line({at(-0.15F, 1.05F), at(1.15F, -0.05F)}, edge);
-  if (disk == Disk::kLies)
-    brush.text(at(0.5F, 0.62F), "?", {0.56F * box.h, colour, Font::kStrong, Anchor::kMiddle});
+  if (disk != Disk::kLies) return;
+  // A question mark, which would be too small as a text.
+  brush.line({at(0.34F, 0.47F), at(0.5F, 0.4F), at(0.66F, 0.48F), at(0.5F, 0.62F), at(0.5F, 0.68F)},
+             edge);
+  brush.disc(at(0.5F, 0.82F), 0.7F * edge.width, colour);
 }
 
 void draw_rim_marks(const Brush& brush, const Node& node, Point centre, float r) {
@@ -108,6 +122,23 @@ void draw_rim_marks(const Brush& brush, const Node& node, Point centre, float r)
     scene::draw_not_equal(brush.pen(), at.x, at.y, 14 * brush.scale(),
                           node.difference == Difference::kFirst);
   }
+}
+
+Box marks_box(const Ruler& ruler, const Node& node, Point left) {
+  float width = disk_tag_width(ruler, node.disk);
+  if (!node.clock.empty())
+    width += (width > 0 ? kBetweenTags : 0) + tag_for(ruler, node.clock, kTagSign).w;
+  return {left.x, left.y - kTagHeight / 2, width, kTagHeight};
+}
+
+void draw_marks_in_line(const Brush& brush, const Node& node, const Box& box) {
+  const float disk = disk_tag_width(brush, node.disk);
+  if (disk > 0) {
+    draw_tag(brush, node.id, {box.x, box.y, disk, box.h}, word_on_disk_tag(node.disk));
+    draw_disk(brush, box_around({box.x + 15, centre_of(box).y}, 16, 20), node.disk, 0.3F);
+  }
+  if (!node.clock.empty())
+    draw_clock_tag(brush, node, {box.x + (disk > 0 ? disk + kBetweenTags : 0), box.y});
 }
 
 }  // namespace picture

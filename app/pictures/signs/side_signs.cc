@@ -44,6 +44,10 @@ std::string hearing_word(Hearing hearing) {
   return tr("no answer");
 }
 
+std::string client_word(const Client& client) {
+  return client.cut && client.request == 0 ? tr("link cut") : hearing_word(client.hearing);
+}
+
 Point client_size(const Ruler& ruler, const std::string& command) {
   constexpr float kLeastWidth = 140;
   const float screen = ruler.width(command, 28, Font::kCode) + 26;
@@ -79,7 +83,7 @@ void draw_client(const Brush& brush, const Box& box, const Client& client) {
   const float wide =
       std::max(104.0F, brush.width(client.command, 28, Font::kCode) + 26) + 2 * kKeyboardRim;
   draw_laptop(brush, {middle - wide / 2, box.y, wide, kLaptopHeight}, client, 28);
-  brush.text({middle, box.bottom() - 15}, hearing_word(client.hearing),
+  brush.text({middle, box.bottom() - 15}, client_word(client),
              {kSmallestText, colour_of(brush.colours(), client), Font::kStrong, Anchor::kMiddle});
   brush.take({.kind = MarkKind::kClient, .box = box, .number = client.request});
 }

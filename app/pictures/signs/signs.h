@@ -35,11 +35,16 @@ struct NodeLook {
   bool term_badge = false;
   bool badge_left = false;  // a badge stands left of the circle, not on it
   bool badge_right = false;
+  bool rim_marks = true;    // false: the caller draws them in a line
 };
 void draw_node(const Brush& brush, const Node& node, const NodeLook& look);
 // Draws the marks on the rim of a node's circle: a faulty disk, a clock of another speed, an own
 // core, a violation and a difference. draw_node() calls it, unless the node must keep `within`.
 void draw_rim_marks(const Brush& brush, const Node& node, Point centre, float r);
+// In a row, the marks for its disk and its clock stand in a line beside the node. This returns
+// their box, whose left edge has its middle at `left`. Without such marks, its width is 0.
+Box marks_box(const Ruler& ruler, const Node& node, Point left);
+void draw_marks_in_line(const Brush& brush, const Node& node, const Box& box);
 // Returns true if draw_node() gives the node a badge.
 bool has_badge(const Node& node, const NodeLook& look);
 // "leader", "candidate" or "pre-vote"
@@ -73,6 +78,8 @@ void draw_sheets(const Brush& brush, const Box& box, Term term, const std::strin
 void draw_sheets_with_term(const Brush& brush, const Box& box, Term term, std::uint64_t last);
 
 std::string hearing_word(Hearing hearing);
+// The word for its hearing. A client without a request is shown only for its cut link.
+std::string client_word(const Client& client);
 Point client_size(const Ruler& ruler, const std::string& command);
 // Only the laptop, which fills the box. It leaves no mark.
 void draw_laptop(const Brush& brush, const Box& box, const Client& client, float text_size);

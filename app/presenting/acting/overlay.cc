@@ -53,13 +53,9 @@ void add_bar_faces(const Offered& offered, bool more, std::vector<ButtonFace>& f
     faces.push_back({kMoreButton, tr("More"), tr("Show the other buttons"), true, kMoreGroup});
 }
 
-// True below all that a slide shows. A lecturer who points at its words must not move them.
-bool calls_for_bar(const Overlay::Ground& ground, scene::Point point) {
-  if (picture::handle_box(ground.frame).contains(point)) return true;
-  const float clear = point.y - 16 * ground.frame.scale;
-  return point.y >= picture::bar_box(ground.frame).y &&
-         std::all_of(ground.marks.begin(), ground.marks.end(),
-                     [clear](const Mark& mark) { return mark.box.bottom() < clear; });
+// A lecturer who points at a slide's words does not want the bar.
+bool calls_for_bar(const picture::Frame& frame, scene::Point point) {
+  return point.y >= picture::bar_box(frame).y;
 }
 
 }  // namespace
@@ -103,7 +99,7 @@ bool Overlay::lay_node_buttons(const scene::TextMeasure& measure, const Ground& 
   card_.move_to({before.box.x, before.box.y});
   if (!before.buttons.empty() && picture::card_may_lie(card_.box, ground.marks)) return true;
   scene::Box room = ground.frame.box.inset(4 * ground.frame.scale);
-  room.y += 88 * ground.frame.scale;  // the headline stays free
+  room.y += 80 * ground.frame.scale;  // the headline stays free
   room.h = picture::bar_box(ground.frame).y - room.y;
   if (const auto corner = picture::place_for_card(card_, *node, ground.marks, room)) {
     card_.move_to(*corner);
@@ -115,6 +111,7 @@ bool Overlay::lay_node_buttons(const scene::TextMeasure& measure, const Ground& 
 
 void Overlay::lay(const scene::TextMeasure& measure, const Ground& ground, const Offered& offered) {
   rewires_ = offered.rewires;
+  on_slide_ = offered.on_slide;
   if (std::exchange(chosen_, offered.chosen) != offered.chosen || !is_visible()) {
     card_ = {};
     chosen_at_.reset();
@@ -123,7 +120,7 @@ void Overlay::lay(const scene::TextMeasure& measure, const Ground& ground, const
   handle_.reset();
   more_ = more_ && !offered.more.empty();
   if (is_visible()) {
-    const bool has_room = raised_ || ground.sight.words.above_bar || kind_ == Kind::kOnlyBar;
+    const bool shows_bar = raised_ || !on_slide_ || kind_ == Kind::kOnlyBar;
     std::vector<ButtonFace> faces;
     // Where the card has no place, as on a phone, the node's buttons join the bar.
     if (kind_ != Kind::kOnlyBar && !lay_node_buttons(measure, ground, offered))
@@ -133,7 +130,7 @@ void Overlay::lay(const scene::TextMeasure& measure, const Ground& ground, const
     if (kind_ != Kind::kOnlyPicture) add_bar_faces(offered, more_, faces);
     const scene::Box room =
         kind_ == Kind::kOnlyBar ? ground.frame.box : picture::bar_box(ground.frame);
-    if (has_room) bar_ = picture::lay_bar(measure, std::move(faces), room, ground.frame.scale);
+    if (shows_bar) bar_ = picture::lay_bar(measure, std::move(faces), room, ground.frame.scale);
   }
   if (kind_ == Kind::kForClass && bar_.buttons.empty()) {
     handle_ = {.name = kHandleButton,
@@ -191,8 +188,7 @@ void Overlay::follow(const Ground& ground, const Pointer& pointer) {
   if (pointer.at != before) {
     // A finger comes from nowhere, and must not press a button that it could not see.
     bool appears = !before && !is_visible();
-    if (handle_ && !grip_ && !raised_ && !ground.sight.words.above_bar &&
-        calls_for_bar(ground, *pointer.at))
+    if (handle_ && !grip_ && !raised_ && on_slide_ && calls_for_bar(ground.frame, *pointer.at))
       raised_ = appears = true;
     unseen_ = appears ? kLongestTap : 0;
     wake();
@@ -248,7 +244,7 @@ void Overlay::draw(const scene::Pen& pen, const Ground& ground) const {
   const std::string lit = under == nullptr ? "" : under->name;
   pen.list.push_alpha(opacity());
   picture::draw_bar(pen, bar_, lit);
-  if (handle_ && !ground.sight.words.above_bar) picture::draw_handle(pen, ground.frame);
+  if (handle_ && on_slide_) picture::draw_handle(pen, ground.frame);
   const Mark* node = picture::mark_of_node(ground.marks, chosen_);
   if (node != nullptr && drag_.kind == picture::Drag::Kind::kNone) {
     if (card_.buttons.empty()) {

@@ -44,7 +44,8 @@ struct Offered {
   raft::NodeId chosen{};
   bool playing = false;
   bool has_script = false, left_script = false;
-  bool rewires = false;  // links can be cut and restored
+  bool on_slide = false;  // the bar comes only when the lecturer reaches for it
+  bool rewires = false;   // links can be cut and restored
 };
 
 class Overlay {
@@ -67,8 +68,6 @@ class Overlay {
 
   // --- Each frame, in this order
   void pass(double seconds);
-  // True if the picture must leave room for the bar, even if it is a slide.
-  bool needs_room() const { return raised_; }
   // If this is false, lay() needs no buttons.
   bool is_visible() const { return opacity() > 0; }
   void lay(const scene::TextMeasure& measure, const Ground& ground, const Offered& offered);
@@ -81,7 +80,7 @@ class Overlay {
   Intent press(const picture::ButtonFace& button);
   // Keeps the buttons in sight for a few more seconds.
   void wake() { rested_ = 0; }
-  // Gives the picture its room back, as for the next slide.
+  // Hides the bar, as for the next slide.
   void lower();
   // Cancels a drag, or closes More. Returns false if there was neither.
   bool escape();
@@ -119,7 +118,7 @@ class Overlay {
   std::optional<picture::ButtonFace> handle_;
   raft::NodeId chosen_;
   std::optional<scene::Box> chosen_at_;  // in the last frame
-  bool rewires_ = false, raised_ = false, more_ = false;
+  bool rewires_ = false, on_slide_ = false, raised_ = false, more_ = false;
   bool clicked_node_ = false;  // and no button since
   double rested_ = kStays + kFades;
   bool attended_ = false;  // the pointer is on the buttons

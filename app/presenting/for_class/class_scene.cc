@@ -6,6 +6,7 @@
 #include "app/presenting/for_class/close_ups.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/presenting/for_class/shown_values.h"
+#include "app/simulation/analysis/reach.h"
 #include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/story/played/moving.h"
 
@@ -40,6 +41,26 @@ bool has_rows(const std::vector<Cue>& cues, const sim::ClusterView& end) {
   const lesson::Focus& first = cues.front().focus;
   if (names_panel(first, "store") && names_panel(first, "ring")) return false;
   return has_writes(end) && (any(is_about_logs) || !any(is_about_nodes));
+}
+
+// True if a cue that is not about the logs has several one-way cuts. In rows, these would take
+// other routes whenever another node leads. On the ring, each has its own link.
+Result<bool> has_one_way_cuts(session::Session& session, const std::vector<Cue>& cues) {
+  const auto cuts = [](const session::Milestone& one) {
+    return one.kind == session::MilestoneKind::kCut;
+  };
+  if (std::none_of(session.milestones().begin(), session.milestones().end(), cuts)) return false;
+  for (const Cue& cue : cues) {
+    if (is_about_logs(cue.focus)) continue;
+    RAFT_TRY(story::move_session(session, cue.at));
+    const sim::ClusterView& view = session.view();
+    const auto is_one_way = [&view](const sim::LinkView& link) {
+      return link.cut && link.from.client + link.to.client == 0 &&
+             !analysis::are_apart(view, link.from.node, link.to.node);
+    };
+    if (std::count_if(view.links.begin(), view.links.end(), is_one_way) > 1) return true;
+  }
+  return false;
 }
 
 bool is_in_flight(const sim::ClusterView& view, std::uint64_t message) {
@@ -83,6 +104,10 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
   for (auto cue = cues.rbegin(); cue != cues.rend() && !rows; ++cue) {
     RAFT_TRY(session.seek(session::AtPosition{cue->at}));
     rows = has_rows(cues, session.view());
+  }
+  if (rows && session.view().nodes.size() <= picture::kMostOnRing) {
+    RAFT_TRY_ASSIGN(const bool tangled, has_one_way_cuts(session, cues));
+    rows = !tangled;
   }
   const bool about_stores = !rows && names_panel(cues.front().focus, "store");
   const bool names_entries = std::any_of(cues.begin(), cues.end(), [](const Cue& cue) {
@@ -234,6 +259,7 @@ picture::Content ClassScene::cluster_at(std::size_t number, session::Session& se
   if (subject.form != Form::kRing && !subject.only_terms)
     name_entries(stage.view(), goal.cue.text, content);
   if (goal.cue.slides > 1) picture::keep_for_slide(content, goal.cue.slide);
+  show_compared_terms(goal.cue.text, content);
   // A red frame around code would say that the code is the mistake.
   if (goal.cue.figure) content.warning = {};
   // What the scene has kept no room for would shift the layout while it passes.

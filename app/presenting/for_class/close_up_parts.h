@@ -47,7 +47,7 @@ struct MessageSources {
   const sim::Cluster* before = nullptr;    // the last state that has it in flight; null: not known
   const sim::Cluster* recalled = nullptr;  // if set, the two nodes are shown as they are here
 };
-// Returns nullopt unless it is a message between two nodes.
+// Returns nullopt if the message or one of its nodes is not known.
 std::optional<CloseUp> message_close_up(MessageSources from);
 
 // --- verdict_words.cc

@@ -22,7 +22,7 @@ class Stage;
 // At most one of `node` and `message` is set.
 struct CloseUpOf {
   raft::NodeId node{};
-  std::uint64_t message = 0;  // between two nodes. It may have arrived, or be lost
+  std::uint64_t message = 0;  // it may have arrived, or be lost
   bool recalled = false;      // the two nodes are shown as the message has found them
   explicit operator bool() const { return node != raft::kNoNode || message != 0; }
   bool operator==(const CloseUpOf&) const = default;

@@ -1,7 +1,9 @@
 #include "app/presenting/for_class/content.h"
 
 #include <algorithm>
+#include <deque>
 #include <set>
+#include <variant>
 
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/presenting/for_class/content_parts.h"
@@ -131,6 +133,33 @@ Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subje
   return out;
 }
 
+// A wiped disk is marked until its node has a term again, and as many entries as it knew to be
+// committed.
+void mark_wiped_disks(const Stage& stage, Content& content) {
+  constexpr std::ptrdiff_t kMostMilestones = 256;
+  const std::vector<session::Milestone>& all = stage.milestones();
+  const auto end = std::partition_point(all.begin(), all.end(), [&stage](const auto& one) {
+    return one.at.events <= stage.view().position.events;
+  });
+  const std::deque<sim::Fact>& facts = stage.facts();
+  for (auto crash = end - std::min(end - all.begin(), kMostMilestones); crash != end; ++crash) {
+    if (crash->kind != session::MilestoneKind::kCrash) continue;
+    const sim::NodeView* node = stage.view().node(crash->node);
+    if (node == nullptr || node->unknown.disk || node->unknown.last || node->unknown.term) continue;
+    auto fact = std::partition_point(facts.begin(), facts.end(), [&crash](const sim::Fact& one) {
+      return one.event < crash->at.events;
+    });
+    for (; fact != facts.end() && fact->event == crash->at.events; ++fact) {
+      if (!std::holds_alternative<sim::DiskLost>(fact->detail) ||
+          (node->term.value != 0 && node->last >= fact->commit))
+        continue;
+      for (Node& out : content.nodes) {
+        if (out.id == fact->node && out.id == node->id) out.disk = picture::Disk::kWiped;
+      }
+    }
+  }
+}
+
 void add_network(const Stage& stage, Content& content) {
   const sim::ClusterView& view = stage.view();
   content.islands = islands_for_class(view, stage.covers());
@@ -212,7 +241,26 @@ void note_fates(Content& content, std::uint64_t index) {
   }
 }
 
+// An election is open while its term has a candidate, but no leader.
+void note_open_votes(const sim::ClusterView& view, const Subject& subject, Content& content) {
+  for (Node& voter : content.nodes) {
+    const auto has_in_its_term = [&](Role role) {
+      return std::any_of(content.nodes.begin(), content.nodes.end(), [&](const Node& one) {
+        return one.role == role && one.term && one.term == voter.term;
+      });
+    };
+    const sim::NodeView& node = *view.node(voter.id);
+    if (voter.steps_forward() || node.unknown.vote || node.vote == raft::kNoNode ||
+        node.vote == node.id || !has_in_its_term(Role::kCandidate) ||
+        has_in_its_term(Role::kLeader))
+      continue;
+    voter.note = {phrase("voted for {1}", lesson::name_of_node(node.vote, subject.names))};
+  }
+}
+
 void add_notes(const sim::ClusterView& view, const Subject& subject, Content& content) {
+  if (subject.is_free_play() && !subject.hides_counts && !subject.of_drawn_logs)
+    note_open_votes(view, subject, content);
   if (!content.highlights.empty()) note_fates(content, content.highlights.front().first);
   const std::optional<std::string> key = subject.stores ? newest_key(view) : std::nullopt;
   const sim::NodeView* leader = view.node(subject.pointed.selected());
@@ -335,6 +383,7 @@ Content content_of(const Stage& stage, const Subject& subject) {
   content.nodes.reserve(view.nodes.size());
   for (const sim::NodeView& node : view.nodes)
     content.nodes.push_back(node_of(stage, node, subject));
+  mark_wiped_disks(stage, content);
   add_network(stage, content);
   add_highlights(subject, content);
   add_notes(view, subject, content);

@@ -49,7 +49,8 @@ void add_messages(const Stage& stage, const Subject& subject, picture::Content& 
 // REQUIRES: the fact is the arrival of a message between nodes.
 picture::Message arrived_message(const sim::Fact& arrival);
 // Returns the laptop of the request's client.
-picture::Client laptop_of(const sim::RequestView& request);
+picture::Client laptop_of(const sim::ClusterView& view, const sim::RequestView& request);
+// Call after add_messages().
 void add_clients(const Stage& stage, const Subject& subject, picture::Content& content);
 // Marks the facts that contradict each other.
 void add_violation(const Stage& stage, const Subject& subject, picture::Content& content);

@@ -181,4 +181,22 @@ picture::Marks Deck::draw(const scene::Pen& pen, const picture::Frame& frame, st
                         changes.glide, true, moves ? &scene_.content(press) : nullptr});
 }
 
+picture::Marks Deck::draw_free_play(const scene::Pen& pen, const picture::Frame& frame,
+                                    std::size_t press, picture::Content content,
+                                    const picture::Words& words, picture::Glide* glide) const {
+  picture::Words said = words_[press];
+  said.above_bar = words.above_bar;
+  const picture::Picture slide{scene_.content(press), scene_.needs(press), said,
+                               bands(pen.list.measure(), frame, false)};
+  content.numbers = slide.content.numbers;
+  content.stores = false;
+  return picture::draw(pen, frame,
+                       {.content = content,
+                        .needs = slide.needs,
+                        .words = words,
+                        .bands = slide.bands,
+                        .glide = glide,
+                        .slide = &slide});
+}
+
 }  // namespace presenting

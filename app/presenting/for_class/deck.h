@@ -38,6 +38,10 @@ class Deck {
   };
   picture::Marks draw(const scene::Pen& pen, const picture::Frame& frame, std::size_t press,
                       const Changes& changes) const;
+  // Draws the free play that has left a press, with its nodes and logs where that press has them.
+  picture::Marks draw_free_play(const scene::Pen& pen, const picture::Frame& frame,
+                                std::size_t press, picture::Content content,
+                                const picture::Words& words, picture::Glide* glide) const;
 
  private:
   picture::Bands bands(const scene::TextMeasure& measure, const picture::Frame& frame,

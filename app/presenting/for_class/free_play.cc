@@ -1,5 +1,6 @@
 #include "app/presenting/for_class/free_play.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "app/explaining/explain/rule_behind.h"
@@ -16,6 +17,15 @@ namespace {
 
 // A violation has the headline for this long, because the events that follow it matter less.
 constexpr sim::Duration kViolationStays = sim::ticks(2);
+
+// A client that is only counted has no line for its messages.
+void leave_out_unseen_clients(picture::Content& content) {
+  std::erase_if(content.messages, [&content](const picture::Message& message) {
+    const auto is_its = [&message](const picture::Client& one) { return one.id == message.client; };
+    return message.client != 0 &&
+           std::none_of(content.clients.begin(), content.clients.end(), is_its);
+  });
+}
 
 }  // namespace
 
@@ -68,7 +78,7 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
                   .ticks_per_second = setting.ticks_per_second};
   if (stage.alarm())
     subject.news_after = stage.alarm()->event - (broken && stage.alarm()->event > 0 ? 1 : 0);
-  subject.clients = !setting.proves_drawing;
+  subject.clients = subject.client_traffic = !setting.proves_drawing;
   const picture::Highlight& cell = headline_->cell();
   // The count is about the entry of the headline, if that has one.
   if (const sim::NodeView* teller = stage.view().node(cell.row);
@@ -78,6 +88,7 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
       subject.counted = {cell.last, entry->term};
   }
   content_ = content_of(stage, subject);
+  leave_out_unseen_clients(content_);
   keep_room(drawn);
   const picture::Node* node = content_.node(cell.row);
   if (!broken && node != nullptr && node->log && node->log->stretch_at(cell.last) != nullptr)
@@ -99,7 +110,10 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   if (has_title) words_.headline = lesson::with_names(setting.title, setting.names);
   if (!setting.caption.empty())
     words_.text = {{{lesson::with_names(setting.caption, setting.names)}}};
-  if (!drawn) name_entries(stage.view(), all_text_of(words_), content_);
+  if (drawn) return;
+  const std::string text = all_text_of(words_);
+  name_entries(stage.view(), text, content_);
+  show_compared_terms(text, content_);
 }
 
 picture::Marks FreePlay::draw(const scene::Pen& pen, const picture::Frame& frame,

@@ -4,6 +4,9 @@
 
 #include "app/explaining/step/delivery.h"
 #include "app/explaining/step/message_fields.h"
+#include "app/pictures/class_picture/description.h"
+#include "app/pictures/signs/message_words.h"
+#include "app/pictures/signs/tokens.h"
 #include "app/presenting/for_class/close_up_parts.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
@@ -54,6 +57,7 @@ std::string loss_reason(const sim::Fact& drop, const std::string& from, const st
   if (*loss == kCut || *loss == kCutMeanwhile)
     return tr("the link from {1} to {2} is cut", from, to);
   if (*loss == kReceiverDown || *loss == kReceiverCrashed) return tr("{1} is down", to);
+  if (*loss == kCopyOfEnded || *loss == kCopyOfOpen) return tr("{1} has this request already", to);
   if (*loss == kReceiverHalted) return tr("{1} has halted", to);
   return *loss == kByHand ? tr("it was dropped by hand") : tr("the network drops it");
 }
@@ -65,8 +69,8 @@ class MessageReader {
         covers_(from.stage.covers()),
         whole_(message),
         paper_(paper_message(message.type)),
-        sender_(name_in(from.content, message.from.node)),
-        receiver_(name_in(from.content, message.to.node)) {
+        sender_(picture::name_of_end(from.content, message.from.node, message.from.client)),
+        receiver_(picture::name_of_end(from.content, message.to.node, message.to.client)) {
     sim::ClusterView only;
     only.messages = {message};
     seen_ = covers_.seen(only).messages.front();
@@ -75,6 +79,7 @@ class MessageReader {
   }
 
   CloseUp read() {
+    if (whole_.from.client + whole_.to.client != 0) return read_for_client();
     read_card();
     read_passage();
     std::optional<step::Delivery> delivery;
@@ -102,6 +107,35 @@ class MessageReader {
   }
 
  private:
+  // A request or an answer has no checks of Raft. Its names are those of the thesis, chapter 6.
+  CloseUp read_for_client() {
+    const sim::ClusterView& view = from_.stage.view();
+    const bool asks = whole_.from.client != 0;
+    const std::string& client = asks ? sender_ : receiver_;
+    const bool known = seen_.request != 0 && seen_.request <= view.requests.size();
+    const sim::RequestView* request = known ? &view.requests[seen_.request - 1] : nullptr;
+    out_.id = whole_.id;
+    out_.name =
+        known && !sim::is_write(request->request.operation) ? "ClientQuery" : "ClientRequest";
+    out_.route = tr(asks ? "from {1} to {2}" : "reply from {1} to {2}", sender_, receiver_);
+    const std::string word =
+        known ? picture::word_of(picture::worded_message(view, seen_, true)) : "?";
+    out_.fields = {{"clientId", client},
+                   {"sequenceNum", known ? std::to_string(request->sequence) : "?"},
+                   {asks ? "command" : "response", word}};
+    read_passage();
+    const MessageEnd laptop{.node = {.name = client}, .role = tr("client"), .is_client = true};
+    out_.sender = asks ? laptop : end_at(view, whole_.from.node);
+    out_.receiver = asks ? end_at(view, whole_.to.node) : laptop;
+    headline_ = tr("{1}: {2}", out_.name, out_.route);
+    if (from_.end == nullptr) {
+      remark(tr("If this message is lost, {1} only sees that no answer comes.", client));
+    } else if (from_.end->kind == sim::FactKind::kDrop) {
+      read_loss(*from_.end);
+    }
+    return {{out_}, {.headline = headline_}};
+  }
+
   bool is_answered() const {
     return from_.end != nullptr && explain::reply_to(from_.stage.facts(), *from_.end) != nullptr;
   }
@@ -327,9 +361,9 @@ std::optional<CloseUp> message_close_up(MessageSources from) {
   if (flying == nullptr) from.before = nullptr;
   if (flying == nullptr && from.end == nullptr) return std::nullopt;
   const sim::MessageView message = flying != nullptr ? *flying : analysis::message_of(*from.end);
-  if (from.content.node(message.from.node) == nullptr ||
-      from.content.node(message.to.node) == nullptr)
-    return std::nullopt;
+  for (const sim::Endpoint& end : {message.from, message.to}) {
+    if (end.client == 0 && from.content.node(end.node) == nullptr) return std::nullopt;
+  }
   return MessageReader(from, message).read();
 }
 

@@ -1,7 +1,8 @@
 // Finds the entries that a text names. Authors write such texts freely, so this has to read them.
-// It only chooses columns: a miss folds an entry, and never makes the picture wrong.
+// It only chooses columns and labels: a miss folds an entry, and never makes the picture wrong.
 #include <algorithm>
 #include <charconv>
+#include <set>
 #include <utility>
 
 #include "app/pictures/signs/kept_entries.h"
@@ -78,6 +79,34 @@ void add_quoted_writes(const sim::ClusterView& view, std::string text, picture::
   }
 }
 
+bool has_one_of(std::string_view text, std::initializer_list<std::string_view> parts) {
+  return std::any_of(parts.begin(), parts.end(), [text](std::string_view part) {
+    return text.find(part) != std::string_view::npos;
+  });
+}
+
+// The terms of nodes are in sight anyway, so only words about entries count.
+bool compares_terms(std::string_view text) {
+  return has_one_of(text, {"ntry", "ntries", "log", "条目", "日志"}) &&
+         has_one_of(text, {"term", "任期"}) &&
+         has_one_of(text,
+                    {"newer",    "older",        "old term",       "earlier term", "higher",
+                     "lower",    "same term",    "different term", "another term", "other term",
+                     "own term", "current term", "ends in",        "更新",         "更旧",
+                     "较新",     "较旧",         "旧任期",         "更高",         "更低",
+                     "相同",     "不同",         "自己任期",       "自己的任期",   "本任期",
+                     "当前任期"});
+}
+
+bool has_several_terms(const picture::Content& content) {
+  std::set<raft::Term> terms;
+  for (const picture::Node& node : content.nodes) {
+    if (!node.log) continue;
+    for (const picture::Stretch& stretch : node.log->stretches) terms.insert(stretch.term);
+  }
+  return terms.size() > 1;
+}
+
 }  // namespace
 
 void name_entries(const sim::ClusterView& view, std::string_view text, picture::Content& content) {
@@ -95,6 +124,24 @@ void name_entries(const sim::ClusterView& view, std::string_view text, picture::
   }
   if (content.commands) add_quoted_writes(view, std::move(quoted), content);
   add_commands(view, content);
+}
+
+void show_compared_terms(std::string_view text, picture::Content& content) {
+  if (!content.commands || !compares_terms(text) || !has_several_terms(content)) return;
+  content.commands = false;
+  const std::vector<std::uint64_t> spoken = picture::spoken_entries(content);
+  for (picture::Node& node : content.nodes) {
+    if (!node.log) continue;
+    // A no-op names its term already.
+    std::erase_if(node.log->commands, [&spoken](const auto& one) {
+      return !one.second.empty() && !std::binary_search(spoken.begin(), spoken.end(), one.first);
+    });
+    for (auto& [index, command] : node.log->commands) {
+      const picture::Stretch* entry = node.log->stretch_at(index);
+      if (!command.empty() && entry != nullptr && entry->term.value != 0)
+        command += " t" + std::to_string(entry->term.value);
+    }
+  }
 }
 
 std::string all_text_of(const picture::Words& words) {

@@ -8,7 +8,6 @@
 #include "app/presenting/for_class/content_parts.h"
 #include "app/presenting/for_desk/content.h"
 #include "app/simulation/analysis/clients.h"
-#include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/request_state.h"
 #include "app/simulation/checks/newer.h"
 #include "app/simulation/fact_words/labels.h"
@@ -92,13 +91,8 @@ Phrase objection_to(const Stage& stage, const sim::RequestView& request) {
 
 picture::Client desk_client(const Stage& stage, const sim::RequestView& request) {
   const sim::ClusterView& view = stage.view();
-  picture::Client client = laptop_of(request);
-  client.id = request.client;
-  const sim::Endpoint own{{}, request.client}, node{client.asks, 0};
-  for (const sim::LinkView* link :
-       {analysis::link_of(view, own, node), analysis::link_of(view, node, own)})
-    client.cut = client.cut || (link != nullptr && link->cut);
-  const std::string name = words::endpoint_name(own);
+  picture::Client client = laptop_of(view, request);
+  const std::string name = words::endpoint_name({{}, request.client});
   if (const auto wait = analysis::wait_of(view, request)) {
     tell_wait(view, request, *wait, name, client);
   } else if (request.outcome == sim::Outcome::kUnknown) {

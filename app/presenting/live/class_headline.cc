@@ -252,7 +252,7 @@ void ClassHeadline::find_news(const Stage& stage, const FreePlay::Setting& setti
     news_ = news_of(*best, stage, setting);
   } else if (has_acted && !only_events && may_tell_action &&
              action->at.events >= setting.untold_until) {
-    if (words::Phrase what = applying_words(*action, view); !what.empty())
+    if (words::Phrase what = action_words(*action, stage); !what.empty())
       news_ = {{action->at.events + 1, std::move(what), {}}};
   }
 }

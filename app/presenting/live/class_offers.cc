@@ -14,7 +14,7 @@ namespace {
 
 using words::tr;
 
-constexpr std::uint64_t kSlowApplyTicks = 5;
+constexpr std::uint64_t kSlowApplyTicks = 5, kFastClock = 8;
 
 // A client that knows the leader is preferred, because it tries another node if the leader fails.
 void aim_request(const sim::ClusterView& view, raft::NodeId chosen, sim::Request& request) {
@@ -99,6 +99,25 @@ QuickOffer slow_apply_offer(const sim::ClusterView& view) {
           sim::SetOption{{}, "apply-latency", std::to_string(kSlowApplyTicks)}};
 }
 
+QuickOffer clock_offer(const sim::NodeView& node) {
+  const std::string name = words::node_label(node.id);
+  if (node.clock.numerator != node.clock.denominator)
+    return {"clock", tr("Clock {1}×", 1),
+            tr("The clock of {1} runs at the usual speed again", name),
+            sim::SetClock{node.id, {1, 1}}};
+  return {
+      "clock", tr("Clock {1}×", kFastClock),
+      tr("The clock of {1} runs {2} times as fast, so its timers run out early", name, kFastClock),
+      sim::SetClock{node.id, {kFastClock, 1}}};
+}
+
+QuickOffer wipe_offer(const sim::NodeView& node) {
+  if (node.state == sim::NodeState::kDown) return {"wipe", tr("Wipe"), why_not_running(node)};
+  return {"wipe", tr("Wipe"),
+          tr("{1} crashes, and loses all that is on its disk", words::node_label(node.id)),
+          sim::Crash{node.id, sim::Lose::kDisk}};
+}
+
 }  // namespace
 
 std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::NodeId chosen,
@@ -143,7 +162,7 @@ std::vector<QuickOffer> class_node_offers(const sim::ClusterView& view, const si
   if (!cut.command && view.nodes.size() > 1)
     cut = {"cut-off", tr("Connect"), tr("Restore all links of {1}", name),
            sim::Mend{{node.id}, {}, true}};
-  return {crash, time_out, cut};
+  return {crash, time_out, cut, clock_offer(node), wipe_offer(node)};
 }
 
 std::vector<QuickOffer> class_message_offers(const sim::ClusterView& view, std::uint64_t id) {
@@ -152,6 +171,8 @@ std::vector<QuickOffer> class_message_offers(const sim::ClusterView& view, std::
   std::vector<QuickOffer> all = {
       {"deliver", tr("Deliver"), tr("The message arrives now"), sim::Deliver{which}},
       {"drop", tr("Drop"), tr("The network loses the message"), sim::Drop{which}},
+      {"duplicate", tr("Duplicate"), tr("The network delivers the message twice"),
+       sim::Duplicate{which}},
       {"delay", tr("Delay"), tr("The message waits until you deliver it"),
        sim::DelayBy{which, analysis::kUntilDelivered}}};
   const auto message = std::find_if(view.messages.begin(), view.messages.end(),

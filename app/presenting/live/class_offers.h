@@ -14,11 +14,11 @@ std::vector<QuickOffer> class_bar_offers(const sim::ClusterView& view, raft::Nod
                                          bool sees_holds);
 // Add a node, Read locally and Apply slowly.
 std::vector<QuickOffer> class_more_offers(const sim::ClusterView& view, raft::NodeId chosen);
-// Crash, Time out and Cut off, or what takes them back.
+// Crash, Time out, Cut off, a fast clock and Wipe, or what takes them back.
 std::vector<QuickOffer> class_node_offers(const sim::ClusterView& view, const sim::NodeView& node);
 // Crash, Restart or Resume, with the node's name.
 QuickOffer close_up_offer(const sim::NodeView& node);
-// Deliver, Drop and Delay.
+// Deliver, Drop, Duplicate and Delay.
 std::vector<QuickOffer> class_message_offers(const sim::ClusterView& view, std::uint64_t id);
 // Returns the command and those that belong to it: a new node joins its leader's side of a
 // partition.

@@ -1,12 +1,15 @@
 #include "app/presenting/live/news_words.h"
 
 #include <algorithm>
+#include <string>
 #include <variant>
 
 #include "app/explaining/explain/rule_behind.h"
+#include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/analysis/repeats.h"
+#include "app/simulation/fact_words/labels.h"
 
 namespace presenting {
 namespace {
@@ -32,9 +35,34 @@ words::Phrase entry_reason(const sim::Fact& fact, const sim::NodeView& node) {
   return {};
 }
 
+words::Phrase clock_words(const sim::SetClock& clock) {
+  if (clock.rate.numerator == clock.rate.denominator)
+    return phrase("the clock of {1} runs at the usual speed", clock.node);
+  return clock.rate.numerator > clock.rate.denominator
+             ? phrase("the clock of {1} runs too fast", clock.node)
+             : phrase("the clock of {1} runs too slowly", clock.node);
+}
+
+words::Phrase message_fault_words(const Stage& stage, std::uint64_t event) {
+  const sim::Fact* fault = last_fact(stage, [event](const sim::Fact& fact) {
+    return fact.event < event || (fact.event == event && (fact.kind == FactKind::kDrop ||
+                                                          fact.kind == FactKind::kDuplicate));
+  });
+  if (fault == nullptr || fault->event != event) return {};
+  const std::string from = words::endpoint_name(fault->from), to = words::endpoint_name(fault->to);
+  if (fault->kind == FactKind::kDuplicate)
+    return phrase("the network duplicates a message from {1} to {2}", from, to);
+  return fault->to.client != 0 ? phrase("the answer from {1} to {2} is lost", from, to)
+                               : phrase("the network loses a message from {1} to {2}", from, to);
+}
+
 }  // namespace
 
-words::Phrase applying_words(const session::RecordedCommand& action, const sim::ClusterView& view) {
+words::Phrase action_words(const session::RecordedCommand& action, const Stage& stage) {
+  if (const auto* clock = action.as<sim::SetClock>()) return clock_words(*clock);
+  if (action.as<sim::Drop>() != nullptr || action.as<sim::Duplicate>() != nullptr)
+    return message_fault_words(stage, action.at.events + 1);
+  const sim::ClusterView& view = stage.view();
   const auto* set = action.as<sim::SetOption>();
   if (set == nullptr || set->key != "apply-latency" || set->node != raft::kNoNode ||
       view.config.program != nullptr)
@@ -55,6 +83,8 @@ words::Phrase class_words_for(const sim::Fact& fact, const sim::ClusterView& vie
                         note->peer)
                : phrase("{1} sends {2} a snapshot", fact.node, note->peer);
   }
+  if (fact.kind == FactKind::kCrash && std::holds_alternative<sim::DiskLost>(fact.detail))
+    return phrase("{1} crashes and loses its disk", fact.node);
   if (fact.role != raft::Role::kLeader || node.unknown.disk) return {};
   if (fact.kind == FactKind::kCommit)
     return phrase("{1} commits entry {2}", fact.node, fact.commit);

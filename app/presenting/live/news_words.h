@@ -2,6 +2,7 @@
 // empty if there are none.
 #pragma once
 
+#include "app/presenting/stage.h"
 #include "app/simulation/session/session.h"
 #include "app/support/words/phrase.h"
 
@@ -16,7 +17,8 @@ words::Phrase class_words_for(const sim::Fact& fact, const sim::ClusterView& vie
 words::Phrase class_reason_for(const sim::Fact& fact, const sim::ClusterView& view);
 words::Phrase rule_unless_broken(const sim::Fact& fact, const sim::ClusterView& view);
 words::Phrase local_read_words(const sim::RequestView& request);
-// The picture does not show how fast the nodes apply, so a change of that needs words.
-words::Phrase applying_words(const session::RecordedCommand& action, const sim::ClusterView& view);
+// The words for an action that causes no turning point: slow applying, a clock of another speed,
+// and a message that is dropped or duplicated.
+words::Phrase action_words(const session::RecordedCommand& action, const Stage& stage);
 
 }  // namespace presenting

@@ -1,10 +1,13 @@
 #include <algorithm>
 #include <map>
+#include <optional>
+#include <regex>
 #include <string>
 
 #include "app/pictures/class_picture/description.h"
 #include "app/presenting/for_class/free_play.h"
 #include "app/presenting/for_class/step_picture.h"
+#include "kv/server.h"
 #include "tests/claims/labels/labels.h"
 
 namespace claims {
@@ -48,9 +51,15 @@ bool token_is_lost(const Glance& g) {
 void add_token_labels(LabelBook& book) {
   book.claim("token", "message is lost", [](const Said&, Glance& g) { return token_is_lost(g); });
   book.claim("token", "lost", [](const Said&, Glance& g) { return token_is_lost(g); });
-  book.claim("token", "answer is lost", [](const Said&, Glance& g) {
+  book.claim("token", "@ is lost", [](const Said& s, Glance& g) {
+    const std::string type = s.text(1) == "answer" ? "reply" : s.text(1);
     return token_is_lost(g) &&
-           token_says(g, [](const raft::Message& m) { return raft::is_reply(m.type); });
+           token_is(g, [&](const Fact& fact) { return fact.message_type.ends_with(type); });
+  });
+  book.claim("token", "# does not fit", [](const Said& s, Glance& g) {
+    return token_says(g, [&](const raft::Message& m) {
+      return m.type == raft::MessageType::kAppendReply && m.reject && m.index.value == s.number(1);
+    });
   });
   book.claim("token", "a message from @ is lost", [](const Said& s, Glance& g) {
     return token_is_lost(g) && token_is_from(g, s.node(1));
@@ -95,6 +104,53 @@ void add_token_labels(LabelBook& book) {
   book.claim("token", "snapshot 1–#", [&book](const Said& s, Glance& g) {
     return book.check("token", "snapshot", g) && s.number(1) <= g.highest_commit();
   });
+  // The rarer messages are named after their type.
+  book.claim("token", "*", [](const Said& s, Glance& g) {
+    if (s.text(1) == "read index?") return token_has_type(g, "read-index");
+    if (!token_has_type(g, "read-index-reply")) return token_has_type(g, s.text(1));
+    return token_says(g, [&](const raft::Message& m) {
+      return s.text(1) == "read index " + std::to_string(m.index.value);
+    });
+  });
+}
+
+// Tests a request or an answer that is on its way.
+bool traffic_is(const Glance& g, const std::function<bool(const sim::MessageView&)>& fits) {
+  const sim::ClusterView view = g.cluster.view();
+  return std::any_of(view.messages.begin(), view.messages.end(), [&](const sim::MessageView& one) {
+    return one.id == g.about.message && fits(one);
+  });
+}
+
+bool reads_as_answer(const std::string& word, const sim::MessageView& message) {
+  static const std::regex kRefusal(
+      "the term is over|members changed|too large|the wrong node|not taken into its log"),
+      kResult(R"(done|nothing changed|no .+|absent|a long value|\d+ keys?|commit \d+)");
+  if (message.answer->error == kv::ErrorKind::kNotLeader) return word == "not the leader";
+  if (message.refusal) return std::regex_match(word, kRefusal);
+  const std::optional<std::string>& value = message.answer->output.value;
+  return std::regex_match(word, kResult) || (value && word.ends_with("=" + *value));
+}
+
+void add_traffic_labels(LabelBook& book) {
+  book.claim("client's request", "*", [](const Said& s, Glance& g) {
+    std::string line = s.text(1);
+    if (line == "write" || line.starts_with("write ")) line.replace(0, 5, "put");
+    if (line == "read" || line.starts_with("read ")) line.replace(0, 4, "get");
+    return traffic_is(g, [&](const auto& one) { return one.text.starts_with(line); });
+  });
+  book.claim("client's answer", "*", [](const Said& s, Glance& g) {
+    return traffic_is(g, [&](const auto& one) { return reads_as_answer(s.text(1), one); });
+  });
+}
+
+// The words between a client and a node have claims of their own.
+bool check_token(LabelBook& book, const std::string& word, Glance& g) {
+  const char* place = "token";
+  if (traffic_is(g, [](const auto& one) { return one.from.client != 0; }))
+    place = "client's request";
+  if (traffic_is(g, [](const auto& one) { return one.to.client != 0; })) place = "client's answer";
+  return book.check(word == "held" ? "token" : place, word, g);
 }
 
 // The following sentences are about this node.
@@ -250,9 +306,14 @@ bool nothing_leaves_part(const Said& s, Glance& g) {
       sim::ticks(2));
 }
 
-bool has_spoken_ends(const Glance& g, NodeId from, NodeId to) {
-  return token_is(g,
-                  [=](const Fact& fact) { return fact.from.node == from && fact.to.node == to; });
+bool has_spoken_ends(const Said& s, const Glance& g) {
+  const auto name = [](const sim::Endpoint& end) {
+    return end.client != 0 ? "c" + std::to_string(end.client)
+                           : "n" + std::to_string(end.node.value);
+  };
+  return token_is(g, [&](const Fact& fact) {
+    return name(fact.from) == s.text(1) && name(fact.to) == s.text(2);
+  });
 }
 
 void add_spoken_network(LabelBook& book) {
@@ -265,15 +326,14 @@ void add_spoken_network(LabelBook& book) {
   book.claim("spoken", "A link between @ and @ is cut.", is_cut_both_ways);
   book.claim("spoken", "The link from @ to @ is cut, but not the way back.", is_cut_one_way);
   book.claim("spoken", "From @ to @: *.", [&book](const Said& s, Glance& g) {
-    return has_spoken_ends(g, s.node(1), s.node(2)) && book.check("token", s.text(3), g);
+    return has_spoken_ends(s, g) && book.check("token", s.text(3), g);
   });
   book.claim("spoken", "Held on its way from @ to @: “*”.", [&book](const Said& s, Glance& g) {
-    return has_spoken_ends(g, s.node(1), s.node(2)) && book.check("token", "held", g);
+    return has_spoken_ends(s, g) && book.check("token", "held", g);
   });
   book.claim("spoken", "On its way from @ to @: “*”.", [&book](const Said& s, Glance& g) {
-    return has_spoken_ends(g, s.node(1), s.node(2)) &&
-           g.message_fact(FactKind::kReceive, g.now) == nullptr &&
-           g.message_fact(FactKind::kDrop, g.now) == nullptr && book.check("token", s.text(3), g);
+    return has_spoken_ends(s, g) && g.message_fact(FactKind::kReceive, g.now) == nullptr &&
+           g.message_fact(FactKind::kDrop, g.now) == nullptr && check_token(book, s.text(3), g);
   });
   // tests/claims/for_class checks the marks and counts. Timers have no claim.
   book.states_nothing("spoken", {"It is marked: *.", "*: # of #.", "A majority is #.",
@@ -289,7 +349,7 @@ void read_tokens(LabelBook& book, Glance& g, const scene::DisplayList& list,
                          {shape.box.x + shape.box.w / 2, shape.box.y - shape.box.h / 3});
     if (token == nullptr || token->round) continue;
     g.about = {.message = token->number};
-    book.check("token", std::string(list.text_of(shape)), g);
+    check_token(book, std::string(list.text_of(shape)), g);
   }
 }
 
@@ -299,6 +359,7 @@ void read_spoken(LabelBook& book, Glance& g, picture::Content content) {
   const std::vector<picture::Message> messages = std::exchange(content.messages, {});
   content.warning = {};
   content.clients.clear();
+  content.further_clients = 0;
   for (const std::string& line : description_of(content, picture::Form::kFreePlay))
     book.check_sentences("spoken", line, g);
   content.counts.clear();
@@ -315,6 +376,7 @@ void read_spoken(LabelBook& book, Glance& g, picture::Content content) {
 
 void add_class_labels(LabelBook& book) {
   add_token_labels(book);
+  add_traffic_labels(book);
   add_spoken_nodes(book);
   add_spoken_network(book);
   add_wall_labels(book);

@@ -1,9 +1,11 @@
 // What the buttons of the class picture do.
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <iostream>
 #include <memory>
 
+#include "app/pictures/class_picture/description.h"
 #include "app/presenting/live/wall_names.h"
 #include "tests/claims/live/lecturer.h"
 #include "tests/claims/runs.h"
@@ -116,6 +118,64 @@ TEST_F(ClassControls, ADelayedMessageWaitsAloneUntilItIsDelivered) {
   EXPECT_TRUE(press("deliver") && controls.has_close_up());
   EXPECT_FALSE(press("drop"));
   EXPECT_TRUE(session::Session::replay(run().recording()));
+}
+
+TEST_F(ClassControls, ALecturerDropsTheAnswerToAClient) {
+  open_slow("put x 1\nuntil in-flight reply n1->* = 1\n");
+  const auto answer = std::find_if(sight.content.messages.begin(), sight.content.messages.end(),
+                                   [](const picture::Message& one) { return one.client == 1; });
+  ASSERT_NE(answer, sight.content.messages.end());
+  controls.open_message(context(), answer->id);
+  frame(0.1);
+  const auto described = [this] { return description_of(sight.content, picture::Form::kRows); };
+  EXPECT_THAT(described().at(0),
+              HasSubstr("reply from n1 to c1, clientId c1, sequenceNum 1, response done"));
+  ASSERT_TRUE(press("drop"));
+  EXPECT_EQ(sight.words.headline, "The message is lost: it was dropped by hand");
+  EXPECT_THAT(described().back(), HasSubstr("c1 does not get it"));
+  ASSERT_TRUE(press("all-nodes"));
+  EXPECT_EQ(sight.content.clients.at(0).hearing, picture::Hearing::kAnswerLost);
+}
+
+TEST_F(ClassControls, AClockADuplicateAndAWipeHaveButtons) {
+  open_slow("put x 1\nuntil in-flight append n1->* = 4\n");
+  controls.open_message(context(), run().view().messages.front().id);
+  ASSERT_TRUE(press("duplicate") && press("all-nodes"));
+  EXPECT_TRUE(sight.content.messages.back().duplicate);
+  for (const char* mark : {"8×", ""}) {
+    click({4});
+    ASSERT_TRUE(press("clock"));
+    EXPECT_EQ(sight.content.node({4})->clock, mark);
+  }
+  click({3});
+  ASSERT_TRUE(press("wipe"));
+  EXPECT_EQ(sight.content.node({3})->disk, picture::Disk::kWiped);
+  EXPECT_FALSE(press("wipe"));
+}
+
+TEST_F(ClassControls, TheButtonsOfACrashedLeaderCloseBeforeTheNextCrown) {
+  for (const std::string button : {"next", "play"}) {
+    playing = false;
+    open_slow("");
+    click({1});
+    ASSERT_TRUE(press("crash"));
+    EXPECT_EQ(controls.chosen(), raft::NodeId{1});
+    ASSERT_TRUE(press(button) && wait(8, [this] { return run().view().term.value > 1; }));
+    EXPECT_THAT(controls.node_buttons(context()), testing::IsEmpty()) << button;
+  }
+}
+
+TEST_F(ClassControls, FreePlayKeepsTheSlidesLayoutUntilTheLecturerAsksForTheStores) {
+  open_playlist("lecture");
+  ASSERT_TRUE(lecture->go_to({2, 1}) && press("write"));
+  EXPECT_EQ(sight.left_deck, lecture->press().sight.deck);
+  ASSERT_TRUE(press("columns"));
+  EXPECT_EQ(sight.left_deck, nullptr);
+  EXPECT_FALSE(press("columns"));
+  ASSERT_TRUE(turn() && press("write"));
+  EXPECT_NE(sight.left_deck, nullptr);
+  ASSERT_TRUE(press("healthy"));
+  EXPECT_EQ(sight.left_deck, nullptr);
 }
 
 TEST_F(ClassControls, AHealthyClusterIsABranchOfAPlainRun) {

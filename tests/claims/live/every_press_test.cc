@@ -177,6 +177,7 @@ TEST_P(EveryPress, ShowsTheConsequenceOfAnActionAndReturnsExactly) {
     }
     click(victim);
     expect("crash", election);
+    click(victim);
     expect("crash", [&](const Fact& fact) {
       return election(fact) ||
              (fact.kind == FactKind::kReceive && fact.node == victim &&

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <functional>
 
 #include "app/presenting/live/class_headline.h"
 #include "app/presenting/live/next_headline.h"
@@ -26,6 +27,39 @@ bool is_progress(const Fact& fact) {
   return fact.kind == FactKind::kCommit || fact.kind == FactKind::kApply ||
          fact.kind == FactKind::kRestart || fact.kind == FactKind::kHalt ||
          (fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader);
+}
+
+void add_action_claims(Book<LiveMoment>& book) {
+  using M = LiveMoment;
+  const auto clock_is = [](auto compare) {
+    return [compare](const Said& s, M& m) {
+      const sim::Ratio speed = m.cluster.nodes_view().node(s.node(1))->clock;
+      return compare(speed.numerator, speed.denominator);
+    };
+  };
+  book.claim("the clock of {1} runs at the usual speed", clock_is(std::equal_to()));
+  book.claim("the clock of {1} runs too fast", clock_is(std::greater()));
+  book.claim("the clock of {1} runs too slowly", clock_is(std::less()));
+  const auto has_fact = [](FactKind kind, bool to_client) {
+    return [=](const Said& s, M& m) {
+      const auto name = [](const sim::Endpoint& end) {
+        return end.client != 0 ? "c" + std::to_string(end.client)
+                               : "n" + std::to_string(end.node.value);
+      };
+      return nullptr != m.record.last(m.told, m.told, [&](const Fact& fact) {
+        return fact.kind == kind && name(fact.from) == s.text(1) && name(fact.to) == s.text(2) &&
+               (!to_client || fact.message_type == "reply");
+      });
+    };
+  };
+  book.claim("the network duplicates a message from {1} to {2}",
+             has_fact(FactKind::kDuplicate, false));
+  book.claim("the network loses a message from {1} to {2}", has_fact(FactKind::kDrop, false));
+  book.claim("the answer from {1} to {2} is lost", has_fact(FactKind::kDrop, true));
+  book.claim("{1} crashes and loses its disk", [](const Said& s, M& m) {
+    const NodeState& node = m.record.node(s.node(1), m.told);
+    return node.state == sim::NodeState::kDown && node.last == 0 && node.term == 0;
+  });
 }
 
 Book<LiveMoment> live_book() {
@@ -88,6 +122,7 @@ Book<LiveMoment> live_book() {
           });
         });
   }
+  add_action_claims(book);
   book.quotation("The network is cut into parts: {1}", [](const Said& s, M& m) {
     const std::string parts = s.text(1);
     const auto part_of = [&](NodeId id) {
@@ -201,6 +236,12 @@ TEST(LiveClaims, HoldInUntidyRuns) {
                                     "5\ncompact n1 to 1\ntick 5\nheal\ntick 9\n"));
   read_live_words(book, run_of_text("nodes 3\nset apply-latency 3\ncampaign n1\ntick 9\nput x "
                                     "1\ntick 3\ncrash n1\ntick 40\n"));
+  read_live_words(
+      book, run_of_text(
+                "nodes 3\ncampaign n1\nuntil converged\nclock n2 8/1\nclock n2 1/2\nclock n2 1/1\n"
+                "put x 1\nuntil in-flight append n1->n3 = 1\nduplicate append n1->n3\n"
+                "drop append n1->n3\nuntil in-flight reply n1->* = 1\ndrop reply n1->*\n"
+                "crash n3 lose=disk\n"));
   read_live_words(book, run_of_text("nodes 3\ncut n1 n2\ncut n1 n3\n"));
   EXPECT_EQ(book.take_false_claims(), std::vector<std::string>{});
   EXPECT_GE(book.print_reach(), 60U);

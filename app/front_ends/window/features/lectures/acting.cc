@@ -6,7 +6,6 @@
 
 #include "app/classroom/wall/wall.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
-#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -112,11 +111,6 @@ void Acting::pass(double seconds, bool time_waits) {
     if (!std::exchange(drawn_[i], false)) overlays_[i].reset();
     if (overlays_[i]) overlays_[i]->pass(seconds);
   }
-  // While the lecturer points at the own picture, the wall must have the same layout.
-  const HallState::Pointing& pointing = state_.own<HallState>().pointing;
-  auto& on_wall = overlays_[static_cast<std::size_t>(Screen::kSecondWindow)];
-  if (on_wall && !on_wall->is_gripped() && pointing.seconds > 0 && !pointing.on_wall)
-    on_wall->lower();
   if (!is_on() || time_waits) return;
   const bool moved = controls_.moving();
   controls_.pass(context(), seconds, frame_share());
@@ -139,8 +133,9 @@ void Acting::show(const presenting::Stage& stage, presenting::Sight& sight) {
   }
   share_choice();
   controls_.show(context(), stage, sight);
-  if (lecture == nullptr || lecture->improvises() || controls_.has_close_up())
-    sight.words.above_bar = true;
+  offered_.on_slide = lecture != nullptr && !lecture->improvises() && !controls_.has_close_up();
+  // A slide leaves the room for the bar too, so that nothing moves when the bar comes.
+  sight.words.above_bar = true;
   // No button cuts a single direction, so a lecturer who looks for one gets a hint.
   const auto& demo = overlays_[static_cast<std::size_t>(Screen::kDemo)];
   if (demo && demo->awaits_choice() && offered_.rewires && sight.words.corner.empty())

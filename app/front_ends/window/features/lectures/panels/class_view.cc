@@ -1,6 +1,5 @@
 #include "app/front_ends/window/features/lectures/panels/class_view.h"
 
-#include <optional>
 #include <string>
 
 #include "app/front_ends/window/features/draw_logs/requests.h"
@@ -55,12 +54,7 @@ void draw_class_view(PanelContext& c, const scene::Box& box, const scene::Theme&
   if (wall::invites(c.part<Classroom>().host()))
     return wall::draw_invitation(pen, all, *c.part<Classroom>().host());
   Acting& acting = c.part<Audience>().acting();
-  // A slide makes room for the bar only on the screen that shows the bar.
-  std::optional<presenting::Sight> raised;
-  if (acting.is_on() && acting.overlay(screen_of(c)).needs_room() &&
-      !c.part<Audience>().sight().words.above_bar)
-    raised.emplace(c.part<Audience>().sight()).words.above_bar = true;
-  const presenting::Sight& sight = raised ? *raised : c.part<Audience>().sight();
+  const presenting::Sight& sight = c.part<Audience>().sight();
   const picture::Marks& marks = c.part<Audience>().draw(
       c.gui.picture ? Audience::Place::kSecondWindow : Audience::Place::kThisWindow, pen, all,
       sight);
