@@ -87,8 +87,9 @@ void draw_single(const Stage& stage, const Grid& grid, const Row& row, const Col
   draw_entries(stage.brush, box, entry,
                {.node = row.node->id,
                 .command = column.wide ? log.command_at(column.first) : nullptr,
-                .size = grid.text_size,
+                .size = stage.content.with_terms ? kSmallestText : grid.text_size,
                 .blank = column.opening,
+                .with_term = stage.content.with_terms,
                 .skipped = log.has_skipped(column.first)});
   stage.brush.list().pop_alpha();
   if (column.opening) stage.brush.take({MarkKind::kEntries, box, false, row.node->id, entry});
@@ -98,7 +99,8 @@ void draw_single(const Stage& stage, const Grid& grid, const Row& row, const Col
 void draw_fold(const Stage& stage, const Grid& grid, const Row& row, const Column& column) {
   const Log& log = *row.node->log;
   // Where terms are compared, a fold shows its term.
-  const bool counted = stage.content.commands && !stage.needs.shows_only_terms();
+  const bool counted =
+      stage.content.commands && !stage.content.with_terms && !stage.needs.shows_only_terms();
   for (const Stripe& stripe : grid.columns.stripes(log, column)) {
     const bool whole = stripe.entries.first == column.first && stripe.entries.last == column.last;
     draw_entries(stage.brush,

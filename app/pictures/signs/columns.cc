@@ -144,7 +144,7 @@ ColumnChoice::ColumnChoice(const Ruler& ruler, const Content& content, Look look
   const float figure = digits_in(highest.value) * digit_;
   narrow_ = std::max(kNarrow, figure + 10);
   term_ = ruler.width(words::tr("term {1}", ""), kSmallestText, Font::kPlain) + figure;
-  if (look.desk) before_command_ = term_part_width(highest);
+  if (look.desk || content.with_terms) before_command_ = term_part_width(highest);
   if (compacted_ > 0)
     snapshot_ = before_command_ + ruler.width(words::tr("snapshot"), kSmallestText) + 20;
 }

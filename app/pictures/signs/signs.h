@@ -35,7 +35,7 @@ struct NodeLook {
   bool term_badge = false;
   bool badge_left = false;  // a badge stands left of the circle, not on it
   bool badge_right = false;
-  bool rim_marks = true;    // false: the caller draws them in a line
+  bool rim_marks = true;  // false: the caller draws them in a line
 };
 void draw_node(const Brush& brush, const Node& node, const NodeLook& look);
 // Draws the marks on the rim of a node's circle: a faulty disk, a clock of another speed, an own

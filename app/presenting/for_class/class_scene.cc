@@ -259,7 +259,6 @@ picture::Content ClassScene::cluster_at(std::size_t number, session::Session& se
   if (subject.form != Form::kRing && !subject.only_terms)
     name_entries(stage.view(), goal.cue.text, content);
   if (goal.cue.slides > 1) picture::keep_for_slide(content, goal.cue.slide);
-  show_compared_terms(goal.cue.text, content);
   // A red frame around code would say that the code is the mistake.
   if (goal.cue.figure) content.warning = {};
   // What the scene has kept no room for would shift the layout while it passes.

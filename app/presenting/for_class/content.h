@@ -22,11 +22,8 @@ std::vector<picture::Island> islands_for_class(const sim::ClusterView& view,
 // content's highlights or named entries.
 void add_commands(const sim::ClusterView& view, picture::Content& content);
 // Finds the entries that a text names by index ("entries 3–5", "条目 4") or by command ("x=3"), and
-// lets them keep their commands in the picture.
+// lets them keep their commands in the picture. If the text compares terms, the cells show those.
 void name_entries(const sim::ClusterView& view, std::string_view text, picture::Content& content);
-// If the text compares terms, the cells show their term's number. An entry that the text speaks of
-// keeps its command before that number. Call it after name_entries().
-void show_compared_terms(std::string_view text, picture::Content& content);
 // Returns the headline, the text and the options, each on a line of its own.
 std::string all_text_of(const picture::Words& words);
 

@@ -110,10 +110,7 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   if (has_title) words_.headline = lesson::with_names(setting.title, setting.names);
   if (!setting.caption.empty())
     words_.text = {{{lesson::with_names(setting.caption, setting.names)}}};
-  if (drawn) return;
-  const std::string text = all_text_of(words_);
-  name_entries(stage.view(), text, content_);
-  show_compared_terms(text, content_);
+  if (!drawn) name_entries(stage.view(), all_text_of(words_), content_);
 }
 
 picture::Marks FreePlay::draw(const scene::Pen& pen, const picture::Frame& frame,

@@ -122,26 +122,9 @@ void name_entries(const sim::ClusterView& view, std::string_view text, picture::
   for (const picture::Client& client : content.clients) {
     if (client.hearing == picture::Hearing::kReads) quoted += "\n" + client.command;
   }
+  content.with_terms = content.commands && compares_terms(text) && has_several_terms(content);
   if (content.commands) add_quoted_writes(view, std::move(quoted), content);
   add_commands(view, content);
-}
-
-void show_compared_terms(std::string_view text, picture::Content& content) {
-  if (!content.commands || !compares_terms(text) || !has_several_terms(content)) return;
-  content.commands = false;
-  const std::vector<std::uint64_t> spoken = picture::spoken_entries(content);
-  for (picture::Node& node : content.nodes) {
-    if (!node.log) continue;
-    // A no-op names its term already.
-    std::erase_if(node.log->commands, [&spoken](const auto& one) {
-      return !one.second.empty() && !std::binary_search(spoken.begin(), spoken.end(), one.first);
-    });
-    for (auto& [index, command] : node.log->commands) {
-      const picture::Stretch* entry = node.log->stretch_at(index);
-      if (!command.empty() && entry != nullptr && entry->term.value != 0)
-        command += " t" + std::to_string(entry->term.value);
-    }
-  }
 }
 
 std::string all_text_of(const picture::Words& words) {
