@@ -73,11 +73,6 @@ void draw_icon(const Pen& pen, Icon icon, float x, float y, Color c, float k) {
       list.line(at(0.5f, -4), at(5.5f, -4), stroke(1.8f));
       list.line(at(0.5f, 0), at(5.5f, 0), stroke(1.8f));
       break;
-    case Icon::kFault:
-      list.line(at(-10, 0), at(-4.5f, 0), stroke(2));
-      list.line(at(4.5f, 0), at(10, 0), stroke(2));
-      for (const float o : {-3.0f, 3.0f}) list.line(at(o + 2, -7), at(o - 2, 7), stroke(2));
-      break;
     case Icon::kCheck:
       list.path({at(-5, 0), at(-1.5f, 4), at(5.5f, -4.5f)}, false, stroke(2.2f));
       break;

@@ -57,7 +57,6 @@ enum class Icon : std::uint8_t {
   kPause,
   kTick,
   kBook,
-  kFault,
   kCheck,
   kCross,
   kRing,
