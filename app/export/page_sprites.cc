@@ -34,7 +34,9 @@ void Sprites::add(std::size_t moment, const sim::ClusterView& view,
     if (dot.kind != picture::MessageKind::kDot || message == view.messages.end() || !message->due ||
         lane == ring.hits.end())
       continue;
-    const bool gets_lost = analysis::course_of(view, *message) == analysis::Course::kLostOnWay;
+    const analysis::Course course = analysis::course_of(view, *message);
+    const bool gets_lost =
+        course == analysis::Course::kLostOnWay || course == analysis::Course::kLostAtCut;
     const std::size_t sprite =
         sprite_of(dot, lane->a, picture::between(lane->a, lane->b, gets_lost ? 0.5F : 1));
     const auto before = flying_.find(dot.id);

@@ -82,7 +82,6 @@ Picture::Picture(const scene::TextMeasure& measure, const Options& options, cons
   // Do not scale down too far, so that the text stays readable.
   scale_ = std::max(natural, 0.75) * static_cast<double>(theme_.zoom);
   page_ = {0, 0, static_cast<float>(width_ / scale_), static_cast<float>(height_ / scale_)};
-  small_ = page_.w < 960 || page_.h < 600;
   if (options.story != nullptr) names_ = options.story->names;
   // In a film, the caption keeps its height from frame to frame.
   if (film_) fit_notes({});
@@ -118,9 +117,8 @@ const scene::DisplayList& Picture::build(session::Session& session) {
   const float foot = kFoot + (note_lines_ == 0 ? 0 : 8) +
                      kLine * note_style_.size * static_cast<float>(note_lines_);
   const scene::Box stage{0, head, page_.w, std::max(1.0f, page_.h - head - foot)};
-  painter_.draw(
-      {list_, theme_}, session,
-      {.view = view_, .box = stage, .small = small_, .from = from_, .all_messages = all_messages_});
+  painter_.draw({list_, theme_}, session,
+                {.view = view_, .box = stage, .from = from_, .all_messages = all_messages_});
   if (head > 0) draw_head(session, {0, 0, page_.w, head});
   draw_caption(session, {0, page_.h - foot, page_.w, foot}, note);
   return list_;

@@ -63,7 +63,6 @@ class Picture {
   scene::Style note_style_{.size = 17, .weight = 500};
   std::size_t note_lines_ = 0;  // that the foot has room for
   double scale_ = 1;
-  bool small_ = false;
   scene::Box page_;
   scene::DisplayList list_;
   ViewPainter painter_;

@@ -93,7 +93,6 @@ Status draw_story_page(const scene::Pen& pen, session::Session& session, Options
     ViewPainter().draw(pen, session,
                        {.view = options.view == View::kLogs ? View::kLogs : View::kRingAndLogs,
                         .box = kStage,
-                        .small = true,
                         .covers = scene.covers,
                         .pointed = presenting::pointed_by(&scene.focus)});
   }

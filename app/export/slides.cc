@@ -295,7 +295,6 @@ void Slides::draw_view(const scene::Pen& pen, session::Session& session, std::si
   painter_.draw(pen, session,
                 {.view = view_,
                  .box = box,
-                 .small = true,
                  .plain = true,
                  .covers = scene.covers,
                  .pointed = presenting::pointed_by(&scene.focus)});

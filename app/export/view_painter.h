@@ -12,7 +12,6 @@ namespace exporter {
 struct ViewLook {
   View view = View::kRing;
   scene::Box box{};
-  bool small = false;
   bool plain = false;  // for slides: clients, but no labels of messages and no panel
   std::optional<sim::Instant> from{};  // where the sequence begins; none: it follows the time
   bool all_messages = false;           // of the sequence

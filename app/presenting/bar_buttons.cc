@@ -130,6 +130,7 @@ std::vector<Choice> cut_choices(const sim::ClusterView& view) {
     if (alone.possible()) node.more.push_back(std::move(alone));
   }
   for (const sim::LinkView& one : view.links) {
+    if (one.from.client != 0 || one.to.client != 0) continue;
     const std::string from = node_label(one.from.node), to = node_label(one.to.node);
     if (one.from.node < one.to.node && !analysis::are_apart(view, one.from.node, one.to.node)) {
       link.more.push_back({.name = "cut.link:" + from + "-" + to,

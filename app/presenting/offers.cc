@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/presenting/bar_buttons.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/fact_words/labels.h"
@@ -173,12 +174,9 @@ QuickOffer quick_restart(const sim::ClusterView& view, raft::NodeId chosen) {
 }
 
 QuickOffer quick_compact(const sim::ClusterView& view) {
-  const Offer offer = compaction(view);
-  if (!offer.possible()) return {"compact", offer.label, offer.why_not, {}};
-  return {"compact", offer.label,
-          tr("{1} proposes to replace the applied entries by a snapshot",
-             words::node_label(view.leader)),
-          offer.command};
+  const Choice choice = bar_button(view, BarButton::kCompact);
+  return {"compact", choice.label, choice.what,
+          choice.possible() ? std::optional(choice.commands.front()) : std::nullopt};
 }
 
 }  // namespace

@@ -143,6 +143,18 @@ TEST(CalmWatch, ANoticeStandsOutsideTheConsole) {
   }
 }
 
+TEST(CalmWatch, AClickOpensAMessageOfTheTabClass) {
+  Harness h(three_writes(), 1440, 900);
+  h.app().commands().run({"campaign n4", "tick 0.5"});
+  ASSERT_TRUE(h.click("view:Class"));
+  const std::vector<sim::MessageView> flying = h.view().messages;
+  const auto vote = std::find_if(flying.begin(), flying.end(),
+                                 [](const auto& one) { return one.type == "vote"; });
+  ASSERT_NE(vote, flying.end());
+  ASSERT_TRUE(h.click("message:m" + std::to_string(vote->id)));
+  EXPECT_EQ(h.state().selected, scene::Target::of_message(vote->id));
+}
+
 TEST(CalmWatch, ClassIsOneClickAwayAndItsTabsStayInPlace) {
   Harness h(three_writes(), 1440, 900);
   EXPECT_FALSE(h.has("view:Both"));

@@ -165,7 +165,7 @@ TEST_F(LabTrace, ManyIslandsFitAPhone) {
   open(h, std::string(kBegin) + R"({"tick":31,"node":0,"kind":"tester","term":0,"reason":"cut",)"
                                 R"("cuts":[[0,1],[1,0],[0,2],[2,0],[1,2],[2,1]]})");
   h.frame(60);
-  EXPECT_TRUE(h.draws("1 of 3"));
+  EXPECT_TRUE(h.draws("no majority, 1 of 3"));
   EXPECT_EQ(h.words_over_words(), std::vector<std::string>{});
 }
 

@@ -122,6 +122,13 @@ TEST_F(QuickRow, PartitionNamesTheNodesOfItsCutsAndKeepsThemWhileItIsOpen) {
   EXPECT_EQ(choose({"quick.partition", "cut.way", "cut.way:n5->n4"}), "cut n5->n4");
 }
 
+TEST_F(QuickRow, PartitionListsNoLinkOfAClient) {
+  h.app().commands().run({"hold n1->c1"});
+  choose({"quick.partition", "cut.way"});
+  EXPECT_TRUE(h.draws("n1 → n2"));
+  EXPECT_FALSE(h.draws("n1 → none"));
+}
+
 TEST_F(QuickRow, NoButtonMovesWhateverHappens) {
   const auto places = [&] {
     std::map<std::string, float> all;

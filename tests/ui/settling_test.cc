@@ -29,7 +29,8 @@ TEST(Settling, AnAnimationIsDrawnToItsEndWithoutAskingForFrames) {
   Settling settling;
   frames_to_settle(h, settling);
   EXPECT_EQ(frames_to_settle(h, settling), 1);
-  ASSERT_TRUE(h.session().act(sim::Partition{{{raft::NodeId{1}, raft::NodeId{2}}}}));
+  // No zigzag can divide these two from the others, so the nodes move.
+  ASSERT_TRUE(h.session().act(sim::Partition{{{raft::NodeId{1}, raft::NodeId{3}}}}));
   EXPECT_GT(frames_to_settle(h, settling), 30);
   EXPECT_FALSE(h.app().playback().readings().motion[0].moving());
   EXPECT_TRUE(settling.settled());

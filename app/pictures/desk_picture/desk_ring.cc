@@ -17,7 +17,10 @@ constexpr std::size_t kMostWithLinks = 40;
 
 // The smallest text stays 13 units high, unless the box is only a thumbnail.
 float scale_for(const Box& box) {
-  const float roomy = std::clamp(std::min(box.w / 1150, box.h / 690), 0.55F, 0.8F);
+  // A box that is wide enough for clients, ring and count at the least scale has room for all
+  // three.
+  const float units = box.w >= 880 ? 1600 : 1150;
+  const float roomy = std::clamp(std::min(box.w / units, box.h / 690), 0.55F, 0.8F);
   return std::max(0.05F, std::min({roomy, box.w / 560, box.h / 330}));
 }
 
@@ -173,7 +176,8 @@ DrawnRing draw_desk_ring(const scene::Pen& pen, const DeskRoom& room, Content co
   if (look.inbox) some = draw_inboxes(brush, shown, look, ring);
   if (!look.flying_dots) {
     std::erase_if(some.emplace(shown.messages), [](const Message& message) {
-      return message.kind == MessageKind::kDot && message.passage == Passage::kOnItsWay;
+      return message.kind == MessageKind::kDot && message.passage == Passage::kOnItsWay &&
+             message.client == 0;
     });
   }
   ring.draw_labels();

@@ -40,7 +40,7 @@ float edge_of(const Pen& pen) { return pen.t.outlined ? 1.2f * pen.t.line : 0; }
 float gap_for(float size) { return std::clamp(size / 3, 4.0f, 9.0f); }
 
 // The part of a line that lies inside a shape, as distances along it.
-struct Stretch {
+struct Chord {
   float from = 0, to = 0;
 };
 
@@ -53,18 +53,18 @@ void draw_lines(const Pen& pen, Point centre, Point along, float reach, float ga
   for (int i = -count; i < count; ++i) {
     const float offset = (static_cast<float>(i) + 0.5f) * gap;
     const Point through{-along.y * offset, along.x * offset};
-    const Stretch stretch = inside(through, along);
-    if (stretch.to - stretch.from < 1) continue;
+    const Chord chord = inside(through, along);
+    if (chord.to - chord.from < 1) continue;
     const auto at = [&](float distance) {
       return Point{centre.x + through.x + along.x * distance,
                    centre.y + through.y + along.y * distance};
     };
-    pen.list.line(at(stretch.from), at(stretch.to), paint);
+    pen.list.line(at(chord.from), at(chord.to), paint);
   }
 }
 
 // Returns the distances d for which |start + step * d| <= half. REQUIRES: step != 0.
-Stretch within(float start, float step, float half) {
+Chord within(float start, float step, float half) {
   const float a = (-half - start) / step, b = (half - start) / step;
   return {std::min(a, b), std::max(a, b)};
 }
@@ -80,9 +80,9 @@ void hatch_term(const Pen& pen, Box box, raft::Term term, TermGround ground) {
     draw_lines(pen, {box.x + box.w / 2, box.y + box.h / 2}, direction, reach,
                gap_for(std::min(box.w, box.h)), paint_of(pen, term, ground),
                [&](Point through, Point along) {
-                 const Stretch x = within(through.x, along.x, half_w);
-                 const Stretch y = within(through.y, along.y, half_h);
-                 return Stretch{std::max(x.from, y.from), std::min(x.to, y.to)};
+                 const Chord x = within(through.x, along.x, half_w);
+                 const Chord y = within(through.y, along.y, half_h);
+                 return Chord{std::max(x.from, y.from), std::min(x.to, y.to)};
                });
   }
 }
@@ -94,7 +94,7 @@ void hatch_term(const Pen& pen, Point centre, float r, raft::Term term, TermGrou
                [inner](Point through, Point /*along*/) {
                  const float square = inner * inner - through.x * through.x - through.y * through.y;
                  const float half = std::sqrt(std::max(0.0f, square));
-                 return Stretch{-half, half};
+                 return Chord{-half, half};
                });
   }
 }

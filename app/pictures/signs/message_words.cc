@@ -161,6 +161,10 @@ Message worded_message(const sim::ClusterView& view, const sim::MessageView& mes
   const bool known = message.request != 0 && message.request <= view.requests.size();
   Message out =
       worded(message, known ? &view.requests[message.request - 1].request : nullptr, even_routine);
+  // An empty append would give away a commit index that a lesson hides.
+  const sim::NodeView* sender = view.node(out.from);
+  if (out.kind == MessageKind::kCommit && sender != nullptr && sender->unknown.commit.is_covered())
+    out.kind = MessageKind::kDot;
   if (!even_routine && is_old_news(view, out)) out.kind = MessageKind::kDot;
   return out;
 }

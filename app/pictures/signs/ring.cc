@@ -14,7 +14,7 @@ using words::tr;
 
 // The radii from which a node has room for a name of the usual size, and for any name.
 constexpr float kLeastForName = 30, kLeastForSmallName = 17;
-constexpr float kLabelGap = 22, kRemarkText = 22, kAboveCrown = 30, kLineHeight = 1.2F;
+constexpr float kLabelGap = 22, kRemarkText = 22, kAboveCrown = 30, kLabelLine = 1.2F;
 // More would hide the messages.
 constexpr std::size_t kMostNamedCuts = 3, kMostInMesh = 7;
 
@@ -202,7 +202,7 @@ Point Ring::size_of(const std::vector<Line>& lines) const {
   Point size;
   for (const Line& line : lines)
     size = {std::max(size.x, brush_.width(line.text, line.type)),
-            size.y + kLineHeight * line.type.size};
+            size.y + kLabelLine * line.type.size};
   return size;
 }
 
@@ -211,7 +211,7 @@ void Ring::draw_lines_of_text(const Box& box, float towards, const std::vector<L
   float lean = 0.5F, y = box.y;
   if (towards < box.x || towards > box.right()) lean = towards < box.x ? 0 : 1;
   for (const Line& line : lines) {
-    const float high = kLineHeight * line.type.size;
+    const float high = kLabelLine * line.type.size;
     const Point at{box.x + lean * (box.w - brush_.width(line.text, line.type)), y + high / 2};
     brush_.label(at, line.text, line.type);
     lines_.avoid(brush_.box_of(at, line.text, line.type));

@@ -24,8 +24,6 @@ float lying_words_width(const Ruler& ruler, const Count& count) {
                   ruler.width(count.what.text(), kSmallestText, Font::kPlain));
 }
 
-}  // namespace
-
 std::string hearing_word(Hearing hearing) {
   switch (hearing) {
     case Hearing::kWaits:
@@ -47,6 +45,8 @@ std::string hearing_word(Hearing hearing) {
 std::string client_word(const Client& client) {
   return client.cut && client.request == 0 ? tr("link cut") : hearing_word(client.hearing);
 }
+
+}  // namespace
 
 Point client_size(const Ruler& ruler, const std::string& command) {
   constexpr float kLeastWidth = 140;

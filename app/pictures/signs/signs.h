@@ -77,7 +77,6 @@ void draw_sheets(const Brush& brush, const Box& box, Term term, const std::strin
 // The same stack with its term and, if that fits, its last index.
 void draw_sheets_with_term(const Brush& brush, const Box& box, Term term, std::uint64_t last);
 
-std::string hearing_word(Hearing hearing);
 // The word for its hearing. A client without a request is shown only for its cut link.
 std::string client_word(const Client& client);
 Point client_size(const Ruler& ruler, const std::string& command);

@@ -123,7 +123,9 @@ Node node_of(const Stage& stage, const sim::NodeView& node, const Subject& subje
            .timer = timer_of(stage, node, subject),
            .log = subject.logs ? log_of(stage.view(), node, subject) : std::nullopt,
            .without_majority = scene::leads_in_vain(stage.view(), node),
-           .disk = disk_of(node),
+           // A disk with a limit gets its mark when it reaches the limit.
+           .disk = disk_of(node) == picture::Disk::kFull && !node.disk_full ? picture::Disk::kSound
+                                                                            : disk_of(node),
            .clock = speed_of_clock(node)};
   if (!node.unknown.term) out.term = node.term;
   if (!node.unknown.commit) out.commit = node.commit.value;
@@ -323,8 +325,7 @@ picture::Disk disk_of(const sim::NodeView& node) {
   if (node.unknown.disk) return picture::Disk::kSound;
   if (node.disk_fault == kLie || (node.disk_fault == kOk && node.disk_lies))
     return picture::Disk::kLies;
-  if (node.disk_fault == kFull || node.disk_fault == kFullAt)
-    return node.disk_full ? picture::Disk::kFull : picture::Disk::kSound;
+  if (node.disk_fault == kFull || node.disk_fault == kFullAt) return picture::Disk::kFull;
   return node.disk_fault == kOk ? picture::Disk::kSound : picture::Disk::kFails;
 }
 

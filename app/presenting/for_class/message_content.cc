@@ -146,6 +146,9 @@ void add_lost(const Stage& stage, const Subject& subject, std::vector<Message>& 
         !has_both_ends(stage.view(), subject, fact.from, fact.to))
       return false;
     const auto* why = std::get_if<sim::Loss>(&fact.detail);
+    // A node that ignores the second copy of a request has got the request.
+    if (why != nullptr && (*why == sim::Loss::kCopyOfOpen || *why == sim::Loss::kCopyOfEnded))
+      return false;
     // A cut or a crash is in sight, and takes a heartbeat in every tick.
     const bool by_chance =
         why == nullptr || *why == sim::Loss::kOnTheWay || *why == sim::Loss::kByHand;

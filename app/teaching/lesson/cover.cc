@@ -74,7 +74,10 @@ bool Covers::hides(Coverable what, NodeId node) const {
 }
 
 bool Covers::hides_answer(std::string_view type, NodeId from) const {
+  if ((type == "request" || type == "reply") && hides(Coverable::kClients)) return true;
   if (from.value == 0) return false;
+  // The answer to a read has a value from the store.
+  if (type == "reply") return hides(Coverable::kStore, from);
   return ((type == "vote-reply" || type == "pre-vote-reply") && hides(Coverable::kVote, from)) ||
          ((type == "append" || type == "append-reply") && hides(Coverable::kLog, from));
 }
@@ -176,7 +179,7 @@ void Covers::cover(sim::MessageView& message) const {
   const bool answer = hides_answer(message.type, from);
   if (from.value != 0 && hides(Coverable::kTerm, from)) message.term = {};
   if (!answer && !hides(Coverable::kMessages)) return;
-  if (message.type.ends_with("-reply")) message.answer_unknown = true;
+  if (message.type.ends_with("reply")) message.answer_unknown = true;
   message.refusal = false;
   message.message = nullptr;
   message.wire = nullptr;

@@ -235,10 +235,10 @@ TEST(CloseUps, CoversHideTheVerdictAndTheirValues) {
 
 TEST(CloseUps, ALongCommandDoesNotLookLikeANoOp) {
   session::Session session = played_to_end("nodes 3\n" + kLed);
-  EXPECT_THAT(opened(session, {kN1}).all_text(), Not(HasSubstr("…")));
+  EXPECT_THAT(opened(session, {kN1}).all_text(), Not(HasSubstr("city")));
   give(session, "put city " + std::string(60, 'a') + " via n1");
   give(session, "tick 2");
-  EXPECT_THAT(opened(session, {kN1}).all_text(), HasSubstr("…"));
+  EXPECT_THAT(opened(session, {kN1}).all_text(), HasSubstr("\nwrite city\n"));
 }
 
 TEST(CloseUps, AnAnswerThatStaysOnASlideOpensItsReply) {

@@ -1,6 +1,7 @@
 // Claims for the words beside a client. They rest on the facts, and on a copy of the run.
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -119,20 +120,20 @@ void add_ending_labels(LabelBook& book) {
   });
   book.claim("client", "c# gave up", ended(sim::Outcome::kUnknown));
   book.claim("client", "outcome unknown", ended(sim::Outcome::kUnknown));
-  using enum kv::ErrorKind;
-  for (const auto& [reason, error] : {std::pair{"not the leader", kNotLeader},
-                                      {"the term is over", kStaleCommand},
-                                      {"members changed", kEpochNotMatch},
-                                      {"the wrong node", kStoreNotMatch},
-                                      {"too large", kTooLarge},
-                                      {"not taken into its log", kDropped}}) {
-    book.claim("client", std::string("@: ") + reason, [error = error](const Said& s, Glance& g) {
-      const sim::RequestView& request = own_request(g);
-      const kv::ErrorKind heard = request.returned ? request.refusal : request.turned_away;
-      return has_heard_from(g, s.node(1)) &&
-             (request.outcome == sim::Outcome::kDropped ? error == kDropped : heard == error);
-    });
-  }
+  book.claim("client", "n#: *", [](const Said& s, Glance& g) {
+    using enum kv::ErrorKind;
+    const std::map<std::string, kv::ErrorKind> errors = {{"not the leader", kNotLeader},
+                                                         {"the term is over", kStaleCommand},
+                                                         {"members changed", kEpochNotMatch},
+                                                         {"the wrong node", kStoreNotMatch},
+                                                         {"too large", kTooLarge},
+                                                         {"not taken into its log", kDropped}};
+    const sim::RequestView& request = own_request(g);
+    kv::ErrorKind heard = request.returned ? request.refusal : request.turned_away;
+    if (request.outcome == sim::Outcome::kDropped) heard = kDropped;
+    return has_heard_from(g, {s.number(1)}) && errors.contains(s.text(2)) &&
+           errors.at(s.text(2)) == heard;
+  });
   book.claim("client", "done", [](const Said&, Glance& g) {
     const auto entries = g.record.entries_of(own_request(g));
     return own_request(g).output != "false" &&
@@ -163,18 +164,17 @@ void add_ending_labels(LabelBook& book) {
            !own_request(g).output;
   });
   book.claim("client", "absent", [](const Said&, Glance& g) { return !own_request(g).output; });
-  book.claim("client", "a long value",
-             [](const Said&, Glance& g) { return own_request(g).output.has_value(); });
 }
 
 }  // namespace
 
 void add_client_labels(LabelBook& book) {
-  for (const bool reads : {true, false}) {
-    book.claim("client", reads ? "a read" : "a write", [reads](const Said&, Glance& g) {
-      return sim::is_read(own_request(g).request.operation) == reads;
-    });
-  }
+  // These stand for a request or a value that is too long.
+  book.claim("client", "a *", [](const Said& s, Glance& g) {
+    const sim::RequestView& request = own_request(g);
+    if (s.text(1) == "long value") return request.output.has_value();
+    return s.text(1) == (sim::is_read(request.request.operation) ? "read" : "write");
+  });
   add_waiting_labels(book);
   add_ending_labels(book);
   // Another request, or a value that was read.

@@ -112,7 +112,7 @@ bool counts_votes(const Said& s, Glance& g) {
 }
 
 void add_role_notes(LabelBook& book) {
-  for (const char* pattern : {"# followe@ answe@", "# answe@ it"})
+  for (const char* pattern : {"# followe@ answe@", "hears from #"})
     book.claim("ring", pattern,
                [](const Said& s, Glance& g) { return count_answering(g) == s.number(1); });
   book.claim("ring", "no* answers", [](const Said&, Glance& g) { return count_answering(g) == 0; });

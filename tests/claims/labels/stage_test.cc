@@ -6,11 +6,14 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "app/pictures/signs/palette.h"
+#include "app/pictures/signs/tokens.h"
 #include "app/presenting/pictures.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/claims/labels/labels.h"
 #include "tests/claims/untidy.h"
@@ -123,6 +126,43 @@ TEST(StagePictures, ALostRequestStaysWithItsClient) {
   EXPECT_THAT(true_words(waits + "crash n1\nrestart n1\ntick 1\n"),
               Contains("n1 crashed meanwhile"));
   EXPECT_THAT(true_words(kStageLed + "cut n1->c1\nput x 1\ntick 9\n"), Contains("answer lost"));
+}
+
+TEST(StagePictures, TheCopyOfARequestThatHasArrivedIsNotLost) {
+  session::Session run = stage_run(kStageLed + "put x 1 via n1\nduplicate request c1->n1\n");
+  for (int i = 0; i < 40; ++i) {
+    run.tick({100});
+    EXPECT_THAT(StagePicture(run).texts, Not(Contains(testing::HasSubstr("lost"))));
+  }
+}
+
+TEST(StagePictures, NoWordGivesAwayWhatALessonHides) {
+  using lesson::Coverable;
+  const auto words_with = [](const lesson::Covers& covers) {
+    session::Session run = stage_run(kStageLed + "put x 7\n");
+    std::set<std::string> words;
+    for (int i = 0; i < 120; ++i) {
+      if (i == 60) (void)run.execute(*scenario::parse_statement("get x via n1", "test"));
+      run.tick({100});
+      presenting::Stage stage;
+      stage.show(run, covers);
+      const scene::RoughMeasure measure;
+      scene::DisplayList list(measure);
+      const picture::DrawnRing ring =
+          presenting::draw_ring({list, scene::light_theme()}, stage, watch_look());
+      for (const picture::Message& message : ring.content.messages)
+        words.insert(picture::word_of(message));
+    }
+    return words;
+  };
+  EXPECT_THAT(words_with({}), has_all("commit 2", "done", "x=7"));
+  for (const auto& [cover, word] : {std::pair{lesson::Cover{Coverable::kCommit, {1}}, "commit 2"},
+                                    {{Coverable::kStore, {1}}, "x=7"},
+                                    {{Coverable::kClients, {}}, "done"}}) {
+    lesson::Covers covers;
+    covers.add(cover);
+    EXPECT_THAT(words_with(covers), Not(Contains(word)));
+  }
 }
 
 TEST(StagePictures, TheCountNamesItsEntryIfTwoWritesWait) {

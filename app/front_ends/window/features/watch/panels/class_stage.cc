@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "app/front_ends/window/common/message_actions.h"
 #include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
@@ -14,14 +15,15 @@
 namespace ui {
 namespace {
 
-// Watch shows all that a class sees in free play, as large as the stage allows.
+// Watch shows the rows of free play, as large as the stage allows. It has its own headline, so the
+// clients stand beside the rows.
 void draw_free_play_stage(PanelContext& c, Surface& s, const scene::Box& box) {
   const double speed = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(c.state.speed)].factor;
   picture::Content content =
       presenting::content_of(c.stage, {.clients = true,
                                        .numbers = true,
                                        .counts_oldest = true,
-                                       .news_after = c.view.position.events,
+                                       .news_after = c.stage.alarm() ? c.stage.alarm()->event : 0,
                                        .ticks_per_second = c.state.playing ? speed : 0});
   content.warning = {};  // the stage has its own frame and pills for that
   const picture::Needs needs{.form = picture::Form::kFreePlay, .counts = 1};
@@ -60,6 +62,15 @@ void touch_class_marks(PanelContext& c, Surface& s, const picture::Marks& marks)
   UiState& state = c.state;
   const bool acts = !state.shown.hides_run();
   for (const picture::Mark& mark : marks) {
+    if (mark.kind == picture::MarkKind::kMessage && c.layout.class_stage && acts &&
+        find_message(c.view, mark.number) != nullptr) {
+      const scene::Target target = scene::Target::of_message(mark.number);
+      const Touch touch =
+          s.touch("message:m" + std::to_string(mark.number), mark.box.inset(-3), true, false);
+      if (touch.right_clicked) open_menu_on(state, target);
+      if (touch.clicked) state.selected = target;
+      if (touch.clicked) show_selection(state);
+    }
     if (mark.kind != picture::MarkKind::kNode || !acts) continue;
     const scene::Target target = scene::Target::of_node(mark.node);
     const Touch touch = s.touch("node:" + raft::node_name(mark.node), mark.box, true, false);

@@ -120,7 +120,7 @@ presenting::RingLook ring_look(PanelContext& c, scene::Box box, const scene::Box
                             .keyboard_focus = state.own<WatchState>().keyboard_focus,
                             .motion = &c.motion};
   if (state.playing)
-    look.ticks_per_second = 10 * kSpeeds[static_cast<std::size_t>(state.speed)].factor;
+    look.ticks_per_second = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state.speed)].factor;
   if (head.w > 0) look.request = state.headliner.headline().request;
   if (state.selected.kind == scene::Target::Kind::kNone && shows_one_event(c) &&
       c.part<StepInWatch>().node() != raft::kNoNode)

@@ -44,8 +44,8 @@ struct LabelPlaces {
 
 // Checks that hold are news only in a trace, for an own core, and under All details.
 bool has_verdict_to_show(const PanelContext& c) {
-  return c.checks.broken > 0 || c.checks.covered || c.state.details || c.run.session() == nullptr ||
-         c.view.config.program != nullptr;
+  return c.checks.broken > 0 || c.checks.covered || c.state.details || c.state.tour ||
+         c.run.session() == nullptr || c.view.config.program != nullptr;
 }
 
 // Says how many properties hold. An unexpected violation gives the stage a red frame, and the
