@@ -172,7 +172,9 @@ Headline waiting_headline(const ClusterView& view, const RequestView& request) {
     return {phrase("{2} answers {1}", name, node->id),
             {phrase("the answer is on its way to {1}", client)}};
   if (out.first.empty() && flight == nullptr) return waiting_at_node(view, request, *node, name);
-  if (leader != nullptr && leader != node && request.request.via == raft::kNoNode)
+  // A leader of an older term is not the one that the client should find.
+  if (leader != nullptr && leader != node && leader->term == view.term &&
+      request.request.via == raft::kNoNode)
     out.next.push_back(phrase("the client does not know that {1} leads now", leader->id));
   if (is_answered) {
     out.first = phrase("{2} refuses {1}", name, node->id);

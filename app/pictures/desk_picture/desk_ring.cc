@@ -27,10 +27,11 @@ float scale_for(const Box& box) {
 void draw_desk_counts(const Brush& brush, const Box& room, const std::vector<Count>& counts) {
   const float high = standing_count_size(false).y;
   if (room.w == 0 || high * real(counts.size()) > room.h) return;
-  Box box{room.x + 20, room.bottom() - high * real(counts.size()), room.w - 30, high};
+  const float pitch = std::min(high + 24, room.h / real(std::max<std::size_t>(1, counts.size())));
+  Box box{room.x + 20, room.bottom() - high - pitch * (real(counts.size()) - 1), room.w - 30, high};
   for (const Count& count : counts) {
     draw_standing_count(brush, box, count, false);
-    box.y += high;
+    box.y += pitch;
   }
 }
 

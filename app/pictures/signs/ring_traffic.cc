@@ -51,6 +51,16 @@ Way shifted(const Way& way, float right) {
           way.bow};
 }
 
+// Two words that meet must each lie on their own line. A word is wider than high, so an upright
+// link needs the wider bend.
+Way bent_to_right(const Way& way) {
+  const Point right = beside({}, way.from, way.to, 1);
+  const float bend = 14 + 34 * std::abs(right.x);
+  Way bent = shifted(way, kWordLane);
+  bent.bow = {bend * right.x, bend * right.y};
+  return bent;
+}
+
 }  // namespace
 
 Point Way::at(float share) const {
@@ -289,7 +299,7 @@ void Ring::draw_messages(const std::vector<Message>& messages) {
         dot.draw(brush_, *at);
     } else if (way) {
       const bool meets = worded.contains({message->to, message->from});
-      draw_word(*message, shifted(*way, meets ? kWordLane : 0),
+      draw_word(*message, meets ? bent_to_right(*way) : *way,
                 ++words <= kMostSearched ? kFarFromWay : 0);
     }
   }

@@ -42,11 +42,11 @@ std::string hearing_word(Hearing hearing) {
   return tr("no answer");
 }
 
+}  // namespace
+
 std::string client_word(const Client& client) {
   return client.cut && client.request == 0 ? tr("link cut") : hearing_word(client.hearing);
 }
-
-}  // namespace
 
 Point client_size(const Ruler& ruler, const std::string& command) {
   constexpr float kLeastWidth = 140;

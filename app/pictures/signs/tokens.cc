@@ -202,6 +202,8 @@ void Token::draw_word(const Brush& brush, const Box& box) const {
 }
 
 float dot_size(const Message& message, bool lost_word) {
+  // Entries and the traffic of clients are never routine.
+  lost_word = lost_word || message.first != 0 || message.client != 0 || message.chunks != 0;
   return lost_word || message.passage == Passage::kHeld || message.duplicate ? kDotSize : kQuietDot;
 }
 
@@ -276,7 +278,12 @@ void Lines::add(std::vector<Point> points, Edge edge) {
 
 void Lines::add_way(const Message& message, std::vector<Point> done, std::vector<Point> rest) {
   const Palette& c = brush_.colours();
-  if (message.passage == Passage::kLost) return add(std::move(done), {c.line, 3.5F});
+  // A loss is red as far as the message got, and a few dots lead on to its receiver.
+  if (message.passage == Passage::kLost) {
+    const Color red = c.danger.faded(0.7F * message.opacity);
+    add(std::move(done), {red, 3});
+    return add(std::move(rest), dotted(red, 3, 10));
+  }
   const Color color = edge_of(c, message);
   add(std::move(done), {color, kWayWidth});
   add_arrow(std::move(rest), dotted(color, kWayWidth, 10));

@@ -114,7 +114,9 @@ void keep_one_word_each_way(const Subject& subject, std::vector<Message>& all) {
   for (Message& message : all) {
     if (message.kind == MessageKind::kDot) continue;
     const auto [known, fresh] = nearest.try_emplace(direction_of(message), &message);
-    if (fresh) continue;
+    // A lesson that points at a link may speak of any of the messages there.
+    const bool both_matter = std::get<1>(claim(message)) && std::get<1>(claim(*known->second));
+    if (fresh || (both_matter && is_pointed(subject, message.from, message.to))) continue;
     Message* loser =
         claim(message) > claim(*known->second) ? std::exchange(known->second, &message) : &message;
     loser->kind = MessageKind::kDot;

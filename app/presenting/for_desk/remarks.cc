@@ -77,6 +77,12 @@ Remark remark_of_candidate(const sim::ClusterView& view, const sim::NodeView& no
 // A new leader has not waited for its answers yet.
 Remark remark_of_leader(const sim::ClusterView& view, const sim::NodeView& node) {
   if (view.position.at < node.role_since + sim::ticks(4)) return {};
+  // On a held link, the answers come when the user delivers them, so their number says nothing.
+  const auto is_held = [&node](const sim::LinkView& link) {
+    return link.held && link.from.client == 0 && link.to.client == 0 &&
+           (link.from.node == node.id || link.to.node == node.id);
+  };
+  if (std::any_of(view.links.begin(), view.links.end(), is_held)) return {};
   const auto count = analysis::answering_followers(view, node);
   if (!count) return {};
   if (*count == 0) return {phrase("no follower answers"), phrase("none answers")};

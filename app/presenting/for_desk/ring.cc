@@ -1,5 +1,6 @@
 #include "app/presenting/for_desk/ring.h"
 
+#include <cmath>
 #include <utility>
 
 #include "app/presenting/for_desk/content.h"
@@ -33,8 +34,11 @@ picture::DrawnRing draw_ring(const scene::Pen& pen, const Stage& stage, const Ri
                          .pointed_links = stage.marks().pointed.links};
   if (needs_seats(view, content)) desk.seats = scene::seats_of(view);
   if (Motion* const motion = look.motion) {
-    // In a box of another size, the old places of the nodes mean nothing.
-    if (std::exchange(motion->box, look.box) != look.box || motion->reduced) motion->glide.jump();
+    // In another box, the old places of the nodes mean nothing. But a partition changes the height
+    // a little, because the logs below need more room.
+    const scene::Box before = std::exchange(motion->box, look.box);
+    if (motion->reduced || before.w != look.box.w || std::abs(before.h - look.box.h) > 40)
+      motion->glide.jump();
     motion->glide.pass(motion->now - std::exchange(motion->drawn_at, motion->now));
     desk.glide = &motion->glide;
     if (look.puzzle && !look.inbox) content.messages = motion->glide.travel(content.messages);

@@ -155,8 +155,7 @@ TEST(CloseUps, ALostAnswerHasItsClientAndTheRepeatIsMarkedOnlyIfItWasSkipped) {
     presenting::Subject subject{.only_named_clients = true};
     EXPECT_TRUE(rows_of(session, subject).clients.empty());
     give(session, "drop reply n1->*");
-    EXPECT_EQ(picture::hearing_word(rows_of(session, subject).clients.at(0).hearing),
-              "answer lost");
+    EXPECT_EQ(picture::client_word(rows_of(session, subject).clients.at(0)), "answer lost");
     give(session, "until applied n1 = 4 within 90");
     subject.pointed.entries = {3, 4};
     EXPECT_EQ(rows_of(session, subject).node(kN1)->note.text.text(),

@@ -156,13 +156,19 @@ TEST(StagePictures, NoWordGivesAwayWhatALessonHides) {
     return words;
   };
   EXPECT_THAT(words_with({}), has_all("commit 2", "done", "x=7"));
-  for (const auto& [cover, word] : {std::pair{lesson::Cover{Coverable::kCommit, {1}}, "commit 2"},
-                                    {{Coverable::kStore, {1}}, "x=7"},
-                                    {{Coverable::kClients, {}}, "done"}}) {
+  const auto covering = [](Coverable what, raft::NodeId whose) {
     lesson::Covers covers;
-    covers.add(cover);
-    EXPECT_THAT(words_with(covers), Not(Contains(word)));
-  }
+    covers.add({what, whose});
+    return covers;
+  };
+  EXPECT_THAT(words_with(covering(Coverable::kCommit, {1})), Not(Contains("commit 2")));
+  EXPECT_THAT(words_with(covering(Coverable::kStore, {1})), Not(Contains("x=7")));
+  EXPECT_THAT(words_with(covering(Coverable::kClients, {})), Not(Contains("done")));
+}
+
+TEST(StagePictures, ALeaderWhoseLinksAreHeldIsNotSaidToLackAnswers) {
+  EXPECT_THAT(true_words(kStageLed + "hold *->n1\ntick 1\n"),
+              Not(Contains(testing::HasSubstr("answer"))));
 }
 
 TEST(StagePictures, TheCountNamesItsEntryIfTwoWritesWait) {
