@@ -151,7 +151,7 @@ void touch_clients(PanelContext& c, Surface& s, const picture::Marks& marks) {
   for (const picture::Mark& mark : marks) {
     if (mark.kind != picture::MarkKind::kClient) continue;
     if (focuses_on_clients(c))
-      s.list().rect(mark.box.inset(-4), 8, s.pen().stroked(s.t().accent, 2));
+      s.list().rect(mark.box.inset(-2), 8, s.pen().stroked(s.t().accent, 2));
     const sim::RequestView* request =
         mark.number == 0 ? nullptr : &c.view.requests[mark.number - 1];
     const std::string name =
