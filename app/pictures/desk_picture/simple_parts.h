@@ -31,7 +31,7 @@ struct RowsCanvas {
   const picture::Content& content;
   const SimpleLogsInput& input;
   const SimpleLogsLayout& layout;
-  Pen pen;
+  const Pen& pen;
   picture::Brush brush{pen, {}, layout.text_size / picture::kSmallestText};
   std::bitset<kLogMarks> seen{};  // the legend explains only the marks that were drawn
 

@@ -171,6 +171,20 @@ TEST(StagePictures, ALeaderWhoseLinksAreHeldIsNotSaidToLackAnswers) {
               Not(Contains(testing::HasSubstr("answer"))));
 }
 
+TEST(StagePictures, ClientsCoverNoCaptionAndASideThatHadLeadersIsNotSaidToAwaitItsFirst) {
+  session::Session run = stage_run(
+      "rules 7\nset apply-latency 0.5\ntick 17.157\ncut n1 n2\nheal\nput x 5\nput y 2\ncrash n1\n"
+      "restart n1\ntick 2.848\npartition {n2}\ntick 11.175\nput x 6\ntick 2.147\nput x 7\n"
+      "tick 7.087\nget x\ntick 5.03\nput x 8\ntick 3.233\ncrash n3\ntick 0.393\n");
+  EXPECT_THAT(StagePicture(run, watch_look(1440, 560)).texts, Contains("nobody leads now"));
+  ASSERT_TRUE(run.seek(session::AtTick{{46246}}));
+  // This is the ring of Step in a window of 1280x720.
+  const presenting::RingLook look = watch_look(450, 310);
+  const StagePicture picture(run, look);
+  EXPECT_THAT(picture.texts, Contains(testing::StartsWith("majority")));
+  EXPECT_EQ(scene::unreadable(picture.list, look.box), "");
+}
+
 TEST(StagePictures, TheCountNamesItsEntryIfTwoWritesWait) {
   EXPECT_THAT(true_words(kStageLed + "partition {n1 n2}\nput x 1 via n1\nput y 2 via n1\ntick 3\n"),
               has_all("2", " of 5", "copies of entry 2"));

@@ -47,7 +47,7 @@ struct Item {
 // What earlier releases called an action. It is never shown, but still finds the action.
 struct FormerName {
   Action action;
-  const char* name;
+  const char* name = "";
 };
 constexpr FormerName kFormerNames[] = {
     {action::kDemo, tr_later("Demo mode")},
