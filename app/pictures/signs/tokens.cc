@@ -178,14 +178,16 @@ void Token::draw_entries(const Brush& brush, const Box& whole) const {
     box = {box.x, box.y + 0.22F * box.h, box.w, 0.78F * box.h};
   }
   const Box name{box.x, box.y, brush.width(word_, kSmallestText) + padding(), box.h};
-  if (const std::string second = part(); !second.empty()) {
+  const std::string second = part();
+  if (!second.empty()) {
     brush.box(box, 9, own.tint, {own.edge, 3});
     brush.box({name.right() - 12, box.y, 12, box.h}, 0, own.edge);
-    brush.text({(name.right() + box.right()) / 2 - 1, centre_of(box).y}, second,
-               {26, c.ink, Font::kCode, Anchor::kMiddle});
   }
   brush.box(name, 9, own.edge);
+  // A deck names the message after its first text.
   brush.text(centre_of(name), word_, {.color = c.on_ink, .anchor = Anchor::kMiddle});
+  brush.text({(name.right() + box.right()) / 2 - 1, centre_of(box).y}, second,
+             {26, c.ink, Font::kCode, Anchor::kMiddle});
 }
 
 void Token::draw_word(const Brush& brush, const Box& box) const {

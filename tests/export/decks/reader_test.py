@@ -77,7 +77,8 @@ class Decks(unittest.TestCase):
         cell = shapes["n3: Entry 3"]
         self.assertEqual((cell.auto_shape_type, cell.text), (MSO_SHAPE.ROUNDED_RECTANGLE, "y=2"))
         self.assertEqual([name for name in shapes if name.startswith("n2: ")], ["n2: Entry 1", "n2: Entry 2"])
-        self.assertEqual(shapes["Message n1→n2: heartbeat"].text, "heartbeat")
+        self.assertEqual([name for name in shapes if name.startswith("Message")], ["Message n1→n2: entry 3"])
+        self.assertEqual([part.text for part in shapes["Message n1→n2: entry 3"].shapes if part.text], ["entry 3", "y=2"])
         self.assertRegex(description_of(shapes["Picture"]), "n1.* lead.*y=2")
 
     def test_code_pictures_and_close_ups(self):
