@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "app/pictures/desk_picture/simple_logs.h"
+#include "app/simulation/cluster/view.h"
 #include "app/support/words/phrase.h"
 
 namespace explain {

@@ -66,9 +66,10 @@ std::pair<float, float> Columns::span(std::uint64_t first, std::uint64_t last) c
   const auto edge = [this](std::uint64_t index, std::uint64_t after) {
     const Column& column = *std::partition_point(
         all.begin(), all.end() - 1, [index](const Column& one) { return one.last < index; });
-    const std::uint64_t before = index + after - column.first, all = column.last - column.first + 1;
-    const float kept = before == 0 || before == all ? 0 : std::min(rim, column.w / 3);
-    return column.x + kept + (column.w - 2 * kept) * real(before) / real(all);
+    const std::uint64_t before = index + after - column.first,
+                        count = column.last - column.first + 1;
+    const float kept = before == 0 || before == count ? 0 : std::min(rim, column.w / 3);
+    return column.x + kept + (column.w - 2 * kept) * real(before) / real(count);
   };
   return {edge(first, 0), edge(last, 1)};
 }
