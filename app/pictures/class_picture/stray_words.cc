@@ -50,6 +50,10 @@ bool draw_stray_word(const Stage& stage, const Grid& grid, const Message& messag
     for (const float y : heights) {
       const std::optional<Box> box = first_free_box(stage, y, before + token.width());
       if (!box) continue;
+      // After the cells of a log, the mark of a loss would read as an entry that is lost.
+      if (message.passage == Passage::kLost && y > grid.plates.front().top &&
+          box->right() > grid.logs)
+        continue;
       brush.box(*box, kStrayHeight / 2, brush.colours().paper, {brush.colours().line, 2});
       brush.text({box->x + kAroundRoute, y}, route, type);
       brush.take({.box = {box->x, box->y, before, box->h}});

@@ -267,6 +267,24 @@ TEST_F(ThousandMoments, TheLogsOfWatchAndStepCanBeRead) {
   });
 }
 
+// There, the mark of a lost message would read as an entry that is lost.
+std::string losses_among_logs(const picture::Content& content, const picture::Marks& marks) {
+  std::string found;
+  for (const picture::Message& message : content.messages) {
+    for (const picture::Mark& mark : marks) {
+      const scene::Point middle{mark.box.x + mark.box.w / 2, mark.box.y + mark.box.h / 2};
+      // The zigzag of a partition runs between the rows, and may carry the losses that it causes.
+      const bool on_zigzag =
+          message.client == 0 && content.island_of(message.from) != content.island_of(message.to);
+      if (message.passage == picture::Passage::kLost && mark.kind == picture::MarkKind::kMessage &&
+          mark.number == message.id && !on_zigzag &&
+          picture::mark_at(marks, picture::MarkKind::kLogs, middle) != nullptr)
+        found += "the lost m" + to_string(message.id) + " stands among the logs\n";
+    }
+  }
+  return found;
+}
+
 TEST_F(ThousandMoments, TheClassPictureCanBeRead) {
   visit([&](const std::string& moment, session::Session& run, presenting::Stage& stage) {
     presenting::FreePlay play;
@@ -278,6 +296,7 @@ TEST_F(ThousandMoments, TheClassPictureCanBeRead) {
       const picture::Marks marks =
           play.draw({list, scene::light_theme()}, picture::slide_frame(box));
       reading_.add(where, scene::unreadable(list, box));
+      reading_.add(where, losses_among_logs(play.content(), marks));
       // A new violation has the picture to itself.
       if (!play.words().alarmed)
         reading_.read_words(where, stage.view(), list, play.content(), marks);
