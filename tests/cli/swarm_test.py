@@ -26,6 +26,10 @@ class SwarmTest(CliCase):
         exit_code, (summary,) = self.swarm("799082960..799082960")
         self.assertEqual((exit_code, summary["failures"]), (0, 0))
 
+    def test_the_healing_gives_nodes_that_disagree_about_the_members_one_timeout(self):
+        exit_code, (summary,) = self.swarm("799092390..799092390")
+        self.assertEqual((exit_code, summary["failures"]), (0, 0))
+
     def test_a_fault_of_model_7_is_found_replayed_and_shrunk(self):
         exit_code, (found, _) = self.swarm("1..1000", "--rules", "7", "--out", self.path("found"))
         self.assertNotEqual(exit_code, 0)

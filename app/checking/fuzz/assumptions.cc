@@ -99,13 +99,20 @@ std::vector<sim::SetOption> timely_options(const sim::ClusterView& view) {
   std::uint64_t shortest = kLongestTimeout;
   for (const sim::NodeView& node : view.nodes)
     shortest = std::min(shortest, std::max(node.options.election_tick, kShortestTimeout));
+  const auto lacks_pre_vote = [](const sim::NodeView& node) { return !node.options.pre_vote; };
+  const auto has_other_members = [&view](const sim::NodeView& node) {
+    return node.config != view.nodes.front().config;
+  };
+  const bool one_interval = std::any_of(view.nodes.begin(), view.nodes.end(), lacks_pre_vote) &&
+                            std::any_of(view.nodes.begin(), view.nodes.end(), has_other_members);
   std::vector<sim::SetOption> out;
   for (const sim::NodeView& node : view.nodes) {
     const sim::NodeOptions& has = node.options;
     const auto set_if = [&](bool needed, const char* key, std::uint64_t value) {
       if (needed) out.push_back({node.id, key, std::to_string(value)});
     };
-    const std::uint64_t timeout = std::clamp(has.election_tick, kShortestTimeout, kLongestTimeout);
+    const std::uint64_t timeout =
+        one_interval ? shortest : std::clamp(has.election_tick, kShortestTimeout, kLongestTimeout);
     set_if(2 * has.heartbeat_tick > shortest, "heartbeat-tick", 1);
     set_if(timeout != has.election_tick, "election-tick", timeout);
     set_if(has.snapshot_chunk < kFewestBytes, "snapshot-chunk", kFewestBytes);

@@ -11,7 +11,10 @@
 // Progress assumes that
 // - the nodes whose data has rotted are a minority of every set of voters;
 // - in the end, messages and disks beat the timeouts (timely_options), and removed nodes are shut
-//   down (healing.h).
+//   down (healing.h);
+// - without pre-vote, nodes that disagree about the members draw their timeouts from one interval
+//   (section 5.2). Otherwise a node with outdated members and a shorter timeout raises its term
+//   faster than a candidate that it does not know of can ask for its vote.
 #pragma once
 
 #include <cstdint>
