@@ -129,7 +129,7 @@ TEST(Hall, ANewLeaderShowsItsVotesAndThenTheCopiesOfItsOwnEntry) {
   const std::string won =
       "hold *->n2\nput x 1 via n2\ntick 3\ncrash n2\ncampaign n1\ncampaign n5\nuntil leader any\n";
   EXPECT_THAT(on_wall(hall_content(won)).text(), HasSubstr("3 of 5\nvotes elected n"));
-  EXPECT_THAT(on_wall(hall_content(won + "tick 0.8\n")).text(), HasSubstr("copies of entry 3"));
+  EXPECT_THAT(on_wall(hall_content(won + "tick 0.8\n")).text(), HasSubstr("disks with entry 3"));
 }
 
 TEST(Hall, AMessageStopsAtANewPartition) {

@@ -287,7 +287,7 @@ TEST(Ring, ALostMessageSaysSoBesideTheNodesAndOpensItsLoss) {
         const sim::Fact loss =
             loss_of(sample, link.from.node.value, link.to.node.value, sim::Loss::kCut);
         const Drawn drawn(sample.view, {.box = {0, 0, width, 420}}, {loss});
-        EXPECT_TRUE(drawn.says("message is lost")) << alone << " " << width;
+        EXPECT_TRUE(drawn.says("append is lost")) << alone << " " << width;
         EXPECT_EQ(drawn.flaws, "") << alone << " " << width;
         EXPECT_TRUE(drawn.place_of(
             {.kind = Target::Kind::kFact, .fact = loss.id, .message = loss.message}));
@@ -303,7 +303,7 @@ TEST(Ring, TheMarkOfALossFadesAndIsGoneAfterOneAndAHalfSeconds) {
   const auto opacity_after = [&](std::uint64_t milliseconds) {
     sample.view.position.at = facts.front().at + sim::Duration{2 * milliseconds};
     const Drawn drawn(sample.view, {.box = kStage, .ticks_per_second = 2}, facts);
-    return drawn.says("message is lost") ? drawn.ring.content.messages.front().opacity : 0.0F;
+    return drawn.says("append is lost") ? drawn.ring.content.messages.front().opacity : 0.0F;
   };
   EXPECT_EQ(opacity_after(900), 1);
   EXPECT_NEAR(opacity_after(1250), 0.5, 0.01);

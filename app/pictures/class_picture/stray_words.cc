@@ -23,6 +23,9 @@ std::vector<float> heights_for_stray(const Stage& stage, const Grid& grid, const
   for (const float aside : {0.0F, -grid.pitch / 4, grid.pitch / 4}) {
     for (const Row& row : grid.rows) heights.push_back(row.y + aside);
   }
+  // A small cluster has few rows, but leaves room above them.
+  const float above = grid.index_y - 1.5F * kStrayHeight;
+  if (above - kStrayHeight / 2 >= stage.box.y) heights.push_back(above);
   return heights;
 }
 

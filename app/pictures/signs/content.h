@@ -187,7 +187,7 @@ struct Message {
   float share = 0.5F;                   // how much of its way it has done
   bool streak = false;                  // it is too fast to see, and only colours its line
   words::Phrase reason{};               // of a refusal that has arrived
-  words::Phrase said{};                 // such as "write" or "not the leader"
+  words::Phrase said{};                 // such as "not the leader"; of a loss, its kind
   std::uint64_t client = 0;             // the client that sends it or gets it
   std::uint64_t chunk = 0, chunks = 0;  // the part of a snapshot that it carries
   bool duplicate = false;               // the network has made it as a copy

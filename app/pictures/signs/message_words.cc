@@ -129,6 +129,26 @@ Message worded(const sim::MessageView& message, const sim::Request* request, boo
   return out;
 }
 
+// A loss is named after its message, and never after what that has carried: the sender still has
+// it. An answer's name does not say whether it is a yes or a no.
+Phrase kind_of_loss(const sim::Fact& drop) {
+  const std::string_view type = drop.message_type;
+  if (type == "append") return phrase("append");
+  if (type == "append-reply") return phrase("append reply");
+  if (type == "vote") return phrase("vote request");
+  if (type == "vote-reply") return phrase("vote reply");
+  if (type == "pre-vote") return phrase("pre-vote request");
+  if (type == "pre-vote-reply") return phrase("pre-vote reply");
+  if (type == "heartbeat") return phrase("heartbeat");
+  if (type == "heartbeat-reply") return phrase("heartbeat reply");
+  if (type == "timeout-now") return phrase("“take over”");
+  if (type == "request") return phrase("request");
+  if (type == "reply") return phrase("answer");
+  if (!type.starts_with("snapshot")) return Phrase::as_is(std::string(type));
+  if (analysis::is_reply_type(type)) return phrase("snapshot reply");
+  return drop.chunks > 1 ? phrase("snapshot chunk") : phrase("snapshot");
+}
+
 // True if the receiver knows what a "commit" or a "has" would tell it.
 bool is_old_news(const sim::ClusterView& view, const Message& message) {
   const sim::NodeView* receiver = view.node(message.to);
@@ -184,6 +204,7 @@ Message worded_message(const sim::Fact& fact, bool even_routine) {
   if (fact.kind == sim::FactKind::kDrop) {
     out.passage = Passage::kLost;
     out.loss = fact.id;
+    out.said = kind_of_loss(fact);
     out.command.clear();
   }
   return out;

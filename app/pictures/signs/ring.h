@@ -55,6 +55,11 @@ class Ring {
     std::string text;
     Type type;
   };
+  struct WordRoom {
+    float most_aside = 0;
+    bool brief = false;     // another message has said its whole word
+    bool anywhere = false;  // it would rather leave its way than lose its word
+  };
   using Direction = std::pair<NodeId, NodeId>;
 
   Point rim(NodeId node, Point towards) const;
@@ -76,7 +81,8 @@ class Ring {
   std::optional<Way> way_of(const Message& message) const;
   std::optional<Point> place_for(const Token& token, const Way& way, float share, float most_aside,
                                  NodeId ashore = {}) const;
-  void draw_word(const Message& message, const Way& way, float most_aside);
+  std::optional<Point> nearest_free_place(const Token& token, Point wanted) const;
+  bool draw_word(const Message& message, const Way& way, const WordRoom& room);
   void draw_dots(std::span<const Message* const> dots, const std::set<Direction>& worded);
 
   const Brush& brush_;

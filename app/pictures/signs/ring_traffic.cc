@@ -13,6 +13,8 @@ namespace {
 constexpr float kNearWay = 32, kFarFromWay = 176;
 // Beyond these many words, a ring is too full for a long search.
 constexpr std::size_t kMostSearched = 10;
+// Up to these many words on their way, each takes any free place before it gets shorter.
+constexpr std::size_t kMostKeptAnywhere = 6;
 // Dots keep to the right of their link, as on a road, and so do two words that meet.
 constexpr float kDotLane = 12, kWordLane = 8;
 
@@ -192,31 +194,49 @@ std::optional<Point> Ring::place_for(const Token& token, const Way& way, float s
   return std::nullopt;
 }
 
-void Ring::draw_word(const Message& message, const Way& way, float most_aside) {
-  // Many losses would fill the ring with one and the same sentence.
-  const auto is_lost = [](const Message& one) {
-    return one.passage == Passage::kLost && one.kind != MessageKind::kDot;
-  };
-  const bool brief = is_lost(message) &&
-                     std::count_if(content_.messages.begin(), content_.messages.end(), is_lost) > 2;
-  Token token(brush_, message, places_.ry < 170 ? 40 : 44, "", brief);
+std::optional<Point> Ring::nearest_free_place(const Token& token, Point wanted) const {
+  constexpr float kStep = 8;
+  const Box size = token.box_at({});
+  std::optional<Point> best;
+  for (int row = 0; real(row) * kStep + size.h <= bounds_.h; ++row) {
+    for (int column = 0; real(column) * kStep + size.w <= bounds_.w; ++column) {
+      const Point at{bounds_.x + real(column) * kStep + size.w / 2,
+                     bounds_.y + real(row) * kStep + size.h / 2};
+      if ((!best || distance(at, wanted) < distance(*best, wanted)) && token.fits_at(brush_, at))
+        best = at;
+    }
+  }
+  return best;
+}
+
+// Returns true if the message has kept its whole word.
+bool Ring::draw_word(const Message& message, const Way& way, const WordRoom& room) {
+  constexpr float kLowestToken = 32;
+  const float own = share_on_way(content_, message);
+  const NodeId side = stopping_side(content_, message);
+  Token token(brush_, message, places_.ry < 170 ? 40 : 44, "", room.brief);
   std::optional<Point> at;
   while (true) {
-    const float aside = token.has_command() ? std::min(most_aside, kNearWay) : most_aside;
-    at = place_for(token, way, share_on_way(content_, message), aside,
-                   stopping_side(content_, message));
+    const float aside = token.has_command() ? std::min(room.most_aside, kNearWay) : room.most_aside;
+    at = place_for(token, way, own, aside, side);
     // Its line still ends on the sender's side.
-    if (!at && !token.has_command() && stopping_side(content_, message) != raft::kNoNode)
-      at = place_for(token, way, share_on_way(content_, message), aside);
+    if (!at && !token.has_command() && side != raft::kNoNode)
+      at = place_for(token, way, own, aside);
     if (at || token.is_dot()) break;
-    token = token.smaller(brush_);
+    Token next = token.smaller(brush_);
+    if (room.anywhere && !token.is_brief() && next.is_brief()) {
+      token = token.with_height(brush_, kLowestToken);
+      at = nearest_free_place(token, way.at(own));
+      if (at) break;
+    }
+    token = std::move(next);
   }
-  if (!at) return;
+  if (!at) return false;
   token.draw(brush_, *at);
   // The red line of a cut shows where this message ends.
   if (message.client == 0 && content_.island_of(message.from) == content_.island_of(message.to) &&
       content_.is_cut(message.from, message.to))
-    return;
+    return !token.is_brief();
   // A way that bends keeps its curve up to the token's place.
   float share = 0.5F;
   for (int step = 0; step <= 16; ++step) {
@@ -226,6 +246,7 @@ void Ring::draw_word(const Message& message, const Way& way, float most_aside) {
   std::vector<Point> done = way.part(0, share), rest = way.part(share, 1);
   done.back() = rest.front() = *at;
   lines_.add_way(message, std::move(done), std::move(rest));
+  return !token.is_brief();
 }
 
 // Dots may be many, so each direction works out only once where its lane is free. They need not
@@ -254,7 +275,7 @@ void Ring::draw_dots(std::span<const Message* const> dots, const std::set<Direct
         lines_.add(way->part(0, 1), {brush_.colours().of(dot->term).edge, 3});
       if (!dot->streak && !has_line && !on_desk_)
         lines_.add(way->part(0, 1), {brush_.colours().line, 2.5F});
-      const Way own = shifted(*way, on_desk_ || has_line ? kDotLane : 0);
+      const Way own = shifted(*way, dot->client == 0 && (on_desk_ || has_line) ? kDotLane : 0);
       lane = lanes.insert(lanes.end(),
                           {dot, own, brush_.taken_along(own.from, own.to, dot_size(*dot, true))});
     }
@@ -281,11 +302,14 @@ void Ring::draw_dots(std::span<const Message* const> dots, const std::set<Direct
 
 void Ring::draw_messages(const std::vector<Message>& messages) {
   std::set<Direction> worded;
+  std::size_t losses = 0, flying = 0;
   for (const Message& message : messages) {
-    if (message.kind != MessageKind::kDot && message.client == 0)
-      worded.emplace(message.from, message.to);
+    if (message.kind == MessageKind::kDot) continue;
+    if (message.client == 0) worded.emplace(message.from, message.to);
+    ++(message.passage == Passage::kLost ? losses : flying);
   }
-  std::size_t words = 0;
+  std::vector<words::Phrase> said;
+  std::size_t count = 0;
   std::vector<const Message*> dots;
   for (const Message* message : by_precedence(messages)) {
     const bool is_dot = message->kind == MessageKind::kDot;
@@ -299,9 +323,23 @@ void Ring::draw_messages(const std::vector<Message>& messages) {
         dot.draw(brush_, *at);
     } else if (way) {
       const bool meets = worded.contains({message->to, message->from});
-      draw_word(*message, meets ? bent_to_right(*way) : *way,
-                ++words <= kMostSearched ? kFarFromWay : 0);
+      const bool lost = message->passage == Passage::kLost;
+      // Many losses would fill the ring with one and the same sentence.
+      const bool repeats =
+          lost && losses > 2 && std::count(said.begin(), said.end(), message->said) > 0;
+      const WordRoom room{++count <= kMostSearched ? kFarFromWay : 0, repeats,
+                          !lost && on_desk_ && flying <= kMostKeptAnywhere};
+      if (draw_word(*message, meets ? bent_to_right(*way) : *way, room) && lost)
+        said.push_back(message->said);
     }
+  }
+  // Clients without a laptop share one line to each node.
+  std::set<NodeId> asked;
+  for (const Message& one : messages) {
+    const NodeId node = one.from == raft::kNoNode ? one.to : one.from;
+    if (one.client != 0 && one.kind == MessageKind::kDot && !laptops_.contains(one.client) &&
+        places_.at.contains(node) && asked.insert(node).second)
+      lines_.add(client_way(one.client, node).part(0, 1), dotted(brush_.colours().slot, 3, 10));
   }
   draw_dots(dots, worded);
   lines_.draw();

@@ -17,12 +17,6 @@ using enum MessageKind;
 
 constexpr float kDotSize = 22, kQuietDot = 12, kWayWidth = 4, kArrow = 14, kPauseBars = 34;
 
-// It never names what the message has carried, because the sender still has that.
-std::string lost_word(const Message& message) {
-  if (message.is_answer()) return tr("answer is lost");
-  return message.client != 0 ? tr("request is lost") : tr("message is lost");
-}
-
 bool is_approval(MessageKind kind) { return kind == kYes || kind == kHas || kind == kAnswers; }
 bool is_refusal(MessageKind kind) { return kind == kNo || kind == kDoesNotFit || kind == kRefuses; }
 
@@ -70,10 +64,18 @@ std::string brief_word_of(const Message& message) {
   return std::to_string(message.first) + "–" + std::to_string(message.last);
 }
 
+// Returns a shorter name for what is lost, if it has one.
+words::Phrase brief_kind_of_loss(const Message& message) {
+  if (message.kind == kVoteRequest) return words::phrase("“vote?”");
+  if (message.kind == kSnapshot) return words::phrase("snapshot");
+  return message.is_answer() && message.client == 0 ? words::phrase("reply") : message.said;
+}
+
 }  // namespace
 
 std::string word_of(const Message& message) {
-  if (message.kind != kDot && message.passage == Passage::kLost) return lost_word(message);
+  if (message.kind != kDot && message.passage == Passage::kLost)
+    return tr("{1} is lost", message.said.text());
   switch (message.kind) {
     case kVoteRequest:
       return tr("vote?");
@@ -123,8 +125,7 @@ Token::Token(const Ruler& ruler, Message message, float height, const std::strin
     return;
   }
   const bool lost = message_.passage == Passage::kLost;
-  if (!sender.empty() && !lost) word_ = tr("{1}: {2}", sender, word_);
-  if (!sender.empty() && lost && !brief) word_ = tr("a message from {1} is lost", sender);
+  if (!sender.empty() && !(lost && brief)) word_ = tr("{1}: {2}", sender, word_);
   if (lost) height_ = std::min(height_, 42.0F);
   width_ = ruler.width(word_, text_size()) + padding();
   if (lost) return;
@@ -140,7 +141,9 @@ Token::Token(const Ruler& ruler, Message message, float height, const std::strin
 Token Token::smaller(const Ruler& ruler) const {
   Message less = message_;
   bool brief = brief_;
-  if (!less.command.empty() || less.chunk != 0) {
+  if (less.passage == Passage::kLost && less.said != brief_kind_of_loss(less) && !brief) {
+    less.said = brief_kind_of_loss(less);
+  } else if (!less.command.empty() || less.chunk != 0) {
     less.command.clear();
     less.chunk = 0;
   } else if (less.passage == Passage::kHeld) {

@@ -25,7 +25,11 @@ class Token {
         bool brief = false);
   // The same message without its command or chunk, or else with a shorter word, or else as a dot.
   Token smaller(const Ruler& ruler) const;
+  Token with_height(const Ruler& ruler, float height) const {
+    return {ruler, message_, height, sender_, brief_};
+  }
 
+  bool is_brief() const { return brief_; }
   bool is_dot() const { return message_.kind == MessageKind::kDot; }
   bool has_command() const { return !message_.command.empty(); }
   float width() const { return width_; }

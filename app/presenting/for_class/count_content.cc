@@ -83,6 +83,8 @@ void count_winner(const Stage& stage, picture::Content& content) {
 }
 
 // Returns the words for the copies of this entry. They are empty if two entries could be meant.
+// They speak of disks, because a headline beside them may count the copies that the leader knows
+// of.
 words::Phrase copies_words(const sim::ClusterView& view, EntryId counted) {
   bool has_rival = false;
   raft::EntryPtr found;
@@ -97,12 +99,12 @@ words::Phrase copies_words(const sim::ClusterView& view, EntryId counted) {
     found = entry;
     command = command_of(*entry).value_or("");
   }
-  if (!has_rival) return phrase("copies of entry {1}", counted.index);
+  if (!has_rival) return phrase("disks with entry {1}", counted.index);
   const bool unique = std::none_of(view.nodes.begin(), view.nodes.end(), [&](const auto& node) {
     const raft::EntryPtr entry = entry_of(node, counted.index);
     return entry != nullptr && entry->term != counted.term && command_of(*entry) == command;
   });
-  return unique && !command.empty() ? phrase("copies of {1}", command) : words::Phrase();
+  return unique && !command.empty() ? phrase("disks with {1}", command) : words::Phrase();
 }
 
 void add_copies(const sim::ClusterView& view, EntryId counted, std::vector<Count>& counts) {

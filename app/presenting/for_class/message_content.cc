@@ -155,8 +155,10 @@ void add_lost(const Stage& stage, const Subject& subject, std::vector<Message>& 
     const bool by_chance =
         why == nullptr || *why == sim::Loss::kOnTheWay || *why == sim::Loss::kByHand;
     const bool shows_dot = subject.all_messages && by_chance && fact.kind == sim::FactKind::kDrop;
-    if (!shows_dot && analysis::is_heartbeat_type(fact.message_type)) return false;
-    Message message = picture::worded_message(fact, false);
+    // The user looks for the message that they have just dropped, even if it is a heartbeat.
+    const bool named = subject.is_free_play() && why != nullptr && *why == sim::Loss::kByHand;
+    if (!shows_dot && !named && analysis::is_heartbeat_type(fact.message_type)) return false;
+    Message message = picture::worded_message(fact, named);
     if (message.kind == MessageKind::kDot && !shows_dot) return false;
     if (message.kind != MessageKind::kDot) settled.push_back(link);
     if (fact.kind == sim::FactKind::kReceive) return false;

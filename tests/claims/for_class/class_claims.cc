@@ -80,14 +80,14 @@ bool has_role(const Said& s, const M& m, sim::RoleName role) {
 }
 
 void add_counts(Book<M>& book) {
-  book.claim("copies of entry {1}", [](const Said& s, M& m) {
+  book.claim("disks with entry {1}", [](const Said& s, M& m) {
     const auto has_another = [&](const NodeState& node) {
       const raft::EntryPtr entry = node.entry(m.count->index);
       return entry != nullptr && entry->term != m.count->term;
     };
     return s.number(1) == m.count->index && !any_node(m, has_another) && counts_copies(m);
   });
-  book.claim("copies of {1}", [](const Said& s, M& m) {
+  book.claim("disks with {1}", [](const Said& s, M& m) {
     return is_named(*m.record->entry({m.count->index, m.count->term.value}), s.text(1)) &&
            counts_copies(m);
   });

@@ -48,24 +48,33 @@ bool token_is_lost(const Glance& g) {
          trial::arrives(g.cluster, g.about.message) == false;
 }
 
+// "vote request" is the type vote, and "append reply" is append-reply.
+std::string type_called(std::string kind) {
+  if (kind == "answer") return "reply";
+  if (kind == "“take over”") return "timeout-now";
+  if (kind == "“vote?”") return "vote";
+  if (kind == "snapshot") return "snapshot-chunk";
+  if (kind == "snapshot reply") return "snapshot-chunk-reply";
+  if (kind.ends_with("vote request")) kind.erase(kind.rfind(' '));
+  std::replace(kind.begin(), kind.end(), ' ', '-');
+  return kind;
+}
+
 void add_token_labels(LabelBook& book) {
-  book.claim("token", "message is lost", [](const Said&, Glance& g) { return token_is_lost(g); });
   book.claim("token", "lost", [](const Said&, Glance& g) { return token_is_lost(g); });
-  book.claim("token", "@ is lost", [](const Said& s, Glance& g) {
-    const std::string type = s.text(1) == "answer" ? "reply" : s.text(1);
-    return token_is_lost(g) &&
-           token_is(g, [&](const Fact& fact) { return fact.message_type.ends_with(type); });
+  book.claim("token", "@: *", [&book](const Said& s, Glance& g) {
+    return token_is_from(g, s.node(1)) && book.check("token", s.text(2), g);
+  });
+  book.claim("token", "* is lost", [](const Said& s, Glance& g) {
+    if (s.text(1) == "reply")
+      return token_is_lost(g) &&
+             token_is(g, [](const Fact& fact) { return fact.message_type.ends_with("-reply"); });
+    return token_is_lost(g) && token_has_type(g, type_called(s.text(1)));
   });
   book.claim("token", "# does not fit", [](const Said& s, Glance& g) {
     return token_says(g, [&](const raft::Message& m) {
       return m.type == raft::MessageType::kAppendReply && m.reject && m.index.value == s.number(1);
     });
-  });
-  book.claim("token", "a message from @ is lost", [](const Said& s, Glance& g) {
-    return token_is_lost(g) && token_is_from(g, s.node(1));
-  });
-  book.claim("token", "@: *", [&book](const Said& s, Glance& g) {
-    return token_is_from(g, s.node(1)) && book.check("token", s.text(2), g);
   });
   book.claim("token", "held", [](const Said&, Glance& g) {
     return !trial::arrives(g.cluster, g.about.message).has_value();

@@ -249,6 +249,28 @@ TEST_F(ThousandMoments, TheRingOfWatchAndStepCanBeRead) {
   EXPECT_GT(reading_.calm_pictures, 1000U);
 }
 
+// Labels, cuts and losses have taken all room near the way of one word.
+TEST_F(ThousandMoments, AWordFindsAPlaceInACrowdedRing) {
+  for (const auto& [seed, event] : {std::pair{72U, 2167U}, {137U, 451U}, {137U, 473U}}) {
+    session::Session run =
+        *session::Session::replay(run_of_seed(seed).recording, session::AtEvent{event});
+    presenting::Stage stage;
+    stage.show(run);
+    for (const float w : {450.0F, 1280.0F}) {
+      for (int h = 290; h <= 350; h += 10) {
+        const scene::Box box{0, 0, w, static_cast<float>(h)};
+        const std::string where = "event " + to_string(event) + ", height " + to_string(h);
+        scene::DisplayList list(*fonts_);
+        const picture::DrawnRing ring =
+            presenting::draw_ring({list, scene::dark_theme()}, stage, {.box = box});
+        reading_.add(where, scene::unreadable(list, box));
+        reading_.read_words(where, stage.view(), list, ring.content, ring.marks);
+      }
+    }
+  }
+  EXPECT_EQ(reading_.flaws, "");
+}
+
 TEST_F(ThousandMoments, TheLogsOfWatchAndStepCanBeRead) {
   const std::vector<Desk> desks = desks_of_window();
   EXPECT_GE(
@@ -283,6 +305,21 @@ std::string losses_among_logs(const picture::Content& content, const picture::Ma
     }
   }
   return found;
+}
+
+// c1 already asks n2, and the two rows have no room for the late answer of n1.
+TEST_F(ThousandMoments, AWordFindsAPlaceAboveFewRows) {
+  session::Session run =
+      *session::Session::replay(run_of_seed(242).recording, session::AtEvent{294});
+  presenting::Stage stage;
+  stage.show(run);
+  presenting::FreePlay play;
+  play.show(stage, {.session = &run});
+  scene::DisplayList list(*fonts_);
+  const picture::Marks marks =
+      play.draw({list, scene::light_theme()}, picture::slide_frame({0, 0, 1280, 720}));
+  reading_.read_words("class", stage.view(), list, play.content(), marks);
+  EXPECT_EQ(reading_.flaws, "");
 }
 
 TEST_F(ThousandMoments, TheClassPictureCanBeRead) {

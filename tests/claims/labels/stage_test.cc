@@ -136,6 +136,30 @@ TEST(StagePictures, TheCopyOfARequestThatHasArrivedIsNotLost) {
   }
 }
 
+TEST(StagePictures, ALostMessageSaysItsKind) {
+  const auto words_after = [](const std::string& lines) { return true_words(kStageLed + lines); };
+  EXPECT_THAT(words_after("crash n3\nput x 1\nuntil commit n1 = 2\n"), Contains("append is lost"));
+  EXPECT_THAT(words_after("cut n3->n1\nput x 1\nuntil commit n1 = 2\n"),
+              Contains("append reply is lost"));
+  // Of many losses, the first has the whole word.
+  EXPECT_THAT(words_after("partition {n3}\ncampaign n3\ntick 0.9\n"),
+              has_all("vote request is lost", "lost"));
+  EXPECT_THAT(words_after("until in-flight heartbeat n1->n2 = 1\ndrop heartbeat n1->n2\n"),
+              Contains("heartbeat is lost"));
+}
+
+TEST(StagePictures, TheMessageOfAClientThatIsOnlyCountedHasALine) {
+  const auto lines_with = [](const std::string& last) {
+    session::Session run = stage_run(kStageLed + "crash n1\nput a 1 via n1\nput b 1 via n1\n" +
+                                     "put c 1 via n1\nget a via n2\ntick 3\n" + last);
+    const StagePicture picture(run, watch_look(1440, 560));
+    EXPECT_THAT(picture.texts, Contains("+1 client"));
+    return std::count_if(picture.list.shapes().begin(), picture.list.shapes().end(),
+                         [](const auto& shape) { return shape.kind == scene::ShapeKind::kPath; });
+  };
+  EXPECT_GT(lines_with("get a via n3\n"), lines_with(""));
+}
+
 TEST(StagePictures, NoWordGivesAwayWhatALessonHides) {
   using lesson::Coverable;
   const auto words_with = [](const lesson::Covers& covers) {
@@ -187,7 +211,7 @@ TEST(StagePictures, ClientsCoverNoCaptionAndASideThatHadLeadersIsNotSaidToAwaitI
 
 TEST(StagePictures, TheCountNamesItsEntryIfTwoWritesWait) {
   EXPECT_THAT(true_words(kStageLed + "partition {n1 n2}\nput x 1 via n1\nput y 2 via n1\ntick 3\n"),
-              has_all("2", " of 5", "copies of entry 2"));
+              has_all("2", " of 5", "disks with entry 2"));
 }
 
 TEST(StagePictures, ALessonsClientHearsThatItsCasChangedNothing) {
