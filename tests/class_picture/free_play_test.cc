@@ -125,6 +125,20 @@ TEST(FreePlay, AMessageIsLostAndNotItsEntry) {
   EXPECT_THAT(run.picture().text(), Not(HasSubstr("2 is lost")));
 }
 
+TEST(FreePlay, ALostMessageSaysItsKindEvenInANarrowLane) {
+  const Played run(std::string(kLed) + "tick 2\ncrash n1\ntick 1\ncampaign n2\ntick 1.2\n");
+  EXPECT_THAT(run.picture().text(), HasSubstr("\n“vote?” is lost\n"));
+}
+
+TEST(FreePlay, AFoldShowsNoTermThatWouldReadAsAnIndex) {
+  std::string lines = kLed;
+  for (int i = 0; i < 30; ++i)
+    lines += i == 7 ? "campaign n2\ntick 9\n" : "put x " + std::to_string(i) + "\ntick 5\n";
+  const std::string text = Played(lines).picture().text();
+  EXPECT_THAT(text, HasSubstr("\n1–"));
+  EXPECT_THAT(text, Not(testing::ContainsRegex("\n[12]\n")));
+}
+
 TEST(FreePlay, ALongCommandNamesOnlyItsKey) {
   const Played run(std::string(kLed) + "put a-long-key " + std::string(300, 'v') +
                    "\ntick 3\nput x 1\ntick 3\n");

@@ -103,12 +103,13 @@ void draw_fold(const Stage& stage, const Grid& grid, const Row& row, const Colum
       stage.content.commands && !stage.content.with_terms && !stage.needs.shows_only_terms();
   for (const Stripe& stripe : grid.columns.stripes(log, column)) {
     const bool whole = stripe.entries.first == column.first && stripe.entries.last == column.last;
+    const bool many = stripe.entries.first < stripe.entries.last;
     draw_entries(stage.brush,
                  {stripe.x, row.look.at.y - grid.cell_height / 2, stripe.w, grid.cell_height},
                  stripe.entries,
                  {.node = row.node->id,
                   .size = grid.text_size,
-                  .stacked = whole && stripe.w > 40,
+                  .stacked = (whole || (counted && many)) && stripe.w > 40,
                   .counted = counted});
   }
   if (log.last < column.first || log.last >= column.last) return;

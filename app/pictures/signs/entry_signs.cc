@@ -58,6 +58,8 @@ CellWords wanted_words(const Stretch& entries, const CellLook& look) {
 }
 
 CellWords term_alone(const Brush& brush, const Stretch& entries, const CellLook& look, float room) {
+  // Where no other cell has its term's number, one in a fold would read as an index.
+  if (look.counted && !look.with_term) return {};
   std::string figure = look.with_term || entries.term.value != 0 ? figure_of(entries) : "?";
   Type type{.size = kSmallestText, .font = Font::kPlainCode};
   if (look.skipped && brush.width("(" + figure + ")", type) <= room)
@@ -190,8 +192,12 @@ void draw_entries(const Brush& brush, Box box, const Stretch& entries, const Cel
     scene::hatch_term(brush.pen(), brush.placed(box), entries.term,
                       solid ? scene::TermGround::kFilled : scene::TermGround::kOutlined);
   if (look.blank) return;
-  write_on_cell(brush, box, words_within(brush, entries, look, box.w - 4), entries.term, ink,
-                doomed ? c.of(entries.term).tint : Color{});
+  const CellWords words = words_within(brush, entries, look, box.w - 4);
+  write_on_cell(brush, box, words, entries.term, ink, doomed ? c.of(entries.term).tint : Color{});
+  // Without a text, a fold would look like an empty entry.
+  if (!look.counted || look.with_term || !words.text.empty() || box.w < 34) return;
+  for (const float x : {-9.0F, 0.0F, 9.0F})
+    brush.disc({centre_of(box).x + x, centre_of(box).y}, 2.5F, ink);
 }
 
 void draw_commit_post(const Brush& brush, Point at, float cell_height) {
