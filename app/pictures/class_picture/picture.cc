@@ -21,10 +21,14 @@ constexpr float kSmallestStage = 0.5F;
 // Free play has its clients in the head, a lower foot, and a stage that reaches into the margins.
 constexpr float kLiveHead = 114, kLiveHeadline = kLiveHead - kAboveStage;
 constexpr float kLiveFoot = 90, kLiveMiddle = 54, kLiveLeft = 21, kLiveRight = 32;
-constexpr float kBelowBar = 14, kAboveBar = 4;
+constexpr float kBelowBar = 14, kAboveBar = 4, kAboveStrip = 4;
 
 float bar_height(const Frame& frame) { return frame.narrow ? 190 : 46; }
 bool shows_clock(const Words& words, const Frame& frame) { return words.clock && !frame.narrow; }
+
+bool has_client_strip(const Picture& picture, const Frame& frame) {
+  return (picture.words.clock || picture.client_strip) && !frame.narrow;
+}
 
 // The frame in the picture's units, without its margins.
 Box inner_of(const Frame& frame) {
@@ -107,7 +111,7 @@ Needs needs_in_frame(const Picture& picture, const Frame& frame) {
   needs.add(picture.content);
   if (picture.slide != nullptr) {
     needs.client_command = picture.needs.client_command;
-  } else if (shows_clock(picture.words, frame)) {
+  } else if (has_client_strip(picture, frame)) {
     needs.client_command.clear();
     needs.speaks_of_clients = false;
   }
@@ -128,6 +132,7 @@ class Composer {
     const Bands own = words_.bands();
     const Bands kept = words_.live ? Bands{kLiveHead, kLiveFoot} : picture.bands;
     float head = std::max(own.head, kept.head);
+    if (has_client_strip(picture, frame)) head = std::max(head, kAboveStage + kAboveStrip);
     // A slide that may turn into free play has its head already. An exhibit has no clients.
     if (picture.content.exhibit && words_.live) {
       head -= kAboveStage - 6;
@@ -286,7 +291,7 @@ class Composer {
                       frame_.narrow,
                       at_side_,
                       picture_.glide,
-                      words_.live,
+                      has_client_strip(picture_, frame_),
                       slide ? &*slide : nullptr};
     if (content.exhibit) return draw_exhibit(stage);
     if (counts_stand()) draw_standing_counts();
@@ -439,7 +444,8 @@ Marks draw(const scene::Pen& pen, const Frame& frame, const Picture& picture) {
                         picture.glide,
                         picture.paper,
                         nullptr,
-                        picture.slide};
+                        picture.slide,
+                        picture.client_strip};
   const Needs needs = needs_in_frame(arrived, frame);
   Frame smaller = frame;
   // Even a phone's layout needs this width.

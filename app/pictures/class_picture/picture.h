@@ -55,6 +55,7 @@ struct Picture {
   // The slide that this free play has left. Nodes and logs stay where that slide has them, and
   // `needs` must be the slide's.
   const Picture* slide = nullptr;
+  bool client_strip = false;  // the clients stand above the rows, as they do below a clock
 };
 Marks draw(const scene::Pen& pen, const Frame& frame, const Picture& picture);
 

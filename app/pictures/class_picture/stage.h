@@ -16,7 +16,7 @@ struct Stage {
   bool narrow = false;  // as on a phone: nothing stands beside the cluster
   bool counts_at_side = false;
   Glide* glide = nullptr;        // null: a still picture
-  bool live = false;             // it shows free play on a wall, where rows have client_strip()
+  bool live = false;             // it shows free play, whose rows have client_strip()
   const Stage* slide = nullptr;  // free play has left this slide, and the rows keep their places
 
   bool is_free_play() const { return live || needs.form == Form::kFreePlay; }

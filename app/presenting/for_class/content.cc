@@ -9,7 +9,6 @@
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/island_verdict.h"
 #include "app/simulation/analysis/reach.h"
-#include "app/simulation/analysis/repeats.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/teaching/lesson/node_names.h"
@@ -270,7 +269,7 @@ void add_notes(const sim::ClusterView& view, const Subject& subject, Content& co
   for (Node& out : content.nodes) {
     const sim::NodeView& node = *view.node(out.id);
     for (const std::uint64_t index : subject.pointed.entries) {
-      if (subject.form == Form::kRows && analysis::request_skipped_at(node, {index}))
+      if (subject.form == Form::kRows && out.log && out.log->has_skipped(index))
         out.note = {phrase("skipped entry {1}", index)};
     }
     const std::string value = subject.stores ? value_of(node, key) : "";
@@ -306,6 +305,15 @@ void keep_to_logs(Content& content) {
   for (Node& node : content.nodes) {
     content.islands.front().nodes.push_back(node.id);
   }
+}
+
+// A client that is only counted has no line for its messages.
+void keep_traffic_of_shown_clients(Content& content) {
+  std::erase_if(content.messages, [&content](const picture::Message& message) {
+    const auto is_its = [&message](const picture::Client& one) { return one.id == message.client; };
+    return message.client != 0 &&
+           std::none_of(content.clients.begin(), content.clients.end(), is_its);
+  });
 }
 
 words::Phrase mistakes_words(const sim::ClusterView& view) {
@@ -400,7 +408,10 @@ Content content_of(const Stage& stage, const Subject& subject) {
   }
   if (subject.hides_counts) content.counts.clear();
   const bool has_clients = !subject.only_terms && (subject.clients || !subject.is_free_play());
-  if (has_clients) add_clients(stage, subject, content);
+  if (has_clients) {
+    add_clients(stage, subject, content);
+    keep_traffic_of_shown_clients(content);
+  }
   if (subject.only_terms) keep_to_logs(content);
   if (!subject.hides_mistakes && !stage.covers().hides(lesson::Coverable::kChecks))
     content.warning = mistakes_words(view);

@@ -15,8 +15,23 @@
 namespace ui {
 namespace {
 
-// Watch shows the rows of free play, as large as the stage allows. It has its own headline, so the
-// clients stand beside the rows.
+// A lost message is gone, so a click opens the fact of its loss.
+void touch_lost_messages(PanelContext& c, Surface& s, const picture::Content& content,
+                         const picture::Marks& marks) {
+  for (const picture::Message& message : content.messages) {
+    for (const picture::Mark& mark : marks) {
+      if (message.loss == 0 || mark.kind != picture::MarkKind::kMessage ||
+          mark.number != message.id ||
+          !s.touch("fact:" + std::to_string(message.loss), mark.box, true, false).clicked)
+        continue;
+      c.state.selected = {
+          .kind = scene::Target::Kind::kFact, .fact = message.loss, .message = message.id};
+      show_selection(c.state);
+    }
+  }
+}
+
+// Watch shows the rows of free play, as large as the stage allows. It has its own headline.
 void draw_free_play_stage(PanelContext& c, Surface& s, const scene::Box& box) {
   const double speed = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(c.state.speed)].factor;
   picture::Content content =
@@ -24,14 +39,19 @@ void draw_free_play_stage(PanelContext& c, Surface& s, const scene::Box& box) {
                                        .numbers = true,
                                        .counts_oldest = true,
                                        .news_after = c.stage.alarm() ? c.stage.alarm()->event : 0,
-                                       .ticks_per_second = c.state.playing ? speed : 0});
+                                       .ticks_per_second = c.state.playing ? speed : 0,
+                                       .client_traffic = true});
   content.warning = {};  // the stage has its own frame and pills for that
   const picture::Needs needs{.form = picture::Form::kFreePlay, .counts = 1};
   const picture::Words none;
-  const picture::Marks marks =
-      picture::draw(s.pen(), picture::inset_frame(box),
-                    {.content = content, .needs = needs, .words = none, .paper = false});
-  if (!c.gui.picture) touch_class_marks(c, s, marks);
+  picture::Frame frame = picture::inset_frame(box);
+  if (!frame.narrow) frame.margin *= 2;  // a client's line runs there
+  const picture::Marks marks = picture::draw(
+      s.pen(), frame,
+      {.content = content, .needs = needs, .words = none, .paper = false, .client_strip = true});
+  if (c.gui.picture) return;
+  touch_lost_messages(c, s, content, marks);
+  touch_class_marks(c, s, marks);
 }
 
 }  // namespace
