@@ -11,6 +11,8 @@ TEST(FreePlay, BeginsWithALeaderAndHasTheNextOneAfterASkip) {
   EXPECT_TRUE(reader.is("first"));
   EXPECT_TRUE(reader.shows("words", "n2 leads. Switch it off."));
   EXPECT_EQ(reader.live->kept(), "");
+  EXPECT_EQ(reader.view().network_preset, "perfect");
+  EXPECT_EQ(reader.view().config.client_timeout, sim::ticks(8));
   reader.act("run crash n2");
   EXPECT_TRUE(reader.is("cluster"));
   EXPECT_TRUE(reader.shows("words", "Nobody leads"));
@@ -51,7 +53,7 @@ TEST(FreePlay, AWriteToACrashedLeaderSaysWhyItWaitsAndTheWaitIsSkipped) {
   Reader reader;
   reader.act("run put x 1;until converged;crash n2;until leader any and converged;put x 2");
   reader.act("skip");
-  reader.wait(8);
+  reader.wait(6);
   EXPECT_TRUE(reader.shows("words", "The write x=2 waits: c1 asked n2, which is down"));
   EXPECT_TRUE(reader.shows("note", "Skip idle time"));
   reader.act("skip");

@@ -125,6 +125,14 @@ TEST_F(KeptFolderInWindow, ThePaletteFindsItAndTheFolderFollowsTheEnd) {
   EXPECT_EQ(x_in_folder(), "2");
 }
 
+TEST_F(KeptFolderInWindow, ARunFromAFolderIsAsCalmAsANewOne) {
+  keep();
+  open(folder);
+  EXPECT_EQ(h().view().network_preset, "perfect");
+  EXPECT_EQ(h().view().config.client_timeout, sim::ticks(8));
+  EXPECT_FALSE(window.app().files().unsaved());
+}
+
 TEST_F(KeptFolderInWindow, ItFollowsAnEditedTextButNoTrial) {
   keep();
   window.app().perform(action::kStepMode);

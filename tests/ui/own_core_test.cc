@@ -65,6 +65,8 @@ TEST(OwnCore, StartsWhenSomebodySaysSo) {
   EXPECT_EQ(h.app().look().settings().core, small_core());
   EXPECT_EQ(h.state().page, Page::kProgram);
   EXPECT_TRUE(h.draws("yours"));
+  EXPECT_EQ(h.view().network_preset, "perfect");
+  EXPECT_EQ(h.view().config.client_timeout, sim::ticks(8));
 }
 
 TEST(OwnCore, AProgramThatIsNotThereIsToldInTheDialog) {

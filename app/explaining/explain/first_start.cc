@@ -1,19 +1,39 @@
 #include "app/explaining/explain/first_start.h"
 
 #include <utility>
+#include <variant>
+
+#include "app/simulation/session/folder_boot.h"
 
 namespace explain {
+namespace {
 
 constexpr const char* kNetworkOfNewRun = "perfect";
 
+// A write takes about 3 ticks, and just under 8 if the nodes apply slowly.
+Status shorten_client_timeout(sim::ClusterConfig& config) {
+  return sim::set_option(config, raft::kNoNode, "client-timeout", "8");
+}
+
+Result<session::Session> with_calm_network(Result<session::Session> started) {
+  if (started) RAFT_TRY(started->act(sim::SetNetwork{kNetworkOfNewRun}));
+  return started;
+}
+
+}  // namespace
+
 Result<session::Session> start_new_run(sim::ClusterConfig config) {
-  config = sim::with_visible_applying(std::move(config));
-  if (config.program != nullptr) return session::Session::start(config);
-  // A write takes about 3 ticks, and just under 8 if the nodes apply slowly.
-  RAFT_TRY(sim::set_option(config, raft::kNoNode, "client-timeout", "8"));
-  RAFT_TRY_ASSIGN(session::Session session, session::Session::start(config));
-  RAFT_TRY(session.act(sim::SetNetwork{kNetworkOfNewRun}));
-  return session;
+  RAFT_TRY(shorten_client_timeout(config));
+  return with_calm_network(session::Session::start(sim::with_visible_applying(std::move(config))));
+}
+
+Result<session::Session> start_run_from(const std::string& folder, const session::Target& target,
+                                        const std::string& core) {
+  sim::ClusterConfig config = core.empty() ? sim::with_visible_applying({}) : sim::ClusterConfig();
+  if (!std::holds_alternative<session::AtEnd>(target))
+    return session::boot_folder(folder, config, target, core);
+  RAFT_TRY(shorten_client_timeout(config));
+  return with_calm_network(session::boot_folder(folder, config, target, core));
 }
 
 bool has_only_settings(const session::Session& session) {

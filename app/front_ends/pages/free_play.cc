@@ -31,8 +31,7 @@ using words::node_label;
 using words::tr;
 
 Result<session::Session> led_cluster() {
-  RAFT_TRY_ASSIGN(session::Session session,
-                  session::Session::start(sim::with_visible_applying({})));
+  RAFT_TRY_ASSIGN(session::Session session, explain::start_new_run());
   explain::play_first_election(session);
   return session;
 }

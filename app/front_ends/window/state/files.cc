@@ -158,9 +158,7 @@ Status Files::open_scenario(const std::string& path, const session::Target& at,
 Result<bool> Files::boot_or_ask(const FolderOpening& opening) {
   const std::string& path = opening.path;
   Keeping::Own own = keeping_->before_boot(own_run(), path);
-  const sim::ClusterConfig config =
-      opening.core.empty() ? sim::with_visible_applying({}) : sim::ClusterConfig();
-  Result<session::Session> booted = session::boot_folder(path, config, opening.at, opening.core);
+  Result<session::Session> booted = explain::start_run_from(path, opening.at, opening.core);
   if (booted) RAFT_TRY(check_program(*booted));
   const std::optional<session::FolderTrouble> trouble =
       booted ? session::find_mixed_databases(*booted) : session::find_trouble(path);
