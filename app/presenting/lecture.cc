@@ -251,7 +251,7 @@ Status Lecture::before_action() {
   if (leaves ? scene == nullptr : !session->in_past()) return ok();
   RAFT_TRY(fork_as(*session, "free-play"));
   if (!leaves) return ok();
-  RAFT_TRY(let_clients_outwait_elections(*session));
+  RAFT_TRY(fit_client_timeout(*session));
   return speaks_of_holding(scene->focus) ? ok() : release_held_links(*session);
 }
 

@@ -16,27 +16,29 @@ using words::tr;
 
 constexpr std::uint64_t kSlowApplyTicks = 5, kFastClock = 8;
 
-// A client that knows the leader is preferred, because it tries another node if the leader fails.
-void aim_request(const sim::ClusterView& view, raft::NodeId chosen, sim::Request& request) {
-  const sim::NodeView* node = node_at_work(view, chosen);
-  request.via = node != nullptr ? chosen : view.leader;
-  if (node != nullptr || view.leader == raft::kNoNode) return;
-  if (view.requests.empty() && view.leader == view.nodes.front().id) request.via = {};
+// Returns a client whose last answer came from the leader, or 0.
+std::uint64_t client_that_knows_leader(const sim::ClusterView& view) {
   for (const std::uint64_t id : view.last_requests) {
     const sim::RequestView& last = view.requests[id - 1];
-    if (last.client >= sim::kFirstWorkloadClient || last.outcome != sim::Outcome::kOk ||
-        last.answered != view.leader || last.request.read == sim::ReadMode::kLocal ||
-        last.request.operation == sim::Operation::kReadIndex)
-      continue;
-    request.via = {};
-    request.client = last.client;
-    return;
+    if (last.client < sim::kFirstWorkloadClient && last.outcome == sim::Outcome::kOk &&
+        last.answered == view.leader && last.request.read != sim::ReadMode::kLocal &&
+        last.request.operation != sim::Operation::kReadIndex)
+      return last.client;
   }
+  return 0;
 }
 
+// A client that is sent to a node never tries another one. So it is sent to the leader only if a
+// cut could lead it to an old leader instead.
 QuickOffer aimed_offer(const sim::ClusterView& view, raft::NodeId chosen, sim::Request request) {
-  aim_request(view, chosen, request);
-  return request_offer(request, request.via != raft::kNoNode ? request.via : view.leader);
+  if (node_at_work(view, chosen) != nullptr) request.via = chosen;
+  if (request.via != raft::kNoNode || view.leader == raft::kNoNode)
+    return request_offer(request, request.via);
+  request.client = client_that_knows_leader(view);
+  if (request.client != 0 || (view.requests.empty() && view.leader == view.nodes.front().id))
+    return request_offer(request, view.leader);
+  if (analysis::has_any_cut(view)) request.via = view.leader;
+  return request_offer(request, request.via);
 }
 
 QuickOffer add_node_offer(const sim::ClusterView& view) {

@@ -28,7 +28,7 @@ Status release_held_links(session::Session& session) {
   return ok();
 }
 
-Status let_clients_outwait_elections(session::Session& session) {
+Status fit_client_timeout(session::Session& session) {
   const auto enough = analysis::client_timeout_for_elections(session.view());
   if (!enough) return ok();
   return session.act(sim::SetOption{{}, "client-timeout", std::to_string(*enough)});
@@ -51,7 +51,7 @@ Status branch_off_healthy(session::Session& session) {
   RAFT_TRY(session.seek(session::AtPosition{}));
   const Result<std::size_t> fork = fork_as(session, "healthy");
   Status done = fork ? make_healthy(session) : Status(fork.error());
-  if (done) return let_clients_outwait_elections(session);
+  if (done) return fit_client_timeout(session);
   RAFT_TRY(session.open_branch(branch, here));
   if (fork) RAFT_TRY(session.delete_branch(*fork));
   return done;

@@ -8,9 +8,9 @@ namespace presenting {
 
 // A script holds messages back for its next press, and the class sees them as on their way.
 Status release_held_links(session::Session& session);
-// A script slows elections down so that none disturbs it. This lengthens the clients' timeout to
-// match, or else they would give up before any election.
-Status let_clients_outwait_elections(session::Session& session);
+// A script slows elections or clients down so that none disturbs it. This makes the clients'
+// timeout match the elections, or else they would give up before any election, or never try again.
+Status fit_client_timeout(session::Session& session);
 
 // Elects a leader, and writes two keys. REQUIRES: the run is at its start.
 Status make_healthy(session::Session& session);

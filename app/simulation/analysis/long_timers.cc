@@ -20,8 +20,12 @@ std::optional<std::uint64_t> client_timeout_for_elections(const sim::ClusterView
     election = std::max(election, node.options.election_tick);
   // An election comes within twice that time, and a client waits for ten timeouts.
   const std::uint64_t enough = election / 4;
-  if (view.config.client_timeout >= sim::ticks(enough)) return std::nullopt;
-  return enough;
+  if (view.config.client_timeout < sim::ticks(enough)) return enough;
+  // A write takes four flights, and a slow link must not make its client try again.
+  std::uint64_t usual = std::max(enough, sim::ClusterConfig().client_timeout.millis / 1000);
+  for (const sim::LinkView& link : view.links)
+    usual = std::max(usual, 6 * link.quality.delay.high.millis / 1000);
+  return view.config.client_timeout > sim::ticks(usual) ? std::optional(usual) : std::nullopt;
 }
 
 }  // namespace analysis

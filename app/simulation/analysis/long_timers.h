@@ -10,8 +10,8 @@ namespace analysis {
 
 // Returns a time within which each timer of a node or a client fires, from 100 to 30,000 ticks.
 sim::Duration longest_timer_in(const sim::ClusterView& view);
-// Returns the timeout in ticks with which a client outwaits an election. Nullopt if it does
-// already.
+// Returns the timeout in ticks with which a client outwaits an election, and still tries again
+// soon. Nullopt if its timeout does both already.
 std::optional<std::uint64_t> client_timeout_for_elections(const sim::ClusterView& view);
 
 }  // namespace analysis

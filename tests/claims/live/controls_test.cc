@@ -120,6 +120,25 @@ TEST_F(ClassControls, ADelayedMessageWaitsAloneUntilItIsDelivered) {
   EXPECT_TRUE(session::Session::replay(run().recording()));
 }
 
+TEST_F(ClassControls, TheFirstWriteTriesAnotherNodeIfTheLeaderCrashes) {
+  open_run(run_of_text("network perfect\ncampaign n2\nuntil converged\n").recording);
+  ASSERT_TRUE(press("write"));
+  ASSERT_TRUE(run().act(sim::Crash{{2}}));
+  run().tick(sim::ticks(100));
+  EXPECT_EQ(run().view().requests[0].outcome, sim::Outcome::kOk);
+}
+
+TEST_F(ClassControls, AClientDoesNotKeepTheLongTimeoutOfALesson) {
+  open_playlist("fault-tolerance");
+  while (run().view().leader == raft::kNoNode) ASSERT_TRUE(turn());
+  ASSERT_EQ(run().view().config.client_timeout, sim::ticks(1000));
+  click(run().view().leader);
+  ASSERT_TRUE(press("crash"));
+  ASSERT_TRUE(press("write"));
+  run().tick(sim::ticks(100));
+  EXPECT_EQ(run().view().requests[run().view().requests.size() - 1].outcome, sim::Outcome::kOk);
+}
+
 TEST_F(ClassControls, ALecturerDropsTheAnswerToAClient) {
   open_slow("put x 1\nuntil in-flight reply n1->* = 1\n");
   const auto answer = std::find_if(sight.content.messages.begin(), sight.content.messages.end(),
