@@ -204,7 +204,9 @@ class DeskRows {
       add_whole_commands(view, entries_in_sight(content, look.first), content);
       return;
     }
-    picture::Content other = rows_content(*look.other, {}, look);
+    const Marks none;
+    picture::Content other =
+        rows_content(*look.other, look.other_marks == nullptr ? none : *look.other_marks, look);
     const std::vector<std::uint64_t> entries = entries_in_sight(joined(content, other), look.first);
     add_whole_commands(view, entries, content);
     add_whole_commands(*look.other, entries, other);

@@ -29,6 +29,7 @@ struct LogsLook {
   std::vector<scene::ChangedIndexes> changed{};
   // Another branch, whose rows get the same columns, and what differs from it.
   const sim::ClusterView* other = nullptr;
+  const Marks* other_marks = nullptr;
   const explain::Differences* differences = nullptr;
 };
 

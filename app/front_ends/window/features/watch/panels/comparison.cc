@@ -10,7 +10,6 @@
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/target.h"
-#include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/fact_words/labels.h"
 
@@ -22,8 +21,26 @@ struct Side {
   std::string name;
   const sim::ClusterView& view;
   const std::deque<sim::Fact>& facts;
+  presenting::Marks marks;
   bool ended = false;
 };
+
+// Branch B has no stage that lasts, so its repeated entries are kept here from frame to frame.
+struct RepeatsOfB {
+  explain::RepeatedEntries entries;
+  std::size_t branch = 0;
+  int frame = 0;
+};
+
+const std::vector<explain::RepeatedEntry>& repeats_of_b(PanelContext& c) {
+  RepeatsOfB& kept = c.state.own<RepeatsOfB>();
+  session::Session& b = c.compare->b();
+  if (kept.branch != c.compare->other() || kept.frame + 1 < ImGui::GetFrameCount())
+    kept = {.entries = {}, .branch = c.compare->other()};
+  kept.frame = ImGui::GetFrameCount();
+  kept.entries.update(b.facts(), b, b.view());
+  return kept.entries.list();
+}
 
 void draw_branch_letter(Surface& s, const scene::Box& box, const Side& side) {
   s.list().rect(box, 5, s.pen().stroked(s.t().ink, 1.5F));
@@ -37,9 +54,10 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
   constexpr float kTitle = 46;
   s.list().rect({box.x, box.y, box.w, kTitle}, 0, {.fill = t.panel});
   draw_branch_letter(s, {box.x + 16, box.y + 11, 24, 24}, side);
-  const std::string facts =
-      tr("term {1}   leader {2}   commit {3}", side.view.led_term().value,
-         words::node_label(side.view.leader), analysis::committed_index(side.view).value);
+  raft::Index commit;
+  for (const sim::NodeView& node : side.view.nodes) commit = std::max(commit, node.commit);
+  const std::string facts = tr("term {1}   leader {2}   commit {3}", side.view.led_term().value,
+                               words::node_label(side.view.leader), commit.value);
   const scene::Style small{.size = 13, .color = t.ink2, .anchor = scene::Anchor::kEnd};
   const float w = s.list().width(facts, small);
   const bool fits = box.w - w > 170;
@@ -81,17 +99,16 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
 }
 
 void draw_side_logs(PanelContext& c, Surface& s, const scene::Box& box, const Side& side,
-                    const explain::Differences& all) {
+                    const Side& other, const explain::Differences& all) {
   // Both sides have the same columns, and their nodes in the same order.
-  const sim::ClusterView& other = &side.view == &c.view ? c.compare->b().view() : c.view;
-  const scene::SimpleLogsLayout rows = presenting::draw_logs(
-      s.pen(), side.view, {.overdue = analysis::overdue_index(side.view, side.facts)},
-      {.box = box,
-       .islands = false,
-       .progress = c.state.details,
-       .selected = c.state.selected_node(),
-       .other = &other,
-       .differences = &all});
+  const scene::SimpleLogsLayout rows = presenting::draw_logs(s.pen(), side.view, side.marks,
+                                                             {.box = box,
+                                                              .islands = false,
+                                                              .progress = c.state.details,
+                                                              .selected = c.state.selected_node(),
+                                                              .other = &other.view,
+                                                              .other_marks = &other.marks,
+                                                              .differences = &all});
   draw_branch_letter(s, {rows.left + 36, rows.head - 15, 20, 20}, side);
 }
 
@@ -102,8 +119,17 @@ void draw_comparison(PanelContext& c) {
   explain::Comparison& compare = *c.compare;
   const sim::ClusterView& b = compare.b().view();
   const explain::Differences all = explain::differences(c.view, b);
-  const Side sides[] = {{"A", compare.name_a(), c.view, c.run.facts(), false},
-                        {"B", compare.name_b(), b, compare.b().facts(), compare.ended()}};
+  const auto marks_of = [](const sim::ClusterView& view, const std::deque<sim::Fact>& facts,
+                           const std::vector<explain::RepeatedEntry>& repeats) {
+    presenting::Marks marks{.overdue = analysis::overdue_index(view, facts)};
+    marks.repeats = repeats;
+    return marks;
+  };
+  const std::deque<sim::Fact>& facts_b = compare.b().facts();
+  const Side sides[] = {
+      {"A", compare.name_a(), c.view, c.run.facts(),
+       marks_of(c.view, c.run.facts(), c.stage.marks().repeats), false},
+      {"B", compare.name_b(), b, facts_b, marks_of(b, facts_b, repeats_of_b(c)), compare.ended()}};
   {
     Pane s(c.gui, "###stage", c.layout.stage, t.canvas);
     const float half = std::round(s.w() / 2);
@@ -120,8 +146,8 @@ void draw_comparison(PanelContext& c) {
   if (c.layout.has_logs) {
     Pane s(c.gui, "###compare_logs", logs, t.panel);
     const float half = std::floor(s.w() / 2);
-    draw_side_logs(c, s, {0, 0, half, s.h()}, sides[0], all);
-    draw_side_logs(c, s, {half, 0, half, s.h()}, sides[1], all);
+    draw_side_logs(c, s, {0, 0, half, s.h()}, sides[0], sides[1], all);
+    draw_side_logs(c, s, {half, 0, half, s.h()}, sides[1], sides[0], all);
     s.list().line({half, 0}, {half, s.h()}, {.stroke = t.divider, .width = 1});
     s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = t.divider, .width = 1});
   }
