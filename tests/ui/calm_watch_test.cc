@@ -78,6 +78,30 @@ TEST(CalmWatch, TheHeaderDoesNotGiveAnOldLeaderTheCommitIndexOfOthers) {
   EXPECT_TRUE(h.draws("49.070"));
 }
 
+TEST(CalmWatch, TheHeaderNamesACommitIndexThatNoRowShows) {
+  Harness h(run_under_model_7("campaign n1\nuntil converged\nput x 1\nuntil commit n1 = 2\n"
+                              "crash n1\n"),
+            1280, 720);
+  for (const sim::NodeView& node : h.view().nodes) ASSERT_EQ(node.commit.value, 1U);
+  const std::string header = words_in_pane(h, "###header");
+  EXPECT_TRUE(header.ends_with("commit before crash 2 ")) << header;
+  EXPECT_EQ(h.words_over_words("###header"), std::vector<std::string>{});
+}
+
+TEST(CalmWatch, TheRingKeepsItsSizeWhateverTheLogsShow) {
+  Harness h(run_under_model_7("campaign n1\nuntil converged\n"), 1280, 720);
+  const auto bottom = [&h] {
+    h.frame(2);
+    return h.app().gui().widgets.find("stage").value().max.y;
+  };
+  const float before = bottom();
+  for (const char* line :
+       {"partition {n1 n2}", "put x 1 via n1", "campaign n3", "tick 5", "heal", "tick 4"}) {
+    h.app().commands().run({line});
+    EXPECT_EQ(bottom(), before) << line;
+  }
+}
+
 TEST(CalmWatch, TheWelcomePageShowsTheLastWrite) {
   Harness h(three_writes());
   h.key(key::kF1);
@@ -130,6 +154,62 @@ TEST(CalmWatch, EachPaneClosesWithItsCrossAndWithEscape) {
   }
 }
 
+TEST(CalmWatch, StepsPaneClosesAfterTheSelectionAndComesBack) {
+  for (const float width : {1920.0F, 1280.0F, 1024.0F}) {
+    Harness h(with_leader(), width, 768);
+    h.state().pane_open = false;
+    ASSERT_TRUE(h.click("mode:Step"));
+    const auto is_open = [&h] {
+      h.frame(2);
+      return h.has("step.tab:Event");
+    };
+    h.key(key::k1);
+    h.key(key::kEscape);
+    EXPECT_TRUE(is_open() && h.state().selected == scene::Target{});
+    h.key(key::kEscape);
+    h.key(key::kRight);
+    ASSERT_FALSE(is_open()) << width;
+    EXPECT_TRUE(h.click("pane.open") && is_open());
+    EXPECT_TRUE(h.click("pane.close") && !is_open());
+    EXPECT_TRUE(h.click("node:n2") && is_open());
+    h.key(key::kF4);
+    EXPECT_FALSE(is_open());
+    h.app().commands().run({"expect term n1 = 9"});
+    h.settle();
+    EXPECT_TRUE(is_open()) << "a new failure";
+    EXPECT_TRUE(h.click("pane.close") && !is_open());
+  }
+}
+
+TEST(CalmWatch, ALessonClosesWithItsCrossButNotWithEscape) {
+  Harness h(started(), 1280, 720);
+  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
+  const auto step = [&h] { return h.app().part<Guide>().lesson()->walk().step(); };
+  ASSERT_TRUE(h.frames_until(20, [&] {
+    if (step() == 0) h.key(key::kPageDown);
+    return step() == 1;
+  }));
+  for (int i = 0; i < 3; ++i) h.key(key::kEscape);
+  ASSERT_TRUE(h.click("guide.close"));
+  h.frame(2);
+  EXPECT_FALSE(h.state().shown.has(Show::kLesson));
+  EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
+  h.app().perform(action::kLessonGoOn);
+  h.frame(2);
+  ASSERT_TRUE(h.state().shown.has(Show::kLesson));
+  EXPECT_EQ(step(), 1U);
+}
+
+TEST(CalmWatch, TheCommandOfAButtonStandsAboveTheConsoleForAWhile) {
+  Harness h(with_leader(), 1440, 900);
+  ASSERT_TRUE(h.click("quick.write"));
+  EXPECT_TRUE(h.draws("put x 1") && h.draws("Type a command"));
+  h.frame(6 * 60);
+  EXPECT_FALSE(h.draws("put x 1"));
+  ASSERT_TRUE(h.hover("console"));
+  EXPECT_TRUE(h.draws("put x 1") && h.draws("Type a command"));
+}
+
 TEST(CalmWatch, ANoticeStandsOutsideTheConsole) {
   for (const float width : {1440.0F, 1280.0F, 390.0F}) {
     Harness h(with_leader(), width, 664);
@@ -153,6 +233,45 @@ TEST(CalmWatch, AClickOpensAMessageOfTheTabClass) {
   ASSERT_NE(vote, flying.end());
   ASSERT_TRUE(h.click("message:m" + std::to_string(vote->id)));
   EXPECT_EQ(h.state().selected, scene::Target::of_message(vote->id));
+}
+
+TEST(CalmWatch, TheTabClassDrawsRequestsAndAnswersAndAClickOpensThem) {
+  for (const float width : {1440.0F, 1024.0F}) {
+    Harness h(run_under_model_7("campaign n1\nuntil converged\nput x 1\n"), width, 768);
+    ASSERT_TRUE(h.click("view:Class"));
+    for (const auto& [type, word] : {std::pair{"request", "write x=1"}, {"reply", "done"}}) {
+      const auto find = [&, type = std::string(type)] {
+        for (const sim::MessageView& one : h.view().messages) {
+          if (one.type == type) return one.id;
+        }
+        return std::uint64_t{0};
+      };
+      for (int i = 0; i < 500 && find() == 0; ++i) h.session().step_event();
+      EXPECT_TRUE(h.draws(word)) << word << width;
+      EXPECT_EQ(h.words_over_words("###stage"), std::vector<std::string>{});
+      ASSERT_TRUE(h.click("message:m" + std::to_string(find())));
+      EXPECT_EQ(h.state().selected, scene::Target::of_message(find()));
+    }
+  }
+}
+
+TEST(CalmWatch, BothBranchesOfAComparisonMarkASkippedEntry) {
+  session::Session run = run_under_model_7(
+      "campaign n1\nuntil converged\nset client-timeout 8\nput x 1\n"
+      "until in-flight reply n1->* = 1\ndrop reply n1->c1\ntick 20\n");
+  const sim::Position fork = run.position();
+  run.tick(sim::ticks(3));
+  ASSERT_TRUE(run.seek(session::AtPosition{fork}) && run.act(sim::Crash{{2}}));
+  run.tick(sim::ticks(2));
+  Harness h(std::move(run));
+  ASSERT_TRUE(h.draws("3 skipped"));
+  h.key('V');
+  h.settle();
+  ASSERT_NE(h.app().playback().comparison(), nullptr);
+  const std::vector<Fonts::Drawn> all = h.drawn();
+  EXPECT_EQ(std::count_if(all.begin(), all.end(),
+                          [](const Fonts::Drawn& one) { return one.text == "3 skipped"; }),
+            2);
 }
 
 TEST(CalmWatch, ClassIsOneClickAwayAndItsTabsStayInPlace) {

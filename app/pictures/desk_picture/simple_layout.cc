@@ -268,22 +268,14 @@ void stack_rows(const Content& content, const SimpleLogsInput& input, const RowG
 
 }  // namespace
 
-RowsHeights rows_heights(std::size_t nodes, std::size_t islands, const std::vector<GoneEntry>& gone,
-                         bool progress) {
+RowsHeights rows_heights(std::size_t nodes, bool progress) {
   // A trace may have many more nodes. Their rows get lower.
   const auto rows = static_cast<float>(std::clamp<std::size_t>(nodes, 1, sim::kMaxNodes));
-  analysis::Nodes replacing;
-  for (const GoneEntry& entry : gone) {
-    if (!entry.crash && !analysis::lists(replacing, entry.node)) replacing.push_back(entry.node);
-  }
   const float fixed = kRowsHead + kRowsFoot + (progress ? kProgressLine * rows : 0);
-  const float more = kRowsPartition * static_cast<float>(std::max<std::size_t>(islands, 1) - 1) +
-                     kReplacedLine * static_cast<float>(replacing.size());
   const auto all = [rows](float budget, float least, float most) {
     return rows * std::clamp(std::floor(budget / rows), least, most);
   };
-  return {fixed + more + all(180, kLowRow, 30), fixed + more + all(156, kLowRow, 26),
-          fixed + std::min(more, 2 * kReplacedLine) + all(108, 13, 18)};
+  return {fixed + all(180, kLowRow, 30), fixed + all(156, kLowRow, 26), fixed + all(108, 13, 18)};
 }
 
 SimpleLogsLayout layout_simple_logs(const TextMeasure& measure, const Content& content,

@@ -94,12 +94,12 @@ struct SimpleLogsLayout {
 SimpleLogsLayout layout_simple_logs(const TextMeasure& measure, const picture::Content& content,
                                     const SimpleLogsInput& input);
 
-// The heights that the rows ask for. In the least one, equal nodes share a row.
+// The heights that the rows ask for. In the least one, equal nodes share a row. A partition or a
+// replaced entry takes its room from the rows, so that the picture above them keeps its size.
 struct RowsHeights {
   float roomy = 0, small = 0, least = 0;
 };
-RowsHeights rows_heights(std::size_t nodes, std::size_t islands, const std::vector<GoneEntry>& gone,
-                         bool progress);
+RowsHeights rows_heights(std::size_t nodes, bool progress);
 
 enum class RowPart : std::uint8_t { kLog, kCommit, kApplied, kStore, kBar };
 struct SimpleHit {

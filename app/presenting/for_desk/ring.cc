@@ -34,8 +34,8 @@ picture::DrawnRing draw_ring(const scene::Pen& pen, const Stage& stage, const Ri
                          .pointed_links = stage.marks().pointed.links};
   if (needs_seats(view, content)) desk.seats = scene::seats_of(view);
   if (Motion* const motion = look.motion) {
-    // In another box, the old places of the nodes mean nothing. But a partition changes the height
-    // a little, because the logs below need more room.
+    // In another box, the old places of the nodes mean nothing. But a new branch changes the height
+    // a little, because the tape needs more room.
     const scene::Box before = std::exchange(motion->box, look.box);
     if (motion->reduced || before.w != look.box.w || std::abs(before.h - look.box.h) > 40)
       motion->glide.jump();

@@ -99,7 +99,7 @@ TEST(LabelExamples, ASilentLeaderOfATraceIsNotShownAsALiveOne) {
 TEST(LabelExamples, TheHeadersCommitStays) {
   for (const std::string stop : {"pause n1\n", "crash n1\n", "crash n1\nrestart n1\n"})
     EXPECT_THAT(pane_after("header", "put x 1\nuntil commit n1 = 2\n" + stop),
-                HasSubstr("commit 2 "))
+                HasSubstr(stop.starts_with("crash") ? "commit before crash 2 " : "commit 2 "))
         << stop;
 }
 
@@ -115,7 +115,7 @@ TEST(LabelExamples, TheHeadersCommitStaysInATraceWithoutLogs) {
   ASSERT_TRUE(window.app().open_file(path));
   ui::Run& trace = window.app().playback().run();
   ASSERT_TRUE(trace.go_to(session::AtEnd{}));
-  EXPECT_THAT(example_pane(window, "header"), HasSubstr("commit 7 "));
+  EXPECT_THAT(example_pane(window, "header"), HasSubstr("commit before crash 7 "));
   ASSERT_TRUE(trace.go_to(session::AtEvent{1}));
   EXPECT_THAT(example_pane(window, "header"), HasSubstr("commit – "));
 }

@@ -46,9 +46,19 @@ void add_header_labels(LabelBook& book) {
     return g.is_broken() ? s.number(1) <= g.highest_commit() : s.number(1) == g.highest_commit();
   };
   book.claim("header", "highest commit #", is_highest);
-  book.claim("header", "commit #", [is_highest](const Said& s, Glance& g) {
+  const auto is_in_a_row = [](const Said& s, Glance& g) {
+    return !g.nodes_that([&](NodeId id) { return g.node(id).commit >= s.number(1); }).empty();
+  };
+  book.claim("header", "commit before crash #", [=](const Said& s, Glance& g) {
+    const auto stops = [](const Fact& fact) {
+      return fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt;
+    };
+    return is_highest(s, g) && !is_in_a_row(s, g) && g.record.last(0, g.now, stops) != nullptr;
+  });
+  book.claim("header", "commit #", [=](const Said& s, Glance& g) {
     const NodeId leader = g.record.leader(g.now);
-    return is_highest(s, g) && (leader == raft::kNoNode || g.node(leader).commit >= s.number(1));
+    return is_highest(s, g) && is_in_a_row(s, g) &&
+           (leader == raft::kNoNode || g.node(leader).commit >= s.number(1));
   });
 }
 

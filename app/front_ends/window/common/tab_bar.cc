@@ -99,12 +99,12 @@ float TabBar::gap_for(const std::vector<PageTab>& row) const {
 
 float TabBar::height() const { return 12 + kTabRowStep * static_cast<float>(rows_.size()); }
 
-void TabBar::draw(const scene::Box& box, const Piece* aside) const {
+void TabBar::draw(const scene::Box& box, bool& pane_open, const Piece* aside) const {
   Pane s(c_.gui, "###pane_tabs", box, c_.gui.theme->panel);
   const float x = pane_margin(c_.layout);
   float y = 13, end = x;
   for (const std::vector<PageTab>& row : rows_) {
-    const float gap = aside != nullptr ? std::min(gap_for(row), 16.0F) : gap_for(row);
+    const float gap = aside != nullptr ? std::min(gap_for(row), 14.0F) : gap_for(row);
     float left = x;
     for (const PageTab& tab : row) {
       left = draw_tab(s, {left, y}, size_, tab);
@@ -118,12 +118,11 @@ void TabBar::draw(const scene::Box& box, const Piece* aside) const {
     y += kTabRowStep;
   }
   const scene::Box last{s.w() - x - kTabButton / 2, y - kTabRowStep - 7, kTabButton, kTabRowStep};
+  if (!c_.layout.narrow) draw_close_button(s, last, pane_open);
   if (aside != nullptr) {
     const scene::Point size = aside->size(s, s.w());
-    if (end + 12 + size.x <= s.w() - x)
-      aside->draw(s, {s.w() - x - size.x, last.y + (last.h - size.y) / 2, size.x, size.y});
-  } else if (!c_.layout.narrow) {
-    draw_close_button(s, last, c_.state.pane_open);
+    const float left = (c_.layout.narrow ? s.w() - x : last.x - 2) - size.x;
+    if (end + 12 <= left) aside->draw(s, {left, last.y + (last.h - size.y) / 2, size.x, size.y});
   }
   const float edge = s.h() - 1.5f;
   s.list().line({0, edge}, {s.w(), edge}, {.stroke = s.t().divider, .width = 1});

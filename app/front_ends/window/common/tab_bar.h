@@ -22,8 +22,8 @@ class TabBar {
   TabBar(PanelContext& c, std::vector<PageTab> all, const scene::Box& room);
 
   float height() const;
-  // `aside` takes the place of the button that closes the pane, if it has room there.
-  void draw(const scene::Box& box, const Piece* aside = nullptr) const;
+  // The cross clears `pane_open`. `aside` stands before the cross, if it has room there.
+  void draw(const scene::Box& box, bool& pane_open, const Piece* aside = nullptr) const;
 
  private:
   // The widest gap with which the tabs fit into one row.

@@ -70,6 +70,15 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
       {leader_lags ? tr("highest commit") : tr("commit"),
        words::figure_text(commit, covered ? sim::Untold::covered() : sim::Untold(!commit_told)),
        tr("The log is committed up to this index. Some nodes may not know that yet.")});
+  // A commit index may be only in memory, so a crash can take it out of every row.
+  const auto has_it = [commit](const sim::NodeView& node) {
+    return node.unknown.commit || std::max(node.commit, node.snapshot_index).value >= commit;
+  };
+  if (commit > 0 && std::none_of(c.view.nodes.begin(), c.view.nodes.end(), has_it)) {
+    facts.back().label = tr("commit before crash");
+    facts.back().about =
+        tr("The log stays committed up to this index. But the nodes that knew it have crashed.");
+  }
   const std::string also = scene::leader_names(c.view, c.view.leader);
   if (!several && !also.empty())
     facts.push_back(

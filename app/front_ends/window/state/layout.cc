@@ -169,7 +169,7 @@ Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
     (wishes.faults ? l.faults : l.has_lesson ? l.lesson : l.script) = {0, top, left, body_h};
   }
   const bool instead = wishes.lesson && !l.has_lesson && !wishes.pane && !wishes.compare;
-  l.has_pane = !l.narrow && (wishes.compare ? !l.tabbed : wishes.pane || wishes.step || instead);
+  l.has_pane = !l.narrow && (wishes.compare ? !l.tabbed : wishes.pane || instead);
   if (l.has_pane) {
     float pane_w = w >= 1800 ? 456 : 376;
     if (instead) pane_w = l.small ? 400 : 456;

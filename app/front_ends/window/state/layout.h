@@ -42,8 +42,8 @@ inline constexpr float kLessonBesideFrom = 1440;
 struct LayoutWishes {
   bool pane = true;
   bool logs = true;
-  scene::RowsHeights rows = scene::rows_heights(5, 1, {}, false);
-  bool step = false;           // the mode Step, whose right pane is always open
+  scene::RowsHeights rows = scene::rows_heights(5, false);
+  bool step = false;           // the mode Step, whose right pane has a width of its own
   bool script = false;         // in that mode: the run has commands and stops
   bool source = false;         // in that mode: it shows the student's source
   std::size_t class_rows = 0;  // the rows of the class picture on the stage; 0: another stage

@@ -322,8 +322,8 @@ Status CoreChecking::show(std::size_t place) {
     state_.own<StepState>().folder = state_.own<CoreState>().watched;
   if (!holds && row.node != raft::kNoNode) state_.selected = scene::Target::of_node(row.node);
   if (!reopens_ || state_.own<StepState>().tab == StepTab::kResult)
-    state_.own<StepState>().tab =
-        row.verdict == RowVerdict::kFails ? StepTab::kEvent : StepTab::kResult;
+    state_.own<StepState>().show(row.verdict == RowVerdict::kFails ? StepTab::kEvent
+                                                                   : StepTab::kResult);
   return ok();
 }
 

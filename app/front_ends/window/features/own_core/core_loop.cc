@@ -337,7 +337,7 @@ void CoreLoop::report(CoreState::Loop loop) {
   if (loop.stage == LoopStage::kBroken && state_.dialog.open == Dialog::kNone) {
     // In a small window, the editor is a tab of the same pane.
     if (state_.own<StepState>().tab != StepTab::kScenario)
-      state_.own<StepState>().tab = StepTab::kResult;
+      state_.own<StepState>().show(StepTab::kResult);
     if (!state_.shown.has(Show::kStep)) open_page(state_, Page::kProgram);
   }
   state_.own<CoreState>().loop = std::move(loop);

@@ -26,7 +26,7 @@ void ask_when_to_stop(Common& app) {
   if (!may_show(app.state(), Show::kStep)) return;
   begin_stepping(app);
   app.state().own<StepState>().stops_open = true;
-  if (app.state().tabbed) app.state().own<StepState>().tab = StepTab::kStops;
+  if (app.state().tabbed) app.state().own<StepState>().show(StepTab::kStops);
 }
 
 void begin_new_scenario(Common& app) {
@@ -103,6 +103,7 @@ std::span<const ActionInfo> step_actions() { return kStepActions; }
 void begin_stepping(Common& app) {
   UiState& state = app.state();
   state.shown.open(Show::kStep);
+  state.own<StepState>().pane_open = true;
   state.playing = state.welcome_open = false;
   app.part<Asking>().close();
 }

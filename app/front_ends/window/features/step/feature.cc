@@ -1,6 +1,8 @@
 // Step: the account of each event, the stops, and the scenario's editor with its verdict.
 #include <algorithm>
 #include <memory>
+#include <optional>
+#include <utility>
 
 #include "app/front_ends/window/common/panels.h"
 #include "app/front_ends/window/common/undoing.h"
@@ -14,7 +16,9 @@
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/step/step_bar.h"
 #include "app/front_ends/window/features/step/step_state.h"
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/additions.h"
+#include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/widgets/text_field.h"
 
@@ -37,17 +41,20 @@ class StepFeature final : public Feature, public StepInWatch {
     app.offer(stepping_, scripting_, file_, diagnosing_, static_cast<StepInWatch&>(*this));
     stepping_.read_lines_from(scripting_);
     app.commands().write_into(scripting_);
-    state_.signals.new_run.listen([this] { own_.stops.node = {}; });
+    state_.signals.new_run.listen([this] {
+      own_.stops.node = {};
+      own_.pane_open = true;
+    });
     state_.signals.rerun.listen([this] {
       own_.event_of_tick.reset();
       // The new text may have fewer nodes.
       if (app_.session().view().node(own_.stops.node) == nullptr) own_.stops.node = {};
     });
     state_.signals.pane_wanted.listen([this](std::string_view name) {
-      if (name == "node" && state_.shown.has(Show::kStep)) own_.tab = StepTab::kNode;
-      if (name == "event") own_.tab = StepTab::kEvent;
-      if (name == "tick") own_.tab = StepTab::kTick;
-      if (name == "result") own_.tab = StepTab::kResult;
+      if (name == "node" && state_.shown.has(Show::kStep)) own_.show(StepTab::kNode);
+      if (name == "event") own_.show(StepTab::kEvent);
+      if (name == "tick") own_.show(StepTab::kTick);
+      if (name == "result") own_.show(StepTab::kResult);
     });
   }
 
@@ -69,11 +76,14 @@ class StepFeature final : public Feature, public StepInWatch {
   bool watches_files() override { return file_.watches(); }
   bool look_at_files() override { return file_.look(); }
 
-  void wish(const explain::ChecksView& /*checks*/, LayoutWishes& wishes) override {
+  void wish(const explain::ChecksView& checks, LayoutWishes& wishes) override {
     stepping_.mark_tape(app_.playback().readings().tape.input);
     wishes.script_width = state_.script_width;
     if (!state_.shown.has(Show::kStep)) return;
     wishes.step = wishes.script = wishes.page = true;
+    open_pane_at_new_failure(checks);
+    wishes.pane = own_.pane_open || app_.part<Asking>().open() != nullptr ||
+                  (state_.tabbed && state_.faults_open);
     wishes.quick = !wishes.compare;
     wishes.source = stepping_.shows_source();
     if (state_.own<WatchState>().class_stage.value_or(wishes.source))
@@ -108,6 +118,13 @@ class StepFeature final : public Feature, public StepInWatch {
         scripting_.owns_undo(action == action::kRedo))
       undo_in<edits_of_scenario>(action, effect);
     if (!state_.shown.has(Show::kStep)) return;
+    if (action == action::kInspector) {
+      effect.act = [](Common& app) {
+        bool& open = app.state().own<StepState>().pane_open;
+        open = !open;
+      };
+      effect.on = [](const UiState& state) { return state.own<StepState>().pane_open; };
+    }
     if (action == action::kOneEvent)
       effect.act = [](Common& app) { app.part<Stepping>().forward(); };
     if (action == action::kEventBack) effect.act = [](Common& app) { app.part<Stepping>().back(); };
@@ -135,12 +152,24 @@ class StepFeature final : public Feature, public StepInWatch {
     draw_step_bar(c, s, pad, cy);
   }
   void draw_pane(PanelContext& c, const scene::Box& box) const override { draw_step_pane(c, box); }
+  void close_pane() override { own_.pane_open = false; }
   void mark_rows(const PanelContext& c, Surface& s,
                  const scene::SimpleLogsLayout& rows) const override {
     frame_wrong_values(c, s, rows);
   }
 
  private:
+  void open_pane_at_new_failure(const explain::ChecksView& checks) {
+    if (std::exchange(violations_, checks.unexpected) < checks.unexpected) own_.pane_open = true;
+    // While the text runs again, its last verdict still counts.
+    const script::Outcome* const outcome = scripting_.outcome();
+    if (outcome == nullptr || !outcome->run.verdict) return;
+    const script::Verdict& verdict = *outcome->run.verdict;
+    const auto failure = verdict.failed ? std::optional(verdict.end) : std::nullopt;
+    if (std::exchange(failure_, failure) != failure && failure && !own_.pane_open)
+      own_.show(StepTab::kResult);
+  }
+
   Common& app_;
   UiState& state_;
   StepState& own_;
@@ -148,6 +177,8 @@ class StepFeature final : public Feature, public StepInWatch {
   Scripting scripting_;
   ScenarioFile file_;
   Diagnosing diagnosing_;
+  std::size_t violations_ = 0;
+  std::optional<sim::Position> failure_;
 };
 
 constexpr DialogInfo kStepDialogs[] = {

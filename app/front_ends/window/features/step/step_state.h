@@ -45,12 +45,19 @@ struct StepState {
   };
   Debugging debugging;
   StepTab tab = StepTab::kEvent;
+  bool pane_open = true;      // Watch's right pane opens and closes on its own
   bool stops_open = false;    // the fold Stops in the left pane
   bool other_events = false;  // the tab Tick also lists the events that do not matter
   // The event that the user has opened from the tab Tick. There, the tab keeps its tick.
   std::optional<std::uint64_t> event_of_tick;
   bool sql_open = false;
   step::Source source;  // the code that the dialog shows
+
+  // Also opens the pane, which a step from one event to the next must not do.
+  void show(StepTab wanted) {
+    tab = wanted;
+    pane_open = true;
+  }
 };
 
 }  // namespace ui

@@ -345,7 +345,7 @@ void Stepping::go_to_stop(bool ahead) {
       (is_traced() || session_.breakpoints().empty())) {
     state_.notice = tr("Choose a stop first");
     state_.own<StepState>().stops_open = true;
-    if (state_.tabbed) state_.own<StepState>().tab = StepTab::kStops;
+    if (state_.tabbed) state_.own<StepState>().show(StepTab::kStops);
     return;
   }
   jump_ = {ahead, basis().event};

@@ -148,7 +148,7 @@ void draw_verdict(PanelContext& c, Surface& s, const ShownVerdict& verdict, floa
   if (!touch.clicked) return;
   if (opens_result && !c.state.shown.has(Show::kStep)) c.out.emplace_back(action::kStepMode);
   if (opens_result) c.out.emplace_back(CloseQuestion{});
-  if (opens_result) c.state.own<StepState>().tab = StepTab::kResult;
+  if (opens_result) c.state.own<StepState>().show(StepTab::kResult);
   if (verdict.go_there) c.out.push_back(*verdict.go_there);
 }
 

@@ -29,6 +29,7 @@ class StepInWatch {
   // These replace Watch's bar and its tabs.
   virtual void draw_bar(PanelContext& c, Surface& s, float pad, float cy) const = 0;
   virtual void draw_pane(PanelContext& c, const scene::Box& box) const = 0;
+  virtual void close_pane() = 0;
   // Marks the values in the logs' rows that are not as the failed line expects.
   virtual void mark_rows(const PanelContext& c, Surface& s,
                          const scene::SimpleLogsLayout& rows) const = 0;

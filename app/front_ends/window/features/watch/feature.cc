@@ -5,6 +5,7 @@
 
 #include "app/front_ends/window/common/panels.h"
 #include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/console_words.h"
 #include "app/front_ends/window/features/watch/dialogs.h"
@@ -14,7 +15,6 @@
 #include "app/front_ends/window/features/watch/violations.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/lesson_run.h"
-#include "app/simulation/analysis/reach.h"
 
 namespace ui {
 
@@ -120,9 +120,7 @@ class WatchFeature final : public Feature {
     wishes.logs_height = state_.logs_height;
     wishes.pane = state_.pane_open;
     wishes.page = has_chosen_page(state_) || asking_.open() != nullptr;
-    wishes.rows =
-        scene::rows_heights(app_.view().nodes.size(), analysis::islands_of(app_.view()).size(),
-                            readings.stage.marks().gone, state_.details);
+    wishes.rows = scene::rows_heights(app_.view().nodes.size(), state_.details);
     wishes.footnote =
         run.session() != nullptr && (session::rules_of(app_.session()) != sim::kModelVersion ||
                                      !state_.impossible_start.empty());
@@ -192,13 +190,18 @@ class WatchFeature final : public Feature {
     return true;
   }
 
-  // Closes the faults, or else the right pane. Step always has its right pane.
+  // Closes the faults, or else the right pane. Step's pane is not about the selection, so it
+  // outlasts it.
   void close_pane() {
     const Shown& shown = state_.shown;
     if (shown.hides_run() || shown.has(Show::kDemo) || shown.has(Show::kNotes)) return;
     const bool had_faults = std::exchange(state_.faults_open, false);
     if (state_.page == Page::kFaults) state_.page = Page::kNode;
-    if ((!had_faults || state_.tabbed) && !shown.has(Show::kStep)) state_.pane_open = false;
+    if (!shown.has(Show::kStep)) {
+      if (!had_faults || state_.tabbed) state_.pane_open = false;
+    } else if (!had_faults && state_.selected == scene::Target{}) {
+      app_.part<StepInWatch>().close_pane();
+    }
   }
 
   bool close_view() {

@@ -46,19 +46,32 @@ void show_guide_strip(PanelContext& c, const scene::Box& box, const GuideStrip& 
 }
 
 void show_guide_pane(PanelContext& c, const char* id, const Column::Content& text,
-                     std::vector<GuideStrip> strips) {
-  const scene::Box box = pin_strips(c, strips);
+                     std::vector<GuideStrip> strips, const Pieces& top) {
+  scene::Box box = pin_strips(c, strips);
+  // The divider is on the edge that faces the stage.
+  const auto draw_divider = [&](Surface& s, float height) {
+    const float x = box.x < c.layout.stage.x ? s.w() - s.t().line : 0.0f;
+    draw_pane_edge(s, {.x = x, .w = s.t().line, .h = height});
+  };
+  const Column::Content top_line = [&top](Column& column) { column.line(top); };
+  const float high = height_of(c.gui, box.w, guide_margin(c.layout), Gap::kSmall, top_line);
+  const bool pins_top = !top.empty() && !c.layout.narrow;
+  if (pins_top) {
+    Pane s(c.gui, "###guide_top", cut_top(box, high), c.gui.theme->panel);
+    draw_centred(s, guide_margin(c.layout), top_line);
+    draw_divider(s, s.h());
+  }
   Pane s(c.gui, id, box, c.gui.theme->panel, true);
-  Column column(s, guide_margin(c.layout), c.layout.narrow ? Gap::kSmall : Gap::kLarge);
+  const Gap above = c.layout.narrow ? Gap::kSmall : Gap::kLarge;
+  Column column(s, guide_margin(c.layout), pins_top ? Gap::kTight : above);
+  if (!pins_top && !top.empty()) column.line(top);
   text(column);
   for (const GuideStrip& strip : strips) {
     column.rule();
     strip.content(column);
   }
   column.scroll_if_needed();
-  // The divider is on the edge that faces the stage.
-  const float x = box.x < c.layout.stage.x ? s.w() - s.t().line : 0.0f;
-  draw_pane_edge(s, {.x = x, .w = s.t().line, .h = column.used().bottom() + s.h()});
+  draw_divider(s, column.used().bottom() + s.h());
 }
 
 GuideStrip guide_footer(const PanelContext& c, const char* id, Pieces buttons) {
@@ -82,11 +95,16 @@ Piece footer_button(const PanelContext& c, std::string name, ButtonOptions optio
   return out;
 }
 
-void add_guide_head(Column& column, const std::string& number, const std::string& progress,
-                    const std::string& title, const Piece& bars) {
-  const Type& type = column.type();
-  column.line({piece::text(number, type.small), piece::fill(), piece::text(progress, type.small)});
-  column.paragraph(title, type.title);
+Pieces guide_top(const PanelContext& c, const std::string& number, const std::string& progress,
+                 Action close, const std::string& more_about_closing) {
+  const Type type(*c.gui.theme);
+  return {piece::text(number, type.small), piece::fill(), piece::text(progress, type.small),
+          piece::touchable("guide.close", piece::icon(scene::Icon::kCross, c.gui.theme->ink2),
+                           {tr(info(close).what), more_about_closing, ""}, c.sends(close))};
+}
+
+void add_guide_head(Column& column, const std::string& title, const Piece& bars) {
+  column.paragraph(title, column.type().title);
   column.line({bars});
   column.gap(Gap::kMedium);
 }

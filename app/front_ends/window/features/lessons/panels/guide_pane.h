@@ -28,18 +28,21 @@ struct GuideStrip {
 };
 
 // Draws the text with the strips fixed below it; the last strip is at the bottom. If a strip would
-// leave too little room for the text, it scrolls with the text instead.
+// leave too little room for the text, it scrolls with the text instead. The line `top` stays
+// above the text, except on a phone.
 void show_guide_pane(PanelContext& c, const char* id, const Column::Content& text,
-                     std::vector<GuideStrip> strips = {});
+                     std::vector<GuideStrip> strips = {}, const Pieces& top = {});
 void show_guide_strip(PanelContext& c, const scene::Box& box, const GuideStrip& strip);
 // The strip at the bottom, with buttons from footer_button().
 GuideStrip guide_footer(const PanelContext& c, const char* id, Pieces buttons);
 Piece footer_button(const PanelContext& c, std::string name, ButtonOptions options, Action action);
 
-// Adds the top of the pane: the number ("Lesson 3"), the progress ("step 2 of 7"), the title, and a
-// bar for each step.
-void add_guide_head(Column& column, const std::string& number, const std::string& progress,
-                    const std::string& title, const Piece& bars);
+// The top line of the pane: the number ("Lesson 3"), the progress ("step 2 of 7"), and the cross.
+// Esc does not do what this cross does, because one press too many would end a lesson.
+Pieces guide_top(const PanelContext& c, const std::string& number, const std::string& progress,
+                 Action close, const std::string& more_about_closing = "");
+// Adds the title, and a bar for each step.
+void add_guide_head(Column& column, const std::string& title, const Piece& bars);
 // The title of a list, and the key that closes it.
 void add_list_head(PanelContext& c, Column& column, const std::string& name,
                    const std::string& title, Action toggle);

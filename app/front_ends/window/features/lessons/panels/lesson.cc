@@ -105,9 +105,7 @@ class LessonPane {
   void add_head() {
     const lesson::Lesson& lesson = walk_.lesson();
     const auto go_to = [this](std::size_t step) { c_.out.emplace_back(GoToStep{step}); };
-    add_guide_head(column_, run_.number(),
-                   tr("step {1} of {2}", walk_.step() + 1, lesson.steps.size()), lesson.title,
-                   drawing::lesson_steps(walk_, go_to));
+    add_guide_head(column_, lesson.title, drawing::lesson_steps(walk_, go_to));
     if (walk_.shown_step().title != lesson.title)
       column_.paragraph(walk_.shown_step().title, guide_.lead);
   }
@@ -370,8 +368,11 @@ void draw_lesson(PanelContext& c, LessonRun& run) {
   }
   strips.push_back(lesson_footer(c, run));
   show_guide_pane(
-      c, "###lesson", [&](Column& column) { LessonPane(c, run, column).draw(); },
-      std::move(strips));
+      c, "###lesson", [&](Column& column) { LessonPane(c, run, column).draw(); }, std::move(strips),
+      guide_top(c, run.number(),
+                tr("step {1} of {2}", run.walk().step() + 1, run.walk().lesson().steps.size()),
+                action::kLessonClose,
+                run.is_on_trial() ? "" : tr("Your step and your answers are kept.")));
 }
 
 }  // namespace ui

@@ -32,10 +32,7 @@ class PuzzlePane {
 
   void draw() {
     if (std::exchange(run_.to_top, false)) ImGui::SetScrollY(0);
-    const std::string progress =
-        tr("{1}, the fewest are {2}", puzzle::count_words(game_.count()), puzzle_.fewest);
-    add_guide_head(column_, run_.number(), progress, puzzle_.title,
-                   drawing::puzzle_steps(game_.count(), puzzle_.fewest));
+    add_guide_head(column_, puzzle_.title, drawing::puzzle_steps(game_.count(), puzzle_.fewest));
     if (game_.solved()) return add_solution();
     add_prose(column_, puzzle_.intro, guide_.prose, run_.path());
     column_.gap(Gap::kMedium);
@@ -204,8 +201,11 @@ void draw_puzzle(PanelContext& c, PuzzleRun& run) {
   }
   strips.push_back(puzzle_footer(c, run));
   show_guide_pane(
-      c, "###puzzle", [&](Column& column) { PuzzlePane(c, run, column).draw(); },
-      std::move(strips));
+      c, "###puzzle", [&](Column& column) { PuzzlePane(c, run, column).draw(); }, std::move(strips),
+      guide_top(c, run.number(),
+                tr("{1}, the fewest are {2}", puzzle::count_words(run.game().count()),
+                   run.game().puzzle().fewest),
+                action::kPuzzleClose));
 }
 
 }  // namespace ui

@@ -125,7 +125,7 @@ void draw_step_pane(PanelContext& c, scene::Box rest) {
   // Stepping has prepared this frame for the tab that was chosen when it began.
   const StepTab tab = c.state.own<StepState>().tab;
   const Piece aside = next_at_node_link(c);
-  bar.draw(cut_top(rest, bar.height()), &aside);
+  bar.draw(cut_top(rest, bar.height()), c.state.own<StepState>().pane_open, &aside);
   if (tab != c.state.own<StepState>().tab) c.out.emplace_back(Unfinished{});
   if (tab == StepTab::kEvent || tab == StepTab::kSource) draw_debug_button(c, rest);
   switch (tab) {

@@ -51,7 +51,11 @@ std::vector<PageTab> page_tabs(const PanelContext& c) {
 
 void draw_tabbed_pages(PanelContext& c, scene::Box rest) {
   const TabBar bar(c, page_tabs(c), rest);
-  bar.draw(cut_top(rest, bar.height()));
+  // In Step, these pages stand in for Step's own while the faults are open.
+  const bool steps = c.state.shown.has(Show::kStep);
+  bool open = true;
+  bar.draw(cut_top(rest, bar.height()), steps ? open : c.state.pane_open);
+  if (!open) c.state.page = Page::kNode;
   draw_page(c, c.state.page, rest);
 }
 

@@ -190,6 +190,37 @@ void draw_above(PanelContext& c, Surface& s, const scene::Box& box, const std::s
   draw(list, *ImGui::GetForegroundDrawList(), s.at(0, 0), *c.gui.fonts);
 }
 
+struct LastCommand {
+  std::string line;
+  std::uint64_t work = 0;  // tells two equal lines apart
+  double since = 0;
+};
+
+// Shows the last action's command on a label above the field: for a few seconds, and whenever the
+// user turns to the console.
+void draw_last_command(PanelContext& c, Surface& s, const scene::Box& box) {
+  constexpr double kSeconds = 5;
+  constexpr float kHeight = 22, kPadding = 10;
+  const std::string& line = c.state.console.echo;
+  const scene::Style style =
+      with_face({.size = 13, .color = s.t().ink, .face = scene::Face::kMono}, line);
+  if (c.layout.class_picture) return draw_in_pane(s, box, line, "", s.t().ink2);
+  LastCommand& last = c.state.own<LastCommand>();
+  const std::uint64_t work = c.run.session() == nullptr ? 0 : c.run.session()->work();
+  if (last.line != line || last.work != work) last = {line, work, ImGui::GetTime()};
+  const bool wanted =
+      c.state.console.active || box.contains(s.mouse()) || ImGui::GetTime() < last.since + kSeconds;
+  if (line.empty() || !wanted || c.gui.menu_open || c.state.dialog.open != Dialog::kNone) return;
+  scene::DisplayList list(*c.gui.fonts);
+  const float room = std::min(list.width(line, style) + 1, box_above(box, 0).w - 2 * kPadding);
+  const float w = room + 2 * kPadding;
+  const scene::Box label{std::min(box.x + 28 - kPadding, box.right() - w), box.y - kHeight - 2, w,
+                         kHeight};
+  list.rect(label, 6, {.fill = s.t().select, .stroke = s.t().divider, .width = 1});
+  list.text_within(label.x + kPadding, label.y + 15.5F, line, room, style);
+  draw(list, *ImGui::GetForegroundDrawList(), s.at(0, 0), *c.gui.fonts);
+}
+
 }  // namespace
 
 void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
@@ -199,11 +230,6 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   options.focus = console.focus;
   options.hint = console_hint(s, console.active, box.w - 44);
   const bool wrong = !console.error.empty();
-  // The command of the last action appears at the right end of the line.
-  const std::string echo = wrong || !console.text.empty() ? "" : console.echo;
-  const scene::Style echo_style{.size = 13, .color = t.ink2, .face = scene::Face::kMono};
-  const float hint_w = s.list().width(options.hint, {.size = 15, .face = scene::Face::kMono});
-  if (hint_w + s.list().width(echo, echo_style) + 60 > box.w && !echo.empty()) options.hint.clear();
   console.nodes = c.view.nodes.size();
   if (paste_lines(c)) console.put = console.text;
   bool active = false;
@@ -233,18 +259,17 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   s.list().text(box.x + 10, box.y + 20, ">",
                 {.size = 14, .color = t.ink3, .face = scene::Face::kMono});
   if (active && !wrong) draw_help(c, s, box);
-  if (echo.empty() && console.text.empty() && options.hint.empty())
+  if (console.text.empty() && options.hint.empty())
     s.list().text_within(box.x + 28, box.y + 20, tr("Type a command"), box.w - 36,
                          {.size = 13, .color = t.ink3});
-  const std::string shown = scene::shortened(s.list().measure(), echo, box.w - 44, echo_style);
-  const float x = active ? box.right() - 12 - s.list().width(shown, echo_style) : box.x + 28;
-  if (!shown.empty()) s.list().text(x, box.y + 20, shown, echo_style);
   // The screens for a class have no other place for an error or a long notice.
   const bool for_class = c.layout.notes || c.state.shown.has(Show::kDemo);
   if (wrong && (for_class || console.is_typed_in())) {
     draw_above(c, s, box, console.error, {.size = 13, .color = t.danger});
   } else if (for_class && console.text.empty() && !c.state.notice.empty()) {
     draw_above(c, s, box, c.state.notice, {.size = 13, .color = t.ink2});
+  } else if (!wrong && console.text.empty()) {
+    draw_last_command(c, s, box);
   }
 }
 

@@ -220,6 +220,16 @@ void draw_runs(PanelContext& c, Surface& s, LabelPlaces& places) {
   s.tip("runs", touch, {command, tr("Your own program decides instead of the built-in Raft"), ""});
 }
 
+// Draws the button that brings Step's pane back, and returns the room that it takes.
+float draw_pane_opener(PanelContext& c, Surface& s, const scene::Box& row) {
+  const std::string label = "‹ " + tr(info(action::kInspector).label);
+  const float w = s.list().width(label, {.size = 14}) + 24;
+  if (button(s, "pane.open", {row.right() - w, row.y, w, row.h},
+             {.label = label, .tip = {tr("Open the right pane") + " [F4]"}}))
+    c.out.emplace_back(action::kInspector);
+  return w + 8;
+}
+
 // Draws the tabs at one end of `row`, and returns their width.
 float draw_view_tabs(PanelContext& c, Surface& s, const scene::Box& row, bool at_right) {
   UiState& state = c.state;
@@ -261,6 +271,7 @@ scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
   const float margin = small && !beside ? 12 : 24;
   scene::Box row{margin, top + (small ? 8.0F : 18.0F), s.w() - 2 * margin, small ? 26.0F : 28.0F};
   if (beside) row.y = top + 14;
+  if (steps && !c.layout.has_pane) row.w -= draw_pane_opener(c, s, row);
   const float tabs = draw_view_tabs(c, s, row, beside);
   LabelPlaces places{row.right(), beside ? row.y + 30 : row.y,
                      (over_ring && beside) || (!beside && small)};
