@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 
+#include "app/explaining/explain/repeated_entries.h"
 #include "app/simulation/analysis/repeats.h"
 #include "app/simulation/cluster/view.h"
 
@@ -54,10 +55,8 @@ Headline skipping_headline(const sim::Fact& fact, const sim::ClusterView& view) 
   const sim::NodeView* leader = view.node(view.leader);
   if (fact.kind != sim::FactKind::kApply || leader == nullptr || fact.node != leader->id) return {};
   for (const raft::EntryPtr& entry : fact.entries) {
-    const auto first = analysis::request_skipped_at(*leader, entry->index)
-                           ? analysis::entry_repeated_by(*leader, entry->index)
-                           : std::nullopt;
-    if (!first) continue;
+    const auto first = analysis::entry_repeated_by(*leader, entry->index);
+    if (!first || !has_skipped(*leader, {entry->index, entry->term, true})) continue;
     return {
         phrase("{1} skipped entry {2}, which repeats entry {3}", leader->id, entry->index, *first),
         {phrase("a request takes effect only once, even if its client sends it again")}};

@@ -18,15 +18,6 @@ namespace {
 // A violation has the headline for this long, because the events that follow it matter less.
 constexpr sim::Duration kViolationStays = sim::ticks(2);
 
-// A client that is only counted has no line for its messages.
-void leave_out_unseen_clients(picture::Content& content) {
-  std::erase_if(content.messages, [&content](const picture::Message& message) {
-    const auto is_its = [&message](const picture::Client& one) { return one.id == message.client; };
-    return message.client != 0 &&
-           std::none_of(content.clients.begin(), content.clients.end(), is_its);
-  });
-}
-
 }  // namespace
 
 // A stale read is found some time after it has happened, so its time counts from then. The
@@ -88,7 +79,6 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
       subject.counted = {cell.last, entry->term};
   }
   content_ = content_of(stage, subject);
-  leave_out_unseen_clients(content_);
   keep_room(drawn);
   const picture::Node* node = content_.node(cell.row);
   if (!broken && node != nullptr && node->log && node->log->stretch_at(cell.last) != nullptr)

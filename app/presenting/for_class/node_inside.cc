@@ -6,7 +6,6 @@
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/crash.h"
 #include "app/simulation/analysis/majority.h"
-#include "app/simulation/analysis/repeats.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/fact_words/labels.h"
 #include "app/support/characters/line_breaks.h"
@@ -255,10 +254,10 @@ class InsideReader {
                              disk_ && out.said_to_be_on_disk ? disk_->applied : node_.applied);
     constexpr std::uint64_t kLatest = 3;
     const std::uint64_t applied = out.waiting == 0 ? out.applied.value_or(0) : 0;
-    for (std::uint64_t index = applied - std::min(applied, kLatest) + 1; index <= applied;
-         ++index) {
-      if (const auto request = analysis::request_skipped_at(node_, {index}))
-        out.skipped = {index, *request};
+    for (const explain::RepeatedEntry& repeat : from_.stage.marks().repeats) {
+      const std::uint64_t index = repeat.index.value;
+      if (index <= applied && index + kLatest > applied && explain::has_skipped(node_, repeat))
+        out.skipped = {index, kv::decode(entry_of(node_, index)->data)->sequence};
     }
   }
 

@@ -38,25 +38,6 @@ std::optional<raft::Index> entry_repeated_by(const NodeView& node, raft::Index i
   return std::nullopt;
 }
 
-std::optional<std::uint64_t> request_skipped_at(const NodeView& node, raft::Index index) {
-  constexpr std::uint64_t kMostLater = 8;
-  if (index > node.applied || node.applied.value > index.value + kMostLater) return std::nullopt;
-  const auto first = entry_repeated_by(node, index);
-  const auto write = short_write_at(node, index);
-  if (!first || !write || (write->op != kv::Op::kPut && write->op != kv::Op::kAppend))
-    return std::nullopt;
-  // Under a mistake, the repeat has written the key again.
-  const kv::Row* row = stored_row(node, write->key);
-  if (row == nullptr || row->index != *first) return std::nullopt;
-  for (std::uint64_t later = first->value; later <= node.applied.value; ++later) {
-    const raft::EntryPtr entry = entry_at(node, {later});
-    if (entry != nullptr && entry->data.empty()) continue;
-    const auto other = short_write_at(node, {later});
-    if (!other || (other->client == write->client && other != write)) return std::nullopt;
-  }
-  return write->sequence;
-}
-
 bool puts_new_value(const NodeView& node, raft::Index index) {
   const auto write = short_write_at(node, index);
   if (!write || write->op != kv::Op::kPut) return false;
