@@ -410,6 +410,10 @@ class EtcdLogs(Case):
         self.assertIn("view --rules dslogs", self.ends(2, "view", "--check", lab))
         self.assertIn("needs --rules FILE", self.ends(2, "view", "--check", FAULTS / "logs" / "broker.log"))
 
+    def test_rules_that_find_no_event_are_not_recommended(self):
+        for rules in ((), ("--rules", "dslogs")):
+            self.assertNotIn("view --rules etcd", self.ends(2, "view", "--check", *rules, FAULTS / "logs" / "servers-without-s.log"))
+
 
 class Runs(Case):
     def test_the_old_rules_starve_the_clients_and_liveness_says_so(self):

@@ -114,7 +114,7 @@ std::vector<std::string_view> ready_rules_for(std::string_view printed) {
     if (!rules) continue;
     LongNumbers servers;
     const auto trace = trace_of_print(*rules, printed, servers);
-    if (trace && trace->events + trace->words > trace->titles) names.push_back(name);
+    if (trace && trace->events > trace->titles) names.push_back(name);
   }
   return names;
 }
