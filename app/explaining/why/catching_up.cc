@@ -218,7 +218,7 @@ std::optional<Answer> has_diverged(const Moment& moment, const NodeView& node,
 // Says why the first entry after the node's durable ones is not on its disk.
 Phrase not_stored(const Moment& moment, const NodeView& node) {
   if (const auto stopped = not_running(moment, node)) return stopped->text;
-  return writing(moment, node, phrase("entry {1}", raft::next_index(node.durable))).text;
+  return writing_entry(moment, node, raft::next_index(node.durable)).text;
 }
 
 // Adds when the node's state machine gets to a committed entry, if it takes time.
@@ -254,8 +254,11 @@ Answer has_all_entries(const Moment& moment, const NodeView& node, const NodeVie
     require(answer, phrase("The node has stored these entries."), false);
     answer.goal =
         both<scenario::And>(*answer.goal, reaches(scenario::Number::kDurable, node.id, best.last));
-    answer.reason = phrase("{1} has entry {2} only in memory: {3}", node.id,
-                           raft::next_index(node.durable), not_stored(moment, node));
+    answer.reason =
+        node.durable < node.snapshot_index
+            ? phrase("{1} has its snapshot only in memory: {2}", node.id, not_stored(moment, node))
+            : phrase("{1} has entry {2} only in memory: {3}", node.id,
+                     raft::next_index(node.durable), not_stored(moment, node));
     return answer;
   }
   std::optional<Phrase> gap = unreported(moment, node, NodeValue::kApplied);
@@ -368,7 +371,7 @@ Answer not_applied(const Moment& moment, const NodeView& node, EntryId entry) {
         phrase("{1} knows that entry {2} is committed, and has applied entries up to {3}", node.id,
                entry.index, node.applied);
     if (node.durable < entry.index) {
-      answer.more.push_back(writing(moment, node, phrase("entry {1}", entry.index)).text);
+      answer.more.push_back(writing_entry(moment, node, entry.index).text);
     } else if (has_full_disk(node)) {
       answer.more.push_back(writing(moment, node, phrase("its latest changes")).text);
     } else {

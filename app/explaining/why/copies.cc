@@ -72,8 +72,7 @@ class Delivery {
               leader_.id, node_.id, entry_.index),
           ack);
     }
-    if (node_.durable < entry_.index)
-      return writing(moment_, node_, phrase("entry {1}", entry_.index));
+    if (node_.durable < entry_.index) return writing_entry(moment_, node_, entry_.index);
     return not_confirmed();
   }
 
@@ -309,7 +308,7 @@ NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
                 ? phrase("{1} has entry {2} in its snapshot", node.id, print(entry))
                 : phrase("{1} has entry {2} on its disk", node.id, print(entry))};
   }
-  if (has) return writing(moment, node, phrase("entry {1}", entry.index));
+  if (has) return writing_entry(moment, node, entry.index);
   const raft::Term other = term_at(moment, node, entry.index);
   if (other.value != 0 && entry.term.value == 0 && moment.is_trace())
     return {node.id, Standing::kWaits,

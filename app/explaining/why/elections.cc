@@ -123,15 +123,37 @@ bool says_no(const NodeLine& line) {
   return line.standing == Standing::kRefused || line.standing == Standing::kIgnored;
 }
 
-// If refusals or an old log decide the election, a lost message or a node that is down is no cause.
+// True if the voter has given its vote of this term to another node, so no request could win it.
+bool is_taken(const Moment& moment, const NodeView& candidate, const Election& election,
+              NodeId id) {
+  const NodeView* voter = moment.view.node(id);
+  return moment.is_built_in() && moment.keeps_rules && !election.is_pre_vote() &&
+         voter != nullptr && is_up(*voter) && voter->term == election.term() &&
+         voter->vote != raft::kNoNode && voter->vote != candidate.id;
+}
+
+// If refusals, other votes or an old log decide the election, a lost message or a node that is down
+// is no cause.
 void name_the_obstacles(const Moment& moment, const NodeView& node, const Election& election,
                         const Shortfall& missing, Answer& answer) {
   const auto warning = old_log_warning(moment, node);
   if (warning) answer.more.push_back(*warning);
-  if (!warning && !election.is_turned_down()) return name_the_missing(answer, missing);
+  const bool is_outvoted = shortfall(node.config, [&](NodeId id) {
+                             return !is_taken(moment, node, election, id);
+                           }).has_value();
+  if (!warning && !is_outvoted && !election.is_turned_down())
+    return name_the_missing(answer, missing);
   for (const NodeLine& line : answer.nodes) {
     const bool too_late = line.standing == Standing::kVoted && !election.has_vote(line.node);
-    if (too_late || says_no(line)) answer.more.push_back(line.text);
+    if (too_late || says_no(line)) {
+      answer.more.push_back(line.text);
+    } else if (is_outvoted && is_taken(moment, node, election, line.node)) {
+      const NodeId vote = moment.view.node(line.node)->vote;
+      answer.more.push_back(
+          vote == line.node
+              ? phrase("{1} has voted for itself in term {2}", vote, election.term())
+              : phrase("{1} has voted for {2} in term {3}", line.node, vote, election.term()));
+    }
   }
 }
 

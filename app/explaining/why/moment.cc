@@ -172,6 +172,11 @@ NodeLine writing(const Moment& moment, const NodeView& node, const Phrase& what)
   return {node.id, Standing::kWritesIt, phrase("{1} is writing {2} to its disk", node.id, what)};
 }
 
+NodeLine writing_entry(const Moment& moment, const NodeView& node, raft::Index index) {
+  return writing(moment, node,
+                 index <= node.snapshot_index ? phrase("a snapshot") : phrase("entry {1}", index));
+}
+
 NodeLine travelling(const Moment& moment, NodeId node, const sim::MessageView& message) {
   const bool is_answer = message.from.node == node;
   const Phrase to = name_of(message.to);

@@ -307,7 +307,11 @@ void add_lagging(WhyBook& book) {
                       r.node(s.node(1)).applied == s.number(3);
              });
   book.claim("{1} has entry {2} only in memory: {3}", [](const Said& s, Reading& r) {
-    return r.node(s.node(1)).durable < s.number(2) && s.number(2) <= r.node(s.node(1)).last;
+    const NodeState& node = r.node(s.node(1));
+    return node.durable < s.number(2) && node.first <= s.number(2) && s.number(2) <= node.last;
+  });
+  book.claim("{1} has its snapshot only in memory: {2}", [](const Said& s, Reading& r) {
+    return r.node(s.node(1)).durable + 1 < r.node(s.node(1)).first;
   });
   book.claim("{1} lacks {2}: {3}", [](const Said& s, Reading& r) {
     const Said range = s.clause(2);

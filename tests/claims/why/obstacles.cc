@@ -144,7 +144,9 @@ bool has_unstored(const Said& s, const Reading& r) {
   const NodeState& node = r.node(s.node(1));
   const Said what = s.clause(2);
   if (what.key() == "entry {1}")
-    return node.durable < what.number(1) && what.number(1) <= node.last;
+    return node.durable < what.number(1) && node.first <= what.number(1) &&
+           what.number(1) <= node.last;
+  if (what.key() == "a snapshot") return node.durable + 1 < node.first;
   return what.key() != "its vote" || node.vote != raft::kNoNode;
 }
 
@@ -175,7 +177,7 @@ void add_machines(WhyBook& book) {
              [](const Said& s, Reading& r) {
                return has_unstored(s, r) && r.view.node(s.node(1))->disk_busy_until == s.tick(3);
              });
-  book.states_nothing({"its vote", "its latest changes"});
+  book.states_nothing({"its vote", "its latest changes", "a snapshot"});
 }
 
 // Returns the event since which the clause has been true.
