@@ -4,7 +4,9 @@
 #include <array>
 
 #include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/other_words.h"
 #include "app/simulation/scenario/text.h"
+#include "app/support/characters/meant.h"
 #include "app/support/words/server_names.h"
 #include "raft/node_name.h"
 
@@ -83,6 +85,42 @@ Question read_question(scenario::Cursor& c) {
   return {};
 }
 
+// Reads a question as its answer's title has it, such as "Why is n3 behind?". The words of the
+// question go first, and then the node and the entry.
+std::string usual_question(const scenario::LineWords& typed, raft::NodeId leader) {
+  std::string question = "why";
+  using scenario::is_listed;
+  scenario::LineWords rest;
+  for (const std::string& word : typed) {
+    if (is_listed(word, "why is are has does there a the node entry property")) continue;
+    if (is_listed(word, "lead leader") && (question == "why no" || question == "why not")) {
+      question += " leader";
+    } else if (word == "answer" && question == "why no") {
+      question = "why not answered";
+    } else if (is_listed(
+                   word,
+                   "no not committed applied answered behind term vote commit value violated")) {
+      question += " " + word;
+    } else {
+      rest.push_back(word);
+    }
+  }
+  if (!rest.empty() && question != "why not committed") {
+    const raft::NodeId node = rest.front() == "leader"
+                                  ? leader
+                                  : scenario::to_node_loosely(rest.front()).value_or(raft::kNoNode);
+    if (node != raft::kNoNode) rest.front() = raft::node_name(node);
+  }
+  return question + " " + scenario::line_of_words(rest);
+}
+
+// A question mark at the end belongs to no word.
+std::string without_question_mark(std::string_view text) {
+  std::string plain = characters::as_meant(text);
+  plain.erase(plain.find_last_not_of("? \t") + 1);
+  return plain;
+}
+
 }  // namespace
 
 Result<Question> parse_question(std::string_view text) {
@@ -95,8 +133,19 @@ Result<Question> parse_question(std::string_view text) {
   return question;
 }
 
+Result<Question> parse_typed_question(std::string_view text, raft::NodeId leader) {
+  Result<Question> exact = parse_question(text);
+  if (exact) return exact;
+  const scenario::LineWords typed = scenario::words_of_line(without_question_mark(text));
+  Result<Question> usual = parse_question(usual_question(typed, leader));
+  // `typed` is in lower case, and so may have another key than the text.
+  const bool keeps_key = usual && (usual->key.empty() || text.find(" " + usual->key) != text.npos);
+  return keeps_key ? usual : exact;
+}
+
 bool asks_why_failed(std::string_view text) {
-  const scenario::LexedLine line = scenario::lex(text);
+  const std::string plain = without_question_mark(text);
+  const scenario::LexedLine line = scenario::lex(plain);
   scenario::Cursor cursor(line);
   cursor.take("why");
   if (line.error || !cursor.take("failed")) return false;

@@ -46,6 +46,9 @@ inline bool asks_for_missing_thing(const Question& question) { return question.a
 
 // Reads a text such as "not committed 4". Errors: kInvalidArgument, with the column.
 Result<Question> parse_question(std::string_view text);
+// Also reads a question as people type it, such as "Why is the leader behind?". `leader` may be no
+// node.
+Result<Question> parse_typed_question(std::string_view text, raft::NodeId leader);
 // True for "failed". That question is about a scenario and not about a moment, so it is no
 // Question.
 bool asks_why_failed(std::string_view text);
