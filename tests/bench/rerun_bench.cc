@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/script/inquiry.h"
 #include "app/explaining/script/runner.h"
 #include "app/simulation/session/replace_branch.h"
 #include "app/support/characters/json_writer.h"
@@ -65,6 +66,26 @@ bool measure_edit(const char* name, const std::string& text, const std::string& 
   return true;
 }
 
+// From an edit to the first sentence of Result, and to its whole explanation.
+void measure_result(const char* name, const std::string& text) {
+  constexpr int kRounds = 7;
+  std::vector<std::int64_t> titles, reasons;
+  for (int round = 0; round < kRounds; ++round) {
+    const std::int64_t start = cpu_microseconds();
+    script::Runner runner(text, {});
+    runner.work([] { return true; });
+    script::Inquiry inquiry(runner.session()->recording(), runner.run());
+    titles.push_back(cpu_microseconds() - start);
+    inquiry.work([] { return true; });
+    reasons.push_back(cpu_microseconds() - start);
+  }
+  std::puts(json::Object{{"case", name},
+                         {"first_sentence_cpu_us", median(titles)},
+                         {"explanation_cpu_us", median(reasons)}}
+                .text()
+                .c_str());
+}
+
 void measure_pauses(const char* name, const std::string& text) {
   constexpr std::int64_t kLimitMicroseconds = 2'000'000;
   script::Runner runner(text, {});
@@ -88,6 +109,7 @@ int main() try {
       !measure_edit("500 lines, last line edited", large,
                     large.substr(0, large.rfind("tick")) + "tick 6\n"))
     return 1;
+  measure_result("50 lines that fail", small + "expect value n1 x = absent or term n1 = 1\n");
   measure_pauses("tick 999999999", "tick 999999999\n");
   measure_pauses("100,000 lines", scenario_of(100000));
   measure_pauses("a hard history",

@@ -10,6 +10,7 @@ from cli_case import PROGRAM, SCENARIOS, CliCase
 
 ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
 WRONG, STUCK = (os.path.join(ROOT, "tests", "faults", "script", name + ".scenario") for name in ("wrong", "stuck"))
+BELIEFS = os.path.join(ROOT, "tests", "script", "beliefs")
 LUCKY = "until leader any\nexpect leader n2\n"
 CORE = os.path.join(ROOT, "assets", "cores", "raft.py")
 
@@ -22,10 +23,34 @@ class Failed(CliCase):
         result = self.run_cli("why", WRONG, "failed")
         self.assertEqual(result.exit, 0)
         for words in ("x on n3 is 1, but line 12 expects 2.\nOnly line 8 writes x=2, and that write was never committed.",
-                      "is cut (line 7)", "(x on n3 is absent)", "without line 2, 4, 6, 8 or 11", "All 20 fail at line 12, too."):
+                      "was cut (line 7)", "(x on n3 is absent)", "without line 2, 4, 6, 8 or 11", "All 20 fail at line 12, too."):
             self.assertIn(words, result.out)
         for answer in (self.json_of("why", WRONG, "failed"), self.json_of("run", WRONG)):
             self.assertEqual((answer["line"], answer["passes_without"]), (12, [7, 9]))
+
+    def test_an_option_that_cures_it_is_named_and_written(self):
+        out = self.path("cured.scenario")
+        result = self.run_cli("why", os.path.join(BELIEFS, "rejoining-node.scenario"), "failed", "--out", out)
+        self.assertIn("The scenario passes with pre-vote switched on.", result.out)
+        self.assertEqual(self.run_cli("run", out).exit, 0)
+        result = self.run_cli("why", WRONG, "failed", "--out", self.path("none.scenario"))
+        self.assertIn("was not written", result.err)
+        self.assertFalse(os.path.exists(self.path("none.scenario")))
+
+    def test_a_fault_goes_with_its_repair_but_json_lists_single_lines(self):
+        file = os.path.join(BELIEFS, "restarted-leader.scenario")
+        self.assertIn("line 7  crash n1  (together with line 8)", self.run_cli("why", file, "failed").out)
+        self.assertEqual(self.json_of("why", file, "failed")["passes_without"], [])
+
+    def test_a_question_may_be_typed_as_in_the_console(self):
+        for typed, usual in (("no leader?", "no leader"), ("Why is n3 behind?", "behind n3"), ("failed?", "failed")):
+            result = self.run_cli("why", STUCK, typed)
+            self.assertEqual((result.exit, result.out), (0, self.run_cli("why", STUCK, usual).out))
+
+    def test_an_own_core_gets_events_but_no_rule(self):
+        out = self.run_cli("why", os.path.join(BELIEFS, "restarted-leader.scenario"), "failed", "--core", shlex.join([sys.executable, CORE])).out
+        self.assertIn("n1 restarted as a follower", out)
+        self.assertNotIn("Remember", out)
 
     def test_a_wait_that_runs_out_names_what_is_in_the_way(self):
         self.assertIn("3 of 5 nodes are down", self.run_cli("run", STUCK).err.splitlines()[0])

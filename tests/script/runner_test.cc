@@ -70,7 +70,7 @@ TEST(Runner, GivesEachLineItsPlaceAndResult) {
 
   std::string without = wrong_belief();
   without.insert(without.find("partition"), "# ");
-  EXPECT_EQ(results_of(ran(without, &runner, {.left_out = 7}).run()),
+  EXPECT_EQ(results_of(ran(without, &runner, {.left_out = {7}}).run()),
             (Texts{"", "", "asks for votes", "n1 leads", "r1 ok", "commit 2", "left out", "r2 ok",
                    "commit 3", "", "at once", "holds", "r3 ok", "commit 4"}));
 }

@@ -37,7 +37,7 @@ TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
   EXPECT_TRUE(h.draws("Line 12 fails"));
   EXPECT_TRUE(h.draws(", but line 12 expects 2"));
   EXPECT_TRUE(h.draws("Lines tried so far: 0 of 10."));
-  ASSERT_TRUE(h.click("result.event:0:0"));
+  ASSERT_TRUE(h.click("result.event:0:1"));
   h.settle();
   EXPECT_EQ(h.view().position.at.millis, 5969U);
   ASSERT_TRUE(h.click("result.continue"));
@@ -66,6 +66,40 @@ bool draws_line_with(Harness& h, const std::string& part) {
   return std::any_of(seen.begin(), seen.end(), [&](const Fonts::Drawn& one) {
     return one.text.find(part) != std::string::npos;
   });
+}
+
+std::string belief(const std::string& name) {
+  return *files::read_text_file(in_source_tree("tests/script/beliefs/" + name + ".scenario"), 1000);
+}
+
+TEST(ResultTab, OffersAnOptionOnceAReplayHasPassedWithIt) {
+  Harness h(started(), 1440, 900);
+  const std::string text = belief("rejoining-node");
+  open_in_result(h, text);
+  EXPECT_TRUE(draws_line_with(h, "Remember: without pre-vote"));
+  EXPECT_FALSE(h.has("result.cure"));
+  h.app().part<Diagnosing>().allow(Diagnosing::Only::kLines, true);
+  finish_diagnosis(h);
+  ASSERT_TRUE(h.click("result.cure"));
+  finish_diagnosis(h);
+  EXPECT_TRUE(h.draws("Passes with pre-vote switched on"));
+  EXPECT_EQ(h.app().part<Scripting>().text(), text);
+  ASSERT_TRUE(h.click("script.apply"));
+  finish_diagnosis(h);
+  EXPECT_NE(h.app().part<Scripting>().text().find("\nset pre-vote on\ncampaign n1"),
+            std::string::npos);
+  EXPECT_TRUE(h.draws("The scenario passes"));
+}
+
+TEST(ResultTab, TriesItWithoutAFaultAndItsRepair) {
+  Harness h(started(), 1440, 900);
+  open_in_result(h, belief("restarted-leader"));
+  h.app().part<Diagnosing>().allow(Diagnosing::Only::kLines, true);
+  finish_diagnosis(h);
+  ASSERT_TRUE(h.click("result.without:7"));
+  finish_diagnosis(h);
+  EXPECT_TRUE(h.draws("Passes without line 7"));
+  EXPECT_EQ(h.app().part<Scripting>().outcome()->run.lines[7].state, script::LineState::kLeftOut);
 }
 
 TEST(ResultTab, SaysThatAScenarioPassesUnderOlderRules) {

@@ -1,6 +1,11 @@
 raftarium_library(script COLD
   branch_text.cc
   branch_texts.cc
+  chain.cc
+  chain_elections.cc
+  chain_entries.cc
+  chain_members.cc
+  chain_requests.cc
   checkpoints.cc
   completion.cc
   completion_predicate.cc
@@ -8,6 +13,7 @@ raftarium_library(script COLD
   edited_text.cc
   edits.cc
   expectations.cc
+  explanation.cc
   false_part.cc
   fault_lines.cc
   growing_text.cc
@@ -30,11 +36,11 @@ raftarium_library(script COLD
   shown_results.cc
   split.cc
   spot.cc
+  surprise.cc
   text_check.cc
   traced_lines.cc
   trial_words.cc
   trials.cc
-  write_trail.cc
   written_line.cc
   PRECOMPILED app/simulation/session/session.h
 )

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/checking/experiment/thinning.h"
 #include "app/explaining/script/renumber.h"
 #include "app/explaining/script/split.h"
 #include "app/explaining/script/written_line.h"
@@ -61,6 +62,61 @@ Status check_no_trap_expired(const sim::Cluster& cluster, sim::Instant at) {
   return ok();
 }
 
+// Returns the commands that the line has given, or would give if the run came so far.
+std::vector<sim::Command> commands_of_line(const WrittenLines& lines, const Played& played,
+                                           std::size_t place) {
+  std::vector<sim::Command> commands;
+  const Line* ran = place < played.lines.size() ? &played.lines[place] : nullptr;
+  if (ran != nullptr && ran->state == LineState::kFailed) return commands;
+  if (ran != nullptr && ran->to && played.session != nullptr) {
+    for (std::uint64_t event = ran->from->events + 1; event <= ran->to->events; ++event) {
+      const session::RecordedCommand* recorded = played.session->command_at(event);
+      if (recorded == nullptr || !recorded->parsed()) break;
+      commands.push_back(*recorded->parsed());
+    }
+    return commands;
+  }
+  for (const auto& statement : scenario::parse_words(lines[place].text, nullptr).statements) {
+    if (const sim::Command* command = scenario::known_command(statement))
+      commands.push_back(*command);
+  }
+  return commands;
+}
+
+// Finds the lines whose commands all repair the fault of `line`, and nothing else.
+void find_repairs(const WrittenLines& lines, const Played& played, std::size_t line, LeftOut& out) {
+  const auto own = commands_of_line(lines, played, line - 1);
+  if (own.empty() || sim::is_one_of<sim::Request>(own.front())) return;
+  experiment::Steps steps;
+  std::vector<std::size_t> line_of_step;
+  for (std::size_t number = 1; number <= lines.size(); ++number) {
+    std::size_t commands = 0, repairs = 0;
+    bool needs_fault = false;
+    for (sim::Command& command : commands_of_line(lines, played, number - 1)) {
+      if (sim::is_one_of<sim::Request>(command)) break;
+      ++commands;
+      needs_fault = needs_fault || sim::is_one_of<sim::Restart, sim::Resume>(command);
+      steps.push_back({.command = std::move(command)});
+      line_of_step.push_back(number);
+      if (number <= line) continue;
+      const auto faults = experiment::faults_repaired_by(steps, steps.size() - 1);
+      const auto is_own = [&](std::size_t fault) { return line_of_step[fault] == line; };
+      if (!faults.empty() && std::all_of(faults.begin(), faults.end(), is_own)) ++repairs;
+    }
+    if (commands == 0 || repairs < commands) continue;
+    out.repairs.push_back(number);
+    out.needs_repairs_gone = out.needs_repairs_gone || needs_fault;
+  }
+}
+
+// Returns false if the line has no words.
+bool turn_into_comment(std::string& line) {
+  const WrittenWords written(line);
+  if (written.words.empty()) return false;
+  line.insert(written.offset_of(written.code), "# ");
+  return true;
+}
+
 }  // namespace
 
 Result<Inserted> insert_lines(std::string_view text, const Played& played, const sim::Position& at,
@@ -98,17 +154,17 @@ std::string cut_at(std::string_view text, const Played& played, const sim::Posit
 LeftOut leave_out(std::string_view text, const Played& played, std::size_t line) {
   WrittenLines lines = written_lines(text);
   if (line == 0 || line > lines.size()) return {std::string(text)};
-  std::string& omitted = lines[line - 1].text;
-  const WrittenWords written(omitted);
-  if (written.words.empty()) return {std::string(text)};
-  omitted.insert(written.offset_of(written.code), "# ");
-  std::size_t orphan = 0;
+  LeftOut out;
+  find_repairs(lines, played, line, out);
+  if (!turn_into_comment(lines[line - 1].text)) return {std::string(text)};
+  for (const std::size_t repair : out.repairs) turn_into_comment(lines[repair - 1].text);
   if (line <= played.lines.size() && played.lines[line - 1].from) {
     const Line& ran = played.lines[line - 1];
-    orphan = renumber_requests(lines, line, played,
-                               {*ran.from, ran.requests_before, 0, ran.requests.size()});
+    out.orphan = renumber_requests(lines, line, played,
+                                   {*ran.from, ran.requests_before, 0, ran.requests.size()});
   }
-  return {joined_like(text, lines), orphan};
+  out.text = joined_like(text, lines);
+  return out;
 }
 
 std::string with_seed(std::string_view text, std::uint64_t seed) {
@@ -128,6 +184,18 @@ std::string with_seed(std::string_view text, std::uint64_t seed) {
     if (!scenario::bears_on_other_lines(*statement)) break;
   }
   lines.insert(first, {"seed " + number});
+  return joined_like(text, lines);
+}
+
+std::string with_cure(std::string_view text, Cure cure) {
+  WrittenLines lines = written_lines(text), added;
+  const auto ends_header = [](const WrittenLine& line) {
+    const auto statement = first_statement(line.text);
+    return statement && !scenario::is_only_for_header(*statement) &&
+           std::get_if<sim::SetOption>(std::get_if<sim::Command>(&statement->what)) == nullptr;
+  };
+  for (const std::string& option : options_of(cure)) added.push_back({"set " + option + " on"});
+  lines.insert(std::find_if(lines.begin(), lines.end(), ends_header), added.begin(), added.end());
   return joined_like(text, lines);
 }
 

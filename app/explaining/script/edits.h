@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/explaining/script/cure.h"
 #include "app/explaining/script/played.h"
 #include "raft/result.h"
 
@@ -38,12 +39,17 @@ struct LeftOut {
   // The first line that mentions the request of the omitted line, or 0. Such a mention gets a
   // number that no request has, so that it cannot come true through another request.
   std::size_t orphan = 0;
+  std::vector<std::size_t> repairs{};  // the lines that went with it
+  bool needs_repairs_gone = false;     // one of them is impossible without the line
 };
-// Turns the line into a comment, and renumbers the mentions of later requests. All lines keep their
-// numbers. It needs `played.session` only to see how many requests `clients` makes afterwards.
+// Turns the line into a comment, together with the lines that repair only its fault. It renumbers
+// the mentions of later requests. All lines keep their numbers. `played.session` may be null, but
+// it shows what `crash leader` has done, and how many requests `clients` makes afterwards.
 LeftOut leave_out(std::string_view text, const Played& played, std::size_t line);
 
 // Changes the `seed` line, or adds one before the first line that is no comment.
 std::string with_seed(std::string_view text, std::uint64_t seed);
+// Adds the lines that switch the cure's options on, at the end of the header.
+std::string with_cure(std::string_view text, Cure cure);
 
 }  // namespace script

@@ -3,8 +3,9 @@
 
 #include <map>
 #include <optional>
+#include <variant>
 
-#include "app/explaining/script/missing_value.h"
+#include "app/explaining/script/chain.h"
 
 namespace script {
 
@@ -15,6 +16,9 @@ class FalsePart {
   // Call it after each event, and after on_fact() for that event's facts.
   void look(const Witnessed& seen);
   void on_fact(const sim::Fact& fact);
+  bool is_about_value() const {
+    return std::holds_alternative<scenario::ValueIs>(part_.predicate.what);
+  }
   // `failed` is the statement that has this part.
   Reason explain(const Witnessed& seen, const scenario::Statement& failed) const;
 
@@ -25,13 +29,7 @@ class FalsePart {
   explain::LinePart part_;
   bool held_ = false;               // after the latest event
   std::optional<why::Cause> turn_;  // when it last stopped to be as expected
-  // For a leader, a term or a vote, the moment of that turn explains more than the present.
-  raft::NodeId node_;
-  raft::Term term_;  // of that node, after the latest event
-  std::optional<why::Answer> at_turn_;
-  std::optional<MissingValue> value_;
-  // The rest is for the result of a request.
-  std::optional<WriteTrail> write_;
+  // The rest is for the result of a read.
   std::optional<scenario::ValueIs> read_;  // what a `get` should have found
   std::uint64_t waiting_client_ = 0;
   raft::NodeId replier_;                    // it has replied to that client in this event

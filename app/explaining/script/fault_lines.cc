@@ -15,11 +15,14 @@ void FaultLines::look(session::Session& session) {
   const std::size_t line = recorded != nullptr ? line_of_event(lines_, at.events) : 0;
   const auto command_words = [&] { return words::phrase("line {1}: {2}", line, recorded->line); };
   const auto note = [&](raft::NodeId from, raft::NodeId to, const analysis::Obstacle& obstacle) {
-    Origin& origin = origins_[{from, to}];
-    if (origin.kind == obstacle.kind) return;
-    origin = {obstacle.kind,
-              line,
-              {at, 0, line != 0 ? command_words() : explain::obstacle_words(obstacle)}};
+    using analysis::Obstacle;
+    Fault*& open = open_[{from, to}];
+    if ((open != nullptr ? open->obstacle.kind : Obstacle::Kind::kNone) == obstacle.kind) return;
+    if (open != nullptr) std::exchange(open, nullptr)->end = at.events;
+    if (obstacle.kind == Obstacle::Kind::kNone) return;
+    faults_.push_back(
+        {obstacle, line, {at, 0, line != 0 ? command_words() : explain::obstacle_words(obstacle)}});
+    open = &faults_.back();
   };
   for (const sim::NodeView& node : session.cluster().nodes_view().nodes)
     note(node.id, {}, analysis::at_node(node));
@@ -37,27 +40,47 @@ void FaultLines::look(session::Session& session) {
   if (experiment::breaks_assumptions(*command)) against_rules_.push_back({at, 0, command_words()});
 }
 
-words::Phrase FaultLines::words_for(const analysis::Obstacle& obstacle) const {
-  const words::Phrase text = explain::obstacle_words(obstacle);
-  const auto found = origins_.find({obstacle.node, obstacle.to});
-  if (found == origins_.end() || found->second.kind != obstacle.kind || found->second.line == 0)
-    return text;
-  return words::phrase("{1} (line {2})", text, found->second.line);
+const FaultLines::Fault* FaultLines::between(raft::NodeId from, raft::NodeId to,
+                                             std::uint64_t first, std::uint64_t last) const {
+  const Fault* worst = nullptr;
+  for (const Fault& fault : faults_) {
+    const analysis::Obstacle& one = fault.obstacle;
+    const bool is_in_the_way = one.to != raft::kNoNode
+                                   ? one.node == from && one.to == to
+                                   : (one.node == from || one.node == to) &&
+                                         (one.kind == analysis::Obstacle::Kind::kDown ||
+                                          one.kind == analysis::Obstacle::Kind::kPaused);
+    // Of those that let equally little through, the first has done the harm.
+    if (is_in_the_way && fault.line != 0 && fault.cause.at.events <= last && fault.end > first &&
+        (worst == nullptr || one.flow() > worst->obstacle.flow()))
+      worst = &fault;
+  }
+  return worst;
 }
 
 std::vector<why::Cause> FaultLines::in_force() const {
   std::vector<why::Cause> causes;
   std::set<std::uint64_t> events;
-  for (const auto& [ends, origin] : origins_) {
-    if (origin.kind != analysis::Obstacle::Kind::kNone &&
-        events.insert(origin.cause.at.events).second)
-      causes.push_back(origin.cause);
+  for (const auto& [ends, fault] : open_) {
+    if (fault != nullptr && events.insert(fault->cause.at.events).second)
+      causes.push_back(fault->cause);
   }
   for (const auto& [ends, cause] : link_settings_) {
     if (!events.contains(cause.at.events)) causes.push_back(cause);
   }
   sort_by_time(causes);
   return causes;
+}
+
+words::Phrase past_words(const FaultLines::Fault& fault) {
+  using enum analysis::Obstacle::Kind;
+  using words::phrase;
+  const auto& [kind, node, to] = fault.obstacle;
+  if (kind == kDown) return phrase("{1} was down (line {2})", node, fault.line);
+  if (kind == kPaused) return phrase("{1} was paused (line {2})", node, fault.line);
+  return kind == kCut ? phrase("the link from {1} to {2} was cut (line {3})", node, to, fault.line)
+                      : phrase("the link from {1} to {2} lost or delayed messages (line {3})", node,
+                               to, fault.line);
 }
 
 }  // namespace script

@@ -1,7 +1,9 @@
-// Watches a replay, and remembers which line has caused each fault that is in force.
+// Watches a replay, and remembers which line has caused each fault, and how long it lasted.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <deque>
 #include <map>
 #include <utility>
 #include <vector>
@@ -14,31 +16,42 @@ namespace script {
 
 class FaultLines {
  public:
+  struct Fault {
+    analysis::Obstacle obstacle{};
+    std::size_t line = 0;  // 0 if no command did it, as when a node halts
+    why::Cause cause{};
+    std::uint64_t end = UINT64_MAX;  // the event that has ended it
+  };
+
   // `lines` must outlive this object.
   explicit FaultLines(const std::vector<Line>& lines) : lines_(lines) {}
 
   // Call it after each event.
   void look(session::Session& session);
-  // Names an obstacle of this moment, with its line if that is known.
-  words::Phrase words_for(const analysis::Obstacle& obstacle) const;
+  const std::deque<Fault>& all() const { return faults_; }
+  // Returns a line's fault that was in the way between the two nodes at any of these events, or
+  // null.
+  const Fault* between(raft::NodeId from, raft::NodeId to, std::uint64_t first,
+                       std::uint64_t last) const;
+  bool has_begun_after(std::uint64_t event) const {
+    return !faults_.empty() && faults_.back().cause.at.events > event;
+  }
   // Returns the events that stopped the nodes and disturbed the links which are still so.
   std::vector<why::Cause> in_force() const;
   // Returns the commands so far that switched on a mistake, or made a disk lose data.
   const std::vector<why::Cause>& against_rules() const { return against_rules_; }
 
  private:
-  struct Origin {
-    analysis::Obstacle::Kind kind{};
-    std::size_t line = 0;  // 0 if no command did it, as when a node halts
-    why::Cause cause{};
-  };
-
   const std::vector<Line>& lines_;
-  // By the two ends of a link. A node's own fault has no second end.
-  std::map<std::pair<raft::NodeId, raft::NodeId>, Origin> origins_;
+  std::deque<Fault> faults_;  // oldest first
+  // Those in force, by the two ends of a link. A node's own fault has no second end.
+  std::map<std::pair<raft::NodeId, raft::NodeId>, Fault*> open_;
   std::map<std::pair<sim::Endpoint, sim::Endpoint>, why::Cause>
       link_settings_;  // the latest `link`
   std::vector<why::Cause> against_rules_;
 };
+
+// "n2 was down (line 7)"
+words::Phrase past_words(const FaultLines::Fault& fault);
 
 }  // namespace script

@@ -44,6 +44,7 @@ Inquiry::Inquiry(const session::Recording& recording, const Run& run)
   replay_ = *std::move(booted);
   replay_->set_listener(this);
   lives_.begin(replay_->view());
+  past_.begin(replay_->view());
   for (const explain::LinePart& part : verdict_.parts) {
     if (part.to_blame && !violation && parts_.size() < kMostPartsExplained)
       parts_.emplace_back(part, seen());
@@ -52,6 +53,7 @@ Inquiry::Inquiry(const session::Recording& recording, const Run& run)
 
 void Inquiry::on_fact(const sim::Fact& fact) {
   lives_.on_fact(fact);
+  past_.on_fact(fact);
   for (FalsePart& part : parts_) part.on_fact(fact);
   if (verdict_.violation && fact.id == verdict_.violation->earlier.id)
     earlier_ = {{fact.at, fact.event}, fact.id, verdict_.violation->earlier.text};
@@ -66,6 +68,7 @@ bool Inquiry::work(const std::function<bool()>& more) {
       replay_one_event();
     } else if (replay_->follow_history(kHistorySteps)) {
       conclude();
+      find_suspects(explanation_, faults_);
       replay_.reset();
     }
     if (more && !more()) break;
@@ -97,14 +100,20 @@ void Inquiry::conclude() {
     Reason reason = part.explain(seen(), failed);
     // The list of faults has these events, with their lines.
     std::erase_if(reason.events, [&](const why::Cause& event) {
-      return event.fact != 0 &&
-             std::any_of(explanation_.faults.begin(), explanation_.faults.end(),
-                         [&](const why::Cause& fault) { return fault.at == event.at; });
+      const auto is_it = [&](const why::Cause& other) {
+        return other.at == event.at && other.text == event.text;
+      };
+      const auto is_its_fault = [&](const why::Cause& fault) { return fault.at == event.at; };
+      const std::vector<why::Cause>& faults = explanation_.faults;
+      return std::any_of(faults.begin(), faults.end(), is_it) ||
+             (reason.answer &&
+              std::any_of(reason.answer->events.begin(), reason.answer->events.end(), is_it) &&
+              std::any_of(faults.begin(), faults.end(), is_its_fault));
     });
     // What became of a write is the same for all nodes that have applied it.
-    const Phrase gist = reason.answer || reason.clauses.size() != 2 || reason.events_title.empty()
-                            ? text_of(reason)
-                            : reason.clauses.front();
+    const Phrase gist = part.is_about_value() && !reason.answer && !reason.clauses.empty()
+                            ? phrase("{1}; {2}", reason.clauses.front(), reason.wrong)
+                            : text_of(reason);
     if (std::exchange(last_gist, gist) == gist && !gist.empty())
       reason = {reason.title, reason.wrong, {phrase("the reason is the same as above")}};
     explanation_.reasons.push_back(std::move(reason));

@@ -7,20 +7,10 @@
 #include <optional>
 #include <vector>
 
+#include "app/explaining/script/explanation.h"
 #include "app/explaining/script/false_part.h"
 
 namespace script {
-
-struct Explanation {
-  sim::Position at{};             // of the failure
-  std::vector<Reason> reasons{};  // at least one; a condition has one for each false part
-  // A clause that says when the condition would have come true with a longer wait. May be empty.
-  words::Phrase later{};
-  // The faults that are in force. A violation lists the commands against Raft's assumptions
-  // instead, if there are any.
-  words::Phrase faults_title{};
-  std::vector<why::Cause> faults{};
-};
 
 // Returns the node whose own core has halted, if that is the violation. Otherwise it returns no
 // node.
@@ -44,7 +34,7 @@ class Inquiry : private session::Listener {
   void on_begin(const scenario::Statement&, const sim::Position&) override {}
   void on_done(const scenario::Statement&, const sim::Position&, bool) override {}
 
-  Witnessed seen() { return {*replay_, lines_, lives_, faults_}; }
+  Witnessed seen() { return {*replay_, lines_, lives_, past_, faults_}; }
   void replay_one_event();
   void conclude();
   void explain_violation(const check::Violation& violation);
@@ -57,6 +47,7 @@ class Inquiry : private session::Listener {
   Verdict verdict_;
   std::optional<session::Session> replay_;  // until it has reached the failure
   analysis::EntryLives lives_;
+  analysis::Past past_;
   FaultLines faults_{lines_};
   std::vector<FalsePart> parts_;
   std::optional<why::Cause> earlier_;  // the fact that the violation contradicts

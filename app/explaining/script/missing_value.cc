@@ -1,9 +1,13 @@
 #include "app/explaining/script/missing_value.h"
 
 #include <algorithm>
-#include <utility>
+#include <cstddef>
+#include <optional>
+#include <vector>
 
 #include "app/explaining/explain/part_words.h"
+#include "app/explaining/script/chain_entries.h"
+#include "app/explaining/script/chain_requests.h"
 #include "app/simulation/analysis/entries.h"
 
 namespace script {
@@ -11,18 +15,6 @@ namespace {
 
 using words::phrase;
 using words::Phrase;
-
-std::string assignment_text(const std::string& key, const std::string& value) {
-  return explain::brief_value(key) + "=" + explain::brief_value(value);
-}
-
-// Returns the request's first committed entry, which is the one that takes effect. May be null.
-const analysis::Life* effective_entry(const Witnessed& seen, const sim::RequestView& request) {
-  for (const analysis::Life* life : seen.lives.of_request(request, UINT64_MAX)) {
-    if (life->commit) return life;
-  }
-  return nullptr;
-}
 
 struct LastWrite {
   const sim::RequestView* request = nullptr;
@@ -38,6 +30,10 @@ LastWrite last_write_of(const Witnessed& seen, const sim::NodeView& node, const 
     const analysis::Life* life =
         request.request.key == key ? effective_entry(seen, request) : nullptr;
     if (life == nullptr) continue;
+    // A store that has forgotten the client applies a repeat, too.
+    if (const analysis::Life* repeat = repeated_entry(seen, request);
+        repeat != nullptr && row != node.rows->end() && row->second.index == repeat->entry->index)
+      life = repeat;
     const raft::Index index = life->entry->index;
     if (index > node.applied || analysis::term_at(view, node, index) != life->entry->term) continue;
     const bool deletes =
@@ -51,6 +47,7 @@ LastWrite last_write_of(const Witnessed& seen, const sim::NodeView& node, const 
 struct WriteFate {
   Phrase clause{};
   std::optional<why::Question> question{};  // its answer says more
+  bool is_overwritten = false;
 };
 
 WriteFate fate_after_commit(const Witnessed& seen, const sim::RequestView& request,
@@ -67,14 +64,21 @@ WriteFate fate_after_commit(const Witnessed& seen, const sim::RequestView& reque
             why::Question{why::Asks::kNotApplied, node.id, entry}};
   }
   const LastWrite last = last_write_of(seen, node, key);
+  if (last.request != nullptr && last.request->id == request.id) {
+    if (last.index > entry.index) return {phrase("that write took effect twice")};
+    return {repeated_entry(seen, request) != nullptr ? phrase("that write took effect only once")
+                                                     : phrase("that write left another value")};
+  }
   if (last.index > entry.index && last.request->id < request.id)
     return {
         phrase("{1} was sent earlier but overwrote it: a line does not wait for its answer, so the "
                "two writes raced",
-               writer_name(seen, *last.request))};
+               writer_name(seen, *last.request)),
+        {},
+        true};
   if (last.index > entry.index)
-    return {phrase("{1} changed the key after that write", writer_name(seen, *last.request))};
-  if (last.index == entry.index) return {phrase("that write left another value")};
+    return {
+        phrase("{1} changed the key after that write", writer_name(seen, *last.request)), {}, true};
   return {phrase("that write is committed, but has left no value on {1}", node.id)};
 }
 
@@ -83,113 +87,125 @@ WriteFate fate_of_write(const Witnessed& seen, const sim::RequestView& request,
   if (const analysis::Life* life = effective_entry(seen, request))
     return fate_after_commit(seen, request, node, {life->entry->index, life->entry->term});
   const auto tries = seen.lives.of_request(request, UINT64_MAX);
-  const sim::ClusterView& view = seen.session.view();
-  for (const analysis::Life* life : tries) {
-    const analysis::EntryId entry{life->entry->index, life->entry->term};
-    if (analysis::committed_index(view) < entry.index &&
-        !analysis::holders_of(view, entry).all.empty())
-      return {phrase("that write is not committed"),
-              why::Question{why::Asks::kNotCommitted, {}, entry}};
-  }
+  if (const auto entry = open_entry(seen, request))
+    return {phrase("that write is not committed"),
+            why::Question{why::Asks::kNotCommitted, {}, *entry}};
   WriteFate fate{tries.empty() ? phrase("that write has reached no log")
                                : phrase("that write was never committed")};
-  if (request.outcome == sim::Outcome::kPending)
+  if (request.outcome == sim::Outcome::kPending || tries.empty())
     fate.question = {.asks = why::Asks::kNotAnswered, .request = request.id};
   return fate;
 }
 
-Phrase write_deed_words(const Witnessed& seen, const sim::RequestView& request) {
-  const sim::Request& write = request.request;
-  const Phrase writer = writer_name(seen, request);
-  if (write.operation == sim::Operation::kDelete)
-    return phrase("{1} deletes the key {2}", writer, explain::brief_value(write.key));
-  if (write.operation == sim::Operation::kAppend)
-    return phrase("{1} appends {2} to the key {3}", writer, explain::brief_value(write.value),
-                  explain::brief_value(write.key));
-  return phrase("{1} writes {2}", writer, assignment_text(write.key, write.value));
+bool could_make(const sim::Request& request, const scenario::ValueIs& expected) {
+  if (!sim::is_write(request.operation) || request.key != expected.key) return false;
+  const bool deletes = request.operation == sim::Operation::kDelete;
+  if (deletes || !expected.value) return deletes && !expected.value;
+  if (request.operation == sim::Operation::kAppend)
+    return expected.value->find(request.value) != std::string::npos;
+  return request.value == *expected.value;
+}
+
+// Says which request has written the node's value. Returns it, or null if none of this run has.
+const sim::RequestView* name_origin(Chain& chain, const sim::NodeView& node,
+                                    const std::string& key) {
+  const sim::RequestView* write = last_write_of(chain.seen, node, key).request;
+  if (write == nullptr) return nullptr;
+  const Phrase writer = writer_name(chain.seen, *write);
+  chain.say(node.rows->contains(key)
+                ? phrase("{1} has {2} from {3}", node.id,
+                         assignment_text(key, node.rows->at(key).value), writer)
+                : phrase("{1} has applied the delete of {2}", node.id, writer));
+  return write;
+}
+
+// Tells how the write has come into the node's store, and why it has stayed there.
+void tell_origin(Chain& chain, const sim::NodeView& node, const sim::RequestView& write) {
+  tell_write(chain, write, node.id);
+  const analysis::Life& life = *effective_entry(chain.seen, write);
+  const analysis::EntryId entry{life.entry->index, life.entry->term};
+  if (node.first > entry.index) tell_compaction(chain, node);
+  const sim::Fact* restart = chain.past.latest(node.id, sim::FactKind::kRestart);
+  if (restart == nullptr || restart->applied >= entry.index) {
+    tell_restart_with_store(chain, node.id, chain.past.append_of(entry, node.id));
+  } else if (restart->last >= entry.index) {
+    tell_restart(chain, node.id, chain.past.append_of(entry, node.id));
+  }
+  const sim::Fact* win = chain.past.latest(analysis::wins_election);
+  if (win == nullptr || win->term <= life.commit_term || win->event < *life.commit ||
+      !chain.keeps_rules())
+    return;
+  chain.say(
+      phrase("{1} won term {2} with entry {3} in its log", win->node, win->term, why::print(entry)),
+      {win});
+  chain.recall(phrase(
+      "a committed entry is on a majority, so every later leader has it, and passes it on (§5.4)"));
+}
+
+void explain_origin(const Witnessed& seen, const sim::NodeView& node, const std::string& key,
+                    Reason& reason) {
+  Chain chain(seen, reason);
+  if (const sim::RequestView* write = name_origin(chain, node, key))
+    return tell_origin(chain, node, *write);
+  reason.answer = ask_why(seen.session, {.asks = why::Asks::kValue, .node = node.id, .key = key});
 }
 
 }  // namespace
 
-Phrase writer_name(const Witnessed& seen, const sim::RequestView& request) {
-  if (seen.session.command_at(request.call_event) == nullptr) return phrase("r{1}", request.id);
-  return phrase("line {1}", line_of_event(seen.lines, request.call_event));
-}
-
-MissingValue::MissingValue(scenario::ValueIs expected) : expected_(std::move(expected)) {}
-
-bool MissingValue::could_make_it(const sim::Request& request) const {
-  if (!sim::is_write(request.operation) || request.key != expected_.key) return false;
-  const bool deletes = request.operation == sim::Operation::kDelete;
-  if (deletes || !expected_.value) return deletes && !expected_.value;
-  if (request.operation == sim::Operation::kAppend)
-    return expected_.value->find(request.value) != std::string::npos;
-  return request.value == *expected_.value;
-}
-
-void MissingValue::look(const Witnessed& seen) {
-  constexpr std::size_t kMostWritesFollowed = 4;
-  const sim::Requests& requests = seen.session.view().requests;
-  for (; requests_seen_ < requests.size(); ++requests_seen_) {
-    if (!could_make_it(requests[requests_seen_].request)) continue;
-    ++writes_;
-    trails_.emplace_back(requests_seen_ + 1, expected_.node);
-    if (trails_.size() > kMostWritesFollowed) trails_.pop_front();
-  }
-  for (WriteTrail& trail : trails_) trail.look(seen.session, seen.lives, seen.faults);
-}
-
-Reason MissingValue::explain(const Witnessed& seen, raft::NodeId node) const {
+Reason explain_missing_value(const Witnessed& seen, const scenario::ValueIs& expected) {
+  constexpr std::size_t kMostWritesTold = 4;
   const sim::ClusterView& view = seen.session.view();
-  const std::string& key = expected_.key;
+  const sim::NodeView& node = *view.node(expected.node);
+  std::vector<const sim::RequestView*> writes;
+  for (const sim::RequestView& request : view.requests) {
+    if (could_make(request.request, expected)) writes.push_back(&request);
+  }
   Reason reason;
-  if (trails_.empty()) {
-    reason.clauses = {
-        expected_.value
-            ? phrase("no request so far writes {1}", assignment_text(key, *expected_.value))
-            : phrase("no request so far deletes {1}", explain::brief_value(key))};
-  } else if (writes_ > trails_.size()) {
-    reason.clauses = {phrase("{1} requests could have made it, and these are the latest", writes_)};
-  }
-  // The events are those of the latest write, unless an earlier append is missing from the value.
-  const WriteTrail* shown = nullptr;
-  std::optional<why::Question> question;
-  bool lacks_append = false;
-  for (const WriteTrail& trail : trails_) {
-    const sim::RequestView& request = view.requests[trail.request() - 1];
-    const WriteFate fate = fate_of_write(seen, request, *view.node(node));
-    const Phrase deed = write_deed_words(seen, request);
-    reason.clauses.push_back(writes_ == 1 ? phrase("only {1}, and {2}", deed, fate.clause)
-                                          : phrase("{1}, and {2}", deed, fate.clause));
-    if (lacks_append) continue;
-    lacks_append = request.request.operation == sim::Operation::kAppend &&
-                   effective_entry(seen, request) == nullptr;
-    shown = &trail;
-    question = fate.question;
-  }
-  const Phrase origin = origin_words(seen, node, key);
-  if (!origin.empty()) reason.clauses.push_back(origin);
-  const why::Question about_value{.asks = why::Asks::kValue, .node = node, .key = key};
-  if (shown == nullptr) {
-    if (origin.empty()) reason.answer = ask_why(seen.session, about_value);
+  if (writes.empty()) {
+    if (expected.value)
+      reason.clauses = {
+          phrase("no request so far writes {1}", assignment_text(expected.key, *expected.value))};
+    explain_origin(seen, node, expected.key, reason);
     return reason;
   }
-  const sim::RequestView& request = view.requests[shown->request() - 1];
-  reason.events_title = phrase("what happened to the write of {1}", writer_name(seen, request));
-  reason.events = shown->events();
-  if (seen.lives.of_request(request, UINT64_MAX).empty()) reason.answer = shown->refusal();
-  if (question) reason.answer = ask_why(seen.session, *question);
+  if (writes.size() > kMostWritesTold)
+    reason.clauses = {
+        phrase("{1} requests could have made it, and these are the latest", writes.size())};
+  // The chain is that of the latest write, unless an earlier append is missing from the value.
+  const sim::RequestView* shown = nullptr;
+  WriteFate its_fate;
+  bool lacks_append = false;
+  for (std::size_t i = writes.size() - std::min(writes.size(), kMostWritesTold); i < writes.size();
+       ++i) {
+    const WriteFate fate = fate_of_write(seen, *writes[i], node);
+    const Phrase deed = write_deed_words(seen, *writes[i]);
+    reason.clauses.push_back(writes.size() == 1 ? phrase("only {1}, and {2}", deed, fate.clause)
+                                                : phrase("{1}, and {2}", deed, fate.clause));
+    if (lacks_append) continue;
+    lacks_append = writes[i]->request.operation == sim::Operation::kAppend &&
+                   effective_entry(seen, *writes[i]) == nullptr;
+    shown = writes[i];
+    its_fate = fate;
+  }
+  Chain chain(seen, reason);
+  if (its_fate.is_overwritten) {
+    tell_origin(chain, node, *name_origin(chain, node, expected.key));
+    return reason;
+  }
+  reason.events_title = phrase("what happened to the write of {1}", writer_name(seen, *shown));
+  tell_write(chain, *shown, node.id);
+  if (last_write_of(seen, node, expected.key).request != shown)
+    name_origin(chain, node, expected.key);
+  if (!its_fate.question) return reason;
+  if (its_fate.question->asks == why::Asks::kNotApplied) tell_late_commit(chain, node);
+  reason.answer = ask_why(seen.session, *its_fate.question);
   return reason;
 }
 
-Phrase origin_words(const Witnessed& seen, raft::NodeId node, const std::string& key) {
-  const sim::NodeView& holder = *seen.session.view().node(node);
-  const LastWrite last = last_write_of(seen, holder, key);
-  if (last.request == nullptr) return {};
-  const Phrase writer = writer_name(seen, *last.request);
-  if (!holder.rows->contains(key)) return phrase("{1} has applied the delete of {2}", node, writer);
-  return phrase("{1} has {2} from {3}", node, assignment_text(key, holder.rows->at(key).value),
-                writer);
+Reason explain_actual_value(const Witnessed& seen, raft::NodeId node, const std::string& key) {
+  Reason reason;
+  explain_origin(seen, *seen.session.view().node(node), key, reason);
+  return reason;
 }
 
 }  // namespace script

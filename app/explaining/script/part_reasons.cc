@@ -57,9 +57,7 @@ class QuestionChooser {
     }
     const std::uint64_t actual = scenario::number_of(*node, p.number);
     const bool counts_commits = p.number == kCommit || p.number == kApplied;
-    const bool is_low =
-        actual <= p.value && (scenario::compare(p.value, p.comparison, p.value) == wanted_ ||
-                              scenario::compare(p.value + 1, p.comparison, p.value) == wanted_);
+    const bool is_low = is_too_low(actual, p.comparison, p.value, wanted_);
     if (is_low && (p.number == kFirst || p.number == kLength)) return lag(p.node);
     const bool needs_more = scenario::compare(p.value, p.comparison, p.value) != wanted_;
     if (is_low && is_in_a_log({p.value + (needs_more ? 1 : 0)})) {
@@ -87,7 +85,9 @@ class QuestionChooser {
   Choice operator()(const scenario::SnapshotsAre& p) const {
     clauses_.push_back(phrase(
         "a leader sends a snapshot only to a node that needs entries which it has compacted"));
-    return p.to == raft::kNoNode ? std::nullopt : about(Asks::kBehind, p.to);
+    const bool is_low =
+        is_too_low(scenario::snapshots_begun(view_, p.from, p.to), p.comparison, p.value, wanted_);
+    return is_low && p.to != raft::kNoNode ? about(Asks::kBehind, p.to) : std::nullopt;
   }
   Choice operator()(const scenario::DisksAre& p) const {
     const raft::Term term = p.term.value != 0 ? p.term : analysis::committed_term(view_, p.index);
@@ -191,6 +191,13 @@ class QuestionChooser {
 };
 
 }  // namespace
+
+bool is_too_low(std::uint64_t actual, scenario::Comparison comparison, std::uint64_t value,
+                bool wanted) {
+  const bool higher_fits = scenario::compare(value + 1, comparison, value) == wanted;
+  const bool lower_fits = value > 0 && scenario::compare(value - 1, comparison, value) == wanted;
+  return actual < value || (actual == value && higher_fits && !lower_fits);
+}
 
 Reason reason_at_failure(session::Session& session, const explain::LinePart& part) {
   Reason reason;

@@ -39,7 +39,8 @@ std::optional<why::Answer> ask_why(session::Session& session, const why::Questio
 
 void sort_by_time(std::vector<why::Cause>& events) {
   std::stable_sort(events.begin(), events.end(), [](const why::Cause& a, const why::Cause& b) {
-    return a.at.events < b.at.events;
+    // An event without a fact sums up its moment, so it comes last.
+    return std::pair(a.at.events, a.fact - 1) < std::pair(b.at.events, b.fact - 1);
   });
 }
 
@@ -51,6 +52,13 @@ words::Phrase text_of(const Reason& reason) {
   for (const words::Phrase& clause : reason.clauses) add(why::sentence(clause));
   if (reason.answer) add(why::text_of(*reason.answer));
   return text;
+}
+
+words::Phrase rules_text(const Reason& reason) {
+  if (reason.rules.empty()) return {};
+  std::vector<words::Phrase> clauses = reason.rules;
+  clauses.front() = words::phrase("remember: {1}", clauses.front());
+  return text_of(Reason{.clauses = clauses});
 }
 
 }  // namespace script

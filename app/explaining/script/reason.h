@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/script/cure.h"
 #include "app/explaining/why/answer.h"
 
 namespace script {
@@ -15,6 +16,8 @@ struct Reason {
   words::Phrase wrong{};  // the value in the title that is not as expected; may be empty
   std::vector<words::Phrase> clauses{};
   std::optional<why::Answer> answer{};  // it follows the clauses
+  std::vector<words::Phrase> rules{};   // those of Raft that the line's belief overlooks
+  std::vector<Cure> cures{};            // worth a replay; none is proven yet
   words::Phrase events_title{};         // "what happened to x=2"; may be empty
   std::vector<why::Cause> events{};     // oldest first
   std::vector<std::string> printed{};   // by an own core as it failed
@@ -26,5 +29,7 @@ std::optional<why::Answer> ask_why(session::Session& session, const why::Questio
 void sort_by_time(std::vector<why::Cause>& events);
 // Returns the clauses and the answer as sentences. It may be empty.
 words::Phrase text_of(const Reason& reason);
+// Returns the rules as sentences, after a few words that introduce them. It may be empty.
+words::Phrase rules_text(const Reason& reason);
 
 }  // namespace script

@@ -113,9 +113,10 @@ void Runner::Parts::lay_lines() {
     run.lines[place_of(starts.size() - 1)].state = LineState::kWaiting;
   }
   starts.push_back(statements.size());
-  if (options.left_out != 0 && options.left_out <= run.lines.size())
-    run.lines[options.left_out - 1] = {.state = LineState::kLeftOut,
-                                       .result = words::phrase("left out")};
+  for (const std::size_t line : options.left_out) {
+    if (line != 0 && line <= run.lines.size())
+      run.lines[line - 1] = {.state = LineState::kLeftOut, .result = words::phrase("left out")};
+  }
 }
 
 bool Runner::Parts::read(const session::More& more) {

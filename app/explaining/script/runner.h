@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/explaining/script/run.h"
 
@@ -18,8 +19,8 @@ struct Options {
   // The seed, the own core and so on. Each run starts `run.core` afresh, and reuses nothing. To go
   // on with the same build of a core, pass its program as `run.program` instead.
   session::RunOptions run{};
-  // This line's result is "left out". The text must already have it as a comment. 0: none.
-  std::size_t left_out = 0;
+  // The result of these lines is "left out". The text must already have them as comments.
+  std::vector<std::size_t> left_out{};
   // For a run that nobody will look at: the lines get no `result`, and no checkpoints are kept.
   bool verdict_only = false;
 };

@@ -53,6 +53,8 @@ Phrase group_title(const Trials& trials, TrialEnd end) {
   const Phrase these = count_of(trials.without_lines(), end) == 1 ? phrase("this line")
                                                                   : phrase("one of these lines");
   if (end == TrialEnd::kFailsAlike) return phrase("It fails in the same way without {1}", lines);
+  if (end == TrialEnd::kTooEarly)
+    return phrase("Without {1} it passes only because the check comes too early", these);
   if (end == TrialEnd::kPasses) {
     return original_passes(trials) ? phrase("It also passes without {1}", lines)
                                    : phrase("It passes if you leave out {1}", these);
@@ -61,11 +63,32 @@ Phrase group_title(const Trials& trials, TrialEnd end) {
                                  : phrase("It fails differently without {1}", these);
 }
 
+Phrase trial_remark(const Trial& trial) {
+  const Phrase result = trial.end == TrialEnd::kFailsOtherwise ? trial.result : Phrase();
+  Phrase list;
+  for (const std::size_t line : trial.repairs)
+    list = words::with_item(list, Phrase::as_is(std::to_string(line)));
+  if (list.empty()) return result;
+  const Phrase repairs = phrase("together with line {1}", list);
+  return result.empty() ? repairs : phrase("{1}; {2}", repairs, result);
+}
+
+Phrase cure_name(Cure cure) {
+  const std::vector<std::string> names = options_of(cure);
+  return names.size() == 1 ? Phrase::as_is(names[0]) : phrase("{1} and {2}", names[0], names[1]);
+}
+
+Phrase cure_remark(const Trials& trials) {
+  if (!trials.cure()) return {};
+  return phrase("The scenario passes with {1} switched on.", cure_name(*trials.cure()));
+}
+
 Phrase lines_remark(const Trials& trials) {
   if (original_passes(trials) || trials.without_lines().empty()) return {};
   if (count_of(trials.without_lines(), TrialEnd::kPasses) == 0)
-    return trials.passes_without() ? phrase("Leaving out one earlier line does not make it pass.")
-                                   : Phrase();
+    return trials.passes_without() && count_of(trials.without_lines(), TrialEnd::kTooEarly) == 0
+               ? phrase("Leaving out one earlier line does not make it pass.")
+               : Phrase();
   if (count_of(trials.other_seeds(), TrialEnd::kPasses) == 0) return {};
   return phrase("It also passes with another seed, so leaving out a line may help only by chance.");
 }

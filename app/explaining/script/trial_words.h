@@ -9,6 +9,12 @@ namespace script {
 words::Phrase lines_summary(const Trials& trials);
 // The title above the lines whose trials end so: "It passes if you leave out one of these lines".
 words::Phrase group_title(const Trials& trials, TrialEnd end);
+// Names the repairs that went with the line, and how it fails otherwise. It may be empty.
+words::Phrase trial_remark(const Trial& trial);
+// "pre-vote and check-quorum"
+words::Phrase cure_name(Cure cure);
+// Names the options with which the scenario passes. Empty if no replay has shown any.
+words::Phrase cure_remark(const Trials& trials);
 // What the lines' results do not show at first sight. It may be empty.
 words::Phrase lines_remark(const Trials& trials);
 

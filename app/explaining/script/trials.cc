@@ -6,7 +6,7 @@
 #include <utility>
 #include <variant>
 
-#include "app/explaining/script/edits.h"
+#include "app/explaining/script/written_line.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
 
@@ -17,8 +17,30 @@ using words::phrase;
 
 // A line that has run no event and taken no time cannot change the run.
 bool is_worth_leaving_out(std::string_view text, const Line& line) {
+  if (line.state == LineState::kHeld) {
+    const auto statement = first_statement(text);
+    if (statement && scenario::is_expectation(*statement)) return false;
+  }
   if (line.state != LineState::kNothing) return line.from != line.to;
   return !scenario::parse_words(text, nullptr).statements.empty();
+}
+
+// Returns the last line whose absence could change the verdict. A check is no cause of its own
+// result, but a line during which a property is violated can be one.
+std::size_t last_line_to_try(const Run& run) {
+  const Verdict& verdict = *run.verdict;
+  if (verdict.line != 0) return verdict.line - (verdict.violation ? 0 : 1);
+  for (std::size_t line = run.lines.size(); line > 0; --line) {
+    if (run.lines[line - 1].state == LineState::kHeld) return line - 1;
+  }
+  return run.lines.size();
+}
+
+// An `until` waits by itself, and a refused command checks nothing.
+bool can_come_too_early(const Verdict& verdict) {
+  return verdict.violation ||
+         (verdict.failed &&
+          scenario::is_statement_of<scenario::Expect, scenario::Never>(*verdict.failed));
 }
 
 // Returns the first false part of `tried` that the scenario as it is does not have. May be null.
@@ -84,9 +106,7 @@ Trials::Trials(std::string text, Options options, Run run, session::Recording re
     options_.run.core = std::exchange(options_.run.program, nullptr)->command();
   core_differs_ = verdict().core_differs;
   if (!options_.run.core.empty()) run_.checkpoints.reset();
-  // The failed line itself is no cause. A line during which a property is violated can be one.
-  std::size_t last = run_.lines.size();
-  if (verdict().line != 0) last = verdict().line - (verdict().violation ? 0 : 1);
+  const std::size_t last = last_line_to_try(run_);
   std::string_view rest = text_;
   for (std::size_t line = 1; line <= last; ++line) {
     std::string_view one = rest.substr(0, rest.find('\n'));
@@ -100,8 +120,17 @@ Trials::Trials(std::string text, Options options, Run run, session::Recording re
   }
 }
 
+void Trials::examine(std::vector<std::size_t> faults, const std::vector<Cure>& cures) {
+  if (std::exchange(examined_, true)) return;
+  suspects_ = std::move(faults);
+  if (!suspects_.empty()) follow_ups_.push_back({FollowUp::Kind::kFaultsTogether});
+  for (const Cure cure : cures)
+    follow_ups_.push_back({.kind = FollowUp::Kind::kCure, .cure = cure});
+}
+
 bool Trials::done(Only only) const {
-  return core_differs_ || ((only == Only::kSeeds || lines_tried_ == lines_.size()) &&
+  const bool has_lines_left = lines_tried_ < lines_.size() || !follow_ups_.empty();
+  return core_differs_ || ((only == Only::kSeeds || !has_lines_left) &&
                            (only == Only::kLines || seeds_tried_ == seeds_.size()));
 }
 
@@ -143,24 +172,57 @@ void Trials::begin_next(Only only) {
     checked_calls_ = 0;
     running_ = Only::kAll;
     runner_.emplace(text_, options_);
-  } else if (only != Only::kSeeds && !done(Only::kLines)) {
+  } else if (only != Only::kSeeds && lines_tried_ < lines_.size()) {
     // The last lines come first, because their trials share the most with the run.
-    const Trial& trial = lines_[lines_.size() - 1 - lines_tried_];
-    if (!original_) {
-      if (auto booted = session::Session::replay(recording_, session::AtEvent{0}))
-        original_ = *std::move(booted);
-    }
-    LeftOut shorter = leave_out(text_, {run_.lines, original_ ? &*original_ : nullptr},
-                                static_cast<std::size_t>(trial.number));
+    Trial& trial = lines_[lines_.size() - 1 - lines_tried_];
+    LeftOut shorter = without(text_, static_cast<std::size_t>(trial.number));
     orphan_ = shorter.orphan;
+    trial.repairs = std::move(shorter.repairs);
+    trial.needs_repairs_gone = shorter.needs_repairs_gone;
     running_ = Only::kLines;
     runner_.emplace(std::move(shorter.text), options_, &run_);
+  } else if (only != Only::kSeeds && !follow_ups_.empty()) {
+    running_ = Only::kLines;
+    runner_.emplace(text_for(follow_ups_.front()), options_, &run_);
   } else {
     Options options = options_;
     options.run.seed = seeds_[seeds_tried_].number;
     running_ = Only::kSeeds;
     runner_.emplace(text_, std::move(options));
   }
+}
+
+LeftOut Trials::without(std::string_view text, std::size_t line) {
+  if (!original_) {
+    if (auto booted = session::Session::replay(recording_, session::AtEvent{0}))
+      original_ = *std::move(booted);
+  }
+  return leave_out(text, {run_.lines, original_ ? &*original_ : nullptr}, line);
+}
+
+std::string Trials::text_for(const FollowUp& next) {
+  if (next.kind == FollowUp::Kind::kCure) return with_cure(text_, next.cure);
+  if (next.kind == FollowUp::Kind::kFaultsTogether) {
+    // Each of these may only look harmless, because another one does the same harm.
+    std::erase_if(suspects_, [this](std::size_t line) {
+      return std::none_of(lines_.begin(), lines_.end(), [line](const Trial& trial) {
+        return trial.number == line && trial.end == TrialEnd::kFailsAlike;
+      });
+    });
+    std::string text = text_;
+    for (const std::size_t line : suspects_) text = without(text, line).text;
+    return text;
+  }
+  // The check makes up for the time of the omitted line, and waits a little more.
+  constexpr sim::Duration kLonger = sim::ticks(50);
+  const auto number = static_cast<std::size_t>(lines_[next.trial].number);
+  const Line& line = run_.lines[number - 1];
+  const sim::Duration wait{kLonger.millis + (line.to ? (line.to->at - line.from->at).millis : 0)};
+  WrittenLines lines = written_lines(without(text_, number).text);
+  const std::size_t place = verdict().violation ? lines.size() : verdict().line - 1;
+  lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(place),
+               {"tick " + sim::short_text(wait)});
+  return joined_like(text_, lines);
 }
 
 bool Trials::has_core_changed_answers() {
@@ -185,21 +247,50 @@ void Trials::conclude() {
     for (std::vector<Trial>* trials : {&lines_, &seeds_}) {
       for (Trial& trial : *trials) trial = {trial.number, trial.text};
     }
+    cleared_.clear();
   }
   if (core_differs_ || running_ == Only::kAll) return;
+  if (running_ == Only::kLines && lines_tried_ == lines_.size()) return conclude_follow_up(tried);
   Trial& trial =
       running_ == Only::kLines ? lines_[lines_.size() - ++lines_tried_] : seeds_[seeds_tried_++];
   judge_trial(verdict(), tried, trial);
+  if (running_ == Only::kLines && trial.end == TrialEnd::kPasses && checks_later_ &&
+      can_come_too_early(verdict()))
+    follow_ups_.push_back({FollowUp::Kind::kLaterCheck, lines_.size() - lines_tried_});
   if (orphan_ == 0 || trial.line != orphan_ || tried.violation) return;
   trial.end = TrialEnd::kFailsOtherwise;
   trial.result = phrase("line {1} needs its request", orphan_);
+}
+
+void Trials::conclude_follow_up(const Verdict& tried) {
+  const FollowUp done = follow_ups_.front();
+  follow_ups_.pop_front();
+  Verdict as_numbered_before = tried;
+  if (done.kind == FollowUp::Kind::kLaterCheck && tried.line >= verdict().line)
+    as_numbered_before.line = tried.line - 1;
+  Trial outcome;
+  judge_trial(verdict(), as_numbered_before, outcome);
+  if (done.kind == FollowUp::Kind::kCure) {
+    if (!cure_ && outcome.end == TrialEnd::kPasses) cure_ = done.cure;
+  } else if (done.kind == FollowUp::Kind::kFaultsTogether) {
+    if (outcome.end == TrialEnd::kFailsAlike) cleared_ = suspects_;
+  } else {
+    // A longer wait may change the wrong value, as when a term keeps rising.
+    Trial& trial = lines_[done.trial];
+    const auto statement = first_statement(trial.text);
+    const bool is_wait = statement && scenario::moves_time(*statement);
+    if (outcome.end == TrialEnd::kFailsAlike ||
+        (is_wait && !tried.violation && outcome.line == verdict().line))
+      trial.end = TrialEnd::kTooEarly;
+  }
 }
 
 std::optional<std::vector<std::uint64_t>> Trials::passes_without() const {
   if (core_differs_ || !done(Only::kLines)) return std::nullopt;
   std::vector<std::uint64_t> numbers;
   for (const Trial& trial : lines_) {
-    if (trial.end == TrialEnd::kPasses) numbers.push_back(trial.number);
+    const bool passes = trial.end == TrialEnd::kPasses || trial.end == TrialEnd::kTooEarly;
+    if (passes && !trial.needs_repairs_gone) numbers.push_back(trial.number);
   }
   return numbers;
 }

@@ -151,11 +151,12 @@ Result<Exit> ask_about_violation(const Arguments& arguments, session::Session& s
   return Exit::kOk;
 }
 
-Result<why::Question> question_in(const Arguments& arguments) {
+Result<why::Question> question_in(const Arguments& arguments, raft::NodeId leader) {
   // People may leave out the quotes around the question.
   const std::vector<std::string>& rest = arguments.rest();
-  return or_usage_error(why::parse_question(joined({rest.begin() + 1, rest.end()}, " ")),
-                        "the question, ");
+  return or_usage_error(
+      why::parse_typed_question(joined({rest.begin() + 1, rest.end()}, " "), leader),
+      "the question, ");
 }
 
 Result<Exit> ask_trace(const Arguments& arguments, const std::string& file,
@@ -163,8 +164,8 @@ Result<Exit> ask_trace(const Arguments& arguments, const std::string& file,
   if (arguments.has("--core")) return usage_error("--core needs a recording or a scenario");
   RAFT_TRY_ASSIGN(explain::TraceRun trace, or_file_error(explain::TraceRun::open(file)));
   const words::ServerNumbers numbers(trace.first_server());
-  RAFT_TRY_ASSIGN(const why::Question question, question_in(arguments));
   RAFT_TRY(or_usage_error(trace.go_to(target)));
+  RAFT_TRY_ASSIGN(const why::Question question, question_in(arguments, trace.view().leader));
   RAFT_TRY_ASSIGN(const why::Answer answer, or_usage_error(why::answer(trace, question)));
   if (question.asks == why::Asks::kViolated) {
     print_needs(arguments, answer, nullptr);
@@ -179,9 +180,6 @@ Result<Exit> ask_trace(const Arguments& arguments, const std::string& file,
 }  // namespace
 
 Result<Exit> why_command(const Arguments& arguments) {
-  if (why::asks_why_failed(joined({arguments.rest().begin() + 1, arguments.rest().end()}, " ")))
-    return why_failed(arguments);
-  if (arguments.has("--seed")) return usage_error("--seed goes with the question 'failed'");
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
   RAFT_TRY_ASSIGN(const std::string out, arguments.path("--out", "file"));
@@ -189,12 +187,17 @@ Result<Exit> why_command(const Arguments& arguments) {
     if (same_file(out, file)) return usage_error("--out would overwrite " + file);
     RAFT_TRY(check_writable(out));
   }
+  if (why::asks_why_failed(joined({arguments.rest().begin() + 1, arguments.rest().end()}, " ")))
+    return why_failed(arguments, out);
+  if (arguments.has("--seed")) return usage_error("--seed goes with the question 'failed'");
   if (files::ending_of(file) == ".jsonl") return ask_trace(arguments, file, target, out);
-  RAFT_TRY_ASSIGN(const why::Question question, question_in(arguments));
+  // A wrong question is refused before the run is played. Any node can stand for the leader here.
+  RAFT_TRY(question_in(arguments, {1}));
   const std::string core = arguments.value("--core").value_or("");
   Opened opened = open_run(file, target, core);
   if (!opened.session) return opened.exit;
   session::Session& session = *opened.session;
+  RAFT_TRY_ASSIGN(const why::Question question, question_in(arguments, session.view().leader));
   const auto& program = session::program_of(session);
   if (program && !program->may_run() && !core.empty())
     RAFT_TRY(or_usage_error(program->allow(core), "--core: "));

@@ -71,6 +71,7 @@ std::optional<std::vector<std::uint64_t>> quick_passes_without(const Arguments& 
   script::Runner runner(text, options);
   runner.work();
   script::Trials trials(text, options, runner.run(), failed.recording());
+  trials.skip_later_checks();
   trials.work([&] { return trials.effort() < kMostEffort; }, script::Trials::Only::kLines);
   return trials.passes_without();
 }

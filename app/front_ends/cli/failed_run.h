@@ -12,7 +12,7 @@
 
 namespace cli {
 
-Result<Exit> why_failed(const Arguments& arguments);
+Result<Exit> why_failed(const Arguments& arguments, const std::string& out);
 // `run FILE --seeds A..B`
 Result<Exit> run_seeds(const Arguments& arguments);
 

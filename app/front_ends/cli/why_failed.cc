@@ -1,5 +1,6 @@
 // raftarium why FILE failed: explains the first failing line of a scenario.
 #include <chrono>
+#include <cstdio>
 
 #include "app/checking/experiment/known_faults.h"
 #include "app/explaining/script/inquiry.h"
@@ -10,6 +11,7 @@
 #include "app/front_ends/cli/system.h"
 #include "app/front_ends/cli/why_output.h"
 #include "app/support/files/text_file.h"
+#include "app/support/files/whole_file.h"
 
 namespace cli {
 namespace {
@@ -20,13 +22,20 @@ void print_unless_empty(const words::Phrase& text, const std::string& indent = "
   if (!text.empty()) print_one_line(indent + text.english());
 }
 
+void print_title(const script::Reason& reason) { print_one_line(reason.title.english() + "."); }
+
+// The first title is printed already.
 void print_explanation(const script::Explanation& explanation,
-                       const std::vector<explain::LinePart>& parts) {
+                       const std::vector<explain::LinePart>& parts, const script::Trials& trials) {
   for (const script::Reason& reason : explanation.reasons) {
-    if (&reason != &explanation.reasons.front()) print_line("");
-    print_one_line(reason.title.english() + ".");
+    if (&reason != &explanation.reasons.front()) {
+      print_line("");
+      print_title(reason);
+    }
     for (const std::string& line : reason.printed) print_one_line("  " + line);
     print_unless_empty(text_of(reason));
+    print_unless_empty(rules_text(reason));
+    if (&reason == &explanation.reasons.front()) print_unless_empty(cure_remark(trials));
     print_causes(reason.events_title.empty() ? "events" : reason.events_title.english(),
                  reason.events);
   }
@@ -43,14 +52,16 @@ void print_trials(const script::Trials& trials) {
   print_line_now("\nwhat it depends on");
   print_unless_empty(lines_summary(trials), "  ");
   if (trials.core_differs()) return;
-  for (const TrialEnd end : {TrialEnd::kPasses, TrialEnd::kFailsOtherwise, TrialEnd::kFailsAlike}) {
+  for (const TrialEnd end :
+       {TrialEnd::kPasses, TrialEnd::kTooEarly, TrialEnd::kFailsOtherwise, TrialEnd::kFailsAlike}) {
     if (count_of(trials.without_lines(), end) == 0) continue;
     const bool lists_lines = end != TrialEnd::kFailsAlike;
     print_one_line("  " + group_title(trials, end).english() + (lists_lines ? ":" : "."));
     for (const script::Trial& trial : trials.without_lines()) {
       if (trial.end != end || !lists_lines) continue;
+      const words::Phrase remark = trial_remark(trial);
       print_one_line("    line " + std::to_string(trial.number) + "  " + trial.text +
-                     (trial.result.empty() ? "" : "  (" + trial.result.english() + ")"));
+                     (remark.empty() ? "" : "  (" + remark.english() + ")"));
     }
   }
   print_unless_empty(lines_remark(trials), "  ");
@@ -61,15 +72,19 @@ void print_trials(const script::Trials& trials) {
 
 // A trial may never end, so the lines and the seeds each get a limited time. Ctrl+C ends the
 // trials, but not the program.
-void try_for_a_while(script::Trials& trials, Interrupt& interrupt) {
+void try_for_a_while(script::Trials& trials, script::Trials::Only only, Interrupt& interrupt) {
   constexpr std::chrono::seconds kLongest{20};
   StatusLine status;
   status.show("running it without each line, and with other seeds; Ctrl+C stops");
-  for (const auto only : {script::Trials::Only::kLines, script::Trials::Only::kSeeds}) {
-    const auto end = std::chrono::steady_clock::now() + kLongest;
-    trials.work([&] { return !interrupt.came() && std::chrono::steady_clock::now() < end; }, only);
-  }
-  interrupt.forget();
+  const auto end = std::chrono::steady_clock::now() + kLongest;
+  trials.work([&] { return !interrupt.came() && std::chrono::steady_clock::now() < end; }, only);
+}
+
+Status write_cured(const std::string& out, const std::string& text, const script::Trials* trials) {
+  if (trials != nullptr && trials->cure())
+    return or_file_error(files::write_file(out, script::with_cure(text, *trials->cure())));
+  message(out + " was not written, because no option is known to change the result");
+  return ok();
 }
 
 json::Object line_part_json(const explain::LinePart& part) {
@@ -96,9 +111,11 @@ void print_failure_json(const script::Verdict& verdict, const std::vector<explai
     sentences.push_back(reason.title.english() + ".");
     if (const words::Phrase text = text_of(reason); !text.empty())
       sentences.push_back(text.english());
+    if (!reason.rules.empty()) sentences.push_back(rules_text(reason).english());
     events.insert(events.end(), reason.events.begin(), reason.events.end());
   }
   if (!explanation.later.empty()) sentences.push_back(why::sentence(explanation.later).english());
+  if (trials != nullptr && trials->cure()) sentences.push_back(cure_remark(*trials).english());
   script::sort_by_time(events);
   why::Answer answer{.holds = trials != nullptr, .events = events};
   for (const explain::LinePart& part : parts) answer.conditions.push_back({part.found, part.holds});
@@ -119,13 +136,11 @@ void print_failure_json(const script::Verdict& verdict, const std::vector<explai
 
 }  // namespace
 
-Result<Exit> why_failed(const Arguments& arguments) {
+Result<Exit> why_failed(const Arguments& arguments, const std::string& out) {
   const std::string& file = arguments.rest().front();
-  for (const std::string option : {"--at", "--out"}) {
-    if (arguments.has(option))
-      return usage_error(
-          option + " does not go with the question 'failed', which is about the whole scenario");
-  }
+  if (arguments.has("--at"))
+    return usage_error(
+        "--at does not go with the question 'failed', which is about the whole scenario");
   if (is_recording(file) || files::ending_of(file) == ".jsonl")
     return usage_error(
         "only a scenario has lines that can fail; for a recording or a trace, ask 'violated'");
@@ -141,23 +156,32 @@ Result<Exit> why_failed(const Arguments& arguments) {
   if (verdict.exit == Exit::kOk) {
     const script::Explanation nothing{
         .reasons = {{words::Phrase::as_is("No line fails: the scenario passes")}}};
-    as_json ? print_failure_json(verdict, {}, nothing, nullptr) : print_explanation(nothing, {});
+    as_json ? print_failure_json(verdict, {}, nothing, nullptr)
+            : print_title(nothing.reasons.front());
     if (!verdict.note.empty()) message(verdict.note);
+    if (!out.empty()) RAFT_TRY(write_cured(out, text, nullptr));
     return Exit::kOk;
   }
   script::Inquiry inquiry(runner.session()->recording(), runner.run());
   inquiry.work();
   // A violation comes before the line at which the run has stopped.
   const auto parts = verdict.violation ? std::vector<explain::LinePart>() : verdict.parts;
-  if (!as_json) print_explanation(inquiry.explanation(), parts);
-  remark(experiment::known_faults_remark(*runner.session(), experiment::RulesFrom::kScenario));
-  tell_if_older_rules_pass(arguments, text, options.run.seed);
+  script::Explanation explanation = inquiry.explanation();
+  if (!as_json) print_title(explanation.reasons.front());
+  std::fflush(stdout);
   Interrupt interrupt;
   script::Trials trials(text, options, runner.run(), runner.session()->recording(),
                         [&interrupt] { return !interrupt.came(); });
-  try_for_a_while(trials, interrupt);
-  as_json ? print_failure_json(verdict, parts, inquiry.explanation(), &trials)
-          : print_trials(trials);
+  put_to_trial(explanation, trials);
+  try_for_a_while(trials, script::Trials::Only::kLines, interrupt);
+  drop_cleared_faults(explanation, trials);
+  if (!as_json) print_explanation(explanation, parts, trials);
+  remark(experiment::known_faults_remark(*runner.session(), experiment::RulesFrom::kScenario));
+  if (!interrupt.came()) tell_if_older_rules_pass(arguments, text, options.run.seed);
+  try_for_a_while(trials, script::Trials::Only::kSeeds, interrupt);
+  interrupt.forget();
+  as_json ? print_failure_json(verdict, parts, explanation, &trials) : print_trials(trials);
+  if (!out.empty()) RAFT_TRY(write_cured(out, text, &trials));
   return Exit::kOk;
 }
 

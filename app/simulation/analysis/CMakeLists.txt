@@ -20,6 +20,7 @@ raftarium_library(analysis
   moment.cc
   node_change.cc
   outlook.cc
+  past.cc
   reach.cc
   repeats.cc
   request_state.cc

@@ -10,6 +10,12 @@
 
 namespace claims {
 
+std::string without_that_line(const std::string& text, std::uint64_t line) {
+  std::size_t at = 0;
+  while (--line > 0) at = text.find('\n', at) + 1;
+  return text.substr(0, at) + text.substr(text.find('\n', at));
+}
+
 FailedRun::FailedRun(std::string scenario)
     : text(std::move(scenario)),
       outcome(session::run_scenario_text(text, "scenario", {{}, this})),
@@ -38,6 +44,27 @@ const sim::RequestView& FailureScene::request_of(const Said& writer) const {
     if (run->line_of(request.call_event) == writer.number(1)) return request;
   }
   throw std::logic_error("that line makes no request");
+}
+
+std::uint64_t FailureScene::index_of_effect(const sim::RequestView& request) const {
+  for (const EntryName entry : run->record.entries_of(request)) {
+    if (run->record.commit(entry, now)) return entry.index;
+  }
+  return 0;
+}
+
+bool FailureScene::keeps_rules() const {
+  const auto& all = run->record.commands();
+  return std::none_of(all.begin(), all.end(), [this](const session::RecordedCommand& one) {
+    using enum sim::DiskFaultKind;
+    const auto* mistake = one.as<sim::SetMistake>();
+    const auto* crash = one.as<sim::Crash>();
+    const auto* disk = one.as<sim::DiskFault>();
+    return one.at.events < now &&
+           ((mistake != nullptr && mistake->on) ||
+            (crash != nullptr && crash->lose == sim::Lose::kDisk) ||
+            (disk != nullptr && disk->kind >= kMisdirect && disk->kind != kOk));
+  });
 }
 
 namespace {
@@ -92,7 +119,6 @@ void claim_predicates(FailureBook& book) {
       {"no entry is committed at index {1}", "not committed {1}"},
       {"entry {1} is committed", "committed {1}"},
       {"entry {1} is committed in place of {2}", "committed {1} and not committed {2}"},
-      {"entry {1} is on no disk", "disks {1} = 0"},
       {"the voters are {1}", "voters = { {1} }"},
       {"there is no node {1}", "not term {1} >= 0"},
       {"{1} reports no progress of {2}", "not match {1} {2} >= 0"},
@@ -166,14 +192,6 @@ void claim_states(FailureBook& book) {
   });
 }
 
-// Returns the index at which the write has taken effect, or 0.
-std::uint64_t index_of_effect(const At& a, const sim::RequestView& write) {
-  for (const EntryName entry : a.run->record.entries_of(write)) {
-    if (a.run->record.commit(entry, a.now)) return entry.index;
-  }
-  return 0;
-}
-
 // Returns the index of the entry that has written the node's row, or 0.
 std::uint64_t index_of_row(const At& a, NodeId node, const std::string& key) {
   const kv::Rows& rows = *a.run->view_at(a.now).node(node)->rows;
@@ -207,12 +225,12 @@ void claim_writes(FailureBook& book) {
   book.claim("{1} appends {2} to the key {3}", [](const Said& s, At& a) {
     return shows(s.text(3) + "=" + s.text(2), written_by(a.write->request));
   });
-  for (const char* key : {"no request so far writes {1}", "no request so far deletes {1}"})
-    book.claim(key, [](const Said& s, At& a) { return count_writes(a, s.text(1)) == 0; });
+  book.claim("no request so far writes {1}",
+             [](const Said& s, At& a) { return count_writes(a, s.text(1)) == 0; });
   book.claim("{1} requests could have made it, and these are the latest",
              [](const Said& s, At& a) { return count_writes(a, "") >= s.number(1); });
   for (const char* key : {"that write is not committed", "that write was never committed"})
-    book.claim(key, [](const Said&, At& a) { return index_of_effect(a, *a.write) == 0; });
+    book.claim(key, [](const Said&, At& a) { return a.index_of_effect(*a.write) == 0; });
   book.claim("that write has reached no log", [](const Said&, At& a) {
     return a.run->record.first(0, a.now, [&](const Fact& fact) {
       return std::any_of(
@@ -226,67 +244,50 @@ void claim_writes(FailureBook& book) {
   });
   book.claim("that write is committed, but is not applied on {1}", [](const Said& s, At& a) {
     const Record& r = a.run->record;
-    const std::uint64_t index = index_of_effect(a, *a.write);
+    const std::uint64_t index = a.index_of_effect(*a.write);
     return index != 0 && (index > r.node(s.node(1), a.now).applied ||
                           r.request_in({index, r.term_at(s.node(1), index, a.now)}) != a.write);
   });
   book.claim("that write is committed, but has left no value on {1}", [](const Said& s, At& a) {
-    const std::uint64_t index = index_of_effect(a, *a.write);
+    const std::uint64_t index = a.index_of_effect(*a.write);
     return index != 0 && index != index_of_row(a, s.node(1), a.write->request.key);
   });
   book.claim("that write left another value", [](const Said&, At& a) {
-    return index_of_effect(a, *a.write) == index_of_row(a, a.node, a.write->request.key);
+    return a.index_of_effect(*a.write) == index_of_row(a, a.node, a.write->request.key);
+  });
+  book.claim("that write took effect only once", [](const Said&, At& a) {
+    return a.run->record.entries_of(*a.write).size() > 1 &&
+           a.index_of_effect(*a.write) == index_of_row(a, a.node, a.write->request.key);
+  });
+  book.claim("that write took effect twice", [](const Said&, At& a) {
+    const Record& r = a.run->record;
+    const std::uint64_t index = index_of_row(a, a.node, a.write->request.key);
+    return index > a.index_of_effect(*a.write) &&
+           r.request_in({index, r.term_at(a.node, index, a.now)}) == a.write;
   });
   book.claim("{1} changed the key after that write", [](const Said& s, At& a) {
     const sim::RequestView& later = a.request_of(s.clause(1));
-    const std::uint64_t index = index_of_effect(a, *a.write);
+    const std::uint64_t index = a.index_of_effect(*a.write);
     return later.request.key == a.write->request.key && later.output != "false" && index != 0 &&
-           index_of_effect(a, later) > index;
+           a.index_of_effect(later) > index;
   });
   book.claim("{1} has {2} from {3}", [](const Said& s, At& a) {
     const sim::RequestView& write = a.request_of(s.clause(3));
     const kv::Row row = a.run->view_at(a.now).node(s.node(1))->rows->at(write.request.key);
-    return row.index.value == index_of_effect(a, write) &&
+    const Record& r = a.run->record;
+    return r.request_in({row.index.value, r.term_at(s.node(1), row.index.value, a.now)}) ==
+               &write &&
            shows(s.text(2), write.request.key + "=" + row.value);
   });
   book.claim("{1} has applied the delete of {2}", [](const Said& s, At& a) {
     const sim::RequestView& write = a.request_of(s.clause(2));
-    const std::uint64_t index = index_of_effect(a, write);
+    const std::uint64_t index = a.index_of_effect(write);
     return write.request.operation == sim::Operation::kDelete && index != 0 &&
            index <= a.run->record.node(s.node(1), a.now).applied;
   });
 }
 
-// For "n2 is down (line 7)", and the same about a link: the line has made it as it is now.
-bool line_has_caused(const Said& s, At& a) {
-  const Said fault = s.clause(1);
-  const auto state_at = [&](Event event) {
-    const sim::ClusterView& view = a.run->view_at(event);
-    if (!fault.key().starts_with("the link"))
-      return static_cast<int>(view.node(fault.node(1))->state);
-    for (const sim::LinkView& link : view.links) {
-      if (link.from.node != fault.node(1) || link.to.node != fault.node(2)) continue;
-      if (link.cut) return 1;
-      if (link.quality.loss == sim::Ratio{1, 1}) return 2;
-      return link.held ? 3 : 0;
-    }
-    return 0;
-  };
-  const int now = state_at(a.now);
-  const auto& commands = a.run->record.commands();
-  return now != 0 && std::any_of(commands.begin(), commands.end(), [&](const auto& command) {
-           const Event event = command.at.events + 1;
-           return a.run->line_of(event) == s.number(2) && state_at(event - 1) != now &&
-                  state_at(event) == now;
-         });
-}
-
-void claim_trail(FailureBook& book) {
-  book.claim("{1} appends it as entry {2} (index {3}, term {4})", [](const Said& s, At& a) {
-    const Record& r = a.run->record;
-    return r.request_in(s.entry(2)) == a.write && r.holds(s.node(1), s.entry(2), a.now) &&
-           !r.holds(s.node(1), s.entry(2), a.now - 1);
-  });
+void claim_copies_and_reads(FailureBook& book) {
   book.claim("entry {1} is stored on {2}", [](const Said& s, At& a) {
     const Record& r = a.run->record;
     auto holders = r.nodes(a.now);
@@ -294,54 +295,6 @@ void claim_trail(FailureBook& book) {
       return !r.holds(id, s.entry(1), a.now) || r.node(id, a.now).durable < s.entry(1).index;
     });
     return holders == s.nodes(2);
-  });
-  book.claim("{1}'s store reaches entry {2}", [](const Said& s, At& a) {
-    const Record& r = a.run->record;
-    return r.node(s.node(1), a.now).applied >= s.entry(2).index &&
-           r.node(s.node(1), a.now - 1).applied < s.entry(2).index;
-  });
-  const auto drops_now = [](const Said& s, At& a) {
-    return a.run->record.holds(s.node(1), s.entry(2), a.now - 1) &&
-           !a.run->record.holds(s.node(1), s.entry(2), a.now);
-  };
-  book.claim("{1} drops entry {2}", drops_now);
-  book.claim("{1} drops entry {2}, as {3} did before", [drops_now](const Said& s, At& a) {
-    const Record& r = a.run->record;
-    auto nodes = s.nodes(3);
-    for (Event at = a.write->call_event + 1; at <= a.now; ++at)
-      std::erase_if(nodes, [&](NodeId id) {
-        return lists(r.nodes(at - 1), id) && r.holds(id, s.entry(2), at - 1) &&
-               !r.holds(id, s.entry(2), at);
-      });
-    return nodes.empty() && drops_now(s, a);
-  });
-  // The cluster is played on. Answers that are already on their way may still commit the entry.
-  book.quotation("the leader must hear from a majority, but {1}", [](const Said& s, At& a) {
-    if (s.clause(1).key() == "{1} (line {2})" && !line_has_caused(s.clause(1), a)) return false;
-    a.run->view_at(a.now);
-    sim::Cluster copy = a.run->outcome.session->cluster().clone();
-    const sim::Instant end = copy.position().at + sim::ticks(2);
-    while (copy.has_next() && copy.next_instant() < end) copy.step();
-    const auto entries = a.run->record.entries_of(*a.write);
-    return std::any_of(entries.begin(), entries.end(), [&](EntryName entry) {
-      return !scenario::evaluate({scenario::IsCommitted{{entry.index}, {entry.term}}}, copy.view());
-    });
-  });
-  book.claim("the client's message to {1} is lost", [](const Said& s, At& a) {
-    return a.run->record.first(a.now, a.now, [&](const Fact& fact) {
-      return fact.kind == FactKind::kDrop && fact.from.client == a.write->client &&
-             fact.to.node == s.node(1);
-    }) != nullptr;
-  });
-  book.claim("the client hears that its write is refused", [](const Said&, At& a) {
-    return a.write->return_event == a.now && a.write->outcome == sim::Outcome::kRefused;
-  });
-  book.claim("the client gives up waiting for an answer", [](const Said&, At& a) {
-    return a.holds("result r" + std::to_string(a.write->id) + " = unknown");
-  });
-  book.claim("the client gets the answer “{1}” from {2}", [](const Said& s, At& a) {
-    return a.write->return_event == a.now && a.write->answered == s.node(2) &&
-           a.holds("result r" + std::to_string(a.write->id) + " = " + s.text(1));
   });
   book.claim("{1} answers r{2}", [](const Said& s, At& a) {
     const sim::RequestView& read = a.run->record.requests().at(s.number(2) - 1);
@@ -362,7 +315,7 @@ void claim_terms_and_races(FailureBook& book) {
   };
   book.claim("at tick {1}, {2} started an election for term {3}", [entered](const Said& s, At& a) {
     const Fact* change = entered(s, a);
-    return change != nullptr && a.run->record.node(s.node(2), change->event).vote == s.node(2);
+    return change != nullptr && change->vote == s.node(2);
   });
   book.claim("at tick {1}, {2} learned of term {3} from {4}", [entered](const Said& s, At& a) {
     const Fact* change = entered(s, a);
@@ -385,11 +338,6 @@ void claim_terms_and_races(FailureBook& book) {
                         return a.run->record.node(id, a.now).runs() && !is_cut(a, s.node(1), id);
                       });
              });
-  book.claim("{1}; {2} is also cut off from {3}", [is_cut](const Said& s, At& a) {
-    const auto nodes = s.nodes(3);
-    return std::all_of(nodes.begin(), nodes.end(),
-                       [&](NodeId id) { return is_cut(a, s.node(2), id); });
-  });
   const auto checks_quorum = [](const Said& s, At& a) {
     return a.run->view_at(a.now).node(s.node(1))->options.check_quorum;
   };
@@ -403,13 +351,8 @@ void claim_terms_and_races(FailureBook& book) {
       [](const Said& s, At& a) {
         const sim::RequestView& other = a.request_of(s.clause(1));
         return other.call_event < a.write->call_event &&
-               index_of_effect(a, other) > index_of_effect(a, *a.write);
+               a.index_of_effect(other) > a.index_of_effect(*a.write);
       });
-  book.claim("{1} crashes, and loses entry {2}", [](const Said& s, At& a) {
-    const Record& r = a.run->record;
-    return !a.holds("up " + s.text(1)) && r.holds(s.node(1), s.entry(2), a.now - 1) &&
-           !r.holds(s.node(1), s.entry(2), a.now);
-  });
 }
 
 void claim_lines(FailureBook& book) {
@@ -425,7 +368,12 @@ void claim_lines(FailureBook& book) {
     const auto* command = a.run->outcome.session->command_at(a.now);
     return command != nullptr && command->line == s.text(2) && a.run->line_of(a.now) == s.number(1);
   });
-  book.claim("{1} (line {2})", line_has_caused);
+  book.claim("but line {1} is not the cause: without it, the scenario fails in the same way",
+             [](const Said& s, At& a) {
+               const auto without = session::run_scenario_text(
+                   without_that_line(a.run->text, s.number(1)), "scenario", {});
+               return without.exit != session::Exit::kOk;
+             });
   for (const char* key :
        {"the condition comes true {1} ticks later, so a larger “within” would reach it",
         "the condition comes true {1} ticks later; “until” waits for that, and “expect” does "
@@ -480,6 +428,7 @@ Book<FailureScene> failure_book() {
       {"{1}",
        "{1}; {2}",
        "the reason is the same as above",
+       "Raftarium does not know the reason; these are the latest events",
        "{1} and {2}",
        "line {1}",
        "r{1}",
@@ -505,7 +454,8 @@ Book<FailureScene> failure_book() {
   claim_predicates(book);
   claim_states(book);
   claim_writes(book);
-  claim_trail(book);
+  claim_copies_and_reads(book);
+  add_chain_claims(book);
   claim_terms_and_races(book);
   claim_lines(book);
   return book;

@@ -1,6 +1,8 @@
 // Explains scenarios that fail, and checks each sentence and each trial against plain runs.
 #include <gtest/gtest.h>
 
+#include <filesystem>
+#include <optional>
 #include <sstream>
 #include <string>
 #include <variant>
@@ -9,9 +11,11 @@
 #include "app/explaining/script/trial_words.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/text.h"
+#include "app/support/files/text_file.h"
 #include "raft/rng.h"
 #include "tests/claims/failures/failure_claims.h"
 #include "tests/claims/untidy.h"
+#include "tests/source_tree.h"
 
 namespace claims {
 namespace {
@@ -19,7 +23,8 @@ namespace {
 class FailureClaims : public testing::Test {
  protected:
   // Returns all words of the explanation, after it has checked them.
-  std::string explained(const std::string& text) {
+  // With `tries`, it has the words that are left after the trials, and what those have found.
+  std::string explained(const std::string& text, bool tries = false) {
     script::Runner runner(text, {.verdict_only = true});
     runner.work();
     const script::Verdict& verdict = *runner.run().verdict;
@@ -28,7 +33,13 @@ class FailureClaims : public testing::Test {
     script::Inquiry inquiry(runner.session()->recording(), runner.run());
     while (!inquiry.work([] { return false; })) {
     }
-    const script::Explanation& explanation = inquiry.explanation();
+    script::Explanation explanation = inquiry.explanation();
+    script::Trials trials(text, {}, runner.run(), runner.session()->recording());
+    if (tries) {
+      put_to_trial(explanation, trials);
+      trials.work({}, script::Trials::Only::kLines);
+      drop_cleared_faults(explanation, trials);
+    }
     FailedRun run(text);
     std::vector<explain::LinePart> parts = verdict.parts;
     std::erase_if(parts, [&](const auto& part) { return !part.to_blame || verdict.violation; });
@@ -41,6 +52,7 @@ class FailureClaims : public testing::Test {
       check_said(fault.text, {&run, fault.at.events});
     for (const std::string& claim : book_.take_false_claims())
       ADD_FAILURE() << claim << "\n" << text;
+    if (tries) add_trials(trials);
     return said_;
   }
 
@@ -52,14 +64,25 @@ class FailureClaims : public testing::Test {
     said_ += phrase.english() + "\n";
   }
 
+  void add_trials(const script::Trials& trials) {
+    said_ += cure_remark(trials).english() + "\n";
+    for (const script::Trial& trial : trials.without_lines()) {
+      if (trial.end != script::TrialEnd::kPasses && trial.end != script::TrialEnd::kTooEarly)
+        continue;
+      said_ += (trial.end == script::TrialEnd::kPasses ? "passes without " : "too early without ") +
+               trial.text + " " + trial_remark(trial).english() + "\n";
+    }
+  }
+
   void check_reason(const script::Reason& reason, const explain::LinePart* part,
                     FailureScene scene) {
     if (part != nullptr)
       scene.part = (part->wanted ? "" : "not ") + scenario::print(part->predicate);
     check_said(reason.title, scene);
-    said_ += text_of(reason).english() + "\n";
-    if (reason.answer && reason.answer->reason.key().starts_with("at tick {1}, {2}"))
-      book_.check(reason.answer->reason, scene);
+    said_ += text_of(reason).english() + "\n" + rules_text(reason).english() + "\n";
+    if (reason.answer && !reason.answer->more.empty() &&
+        reason.answer->more.back().key().starts_with("but line {1}"))
+      book_.check(reason.answer->more.back(), scene);
     if (part == nullptr) {
       // The first clause about a violation quotes its check.
       const bool is_refusal = reason.title.key() == "Line {1} cannot be carried out";
@@ -72,18 +95,37 @@ class FailureClaims : public testing::Test {
     if (!reason.events_title.empty())
       scene.write = &scene.request_of(Said(reason.events_title).clause(1));
     FailureScene of_clauses = scene;
+    std::optional<Event> reply;
     for (const why::Cause& event : reason.events) {
+      scene.now = event.at.events;
+      if (event.fact != 0) {
+        const auto is_it = [&](const Fact& fact) { return fact.id == event.fact; };
+        if (scene.run->record.first(scene.now, scene.now, is_it) == nullptr)
+          book_.refute("no such event: " + event.text.english());
+        of_clauses.events.emplace_back(event.at.at, event.text);
+        continue;
+      }
       const auto is_this = [&](const why::Cause& other) { return other.text == event.text; };
       if (reason.answer &&
           std::any_of(reason.answer->events.begin(), reason.answer->events.end(), is_this))
         continue;
-      scene.now = event.at.events;
       check_said(event.text, scene);
       if (event.text.key() != "{1} answers r{2}") continue;
-      of_clauses.now = scene.now;
+      reply = event.at.events;
       of_clauses.node = Said(event.text).node(1);
     }
-    for (const words::Phrase& clause : reason.clauses) book_.check(clause, of_clauses);
+    // The clauses about a read begin with the moment of its reply, and end with the read itself.
+    for (const words::Phrase& clause : reason.clauses) {
+      const bool is_about_read =
+          clause.key().starts_with("c{1}") || clause.key().ends_with("was lost");
+      FailureScene then = of_clauses;
+      if (reply && !is_about_read) then.now = *reply;
+      book_.check(clause, then);
+    }
+    for (const words::Phrase& rule : reason.rules) {
+      of_clauses.now = reply.value_or(of_clauses.now);
+      book_.check(rule, of_clauses);
+    }
   }
 
   std::string said_;
@@ -95,7 +137,10 @@ TEST_F(FailureClaims, EachTemplateHasAClaim) {
           {"app/explaining/explain/part_words.cc", "app/simulation/scenario/convergence_words.cc",
            "app/explaining/script/false_part.cc", "app/explaining/script/fault_lines.cc",
            "app/explaining/script/inquiry.cc", "app/explaining/script/missing_value.cc",
-           "app/explaining/script/part_reasons.cc", "app/explaining/script/write_trail.cc"})),
+           "app/explaining/script/part_reasons.cc", "app/explaining/script/surprise.cc",
+           "app/explaining/script/chain.cc", "app/explaining/script/chain_elections.cc",
+           "app/explaining/script/chain_entries.cc", "app/explaining/script/chain_members.cc",
+           "app/explaining/script/chain_requests.cc", "app/explaining/script/explanation.cc"})),
       "");
   // The brief forms of the cluster's refusals.
   EXPECT_EQ(book_.unclaimed(
@@ -107,7 +152,7 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
   // The first of these lines is line 5.
   const std::pair<const char*, const char*> cases[] = {
       {"expect value n3 x = 2", "No request so far writes x=2. n3 has x=1 from line 3."},
-      {"expect value n3 x = absent", "No request so far deletes x."},
+      {"expect value n3 x = absent", "n3 has x=1 from line 3. n1 appended entry 2:1 (x=1)."},
       {"put x 2\nexpect value n3 x = 2", "“until” waits for that"},
       {"put x 2\nuntil value n3 x = 2 within 0.5", "a larger “within”"},
       {"put x 2\ntick 5\nexpect value n3 x = 1", "line 5 changed the key after that write"},
@@ -117,12 +162,12 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
       {"append x 2\ntick 5\nexpect value n3 x = 2", "that write left another value"},
       {"put x 2 via n2\nput x 2 via n3\ntick 5\nexpect value n3 x = 2",
        "n3 did not lead when it answered"},
-      {"crash n1\nput x 2 via n1\ntick 5\nexpect value n3 x = 2",
-       "the client's message to n1 is lost"},
+      {"crash n1\nput x 2 via n1\ntick 5\nexpect value n3 x = 2", "c1's request to n1 was lost"},
       {"pause n3\nput x 2\ntick 5\nexpect value n3 x = 2", "is not applied on n3"},
-      {"partition {n1 n2}\nput x 2\ntick 5\nexpect value n1 x = 2", "is cut (line 5)"},
+      {"partition {n1 n2}\nput x 2\ntick 5\nexpect value n1 x = 2",
+       "The link from n1 to n3 is cut"},
       {"partition {n1}\nput x 2 via n1\ntick 30\nheal\ntick 9\nexpect result r2 = ok",
-       "committed in place of 3:1"},
+       "without entry 3:1, so n1 removed it"},
       {"get x\ntick 5\nput x 2\ntick 5\nexpect result r2 = ok 2", "No request so far writes x=2"},
       {"expect commit n2 = 1", "1:1 (no-op)"},
       {"expect commit n2 >= 3", "No log reaches index 3"},
@@ -130,7 +175,8 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
       {"pause n2 n3 n4\nput x 2\nuntil converged within 9", "are running: 2 of 5"},
       {"partition {n5}\nput x 2\nuntil converged within 5", "from n1 to n5 is cut"},
       {"put x 2\nnever value n2 x = 2 for 9", "x on n2 is 2, but line 6 rules that out"},
-      {"partition {n5}\ntick 40\nheal\ntick 25\nexpect term n1 = 1", "n5 had started that term"},
+      {"partition {n5}\ntick 40\nheal\ntick 25\nexpect term n1 = 1",
+       "n5 started 3 elections in a row"},
       {"pause n4\ncut n1 n4\nput x 2\ntick 5\ncrash n1\nresume n4\ncampaign n4\nuntil leader n4 "
        "within 5",
        "n3 and n5 refused, too"},
@@ -139,7 +185,7 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
       {"crash n1\nexpect role n1 = leader", "n1 is down, but line 6"},
       {"pause n2\nput x 2\ntick 4\nexpect commit n2 >= 5", "No log reaches index 5"},
       {"campaign n2\ntick 4\ncrash n2\nexpect role n2 = follower",
-       "expects follower\n\n\nline 7: crash n2"},
+       "expects follower\nAt tick 8.974, n2 crashes"},
       {"partition {n1}\ntick 30\nexpect role n1 = follower", "n1 has check-quorum off"},
       {"set check-quorum on\npartition {n1}\ntick 50\nexpect role n1 = follower",
        "keeps starting elections"},
@@ -147,9 +193,9 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
       {"link c1->n1 delay=3\nput x 2\nput x 3 via n1\ntick 9\nexpect value n1 x = 3",
        "the two writes raced"},
       {"link n1->n2 delay=1\nput x 2\ntick 9\nexpect value n1 x = 1 and value n2 x = 1",
-       "same as above.\n\nline 5: link"},
+       "same as above.\n\n\nline 5: link"},
       {"set sync-latency 3\nput x 2\nuntil last n1 = 3\ncrash n1\nexpect value n2 x = 2",
-       "n1 crashes, and loses entry 3:1"},
+       "n1 lost entry 3:1 when it crashed"},
       {"restart n2", "n2 is already running"},
       {"crash n2\ncrash n2", "line 5: crash n2"},
       {"crash n1\ntransfer n2", "Line 6 cannot be carried out"},
@@ -164,6 +210,25 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
     const std::string said = explained(
         std::string("campaign n1\nuntil converged\nput x 1\nuntil converged\n") + lines + "\n");
     EXPECT_NE(said.find(wanted), std::string::npos) << lines << "\n\n" << said;
+  }
+}
+
+// Each file has a wrong belief. Its comments say what the explanation has (+) and lacks (-).
+TEST_F(FailureClaims, WrongBeliefsGetTheirTrueReasons) {
+  for (const auto& file :
+       std::filesystem::directory_iterator(in_source_tree("tests/script/beliefs"))) {
+    SCOPED_TRACE(file.path().string());
+    const std::string text = *files::read_text_file(file.path().string(), 10000);
+    const std::string said = explained(text, true);
+    std::istringstream lines(text);
+    int checked = 0;
+    for (std::string line; std::getline(lines, line);) {
+      if (!line.starts_with("# + ") && !line.starts_with("# - ")) continue;
+      ++checked;
+      EXPECT_EQ(said.find(line.substr(4)) != std::string::npos, line[2] == '+') << line << "\n"
+                                                                                << said;
+    }
+    EXPECT_GT(checked, 0);
   }
 }
 
@@ -261,10 +326,11 @@ TEST_F(FailureClaims, HoldOnUntidyRuns) {
   book_.print_reach();
 }
 
-std::string without_that_line(const std::string& text, std::uint64_t line) {
-  std::size_t at = 0;
-  while (--line > 0) at = text.find('\n', at) + 1;
-  return text.substr(0, at) + text.substr(text.find('\n', at));
+TEST_F(FailureClaims, HoldAfterTheTrialsOfUntidyRuns) {
+  for (const std::uint64_t seed : seeds_to_play(8)) {
+    SCOPED_TRACE("seed " + std::to_string(seed));
+    EXPECT_NE(explained(with_wrong_beliefs(seed, 1), true), "");
+  }
 }
 
 TEST(FailureTrials, ExactlyTheNamedLinesMakeUntidyRunsPass) {
@@ -288,6 +354,21 @@ TEST(FailureTrials, ExactlyTheNamedLinesMakeUntidyRunsPass) {
     passing += passes.size();
   }
   EXPECT_GT(passing, 0U);
+}
+
+TEST(FailureTrials, APassingScenarioIsNotTriedWithoutItsChecks) {
+  for (const std::string check :
+       {"expect value n1 x = 1", "until value n3 x = 1 and value n2 y = 2"}) {
+    const std::string text =
+        "campaign n1\ntick 5\nput x 1\ntick 5\nexpect leader n1\nput y 2\n" + check + "\ntick 1\n";
+    script::Runner runner(text, {});
+    runner.work();
+    ASSERT_EQ(runner.run().verdict->exit, session::Exit::kOk);
+    const script::Trials trials(text, {}, runner.run(), runner.session()->recording());
+    std::vector<std::uint64_t> lines;
+    for (const script::Trial& trial : trials.without_lines()) lines.push_back(trial.number);
+    EXPECT_EQ(lines, (std::vector<std::uint64_t>{1, 2, 3, 4, 6}));
+  }
 }
 
 TEST(FailureTrials, ARequestKeepsItsMeaningAndLuckIsNamed) {

@@ -28,6 +28,8 @@ void add_phrase(std::string_view lead, const Phrase& phrase, Instructions& to) {
   } else if (lead.ends_with("click the field beside ") ||
              lead.ends_with("click the field above ")) {
     to.push_back({Verb::kClickField, phrase});
+  } else if (lead.ends_with("scroll down to ")) {
+    to.push_back({Verb::kScroll, phrase});
   } else if (lead == " beside " && !to.empty() && to.back().verb == Verb::kClick) {
     to.back().beside = phrase;
   } else {

@@ -20,6 +20,7 @@ struct Phrase {
 enum class Verb : std::uint8_t {
   kClick,
   kClickField,
+  kScroll,
   kPress,
   kType,
   kReplace,

@@ -98,6 +98,8 @@ class Reader {
         return click(Screen(window_).button(what, instruction.beside));
       case Verb::kClickField:
         return click(Screen(window_).field(what));
+      case Verb::kScroll:
+        return scroll_to(what);
       case Verb::kPress:
         return press(what.text);
       case Verb::kReplace:
@@ -120,8 +122,24 @@ class Reader {
   Status click(const Result<ImVec2>& at) {
     if (!at) return at.error();
     window_.click_at(*at);
+    clicked_ = *at;
     ui::imgui::add_pointer({-1, -1});  // so that no tooltip counts as seen, or covers a picture
     return ok();
+  }
+
+  // Turns the wheel a little below the last click, which may have been on a pane's tab.
+  Status scroll_to(const Phrase& what) {
+    constexpr int kMostTurns = 30;
+    constexpr float kBelow = 100;
+    for (int turn = 0; turn < kMostTurns; ++turn) {
+      if (!Screen(window_).panes_with(what).empty()) return ok();
+      ui::imgui::add_pointer({clicked_.x, clicked_.y + kBelow});
+      window_.frame();
+      ui::imgui::add_wheel({0, -1});
+      window_.frame(2);
+      ui::imgui::add_pointer({-1, -1});
+    }
+    return Error{Code::kNotFound, "scrolling does not lead to \"" + what.text + "\""};
   }
 
   Status press(const std::string& name) {
@@ -175,6 +193,7 @@ class Reader {
   }
 
   Desk desk_;
+  ImVec2 clicked_;
   EmptyFolder folder_;
   ui::Harness window_;
 };

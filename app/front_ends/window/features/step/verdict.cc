@@ -1,4 +1,5 @@
 #include "app/front_ends/window/features/step/verdict.h"
+#include "app/explaining/script/trial_words.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -61,9 +62,13 @@ ShownVerdict verdict_of_scenario(const PanelContext& c, const script::Verdict& v
   if (shown.is_old) {
     text = phrase("Last run: {1}", text);
   } else if (const auto& trial = scripting.trial()) {
-    text = trial->kind == ScriptTrial::Kind::kSeed
-               ? phrase("{1} with seed {2}", text, trial->number)
-               : phrase("{1} without line {2}", text, trial->number);
+    if (trial->kind == ScriptTrial::Kind::kSeed)
+      text = phrase("{1} with seed {2}", text, trial->number);
+    if (trial->kind == ScriptTrial::Kind::kWithoutLine)
+      text = phrase("{1} without line {2}", text, trial->number);
+    if (trial->kind == ScriptTrial::Kind::kCure)
+      text = phrase("{1} with {2} switched on", text,
+                    cure_name(static_cast<script::Cure>(trial->number)));
   }
   shown.words = text.capitalised().text();
   return shown;

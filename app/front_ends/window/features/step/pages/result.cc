@@ -65,6 +65,11 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
                    result_marks::lead_style(page));
     if (reason.answer)
       page.paragraph(why::text_of(*reason.answer).text(), result_marks::lead_style(page));
+    if (!reason.rules.empty()) {
+      page.gap(Gap::kMedium);
+      page.accented([&](Column& hint) { hint.text(rules_text(reason).text(), page.type().body); });
+    }
+    if (i == 0 && !c.part<Scripting>().trial()) draw_cure(c, page);
     if (i == 0 && !explanation.later.empty()) {
       page.gap(Gap::kMedium);
       page.accented([&](Column& hint) {

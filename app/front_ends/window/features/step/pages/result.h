@@ -9,6 +9,8 @@
 namespace ui {
 
 void draw_result(PanelContext& c, Column& page);
+// Offers the options with which a replay has passed, if there are any.
+void draw_cure(const PanelContext& c, Column& page);
 // The lower part of that tab: What it depends on.
 void draw_dependence(const PanelContext& c, Column& page);
 

@@ -51,12 +51,16 @@ void draw_tried_lines(const PanelContext& c, Column& page, const script::Trials&
   // If a line or a result is too long for its third of the row, all results go below their lines.
   const auto is_long = [&](const script::Trial* trial) {
     const auto& list = page.surface().list();
-    return std::max(list.width(trial->text, page.type().small_code),
-                    list.width(trial->result.text(), page.type().faint)) > page.width() / 3;
+    if (trial_remark(*trial).empty()) return false;
+    return stands_out ||
+           std::max(list.width(trial->text, page.type().small_code),
+                    list.width(trial_remark(*trial).text(), page.type().faint)) > page.width() / 3;
   };
-  const bool has_two_rows =
-      end == TrialEnd::kFailsOtherwise && std::any_of(rows.begin(), rows.end(), is_long);
-  page.long_list(rows.size(), [&](Column& row, std::size_t i) {
+  const bool has_two_rows = std::any_of(rows.begin(), rows.end(), is_long);
+  // A long list needs rows of equal height.
+  constexpr std::size_t kMostUnevenRows = 30;
+  const bool is_long_list = rows.size() > kMostUnevenRows;
+  const auto draw_row = [&](Column& row, std::size_t i) {
     const script::Trial& trial = *rows[i];
     const std::string number = std::to_string(trial.number), name = "result.without:" + number;
     const bool is_shown =
@@ -64,25 +68,28 @@ void draw_tried_lines(const PanelContext& c, Column& page, const script::Trials&
     const std::string label = tr(is_shown ? "Back" : "Try without");
     const Callback click = c.sends(
         InScript{is_shown ? InScript::What::kEndTrial : InScript::What::kTryWithout, trial.number});
-    const Tip tip{trial.text, trial.result.text(), ""};
+    const std::string remark = trial_remark(trial).text();
+    const Tip tip{trial.text, remark, ""};
     const Piece code = piece::text(
         trial.text,
         with_face(colored(page.type().small_code, stands_out ? t.ink : t.ink2), trial.text));
-    const bool has_result = end == TrialEnd::kFailsOtherwise && !has_two_rows;
+    const bool has_result = !remark.empty() && !has_two_rows;
     row.padded(0, stands_out ? Gap::kTight : Gap::kSmall, [&](Column& inside) {
-      inside.line({piece::right_aligned(number, page.type().faint, widest),
-                   has_result ? piece::exactly(Share::kThird, code) : code,
-                   has_result ? piece::text(trial.result.text(), page.type().faint) : piece::none(),
-                   piece::fill(),
-                   stands_out ? piece::button(name, {.label = label, .tip = tip}, click)
-                              : piece::touchable(
-                                    name, drawing::link(piece::label(label, page.type().small)),
-                                    tip, click)});
-      if (has_two_rows)
+      inside.line(
+          {piece::right_aligned(number, page.type().faint, widest),
+           has_result ? piece::exactly(Share::kThird, code) : code,
+           has_result ? piece::text(remark, page.type().faint) : piece::none(), piece::fill(),
+           stands_out
+               ? piece::button(name, {.label = label, .tip = tip}, click)
+               : piece::touchable(name, drawing::link(piece::label(label, page.type().small)), tip,
+                                  click)});
+      if (has_two_rows && (is_long_list || !remark.empty()))
         inside.line({piece::blank(piece::label(widest, page.type().faint)),
-                     piece::text(trial.result.text(), page.type().faint)});
+                     piece::text(remark, page.type().faint)});
     });
-  });
+  };
+  if (is_long_list) return page.long_list(rows.size(), draw_row);
+  for (std::size_t i = 0; i < rows.size(); ++i) draw_row(page, i);
 }
 
 void draw_trial_group(const PanelContext& c, Column& page, const script::Trials& trials,
@@ -93,9 +100,9 @@ void draw_trial_group(const PanelContext& c, Column& page, const script::Trials&
     column.between({sign},
                    [&](Column& text) { text.text(group_title(trials, end).text(), style); });
   };
-  if (end == TrialEnd::kFailsOtherwise) {
+  if (end == TrialEnd::kFailsOtherwise || end == TrialEnd::kTooEarly) {
     page.gap(Gap::kMedium);
-    const bool passes = trials.verdict().exit == session::Exit::kOk;
+    const bool passes = trials.verdict().exit == session::Exit::kOk || end == TrialEnd::kTooEarly;
     draw_head(page, passes ? piece::none() : piece::icon(scene::Icon::kCross, t.danger),
               page.type().body);
     return draw_tried_lines(c, page, trials, end, false);
@@ -125,6 +132,18 @@ void draw_trial_group(const PanelContext& c, Column& page, const script::Trials&
 
 }  // namespace
 
+void draw_cure(const PanelContext& c, Column& page) {
+  const script::Trials* trials = trials_of_text(c);
+  if (trials == nullptr || !trials->cure()) return;
+  const InScript request{InScript::What::kTryCure, static_cast<std::uint64_t>(*trials->cure())};
+  page.gap(Gap::kMedium);
+  page.card({.fill = page.theme().select}, [&](Column& card) {
+    card.beside(
+        {}, [&](Column& left) { left.text(cure_remark(*trials).text(), page.type().body); },
+        piece::button("result.cure", {.label = tr("Try that")}, c.sends(request)));
+  });
+}
+
 void draw_dependence(const PanelContext& c, Column& page) {
   const script::Trials* trials = trials_of_text(c);
   if (trials == nullptr || (trials->without_lines().empty() && !trials->core_differs())) return;
@@ -138,6 +157,7 @@ void draw_dependence(const PanelContext& c, Column& page) {
   const bool passes = trials->verdict().exit == session::Exit::kOk;
   if (!passes) draw_trial_group(c, page, *trials, TrialEnd::kPasses);
   page.paragraph(lines_remark(*trials).text(), page.type().soft);
+  draw_trial_group(c, page, *trials, TrialEnd::kTooEarly);
   draw_trial_group(c, page, *trials, TrialEnd::kFailsOtherwise);
   draw_trial_group(c, page, *trials, passes ? TrialEnd::kPasses : TrialEnd::kFailsAlike);
 }

@@ -84,13 +84,16 @@ void Diagnosing::work() {
   const std::function<bool()> more = frame_share();
   if (needs_inquiry()) {
     inquiry_ = std::make_unique<script::Inquiry>(session_.recording(), scripting_.outcome()->run);
+    shown_ = std::make_unique<script::Explanation>();
     explained_ = false;
   }
   if (needs_trials()) begin_trials();
   if (is_explaining()) {
     explained_ = inquiry_->work(more);
-    return;
+    *shown_ = inquiry_->explanation();
+    return share_results();
   }
+  share_results();
   if (is_trying_older_rules()) return older_->work(more);
   const Only which = has_time_for(Only::kLines) ? Only::kLines : Only::kSeeds;
   if (!has_time_for(which)) return;
@@ -98,10 +101,18 @@ void Diagnosing::work() {
   trials_->work(more, which);
   (which == Only::kLines ? line_seconds_ : seed_seconds_) -=
       std::chrono::duration<double>(std::chrono::steady_clock::now() - slice_began_).count();
+  share_results();
+}
+
+// During a trial, the explanation is about another run than the trials.
+void Diagnosing::share_results() {
+  if (explanation() == nullptr || !explained_ || trials() == nullptr || scripting_.trial()) return;
+  put_to_trial(*shown_, *trials_);
+  drop_cleared_faults(*shown_, *trials_);
 }
 
 const script::Explanation* Diagnosing::explanation() const {
-  return inquiry_ && outcomes_ == scripting_.outcomes() ? &inquiry_->explanation() : nullptr;
+  return inquiry_ && outcomes_ == scripting_.outcomes() ? shown_.get() : nullptr;
 }
 
 const script::Trials* Diagnosing::trials() const {

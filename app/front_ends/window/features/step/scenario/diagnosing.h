@@ -60,6 +60,7 @@ class Diagnosing {
   bool is_trying_older_rules() const;
   bool has_time_for(Only which) const;
   void begin_trials();
+  void share_results();
 
   const session::Session& session_;
   const UiState& state_;
@@ -67,6 +68,7 @@ class Diagnosing {
   Wait wait_;
   std::uint64_t outcomes_ = 0, own_outcomes_ = 0;  // those of Scripting that the results belong to
   std::unique_ptr<script::Inquiry> inquiry_;
+  std::unique_ptr<script::Explanation> shown_;  // the inquiry's, without the cleared faults
   bool explained_ = false;
   std::unique_ptr<script::Trials> trials_;
   std::unique_ptr<script::OlderRun> older_;  // belongs to trials_; null if the text passes

@@ -12,6 +12,7 @@ struct InScript {
     kToggleStop,  // before line `number`
     kTryWithout,  // line `number`
     kTrySeed,     // the seed `number`
+    kTryCure,     // `number` is a script::Cure
     kApplyTrial,
     kEndTrial,
     kRun,  // without waiting for a pause, and even if the last run was slow
@@ -22,9 +23,9 @@ struct InScript {
 
 // Another run that is shown while the text stays as it is.
 struct ScriptTrial {
-  enum class Kind : std::uint8_t { kWithoutLine, kSeed };
+  enum class Kind : std::uint8_t { kWithoutLine, kSeed, kCure };
   Kind kind = Kind::kWithoutLine;
-  std::uint64_t number = 0;  // the line or the seed
+  std::uint64_t number = 0;  // the line, the seed or the script::Cure
   bool operator==(const ScriptTrial&) const = default;
 };
 

@@ -184,6 +184,8 @@ void Scripting::carry_out(const InScript& request) {
       return s.begin_trial({ScriptTrial::Kind::kWithoutLine, request.number});
     case InScript::What::kTrySeed:
       return s.begin_trial({ScriptTrial::Kind::kSeed, request.number});
+    case InScript::What::kTryCure:
+      return s.begin_trial({ScriptTrial::Kind::kCure, request.number});
     case InScript::What::kApplyTrial:
       s.apply_trial();
       return s.work_at_once();
@@ -214,17 +216,18 @@ bool Scripting::cancel() {
 }
 
 // The user may have typed since the trial began.
-std::string Scripting::State::text_with(const ScriptTrial& trial) {
+script::LeftOut Scripting::State::text_with(const ScriptTrial& trial) {
   const script::EditedText& text = branch().text();
-  if (trial.kind == ScriptTrial::Kind::kSeed) return script::with_seed(text.get(), trial.number);
+  if (trial.kind == ScriptTrial::Kind::kSeed) return {script::with_seed(text.get(), trial.number)};
+  if (trial.kind == ScriptTrial::Kind::kCure)
+    return {script::with_cure(text.get(), static_cast<script::Cure>(trial.number))};
   const script::ShownResults& results = *branch().results();
   std::vector<script::Line> lines(text.lines());
   for (std::size_t i = 0; i < lines.size(); ++i) {
     if (const script::Line* ran = results.line(i + 1)) lines[i] = *ran;
   }
   return script::leave_out(text.get(), {lines, &files.own_run()},
-                           results.map().now(static_cast<std::size_t>(trial.number)))
-      .text;
+                           results.map().now(static_cast<std::size_t>(trial.number)));
 }
 
 void Scripting::State::begin_trial(const ScriptTrial& trial) {
@@ -236,9 +239,10 @@ void Scripting::State::begin_trial(const ScriptTrial& trial) {
   ui.needs_program = lacks_program(&session);
   if (ui.needs_program) return;
   ui.playing = false;
-  const bool omits = trial.kind == ScriptTrial::Kind::kWithoutLine;
-  start_job(ScriptJob::For::kTrial, text_with(trial),
-            omits ? static_cast<std::size_t>(trial.number) : 0);
+  script::LeftOut changed = text_with(trial);
+  if (trial.kind == ScriptTrial::Kind::kWithoutLine)
+    changed.repairs.push_back(static_cast<std::size_t>(trial.number));
+  start_job(ScriptJob::For::kTrial, std::move(changed.text), std::move(changed.repairs));
   document().job->trial = trial;
   work_at_once();
 }
@@ -246,7 +250,7 @@ void Scripting::State::begin_trial(const ScriptTrial& trial) {
 void Scripting::State::apply_trial() {
   ScriptDocument& now = document();
   if (!now.trial) return;
-  std::string text = text_with(*now.trial);
+  std::string text = text_with(*now.trial).text;
   const script::Spot spot = now.tried->spot(session, session.position());
   const bool typed = now.typed_in_trial;
   end_trial();

@@ -247,13 +247,14 @@ void Scripting::State::start_due_job() {
   }
 }
 
-void Scripting::State::start_job(ScriptJob::For purpose, std::string text, std::size_t left_out) {
+void Scripting::State::start_job(ScriptJob::For purpose, std::string text,
+                                 std::vector<std::size_t> left_out) {
   ScriptDocument& now = document();
   // A run that did not come from a text has its databases only in memory.
   if (now.images == nullptr && (branch().is_written_from_run() || !now.text_of_file))
     now.images = std::make_shared<const session::DiskImages>(session.recording().disk_images);
   script::Options options{now.file};
-  options.left_out = left_out;
+  options.left_out = std::move(left_out);
   if (now.images != nullptr && !now.images->empty() &&
       images_folder_of(text) == script::kLiveImagesFolder)
     options.run.images = now.images;

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "app/explaining/script/branch_texts.h"
+#include "app/explaining/script/edits.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/playback.h"
@@ -80,7 +81,7 @@ struct Scripting::State {
   // Runs the text without waiting for a pause in typing.
   void work_at_once();
   void start_due_job();
-  void start_job(ScriptJob::For purpose, std::string text, std::size_t left_out = 0);
+  void start_job(ScriptJob::For purpose, std::string text, std::vector<std::size_t> left_out = {});
   void drop_job();
   bool wants_results();
   // Returns true when the job's session stands where the user will see it.
@@ -97,7 +98,7 @@ struct Scripting::State {
   // Errors: the shown run is not that of the text.
   Status require_run();
   void begin_trial(const ScriptTrial& trial);
-  std::string text_with(const ScriptTrial& trial);
+  script::LeftOut text_with(const ScriptTrial& trial);
   void apply_trial();
   void end_trial();
 

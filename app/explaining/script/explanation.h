@@ -1,0 +1,41 @@
+// Why a scenario has failed, and what is left of that once replays have tested the faults that it
+// names.
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include "app/explaining/script/fault_lines.h"
+
+namespace script {
+
+class Trials;
+
+// A fault that a reason names, in these words.
+struct Suspect {
+  std::size_t line = 0;
+  sim::Position at{};
+  words::Phrase words{};
+};
+
+struct Explanation {
+  sim::Position at{};             // of the failure
+  std::vector<Reason> reasons{};  // at least one; a condition has one for each false part
+  // A clause that says when the condition would have come true with a longer wait. May be empty.
+  words::Phrase later{};
+  // The faults that are in force. A violation lists the commands against Raft's assumptions
+  // instead, if there are any.
+  words::Phrase faults_title{};
+  std::vector<why::Cause> faults{};
+  std::vector<Suspect> suspects{};
+};
+
+// Fills in Explanation::suspects.
+void find_suspects(Explanation& explanation, const FaultLines& faults);
+// Asks the trials to test the explanation's suspects and cures.
+void put_to_trial(const Explanation& explanation, Trials& trials);
+// Removes the clauses and events about the faults that the trials have cleared. If a clause cannot
+// go, another one says that the fault is not the cause.
+void drop_cleared_faults(Explanation& explanation, const Trials& trials);
+
+}  // namespace script
