@@ -139,7 +139,8 @@ Result<Question> parse_typed_question(std::string_view text, raft::NodeId leader
   const scenario::LineWords typed = scenario::words_of_line(without_question_mark(text));
   Result<Question> usual = parse_question(usual_question(typed, leader));
   // `typed` is in lower case, and so may have another key than the text.
-  const bool keeps_key = usual && (usual->key.empty() || text.find(" " + usual->key) != text.npos);
+  const bool keeps_key =
+      usual && (usual->key.empty() || text.find(" " + usual->key) != std::string_view::npos);
   return keeps_key ? usual : exact;
 }
 
