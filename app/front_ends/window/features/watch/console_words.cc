@@ -46,36 +46,6 @@ constexpr std::pair<std::string_view, Action> kTypedActions[] = {
     {"options config", action::kOptions},
     {"faults", action::kFaults}};
 
-raft::NodeId typed_node(const std::string& word, const sim::ClusterView& view) {
-  return word == "leader" ? view.leader : scenario::to_node_loosely(word).value_or(raft::kNoNode);
-}
-
-// Also reads a question as its answer's title has it, such as "Why is n3 behind?". The words of the
-// question go first, and then the node and the entry.
-std::string usual_question(const LineWords& typed, const sim::ClusterView& view) {
-  std::string question = "why";
-  LineWords rest;
-  for (const std::string& word : typed) {
-    if (is_listed(word, "why is are has does there a the node entry property")) continue;
-    if (is_listed(word, "lead leader") && (question == "why no" || question == "why not")) {
-      question += " leader";
-    } else if (word == "answer" && question == "why no") {
-      question = "why not answered";
-    } else if (is_listed(
-                   word,
-                   "no not committed applied answered behind term vote commit value violated")) {
-      question += " " + word;
-    } else {
-      rest.push_back(word);
-    }
-  }
-  if (!rest.empty() && question != "why not committed") {
-    const raft::NodeId node = typed_node(rest.front(), view);
-    if (node != raft::kNoNode) rest.front() = raft::node_name(node);
-  }
-  return question + " " + scenario::line_of_words(rest);
-}
-
 bool typed_go_back(Common& app, const LineWords& typed) {
   ConsoleState& console = app.state().console;
   const std::string count = scenario::line_of_words(typed, 1);
@@ -110,13 +80,7 @@ bool typed_ask(Common& app, const std::string& line, const LineWords& typed) {
   const sim::ClusterView& view = app.playback().run().view();
   const std::string example =
       view.leader == raft::kNoNode ? "why no leader" : "why commit " + raft::node_name(view.leader);
-  Result<why::Question> question = why::parse_question(line);
-  if (!question) {
-    Result<why::Question> usual = why::parse_question(usual_question(typed, view));
-    // `typed` is in lower case, and so may have another key than the line.
-    if (usual && (usual->key.empty() || line.find(" " + usual->key) != std::string::npos))
-      question = std::move(usual);
-  }
+  const Result<why::Question> question = why::parse_typed_question(line, view.leader);
   const Status asked = question ? app.part<Asking>().ask(*question) : question.error();
   if (asked) {
     app.state().console.echo = "why " + why::print(*question);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 
+#include "app/explaining/script/trial_words.h"
 #include "app/front_ends/window/features/step/actions.h"
 #include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/editor/script_pane.h"
@@ -152,6 +153,9 @@ ScriptBanner change_banner(const Scripting& scripting) {
   if (const std::optional<ScriptTrial>& trial = scripting.trial()) {
     return {trial->kind == ScriptTrial::Kind::kSeed
                 ? tr("You are trying the run with seed {1}.", trial->number)
+            : trial->kind == ScriptTrial::Kind::kCure
+                ? tr("You are trying the run with {1} switched on.",
+                     cure_name(static_cast<script::Cure>(trial->number)).text())
                 : tr("You are trying the run without line {1}.", trial->number),
             {{"script.apply", {.label = tr("Apply")}, InScript{InScript::What::kApplyTrial}},
              {"script.back",
