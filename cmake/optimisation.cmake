@@ -73,7 +73,7 @@ optimise(cold COLD bench/bench.cc session/difference.cc session/disk_images.cc s
   explore/interaction.cc explore/interaction_trace.cc explore/job.cc explore/question.cc explore/schedule.cc)
 optimise(cold COLD files own scenario interact small_cases core_check experiment fuzz lesson progress puzzle file_kinds own_lecture room host pages desk raftarium_cli)
 optimise(simulation HOT characters sim analysis check session explore bench readers/plain_json.cc readers/trace_lines.cc)
-optimise(pictures WARM words fact_words readers scene signs desk_picture class_picture log_drawings explain trace_run node_page presenting exporter ui/widgets)
+optimise(pictures WARM words teller readers scene signs desk_picture class_picture log_drawings explain trace_run node_page presenting exporter ui/widgets)
 optimise(window COLD ui ui_window wall)
 if(NOT RAFTARIUM_BUNDLES)
   # With the options of a group, these can use its precompiled header.

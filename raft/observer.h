@@ -33,7 +33,7 @@ enum class EventKind : std::uint8_t {
   kProposalDropped,
   kTransferStarted,  // peer: the node that is to become leader
   kTransferAborted,
-  kReadConfirmed,  // index: the read may be answered once this entry is applied
+  kReadConfirmed,  // index: the read may be answered once this entry is applied; on_lease; votes
   kConfigChanged,  // members: the new voters
   kHalted,         // the core has stopped, because its input is impossible
 };
@@ -58,11 +58,11 @@ enum class Reason : std::uint8_t {
   kLeaseNotExpired,  // vote refused: the leader was heard within the election timeout
   kNotPromotable,    // the node may not lead: it is no voter, or a snapshot is pending
   kPendingConfChange,
-  kPreviousMissing,    // append refused: the node's log ends at other_index
-  kPreviousDiffers,    // append refused: the node's entry at `index` has other_term
-  kAlreadyCommitted,   // the append starts below the commit index
-  kHeldByMajority,     // commit: `members` hold the entry
-  kLeaderSaid,         // the leader, `peer`, sent the entries or the commit index
+  kPreviousMissing,   // append refused: the node's log ends at other_index
+  kPreviousDiffers,   // append refused: the node's entry at `index` has other_term
+  kAlreadyCommitted,  // the append starts below the commit index
+  kHeldByMajority,    // commit: `members` hold the entry; other_term: of the oldest that it commits
+  kLeaderSaid,        // the leader, `peer`, sent the entries or the commit index
   kOldTermNotCounted,  // not committed: the entry is of an older term (paper 5.4.2, figure 8)
   kConflict,           // truncation: an entry conflicts with the leader's
   kNoLeader,
@@ -84,12 +84,15 @@ enum class Reason : std::uint8_t {
   kVoterSaid,
 };
 
-// The votes that a candidate has counted.
+// The votes that a candidate has counted, or the copies that a leader has counted for a commit.
 struct VoteCount {
   std::uint16_t granted = 0;
   std::uint16_t refused = 0;
-  std::uint16_t needed = 0;  // the majority; set only when the candidate wins
-  bool joint = false;        // it also needed a majority of the old voters
+  // The rest is set only when a candidate wins, or a leader commits.
+  std::uint16_t needed = 0;                    // the majority of `voters`
+  bool joint = false;                          // it also needed a majority of the old voters
+  std::uint16_t voters = 0, among_voters = 0;  // all of them, and those that it has counted
+  std::uint16_t old_voters = 0, among_old_voters = 0;  // the same in a joint configuration
   bool operator==(const VoteCount&) const = default;
 };
 
@@ -110,6 +113,7 @@ struct Event {
   std::vector<NodeId> members{};
   const char* text = "";  // kHalted only: the reason in words
   bool request = false;   // kTermOlder: the message is a request, not a reply
+  bool on_lease = false;  // kReadConfirmed: the leader has asked nobody, because its lease holds
 };
 
 // The places where etcd's core prints a log line. `raftarium interact` prints the same lines from

@@ -243,7 +243,7 @@ class Raft {
   void release_held_reads();
   void answer_reads(const std::vector<ReadQueue::Read>& confirmed);
   void confirm_reads(NodeId from, std::uint64_t number);
-  void answer_read(const Message& request, Index index);
+  void answer_read(const Message& request, Index index, bool on_lease = false);
   // True if the leader tracks its lease. This does not depend on Config::read_mode, since a single
   // read may still ask for kLease.
   bool lease_from_answers() const { return config_.check_quorum && config_.lease_from_answers; }

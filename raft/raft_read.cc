@@ -72,7 +72,7 @@ void Raft::start_read(Message request, ReadMode mode) {
   if (rule::kLoneLeaderReadsAfterOwnCommit.in(config_.rules) && answer_if_alone(request)) return;
   // Without check-quorum there is no lease, so a lease read is handled as a safe read.
   if (mode == ReadMode::kLease && config_.check_quorum && asks(Rule::kLeaseHolds, holds_lease())) {
-    return answer_read(request, log_.committed());
+    return answer_read(request, log_.committed(), true);
   }
   // Record the commit index now, since the replies prove leadership only up to this moment.
   does(Rule::kAsksForConfirmation);
@@ -98,9 +98,9 @@ void Raft::answer_reads(const std::vector<ReadQueue::Read>& confirmed) {
   for (const ReadQueue::Read& read : confirmed) answer_read(read.request, read.index);
 }
 
-void Raft::answer_read(const Message& request, Index index) {
+void Raft::answer_read(const Message& request, Index index, bool on_lease) {
   does(Rule::kConfirmsRead, index);
-  report().read_confirmed(index);
+  report().read_confirmed(index, on_lease);
   if (request.from == kNoNode || request.from == config_.id) {
     read_states_.push_back({index, request.entries.front()->data});
     return;

@@ -50,6 +50,23 @@ std::vector<NodeId> Reports::holders_of(Index index) const {
   return holders;
 }
 
+VoteCount Reports::count_among_voters(const std::vector<NodeId>& counted) const {
+  const auto narrow = [](std::size_t count) { return static_cast<std::uint16_t>(count); };
+  const auto among = [&counted](const std::vector<NodeId>& voters) {
+    return static_cast<std::uint16_t>(std::count_if(voters.begin(), voters.end(), [&](NodeId id) {
+      return std::find(counted.begin(), counted.end(), id) != counted.end();
+    }));
+  };
+  const ConfState& members = core_.members_;
+  return {.granted = narrow(counted.size()),
+          .needed = narrow(majority_of(members.voters.size())),
+          .joint = !members.outgoing.empty(),
+          .voters = narrow(members.voters.size()),
+          .among_voters = among(members.voters),
+          .old_voters = narrow(members.outgoing.size()),
+          .among_old_voters = among(members.outgoing)};
+}
+
 // --- Any message
 
 void Reports::halted() const {
@@ -93,9 +110,11 @@ void Reports::term_changed(Reason reason, NodeId because_of) const {
 void Reports::role_changed(Reason reason, NodeId because_of) const {
   VoteCount votes;
   if (core_.role_ == Role::kLeader) {
-    votes.granted = count_votes(true);
-    votes.needed = static_cast<std::uint16_t>(majority_of(core_.members_.voters.size()));
-    votes.joint = !core_.members_.outgoing.empty();
+    std::vector<NodeId> supporters;
+    for (const auto& [id, granted] : core_.votes_) {
+      if (granted && is_voter(core_.members_, id)) supporters.push_back(id);
+    }
+    votes = count_among_voters(supporters);
   }
   event({.kind = EventKind::kRoleChanged,
          .reason = reason,
@@ -367,12 +386,16 @@ void Reports::commit_held(Index majority, Reason reason) const {
 void Reports::committed_by_majority(Index before) const {
   if (core_.observer_ == nullptr) return;
   const Index commit = core_.log_.committed();
+  std::vector<NodeId> holders = holders_of(commit);
+  const VoteCount copies = count_among_voters(holders);
   event({.kind = EventKind::kCommitAdvanced,
          .reason = Reason::kHeldByMajority,
+         .votes = copies,
          .term = core_.log_.term_or_zero(commit),
          .index = commit,
+         .other_term = core_.log_.term_or_zero(next_index(before)),
          .other_index = before,
-         .members = holders_of(commit)});
+         .members = std::move(holders)});
 }
 
 void Reports::about_to_send_snapshot(NodeId peer, const Progress& progress,
@@ -455,8 +478,13 @@ void Reports::forgets_leader() const { step({.kind = StepKind::kForgetsLeader});
 
 void Reports::forget_refused() const { step({.kind = StepKind::kForgetRefused}); }
 
-void Reports::read_confirmed(Index index) const {
-  event({.kind = EventKind::kReadConfirmed, .term = core_.term_, .index = index});
+void Reports::read_confirmed(Index index, bool on_lease) const {
+  if (core_.observer_ == nullptr) return;
+  event({.kind = EventKind::kReadConfirmed,
+         .votes = count_among_voters({}),
+         .term = core_.term_,
+         .index = index,
+         .on_lease = on_lease});
 }
 
 // --- The disk

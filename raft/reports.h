@@ -82,7 +82,7 @@ class Reports {
   void timeout_now_received(const Message& message) const;
   void forgets_leader() const;
   void forget_refused() const;
-  void read_confirmed(Index index) const;
+  void read_confirmed(Index index, bool on_lease) const;
 
   // --- The disk
   void durable() const;
@@ -95,6 +95,7 @@ class Reports {
   void step(Step step) const;
   std::uint16_t count_votes(bool granted) const;
   std::vector<NodeId> holders_of(Index index) const;
+  VoteCount count_among_voters(const std::vector<NodeId>& counted) const;
 
   const Raft& core_;
 };

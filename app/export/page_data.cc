@@ -227,8 +227,7 @@ void PageData::take_facts(session::Session& session, const std::deque<sim::Fact>
     if (tell) list("Broken: " + session::violation_text(violations[violations_]), "", true);
   }
   // The first moment has no new facts, so describe the latest earlier event.
-  const scene::Told told =
-      explain::narration(moments_ > 0 ? fresh : session.facts(), words::narrate);
+  const scene::Told told = explain::narration(moments_ > 0 ? fresh : session.facts());
   if (told.what.empty()) return;
   told_.add(moments_);
   told_.add(string(told.what.english()));

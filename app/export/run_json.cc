@@ -6,10 +6,10 @@
 #include "app/export/vector_clocks.h"
 #include "app/export/walk.h"
 #include "app/simulation/checks/trace.h"
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/state_json.h"
 #include "app/simulation/session/world.h"
+#include "app/simulation/teller/narrate.h"
 #include "app/support/characters/json_writer.h"
 
 namespace exporter {

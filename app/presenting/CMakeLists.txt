@@ -25,6 +25,7 @@ raftarium_library(presenting
   for_class/subject.cc
   for_class/verdict_words.cc
   for_class/violation_content.cc
+  for_class/wall_words.cc
   for_desk/clients.cc
   for_desk/content.cc
   for_desk/remarks.cc
@@ -33,17 +34,16 @@ raftarium_library(presenting
   headliner.cc
   idle_skip.cc
   lecture.cc
-  live/class_headline.cc
   live/class_offers.cc
   live/class_skip.cc
   live/fresh_start.cc
-  live/news_words.cc
   live/next_headline.cc
   live/snapshot_remark.cc
   live/stale_read.cc
   live/wall_names.cc
   movement.cc
   nearby_commands.cc
+  news.cc
   offers.cc
   pace.cc
   proof.cc

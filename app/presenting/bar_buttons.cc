@@ -6,7 +6,7 @@
 
 #include "app/presenting/offers.h"
 #include "app/simulation/analysis/reach.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {

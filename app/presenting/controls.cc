@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "app/presenting/for_class/close_ups.h"
+#include "app/presenting/for_class/wall_words.h"
 #include "app/presenting/lecture.h"
-#include "app/presenting/live/class_headline.h"
 #include "app/presenting/live/class_offers.h"
 #include "app/presenting/live/fresh_start.h"
 #include "app/presenting/live/next_headline.h"

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <utility>
-#include <variant>
 
 #include "app/explaining/explain/request_situation.h"
 #include "app/explaining/explain/surprises.h"
@@ -16,22 +15,10 @@ namespace {
 using explain::Headline;
 using explain::HeadlineTopic;
 
-// Before a class, time runs twice as fast, and news takes turns with the situation.
-constexpr double kStaysBeforeClass = 2;
-
 Headline event_as_headline(const scene::Told& event) {
   Headline out{event.what};
   if (!event.why.empty()) out.next = {event.why};
   return out;
-}
-
-bool event_has_fact(const session::Session& session, std::uint64_t event,
-                    bool (*fits)(const sim::Fact&)) {
-  const auto& facts = session.facts();
-  for (auto fact = facts.rbegin(); fact != facts.rend() && fact->event >= event; ++fact) {
-    if (fact->event == event && fits(*fact)) return true;
-  }
-  return false;
 }
 
 bool has_entries_for(const sim::Compact& compact, const sim::ClusterView& view) {
@@ -40,58 +27,50 @@ bool has_entries_for(const sim::Compact& compact, const sim::ClusterView& view) 
   return compact.to > 0 ? compact.to >= node->first.value : node->applied > node->first;
 }
 
-// Returns no headline if the usual one is the command's consequence. A fresh action was given a few
-// seconds ago, however many ticks have passed.
-Headline consequence_of(const session::RecordedCommand& action, bool is_fresh,
-                        const Headliner::Now& now, HeadlineTopic usual) {
-  using enum HeadlineTopic;
-  const sim::ClusterView& view = now.view;
+// Tells a request or a compaction as it goes on. Returns no headline for any other action. A fresh
+// action was given a few seconds ago, however many ticks have passed.
+Headline progress_of_action(const session::RecordedCommand& action, bool is_fresh,
+                            const Headliner::Now& now) {
+  const sim::ClusterView& view = now.run.view;
   const std::uint64_t event = action.at.events + 1;
-  // A request takes longer than the other commands.
-  const auto is_recent = [&](sim::Instant at, std::uint64_t ticks = 1) {
-    return view.position.at < at + sim::ticks(ticks);
+  const auto is_recent = [&](std::uint64_t ticks) {
+    return view.position.at < action.at.at + sim::ticks(ticks);
   };
   if (!view.requests.empty() && view.requests.back().call_event == event) {
+    // A request takes longer than the other commands.
     const sim::RequestView& request = view.requests.back();
-    if (request.outcome == sim::Outcome::kPending && is_recent(request.called, now.runs ? 3 : 1))
-      return explain::headline_about(view, kRequest, request.id);
-    // From kFault on, the usual headline already has the answer in its second line.
-    if (!request.returned || usual >= kFault ||
-        !is_recent(now.runs ? *request.returned : request.called))
-      return {};
-    return {.first = explain::recent_answer_words(view), .request = request.id};
+    if (request.outcome != sim::Outcome::kPending || !is_recent(now.runs() ? 3 : 1)) return {};
+    return explain::headline_about(view, HeadlineTopic::kRequest, request.id);
   }
-  if (!is_fresh && !is_recent(action.at.at)) return {};
-  const Result<sim::Command>& command = action.parsed();
-  if (!command) return {};
-  const bool is_told = now.event.event == event;
-  if (is_told && event_has_fact(*now.session, event, analysis::is_refusal))
-    return event_as_headline(now.event);
-  if (const auto* compact = std::get_if<sim::Compact>(&*command)) {
-    // An own core may report the new entry only later.
-    const bool has_effect =
-        (view.config.program != nullptr && has_entries_for(*compact, view)) ||
-        event_has_fact(*now.session, event, [](const sim::Fact&) { return true; });
-    if (has_effect) return explain::headline_about(view, kCompaction);
-    return {words::phrase("There was nothing to compact"),
-            {words::phrase("write something first, so that the log has old entries")}};
-  }
-  // The topics before kRequest, such as a missing majority, matter more than the command.
-  if (usual < kRequest) return {};
-  const analysis::Intent intent = analysis::intent_of(*command);
-  if (intent == analysis::Intent::kCut || std::holds_alternative<sim::Crash>(*command) ||
-      std::holds_alternative<sim::Pause>(*command))
-    return explain::headline_about(view, kFault);
-  if (intent == analysis::Intent::kRepair || std::holds_alternative<sim::Restart>(*command) ||
-      std::holds_alternative<sim::Resume>(*command)) {
-    if (Headline behind = explain::headline_about(view, kBehind); !behind.first.empty())
-      return behind;
-  }
-  return is_told ? event_as_headline(now.event) : Headline{};
+  const auto* compact = action.as<sim::Compact>();
+  if (compact == nullptr || (!is_fresh && !is_recent(1))) return {};
+  const auto& facts = now.run.facts;
+  const auto first = std::partition_point(facts.begin(), facts.end(),
+                                          [event](const auto& one) { return one.event < event; });
+  // An own core may report the new entry only later.
+  if ((first != facts.end() && first->event == event) ||
+      (view.config.program != nullptr && has_entries_for(*compact, view)))
+    return explain::headline_about(view, HeadlineTopic::kCompaction);
+  return {words::phrase("There was nothing to compact"),
+          {words::phrase("write something first, so that the log has old entries")}};
+}
+
+// Below a fault or a command stands the situation that it has made. Below any other change stands
+// its rule, and then the trouble of the cluster.
+Headline news_as_headline(const News& news, const Headline& usual) {
+  Headline out{news.told.what, {news.told.why}, usual.topic, usual.request};
+  const bool is_fault = news.change >= analysis::Change::kDiskFault;
+  if (is_fault && !usual.first.empty()) out.next.clear();
+  const bool has_rule = !out.next.empty() && !out.next.front().empty();
+  if (!has_rule || usual.topic < HeadlineTopic::kRequest) out.next.push_back(usual.first);
+  if (!has_rule && usual.topic < HeadlineTopic::kFault)
+    out.next.insert(out.next.end(), usual.next.begin(), usual.next.end());
+  std::erase(out.next, words::Phrase());
+  return out;
 }
 
 // A lasting situation, or a node that is behind, gives way to a compaction and to a request.
-Headline change_or_request(const sim::ClusterView& view, const Headline& usual) {
+Headline request_or_situation(const sim::ClusterView& view, const Headline& usual) {
   using enum HeadlineTopic;
   if (usual.topic == kElection || usual.topic == kNoLeader) return usual;
   // Without a majority, a compaction stays a proposal for ever.
@@ -116,8 +95,8 @@ Headline with_background(Headline headline, const Headline& usual, const Headlin
 // Returns the user's own words for this moment. They last until the next notable event.
 words::Phrase note_for_headline(const Headliner::Now& now) {
   words::Phrase note;
-  if (now.session == nullptr || !now.with_notes) return note;
-  for (const session::Mark& mark : now.session->marks()) {
+  if (now.run.session == nullptr || !now.with_notes || now.run.only_events) return note;
+  for (const session::Mark& mark : now.run.session->marks()) {
     if (mark.kind != session::MarkKind::kExpectation && mark.at.events >= now.event.event &&
         session::is_named(mark))
       note = words::Phrase::as_is(mark.text);
@@ -131,18 +110,18 @@ words::Phrase note_for_headline(const Headliner::Now& now) {
 // or at a step to an event. While time stands, each jump counts as two seconds.
 bool Headliner::failure_leads(const Now& now) {
   constexpr double kJumpSeconds = 2;
-  const sim::Position at = now.view.position;
-  const std::uint64_t work = now.session != nullptr ? now.session->work() : 0;
+  const sim::Position at = now.run.view.position;
+  const std::uint64_t work = now.run.session != nullptr ? now.run.session->work() : 0;
   const bool has_moved = std::exchange(before_, at) != at;
   const bool has_acted = std::exchange(work_, work) != work;
   if (now.failure.brief.empty() || at.events < now.failure.event) {
     failure_ = {};
     return false;
   }
-  if (now.runs) failure_age_ += now.seconds;
-  if (has_moved && !now.runs) failure_age_ += kJumpSeconds;
-  if (has_acted || (has_moved && now.events == Events::kFirst)) failure_age_ = kFailureSeconds;
-  if (failure_ != now.failure.brief || (!now.runs && at.events == now.failure.event))
+  if (now.runs()) failure_age_ += now.seconds;
+  if (has_moved && !now.runs()) failure_age_ += kJumpSeconds;
+  if (has_acted || (has_moved && now.has_stepped)) failure_age_ = kFailureSeconds;
+  if (failure_ != now.failure.brief || (!now.runs() && at.events == now.failure.event))
     failure_age_ = 0;
   failure_ = now.failure.brief;
   return failure_age_ < kFailureSeconds;
@@ -150,72 +129,160 @@ bool Headliner::failure_leads(const Now& now) {
 
 // Returns the shown headline with the numbers of now, or no headline if it has become false.
 Headline Headliner::if_still_true(const Now& now) const {
+  const sim::ClusterView& view = now.run.view;
+  if (news_.told.event != 0) {
+    // At a low speed, a viewer compares the headline with the commit index beside it.
+    const sim::NodeView* node = view.node(news_.node);
+    const bool commits = news_.change == analysis::Change::kLeaderCommits;
+    const bool is_passed = node != nullptr && news_.entry.value > 0 && now.ticks_per_second <= 1 &&
+                           (commits ? node->commit > news_.entry : node->commit >= news_.entry);
+    if (is_overtaken(now.run, news_)) return {};
+    if (now.run.only_events) return news_as_headline(news_, {});
+    // The trouble that an action has made is over when an election begins or ends.
+    const Headline usual = explain::situation_of(view);
+    const bool has_moved_on =
+        news_.told.event == action_ && usual.topic != shown_.topic &&
+        (usual.topic == HeadlineTopic::kElection || shown_.topic == HeadlineTopic::kElection ||
+         shown_.topic == HeadlineTopic::kNoLeader);
+    return is_passed || has_moved_on ? Headline{} : news_as_headline(news_, usual);
+  }
+  if (now.run.only_events) return {};
   if (shown_.first == surprise_.first) return surprise_;
-  Headline again = explain::headline_about(now.view, shown_.topic, shown_.request);
+  Headline again = explain::headline_about(view, shown_.topic, shown_.request);
   const bool is_same = again.first.key() == shown_.first.key() && again.request == shown_.request;
   return is_same ? again : Headline{};
 }
 
-Headline Headliner::situation(const Now& now) {
+// While time runs, news is what has happened since the last search. While it stands, news is what
+// has just happened.
+News Headliner::look_for_news(const Now& now, const session::RecordedCommand* action,
+                              bool has_acted) {
+  const sim::Position at = now.run.view.position;
+  const std::uint64_t looked_to = std::exchange(looked_to_, at.events);
+  NewsWanted wanted{.after = now.untold_until};
+  if (now.runs()) wanted.after = std::max(wanted.after, looked_to);
+  if (now.run.only_events) {
+    wanted.ticks_per_second = now.ticks_per_second;
+    return find_news(now.run, wanted);
+  }
+  const bool has_come_from_before = stood_at_ && stood_at_->events <= at.events;
+  if (!now.runs() && has_come_from_before) wanted.after = std::max(wanted.after, stood_at_->events);
+  const double ticks = kActionSeconds * std::max(1.0, now.ticks_per_second);
+  const std::uint64_t age = now.runs() ? static_cast<std::uint64_t>(1000 * ticks) : kJustNow.millis;
+  wanted.since = {at.at.millis - std::min(age, at.at.millis)};
+  // A front end that knows of steps says so. For any other, a jump or one event forwards is a step.
+  wanted.of_newest_event = !now.runs() && now.event.event == 0 &&
+                           (stood_at_ ? stood_at_->events + 1 == at.events : looked_to == 0);
+  if (!has_acted) wanted.ticks_per_second = now.ticks_per_second;
+  const bool is_action_news =
+      action != nullptr && action->at.events >= wanted.after && action->at.at >= wanted.since;
+  if (is_action_news) wanted.after = action->at.events;
+  const News news = find_news(now.run, wanted);
+  if (!is_action_news || news.told.event == action->at.events + 1) return news;
+  // While time runs, the action is told before what follows from it.
+  if (news.told.event != 0 && !now.runs()) return news;
+  const News own = news_of_action(now.run, *action);
+  return own.told.event != 0 ? own : news;
+}
+
+Headline Headliner::choose(const Now& now) {
+  const ToldRun& run = now.run;
   const session::RecordedCommand* action =
-      now.session != nullptr ? nearby_commands(*now.session).last : nullptr;
+      run.session != nullptr ? nearby_commands(*run.session).last : nullptr;
   const std::uint64_t event = action != nullptr ? action->at.events + 1 : 0;
   const bool has_acted = std::exchange(action_, event) != event;
-  const bool for_class = now.events == Events::kNever;
-  const bool is_recent = action != nullptr && now.view.position.at < action->at.at + sim::ticks(1);
-  if (has_acted || !now.runs) action_stays_ = is_recent && !for_class ? kActionSeconds : 0;
-  if (has_acted && !for_class) stays_ = std::max(kStaysSeconds, action_stays_);
-
-  const Headline usual = explain::situation_of(now.view);
-  const Headline surprise = for_class || now.session == nullptr
-                                ? Headline{}
-                                : explain::recent_surprise(now.session->facts(), now.view);
-  Headline out = !has_acted && seen_.holds ? if_still_true(now) : Headline{};
-  if (out.first.empty() && action != nullptr) {
-    out = consequence_of(*action, action_stays_ > 0, now, usual.topic);
-    if (usual.topic < HeadlineTopic::kRequest && out.topic != HeadlineTopic::kEvent)
-      out.next.clear();
-    if (out.next.empty()) out.next = {usual.first};
+  const bool is_recent = action != nullptr && run.view.position.at < action->at.at + sim::ticks(1);
+  if (has_acted || !now.runs()) action_stays_ = is_recent ? kActionSeconds : 0;
+  if (has_acted) shown_ = {};
+  Headline out = now.runs() && stays_ > 0 && !has_acted ? if_still_true(now) : Headline{};
+  if (!out.first.empty() && news_.told.event != 0) return out;
+  if (run.only_events) {
+    const News fresh = look_for_news(now, action, has_acted);
+    if (fresh.told.event != 0 || !now.runs() || is_overtaken(run, news_)) news_ = fresh;
+    return news_.told.event != 0 ? news_as_headline(news_, {}) : Headline{};
   }
-  if (for_class) return out.first.empty() ? usual : out;
-  // The trouble that a fresh action has caused is its consequence.
-  const bool has_caused_it = action_stays_ > 0 && usual.topic < HeadlineTopic::kRequest;
-  if (out.first.empty() && has_caused_it) return usual;
+
+  const Headline usual = explain::situation_of(run.view);
+  const Headline surprise =
+      run.session == nullptr ? Headline{} : explain::recent_surprise(run.facts, run.view);
+  news_ = {};
+  if (!out.first.empty()) return with_background(out, usual, surprise);
+  if (action != nullptr && event > now.untold_until)
+    out = progress_of_action(*action, action_stays_ > 0, now);
+  if (!out.first.empty() && usual.topic < HeadlineTopic::kRequest &&
+      out.topic != HeadlineTopic::kEvent)
+    out.next.clear();
+  if (!out.first.empty() && out.next.empty()) out.next = {usual.first};
+  // While time runs, a change waits for the action's progress and for a surprise. While it stands,
+  // the viewer has stopped at that change.
+  const bool is_action_told =
+      !out.first.empty() && (now.runs() || run.view.position.events == event);
+  if (has_acted || !(is_action_told || (now.runs() && !surprise.first.empty()))) {
+    const News news = look_for_news(now, action, has_acted);
+    if (!is_action_told || news.change == analysis::Change::kRefusal) news_ = news;
+  }
+  if (news_.told.event != 0) {
+    out = news_as_headline(news_, usual);
+    if (!surprise.first.empty() && news_.told.event != event)
+      out.next = {surprise.first, surprise.next.front()};
+    return out;
+  }
   if (out.first.empty() && !surprise.first.empty()) return surprise_ = surprise;
-  return with_background(out.first.empty() ? change_or_request(now.view, usual) : out, usual,
+  return with_background(out.first.empty() ? request_or_situation(run.view, usual) : out, usual,
                          surprise);
 }
 
+// Returns true if nothing has happened that could change the headline.
+bool Headliner::is_up_to_date(const Now& now) {
+  constexpr std::uint64_t kCountdownStep = 100;  // thousandths of a tick
+  constexpr double kShortestSeconds = 0.1;       // nobody reads more headlines in a second
+  Seen seen{.at = now.run.view.position,
+            .work = work_ + 1,
+            .stepped_to = now.has_stepped ? now.event.what : words::Phrase(),
+            .only_events = now.run.only_events,
+            .runs = now.runs(),
+            .holds = now.runs() && stays_ > 0};
+  unchosen_ += now.seconds;
+  if (now.ticks_per_second >= 1 && seen_.runs && seen.work == seen_.work &&
+      unchosen_ < kShortestSeconds)
+    return true;
+  if (now.runs()) seen.at.at.millis -= seen.at.at.millis % kCountdownStep;
+  if (now.run.session != nullptr) seen.moment = now.run.session->cluster().moment();
+  // What a lesson hides may change while time stands.
+  const bool is_same = seen == seen_ && (!now.run.only_events || now.runs());
+  seen_ = std::move(seen);
+  if (!is_same) unchosen_ = 0;
+  return is_same;
+}
+
 void Headliner::follow(const Now& now) {
-  const bool fails = failure_leads(now);
-  if (fails || now.events == Events::kOnly) {
-    shown_ = fails ? now.failure.headline : event_as_headline(now.event);
+  const sim::Position at = now.run.view.position;
+  if (!now.runs() && stands_at_ != at) stood_at_ = std::exchange(stands_at_, at);
+  if (failure_leads(now)) {
+    shown_ = now.failure.headline;
+    news_ = {};
     seen_ = {};
     return;
   }
   stays_ -= now.seconds;
-  if (now.runs) action_stays_ -= now.seconds;
-  Seen seen{.at = now.view.position,
-            .work = work_ + 1,
-            .events = now.events,
-            .holds = now.runs && stays_ > 0};
-  constexpr std::uint64_t kCountdownStep = 100;  // thousandths of a tick
-  if (now.runs) seen.at.at.millis -= seen.at.at.millis % kCountdownStep;
-  if (now.session != nullptr) seen.moment = now.session->cluster().moment();
-  if (std::exchange(seen_, seen) == seen) return;
-  Headline next = situation(now);
+  if (now.runs()) action_stays_ -= now.seconds;
+  if (is_up_to_date(now)) return;
+  const std::uint64_t told = news_.told.event;
+  Headline next = choose(now);
   if (const words::Phrase note = note_for_headline(now); !note.empty()) {
     next = {note, {next.first}};
-  } else if (next.first.empty() || (now.events == Events::kFirst && !now.event.what.empty())) {
+  } else if (!now.event.what.empty() &&
+             (now.has_stepped || (next.first.empty() && !now.run.only_events))) {
     const bool is_surprise = !next.first.empty() && next.first == surprise_.first;
     next = event_as_headline(now.event);
     if (is_surprise) next.next.push_back(surprise_.first);
-  } else if (now.session == nullptr && !now.event.what.empty()) {
+  } else if (now.run.session == nullptr && !now.event.what.empty() && news_.told.event == 0) {
     next.next = {now.event.what};
   }
-  if (next.topic != shown_.topic || next.first.key() != shown_.first.key())
-    stays_ =
-        now.events == Events::kNever ? kStaysBeforeClass : std::max(kStaysSeconds, action_stays_);
+  const bool is_new = news_.told.event != 0 || told != 0
+                          ? news_.told.event != told
+                          : next.topic != shown_.topic || next.first.key() != shown_.first.key();
+  if (is_new) stays_ = std::max(kStaysSeconds, action_stays_);
   shown_ = std::move(next);
 }
 
@@ -223,12 +290,14 @@ std::string Headliner::first_line() const { return shown_.first.capitalised().te
 
 std::vector<std::string> Headliner::sentences() const {
   std::vector<std::string> out;
-  for (const words::Phrase& one : shown_.next) {
-    std::string text = one.capitalised().text();
-    const bool has_stop = text.ends_with('.') || text.ends_with("。");
-    out.push_back(has_stop ? std::move(text) : words::phrase("{1}.", text).text());
-  }
+  for (const words::Phrase& one : shown_.next)
+    out.push_back(with_full_stop(one.capitalised().text()));
   return out;
+}
+
+std::string with_full_stop(const std::string& clause) {
+  const bool has_stop = clause.ends_with('.') || clause.ends_with("。");
+  return has_stop ? clause : words::phrase("{1}.", clause).text();
 }
 
 }  // namespace presenting

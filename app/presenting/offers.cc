@@ -5,8 +5,8 @@
 #include "app/presenting/bar_buttons.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/cursor.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {

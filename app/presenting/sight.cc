@@ -5,6 +5,7 @@
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/explain/sentences.h"
 #include "app/presenting/for_class/content_parts.h"
+#include "app/presenting/news.h"
 #include "app/simulation/session/bookmark_name.h"
 #include "app/teaching/lesson/node_names.h"
 

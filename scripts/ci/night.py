@@ -65,6 +65,9 @@ PARTS = [
     seeded("slips", 1200, "story_claims_tests", 500, "PointClaims.*"),
     *(seeded(f"untidy {what}", 1500, f"{what}_claims_tests", 1000, "*Untidy*")
       for what in ("why", "story", "class", "label", "headline", "sequence")),
+    *(Part(f"swarm {what}", 1500, shell(f"build dev {what}_claims_tests; build/dev/{what}_claims_tests --gtest_filter='*Untidy*'"),
+           environment={"RAFTARIUM_SEEDS": "1000", "RAFTARIUM_SWARM": "1"})
+      for what in ("story", "headline", "sequence", "live", "tick", "why", "failure")),
     Part("false sentences", 1200, ["scripts/checks/mutants.py", "--claims"], ["build dev"]),
     Part("core mutants", 2400, ["scripts/checks/core_mutants/measure.py", "build/release/raftarium"], RELEASE),
     Part("core styles", 4200, ["tests/cores/styles_test.py", "build/release/raftarium"], RELEASE, environment={"RAFTARIUM_THOROUGH": "1"}),

@@ -103,7 +103,7 @@ TEST(Analysis, ARepairIsNamedByWhatItDid) {
     }
     EXPECT_EQ(titles,
               (std::vector<std::string>{"There is nothing to restore", "Held messages go on",
-                                        "A link is restored", "The network heals"}));
+                                        "The link n1–n2 is restored", "The network heals"}));
   }
 }
 

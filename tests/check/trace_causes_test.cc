@@ -83,7 +83,7 @@ TEST(TraceCauses, TheEvidenceNamesTheIndexThatWasCommitted) {
       append(1, 1, 2, R"([1,2,"a"])") + role(5, 1, 4, "leader") + commit(6, 1, 4, 1);
   const check::TraceReport report = check::check_trace(one_run(text).records);
   ASSERT_EQ(report.violations.size(), 1u);
-  EXPECT_EQ(report.violations.front().later.text.text(), "n1 commits up to 1");
+  EXPECT_EQ(report.violations.front().later.text.text(), "n1 commits up to entry 1");
 }
 
 TEST(TraceCauses, AVoteMustOutliveARestart) {

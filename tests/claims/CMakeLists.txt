@@ -1,6 +1,6 @@
 # A second opinion on the program's sentences (docs/testing.md). The library links nothing that explains.
-raftarium_test_library(claims book.cc record.cc runs.cc traces.cc trial.cc tried_run.cc untidy.cc
-  LIBS session scenario sim readers nlohmann_json::nlohmann_json source_tree)
+raftarium_test_library(claims book.cc counts.cc record.cc runs.cc traces.cc trial.cc tried_run.cc untidy.cc
+  LIBS session scenario sim fuzz readers nlohmann_json::nlohmann_json source_tree)
 
 raftarium_test(claims_tests
   record_test.cc

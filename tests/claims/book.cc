@@ -45,7 +45,42 @@ void add_templates(const std::filesystem::path& file, std::string_view call,
   }
 }
 
+// Returns the template with each place raised by `count`.
+std::string with_later_places(std::string_view key, std::size_t count) {
+  std::string out(key);
+  for (std::size_t i = 0; i + 2 < out.size(); ++i) {
+    if (out[i] == '{' && out[i + 2] == '}')
+      out[i + 1] = static_cast<char>(out[i + 1] + static_cast<char>(count));
+  }
+  return out;
+}
+
 }  // namespace
+
+Said::Said(const words::Phrase& phrase) : key_(phrase.key()) {
+  for (const words::Phrase& value : phrase.arguments()) values_.push_back(&value);
+}
+
+std::vector<Said> Said::as_one_sentence(const words::Phrase& phrase) {
+  if (phrase.key() != "{1} {2}") return {};
+  const words::Phrase &subject = phrase.arguments()[0], &deed = phrase.arguments()[1];
+  Said spelled_out(subject), named(subject);
+  named.key_ = "{1}";
+  named.values_ = {&subject};
+  std::vector<Said> ways{spelled_out, named};
+  for (Said& way : ways) {
+    way.key_ += " " + with_later_places(deed.key(), way.values_.size());
+    for (const words::Phrase& value : deed.arguments()) way.values_.push_back(&value);
+  }
+  return ways;
+}
+
+std::set<std::string> templates_of_teller() {
+  std::set<std::string> templates = templates_in({"app/simulation/teller"});
+  for (const std::string& deed : templates_in({"app/simulation/teller"}))
+    templates.insert("{1} " + with_later_places(deed, 1));
+  return templates;
+}
 
 std::uint64_t Said::number(std::size_t place) const { return whole_number(text(place)); }
 

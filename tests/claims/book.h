@@ -23,10 +23,14 @@ namespace claims {
 // does not look as expected throws std::logic_error, which makes the claim false.
 class Said {
  public:
-  explicit Said(const words::Phrase& phrase) : phrase_(phrase) {}
+  explicit Said(const words::Phrase& phrase);
+  // The teller joins a subject and a deed as "{1} {2}". This returns the ways to read them as one
+  // template, such as "{1} crashes" or "The leader {1} crashes". There are none for other phrases.
+  static std::vector<Said> as_one_sentence(const words::Phrase& phrase);
 
-  std::string_view key() const { return phrase_.key(); }
-  const words::Phrase& phrase(std::size_t place) const { return phrase_.arguments().at(place - 1); }
+  std::string_view key() const { return key_; }
+  const std::vector<const words::Phrase*>& values() const { return values_; }
+  const words::Phrase& phrase(std::size_t place) const { return *values_.at(place - 1); }
   Said clause(std::size_t place) const { return Said(phrase(place)); }
   std::string text(std::size_t place) const { return phrase(place).english(); }
   std::uint64_t number(std::size_t place) const;
@@ -37,12 +41,16 @@ class Said {
   sim::Instant tick(std::size_t place) const;          // "12.5"
 
  private:
-  const words::Phrase& phrase_;
+  std::string key_;
+  std::vector<const words::Phrase*> values_;
 };
 
 // Returns the templates of all such calls in these files or folders of the source tree.
 std::set<std::string> templates_in(std::initializer_list<std::string_view> paths,
                                    std::string_view call = "phrase(");
+
+// Returns the templates of the teller, and each of its deeds also with a subject: "{1} crashes".
+std::set<std::string> templates_of_teller();
 
 // True if `shown` is the text, or its first characters and an ellipsis.
 bool shows(const std::string& shown, const std::string& text);
@@ -113,30 +121,51 @@ class Book : public Tally {
     for (const std::string_view key : keys) claim(key, [](const Said&, Scene&) { return true; });
   }
 
+  // A template without a claim goes to this judge, with all its clauses. It returns the false
+  // claims.
+  void leave_others_to(
+      std::function<std::vector<std::string>(const words::Phrase&, Scene&)> judge) {
+    others_ = std::move(judge);
+  }
+  bool knows(const words::Phrase& sentence) const { return claims_.contains(read(sentence).key()); }
+
   void check(const words::Phrase& sentence, const Scene& scene) {
     check(sentence, scene, sentence);
   }
 
  private:
+  Said read(const words::Phrase& phrase) const {
+    for (const Said& one : Said::as_one_sentence(phrase)) {
+      if (claims_.contains(one.key())) return one;
+    }
+    return Said(phrase);
+  }
+
   void check(const words::Phrase& phrase, Scene scene, const words::Phrase& whole) {
     if (phrase.key().empty() || is_list(phrase)) return;
+    const Said said = read(phrase);
     const auto fails = [&](const std::string& how) {
-      refute(how + ": \"" + std::string(phrase.key()) + "\"\n  in: " + whole.english());
+      refute(how + ": \"" + std::string(said.key()) + "\"\n  in: " + whole.english());
     };
-    const auto found = claims_.find(phrase.key());
+    const auto found = claims_.find(said.key());
+    if (found == claims_.end() && others_) {
+      for (std::string& claim : others_(phrase, scene)) refute(std::move(claim));
+      return;
+    }
     if (found == claims_.end()) return fails("no claim");
-    meet(phrase.key());
+    meet(said.key());
     try {
-      if (!found->second(Said(phrase), scene)) fails("false");
+      if (!found->second(said, scene)) fails("false");
     } catch (const std::logic_error& error) {
       fails(std::string("unreadable (") + error.what() + ")");
     }
-    if (quotations_.contains(phrase.key())) return;
-    for (const words::Phrase& clause : phrase.arguments()) check(clause, scene, whole);
+    if (quotations_.contains(said.key())) return;
+    for (const words::Phrase* clause : said.values()) check(*clause, scene, whole);
   }
 
   std::map<std::string, Claim, std::less<>> claims_;
   std::set<std::string, std::less<>> quotations_;
+  std::function<std::vector<std::string>(const words::Phrase&, Scene&)> others_;
 };
 
 }  // namespace claims

@@ -11,7 +11,7 @@
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/pictures/desk_picture/sequence.h"
 #include "app/presenting/sequence_reading.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/teaching/lesson/cover.h"
 #include "tests/claims/book.h"
 #include "tests/claims/traces.h"
@@ -140,7 +140,7 @@ void add_stop_claims_of_nodes(StopBook& book) {
              at.sends(SUCH_THAT(f.message_type == "timeout-now" && f.to.node == s.node(1))));
 
   // The sentence around such a name judges it.
-  book.states_nothing({"{1} entries", "entry {1}"});
+  book.states_nothing({"{1} entries", "entry {1}", "up to entry {1}"});
   STOP_CLAIM("appends {1}", at.did(kAppend, SUCH_THAT(at.names(s, f.entries))));
   book.claim("sends {1}", [](const Said& s, AtStop& at) {
     const Fact* appended = at.did(kAppend, SUCH_THAT(at.names(s, f.entries)));
@@ -149,13 +149,14 @@ void add_stop_claims_of_nodes(StopBook& book) {
   });
   STOP_CLAIM("commits {1}",
              at.did(kCommit, SUCH_THAT(f.role == Role::kLeader &&
-                                       at.names(s, {at.after().entry(f.commit.value)}))));
-  STOP_CLAIM("commits up to {1}", at.before().commit < s.number(1) &&
-                                      at.did(kCommit, SUCH_THAT(f.role == Role::kLeader &&
-                                                                f.commit.value == s.number(1))));
+                                       (s.clause(1).key() == "up to entry {1}"
+                                            ? f.commit.value == s.clause(1).number(1) &&
+                                                  at.before().commit < f.commit.value
+                                            : at.names(s, {at.after().entry(f.commit.value)})))));
   STOP_CLAIM("{1} copies", copies_fit_stop(at, s.number(1)));
-  STOP_CLAIM("applies {1}", at.did(kApply, SUCH_THAT(at.names(s, f.entries))));
-  STOP_CLAIM("applies up to {1}", at.after().applied == s.number(1));
+  STOP_CLAIM("applies {1}", s.clause(1).key() == "up to entry {1}"
+                                ? at.after().applied == s.clause(1).number(1)
+                                : at.did(kApply, SUCH_THAT(at.names(s, f.entries))) != nullptr);
   STOP_CLAIM("removes from {1}",
              at.did(kReceive, SUCH_THAT(f.id == at.first_fact && f.last.value >= s.number(1))) &&
                  at.did(kTruncate, SUCH_THAT(f.last.value + 1 == s.number(1))));
@@ -171,7 +172,7 @@ void add_stop_claims_of_nodes(StopBook& book) {
              at.did(kCrash) && (!at.after().runs() || at.after().term + at.after().last == 0));
   STOP_CLAIM("halts", at.after().state == NodeState::kHalted);
   STOP_CLAIM("restarts", at.did(kRestart));
-  STOP_CLAIM("pauses", at.before().runs() && at.after().state == NodeState::kPaused);
+  STOP_CLAIM("is paused", at.before().runs() && at.after().state == NodeState::kPaused);
   STOP_CLAIM("resumes", at.before().state == NodeState::kPaused && at.did(kResume));
 }
 
@@ -319,9 +320,11 @@ void expect_true_sequence(StopBook& book, const Run& run, bool also_as_trace) {
 }
 
 TEST(SequenceClaims, EachLabelHasOne) {
-  const auto templates = templates_in({"app/pictures/desk_picture/sequence_labels.cc",
-                                       "app/pictures/desk_picture/sequence_model.cc"});
+  std::set<std::string> templates = templates_in({"app/pictures/desk_picture/sequence_labels.cc",
+                                                  "app/pictures/desk_picture/sequence_model.cc"});
   EXPECT_EQ(book_of_stops().unclaimed(templates), "");
+  // The diagram shows only some words of the teller. One without a claim fails when it is met.
+  templates.merge(templates_of_teller());
   EXPECT_EQ(book_of_stops().outdated(templates), "");
 }
 

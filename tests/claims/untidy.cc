@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <span>
 #include <stdexcept>
 #include <string>
 #include <utility>
 
+#include "app/checking/fuzz/swarm.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/scenario_text.h"
 #include "app/simulation/session/session.h"
 #include "raft/node_name.h"
 #include "raft/rng.h"
@@ -277,9 +280,23 @@ std::vector<std::string_view> sketch_names(std::span<const UntidySketch> sketche
   return names;
 }
 
+UntidyRun short_swarm_run(std::uint64_t seed) {
+  constexpr std::uint64_t kTicks = 80;
+  const session::Session played =
+      fuzz::play_swarm({seed, kTicks, fuzz::Profile::kSwarm, std::nullopt}, nullptr);
+  UntidyRun run;
+  run.recording = played.recording();
+  if (const auto text = session::scenario_text(run.recording, "images")) run.scenario = *text;
+  for (const session::RecordedCommand& command : played.commands())
+    run.moments.push_back({command.at.at, command.at.events + 1});
+  run.moments.push_back(played.position());
+  return run;
+}
+
 }  // namespace
 
 UntidyRun untidy_run(std::uint64_t seed, std::string_view settings) {
+  if (std::getenv("RAFTARIUM_SWARM") != nullptr) return short_swarm_run(seed);
   return UntidyUser(seed, settings).play();
 }
 

@@ -19,6 +19,7 @@ struct UntidyRun : Run {
 
 // The run has 3 to 7 nodes at first. Consecutive seeds take the plots in turn as their last one.
 // `settings` has more lines for the start of the scenario.
+// With RAFTARIUM_SWARM=1 in the environment, it returns a short run of the swarm instead.
 UntidyRun untidy_run(std::uint64_t seed, std::string_view settings = {});
 
 std::vector<std::string_view> untidy_plots();

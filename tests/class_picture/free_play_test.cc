@@ -209,7 +209,7 @@ TEST(FreePlay, AHeadlineStaysLongEnoughToBeRead) {
   const std::string crash = run.play.words().headline;
   EXPECT_THAT(crash, HasSubstr("n1 crashes"));
   ASSERT_TRUE(run.session.seek(session::AtEnd{}));
-  run.show({.seconds = 1.4, .ticks_per_second = 10});
+  run.show({.seconds = 2.9, .ticks_per_second = 10});
   EXPECT_EQ(run.play.words().headline, crash);
   run.show({.seconds = 0.2, .ticks_per_second = 10});
   EXPECT_THAT(run.play.words().headline, HasSubstr("n2 leads term 2"));

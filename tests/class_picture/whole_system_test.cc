@@ -102,15 +102,16 @@ TEST_F(WholeSystem, ManyClientsAndLongCommandsStayReadable) {
 
 TEST_F(WholeSystem, ADroppedAnswerIsMarkedUntilTheClientAsksAgain) {
   const std::string dropped = "put x 1\nuntil in-flight reply n1->* = 1\ndrop reply n1->*\n";
-  EXPECT_THAT(wall_after(dropped), AllOf(HasSubstr("\nThe answer from n1 to c1 is lost\n"),
+  EXPECT_THAT(wall_after(dropped), AllOf(HasSubstr("\nAn answer from n1 to a client is lost\n"),
                                          HasSubstr("\nanswer is lost\n")));
   EXPECT_THAT(wall_after(dropped + "tick 5\n"), HasSubstr("\nanswer lost\n"));
   EXPECT_THAT(wall_after(dropped + "until result r1 = ok\n"), Not(HasSubstr("lost")));
 }
 
 TEST_F(WholeSystem, AFastClockIsMarkedAtAnyNode) {
-  EXPECT_THAT(wall_after("clock n4 8/1\n"),
-              AllOf(HasSubstr("\nThe clock of n4 runs too fast\n"), HasSubstr("\n8×\n")));
+  EXPECT_THAT(
+      wall_after("clock n4 8/1\n"),
+      AllOf(HasSubstr("\nThe clock of n4 runs at 800 % of normal speed\n"), HasSubstr("\n8×\n")));
   EXPECT_THAT(wall_after("clock n1 1/2\n"), HasSubstr("\n1/2×\n"));
   EXPECT_THAT(wall_after("clock n4 8/1\ncut n1->n4\npause n4\n"), HasSubstr("\n8×\n"));
   EXPECT_THAT(wall_after("clock n4 8/1\nclock n4 1/1\n"), Not(HasSubstr("×")));
@@ -118,7 +119,7 @@ TEST_F(WholeSystem, AFastClockIsMarkedAtAnyNode) {
 
 TEST_F(WholeSystem, ADuplicateIsDrawnBesideItsOriginal) {
   EXPECT_THAT(wall_after("put x 1\nuntil in-flight append n1->* = 4\nduplicate append n1->n3\n"),
-              HasSubstr("\nThe network duplicates a message from n1 to n3\n"));
+              HasSubstr("\nThe network duplicates an append from n1 to n3\n"));
   const auto& messages = play_.content().messages;
   const auto copy = std::find_if(messages.begin(), messages.end(),
                                  [](const picture::Message& one) { return one.duplicate; });

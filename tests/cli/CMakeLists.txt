@@ -1,4 +1,4 @@
-foreach(name analysis class cli core disk exercises explain explore failed faults files fuzz halts hostile lesson lines logs older_rules other_logs package printed story swarm
+foreach(name analysis class cli core disk exercises explain explore failed faults files fuzz halts hostile lesson lines logs older_rules other_logs package printed says story swarm
         texts view why wrong_files)
   add_test(NAME cli.${name}
     COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py

@@ -70,13 +70,10 @@ class Viewer {
     return std::move(outcome.session.value());
   }
   void look(double seconds) {
-    const scene::Told event = caption_of(run);
-    headliner.follow({.view = run.view(),
-                      .session = &run,
-                      .event = event,
-                      .failure = failure,
-                      .runs = true,
-                      .seconds = seconds});
+    headliner.follow({.run = {run.view(), run.facts(), run.milestones(), &run},
+                      .ticks_per_second = 0.5,
+                      .seconds = seconds,
+                      .failure = failure});
   }
 };
 
@@ -85,7 +82,8 @@ const std::string kWritten = kLedByN2 + "put x 1\nuntil converged\n";
 
 TEST(Headliner, AWriteAfterTheLeadersCrashSaysWhyItWaitsAndTheWaitIsSkipped) {
   Viewer v(kWritten + "crash n2\nuntil leader any and converged\n");
-  EXPECT_EQ(v.first(), "n3 leads, and n2 is down");
+  EXPECT_EQ(v.first(), "n3 leads term 2");
+  EXPECT_NEAR(v.watch(9, [&] { return v.first() == "n3 leads, and n2 is down"; }), 3, 0.2);
   v.give("put x 2");
   EXPECT_EQ(v.first(), "The write x=2 waits: c1 asked n2, which is down");
   EXPECT_EQ(v.second().at(0), "The client does not know that n3 leads now.");
@@ -93,23 +91,23 @@ TEST(Headliner, AWriteAfterTheLeadersCrashSaysWhyItWaitsAndTheWaitIsSkipped) {
   EXPECT_EQ(v.awaited, "c1 tries n3");
   EXPECT_TRUE(v.sends_in_half_a_tick("request"));
   v.skipped = 0;
-  v.watch(5);
-  EXPECT_EQ(v.second().at(0), "The write x=2 has succeeded.");
+  EXPECT_LT(v.watch(9, [&] { return v.first() == "A client hears that x was set to 2"; }), 9);
   EXPECT_EQ(v.skipped, 0);
 }
 
 TEST(Headliner, AfterAHealItSaysWhyANodeStaysBehind) {
   Viewer v(kLedByN2 + "partition {n5}\nput x 1\nuntil term n5 = 2\ntick 1\n");
   v.give("heal");
-  EXPECT_EQ(v.first(), "n5 stays behind: it has a newer term than the leader n2");
-  EXPECT_EQ(v.second().at(0), "n5 is in term 2, and accepts nothing from a leader of term 1.");
+  EXPECT_EQ(v.first(), "The network heals");
+  EXPECT_EQ(v.second().at(0), "n5 stays behind: it has a newer term than the leader n2.");
+  EXPECT_EQ(v.second().at(1), "n5 is in term 2, and accepts nothing from a leader of term 1.");
   v.watch_skip();
   EXPECT_EQ(v.awaited, "n5 times out");
   EXPECT_LT(v.watch(30, [&] { return v.first().ends_with("all five stores agree"); }), 20);
 }
 
 TEST(Headliner, AHeadlineStaysUnlessItIsFalse) {
-  Viewer v(kLedByN2 + "crash n1\ntimer n3 1\ncut n2->n3\n");
+  Viewer v(kLedByN2 + "crash n1\ncut n2->n3\ntick 6\ntimer n3 1\n");
   const std::string before = v.first();
   ASSERT_EQ(before, "n2 leads, and n1 is down");
   v.watch(2, [&] { return v.run.view().term.value == 2; });
@@ -122,24 +120,25 @@ TEST(Headliner, AHeadlineStaysUnlessItIsFalse) {
 TEST(Headliner, AnActionsConsequenceComesFirst) {
   Viewer v(kWritten + "crash n1\ncrash n3\ncrash n4\ntick 2\n");
   const std::string usual = "Nothing can commit: 3 of 5 are down";
-  EXPECT_EQ(v.first(), usual);
+  EXPECT_EQ(v.first(), "n4 crashes");
+  EXPECT_EQ(v.second().at(0), usual + ".");
   v.give("put y 5");
   EXPECT_EQ(v.first(), "The write y=5 is on its way to n2");
   v.watch(7);
   EXPECT_EQ(v.first(), "The write y=5 waits: n2 knows of 2 copies and needs 3");
   EXPECT_EQ(v.second().at(0), usual + ".");
   v.give("get x read=local via n2");
-  EXPECT_LT(v.watch(4, [&] { return v.first() == "The read of x has returned 1"; }), 4);
+  EXPECT_LT(v.watch(4, [&] { return v.first() == "A client hears that x is 1"; }), 4);
   v.give("transfer n2");
   EXPECT_EQ(v.first(), "n2 leads already: nothing is handed over");
 }
 
 TEST(Headliner, AWaitingRequestComesBeforeAnOldLeader) {
-  Viewer v(kWritten + "partition {n2}\nput x 2\ncampaign n3\ntick 5\n");
+  Viewer v(kWritten + "partition {n2}\nput x 2\ncampaign n3\ntick 12\n");
   EXPECT_EQ(v.first(), "The write x=2 waits: n2 knows of 1 copy and needs 3");
-  v.watch(9, [&] { return v.run.view().requests.back().attempts > 1; });
-  EXPECT_EQ(v.first(), "The write x=2 is on its way to n3");
   EXPECT_EQ(v.second().at(0), "n2 still leads term 1, but cannot commit.");
+  v.watch(9, [&] { return v.run.view().requests.back().attempts > 1; });
+  EXPECT_EQ(v.first(), "A client sends its request again, to n3");
 }
 
 TEST(Headliner, AnActionsConsequenceStaysFiveSeconds) {
@@ -174,10 +173,14 @@ TEST(Headliner, SaysSoIfACompactionOrARetryChangesNothing) {
   EXPECT_EQ(early.run.view().node({2})->last.value, 1U);
   EXPECT_EQ(early.first(), "There was nothing to compact");
   Viewer v(kWritten + "set apply-latency 8\nput y 5\ntick 5\ncrash n2\n");
-  EXPECT_LT(
-      v.watch(40,
-              [&] { return v.first() == "The write y=5 is committed, but c1 does not know that"; }),
-      40);
+  EXPECT_LT(v.watch(40,
+                    [&] {
+                      return v.first() == "The write y=5 is committed, but c1 does not know that" ||
+                             v.second() ==
+                                 std::vector<std::string>{
+                                     "It is the client's retry of entry 3, so the store skips it."};
+                    }),
+            40);
 }
 
 TEST(Headliner, AFailureLeadsForFiveSeconds) {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "app/simulation/fact_words/note.h"
+#include "app/simulation/teller/note.h"
 
 namespace explain {
 namespace {

@@ -12,8 +12,8 @@
 #include "app/presenting/for_desk/ring.h"
 #include "app/presenting/stage.h"
 #include "app/simulation/analysis/reach.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/run_scenario.h"
+#include "app/simulation/teller/labels.h"
 
 namespace explain {
 namespace {
@@ -201,9 +201,10 @@ TEST(Moments, TellTheRunInAFewLines) {
     if (session::is_moment(milestone.kind)) told.push_back(moment_words(milestone).what);
   }
   EXPECT_EQ(told, (std::vector<std::string>{
-                      "n1 leads term 1", "Term 1 commits for the first time", "The network is cut",
-                      "n4 leads term 2", "Term 2 commits for the first time", "The network heals",
-                      "n3 drops its entries from 3 on", "n1 drops its entries from 3 on"}));
+                      "n1 leads term 1", "n1 commits for the first time in term 1",
+                      "The network is cut into parts: n1 n3 | n2 n4 n5", "n4 leads term 2",
+                      "n4 commits for the first time in term 2", "The network heals",
+                      "n3 removes its entries from 3 on", "n1 removes its entries from 3 on"}));
 }
 
 // Somebody else's Raft has the same moments, as far as its lines tell them.

@@ -16,7 +16,7 @@ TEST(TraceUnknown, ALeaderWithoutATermDoesNotKeepItsOldOne) {
   EXPECT_FALSE(run->view().node({1})->unknown.term);
   EXPECT_TRUE(run->view().node({2})->unknown.term);
   EXPECT_EQ(run->view().leader, raft::NodeId{2});
-  EXPECT_EQ(run->words(run->facts().back()).what.english(), "n2 leads an unknown term");
+  EXPECT_EQ(run->words(run->facts().back()).what.english(), "n2 wins the election");
 }
 
 }  // namespace

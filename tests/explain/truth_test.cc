@@ -9,8 +9,8 @@
 #include "app/pictures/scene/target.h"
 #include "app/presenting/for_desk/ring.h"
 #include "app/presenting/stage.h"
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/run_scenario.h"
+#include "app/simulation/teller/narrate.h"
 
 namespace explain {
 namespace {

@@ -16,7 +16,7 @@ raftarium_test(fuzzer_tests corpus_test.cc LIBS fuzz_targets)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   # What the targets reach tells libFuzzer which branches it takes. In other code that would cost a tenth
   # of the compiler's time for nothing.
-  foreach(library raft raft_wire kv storage sim words fact_words check scenario session lesson simulation_bundle cold_bundle fuzz_targets)
+  foreach(library raft raft_wire kv storage sim words teller check scenario session lesson simulation_bundle cold_bundle fuzz_targets)
     if(TARGET ${library})
       target_compile_options(${library} PRIVATE -fsanitize=fuzzer-no-link)
     endif()

@@ -20,6 +20,8 @@ TEST(FreePlay, BeginsWithALeaderAndHasTheNextOneAfterASkip) {
   EXPECT_TRUE(reader.shows("note", "Fast forward"));
   EXPECT_TRUE(reader.shows("words", "times out in"));
   reader.wait(4);
+  EXPECT_TRUE(reader.shows("words", "leads term 2"));
+  reader.wait(6);
   EXPECT_TRUE(reader.shows("words", "leads, and n2 is down"));
 }
 
@@ -45,7 +47,7 @@ TEST(FreePlay, WithReducedMotionANewRunWaitsForTheUser) {
   EXPECT_EQ(reader.view().position, start);
   EXPECT_FALSE(reader.frame.moving);
   reader.act("run crash n2");
-  reader.wait(6);
+  reader.wait(12);
   EXPECT_TRUE(reader.shows("words", "leads, and n2 is down"));
 }
 

@@ -238,7 +238,7 @@ TEST(Reading, ATaskIsPlayedCommandByCommandAndComesBackAfterAReload) {
   reader.act("answer 1 1");
   for (const char* sender : {"n2", "n5"}) {
     EXPECT_TRUE(reader.shows("why-1", "button below"));
-    EXPECT_TRUE(reader.shows("task-4", std::string("Deliver ") + sender));
+    EXPECT_TRUE(reader.shows("task-4", std::string("message from ") + sender));
     EXPECT_EQ(reader.view().leader, raft::kNoNode);
     reader.act("do 4");
     reader.wait(3);
@@ -368,9 +368,9 @@ std::string move_of(Reader& reader, const std::string& words) {
 TEST(Solving, APuzzleHidesItsMistakeUntilItIsSolvedAndComesBackAfterAReload) {
   const std::string text = text_of("assets/puzzles/01-polite-voter.md");
   Reader reader(text, "puzzles/01-polite-voter");
-  reader.act(move_of(reader, "n2 starts an election"));
+  reader.act(move_of(reader, "Tell n2 to start an election"));
   reader.act("undo");
-  reader.act(move_of(reader, "n3 starts an election"));
+  reader.act(move_of(reader, "Tell n3 to start an election"));
   reader.act(move_of(reader, "n3 to n2: asks for a vote"));
   EXPECT_EQ(reader.frame.parts["result"] + reader.frame.parts["note"], "");
   Reader again(text, "puzzles/01-polite-voter");

@@ -185,7 +185,8 @@ TEST(ElectionEventsTest, AWonElectionIsToldStepByStep) {
   EXPECT_EQ(last_vote.peer, NodeId{3});
   EXPECT_EQ(last_vote.votes, (VoteCount{.granted = 2, .refused = 1}));
   EXPECT_EQ(core.recorder().events[5].reason, Reason::kWonElection);
-  EXPECT_EQ(core.recorder().events[5].votes, (VoteCount{.granted = 2, .needed = 2}));
+  EXPECT_EQ(core.recorder().events[5].votes,
+            (VoteCount{.granted = 2, .needed = 2, .voters = 3, .among_voters = 2}));
 }
 
 TEST(ElectionEventsTest, ARefusalNamesBothLogs) {

@@ -105,8 +105,8 @@ class Lecture(unittest.TestCase):
         self.on_wall("currentTerm")
 
     def test_the_desk_takes_the_orders_of_earlier_versions(self):
-        for orders, words in ((["button healthy", "do compact"], "proposes to compact"), (["do write"], "set x to 3"),
-                              (["node 2", "do write-at-node"], "set x to 4"), (["node 2", "do cut-off-node"], "cuts off n2"),
+        for orders, words in ((["button healthy", "do compact"], "proposes to compact"), (["do write"], "write x=3"),
+                              (["node 2", "do write-at-node"], "write x=4"), (["node 2", "do cut-off-node"], "cuts off n2"),
                               (["do partition", "do partition"], "cuts off n1"), (["do crash"], "n1 crashes"),
                               (["do crash"], "n1 restarts"), (["play"], "votes")):
             for order in orders:

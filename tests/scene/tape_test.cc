@@ -66,9 +66,9 @@ TEST(Tape, AWriteTakesOnlyTheRoomThatFaultsLeave) {
   TapeInput input;
   input.box = {24, 0, 1200, 72};
   input.now = {35000};
-  input.events = {{.at = {10000}, .text = "x=1", .put = true},
-                  {{11000}, TapeMark::kCrash, {2}},
-                  {.at = {12000}, .text = "x=2", .put = true},
+  input.events = {{.at = {10000}, .text = "write x=1"},
+                  {{11000}, TapeMark::kCrash, {2}, "", words::deed::crashes()},
+                  {.at = {12000}, .text = "write x=2"},
                   {.at = {30000}, .text = "delete x"}};
   const TapeScale scale = tape_scale(input);
   EXPECT_NEAR(text_on_tape(input, "write x=1").right(), scale.x_of({10000}) - 11, 1);
@@ -85,9 +85,9 @@ TEST(Tape, ManyFaultsAtOnceHideNeitherTheirNumberNorAViolation) {
   input.box = {24, 0, 1200, 72};
   input.now = {35000};
   for (std::uint64_t id = 1; id <= 6; ++id)
-    input.events.push_back({{10000}, TapeMark::kCrash, {id}});
+    input.events.push_back({{10000}, TapeMark::kCrash, {id}, "", words::deed::crashes()});
   for (std::uint64_t id = 1; id <= 6; ++id)
-    input.events.push_back({{20000 + id}, TapeMark::kRestart, {id}});
+    input.events.push_back({{20000 + id}, TapeMark::kRestart, {id}, "", words::deed::restarts()});
   input.events.push_back({{20010}, TapeMark::kViolation, {}, "monotonic"});
   EXPECT_GT(text_on_tape(input, "6 nodes crash").w, 0);
   EXPECT_GT(text_on_tape(input, "monotonic").w, 0);

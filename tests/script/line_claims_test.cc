@@ -242,7 +242,7 @@ void add_statement_claims(LineBook& book) {
   claim("no violation", [](L l) { return l.whole.violations().empty(); });
   claim("not linearizable",
         [](L l) { return claims::trial::violates(l.whole, check::Property::kLinearizability); });
-  book.states_nothing({"{1} nodes", "{1}, {2}"});
+  book.states_nothing({"{1} nodes", "{1}, {2}", "{1} {2}"});
 }
 
 struct FactList : session::Listener {

@@ -5,7 +5,7 @@
 #include <deque>
 #include <tuple>
 
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 #include "tests/session/jumps.h"
 #include "tests/session/session_test.h"
 

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/position_text.h"
 #include "app/simulation/session/session.h"
+#include "app/simulation/teller/narrate.h"
 #include "raft/rng.h"
 
 namespace session {

@@ -1,5 +1,5 @@
 // Each file of tests/scenarios/mended shows a fault of model 7 (tests/scenarios/README.md).
-#include "app/support/words/reason.h"
+#include "app/simulation/teller/reason.h"
 #include "kv/command.h"
 #include "tests/session/scenario_files.h"
 
@@ -93,7 +93,7 @@ TEST(Mended, AnElectionsReasonsAreTrue) {
                 .find("is older than mine (term 1, index 3)"),
             std::string::npos);
   EXPECT_NE(reasons_in(three + "change -n1 -n3 joint=explicit\ntick 5\ncampaign n2\ntick 5\n")
-                .find("a majority of the old voters"),
+                .find("both majorities, "),
             std::string::npos);
   EXPECT_NE(reasons_in(three + "set check-quorum on\ncrash n1\ncrash n2\ntick 100\nrestart n2\n"
                                "campaign n3\ntick 2\n")

@@ -9,5 +9,5 @@ raftarium_test(sim_tests
   faults_test.cc
   quick_map_test.cc
   snapshots_test.cc
-  LIBS sim fact_words)
+  LIBS sim teller)
 quick(sim_tests)

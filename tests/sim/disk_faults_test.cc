@@ -1,5 +1,5 @@
 // Disks that fail, lie, rot and run full, and what nodes make of it.
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 #include "raft/rng.h"
 #include "tests/sim/sim_test.h"
 

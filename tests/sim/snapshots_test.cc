@@ -1,7 +1,7 @@
 // Snapshots in a whole cluster: chunks on the tank's network, faults upon them, copies in between.
 #include <map>
 
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 #include "raft/rng.h"
 #include "tests/sim/sim_test.h"
 

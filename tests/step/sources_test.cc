@@ -8,8 +8,8 @@
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/stops.h"
 #include "app/explaining/trace_run/trace_run.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/world.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/files/scratch_folder.h"
 #include "tests/step/runs.h"
 

@@ -106,7 +106,7 @@ TEST(PointDeck, ACaptionInQuietTimeAddsNoStep) {
   const std::string start = "campaign n1\ntick 8\nput x 1\ntick 20\n", end = "crash n1\ntick 40";
   const Document story = deck_of(start + "say \"Now it fails\"\n" + end);
   EXPECT_EQ(titles_of(story), titles_of(deck_of(start + end)));
-  EXPECT_TRUE(story.text_of(1).ends_with("has stored it.\nNow it fails"));
+  EXPECT_TRUE(story.text_of(1).ends_with(" voters.\nNow it fails"));
   EXPECT_EQ(text_under(deck_of(start + "bookmark \"boom\"\n" + end), "Boom"),
             "Next: The leader n1 crashes.");
 }

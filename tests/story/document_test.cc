@@ -143,8 +143,7 @@ TEST(Document, RecordingAgainKeepsTheEarlierSteps) {
   again->tick(sim::ticks(2));
   ASSERT_TRUE(story.record_again(2, again->recording()));
   EXPECT_EQ(faults_of(story, *again), "");
-  EXPECT_EQ(titles_of(story),
-            (std::vector<std::string>{"n1 becomes leader of term 1", "Mine", "n2 crashes"}));
+  EXPECT_EQ(titles_of(story), (std::vector<std::string>{"n1 leads term 1", "Mine", "n2 crashes"}));
 }
 
 TEST(Document, RandomEditsKeepTheRunAndCanBeUndone) {

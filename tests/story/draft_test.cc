@@ -13,14 +13,13 @@ TEST(Draft, TellsALostWriteInStepsThatEndWithTheirEffect) {
   ASSERT_EQ(faults_of(story, run), "");
   EXPECT_EQ(story.title(), "Raft: a leader that is cut off");
   EXPECT_EQ(story.played()->lesson.goal, "What happens when the network cuts off the leader?");
-  EXPECT_EQ(
-      titles_of(story),
-      (std::vector<std::string>{
-          "n1 becomes leader of term 1", "“put x=1” succeeds", "The network cuts off n1 and n2",
-          "“put x=2” waits", "Now there are two leaders: n1 and n3", "Why n4 votes for n3",
-          "Why n5 does not hear from n1", "n1 steps down, because n3 has a higher term",
-          "The cluster loses “x=2”", "Why n1 replaces its entry 3",
-          "Only a committed write is safe"}));
+  EXPECT_EQ(titles_of(story),
+            (std::vector<std::string>{
+                "n1 leads term 1", "“put x=1” succeeds", "The network cuts off n1 and n2",
+                "“put x=2” waits", "Now there are two leaders: n1 and n3", "Why n4 votes for n3",
+                "Why n5 does not hear from n1", "n1 steps down, because n3 has a higher term",
+                "The cluster loses “x=2”", "Why n1 replaces its entry 3",
+                "Only a committed write is safe"}));
   EXPECT_EQ(story.text_of(3),
             "n1 has appended it as entry 3, but has not committed it. It reaches only 2 of 5 "
             "voters, and a commit needs 3.");
@@ -35,8 +34,7 @@ TEST(Draft, ACaptionStaysBeforeItsCommand) {
   Document story = drafted(run);
   ASSERT_EQ(faults_of(story, run), "");
   EXPECT_EQ(story.title_of(0), "A leader");
-  EXPECT_TRUE(story.text_of(0).starts_with(
-      "n1 is told to start an election. n1 becomes leader of term 1."));
+  EXPECT_TRUE(story.text_of(0).starts_with("n1 is told to start an election. n1 leads term 1."));
   EXPECT_EQ(story.title_of(1), "Now cut it off");
   EXPECT_EQ(story.title_of(2), "The network cuts off the leader n1");
   Played& played = *story.played();

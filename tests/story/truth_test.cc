@@ -74,7 +74,7 @@ TEST(DraftTruth, AHandoverHasOneWinner) {
   EXPECT_EQ(answer_of(asked(story, "The order reaches n4. What does it do?")).text,
             "It starts an election");
   const auto win = std::find_if(order, titles.end(), [](const std::string& title) {
-    return title.find("becomes leader") != std::string::npos;
+    return title.find("leads term") != std::string::npos;
   });
   ASSERT_NE(win, titles.end());
   EXPECT_TRUE(win->starts_with("n4 "));

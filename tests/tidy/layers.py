@@ -8,7 +8,7 @@ from sources import Problem, code_only, files, read
 # The folders of `app` by group. A folder is known by its last name.
 GROUPS = {
     "support": ("os", "characters", "files", "words"),
-    "simulation": ("own_core", "cluster", "analysis", "fact_words", "checks", "scenario", "session"),
+    "simulation": ("own_core", "cluster", "analysis", "teller", "checks", "scenario", "session"),
     "checking": ("readers", "interact", "explore", "experiment", "fuzz", "small_cases", "core_check", "drawn", "file_kinds"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story", "story_cards", "own_lecture"),
     "pictures": ("scene", "signs", "desk_picture", "class_picture", "log_drawings"),
@@ -22,8 +22,8 @@ PATH = {name: name for name in LIBRARIES_OF_USERS} | {name: f"app/{group}/{name}
 PATH |= {name: f"app/{name}" for name in ("presenting", "export")}
 
 CLUSTER = (*CORE, "characters", "own_core", "cluster")
-FACT_WORDS = (*CLUSTER, "analysis", "words", "fact_words")
-SIMULATION = (*FACT_WORDS, "files", "checks", "scenario", "session")
+TELLER = (*CLUSTER, "analysis", "words", "teller")
+SIMULATION = (*TELLER, "files", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers", "experiment")
 EXPLAIN = (*SESSION, "explain", "trace_run", "node_page")
 DESK_PICTURE = ("scene", "signs", "desk_picture")
@@ -43,11 +43,11 @@ SEES = {
     "cluster": (*CORE, "own_core", "words"),
     "analysis": ("raft", "kv", "cluster"),
     "words": ("raft", "characters"),
-    "fact_words": FACT_WORDS,
+    "teller": TELLER,
     # A fault in the analysis must not hide a violation.
-    "checks": (*CLUSTER, "words", "fact_words"),
-    "readers": (*FACT_WORDS, "checks"),
-    "scenario": (*FACT_WORDS, "checks"),
+    "checks": (*CLUSTER, "words", "teller"),
+    "readers": (*TELLER, "checks"),
+    "scenario": (*TELLER, "checks"),
     "session": SIMULATION,
     "experiment": SIMULATION,
     "bench": (*SIMULATION, "experiment"),
@@ -55,14 +55,14 @@ SEES = {
     "core_check": (*SESSION, "small_cases"),
     "fuzz": SESSION,
     "explore": (*SESSION, "interact"),
-    "drawn": (*FACT_WORDS, "checks", "scenario"),
+    "drawn": (*TELLER, "checks", "scenario"),
     "lesson": SESSION,
     "progress": (*SESSION, "lesson"),
     "puzzle": (*SESSION, "explore", "lesson"),
-    "scene": FACT_WORDS,
-    "signs": (*FACT_WORDS, "scene"),
-    "desk_picture": (*FACT_WORDS, "scene", "signs"),
-    "class_picture": (*FACT_WORDS, "scene", "signs"),
+    "scene": TELLER,
+    "signs": (*TELLER, "scene"),
+    "desk_picture": (*TELLER, "scene", "signs"),
+    "class_picture": (*TELLER, "scene", "signs"),
     # It makes the inputs of pictures, such as the marks on the tape.
     "explain": (*SESSION, *DESK_PICTURE),
     "trace_run": (*SESSION, "explain"),
@@ -71,7 +71,7 @@ SEES = {
     "step": EXPLAIN,
     "script": (*EXPLAIN, "drawn", "why", "step"),
     "file_kinds": (*SESSION, "drawn"),
-    "log_drawings": (*FACT_WORDS, "drawn", "exercises", *DESK_PICTURE),
+    "log_drawings": (*TELLER, "drawn", "exercises", *DESK_PICTURE),
     "story_cards": (*SESSION, "lesson", "story", "presenting"),
     "own_lecture": PRESENTING,
     "exercises": (*SESSION, "drawn", "lesson", *DESK_PICTURE, "explain", "step"),
@@ -109,7 +109,7 @@ BUILDS_ON = {
 OWN_TO_FEATURES = re.compile(r"std::to_array<ActionInfo>|\bDialogInfo \w+\[\]|\bpublic Feature\b")
 
 # These folders observe the simulation. They see its values, never the cluster that makes them.
-VALUES_ONLY = {PATH[name] for name in ("analysis", "fact_words", "checks", "readers", *DESK_PICTURE)}
+VALUES_ONLY = {PATH[name] for name in ("analysis", "teller", "checks", "readers", *DESK_PICTURE)}
 SIM_VALUES = {f"{PATH['cluster']}/{name}" for name in (
     "chunked.h", "quick_map.h", "command.h", "compiled_once.h", "config.h", "digest.h", "earlier_requests.h", "fact.h", "fact_names.h",
     "names.h", "time.h", "view.h")}

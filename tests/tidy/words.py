@@ -10,7 +10,7 @@ from sources import Problem, code_only, files, read
 
 TABLE = "app/support/words/zh.txt"
 FOLDERS = ("app/explaining/explain", "app/explaining/trace_run", "app/explaining/node_page",
-           "app/simulation/fact_words/labels.cc", "app/pictures", "app/presenting/for_class", "app/explaining/step", "app/front_ends/window",
+           "app/simulation/teller/labels.cc", "app/pictures", "app/presenting/for_class", "app/explaining/step", "app/front_ends/window",
            "app/front_ends/web", "app/front_ends/pages",
            "app/teaching/puzzle", "app/teaching/exercises", "app/export/exercise_files.cc", "app/teaching/lesson/contents.h",
            "app/classroom", "app/front_ends/desk", "app/simulation/cluster", "app/simulation/scenario")

@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <string>
 
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/teller/labels.h"
 #include "tests/ui/every_size.h"
 
 namespace ui {

@@ -7,9 +7,9 @@
 
 #include "app/explaining/explain/run_figures.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/run_scenario.h"
+#include "app/simulation/teller/labels.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 

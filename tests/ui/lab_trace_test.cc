@@ -109,7 +109,7 @@ TEST_F(LabTrace, TheCausesOfAViolationOutliveTheKeptFacts) {
   Harness h(with_leader());
   open(h, text + kEnd);
   EXPECT_GT(h.app().playback().run().facts().front().id, 8U);
-  EXPECT_TRUE(h.draws("server 1 grants server 0 a vote"));
+  EXPECT_TRUE(h.draws("server 1 grants server 0 its vote"));
 }
 
 TEST_F(LabTrace, EndsWithTheTestsLastWord) {

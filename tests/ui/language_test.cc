@@ -6,7 +6,7 @@
 #include <regex>
 #include <set>
 
-#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/moments.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/features/welcome/welcome.h"
 #include "app/front_ends/window/shell/actions.h"
@@ -282,7 +282,7 @@ TEST(Language, FactsAndTheirReasonsAreToldInChinese) {
         violations.read(where, violation.later.text);
       }
       for (const sim::Fact& fact : outcome.session->facts()) {
-        const words::Narration words = explain::plain_words(fact);
+        const words::Narration words = words::narrate(fact);
         const bool typed = fact.kind == sim::FactKind::kRequest &&
                            !std::holds_alternative<sim::Ending>(fact.detail);
         if (!typed) facts.read(where, words.what);

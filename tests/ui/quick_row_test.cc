@@ -7,7 +7,7 @@
 #include <string>
 
 #include "app/front_ends/window/common/action_names.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -207,7 +207,7 @@ TEST(Refusals, ATransferThatDoesNothingAndRotHaveASentence) {
   EXPECT_EQ(h.state().told.what.text(), leader + " leads already: nothing is handed over");
   ASSERT_TRUE(h.session().execute(*scenario::parse_statement("disk n4 rot vote", "test")));
   h.frame(2);
-  EXPECT_EQ(h.state().told.what.text(), "n4's disk has let term and vote rot");
+  EXPECT_EQ(h.state().told.what.text(), "Term and vote are damaged on the disk of n4");
   EXPECT_FALSE(h.state().told.why.empty());
 }
 
@@ -340,7 +340,7 @@ TEST(Caption, TellsWhatSomebodyDidToTheNetwork) {
   EXPECT_EQ(told("cut n3->n4"), "The link n3→n4 is cut");
   EXPECT_EQ(told("mend n3->n4"), "The link n3→n4 is restored");
   EXPECT_EQ(told("links only n1-n2 n2-n3"), "All links are cut but n1–n2, n2–n3");
-  EXPECT_EQ(told("heal"), "All links restored");
+  EXPECT_EQ(told("heal"), "The network heals");
   EXPECT_EQ(h.state().told.event, h.session().position().events);
   // What happens later is told in its turn, and before it time knows nothing of it.
   EXPECT_EQ(told("crash n2"), "n2 crashes");
@@ -367,9 +367,9 @@ TEST(Caption, SaysInPlainWordsHowARequestEnded) {
     fact.client = 1;
     fact.message = 2;
     fact.detail = ending;
-    const words::Narration words = explain::plain_words(fact);
+    const words::Narration words = words::narrate(fact);
     const std::string what = words.what.english(), why = words.reason.english();
-    EXPECT_EQ(what.rfind("c1's request r2 ", 0), 0u) << what;
+    EXPECT_EQ(what.rfind("c1: r2 ", 0), 0u) << what;
     EXPECT_EQ((what + why).find('-'), std::string::npos) << what << why;
     EXPECT_TRUE(told.insert(what + why).second) << what << why;
   }
@@ -378,7 +378,7 @@ TEST(Caption, SaysInPlainWordsHowARequestEnded) {
   call.client = 1;
   call.message = 2;
   call.text = "put x ok";
-  EXPECT_EQ(explain::plain_words(call).what.english(), "c1: r2 put x ok");
+  EXPECT_EQ(words::narrate(call).what.english(), "c1: r2 put x ok");
 }
 
 }  // namespace

@@ -49,7 +49,7 @@ TEST(StepTick, TwoTicksDeposeTheLeaderAndRemoveItsWrite) {
   step_lost_write(h, 9);
   expect_step_draws(h, {"Insert before line 10", "line 7: links cut", "line 12 fails"});
   press_in_step(h, 'T');
-  EXPECT_EQ(h.state().headliner.first_line(), "n1 is deposed");
+  EXPECT_EQ(h.state().headliner.first_line(), "n1 steps down");
   press_in_step(h, 'T');
   expect_step_draws(h, {"n1 and n2 remove x=2", "36.313 → 37.313", "n3, n4 and n5 did not change.",
                         "Every store still has x=1.", "6 of 29", "n3 sends its entry 3 to n2",
@@ -57,7 +57,7 @@ TEST(StepTick, TwoTicksDeposeTheLeaderAndRemoveItsWrite) {
                         "Insert at 37.313", "this tick"});
   EXPECT_EQ(h.words_over_words(), std::vector<std::string>());
   press_in_step(h, key::kDown);
-  expect_step_draws(h, {"n1 is deposed", "35.313 → 36.313", "the command heal"});
+  expect_step_draws(h, {"n1 steps down", "35.313 → 36.313", "the command heal"});
 }
 
 TEST(StepTick, AnEventOpensAndTheTabKeepsItsTick) {
@@ -76,7 +76,7 @@ TEST(StepTick, AnEventOpensAndTheTabKeepsItsTick) {
     click_in_step(h, "step.tab:Tick");
     expect_step_draws(h, {"36.313 → 37.313"});
   }
-  EXPECT_EQ(last, "n1 stores and applies entry 3, and refuses the write of line 8");
+  EXPECT_EQ(last, "n1 stores entry 3, applies entry 3, and refuses the write of line 8");
   click_in_step(h, "tick.end");
   EXPECT_EQ(h.session().position(), tick.to);
   press_in_step(h, key::kLeft);

@@ -202,13 +202,13 @@ TEST(Watch, ASnapshotAndARetryHaveMarksWithWords) {
   ASSERT_TRUE(h.app().files().open_example("snapshot.scenario"));
   h.app().playback().go_to(session::AtEnd{});
   h.settle();
-  for (const char* text : {"first write", "n4 crashes", "n2 compacts", "snapshot for n4",
+  for (const char* text : {"first write", "n4 crashes", "n2 compacts", "n2 sends snapshot",
                            "a snapshot up to 7 is being sent"})
     EXPECT_TRUE(h.draws(text)) << text;
   h.key(key::kPageUp);
   h.settle();
   h.frame(2);
-  EXPECT_TRUE(h.draws("n4 needs entries that n2 has compacted."));
+  EXPECT_TRUE(h.draws("It has compacted the entries that it would have to send."));
 
   ASSERT_TRUE(h.app().files().open_example("client-retries.scenario"));
   h.frame(2);

@@ -72,7 +72,7 @@ TEST(Trace, ACompactionDropsTheStartOfTheLog) {
   EXPECT_EQ(node.snapshot_index.value, 2u);
   EXPECT_EQ(node.first.value, 3u);
   EXPECT_EQ(node.last.value, 3u);
-  EXPECT_EQ(run->words(run->facts()[2]).what.english(), "n1 compacted its log through entry 2");
+  EXPECT_EQ(run->words(run->facts()[2]).what.english(), "n1 compacts its log through entry 2");
 }
 
 TEST(Trace, GoingBackShowsWhatWasThereBefore) {

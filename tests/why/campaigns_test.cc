@@ -154,7 +154,7 @@ TEST(WhyInCampaigns, AnEntryThatCanNeverCommitDoesNot) {
     for (const session::Milestone& overwrite : std::vector(session->milestones())) {
       if (overwrite.kind != session::MilestoneKind::kOverwrite) continue;
       ASSERT_TRUE(session->open_branch(0, session::AtEvent{overwrite.at.events - 1}));
-      const raft::Index index{std::stoull(overwrite.text)};
+      const raft::Index index = overwrite.index;
       const sim::NodeView& node = *session->view().node(overwrite.node);
       if (index > node.last) continue;  // a node that resumes appends and overwrites in one event
       const EntryId entry{index, node.log->entry(index)->term};

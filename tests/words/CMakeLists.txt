@@ -1,4 +1,4 @@
 raftarium_test(words_tests
-  phrase_test.cc reason_test.cc
+  phrase_test.cc reason_test.cc teller_test.cc
   tr_test.cc
-  LIBS fact_words)
+  LIBS teller)

@@ -6,8 +6,8 @@
 
 #include <set>
 
-#include "app/simulation/fact_words/narrate.h"
-#include "app/simulation/fact_words/note.h"
+#include "app/simulation/teller/narrate.h"
+#include "app/simulation/teller/note.h"
 #include "app/support/words/tr.h"
 
 namespace words {

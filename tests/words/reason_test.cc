@@ -1,5 +1,5 @@
 // Decisions in words.
-#include "app/support/words/reason.h"
+#include "app/simulation/teller/reason.h"
 
 #include <gtest/gtest.h>
 

@@ -8,13 +8,13 @@
 #include "app/checking/core_check/resignation.h"
 #include "app/simulation/checks/majorities.h"
 #include "app/simulation/checks/reference_differences.h"
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/own_core/excuse.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/execution.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/run_scenario.h"
+#include "app/simulation/teller/narrate.h"
 #include "raft/quorum.h"
 
 namespace core_check {

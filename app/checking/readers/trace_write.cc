@@ -2,7 +2,7 @@
 #include "app/checking/readers/trace_file.h"
 #include "app/checking/readers/written_fields.h"
 #include "app/simulation/checks/model.h"
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 #include "app/support/characters/json_writer.h"
 #include "kv/command.h"
 

@@ -5,8 +5,9 @@
 
 #include "app/explaining/explain/sentences.h"
 #include "app/presenting/offers.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/labels.h"
+#include "app/simulation/teller/orders.h"
 #include "app/support/words/tr.h"
 
 namespace host {
@@ -17,7 +18,7 @@ using words::tr;
 
 Move move_of(const sim::Command& command, raft::NodeId node = {}) {
   return {{.line = scenario::print(command),
-           .label = explain::command_label(command),
+           .label = words::order_words(command, scenario::print(command)),
            .node = node.value},
           command};
 }

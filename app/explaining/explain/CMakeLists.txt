@@ -11,18 +11,14 @@ raftarium_library(explain
   first_start.cc
   forecast.cc
   gone_entries.cc
-  headline.cc
   line_parts.cc
   moments.cc
-  move_words.cc
   obstacle_words.cc
   part_words.cc
-  plain_words.cc
   printed_log.cc
   repeated_entries.cc
   request_situation.cc
   row_note.cc
-  rule_behind.cc
   run_figures.cc
   run_words.cc
   sentences.cc

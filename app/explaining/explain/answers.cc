@@ -4,8 +4,8 @@
 #include <variant>
 
 #include "app/simulation/checks/newer.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/history_known.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 #include "kv/server.h"
 

@@ -4,9 +4,9 @@
 
 #include "app/simulation/checks/checker_set.h"
 #include "app/simulation/checks/trace.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"
+#include "app/simulation/teller/labels.h"
 
 namespace explain {
 

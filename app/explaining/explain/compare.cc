@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "app/explaining/explain/plain_words.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
+#include "app/simulation/teller/narrate.h"
 
 namespace explain {
 
@@ -72,7 +72,7 @@ Phrase happened(const session::Session& session, std::uint64_t event) {
     if (fact->event < event) break;
     if (fact->event == event) best = &*fact;
   }
-  if (best != nullptr) return plain_words(*best).what;
+  if (best != nullptr) return words::narrate(*best).what;
   return session.position().events < event ? phrase("nothing more is recorded")
                                            : phrase("a tick passes");
 }

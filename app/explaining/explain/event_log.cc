@@ -6,7 +6,7 @@
 #include "app/explaining/explain/causes.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/analysis/messages.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/words/server_names.h"
 

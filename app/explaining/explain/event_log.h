@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/explaining/explain/event_filter.h"
-#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/simulation/session/session.h"
 #include "app/support/words/tr.h"

@@ -5,10 +5,10 @@
 #include <tuple>
 #include <utility>
 
-#include "app/explaining/explain/plain_words.h"
 #include "app/explaining/explain/trial.h"
 #include "app/simulation/analysis/facts.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
+#include "app/simulation/teller/narrate.h"
 #include "raft/memory_storage.h"
 #include "raft/raw_node.h"
 
@@ -30,7 +30,7 @@ Forecast unknown(Phrase what, Phrase why) {
 // Adds a step for the fact, and notes its effect on the log.
 void add(Forecast& out, const Fact& fact) {
   // A request that is still open has no text.
-  if (words::Narration step = plain_words(fact); !step.what.empty())
+  if (words::Narration step = words::narrate(fact); !step.what.empty())
     out.steps.push_back(std::move(step));
   out.appends = out.appends || fact.kind == FactKind::kAppend;
   out.truncates = out.truncates || fact.kind == FactKind::kTruncate;

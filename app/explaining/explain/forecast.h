@@ -7,7 +7,7 @@
 
 #include "app/simulation/cluster/cluster.h"
 #include "app/simulation/cluster/view.h"
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 
 namespace explain {
 

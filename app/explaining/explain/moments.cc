@@ -1,65 +1,124 @@
 #include "app/explaining/explain/moments.h"
 
-#include <algorithm>
+#include <utility>
 
-#include "app/explaining/explain/obstacle_words.h"
-#include "app/simulation/fact_words/difference.h"
-#include "app/simulation/fact_words/labels.h"
-#include "app/support/words/tr.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/teller/commands.h"
+#include "app/simulation/teller/difference.h"
+#include "app/simulation/teller/reason.h"
+#include "app/simulation/teller/requests.h"
+#include "app/simulation/teller/rule_behind.h"
 
 namespace explain {
+namespace {
 
-using words::tr;
+using session::MilestoneKind;
+using words::Phrase;
 
-MomentWords moment_words(const session::Milestone& moment) {
-  using session::MilestoneKind;
-  const std::string name = words::node_label(moment.node);
-  switch (moment.kind) {
-    case MilestoneKind::kLeader:
-      return {tr("{1} leads term {2}", name, words::term_text(moment.term)), ""};
-    case MilestoneKind::kCut:
-      return {tr("The network is cut"), moment.text};
-    case MilestoneKind::kHeal:
-      return {repair_words(moment.repair).text(), moment.text};
-    case MilestoneKind::kCrash:
-      return {tr("{1} crashes", name), tr("what its disk had not stored is lost")};
-    case MilestoneKind::kRestart:
-      return {tr("{1} starts again", name), tr("with what its disk has kept")};
-    case MilestoneKind::kOverwrite:
-      return {tr("{1} drops its entries from {2} on", name, moment.text),
-              tr("the leader's entries take their place")};
-    case MilestoneKind::kFirstCommit:
-      return {tr("Term {1} commits for the first time", moment.term.value),
-              tr("a majority of disks has the entry")};
-    case MilestoneKind::kCompaction:
-      return {tr("{1} compacts its log", name),
-              tr("a snapshot replaces the entries up to {1}", moment.index.value)};
-    case MilestoneKind::kSnapshotSent:
-      return {tr("{1} sends {2} a snapshot", name, words::node_label(moment.peer)),
-              tr("{1} needs entries that {2} has compacted", words::node_label(moment.peer), name)};
-    case MilestoneKind::kSnapshotInstalled:
-      return {tr("{1} installs a snapshot", name),
-              tr("a snapshot replaces the entries up to {1}", moment.index.value)};
-    case MilestoneKind::kRetry:
-      return {tr("{1} tries again", moment.text), tr("{1} did not answer in time", name)};
-    case MilestoneKind::kBookmark:
-      return {moment.text, ""};
-    case MilestoneKind::kViolation:
-      return {tr("A check is violated"), moment.text};
-    case MilestoneKind::kDifference: {
-      const words::Narration told = words::difference_words(moment.node, *moment.difference);
-      return {told.what.capitalised().text(), told.reason.text()};
-    }
+// REQUIRES: the milestone is a cut or a repair.
+Phrase network_words(const session::Milestone& milestone) {
+  const Result<sim::Command> command = scenario::parse_command(milestone.text);
+  const bool has_done_nothing =
+      milestone.kind == MilestoneKind::kHeal && milestone.repair >= analysis::Repair::kReleased;
+  if (has_done_nothing) return words::repair_words(milestone.repair);
+  return command ? words::command_words(*command, milestone.text).title : Phrase();
+}
+
+// The teller's general rule for a fact of this kind.
+std::string rule_for(sim::FactKind kind) {
+  sim::Fact fact;
+  fact.kind = kind;
+  fact.role = raft::Role::kLeader;
+  return words::rule_behind(fact).text();
+}
+
+}  // namespace
+
+words::Deed deed_of(const session::Milestone& milestone) {
+  namespace deed = words::deed;
+  switch (milestone.kind) {
     case MilestoneKind::kTerm:
+      return deed::enters_term(milestone.term);
     case MilestoneKind::kElection:
+      return deed::asks_for_votes(false, milestone.term);
+    case MilestoneKind::kLeader:
+      return deed::leads(milestone.term);
     case MilestoneKind::kStepDown:
+      return deed::steps_down();
+    case MilestoneKind::kCrash:
+      return deed::crashes();
+    case MilestoneKind::kRestart:
+      return deed::restarts();
     case MilestoneKind::kPause:
+      return deed::is_paused();
     case MilestoneKind::kResume:
+      return deed::resumes();
     case MilestoneKind::kHalt:
+      return deed::halts();
+    case MilestoneKind::kOverwrite:
+      return deed::removes_from(milestone.index);
+    case MilestoneKind::kFirstCommit:
+      return deed::commits_first_in(milestone.term);
+    case MilestoneKind::kCompaction:
+      return deed::compacts(milestone.index);
+    case MilestoneKind::kSnapshotSent:
+      return deed::sends_snapshot(milestone.peer);
+    case MilestoneKind::kSnapshotInstalled:
+      return deed::installs_snapshot(milestone.index);
+    case MilestoneKind::kRetry:
+      return deed::tries_again({});
+    case MilestoneKind::kCut:
+    case MilestoneKind::kHeal:
     case MilestoneKind::kWrite:
-      break;  // is_moment() is false for these
+    case MilestoneKind::kBookmark:
+    case MilestoneKind::kViolation:
+    case MilestoneKind::kDifference:
+      break;
   }
   return {};
+}
+
+MomentWords moment_words(const session::Milestone& moment) {
+  using enum MilestoneKind;
+  if (moment.kind == kCut || moment.kind == kHeal) {
+    const Phrase what = network_words(moment);
+    return what.empty() ? MomentWords{moment.text, ""} : MomentWords{what.text(), moment.text};
+  }
+  if (moment.kind == kViolation) return {words::phrase("A check is violated").text(), moment.text};
+  if (moment.kind == kDifference) {
+    const words::Narration told = words::difference_words(moment.node, *moment.difference);
+    return {told.what.capitalised().text(), told.reason.text()};
+  }
+  const words::Deed deed = deed_of(moment);
+  if (deed.one.empty()) return {moment.text, ""};
+  if (moment.kind == kRetry)
+    return {words::subject_and_deed(Phrase::as_is(moment.text), deed.one).what.text(),
+            words::silence_words(moment.node).text()};
+  constexpr std::pair<MilestoneKind, sim::FactKind> kWithRule[] = {
+      {kCrash, sim::FactKind::kCrash},
+      {kRestart, sim::FactKind::kRestart},
+      {kOverwrite, sim::FactKind::kTruncate},
+      {kSnapshotInstalled, sim::FactKind::kSnapshot}};
+  MomentWords out{words::done_by(moment.node, deed).text(), ""};
+  for (const auto& [milestone, fact] : kWithRule) {
+    if (milestone == moment.kind) out.more = rule_for(fact);
+  }
+  if (moment.kind == kSnapshotSent) out.more = words::snapshot_reason().text();
+  return out;
+}
+
+std::optional<scene::Told> network_told(const std::vector<session::Milestone>& milestones,
+                                        const sim::Position& now, std::uint64_t since) {
+  for (auto milestone = milestones.rbegin(); milestone != milestones.rend(); ++milestone) {
+    // A milestone's position is just before the event in which its command runs.
+    const std::uint64_t event = milestone->at.events + 1;
+    if (event > now.events) continue;
+    if (event < since) break;
+    if (milestone->kind != MilestoneKind::kCut && milestone->kind != MilestoneKind::kHeal) continue;
+    if (Phrase what = network_words(*milestone); !what.empty())
+      return scene::Told{event, std::move(what), {}};
+  }
+  return std::nullopt;
 }
 
 }  // namespace explain

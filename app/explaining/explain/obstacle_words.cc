@@ -39,11 +39,4 @@ words::Phrase obstacle_words(const analysis::Obstacle& obstacle) {
   return {};
 }
 
-words::Phrase repair_words(analysis::Repair repair) {
-  if (repair == analysis::Repair::kRestoredAll) return phrase("The network heals");
-  if (repair == analysis::Repair::kRestoredSome) return phrase("A link is restored");
-  return repair == analysis::Repair::kReleased ? phrase("Held messages go on")
-                                               : phrase("There is nothing to restore");
-}
-
 }  // namespace explain

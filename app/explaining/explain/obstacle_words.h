@@ -8,7 +8,5 @@ namespace explain {
 
 // Returns a clause, such as "the link from n1 to n2 is held". Empty if there is no obstacle.
 words::Phrase obstacle_words(const analysis::Obstacle& obstacle);
-// Returns a title, such as "The network heals".
-words::Phrase repair_words(analysis::Repair repair);
 
 }  // namespace explain

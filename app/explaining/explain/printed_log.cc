@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "app/explaining/explain/event_log.h"
-#include "app/simulation/fact_words/labels.h"
-#include "app/simulation/fact_words/note.h"
+#include "app/simulation/teller/labels.h"
+#include "app/simulation/teller/note.h"
 
 namespace explain {
 

@@ -4,13 +4,13 @@
 #include <string>
 #include <vector>
 
-#include "app/explaining/explain/headline.h"
 #include "app/explaining/explain/obstacle_words.h"
 #include "app/simulation/analysis/applying.h"
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/situation.h"
+#include "app/simulation/teller/requests.h"
 
 namespace explain {
 namespace {
@@ -24,7 +24,8 @@ using words::Phrase;
 Phrase request_in_headline(const RequestView& request) {
   using enum sim::Operation;
   const sim::Operation operation = request.request.operation;
-  const Phrase key = whole_or(request.request.key, {}), value = whole_or(request.request.value, {});
+  const Phrase key = words::whole_or(request.request.key, {}),
+               value = words::whole_or(request.request.value, {});
   if (key.empty() || operation == kScan || operation == kReadIndex)
     return phrase("{1}'s request", client_in_headline(request));
   if (operation == kGet) return phrase("the read of {1}", key);
@@ -64,6 +65,17 @@ std::vector<Phrase> missing_copy_words(const ClusterView& view, const NodeView& 
   return near;
 }
 
+// True if the read asks for a lease, which the leader has had time to get, but does not hold.
+bool has_outlived_lease(const ClusterView& view, const RequestView& read, const NodeView& leader) {
+  const bool asks = read.request.read == sim::ReadMode::kLease ||
+                    (read.request.read == sim::ReadMode::kDefault &&
+                     leader.options.read_mode == raft::ReadMode::kLease);
+  return asks && leader.options.check_quorum && !leader.holds_lease &&
+         view.config.program == nullptr && leader.transferee == raft::kNoNode &&
+         analysis::term_in_log(leader, leader.commit) == leader.term &&
+         leader.role_since + sim::ticks(leader.options.election_tick) < view.position.at;
+}
+
 Headline waiting_at_node(const ClusterView& view, const RequestView& request, const NodeView& node,
                          const Phrase& name) {
   if (const auto awaited = analysis::awaited_apply(view, request, node.id)) {
@@ -94,7 +106,10 @@ Headline waiting_at_node(const ClusterView& view, const RequestView& request, co
   if (disk.flow() == analysis::Flow::kStalled) {
     out.next.push_back(obstacle_words(disk));
   } else if (!entry && analysis::leads(node) && sim::is_read(request.request.operation)) {
-    out.next.push_back(phrase("before a read, a leader makes sure that it is up to date"));
+    out.next.push_back(
+        has_outlived_lease(view, request, node)
+            ? phrase("the lease of {1} has ended, so it must ask a majority", node.id)
+            : phrase("before a read, a leader makes sure that it is up to date"));
   }
   out.next.push_back(retry_words(view, request));
   return out;
@@ -200,7 +215,7 @@ Phrase recent_answer_words(const ClusterView& view) {
   if (last.outcome == sim::Outcome::kUnknown) return phrase("{2} has given up {1}", name, client);
   if (last.outcome != sim::Outcome::kOk) return phrase("{2} has refused {1}", name, last.answered);
   if (last.request.operation == sim::Operation::kPut) return phrase("{1} has succeeded", name);
-  const Phrase value = last.output ? whole_or(*last.output, {}) : Phrase();
+  const Phrase value = last.output ? words::whole_or(*last.output, {}) : Phrase();
   return last.request.operation == sim::Operation::kGet && !value.empty()
              ? phrase("{1} has returned {2}", name, value)
              : phrase("{2} has answered {1}", name, last.answered);

@@ -5,7 +5,7 @@
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/entries.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "kv/command.h"
 
 namespace explain {

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/explaining/explain/moments.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/facts.h"
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/parser.h"
-#include "app/support/characters/shortened.h"
+#include "app/simulation/teller/commands.h"
+#include "app/simulation/teller/narrate.h"
+#include "app/simulation/teller/requests.h"
 
 namespace explain {
 
@@ -26,7 +28,7 @@ scene::Told narration(const std::deque<sim::Fact>& facts, const Words& words_of,
       best = &*fact;
   }
   if (best == nullptr) return {};
-  const words::Narration told = words_of(*best);
+  const words::Narration told = words_of ? words_of(*best) : words::narrate(*best);
   return {best->event, told.what, told.reason};
 }
 
@@ -74,42 +76,17 @@ constexpr std::pair<session::MilestoneKind, scene::TapeMark> kTapeMarks[] = {
     {session::MilestoneKind::kSnapshotInstalled, scene::TapeMark::kSnapshotInstalled},
     {session::MilestoneKind::kRetry, scene::TapeMark::kRetry}};
 
-// Names the node that the command separates from all others, or the one link that it cuts.
-void describe_cut(const sim::Command& command, scene::TapeEvent& event) {
-  if (const auto* const cut = std::get_if<sim::Cut>(&command)) {
-    const bool isolates = cut->both && cut->to == sim::Endpoint{};
-    if (cut->from.node == raft::kNoNode || (cut->to.node == raft::kNoNode && !isolates)) return;
-    event.node = cut->from.node;
-    event.peer = cut->to.node;
-    event.one_way = !cut->both;
-  }
-  const auto* const partition = std::get_if<sim::Partition>(&command);
-  if (partition == nullptr || partition->groups.size() > 2) return;
-  for (const std::vector<raft::NodeId>& group : partition->groups) {
-    if (group.size() == 1 && event.node == raft::kNoNode) event.node = group.front();
-  }
-}
-
-scene::TapeEvent command_event(const session::Milestone& milestone, scene::TapeMark mark) {
-  constexpr std::size_t kLongestWrite = 20;
-  scene::TapeEvent event{milestone.at.at, mark};
-  const auto command = scenario::parse_command(milestone.text);
-  if (!command) return event;
-  describe_cut(*command, event);
-  if (const auto* const write = std::get_if<sim::Request>(&*command)) {
-    event.put = write->operation == sim::Operation::kPut;
-    event.text = characters::shortened(
-        event.put ? write->key + "=" + write->value : sim::describe(*write), kLongestWrite);
-  }
-  return event;
-}
-
 scene::TapeEvent tape_event(const session::Milestone& milestone, scene::TapeMark mark) {
   using scene::TapeMark;
-  const sim::Instant at = milestone.at.at;
-  if (mark == TapeMark::kWrite || mark == TapeMark::kCut) return command_event(milestone, mark);
-  return {at, mark, mark == TapeMark::kSnapshotSent ? milestone.peer : milestone.node,
-          milestone.text, milestone.repair};
+  scene::TapeEvent event{milestone.at.at, mark, milestone.node, milestone.text, deed_of(milestone)};
+  if (mark == TapeMark::kHeal) event.label = words::repair_label(milestone.repair);
+  if (mark != TapeMark::kWrite && mark != TapeMark::kCut) return event;
+  event.text.clear();
+  const Result<sim::Command> command = scenario::parse_command(milestone.text);
+  const auto* const write = command ? std::get_if<sim::Request>(&*command) : nullptr;
+  if (write != nullptr) event.label = words::call_label(*write);
+  if (mark == TapeMark::kCut) event.label = words::cut_label(command ? *command : sim::Command());
+  return event;
 }
 
 // Returns true if a violation was found late and inserted among the milestones already processed.

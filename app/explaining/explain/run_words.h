@@ -10,15 +10,15 @@
 
 #include "app/pictures/desk_picture/tape.h"
 #include "app/pictures/scene/target.h"
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/session.h"
+#include "app/simulation/teller/narrate.h"
 
 namespace explain {
 
 using Words = std::function<words::Narration(const sim::Fact&)>;
 // Describes the most important fact of the latest notable event. Skips facts for which `hides`, if
-// given, returns true.
-scene::Told narration(const std::deque<sim::Fact>& facts, const Words& words,
+// given, returns true. Without `words`, it uses words::narrate().
+scene::Told narration(const std::deque<sim::Fact>& facts, const Words& words = nullptr,
                       const std::function<bool(const sim::Fact&)>& hides = nullptr);
 
 // True for the core's notes that repeat all the time, such as progress and stale replies.

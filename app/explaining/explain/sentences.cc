@@ -1,14 +1,12 @@
 #include "app/explaining/explain/sentences.h"
 
 #include <algorithm>
-#include <variant>
 #include <vector>
 
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/pictures/desk_picture/logs.h"
 #include "app/simulation/analysis/entries.h"
-#include "app/simulation/fact_words/labels.h"
-#include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
 
@@ -74,58 +72,6 @@ std::string leaders_sentence(const sim::ClusterView& view, const NodeList& leade
             node_label(other.id), term_of(other));
 }
 
-struct Label {
-  std::string operator()(const sim::Crash& command) const {
-    return tr("Crash {1}", node_label(command.node));
-  }
-  std::string operator()(const sim::Restart& command) const {
-    return tr("Restart {1}", node_label(command.node));
-  }
-  std::string operator()(const sim::Pause& command) const {
-    return tr("Pause {1}", node_label(command.node));
-  }
-  std::string operator()(const sim::Resume& command) const {
-    return tr("Resume {1}", node_label(command.node));
-  }
-  std::string operator()(const sim::Campaign& command) const {
-    return tr("Let {1} ask for votes", node_label(command.node));
-  }
-  std::string operator()(const sim::Compact& command) const {
-    if (command.node == raft::kNoNode) return tr("Compact the leader's log");
-    return tr("Compact the log at {1}", node_label(command.node));
-  }
-  std::string operator()(const sim::Heal&) const { return tr("Restore all links"); }
-  std::string operator()(const sim::Partition&) const { return tr("Cut the network"); }
-  std::string operator()(const sim::Release&) const { return tr("Release the held messages"); }
-  std::string operator()(const sim::Deliver& command) const {
-    const sim::MessageSelector& message = command.message;
-    if (message.from == sim::Endpoint{} || message.to == sim::Endpoint{})
-      return tr("Deliver a message");
-    return tr("Deliver {1}'s message to {2}", words::endpoint_name(message.from),
-              words::endpoint_name(message.to));
-  }
-  std::string operator()(const sim::Request& command) const {
-    if (command.operation != sim::Operation::kPut && command.operation != sim::Operation::kGet)
-      return "";
-    const std::string what = command.operation == sim::Operation::kPut
-                                 ? tr("Write {1}", command.key + "=" + command.value)
-                                 : tr("Read {1}", command.key);
-    return command.via == raft::kNoNode ? what : tr("{1} at {2}", what, node_label(command.via));
-  }
-  std::string operator()(const sim::Change& command) const {
-    if (command.change.changes.size() != 1) return tr("Change the members");
-    const raft::ConfChangeSingle& change = command.change.changes.front();
-    return tr(change.type == raft::ConfChangeType::kRemoveNode ? "Remove {1}"
-              : change.type == raft::ConfChangeType::kAddNode  ? "Make {1} a voter"
-                                                               : "Make {1} a learner",
-              node_label(change.node));
-  }
-  template <class Other>
-  std::string operator()(const Other&) const {
-    return "";
-  }
-};
-
 }  // namespace
 
 std::string cluster_sentence(const sim::ClusterView& view) {
@@ -185,13 +131,6 @@ EntrySentences entry_sentences(const sim::ClusterView& view, const sim::NodeView
   return {tr("{1} is on {2} of {3} disks.", name, disks, view.nodes.size()),
           tr(committed.value == 0 ? "It is not committed, so it may still be lost."
                                   : "Another entry is committed in its place.")};
-}
-
-std::string command_words(const sim::Command& command) { return std::visit(Label{}, command); }
-
-std::string command_label(const sim::Command& command) {
-  const std::string label = command_words(command);
-  return label.empty() ? tr("Run: {1}", scenario::print(command)) : label;
 }
 
 }  // namespace explain

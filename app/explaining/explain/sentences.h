@@ -24,9 +24,4 @@ EntrySentences entry_sentences(const sim::ClusterView& view, const sim::NodeView
 // The node that holds the newest entry: the leader, or else the node with the longest log.
 const sim::NodeView* newest_log(const sim::ClusterView& view);
 
-// "Crash n3", or an empty string for a command that has no such words.
-std::string command_words(const sim::Command& command);
-// The label of a button that runs the command: its words, or else its line.
-std::string command_label(const sim::Command& command);
-
 }  // namespace explain

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "app/simulation/analysis/entries.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/words/tr.h"
 #include "kv/command.h"

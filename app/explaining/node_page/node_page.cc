@@ -4,7 +4,7 @@
 
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/timers.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 
 namespace explain {

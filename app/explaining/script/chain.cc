@@ -4,7 +4,7 @@
 #include <cstddef>
 
 #include "app/explaining/why/moment.h"
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 
 namespace script {
 namespace {

@@ -8,7 +8,7 @@
 #include "app/explaining/why/moment.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/majority.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/lists.h"
 
 namespace script {

@@ -8,10 +8,10 @@
 #include "app/explaining/explain/answers.h"
 #include "app/explaining/why/breaches.h"
 #include "app/simulation/analysis/facts.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/halts.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/printed.h"
+#include "app/simulation/teller/labels.h"
 
 namespace script {
 namespace {

@@ -4,11 +4,12 @@
 #include <string>
 #include <variant>
 
-#include "app/explaining/explain/headline.h"
 #include "app/explaining/why/question.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/reach.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/deeds.h"
+#include "app/simulation/teller/labels.h"
+#include "app/simulation/teller/requests.h"
 #include "app/support/words/error.h"
 
 namespace script {
@@ -20,34 +21,10 @@ namespace {
 
 using scenario::is_statement_of;
 
-Phrase request_result(const sim::RequestView& request) {
-  const std::string name = "r" + std::to_string(request.id);
-  switch (request.outcome) {
-    case sim::Outcome::kPending:
-      return phrase("{1} pending", name);
-    case sim::Outcome::kDropped:
-      return phrase("{1} dropped", name);
-    case sim::Outcome::kUnknown:
-      return phrase("{1} unknown", name);
-    case sim::Outcome::kRefused: {
-      const sim::Instant round_trip = request.called + sim::kHealthyDelay + sim::kHealthyDelay;
-      return request.returned > round_trip ? phrase("{1} refused later", name)
-                                           : phrase("{1} refused", name);
-    }
-    case sim::Outcome::kOk:
-      break;
-  }
-  if (!request.has_output || request.request.operation == sim::Operation::kScan)
-    return phrase("{1} ok", name);
-  if (!request.output) return phrase("{1} ok, absent", name);
-  const Phrase value = explain::whole_or(*request.output, {});
-  return value.empty() ? phrase("{1} ok", name) : phrase("{1} ok: {2}", name, value);
-}
-
 Phrase requests_result(const Line& line, const sim::Cluster& cluster) {
   Phrase all;
   for (const std::uint64_t id : line.requests) {
-    const Phrase one = request_result(*cluster.request(id));
+    const Phrase one = words::result_label(*cluster.request(id));
     all = all.empty() ? one : phrase("{1}, {2}", all, one);
   }
   return all;
@@ -59,7 +36,7 @@ std::string index_and_term(const raft::Entry& entry) {
 
 // A write that its client sends again is not lost. Only its entry is.
 Phrase loss_result(const raft::Entry& entry, const sim::Cluster& cluster) {
-  const Phrase label = explain::whole_or(words::entry_label(entry), {});
+  const Phrase label = words::whole_or(words::entry_label(entry), {});
   if (!label.empty() && analysis::is_lost_for_good(cluster.view().requests, entry))
     return phrase("{1} is lost", label);
   return phrase("{1} is removed", index_and_term(entry));
@@ -72,11 +49,14 @@ Phrase change_result(const analysis::BiggestChange& change, const sim::Cluster& 
   const Phrase who = change.nodes.size() <= kMostNames ? Phrase::as_is(words::names(change.nodes))
                                                        : phrase("{1} nodes", change.nodes.size());
   const std::uint64_t number = change.number;
+  const auto does = [&](const words::Deed& deed) {
+    return phrase("{1} {2}", who, one ? deed.one : deed.many);
+  };
   switch (change.kind) {
     case kNothing:
       break;
     case kAnswer:
-      return request_result(*cluster.request(number));
+      return words::result_label(*cluster.request(number));
     case kStores:
       return phrase("{1}: stored {2}", who, number);
     case kApplies:
@@ -100,7 +80,7 @@ Phrase change_result(const analysis::BiggestChange& change, const sim::Cluster& 
     case kSnapshot:
       return phrase("snapshot to {1}", who);
     case kStepsDown:
-      return one ? phrase("{1} steps down", who) : phrase("{1} step down", who);
+      return does(words::deed::steps_down());
     case kLeads:
       return phrase("{1} leads", who);
     case kLost:
@@ -108,11 +88,11 @@ Phrase change_result(const analysis::BiggestChange& change, const sim::Cluster& 
     case kUp:
       return one ? phrase("{1} is up", who) : phrase("{1} are up", who);
     case kPaused:
-      return one ? phrase("{1} is paused", who) : phrase("{1} are paused", who);
+      return does(words::deed::is_paused());
     case kDown:
       return one ? phrase("{1} is down", who) : phrase("{1} are down", who);
     case kHalted:
-      return one ? phrase("{1} halts", who) : phrase("{1} halt", who);
+      return does(words::deed::halts());
   }
   return {};
 }
@@ -123,7 +103,7 @@ Phrase part_result(const explain::LinePart& part, const sim::ClusterView& view) 
   const AnyPredicate& what = part.predicate.what;
   if (const auto* asked = std::get_if<ResultIs>(&what);
       asked && asked->request <= view.requests.size())
-    return request_result(view.requests[asked->request - 1]);
+    return words::result_label(view.requests[asked->request - 1]);
   if (const auto* role = std::get_if<RoleIs>(&what); role && view.node(role->node))
     return analysis::is_up(*view.node(role->node)) ? phrase("{1}: {2}", role->node, part.actual)
                                                    : part.found;
@@ -194,7 +174,7 @@ Phrase LineWatch::result_of_command(const sim::Command& command,
       change.nodes.size() == 1) {
     const bool pre_vote =
         cluster.nodes_view().node(change.nodes.front())->role == sim::RoleName::kPreCandidate;
-    return pre_vote ? phrase("asks for pre-votes") : phrase("asks for votes");
+    return words::deed::asks_for_votes(pre_vote, {}).one;
   }
   // A change of members that is refused still appends a no-op.
   const bool asks_raft =

@@ -9,10 +9,10 @@
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/outlook.h"
 #include "app/simulation/analysis/reach.h"
-#include "app/simulation/fact_words/labels.h"
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/convergence_words.h"
 #include "app/simulation/scenario/node_number.h"
+#include "app/simulation/teller/labels.h"
+#include "app/simulation/teller/narrate.h"
 #include "app/support/words/lists.h"
 
 namespace script {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/step/parts.h"
 #include "app/support/words/tr.h"
@@ -89,7 +89,7 @@ Phrase leaving(const std::deque<sim::Fact>& facts) {
     if (fact.kind == sim::FactKind::kSend) sends.push_back(&fact);
   }
   if (sends.empty()) return {};
-  const Phrase first = explain::plain_words(*sends.front()).what;
+  const Phrase first = words::narrate(*sends.front()).what;
   if (sends.size() == 1) return phrase("now {1}", first);
   return phrase("now {1}, and {2} more", first, sends.size() - 1);
 }
@@ -108,17 +108,15 @@ void tell_quiet_event(Account& account, const std::optional<sim::Due>& due,
     account.what = beats ? phrase("{1}'s clock ticks, and it sends messages", node->node)
                          : phrase("{1}'s clock ticks", node->node);
   } else if (!facts.empty()) {
-    const words::Narration told = explain::plain_words(facts.front());
+    const words::Narration told = words::narrate(facts.front());
     const sim::Fact& first = facts.front();
     if (first.kind == sim::FactKind::kReceive && first.content)
       account.what = arrival_words(input, first.content->reject);
-    if (first.kind == sim::FactKind::kDurable && first.disk_lied)
-      account.what = phrase("{1}'s disk confirms a write, but it lies", first.node);
     if (account.what.empty()) account.what = told.what;
     if (!told.reason.empty()) account.why = told.reason;
     if (const Phrase sent = leaving(facts);
         facts.front().kind == sim::FactKind::kDurable && !sent.empty())
-      account.why = sent;
+      account.why = first.disk_lied ? phrase("{1}; {2}", told.reason, sent) : sent;
   } else if (input.message != 0) {
     account.what = phrase("m{1} waits at {2}", input.message, input.to.node);
     account.why = phrase("{1} is paused, or its program takes no calls now", input.to.node);
@@ -140,7 +138,7 @@ void tell_quiet_event(Account& account, const std::optional<sim::Due>& due,
 void tell_event(Account& account, const session::Session& session,
                 const std::optional<sim::Due>& due, const std::deque<sim::Fact>& facts) {
   auto told = explain::network_told(session.milestones(), account.at, account.at.events);
-  if (!told) told = explain::narration(facts, explain::plain_words);
+  if (!told) told = explain::narration(facts);
   account.what = told->what;
   account.why = told->why;
   if (account.what.empty()) tell_quiet_event(account, due, facts);
@@ -160,7 +158,7 @@ std::vector<words::Narration> reported_by(raft::NodeId node, const std::deque<si
   for (const sim::Fact& fact : facts) {
     const bool decides = fact.kind != sim::FactKind::kReceive &&
                          fact.kind != sim::FactKind::kSend && printed_note(fact) == nullptr;
-    if (fact.node == node && decides) reported.push_back(explain::plain_words(fact));
+    if (fact.node == node && decides) reported.push_back(words::narrate(fact));
   }
   return reported;
 }

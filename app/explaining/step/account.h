@@ -9,7 +9,7 @@
 
 #include "app/explaining/step/rerun.h"
 #include "app/explaining/step/rules.h"
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 #include "storage/sql_watcher.h"
 
 namespace explain {

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "app/explaining/step/parts.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "raft/read_index.h"
 
 namespace step {

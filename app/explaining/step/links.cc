@@ -4,7 +4,7 @@
 #include "app/explaining/step/parts.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/analysis/messages.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace step {
 namespace {

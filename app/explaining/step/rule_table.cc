@@ -147,7 +147,7 @@ constexpr auto kRules = [] {
     {OF_SERVER(kWrites), kIfMistaken, tr_later("Write term, vote and entries in one transaction."), kGoesOn, kGoesOn, kFigure2},
     {OF_SERVER(kDiskFull), kIfYes, tr_later("Is the disk full? Then wait, and try again."), waits(8)},
     {OF_SERVER(kDiskFails), kIfYes, tr_later("Has the disk failed? Then halt."), kHalt},
-    {OF_SERVER(kWriteDurable), kDeed, tr_later("The write is on disk, so send what waited for it."), acts(2), kGoesOn, kFigure2},
+    {OF_SERVER(kWriteDurable), kDeed, tr_later("The disk has confirmed the write, so send what waited for it."), acts(2), kGoesOn, kFigure2},
     {OF_SERVER(kDefersApply), kDeed, tr_later("Queue the committed entries for the state machine."), acts(0), kGoesOn, "§5.3"},
     {OF_SERVER(kSnapshotOvertakes), kDeed, tr_later("The snapshot covers the queued entries, so do not apply them."), acts(0), kGoesOn, "§7"},
     {OF_SERVER(kApplies), kDeed, tr_later("Apply the committed entries."), acts(0), kGoesOn, kFigure2},

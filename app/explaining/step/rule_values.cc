@@ -315,7 +315,7 @@ Values of_follower(raft::Rule rule, const Seen& seen) {
       return {phrase("The write began in term {1}. The current term is {2}.", seen.number,
                      seen.core.term())};
     case kStable:
-      return {phrase("The log is on the disk up to {1}.", seen.number)};
+      return {phrase("The disk says that it holds the log up to {1}.", seen.number)};
     default:
       return of_timers_and_elections(rule, seen);
   }

@@ -5,9 +5,9 @@
 
 #include "app/explaining/step/hit_parts.h"
 #include "app/explaining/trace_run/trace_run.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/world.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 
 namespace step {

@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/step/parts.h"
 #include "app/explaining/step/tick_parts.h"
@@ -144,10 +144,10 @@ TickEvent queued_event(const sim::Cluster& after, const sim::Due& due,
     event.kind = kind_of_message(waiting->type);
     event.text = phrase("m{1} waits at {2}", waiting->id, waiting->to.node);
   }
-  if (Phrase told = explain::narration(facts, explain::plain_words).what; !told.empty()) {
+  if (Phrase told = explain::narration(facts).what; !told.empty()) {
     event.text = std::move(told);
   } else if (event.text.empty() && !facts.empty()) {
-    event.text = explain::plain_words(facts.front()).what;
+    event.text = words::narrate(facts.front()).what;
   }
   return event;
 }
@@ -157,6 +157,13 @@ TickEvent command_tick_event(const sim::Position& at, const session::RecordedCom
   return {.at = at,
           .kind = TickEvent::Kind::kCommand,
           .text = phrase("the command {1}", characters::shortened(command.line, kLongest))};
+}
+
+// True if the fact sends a snapshot, or its first chunk.
+bool starts_snapshot(const sim::Fact& fact) {
+  return fact.kind == sim::FactKind::kSend && fact.message_type.starts_with("snapshot") &&
+         !analysis::is_reply_type(fact.message_type) && fact.chunk <= 1 &&
+         fact.to.node != raft::kNoNode;
 }
 
 void add_what_happened(TickBuilder& builder, const sim::Cluster& after, const TickListener& heard,
@@ -171,6 +178,7 @@ void add_what_happened(TickBuilder& builder, const sim::Cluster& after, const Ti
     builder.add(answer_deed(answer.node, request, answer.refuses, line));
   }
   for (const sim::Fact& fact : heard.facts) {
+    if (starts_snapshot(fact)) builder.add(snapshot_deed(fact.from.node, fact.to.node));
     const raft::Message* const sent =
         fact.kind == sim::FactKind::kSend ? fact.content.get() : nullptr;
     if (sent == nullptr || sent->type != raft::MessageType::kAppend || sent->entries.empty())
@@ -194,6 +202,7 @@ void add_traced_line(TickBuilder& builder, const explain::TraceRun& trace) {
   if (fact.kind == sim::FactKind::kSend) {
     const bool has_entries = line.type == "append" && !line.entries.empty();
     event.kind = TickEvent::Kind::kSend;
+    if (starts_snapshot(fact)) builder.add(snapshot_deed(fact.from.node, fact.to.node));
     event.matters = has_entries || fact.to.client != 0;
     if (has_entries && fact.to.node != raft::kNoNode)
       builder.sends(fact.from.node, fact.to.node, line.entries.front().index,

@@ -26,7 +26,8 @@ struct TickEvent {
   };
   sim::Position at{};  // just after it
   Kind kind = Kind::kOther;
-  // It changes a role, term, vote, log, index or store, sends entries, or answers a client.
+  // It changes a role, term, vote, log, index or store, sends entries or a snapshot, or answers a
+  // client.
   bool matters = false;
   bool in_headline = false;
   words::Phrase text{};
@@ -72,8 +73,6 @@ std::vector<TickValue> changed_values(const analysis::NodeChange& node);
 words::Phrase side_words(const std::optional<Value>& side);
 // Returns the English names of what one of the two moments does not report.
 std::vector<const char*> unreported_names(const analysis::NodeChange& node);
-// "entry 3", or "entries 3 to 5".
-words::Phrase entry_span_words(std::uint64_t first, std::uint64_t last);
 
 // The name in JSON, such as "client-timer".
 const char* kind_name(TickEvent::Kind kind);

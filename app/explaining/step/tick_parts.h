@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "app/explaining/step/tick.h"
+#include "app/simulation/teller/deeds.h"
 
 namespace step {
 
@@ -22,6 +23,7 @@ struct Deed {
     kTerm,
     kCommits,
     kVotes,
+    kSendsSnapshot,
     kSnapshot,
     kCampaigns,
     kRemoves,
@@ -30,8 +32,8 @@ struct Deed {
     kStopsOrStarts
   };
   Weight weight = Weight::kSends;
-  words::Phrase of_one{}, of_many{};  // without the subject: "removes x=2", "remove x=2"
-  words::Phrase why{};                // a whole sentence; may be empty
+  words::Deed said{};
+  words::Phrase why{};  // a whole sentence; may be empty
   raft::NodeId node{};
   std::size_t event = 0;  // a place in TickAccount::events
 };
@@ -46,6 +48,7 @@ struct SentEntries {
 // A value that is reported for the first time makes no deed.
 std::vector<Deed> deeds_of(const analysis::NodeChange& change);
 Deed deed_of(const SentEntries& sent);
+Deed snapshot_deed(raft::NodeId from, raft::NodeId to);
 // `line` is the scenario's line that made the request, or 0.
 Deed answer_deed(raft::NodeId node, const sim::RequestView& request, bool refuses,
                  std::size_t line);

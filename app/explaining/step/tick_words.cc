@@ -63,7 +63,7 @@ Phrase kind_count_words(TickEvent::Kind kind, std::size_t count) {
 const Deed* weightiest_deed(const std::vector<Deed>& deeds, const Deed* told) {
   const Deed* best = nullptr;
   for (const Deed& deed : deeds) {
-    if (told != nullptr && deed.of_one == told->of_one) continue;
+    if (told != nullptr && deed.said.one == told->said.one) continue;
     // The later deed has overtaken this one, as a restart does a crash.
     if (told != nullptr && deed.node == told->node && deed.weight == told->weight) continue;
     if (best == nullptr || deed.weight >= best->weight) best = &deed;
@@ -75,12 +75,11 @@ const Deed* weightiest_deed(const std::vector<Deed>& deeds, const Deed* told) {
 Phrase shared_deed_sentence(const std::vector<Deed>& deeds, const Deed& shared) {
   std::vector<raft::NodeId> nodes;
   for (const Deed& deed : deeds) {
-    if (deed.of_one == shared.of_one && !analysis::lists(nodes, deed.node))
+    if (deed.said.one == shared.said.one && !analysis::lists(nodes, deed.node))
       nodes.push_back(deed.node);
   }
   std::sort(nodes.begin(), nodes.end());
-  return phrase("{1} {2}", words::named_nodes(nodes),
-                nodes.size() == 1 ? shared.of_one : shared.of_many);
+  return words::done_by(nodes, shared.said);
 }
 
 bool is_wholly_reported(const TickAccount& tick) {
@@ -99,8 +98,7 @@ std::vector<Deed> with_joined_spans(std::vector<Deed> deeds, const TickAccount& 
     for (const Deed& whole : deeds_of(node)) {
       for (Deed& part : deeds) {
         if (part.node != node.node || part.weight != whole.weight) continue;
-        part.of_one = whole.of_one;
-        part.of_many = whole.of_many;
+        part.said = whole.said;
       }
     }
   }
@@ -120,7 +118,7 @@ void add_tick_headline(TickAccount& tick, const std::vector<Deed>& deeds) {
   tick.what = shared_deed_sentence(deeds, *first);
   tick.why = first->why;
   for (const Deed& deed : deeds) {
-    if (deed.of_one != first->of_one) continue;
+    if (deed.said.one != first->said.one) continue;
     tick.events[deed.event].in_headline = true;
     if (deed.why != first->why) tick.why = {};
   }
@@ -143,7 +141,7 @@ void remark_on_quiet_nodes(TickAccount& tick, const std::vector<Deed>& deeds) {
     if (node.any()) continue;
     const bool has_changed = std::any_of(deeds.begin(), deeds.end(), [&](const Deed& deed) {
       return deed.node == node.node && deed.weight != Deed::Weight::kSends &&
-             deed.weight != Deed::Weight::kAnswers;
+             deed.weight != Deed::Weight::kSendsSnapshot && deed.weight != Deed::Weight::kAnswers;
     });
     auto& quiet = unreported.empty() ? same : silent;
     (has_changed ? back : quiet).push_back(node.node);
@@ -207,10 +205,6 @@ std::vector<const char*> unreported_names(const analysis::NodeChange& node) {
   return names;
 }
 
-Phrase entry_span_words(std::uint64_t first, std::uint64_t last) {
-  return first == last ? phrase("entry {1}", first) : phrase("entries {1} to {2}", first, last);
-}
-
 const char* kind_name(TickEvent::Kind kind) {
   constexpr const char* kNames[] = {"sync",  "heartbeat",    "message", "send",
                                     "clock", "client-timer", "command", "other"};
@@ -249,10 +243,10 @@ Phrase event_sentence(const std::vector<Deed>& deeds) {
   for (std::size_t i = 0; i < count; ++i) {
     const Deed& deed = deeds[i];
     if (i + 1 < count && deeds[i + 1].node == deed.node) {
-      list = list.empty() ? deed.of_one : phrase("{1}, {2}", list, deed.of_one);
+      list = list.empty() ? deed.said.one : phrase("{1}, {2}", list, deed.said.one);
       continue;
     }
-    list = list.empty() ? deed.of_one : phrase("{1}, and {2}", list, deed.of_one);
+    list = list.empty() ? deed.said.one : phrase("{1}, and {2}", list, deed.said.one);
     const Phrase sentence = phrase("{1} {2}", deed.node, list);
     all = all.empty() ? sentence : phrase("{1}; {2}", all, sentence);
     list = {};

@@ -18,8 +18,8 @@
 #include "app/simulation/checks/differences.h"
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/cluster/view.h"
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/session.h"
+#include "app/simulation/teller/narrate.h"
 
 namespace explain {
 

@@ -1,7 +1,8 @@
 #include "app/explaining/trace_run/trace_words.h"
 
 #include "app/explaining/explain/causes.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/deeds.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/shortened.h"
 
 namespace explain {
@@ -10,6 +11,7 @@ using check::TraceRecord;
 using sim::FactKind;
 using words::phrase;
 using words::Phrase;
+namespace deed = words::deed;
 
 namespace {
 
@@ -26,14 +28,15 @@ Phrase name(const sim::Endpoint& end) {
   return end == sim::Endpoint{} ? phrase("somebody") : Phrase::as_is(words::endpoint_name(end));
 }
 
+// A term that is only guessed is left out.
+raft::Term certain_term(const TraceRecord& record) {
+  return check::is_term_certain(record) ? record.term : raft::Term{};
+}
+
 Phrase role(const TraceRecord& record) {
-  const bool certain = check::is_term_certain(record);
-  if (record.role == "leader") {
-    return certain ? phrase("leads term {1}", record.term) : phrase("leads an unknown term");
-  }
-  if (record.role == "candidate") {
-    return certain ? phrase("asks for votes in term {1}", record.term) : phrase("asks for votes");
-  }
+  if (record.role == "leader") return deed::leads(certain_term(record)).one;
+  if (record.role == "candidate") return deed::asks_for_votes(false, certain_term(record)).one;
+  if (record.role == "follower") return deed::follows({}).one;
   return phrase("is {1}", record.role
                               ? Phrase::of_key(characters::shortened(*record.role, kLongestWord))
                               : phrase("in a role that is not told"));
@@ -42,22 +45,13 @@ Phrase role(const TraceRecord& record) {
 Phrase vote(const TraceRecord& record) {
   const Phrase whom = name(record.candidate);
   const bool pre = record.pre_vote == true;
-  if (!record.granted) {
-    return pre ? phrase("decides about {1}: a pre-vote", whom)
-               : phrase("decides about {1}: a vote", whom);
-  }
-  if (*record.granted)
-    return pre ? phrase("grants {1} a pre-vote", whom) : phrase("grants {1} a vote", whom);
-  return pre ? phrase("refuses {1} a pre-vote", whom) : phrase("refuses {1} a vote", whom);
+  if (record.granted) return deed::votes(whom, *record.granted, pre).one;
+  return pre ? phrase("decides about {1}: a pre-vote", whom)
+             : phrase("decides about {1}: a vote", whom);
 }
 
-Phrase entries(const TraceRecord& record) {
-  if (record.known == FactKind::kAppend) {
-    return record.last ? phrase("appends up to {1}", *record.last)
-                       : phrase("appends: which entries is not told");
-  }
-  return record.applied ? phrase("applies up to {1}", *record.applied)
-                        : phrase("applies: which entries is not told");
+Phrase up_to(const std::optional<raft::Index>& last) {
+  return words::entry_span({}, last.value_or(raft::Index{}));
 }
 
 words::Narration message(const TraceRecord& record, const sim::Fact& fact) {
@@ -66,43 +60,31 @@ words::Narration message(const TraceRecord& record, const sim::Fact& fact) {
       record.type.empty()
           ? phrase("a message{1}", number)
           : Phrase::as_is(characters::shortened(record.type, kLongestWord) + number);
-  const Phrase from = name(fact.from), to = name(fact.to);
-  if (record.known == FactKind::kSend)
-    return words::subject_and_deed(from, phrase("sends {1} to {2}", what, to));
-  if (record.known == FactKind::kReceive)
-    return words::subject_and_deed(to, phrase("receives {1} from {2}", what, from));
-  const Phrase fate = record.known == FactKind::kDrop
-                          ? phrase("{1} from {2} to {3} is lost", what, from, to)
-                          : phrase("{1} from {2} to {3} is a copy", what, from, to);
-  return {fate, {}, "", {}};
+  return words::passage_words(*record.known, what, name(fact.from), name(fact.to));
 }
 
 // Returns a simpler text if the line has too little data for words::narrate(). Otherwise returns an
 // empty phrase.
 Phrase own_deed(const TraceRecord& record) {
   switch (*record.known) {
-    case FactKind::kStart:
-      return phrase("starts");
-    case FactKind::kRestart:
-      return phrase("restarts");
     case FactKind::kTerm:
-      return check::is_term_certain(record) ? phrase("is in term {1}", record.term)
-                                            : phrase("is in an unknown term");
+      return deed::enters_term(certain_term(record)).one;
     case FactKind::kRole:
       return role(record);
     case FactKind::kVote:
       return vote(record);
     case FactKind::kAppend:
+      return record.entries.empty() ? deed::appends(up_to(record.last)).one : Phrase();
     case FactKind::kApply:
-      return record.entries.empty() ? entries(record) : Phrase();
+      return record.entries.empty() ? deed::applies(up_to(record.applied)).one : Phrase();
     case FactKind::kCommit:
-      return record.commit ? Phrase() : phrase("commits: up to where is not told");
+      return deed::commits(up_to(record.commit)).one;
     case FactKind::kDurable:
       return record.last ? Phrase() : phrase("has synced its disk");
     case FactKind::kTruncate:
-      return record.from_index ? Phrase() : phrase("removes entries: from where is not told");
+      return deed::removes_from(record.from_index.value_or(raft::Index{})).one;
     case FactKind::kSnapshot:
-      return record.index ? Phrase() : phrase("installs a snapshot: up to where is not told");
+      return deed::installs_snapshot(record.index.value_or(raft::Index{})).one;
     default:
       return {};
   }
@@ -115,8 +97,8 @@ words::Narration sentence(const TraceRecord& record, const sim::Fact& fact) {
     return {phrase("{1}: {2}", who, characters::shortened(record.kind, 80)), {}, "", {}};
   if (is_about_message(*record.known)) return message(record, fact);
   if (record.known == FactKind::kNote) return {phrase("{1}: note", who), {}, "", {}};
-  if (Phrase deed = own_deed(record); !deed.empty())
-    return words::subject_and_deed(who, std::move(deed));
+  if (Phrase did = own_deed(record); !did.empty())
+    return words::subject_and_deed(who, std::move(did));
   const words::Narration ours = words::narrate(fact);
   return {ours.what, {}, "", ours.did};
 }
@@ -127,7 +109,7 @@ words::Narration trace_words(const TraceRecord& record, const sim::Fact& fact) {
   if (record.of_tester) return {Phrase::as_is(record.reason), {}, "", {}};
   if (record.kind == "compact" && record.index) {
     return words::subject_and_deed(name(std::optional(record.node)),
-                                   phrase("compacted its log through entry {1}", *record.index));
+                                   deed::compacts(*record.index).one);
   }
   words::Narration out = sentence(record, fact);
   // The reason is quoted from the trace.

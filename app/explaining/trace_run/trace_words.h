@@ -3,7 +3,7 @@
 
 #include "app/simulation/checks/trace.h"
 #include "app/simulation/cluster/fact.h"
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 
 namespace explain {
 

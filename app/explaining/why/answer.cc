@@ -16,8 +16,8 @@
 #include "app/explaining/why/trace_moment.h"
 #include "app/explaining/why/unreported.h"
 #include "app/simulation/analysis/facts.h"
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/session/own_program.h"
+#include "app/simulation/teller/narrate.h"
 #include "app/support/words/error.h"
 #include "app/support/words/server_names.h"
 

@@ -11,7 +11,7 @@
 #include "app/explaining/why/members.h"
 #include "app/explaining/why/unreported.h"
 #include "app/simulation/analysis/applying.h"
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 #include "raft/quorum.h"
 
 namespace why {

@@ -12,7 +12,7 @@
 #include "app/explaining/why/unreported.h"
 #include "app/simulation/analysis/applying.h"
 #include "app/simulation/analysis/timers.h"
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 #include "app/support/words/lists.h"
 #include "raft/quorum.h"
 

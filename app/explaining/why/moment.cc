@@ -5,8 +5,8 @@
 
 #include "app/explaining/explain/obstacle_words.h"
 #include "app/simulation/analysis/facts.h"
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/narrate.h"
 #include "app/support/words/lists.h"
 
 namespace why {

@@ -1,7 +1,7 @@
 #include "app/explaining/explain/entry_words.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/output.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/json_writer.h"
 
 namespace cli {

@@ -3,7 +3,7 @@
 #include "app/explaining/explain/violation_lines.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/output.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace cli {
 namespace {

@@ -109,6 +109,11 @@ void RunReport::on_fact(const sim::Fact& fact) {
   if (narrator_ && (fact.event > 0 || fact.kind == sim::FactKind::kHalt)) narrator_->on_fact(fact);
 }
 
+void RunReport::on_request(const sim::Fact& fact, const sim::RequestView& request) {
+  if (arguments_->has("--trace")) trace_ += check::write_trace(fact) + "\n";
+  if (narrator_) narrator_->on_request(fact, request);
+}
+
 void RunReport::on_begin(const scenario::Statement& statement, const sim::Position& at) {
   lines_[at.events] = statement.place.line;
   if (narrator_) narrator_->on_begin(statement, at);

@@ -7,7 +7,7 @@
 
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/output.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/characters/shortened.h"
 

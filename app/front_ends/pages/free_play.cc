@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "app/explaining/explain/first_start.h"
-#include "app/explaining/explain/headline.h"
 #include "app/explaining/explain/sentences.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
@@ -13,10 +12,11 @@
 #include "app/presenting/caption.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"
+#include "app/simulation/teller/labels.h"
+#include "app/simulation/teller/requests.h"
 #include "app/support/words/error.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
@@ -63,7 +63,7 @@ std::string newest_store_html(const sim::ClusterView& view) {
   const sim::NodeView* leader = view.node(view.leader);
   if (leader != nullptr && leader->applied == node->applied) node = leader;
   const auto brief = [](const std::string& text) {
-    return explain::whole_or(text, words::Phrase::as_is("…")).text();
+    return words::whole_or(text, words::Phrase::as_is("…")).text();
   };
   std::string rows;
   std::size_t left = node->rows->size();
@@ -223,15 +223,11 @@ void FreePlay::pass(double seconds) {
 
 void FreePlay::follow_headline(double seconds) {
   presenting::check_answers(session_);
-  const explain::Failure failure =
-      explain::violation_failure(session_.violations(), session_.view(), &session_.history_known());
-  const scene::Told event = presenting::caption_of(session_);
-  headliner_.follow({.view = session_.view(),
-                     .session = &session_,
-                     .event = event,
-                     .failure = failure,
-                     .runs = runs(),
-                     .seconds = seconds});
+  headliner_.follow({.run = {session_.view(), session_.facts(), session_.milestones(), &session_},
+                     .ticks_per_second = runs() ? kTicksPerSecond : 0,
+                     .seconds = seconds,
+                     .failure = explain::violation_failure(session_.violations(), session_.view(),
+                                                           &session_.history_known())});
 }
 
 std::string FreePlay::note_html() {

@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
-#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/explain/sentences.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
 #include "app/presenting/offers.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 
 namespace pages {
@@ -52,7 +52,8 @@ std::string decisions_html(session::Session& session, raft::NodeId node) {
   constexpr std::size_t kMost = 30;
   std::vector<std::string> lines;
   for (const explain::Reasoned& one :
-       explain::why_list(session.facts(), node, kMost, explain::plain_words)) {
+       explain::why_list(session.facts(), node, kMost,
+                         [](const sim::Fact& fact) { return words::narrate(fact); })) {
     const std::string what = one.what.capitalised().text();
     lines.push_back(one.why.empty() ? what : tr("{1}: {2}", what, one.why.text()));
   }

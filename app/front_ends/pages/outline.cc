@@ -5,6 +5,8 @@
 
 #include "app/explaining/explain/sentences.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/orders.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/verdict.h"
@@ -17,9 +19,10 @@ using lesson::Part;
 
 void add_stretch(Section& section, const sim::Command* command) {
   const bool crash = command != nullptr && std::holds_alternative<sim::Crash>(*command);
-  section.stretches.push_back(
-      {command == nullptr ? words::tr("Let time pass") : explain::command_label(*command),
-       crash ? "crash" : "play", section.run->position()});
+  section.stretches.push_back({command == nullptr
+                                   ? words::tr("Let time pass")
+                                   : words::order_words(*command, scenario::print(*command)),
+                               crash ? "crash" : "play", section.run->position()});
   section.by_hand = true;
 }
 

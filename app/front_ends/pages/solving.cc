@@ -4,8 +4,7 @@
 #include <cmath>
 #include <utility>
 
-#include "app/explaining/explain/move_words.h"
-#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/sentences.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
@@ -14,7 +13,8 @@
 #include "app/pictures/signs/message_words.h"
 #include "app/pictures/signs/tokens.h"
 #include "app/simulation/scenario/parser.h"
-#include "app/support/words/reason.h"
+#include "app/simulation/teller/orders.h"
+#include "app/simulation/teller/reason.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 
@@ -132,7 +132,7 @@ std::string Solving::moves_html(const Room& room) {
                                     [&](const auto& one) { return one.id == moves[i].message; });
     const sim::MessageView* message = found == view.messages.end() ? nullptr : &*found;
     const std::string words =
-        explain::move_words(view, moves[i].command, message, game_.puzzle().bounds.lost_disks);
+        words::move_words(moves[i].command, message, game_.puzzle().bounds.lost_disks);
     html += element(
         "button", attribute("data-act", "move " + std::to_string(i)),
         move_sign(measure_, view, moves[i], message, room.dark) + text_in("span", "", words) +
@@ -147,7 +147,7 @@ std::string Solving::news_html() const {
   std::string html;
   if (game_.count() > 0 && !game_.made().back().refusals.empty()) {
     const sim::Fact& fact = game_.made().back().refusals.back().fact;
-    const std::string what = tr("Raft holds: {1}", explain::plain_words(fact).what.text()),
+    const std::string what = tr("Raft holds: {1}", words::narrate(fact).what.text()),
                       reason = words::describe(fact.core).text();
     html +=
         element("p", "",

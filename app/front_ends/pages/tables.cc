@@ -9,8 +9,8 @@
 #include "app/explaining/explain/answers.h"
 #include "app/front_ends/pages/canvas.h"
 #include "app/front_ends/pages/html.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/predicate.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 
 namespace pages {

@@ -20,7 +20,7 @@
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/scene/target.h"
 #include "app/presenting/for_class/content.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"

@@ -7,7 +7,7 @@
 #include "app/pictures/signs/signs.h"
 #include "app/simulation/analysis/nodes.h"
 #include "app/simulation/analysis/reach.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {

@@ -5,7 +5,7 @@
 
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/scene/term_mark.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {

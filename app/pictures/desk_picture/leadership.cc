@@ -5,7 +5,7 @@
 #include "app/simulation/analysis/followers.h"
 #include "app/simulation/analysis/nodes.h"
 #include "app/simulation/analysis/reach.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace scene {
 

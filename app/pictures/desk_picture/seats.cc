@@ -5,7 +5,7 @@
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/simulation/analysis/nodes.h"
 #include "app/simulation/analysis/reach.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "raft/conf_change.h"
 
 namespace scene {

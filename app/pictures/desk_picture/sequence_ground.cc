@@ -6,7 +6,7 @@
 
 #include "app/pictures/desk_picture/sequence_parts.h"
 #include "app/pictures/scene/parts.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 
 namespace scene {

@@ -6,7 +6,9 @@
 #include <variant>
 
 #include "app/simulation/analysis/messages.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/deeds.h"
+#include "app/simulation/teller/labels.h"
+#include "app/simulation/teller/requests.h"
 #include "app/support/characters/shortened.h"
 #include "kv/command.h"
 
@@ -16,6 +18,7 @@ using analysis::Importance;
 using analysis::Transit;
 using words::phrase;
 using words::Phrase;
+namespace deed = words::deed;
 
 namespace {
 
@@ -32,7 +35,7 @@ bool is_compaction_entry(const raft::Entry& entry) {
 
 Phrase stop_name_of(const raft::Entry& entry, bool is_trace) {
   // A trace need not say what an entry contains.
-  if (is_trace && entry.data.empty()) return phrase("entry {1}", entry.index);
+  if (is_trace && entry.data.empty()) return words::entry_span(entry.index, entry.index);
   return Phrase::as_is(stop_text(words::brief_entry_label(entry)));
 }
 
@@ -43,32 +46,10 @@ Phrase stop_name_of(const sim::Fact& fact, bool is_trace) {
   return phrase("{1} entries", fact.entries.back()->index.value + 1 - first.value);
 }
 
-Phrase stop_words_of_call(const sim::Request& request) {
-  if (request.operation == sim::Operation::kPut)
-    return phrase("write {1}", stop_text(request.key + "=" + request.value));
-  if (request.operation == sim::Operation::kGet) return phrase("read {1}", stop_text(request.key));
-  return Phrase::as_is(stop_text(sim::describe(request)));
-}
+Phrase up_to(raft::Index last) { return words::entry_span({}, last); }
 
-Phrase stop_words_of_answer(const sim::RequestView& asked, sim::Outcome outcome) {
-  if (outcome == sim::Outcome::kUnknown) return phrase("gives up");
-  if (outcome != sim::Outcome::kOk) return phrase("refused");
-  const sim::Request& request = asked.request;
-  if (request.operation == sim::Operation::kCas && asked.output == "false")
-    return phrase("no match");
-  if (request.operation != sim::Operation::kGet || !asked.has_output) return phrase("ok");
-  if (!asked.output) return phrase("{1} is absent", stop_text(request.key));
-  return phrase("{1} is {2}", stop_text(request.key), stop_text(*asked.output));
-}
-
-Phrase stop_words_of_vote(bool granted, bool pre_vote) {
-  if (pre_vote) return granted ? phrase("would vote yes") : phrase("would vote no");
-  return granted ? phrase("votes yes") : phrase("votes no");
-}
-
-Phrase stop_words_of_asking(bool pre_vote, raft::Term term) {
-  if (pre_vote) return phrase("asks for pre-votes");
-  return term.value == 0 ? phrase("asks for votes") : phrase("asks for votes in term {1}", term);
+Phrase vote_label(bool granted, bool pre_vote) {
+  return deed::votes({}, granted, pre_vote).label();
 }
 
 void add_to_stop(SequenceStop& stop, StopLook look, Phrase words, std::uint64_t fact,
@@ -135,14 +116,14 @@ void LabelWriter::add_arrow(const Transit& transit) {
   };
   if (transit.rejects()) {
     at_start(StopLook::kRefusal, analysis::is_vote_type(transit.type)
-                                     ? stop_words_of_vote(false, transit.type != "vote-reply")
-                                     : phrase("refuses"));
+                                     ? vote_label(false, transit.type != "vote-reply")
+                                     : deed::answers({}, true).label());
   } else if (transit.from.client != 0) {
-    if (start.label.empty()) at_start(StopLook::kCall, phrase("tries {1}", transit.to.node));
+    if (start.label.empty()) at_start(StopLook::kCall, deed::tries_again(transit.to.node).label());
   } else if (transit.type.starts_with("snapshot") && !transit.is_reply()) {
-    if (fact_.chunk <= 1) at_start(StopLook::kOpen, phrase("sends snapshot"));
+    if (fact_.chunk <= 1) at_start(StopLook::kOpen, deed::sends_snapshot(transit.to.node).label());
   } else if (transit.type == "timeout-now") {
-    at_start(StopLook::kOpen, phrase("hands over to {1}", transit.to.node));
+    at_start(StopLook::kOpen, deed::hands_over(transit.to.node).label());
   }
   if (transit.how == Transit::End::kLostOnLink) return;
 
@@ -160,9 +141,7 @@ void LabelWriter::add_role() {
   const bool led = before_.role == raft::Role::kLeader;
   if (role == raft::Role::kLeader) {
     if (led && before_.term == fact_.term) return;
-    SequenceStop& stop =
-        say(StopLook::kOpen, fact_.term.value == 0 ? phrase("wins the election")
-                                                   : phrase("wins term {1}", fact_.term));
+    SequenceStop& stop = say(StopLook::kOpen, deed::leads(fact_.term).label());
     // An own core reports its first entry before its role.
     if (row_.broadcast.key == key_ && row_.broadcast.last.value != 0)
       std::swap(stop.label.front(), stop.label.back());
@@ -171,13 +150,13 @@ void LabelWriter::add_role() {
     return;
   }
   row_.uncommitted.clear();
-  if (led) say(StopLook::kOpen, phrase("steps down"));
+  if (led) say(StopLook::kOpen, deed::steps_down().label());
   if (role == raft::Role::kFollower) return;
   const bool pre_vote = role == raft::Role::kPreCandidate;
   row_.broadcast = {key_,
                     fact_.at,
-                    pre_vote ? phrase("starts a pre-vote") : phrase("starts an election"),
-                    stop_words_of_asking(pre_vote, fact_.term),
+                    deed::starts_election(pre_vote).label(),
+                    deed::asks_for_votes(pre_vote, fact_.term).label(),
                     {}};
   say(StopLook::kCampaign, row_.broadcast.unsent);
 }
@@ -187,17 +166,16 @@ void LabelWriter::add_vote() {
   const bool granted = fact_.core.kind == raft::EventKind::kVoteGranted;
   // Whether a refusal matters shows when its message arrives.
   if (!granted && handling_.arrival != 0 && stops_.find(key_) == nullptr) return;
-  say(granted ? StopLook::kVote : StopLook::kRefusal,
-      stop_words_of_vote(granted, fact_.core.pre_vote));
+  say(granted ? StopLook::kVote : StopLook::kRefusal, vote_label(granted, fact_.core.pre_vote));
 }
 
 void LabelWriter::add_append() {
   if (fact_.entries.empty()) return;
   const raft::EntryPtr& last = fact_.entries.back();
-  const Phrase name = stop_name_of(fact_, memory_.is_trace), appends = phrase("appends {1}", name);
+  const Phrase name = stop_name_of(fact_, memory_.is_trace), appends = deed::appends(name).label();
   if (fact_.role == raft::Role::kLeader) {
     row_.uncommitted[last->index] = last;
-    row_.broadcast = {key_, fact_.at, appends, phrase("sends {1}", name), last->index};
+    row_.broadcast = {key_, fact_.at, appends, deed::sends(name, {}).label(), last->index};
     say(StopLook::kOpen, appends);
     return;
   }
@@ -215,10 +193,10 @@ void LabelWriter::add_commit() {
   const auto entry = entries.find(commit.index);
   const bool is_one = entry != entries.end() && entry->second->term == fact_.term &&
                       raft::next_index(commit.other_index) == commit.index;
-  SequenceStop& stop =
-      say(StopLook::kFinal,
-          is_one ? phrase("commits {1}", stop_name_of(*entry->second, memory_.is_trace))
-                 : phrase("commits up to {1}", commit.index));
+  SequenceStop& stop = say(
+      StopLook::kFinal,
+      deed::commits(is_one ? stop_name_of(*entry->second, memory_.is_trace) : up_to(commit.index))
+          .label());
   if (commit.members.size() > 1) stop.count = phrase("{1} copies", commit.members.size());
   entries.erase(entries.begin(), entries.upper_bound(commit.index));
 }
@@ -229,7 +207,8 @@ void LabelWriter::add_refusal_of_client() {
   if (reply == nullptr || !reply->matters()) return;
   SequenceStop& start = attach(*reply, origin_of(*reply));
   if (start.label.empty())
-    add_to_stop(start, StopLook::kRefusal, phrase("refuses"), reply->send, reply->message);
+    add_to_stop(start, StopLook::kRefusal, deed::answers({}, true).label(), reply->send,
+                reply->message);
 }
 
 void LabelWriter::add_request(const sim::Requests& requests) {
@@ -240,11 +219,11 @@ void LabelWriter::add_request(const sim::Requests& requests) {
     row_.may_retry = asked.request.via == raft::kNoNode;
     row_.needs_leader = asked.request.read != sim::ReadMode::kLocal &&
                         asked.request.operation != sim::Operation::kReadIndex;
-    say(StopLook::kCall, stop_words_of_call(asked.request));
+    say(StopLook::kCall, words::call_label(asked.request));
     return;
   }
   here().label.clear();
-  say(StopLook::kAnswer, stop_words_of_answer(asked, ending->outcome));
+  say(StopLook::kAnswer, words::answer_label(asked, ending->outcome));
   if (ending->outcome != sim::Outcome::kOk) add_refusal_of_client();
 }
 
@@ -254,7 +233,7 @@ bool LabelWriter::joins_broadcast(const Transit& transit) {
   if (broadcast.key == 0 || (broadcast.key != key_ && !follows)) return false;
   const bool fits =
       transit.asks_for_vote()
-          ? broadcast.sent == stop_words_of_asking(transit.type != "vote", transit.term)
+          ? broadcast.sent == deed::asks_for_votes(transit.type != "vote", transit.term).label()
           : transit.has_entries() && transit.content->entries.back()->index == broadcast.last;
   if (!fits) return false;
   std::vector<Phrase>& label = attach(transit, broadcast.key).label;
@@ -268,12 +247,12 @@ void LabelWriter::add_send(const Transit& transit) {
   if (transit.asks_for_vote()) {
     // If the election itself is not shown, a lesson may hide its term.
     const raft::Term term = row_.broadcast.key != 0 ? transit.term : raft::Term{};
-    say(StopLook::kCampaign, stop_words_of_asking(transit.type != "vote", term));
+    say(StopLook::kCampaign, deed::asks_for_votes(transit.type != "vote", term).label());
   } else if (transit.from.client != 0) {
     const bool follows_hint = stop != nullptr && handling_.arrival != 0;
     if (follows_hint || std::holds_alternative<sim::TriesAgain>(fact_.detail)) {
       here().label.clear();
-      say(StopLook::kCall, phrase("tries {1}", transit.to.node));
+      say(StopLook::kCall, deed::tries_again(transit.to.node).label());
     }
   } else if (transit.to.client != 0 && fact_.role == raft::Role::kLeader) {
     if (row_.applied_in == key_ && stop == nullptr) say(StopLook::kPlain, row_.applied);
@@ -320,42 +299,42 @@ void LabelWriter::add_fact(const sim::Requests& requests) {
       if (std::holds_alternative<sim::AsksAgain>(fact_.detail)) add_refusal_of_client();
       break;
     case FactKind::kTerm:
-      if (handling_.arrival != 0) here().brief = phrase("term {1}", fact_.term);
+      if (handling_.arrival != 0) here().brief = deed::enters_term(fact_.term).label();
       break;
     case FactKind::kApply:
       if (fact_.role != raft::Role::kLeader || fact_.entries.empty()) break;
       row_.applied_in = key_;
-      row_.applied = fact_.entries.size() == 1
-                         ? phrase("applies {1}", stop_name_of(fact_, memory_.is_trace))
-                         : phrase("applies up to {1}", fact_.entries.back()->index);
+      row_.applied = deed::applies(fact_.entries.size() == 1 ? stop_name_of(fact_, memory_.is_trace)
+                                                             : up_to(fact_.entries.back()->index))
+                         .label();
       break;
     case FactKind::kTruncate:
       if (fact_.core.index == analysis::kUnreportedIndex) break;
-      say(StopLook::kOpen, phrase("removes from {1}", fact_.core.index));
+      say(StopLook::kOpen, deed::removes_from(fact_.core.index).label());
       break;
     case FactKind::kSnapshot:
-      say(StopLook::kFinal, phrase("installs snapshot"));
+      say(StopLook::kFinal, deed::installs_snapshot({}).label());
       break;
     case FactKind::kCrash:
       say(StopLook::kBad, before_.role == raft::Role::kLeader &&
                                   before_.state != sim::NodeState::kHalted &&
                                   before_.state != sim::NodeState::kDown
-                              ? phrase("the leader crashes")
-                              : phrase("crashes"));
+                              ? deed::crashes_as_leader().label()
+                              : deed::crashes().label());
       if (std::holds_alternative<sim::DiskLost>(fact_.detail))
-        say(StopLook::kBad, phrase("loses its disk"));
+        say(StopLook::kBad, deed::loses_disk().label());
       break;
     case FactKind::kHalt:
-      say(StopLook::kBad, phrase("halts"));
+      say(StopLook::kBad, deed::halts().label());
       break;
     case FactKind::kRestart:
-      say(StopLook::kPlain, phrase("restarts"));
+      say(StopLook::kPlain, deed::restarts().label());
       break;
     case FactKind::kPause:
-      say(StopLook::kPlain, phrase("pauses"));
+      say(StopLook::kPlain, deed::is_paused().label());
       break;
     case FactKind::kResume:
-      say(StopLook::kPlain, phrase("resumes"));
+      say(StopLook::kPlain, deed::resumes().label());
       break;
     default:
       break;

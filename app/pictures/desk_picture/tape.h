@@ -7,6 +7,7 @@
 
 #include "app/pictures/scene/glyphs.h"
 #include "app/simulation/cluster/time.h"
+#include "app/simulation/teller/deeds.h"
 
 namespace analysis {
 enum class Repair : std::uint8_t;
@@ -43,14 +44,13 @@ enum class TapeMark : std::uint8_t {
 struct TapeEvent {
   sim::Instant at;
   TapeMark mark = TapeMark::kWrite;
-  raft::NodeId node{};        // the node that its words name, if any
-  std::string text{};         // of a bookmark, a caption or a stop; a property; a client; a write
-  analysis::Repair repair{};  // of a kHeal
-  raft::NodeId peer{};        // of a kCut of one link: the node at its other end
-  bool one_way = false;       // that link is cut only from `node` to `peer`
-  bool put = false;           // of a kWrite: `text` is only the key and the value, such as "x=1"
-  std::uint64_t event = 0;    // its number in the run; 0: not known
-  std::size_t line = 0;       // the scenario's line that its words name; 0: none
+  raft::NodeId node{};  // the subject of `deed`
+  std::string text{};   // of a bookmark, a caption or a stop; a property; the client of a retry
+  // The teller's words. If both are empty, `text` stands for them.
+  words::Deed deed{};
+  words::Phrase label{};
+  std::uint64_t event = 0;  // its number in the run; 0: not known
+  std::size_t line = 0;     // the scenario's line that its words name; 0: none
 };
 
 // The timer that the cluster waits for. A dotted line leads there from the end of the run.

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "app/pictures/signs/signs.h"
-#include "app/simulation/analysis/reach.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
 
@@ -15,52 +14,11 @@ constexpr float kSignWidth = 16;
 // A mark that would stand further from its moment is left out. The tape's tooltip still names it.
 constexpr float kMostShift = 3 * kSignWidth;
 
-std::string repair_label(analysis::Repair repair) {
-  using words::tr;
-  if (repair == analysis::Repair::kRestoredAll) return tr("healed");
-  if (repair == analysis::Repair::kRestoredSome) return tr("partly healed");
-  return repair == analysis::Repair::kReleased ? tr("messages released") : tr("nothing to heal");
-}
-
 std::string mark_words(const TapeEvent& event) {
-  using words::tr;
-  const std::string node = words::short_name(event.node);
-  switch (event.mark) {
-    case TapeMark::kCrash:
-      return tr("{1} crashes", node);
-    case TapeMark::kRestart:
-      return tr("{1} restarts", node);
-    case TapeMark::kPause:
-      return tr("{1} pauses", node);
-    case TapeMark::kResume:
-      return tr("{1} resumes", node);
-    case TapeMark::kHalt:
-      return tr("{1} halts", node);
-    case TapeMark::kCut:
-      if (event.peer != raft::kNoNode)
-        return tr(event.one_way ? "{1} → {2} is cut" : "{1} – {2} is cut", node,
-                  words::short_name(event.peer));
-      return event.node == raft::kNoNode ? tr("links cut") : tr("{1} is cut off", node);
-    case TapeMark::kHeal:
-      return repair_label(event.repair);
-    case TapeMark::kCompaction:
-      return tr("{1} compacts", node);
-    case TapeMark::kSnapshotSent:
-      return tr("snapshot for {1}", node);
-    case TapeMark::kSnapshotInstalled:
-      return tr("{1} installs", node);
-    case TapeMark::kRetry:
-      return tr("{1} tries again", event.text);
-    case TapeMark::kWrite:
-      return event.put ? tr("write {1}", event.text) : event.text;
-    case TapeMark::kBookmark:
-    case TapeMark::kViolation:
-    case TapeMark::kStop:
-    case TapeMark::kFailure:
-    case TapeMark::kCaption:
-      break;
-  }
-  return event.text;
+  if (event.deed.one.empty()) return event.label.empty() ? event.text : event.label.text();
+  const bool of_client = event.mark == TapeMark::kRetry;
+  return words::tr("{1} {2}", of_client ? event.text : words::short_name(event.node),
+                   event.deed.label().text());
 }
 
 // Returns how many nodes the mark stands for. Four or more that crash or restart at one instant
@@ -80,8 +38,7 @@ std::string shared_mark_words(const TapeInput& input, const TapeEvent* first) {
   if (nodes == 1 && first->line != 0)
     return words::tr("line {1}: {2}", first->line, mark_words(*first));
   if (nodes == 1) return mark_words(*first);
-  return words::tr(first->mark == TapeMark::kCrash ? "{1} nodes crash" : "{1} nodes restart",
-                   nodes);
+  return words::tr("{1} {2}", words::tr("{1} nodes", nodes), first->deed.many.text());
 }
 
 // The stretches of the row of marks that signs and words have taken, each from left to right.

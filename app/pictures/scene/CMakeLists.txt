@@ -9,4 +9,4 @@ raftarium_library(scene
   term_mark.cc
   theme.cc
 )
-target_link_libraries(scene PUBLIC fact_words sim raft PRIVATE characters)
+target_link_libraries(scene PUBLIC teller sim raft PRIVATE characters)

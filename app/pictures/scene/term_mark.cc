@@ -1,5 +1,5 @@
 #include "app/pictures/scene/term_mark.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 #include <algorithm>
 #include <array>

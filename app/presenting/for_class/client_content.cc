@@ -8,7 +8,7 @@
 #include "app/presenting/live/stale_read.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/request_state.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {

@@ -10,7 +10,7 @@
 #include "app/simulation/analysis/island_verdict.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/teaching/lesson/node_names.h"
 #include "raft/quorum.h"
 

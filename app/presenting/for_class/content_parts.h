@@ -55,7 +55,4 @@ void add_clients(const Stage& stage, const Subject& subject, picture::Content& c
 // Marks the facts that contradict each other.
 void add_violation(const Stage& stage, const Subject& subject, picture::Content& content);
 
-// True if the fact can be a headline. The picture shows a lost message by itself.
-bool is_news(const sim::Fact& fact);
-
 }  // namespace presenting

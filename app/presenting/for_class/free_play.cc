@@ -3,13 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/explaining/explain/rule_behind.h"
 #include "app/presenting/for_class/content_parts.h"
-#include "app/presenting/live/class_headline.h"
-#include "app/presenting/live/news_words.h"
+#include "app/presenting/for_class/wall_words.h"
 #include "app/presenting/live/snapshot_remark.h"
 #include "app/presenting/live/stale_read.h"
 #include "app/presenting/nearby_commands.h"
+#include "app/simulation/teller/requests.h"
 #include "app/teaching/lesson/node_names.h"
 
 namespace presenting {
@@ -17,6 +16,14 @@ namespace {
 
 // A violation has the headline for this long, because the events that follow it matter less.
 constexpr sim::Duration kViolationStays = sim::ticks(2);
+// At more ticks in a second, a class no longer sees messages, and is told that time is skipped.
+constexpr double kFastForward = 4;
+
+// The checker's own sentence, unless that quotes the numbers of events.
+words::Phrase violation_rule(const check::Violation& violation) {
+  if (violation.property != check::Property::kLinearizability) return violation.text;
+  return words::phrase("Each answer must be one that a single store could have given");
+}
 
 }  // namespace
 
@@ -52,17 +59,36 @@ void FreePlay::keep_room(bool of_drawn_logs) {
   needs_ = std::move(needs);
 }
 
+void FreePlay::set_words(const explain::Headline& said, const Setting& setting) {
+  const bool has_count = !content_.counts.empty();
+  if (said.first != worded_.first || said.next != worded_.next || setting.names != worded_.names ||
+      has_count != worded_.has_count || words::language() != worded_.language) {
+    worded_ = {said.first, said.next, setting.names, has_count, words::language()};
+    plain_words_ = words_for_class(said, setting.names, content_);
+  }
+  words_ = plain_words_;
+}
+
 void FreePlay::show(const Stage& stage, const Setting& setting) {
   const bool drawn = setting.proves_drawing || has_drawn_logs(stage.view());
-  if (headline_ == nullptr) headline_ = std::make_shared<ClassHeadline>();
-  headline_->follow(stage, setting);
+  // The situation could give away the answer of a lesson or a puzzle, and a proof's is of no
+  // interest.
+  const bool only_events = setting.secrets.covers.any() || setting.secrets.unfinished != nullptr ||
+                           setting.proves_drawing ||
+                           (setting.hides_mistakes && setting.untold_until == 0);
+  headliner_.follow({.run = {stage.view(), stage.facts(), stage.milestones(), setting.session,
+                             setting.secrets, only_events},
+                     .ticks_per_second = setting.ticks_per_second,
+                     .seconds = setting.seconds,
+                     .untold_until = setting.untold_until});
+  const News& news = headliner_.news();
   const bool broken = is_violation_news(stage, setting);
-  event_ = broken ? stage.alarm()->event : headline_->event();
+  event_ = broken ? stage.alarm()->event : news.told.event;
   shown_ = true;
   Subject subject{.names = setting.names,
                   .numbers = !drawn,
                   .counts_oldest = !setting.proves_drawing,
-                  .counts_winner = headline_->tells_new_leader(),
+                  .counts_winner = news.change == analysis::Change::kLeader && !only_events,
                   .hides_mistakes = setting.hides_mistakes,
                   .of_drawn_logs = drawn,
                   .only_terms = setting.proves_drawing,
@@ -70,7 +96,8 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   if (stage.alarm())
     subject.news_after = stage.alarm()->event - (broken && stage.alarm()->event > 0 ? 1 : 0);
   subject.clients = subject.client_traffic = !setting.proves_drawing;
-  const picture::Highlight& cell = headline_->cell();
+  const picture::Highlight cell{news.entry.value, news.entry.value,
+                                news.entry.value == 0 ? raft::kNoNode : news.node};
   // The count is about the entry of the headline, if that has one.
   if (const sim::NodeView* teller = stage.view().node(cell.row);
       teller != nullptr && subject.counts_oldest) {
@@ -84,17 +111,19 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   if (!broken && node != nullptr && node->log && node->log->stretch_at(cell.last) != nullptr)
     content_.highlights.push_back(cell);
 
-  explain::Headline said = headline_->headline();
-  if (broken) said = {violation_title(*stage.alarm()), {explain::rule_behind(*stage.alarm())}};
+  explain::Headline said = headliner_.headline();
+  if (broken) said = {violation_title(*stage.alarm()), {violation_rule(*stage.alarm())}};
   if (const auto stale = newest_stale_read(stage);
       stale && stale->read->return_event == event_ && !stale->sentence().empty())
-    said.next = {stale->sentence(), local_read_words(*stale->read)};
+    said.next = {stale->sentence(), words::local_read_words(*stale->read)};
   if (words::Phrase remark = snapshot_remark(content_);
       !remark.empty() && said.topic >= explain::HeadlineTopic::kOldLeader)
     said.next = {std::move(remark)};
+  if (setting.ticks_per_second > kFastForward && !broken)
+    said.next.insert(said.next.begin(), words::phrase("fast forward"));
   const bool has_title = !setting.title.empty() && !broken;
   if (has_title) said.next = {said.first};
-  words_ = headline_->words_for(said, setting.names, content_);
+  set_words(said, setting);
   words_.alarmed = broken;
   if (!setting.proves_drawing) words_.clock = clock_of(stage.view(), setting.ticks_per_second > 0);
   if (has_title) words_.headline = lesson::with_names(setting.title, setting.names);

@@ -1,16 +1,14 @@
-// The class picture of a run without a script. class_headline.h chooses its words.
+// The class picture of a run without a script. headliner.h chooses its words.
 #pragma once
 
-#include <memory>
 #include <string>
 
 #include "app/pictures/class_picture/picture.h"
-#include "app/presenting/caption.h"
 #include "app/presenting/for_class/content.h"
+#include "app/presenting/headliner.h"
+#include "app/support/words/tr.h"
 
 namespace presenting {
-
-class ClassHeadline;
 
 class FreePlay {
  public:
@@ -47,8 +45,19 @@ class FreePlay {
  private:
   bool is_violation_news(const Stage& stage, const Setting& setting);
   void keep_room(bool of_drawn_logs);
+  void set_words(const explain::Headline& said, const Setting& setting);
 
-  std::shared_ptr<ClassHeadline> headline_;
+  // What `plain_words_` was made from. Making them takes longer than this comparison.
+  struct Worded {
+    words::Phrase first{};
+    std::vector<words::Phrase> next{};
+    std::vector<std::string> names{};
+    bool has_count = false;
+    words::Language language{};
+  };
+  Headliner headliner_;
+  Worded worded_;
+  picture::Words plain_words_;
   std::uint64_t event_ = 0;
   bool shown_ = false, meets_violation_ = false;
   std::optional<sim::Position> violation_seen_;

@@ -7,7 +7,7 @@
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/cluster/command.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/characters/printable.h"
 #include "app/support/characters/shortened.h"

@@ -11,7 +11,7 @@
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/messages.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 #include "raft/quorum.h"
 

@@ -7,7 +7,7 @@
 #include "app/simulation/analysis/crash.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/analysis/stores.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/words/tr.h"
 #include "kv/command.h"

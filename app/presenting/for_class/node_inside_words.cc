@@ -5,7 +5,7 @@
 #include "app/presenting/for_class/close_up_parts.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 #include "app/support/words/tr.h"
 
 namespace presenting {

@@ -10,8 +10,8 @@
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/request_state.h"
 #include "app/simulation/checks/newer.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/history_known.h"
+#include "app/simulation/teller/labels.h"
 #include "kv/server.h"
 
 namespace presenting {

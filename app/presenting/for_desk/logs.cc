@@ -13,7 +13,7 @@
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/server_names.h"
 
 namespace presenting {

@@ -12,9 +12,9 @@
 #include "app/simulation/analysis/nodes.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/situation.h"
-#include "app/simulation/fact_words/labels.h"
-#include "app/simulation/fact_words/narrate.h"
-#include "app/simulation/fact_words/note.h"
+#include "app/simulation/teller/labels.h"
+#include "app/simulation/teller/narrate.h"
+#include "app/simulation/teller/note.h"
 
 namespace presenting {
 namespace {

@@ -6,8 +6,8 @@
 #include <utility>
 #include <variant>
 
-#include "app/presenting/live/class_headline.h"
 #include "app/presenting/nearby_commands.h"
+#include "app/presenting/news.h"
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/long_timers.h"
 

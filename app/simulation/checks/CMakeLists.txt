@@ -42,4 +42,4 @@ raftarium_library(check
   trace_seen.cc
   violation.cc
 )
-target_link_libraries(check PUBLIC fact_words sim kv raft PRIVATE characters)
+target_link_libraries(check PUBLIC teller sim kv raft PRIVATE characters)

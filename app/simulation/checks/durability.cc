@@ -137,7 +137,7 @@ void DurabilityChecks::on_fact(const sim::Fact& fact, const Model& model, Findin
   if (lie == lies_.end() || lie->second.reported) return;
   if (auto text = fault_of(fact, node, lie->second.before)) {
     lie->second.reported = true;
-    add(fact, lie->second.before, *std::move(text), true, findings);
+    add(fact, lie->second.before, phrase("{1}: the disk has only said so", *text), true, findings);
   }
 }
 

@@ -162,6 +162,7 @@ void start(NodeModel& node, const sim::Fact& fact) {
   node.durable_vote = fact.vote;
   node.durable_applied = fact.applied;
   node.durable_source = source_of(fact);
+  node.disk_lied = false;
 }
 
 }  // namespace
@@ -210,6 +211,7 @@ void Model::update(const sim::Fact& fact) {
       node.durable_vote = fact.durable_vote;
       node.durable_applied = fact.durable_applied;
       node.durable_source = source;
+      node.disk_lied = fact.disk_lied;
       return;
     case sim::FactKind::kStart:
     case sim::FactKind::kRestart:

@@ -97,6 +97,7 @@ struct NodeModel {
   NodeId durable_vote;
   Index durable_applied;
   Source durable_source;
+  bool disk_lied = false;  // it has only said that it holds these
 };
 
 class Model {

@@ -23,7 +23,11 @@ void MonotonicChecks::on_fact(const sim::Fact& fact, const Model& model, Finding
   const NodeId id = fact.node;
   const bool restarts = is_start(fact.kind);
   const auto report = [&](const Source& source, Phrase fell, Phrase was) {
-    if (restarts) fell = phrase("{1} over a restart, though it was on its disk", fell);
+    if (restarts) {
+      fell = node->disk_lied
+                 ? phrase("{1} over a restart: its disk had only said that it was stored", fell)
+                 : phrase("{1} over a restart, though it was on its disk", fell);
+    }
     findings.add(Property::kMonotonic, fact, std::move(fell),
                  note_of(restarts ? node->durable_source : source, std::move(was)), {id});
   };

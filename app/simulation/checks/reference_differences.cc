@@ -3,7 +3,7 @@
 #include <string>
 #include <utility>
 
-#include "app/simulation/fact_words/difference.h"
+#include "app/simulation/teller/difference.h"
 #include "app/support/words/lists.h"
 
 namespace check {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "app/simulation/checks/earlier_faults.h"
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 
 namespace check {
 

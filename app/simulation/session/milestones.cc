@@ -51,7 +51,8 @@ void MilestoneFinder::insert(Milestone milestone) {
 
 void MilestoneFinder::add(MilestoneKind kind, const sim::Fact& fact) {
   Milestone milestone{kind, {fact.at, fact.event}, fact.node, fact.term, fact.text};
-  if (kind == MilestoneKind::kOverwrite) milestone.text = std::to_string(fact.core.index.value);
+  if (kind == MilestoneKind::kOverwrite || kind == MilestoneKind::kSnapshotInstalled)
+    milestone.index = fact.core.index;
   if (const auto* note = std::get_if<kv::Note>(&fact.detail)) {
     milestone.text.clear();
     milestone.difference = note->difference;

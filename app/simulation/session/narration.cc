@@ -1,9 +1,9 @@
 #include "app/simulation/session/narration.h"
 
 #include "app/simulation/analysis/changes.h"
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
+#include "app/simulation/teller/narrate.h"
 
 namespace session {
 namespace {
@@ -71,6 +71,10 @@ void Narrator::line(sim::Instant at, std::string_view mark, std::string_view tex
 void Narrator::on_fact(const sim::Fact& fact) {
   if (!is_narrated(fact)) return;
   line(fact.at, "  ", words::sentence_of(fact).english());
+}
+
+void Narrator::on_request(const sim::Fact& fact, const sim::RequestView& request) {
+  line(fact.at, "  ", words::sentence_of(fact, &request).english());
 }
 
 void Narrator::on_begin(const scenario::Statement& statement, const sim::Position& at) {

@@ -15,6 +15,7 @@ class Narrator : public Listener {
   explicit Narrator(std::function<void(std::string_view line)> out) : out_(std::move(out)) {}
 
   void on_fact(const sim::Fact& fact) override;
+  void on_request(const sim::Fact& fact, const sim::RequestView& request) override;
   void on_begin(const scenario::Statement& statement, const sim::Position& at) override;
   void on_violation(const check::Violation& violation) override;
   void on_done(const scenario::Statement& statement, const sim::Position& at, bool done) override;

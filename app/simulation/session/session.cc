@@ -41,7 +41,11 @@ Session::State::State(DiskImages images, sim::Cluster booted) {
 void Session::State::on_fact(const sim::Fact& fact) {
   if (keeps_facts) facts.add(fact);
   finder().see(fact);
-  if (listener) listener->on_fact(fact);
+  if (listener == nullptr) return;
+  const sim::RequestView* request = fact.kind == sim::FactKind::kRequest
+                                        ? walk->world().cluster().request(fact.message)
+                                        : nullptr;
+  request != nullptr ? listener->on_request(fact, *request) : listener->on_fact(fact);
 }
 
 void Session::State::after_event() {

@@ -43,7 +43,7 @@ enum class MilestoneKind : std::uint8_t {
   kBookmark,
   kViolation,          // `text` names the violated property
   kDifference,         // the user's program on `node` broke a Raft rule for the first time
-  kOverwrite,          // `node` overwrote entries; `text` is the index of the first one
+  kOverwrite,          // `node` overwrote its entries from `index` on
   kFirstCommit,        // a leader's first commit in `term`
   kCompaction,         // `node` was the first to compact its log through `index`
   kSnapshotSent,       // `node` began to send `peer` a snapshot through `index`
@@ -73,6 +73,10 @@ class Listener {
  public:
   virtual ~Listener() = default;
   virtual void on_fact(const sim::Fact& fact) = 0;
+  // Takes the place of on_fact() if the fact begins or ends this request.
+  virtual void on_request(const sim::Fact& fact, const sim::RequestView& /*request*/) {
+    on_fact(fact);
+  }
   // Called before and after a statement. In between, on_fact() receives the statement's facts.
   // `done` is true if it succeeded.
   virtual void on_begin(const scenario::Statement& statement, const sim::Position& at) = 0;

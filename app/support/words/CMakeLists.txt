@@ -2,7 +2,6 @@ raftarium_library(words
   error.cc
   lists.cc
   phrase.cc
-  reason.cc
   server_names.cc
   tr.cc
   ${CMAKE_CURRENT_BINARY_DIR}/zh.cc

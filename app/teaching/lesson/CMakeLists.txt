@@ -30,7 +30,6 @@ raftarium_library(lesson COLD
   typed.cc
   verdict.cc walkthrough.cc
   wall_figures.cc
-  task_words.cc
   terminal_text.cc
 )
 target_link_libraries(lesson PUBLIC images session PRIVATE PkgConfig::MD4C)

@@ -3,10 +3,10 @@
 #include <string>
 #include <utility>
 
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/narrate.h"
 #include "app/support/characters/meant.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"

@@ -57,7 +57,6 @@ raftarium_library(story COLD
   questions/questions.cc
   questions/tasks.cc
   telling/close_up_words.cc
-  telling/command_words.cc
   telling/election_words.cc
   telling/log_words.cc
   telling/machine_words.cc

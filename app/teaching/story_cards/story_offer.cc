@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/line.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/story/points/finding.h"
 #include "app/teaching/story_cards/card_work.h"

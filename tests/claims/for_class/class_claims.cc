@@ -5,7 +5,7 @@
 #include <sstream>
 #include <utility>
 
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace claims {
 namespace {

@@ -89,28 +89,29 @@ void add_answers(Book<H>& book) {
       return h.did(operation) && quotes(s, 1, h.asked().key) && h.request().output == output;
     };
   };
-  book.claim("A client hears that {1} was left as it was", of_key(Operation::kCas, "false"));
-  book.claim("A client hears that {1} has no value", of_key(Operation::kGet, std::nullopt));
-  book.claim("A client hears that {1} was deleted", of_key(Operation::kDelete, "true"));
-  book.claim("A client hears that {1} had no value to delete", of_key(Operation::kDelete, "false"));
-  book.claim("A client hears that {1} was set to {2}", [](const Said& s, H& h) {
+  book.claim("A client hears that {1}", [](const Said&, H& h) { return h.ends(Outcome::kOk); });
+  book.claim("{1} did not match, and was left as it was", of_key(Operation::kCas, "false"));
+  book.claim("{1} has no value", of_key(Operation::kGet, std::nullopt));
+  book.claim("{1} was deleted", of_key(Operation::kDelete, "true"));
+  book.claim("{1} had no value to delete", of_key(Operation::kDelete, "false"));
+  book.claim("{1} was set to {2}", [](const Said& s, H& h) {
     return quotes_pair(s, h) &&
            (h.did(Operation::kPut) || (h.did(Operation::kCas) && h.request().output == "true"));
   });
-  book.claim("A client hears that {1} is {2}", [](const Said& s, H& h) {
+  book.claim("{1} is {2}", [](const Said& s, H& h) {
     const auto& output = h.request().output;
     return h.did(Operation::kGet) && quotes(s, 1, h.asked().key) && output && quotes(s, 2, *output);
   });
-  book.claim("A client hears that {1} was appended to {2}", [](const Said& s, H& h) {
+  book.claim("{1} was appended to {2}", [](const Said& s, H& h) {
     return h.did(Operation::kAppend) && quotes_appended(s, h);
   });
-  book.claim("A client's scan finds one key", [](const Said&, H& h) {
+  book.claim("the range has one key", [](const Said&, H& h) {
     return h.did(Operation::kScan) && h.request().rows.size() == 1;
   });
-  book.claim("A client's scan finds {1} keys", [](const Said& s, H& h) {
+  book.claim("the range has {1} keys", [](const Said& s, H& h) {
     return h.did(Operation::kScan) && h.request().rows.size() == s.number(1);
   });
-  book.claim("A client gets the read index {1}", [](const Said& s, H& h) {
+  book.claim("the read index is {1}", [](const Said& s, H& h) {
     return h.did(Operation::kReadIndex) && h.request().output == s.text(1);
   });
   book.claim("{1}, which is out of date", [](const Said&, H& h) {
@@ -141,7 +142,7 @@ void add_messages(Book<H>& book) {
   book.claim("{1} sends {2} to {3}", passage(FactKind::kSend, 1, 3));
   book.claim("{1} receives {2} from {3}", passage(FactKind::kReceive, 3, 1));
   book.claim("{1} from {2} to {3} is lost", passage(FactKind::kDrop, 2, 3));
-  book.claim("{1} from {2} to {3} is a copy", passage(FactKind::kDuplicate, 2, 3));
+  book.claim("the network duplicates {1} from {2} to {3}", passage(FactKind::kDuplicate, 2, 3));
   const auto of_type = [](const char* pattern) {
     return [types = std::regex(pattern)](const Said&, H& h) {
       return std::regex_match(std::string(h.fact->message_type), types);
@@ -155,10 +156,10 @@ void add_messages(Book<H>& book) {
   book.claim("a heartbeat", of_type("heartbeat"));
   book.claim("a snapshot", of_type("snapshot(-chunk)?"));
   book.claim("a part of a snapshot", [](const Said&, H& h) { return h.fact->chunks > 1; });
-  book.claim("A client will ask again", [](const Said&, H& h) {
+  book.claim("{1} will ask again", [](const Said&, H& h) {
     return std::holds_alternative<sim::AsksAgain>(h.fact->detail);
   });
-  book.claim("A client sends its request again, to {1}", [](const Said& s, H& h) {
+  book.claim("a client sends its request again, to {1}", [](const Said& s, H& h) {
     return std::holds_alternative<sim::TriesAgain>(h.fact->detail) && s.node(1) == h.fact->to.node;
   });
   book.states_nothing({"{1}", "a client", "a message"});
@@ -189,11 +190,13 @@ std::string false_headlines(Book<H>& book, const Run& run) {
 }
 
 TEST(HeadlineClaims, EachTemplateHasAClaim) {
-  std::set<std::string> templates =
-      templates_in({"app/explaining/explain/headline.cc", "app/presenting/caption.cc"});
+  std::set<std::string> templates = templates_in({"app/presenting/caption.cc"});
   templates.erase("The lesson reveals this at its end");
   templates.erase("Hidden until you answer");
   EXPECT_EQ(headline_book().unclaimed(templates), "");
+  // These are some words of the teller. One without a claim fails when it is met.
+  templates.merge(templates_of_teller());
+  templates.insert("a client sends its request again, to {1}");
   EXPECT_EQ(headline_book().outdated(templates), "");
 }
 
@@ -215,10 +218,10 @@ TEST(HeadlineClaims, EachKindOfRequestHasItsWordsInWatchAndForAClass) {
       {"get x", "read x", "A client hears that x is 1"},
       {"cas x 1 2", "set x to 2 if it is 1", "A client hears that x was set to 2"},
       {"cas x absent 3", "set x to 3 if it has no value",
-       "A client hears that x was left as it was"},
-      {"scan a z", "read the keys from a to z", "A client's scan finds one key"},
+       "A client hears that x did not match, and was left as it was"},
+      {"scan a z", "read the keys from a to z", "A client hears that the range has one key"},
       {"append y b", "append b to y", "A client hears that b was appended to y"},
-      {"scan a z", "read the keys from a to z", "A client's scan finds 2 keys"},
+      {"scan a z", "read the keys from a to z", "A client hears that the range has 2 keys"},
       {"delete y", "delete y", "A client hears that y was deleted"},
       {"delete y", "delete y", "A client hears that y had no value to delete"},
       {"put " + lengthy + " " + lengthy, "set a long key to a long value",

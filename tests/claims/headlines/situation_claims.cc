@@ -577,6 +577,12 @@ void add_situation_claims(Book<H>& book) {
   add_timer_claims(book);
   add_surprise_claims(book);
   // The sentence around an amount judges it. The others are rules of Raft, advice, or ignorance.
+  book.claim("the lease of {1} has ended, so it must ask a majority",
+             [](const Said& s, HeadlineScene& h) {
+               const sim::NodeView& node = *h.view.node(s.node(1));
+               return h.node(s.node(1)).leads() && node.options.check_quorum && !node.holds_lease &&
+                      sim::is_read(h.request->request.operation) && h.request->asked == node.id;
+             });
   book.states_nothing({"{1} tick",
                        "{1} ticks",
                        "1 copy",

@@ -279,10 +279,10 @@ void add_tape_labels(LabelBook& book) {
   };
   book.claim("tape", "@ crashes", does(FactKind::kCrash));
   book.claim("tape", "@ restarts", does(FactKind::kRestart));
-  book.claim("tape", "@ pauses", does(FactKind::kPause));
+  book.claim("tape", "@ is paused", does(FactKind::kPause));
   book.claim("tape", "@ resumes", does(FactKind::kResume));
   book.claim("tape", "@ halts", does(FactKind::kHalt));
-  book.claim("tape", "@ installs", does(FactKind::kSnapshot));
+  book.claim("tape", "@ installs snapshot", does(FactKind::kSnapshot));
   book.claim("tape", "@ is cut off", is_cut_off_at_mark);
   const auto cuts = [](bool both) {
     return [both](const Said& s, Glance& g) {

@@ -40,6 +40,41 @@ TEST_F(ClassControls, WhatHappensNextGoesThroughAnElectionWhateverTheTimersAre) 
   EXPECT_THAT(words(), HasSubstr("leads, and n1 is down. Waiting will not change this."));
 }
 
+TEST_F(ClassControls, WhatHappensNextStopsOnTheVotesOfTwoCandidates) {
+  open_run(
+      run_of_text("until leader n2 and converged\ncrash n2\ncampaign n3\ncampaign n4\n").recording);
+  const auto shows_vote = [this] {
+    return std::ranges::any_of(sight.content.messages, [](const picture::Message& one) {
+      return one.kind == picture::MessageKind::kYes;
+    });
+  };
+  while (clicks < 4 && !shows_vote()) ASSERT_TRUE(what_happens_next());
+  EXPECT_TRUE(shows_vote());
+  EXPECT_THAT(words(), HasSubstr("vote"));
+  EXPECT_EQ(run().view().leader, raft::kNoNode) << "nobody has won yet";
+}
+
+TEST_F(ClassControls, WhatHappensNextSaysThatItSkipsTime) {
+  open_slow("crash n1\n");
+  ASSERT_TRUE(press("next"));
+  EXPECT_TRUE(reads_within(2, "Fast forward."));
+}
+
+TEST_F(ClassControls, ANewMemberIsNewsAlsoDuringAPartition) {
+  open_slow("partition {n4 n5}\ntick 3\nadd n6\n");
+  EXPECT_EQ(sight.words.headline, "n1 proposes to make n6 a voter");
+}
+
+TEST_F(ClassControls, AnOldEntryIsCommittedTogetherWithTheNewTerm) {
+  open_slow(
+      "hold n2->n1\nhold n3->n1\nhold n4->n1\nhold n5->n1\nput x 1\ntick 3\ncrash n1\ncampaign "
+      "n2\n");
+  while (clicks < 8 && !sight.words.headline.starts_with("n2 commits"))
+    ASSERT_TRUE(what_happens_next());
+  EXPECT_THAT(words(),
+              HasSubstr("Older entries are committed together with entry 3 of the new term"));
+}
+
 TEST_F(ClassControls, WhatHappensNextNamesASplitVote) {
   open_slow("partition {n1 n2}\ncampaign n3\ncampaign n4\n");
   while (clicks < 4 && sight.words.headline != "The vote is split")

@@ -124,6 +124,9 @@ class EveryPress : public testing::TestWithParam<Way>,
       EXPECT_EQ(false_claims(pictures_, kept.content, {&record, now}), "") << transcript;
       // Each sentence on the wall that states a situation must be true now.
       bool is_known = kept.tells_event;
+      // tests/claims/headlines checks the surprises.
+      is_known = is_known || kept.words.find("that overtook entry") != std::string::npos ||
+                 kept.words.find(", which repeats entry") != std::string::npos;
       std::set<std::string> checked;
       for (int topic = 0; topic <= static_cast<int>(explain::HeadlineTopic::kCalm); ++topic) {
         for (const std::uint64_t preferred : {kept.cluster.request_count(), std::uint64_t{0}}) {

@@ -1,14 +1,15 @@
-// Checks the sentences of app/presenting/live on untidy runs.
+// Checks the headlines of changes, and the sentences of app/presenting/live, on untidy runs.
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <functional>
 
-#include "app/presenting/live/class_headline.h"
+#include "app/presenting/headliner.h"
 #include "app/presenting/live/next_headline.h"
 #include "app/presenting/live/snapshot_remark.h"
 #include "app/presenting/live/stale_read.h"
 #include "tests/claims/book.h"
+#include "tests/claims/counts.h"
 #include "tests/claims/trial.h"
 #include "tests/claims/untidy.h"
 
@@ -18,9 +19,9 @@ namespace {
 struct LiveMoment {
   const Record& record;
   const sim::Cluster& cluster;
-  Event told = 0;             // the event of the headline
-  sim::Position since{};      // where "What happens next" was pressed
-  picture::Highlight cell{};  // the entry of the headline
+  Event told = 0;         // the event of the headline
+  sim::Position since{};  // where "What happens next" was pressed
+  presenting::News news{};
 };
 
 bool is_progress(const Fact& fact) {
@@ -31,44 +32,73 @@ bool is_progress(const Fact& fact) {
 
 void add_action_claims(Book<LiveMoment>& book) {
   using M = LiveMoment;
-  const auto clock_is = [](auto compare) {
-    return [compare](const Said& s, M& m) {
-      const sim::Ratio speed = m.cluster.nodes_view().node(s.node(1))->clock;
-      return compare(speed.numerator, speed.denominator);
-    };
-  };
-  book.claim("the clock of {1} runs at the usual speed", clock_is(std::equal_to()));
-  book.claim("the clock of {1} runs too fast", clock_is(std::greater()));
-  book.claim("the clock of {1} runs too slowly", clock_is(std::less()));
-  const auto has_fact = [](FactKind kind, bool to_client) {
-    return [=](const Said& s, M& m) {
-      const auto name = [](const sim::Endpoint& end) {
-        return end.client != 0 ? "c" + std::to_string(end.client)
-                               : "n" + std::to_string(end.node.value);
-      };
-      return nullptr != m.record.last(m.told, m.told, [&](const Fact& fact) {
-        return fact.kind == kind && name(fact.from) == s.text(1) && name(fact.to) == s.text(2) &&
-               (!to_client || fact.message_type == "reply");
-      });
-    };
-  };
-  book.claim("the network duplicates a message from {1} to {2}",
-             has_fact(FactKind::kDuplicate, false));
-  book.claim("the network loses a message from {1} to {2}", has_fact(FactKind::kDrop, false));
-  book.claim("the answer from {1} to {2} is lost", has_fact(FactKind::kDrop, true));
+  book.claim("The clock of {1} runs at {2} % of normal speed", [](const Said& s, M& m) {
+    const sim::Ratio speed = m.cluster.nodes_view().node(s.node(1))->clock;
+    return (200 * speed.numerator / speed.denominator + 1) / 2 == s.number(2);
+  });
   book.claim("{1} crashes and loses its disk", [](const Said& s, M& m) {
     const NodeState& node = m.record.node(s.node(1), m.told);
     return node.state == sim::NodeState::kDown && node.last == 0 && node.term == 0;
   });
 }
 
+void add_rule_claims(Book<LiveMoment>& book) {
+  using M = LiveMoment;
+  book.claim("it has compacted the entries that it would have to send",
+             [](const Said&, M& m) { return m.record.node(m.news.node, m.told).first > 1; });
+  const auto fact_of = [](const M& m, FactKind kind) -> const Fact& {
+    const Fact* fact = m.record.last(m.told, m.told, [&](const Fact& one) {
+      return one.kind == kind && one.node == m.news.node &&
+             (kind == FactKind::kRole ? one.role == raft::Role::kLeader
+                                      : one.commit == m.news.entry);
+    });
+    if (fact == nullptr) throw std::logic_error("no such fact");
+    return *fact;
+  };
+  book.quotation("it has the votes of {1}", [=](const Said& s, M& m) {
+    return is_true_count(s.clause(1), m.record, fact_of(m, FactKind::kRole));
+  });
+  // It must not be the whole reason if an older entry is committed, too.
+  const auto commits_older = [=](const M& m) {
+    const Fact& commit = fact_of(m, FactKind::kCommit);
+    const raft::EntryPtr first =
+        m.record.node(commit.node, m.told).entry(commit.core.other_index.value + 1);
+    return first == nullptr ? std::nullopt : std::optional(first->term < commit.term);
+  };
+  book.quotation("entry {1} is on {2}, {3}", [=](const Said& s, M& m) {
+    return s.number(1) == m.news.entry.value && commits_older(m) != true &&
+           is_true_count(s.clause(3), m.record, fact_of(m, FactKind::kCommit));
+  });
+  book.claim("older entries are committed together with entry {1} of the new term",
+             [=](const Said& s, M& m) {
+               return s.number(1) == m.news.entry.value && commits_older(m) != false;
+             });
+  book.claim("its disk lies, so it answers before the entry is stored",
+             [](const Said&, M& m) { return m.cluster.nodes_view().node(m.news.node)->disk_lies; });
+  book.claim("a follower answers when the entry is on its disk", [](const Said&, M& m) {
+    return !m.cluster.nodes_view().node(m.news.node)->disk_lies;
+  });
+  book.states_nothing(
+      {"a candidate needs the votes of a majority",
+       "a node that hears from no leader in time starts an election",
+       "here a change counts once it is applied; in the paper, at once",
+       "a snapshot has all that its sender had applied", "the trace ends here",
+       "a candidate leads once a majority has voted for it",
+       "with pre-vote, a node first asks if it could win",
+       "with check-quorum, a leader without a majority steps down",
+       "a newer term beats an older one", "a node votes for no log that is behind its own",
+       "a node has one vote in each term",
+       "a leader commits an entry of its term once a majority has stored it",
+       "an entry is not safe until it is committed",
+       "a follower learns from its leader what is committed",
+       "where two logs conflict, the leader's entries win",
+       "a crash loses all that the disk has not stored", "a node always starts as a follower"});
+}
+
 Book<LiveMoment> live_book() {
   using M = LiveMoment;
   Book<M> book;
-  book.claim("{1} sends a snapshot: it has compacted what {2} lacks", [](const Said& s, M& m) {
-    const NodeState& leader = m.record.node(s.node(1), m.told);
-    return !m.record.holds(s.node(2), {leader.first - 1, leader.snapshot_term}, m.told);
-  });
+  add_rule_claims(book);
   book.claim(
       "A snapshot copies the store, and {1} had applied entries 1–{2}", [](const Said& s, M& m) {
         return nullptr != m.record.last(0, m.cluster.position().events, [&](const Fact& fact) {
@@ -104,17 +134,21 @@ Book<LiveMoment> live_book() {
     return std::any_of(all.begin(), all.end(),
                        [&](const auto& one) { return one.to == s.node(2); });
   });
-  book.claim("{1} commits entry {2}", [](const Said& s, M& m) {
-    return m.record.node(s.node(1), m.told - 1).commit < s.number(2) &&
-           m.record.node(s.node(1), m.told).commit >= s.number(2);
+  book.quotation("{1} commits {2}", [](const Said& s, M& m) {
+    const Said entries = s.clause(2);
+    const std::uint64_t first = entries.number(1), last = entries.number(entries.values().size());
+    return m.record.node(s.node(1), m.told - 1).commit < first &&
+           m.record.node(s.node(1), m.told).commit >= last;
   });
-  book.claim("{1} proposes a change of members", [](const Said& s, M& m) {
-    const NodeState& node = m.record.node(s.node(1), m.told);
-    return node.leads() && node.entry(node.last)->type != raft::EntryType::kNormal;
+  book.quotation("{1} proposes to {2}", [](const Said& s, M& m) {
+    const raft::EntryPtr entry = m.record.node(s.node(1), m.told).entry(m.news.entry.value);
+    const auto change = raft::decode_conf_change(entry->type, entry->data);
+    return change && (change->changes.size() != 1 || s.clause(2).values().empty() ||
+                      change->changes.front().node == s.clause(2).node(1));
   });
   for (const bool slow : {false, true}) {
     book.claim(
-        slow ? "the nodes now apply entries after a delay" : "the nodes now apply entries at once",
+        slow ? "The nodes now apply entries after a delay" : "The nodes now apply entries at once",
         [slow](const Said&, M& m) {
           const auto& all = m.cluster.config().options;
           return std::all_of(all.begin(), all.end(), [slow](const auto& one) {
@@ -140,30 +174,23 @@ Book<LiveMoment> live_book() {
   });
   book.claim("it is the client's retry of entry {1}, so the store skips it",
              [](const Said& s, M& m) {
-               const NodeState& node = m.record.node(m.cell.row, m.told);
-               return s.number(1) < m.cell.last &&
-                      node.entry(s.number(1))->data == node.entry(m.cell.last)->data;
+               const NodeState& node = m.record.node(m.news.node, m.told);
+               return s.number(1) < m.news.entry.value &&
+                      node.entry(s.number(1))->data == node.entry(m.news.entry.value)->data;
              });
   book.claim("it changes its store when it applies the entry", [](const Said&, M& m) {
     Trial copy(m.cluster);
     const auto applied = copy.play_until([&](const Fact& fact) {
-      return fact.kind == FactKind::kApply && fact.node == m.cell.row &&
-             fact.applied.value >= m.cell.last;
+      return fact.kind == FactKind::kApply && fact.node == m.news.node &&
+             fact.applied.value >= m.news.entry.value;
     });
     return !applied ||
-           *copy.node(m.cell.row).rows != *m.cluster.nodes_view().node(m.cell.row)->rows;
+           *copy.node(m.news.node).rows != *m.cluster.nodes_view().node(m.news.node)->rows;
   });
-  book.states_nothing(
-      {"a candidate needs the votes of a majority", "a local read skips Raft's checks",
-       "a node that hears from no leader in time starts an election",
-       "here a change counts once it is applied; in the paper, at once",
-       "a snapshot has all that its sender had applied",
-       "a client that gives up does not know the outcome", "{1} | {2}", "the trace ends here"});
   return book;
 }
 
 void read_live_words(Book<LiveMoment>& book, const Run& run) {
-  static const std::set<std::string> kOwn = templates_in({"app/presenting/live"});
   const Record record(run.recording);
   session::Session played = *session::Session::replay(run.recording, session::AtEvent{0});
   presenting::Stage stage;
@@ -177,13 +204,13 @@ void read_live_words(Book<LiveMoment>& book, const Run& run) {
     while (played.position().events < event) played.step_event();
     presenting::check_answers(played);
     stage.show(played);
-    presenting::ClassHeadline line;
-    line.follow(stage, {.session = &played});
-    const LiveMoment moment{record, played.cluster(), line.event(), {}, line.cell()};
+    presenting::Headliner line;
+    line.follow({.run = {played.view(), played.facts(), played.milestones(), &played}});
+    const LiveMoment moment{record, played.cluster(), line.news().told.event, {}, line.news()};
     std::vector<words::Phrase> said = line.headline().next;
     said.push_back(line.headline().first);
     for (const words::Phrase& one : said) {
-      if (kOwn.contains(std::string(one.key()))) book.check(one, moment);
+      if (moment.told != 0 && book.knows(one)) book.check(one, moment);
     }
     book.check(presenting::snapshot_remark(presenting::content_of(stage, {})), moment);
     if (const auto stale = presenting::newest_stale_read(stage))
@@ -209,8 +236,11 @@ void go_on_to_rest(Book<LiveMoment>& book, const Run& run, Event after) {
 }
 
 TEST(LiveClaims, EachTemplateHasAClaim) {
-  const std::set<std::string> templates = templates_in({"app/presenting/live"});
-  EXPECT_EQ(live_book().unclaimed(templates) + live_book().outdated(templates), "");
+  std::set<std::string> templates =
+      templates_in({"app/presenting/live", "app/simulation/teller/rule_behind.cc"});
+  EXPECT_EQ(live_book().unclaimed(templates), "");
+  templates.merge(templates_of_teller());
+  EXPECT_EQ(live_book().outdated(templates), "");
 }
 
 TEST(LiveClaims, HoldInUntidyRuns) {

@@ -71,9 +71,9 @@ TEST_F(ClassQuestion, WhatIfTheLeaderCrashesNow) {
   ASSERT_TRUE(press("play"));
   EXPECT_TRUE(wait(1, [this] { return sight.content.nodes[1].log->last == 4; }));
   EXPECT_TRUE(reads_within(4, "election"));
-  EXPECT_TRUE(reads_within(10, "retry of entry 4"));
+  EXPECT_TRUE(reads_within(10, "which repeats entry 4"));
   EXPECT_TRUE(client_is_done_within(2));
-  EXPECT_TRUE(reads_within(2, "x was set to 3"));
+  EXPECT_TRUE(reads_within(4, "x was set to 3"));
 }
 
 TEST_F(ClassQuestion, AndIfALinkWorksOnlyOneWay) {

@@ -31,4 +31,4 @@ raftarium_test(story_claims_tests
   drafts_test.cc
   pictures_test.cc
   slips_test.cc
-  LIBS story_claims story story_cards explain exporter)
+  LIBS story_claims situation_claims story story_cards explain exporter)

@@ -1,7 +1,7 @@
 // The outcomes in which a client gets an answer, or has to wait for one.
 #include <algorithm>
 
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "tests/claims/story/outcomes.h"
 
 namespace claims {

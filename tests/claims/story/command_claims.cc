@@ -33,10 +33,9 @@ bool is_percent(const std::optional<sim::Ratio>& share, std::uint64_t percent) {
 }
 
 void add_member_commands(StoryBook& book) {
-  command<sim::Campaign>(book,
-                         {"{1} is told to run", "{1} is told to start an election.",
-                          "{1} is told to start another election."},
-                         kAtNode);
+  command<sim::Campaign>(
+      book, {"{1} is told to start an election", "{1} is told to start another election."},
+      kAtNode);
   book.claim(
       "{1} are told to start an election at the same time.", [](const Said& said, Reading& r) {
         const auto are_told_at = [&](const KnownRun::Given& first) {
@@ -56,16 +55,16 @@ void add_member_commands(StoryBook& book) {
     });
   });
   command<sim::Transfer>(
-      book, {"A handover to {1} is requested", "The leader is asked to hand over to {1}."},
-      kAtNode);
-  command<sim::ForgetLeader>(
-      book, {"{1} is told to forget its leader", "{1} is told to forget its leader."}, kAtNode);
-  command<sim::Compact>(
-      book, {"A compaction is requested", "A compaction of the log is requested."}, kAny);
-  command<sim::Change>(book, {"A change of members is requested"}, kAny);
-  command<sim::Change>(book, {"The leader is asked to end the joint configuration."},
+      book, {"A handover to {1} is requested", "The leader is asked to hand over to {1}"}, kAtNode);
+  command<sim::ForgetLeader>(book, {"{1} is told to forget its leader"}, kAtNode);
+  command<sim::Compact>(book, {"A compaction is requested"}, kAny);
+  command<sim::Change>(
+      book,
+      {"A change of members is requested", "The leader is asked to {1}", "change the members"},
+      kAny);
+  command<sim::Change>(book, {"end the joint configuration"},
                        [](const Said&, const auto& given) { return given.change.changes.empty(); });
-  command<sim::Change>(book, {"The leader is asked for {1} changes of the members at once."},
+  command<sim::Change>(book, {"make {1} changes of the members at once"},
                        [](const Said& said, const auto& given) {
                          return given.change.changes.size() == said.number(1);
                        });
@@ -75,9 +74,9 @@ void add_member_commands(StoryBook& book) {
       return all.size() == 1 && all[0].type == type && all[0].node == said.node(1);
     });
   };
-  single("The leader is asked to remove {1}.", raft::ConfChangeType::kRemoveNode);
-  single("The leader is asked to make {1} a learner.", raft::ConfChangeType::kAddLearner);
-  single("The leader is asked to make {1} a voter.", raft::ConfChangeType::kAddNode);
+  single("remove {1} from the cluster", raft::ConfChangeType::kRemoveNode);
+  single("make {1} a learner", raft::ConfChangeType::kAddLearner);
+  single("make {1} a voter", raft::ConfChangeType::kAddNode);
 }
 
 void add_machine_commands(StoryBook& book) {
@@ -92,15 +91,15 @@ void add_machine_commands(StoryBook& book) {
   command<sim::Crash>(book, {"{1} is set to crash"}, [](const Said& said, const auto& given) {
     return kAtNode(said, given) && given.at != sim::CrashPoint::kNow;
   });
-  command<sim::Crash>(book, {"{1} is set to crash {2}."}, [](const Said& said, const auto& given) {
+  command<sim::Crash>(book, {"{1} is set to crash {2}"}, [](const Said& said, const auto& given) {
     return kAtNode(said, given) && given.at == kPoints.at(said.clause(2).key());
   });
   command<sim::SetClock>(book, {"The clock of {1} changes"}, kAtNode);
-  command<sim::SetClock>(book, {"The clock of {1} runs at normal speed."},
+  command<sim::SetClock>(book, {"The clock of {1} runs at normal speed"},
                          [](const Said& said, const auto& given) {
                            return kAtNode(said, given) && is_percent(given.rate, 100);
                          });
-  command<sim::SetClock>(book, {"The clock of {1} runs at {2} % of normal speed."},
+  command<sim::SetClock>(book, {"The clock of {1} runs at {2} % of normal speed"},
                          [](const Said& said, const auto& given) {
                            return kAtNode(said, given) && is_percent(given.rate, said.number(2));
                          });
@@ -109,7 +108,7 @@ void add_machine_commands(StoryBook& book) {
 void add_disk_commands(StoryBook& book) {
   using enum sim::DiskFaultKind;
   command<sim::Sync>(book, {"A write finishes"}, kAny);
-  command<sim::Sync>(book, {"The disk of {1} finishes a write."}, kAtNode);
+  command<sim::Sync>(book, {"The disk of {1} finishes a write"}, kAtNode);
   command<sim::DiskFault>(book, {"The disk of {1} has a fault"}, [](const Said& said, auto& given) {
     return kAtNode(said, given) && given.kind != kOk;
   });
@@ -120,17 +119,17 @@ void add_disk_commands(StoryBook& book) {
              (kind != kRotLog || given.index == said.number(2));
     });
   };
-  fault("The disk of {1} is full from now on.", kFull);
-  fault("The disk of {1} holds at most {2} bytes from now on.", kFullAt);
-  fault("The disk of {1} is set to fail at a write.", kWriteError);
-  fault("The disk of {1} is set to fail at a sync.", kSyncError);
-  fault("The disk of {1} is set to fail at a read.", kReadError);
-  fault("The disk of {1} is set to put a write in the wrong place.", kMisdirect);
-  fault("The disk of {1} starts to confirm writes that are not stored.", kLie);
-  fault("Entry {2} is damaged on the disk of {1}.", kRotLog);
-  fault("Term and vote are damaged on the disk of {1}.", kRotVote);
-  fault("A stored value is damaged on the disk of {1}.", kRotKv);
-  fault("The disk of {1} works normally again.", kOk);
+  fault("The disk of {1} is full from now on", kFull);
+  fault("The disk of {1} holds at most {2} bytes from now on", kFullAt);
+  fault("The disk of {1} is set to fail at a write", kWriteError);
+  fault("The disk of {1} is set to fail at a sync", kSyncError);
+  fault("The disk of {1} is set to fail at a read", kReadError);
+  fault("The disk of {1} is set to put a write in the wrong place", kMisdirect);
+  fault("The disk of {1} lies from now on: it confirms writes that are not stored", kLie);
+  fault("Entry {2} is damaged on the disk of {1}", kRotLog);
+  fault("Term and vote are damaged on the disk of {1}", kRotVote);
+  fault("A stored value is damaged on the disk of {1}", kRotKv);
+  fault("The disk of {1} works normally again", kOk);
   fault("The disk of {1} is repaired", kOk);
 }
 
@@ -141,90 +140,79 @@ void add_message_commands(StoryBook& book) {
     return r.gives<sim::SetNetwork>(any) || r.gives<sim::SetLink>(any);
   });
   command<sim::SetNetwork>(
-      book, {"The network is set to “{1}”."},
+      book, {"The network is set to “{1}”"},
       [](const Said& said, auto& given) { return given.preset == said.text(1); });
-  command<sim::SetLink>(book, {"From now on, {3} % of the messages from {1} to {2} get lost."},
+  command<sim::SetLink>(book, {"From now on, {3} % of the messages from {1} to {2} get lost"},
                         [](const Said& said, const auto& given) {
                           return kOnLink(said, given) && is_percent(given.loss, said.number(3));
                         });
-  command<sim::SetLink>(book, {"From now on, {3} % of the messages from {1} to {2} arrive twice."},
+  command<sim::SetLink>(book, {"From now on, {3} % of the messages from {1} to {2} arrive twice"},
                         [](const Said& said, const auto& given) {
                           return kOnLink(said, given) &&
                                  is_percent(given.duplicate, said.number(3));
                         });
-  command<sim::SetLink>(book, {"From now on, messages from {1} to {2} take up to {3} ticks."},
+  command<sim::SetLink>(book, {"From now on, messages from {1} to {2} take up to {3} ticks"},
                         [](const Said& said, const auto& given) {
                           return kOnLink(said, given) && given.delay &&
                                  given.delay->high.millis == said.tick(3).millis;
                         });
   command<sim::Hold>(book, {"Messages are held"}, kAny);
-  command<sim::Hold>(book, {"Messages from {1} to {2} are held back."}, kOnLink);
+  command<sim::Hold>(book, {"Messages from {1} to {2} are held back"}, kOnLink);
   command<sim::Release>(book, {"Messages travel again"}, kAny);
-  command<sim::Release>(book, {"Messages from {1} to {2} are no longer held back."}, kOnLink);
+  command<sim::Release>(book, {"Messages from {1} to {2} are no longer held back"}, kOnLink);
   command<sim::Deliver>(
-      book, {"A message arrives", "Messages arrive", "One message is delivered at once."}, kAny);
-  command<sim::Drop>(book, {"A message is lost", "The network loses one message."}, kAny);
-  // Each is the place of an end in the sentence, or 0 for a client.
-  const auto loss = [&](std::string_view key, std::size_t from, std::size_t to) {
-    book.claim(key, [from, to](const Said& said, Reading& r) {
+      book, {"A message arrives", "Messages arrive", "One message is delivered at once"}, kAny);
+  command<sim::Drop>(book, {"A message is lost", "The network loses one message"}, kAny);
+  // `kind` is the fact that the command makes. The sentence has the sender at the place `from`.
+  const auto of_message = [&](std::string_view key, FactKind kind, std::size_t what,
+                              std::size_t from, std::size_t to) {
+    book.quotation(key, [=](const Said& said, Reading& r) {
       const auto end = [&](std::size_t place) {
-        return place == 0 ? raft::kNoNode : said.node(place);
+        return said.text(place) == "a client" ? raft::kNoNode : said.node(place);
       };
       return r.tells([&](const KnownRun::Given& given) {
-        return std::holds_alternative<sim::Drop>(given.command) &&
+        return sim::is_one_of<sim::Drop, sim::Deliver>(given.command) &&
                r.run->first(given.event, given.event, [&](const Fact& fact) {
-                 return fact.kind == FactKind::kDrop && fact.from.node == end(from) &&
-                        fact.to.node == end(to);
+                 return fact.kind == kind && fact.from.node == end(from) &&
+                        fact.to.node == end(to) &&
+                        (fact.message_type == "vote") == (said.text(what) == "a vote request") &&
+                        fact.message_type.ends_with("reply") == (said.text(what) == "an answer");
                }) != nullptr;
       });
     });
   };
-  for (const bool vote : {true, false}) {
-    book.claim(vote ? "{2} gets the vote request of {1}" : "{2} gets a message from {1}",
-               [vote](const Said& said, Reading& r) {
-                 return r.tells([&](const KnownRun::Given& given) {
-                   return std::holds_alternative<sim::Deliver>(given.command) &&
-                          r.run->first(given.event, given.event, [&](const Fact& fact) {
-                            return fact.kind == FactKind::kReceive &&
-                                   fact.from.node == said.node(1) && fact.node == said.node(2) &&
-                                   (fact.message_type == "vote") == vote;
-                          }) != nullptr;
-                 });
-               });
-  }
+  of_message("{1} receives {2} from {3}", FactKind::kReceive, 2, 3, 1);
+  of_message("{1} from {2} to {3} is lost", FactKind::kDrop, 1, 2, 3);
   book.states_nothing(
       {"A node votes for the first candidate that asks, unless that log is behind."});
-  loss("A client's request to {1} is lost", 0, 1);
-  loss("The reply of {1} to a client is lost", 1, 0);
-  loss("A message from {1} to {2} is lost", 1, 2);
   book.states_nothing({"Neither side is told. A sender that gets no answer can only try again."});
-  command<sim::Duplicate>(
-      book, {"A message is doubled", "The network makes a copy of one message."}, kAny);
+  command<sim::Duplicate>(book, {"A message is doubled", "The network makes a copy of one message"},
+                          kAny);
   command<sim::DelayBy>(book, {"A message is late"}, kAny);
-  command<sim::DelayBy>(book, {"One message is delayed by a tick."},
+  command<sim::DelayBy>(book, {"One message is delayed by a tick"},
                         [](const Said&, const auto& given) { return given.by == sim::ticks(1); });
   command<sim::DelayBy>(
-      book, {"One message is delayed by {1} ticks."},
+      book, {"One message is delayed by {1} ticks"},
       [](const Said& said, const auto& given) { return given.by.millis == said.tick(1).millis; });
 }
 
 void add_setting_commands(StoryBook& book) {
-  command<sim::Workload>(book, {"The clients stop", "The clients stop sending."},
+  command<sim::Workload>(book, {"The clients stop", "The clients stop sending"},
                          [](const Said&, const auto& given) { return given.clients == 0; });
   command<sim::Workload>(book, {"Clients start"},
                          [](const Said&, const auto& given) { return given.clients > 0; });
-  command<sim::Workload>(book, {"One client keeps sending requests."},
+  command<sim::Workload>(book, {"One client keeps sending requests"},
                          [](const Said&, const auto& given) { return given.clients == 1; });
   command<sim::Workload>(
-      book, {"{1} clients keep sending requests."},
+      book, {"{1} clients keep sending requests"},
       [](const Said& said, const auto& given) { return given.clients == said.number(1); });
   for (const bool on : {true, false}) {
     command<sim::SetMistake>(book,
                              {on ? "We break a rule of Raft on purpose" : "A mistake is taken out"},
                              [on](const Said&, const auto& given) { return given.on == on; });
     command<sim::SetMistake>(book,
-                             {on ? "From now on, all nodes make the mistake {1}."
-                                 : "No node makes the mistake {1} any more."},
+                             {on ? "From now on, all nodes make the mistake {1}"
+                                 : "No node makes the mistake {1} any more"},
                              [on](const Said& said, const auto& given) {
                                return given.on == on && given.node == raft::kNoNode &&
                                       raft::mistake_name(given.mistake) == said.text(1);
@@ -233,7 +221,7 @@ void add_setting_commands(StoryBook& book) {
   command<sim::SetMistake>(
       book, {"{1} breaks a rule of Raft"},
       [](const Said& said, const auto& given) { return given.on && kAtNode(said, given); });
-  command<sim::SetMistake>(book, {"From now on, {1} makes the mistake {2}."},
+  command<sim::SetMistake>(book, {"From now on, {1} makes the mistake {2}"},
                            [](const Said& said, const auto& given) {
                              return given.on && kAtNode(said, given) &&
                                     raft::mistake_name(given.mistake) == said.text(2);
@@ -246,11 +234,11 @@ void add_setting_commands(StoryBook& book) {
   command<sim::SetOption>(
       book,
       {"Pre-vote is switched on",
-       "Before a node starts an election, it now asks the others if it could win."},
+       "Before a node starts an election, it now asks the others if it could win"},
       switches_on("pre-vote"));
   command<sim::SetOption>(book,
                           {"Check-quorum is switched on",
-                           "A leader now checks regularly whether a majority still answers it."},
+                           "A leader now checks regularly whether a majority still answers it"},
                           switches_on("check-quorum"));
   // A node that refuses says so in the event of the command.
   const auto refuses = [](const Said& said, const Reading& r) {
@@ -265,16 +253,25 @@ void add_setting_commands(StoryBook& book) {
     return given.node == node && given.key == said.text(1) && shows(said.text(2), given.value);
   };
   command<sim::SetOption>(book, {"An option changes"}, kAny);
-  command<sim::SetOption>(book, {"The option {1} is set to {2}."},
+  for (const bool slow : {false, true}) {
+    command<sim::SetOption>(book,
+                            {slow ? "The nodes now apply entries after a delay"
+                                  : "The nodes now apply entries at once"},
+                            [slow](const Said&, const sim::SetOption& given) {
+                              return given.key == "apply-latency" && given.node == raft::kNoNode &&
+                                     (std::stod(given.value) > 0) == slow;
+                            });
+  }
+  command<sim::SetOption>(book, {"The option {1} is set to {2}"},
                           [sets](const Said& said, auto& given) { return sets(said, given, {}); });
   command<sim::SetOption>(
-      book, {"On {3}, the option {1} is set to {2}."},
+      book, {"On {3}, the option {1} is set to {2}"},
       [sets](const Said& said, const auto& given) { return sets(said, given, said.node(3)); });
   command<sim::SetOption>(book, {"The disk of {1} changes its speed"},
                           [](const Said& said, const auto& given) {
                             return kAtNode(said, given) && given.key == "sync-latency";
                           });
-  command<sim::SetOption>(book, {"The disk of {1} now needs {2} ticks for a write."},
+  command<sim::SetOption>(book, {"The disk of {1} now needs {2} ticks for a write"},
                           [](const Said& said, const auto& given) {
                             return kAtNode(said, given) && given.key == "sync-latency" &&
                                    given.value == said.text(2);
@@ -284,7 +281,7 @@ void add_setting_commands(StoryBook& book) {
 }  // namespace
 
 void add_command_claims(StoryBook& book) {
-  book.claim("The command “{1}” runs.", [](const Said& said, Reading& r) {
+  book.claim("The command “{1}” runs", [](const Said& said, Reading& r) {
     return r.tells([&](const KnownRun::Given& given) { return shows(said.text(1), given.line); });
   });
   add_member_commands(book);

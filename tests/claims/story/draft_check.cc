@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <cstdlib>
 #include <iostream>
+#include <memory>
 #include <set>
 #include <tuple>
 
 #include "app/teaching/story/document/document.h"
+#include "tests/claims/headlines/situation_claims.h"
 
 namespace claims {
 namespace {
@@ -162,6 +164,19 @@ StoryBook story_book() {
   add_close_up_claims(book);
   add_point_title_claims(book);
   add_point_sentence_claims(book);
+  // A draft quotes the headline of a request that waits.
+  auto situations = std::make_shared<Book<HeadlineScene>>();
+  add_situation_claims(*situations);
+  book.leave_others_to([situations](const words::Phrase& words, const Reading& r) {
+    sim::Cluster cluster = r.run->cluster(r.now()).clone();
+    cluster.run_until(std::max(cluster.position().at, r.to.at));
+    const sim::ClusterView view = cluster.view();
+    const sim::RequestView* request = r.memory->request;
+    situations->check(
+        words, {*r.run, cluster, view, request == nullptr ? nullptr : cluster.request(request->id),
+                r.now()});
+    return situations->take_false_claims();
+  });
   return book;
 }
 

@@ -39,13 +39,19 @@ TEST(StoryClaims, EachTemplateHasAClaim) {
   // No draft of a run has these. The tests Conditions and ProofDraft compare them with their runs.
   const std::set<std::string> elsewhere = templates_in(
       {"app/teaching/story/questions/conditions.cc", "app/teaching/story/drafting/proof_draft.cc"});
+  told.merge(templates_in({"app/simulation/teller/commands.cc"}));
+  // These are labels of the timeline.
+  for (const char* label :
+       {"healed", "partly healed", "messages released", "nothing to heal", "links cut", "{1} | {2}",
+        "{1} is cut off", "{1} – {2} is cut", "{1} → {2} is cut"})
+    told.erase(label);
   for (const std::string& sentence : elsewhere) told.erase(sentence);
   EXPECT_EQ(book.unclaimed(told), "");
   // A draft quotes only some templates of these files. One without a claim fails when it is met.
-  told.merge(templates_in({"app/teaching/story", "app/explaining/explain/plain_words.cc",
-                           "app/explaining/explain/obstacle_words.cc",
-                           "app/explaining/explain/rule_behind.cc", "app/explaining/why",
-                           "app/simulation/fact_words/narrate.cc"}));
+  told.merge(templates_in(
+      {"app/teaching/story", "app/explaining/explain/obstacle_words.cc", "app/explaining/why"}));
+  told.merge(templates_of_teller());
+  told.insert("The leader {1} crashes");
   EXPECT_EQ(book.outdated(told), "");
 }
 

@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "tests/claims/counts.h"
 #include "tests/claims/story/outcomes.h"
 #include "tests/claims/story/reading.h"
 
@@ -67,18 +68,19 @@ bool one_leads(const Reading& r, const std::vector<NodeId>& nodes) {
 }
 
 void add_leader_claims(StoryBook& book) {
-  book.claim("{1} becomes leader of term {2}", [](const Said& said, Reading& r) {
-    return wins(r, r.names(said.node(1)), said.number(2)) &&
-           leads_term(r, said.node(1), said.number(2));
+  book.claim("{1} leads term {2}", [](const Said& said, Reading& r) {
+    return leads_term(r, r.names(said.node(1)), said.number(2));
   });
-  book.claim(
-      "{1} wins with {2} of {3} votes, which is a majority.", [](const Said& said, Reading& r) {
-        const Fact* win =
-            r.fact([&](const Fact& fact) { return is_win(fact) && fact.node == said.node(1); });
-        return win != nullptr && win->core.votes.granted == said.number(2) &&
-               2 * said.number(2) > said.number(3) &&
-               r.node(win->node).members.voters.size() == said.number(3);
-      });
+  const auto win_of = [](const Said& said, const Reading& r) {
+    return r.fact([&](const Fact& fact) { return is_win(fact) && fact.node == said.node(1); });
+  };
+  book.quotation("{1} wins as soon as it has the votes of {2}.", [=](const Said& said, Reading& r) {
+    return win_of(said, r) != nullptr && is_true_count(said.clause(2), *r.run, *win_of(said, r));
+  });
+  book.claim("{1} is the only voter, so it wins at once.", [=](const Said& said, Reading& r) {
+    const Fact* win = win_of(said, r);
+    return win != nullptr && r.run->node(win->node, win->event - 1).members.voters == said.nodes(1);
+  });
   for (const bool ordered : {false, true}) {
     book.claim(ordered ? "{1} does not wait for its timer."
                        : "The timer of {1} ran out, so it asked for votes.",
@@ -88,11 +90,11 @@ void add_leader_claims(StoryBook& book) {
                  return win != nullptr && was_ordered(r, *win) == ordered;
                });
   }
-  book.claim("{1} can vote for it, because its log ends with a newer term.",
+  book.claim("{1} can vote for {2}, because the log of {2} ends with a newer term.",
              [](const Said& said, Reading& r) {
                const Fact& win = last_win(r);
                return std::ranges::all_of(said.nodes(1), [&](NodeId voter) {
-                 return r.node(voter).vote == win.node &&
+                 return r.node(voter).vote == win.node && win.node == said.node(2) &&
                         r.run->node(voter, r.from.events).last_entry().term <
                             r.run->node(win.node, win.event - 1).last_entry().term;
                });
@@ -123,8 +125,7 @@ void add_leader_claims(StoryBook& book) {
                return leads_term(r, said.node(1), said.number(2)) &&
                       r.node(said.node(1)).state == sim::NodeState::kPaused;
              });
-  for (const char* key :
-       {"{1} leads term {2}", "{1} leads term {2}.", "In the end, {1} leads term {2}"}) {
+  for (const char* key : {"{1} leads term {2}.", "In the end, {1} leads term {2}"}) {
     book.claim(key, [](const Said& said, Reading& r) {
       return leads_term(r, said.node(1), said.number(2));
     });

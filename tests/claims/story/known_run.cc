@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/teller/labels.h"
 
 namespace claims {
 

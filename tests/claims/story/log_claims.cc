@@ -21,10 +21,10 @@ const Fact* replacement(const Reading& r, NodeId id) {
 }
 
 void add_repair_claims(StoryBook& book) {
-  book.claim("removes its log from {1} on", [](const Said& said, Reading& r) {
+  book.quotation("{1} removes {2}", [](const Said& said, Reading& r) {
     return nullptr != r.fact([&](const Fact& fact) {
-      return fact.kind == FactKind::kTruncate && fact.node == r.memory->node &&
-             fact.core.index.value == said.number(1);
+      return fact.kind == FactKind::kTruncate && fact.node == r.names(said.node(1)) &&
+             fact.core.index.value == said.clause(2).number(1);
     });
   });
   for (const bool committed : {false, true}) {
@@ -82,6 +82,27 @@ void add_catch_up_claims(StoryBook& book) {
                  fact.core.peer == said.node(1) && r.run->node(fact.node, fact.event).first > 1;
         });
       });
+  for (const bool one : {true, false}) {
+    book.claim(one ? "{1} has refused an append, so the leader went back from entry {2} to entry "
+                     "{3}, where the logs match."
+                   : "{1} has refused {4} appends, so the leader walked back from entry {2} to "
+                     "entry {3}, where the logs match.",
+               [one](const Said& said, Reading& r) {
+                 const Fact* repair = r.fact([&](const Fact& fact) {
+                   return fact.kind == FactKind::kAppend && fact.node == said.node(1) &&
+                          fact.core.index.value == said.number(3) + 1;
+                 });
+                 std::set<std::uint64_t> refused;
+                 for (const Fact& fact : r.run->facts()) {
+                   if (repair != nullptr && fact.id < repair->id && fact.node == said.node(1) &&
+                       fact.core.kind == raft::EventKind::kAppendRefused &&
+                       fact.term == repair->term && fact.core.index.value > said.number(3))
+                     refused.insert(fact.core.index.value);
+                 }
+                 return refused.contains(said.number(2)) &&
+                        refused.size() >= (one ? 1 : said.number(4));
+               });
+  }
   book.claim("{1} sends {2} a snapshot", [](const Said& said, Reading& r) {
     return nullptr != r.fact([&](const Fact& fact) {
       return fact.kind == FactKind::kSend && fact.message_type == "snapshot-chunk" &&

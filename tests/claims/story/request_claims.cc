@@ -1,6 +1,7 @@
 // The claims about requests and their answers.
 #include <algorithm>
 
+#include "kv/server.h"
 #include "tests/claims/story/reading.h"
 
 namespace claims {
@@ -201,6 +202,56 @@ void add_read_claims(StoryBook& book) {
   answer("{1} answers with a value that is out of date.", stale);
   answer("That is the newest value, but {1} has not applied it.", stale);
   answer("{1} answers it.", is_done);
+  answer("{1} puts the read into its log, and answers when that entry is applied.",
+         [](const Reading& r, const RequestView& read) {
+           return is_done(r, read) && read.request.read == sim::ReadMode::kLog;
+         });
+  answer("The client has sent the read again, to {1}.",
+         [](const Reading& r, const RequestView& read) {
+           const auto sends = [&](const Fact& fact) {
+             return fact.kind == FactKind::kSend && fact.from.client == read.client;
+           };
+           const Fact* last = r.run->last(read.call_event, read.return_event, sends);
+           return last != r.run->first(read.call_event, read.return_event, sends) &&
+                  last->to.node == read.answered;
+         });
+  // The node confirms the read in the event in which it arrives, or in which it first commits.
+  answer("{1} answers at once: {2}.", [](const Reading& r, const RequestView& read) {
+    const Fact* ready = r.run->last(read.call_event, read.return_event, [&](const Fact& fact) {
+      return fact.node == read.answered && fact.core.kind == raft::EventKind::kReadConfirmed;
+    });
+    return ready != nullptr && !r.run->first(ready->event, ready->event, [](const Fact& fact) {
+      return fact.kind == FactKind::kReceive && fact.message_type == "heartbeat-reply";
+    });
+  });
+  book.claim("its lease has not ended, so it asks no other node", [](const Said&, Reading& r) {
+    const RequestView& read = r.request();
+    return r.run->last(read.call_event, read.return_event, [&](const Fact& fact) {
+      return fact.node == read.answered && fact.core.kind == raft::EventKind::kReadConfirmed &&
+             r.run->cluster(fact.event).nodes_view().node(fact.node)->holds_lease;
+    }) != nullptr;
+  });
+  book.claim("it is the only voter", [](const Said&, Reading& r) {
+    return r.run->node(r.request().answered, r.request().call_event).members.voters.size() == 1 ||
+           r.node(r.request().answered).members.voters.size() == 1;
+  });
+  book.states_nothing({"A lease ends when no majority has answered for an election timeout."});
+  // The claim knows the reasons that a client can see. The core's own must be of that very request.
+  book.quotation("{1} refuses it: {2}.", [](const Said& said, Reading& r) {
+    const RequestView& one = r.request();
+    const std::string_view why = said.phrase(2).key();
+    const sim::NodeView node = *r.run->cluster(one.call_event).nodes_view().node(said.node(1));
+    const auto hands_over = [](const Fact& fact) {
+      return fact.core.kind == raft::EventKind::kTransferStarted;
+    };
+    if (why == "the leader is handing over" && node.transferee == raft::kNoNode &&
+        !r.run->first(one.call_event, one.return_event, hands_over))
+      return false;
+    return one.answered == said.node(1) && is_refused(r, one) &&
+           (sim::is_read(one.request.operation) || one.refusal == kv::ErrorKind::kTooLarge ||
+            one.refusal == kv::ErrorKind::kEpochNotMatch ||
+            !r.run->any_committed(r.run->entries_of(one), r.run->end()));
+  });
   answer(
       "{1} answers only after a majority has confirmed that it still leads. So the value cannot be "
       "stale.",

@@ -38,27 +38,16 @@ void add_node_claims(StoryBook& book) {
   });
   book.claim("Its heartbeats stop.",
              [](const Said&, Reading& r) { return !r.node(r.memory->node).runs(); });
-  for (const bool as_leader : {false, true}) {
-    book.claim(as_leader ? "The leader {1} crashes." : "{1} crashes.",
-               [as_leader](const Said& said, Reading& r) {
-                 return r.deed([&](const Fact& fact) {
-                   return fact.kind == FactKind::kCrash && fact.node == said.node(1) &&
-                          led_until(r, fact) == as_leader &&
-                          !std::holds_alternative<sim::DiskLost>(fact.detail);
-                 });
-               });
-  }
-  book.claim("{1} crashes, and loses all that its disk had stored.",
-             [](const Said& said, Reading& r) {
-               return r.deed([&](const Fact& fact) {
-                 return fact.kind == FactKind::kCrash && fact.node == said.node(1) &&
-                        std::holds_alternative<sim::DiskLost>(fact.detail);
-               });
-             });
+  book.claim("{1} crashes and loses its disk", [](const Said& said, Reading& r) {
+    return r.deed([&](const Fact& fact) {
+      return fact.kind == FactKind::kCrash && fact.node == said.node(1) &&
+             std::holds_alternative<sim::DiskLost>(fact.detail);
+    });
+  });
   for (const char* key : {"{1} restarts", "{1} restart"})
     book.claim(key, did(FactKind::kRestart, kUp));
   book.claim("{1} is paused", did(FactKind::kPause, kPaused));
-  book.claim("{1} runs again", did(FactKind::kResume, kUp));
+  book.claim("{1} resumes", did(FactKind::kResume, kUp));
 
   book.claim("All nodes lose power", [](const Said&, Reading& r) {
     return std::ranges::all_of(r.run->nodes(r.now()), [&](NodeId id) {
@@ -78,6 +67,7 @@ void add_node_claims(StoryBook& book) {
         });
       });
   book.claim("{1} halts", did(FactKind::kHalt, kHalted));
+  book.states_nothing({"The leader {1}"});  // it is only read together with its deed
   book.states_nothing({"It keeps its memory, but does nothing.",
                        "It goes on with all that it had in memory.",
                        "a node always starts as a follower"});
@@ -88,8 +78,8 @@ void add_node_claims(StoryBook& book) {
     });
   });
   for (const bool empty : {false, true}) {
-    book.claim(empty ? "It starts as a follower in term 0."
-                     : "It reads its term, vote and log from its disk, and starts as a follower.",
+    book.claim(empty ? "its disk is empty, so it starts as a follower in term 0"
+                     : "it reads its term, vote and log from its disk, and starts as a follower",
                [empty](const Said&, Reading& r) {
                  return nullptr != r.fact([&](const Fact& fact) {
                    return fact.kind == FactKind::kRestart && fact.node == r.memory->node &&
@@ -179,9 +169,22 @@ void add_link_claims(StoryBook& book) {
     return r.run->has_cut(r.now()) &&
            (r.gives<sim::Partition>(any) || r.gives<sim::Cut>(any) || r.gives<sim::LinksOnly>(any));
   });
-  book.claim("The network heals",
-             [](const Said&, Reading& r) { return heals(r) && !r.run->has_cut(r.now()); });
-  book.claim("The network heals.", [](const Said&, Reading& r) { return heals(r); });
+  book.claim("The network heals", [](const Said&, Reading& r) {
+    return heals(r) && !(r.is_title && r.run->has_cut(r.now()));
+  });
+  book.claim("There is nothing to restore", [](const Said&, Reading& r) {
+    return r.tells([&](const KnownRun::Given& given) {
+      const auto cuts = [&](Event at) {
+        const std::vector<sim::LinkView> links = r.run->cluster(at).view().links;
+        return std::ranges::count_if(links, &sim::LinkView::cut);
+      };
+      return sim::is_one_of<sim::Heal, sim::Mend>(given.command) &&
+             cuts(given.event) == cuts(given.event - 1);
+    });
+  });
+  book.claim("All links are cut", [](const Said&, Reading& r) {
+    return r.gives<sim::LinksOnly>([](const sim::LinksOnly& only) { return only.links.empty(); });
+  });
 
   book.claim("A client's link is cut", [](const Said&, Reading& r) {
     return r.gives<sim::Cut>(
@@ -346,7 +349,7 @@ void add_violation_claims(StoryBook& book) {
              [=](const Said&, Reading& r) { return is_clean(r) && had_mistake(r, ""); });
   for (const char* key : {"The mistake: {1}.", "What happens if {1}?", "the mistake {1}"})
     book.claim(key, is_to_blame);
-  book.claim("With this mistake, {1}.",
+  book.claim("With this mistake, {1}",
              [](const Said& said, Reading& r) { return had_mistake(r, said.text(1)); });
   // The last one is only read from older files.
   book.states_nothing({"What goes wrong next?", "The search for a cause stopped early.",

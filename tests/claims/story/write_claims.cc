@@ -2,6 +2,7 @@
 // label.
 #include <algorithm>
 
+#include "tests/claims/counts.h"
 #include "tests/claims/story/reading.h"
 
 namespace claims {
@@ -146,19 +147,48 @@ bool has_entry(const Reading& r, std::uint64_t index, const std::function<bool(E
   return false;
 }
 
-// Counts the voters that have stored a committed entry of the request.
-std::size_t voters_with_it(const Reading& r, std::uint64_t voters) {
-  for (const EntryName one : r.run->entries_of(r.request())) {
-    const std::optional<Commit> commit = r.run->commit(one, r.now());
-    if (!commit || r.run->node(commit->node, commit->event).term != one.term) continue;
-    const raft::ConfState& members =
-        r.node(r.leader() == raft::kNoNode ? commit->node : r.leader()).members;
-    if (members.voters.size() != voters) return 0;
-    return static_cast<std::size_t>(std::ranges::count_if(members.voters, [&](NodeId id) {
-      return r.run->holds(id, one, r.now()) && r.node(id).durable >= one.index;
-    }));
-  }
-  return 0;
+void add_count_claims(StoryBook& book) {
+  book.claim("The only voter commits it as soon as it has stored it.", [](const Said&, Reading& r) {
+    return std::ranges::any_of(r.run->entries_of(r.request()), [&](EntryName entry) {
+      const std::optional<Commit> commit = r.run->commit(entry, r.now());
+      const auto is_alone = [&](Event at) {
+        return r.run->node(commit->node, at).members.voters.size() == 1;
+      };
+      return commit && (is_alone(commit->event - 1) || is_alone(commit->event));
+    });
+  });
+  book.claim(
+      "The first try of “{1}” has waited for it, so it appends that as entry {2}. The client has "
+      "tried again at {3}.",
+      [](const Said& said, Reading& r) {
+        const Fact* append = r.fact([&](const Fact& fact) {
+          return fact.kind == FactKind::kAppend && fact.node == r.memory->node &&
+                 fact.role == raft::Role::kLeader && fact.core.index.value <= said.number(2) &&
+                 said.number(2) <= fact.core.other_index.value;
+        });
+        return append != nullptr &&
+               std::ranges::any_of(r.run->requests(), [&](const sim::RequestView& one) {
+                 const Entries tries = r.run->entries_of(one);
+                 const auto sends_again = [&](const Fact& fact) {
+                   return fact.kind == FactKind::kSend && fact.from.client == one.client &&
+                          fact.to.node == said.node(3);
+                 };
+                 return shows(said.text(1), sim::describe(one.request)) &&
+                        std::ranges::count(tries, EntryName{said.number(2), append->term.value}) >
+                            0 &&
+                        r.run->first(one.call_event, r.now(), sends_again) != nullptr;
+               });
+      });
+  book.quotation("It is committed as soon as it is on {1}.", [](const Said& said, Reading& r) {
+    return std::ranges::any_of(r.run->entries_of(r.request()), [&](EntryName entry) {
+      const Fact* commit = r.run->first(0, r.now(), [&](const Fact& fact) {
+        return fact.kind == FactKind::kCommit && fact.term.value == entry.term &&
+               fact.commit.value >= entry.index;
+      });
+      return commit != nullptr && r.run->commit(entry, r.now()) &&
+             is_true_count(said.clause(1), *r.run, *commit);
+    });
+  });
 }
 
 void add_commit_claims(StoryBook& book) {
@@ -179,10 +209,14 @@ void add_commit_claims(StoryBook& book) {
         return committed_as(said, r) &&
                std::ranges::count_if(r.run->entries_of(r.request()), commits) > 1;
       });
-  for (const char* key :
+  for (const std::string_view key :
        {"The leader {1} appends it as entry {2}.",
         "The leader {1} appends it as entry {2}, and sends it to its followers."}) {
     book.claim(key, [](const Said& said, Reading& r) {
+      const auto sends = [&](const Fact& fact) {
+        return fact.kind == FactKind::kSend && fact.node == said.node(1) && fact.to.client == 0;
+      };
+      if (said.key().ends_with("followers.") && r.fact(sends) == nullptr) return false;
       return has_entry(r, said.number(2), [&](EntryName one) {
         return nullptr != r.fact([&](const Fact& fact) {
           return fact.kind == FactKind::kAppend && fact.node == said.node(1) &&
@@ -192,16 +226,7 @@ void add_commit_claims(StoryBook& book) {
       });
     });
   }
-  book.claim("It is committed as soon as a majority, {1} of {2}, has stored it.",
-             [](const Said& said, Reading& r) {
-               return said.number(1) == said.number(2) / 2 + 1 &&
-                      voters_with_it(r, said.number(2)) >= said.number(1);
-             });
-  book.claim("It is committed because {1} of {2} voters have stored it: a majority is enough.",
-             [](const Said& said, Reading& r) {
-               return 2 * said.number(1) > said.number(2) &&
-                      voters_with_it(r, said.number(2)) == said.number(1);
-             });
+  add_count_claims(book);
   book.claim("{1} has appended it as entry {2}, but has not committed it.",
              [](const Said& said, Reading& r) {
                r.memory->writer = r.memory->node = said.node(1);

@@ -59,9 +59,11 @@ void claim_deed(TickBook& book, const char* of_one, const char* of_many, const M
 // True if the first value names exactly the entries after `from`, up to `to`.
 bool names_span(const Said& said, std::uint64_t from, std::uint64_t to) {
   const std::string last = std::to_string(to);
+  // A snapshot moves an index past entries that the node may never have had.
+  if (said.text(1) == "up to entry " + last) return from < to;
   return from < to &&
          said.text(1) == (from + 1 == to ? "entry " + last
-                                         : "entries " + std::to_string(from + 1) + " to " + last);
+                                         : "entries " + std::to_string(from + 1) + "–" + last);
 }
 
 std::string put_in(const raft::EntryPtr& entry) {
@@ -87,7 +89,9 @@ bool stores_span(const Said& s, const Move& m) {
 
 bool applies_span(const Said& s, const Move& m) {
   return names_span(s, m.was.applied, m.now.applied) &&
-         m.has_fact([](const Fact& one) { return one.kind == FactKind::kApply; });
+         (s.text(1).starts_with("up to")
+              ? m.was.applied < m.now.first - 1
+              : m.has_fact([](const Fact& one) { return one.kind == FactKind::kApply; }));
 }
 
 bool answers_request(const Said& s, const Move& m, bool refuses) {
@@ -132,15 +136,15 @@ void add_life_and_role_deeds(TickBook& book) {
   becomes("crashes", "crash", Life::kDown);
   becomes("halts", "halt", Life::kHalted);
   becomes("is paused", "are paused", Life::kPaused);
-  becomes("becomes leader", "become leaders", RoleName::kLeader);
+  claim_deed(book, "leads term {1}", "lead term {1}", [](const Said& s, const Move& m) {
+    return m.becomes(RoleName::kLeader) && m.now.term == s.number(1);
+  });
+  becomes("wins the election", "win elections", RoleName::kLeader);
   becomes("starts a pre-vote", "start pre-votes", RoleName::kPreCandidate);
   becomes("becomes a follower", "become followers", RoleName::kFollower);
   becomes("becomes a learner", "become learners", RoleName::kLearner);
   claim_deed(book, "starts an election", "start elections", [](const Said&, const Move& m) {
     return m.now.role == RoleName::kCandidate && m.now.term > m.was.term;
-  });
-  claim_deed(book, "is deposed", "are deposed", [](const Said&, const Move& m) {
-    return m.was.leads() && !m.now.leads() && m.now.runs() && m.now.term > m.was.term;
   });
   claim_deed(book, "steps down", "step down", [](const Said&, const Move& m) {
     return m.was.leads() && !m.now.leads() && m.now.runs();
@@ -152,9 +156,10 @@ void add_life_and_role_deeds(TickBook& book) {
              [](const Said& s, const Move& m) {
                return m.was.term > m.now.term && m.now.term == s.number(1);
              });
-  claim_deed(book, "gives {1} its vote", "give {1} their votes", [](const Said& s, const Move& m) {
-    return m.now.vote == s.node(1) && (m.was.vote != m.now.vote || m.was.term != m.now.term);
-  });
+  claim_deed(
+      book, "grants {1} its vote", "grant {1} their votes", [](const Said& s, const Move& m) {
+        return m.now.vote == s.node(1) && (m.was.vote != m.now.vote || m.was.term != m.now.term);
+      });
 }
 
 void add_log_deeds(TickBook& book) {
@@ -184,9 +189,22 @@ void add_log_deeds(TickBook& book) {
                return m.was.first <= s.number(1) && m.now.first == s.number(1) + 1 &&
                       m.was.entry(s.number(1));
              });
-  claim_deed(book, "now has a snapshot through entry {1}", "now have a snapshot through entry {1}",
+  claim_deed(book, "installs a snapshot up to entry {1}", "install a snapshot up to entry {1}",
              [](const Said& s, const Move& m) {
                return m.was.first <= s.number(1) && m.now.first == s.number(1) + 1;
+             });
+  claim_deed(book, "sends {1} a snapshot", "send {1} a snapshot", [](const Said& s, const Move& m) {
+    return m.has_fact([&](const Fact& one) {
+      return one.kind == FactKind::kSend && one.to.node == s.node(1) &&
+             one.message_type.starts_with("snapshot") && !one.message_type.ends_with("reply");
+    });
+  });
+  book.claim("it has compacted the entries that it would have to send",
+             [](const Said& said, TickScene& scene) {
+               return std::ranges::all_of(scene.nodes, [&](NodeId node) {
+                 return moves_so(said, scene, node,
+                                 [](const Said&, const Move& m) { return m.now.first > 1; });
+               });
              });
   claim_deed(book, "sends its {1} to {2}", "send their {1} to {2}", sends_span);
 }
@@ -204,20 +222,9 @@ void add_index_deeds(TickBook& book) {
              });
   claim_deed(book, "stores {1}", "store {1}", stores_span);
   claim_deed(book, "applies {1}", "apply {1}", applies_span);
-  claim_deed(book, "stores and applies {1}", "store and apply {1}",
-             [](const Said& s, const Move& m) { return stores_span(s, m) && applies_span(s, m); });
   claim_deed(book, "has {1} confirmed by a disk that lies", "have {1} confirmed by disks that lie",
              [](const Said& s, const Move& m) {
                return names_span(s, m.was.durable, m.now.durable) && lists(m.seen.lying, m.node);
-             });
-  claim_deed(book, "has everything through entry {1} on disk",
-             "have everything through entry {1} on disk", [](const Said& s, const Move& m) {
-               return m.now.durable == s.number(1) && !lists(m.seen.lying, m.node) &&
-                      m.has_fact([](const Fact& one) { return one.kind == FactKind::kDurable; });
-             });
-  claim_deed(book, "brings its store up to entry {1}", "bring their stores up to entry {1}",
-             [](const Said& s, const Move& m) {
-               return m.was.applied < m.now.applied && m.now.applied == s.number(1);
              });
   claim_deed(book, "refuses {1}", "refuse {1}",
              [](const Said& s, const Move& m) { return answers_request(s, m, true); });
@@ -307,8 +314,9 @@ void add_tick_claims(Book<TickScene>& book) {
   book.states_nothing({"{1} and {2}", "{1}, {2}", "{2}, {1}", "{1}, and {2}", "{1}; {2}",
                        "{1}, among other things", "not reported"});
   // The claims of the deeds read these.
-  book.states_nothing({"entry {1}", "entries {1} to {2}", "{1} as entry {2}", "the read r{1}",
-                       "the write r{1}", "the read of line {1}", "the write of line {1}"});
+  book.states_nothing({"entry {1}", "entries {1}–{2}", "up to entry {1}", "{1} as entry {2}",
+                       "the read r{1}", "the write r{1}", "the read of line {1}",
+                       "the write of line {1}"});
   add_life_and_role_deeds(book);
   add_log_deeds(book);
   add_index_deeds(book);

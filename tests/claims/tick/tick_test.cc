@@ -119,7 +119,7 @@ SeenEvent see_next_event(session::Session& session, const Record& record) {
   seen.after = flat_nodes(session.view());
   seen.matters = seen.before != seen.after || record.first(event, event, [](const Fact& fact) {
     return fact.kind == FactKind::kSend &&
-           (fact.to.client != 0 ||
+           (fact.to.client != 0 || (fact.message_type == "snapshot-chunk" && fact.chunk == 1) ||
             (fact.message_type == "append" && !fact.content->entries.empty()));
   });
   for (const sim::NodeView& node : session.view().nodes) {
@@ -243,7 +243,7 @@ TEST(TickHeadline, SumsUpTheCommitsOfATick) {
   step::Rerun rerun;
   const step::TickAccount tick =
       *step::latest_tick(*session::Session::replay(run.recording), rerun);
-  EXPECT_EQ(tick.what.english(), "n1 commits entries 2 to 3");
+  EXPECT_EQ(tick.what.english(), "n1 commits entries 2–3");
   EXPECT_EQ(std::count_if(tick.events.begin(), tick.events.end(),
                           [](const step::TickEvent& event) { return event.in_headline; }),
             2);

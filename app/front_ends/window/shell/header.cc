@@ -15,7 +15,7 @@
 #include "app/pictures/scene/term_mark.h"
 #include "app/presenting/bar_buttons.h"
 #include "app/simulation/analysis/entries.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "app/simulation/fact_words/narrate.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
+#include "app/simulation/teller/narrate.h"
 
 namespace ui {
 

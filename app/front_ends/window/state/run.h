@@ -87,6 +87,7 @@ class SessionRun final : public Run {
   void show_on(presenting::Stage& stage) override;
   scene::Told told() const override;
   lesson::Covers covers() const override;
+  presenting::Secrets secrets() const override;
   std::uint64_t telling() const override;
   explain::ChecksView checks(const std::optional<explain::HistoryCheck>& asked) const override;
   bool found_unordered() const override;
@@ -109,7 +110,6 @@ class SessionRun final : public Run {
   std::unique_ptr<PuzzleRun> puzzle;
 
  private:
-  presenting::Secrets secrets() const;
   session::Session& session_;
   mutable explain::Forecasts forecasts_;
   // A cached copy of the view without the parts that a lesson hides. It is rebuilt when `covers` or

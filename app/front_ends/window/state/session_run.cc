@@ -3,7 +3,6 @@
 #include <iterator>
 
 #include "app/explaining/explain/causes.h"
-#include "app/explaining/explain/headline.h"
 #include "app/explaining/node_page/node_database.h"
 #include "app/explaining/step/stops.h"
 #include "app/front_ends/window/state/lesson_run.h"
@@ -13,6 +12,7 @@
 #include "app/pictures/desk_picture/fact_sign.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/requests.h"
 #include "app/teaching/lesson/play.h"
 
 namespace ui {
@@ -45,9 +45,10 @@ scene::Told ShownRun::told_of_event(std::uint64_t event) const {
   for (auto one = facts().rbegin(); one != facts().rend() && one->event == event; ++one)
     first = &*one;
   if (first == nullptr || covers().hides(*first)) return {};
-  const words::Narration told = session() == nullptr
-                                    ? words(*first)
-                                    : explain::headline_words(*first, session()->view().requests);
+  const words::Narration told =
+      session() == nullptr
+          ? words(*first)
+          : words::headline_of(*first, words::request_of(*first, session()->view().requests));
   return {event, told.what, told.reason};
 }
 
@@ -99,7 +100,7 @@ presenting::Secrets SessionRun::secrets() const {
 }
 
 words::Narration SessionRun::words(const sim::Fact& fact) const {
-  return presenting::fact_words(fact, secrets());
+  return presenting::fact_words(fact, session_.view().requests, secrets());
 }
 
 scene::Told SessionRun::told() const { return presenting::caption_of(session_, secrets()); }

@@ -9,9 +9,10 @@
 #include <vector>
 
 #include "app/front_ends/window/state/needs.h"
+#include "app/presenting/caption.h"
 #include "app/simulation/cluster/fact.h"
 #include "app/simulation/cluster/view.h"
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 #include "app/teaching/lesson/cover.h"
 
 namespace check {
@@ -64,6 +65,8 @@ class ShownRun {
   // Returns the parts that a lesson hides until its question is answered. view(), checks() and
   // words() already omit them, so panels need this only for data from other sources.
   virtual lesson::Covers covers() const { return {}; }
+  // The same, with the lesson whose hidden blocks are not revealed yet.
+  virtual presenting::Secrets secrets() const { return {}; }
   // Returns a number that changes whenever covers() does. Cached texts must then be rebuilt.
   virtual std::uint64_t telling() const { return 0; }
   // Returns why the run cannot meet `needs`, such as "A trace is read-only". Returns an empty

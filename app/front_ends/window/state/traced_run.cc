@@ -1,7 +1,7 @@
 // Shows a trace file as a run.
 #include <algorithm>
 
-#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/front_ends/window/state/run.h"

@@ -4,8 +4,8 @@
 
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/checks/history_watch.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/labels.h"
 #include "app/teaching/lesson/outline/bursts.h"
 #include "app/teaching/lesson/outline/lost_elections.h"
 #include "app/teaching/lesson/outline/shortened.h"
@@ -233,6 +233,12 @@ void Chronicle::on_fact(const sim::Fact& fact) {
     if (headlines_.back().is<sim::Campaign, sim::Transfer, sim::Compact, sim::ForgetLeader>())
       forget_command(position_of(fact));
   }
+  const raft::EventKind kind = fact.core.kind;
+  if (fact.has_core &&
+      (fact.core.reason == raft::Reason::kHeldByMajority ||
+       kind == raft::EventKind::kReadConfirmed || kind == raft::EventKind::kProposalDropped ||
+       kind == raft::EventKind::kProgressLowered))
+    decisions_.push_back({fact.event, fact.node, fact.term, fact.core});
   note_election(fact, turn);
   note_machine(fact, turn);
   note_log(fact, turn);
@@ -307,6 +313,15 @@ std::span<const sim::Fact> Chronicle::ballots(const Span& span) const {
   };
   return {ballots_.data() + (after(span.from) - ballots_.begin()),
           static_cast<std::size_t>(after(span.to) - after(span.from))};
+}
+
+std::span<const LeaderDecision> Chronicle::decisions(std::uint64_t after,
+                                                     std::uint64_t through) const {
+  const auto past = [this](std::uint64_t event) {
+    return std::partition_point(decisions_.begin(), decisions_.end(),
+                                [event](const LeaderDecision& one) { return one.event <= event; });
+  };
+  return {past(std::min(after, through)), past(through)};
 }
 
 bool Chronicle::has_retried(std::uint64_t request, const sim::Position& by) const {

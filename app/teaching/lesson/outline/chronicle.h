@@ -90,6 +90,15 @@ struct Effect {
   Kind kind = Kind::kOther;
 };
 
+// What a leader has decided: a commit, the answer to a read, a write that it does not take, or a
+// step back in a follower's log.
+struct LeaderDecision {
+  std::uint64_t event = 0;
+  raft::NodeId node{};
+  raft::Term term{};
+  raft::Event core{};
+};
+
 class Chronicle : public session::Listener {
  public:
   Chronicle();
@@ -107,6 +116,8 @@ class Chronicle : public session::Listener {
   std::span<const Headline> headlines(const Span& span) const;
   // Changes of role, and granted and refused votes and pre-votes.
   std::span<const sim::Fact> ballots(const Span& span) const;
+  // Returns those after the event `after`, up to the event `through`.
+  std::span<const LeaderDecision> decisions(std::uint64_t after, std::uint64_t through) const;
   // True if the client has sent the request again after a timeout.
   bool has_retried(std::uint64_t request, const sim::Position& by) const;
   const sim::Position& end() const { return end_; }
@@ -134,6 +145,7 @@ class Chronicle : public session::Listener {
   std::vector<Headline> headlines_;
   std::vector<Headline> orders_;  // snapshots and orders to take over, also those without effect
   std::vector<sim::Fact> ballots_;
+  std::vector<LeaderDecision> decisions_;
   std::vector<Burst> bursts_;
   std::vector<sim::Position> stirs_;
   std::vector<Effect> effects_;

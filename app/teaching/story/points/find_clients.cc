@@ -1,9 +1,9 @@
 // Finds the points about what clients get. Wrong answers are in find_failures.cc.
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
+#include "app/teaching/lesson/outline/shortened.h"
 #include "app/teaching/story/points/finders.h"
-#include "app/teaching/story/telling/command_words.h"
 #include "kv/server.h"
 
 namespace story::points {

@@ -1,6 +1,6 @@
 #include "app/teaching/story/points/point_sentence.h"
 
-#include "app/teaching/story/telling/command_words.h"
+#include "app/teaching/lesson/outline/shortened.h"
 #include "app/teaching/story/telling/wording.h"
 
 namespace story {

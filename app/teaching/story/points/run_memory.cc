@@ -8,8 +8,8 @@
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/shut_out.h"
 #include "app/simulation/analysis/stores.h"
-#include "app/simulation/fact_words/labels.h"
-#include "app/teaching/story/telling/command_words.h"
+#include "app/simulation/teller/labels.h"
+#include "app/teaching/lesson/outline/shortened.h"
 #include "kv/command.h"
 
 namespace story::points {

@@ -1,8 +1,8 @@
 // The sequels that several kinds of points share.
 #include "app/simulation/analysis/nodes.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
+#include "app/teaching/lesson/outline/shortened.h"
 #include "app/teaching/story/points/finders.h"
-#include "app/teaching/story/telling/command_words.h"
 
 namespace story::points {
 

@@ -6,9 +6,9 @@
 
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
+#include "app/teaching/lesson/outline/shortened.h"
 #include "app/teaching/story/points/point.h"
 #include "app/teaching/story/questions/asker.h"
-#include "app/teaching/story/telling/command_words.h"
 #include "app/teaching/story/telling/wording.h"
 #include "raft/node_name.h"
 

@@ -5,8 +5,8 @@
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/outline/shortened.h"
 #include "app/teaching/story/questions/asker.h"
-#include "app/teaching/story/telling/command_words.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
 

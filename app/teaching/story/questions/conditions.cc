@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "app/simulation/scenario/predicate.h"
+#include "app/teaching/lesson/outline/shortened.h"
 #include "app/teaching/story/played/moment.h"
-#include "app/teaching/story/telling/command_words.h"
 #include "app/teaching/story/telling/wording.h"
 
 namespace story {

@@ -4,7 +4,7 @@
 #include <variant>
 
 #include "app/simulation/scenario/print.h"
-#include "app/teaching/lesson/task_words.h"
+#include "app/simulation/teller/orders.h"
 #include "app/teaching/story/played/moment.h"
 #include "app/teaching/story/questions/task_goal.h"
 
@@ -46,9 +46,10 @@ std::string task_goal(Played& played, std::size_t start, std::size_t line) {
   const raft::NodeId first = only_leader_of(
       moment_at(played.session, played.statements.lower_bound(start)->second.span.from));
   const Result<Moment> now = moment_at(played.session, own->second.span.from);
-  if (!now) return lesson::task_words(*command);
-  return lesson::task_words(
-      *command, {&played.session.view(), only_leader_of(now) == first ? first : raft::kNoNode});
+  if (!now) return words::order_words(*command, scenario::print(*command));
+  return words::order_words(
+      *command, scenario::print(*command),
+      {&played.session.view(), only_leader_of(now) == first ? first : raft::kNoNode});
 }
 
 std::vector<Task> tasks_of(Played& played, std::size_t step) {

@@ -2,6 +2,9 @@
 #include <algorithm>
 #include <set>
 
+#include "app/simulation/teller/deeds.h"
+#include "app/simulation/teller/narrate.h"
+#include "app/simulation/teller/reason.h"
 #include "app/teaching/story/played/contest.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
@@ -13,12 +16,14 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-Phrase tally_words(const sim::NodeView& winner, const sim::Fact& win) {
-  const std::size_t votes = win.core.votes.granted, voters = winner.config.voters.size();
-  if (!winner.config.outgoing.empty() || votes > voters ||
-      win.core.votes.needed != analysis::majority_of(voters))
-    return {};
-  return phrase("{1} wins with {2} of {3} votes, which is a majority.", winner.id, votes, voters);
+// The last picture may show more votes, because the others arrive later.
+Phrase tally_words(const sim::Fact& win) {
+  const raft::VoteCount& votes = win.core.votes;
+  if (votes.voters == 0) return {};
+  if (votes.voters == 1 && !votes.joint)
+    return phrase("{1} is the only voter, so it wins at once.", win.node);
+  return phrase("{1} wins as soon as it has the votes of {2}.", win.node,
+                words::majority_words(votes));
 }
 
 Phrase rival_words(const Passage& passage, const sim::NodeView& old, const sim::NodeView& winner) {
@@ -44,7 +49,8 @@ Phrase newer_term_words(const Passage& passage, const sim::NodeView& winner) {
       voters.push_back(node.id);
   }
   if (voters.empty()) return {};
-  return phrase("{1} can vote for it, because its log ends with a newer term.", all_of(voters));
+  return phrase("{1} can vote for {2}, because the log of {2} ends with a newer term.",
+                all_of(voters), winner.id);
 }
 
 // Returns the nodes that have refused the candidate for this reason.
@@ -138,10 +144,7 @@ StepWords win_step(const Passage& passage, const Headline& win) {
   const sim::NodeView& winner = *passage.after.view.node(fact.node);
   if (winner.term != fact.term || std::count(leaders.begin(), leaders.end(), &winner) == 0)
     return {};
-  StepWords point{phrase("{1} becomes leader of term {2}", fact.node, fact.term),
-                  tally_words(winner, fact),
-                  {},
-                  plain_focus()};
+  StepWords point{words::headline_of(fact).what, tally_words(fact), {}, plain_focus()};
   const auto& nodes = passage.after.view.nodes;
   const auto is_in_the_way = [&](const sim::NodeView& node) {
     const bool runs = node.state == sim::NodeState::kUp;
@@ -168,7 +171,7 @@ StepWords win_step(const Passage& passage, const Headline& win) {
     Phrase log = newer_term_words(passage, winner);
     if (log.empty()) log = kept_write_words(passage, win);
     // A slide has room for three sentences.
-    if (skipped.empty() || log.empty())
+    if ((skipped.empty() || log.empty()) && fact.core.votes.voters != 1)
       point.text =
           then(phrase("The timer of {1} ran out, so it asked for votes.", fact.node), point.text);
     point.text = then(then(skipped, point.text), log);
@@ -196,7 +199,7 @@ StepWords step_down_step(const Passage& passage, const Headline& step_down) {
   const Moment& now = passage.after;
   const sim::NodeView& node = *now.view.node(fact.node);
   if (node.role == sim::RoleName::kLeader || node.state != sim::NodeState::kUp) return {};
-  StepWords point{phrase("{1} steps down", fact.node),
+  StepWords point{words::done_by(fact.node, words::deed::steps_down()),
                   phrase("{1} no longer acts as leader.", fact.node),
                   {},
                   plain_focus(fact.node)};

@@ -2,7 +2,8 @@
 #include <algorithm>
 #include <set>
 
-#include "app/explaining/explain/plain_words.h"
+#include "app/simulation/teller/deeds.h"
+#include "app/simulation/teller/narrate.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
 #include "app/teaching/story/telling/write_words.h"
@@ -53,6 +54,33 @@ std::vector<const Headline*> settings_like(const Passage& passage) {
   return found;
 }
 
+// Tells how the leader has searched for the place up to which the node's log matches its own. Empty
+// unless the node has refused appends. `repair` is its first change of the log after that.
+Phrase walk_back_words(const Passage& passage, const sim::Fact& repair) {
+  std::set<raft::Index> refused;
+  const auto all = passage.played.chronicle.decisions(0, repair.event);
+  for (auto one = all.rbegin(); one != all.rend() && one->term >= repair.term; ++one) {
+    const raft::Event& step = one->core;
+    if (step.kind != raft::EventKind::kProgressLowered || step.peer != repair.node ||
+        step.reason != raft::Reason::kNone || one->term != repair.term)
+      continue;
+    // Each step goes further back, so a lower one belongs to an earlier search.
+    if (step.index < repair.core.index || (!refused.empty() && step.index < *refused.rbegin()))
+      break;
+    refused.insert(step.index);
+  }
+  if (refused.empty()) return {};
+  const raft::Index match = raft::previous_index(repair.core.index);
+  return refused.size() == 1 ? phrase(
+                                   "{1} has refused an append, so the leader went back from entry "
+                                   "{2} to entry {3}, where the logs match.",
+                                   repair.node, *refused.rbegin(), match)
+                             : phrase(
+                                   "{1} has refused {4} appends, so the leader walked back from "
+                                   "entry {2} to entry {3}, where the logs match.",
+                                   repair.node, *refused.rbegin(), match, refused.size());
+}
+
 Phrase compacted_words(raft::NodeId node) {
   return phrase(
       "{1} needs entries that the leader has compacted. So the leader sends a copy of its store "
@@ -89,7 +117,7 @@ Phrase members_title(const raft::ConfState& old, const raft::ConfState& now) {
 
 StepWords overwrite_step(const Passage& passage, const Headline& overwrite) {
   const sim::Fact& fact = overwrite.fact;
-  const Phrase rule = rule_words(fact);
+  const Phrase how = then(walk_back_words(passage, fact), rule_words(fact));
   if (const OpenEntry lost = removed_write(passage); lost.entry != nullptr) {
     const std::size_t copies = passage.before.find(*lost.entry)->holders.size();
     const bool was_widespread = passage.before.majority > 0 && copies >= passage.before.majority;
@@ -112,12 +140,12 @@ StepWords overwrite_step(const Passage& passage, const Headline& overwrite) {
                                 request_name(request))
                        : outcome_words(request);
     }
-    point.text = then(then(fate, rule), point.text);
+    point.text = then(then(fate, how), point.text);
     return point;
   }
   StepWords point{.focus = entry_focus(fact.core.index) + ", show only"};
   if (!is_replacement(fact.core)) {
-    point.title = explain::plain_words(fact).what;
+    point.title = words::headline_of(fact).what;
     return point;
   }
   raft::Entry old;
@@ -131,7 +159,7 @@ StepWords overwrite_step(const Passage& passage, const Headline& overwrite) {
                                                   life.first_append > passage.span.from.events &&
                                                   passage.after.find(old) == nullptr)
     point.title = removal_title(passage, {life.entry, {fact.node}});
-  point.text = then(phrase("The leader has another entry at index {1}.", old.index), rule);
+  point.text = then(phrase("The leader has another entry at index {1}.", old.index), how);
   return point;
 }
 
@@ -158,11 +186,13 @@ StepWords catch_up_step(const Passage& passage, const Headline& append) {
   }
   const bool one = nodes.size() == 1;
   Phrase more = passage.all(News::kHeal).empty() ? Phrase() : reunion_words(passage);
-  if (more.empty() && !passage.has_had(News::kCaughtUp))
+  const Phrase walk =
+      one && first == append.fact.core.index ? walk_back_words(passage, append.fact) : Phrase();
+  if (more.empty() && walk.empty() && !passage.has_had(News::kCaughtUp))
     more = phrase("A leader keeps trying until each follower has its log.");
   return {one ? phrase("{1} catches up", nodes.front()) : phrase("{1} catch up", all_of(nodes)),
-          then(phrase("The leader {1} sends what is missing, from entry {2} on.",
-                      append.fact.core.peer, first),
+          then(then(walk, phrase("The leader {1} sends what is missing, from entry {2} on.",
+                                 append.fact.core.peer, first)),
                more),
           {},
           plain_focus(one ? nodes.front() : raft::kNoNode)};
@@ -181,10 +211,11 @@ StepWords compaction_step(const Passage& passage, const Headline& compaction) {
 StepWords sending_step(const Passage& passage, const Headline& snapshot) {
   const std::string focus = message_focus(passage, snapshot.fact);
   if (focus.empty()) return {};
-  return {phrase("{1} sends {2} a snapshot", snapshot.fact.from.node, snapshot.fact.to.node),
-          then(compacted_words(snapshot.fact.to.node), extent_words(passage, snapshot.fact)),
-          {},
-          focus};
+  return {
+      words::done_by(snapshot.fact.from.node, words::deed::sends_snapshot(snapshot.fact.to.node)),
+      then(compacted_words(snapshot.fact.to.node), extent_words(passage, snapshot.fact)),
+      {},
+      focus};
 }
 
 StepWords snapshot_step(const Passage& passage, const Headline& snapshot) {

@@ -1,10 +1,13 @@
-// Tells that nodes stop and return, and that links are cut and restored.
+// The steps in which nodes stop and return, or links are cut and restored. The teller words these
+// events, and this file adds what they mean for the cluster.
 #include <algorithm>
 #include <set>
 
-#include "app/explaining/explain/obstacle_words.h"
-#include "app/explaining/explain/plain_words.h"
+#include "app/explaining/explain/moments.h"
 #include "app/simulation/analysis/reach.h"
+#include "app/simulation/teller/commands.h"
+#include "app/simulation/teller/deeds.h"
+#include "app/simulation/teller/narrate.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
 
@@ -13,6 +16,7 @@ namespace {
 
 using words::phrase;
 using words::Phrase;
+namespace deed = words::deed;
 
 analysis::Repair repair_by(const Passage& passage, const Headline& command) {
   for (const session::Milestone& one : passage.played.session.milestones()) {
@@ -32,6 +36,10 @@ bool is_undone_by_cut(const Passage& passage, const Headline& command) {
 
 bool loses_disk(const Headline& crash) {
   return std::holds_alternative<sim::DiskLost>(crash.fact.detail);
+}
+
+Phrase leader_crash_title(raft::NodeId leader) {
+  return words::subject_and_deed(phrase("The leader {1}", leader), deed::crashes().one).what;
 }
 
 // True if the node's last crash before the fact has erased its disk.
@@ -73,6 +81,22 @@ std::vector<raft::NodeId> tell_alike(const Passage& passage, const Headline& hea
   return {nodes.begin(), nodes.end()};
 }
 
+// A request waits at a paused node, also after its client has sent it elsewhere. Empty unless the
+// node appends such a write as it resumes.
+Phrase late_try_words(const Passage& passage, const sim::Fact& resume) {
+  for (const sim::RequestView& request : passage.after.view.requests) {
+    if (request.attempts < 2 || request.asked == resume.node) continue;
+    for (const Life* life : passage.lives().of_request(request, resume.event)) {
+      if (life->first_append != resume.event) continue;
+      return phrase(
+          "The first try of “{1}” has waited for it, so it appends that as entry {2}. The client "
+          "has tried again at {3}.",
+          request_name(request), life->entry->index, request.asked);
+    }
+  }
+  return {};
+}
+
 // Says what a node that has just come back has missed.
 Phrase missed_words(const Moment& now, raft::NodeId node) {
   const auto leaders = now.last_entries.find(now.view.leader);
@@ -87,23 +111,12 @@ Phrase missed_words(const Moment& now, raft::NodeId node) {
 Phrase machine_deed(const Passage& passage, const Headline& command) {
   using enum sim::FactKind;
   const sim::Fact& fact = command.fact;
-  if (fact.kind == kCrash && loses_disk(command))
-    return phrase("{1} crashes, and loses all that its disk had stored.", fact.node);
-  if (fact.kind == kCrash) {
-    return command.was_leader ? phrase("The leader {1} crashes.", fact.node)
-                              : phrase("{1} crashes.", fact.node);
-  }
-  if (fact.kind == kRestart) return as_sentence(phrase("{1} restarts", fact.node));
-  if (fact.kind == kPause) return as_sentence(phrase("{1} is paused", fact.node));
-  if (fact.kind == kResume) return as_sentence(phrase("{1} runs again", fact.node));
-  if (fact.kind == kHalt) return as_sentence(phrase("{1} halts", fact.node));
+  if (fact.kind == kCrash && command.was_leader && !loses_disk(command))
+    return as_sentence(leader_crash_title(fact.node));
+  if (fact.kind != kCommand) return as_sentence(words::headline_of(fact).what);
   if (command.news != News::kCut && command.news != News::kHeal) return {};
-  if (command.news == News::kHeal) {
-    const analysis::Repair repair = repair_by(passage, command);
-    if (repair == analysis::Repair::kNothing) return {};
-    if (command.is<sim::Heal>() && repair == analysis::Repair::kRestoredAll)
-      return phrase("The network heals.");
-  }
+  if (command.news == News::kHeal && repair_by(passage, command) == analysis::Repair::kNothing)
+    return as_sentence(words::repair_words(analysis::Repair::kNothing));
   // One group of all nodes is cut off from nobody.
   const auto* partition = command.as<sim::Partition>();
   if (partition != nullptr && partition->groups.size() == 1 &&
@@ -112,9 +125,9 @@ Phrase machine_deed(const Passage& passage, const Headline& command) {
   const auto network =
       explain::network_told(passage.played.session.milestones(), command.at, fact.event);
   if (!network) return {};
-  const Phrase deed = as_sentence(network->what);
-  return is_undone_by_cut(passage, command) ? then(deed, phrase("A later command restores it."))
-                                            : deed;
+  const Phrase told = as_sentence(network->what);
+  return is_undone_by_cut(passage, command) ? then(told, phrase("A later command restores it."))
+                                            : told;
 }
 
 Phrase reunion_words(const Passage& passage) {
@@ -152,9 +165,8 @@ StepWords stop_step(const Passage& passage, const Headline& stop) {
   StepWords point = standing_step(passage);
   if (stop.fact.kind == kCrash && state == sim::NodeState::kDown) {
     const std::vector<raft::NodeId> nodes = tell_alike(passage, stop, state, point);
-    point.title =
-        stop.was_leader ? phrase("The leader {1} crashes", id) : phrase("{1} crashes", id);
-    if (nodes.size() > 1) point.title = phrase("{1} crash", all_of(nodes));
+    point.title = stop.was_leader ? leader_crash_title(id) : words::done_by(id, deed::crashes());
+    if (nodes.size() > 1) point.title = words::done_by(nodes, deed::crashes());
     if (nodes.size() > 1 && point.tells.size() == nodes.size() &&
         nodes.size() == passage.after.view.nodes.size()) {
       point.title = phrase("All nodes lose power");
@@ -165,11 +177,11 @@ StepWords stop_step(const Passage& passage, const Headline& stop) {
     if (stop.was_leader && nodes == std::vector{id})
       point.text = then(phrase("Its heartbeats stop."), point.text);
   } else if (stop.fact.kind == kPause && state == sim::NodeState::kPaused) {
-    point.title = phrase("{1} is paused", id);
+    point.title = words::done_by(id, deed::is_paused());
     point.text = then(phrase("It keeps its memory, but does nothing."), point.text);
     point.tells = {&stop};
   } else if (stop.fact.kind == kHalt && state == sim::NodeState::kHalted) {
-    point.title = phrase("{1} halts", id);
+    point.title = words::done_by(id, deed::halts());
     point.text = halt_words(passage.played.chronicle, stop.fact);
     point.hint = {};
     point.tells = {&stop};
@@ -183,12 +195,16 @@ StepWords return_step(const Passage& passage, const Headline& comeback) {
   if (now.view.node(fact.node)->state != sim::NodeState::kUp) return {};
   StepWords point{.focus = plain_focus(fact.node)};
   if (fact.kind == sim::FactKind::kResume) {
-    point.title = phrase("{1} runs again", fact.node);
+    point.title = words::done_by(fact.node, deed::resumes());
     point.text = phrase("It goes on with all that it had in memory.");
     point.tells = {&comeback};
+    if (const Phrase late = late_try_words(passage, fact); !late.empty()) {
+      point.text = late;
+      return point;
+    }
   } else if (const auto nodes = tell_alike(passage, comeback, sim::NodeState::kUp, point);
              nodes.size() > 1) {
-    point.title = phrase("{1} restart", all_of(nodes));
+    point.title = words::done_by(nodes, deed::restarts());
     // The first of them may have started an election by now.
     const bool follow = std::all_of(nodes.begin(), nodes.end(), [&](raft::NodeId id) {
       return now.view.node(id)->role == sim::RoleName::kFollower;
@@ -199,11 +215,9 @@ StepWords return_step(const Passage& passage, const Headline& comeback) {
     point.focus = plain_focus();
     return point;
   } else {
-    point.title = phrase("{1} restarts", fact.node);
-    point.text =
-        fact.term.value == 0
-            ? phrase("It starts as a follower in term 0.")
-            : phrase("It reads its term, vote and log from its disk, and starts as a follower.");
+    const words::Narration told = words::headline_of(fact);
+    point.title = told.what;
+    point.text = as_sentence(told.reason);
     if (has_lost_its_disk(passage.played.chronicle, fact)) {
       point.text = then(point.text, phrase("It has forgotten its vote and its log."));
       return point;
@@ -226,17 +240,9 @@ StepWords cut_step(const Passage& passage, const Headline& cut) {
   StepWords point = standing_step(passage);
   point.title = phrase("The network is cut");
   // One command can be the title.
-  if (const Phrase deed = machine_deed(passage, cut);
-      !deed.empty() && passage.all(News::kCut).size() == 1) {
-    point.title = deed.arguments().front();
+  if (!machine_deed(passage, cut).empty() && passage.all(News::kCut).size() == 1) {
+    point.title = words::command_words(*cut.command, cut.fact.text).title;
     point.tells = {&cut};
-  }
-  if (const auto* one = cut.as<sim::Cut>(); one != nullptr && !one->both && !point.tells.empty()) {
-    const raft::NodeId from = one->from.node, to = one->to.node;
-    if (from == raft::kNoNode && to != raft::kNoNode)
-      point.title = phrase("All links to {1} are cut", to);
-    if (from != raft::kNoNode && to == raft::kNoNode)
-      point.title = phrase("All links from {1} are cut", from);
   }
   const auto islands = analysis::islands_of(now.view);
   if (islands.size() != 2 || !cut.is<sim::Partition>() || &cut != passage.all(News::kCut).back())
@@ -256,7 +262,7 @@ StepWords heal_step(const Passage& passage, const Headline& heal) {
   const analysis::Repair repair = repair_by(passage, heal);
   if (repair == analysis::Repair::kNothing || (whole && analysis::has_any_cut(now.view))) return {};
   StepWords point = standing_step(passage);
-  point.title = whole ? explain::repair_words(repair) : phrase("A link is restored");
+  point.title = words::repair_words(whole ? repair : analysis::Repair::kRestoredSome);
   if (whole) point.tells = {&heal};
   if (now.view.leader == raft::kNoNode) return point;
   point.hint = {};

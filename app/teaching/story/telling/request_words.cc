@@ -2,8 +2,11 @@
 #include <algorithm>
 #include <map>
 
+#include "app/explaining/explain/request_situation.h"
 #include "app/simulation/analysis/clients.h"
-#include "app/teaching/story/telling/command_words.h"
+#include "app/simulation/teller/reason.h"
+#include "app/simulation/teller/requests.h"
+#include "app/teaching/lesson/outline/shortened.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
 #include "kv/server.h"
@@ -32,28 +35,44 @@ std::vector<const Life*> entries_of(const Passage& passage, const RequestView& r
   return passage.lives().of_request(request, passage.span.to.events);
 }
 
-// Says why the entry is committed. Empty if the picture does not show that any more.
+// Returns the last decision of this kind that the node has made while the request was open, or
+// null.
+const LeaderDecision* decision_on(const Passage& passage, const RequestView& request,
+                                  raft::EventKind kind) {
+  const LeaderDecision* found = nullptr;
+  for (const LeaderDecision& one :
+       passage.played.chronicle.decisions(request.call_event, request.return_event)) {
+    if (one.node == request.answered && one.core.kind == kind) found = &one;
+  }
+  return found;
+}
+
+// Says why the entry is committed, with the voters of that moment.
 Phrase commit_words(const Passage& passage, const Life& life) {
   const raft::Entry& entry = *life.entry;
-  const sim::ClusterView& view = passage.played.session.view();
-  const raft::ConfState* members = view.members();
-  if (life.commit_term == entry.term && members != nullptr && !members->outgoing.empty())
-    return then(phrase("It is committed as entry {1}.", entry.index),
-                phrase("A commit needs a majority of both lists."));
-  if (life.commit_term != entry.term || members == nullptr)
-    return phrase("It is committed as entry {1}.", entry.index);
-  const analysis::Nodes stored = analysis::holders_of(view, {entry.index, entry.term}).stored;
-  const analysis::Count disks = analysis::tally(*members, [&](raft::NodeId id) {
-                                  return analysis::lists(stored, id) && !view.node(id)->disk_lies;
-                                }).voters;
-  if (!disks.is_majority()) return phrase("It is committed as entry {1}.", entry.index);
-  return disks.have == disks.of
-             ? phrase("It is committed as soon as a majority, {1} of {2}, has stored it.",
-                      disks.need(), disks.of)
-             : phrase(
-                   "It is committed because {1} of {2} voters have stored it: a majority is "
-                   "enough.",
-                   disks.have, disks.of);
+  for (const LeaderDecision& one :
+       passage.played.chronicle.decisions(life.first_append - 1, passage.span.to.events)) {
+    const raft::Event& commit = one.core;
+    if (commit.kind != raft::EventKind::kCommitAdvanced || commit.index < entry.index ||
+        commit.other_index >= entry.index)
+      continue;
+    const auto errs = [](const sim::NodeView& node) {
+      return node.disk_lies || !node.mistakes.empty();
+    };
+    const auto& nodes = passage.after.view.nodes;
+    if (one.term != entry.term || commit.votes.voters == 0 ||
+        std::any_of(nodes.begin(), nodes.end(), errs))
+      break;
+    if (commit.votes.voters == 1 && !commit.votes.joint)
+      return phrase("The only voter commits it as soon as it has stored it.");
+    return phrase("It is committed as soon as it is on {1}.", words::majority_words(commit.votes));
+  }
+  return phrase("It is committed as entry {1}.", entry.index);
+}
+
+Phrase retry_words(const RequestView& request) {
+  return phrase("The client times out, and tries again until it finds the leader {1}.",
+                request.answered);
 }
 
 void explain_write(const Passage& passage, const RequestView& request, StepWords& point) {
@@ -68,11 +87,17 @@ void explain_write(const Passage& passage, const RequestView& request, StepWords
                         passage.after.view.node(request.answered)->term == life.entry->term;
   if (retried && (life.first_append > passage.span.from.events ||
                   entries_of(passage, request).front() != &life)) {
-    point.text = phrase("The client times out, and tries again until it finds the leader {1}.",
-                        request.answered);
+    point.text = retry_words(request);
   } else if (is_fresh) {
-    point.text = phrase("The leader {1} appends it as entry {2}, and sends it to its followers.",
-                        request.answered, life.entry->index);
+    // The way of a write is told once.
+    const bool has_followers =
+        raft::member_ids(passage.after.view.node(request.answered)->config).size() > 1;
+    point.text =
+        has_followers && !passage.has_had(News::kAnswer)
+            ? phrase("The leader {1} appends it as entry {2}, and sends it to its followers.",
+                     request.answered, life.entry->index)
+            : phrase("The leader {1} appends it as entry {2}.", request.answered,
+                     life.entry->index);
   }
   if (lives.size() > 1 && passage.after.view.node(request.answered)->mistakes.empty()) {
     point.text = phrase(
@@ -83,13 +108,7 @@ void explain_write(const Passage& passage, const RequestView& request, StepWords
                   ", " + plain_focus(request.answered);
     return;
   }
-  const Phrase why = commit_words(passage, life);
-  point.text = then(point.text, why);
-  // The way of a write is told once.
-  if (!retried && is_fresh && passage.has_had(News::kAnswer))
-    point.text =
-        then(phrase("The leader {1} appends it as entry {2}.", request.answered, life.entry->index),
-             why);
+  point.text = then(point.text, commit_words(passage, life));
   if (is_failed_cas(request))
     point.text = phrase("It is committed as entry {1}, but it finds another value than it expects.",
                         life.entry->index);
@@ -99,21 +118,41 @@ Phrase read_words(const Passage& passage, const RequestView& read) {
   if (const raft::NodeId node = local_reader(passage, read); node != raft::kNoNode)
     return phrase("{1} answers from its own store, without asking a majority.", node);
   const sim::NodeView& node = *passage.after.view.node(read.answered);
-  const sim::ReadMode mode = read.request.read;
-  const bool confirmed =
-      mode == sim::ReadMode::kIndex ||
-      (mode == sim::ReadMode::kDefault && node.options.read_mode == raft::ReadMode::kSafe);
-  if (!confirmed || !node.mistakes.empty()) return phrase("{1} answers it.", node.id);
+  if (read.request.read == sim::ReadMode::kLog)
+    return phrase("{1} puts the read into its log, and answers when that entry is applied.",
+                  node.id);
+  const LeaderDecision* answer = decision_on(passage, read, raft::EventKind::kReadConfirmed);
+  if (answer == nullptr || !node.mistakes.empty()) return phrase("{1} answers it.", node.id);
+  const bool is_alone = answer->core.votes.voters == 1 && !answer->core.votes.joint;
+  if (is_alone || answer->core.on_lease) {
+    const Phrase how = phrase("{1} answers at once: {2}.", node.id, words::describe(answer->core));
+    return answer->core.on_lease
+               ? then(how,
+                      phrase("A lease ends when no majority has answered for an election timeout."))
+               : how;
+  }
   return phrase(
       "{1} answers only after a majority has confirmed that it still leads. So the value cannot be "
       "stale.",
       node.id);
 }
 
+// A read that was sent again may get its answer from another node than the picture has shown so
+// far.
+Phrase read_retry_words(const Passage& passage, const RequestView& read) {
+  if (read.attempts < 2 || read.call_event > passage.span.from.events) return {};
+  return phrase("The client has sent the read again, to {1}.", read.answered);
+}
+
 void explain_wait(const Passage& passage, const RequestView& request, StepWords& point) {
   const Moment& now = passage.after;
   const sim::NodeView* asked = now.view.node(request.asked);
-  point.text = phrase("The client is still waiting.");
+  const explain::Headline wait = explain::waiting_headline(passage.played.session.view(), request);
+  point.text =
+      wait.first.empty() ? phrase("The client is still waiting.") : as_sentence(wait.first);
+  if (!wait.next.empty() && request.passage == sim::Passage::kArrived)
+    point.hint = as_sentence(wait.next.front());
+  point.foretells = Hint::kWhyItWaits;
   for (const Life* life : entries_of(passage, request)) {
     if (!life->is_committed(passage.span.to.events)) continue;
     point.title = phrase("“{1}” is committed, but has no answer yet", request_name(request));
@@ -122,6 +161,7 @@ void explain_wait(const Passage& passage, const RequestView& request, StepWords&
   }
   if (asked == nullptr) return;
   if (asked->state != sim::NodeState::kUp) {
+    point.hint = {};
     point.text = then(phrase("The client has asked {1}, which is not running.", asked->id),
                       analysis::wait_of(now.view, request)->tries_again
                           ? phrase("After a timeout, it tries another node.")
@@ -129,7 +169,11 @@ void explain_wait(const Passage& passage, const RequestView& request, StepWords&
     return;
   }
   if (now.leaders().empty() && request.request.read != sim::ReadMode::kLocal)
-    point.text = phrase("No node leads, and only a leader can answer it.");
+    point = {point.title,
+             phrase("No node leads, and only a leader can answer it."),
+             {},
+             point.focus,
+             point.tells};
   if (asked->role != sim::RoleName::kLeader) return;
   const analysis::Tally reach = analysis::reach_of(now.view, *asked);
   const bool stuck =
@@ -140,6 +184,7 @@ void explain_wait(const Passage& passage, const RequestView& request, StepWords&
     point.text =
         then(phrase("{1} may answer only when a majority confirms that it still leads.", asked->id),
              short_reach_words(now, *asked));
+    point.hint = {};
   }
   for (const Life* life : entries_of(passage, request)) {
     const OpenEntry* open = now.find(*life->entry);
@@ -147,7 +192,6 @@ void explain_wait(const Passage& passage, const RequestView& request, StepWords&
     point.focus = entry_focus(life->entry->index) + ", " + point.focus + ", show count";
     point.text = phrase("{1} has appended it as entry {2}, but has not committed it.", asked->id,
                         life->entry->index);
-    point.foretells = Hint::kWhyItWaits;
     point.hint = stuck ? phrase("It reaches only {1} of {2} voters, and a commit needs {3}.",
                                 reach.voters.have, reach.voters.of, reach.voters.need())
                        : phrase("A leader answers a write only when it is committed.");
@@ -163,12 +207,18 @@ void explain_wait(const Passage& passage, const RequestView& request, StepWords&
   }
 }
 
-Phrase refusal_reason(const RequestView& request) {
+Phrase refusal_reason(const Passage& passage, const RequestView& request) {
   if (request.outcome == Outcome::kUnknown)
     return phrase("The client gives up, and cannot know whether the request took effect.");
   if (request.refusal == kv::ErrorKind::kNotLeader && request.answered != raft::kNoNode)
     return phrase("{1} refuses it, because it does not lead.", request.answered);
-  return phrase("The request is refused, and has no effect.");
+  const LeaderDecision* dropped = decision_on(passage, request, raft::EventKind::kProposalDropped);
+  const Phrase reason = dropped != nullptr
+                            ? words::describe(dropped->core)
+                            : words::failure_words({request.outcome, request.refusal}, &request);
+  return reason.empty() || request.answered == raft::kNoNode
+             ? phrase("The request is refused, and has no effect.")
+             : phrase("{1} refuses it: {2}.", request.answered, reason);
 }
 
 // Several writes that have succeeded make one point. Returns no title for any other passage.
@@ -264,9 +314,9 @@ StepWords request_step(const Passage& passage, const Headline& headline) {
   if (request->outcome == Outcome::kPending) {
     explain_wait(passage, *request, point);
   } else if (request->outcome != Outcome::kOk) {
-    point.text = refusal_reason(*request);
+    point.text = refusal_reason(passage, *request);
   } else if (sim::is_read(request->request.operation)) {
-    point.text = read_words(passage, *request);
+    point.text = then(read_retry_words(passage, *request), read_words(passage, *request));
   } else {
     explain_write(passage, *request, point);
   }

@@ -4,8 +4,10 @@
 #include <set>
 #include <utility>
 
+#include "app/simulation/teller/commands.h"
+#include "app/simulation/teller/narrate.h"
+#include "app/teaching/lesson/outline/shortened.h"
 #include "app/teaching/story/played/contest.h"
-#include "app/teaching/story/telling/command_words.h"
 #include "app/teaching/story/telling/plot.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
@@ -17,22 +19,19 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-// Returns a title for a message between nodes that a command has delivered. Empty for any other
-// command.
-Phrase delivery_title(const Headline& command) {
-  const raft::NodeId from = command.fact.from.node, to = command.fact.to.node;
-  if (!command.is<sim::Deliver>() || from == raft::kNoNode || to == raft::kNoNode) return {};
-  return command.fact.message_type == "vote" ? phrase("{2} gets the vote request of {1}", from, to)
-                                             : phrase("{2} gets a message from {1}", from, to);
+// Tells a message that a command has delivered or dropped. Empty for any other command.
+Phrase message_title(const Headline& command) {
+  const sim::Fact& named = command.fact;
+  const bool delivers = command.is<sim::Deliver>() && named.from.node != raft::kNoNode &&
+                        named.to.node != raft::kNoNode;
+  if (!delivers && (!command.is<sim::Drop>() || named.message_type.empty())) return {};
+  sim::Fact fact = named;
+  fact.kind = delivers ? sim::FactKind::kReceive : sim::FactKind::kDrop;
+  return words::headline_of(fact).what;
 }
 
-// Returns a title for a message that a command has dropped. Empty for any other command.
-Phrase loss_title(const Headline& command) {
-  const raft::NodeId from = command.fact.from.node, to = command.fact.to.node;
-  if (!command.is<sim::Drop>() || (from == raft::kNoNode && to == raft::kNoNode)) return {};
-  if (from == raft::kNoNode) return phrase("A client's request to {1} is lost", to);
-  return to == raft::kNoNode ? phrase("The reply of {1} to a client is lost", from)
-                             : phrase("A message from {1} to {2} is lost", from, to);
+words::CommandWords command_words(const Headline& command) {
+  return words::command_words(*command.command, command.fact.text);
 }
 
 StepWords setting_step(const Passage& passage, const Headline& command) {
@@ -47,7 +46,8 @@ StepWords setting_step(const Passage& passage, const Headline& command) {
             {},
             {},
             "show only, show vote"};
-  if (const Phrase delivery = delivery_title(command); !delivery.empty()) {
+  if (const Phrase delivery = message_title(command);
+      command.is<sim::Deliver>() && !delivery.empty()) {
     const bool asks = command.fact.message_type == "vote";
     StepWords point{
         .title = delivery, .focus = plain_focus(command.fact.to.node), .tells = {&command}};
@@ -56,24 +56,24 @@ StepWords setting_step(const Passage& passage, const Headline& command) {
           phrase("A node votes for the first candidate that asks, unless that log is behind.");
       point.focus = "show only, show vote";
     }
-    if (settings.size() > 1 && !delivery_title(*settings.front()).empty()) {
+    if (settings.size() > 1 && settings.front()->is<sim::Deliver>()) {
       point.title = phrase("Messages arrive");
       point.tells.clear();
     }
     return point;
   }
-  if (const Phrase loss = loss_title(command); !loss.empty()) {
+  if (const Phrase loss = message_title(command); !loss.empty()) {
     return {loss,
             phrase("Neither side is told. A sender that gets no answer can only try again."),
             {},
             client_link_focus(command.fact.from, command.fact.to),
             {&command}};
   }
-  const CommandWords words = command_words(command.fact.text);
-  StepWords point{words.title, words.meaning, {}, plain_focus()};
-  if (words.sentence == as_sentence(words.title)) point.tells = {&command};
+  const words::CommandWords told = command_words(command);
+  StepWords point{told.title, as_sentence(told.meaning), {}, plain_focus()};
+  if (told.deed == told.title) point.tells = {&command};
   // These commands are about messages.
-  if (words.meaning.empty()) point.focus = "show held";
+  if (told.meaning.empty()) point.focus = "show held";
   return point;
 }
 
@@ -188,7 +188,7 @@ Phrase side_deed_words(const Passage& passage, const Headline& command, const St
   Phrase deed = joint_deed_words(passage, command);
   if (command.refuser != raft::kNoNode) return then(deed, phrase("{1} refuses.", command.refuser));
   if (&command == point.headline || !command.is<sim::SetOption, sim::SetMistake>()) return deed;
-  return then(deed, command_words(command.fact.text).meaning);
+  return then(deed, as_sentence(command_words(command).meaning));
 }
 
 // True if a reader would take the reason for that of the last deed, and not for that of the title.
@@ -230,11 +230,9 @@ Phrase deed_words(const Passage& passage, const Headline& command) {
                ? phrase("A client sends “{1}”.", name)
                : phrase("A client sends “{1}” to {2}.", name, request->request.via);
   }
-  if (const Phrase loss = loss_title(command); !loss.empty()) return as_sentence(loss);
-  if (const Phrase delivery = delivery_title(command); !delivery.empty())
-    return as_sentence(delivery);
+  if (const Phrase message = message_title(command); !message.empty()) return as_sentence(message);
   const Phrase deed = machine_deed(passage, command);
-  return deed.empty() ? command_words(command.fact.text).sentence : deed;
+  return deed.empty() ? as_sentence(command_words(command).deed) : deed;
 }
 
 Phrase joint_deed_words(const Passage& passage, const Headline& command) {

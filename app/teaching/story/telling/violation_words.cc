@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/teaching/lesson/outline/shortened.h"
 #include "app/teaching/story/played/blame.h"
-#include "app/teaching/story/telling/command_words.h"
 #include "app/teaching/story/telling/plot.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"

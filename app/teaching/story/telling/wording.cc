@@ -1,9 +1,9 @@
 #include "app/teaching/story/telling/wording.h"
 
-#include "app/explaining/explain/rule_behind.h"
 #include "app/explaining/why/answer.h"
+#include "app/simulation/teller/rule_behind.h"
 #include "app/support/words/lists.h"
-#include "app/teaching/story/telling/command_words.h"
+#include "app/teaching/lesson/outline/shortened.h"
 
 namespace story {
 namespace {
@@ -37,7 +37,7 @@ Phrase then(const Phrase& first, const Phrase& second) {
 
 Phrase as_sentence(const Phrase& clause) { return clause.empty() ? clause : why::sentence(clause); }
 
-Phrase rule_words(const sim::Fact& fact) { return as_sentence(explain::rule_behind(fact)); }
+Phrase rule_words(const sim::Fact& fact) { return as_sentence(words::rule_behind(fact)); }
 
 std::string request_name(const sim::RequestView& request) {
   return shortened(sim::describe(request.request));

@@ -13,7 +13,7 @@
 #include "app/front_ends/window/features/own_core/requests.h"
 #include "app/front_ends/window/features/step/drawings/result_marks.h"
 #include "app/front_ends/window/features/step/step_state.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

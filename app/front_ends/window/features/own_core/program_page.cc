@@ -9,9 +9,9 @@
 #include "app/front_ends/window/features/own_core/own_cores.h"
 #include "app/front_ends/window/features/step/pages/step.h"
 #include "app/pictures/scene/target.h"
-#include "app/simulation/fact_words/labels.h"
-#include "app/simulation/fact_words/note.h"
 #include "app/simulation/session/session.h"
+#include "app/simulation/teller/labels.h"
+#include "app/simulation/teller/note.h"
 
 namespace ui {
 namespace {

@@ -10,8 +10,8 @@
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/session.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

@@ -14,8 +14,8 @@
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/scene/target.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/own_program.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/tr.h"
 
 namespace ui {

@@ -17,7 +17,7 @@
 #include "app/front_ends/window/features/welcome/requests.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/presenting/for_class/content.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/files/text_file.h"
 
 namespace ui {

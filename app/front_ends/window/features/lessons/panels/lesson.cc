@@ -14,11 +14,11 @@
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/orders.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/goal_words.h"
 #include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/lines.h"
-#include "app/teaching/lesson/task_words.h"
 #include "app/teaching/lesson/walkthrough.h"
 #include "app/teaching/lesson/wall_figures.h"
 
@@ -43,8 +43,9 @@ std::vector<const Part*> lesson_parts(const lesson::Lesson& lesson) {
 std::string first_deed(const lesson::Commands& commands) {
   for (const scenario::Statement& statement : commands.statements) {
     const auto* command = std::get_if<sim::Command>(&statement.what);
-    if (command == nullptr) continue;
-    if (std::string words = explain::command_words(*command); !words.empty()) return words;
+    if (command != nullptr && !sim::is_one_of<sim::SetOption, sim::SetTimer, sim::SetNetwork,
+                                              sim::SetLink, sim::Hold, sim::SetMistake>(*command))
+      return words::order_words(*command, "");
   }
   const auto has = [&commands](bool (*is)(const scenario::Statement&)) {
     return std::any_of(commands.statements.begin(), commands.statements.end(), is);
@@ -173,7 +174,8 @@ class LessonPane {
     column_.between({piece::label(tr("Goal"), type_.heading)},
                     [&](Column& middle) {
                       const std::optional<std::string> told =
-                          deed ? lesson::task_words(*deed) : lesson::goal_words(goal.predicate);
+                          deed ? words::order_words(*deed, scenario::print(*deed))
+                               : lesson::goal_words(goal.predicate);
                       middle.text(told.value_or(scenario::print(goal.predicate)),
                                   told ? type_.body : type_.code);
                     },

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/explaining/explain/move_words.h"
 #include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/drawings/marks.h"
 #include "app/front_ends/window/features/lessons/panels/guide_pane.h"
@@ -11,7 +10,8 @@
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/pictures/scene/target.h"
-#include "app/support/words/reason.h"
+#include "app/simulation/teller/orders.h"
+#include "app/simulation/teller/reason.h"
 #include "app/teaching/puzzle/standing.h"
 
 namespace ui {
@@ -82,8 +82,7 @@ class PuzzlePane {
 
   void add_move(Column& row, const puzzle::Move& move, std::size_t number) {
     const sim::MessageView* message = find_message(c_.view, move.message);
-    const std::string text =
-        explain::move_words(c_.view, move.command, message, puzzle_.bounds.lost_disks);
+    const std::string text = words::move_words(move.command, message, puzzle_.bounds.lost_disks);
     const Touch touch = row.item("puzzle.move:" + std::to_string(number), {}, [&](Column& item) {
       item.line({drawing::move_sign(c_.view, message), piece::text(text, guide_.row), piece::fill(),
                  piece::label(message ? tr("term {1}", message->term.value) : "", type_.faint)});

@@ -12,7 +12,8 @@
 #include "app/pictures/desk_picture/tape_marks.h"
 #include "app/pictures/scene/fitted_label.h"
 #include "app/presenting/for_class/content.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/deeds.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/server_names.h"
@@ -102,7 +103,7 @@ ChangeColumn entry_span_column(const Column& page, const step::TickAccount& tick
                                    [side](const auto& one) { return one.*side != nullptr; });
     if (last == node.entries.rend()) continue;
     column.cells[node.node] = piece::label(
-        step::entry_span_words(node.entries.front().index, last->index).text(), page.type().body);
+        words::entry_span({node.entries.front().index}, {last->index}).text(), page.type().body);
   }
   return column;
 }

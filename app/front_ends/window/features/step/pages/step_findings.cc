@@ -7,8 +7,8 @@
 #include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/pages/step.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/halts.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

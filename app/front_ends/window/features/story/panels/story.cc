@@ -11,9 +11,9 @@
 #include "app/front_ends/window/features/story/story_requests.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/teller/orders.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/goal_words.h"
-#include "app/teaching/lesson/task_words.h"
 
 namespace ui {
 namespace {
@@ -139,7 +139,8 @@ void draw_middle(PanelContext& c, const scene::Box& rest) {
 std::string task_line(std::string_view goal) {
   if (const auto deed = lesson::after_did(goal)) {
     const Result<sim::Command> command = scenario::parse_command(*deed);
-    return tr("Task: {1}", command ? lesson::task_words(*command) : std::string(*deed));
+    return tr("Task: {1}",
+              command ? words::order_words(*command, std::string(*deed)) : std::string(*deed));
   }
   const Result<scenario::Predicate> predicate = scenario::parse_predicate(goal);
   const auto told = predicate ? lesson::goal_words(*predicate) : std::nullopt;

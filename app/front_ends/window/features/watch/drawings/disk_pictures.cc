@@ -6,7 +6,7 @@
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/signs/signs.h"
 #include "app/presenting/for_class/content.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui::drawing {
 namespace {

@@ -5,8 +5,8 @@
 #include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/scene/term_mark.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui::drawing {
 namespace {

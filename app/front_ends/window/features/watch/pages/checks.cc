@@ -12,9 +12,9 @@
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/target.h"
 #include "app/simulation/checks/earlier_faults.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

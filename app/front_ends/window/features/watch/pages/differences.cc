@@ -5,7 +5,7 @@
 #include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/requests.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

@@ -13,8 +13,8 @@
 #include "app/pictures/scene/target.h"
 #include "app/presenting/bar_buttons.h"
 #include "app/presenting/offers.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

@@ -6,7 +6,7 @@
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/majority.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

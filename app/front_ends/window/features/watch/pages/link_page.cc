@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/features/watch/pages/pane.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 

@@ -5,7 +5,7 @@
 #include "app/explaining/explain/forecast.h"
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

@@ -15,7 +15,7 @@
 #include "app/pictures/desk_picture/fact_sign.h"
 #include "app/pictures/scene/target.h"
 #include "app/simulation/analysis/facts.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

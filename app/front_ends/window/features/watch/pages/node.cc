@@ -19,7 +19,7 @@
 #include "app/presenting/offers.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/majority.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

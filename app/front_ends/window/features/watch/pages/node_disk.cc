@@ -6,9 +6,9 @@
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/front_ends/window/features/watch/pages/node.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/session.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

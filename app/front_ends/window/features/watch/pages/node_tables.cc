@@ -10,7 +10,7 @@
 #include "app/front_ends/window/features/watch/panels/expect_this.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

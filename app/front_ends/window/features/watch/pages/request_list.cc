@@ -9,9 +9,9 @@
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

@@ -11,7 +11,7 @@
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/target.h"
 #include "app/simulation/analysis/stores.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

@@ -8,9 +8,9 @@
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/pictures/scene/target.h"
 #include "app/simulation/analysis/entries.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/shortened.h"
 
 namespace ui {

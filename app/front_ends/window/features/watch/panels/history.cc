@@ -12,8 +12,8 @@
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/pictures/desk_picture/chart.h"
 #include "app/simulation/checks/history.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/session.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

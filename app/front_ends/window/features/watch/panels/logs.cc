@@ -25,7 +25,7 @@
 #include "app/presenting/stage.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/stores.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/shortened.h"
 
 namespace ui {

@@ -5,8 +5,8 @@
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/program.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/session.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/characters/printable.h"
 
 namespace ui {

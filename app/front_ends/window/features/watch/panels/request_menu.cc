@@ -6,8 +6,8 @@
 
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

@@ -14,7 +14,7 @@
 #include "app/pictures/scene/target.h"
 #include "app/presenting/sequence_reading.h"
 #include "app/simulation/analysis/facts.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

@@ -15,7 +15,7 @@
 #include "app/pictures/signs/brush.h"
 #include "app/presenting/for_class/subject.h"
 #include "app/presenting/stage.h"
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 #include "app/teaching/lesson/lesson.h"
 
 namespace ui {

@@ -16,8 +16,8 @@
 #include "app/pictures/desk_picture/fact_sign.h"
 #include "app/pictures/scene/target.h"
 #include "app/simulation/analysis/facts.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/own_core/program.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/os/system.h"
 
 namespace ui {

@@ -53,31 +53,34 @@ explain::Failure shown_failure(const PanelContext& c) {
 bool shows_one_event(const PanelContext& c) { return c.part<StepInWatch>().shows_one_event(); }
 
 void follow_headline(PanelContext& c) {
-  using enum presenting::Headliner::Events;
   UiState& state = c.state;
+  presenting::Headliner::Now now{
+      .run = {c.view, c.run.facts(), c.run.milestones(), c.run.session(), c.run.secrets()}};
   // After a quiet tick, the situation says more.
   if (const step::TickAccount* tick = c.part<StepInWatch>().tick_on_stage();
       tick && tick->mattering > 0) {
-    const scene::Told told{tick->to.events, tick->what, tick->why};
-    return state.headliner.follow({c.view, c.run.session(), told, {}, kOnly});
+    now.event = {tick->to.events, tick->what, tick->why};
+    now.has_stepped = now.run.only_events = true;
+    return state.headliner.follow(now);
   }
   // The editor shows a line that fails, so the stage can tell the situation.
   const bool editor_tells = c.layout.has_script && c.checks.unexpected == 0;
-  const explain::Failure failure = editor_tells ? explain::Failure{} : shown_failure(c);
-  presenting::Headliner::Now now{c.view, c.run.session(), state.told, failure};
-  const bool has_jumped = !state.playing && now.session != nullptr && now.session->in_past();
+  if (!editor_tells) now.failure = shown_failure(c);
+  now.event = state.told;
+  const bool has_jumped =
+      !state.playing && now.run.session != nullptr && now.run.session->in_past();
   const bool is_at_event = state.shown.has(Show::kStep)
                                ? shows_one_event(c) && !state.playing
                                : has_jumped || state.stepped == c.view.position;
   const bool has_stepped = is_at_event && state.told.event == c.view.position.events;
   // The notice above the stage may report this event already.
   const check::Difference* above = told_difference(c);
-  if ((has_stepped && (above == nullptr || above->at.events != state.told.event)) ||
-      tells_bookmark_of_trace(c))
-    now.events = kFirst;
-  if (c.puzzle != nullptr || (c.lesson != nullptr && !c.lesson->finished()) || c.run.covers().any())
-    now.events = kOnly;
-  now.runs = state.playing && state.dialog.open == Dialog::kNone;
+  now.has_stepped = (has_stepped && (above == nullptr || above->at.events != state.told.event)) ||
+                    tells_bookmark_of_trace(c);
+  now.run.only_events =
+      c.puzzle != nullptr || (c.lesson != nullptr && !c.lesson->finished()) || c.run.covers().any();
+  if (state.playing && state.dialog.open == Dialog::kNone)
+    now.ticks_per_second = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state.speed)].factor;
   now.seconds = static_cast<double>(ImGui::GetIO().DeltaTime);
   // A proof has its caption in the bar above.
   now.with_notes = c.lesson == nullptr && !c.state.shown.has(Show::kProof);

@@ -13,8 +13,8 @@
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/pictures/desk_picture/tape.h"
-#include "app/simulation/fact_words/labels.h"
 #include "app/simulation/session/session.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {

@@ -1,6 +1,8 @@
-#include "app/simulation/fact_words/note.h"
+#include "app/simulation/teller/note.h"
 
 #include <algorithm>
+
+#include "app/simulation/teller/deeds.h"
 
 namespace words {
 
@@ -50,7 +52,7 @@ std::vector<std::string> printed_lines(const std::string& printed) {
 Phrase note_words(const kv::Note& note) {
   switch (note.kind) {
     case NoteKind::kCompacted:
-      return phrase("compacted its log through entry {1}", note.entry);
+      return deed::compacts(note.entry).one;
     case NoteKind::kStoredChunk:
       return phrase("has chunk {1} of {2} of a snapshot on its disk", note.chunk, note.chunks);
     case NoteKind::kNoRoomForChunk:

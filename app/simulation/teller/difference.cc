@@ -1,7 +1,7 @@
-#include "app/simulation/fact_words/difference.h"
+#include "app/simulation/teller/difference.h"
 
+#include "app/simulation/teller/reason.h"
 #include "app/support/words/lists.h"
-#include "app/support/words/reason.h"
 
 namespace words {
 namespace {

@@ -1,8 +1,9 @@
-#include "app/support/words/reason.h"
-
-#include "app/support/words/lists.h"
+#include "app/simulation/teller/reason.h"
 
 #include <utility>
+
+#include "app/support/words/lists.h"
+#include "raft/quorum.h"
 
 namespace words {
 
@@ -72,6 +73,12 @@ Phrase vote_counted(const Event& event) {
                                 event.peer, votes.granted, votes.refused);
 }
 
+Phrase read_confirmed(const Event& event) {
+  if (event.on_lease) return phrase("its lease has not ended, so it asks no other node");
+  if (event.votes.voters == 1 && !event.votes.joint) return phrase("it is the only voter");
+  return phrase("a majority still follows me, so entry {1} is recent enough", event.index);
+}
+
 Phrase without_reason(const Event& event) {
   switch (event.kind) {
     case EventKind::kVoteCounted:
@@ -89,7 +96,7 @@ Phrase without_reason(const Event& event) {
     case EventKind::kSnapshotRestored:
       return phrase("the snapshot from {1} replaces entries up to {2}", event.peer, event.index);
     case EventKind::kReadConfirmed:
-      return phrase("a majority still follows me, so entry {1} is recent enough", event.index);
+      return read_confirmed(event);
     case EventKind::kConfigChanged:
       return phrase("the voters are now {1}", node_list(event.members));
     case EventKind::kTermChanged:
@@ -113,10 +120,19 @@ Phrase without_reason(const Event& event) {
 
 Phrase won_election(const Event& event) {
   if (event.role != Role::kLeader) return phrase("a majority granted its pre-vote");
-  if (event.votes.joint)
-    return phrase("it has a majority of the old voters, and a majority of the new ones");
-  if (event.votes.needed == 1) return phrase("it is the only voter");
-  return phrase("it has {1} votes, {2} are a majority", event.votes.granted, event.votes.needed);
+  // An own core does not say what it has counted.
+  if (event.votes.voters == 0) return {};
+  if (event.votes.voters == 1 && !event.votes.joint) return phrase("it is the only voter");
+  return phrase("it has the votes of {1}", majority_words(event.votes));
+}
+
+Phrase held_by_majority(const Event& event) {
+  const Phrase holders = node_list(event.members);
+  if (event.votes.voters == 0) return phrase("entry {1} is on {2}", event.index, holders);
+  Phrase counted =
+      phrase("entry {1} is on {2}, {3}", event.index, holders, majority_words(event.votes));
+  if (event.other_term >= event.term) return counted;
+  return phrase("{1}; older entries are committed together with it", counted);
 }
 
 // True if the core ignored a request, as etcd does, where the paper would reject it.
@@ -162,6 +178,25 @@ Phrase conflict(const Event& event) {
 }
 
 }  // namespace
+
+Phrase majority_words(const raft::VoteCount& votes) {
+  const bool has_new = votes.among_voters >= raft::majority_of(votes.voters);
+  if (votes.joint) {
+    const Phrase both =
+        phrase("{1} of {2} old voters and {3} of {4} new ones", votes.among_old_voters,
+               votes.old_voters, votes.among_voters, votes.voters);
+    const bool has_old = votes.among_old_voters >= raft::majority_of(votes.old_voters);
+    return has_old && has_new ? phrase("both majorities, {1}", both) : phrase("only {1}", both);
+  }
+  if (votes.voters == 1 && has_new) return phrase("the only voter");
+  // With a deliberate mistake, a node may act without a majority.
+  const Phrase count = phrase("{1} of {2} voters", votes.among_voters, votes.voters);
+  return has_new ? phrase("a majority, {1}", count) : phrase("only {1}", count);
+}
+
+Phrase snapshot_reason() {
+  return phrase("it has compacted the entries that it would have to send");
+}
 
 Phrase describe(const Event& event) {
   switch (event.reason) {
@@ -220,7 +255,7 @@ Phrase describe(const Event& event) {
     case Reason::kAlreadyCommitted:
       return phrase("entry {1} is not past my commit index {2}", event.index, event.other_index);
     case Reason::kHeldByMajority:
-      return phrase("entry {1} of this term is on {2}", event.index, node_list(event.members));
+      return held_by_majority(event);
     case Reason::kLeaderSaid:
       return leader_said(event);
     case Reason::kVoterSaid:
@@ -243,7 +278,7 @@ Phrase describe(const Event& event) {
     case Reason::kNotMember:
       return phrase("this node is not a member of that configuration");
     case Reason::kLogCompacted:
-      return phrase("the entries that {1} lacks were compacted away", event.peer);
+      return snapshot_reason();
     case Reason::kDiskFull:
       return phrase("its disk is full, so that it cannot store new entries");
     case Reason::kDiskStalled:

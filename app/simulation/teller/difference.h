@@ -1,7 +1,7 @@
 // Describes where the user's own core differs from Raft's rules.
 #pragma once
 
-#include "app/simulation/fact_words/narrate.h"
+#include "app/simulation/teller/narrate.h"
 #include "kv/difference.h"
 
 namespace words {

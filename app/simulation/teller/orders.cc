@@ -1,20 +1,18 @@
-#include "app/teaching/lesson/task_words.h"
+#include "app/simulation/teller/orders.h"
 
 #include <algorithm>
 #include <variant>
 #include <vector>
 
 #include "app/simulation/cluster/view.h"
-#include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/labels.h"
 #include "app/support/words/lists.h"
 
-namespace lesson {
+namespace words {
 namespace {
 
 using raft::kNoNode;
 using raft::NodeId;
-using words::phrase;
-using words::Phrase;
 
 Phrase order_for_request(const sim::Request& c) {
   switch (c.operation) {
@@ -84,15 +82,15 @@ Phrase order_for_disk(const sim::DiskFault& c, const Phrase& node) {
 }
 
 // There is no catch-all overload, so a new command without words does not compile.
-struct TaskTeller {
-  const sim::Command& command;
-  const TaskSetting& setting;
+struct OrderTeller {
+  const std::string& line;
+  const OrderSetting& setting;
 
   Phrase quoting(const Phrase& order, bool has_options = true) const {
-    return has_options ? phrase("{1}, with “{2}”", order, scenario::print(command)) : order;
+    return has_options && !line.empty() ? phrase("{1}, with “{2}”", order, line) : order;
   }
   Phrase name(NodeId node) const {
-    return node == setting.leader ? phrase("the leader {1}", node) : words::named_nodes({node});
+    return node == setting.leader ? phrase("the leader {1}", node) : named_nodes({node});
   }
   Phrase name(const sim::Endpoint& end) const {
     if (end.client != 0) return phrase("the client c{1}", end.client);
@@ -190,19 +188,18 @@ struct TaskTeller {
                    ? phrase("Cut off {1}, and restore all other links", name(group[0]))
                    : phrase("Cut off {1}", name(group[0]));
       }
-      listed += (listed.empty() ? "" : " / ") + words::named_nodes(group).text();
+      listed += (listed.empty() ? "" : " / ") + named_nodes(group).text();
     }
     if (groups.size() == 1) return phrase("Separate {1} from the other nodes", listed);
     if (groups.size() > 2) return phrase("Partition the network into these groups: {1}", listed);
     return phrase("Partition the network, with {1} on one side and {2} on the other",
-                  words::named_nodes(groups[0]), words::named_nodes(groups[1]));
+                  named_nodes(groups[0]), named_nodes(groups[1]));
   }
   Phrase operator()(const sim::LinksOnly& c) const {
     if (c.links.empty()) return phrase("Cut all links");
     Phrase links;
     for (const auto& [one, other] : c.links)
-      links =
-          words::with_item(links, Phrase::as_is(words::names({one}) + "–" + words::names({other})));
+      links = with_item(links, Phrase::as_is(names({one}) + "–" + names({other})));
     return phrase("Leave only these links: {1}", links);
   }
   Phrase operator()(const sim::Cut& c) const {
@@ -259,9 +256,29 @@ struct TaskTeller {
 
 }  // namespace
 
-std::string task_words(const sim::Command& command, const TaskSetting& setting) {
-  return std::visit(TaskTeller{command, setting}, static_cast<const sim::AnyCommand&>(command))
+std::string order_words(const sim::Command& command, const std::string& line,
+                        const OrderSetting& setting) {
+  return std::visit(OrderTeller{line, setting}, static_cast<const sim::AnyCommand&>(command))
       .text();
 }
 
-}  // namespace lesson
+std::string move_words(const sim::Command& move, const sim::MessageView* message, bool lost_disks) {
+  if (const auto* crash = std::get_if<sim::Crash>(&move)) {
+    return (lost_disks ? phrase("Crash {1} so that it loses its disk", crash->node)
+                       : phrase("Crash and restart {1}", crash->node))
+        .text();
+  }
+  if (message == nullptr) return order_words(move, "");
+  Phrase content = Phrase::as_is(message_words(*message));
+  if (message->message != nullptr && !message->message->entries.empty()) {
+    content = {};
+    for (const raft::EntryPtr& entry : message->message->entries)
+      content = with_item(content, Phrase::as_is(entry_label(*entry)));
+  }
+  const Phrase arrival =
+      phrase("{1} to {2}: {3}", endpoint_name(message->from), endpoint_name(message->to), content);
+  const bool copies = std::holds_alternative<sim::Duplicate>(move);
+  return (copies ? phrase("{1}, and a copy stays in flight", arrival) : arrival).text();
+}
+
+}  // namespace words

@@ -1,4 +1,4 @@
-#include "app/simulation/fact_words/labels.h"
+#include "app/simulation/teller/labels.h"
 
 #include "app/simulation/cluster/command.h"
 #include "app/support/characters/shortened.h"

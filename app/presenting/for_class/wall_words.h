@@ -1,0 +1,22 @@
+// Fits a headline into the class picture.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/explaining/explain/situation.h"
+#include "app/pictures/signs/content.h"
+#include "app/simulation/cluster/view.h"
+
+namespace presenting {
+
+inline picture::Clock clock_of(const sim::ClusterView& view, bool runs) {
+  return {view.position.at.millis / 1000, runs};
+}
+
+// Returns the headline with as many of its sentences as fit beside the content's counts.
+picture::Words words_for_class(const explain::Headline& headline,
+                               const std::vector<std::string>& names,
+                               const picture::Content& content);
+
+}  // namespace presenting

@@ -1,0 +1,34 @@
+// The teller's words for what a client asks, and for what it hears.
+#pragma once
+
+#include <string>
+
+#include "app/simulation/cluster/fact.h"
+#include "app/simulation/cluster/view.h"
+#include "app/support/words/phrase.h"
+
+namespace words {
+
+// Returns a key or a value whole, or `instead` if it is too long for a headline.
+Phrase whole_or(const std::string& text, const Phrase& instead);
+
+// Labels: "write x=1" for the call, and "ok", "x is 1" or "no match" for the answer.
+Phrase call_label(const sim::Request& request);
+Phrase answer_label(const sim::RequestView& request, sim::Outcome outcome);
+// "r2 ok", or "r2 refused". `name` is "r2".
+Phrase outcome_label(const std::string& name, sim::Outcome outcome);
+// The request as it stands now, in the words of a scenario: "r2 ok: 1", or "r2 refused later".
+Phrase result_label(const sim::RequestView& request);
+
+// `ending` is null at the call.
+Phrase request_headline(const sim::RequestView& request, const sim::Ending* ending);
+// What the client has learnt: "x is 1". REQUIRES: the request has succeeded.
+Phrase answer_words(const sim::RequestView& request);
+// Why a client tries again.
+Phrase silence_words(raft::NodeId silent);
+// Empty unless the request asks for a local read.
+Phrase local_read_words(const sim::RequestView& request);
+// Why the request has not succeeded. Empty if it has. `request` may be null.
+Phrase failure_words(const sim::Ending& ending, const sim::RequestView* request);
+
+}  // namespace words

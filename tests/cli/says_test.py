@@ -1,0 +1,74 @@
+"""What `run`, `explain` and a draft say about events whose reason is easily told wrongly."""
+import os
+import sys
+import unittest
+
+from cli_case import SCENARIOS, CliCase
+
+TESTS = os.path.abspath(os.path.join(SCENARIOS, ".."))
+
+
+def story(name):
+    return os.path.join(TESTS, "story", "scenarios", name + ".scenario")
+
+
+class Says(CliCase):
+    def draft(self, file, *choice):
+        out = self.path(os.path.basename(file) + ".md")
+        self.run_cli("story", file, *(choice or ["--everything"]), "--out", out)
+        with open(out, encoding="utf-8") as text:
+            return text.read()
+
+    def scenario(self, text):
+        path = self.path("own.scenario")
+        with open(path, "w", encoding="utf-8") as file:
+            file.write("nodes 3\ncampaign n1\nuntil converged\n" + text)
+        return path
+
+    def test_drafts_give_the_reason_with_the_numbers_of_its_moment(self):
+        for name, true, false in [
+                ("write-commits-before-demotion", "It is committed as soon as it is on a majority, 2 of 3 voters.", "a majority, 2 of 2"),
+                ("lone-node-writes", "The only voter commits it", "followers"),
+                ("leader-applies-late", "n1 has not applied entry 2", "still waiting"),
+                ("write-during-a-handover", "n1 refuses it: the leader is handing over.", "has no effect"),
+                ("backtracking", "n1 has refused 3 appends, so the leader walked back from entry 5 to entry 2", "still waiting"),
+                ("lease-read", "n1 answers at once: its lease has not ended", "n1 answers it."),
+                ("lease-read", "The lease of n1 has ended", "still waiting"),
+                ("figure-8", "because the log of n", "because its log ends")]:
+            with self.subTest(name):
+                text = self.draft(story(name))
+                self.assertIn(true, text)
+                self.assertNotIn(false, text)
+
+    def test_a_draft_tells_the_try_that_has_waited_at_a_paused_leader(self):
+        text = self.draft(os.path.join(TESTS, "faults", "story", "sleeping-leader.scenario"), "--point", "2")
+        self.assertIn("The first try of “put door=shut” has waited for it", text)
+
+    def test_run_names_both_majorities(self):
+        self.assertIn("n2 leads term 2: it has the votes of both majorities, 3 of 5 old voters and 2 of 3 new ones",
+                      self.run_cli("run", story("election-in-a-joint-phase")).out)
+
+    def test_run_prints_what_a_request_has_returned(self):
+        out = self.run_cli("run", self.scenario("put city Lisbon\ntick 5\nget city\ntick 5\ncas city Porto Faro\ntick 5\nput a 1 via n2\ntick 5\n")).out
+        self.assertIn("c1: r1 ok\n", out)
+        self.assertIn("c1: r2 ok: city is Lisbon\n", out)
+        self.assertIn("c1: r3 ok: city did not match, and was left as it was\n", out)
+        self.assertIn("c1: r4 refused not-leader: the node it reached does not lead\n", out)
+
+    def test_a_tick_that_only_sends_a_snapshot_says_so(self):
+        file = os.path.join(TESTS, "script", "beliefs", "snapshot-not-entries.scenario")
+        self.assertIn("tick 14.000 to 15.000: n1 sends n3 a snapshot", self.run_cli("explain", file, "--tick", "--at", "15").out)
+
+    def test_a_lying_disk_has_only_said_so(self):
+        file = self.scenario("disk n2 lie\ncampaign n3\ntick 3\ncrash n2\nrestart n2\n")
+        out = self.run_cli("run", file).out
+        self.assertIn("before it is on its disk: the disk has only said so", out)
+        self.assertIn("over a restart: its disk had only said that it was stored", out)
+        steps = "".join(self.run_cli("explain", file, "--at", f"event:{event}").out for event in range(40, 110))
+        self.assertIn("n2's disk says that it holds", steps)
+        self.assertNotIn("is on disk", steps)
+        self.assertNotIn("The log is on the disk", steps)
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
