@@ -194,7 +194,9 @@ Headline Headliner::choose(const Now& now) {
   const bool is_recent = action != nullptr && run.view.position.at < action->at.at + sim::ticks(1);
   if (has_acted || !now.runs()) action_stays_ = is_recent ? kActionSeconds : 0;
   if (has_acted) shown_ = {};
-  Headline out = now.runs() && stays_ > 0 && !has_acted ? if_still_true(now) : Headline{};
+  // A viewer who pauses wants to read the headline.
+  const bool holds = stays_ > 0 && !has_acted && (now.runs() || ran_to_ == run.view.position);
+  Headline out = holds ? if_still_true(now) : Headline{};
   if (!out.first.empty() && news_.told.event != 0) return out;
   if (run.only_events) {
     const News fresh = look_for_news(now, action, has_acted);
@@ -264,8 +266,13 @@ void Headliner::follow(const Now& now) {
     seen_ = {};
     return;
   }
-  stays_ -= now.seconds;
-  if (now.runs()) action_stays_ -= now.seconds;
+  if (now.runs()) {
+    stays_ -= now.seconds;
+    action_stays_ -= now.seconds;
+    ran_to_ = at;
+  } else if (ran_to_ != at) {
+    ran_to_.reset();
+  }
   if (is_up_to_date(now)) return;
   const std::uint64_t told = news_.told.event;
   Headline next = choose(now);

@@ -69,6 +69,7 @@ class Headliner {
   std::uint64_t looked_to_ = 0;  // the newest event at the last search for news
   std::optional<sim::Position> stood_at_;   // where time stood still before it moved here
   std::optional<sim::Position> stands_at_;  // where time stands still, or last did
+  std::optional<sim::Position> ran_to_;     // where time has run to, unless it has jumped since
   words::Phrase failure_;
   double failure_age_ = 0;
   sim::Position before_;    // the position at the last call

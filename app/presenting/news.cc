@@ -127,7 +127,7 @@ News news_of(const sim::Fact& fact, const ToldRun& run) {
   if (ends_leadership(fact, run.milestones))
     news.told.what = words::done_by(fact.node, words::deed::steps_down());
   // A class gets the general rule. Where there is none, the reason of this very event has to do.
-  news.told.why = words::rule_behind(fact, run.view);
+  news.told.why = words::rule_behind(fact, run.view, run.only_events);
   const bool has_own_reason = change == Change::kRefusal || change == Change::kSnapshotSent ||
                               change == Change::kRetry || change == Change::kRequest;
   if (has_own_reason && !run.only_events) news.told.why = told.reason;

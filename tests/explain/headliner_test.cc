@@ -141,6 +141,23 @@ TEST(Headliner, AWaitingRequestComesBeforeAnOldLeader) {
   EXPECT_EQ(v.first(), "A client sends its request again, to n3");
 }
 
+TEST(Headliner, APauseKeepsTheHeadlineThatIsBeingRead) {
+  Viewer v(kWritten);
+  v.give("crash n1");
+  v.watch(2);
+  v.headliner.follow(
+      {.run = {v.run.view(), v.run.facts(), v.run.milestones(), &v.run}, .seconds = 60});
+  EXPECT_EQ(v.first(), "n1 crashes");
+}
+
+TEST(Headliner, InALessonItGivesNoLyingDiskAway) {
+  Viewer v("nodes 2\ncampaign n1\nuntil converged\ndisk n2 lie\nput x 1\nuntil last n2 = 2\n");
+  Headliner in_lesson;
+  in_lesson.follow({.run = {v.run.view(), v.run.facts(), v.run.milestones(), &v.run, {}, true}});
+  EXPECT_EQ(in_lesson.first_line(), "n2 appends entry 2");
+  EXPECT_EQ(in_lesson.sentences(), std::vector<std::string>{});
+}
+
 TEST(Headliner, AnActionsConsequenceStaysFiveSeconds) {
   Viewer v(kWritten);
   v.give("transfer n2");

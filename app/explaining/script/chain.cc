@@ -60,7 +60,10 @@ void Chain::suggest(std::initializer_list<Cure> cures) {
 
 void Chain::name_obstacle(raft::NodeId from, raft::NodeId to, std::uint64_t first,
                           std::uint64_t last) {
-  const FaultLines::Fault* fault = seen.faults.between(from, to, first, last);
+  name_fault(seen.faults.between(from, to, first, last));
+}
+
+void Chain::name_fault(const FaultLines::Fault* fault) {
   if (fault == nullptr) return;
   say(past_words(*fault));
   const auto is_it = [fault](const why::Cause& event) { return event.at == fault->cause.at; };

@@ -41,6 +41,7 @@ class Chain {
   void suggest(std::initializer_list<Cure> cures);
   // Names a fault that was in the way of messages between the two nodes during these events.
   void name_obstacle(raft::NodeId from, raft::NodeId to, std::uint64_t first, std::uint64_t last);
+  void name_fault(const FaultLines::Fault* fault);
 
   const Witnessed& seen;
   const analysis::Past& past;

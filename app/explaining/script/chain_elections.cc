@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "app/explaining/script/chain_entries.h"
+#include "app/explaining/script/chain_members.h"
 #include "app/explaining/why/moment.h"
 #include "app/support/words/lists.h"
 
@@ -25,6 +26,50 @@ const Fact* latest_campaign(const Chain& chain, raft::NodeId node) {
       [&](const Fact& fact) { return fact.node == node && analysis::starts_campaign(fact); });
 }
 
+// Names what has kept the leader's messages from the node of `start`, since the event `heard`.
+void tell_silence_of_leader(Chain& chain, raft::NodeId leader, std::uint64_t heard,
+                            const Fact& start) {
+  const FaultLines& faults = chain.seen.faults;
+  if (const FaultLines::Fault* obstacle = faults.between(leader, start.node, heard, start.event))
+    return chain.name_fault(obstacle);
+  chain.name_fault(faults.clock_of(leader, true, start.event));
+  chain.name_fault(faults.clock_of(start.node, false, start.event));
+}
+
+// True if a leader has given up because of this term, before anybody had won it.
+bool has_deposed_a_leader(const Chain& chain, raft::Term term) {
+  const Fact* win = chain.past.win_of(term);
+  // A leader takes a higher term before it changes its role.
+  const auto gives_up = [term](const Fact& fact) {
+    return fact.kind == FactKind::kTerm && fact.term == term && fact.role == raft::Role::kLeader;
+  };
+  return chain.past.latest(gives_up, win != nullptr ? win->id : analysis::Past::kNow) != nullptr;
+}
+
+// Returns true, and tells it, if a node that still had a leader has granted the pre-vote of
+// `start`.
+bool tell_needless_pre_vote(Chain& chain, const Fact& start) {
+  if (start.core.reason != raft::Reason::kWonElection) return false;
+  const Fact* grant = chain.past.latest(
+      [&](const Fact& fact) {
+        if (fact.kind != FactKind::kVote || !fact.core.pre_vote || !fact.core.granted ||
+            fact.core.peer != start.node || fact.node == start.node ||
+            chain.view.node(fact.node)->options.check_quorum)
+          return false;
+        const Fact* leader = chain.past.win_of(fact.term);
+        return leader != nullptr && chain.seen.faults.between(leader->node, fact.node, fact.event,
+                                                              fact.event) == nullptr;
+      },
+      start.id);
+  if (grant == nullptr) return false;
+  chain.quote(grant);
+  chain.recall(
+      phrase("pre-vote alone does not protect a leader: only with check-quorum does a node that "
+             "still hears its leader refuse a pre-vote (thesis §9.6)"));
+  chain.suggest({Cure::kCheckQuorum});
+  return true;
+}
+
 // Tells what has made a follower campaign.
 void tell_trigger(Chain& chain, const Fact& start) {
   const Fact* order = chain.past.latest(start.node, FactKind::kReceive, start.id);
@@ -41,7 +86,7 @@ void tell_trigger(Chain& chain, const Fact& start) {
                        "fired",
                        start.node, heard->leader, tick_text(heard->at.at))
               : phrase("{1}'s election timer fired at tick {2}", start.node, tick_text(start.at)));
-    if (heard) chain.name_obstacle(heard->leader, start.node, heard->at.events, start.event);
+    if (heard) tell_silence_of_leader(chain, heard->leader, heard->at.events, start);
   }
   chain.add(&start);
 }
@@ -69,14 +114,8 @@ void tell_election(Chain& chain, const Fact& start) {
                          start.node, start.term),
             {&start});
   const Fact* win = past.win_of(start.term);
-  // A leader takes a higher term before it changes its role.
-  const bool deposes = past.latest(
-                           [&](const Fact& fact) {
-                             return fact.kind == FactKind::kTerm && fact.term == start.term &&
-                                    fact.role == raft::Role::kLeader;
-                           },
-                           win != nullptr ? win->id : analysis::Past::kNow) != nullptr;
-  const bool is_needless = deposes || (win == nullptr && chain.view.leader != raft::kNoNode);
+  const bool is_needless = has_deposed_a_leader(chain, start.term) ||
+                           (win == nullptr && chain.view.leader != raft::kNoNode);
   // If a majority has lost its leader, too, the first election succeeds.
   const auto heard = past.last_heard(*tries.front());
   const FaultLines::Fault* fault =
@@ -85,6 +124,7 @@ void tell_election(Chain& chain, const Fact& start) {
   const bool was_alone = fault != nullptr ? fault->obstacle.node != heard->leader ||
                                                 fault->obstacle.to != raft::kNoNode
                                           : win == nullptr;
+  if (tell_needless_pre_vote(chain, start)) return;
   if (is_needless && was_alone && start.core.reason == raft::Reason::kElectionTimeout) {
     chain.recall(phrase(
         "without pre-vote, a node raises its term at each election timeout, even if the others "
@@ -125,8 +165,10 @@ void tell_new_term(Chain& chain, const Fact* change) {
 void tell_win(Chain& chain, const Fact* win) {
   if (win == nullptr) return;
   if (const Fact* start = chain.past.latest(
-          [&](const Fact& fact) { return fact.node == win->node && stands_in(fact, win->term); }))
+          [&](const Fact& fact) { return fact.node == win->node && stands_in(fact, win->term); })) {
     tell_trigger(chain, *chain.past.tries_up_to(*start).front());
+    tell_needless_pre_vote(chain, *start);
+  }
   const raft::VoteCount& votes = win->core.votes;
   const raft::ConfState* members = chain.past.members_before(*win);
   chain.say(votes.needed != 0 && !votes.joint && members != nullptr
@@ -258,9 +300,13 @@ void tell_low_term(Chain& chain, const sim::NodeView& node) {
   if (start != nullptr && start->core.role == raft::Role::kPreCandidate &&
       start->term == node.term) {
     tell_trigger(chain, *chain.past.tries_up_to(*start).front());
-    chain.say(
-        phrase("{1} has only asked for pre-votes since it entered term {2}", node.id, node.term),
-        {start});
+    chain.say(phrase("{1} has asked for pre-votes in term {2}, and no majority has agreed yet",
+                     node.id, node.term),
+              {start});
+    for (const raft::NodeId voter : node.config.voters) {
+      if (voter != node.id)
+        chain.name_obstacle(node.id, voter, start->event, chain.view.position.events);
+    }
     return chain.recall(phrase(
         "with pre-vote, a node starts an election only after a majority has agreed (thesis §9.6)"));
   }
@@ -310,8 +356,17 @@ void tell_leading(Chain& chain, const sim::NodeView& node) {
                      tick_text(successor->at)),
               {successor});
     chain.name_obstacle(successor->node, node.id, successor->event, chain.view.position.events);
+  } else if (!raft::is_voter(node.config, node.id) && !node.config.voters.empty() &&
+             !node.options.step_down_on_removal && !chain.view.config.program) {
+    tell_members(chain, node.id);
+    return chain.say(phrase(
+        "{1} is no voter any more, but leads on, because step-down-on-removal is off", node.id));
   } else if (win != nullptr && !chain.seen.faults.has_begun_after(win->event)) {
     tell_win(chain, win);
+    if (win->core.votes.joint)
+      return chain.recall(
+          phrase("a joint configuration needs a majority of the old voters, and one of the new "
+                 "voters (§6)"));
     return chain.recall(phrase(
         "a majority of the votes is enough, and a node votes for any log that is at least as up to "
         "date as its own: the last term decides, and then the length (§5.4.1)"));

@@ -4,6 +4,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/explaining/script/chain_members.h"
 #include "app/explaining/script/chain_requests.h"
 #include "app/explaining/why/moment.h"
 #include "app/simulation/analysis/entries.h"
@@ -51,9 +52,10 @@ void tell_commit(Chain& chain, EntryId entry, const Fact& commit) {
         phrase("{1} committed entry {2} at tick {3}", commit.node, name, tick_text(commit.at)),
         {&commit});
   }
-  chain.say(phrase("{1} committed entry {2} when it knew that {3} of the {4} voters had it",
+  chain.say(phrase("{1} committed entry {2} when {3} of the {4} voters had confirmed it",
                    commit.node, name, commit.core.members.size(), members->voters.size()),
             {&commit});
+  if (!members->learners.empty()) recall_learners(chain);
   const auto is_missing = [&](raft::NodeId voter) {
     return !analysis::lists(commit.core.members, voter) &&
            chain.seen.faults.between(commit.node, voter, commit.event, commit.event) != nullptr;

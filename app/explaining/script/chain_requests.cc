@@ -95,7 +95,11 @@ void tell_repeat(Chain& chain, const sim::RequestView& write, const analysis::Li
   const std::uint64_t limit = node->options.session_limit;
   const bool remembers = (limit == 0 || chain.view.last_requests.size() <= limit) &&
                          chain.seen.faults.against_rules().empty();
-  if (written != first.entry->index && !remembers) return chain.add(append);
+  // A cas or a delete that runs again may leave its row as it was.
+  const bool row_proves_it =
+      written == first.entry->index && (write.request.operation == sim::Operation::kPut ||
+                                        write.request.operation == sim::Operation::kAppend);
+  if (!row_proves_it && !remembers) return chain.add(append);
   chain.say(phrase("the repeat became entry {1}, and {2} skipped it, because c{3}'s session showed "
                    "that it was already applied",
                    name, node->id, write.client),
@@ -157,6 +161,9 @@ void recall_read_mode(Chain& chain, const sim::RequestView& read) {
   if (read.request.read == sim::ReadMode::kLocal) {
     chain.recall(phrase(
         "with read=local, any node answers from its own store, which may be out of date (§8)"));
+  } else if (read.request.read == sim::ReadMode::kLog ||
+             (node != nullptr && node->config.voters.size() == 1)) {
+    chain.recall(phrase("a read returns only what is committed (§8)"));
   } else if (read.request.read == sim::ReadMode::kLease || by_option) {
     chain.recall(phrase(
         "a leader answers a read without asking a majority only while its lease lasts (thesis "

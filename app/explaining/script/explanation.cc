@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <set>
+#include <string>
+#include <utility>
 
 #include "app/explaining/explain/obstacle_words.h"
 #include "app/explaining/script/trials.h"
+#include "app/support/words/lists.h"
 
 namespace script {
 namespace {
@@ -21,6 +24,10 @@ bool has_clause(const Phrase& whole, const Phrase& clause) {
 }  // namespace
 
 void find_suspects(Explanation& explanation, const FaultLines& faults) {
+  std::set<std::size_t> lines;
+  for (const FaultLines::Fault& fault : faults.all()) lines.insert(fault.line);
+  lines.erase(0);
+  explanation.fault_lines.assign(lines.begin(), lines.end());
   for (const Reason& reason : explanation.reasons) {
     const Phrase text = text_of(reason);
     for (const FaultLines::Fault& fault : faults.all()) {
@@ -42,10 +49,21 @@ void put_to_trial(const Explanation& explanation, Trials& trials) {
   std::set<Cure> cures;
   for (const Reason& reason : explanation.reasons)
     cures.insert(reason.cures.begin(), reason.cures.end());
-  trials.examine({lines.begin(), lines.end()}, {cures.begin(), cures.end()});
+  trials.examine(explanation.fault_lines, {lines.begin(), lines.end()},
+                 {cures.begin(), cures.end()});
 }
 
 void drop_cleared_faults(Explanation& explanation, const Trials& trials) {
+  if (!trials.joint_causes().empty() && !std::exchange(explanation.fault_lines, {}).empty()) {
+    Phrase lines;
+    for (const std::size_t line : trials.joint_causes())
+      lines = words::with_item(lines, Phrase::as_is(std::to_string(line)));
+    Reason& last = explanation.reasons.back();
+    (last.answer ? last.answer->more : last.clauses)
+        .push_back(words::phrase("the faults of lines {1} stand in for each other: it fails "
+                                 "without any one of them, and passes without them all",
+                                 lines));
+  }
   const std::vector<std::size_t>& cleared = trials.cleared();
   std::erase_if(explanation.suspects, [&](const Suspect& suspect) {
     if (std::count(cleared.begin(), cleared.end(), suspect.line) == 0) return false;

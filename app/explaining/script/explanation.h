@@ -28,14 +28,16 @@ struct Explanation {
   words::Phrase faults_title{};
   std::vector<why::Cause> faults{};
   std::vector<Suspect> suspects{};
+  std::vector<std::size_t> fault_lines{};  // of all faults so far, ascending
 };
 
-// Fills in Explanation::suspects.
+// Fills in Explanation::suspects and Explanation::fault_lines.
 void find_suspects(Explanation& explanation, const FaultLines& faults);
 // Asks the trials to test the explanation's suspects and cures.
 void put_to_trial(const Explanation& explanation, Trials& trials);
 // Removes the clauses and events about the faults that the trials have cleared. If a clause cannot
-// go, another one says that the fault is not the cause.
+// go, another one says that the fault is not the cause. It also names faults that stand in for
+// each other.
 void drop_cleared_faults(Explanation& explanation, const Trials& trials);
 
 }  // namespace script

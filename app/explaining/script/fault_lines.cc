@@ -34,6 +34,18 @@ void FaultLines::look(session::Session& session) {
   }
   const Result<sim::Command>& command = recorded->parsed();
   if (!command) return;
+  if (sim::is_one_of<sim::DiskFault, sim::SetOption>(*command)) {
+    for (const sim::NodeView& node : view.nodes) note({}, node.id, analysis::at_disk(view, node));
+  }
+  if (const auto* clock = std::get_if<sim::SetClock>(&*command)) {
+    Fault*& open = open_[{clock->node, clock->node}];
+    if (open != nullptr) std::exchange(open, nullptr)->end = at.events;
+    if (clock->rate.numerator != clock->rate.denominator) {
+      faults_.push_back(
+          {{.node = clock->node}, line, {at, 0, command_words()}, UINT64_MAX, clock->rate});
+      open = &faults_.back();
+    }
+  }
   if (sim::is_one_of<sim::SetNetwork>(*command)) link_settings_.clear();
   if (const auto* link = std::get_if<sim::SetLink>(&*command))
     link_settings_[{link->from, link->to}] = {at, 0, command_words()};
@@ -58,6 +70,17 @@ const FaultLines::Fault* FaultLines::between(raft::NodeId from, raft::NodeId to,
   return worst;
 }
 
+const FaultLines::Fault* FaultLines::clock_of(raft::NodeId node, bool is_slow,
+                                              std::uint64_t event) const {
+  for (const Fault& fault : faults_) {
+    if (fault.clock && fault.obstacle.node == node && fault.line != 0 &&
+        fault.cause.at.events <= event && event < fault.end &&
+        is_slow == (fault.clock->numerator < fault.clock->denominator))
+      return &fault;
+  }
+  return nullptr;
+}
+
 std::vector<why::Cause> FaultLines::in_force() const {
   std::vector<why::Cause> causes;
   std::set<std::uint64_t> events;
@@ -76,6 +99,13 @@ words::Phrase past_words(const FaultLines::Fault& fault) {
   using enum analysis::Obstacle::Kind;
   using words::phrase;
   const auto& [kind, node, to] = fault.obstacle;
+  if (fault.clock) {
+    return fault.clock->numerator < fault.clock->denominator
+               ? phrase("the clock of {1} ran slowly (line {2}), so its heartbeats came less often",
+                        node, fault.line)
+               : phrase("the clock of {1} ran fast (line {2}), so its timeout was shorter", node,
+                        fault.line);
+  }
   if (kind == kDown) return phrase("{1} was down (line {2})", node, fault.line);
   if (kind == kPaused) return phrase("{1} was paused (line {2})", node, fault.line);
   return kind == kCut ? phrase("the link from {1} to {2} was cut (line {3})", node, to, fault.line)

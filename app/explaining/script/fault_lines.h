@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -20,7 +21,8 @@ class FaultLines {
     analysis::Obstacle obstacle{};
     std::size_t line = 0;  // 0 if no command did it, as when a node halts
     why::Cause cause{};
-    std::uint64_t end = UINT64_MAX;  // the event that has ended it
+    std::uint64_t end = UINT64_MAX;     // the event that has ended it
+    std::optional<sim::Ratio> clock{};  // the speed of the node's clock, if that is the fault
   };
 
   // `lines` must outlive this object.
@@ -33,6 +35,8 @@ class FaultLines {
   // null.
   const Fault* between(raft::NodeId from, raft::NodeId to, std::uint64_t first,
                        std::uint64_t last) const;
+  // Returns the fault by which the node's clock is slow, or else fast, at this event. May be null.
+  const Fault* clock_of(raft::NodeId node, bool is_slow, std::uint64_t event) const;
   bool has_begun_after(std::uint64_t event) const {
     return !faults_.empty() && faults_.back().cause.at.events > event;
   }
@@ -44,7 +48,8 @@ class FaultLines {
  private:
   const std::vector<Line>& lines_;
   std::deque<Fault> faults_;  // oldest first
-  // Those in force, by the two ends of a link. A node's own fault has no second end.
+  // Those in force, by the two ends of a link. A node's own fault has no second end, and its disk's
+  // no first one. Its clock has the node at both ends.
   std::map<std::pair<raft::NodeId, raft::NodeId>, Fault*> open_;
   std::map<std::pair<sim::Endpoint, sim::Endpoint>, why::Cause>
       link_settings_;  // the latest `link`

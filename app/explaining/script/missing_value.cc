@@ -135,11 +135,27 @@ void tell_origin(Chain& chain, const sim::NodeView& node, const sim::RequestView
   if (win == nullptr || win->term <= life.commit_term || win->event < *life.commit ||
       !chain.keeps_rules())
     return;
-  chain.say(
-      phrase("{1} won term {2} with entry {3} in its log", win->node, win->term, why::print(entry)),
-      {win});
+  chain.say(phrase("{1} won term {2}, and had entry {3}", win->node, win->term, why::print(entry)),
+            {win});
   chain.recall(phrase(
       "a committed entry is on a majority, so every later leader has it, and passes it on (§5.4)"));
+}
+
+// Somebody who repeats a line may take that for a retry.
+void tell_twin_appends(Chain& chain, const std::vector<const sim::RequestView*>& writes) {
+  if (writes.size() < 2) return;
+  const sim::RequestView &first = *writes[writes.size() - 2], &second = *writes.back();
+  if (first.request.operation != sim::Operation::kAppend ||
+      second.request.operation != sim::Operation::kAppend ||
+      first.request.value != second.request.value ||
+      effective_entry(chain.seen, first) == nullptr ||
+      effective_entry(chain.seen, second) == nullptr)
+    return;
+  chain.say(phrase("{1} and {2} are two requests, and both are committed",
+                   writer_name(chain.seen, first), writer_name(chain.seen, second)));
+  chain.recall(
+      phrase("a store skips only a client's own retry, which has the same number; each line is a "
+             "new request (§8)"));
 }
 
 void explain_origin(const Witnessed& seen, const sim::NodeView& node, const std::string& key,
@@ -188,6 +204,7 @@ Reason explain_missing_value(const Witnessed& seen, const scenario::ValueIs& exp
     its_fate = fate;
   }
   Chain chain(seen, reason);
+  tell_twin_appends(chain, writes);
   if (its_fate.is_overwritten) {
     tell_origin(chain, node, *name_origin(chain, node, expected.key));
     return reason;

@@ -119,7 +119,8 @@ class ChainChooser {
     chain_.quote(chain_.past.latest([&](const sim::Fact& fact) {
       return fact.node == node.id &&
              (fact.kind == FactKind::kCrash || fact.kind == FactKind::kRestart ||
-              fact.kind == FactKind::kPause || fact.kind == FactKind::kHalt);
+              fact.kind == FactKind::kPause || fact.kind == FactKind::kResume ||
+              fact.kind == FactKind::kHalt);
     }));
   }
   void long_log(const sim::NodeView& node, raft::Index expected, raft::Index actual) const {

@@ -120,9 +120,12 @@ Trials::Trials(std::string text, Options options, Run run, session::Recording re
   }
 }
 
-void Trials::examine(std::vector<std::size_t> faults, const std::vector<Cure>& cures) {
+void Trials::examine(std::vector<std::size_t> faults, std::vector<std::size_t> suspects,
+                     const std::vector<Cure>& cures) {
   if (std::exchange(examined_, true)) return;
-  suspects_ = std::move(faults);
+  faults_ = std::move(faults);
+  suspects_ = std::move(suspects);
+  if (faults_.size() > 1) follow_ups_.push_back({FollowUp::Kind::kAllFaults});
   if (!suspects_.empty()) follow_ups_.push_back({FollowUp::Kind::kFaultsTogether});
   for (const Cure cure : cures)
     follow_ups_.push_back({.kind = FollowUp::Kind::kCure, .cure = cure});
@@ -200,19 +203,23 @@ LeftOut Trials::without(std::string_view text, std::size_t line) {
   return leave_out(text, {run_.lines, original_ ? &*original_ : nullptr}, line);
 }
 
+// Keeps only those of the faults that change nothing if they are left out alone, and returns the
+// text without them all. Each may only look harmless, because another one does the same harm.
+std::string Trials::without_harmless(std::vector<std::size_t>& faults) {
+  std::erase_if(faults, [this](std::size_t line) {
+    return std::none_of(lines_.begin(), lines_.end(), [line](const Trial& trial) {
+      return trial.number == line && trial.end == TrialEnd::kFailsAlike;
+    });
+  });
+  std::string text = text_;
+  for (const std::size_t line : faults) text = without(text, line).text;
+  return text;
+}
+
 std::string Trials::text_for(const FollowUp& next) {
   if (next.kind == FollowUp::Kind::kCure) return with_cure(text_, next.cure);
-  if (next.kind == FollowUp::Kind::kFaultsTogether) {
-    // Each of these may only look harmless, because another one does the same harm.
-    std::erase_if(suspects_, [this](std::size_t line) {
-      return std::none_of(lines_.begin(), lines_.end(), [line](const Trial& trial) {
-        return trial.number == line && trial.end == TrialEnd::kFailsAlike;
-      });
-    });
-    std::string text = text_;
-    for (const std::size_t line : suspects_) text = without(text, line).text;
-    return text;
-  }
+  if (next.kind == FollowUp::Kind::kAllFaults) return without_harmless(faults_);
+  if (next.kind == FollowUp::Kind::kFaultsTogether) return without_harmless(suspects_);
   // The check makes up for the time of the omitted line, and waits a little more.
   constexpr sim::Duration kLonger = sim::ticks(50);
   const auto number = static_cast<std::size_t>(lines_[next.trial].number);
@@ -248,6 +255,7 @@ void Trials::conclude() {
       for (Trial& trial : *trials) trial = {trial.number, trial.text};
     }
     cleared_.clear();
+    joint_causes_.clear();
   }
   if (core_differs_ || running_ == Only::kAll) return;
   if (running_ == Only::kLines && lines_tried_ == lines_.size()) return conclude_follow_up(tried);
@@ -272,8 +280,10 @@ void Trials::conclude_follow_up(const Verdict& tried) {
   judge_trial(verdict(), as_numbered_before, outcome);
   if (done.kind == FollowUp::Kind::kCure) {
     if (!cure_ && outcome.end == TrialEnd::kPasses) cure_ = done.cure;
+  } else if (done.kind == FollowUp::Kind::kAllFaults) {
+    if (outcome.end == TrialEnd::kPasses && faults_.size() > 1) joint_causes_ = faults_;
   } else if (done.kind == FollowUp::Kind::kFaultsTogether) {
-    if (outcome.end == TrialEnd::kFailsAlike) cleared_ = suspects_;
+    if (outcome.end == TrialEnd::kFailsAlike && joint_causes_.empty()) cleared_ = suspects_;
   } else {
     // A longer wait may change the wrong value, as when a term keeps rising.
     Trial& trial = lines_[done.trial];

@@ -50,9 +50,10 @@ class Trials {
   Trials(const Trials&) = delete;
   Trials& operator=(const Trials&) = delete;
 
-  // Adds replays to the work on the lines: one without these lines of faults together, and one with
-  // each cure. Only the first call counts.
-  void examine(std::vector<std::size_t> faults, const std::vector<Cure>& cures);
+  // Adds replays to the work on the lines: one without all faults that seem harmless, one without
+  // those among them that are suspects, and one with each cure. Only the first call counts.
+  void examine(std::vector<std::size_t> faults, std::vector<std::size_t> suspects,
+               const std::vector<Cure>& cures);
   // For a caller that reads only passes_without(): no trial ends as TrialEnd::kTooEarly.
   void skip_later_checks() { checks_later_ = false; }
   // Works until `more` returns false. An empty `more` never stops it. Returns done(only).
@@ -69,6 +70,8 @@ class Trials {
   std::optional<std::vector<std::uint64_t>> passes_without() const;
   // Those of the examined faults that are proven to be no cause, alone or together.
   const std::vector<std::size_t>& cleared() const { return cleared_; }
+  // Faults that can each be left out alone, while the scenario passes without all of them.
+  const std::vector<std::size_t>& joint_causes() const { return joint_causes_; }
   // The first of the examined cures with which the scenario passes.
   const std::optional<Cure>& cure() const { return cure_; }
   // If true, an own core has not repeated itself, and no trial has a result.
@@ -78,7 +81,7 @@ class Trials {
  private:
   // A replay that comes after those of the single lines.
   struct FollowUp {
-    enum class Kind : std::uint8_t { kLaterCheck, kFaultsTogether, kCure };
+    enum class Kind : std::uint8_t { kLaterCheck, kAllFaults, kFaultsTogether, kCure };
     Kind kind{};
     std::size_t trial = 0;  // for kLaterCheck: its place in lines_
     Cure cure{};
@@ -86,6 +89,7 @@ class Trials {
 
   void begin_next(Only only);
   LeftOut without(std::string_view text, std::size_t line);
+  std::string without_harmless(std::vector<std::size_t>& faults);
   std::string text_for(const FollowUp& next);
   void conclude();
   void conclude_follow_up(const Verdict& tried);
@@ -98,6 +102,7 @@ class Trials {
   std::optional<session::Session> original_;  // leave_out() reads it; made on first use
   std::function<bool()> patience_;
   std::vector<Trial> lines_, seeds_;
+  std::vector<std::size_t> faults_, joint_causes_;
   std::size_t lines_tried_ = 0, seeds_tried_ = 0;
   std::deque<FollowUp> follow_ups_;
   bool examined_ = false, checks_later_ = true;

@@ -89,6 +89,12 @@ Deed changed_role(const Fact& fact) {
   return gives_up ? deed::steps_down() : deed::follows(fact.core.leader);
 }
 
+// A trace may only say up to which index the node has come.
+Phrase span_of(const raft::Event& event, raft::Index reached) {
+  return event.other_index.value > 0 ? entry_span(event.index, event.other_index)
+                                     : entry_span({}, reached);
+}
+
 // A leader's new entry may change the members, which matters more than its index.
 Phrase appended(const Fact& fact, Voice voice) {
   if (voice == Voice::kHeadline && fact.role == raft::Role::kLeader && fact.entries.size() == 1 &&
@@ -97,7 +103,7 @@ Phrase appended(const Fact& fact, Voice voice) {
             raft::decode_conf_change(fact.entries.front()->type, fact.entries.front()->data))
       return phrase("proposes to {1}", change_words(*change));
   }
-  return deed::appends(entry_span(fact.core.index, fact.core.other_index)).one;
+  return deed::appends(span_of(fact.core, fact.last)).one;
 }
 
 Phrase committed(const Fact& fact) {
@@ -198,7 +204,7 @@ Phrase deed_of(const Fact& fact, Voice voice) {
     case FactKind::kAppend:
       return appended(fact, voice);
     case FactKind::kApply:
-      return deed::applies(entry_span(event.index, event.other_index)).one;
+      return deed::applies(span_of(event, fact.applied)).one;
     case FactKind::kTruncate:
       return deed::removes_from(event.index).one;
     case FactKind::kCommit:
@@ -284,15 +290,16 @@ Narration request_words(const Fact& fact, const sim::RequestView* request, Voice
   out.what = phrase("{1}: {2}", "c" + std::to_string(fact.client), result);
   if (request != nullptr && ending != nullptr && ending->outcome == sim::Outcome::kOk &&
       request->request.operation != sim::Operation::kPut)
-    out.reason = answer_words(*request);
+    out.reason = answer_words(*request, in_list);
   return out;
 }
 
 // The reasons that neither the core nor a message gives.
 Phrase other_reason(const Fact& fact) {
   if (fact.kind == FactKind::kHalt) return Phrase::of_key(fact.text);
-  if (fact.kind == FactKind::kRestart) {
-    return fact.term.value == 0 && fact.last.value == 0
+  // With a mistake, a node may have a log and forget its term.
+  if (fact.kind == FactKind::kRestart && (fact.term.value > 0 || fact.last.value == 0)) {
+    return fact.term.value == 0
                ? phrase("its disk is empty, so it starts as a follower in term 0")
                : phrase("it reads its term, vote and log from its disk, and starts as a follower");
   }

@@ -128,9 +128,9 @@ Phrase won_election(const Event& event) {
 
 Phrase held_by_majority(const Event& event) {
   const Phrase holders = node_list(event.members);
-  if (event.votes.voters == 0) return phrase("entry {1} is on {2}", event.index, holders);
-  Phrase counted =
-      phrase("entry {1} is on {2}, {3}", event.index, holders, majority_words(event.votes));
+  if (event.votes.voters == 0) return phrase("entry {1} is confirmed by {2}", event.index, holders);
+  Phrase counted = phrase("entry {1} is confirmed by {2}, {3}", event.index, holders,
+                          majority_words(event.votes));
   if (event.other_term >= event.term) return counted;
   return phrase("{1}; older entries are committed together with it", counted);
 }

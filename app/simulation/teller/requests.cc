@@ -129,9 +129,16 @@ Phrase request_headline(const sim::RequestView& request, const sim::Ending* endi
              : phrase("A client's request to {1} is refused", wish);
 }
 
-Phrase answer_words(const sim::RequestView& request) {
-  const Phrase key = key_in_headline(request.request.key),
-               value = value_in_headline(request.request.value);
+Phrase in_list(const std::string& text) {
+  constexpr std::size_t kMostBytes = 200;
+  return Phrase::as_is(
+      text.empty() ? "“”" : characters::printable(characters::shortened(text, kMostBytes)));
+}
+
+Phrase answer_words(const sim::RequestView& request, Phrase (*show)(const std::string&)) {
+  const auto show_value = show != nullptr ? show : value_in_headline;
+  const Phrase key = (show != nullptr ? show : key_in_headline)(request.request.key),
+               value = show_value(request.request.value);
   switch (request.request.operation) {
     case Operation::kCas:
       if (request.output != "true") return phrase("{1} did not match, and was left as it was", key);
@@ -140,7 +147,7 @@ Phrase answer_words(const sim::RequestView& request) {
       return phrase("{1} was set to {2}", key, value);
     case Operation::kGet:
       if (!request.output) return phrase("{1} has no value", key);
-      return phrase("{1} is {2}", key, value_in_headline(*request.output));
+      return phrase("{1} is {2}", key, show_value(*request.output));
     case Operation::kDelete:
       return request.output == "true" ? phrase("{1} was deleted", key)
                                       : phrase("{1} had no value to delete", key);

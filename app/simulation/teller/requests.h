@@ -22,8 +22,11 @@ Phrase result_label(const sim::RequestView& request);
 
 // `ending` is null at the call.
 Phrase request_headline(const sim::RequestView& request, const sim::Ending* ending);
-// What the client has learnt: "x is 1". REQUIRES: the request has succeeded.
-Phrase answer_words(const sim::RequestView& request);
+// Shows a key or a value in a list, which has room for a whole line of it.
+Phrase in_list(const std::string& text);
+// What the client has learnt: "x is 1". Without `show`, a long key or value is left out, as a
+// headline needs it. REQUIRES: the request has succeeded.
+Phrase answer_words(const sim::RequestView& request, Phrase (*show)(const std::string&) = nullptr);
 // Why a client tries again.
 Phrase silence_words(raft::NodeId silent);
 // Empty unless the request asks for a local read.

@@ -80,16 +80,18 @@ Phrase rule_behind(const sim::Fact& fact) {
   return rule_of_fact(fact, fact.role == raft::Role::kLeader);
 }
 
-Phrase rule_behind(const sim::Fact& fact, const sim::ClusterView& view) {
+Phrase rule_behind(const sim::Fact& fact, const sim::ClusterView& view, bool is_discreet) {
   const auto errs = [](const sim::NodeView& node) { return !node.mistakes.empty(); };
-  if (std::any_of(view.nodes.begin(), view.nodes.end(), errs)) return {};
   const sim::NodeView* node = view.node(fact.node);
-  const bool leads = is_by_leader(fact, view);
-  if (node == nullptr) return rule_of_fact(fact, leads);
-  if (node->disk_lies && fact.kind == sim::FactKind::kAppend && !leads)
-    return phrase("its disk lies, so it answers before the entry is stored");
-  const Phrase remark = node->unknown.disk ? Phrase() : remark_on_entry(fact, *node);
-  return remark.empty() ? rule_of_fact(fact, leads) : remark;
+  // Nobody knows whether an own core, or the program behind a trace, keeps Raft's rules.
+  if (node == nullptr || node->unknown.disk || view.config.program != nullptr ||
+      std::any_of(view.nodes.begin(), view.nodes.end(), errs))
+    return {};
+  if (node->disk_lies && fact.kind == sim::FactKind::kAppend && fact.role != raft::Role::kLeader)
+    return is_discreet ? Phrase()
+                       : phrase("its disk lies, so it answers before the entry is stored");
+  const Phrase remark = is_discreet ? Phrase() : remark_on_entry(fact, *node);
+  return remark.empty() ? rule_behind(fact) : remark;
 }
 
 bool is_by_leader(const sim::Fact& fact, const sim::ClusterView& view) {

@@ -107,6 +107,9 @@ bool Covers::hides(const sim::Fact& fact) const {
     case FactKind::kCommit:
       // The explanation of a commit names the nodes that hold the entry.
       return hides(Coverable::kCommit, node) || hides(Coverable::kMajority);
+    case FactKind::kConfig:
+      // Its headline gives the size of the majority.
+      return hides(Coverable::kMajority);
     case FactKind::kApply:
       return hides(Coverable::kCommit, node) || hides(Coverable::kStore, node);
     case FactKind::kStart:

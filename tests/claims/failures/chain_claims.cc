@@ -149,7 +149,7 @@ void claim_leaders(ChainBook& book) {
   book.claim("later elections took {1} to term {2}", [](const Said& s, Now& a) {
     return a.run->record.node(s.node(1), a.now).term == s.number(2);
   });
-  book.claim("{1} has only asked for pre-votes since it entered term {2}",
+  book.claim("{1} has asked for pre-votes in term {2}, and no majority has agreed yet",
              [](const Said& s, Now& a) {
                const Fact& last = fact_of(a, s.node(1), FactKind::kRole, campaigns);
                return takes_role(last, raft::Role::kPreCandidate, s.number(2)) &&
@@ -248,7 +248,7 @@ void claim_entries(ChainBook& book) {
   book.claim("{1} committed entry {2} at tick {3}", [](const Said& s, Now& a) {
     return a.run->record.time_of(commit_by(a, s.node(1), s.entry(2)).event) == s.tick(3);
   });
-  book.claim("{1} committed entry {2} when it knew that {3} of the {4} voters had it",
+  book.claim("{1} committed entry {2} when {3} of the {4} voters had confirmed it",
              [](const Said& s, Now& a) {
                const Record& r = a.run->record;
                const Event event = commit_by(a, s.node(1), s.entry(2)).event;
@@ -277,7 +277,7 @@ void claim_entries(ChainBook& book) {
     victory(a, s.node(1), s.entry(3).term);
     return commit_by(a, s.node(1), s.entry(2)).event == commit_by(a, s.node(1), s.entry(3)).event;
   });
-  book.claim("{1} won term {2} with entry {3} in its log", [](const Said& s, Now& a) {
+  book.claim("{1} won term {2}, and had entry {3}", [](const Said& s, Now& a) {
     return a.run->record.holds(s.node(1), s.entry(3), victory(a, s.node(1), s.number(2)).event);
   });
   book.claim("{1} won term {2} without entry {3}, so {4} removed it at tick {5}", [](const Said& s,
@@ -429,6 +429,15 @@ void claim_requests(ChainBook& book) {
     const std::uint64_t index = a.index_of_effect(*a.write);
     return index != 0 && index < a.index_of_effect(a.request_of(s.clause(2)));
   });
+  book.claim("{1} and {2} are two requests, and both are committed", [](const Said& s, Now& a) {
+    const auto is_committed = [&](const sim::RequestView& write) {
+      return std::ranges::any_of(a.run->record.entries_of(write), [&](EntryName entry) {
+        return a.run->record.commit(entry, a.now).has_value();
+      });
+    };
+    const sim::RequestView &one = a.request_of(s.clause(1)), &other = a.request_of(s.clause(2));
+    return one.id != other.id && is_committed(one) && is_committed(other);
+  });
   book.claim("{1} and {2} were open at the same time", [](const Said& s, Now& a) {
     const sim::RequestView &one = a.request_of(s.clause(1)), &other = a.request_of(s.clause(2));
     return std::max(one.call_event, other.call_event) <=
@@ -447,6 +456,23 @@ bool line_has_made(Now& a, std::uint64_t line,
 }
 
 void claim_faults(ChainBook& book) {
+  for (const bool slow : {true, false}) {
+    book.claim(slow ? "the clock of {1} ran slowly (line {2}), so its heartbeats came less often"
+                    : "the clock of {1} ran fast (line {2}), so its timeout was shorter",
+               [slow](const Said& s, Now& a) {
+                 return line_has_made(a, s.number(2), [&](const sim::ClusterView& view) {
+                   const sim::Ratio rate = view.node(s.node(1))->clock;
+                   return slow ? rate.numerator < rate.denominator
+                               : rate.numerator > rate.denominator;
+                 });
+               });
+  }
+  book.claim("{1} is no voter any more, but leads on, because step-down-on-removal is off",
+             [](const Said& s, Now& a) {
+               const NodeState& node = a.run->record.node(s.node(1), a.now);
+               return node.leads() && !lists(node.members.voters, s.node(1)) &&
+                      !a.run->view_at(a.now).node(s.node(1))->options.step_down_on_removal;
+             });
   for (const auto& [key, state] :
        {std::pair("{1} was down (line {2})", sim::NodeState::kDown),
         std::pair("{1} was paused (line {2})", sim::NodeState::kPaused)}) {
@@ -526,6 +552,11 @@ void claim_rules(ChainBook& book) {
         "a leader commits and answers once a majority has the entry; a follower applies it only "
         "after a later message reports the commit (§5.3)",
         "a snapshot replaces the entries that it covers, and later entries keep their indexes (§7)",
+        "pre-vote alone does not protect a leader: only with check-quorum does a node that still "
+        "hears its leader refuse a pre-vote (thesis §9.6)",
+        "a read returns only what is committed (§8)",
+        "a store skips only a client's own retry, which has the same number; each line is a new "
+        "request (§8)",
         "a learner gets the log, but it does not vote or campaign, and its copies do not count "
         "(thesis §4.2.1)",
         "a joint configuration needs a majority of the old voters, and one of the new voters (§6)",

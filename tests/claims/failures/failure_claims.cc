@@ -368,6 +368,18 @@ void claim_lines(FailureBook& book) {
     const auto* command = a.run->outcome.session->command_at(a.now);
     return command != nullptr && command->line == s.text(2) && a.run->line_of(a.now) == s.number(1);
   });
+  book.claim(
+      "the faults of lines {1} stand in for each other: it fails without any one of them, and "
+      "passes without them all",
+      [](const Said& s, At& a) {
+        const auto passes = [](const std::string& text) {
+          return session::run_scenario_text(text, "scenario", {}).exit == session::Exit::kOk;
+        };
+        // The list of lines reads like one of nodes.
+        return std::ranges::none_of(s.nodes(1), [&](NodeId line) {
+          return passes(without_that_line(a.run->text, line.value));
+        });
+      });
   book.claim("but line {1} is not the cause: without it, the scenario fails in the same way",
              [](const Said& s, At& a) {
                const auto without = session::run_scenario_text(

@@ -65,7 +65,7 @@ void add_rule_claims(Book<LiveMoment>& book) {
         m.record.node(commit.node, m.told).entry(commit.core.other_index.value + 1);
     return first == nullptr ? std::nullopt : std::optional(first->term < commit.term);
   };
-  book.quotation("entry {1} is on {2}, {3}", [=](const Said& s, M& m) {
+  book.quotation("entry {1} is confirmed by {2}, {3}", [=](const Said& s, M& m) {
     return s.number(1) == m.news.entry.value && commits_older(m) != true &&
            is_true_count(s.clause(3), m.record, fact_of(m, FactKind::kCommit));
   });
