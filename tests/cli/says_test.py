@@ -49,7 +49,8 @@ class Says(CliCase):
                       self.run_cli("run", story("election-in-a-joint-phase")).out)
 
     def test_run_prints_what_a_request_has_returned(self):
-        out = self.run_cli("run", self.scenario("put city Lisbon\ntick 5\nget city\ntick 5\ncas city Porto Faro\ntick 5\nput a 1 via n2\ntick 5\n")).out
+        lines = ["put city Lisbon", "get city", "cas city Porto Faro", "put a 1 via n2", ""]
+        out = self.run_cli("run", self.scenario("\ntick 5\n".join(lines))).out
         self.assertIn("c1: r1 ok\n", out)
         self.assertIn("c1: r2 ok: city is Lisbon\n", out)
         self.assertIn("c1: r3 ok: city did not match, and was left as it was\n", out)
@@ -62,10 +63,12 @@ class Says(CliCase):
     def test_result_gives_the_reason_and_no_false_one(self):
         for lines, true, false in [
                 ("cut n1 n3\npause n3\nput x 1\ntick 5\nexpect value n3 x = 1", "lines 4, 5 stand in for each other", "is not the cause"),
-                ("cut n1 n2\ncut n1 n3\ncrash n2\ncrash n3\nput x 1\ntick 5\nexpect result r1 = ok", "lines 4, 5, 6, 7 stand in", "is not the cause"),
+                ("cut n1 n2\ncut n1 n3\ncrash n2\ncrash n3\nput x 1\ntick 5\nexpect result r1 = ok",
+                 "lines 4, 5, 6, 7 stand in", "is not the cause"),
                 ("clock n1 1/30\ntick 70\nexpect term n3 = 1", "The clock of n1 ran slowly (line 4)", "is not the cause"),
                 ("set pre-vote on\ncut n1->n3\ntick 60\nexpect not leader n3", "passes with check-quorum switched on", "is not the cause"),
-                ("add learner n4\ntick 9\ncrash n4\ncrash n2\nput k 2\ntick 9\nexpect result r1 = pending", "a learner gets the log", "is not the cause"),
+                ("add learner n4\ntick 9\ncrash n4\ncrash n2\nput k 2\ntick 9\nexpect result r1 = pending",
+                 "a learner gets the log", "is not the cause"),
                 ("append c a\ntick 5\nappend c a\ntick 5\nexpect value n1 c = a", "are two requests, and both are committed", "skipped it"),
                 ("pause n2\nresume n2\ntick 2\nexpect halted n2", "n2 resumes", ", n2 is paused."),
                 ("set step-down-on-removal off\nchange -n1\ntick 40\nexpect no leader", "step-down-on-removal is off", "majority of the votes is enough")]:
