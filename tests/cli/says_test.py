@@ -70,8 +70,13 @@ class Says(CliCase):
                 ("add learner n4\ntick 9\ncrash n4\ncrash n2\nput k 2\ntick 9\nexpect result r1 = pending",
                  "a learner gets the log", "is not the cause"),
                 ("append c a\ntick 5\nappend c a\ntick 5\nexpect value n1 c = a", "are two requests, and both are committed", "skipped it"),
+                ("put x 1\ntick 5\npause n1\ncampaign n2\ntick 5\nput x 2 via n2\ntick 9\ncut n1 *\nresume n1\nget x via n1 read=local\ntick 6",
+                 "n1 was paused (line 6)", "is not the cause"),
+                ("set session-limit 1\nlink n1->c1 loss=1/1\nappend s a as c1\ntick 5\nput y 7 as c2\ntick 5\nlink n1->c1 loss=0/1\ntick 70",
+                 "applied it a second time", "skipped it"),
                 ("pause n2\nresume n2\ntick 2\nexpect halted n2", "n2 resumes", ", n2 is paused."),
-                ("set step-down-on-removal off\nchange -n1\ntick 40\nexpect no leader", "step-down-on-removal is off", "majority of the votes is enough")]:
+                ("set step-down-on-removal off\nchange -n1\ntick 40\nexpect no leader",
+                 "step-down-on-removal is off", "majority of the votes is enough")]:
             with self.subTest(lines):
                 out = self.run_cli("why", self.scenario(lines + "\n"), "failed").out
                 self.assertIn(true, out)

@@ -227,6 +227,25 @@ void tell_answer(Chain& chain, const sim::RequestView& request) {
   tell_overlap(chain, request);
 }
 
+bool tell_missed_write(Chain& chain, const sim::RequestView& read) {
+  const sim::NodeView* node = chain.view.node(read.answered);
+  for (std::size_t i = chain.view.requests.size(); node != nullptr && i-- > 0;) {
+    const sim::RequestView& write = chain.view.requests[i];
+    if (write.request.key != read.request.key || write.outcome != sim::Outcome::kOk ||
+        write.return_event > read.call_event)
+      continue;
+    const analysis::Life* life = effective_entry(chain.seen, write);
+    if (life == nullptr) continue;
+    const Fact* append = chain.past.append_of(name_of_life(*life));
+    if (append == nullptr || chain.past.append_of(name_of_life(*life), node->id) != nullptr ||
+        chain.seen.faults.between(append->node, node->id, append->event, *life->commit) == nullptr)
+      return false;
+    tell_missed_entry(chain, name_of_life(*life), node->id, *life->commit);
+    return true;
+  }
+  return false;
+}
+
 const sim::RequestView* request_of(const Witnessed& seen, const analysis::Life& life) {
   const sim::Requests& requests = seen.session.view().requests;
   for (std::size_t i = requests.size(); life.client != 0 && i-- > 0;) {

@@ -12,6 +12,9 @@ namespace script {
 void tell_write(Chain& chain, const sim::RequestView& write, raft::NodeId node);
 // Tells why the request has its outcome and its output.
 void tell_answer(Chain& chain, const sim::RequestView& request);
+// Names the fault that has kept the newest write of the key from the node that answered the read.
+// Returns false if there is none.
+bool tell_missed_write(Chain& chain, const sim::RequestView& read);
 
 // Returns the request that the entry carries, or null.
 const sim::RequestView* request_of(const Witnessed& seen, const analysis::Life& life);

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "app/explaining/explain/answers.h"
+#include "app/explaining/script/chain_requests.h"
 #include "app/explaining/why/breaches.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/session/halts.h"
@@ -180,26 +181,29 @@ void Inquiry::explain_violation(const check::Violation& violation) {
   if (violation.event == view.position.events) {
     if (violation.property == check::Property::kLiveness && view.leader == raft::kNoNode)
       reason.answer = ask_why(*replay_, {why::Asks::kNoLeader});
-    if (violation.property == check::Property::kLinearizability) explain_wrong_read(reason);
+    if (violation.property == check::Property::kLinearizability) explain_wrong_answer(reason);
   }
   if (faults_.against_rules().empty()) return;
   explanation_.faults_title = phrase("commands that break Raft's assumptions");
   explanation_.faults = faults_.against_rules();
 }
 
-void Inquiry::explain_wrong_read(Reason& reason) {
-  for (const sim::RequestView& read : replay_->view().requests) {
-    if (read.return_event != replay_->position().events || !sim::is_read(read.request.operation))
-      continue;
-    if (read.request.read == sim::ReadMode::kLocal)
+void Inquiry::explain_wrong_answer(Reason& reason) {
+  for (const sim::RequestView& asked : replay_->view().requests) {
+    if (asked.return_event != replay_->position().events) continue;
+    const Witnessed witnessed = seen();
+    Chain chain(witnessed, reason);
+    if (sim::is_write(asked.request.operation)) return tell_write(chain, asked, {});
+    if (asked.request.read == sim::ReadMode::kLocal)
       reason.clauses.push_back(phrase(
           "r{1} has read=local, so {2} answered from its own store without asking a majority",
-          read.id, read.answered));
-    if (read.request.read == sim::ReadMode::kLease)
+          asked.id, asked.answered));
+    if (asked.request.read == sim::ReadMode::kLease)
       reason.clauses.push_back(phrase(
           "r{1} has read=lease, which is safe only if the clocks run at about the same speed",
-          read.id));
-    auto behind = ask_why(*replay_, {why::Asks::kBehind, read.answered});
+          asked.id));
+    if (tell_missed_write(chain, asked)) return;
+    auto behind = ask_why(*replay_, {why::Asks::kBehind, asked.answered});
     if (!behind || !behind->holds) return;
     // The clauses above have named the violation.
     behind->breaches.clear();

@@ -38,7 +38,7 @@ class Inquiry : private session::Listener {
   void replay_one_event();
   void conclude();
   void explain_violation(const check::Violation& violation);
-  void explain_wrong_read(Reason& reason);
+  void explain_wrong_answer(Reason& reason);
   void explain_expected_violations();
   void explain_refusal();
   void look_one_event_ahead();
