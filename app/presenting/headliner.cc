@@ -62,7 +62,11 @@ Headline news_as_headline(const News& news, const Headline& usual) {
   const bool is_fault = news.change >= analysis::Change::kDiskFault;
   if (is_fault && !usual.first.empty()) out.next.clear();
   const bool has_rule = !out.next.empty() && !out.next.front().empty();
-  if (!has_rule || usual.topic < HeadlineTopic::kRequest) out.next.push_back(usual.first);
+  // The situation may be about another candidate than the one that has just started.
+  const bool starts_election =
+      news.change == analysis::Change::kElection || news.change == analysis::Change::kPreVote;
+  if (!has_rule || (usual.topic < HeadlineTopic::kRequest && !starts_election))
+    out.next.push_back(usual.first);
   if (!has_rule && usual.topic < HeadlineTopic::kFault)
     out.next.insert(out.next.end(), usual.next.begin(), usual.next.end());
   std::erase(out.next, words::Phrase());
@@ -159,7 +163,7 @@ News Headliner::look_for_news(const Now& now, const session::RecordedCommand* ac
                               bool has_acted) {
   const sim::Position at = now.run.view.position;
   const std::uint64_t looked_to = std::exchange(looked_to_, at.events);
-  NewsWanted wanted{.after = now.untold_until};
+  NewsWanted wanted{.after = now.untold_until, .commits_after = now.runs() ? progress_told_to_ : 0};
   if (now.runs()) wanted.after = std::max(wanted.after, looked_to);
   if (now.run.only_events) {
     wanted.ticks_per_second = now.ticks_per_second;
@@ -208,6 +212,7 @@ Headline Headliner::choose(const Now& now) {
   const Headline surprise =
       run.session == nullptr ? Headline{} : explain::recent_surprise(run.facts, run.view);
   news_ = {};
+  if (out.request != 0) progress_told_to_ = run.view.position.events;
   if (!out.first.empty()) return with_background(out, usual, surprise);
   if (action != nullptr && event > now.untold_until)
     out = progress_of_action(*action, action_stays_ > 0, now);
@@ -219,13 +224,16 @@ Headline Headliner::choose(const Now& now) {
   // the viewer has stopped at that change.
   const bool is_action_told =
       !out.first.empty() && (now.runs() || run.view.position.events == event);
+  if (is_action_told) progress_told_to_ = run.view.position.events;
   if (has_acted || !(is_action_told || (now.runs() && !surprise.first.empty()))) {
     const News news = look_for_news(now, action, has_acted);
     if (!is_action_told || news.change == analysis::Change::kRefusal) news_ = news;
   }
   if (news_.told.event != 0) {
     out = news_as_headline(news_, usual);
-    if (!surprise.first.empty() && news_.told.event != event)
+    const bool is_about_entries =
+        news_.entry.value > 0 || news_.change == analysis::Change::kRequest;
+    if (!surprise.first.empty() && is_about_entries)
       out.next = {surprise.first, surprise.next.front()};
     return out;
   }

@@ -70,6 +70,7 @@ class Headliner {
   std::optional<sim::Position> stood_at_;   // where time stood still before it moved here
   std::optional<sim::Position> stands_at_;  // where time stands still, or last did
   std::optional<sim::Position> ran_to_;     // where time has run to, unless it has jumped since
+  std::uint64_t progress_told_to_ = 0;      // a headline has followed a request up to this event
   words::Phrase failure_;
   double failure_age_ = 0;
   sim::Position before_;    // the position at the last call

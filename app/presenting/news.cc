@@ -1,6 +1,7 @@
 #include "app/presenting/news.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 #include <variant>
 
@@ -38,9 +39,11 @@ bool ends_leadership(const sim::Fact& fact, const std::vector<session::Milestone
   return false;
 }
 
-// New members and a client's answer matter more than the commit that has led to them.
+// New members and a client's answer matter more than the commit that has led to them. An overwrite
+// matters as much as the step down before it.
 Change weight_as_news(const sim::Fact& fact, const ToldRun& run) {
-  if (ends_leadership(fact, run.milestones)) return Change::kResigns;
+  if (fact.kind == FactKind::kTruncate || ends_leadership(fact, run.milestones))
+    return Change::kResigns;
   const bool outweighs_commit =
       (fact.kind == FactKind::kConfig && fact.role == raft::Role::kLeader) ||
       std::holds_alternative<sim::Ending>(fact.detail);
@@ -73,7 +76,7 @@ bool is_contradicted(const sim::Fact& fact, const sim::ClusterView& view) {
   const Change change = analysis::change_of(fact);
   if (change == Change::kDiskFault) return false;
   if (has_stopped) return true;
-  if (change == Change::kLeader)
+  if (change == Change::kLeader || change == Change::kLeaderCommits)
     return node->role != sim::RoleName::kLeader || node->term != fact.term;
   return change == Change::kElection &&
          (node->role != sim::RoleName::kCandidate || node->term != fact.term);
@@ -118,6 +121,17 @@ bool is_left_to_situation(const sim::Fact& fact, const ToldRun& run) {
          !explain::headline_about(run.view, explain::HeadlineTopic::kElection).first.empty();
 }
 
+// Returns the nodes that crash, or that restart, at the instant of this fact, and are still so.
+analysis::Nodes nodes_doing_alike(const sim::Fact& fact, const ToldRun& run) {
+  if (fact.kind != FactKind::kCrash && fact.kind != FactKind::kRestart) return {};
+  std::set<raft::NodeId> nodes;
+  for (auto one = run.facts.rbegin(); one != run.facts.rend() && one->at >= fact.at; ++one) {
+    if (one->at == fact.at && one->kind == fact.kind && !is_contradicted(*one, run.view))
+      nodes.insert(one->node);
+  }
+  return {nodes.begin(), nodes.end()};
+}
+
 News news_of(const sim::Fact& fact, const ToldRun& run) {
   const words::Narration told = headline_of(fact, run.view.requests, run.secrets);
   const Change change = analysis::change_of(fact);
@@ -126,6 +140,11 @@ News news_of(const sim::Fact& fact, const ToldRun& run) {
   if (!run.only_events && is_left_to_situation(fact, run)) return {};
   if (ends_leadership(fact, run.milestones))
     news.told.what = words::done_by(fact.node, words::deed::steps_down());
+  if (const analysis::Nodes all = nodes_doing_alike(fact, run);
+      all.size() > 1 && !run.only_events) {
+    news.told.what = words::done_by(
+        all, fact.kind == FactKind::kCrash ? words::deed::crashes() : words::deed::restarts());
+  }
   // A class gets the general rule. Where there is none, the reason of this very event has to do.
   news.told.why = words::rule_behind(fact, run.view, run.only_events);
   const bool has_own_reason = change == Change::kRefusal || change == Change::kSnapshotSent ||
@@ -147,6 +166,7 @@ const sim::Fact* greatest_change(const ToldRun& run, const NewsWanted& wanted) {
     if (fact->event <= wanted.after || fact->at < wanted.since ||
         (takes_one_event && best != nullptr && fact->event != best->event))
       break;
+    if (fact->kind == FactKind::kCommit && fact->event <= wanted.commits_after) continue;
     if (!is_news(*fact) || (hides && run.secrets.covers.hides(*fact))) continue;
     const bool takes_any =
         run.only_events || (wanted.of_newest_event && fact->event == run.view.position.events);

@@ -40,8 +40,9 @@ struct ToldRun {
 };
 
 struct NewsWanted {
-  std::uint64_t after = 0;  // only later events count
-  sim::Instant since{};     // and only those from this time on
+  std::uint64_t after = 0;          // only later events count
+  sim::Instant since{};             // and only those from this time on
+  std::uint64_t commits_after = 0;  // the commits up to this event have been told in other words
   // Any change of the newest event counts, and not only a turning point.
   bool of_newest_event = false;
   // While time runs, a change is left out if it would only hold up the one that it leads to.

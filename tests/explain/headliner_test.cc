@@ -120,7 +120,7 @@ TEST(Headliner, AHeadlineStaysUnlessItIsFalse) {
 TEST(Headliner, AnActionsConsequenceComesFirst) {
   Viewer v(kWritten + "crash n1\ncrash n3\ncrash n4\ntick 2\n");
   const std::string usual = "Nothing can commit: 3 of 5 are down";
-  EXPECT_EQ(v.first(), "n4 crashes");
+  EXPECT_EQ(v.first(), "n1, n3 and n4 crash");
   EXPECT_EQ(v.second().at(0), usual + ".");
   v.give("put y 5");
   EXPECT_EQ(v.first(), "The write y=5 is on its way to n2");
@@ -139,6 +139,12 @@ TEST(Headliner, AWaitingRequestComesBeforeAnOldLeader) {
   EXPECT_EQ(v.second().at(0), "n2 still leads term 1, but cannot commit.");
   v.watch(9, [&] { return v.run.view().requests.back().attempts > 1; });
   EXPECT_EQ(v.first(), "A client sends its request again, to n3");
+}
+
+TEST(Headliner, AfterAHealItTellsThatAWriteIsOverwritten) {
+  Viewer v(kWritten + "partition {n2 n5}\nput x 2 via n2\ncampaign n3\ntick 8\n");
+  v.give("heal");
+  EXPECT_LT(v.watch(15, [&] { return v.first().ends_with("removes its entries from 3 on"); }), 15);
 }
 
 TEST(Headliner, APauseKeepsTheHeadlineThatIsBeingRead) {

@@ -200,11 +200,11 @@ TEST(Moments, TellTheRunInAFewLines) {
   for (const session::Milestone& milestone : session.milestones()) {
     if (session::is_moment(milestone.kind)) told.push_back(moment_words(milestone).what);
   }
-  EXPECT_EQ(told, (std::vector<std::string>{
-                      "n1 leads term 1", "n1 commits for the first time in term 1",
-                      "The network is cut into parts: n1 n3 | n2 n4 n5", "n4 leads term 2",
-                      "n4 commits for the first time in term 2", "The network heals",
-                      "n3 removes its entries from 3 on", "n1 removes its entries from 3 on"}));
+  EXPECT_EQ(told, (std::vector<std::string>{"n1 leads term 1", "n1 first commits in term 1",
+                                            "The network is cut into parts: n1 n3 | n2 n4 n5",
+                                            "n4 leads term 2", "n4 first commits in term 2",
+                                            "The network heals", "n3 removes its entries from 3 on",
+                                            "n1 removes its entries from 3 on"}));
 }
 
 // Somebody else's Raft has the same moments, as far as its lines tell them.

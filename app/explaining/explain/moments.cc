@@ -8,6 +8,7 @@
 #include "app/simulation/teller/reason.h"
 #include "app/simulation/teller/requests.h"
 #include "app/simulation/teller/rule_behind.h"
+#include "app/support/words/lists.h"
 
 namespace explain {
 namespace {
@@ -97,12 +98,15 @@ MomentWords moment_words(const session::Milestone& moment) {
   constexpr std::pair<MilestoneKind, sim::FactKind> kWithRule[] = {
       {kCrash, sim::FactKind::kCrash},
       {kRestart, sim::FactKind::kRestart},
-      {kOverwrite, sim::FactKind::kTruncate},
-      {kSnapshotInstalled, sim::FactKind::kSnapshot}};
+      {kOverwrite, sim::FactKind::kTruncate}};
   MomentWords out{words::done_by(moment.node, deed).text(), ""};
   for (const auto& [milestone, fact] : kWithRule) {
     if (milestone == moment.kind) out.more = rule_for(fact);
   }
+  // The list is too narrow for the index after these words.
+  if (moment.kind == kCompaction || moment.kind == kSnapshotInstalled)
+    out = {words::subject_and_deed(words::named_nodes({moment.node}), deed.label()).what.text(),
+           out.what};
   if (moment.kind == kSnapshotSent) out.more = words::snapshot_reason().text();
   return out;
 }

@@ -121,9 +121,7 @@ Deed commits(const Phrase& entries) {
   return {phrase("commits {1}", entries), phrase("commit {1} as leaders", entries)};
 }
 
-Deed commits_first_in(raft::Term term) {
-  return {phrase("commits for the first time in term {1}", term)};
-}
+Deed commits_first_in(raft::Term term) { return {phrase("first commits in term {1}", term)}; }
 
 Deed learns_commit(const Phrase& entries) {
   return {phrase("marks {1} as committed", entries), phrase("mark {1} as committed", entries)};

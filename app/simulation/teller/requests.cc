@@ -170,6 +170,9 @@ Phrase local_read_words(const sim::RequestView& request) {
 }
 
 Phrase failure_words(const sim::Ending& ending, const sim::RequestView* request) {
+  if (ending.refusal == kv::ErrorKind::kStaleCommand && request != nullptr &&
+      !request->request.term)
+    return phrase("its place in the log went to another entry");
   if (ending.outcome == sim::Outcome::kRefused) return refusal_words(ending.refusal);
   if (ending.outcome == sim::Outcome::kDropped)
     return phrase("the node it reached does not take it into its log");

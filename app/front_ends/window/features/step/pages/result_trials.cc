@@ -167,6 +167,7 @@ std::string other_seeds_summary(const PanelContext& c) {
   if (const script::Trials* trials = trials_of_text(c)) {
     const auto& trial = c.part<Scripting>().trial();
     const std::string summary = seeds_summary(*trials).text();
+    if (trial && trial->kind == ScriptTrial::Kind::kCure) return tr("as it was: {1}", summary);
     return trial && trial->kind == ScriptTrial::Kind::kWithoutLine
                ? tr("with line {1}: {2}", trial->number, summary)
                : summary;
