@@ -321,7 +321,9 @@ std::span<const LeaderDecision> Chronicle::decisions(std::uint64_t after,
     return std::partition_point(decisions_.begin(), decisions_.end(),
                                 [event](const LeaderDecision& one) { return one.event <= event; });
   };
-  return {past(std::min(after, through)), past(through)};
+  const auto first = past(std::min(after, through));
+  return {decisions_.data() + (first - decisions_.begin()),
+          static_cast<std::size_t>(past(through) - first)};
 }
 
 bool Chronicle::has_retried(std::uint64_t request, const sim::Position& by) const {
