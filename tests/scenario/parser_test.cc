@@ -64,6 +64,7 @@ TEST(Parser, ReadsEveryCommand) {
            "timer n3 4",
            "partition {n1 n2} {n3 n4 n5}",
            "links only n1-n2 n2-n3",
+           "links only none",
            "cut n1->n2",
            "cut n1 c1",
            "mend n1 n2",

@@ -124,6 +124,7 @@ std::string print_partition(const sim::Partition& command) {
 sim::LinksOnly read_links(Cursor& c) {
   sim::LinksOnly command;
   c.expect("only", phrase("the word only"));
+  if (c.take("none")) return command;
   do {
     const std::string_view text = c.next_word();
     const std::size_t dash = text.find('-');
@@ -141,7 +142,7 @@ sim::LinksOnly read_links(Cursor& c) {
 }
 
 std::string print_links(const sim::LinksOnly& command) {
-  std::string out = "only";
+  std::string out = command.links.empty() ? "only none" : "only";
   for (const auto& [first, second] : command.links)
     out += " " + raft::node_name(first) + "-" + raft::node_name(second);
   return out;
