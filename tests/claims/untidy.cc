@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
+#include <filesystem>
 #include <span>
 #include <stdexcept>
 #include <string>
@@ -10,8 +11,10 @@
 
 #include "app/checking/fuzz/swarm.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/scenario_text.h"
 #include "app/simulation/session/session.h"
+#include "app/support/files/scratch_folder.h"
 #include "raft/node_name.h"
 #include "raft/rng.h"
 
@@ -280,24 +283,37 @@ std::vector<std::string_view> sketch_names(std::span<const UntidySketch> sketche
   return names;
 }
 
-UntidyRun short_swarm_run(std::uint64_t seed) {
+// Writes the databases where a scenario can find them until the test ends, and returns the folder.
+std::string folder_with(const session::DiskImages& images, std::uint64_t seed) {
+  static const files::ScratchFolder scratch = *files::ScratchFolder::make("raftarium-swarm-");
+  const char* const kept = std::getenv("RAFTARIUM_RUNS");
+  const std::filesystem::path folder = std::filesystem::absolute(kept ? kept : scratch.path());
+  const std::string scenario = (folder / (std::to_string(seed) + ".scenario")).string();
+  return (folder / *session::write_images_beside(scenario, images)).string();
+}
+
+}  // namespace
+
+UntidyRun swarm_run(std::uint64_t seed) {
   constexpr std::uint64_t kTicks = 80;
   const session::Session played =
       fuzz::play_swarm({seed, kTicks, fuzz::Profile::kSwarm, std::nullopt}, nullptr);
   UntidyRun run;
   run.recording = played.recording();
-  if (const auto text = session::scenario_text(run.recording, "images")) run.scenario = *text;
+  const Result<std::string> text =
+      session::scenario_text(run.recording, folder_with(run.recording.disk_images, seed));
+  if (!text) throw std::runtime_error(text.error().message);
+  run.scenario = *text;
   for (const session::RecordedCommand& command : played.commands())
     run.moments.push_back({command.at.at, command.at.events + 1});
   run.moments.push_back(played.position());
   return run;
 }
 
-}  // namespace
+bool plays_swarm() { return std::getenv("RAFTARIUM_SWARM") != nullptr; }
 
 UntidyRun untidy_run(std::uint64_t seed, std::string_view settings) {
-  if (std::getenv("RAFTARIUM_SWARM") != nullptr) return short_swarm_run(seed);
-  return UntidyUser(seed, settings).play();
+  return plays_swarm() ? swarm_run(seed) : UntidyUser(seed, settings).play();
 }
 
 std::vector<std::string_view> untidy_plots() { return sketch_names(kUntidyPlots); }

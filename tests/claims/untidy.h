@@ -19,8 +19,13 @@ struct UntidyRun : Run {
 
 // The run has 3 to 7 nodes at first. Consecutive seeds take the plots in turn as their last one.
 // `settings` has more lines for the start of the scenario.
-// With RAFTARIUM_SWARM=1 in the environment, it returns a short run of the swarm instead.
+// If plays_swarm(), it returns swarm_run(seed) instead.
 UntidyRun untidy_run(std::uint64_t seed, std::string_view settings = {});
+
+// A run of at most 80 ticks, with any option and any command. It has no plots and no slips.
+UntidyRun swarm_run(std::uint64_t seed);
+// True if the environment has RAFTARIUM_SWARM=1.
+bool plays_swarm();
 
 std::vector<std::string_view> untidy_plots();
 std::vector<std::string_view> untidy_slips();
