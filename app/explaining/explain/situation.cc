@@ -192,7 +192,8 @@ Headline with_open_request(const ClusterView& view, std::uint64_t preferred) {
 
 Phrase lag_words(const ClusterView& view, const NodeView& leader, const NodeView& node) {
   const analysis::Obstacle disk = analysis::at_disk(view, node);
-  if (disk.flow() == Flow::kStalled) return obstacle_words(disk);
+  if (disk.flow() == Flow::kStalled || (node.applying && disk.flow() == Flow::kUncertain))
+    return obstacle_words(disk);
   if (node.applying)
     return phrase("{1} applies entry {2} in {3}", node.id, node.applying->next,
                   ticks_until(view, node.applying->due));

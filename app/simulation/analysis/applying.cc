@@ -22,7 +22,8 @@ std::optional<raft::Index> awaited_apply(const ClusterView& view, const sim::Req
 }
 
 std::optional<raft::Index> waiting_change(const NodeView& node) {
-  if (!node.applying) return std::nullopt;
+  // A committed entry may also wait for the disk before it gets its turn.
+  if (!node.applying && node.pending_epochs == 0) return std::nullopt;
   for (raft::Index index = node.commit; index > node.applied; index = raft::previous_index(index)) {
     const raft::EntryPtr entry = entry_at(node, index);
     if (entry != nullptr && entry->type != raft::EntryType::kNormal) return index;

@@ -29,8 +29,11 @@ bool has_other_term(const NodeView& node, raft::Index index, raft::Term term) {
 
 raft::Term committed_term(const ClusterView& view, raft::Index index) {
   for (const NodeView& node : view.nodes) {
-    if (node.committed != nullptr) return node.committed->at(index);
-    // This view has only the nodes' own commit indexes.
+    if (node.committed != nullptr) {
+      const raft::Term term = node.committed->at(index);
+      if (term.value != 0 || index > node.committed->last()) return term;
+    }
+    // This view has only the nodes' own commit indexes, or the run has begun with a snapshot.
     const raft::EntryPtr entry = index <= node.commit ? entry_at(node, index) : nullptr;
     if (entry != nullptr) return entry->term;
   }

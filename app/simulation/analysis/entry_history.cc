@@ -43,7 +43,10 @@ raft::Term term_at(const Moment& moment, const NodeView& node, raft::Index index
   // Nodes can have compacted different entries only if the run has broken Raft's rules.
   const raft::Term own =
       moment.keeps_rules ? raft::Term{} : term_before(moment, node.id, index, UINT64_MAX);
-  return own.value != 0 ? own : term_at(moment.view, node, index);
+  if (own.value != 0) return own;
+  // A log at the boot may have had an entry that other disk images had compacted.
+  const raft::Term now = term_at(moment.view, node, index);
+  return now.value != 0 || moment.boot == nullptr ? now : committed_term(*moment.boot, index);
 }
 
 bool has_entry(const Moment& moment, const NodeView& node, EntryId entry) {

@@ -80,7 +80,10 @@ bool may_commit_late(const ClusterView& view) {
              can_talk(view, leader.id, id) || (voter != nullptr && voter->pending_epochs > 0) ||
              std::any_of(view.messages.begin(), view.messages.end(), links_them);
     };
-    return is_up(leader) && leads(leader) && leader.commit < leader.last &&
+    // A halted leader still counts the writes that its disk had begun.
+    const bool counts =
+        is_up(leader) || (leader.state == sim::NodeState::kHalted && leader.pending_epochs > 0);
+    return counts && leader.role == sim::RoleName::kLeader && leader.commit < leader.last &&
            tally(view, leader, may_count).is_majority();
   });
 }

@@ -180,7 +180,8 @@ void add_timers_of(const ClusterView& view, const NodeView& node, bool was_idle,
   if (node.pending_epochs > 0 &&
       !(was_idle && campaigns && at_disk(view, node).flow() == Flow::kFree))
     add(kDisk, node.disk_busy_until);
-  if (node.applying && !node.waits_for_room) add(kApply, node.applying->due);
+  const bool may_fail = node.disk_fault != sim::DiskFaultKind::kOk || node.trap;
+  if (node.applying && !node.waits_for_room) add(may_fail ? kNotKnown : kApply, node.applying->due);
   const bool is_built_in = view.config.program == nullptr;
   const auto lags = [&](const NodeView& other) { return heartbeat_brings_news(view, node, other); };
   if (leads(node) && std::any_of(view.nodes.begin(), view.nodes.end(), lags))
@@ -213,9 +214,18 @@ bool is_kept_from_campaigning(const ClusterView& view, const NodeView& node) {
   });
 }
 
+// The view does not have the size of a log in bytes, so that limit may always be reached.
+bool may_compact_soon(const NodeView& node) {
+  const std::uint64_t count =
+      node.applied.value - std::min(node.applied, node.snapshot_index).value;
+  const sim::NodeOptions& options = node.options;
+  return leads(node) && count >= 2 &&
+         (options.log_gc_bytes > 0 || (options.log_gc_count > 0 && count >= options.log_gc_count));
+}
+
 bool may_act_by_itself(const ClusterView& view, const NodeView& node) {
   if (!is_up(node)) return false;
-  if (!node.timer || node.making_snapshot || !node.transfers.empty() ||
+  if (!node.timer || node.making_snapshot || !node.transfers.empty() || may_compact_soon(node) ||
       at_disk(view, node).flow() == Flow::kUncertain || has_full_disk(node))
     return true;
   AwaitedTimer timer;
@@ -242,7 +252,13 @@ std::optional<sim::Instant> timeout_of(const ClusterView& view, const NodeView& 
       front_runner(view) != nullptr ||
       std::any_of(view.messages.begin(), view.messages.end(), may_reset))
     return std::nullopt;
-  return when_count_reaches(node, node.timer->elapsed, node.timer->limit);
+  const sim::Instant at = when_count_reaches(node, node.timer->elapsed, node.timer->limit);
+  // A write that takes long may hold the node's vote, and then its end resets the timer.
+  const bool writes_long =
+      node.pending_epochs > 0 &&
+      (node.timer->elapsed > 0 || at_disk(view, node).flow() == Flow::kStalled);
+  if (writes_long && node.vote != raft::kNoNode && node.disk_busy_until <= at) return std::nullopt;
+  return at;
 }
 
 const NodeView* next_candidate(const ClusterView& view) {

@@ -19,10 +19,20 @@ std::size_t count_nodes(const H& h, const std::function<bool(NodeId)>& fits) {
   return static_cast<std::size_t>(std::count_if(all.begin(), all.end(), fits));
 }
 
+// A disk that cannot be read shows no members. Then those hold that a node had last.
+std::vector<NodeId> cluster_voters(const H& h) {
+  std::vector<NodeId> voters = h.view.members()->voters;
+  for (Event event = h.now + 1; voters.empty() && event-- > 0;) {
+    for (const NodeId id : h.record.nodes(event)) {
+      if (voters.empty()) voters = h.record.node(id, event).members.voters;
+    }
+  }
+  return voters;
+}
+
 std::size_t voters_in_state(const H& h, State state) {
-  return count_nodes(h, [&](NodeId id) {
-    return lists(h.view.members()->voters, id) && h.node(id).state == state;
-  });
+  const std::vector<NodeId> voters = cluster_voters(h);
+  return count_nodes(h, [&](NodeId id) { return lists(voters, id) && h.node(id).state == state; });
 }
 
 const sim::LinkView& link_in(const H& h, NodeId from, NodeId to) {
@@ -110,14 +120,14 @@ void add_majority_claims(Book<H>& book) {
              [](S, H& h) { return !some_leader_commits(h, sim::ticks(2)); });
   book.claim("{1} of {2} are down", [](S s, H& h) {
     return voters_in_state(h, State::kDown) == s.number(1) &&
-           h.view.members()->voters.size() == s.number(2);
+           cluster_voters(h).size() == s.number(2);
   });
   book.claim("too few voters run, {1} of {2}", [](S s, H& h) {
     return voters_in_state(h, State::kUp) == s.number(1) && 2 * s.number(1) <= s.number(2) &&
-           h.view.members()->voters.size() == s.number(2);
+           cluster_voters(h).size() == s.number(2);
   });
   book.claim("a majority is {1}, so bring {2} back", [](S s, H& h) {
-    return s.number(1) == h.view.members()->voters.size() / 2 + 1 &&
+    return s.number(1) == cluster_voters(h).size() / 2 + 1 &&
            voters_in_state(h, State::kUp) + s.number(2) == s.number(1);
   });
   book.claim("no node reaches a majority", [](S, H& h) {
@@ -557,9 +567,11 @@ void add_surprise_claims(Book<H>& book) {
     const sim::NodeView& node = *h.view.node(s.node(1));
     const auto repeat = kv::decode(node.log->entry({s.number(2)})->data);
     const auto first = kv::decode(node.log->entry({s.number(3)})->data);
+    // Another entry may have written the key in between.
+    const std::uint64_t written_by = node.rows->find(first->key)->second.index.value;
     return node.applied.value >= s.number(2) && repeat->client == first->client &&
-           repeat->sequence == first->sequence &&
-           node.rows->find(first->key)->second.index.value == s.number(3);
+           repeat->sequence == first->sequence && s.number(3) <= written_by &&
+           written_by < s.number(2);
   });
   book.states_nothing({"messages can arrive out of order, and a log must have no gap",
                        "a request takes effect only once, even if its client sends it again"});

@@ -93,6 +93,12 @@ TEST_F(HeadlineClaims, HoldInUntidyRuns) {
   EXPECT_GE(book_.print_reach(), seeds.size() >= untidy_plots().size() ? 65U : 1U);
 }
 
+// Each of these once had a false sentence or a wrong claim.
+TEST_F(HeadlineClaims, HoldInSwarmRuns) {
+  for (const std::uint64_t seed : {40U, 70U, 100U, 201U, 225U, 240U, 369U})
+    read(swarm_run(seed), "seed " + std::to_string(seed));
+}
+
 TEST_F(HeadlineClaims, HoldInRareRuns) {
   for (const char* rest :
        {"set apply-latency 4\nput x 1\ntick 3\nget x\ntick 8\n",

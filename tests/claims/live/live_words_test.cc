@@ -227,6 +227,11 @@ void go_on_to_rest(Book<LiveMoment>& book, const Run& run, Event after) {
   for (int press = 0; press < 20; ++press) {
     const sim::Position since = played.position();
     presenting::NextHeadline next(venue);
+    // With the longest timers of the swarm, one press would play 30,000 ticks.
+    const auto waits_for_ages = [](const auto& node) { return node.options.election_tick > 1000; };
+    if (!next.over() && (std::ranges::any_of(played.view().nodes, waits_for_ages) ||
+                         played.view().config.client_timeout > sim::ticks(1000)))
+      return;
     next.pass(venue, 2, {});
     ASSERT_TRUE(next.over());
     if (!next.why_none().empty())
@@ -241,6 +246,14 @@ TEST(LiveClaims, EachTemplateHasAClaim) {
   EXPECT_EQ(live_book().unclaimed(templates), "");
   templates.merge(templates_of_teller());
   EXPECT_EQ(live_book().outdated(templates), "");
+}
+
+TEST(LiveClaims, ALeaderThatWillCompactIsNotAtRest) {
+  Book<LiveMoment> book = live_book();
+  const claims::Run run =
+      run_of_text("nodes 1\nboot n1 log=1,1,1,1\nset log-gc-count 3\ncampaign n1\n");
+  go_on_to_rest(book, run, 1);
+  EXPECT_EQ(book.take_false_claims(), std::vector<std::string>{});
 }
 
 TEST(LiveClaims, HoldInUntidyRuns) {
