@@ -38,7 +38,10 @@ class DeedFinder {
   std::vector<Deed> find() {
     add_state();
     // All values of a node that stops or restarts come from its disk.
-    const bool runs = is_running(change_.before) && is_running(change_.after);
+    // A halted node still learns of the writes that its disk had begun.
+    const bool runs = (is_running(change_.before) && is_running(change_.after)) ||
+                      (change_.after.is(Aspect::kState, sim::NodeState::kHalted) &&
+                       !change_.changed(Aspect::kState));
     if (runs) {
       add_role();
       add_term_and_vote();

@@ -211,7 +211,7 @@ void add_log_deeds(TickBook& book) {
 
 void add_index_deeds(TickBook& book) {
   claim_deed(book, "commits {1}", "commit {1} as leaders", [](const Said& s, const Move& m) {
-    return m.now.leads() && names_span(s, m.was.commit, m.now.commit);
+    return m.now.role == RoleName::kLeader && names_span(s, m.was.commit, m.now.commit);
   });
   claim_deed(
       book, "marks {1} as committed", "mark {1} as committed",

@@ -208,6 +208,10 @@ TEST_F(TickClaims, HoldInUntidyRuns) {
   EXPECT_GE(book.print_reach(), seeds.size() >= untidy_plots().size() ? 50U : 1U);
 }
 
+TEST_F(TickClaims, HoldWhereTheDiskOfAHaltedNodeFinishesAWrite) {
+  for (const std::uint64_t seed : {225U, 977U}) expect_true_ticks(book, swarm_run(seed), seed);
+}
+
 TEST_F(TickClaims, HoldWithEveryKindOfCommand) {
   for (const std::uint64_t seed : seeds_to_play(12))
     expect_true_ticks(book, run_of_seed(seed), seed);
