@@ -33,11 +33,24 @@ struct AtStop {
 
   const NodeState& before() const { return run.node(stop.row.node, event - 1); }
   const NodeState& after() const { return run.node(stop.row.node, event); }
+  // A trace does not number its events, so a stop there has all that follows at once.
   const Fact* did(FactKind kind, const FactTest& fits = nullptr) const {
-    return run.first(event, event, [&](const Fact& fact) {
+    Event last = event;
+    while (is_trace && last < run.end() && run.time_of(last + 1) <= stop.at + sim::Duration{50})
+      ++last;
+    return run.first(event, last, [&](const Fact& fact) {
       return fact.id >= first_fact && fact.kind == kind && fact.node == stop.row.node &&
              fact.client == stop.row.client && (!fits || fits(fact));
     });
+  }
+  // A full disk or a crash can end a term in the very event in which the node wins it.
+  bool stops_leading() const {
+    const auto wins = [](const Fact& fact) { return fact.role == raft::Role::kLeader; };
+    return (before().leads() || did(FactKind::kRole, wins)) && !after().leads();
+  }
+  std::size_t voters_among(const std::set<NodeId>& nodes) const {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(nodes, [&](NodeId id) { return votes_in(before().members, id); }));
   }
   // Its messages may wait half a tick for the disk.
   bool sends(const FactTest& fits) const {
@@ -93,11 +106,11 @@ std::size_t votes_at_stop(const AtStop& at) {
         f.message_type == "vote-reply" && !f.content->reject && f.content->term == won->term)
       voters.insert(f.from.node);
   }
-  return voters.size();
+  return at.voters_among(voters);
 }
 
-// The leader has its own copy, and those that others have acknowledged. Its disk may lag, and a
-// learner's copy does not count.
+// The leader has its own copy, and those that others have acknowledged. Its disk may lag, and only
+// a voter's copy counts.
 bool copies_fit_stop(const AtStop& at, std::uint64_t copies) {
   const Fact* commit = at.did(FactKind::kCommit);
   if (commit == nullptr) return false;
@@ -108,8 +121,7 @@ bool copies_fit_stop(const AtStop& at, std::uint64_t copies) {
         f.content->index >= commit->commit)
       holders.insert(f.from.node);
   }
-  return copies <= holders.size() &&
-         copies + 1 + at.before().members.learners.size() >= holders.size();
+  return copies <= at.voters_among(holders) && copies + 1 >= at.voters_among(holders);
 }
 
 void add_stop_claims_of_nodes(StopBook& book) {
@@ -117,7 +129,8 @@ void add_stop_claims_of_nodes(StopBook& book) {
   using raft::Role;
   using sim::NodeState;
   STOP_CLAIM("starts an election",
-             at.after().term > at.before().term && at.after().vote == at.stop.row.node);
+             at.did(kRole, SUCH_THAT(f.role == Role::kCandidate && f.vote == f.node &&
+                                     f.term.value > at.before().term)));
   STOP_CLAIM("starts a pre-vote", at.did(kRole, SUCH_THAT(f.role == Role::kPreCandidate)));
   STOP_CLAIM("asks for pre-votes", at.sends(SUCH_THAT(f.message_type == "pre-vote")));
   STOP_CLAIM("asks for votes", at.sends(SUCH_THAT(f.message_type == "vote")));
@@ -132,7 +145,7 @@ void add_stop_claims_of_nodes(StopBook& book) {
              !at.before().leads() &&
                  at.did(kRole, SUCH_THAT(f.role == Role::kLeader && f.term.value == s.number(1))));
   STOP_CLAIM("{1} votes", votes_at_stop(at) == s.number(1));
-  STOP_CLAIM("steps down", at.before().leads() && !at.after().leads());
+  STOP_CLAIM("steps down", at.stops_leading());
   STOP_CLAIM("term {1}", at.before().term < s.number(1) &&
                              at.did(kTerm, SUCH_THAT(f.term.value == s.number(1))));
   STOP_CLAIM("old term", at.did(kReceive, SUCH_THAT(f.content->term < f.term)));
@@ -147,12 +160,14 @@ void add_stop_claims_of_nodes(StopBook& book) {
     return appended && at.sends(SUCH_THAT(f.content && !f.content->entries.empty() &&
                                           *f.content->entries.back() == *appended->entries.back()));
   });
-  STOP_CLAIM("commits {1}",
-             at.did(kCommit, SUCH_THAT(f.role == Role::kLeader &&
-                                       (s.clause(1).key() == "up to entry {1}"
-                                            ? f.commit.value == s.clause(1).number(1) &&
-                                                  at.before().commit < f.commit.value
-                                            : at.names(s, {at.after().entry(f.commit.value)})))));
+  STOP_CLAIM(
+      "commits {1}",
+      at.did(kCommit,
+             SUCH_THAT(f.role == Role::kLeader &&
+                       (s.clause(1).key() == "up to entry {1}"
+                            ? f.commit.value == s.clause(1).number(1) &&
+                                  at.before().commit < f.commit.value
+                            : at.names(s, {at.run.entry({f.commit.value, f.term.value})})))));
   STOP_CLAIM("{1} copies", copies_fit_stop(at, s.number(1)));
   STOP_CLAIM("applies {1}", s.clause(1).key() == "up to entry {1}"
                                 ? at.after().applied == s.clause(1).number(1)
@@ -167,7 +182,7 @@ void add_stop_claims_of_nodes(StopBook& book) {
 
   // A node that loses its disk restarts at once.
   STOP_CLAIM("crashes", at.did(kCrash) && (!at.after().runs() || at.did(kRestart)));
-  STOP_CLAIM("the leader crashes", at.did(kCrash) && at.before().leads() && !at.after().leads());
+  STOP_CLAIM("the leader crashes", at.did(kCrash) && at.stops_leading());
   STOP_CLAIM("loses its disk",
              at.did(kCrash) && (!at.after().runs() || at.after().term + at.after().last == 0));
   STOP_CLAIM("halts", at.after().state == NodeState::kHalted);
@@ -357,6 +372,14 @@ TEST(SequenceClaims, HoldWhereOneEventDoesMuch) {
   StopBook book = book_of_stops();
   for (const std::uint64_t seed : {63U, 78U, 135U})
     expect_true_sequence(book, untidy_run(seed), true);
+}
+
+// 45 and 369: a trace joins two events. 100, 232, 674 and 833: one event begins and ends a role.
+// 249 and 467: a node that is no voter answers.
+TEST(SequenceClaims, HoldInSwarmRuns) {
+  StopBook book = book_of_stops();
+  for (const std::uint64_t seed : {45U, 100U, 232U, 249U, 369U, 467U, 674U, 833U})
+    expect_true_sequence(book, swarm_run(seed), seed % 3 == 0);
 }
 
 TEST(SequenceClaims, HoldForAnOwnCore) {
