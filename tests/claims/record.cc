@@ -43,6 +43,7 @@ class Record::Recorder : public session::Listener {
       }
       changes.push_back({event, state_of(node)});
     }
+    if (event == 0) note_compacted_commits(cluster.nodes_view());
   }
 
  private:
@@ -93,6 +94,20 @@ class Record::Recorder : public session::Listener {
       const EntryName name{index, entry->term.value};
       if (!record_.commit(name, event))
         record_.commits_.emplace(index, Commit{name, event, node, entry});
+    }
+  }
+
+  // The snapshot in a disk image shows only the term of its last entry.
+  void note_compacted_commits(const sim::ClusterView& booted) {
+    const auto note = [&](const sim::NodeView& node, EntryName name) {
+      if (name.index > 0 && !record_.commits_.contains(name.index))
+        record_.commits_.emplace(name.index, Commit{name, 0, node.id, nullptr});
+    };
+    for (const sim::NodeView& node : booted.nodes)
+      note(node, {node.snapshot_index.value, node.snapshot_term.value});
+    for (const sim::NodeView& node : booted.nodes) {
+      for (std::uint64_t index = 1; index < node.snapshot_index.value; ++index)
+        note(node, {index, 0});
     }
   }
 
@@ -193,7 +208,9 @@ std::uint64_t Record::term_at(NodeId id, std::uint64_t index, Event event) const
 }
 
 bool Record::holds(NodeId id, EntryName entry, Event event) const {
-  return entry.term != 0 && term_at(id, entry.index, event) == entry.term;
+  // Only a snapshot has an entry whose term nobody knows.
+  const bool may_hold = entry.term != 0 || (entry.index > 0 && entry.index < node(id, event).first);
+  return may_hold && term_at(id, entry.index, event) == entry.term;
 }
 
 std::vector<Commit> Record::commits(std::uint64_t index, Event by) const {

@@ -50,7 +50,7 @@ struct Commit {
   EntryName name;
   Event event = 0;
   NodeId node;
-  raft::EntryPtr entry;
+  raft::EntryPtr entry;  // null if it was compacted before the boot; then its term may be 0
 };
 
 class Record {

@@ -47,6 +47,11 @@ bool wins_trial_after(sim::Duration wait, const sim::Cluster& now, NodeId node) 
   Trial copy(now);
   if (copy.node(node).state != sim::NodeState::kUp) return false;
   copy.stop_election_timers();
+  // A lease ends after an election timeout, which may be longer than a trial can wait.
+  for (const sim::NodeView& one : now.nodes_view().nodes) {
+    if (one.options.check_quorum && one.options.election_tick > 100)
+      copy.give(sim::SetOption{one.id, "election-tick", "100"});
+  }
   const auto wins = [&](const Fact& fact) { return is_trial_win(fact) && fact.node == node; };
   if (copy.play_until(wins, wait)) return true;
   // The long wait outlasts a lease or a slow link. The short ones try their luck against loss.
@@ -244,7 +249,9 @@ std::optional<sim::Instant> retry(const sim::Cluster& now, std::uint64_t request
         return (fact.kind == FactKind::kSend && fact.from.client == open->client) ||
                (fact.kind == FactKind::kRequest && fact.message == request);
       },
-      {2 * now.config().client_timeout.millis + sim::ticks(2).millis});
+      // The timer may have started before a command shortened the timeout.
+      {(std::max(open->timer, now.position().at) - now.position().at).millis +
+       2 * now.config().client_timeout.millis + sim::ticks(2).millis});
   if (!next || next->kind != FactKind::kSend) return std::nullopt;
   return next->at;
 }

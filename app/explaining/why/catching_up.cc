@@ -281,6 +281,11 @@ Answer has_all_entries(const Moment& moment, const NodeView& node, const NodeVie
   const raft::Index next = raft::next_index(node.applied);
   answer = not_applied(moment, node, {next, term_at(moment, best, next)});
   answer.goal = has_applied(node.id, commit);
+  // A damaged log gets shorter when the node reads it.
+  if (node.disk_fault != sim::DiskFaultKind::kOk) {
+    answer.goal =
+        both<scenario::And>(*answer.goal, reaches(scenario::Number::kDurable, node.id, best.last));
+  }
   answer.never = false;
   if (node.id != best.id && answer.reported) {
     answer.more.push_back(phrase("{1} has all entries of {2}, but has applied only up to {3}",

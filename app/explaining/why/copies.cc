@@ -286,12 +286,24 @@ class Delivery {
   EntryId entry_;
 };
 
+// True if the disk may lack what the node has stored. A node sees damage only when it reads it.
+bool doubts_disk(const Moment& moment, const NodeView& node) {
+  const auto damages_log = [&](const Fact& fact) {
+    const auto* fault = std::get_if<sim::DiskFault>(&fact.detail);
+    return fact.node == node.id && fault != nullptr &&
+           (fault->kind == sim::DiskFaultKind::kRotLog ||
+            fault->kind == sim::DiskFaultKind::kMisdirect);
+  };
+  const Fact* restart = moment.latest(node.id, FactKind::kRestart);
+  return node.disk_lies || moment.latest(damages_log, restart != nullptr ? restart->id : 0);
+}
+
 // Describes what the node itself holds, whatever a leader knows.
 NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
   const bool has = has_entry(moment, node, entry);
   const bool stored = has && node.durable >= entry.index && !node.unknown.durable;
   if (auto line = not_running(moment, node)) {
-    if (stored && !node.disk_lies)
+    if (stored && !doubts_disk(moment, node))
       line->text = phrase("{1}; its disk has entry {2}", line->text, print(entry));
     return *line;
   }
@@ -300,7 +312,7 @@ NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
   // A trace does not report that an applied entry was compacted.
   const bool may_be_compacted =
       moment.is_trace() && node.first <= entry.index && entry.index <= node.applied;
-  if (has && (node.unknown.durable || may_be_compacted || (stored && node.disk_lies)))
+  if (has && (node.unknown.durable || may_be_compacted || (stored && doubts_disk(moment, node))))
     return {node.id, Standing::kHasIt, phrase("{1} has entry {2}", node.id, print(entry))};
   if (stored) {
     return {node.id, Standing::kHasIt,

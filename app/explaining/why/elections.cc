@@ -359,8 +359,27 @@ std::vector<Phrase> doubts_about_majority(const Moment& moment, const raft::Conf
   return doubts;
 }
 
+// True if the votes that the candidate has, and those on their way to it, are a majority.
+bool is_about_to_win(const Moment& moment, const NodeView& node) {
+  const auto has_voted = [&](NodeId id) {
+    return analysis::lists(node.votes.granted, id) ||
+           moment.message([&](const sim::MessageView& one) {
+             return goes(one, id, node.id) && one.type == "vote-reply" && !one.refusal &&
+                    one.term == node.term &&
+                    analysis::course_of(moment.view, one) == analysis::Course::kArrives;
+           }) != nullptr;
+  };
+  return moment.is_built_in() && is_candidate(node) && node.role == sim::RoleName::kCandidate &&
+         !shortfall(node.config, has_voted);
+}
+
 // Explains why nobody leads, up to the first condition that fails.
 void explain_no_leader(const Moment& moment, Answer& answer) {
+  // A vote still counts if its voter has stopped, or is out of reach by now.
+  for (const NodeView& node : moment.view.nodes) {
+    if (too_few(moment, node.config, node.id) && is_about_to_win(moment, node))
+      return count_votes(moment, node, answer);
+  }
   // Each node counts by its own configuration. Take the one that is nearest to winning.
   const NodeView* best = nullptr;
   const auto rank = [&](const NodeView& node) {

@@ -163,10 +163,16 @@ std::optional<Phrase> gap_before_commit(const Moment& moment, EntryId entry) {
   return is_reported ? std::nullopt : unreported(moment, nodes.front(), NodeValue::kCommit);
 }
 
-// A trace may report that an index is committed, but not which entry is there.
+// A trace may report that an index is committed, but not which entry is there. The same holds for
+// the snapshot in a disk image.
 std::optional<Phrase> gap_in_commit(const Moment& moment, raft::Index index) {
-  if (!moment.is_trace() || !is_committed(moment, index)) return std::nullopt;
-  return phrase("the trace does not report which entry is committed at index {1}", index);
+  if (!is_committed(moment, index)) return std::nullopt;
+  return moment.is_trace()
+             ? phrase("the trace does not report which entry is committed at index {1}", index)
+             : phrase(
+                   "index {1} was compacted before this run, so it is not known which entry is "
+                   "committed there",
+                   index);
 }
 
 Error no_such_entry(const Moment& moment, EntryId asked) {
@@ -239,6 +245,7 @@ Answer not_committed(const Moment& moment, EntryId entry) {
   answer.nodes = copy_lines(moment, leader_with(moment, entry), entry);
   if (commits.empty()) {
     std::optional<Phrase> gap = gap_in_commit(moment, entry.index);
+    if (gap && !moment.is_trace()) answer.nodes.clear();
     if (!gap) gap = gap_before_commit(moment, entry);
     if (gap) return {.reason = *gap, .nodes = std::move(answer.nodes), .reported = false};
   }

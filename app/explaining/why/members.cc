@@ -22,6 +22,9 @@ bool was_removed(const Moment& moment, NodeId node) {
     if (itself != nullptr && raft::is_member(itself->config, node)) return true;
   }
   if (moment.is_trace()) return false;  // its entries have no types
+  // A change may also remove a node that has never been a member.
+  const auto lists_it = [node](const Fact& fact) { return raft::is_member(fact.config, node); };
+  if (moment.latest(lists_it) == nullptr) return false;
   const NodeView& informed = best_informed(moment);
   for (raft::Index index = std::min(informed.applied, informed.last); index >= informed.first;
        index = raft::previous_index(index)) {

@@ -42,6 +42,15 @@ Phrase reason_to_drop(const Moment& moment, const Fact& drop) {
   return phrase("a transfer of the leadership to {1} had begun", start->core.peer);
 }
 
+// Returns the sending of the message that has arrived, also if only a copy has. Null: not known.
+const Fact* sending_of(const Moment& moment, const Fact* arrival) {
+  const Fact* sent =
+      arrival != nullptr ? analysis::find_fact(moment.facts, arrival->cause) : nullptr;
+  while (sent != nullptr && sent->kind == FactKind::kDuplicate)
+    sent = analysis::find_fact(moment.facts, sent->cause);
+  return sent != nullptr && sent->kind == FactKind::kSend ? sent : nullptr;
+}
+
 // Adds why the node's reply has no result, if the facts say so.
 void explain_refusal(const Moment& moment, const sim::RequestView& request, const Fact& reply,
                      Answer& answer) {
@@ -82,11 +91,8 @@ void tell_earlier_attempt(const Moment& moment, const sim::RequestView& request,
   const Fact* append = moment.latest([&](const Fact& fact) {
     if (fact.kind != FactKind::kAppend || latest_try == nullptr || fact.id > latest_try->id)
       return false;
-    const Fact* arrival = analysis::find_fact(moment.facts, fact.cause);
-    const Fact* sent =
-        arrival != nullptr ? analysis::find_fact(moment.facts, arrival->cause) : nullptr;
-    return sent != nullptr && sent->kind == FactKind::kSend && sent->from == client &&
-           sent->event >= request.call_event &&
+    const Fact* sent = sending_of(moment, analysis::find_fact(moment.facts, fact.cause));
+    return sent != nullptr && sent->from == client && sent->event >= request.call_event &&
            (analysis::committed_term(moment.view, fact.core.index) == fact.core.term ||
             leader_with(moment, {fact.core.index, fact.core.term}) != nullptr);
   });
@@ -314,9 +320,8 @@ Answer not_answered(const Moment& moment, const sim::RequestView& request) {
     return fact.event == request.return_event && fact.kind == FactKind::kReceive &&
            fact.client == request.client;
   });
-  const Fact* reply =
-      arrival != nullptr ? analysis::find_fact(moment.facts, arrival->cause) : nullptr;
-  if (request.outcome != sim::Outcome::kOk && reply != nullptr && reply->kind == FactKind::kSend)
+  const Fact* reply = sending_of(moment, arrival);
+  if (request.outcome != sim::Outcome::kOk && reply != nullptr)
     explain_refusal(moment, request, *reply, answer);
   return answer;
 }

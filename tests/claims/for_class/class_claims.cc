@@ -127,7 +127,7 @@ std::vector<Commit> commits_of(const M& m) { return m.record->commits(m.highligh
 bool leads_without(const M& m, const std::function<bool(const raft::Entry&)>& is) {
   const std::vector<Commit> commits = commits_of(m);
   return own(m).leads() && std::any_of(commits.begin(), commits.end(), [&](const Commit& commit) {
-           return is(*commit.entry) && !m.record->holds(m.node, commit.name, m.now);
+           return commit.entry && is(*commit.entry) && !m.record->holds(m.node, commit.name, m.now);
          });
 }
 

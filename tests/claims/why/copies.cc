@@ -85,12 +85,13 @@ void add_holding(WhyBook& book) {
 
 void add_lacking(WhyBook& book) {
   book.claim("{1} refused {2}'s append, because it lacks entry {3}", [](const Said& s, Reading& r) {
+    const EntryName lacked = r.meant(s.entry(3));
     const Fact* append = r.last([&](const Fact& fact) {
       return goes(fact, FactKind::kReceive, s.node(2), s.node(1)) &&
              fact.message_type == "append" && fact.content->term.value == r.node(s.node(2)).term &&
-             EntryName{fact.content->index.value, fact.content->log_term.value} == s.entry(3);
+             EntryName{fact.content->index.value, fact.content->log_term.value} == lacked;
     });
-    return append != nullptr && !r.holds(s.node(1), s.entry(3));
+    return append != nullptr && !r.holds(s.node(1), lacked);
   });
   book.claim("{1} needs a snapshot, because {2} has compacted entries 1–{3}", [](const Said& s,
                                                                                  Reading& r) {

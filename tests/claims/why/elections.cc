@@ -186,8 +186,15 @@ void add_vacancy(WhyBook& book) {
     // No candidate may still win with the votes that are open.
     return r.survives(stays_vacant) && !r.any_node([&](NodeId id) {
       const auto may_vote = [&](NodeId voter) {
+        // A candidate asks only once in a term.
+        const auto found_it_down = [&](const Fact& fact) {
+          return goes(fact, FactKind::kDrop, id, voter) && fact.message_type == "vote" &&
+                 fact.content->term.value == r.that_term &&
+                 fact.detail == sim::Detail(sim::Loss::kReceiverDown);
+        };
         return has_voted_for(r, voter, id) ||
-               (r.runs(voter) && r.is_open(id, voter) && r.is_open(voter, id) &&
+               (r.runs(voter) && r.last(found_it_down) == nullptr && r.is_open(id, voter) &&
+                r.is_open(voter, id) &&
                 (r.node(voter).term < r.that_term || r.node(voter).vote == raft::kNoNode));
       };
       return has_voted_for(r, id, id) && is_majority(r.node(id).members, may_vote);

@@ -254,6 +254,8 @@ std::optional<sim::Instant> applied_when_alone(const Said& s, const Reading& r) 
   Trial copy(r.record.cluster(r.now));
   copy.give(sim::Partition{{{s.node(1)}}});
   copy.give(sim::DiskFault{s.node(1)});
+  // This trap replaces any other, and never springs.
+  copy.give(sim::Crash{s.node(1), sim::Lose::kUnsynced, sim::CrashPoint::kSnapshotChunk, 1000});
   const auto applying = copy.play_until(
       [&](const Fact& fact) {
         return fact.kind == FactKind::kApply && fact.node == s.node(1) &&

@@ -171,7 +171,9 @@ void add_machines(WhyBook& book) {
     return has_unstored(s, r) && r.view.node(s.node(1))->pending_epochs > 0;
   });
   book.claim("{1} cannot store {2}, because its disk is full", [](const Said& s, Reading& r) {
-    return has_unstored(s, r) && r.view.node(s.node(1))->disk_full;
+    // Some room may be left, but too little for the write.
+    const sim::NodeView& node = *r.view.node(s.node(1));
+    return has_unstored(s, r) && (node.disk_full || node.waits_for_room);
   });
   book.claim("{1} has not stored {2}, because its disk is stalled until tick {3}",
              [](const Said& s, Reading& r) {

@@ -154,8 +154,9 @@ void add_waiting(WhyBook& book) {
       });
       return end && end->at == s.tick(2);
     };
+    const Fact* sent = traffic(r, FactKind::kSend, "request");
     return s.tick(2) >= r.view.position.at && (retries_at(r, s.tick(2)) || r.survives(gives_up)) &&
-           traffic(r, FactKind::kSend, "request")->at + r.view.config.client_timeout == s.tick(2);
+           sent->at + r.record.cluster(sent->event).config().client_timeout == s.tick(2);
   });
 }
 
@@ -187,11 +188,11 @@ void add_endings(WhyBook& book) {
     return r.record.node(r.it, r.then).transferee == s.node(1) ||
            r.record.node(r.it, r.then - 1).transferee == s.node(1);
   });
-  book.claim("its unapplied entries had reached the limit max-uncommitted-size",
-             [](const Said&, Reading& r) {
-               return r.act != nullptr && r.act->applied < r.act->last &&
-                      r.view.node(r.it)->options.max_uncommitted_size > 0;
-             });
+  book.claim("its unapplied entries had reached the limit max-uncommitted-size", [](const Said&,
+                                                                                    Reading& r) {
+    return r.act != nullptr && r.act->applied < r.act->last &&
+           r.record.cluster(r.then).nodes_view().node(r.it)->options.max_uncommitted_size > 0;
+  });
   book.claim("it was no longer a member", [](const Said&, Reading& r) {
     return !votes_in(r.record.node(r.it, r.then).members, r.it);
   });

@@ -93,6 +93,12 @@ void add_values(WhyBook& book) {
              [](const Said& s, Reading& r) {
                return r.source->is_trace && r.is_committed({s.number(1), 0});
              });
+  book.claim(
+      "index {1} was compacted before this run, so it is not known which entry is committed there",
+      [](const Said& s, Reading& r) {
+        const std::vector<Commit> all = r.record.commits(s.number(1), r.now);
+        return all.size() == 1 && all[0].event == 0 && all[0].name.term == 0;
+      });
   book.claim("the trace reports no leader, and no role of {1}", [](const Said& s, Reading& r) {
     const std::vector<NodeId> named = s.nodes(1);
     return r.leader() == raft::kNoNode &&

@@ -68,7 +68,8 @@ void add_deeds(WhyBook& book) {
   deed("restart {1}", "restart ", "");
   deed("resume {1}", "resume ", "");
   deed("let {1}'s disk finish its writes", "sync ", "");
-  deed("switch {1} off and on", "crash ", "");
+  // Only a node that is off restarts. Its trap may have switched it off just before.
+  deed("switch {1} off and on", "restart ", "");
   deed("crash and restart {1} during its write", "crash ", "");
   deed("cut off {1} from the other nodes", "partition {", "}");
   deed("promote {1} to a voter", "change +", "");

@@ -451,6 +451,14 @@ TEST(WhyClaims, HoldInUntidyRuns) {
   examiner.print_counts(users_book());
 }
 
+// 8 and 552: a log rots. 93: a change removes a stranger. 121 and 388: only a copy of a message
+// arrives. 198 and 375: disk images have snapshots. 365: a node votes, and is paused.
+TEST(WhyClaims, HoldInSwarmRuns) {
+  Examiner examiner;
+  for (const std::uint64_t seed : {8U, 93U, 121U, 198U, 365U, 375U, 388U, 552U})
+    examiner.examine(swarm_run(seed), seed);
+}
+
 TEST(WhyClaims, HoldWhileApplyingTakesTime) {
   Examiner examiner;
   for (const std::uint64_t seed : seeds_to_play(untidy_plots().size())) {
