@@ -56,17 +56,25 @@ RunOutcomes waiting_reads(const KnownRun& run) {
     for (const Fact* asked : facts_of(run, FactKind::kReceive)) {
       if (asked->from.client != read.client || asked->event < read.call_event) continue;
       const Event soon = ticks_after(run, asked->event, 2), late = ticks_after(run, soon, 10);
-      if (run.ending(read) <= soon || !run.node(asked->node, asked->event).leads() ||
-          (run.can_commit(asked->node, asked->event) && run.can_commit(asked->node, soon)))
-        continue;
+      if (run.ending(read) <= soon || !run.node(asked->node, asked->event).leads()) continue;
+      const bool is_stuck =
+          !run.can_commit(asked->node, asked->event) || !run.can_commit(asked->node, soon);
+      // The read may wait for another reason at first.
+      const auto takes_majority = [&](const KnownRun::Given& given) {
+        return asked->event < given.event && given.event < run.ending(read) &&
+               run.node(asked->node, given.event).leads() &&
+               !run.can_commit(asked->node, given.event);
+      };
+      if (!is_stuck && std::ranges::none_of(run.given(), takes_majority)) continue;
       const auto stored = value_in_store(run, asked->node, read.request.key, soon);
       all.push_back({.at = asked->event,
                      .node = asked->node,
                      .writes = writes_before(run, read),
                      .key = read.request.key,
                      .read = stored ? words::value_label(read.request.key, *stored) : "",
-                     .clear = read.request.operation == sim::Operation::kGet && late < run.end() &&
-                              run.ending(read) > late && run.node(asked->node, late).leads()});
+                     .clear = is_stuck && read.request.operation == sim::Operation::kGet &&
+                              late < run.end() && run.ending(read) > late &&
+                              run.node(asked->node, late).leads()});
     }
   }
   return all;

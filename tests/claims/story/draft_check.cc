@@ -14,10 +14,9 @@ namespace claims {
 namespace {
 
 // The words of a step are true, and tell each of its commands that changes something.
-void check_step(StoryBook& book, const story::DraftStep& step, Reading reading,
-                const std::vector<session::Mark>& marks) {
-  Memory memory{.now = step.end.events, .message = step.message};
-  reading.memory = &memory;
+void read_step(StoryBook& book, const story::DraftStep& step, Reading reading,
+               const std::vector<session::Mark>& marks) {
+  const Memory& memory = *reading.memory;
   for (const bool is_title : {true, false}) {
     reading.is_title = is_title;
     check_words(book, is_title ? step.title : step.text, reading, marks);
@@ -30,6 +29,22 @@ void check_step(StoryBook& book, const story::DraftStep& step, Reading reading,
       book.refute("not told: " + given.line + "\n  in: " + step.title.english() + " | " +
                   step.text.english());
   }
+}
+
+// If several requests have the words that a step names, all its sentences must fit one of them.
+void check_step(StoryBook& book, const story::DraftStep& step, Reading reading,
+                const std::vector<session::Mark>& marks) {
+  const std::vector<std::string> earlier = book.take_false_claims();
+  std::vector<std::string> found;
+  for (std::size_t namesake = 0;; ++namesake) {
+    Memory memory{.now = step.end.events, .namesake = namesake, .message = step.message};
+    reading.memory = &memory;
+    read_step(book, step, reading, marks);
+    found = book.take_false_claims();
+    if (found.empty() || namesake + 1 >= memory.namesakes) break;
+  }
+  found.insert(found.begin(), earlier.begin(), earlier.end());
+  for (const std::string& claim : found) book.refute(claim);
 }
 
 void check_question(StoryBook& book, const story::Question& question, Reading reading) {

@@ -126,6 +126,16 @@ TEST(StoryClaims, HoldInUntidyRuns) {
   book.print_reach();
 }
 
+// 84: no link is left. 117: a client scans. 126: a disk is nearly full. 144: an answer comes late.
+// 170 and 198 boot from disks with votes, and with compacted logs. 239: nodes apply a change at
+// different times.  290: a read sees a write that has no answer. 735: a partition has one group.
+// 754: two reads are alike. 882: a lease lasts for ages.
+TEST(StoryClaims, HoldInSwarmRuns) {
+  StoryBook book = story_book();
+  for (const std::uint64_t seed : {84U, 117U, 126U, 144U, 170U, 198U, 239U, 290U, 735U, 754U, 882U})
+    EXPECT_EQ(false_claims(book, swarm_run(seed)), "") << "seed " << seed;
+}
+
 // Every new run of the window has this setting.
 TEST(StoryClaims, HoldWhileApplyingTakesTime) {
   StoryBook book = story_book();

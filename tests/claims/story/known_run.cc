@@ -15,6 +15,7 @@ KnownRun::KnownRun(const session::Recording& recording) : TriedRun(recording) {
     follow_links(given_.back());
   }
   const auto see = [this](const raft::EntryPtr& entry, Event event) {
+    if (entry == nullptr) return;  // a disk image has compacted it
     const EntryName name{entry->index.value, entry->term.value};
     if (labels_.contains(name)) return;
     labels_[name] = words::entry_label(*entry);

@@ -117,12 +117,16 @@ void add_catch_up_claims(StoryBook& book) {
   });
 }
 
-// Returns the members of the node that has applied the step's newest change.
+// Returns the members of the leader if the step changes them, because it decides about commits.
+// Otherwise, returns those of the node that has applied the step's newest change.
 const raft::ConfState& new_members(const Reading& r) {
   const Fact* newest = nullptr;
   for (const Fact& fact : r.run->facts()) {
+    const auto rank = [&](const Fact& one) {
+      return std::pair(one.node == r.leader(), one.commit);
+    };
     if (r.has(fact.event) && fact.kind == FactKind::kConfig &&
-        (newest == nullptr || fact.commit > newest->commit))
+        (newest == nullptr || rank(fact) > rank(*newest)))
       newest = &fact;
   }
   if (newest == nullptr) throw std::invalid_argument("the members do not change");

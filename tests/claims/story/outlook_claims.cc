@@ -90,7 +90,9 @@ void add_hindrance_claims(StoryBook& book) {
     return one.quality.delay.high > sim::LinkQuality{}.delay.high && trial::carries(one);
   });
   book.claim("{1}'s disk is full", [](const Said& said, Reading& r) {
-    return r.run->cluster(r.now()).nodes_view().node(said.node(1))->disk_full;
+    // Some room may be left, but too little for the write.
+    const sim::NodeView& one = *r.run->cluster(r.now()).nodes_view().node(said.node(1));
+    return one.disk_full || one.waits_for_room;
   });
   book.claim("{1} or its disk may fail", [](const Said& said, Reading& r) {
     const sim::NodeView& one = *r.run->cluster(r.now()).nodes_view().node(said.node(1));

@@ -64,6 +64,11 @@ bool is_split(const Reading& reading, std::uint64_t term) {
     if (fact.role == raft::Role::kLeader) return false;
     if (fact.role == raft::Role::kCandidate) starts.push_back(fact.event);
   }
+  // A node may have stood before the boot, in the run that left its disk image.
+  for (const NodeId id : reading.run->nodes(0)) {
+    const NodeState& booted = reading.run->node(id, 0);
+    if (booted.term == term && booted.vote == id) starts.push_back(0);
+  }
   return starts.size() > 1 &&
          std::ranges::any_of(starts, [&](Event at) { return reading.run->can_elect(at); });
 }

@@ -18,6 +18,8 @@ struct Memory {
   NodeId writer{};  // the leader that has the request, which may be an old one
   Entries it{};     // one entry, or all entries of a write
   const sim::RequestView* request = nullptr;
+  // Several requests of a step may have the same words. The reader tries one after the other.
+  std::size_t namesake = 0, namesakes = 0;
   const Fact* vote = nullptr;
   std::uint64_t message = 0;     // the one that a close-up opens
   std::vector<NodeId> option{};  // the nodes in the option that a reason belongs to

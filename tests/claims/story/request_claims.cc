@@ -15,15 +15,18 @@ using Fits = std::function<bool(const Reading&, const RequestView&)>;
 // a step names is its "it".
 bool recall(const Reading& r, const std::function<bool(const RequestView&)>& fits) {
   const std::vector<RequestView>& all = r.run->requests();
-  bool found = false;
+  std::vector<const RequestView*> found;
   for (auto one = all.rbegin(); one != all.rend(); ++one) {
     if (one->call_event > r.to.events || r.run->ending(*one) <= r.from.events || !fits(*one))
       continue;
-    if (r.memory->request == nullptr) r.memory->request = &*one;
     r.memory->told.insert(one->call_event);
-    found = true;
+    found.push_back(&*one);
   }
-  return found;
+  if (r.memory->request == nullptr && !found.empty()) {
+    r.memory->request = found.at(r.memory->namesake);
+    r.memory->namesakes = found.size();
+  }
+  return !found.empty();
 }
 
 bool is_named(const RequestView& request, const Said& said, std::size_t name) {
@@ -79,6 +82,18 @@ std::optional<std::string> value_after(const RequestView& request) {
   return stores ? request.request.value : request.output;
 }
 
+// Returns a scan as the gets of the rows that it has found, and any other request as it is.
+std::vector<RequestView> by_single_keys(const RequestView& request) {
+  if (request.request.operation != sim::Operation::kScan) return {request};
+  std::vector<RequestView> gets;
+  for (const auto& [key, value] : request.rows) {
+    RequestView& get = gets.emplace_back(request);
+    get.request.key = key;
+    get.output = value;
+  }
+  return gets;
+}
+
 // True if `newer` had ended with another value before the read began, and nobody has since written
 // the value that was read.
 bool outdates(const Reading& r, const RequestView& newer, const RequestView& read) {
@@ -87,9 +102,17 @@ bool outdates(const Reading& r, const RequestView& newer, const RequestView& rea
     return false;
   const std::vector<RequestView>& all = r.run->requests();
   return std::none_of(all.begin(), all.end(), [&](const RequestView& other) {
-    return other.request.key == read.request.key && !sim::is_read(other.request.operation) &&
-           is_done(r, other) && other.return_event > newer.call_event &&
-           other.call_event < read.return_event && value_after(other) == read.output;
+    if (other.request.key != read.request.key || sim::is_read(other.request.operation) ||
+        other.call_event >= read.return_event)
+      return false;
+    // A write without an answer may have taken effect at any time.
+    if (waits(r, other) || is_given_up(r, other)) {
+      return other.request.operation == sim::Operation::kAppend
+                 ? read.output.value_or("").ends_with(other.request.value)
+                 : value_after(other) == read.output;
+    }
+    return is_done(r, other) && other.return_event > newer.call_event &&
+           value_after(other) == read.output;
   });
 }
 
@@ -98,7 +121,13 @@ bool is_stale(const Reading& r, const RequestView& read,
   const std::vector<RequestView>& all = r.run->requests();
   return sim::is_read(read.request.operation) && ends(r, read, Outcome::kOk) &&
          std::any_of(all.begin(), all.end(), [&](const RequestView& newer) {
-           return is_proof(newer) && outdates(r, newer, read);
+           if (!is_proof(newer)) return false;
+           for (const RequestView& known : by_single_keys(newer)) {
+             for (const RequestView& got : by_single_keys(read)) {
+               if (outdates(r, known, got)) return true;
+             }
+           }
+           return false;
          });
 }
 

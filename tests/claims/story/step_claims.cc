@@ -182,6 +182,14 @@ void add_link_claims(StoryBook& book) {
              cuts(given.event) == cuts(given.event - 1);
     });
   });
+  book.claim("A partition puts all nodes into one group, so no link between them is cut.",
+             [](const Said&, Reading& r) {
+               return r.tells([&](const KnownRun::Given& given) {
+                 const auto* split = std::get_if<sim::Partition>(&given.command);
+                 return split != nullptr &&
+                        split->groups.front().size() == r.run->nodes(given.event).size();
+               });
+             });
   book.claim("All links are cut", [](const Said&, Reading& r) {
     return r.gives<sim::LinksOnly>([](const sim::LinksOnly& only) { return only.links.empty(); });
   });

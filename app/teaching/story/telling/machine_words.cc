@@ -34,6 +34,13 @@ bool is_undone_by_cut(const Passage& passage, const Headline& command) {
   return link != nullptr && !link->cut && passage.all(News::kHeal).empty();
 }
 
+// One group of all nodes is cut off from nobody.
+bool joins_all(const Passage& passage, const Headline& command) {
+  const auto* partition = command.as<sim::Partition>();
+  return partition != nullptr && partition->groups.size() == 1 &&
+         partition->groups.front().size() >= passage.after.view.nodes.size();
+}
+
 bool loses_disk(const Headline& crash) {
   return std::holds_alternative<sim::DiskLost>(crash.fact.detail);
 }
@@ -117,11 +124,8 @@ Phrase machine_deed(const Passage& passage, const Headline& command) {
   if (command.news != News::kCut && command.news != News::kHeal) return {};
   if (command.news == News::kHeal && repair_by(passage, command) == analysis::Repair::kNothing)
     return as_sentence(words::repair_words(analysis::Repair::kNothing));
-  // One group of all nodes is cut off from nobody.
-  const auto* partition = command.as<sim::Partition>();
-  if (partition != nullptr && partition->groups.size() == 1 &&
-      partition->groups.front().size() >= passage.before.view.nodes.size())
-    return {};
+  if (joins_all(passage, command))
+    return phrase("A partition puts all nodes into one group, so no link between them is cut.");
   const auto network =
       explain::network_told(passage.played.session.milestones(), command.at, fact.event);
   if (!network) return {};
@@ -240,7 +244,8 @@ StepWords cut_step(const Passage& passage, const Headline& cut) {
   StepWords point = standing_step(passage);
   point.title = phrase("The network is cut");
   // One command can be the title.
-  if (!machine_deed(passage, cut).empty() && passage.all(News::kCut).size() == 1) {
+  if (!machine_deed(passage, cut).empty() && !joins_all(passage, cut) &&
+      passage.all(News::kCut).size() == 1) {
     point.title = words::command_words(*cut.command, cut.fact.text).title;
     point.tells = {&cut};
   }

@@ -140,7 +140,10 @@ Phrase read_words(const Passage& passage, const RequestView& read) {
 // A read that was sent again may get its answer from another node than the picture has shown so
 // far.
 Phrase read_retry_words(const Passage& passage, const RequestView& read) {
-  if (read.attempts < 2 || read.call_event > passage.span.from.events) return {};
+  // The answer to an earlier attempt may come late.
+  if (read.attempts < 2 || read.asked != read.answered ||
+      read.call_event > passage.span.from.events)
+    return {};
   return phrase("The client has sent the read again, to {1}.", read.answered);
 }
 
