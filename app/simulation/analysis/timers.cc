@@ -169,6 +169,10 @@ void keep_earlier_timer(AwaitedTimer& first, const AwaitedTimer& other) {
   if (first.kind == AwaitedTimer::Kind::kNone || other.by < first.by) first = other;
 }
 
+bool may_fail_to_write(const NodeView& node) {
+  return node.disk_fault != sim::DiskFaultKind::kOk || node.damage || node.trap;
+}
+
 void add_timers_of(const ClusterView& view, const NodeView& node, bool was_idle,
                    AwaitedTimer& first) {
   using enum AwaitedTimer::Kind;
@@ -180,8 +184,8 @@ void add_timers_of(const ClusterView& view, const NodeView& node, bool was_idle,
   if (node.pending_epochs > 0 &&
       !(was_idle && campaigns && at_disk(view, node).flow() == Flow::kFree))
     add(kDisk, node.disk_busy_until);
-  const bool may_fail = node.disk_fault != sim::DiskFaultKind::kOk || node.trap;
-  if (node.applying && !node.waits_for_room) add(may_fail ? kNotKnown : kApply, node.applying->due);
+  if (node.applying && !node.waits_for_room)
+    add(may_fail_to_write(node) ? kNotKnown : kApply, node.applying->due);
   const bool is_built_in = view.config.program == nullptr;
   const auto lags = [&](const NodeView& other) { return heartbeat_brings_news(view, node, other); };
   if (leads(node) && std::any_of(view.nodes.begin(), view.nodes.end(), lags))
@@ -226,13 +230,15 @@ bool may_compact_soon(const NodeView& node) {
 bool may_act_by_itself(const ClusterView& view, const NodeView& node) {
   if (!is_up(node)) return false;
   if (!node.timer || node.making_snapshot || !node.transfers.empty() || may_compact_soon(node) ||
-      at_disk(view, node).flow() == Flow::kUncertain || has_full_disk(node))
+      may_fail_to_write(node) || has_full_disk(node))
     return true;
   AwaitedTimer timer;
   add_timers_of(view, node, false, timer);
   if (timer.kind != AwaitedTimer::Kind::kNone) return true;
+  // With check-quorum, a leader may step down, or commit when the previous lease has ended.
   if (leads(node))
-    return node.options.check_quorum && outlook_of_commit(view, node).flow != Flow::kFree;
+    return node.options.check_quorum &&
+           (node.commit < node.last || outlook_of_commit(view, node).flow != Flow::kFree);
   return has_living_leader(view, node) && !is_kept_from_campaigning(view, node);
 }
 

@@ -248,11 +248,11 @@ TEST(LiveClaims, EachTemplateHasAClaim) {
   EXPECT_EQ(live_book().outdated(templates), "");
 }
 
-TEST(LiveClaims, ALeaderThatWillCompactIsNotAtRest) {
+TEST(LiveClaims, ALeaderThatWillCompactOrCommitIsNotAtRest) {
   Book<LiveMoment> book = live_book();
-  const claims::Run run =
-      run_of_text("nodes 1\nboot n1 log=1,1,1,1\nset log-gc-count 3\ncampaign n1\n");
-  go_on_to_rest(book, run, 1);
+  for (const std::string option : {"log-gc-count 3", "check-quorum on"})
+    go_on_to_rest(
+        book, run_of_text("nodes 1\nboot n1 log=1,1,1,1\nset " + option + "\ncampaign n1\n"), 1);
   EXPECT_EQ(book.take_false_claims(), std::vector<std::string>{});
 }
 
