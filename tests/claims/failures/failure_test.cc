@@ -11,6 +11,7 @@
 #include "app/explaining/script/trial_words.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/text.h"
+#include "app/support/characters/lines.h"
 #include "app/support/files/text_file.h"
 #include "raft/rng.h"
 #include "tests/claims/failures/failure_claims.h"
@@ -347,6 +348,8 @@ TEST(FailureTrials, ExactlyTheNamedLinesMakeUntidyRunsPass) {
     const script::Verdict& verdict = trials.verdict();
     std::vector<std::uint64_t> passes;
     for (std::uint64_t line = 1; line < verdict.line + (verdict.violation ? 1 : 0); ++line) {
+      // A bookmark is not tried. Without it, the `set` lines below it could join the header.
+      if (characters::lines_of(text)[line - 1].starts_with("bookmark ")) continue;
       auto plain = session::run_scenario_text(without_that_line(text, line), "scenario", {});
       if (plain.exit == session::Exit::kOk) passes.push_back(line);
     }
