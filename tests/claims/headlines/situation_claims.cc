@@ -59,9 +59,11 @@ bool some_leader_commits(const H& h, sim::Duration patience = sim::ticks(20)) {
 bool comes_after(const H& h, S time, const std::function<bool(const Fact&)>& fits,
                  const std::function<bool(const Fact&)>& ends_it) {
   const std::uint64_t said = sim::ticks(time.number(1)).millis;
-  const auto fact = Trial(h.cluster).play_until(
-      [&](const Fact& one) { return fits(one) || ends_it(one); }, {said + 1});
-  return fact && (!fits(*fact) || (fact->at - h.view.position.at).millis + 1001 >= said);
+  const auto fact =
+      Trial(h.cluster).play_until([&](const Fact& one) { return fits(one) || ends_it(one); },
+                                  {std::min(said + 1, kLongestCountdown.millis)});
+  if (!fact) return said >= kLongestCountdown.millis;
+  return !fits(*fact) || (fact->at - h.view.position.at).millis + 1001 >= said;
 }
 
 std::function<bool(const Fact&)> stops_or_changes(NodeId node) {

@@ -17,6 +17,9 @@ struct HeadlineScene {
   const NodeState& node(NodeId id) const { return record.node(id, now); }
 };
 
+// The swarm has timers of a billion ticks. A countdown is played only for this long.
+inline constexpr sim::Duration kLongestCountdown = sim::ticks(2500);
+
 void add_situation_claims(Book<HeadlineScene>& book);
 
 }  // namespace claims

@@ -56,7 +56,7 @@ class HeadlineClaims : public testing::Test {
       const auto timer = presenting::IdleSkip().timer(played);
       const words::Phrase label = explain::timer_words(view, timer);
       if (!trace && timer.by > view.position.at + sim::Duration{1500} &&
-          times[label.english()]++ == 0)
+          timer.by < view.position.at + kLongestCountdown && times[label.english()]++ == 0)
         book_.check(label, {record, played.cluster(), view, nullptr, now, timer.by});
       for (const std::string& claim : book_.take_false_claims())
         found += "event " + std::to_string(now) + ": " + claim + "\n";
@@ -89,7 +89,11 @@ TEST_F(HeadlineClaims, EachTemplateHasAClaim) {
 
 TEST_F(HeadlineClaims, HoldInUntidyRuns) {
   const std::vector<std::uint64_t> seeds = seeds_to_play(untidy_plots().size());
-  for (const std::uint64_t seed : seeds) read(untidy_run(seed), "seed " + std::to_string(seed));
+  for (const std::uint64_t seed : seeds) {
+    const UntidyRun run = untidy_run(seed);
+    keep_scenario(run, seed);
+    read(run, "seed " + std::to_string(seed));
+  }
   EXPECT_GE(book_.print_reach(), seeds.size() >= untidy_plots().size() ? 65U : 1U);
 }
 
