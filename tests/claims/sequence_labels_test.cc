@@ -48,6 +48,11 @@ struct AtStop {
     const auto wins = [](const Fact& fact) { return fact.role == raft::Role::kLeader; };
     return (before().leads() || did(FactKind::kRole, wins)) && !after().leads();
   }
+  // A crash in the same event may have taken the entry from the node's log.
+  raft::EntryPtr committed_by(const Fact& commit) const {
+    const raft::EntryPtr own = run.node(commit.node, commit.event).entry(commit.commit.value);
+    return own != nullptr ? own : run.entry({commit.commit.value, commit.term.value});
+  }
   std::size_t voters_among(const std::set<NodeId>& nodes) const {
     return static_cast<std::size_t>(
         std::ranges::count_if(nodes, [&](NodeId id) { return votes_in(before().members, id); }));
@@ -160,14 +165,12 @@ void add_stop_claims_of_nodes(StopBook& book) {
     return appended && at.sends(SUCH_THAT(f.content && !f.content->entries.empty() &&
                                           *f.content->entries.back() == *appended->entries.back()));
   });
-  STOP_CLAIM(
-      "commits {1}",
-      at.did(kCommit,
-             SUCH_THAT(f.role == Role::kLeader &&
-                       (s.clause(1).key() == "up to entry {1}"
-                            ? f.commit.value == s.clause(1).number(1) &&
-                                  at.before().commit < f.commit.value
-                            : at.names(s, {at.run.entry({f.commit.value, f.term.value})})))));
+  STOP_CLAIM("commits {1}",
+             at.did(kCommit, SUCH_THAT(f.role == Role::kLeader &&
+                                       (s.clause(1).key() == "up to entry {1}"
+                                            ? f.commit.value == s.clause(1).number(1) &&
+                                                  at.before().commit < f.commit.value
+                                            : at.names(s, {at.committed_by(f)})))));
   STOP_CLAIM("{1} copies", copies_fit_stop(at, s.number(1)));
   STOP_CLAIM("applies {1}", s.clause(1).key() == "up to entry {1}"
                                 ? at.after().applied == s.clause(1).number(1)
