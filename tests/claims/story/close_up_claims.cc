@@ -56,7 +56,7 @@ void claim_of_message(StoryBook& book, std::string_view key,
                *end = find(FactKind::kReceive, FactKind::kDrop);
     if (sent == nullptr || end == nullptr) return false;
     const NodeId to = sent->to.node;
-    return holds(said, {*r.run, *end, *sent, sent->from.node, to, r.run->node(to, end->event - 1),
+    return holds(said, {*r.run, *end, *sent, sent->from.node, to, r.run->node_before(to, *end),
                         r.run->node(to, end->event)});
   });
 }
@@ -219,7 +219,8 @@ void add_append_close_ups(StoryBook& book) {
                    "Entry {1} has term {2} at {3}, but term {4} in the leader's message. The "
                    "leader's entry wins.",
                    [](const Said& said, Opened m) {
-                     return m.run.holds(m.to, {said.number(1), said.number(2)}, m.end.event - 1) &&
+                     const raft::EntryPtr own = m.before.entry(said.number(1));
+                     return own != nullptr && own->term.value == said.number(2) &&
                             said.node(3) == m.to && m.term_of(said.number(1)) == said.number(4);
                    });
   claim_of_message(book, "Why an append does not fit the log of {1}",

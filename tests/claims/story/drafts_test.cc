@@ -114,7 +114,7 @@ TEST(StoryClaims, HoldInUntidyRuns) {
   StoryBook book = story_book();
   std::vector<std::uint64_t> seeds = seeds_to_play(2 * untidy_plots().size());
   // Each of these has a case that the first seeds lack.
-  for (const std::uint64_t rare : {78U, 84U, 217U, 339U}) {
+  for (const std::uint64_t rare : {63U, 78U, 84U, 204U, 217U, 294U, 339U, 576U}) {
     if (seeds.size() > 1 && seeds.back() < rare) seeds.push_back(rare);
   }
   for (const std::uint64_t seed : seeds) {

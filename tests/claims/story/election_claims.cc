@@ -430,8 +430,8 @@ void add_election_claims(StoryBook& book) {
     });
   });
   book.claim("Its log still has “{1}”.", [](const Said& said, Reading& r) {
-    return std::ranges::any_of(r.run->labelled(said.text(1), r.now()), [&](EntryName entry) {
-      return r.run->holds(r.leader(), entry, r.now());
+    return std::ranges::any_of(r.run->labels(), [&](const auto& one) {
+      return shows(said.text(1), one.second) && r.run->holds(r.leader(), one.first, r.now());
     });
   });
   book.claim("The timer of {1} runs out next", [](const Said& said, Reading& r) {

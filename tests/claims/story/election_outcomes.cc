@@ -182,9 +182,10 @@ RunOutcomes hopeless_elections(const KnownRun& run) {
                                   [&](NodeId id) { return is_with_majority(run, id, at); });
     };
     const bool broken_up = is_broken_up(stand->event);
-    if (!broken_up &&
-        (winner_of(run, stand->term.value) != raft::kNoNode || run.can_elect(stand->event)))
-      continue;
+    // A pre-candidate is still in the term of the old leader.
+    const bool is_won =
+        stand->role == Role::kCandidate && winner_of(run, stand->term.value) != raft::kNoNode;
+    if (!broken_up && (is_won || run.can_elect(stand->event))) continue;
     const Event later = ticks_after(run, stand->event, 20);
     all.push_back({.at = stand->event,
                    .other = stand->node,

@@ -67,6 +67,21 @@ void KnownRun::follow_links(const Given& given) {
   cuts_[given.event] = std::move(now);
 }
 
+NodeState KnownRun::node_before(NodeId id, const Fact& next) const {
+  NodeState state = node(id, next.event - 1);
+  std::vector<raft::EntryPtr> log = *state.log;
+  first(next.event, next.event, [&](const Fact& fact) {
+    if (fact.id < next.id && fact.node == id && fact.kind == FactKind::kAppend) {
+      log.resize(fact.core.index.value - 1);
+      log.insert(log.end(), fact.entries.begin(), fact.entries.end());
+    }
+    return false;
+  });
+  state.last = log.size();
+  state.log = std::make_shared<const std::vector<raft::EntryPtr>>(std::move(log));
+  return state;
+}
+
 std::vector<NodeId> KnownRun::leaders(Event at) const {
   std::vector<NodeId> all = nodes(at);
   std::erase_if(all, [&](NodeId id) { return !node(id, at).leads(); });

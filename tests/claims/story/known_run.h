@@ -27,6 +27,9 @@ class KnownRun : public TriedRun {
   const std::vector<Given>& given() const { return given_; }
   bool is_cut(NodeId from, NodeId to, Event at) const { return cuts(at).contains({{from}, {to}}); }
   bool has_cut(Event at) const { return !cuts(at).empty(); }
+  // The node before the fact's event, with the entries that it has appended there before the fact.
+  // A node that resumes handles many messages in one event.
+  NodeState node_before(NodeId id, const Fact& next) const;
   std::vector<NodeId> leaders(Event at) const;
   std::vector<NodeId> running(Event at) const;
 

@@ -50,8 +50,10 @@ bool is_lost(const Reading& r, const Entries& entries) {
 bool is_replaced_at(const Reading& r, EntryName entry, const std::vector<NodeId>& nodes) {
   return std::all_of(nodes.begin(), nodes.end(), [&](NodeId id) {
     return !r.run->holds(id, entry, r.now()) && r.fact([&](const Fact& fact) {
-      return fact.kind == FactKind::kTruncate && fact.node == id &&
-             r.run->holds(id, entry, fact.event - 1) && !r.run->holds(id, entry, fact.event);
+      if (fact.kind != FactKind::kTruncate || fact.node != id) return false;
+      const raft::EntryPtr had = r.run->node_before(id, fact).entry(entry.index);
+      return had != nullptr && had->term.value == entry.term &&
+             !r.run->holds(id, entry, fact.event);
     });
   });
 }
