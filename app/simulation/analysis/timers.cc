@@ -42,7 +42,8 @@ bool could_win_election(const ClusterView& view, const NodeView& node) {
   const auto would_vote = [&](NodeId id) {
     if (!can_talk(view, node.id, id)) return false;
     const NodeView& voter = *view.node(id);
-    return !has_newer_log(voter, node) &&
+    return (!has_newer_log(voter, node) ||
+            voter.mistakes.has(raft::Mistake::kVoteWithoutLogCheck)) &&
            !(voter.options.check_quorum && has_living_leader(view, voter));
   };
   return tally(view, node, would_vote).is_majority();

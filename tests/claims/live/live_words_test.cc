@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "app/presenting/for_class/content.h"
 #include "app/presenting/headliner.h"
 #include "app/presenting/live/next_headline.h"
 #include "app/presenting/live/snapshot_remark.h"
@@ -258,7 +259,10 @@ TEST(LiveClaims, ALeaderThatWillCompactOrCommitIsNotAtRest) {
 
 TEST(LiveClaims, HoldInUntidyRuns) {
   Book<LiveMoment> book = live_book();
-  for (const std::uint64_t seed : seeds_to_play(untidy_plots().size())) {
+  std::vector<std::uint64_t> seeds = seeds_to_play(untidy_plots().size());
+  // Here a mistake lets a node with an old log win.
+  if (seeds.size() > 1 && seeds.back() < 165) seeds.push_back(165);
+  for (const std::uint64_t seed : seeds) {
     const claims::Run run = untidy_run(seed);
     read_live_words(book, run);
     const auto commands = session::Session::replay(run.recording)->commands();
