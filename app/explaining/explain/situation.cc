@@ -295,7 +295,10 @@ Headline in_calm(const ClusterView& view, const NodeView& leader) {
     return out;
   }
   if (agreement == kOtherIndexes || leader.applied < leader.commit) {
-    out.next.push_back(phrase("not every node has applied entry {1} yet", leader.commit));
+    // With two leaders in a term, the others may also be ahead.
+    const auto lags = [&](const NodeView& node) { return node.applied < leader.commit; };
+    if (std::any_of(view.nodes.begin(), view.nodes.end(), lags))
+      out.next.push_back(phrase("not every node has applied entry {1} yet", leader.commit));
     return out;
   }
   if (agreement == kOtherRows) {

@@ -70,6 +70,13 @@ Outlook outlook_of_cluster(const ClusterView& view) {
 }
 
 bool may_commit_late(const ClusterView& view) {
+  // An append may bring a change of members, and with it another majority.
+  for (const sim::MessageView& one : view.messages) {
+    const NodeView *from = view.node(one.from.node), *to = view.node(one.to.node);
+    if (one.type == "append" && from != nullptr && to != nullptr && from->config != to->config &&
+        !is_lost(course_of(view, one)))
+      return true;
+  }
   return std::any_of(view.nodes.begin(), view.nodes.end(), [&](const NodeView& leader) {
     const auto may_count = [&](NodeId id) {
       const auto links_them = [&](const sim::MessageView& one) {
@@ -92,12 +99,25 @@ std::optional<std::size_t> spare_voters(const ClusterView& view, const NodeView&
   const Tally reached = reach_of(view, leader);
   if (reached.is_joint() || outlook_of_commit(view, leader).flow != Flow::kFree) return {};
   const Tally sure = tally(view, leader, [&](NodeId id) {
-    return between(view, leader.id, id).flow() == Flow::kFree &&
-           at_disk(view, *view.node(id)).flow() == Flow::kFree;
+    if (between(view, leader.id, id).flow() != Flow::kFree) return false;
+    // After a lost disk, the leader may lack what a voter has committed. That voter will halt.
+    const NodeView& voter = *view.node(id);
+    return at_disk(view, voter).flow() == Flow::kFree &&
+           term_at(view, voter, voter.commit) == term_at(view, leader, voter.commit);
   });
   if (sure.voters.have != reached.voters.have) return {};
   const std::size_t spare = sure.voters.have - sure.voters.need();
   if (spare > 0 && outlook_of_election(view, leader.id).flow != Flow::kFree) return {};
+  // An entry in flight may give the newest log to a node that cannot win, and that blocks the rest.
+  const auto may_block = [&](const sim::MessageView& one) {
+    const NodeView* to = view.node(one.to.node);
+    if (to == nullptr || one.message == nullptr || one.message->entries.empty() ||
+        !can_talk(view, leader.id, to->id))
+      return false;
+    const auto is_left = [&](NodeId id) { return id != leader.id && can_talk(view, to->id, id); };
+    return !tally(view, *to, is_left).is_majority();
+  };
+  if (spare > 0 && std::any_of(view.messages.begin(), view.messages.end(), may_block)) return {};
   return spare;
 }
 

@@ -155,7 +155,8 @@ bool message_matters(const ClusterView& view, const sim::MessageView& message, b
       !content.entries.empty() &&
       term_at(view, asked, content.entries.back()->index) != content.entries.back()->term;
   // The last heartbeat of a leader decides when the follower times out.
-  return has_new_entry || !is_sent_heartbeats(asked, asker);
+  return has_new_entry || !is_sent_heartbeats(asked, asker) ||
+         on_link(view, asker.id, asked.id).flow() == Flow::kBlocked;
 }
 
 // Nobody wants to watch such a message all its way, so its arrival counts as a timer without an
@@ -264,6 +265,8 @@ std::optional<sim::Instant> timeout_of(const ClusterView& view, const NodeView& 
   const bool writes_long =
       node.pending_epochs > 0 &&
       (node.timer->elapsed > 0 || at_disk(view, node).flow() == Flow::kStalled);
+  // A node that finds its disk full may not lead.
+  if (node.applying && may_fail_to_write(node)) return std::nullopt;
   if (writes_long && node.vote != raft::kNoNode && node.disk_busy_until <= at) return std::nullopt;
   return at;
 }

@@ -103,10 +103,12 @@ bool has_flight(const H& h, const std::function<bool(const sim::MessageView&)>& 
 
 // The request's first entry that the asked node holds and has not committed.
 EntryName awaited_entry(const H& h) {
-  for (const EntryName entry : h.record.entries_of(*h.request)) {
-    if (h.record.holds(h.request->asked, entry, h.now) &&
-        h.node(h.request->asked).commit < entry.index)
-      return entry;
+  // It reads the log, because two leaders in a term give two requests the same name.
+  const NodeState& node = h.node(h.request->asked);
+  for (std::uint64_t index = std::max(node.commit + 1, node.first); index <= node.last; ++index) {
+    const auto command = kv::decode(node.entry(index)->data);
+    if (command && command->client == h.request->client && command->sequence == h.request->sequence)
+      return {index, node.entry(index)->term.value};
   }
   throw std::out_of_range("the request has no such entry");
 }
@@ -199,6 +201,7 @@ void add_leader_claims(Book<H>& book) {
              [=](S s, H& h) { return stands(s, h) && h.node(s.node(1)).term == s.number(2); });
   book.quotation("{1} has {2} and needs {3}", [=](S s, H& h) {
     const std::size_t votes = count_nodes(h, [&](NodeId id) {
+      if (!votes_in(h.node(s.node(1)).members, id)) return false;
       return id == s.node(1) || nullptr != h.record.last(0, h.now, [&](const Fact& fact) {
         return fact.kind == FactKind::kReceive && fact.message_type == "vote-reply" &&
                fact.from.node == id && fact.node == s.node(1) && !fact.content->reject &&
@@ -223,7 +226,8 @@ void add_leader_claims(Book<H>& book) {
   book.claim("no candidate has a majority in term {1}", [](S s, H& h) {
     return !Trial(h.cluster).play_until(
         [&](const Fact& fact) {
-          return fact.role == raft::Role::kLeader && fact.term.value == s.number(1);
+          return fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader &&
+                 fact.term.value == s.number(1);
         },
         sim::ticks(20));
   });
@@ -499,7 +503,8 @@ void add_timer_claims(Book<H>& book) {
       const auto intervenes = [&](const Fact& fact) {
         return fact.at < h.marked &&
                (fact.kind == FactKind::kRole || fact.kind == FactKind::kHalt ||
-                fact.kind == FactKind::kDurable || fact.client != 0);
+                fact.kind == FactKind::kCrash || fact.kind == FactKind::kDurable ||
+                fact.client != 0);
       };
       return has_happened(s, before.view(), after.view()) ||
              Trial(h.cluster).play_until(intervenes, h.marked - h.view.position.at).has_value();

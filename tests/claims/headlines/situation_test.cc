@@ -88,7 +88,10 @@ TEST_F(HeadlineClaims, EachTemplateHasAClaim) {
 }
 
 TEST_F(HeadlineClaims, HoldInUntidyRuns) {
-  const std::vector<std::uint64_t> seeds = seeds_to_play(untidy_plots().size());
+  std::vector<std::uint64_t> seeds = seeds_to_play(untidy_plots().size());
+  // 55: a last heartbeat is in flight. 101: a leader lacks a committed entry. 399: two nodes lead.
+  // 873: only one follower could win an election.
+  if (seeds.size() > 1 && seeds.back() < 55) seeds.insert(seeds.end(), {55, 101, 399, 873});
   for (const std::uint64_t seed : seeds) {
     const UntidyRun run = untidy_run(seed);
     keep_scenario(run, seed);
@@ -99,7 +102,8 @@ TEST_F(HeadlineClaims, HoldInUntidyRuns) {
 
 // Each of these once had a false sentence or a wrong claim.
 TEST_F(HeadlineClaims, HoldInSwarmRuns) {
-  for (const std::uint64_t seed : {40U, 70U, 100U, 201U, 225U, 240U, 369U})
+  for (const std::uint64_t seed :
+       {40U, 70U, 100U, 201U, 225U, 240U, 369U, 429U, 467U, 496U, 531U, 553U})
     read(swarm_run(seed), "seed " + std::to_string(seed));
 }
 
