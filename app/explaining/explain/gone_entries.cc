@@ -25,6 +25,9 @@ void put(std::map<std::uint64_t, raft::EntryPtr>& tail, const raft::EntryPtr& en
 void GoneEntries::take(raft::NodeId node, std::uint64_t first, bool crash,
                        const sim::Position& at) {
   Tail& tail = tails_[node];
+  // A damaged log also loses entries that are not tracked, so a list of the rest would mislead.
+  if (crash && !wiped_.contains(node) && !tail.contains(first))
+    tail.erase(tail.lower_bound(first), tail.end());
   for (auto entry = tail.lower_bound(first); entry != tail.end(); entry = tail.erase(entry)) {
     list_.push_back({node, entry->first, entry->second->term, entry->second, crash,
                      crash && wiped_.contains(node)});

@@ -156,6 +156,9 @@ void NextHeadline::play_slice(Venue& venue, const std::function<bool()>& has_tim
     if (explain::Headline now = explain::situation_of(view_in(venue));
         now.topic == situation_.topic)
       situation_ = std::move(now);
+    // Elections may fail for ever, so a whole skip counts as about one tick.
+    watched_.millis += kSlice.millis;
+    if (!over_ && watched_ > patience_) end_if_hopeless(venue);
     return;
   }
   const sim::Duration by = std::max(kSlice, {watched_.millis / 128});

@@ -190,6 +190,13 @@ void Cluster::State::start_client_timer(Client& client, Duration wait) {
   record.timer = now + wait;
   record.backing_off = client.open->backing_off;
   record.attempts = client.open->attempt;
+  note_next_node(client);
+}
+
+// A node that joins while the client waits may be the next in turn.
+void Cluster::State::note_next_node(const Client& client) {
+  if (!client.open) return;
+  RequestView& record = edit_request(client.open->request);
   record.next = record.backing_off ? client.turn : turn_after(*this, client.turn, record.asked);
 }
 

@@ -91,6 +91,7 @@ class Executor {
       if (state_.has_node(single.node)) continue;
       RAFT_TRY(state_.boot(state_.add_node(single.node)));
       if (!state_.config.program) reconfigure();  // its options may differ from the others'
+      for (const auto& [id, client] : state_.clients) state_.note_next_node(client);
     }
     state_.cause = 0;
     NodeSlot& slot = acting(leader);

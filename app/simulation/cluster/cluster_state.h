@@ -497,6 +497,7 @@ struct Cluster::State : ClusterData {
   void ask(Client& client, NodeId silent = raft::kNoNode);
   void client_timer(Client& client);
   void start_client_timer(Client& client, Duration wait);
+  void note_next_node(const Client& client);
   void serve(NodeSlot& node, const InFlight& message);
   void remark_on_lease(const NodeSlot& node, const ClientTraffic& asked);
   void send_answers(NodeSlot& node);

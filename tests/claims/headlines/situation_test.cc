@@ -103,7 +103,7 @@ TEST_F(HeadlineClaims, HoldInUntidyRuns) {
 // Each of these once had a false sentence or a wrong claim.
 TEST_F(HeadlineClaims, HoldInSwarmRuns) {
   for (const std::uint64_t seed :
-       {40U, 70U, 100U, 201U, 225U, 240U, 369U, 429U, 467U, 496U, 531U, 553U})
+       {40U, 44U, 70U, 100U, 201U, 225U, 240U, 369U, 429U, 467U, 496U, 531U, 553U})
     read(swarm_run(seed), "seed " + std::to_string(seed));
 }
 

@@ -257,6 +257,12 @@ TEST(LiveClaims, ALeaderThatWillCompactOrCommitIsNotAtRest) {
   EXPECT_EQ(book.take_false_claims(), std::vector<std::string>{});
 }
 
+TEST(LiveClaims, APressEndsAlthoughElectionsFailForEver) {
+  Book<LiveMoment> book = live_book();
+  go_on_to_rest(book, swarm_run(54), 22);
+  EXPECT_EQ(book.take_false_claims(), std::vector<std::string>{});
+}
+
 TEST(LiveClaims, HoldInUntidyRuns) {
   Book<LiveMoment> book = live_book();
   std::vector<std::uint64_t> seeds = seeds_to_play(untidy_plots().size());

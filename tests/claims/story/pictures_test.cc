@@ -93,6 +93,11 @@ TEST(PictureClaims, HoldInUntidyRuns) {
   book.print_reach();
 }
 
+TEST(PictureClaims, HoldWhenACrashRevealsADamagedLog) {
+  Book<Glimpse> book = picture_book();
+  check_pictures(book, swarm_run(27), 27);
+}
+
 TEST(PictureClaims, EachTemplateHasAClaim) {
   const std::set<std::string> templates = templates_in(
       {"app/pictures/desk_picture/leadership.cc", "app/explaining/explain/row_note.cc"});
