@@ -180,6 +180,15 @@ void add_stop_claims_of_nodes(StopBook& book) {
                  at.did(kTruncate, SUCH_THAT(f.last.value + 1 == s.number(1))));
   STOP_CLAIM("sends snapshot", at.sends(SUCH_THAT(f.message_type == "snapshot-chunk")));
   STOP_CLAIM("installs snapshot", at.did(kSnapshot));
+  book.claim("{1} is a repeat", [](const Said& s, AtStop& at) {
+    const Fact* apply = at.did(kApply, SUCH_THAT(at.names(s, f.entries)));
+    return apply != nullptr && nullptr != at.run.first(0, at.event, [&](const Fact& fact) {
+      return fact.kind == kApply &&
+             std::ranges::any_of(fact.entries, [&](const raft::EntryPtr& one) {
+               return one->index < apply->entries[0]->index && one->data == apply->entries[0]->data;
+             });
+    });
+  });
   STOP_CLAIM("confirms a read",
              at.did(kNote, SUCH_THAT(f.core.kind == raft::EventKind::kReadConfirmed)));
 
@@ -368,6 +377,20 @@ TEST(SequenceClaims, HoldInUntidyRuns) {
           "heal\ntick 5\ncrash n1\nput x 2 via n1\ndisk n3 sync-error\nput x 3 via n2\ntick 210\n"),
       false);
   EXPECT_GE(book.print_reach(), seeds.size() >= untidy_plots().size() ? 80U : 1U);
+}
+
+TEST(SequenceClaims, ARepeatIsNotSaidToBeAppliedAgain) {
+  auto session = session::Session::replay(
+      run_of_text("nodes 3\nset apply-latency 1\ncampaign n1\nuntil converged\nput x 1\n"
+                  "until in-flight reply n1->* = 1\ndrop reply n1->*\ntick 40\n")
+          .recording);
+  presenting::SequenceReading reading;
+  std::string labels;
+  for (const scene::SequenceStop& stop : reading.read(*session, {}).model().stops().all()) {
+    for (const words::Phrase& one : stop.label) labels += one.english() + "\n";
+  }
+  EXPECT_NE(labels.find("x=1 is a repeat"), std::string::npos) << labels;
+  EXPECT_EQ(labels.find("applies x=1"), labels.rfind("applies x=1")) << labels;
 }
 
 // 63 and 135: a leader resumes. 78: a disk is lost.

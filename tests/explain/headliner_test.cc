@@ -136,7 +136,7 @@ TEST(Headliner, AnActionsConsequenceComesFirst) {
 TEST(Headliner, AWaitingRequestComesBeforeAnOldLeader) {
   Viewer v(kWritten + "partition {n2}\nput x 2\ncampaign n3\ntick 12\n");
   EXPECT_EQ(v.first(), "The write x=2 waits: n2 knows of 1 copy and needs 3");
-  EXPECT_EQ(v.second().at(0), "n2 still leads term 1, but cannot commit.");
+  EXPECT_EQ(v.second().at(0), "n2 still leads term 1, without a majority.");
   v.watch(9, [&] { return v.run.view().requests.back().attempts > 1; });
   EXPECT_EQ(v.first(), "A client sends its request again, to n3");
 }

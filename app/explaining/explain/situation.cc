@@ -155,7 +155,8 @@ Headline with_old_leader(const ClusterView& view) {
       return {phrase("{1} and {2} both believe that they lead", node.id, view.leader),
               {phrase("a leader steps down when it hears of a newer term")}};
     }
-    Headline out{analysis::may_break_rules(view) || analysis::may_commit_late(view)
+    // Beside a busy new leader, the surer words would come and go with each message.
+    Headline out{!is_newest || analysis::may_break_rules(view) || analysis::may_commit_late(view)
                      ? phrase("{1} still leads term {2}, without a majority", node.id, node.term)
                      : phrase("{1} still leads term {2}, but cannot commit", node.id, node.term)};
     const analysis::Tally reach = analysis::reach_of(view, node);

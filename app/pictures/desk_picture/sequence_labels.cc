@@ -201,6 +201,30 @@ void LabelWriter::add_commit() {
   entries.erase(entries.begin(), entries.upper_bound(commit.index));
 }
 
+// A store skips the repeat of a request, so the label must not say that it is applied again.
+void LabelWriter::add_apply() {
+  if (fact_.role != raft::Role::kLeader || fact_.entries.empty()) return;
+  bool repeats = false;
+  for (const raft::EntryPtr& entry : fact_.entries) {
+    if (memory_.is_trace || entry->type != raft::EntryType::kNormal) continue;
+    const auto write = kv::decode(entry->data);
+    if (!write || write->client == 0 || kv::is_read(write->op)) continue;
+    auto& [sequence, index] = memory_.applied_requests[write->client];
+    repeats = index.value > 0 && index < entry->index && sequence == write->sequence;
+    if (index.value == 0 || sequence < write->sequence) {
+      sequence = write->sequence;
+      index = entry->index;
+    }
+  }
+  row_.applied_in = key_;
+  if (fact_.entries.size() > 1) {
+    row_.applied = deed::applies(up_to(fact_.entries.back()->index)).label();
+    return;
+  }
+  const Phrase name = stop_name_of(fact_, memory_.is_trace);
+  row_.applied = repeats ? phrase("{1} is a repeat", name) : deed::applies(name).label();
+}
+
 // Only the client's reaction shows that a node's reply was a refusal.
 void LabelWriter::add_refusal_of_client() {
   const Transit* reply = traffic_.find(handling_.arrival);
@@ -302,12 +326,7 @@ void LabelWriter::add_fact(const sim::Requests& requests) {
       if (handling_.arrival != 0) here().brief = deed::enters_term(fact_.term).label();
       break;
     case FactKind::kApply:
-      if (fact_.role != raft::Role::kLeader || fact_.entries.empty()) break;
-      row_.applied_in = key_;
-      row_.applied = deed::applies(fact_.entries.size() == 1 ? stop_name_of(fact_, memory_.is_trace)
-                                                             : up_to(fact_.entries.back()->index))
-                         .label();
-      break;
+      return add_apply();
     case FactKind::kTruncate:
       if (fact_.core.index == analysis::kUnreportedIndex) break;
       say(StopLook::kOpen, deed::removes_from(fact_.core.index).label());

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <utility>
 
 #include "app/pictures/desk_picture/sequence_lines.h"
 #include "app/pictures/desk_picture/sequence_stops.h"
@@ -29,6 +30,8 @@ struct LabelMemory {
   };
   bool is_trace = false;
   std::map<sim::Endpoint, Row> rows;
+  // By client: its newest request that a leader has applied, and the first entry with it.
+  std::map<std::uint64_t, std::pair<std::uint64_t, raft::Index>> applied_requests;
   std::map<std::uint64_t, StopKey> origins;  // by transit: the stop at which its arrow starts
 };
 
@@ -51,6 +54,7 @@ class LabelWriter {
   void add_vote();
   void add_append();
   void add_commit();
+  void add_apply();
   void add_request(const sim::Requests& requests);
   void add_refusal_of_client();
   bool joins_broadcast(const analysis::Transit& transit);
