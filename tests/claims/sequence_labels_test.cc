@@ -382,7 +382,7 @@ TEST(SequenceClaims, HoldInUntidyRuns) {
 TEST(SequenceClaims, ARepeatIsNotSaidToBeAppliedAgain) {
   auto session = session::Session::replay(
       run_of_text("nodes 3\nset apply-latency 1\ncampaign n1\nuntil converged\nput x 1\n"
-                  "until in-flight reply n1->* = 1\ndrop reply n1->*\ntick 40\n")
+                  "until in-flight reply n1->* = 1\ndrop reply n1->*\ntick 60\n")
           .recording);
   presenting::SequenceReading reading;
   std::string labels;
