@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Iterator
 
 # A commit of main that has passed CI's lint, so its lines need no second look. Move it forward when linting gets slow.
-BASE = "ec3e67dac451674eb64dfeda8fe75c660e611fbe"
+BASE = "8b50011f9c578cdc604676a1ff12cab762ae5c0e"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20
 
