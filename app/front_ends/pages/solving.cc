@@ -4,7 +4,6 @@
 #include <cmath>
 #include <utility>
 
-#include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/sentences.h"
 #include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
@@ -13,6 +12,7 @@
 #include "app/pictures/signs/message_words.h"
 #include "app/pictures/signs/tokens.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/teller/narrate.h"
 #include "app/simulation/teller/orders.h"
 #include "app/simulation/teller/reason.h"
 #include "app/support/words/tr.h"
