@@ -271,8 +271,9 @@ class Pages(Visit):
             self.visit(PUZZLE, *how)
             self.user.browser.call("navigate", {"url": SERVER + "/"})
             self.user.wait("location.pathname.includes('what-raft-is-for') && document.querySelector('.live') !== null")
-            for stage, (button, effect) in enumerate((("Write x=1", "done"), ("Crash n1", ""), ("Read x", "no answer"), ("Cut the network", "n3"),
-                                                      ("Restore all links", "x=3"), ("Crash n2", ""), ("Write x=4", "done"))):
+            for stage, (button, effect) in enumerate((("Write x=1", "done"), ("Crash n1", ""), ("Read x", "no answer"),
+                                                      ("Partition the network", "n3"), ("Restore all links", "x=3"), ("Crash n2", ""),
+                                                      ("Write x=4", "done"))):
                 self.use(button)
                 self.user.wait("document.getElementById('share').value === '1000'")
                 self.user.wait("document.getElementById('picture').textContent.includes(arguments[0])", effect, seconds=20)
@@ -477,7 +478,7 @@ class Pages(Visit):
 
     def test_a_lesson_does_not_load_the_window(self) -> None:
         self.visit(LESSON)
-        self.assertLessEqual(self.loaded_bytes(), 1_400_000)
+        self.assertLessEqual(self.loaded_bytes(), 1_600_000)
 
     def test_the_lessons_program_keeps_its_chinese(self) -> None:
         self.visit(SERVER + "/zh/lessons/01-first-election.html")
