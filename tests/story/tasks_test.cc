@@ -3,6 +3,7 @@
 #include <sstream>
 
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/teller/orders.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/library.h"
@@ -264,6 +265,13 @@ TEST(Tasks, EachOfAShippedLessonKeepsItsAnswersAndReachesTheClass) {
     }
   }
   EXPECT_GE(made, 15U);
+}
+
+TEST(MoveWords, ACrashSaysWhetherThePuzzleErasesTheDisk) {
+  sim::Crash crash;
+  crash.node = raft::NodeId{2};
+  EXPECT_EQ(words::move_words(crash, nullptr, false), "Crash and restart n2");
+  EXPECT_EQ(words::move_words(crash, nullptr, true), "Crash n2 so that it loses its disk");
 }
 
 }  // namespace
