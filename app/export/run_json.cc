@@ -75,6 +75,7 @@ std::string_view milestone_word(session::MilestoneKind kind) {
     case MilestoneKind::kSnapshotSent:
     case MilestoneKind::kSnapshotInstalled:
     case MilestoneKind::kRetry:
+    case MilestoneKind::kMembers:
       break;  // these kinds are not exported
   }
   return "";

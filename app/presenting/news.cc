@@ -39,15 +39,13 @@ bool ends_leadership(const sim::Fact& fact, const std::vector<session::Milestone
   return false;
 }
 
-// New members and a client's answer matter more than the commit that has led to them. An overwrite
-// matters as much as the step down before it.
+// A client's answer matters more than the commit that has led to it. An overwrite matters as much
+// as the step down before it.
 Change weight_as_news(const sim::Fact& fact, const ToldRun& run) {
   if (fact.kind == FactKind::kTruncate || ends_leadership(fact, run.milestones))
     return Change::kResigns;
-  const bool outweighs_commit =
-      (fact.kind == FactKind::kConfig && fact.role == raft::Role::kLeader) ||
-      std::holds_alternative<sim::Ending>(fact.detail);
-  return outweighs_commit ? Change::kCompaction : analysis::change_of(fact);
+  return std::holds_alternative<sim::Ending>(fact.detail) ? Change::kCompaction
+                                                          : analysis::change_of(fact);
 }
 
 // A drag that must keep older cuts makes its partition link by link. The parts are the news then,
@@ -203,7 +201,7 @@ bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view,
   if (fact.kind == FactKind::kRequest) return fact.client < sim::kFirstWorkloadClient;
   if (change == Change::kVote) return none_is_due("vote") && none_is_due("pre-vote");
   if (change == Change::kMembers || change == Change::kCompaction) return leads;
-  return change >= Change::kLeaderCommits || ends_leadership(fact, milestones);
+  return is_major(change) || ends_leadership(fact, milestones);
 }
 
 News find_news(const ToldRun& run, const NewsWanted& wanted) {

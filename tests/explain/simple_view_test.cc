@@ -115,6 +115,27 @@ TEST(Islands, EachKnowsWhetherItCanCommit) {
   EXPECT_FALSE(scene::leads_in_vain(session.view(), *session.view().node({4})));
 }
 
+TEST(Islands, AnOldLeaderHasNoMajorityAfterTheHealEither) {
+  session::Session session = session_after(std::string(kCut) + "heal\n");
+  EXPECT_TRUE(scene::leads_in_vain(session.view(), *session.view().node({1})));
+  EXPECT_FALSE(scene::leads_in_vain(session.view(), *session.view().node({4})));
+}
+
+TEST(Moments, HaveEachChangeOfMembersOnce) {
+  session::Session session = session_after(
+      "nodes 3\ncampaign n1\ntick 5\nchange +n4\ntick 15\ncrash n2\nrestart n2\ntick 5\nchange "
+      "-n3\ntick 9\n");
+  std::vector<std::string> told;
+  for (const session::Milestone& milestone : session.milestones()) {
+    if (milestone.kind == session::MilestoneKind::kMembers)
+      told.push_back(moment_words(milestone).more);
+  }
+  EXPECT_EQ(told, (std::vector<std::string>{"n1 has the voters n1 n2 n3 n4",
+                                            "n1 has the voters n1 n2 n4"}));
+  EXPECT_TRUE(session::is_moment(session::MilestoneKind::kMembers));
+  EXPECT_TRUE(has_tape_mark(session::MilestoneKind::kMembers));
+}
+
 TEST(EntryLabel, EndsBehindACharacter) {
   raft::Entry entry;
   for (int i = 0; i < 30; ++i) entry.data += "值";

@@ -68,6 +68,8 @@ words::Deed deed_of(const session::Milestone& milestone) {
       return deed::installs_snapshot(milestone.index);
     case MilestoneKind::kRetry:
       return deed::tries_again({});
+    case MilestoneKind::kMembers:
+      return deed::has_members(*milestone.members);
     case MilestoneKind::kCut:
     case MilestoneKind::kHeal:
     case MilestoneKind::kWrite:
@@ -103,8 +105,8 @@ MomentWords moment_words(const session::Milestone& moment) {
   for (const auto& [milestone, fact] : kWithRule) {
     if (milestone == moment.kind) out.more = rule_for(fact);
   }
-  // The list is too narrow for the index after these words.
-  if (moment.kind == kCompaction || moment.kind == kSnapshotInstalled)
+  // The list is too narrow for the index or the names after these words.
+  if (moment.kind == kCompaction || moment.kind == kSnapshotInstalled || moment.kind == kMembers)
     out = {words::subject_and_deed(words::named_nodes({moment.node}), deed.label()).what.text(),
            out.what};
   if (moment.kind == kSnapshotSent) out.more = words::snapshot_reason().text();

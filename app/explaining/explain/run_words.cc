@@ -74,6 +74,7 @@ constexpr std::pair<session::MilestoneKind, scene::TapeMark> kTapeMarks[] = {
     {session::MilestoneKind::kCompaction, scene::TapeMark::kCompaction},
     {session::MilestoneKind::kSnapshotSent, scene::TapeMark::kSnapshotSent},
     {session::MilestoneKind::kSnapshotInstalled, scene::TapeMark::kSnapshotInstalled},
+    {session::MilestoneKind::kMembers, scene::TapeMark::kMembers},
     {session::MilestoneKind::kRetry, scene::TapeMark::kRetry}};
 
 scene::TapeEvent tape_event(const session::Milestone& milestone, scene::TapeMark mark) {
@@ -102,6 +103,11 @@ bool lacks_violation(const std::vector<session::Milestone>& milestones, std::siz
 }
 
 }  // namespace
+
+bool has_tape_mark(session::MilestoneKind kind) {
+  return std::any_of(std::begin(kTapeMarks), std::end(kTapeMarks),
+                     [kind](const auto& mark) { return mark.first == kind; });
+}
 
 void TapeBuilder::update(const std::vector<session::Milestone>& milestones, sim::Instant now,
                          sim::Instant tip, std::optional<sim::Instant> known) {

@@ -49,4 +49,7 @@ class TapeBuilder {
   bool open_ = false;
 };
 
+// True if the timeline marks a milestone of this kind.
+bool has_tape_mark(session::MilestoneKind kind);
+
 }  // namespace explain

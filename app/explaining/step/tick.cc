@@ -159,13 +159,6 @@ TickEvent command_tick_event(const sim::Position& at, const session::RecordedCom
           .text = phrase("the command {1}", characters::shortened(command.line, kLongest))};
 }
 
-// True if the fact sends a snapshot, or its first chunk.
-bool starts_snapshot(const sim::Fact& fact) {
-  return fact.kind == sim::FactKind::kSend && fact.message_type.starts_with("snapshot") &&
-         !analysis::is_reply_type(fact.message_type) && fact.chunk <= 1 &&
-         fact.to.node != raft::kNoNode;
-}
-
 void add_what_happened(TickBuilder& builder, const sim::Cluster& after, const TickListener& heard,
                        const TickOptions& options) {
   const sim::ClusterView& view = after.nodes_view();
@@ -178,7 +171,7 @@ void add_what_happened(TickBuilder& builder, const sim::Cluster& after, const Ti
     builder.add(answer_deed(answer.node, request, answer.refuses, line));
   }
   for (const sim::Fact& fact : heard.facts) {
-    if (starts_snapshot(fact)) builder.add(snapshot_deed(fact.from.node, fact.to.node));
+    if (auto deed = deed_beside_aspects(fact)) builder.add(*std::move(deed));
     const raft::Message* const sent =
         fact.kind == sim::FactKind::kSend ? fact.content.get() : nullptr;
     if (sent == nullptr || sent->type != raft::MessageType::kAppend || sent->entries.empty())
@@ -202,7 +195,7 @@ void add_traced_line(TickBuilder& builder, const explain::TraceRun& trace) {
   if (fact.kind == sim::FactKind::kSend) {
     const bool has_entries = line.type == "append" && !line.entries.empty();
     event.kind = TickEvent::Kind::kSend;
-    if (starts_snapshot(fact)) builder.add(snapshot_deed(fact.from.node, fact.to.node));
+    if (auto deed = deed_beside_aspects(fact)) builder.add(*std::move(deed));
     event.matters = has_entries || fact.to.client != 0;
     if (has_entries && fact.to.node != raft::kNoNode)
       builder.sends(fact.from.node, fact.to.node, line.entries.front().index,

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/explaining/step/tick_parts.h"
+#include "app/simulation/analysis/messages.h"
 #include "app/simulation/teller/labels.h"
 #include "app/simulation/teller/reason.h"
 #include "app/support/words/lists.h"
@@ -51,15 +52,13 @@ class DeedFinder {
       add_stored_and_applied();
     } else if (fell(Aspect::kLast)) {
       const Phrase lost = entry_span_words(now(Aspect::kLast) + 1, was(Aspect::kLast));
-      add(Weight::kRemoves, deed::loses(lost));
+      add(Aspect::kLast, analysis::Change::kOverwrite, deed::loses(lost));
     }
     if (runs) add_setbacks();
     return std::move(deeds_);
   }
 
  private:
-  using Weight = Deed::Weight;
-
   static bool is_running(const analysis::Aspects& node) {
     return node.is(Aspect::kState, sim::NodeState::kUp) ||
            node.is(Aspect::kState, sim::NodeState::kPaused);
@@ -69,24 +68,25 @@ class DeedFinder {
   bool fell(Aspect aspect) const { return change_.changed(aspect) && !change_.rose(aspect); }
   bool has_role(sim::RoleName role) const { return change_.after.is(Aspect::kRole, role); }
   Phrase gained(Aspect index) const { return entry_span_words(was(index) + 1, now(index)); }
-  void add(Weight weight, words::Deed said) {
-    deeds_.push_back({weight, std::move(said), {}, change_.node});
+  void add(Aspect aspect, analysis::Change weight, words::Deed said) {
+    deeds_.push_back({weight, std::move(said), {}, change_.node, aspect});
   }
 
   void add_state() {
-    constexpr Weight kWeight = Weight::kStopsOrStarts;
-    if (change_.is_new) return add(kWeight, deed::starts());
+    // These all weigh the same, so that the latest one is the headline.
+    constexpr analysis::Change kWeight = analysis::Change::kCrash;
+    if (change_.is_new) return add(Aspect::kState, kWeight, deed::starts());
     if (!change_.changed(Aspect::kState)) return;
     switch (static_cast<sim::NodeState>(now(Aspect::kState))) {
       case sim::NodeState::kDown:
-        return add(kWeight, deed::crashes());
+        return add(Aspect::kState, kWeight, deed::crashes());
       case sim::NodeState::kHalted:
-        return add(kWeight, deed::halts());
+        return add(Aspect::kState, kWeight, deed::halts());
       case sim::NodeState::kPaused:
-        return add(kWeight, deed::is_paused());
+        return add(Aspect::kState, kWeight, deed::is_paused());
       case sim::NodeState::kUp:
-        if (is_running(change_.before)) return add(kWeight, deed::resumes());
-        return add(kWeight, deed::restarts());
+        if (is_running(change_.before)) return add(Aspect::kState, kWeight, deed::resumes());
+        return add(Aspect::kState, kWeight, deed::restarts());
     }
   }
 
@@ -97,17 +97,17 @@ class DeedFinder {
     if (!change_.changed(Aspect::kRole) && !campaigns_again) return;
     const bool led = change_.before.is(Aspect::kRole, RoleName::kLeader);
     if (has_role(RoleName::kLeader)) {
-      add(Weight::kLeads, deed::leads({now(Aspect::kTerm)}));
+      add(Aspect::kRole, analysis::Change::kLeader, deed::leads({now(Aspect::kTerm)}));
     } else if (has_role(RoleName::kCandidate)) {
-      add(Weight::kCampaigns, deed::starts_election(false));
+      add(Aspect::kRole, analysis::Change::kElection, deed::starts_election(false));
     } else if (has_role(RoleName::kPreCandidate)) {
-      add(Weight::kCampaigns, deed::starts_election(true));
+      add(Aspect::kRole, analysis::Change::kPreVote, deed::starts_election(true));
     } else if (led) {
-      add(Weight::kDeposed, deed::steps_down());
+      add(Aspect::kRole, analysis::Change::kResigns, deed::steps_down());
     } else if (has_role(RoleName::kFollower)) {
-      add(Weight::kFollows, deed::follows({}));
+      add(Aspect::kRole, analysis::Change::kFollows, deed::follows({}));
     } else if (has_role(RoleName::kLearner)) {
-      add(Weight::kFollows, deed::becomes_learner());
+      add(Aspect::kRole, analysis::Change::kFollows, deed::becomes_learner());
     }
   }
 
@@ -115,19 +115,20 @@ class DeedFinder {
     const std::uint64_t term = now(Aspect::kTerm);
     const raft::NodeId vote{now(Aspect::kVote)};
     const bool is_new_term = change_.rose(Aspect::kTerm);
-    if (is_new_term) add(Weight::kTerm, deed::enters_term({term}));
+    if (is_new_term) add(Aspect::kTerm, analysis::Change::kTerm, deed::enters_term({term}));
     if (vote != raft::kNoNode && vote != change_.node &&
         (is_new_term || change_.changed(Aspect::kVote)))
-      add(Weight::kVotes, deed::votes(words::named_nodes({vote}), true, false));
+      add(Aspect::kVote, analysis::Change::kVote,
+          deed::votes(words::named_nodes({vote}), true, false));
   }
 
   void add_snapshot() {
     if (!change_.rose(Aspect::kSnapshot)) return;
     const std::uint64_t index = now(Aspect::kSnapshot);
     if (index <= was(Aspect::kCommit)) {
-      return add(Weight::kSnapshot, deed::compacts({index}));
+      return add(Aspect::kSnapshot, analysis::Change::kCompaction, deed::compacts({index}));
     }
-    add(Weight::kSnapshot, deed::installs_snapshot({index}));
+    add(Aspect::kSnapshot, analysis::Change::kSnapshotInstalled, deed::installs_snapshot({index}));
   }
 
   void add_log() {
@@ -140,13 +141,13 @@ class DeedFinder {
     const std::string put = all.size() == 1 ? short_put_label(*added->after) : "";
     const Phrase what = put.empty() ? entry_span_words(all.front().index, all.back().index)
                                     : phrase("{1} as entry {2}", put, added->index);
-    add(Weight::kAppends, deed::appends(what));
+    add(Aspect::kLast, analysis::Change::kLog, deed::appends(what));
   }
 
   void add_removal(const analysis::EntryChange& first, std::uint64_t last) {
     const std::string put = first.index == last ? short_put_label(*first.before) : "";
     const Phrase what = put.empty() ? entry_span_words(first.index, last) : Phrase::as_is(put);
-    add(Weight::kRemoves, deed::removes(what));
+    add(Aspect::kLast, analysis::Change::kOverwrite, deed::removes(what));
     // A trace may leave out the terms of entries.
     if (first.after == nullptr || first.before->term.value == 0 || first.after->term.value == 0)
       return;
@@ -157,12 +158,13 @@ class DeedFinder {
   void add_commit() {
     if (!change_.rose(Aspect::kCommit)) return;
     const Phrase what = gained(Aspect::kCommit);
-    if (has_role(sim::RoleName::kLeader)) return add(Weight::kCommits, deed::commits(what));
+    if (has_role(sim::RoleName::kLeader))
+      return add(Aspect::kCommit, analysis::Change::kLeaderCommits, deed::commits(what));
     // The other deeds imply it, or say more.
     if (!change_.entries.empty() || change_.rose(Aspect::kApplied) ||
         change_.rose(Aspect::kSnapshot))
       return;
-    add(Weight::kLearnsCommit, deed::learns_commit(what));
+    add(Aspect::kCommit, analysis::Change::kApply, deed::learns_commit(what));
   }
 
   void add_stored_and_applied() {
@@ -172,18 +174,20 @@ class DeedFinder {
                                                  : gained(index);
     };
     if (change_.rose(Aspect::kStored))
-      add(Weight::kStores, deed::stores(covered(Aspect::kStored), change_.disk_lies));
+      add(Aspect::kStored, analysis::Change::kArrival,
+          deed::stores(covered(Aspect::kStored), change_.disk_lies));
     if (change_.rose(Aspect::kApplied))
-      add(Weight::kApplies, deed::applies(covered(Aspect::kApplied)));
+      add(Aspect::kApplied, analysis::Change::kApply, deed::applies(covered(Aspect::kApplied)));
   }
 
   // Only a faulty core does this.
   void add_setbacks() {
     if (fell(Aspect::kTerm)) {
-      add(Weight::kRemoves, deed::lowers_term({now(Aspect::kTerm)}));
+      add(Aspect::kTerm, analysis::Change::kDifference, deed::lowers_term({now(Aspect::kTerm)}));
     }
     if (fell(Aspect::kCommit)) {
-      add(Weight::kRemoves, deed::lowers_commit({now(Aspect::kCommit)}));
+      add(Aspect::kCommit, analysis::Change::kDifference,
+          deed::lowers_commit({now(Aspect::kCommit)}));
     }
   }
 
@@ -202,19 +206,34 @@ Phrase answered_request_words(const sim::RequestView& request, std::size_t line)
 std::vector<Deed> deeds_of(const analysis::NodeChange& change) { return DeedFinder(change).find(); }
 
 Deed deed_of(const SentEntries& sent) {
-  return {Deed::Weight::kSends,
+  return {analysis::Change::kNothing,
           deed::sends(entry_span_words(sent.first, sent.last), words::named_nodes(sent.to)),
           {},
           sent.from};
 }
 
-Deed snapshot_deed(raft::NodeId from, raft::NodeId to) {
-  return {Deed::Weight::kSendsSnapshot, deed::sends_snapshot(to), words::snapshot_reason(), from};
+std::optional<Deed> deed_beside_aspects(const sim::Fact& fact) {
+  const raft::Event& event = fact.core;
+  const analysis::Change change = analysis::change_of(fact);
+  if (fact.kind == sim::FactKind::kSend && fact.message_type.starts_with("snapshot") &&
+      !analysis::is_reply_type(fact.message_type) && fact.chunk <= 1 &&
+      fact.to.node != raft::kNoNode)
+    return Deed{analysis::Change::kSnapshotSent, deed::sends_snapshot(fact.to.node),
+                words::snapshot_reason(), fact.from.node};
+  if (fact.kind == sim::FactKind::kConfig)
+    return Deed{change, deed::has_members(fact.config), {}, fact.node};
+  if (!fact.has_core) return std::nullopt;
+  if (event.kind == raft::EventKind::kVoteRefused)
+    return Deed{change, deed::votes(words::named_nodes({event.peer}), false, event.pre_vote),
+                words::describe(event), fact.node};
+  if (event.kind == raft::EventKind::kAppendRefused && event.reason != raft::Reason::kTermOlder)
+    return Deed{change, deed::refuses_entries(event.peer), words::describe(event), fact.node};
+  return std::nullopt;
 }
 
 Deed answer_deed(raft::NodeId node, const sim::RequestView& request, bool refuses,
                  std::size_t line) {
-  return {Deed::Weight::kAnswers,
+  return {analysis::Change::kRequest,
           deed::answers(answered_request_words(request, line), refuses),
           {},
           node};

@@ -2,39 +2,24 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "app/explaining/step/tick.h"
+#include "app/simulation/analysis/changes.h"
 #include "app/simulation/teller/deeds.h"
 
 namespace step {
 
 // One thing that a node does in an event.
 struct Deed {
-  // The headline names the deed of the highest weight.
-  enum class Weight : std::uint8_t {
-    kSends,
-    kStores,
-    kLearnsCommit,
-    kApplies,
-    kAnswers,
-    kAppends,
-    kFollows,
-    kTerm,
-    kCommits,
-    kVotes,
-    kSendsSnapshot,
-    kSnapshot,
-    kCampaigns,
-    kRemoves,
-    kDeposed,
-    kLeads,
-    kStopsOrStarts
-  };
-  Weight weight = Weight::kSends;
+  // The headline names the deed of the greatest change.
+  analysis::Change weight{};
   words::Deed said{};
   words::Phrase why{};  // a whole sentence; may be empty
   raft::NodeId node{};
+  // The value of the node that has changed. A deed that only sends or refuses something has none.
+  std::optional<analysis::Aspect> aspect{};
   std::size_t event = 0;  // a place in TickAccount::events
 };
 
@@ -48,7 +33,8 @@ struct SentEntries {
 // A value that is reported for the first time makes no deed.
 std::vector<Deed> deeds_of(const analysis::NodeChange& change);
 Deed deed_of(const SentEntries& sent);
-Deed snapshot_deed(raft::NodeId from, raft::NodeId to);
+// Returns the deed of a fact that changes none of the node's aspects, such as a refused vote.
+std::optional<Deed> deed_beside_aspects(const sim::Fact& fact);
 // `line` is the scenario's line that made the request, or 0.
 Deed answer_deed(raft::NodeId node, const sim::RequestView& request, bool refuses,
                  std::size_t line);

@@ -65,7 +65,9 @@ const Deed* weightiest_deed(const std::vector<Deed>& deeds, const Deed* told) {
   for (const Deed& deed : deeds) {
     if (told != nullptr && deed.said.one == told->said.one) continue;
     // The later deed has overtaken this one, as a restart does a crash.
-    if (told != nullptr && deed.node == told->node && deed.weight == told->weight) continue;
+    if (told != nullptr && deed.node == told->node && deed.weight == told->weight &&
+        deed.aspect == told->aspect)
+      continue;
     if (best == nullptr || deed.weight >= best->weight) best = &deed;
   }
   return best;
@@ -87,17 +89,23 @@ bool is_wholly_reported(const TickAccount& tick) {
                      [](const auto& node) { return unreported_names(node).empty(); });
 }
 
+bool interrupts_spans(const Deed& deed) {
+  return deed.aspect == Aspect::kVote ||
+         (deed.aspect && deed.weight > analysis::Change::kLeaderCommits);
+}
+
 // A node that commits entry 2 and then entry 3 "commits entries 2 to 3" in the tick. That holds
 // only if nothing greater happens to it in between.
 std::vector<Deed> with_joined_spans(std::vector<Deed> deeds, const TickAccount& tick) {
   for (const analysis::NodeChange& node : tick.nodes) {
     const auto interrupts = [&node](const Deed& deed) {
-      return deed.node == node.node && deed.weight > Deed::Weight::kCommits;
+      return deed.node == node.node && interrupts_spans(deed);
     };
     if (std::any_of(deeds.begin(), deeds.end(), interrupts)) continue;
     for (const Deed& whole : deeds_of(node)) {
       for (Deed& part : deeds) {
-        if (part.node != node.node || part.weight != whole.weight) continue;
+        if (part.node != node.node || part.aspect != whole.aspect || part.weight != whole.weight)
+          continue;
         part.said = whole.said;
       }
     }
@@ -140,8 +148,7 @@ void remark_on_quiet_nodes(TickAccount& tick, const std::vector<Deed>& deeds) {
     }
     if (node.any()) continue;
     const bool has_changed = std::any_of(deeds.begin(), deeds.end(), [&](const Deed& deed) {
-      return deed.node == node.node && deed.weight != Deed::Weight::kSends &&
-             deed.weight != Deed::Weight::kSendsSnapshot && deed.weight != Deed::Weight::kAnswers;
+      return deed.node == node.node && deed.aspect.has_value();
     });
     auto& quiet = unreported.empty() ? same : silent;
     (has_changed ? back : quiet).push_back(node.node);

@@ -4,6 +4,7 @@
 
 #include "app/simulation/analysis/followers.h"
 #include "app/simulation/analysis/nodes.h"
+#include "app/simulation/analysis/outlook.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/teller/labels.h"
 
@@ -17,8 +18,12 @@ bool covers_majority(const sim::ClusterView& view) {
 }
 
 bool leads_in_vain(const sim::ClusterView& view, const sim::NodeView& node) {
-  return analysis::is_up(node) && analysis::leads(node) && !covers_majority(view) &&
-         analysis::is_cut_off(view, node);
+  if (!analysis::is_up(node) || !analysis::leads(node) || covers_majority(view)) return false;
+  // After a heal the links are whole, but the voters of a newer leader accept nothing from this
+  // one.
+  return analysis::is_cut_off(view, node) ||
+         (node.id != view.leader && !node.unknown.disk &&
+          analysis::outlook_of_commit(view, node).flow == analysis::Flow::kBlocked);
 }
 
 Leadership leadership_of(const sim::ClusterView& view) {

@@ -36,6 +36,7 @@ enum class TapeMark : std::uint8_t {
   kSnapshotSent,
   kSnapshotInstalled,
   kRetry,
+  kMembers,
   kStop,
   kFailure,  // of a scenario's line
   kCaption

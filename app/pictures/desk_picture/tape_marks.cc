@@ -177,6 +177,10 @@ void draw_tape_sign(const Pen& pen, float x, float y, TapeMark mark) {
       list.arc(x, y, 4.5F, 60, 350, pen.rounded(pen.t.ink, 1.6F));
       return list.path({{x - 1.5F, y - 7.5F}, {x + 3, y - 4.5F}, {x - 1.5F, y - 1.5F}}, true,
                        {.fill = pen.t.ink});
+    case TapeMark::kMembers:
+      for (const Point node : {Point{0, -4}, Point{-4.5F, 3.5F}, Point{4.5F, 3.5F}})
+        list.circle(x + node.x, y + node.y, 2.8F, {.fill = pen.t.ink});
+      return;
     case TapeMark::kViolation:
       return list.path({{x, y - 7}, {x + 7, y + 5}, {x - 7, y + 5}}, true, {.fill = pen.t.danger});
     case TapeMark::kCut:

@@ -29,7 +29,9 @@ Change change_of_role(const Fact& fact) {
   if (fact.role == raft::Role::kLeader) return Change::kLeader;
   if (fact.role == raft::Role::kCandidate) return Change::kElection;
   if (fact.role == raft::Role::kPreCandidate) return Change::kPreVote;
-  return fact.core.reason == raft::Reason::kDiskStalled ? Change::kResigns : Change::kFollows;
+  const bool gives_up = fact.core.reason == raft::Reason::kDiskStalled ||
+                        fact.core.reason == raft::Reason::kQuorumLost;
+  return gives_up ? Change::kResigns : Change::kFollows;
 }
 
 Change change_by_server(const kv::Note& note) {
@@ -161,6 +163,10 @@ Change Turns::see(const Fact& fact) {
       return raises(committed_term, fact.term) ? change : kNothing;
     case kCompaction:
       return raises(compacted, std::get<kv::Note>(fact.detail).entry) ? change : kNothing;
+    case kMembers:
+      // The members in a snapshot are those of an earlier change, and its fact has no term.
+      return fact.core.term.value != 0 && raises(members_changed, fact.core.index) ? change
+                                                                                   : kNothing;
     case kDifference:
       return std::exchange(differs, true) ? kNothing : change;
     case kLeader:

@@ -7,11 +7,11 @@
 
 namespace analysis {
 
-// What a fact changes. The least comes first: of several facts, a headline names the greatest.
+// What a fact changes, the least first. This is the one order in which events matter: a headline, a
+// tick and a film name the greatest change, and `run` prints the major ones.
 enum class Change : std::uint8_t {
   kNothing,
   kArrival,  // of a message other than a heartbeat. Its effects are facts of their own
-  kMembers,
   kTerm,
   kApply,
   kRequest,  // a request begins or ends, or a workload repeats one
@@ -20,6 +20,7 @@ enum class Change : std::uint8_t {
   kLog,      // a node appends or commits, or declines to do so
   kVote,
   kLeaderCommits,
+  kMembers,
   kCompaction,
   kSnapshotSent,
   kAsksAgain,  // a client learns that its entry was replaced
@@ -30,7 +31,7 @@ enum class Change : std::uint8_t {
   kPreVote,
   kElection,
   kRefusal,  // a node does not carry out a command
-  kResigns,  // a leader gives up, because its disk is stalled
+  kResigns,  // a leader steps down. A fact alone shows that only if the leader gives up by itself
   kLeader,
   kDiskFault,
   kDifference,  // the user's program breaks a rule of Raft
@@ -45,6 +46,7 @@ Change change_of(const Fact& fact);
 // arrival is notable.
 Change change_in(const std::deque<Fact>& facts, std::uint64_t event);
 constexpr bool is_notable(Change change) { return change > Change::kArrival; }
+constexpr bool is_major(Change change) { return change >= Change::kLeaderCommits; }
 
 // True if the fact reports that a user's command was not carried out.
 bool is_refusal(const Fact& fact);
@@ -63,7 +65,7 @@ struct Turns {
 
   raft::Term highest_term;
   raft::Term committed_term;  // the latest term in which a leader has committed
-  raft::Index compacted;
+  raft::Index compacted, members_changed;
   bool differs = false;            // later differences mostly follow from the first
   std::set<raft::NodeId> leaders;  // those that have not stepped down, crashed or halted
 };

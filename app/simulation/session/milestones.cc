@@ -7,7 +7,7 @@ bool is_moment(MilestoneKind kind) {
   return kind == kLeader || kind == kCut || kind == kHeal || kind == kCrash || kind == kRestart ||
          kind == kOverwrite || kind == kFirstCommit || kind == kBookmark || kind == kViolation ||
          kind == kDifference || kind == kCompaction || kind == kSnapshotSent ||
-         kind == kSnapshotInstalled;
+         kind == kSnapshotInstalled || kind == kMembers;
 }
 
 namespace {
@@ -29,6 +29,7 @@ constexpr std::pair<analysis::Change, MilestoneKind> kMilestoneOfTurn[] = {
     {analysis::Change::kSnapshotSent, MilestoneKind::kSnapshotSent},
     {analysis::Change::kSnapshotInstalled, MilestoneKind::kSnapshotInstalled},
     {analysis::Change::kRetry, MilestoneKind::kRetry},
+    {analysis::Change::kMembers, MilestoneKind::kMembers},
 };
 constexpr std::pair<analysis::Intent, MilestoneKind> kMilestoneOfIntent[] = {
     {analysis::Intent::kWrite, MilestoneKind::kWrite},
@@ -51,7 +52,10 @@ void MilestoneFinder::insert(Milestone milestone) {
 
 void MilestoneFinder::add(MilestoneKind kind, const sim::Fact& fact) {
   Milestone milestone{kind, {fact.at, fact.event}, fact.node, fact.term, fact.text};
-  if (kind == MilestoneKind::kOverwrite || kind == MilestoneKind::kSnapshotInstalled)
+  if (kind == MilestoneKind::kMembers)
+    milestone.members = std::make_shared<const raft::ConfState>(fact.config);
+  if (kind == MilestoneKind::kOverwrite || kind == MilestoneKind::kSnapshotInstalled ||
+      milestone.members)
     milestone.index = fact.core.index;
   if (const auto* note = std::get_if<kv::Note>(&fact.detail)) {
     milestone.text.clear();
@@ -97,6 +101,7 @@ void MilestoneFinder::recall(const Milestone& milestone) {
   if (kind == kFirstCommit) turns_.committed_term = milestone.term;
   if (kind == kDifference) turns_.differs = true;
   if (kind == kCompaction) turns_.compacted = milestone.index;
+  if (kind == kMembers) turns_.members_changed = milestone.index;
 }
 
 void MilestoneFinder::see(const check::Violation& violation) {

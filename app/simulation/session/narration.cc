@@ -8,52 +8,19 @@
 namespace session {
 namespace {
 
-// True for notes that report a fault of the user's program.
-bool is_program_fault(const sim::Fact& fact) {
-  const auto* note = std::get_if<kv::Note>(&fact.detail);
-  if (note == nullptr) return false;
-  return note->kind == kv::NoteKind::kDiffers || note->kind == kv::NoteKind::kNotRepeated ||
-         note->kind == kv::NoteKind::kAppliesAgain;
-}
-
-// The narration covers elections, failures, commits and answers, but not single messages.
+// The narration has the major changes and the answers, but not single messages. It also has each
+// node that is told to follow, and each fault of the user's program.
 bool is_narrated(const sim::Fact& fact) {
-  switch (fact.kind) {
-    case sim::FactKind::kCrash:
-    case sim::FactKind::kRestart:
-    case sim::FactKind::kPause:
-    case sim::FactKind::kResume:
-    case sim::FactKind::kHalt:
-    case sim::FactKind::kTruncate:
-    case sim::FactKind::kSnapshot:
-    case sim::FactKind::kConfig:
-    case sim::FactKind::kRequest:
-      return true;
-    case sim::FactKind::kRole:
-      return fact.role != raft::Role::kFollower ||
-             fact.core.reason == raft::Reason::kHigherTermSeen ||
-             fact.core.reason == raft::Reason::kQuorumLost ||
-             fact.core.reason == raft::Reason::kVoterSaid ||
-             fact.core.reason == raft::Reason::kDiskStalled;
-    case sim::FactKind::kCommit:
-      return fact.role == raft::Role::kLeader;
-    case sim::FactKind::kCommand:
-      return fact.node.value != 0;  // a disk fault
-    case sim::FactKind::kNote:
-      return analysis::change_of(fact) == analysis::Change::kRefusal || is_program_fault(fact);
-    case sim::FactKind::kStart:
-    case sim::FactKind::kTerm:
-    case sim::FactKind::kVote:
-    case sim::FactKind::kAppend:
-    case sim::FactKind::kApply:
-    case sim::FactKind::kDurable:
-    case sim::FactKind::kSend:
-    case sim::FactKind::kReceive:
-    case sim::FactKind::kDrop:
-    case sim::FactKind::kDuplicate:
-      break;
-  }
-  return false;
+  if (const auto* note = std::get_if<kv::Note>(&fact.detail);
+      note != nullptr &&
+      (note->kind == kv::NoteKind::kNotRepeated || note->kind == kv::NoteKind::kAppliesAgain))
+    return true;
+  const analysis::Change change = analysis::change_of(fact);
+  if (change == analysis::Change::kFollows)
+    return fact.core.reason == raft::Reason::kHigherTermSeen ||
+           fact.core.reason == raft::Reason::kVoterSaid;
+  if (fact.kind == sim::FactKind::kCommand) return fact.node != raft::kNoNode;  // a disk fault
+  return is_major(change) || fact.kind == sim::FactKind::kRequest;
 }
 
 std::string padded_time(sim::Instant at) {

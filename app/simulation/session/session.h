@@ -48,7 +48,8 @@ enum class MilestoneKind : std::uint8_t {
   kCompaction,         // `node` was the first to compact its log through `index`
   kSnapshotSent,       // `node` began to send `peer` a snapshot through `index`
   kSnapshotInstalled,  // `node` replaced its log with a snapshot through `index`
-  kRetry,  // a client repeated a request that `node` had not answered; `text` names the client
+  kRetry,    // a client repeated a request that `node` had not answered; `text` names the client
+  kMembers,  // `node` was the first to apply the change at `index`, and has these `members`
 };
 
 // True for the turning points of a run. previous() and next() look for these when they are given
@@ -66,6 +67,7 @@ struct Milestone {
   sim::NodeId peer{};
   raft::Index index{};
   analysis::Repair repair{};  // what a kHeal has done
+  std::shared_ptr<const raft::ConfState> members{};
 };
 
 // Observes a run, for narration and progress. It must not call back into the session.

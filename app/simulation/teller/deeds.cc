@@ -1,5 +1,6 @@
 #include "app/simulation/teller/deeds.h"
 
+#include "app/simulation/analysis/majority.h"
 #include "app/simulation/analysis/moment.h"
 #include "app/support/words/lists.h"
 
@@ -60,6 +61,32 @@ Deed votes(const Phrase& candidate, bool granted, bool pre_vote) {
             phrase("votes yes")};
   return {phrase("refuses {1} its vote", candidate), phrase("refuse {1} their votes", candidate),
           phrase("votes no")};
+}
+
+Deed has_members(const raft::ConfState& config) {
+  if (config.voters.empty())
+    return {phrase("has a new configuration"), phrase("have a new configuration")};
+  const Phrase voters = node_list(config.voters), outgoing = node_list(config.outgoing);
+  Deed out = config.outgoing.empty()
+                 ? Deed{phrase("has the voters {1}", voters), phrase("have the voters {1}", voters)}
+                 : Deed{phrase("needs majorities of both {1} and {2}", outgoing, voters),
+                        phrase("need majorities of both {1} and {2}", outgoing, voters)};
+  for (Phrase* said : {&out.one, &out.many}) {
+    if (!config.learners.empty())
+      *said = phrase("{1}, learning: {2}", *said, node_list(config.learners));
+    if (!config.learners_next.empty())
+      *said = phrase("{1}, to be learners: {2}", *said, node_list(config.learners_next));
+  }
+  out.brief = phrase("changes the members");
+  return out;
+}
+
+Deed counts_members(const raft::ConfState& config) {
+  const std::size_t voters = config.voters.size(), majority = analysis::majority_of(voters);
+  if (!config.outgoing.empty() || voters < 2) return has_members(config);
+  return {phrase("counts {1} voters, so a majority is {2}", voters, majority),
+          phrase("count {1} voters, so a majority is {2}", voters, majority),
+          phrase("changes the members")};
 }
 
 Deed leads(raft::Term term) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "app/support/words/phrase.h"
+#include "raft/message.h"
 
 namespace words {
 
@@ -46,6 +47,9 @@ Deed steps_down();
 Deed follows(raft::NodeId leader);  // 0: it knows no leader
 Deed becomes_learner();
 Deed hands_over(raft::NodeId heir);
+Deed has_members(const raft::ConfState& config);
+// Says the majority in place of the names, where one number is enough.
+Deed counts_members(const raft::ConfState& config);
 
 // --- Logs and stores
 Deed appends(const Phrase& entries);

@@ -67,26 +67,12 @@ Phrase counted(const raft::Event& event) {
                       : phrase("has {1} votes and {2}", granted, refused);
 }
 
-Phrase configured(const raft::ConfState& config) {
-  if (config.voters.empty()) return phrase("has a new configuration");
-  Phrase out = config.outgoing.empty()
-                   ? phrase("has the voters {1}", node_list(config.voters))
-                   : phrase("needs majorities of both {1} and {2}", node_list(config.outgoing),
-                            node_list(config.voters));
-  if (!config.learners.empty()) out = phrase("{1}, learning: {2}", out, node_list(config.learners));
-  if (!config.learners_next.empty())
-    out = phrase("{1}, to be learners: {2}", out, node_list(config.learners_next));
-  return out;
-}
-
 Deed changed_role(const Fact& fact) {
   if (fact.core.role == raft::Role::kLeader) return deed::leads(fact.term);
   if (fact.core.role != raft::Role::kFollower)
     return deed::asks_for_votes(fact.core.role == raft::Role::kPreCandidate, fact.term);
-  // Only a leader has these reasons.
-  const bool gives_up = fact.core.reason == raft::Reason::kDiskStalled ||
-                        fact.core.reason == raft::Reason::kQuorumLost;
-  return gives_up ? deed::steps_down() : deed::follows(fact.core.leader);
+  return analysis::change_of(fact) == analysis::Change::kResigns ? deed::steps_down()
+                                                                 : deed::follows(fact.core.leader);
 }
 
 // A trace may only say up to which index the node has come.
@@ -115,14 +101,6 @@ Phrase committed(const Fact& fact) {
   const bool learns =
       event.reason == raft::Reason::kLeaderSaid || event.reason == raft::Reason::kVoterSaid;
   return (learns ? deed::learns_commit(entries) : deed::commits(entries)).one;
-}
-
-Phrase changed_members(const Fact& fact, Voice voice) {
-  const raft::ConfState& config = fact.config;
-  if (voice != Voice::kHeadline || !config.outgoing.empty() || config.voters.size() < 2)
-    return configured(config);
-  return phrase("counts {1} voters, so a majority is {2}", config.voters.size(),
-                analysis::majority_of(config.voters.size()));
 }
 
 // Describes a decision of the core that has no FactKind of its own.
@@ -212,7 +190,8 @@ Phrase deed_of(const Fact& fact, Voice voice) {
     case FactKind::kSnapshot:
       return deed::installs_snapshot(event.index).one;
     case FactKind::kConfig:
-      return changed_members(fact, voice);
+      return voice == Voice::kHeadline ? deed::counts_members(fact.config).one
+                                       : deed::has_members(fact.config).one;
     case FactKind::kNote:
       if (const auto* note = std::get_if<kv::Note>(&fact.detail)) {
         const bool is_brief =

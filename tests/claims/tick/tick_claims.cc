@@ -162,6 +162,46 @@ void add_life_and_role_deeds(TickBook& book) {
       });
 }
 
+void add_refusals_and_members(TickBook& book) {
+  const auto refuses = [&book](const char* of_one, const char* of_many, raft::EventKind kind,
+                               bool pre_vote) {
+    claim_deed(book, of_one, of_many, [=](const Said& s, const Move& m) {
+      return m.has_fact([&](const Fact& one) {
+        return one.core.kind == kind && one.core.peer == s.node(1) && one.core.pre_vote == pre_vote;
+      });
+    });
+  };
+  refuses("refuses {1} its vote", "refuse {1} their votes", raft::EventKind::kVoteRefused, false);
+  refuses("refuses {1} its pre-vote", "refuse {1} their pre-votes", raft::EventKind::kVoteRefused,
+          true);
+  refuses("refuses {1}'s entries", "refuse {1}'s entries", raft::EventKind::kAppendRefused, false);
+  const auto has_members = [&book](const char* of_one, const char* of_many,
+                                   bool (*fit)(const Said&, const raft::ConfState&)) {
+    claim_deed(book, of_one, of_many, [fit](const Said& s, const Move& m) {
+      return m.has_fact(
+          [&](const Fact& one) { return one.kind == FactKind::kConfig && fit(s, one.config); });
+    });
+  };
+  has_members("has the voters {1}", "have the voters {1}",
+              [](const Said& s, const raft::ConfState& now) {
+                return now.voters == s.nodes(1) && now.outgoing.empty();
+              });
+  has_members("needs majorities of both {1} and {2}", "need majorities of both {1} and {2}",
+              [](const Said& s, const raft::ConfState& now) {
+                return now.outgoing == s.nodes(1) && now.voters == s.nodes(2);
+              });
+  for (const auto& [key, list] : {std::pair{"{1}, learning: {2}", &raft::ConfState::learners},
+                                  {"{1}, to be learners: {2}", &raft::ConfState::learners_next}}) {
+    book.claim(key, [list](const Said& said, TickScene& scene) {
+      const MoveTest has_them = [list](const Said& s, const Move& m) {
+        return m.has_fact([&](const Fact& one) { return one.config.*list == s.nodes(2); });
+      };
+      return std::ranges::all_of(
+          scene.nodes, [&](NodeId node) { return moves_so(said, scene, node, has_them); });
+    });
+  }
+}
+
 void add_log_deeds(TickBook& book) {
   claim_deed(book, "loses {1}", "lose {1}",
              [](const Said& s, const Move& m) { return names_span(s, m.now.last, m.was.last); });
@@ -318,6 +358,7 @@ void add_tick_claims(Book<TickScene>& book) {
                        "the read r{1}", "the write r{1}", "the read of line {1}",
                        "the write of line {1}"});
   add_life_and_role_deeds(book);
+  add_refusals_and_members(book);
   add_log_deeds(book);
   add_index_deeds(book);
   add_remark_claims(book);

@@ -10,6 +10,7 @@
 
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/simulation/cluster/watchers.h"
+#include "app/simulation/teller/reason.h"
 #include "raft/rng.h"
 #include "tests/claims/tick/tick_claims.h"
 #include "tests/claims/traces.h"
@@ -112,12 +113,19 @@ std::string kind_of_next_event(session::Session& session) {
   return "other";
 }
 
+bool is_refusal_of_core(const Fact& fact) {
+  return fact.core.kind == raft::EventKind::kVoteRefused ||
+         (fact.core.kind == raft::EventKind::kAppendRefused &&
+          fact.core.reason != raft::Reason::kTermOlder);
+}
+
 SeenEvent see_next_event(session::Session& session, const Record& record) {
   SeenEvent seen{.before = flat_nodes(session.view()), .kind = kind_of_next_event(session)};
   session.step_event();
   const Event event = session.position().events;
   seen.after = flat_nodes(session.view());
   seen.matters = seen.before != seen.after || record.first(event, event, [](const Fact& fact) {
+    if (is_refusal_of_core(fact) || fact.kind == FactKind::kConfig) return true;
     return fact.kind == FactKind::kSend &&
            (fact.to.client != 0 || (fact.message_type == "snapshot-chunk" && fact.chunk == 1) ||
             (fact.message_type == "append" && !fact.content->entries.empty()));
@@ -153,7 +161,14 @@ void check_tick_sentences(Book<TickScene>& book, const step::TickAccount& tick, 
   book.check(step::other_kinds_words(tick), scene);
   book.check(tick.what, scene);
   if (!tick.why.empty()) scene.nodes = Said(tick.what).nodes(1);
-  book.check(tick.why, scene);
+  // The claims of the headlines test the teller's reasons. Here one must belong to this refusal.
+  const auto has_this_reason = [&](const Fact& fact) {
+    return is_refusal_of_core(fact) && lists(scene.nodes, fact.node) &&
+           words::describe(fact.core) == tick.why;
+  };
+  if (tick.why.empty() || !scene.record.first(scene.events.begin()->first,
+                                              scene.events.rbegin()->first, has_this_reason))
+    book.check(tick.why, scene);
   for (const step::TickEvent& event : tick.events) {
     scene.only = event.at.events;
     EXPECT_EQ(event.matters, scene.events.at(scene.only).matters) << "event " << scene.only;
@@ -251,6 +266,19 @@ TEST(TickHeadline, SumsUpTheCommitsOfATick) {
   EXPECT_EQ(std::count_if(tick.events.begin(), tick.events.end(),
                           [](const step::TickEvent& event) { return event.in_headline; }),
             2);
+}
+
+TEST(TickHeadline, TellsARefusedVoteWithItsReason) {
+  const claims::Run run = run_of_text(
+      "nodes 3\nnetwork perfect\ncampaign n1\ntick 3\ncrash n3\nput x 1\ntick 3\ncrash n1\nrestart "
+      "n3\n"
+      "hold n3->n2\ncampaign n3\ntick 2\ndeliver vote n3->n2\n");
+  step::Rerun rerun;
+  const step::TickAccount tick =
+      *step::latest_tick(*session::Session::replay(run.recording), rerun);
+  EXPECT_EQ(tick.what.english(), "n2 refuses n3 its vote");
+  EXPECT_EQ(tick.why.english(),
+            "its last entry (term 1, index 1) is older than mine (term 1, index 2)");
 }
 
 TEST(TracedTicks, NameADeedOnlyAtTheLineThatReportsIt) {

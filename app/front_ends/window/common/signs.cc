@@ -67,6 +67,8 @@ void draw_moment_sign(const Pen& pen, const session::Milestone& moment, float x,
     case MilestoneKind::kSnapshotSent:
     case MilestoneKind::kSnapshotInstalled:
       return scene::draw_tape_sign(pen, x, y, scene::TapeMark::kCompaction);
+    case MilestoneKind::kMembers:
+      return scene::draw_tape_sign(pen, x, y, scene::TapeMark::kMembers);
     case MilestoneKind::kFirstCommit:
       return draw_blank_cell(pen, {x, y}, moment.term, picture::EntryState::kCommitted);
     case MilestoneKind::kViolation:

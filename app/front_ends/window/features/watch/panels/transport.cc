@@ -191,11 +191,8 @@ Tip tape_tip(const PanelContext& c, const scene::TapeScale& scale, float x) {
     const MilestoneKind kind = moment.kind;
     const bool has_text = kind == MilestoneKind::kCut || kind == MilestoneKind::kHeal ||
                           kind == MilestoneKind::kBookmark || kind == MilestoneKind::kWrite;
-    const bool marked = has_text || kind == MilestoneKind::kCrash ||
-                        kind == MilestoneKind::kRestart || kind == MilestoneKind::kCompaction ||
-                        kind == MilestoneKind::kSnapshotSent ||
-                        kind == MilestoneKind::kSnapshotInstalled || kind == MilestoneKind::kRetry;
-    if (!marked || std::abs(scale.x_of(moment.at.at) - x) > kMarkRadius) continue;
+    if (!explain::has_tape_mark(kind) || std::abs(scale.x_of(moment.at.at) - x) > kMarkRadius)
+      continue;
     moments.push_back(has_text ? moment.text : explain::moment_words(moment).what);
   }
   if (moments.empty()) {
