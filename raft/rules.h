@@ -69,6 +69,7 @@ inline constexpr Since kNewNodeStartsAsTheFirstDid{8};
 inline constexpr Since kAbsentNodeIsSilent{8};
 inline constexpr Since kClientsAvoidHiddenEntries{8};
 inline constexpr Since kRotStaysRotten{8};
+inline constexpr Since kHaltedNodeIgnoresItsDisk{8};
 inline constexpr Since kOwnCoreKeepsItsPast{8};
 inline constexpr Since kInvariantsAreChecked{8};
 

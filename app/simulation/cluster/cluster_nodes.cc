@@ -486,11 +486,15 @@ void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write,
                                  std::span<const Waiting> later) {
   cause = write.cause;
   slot.last_fact = 0;
+  // A halted node's disk finishes the write, but its server must not act on that.
+  const bool server_learns =
+      slot.halted.empty() || !raft::rule::kHaltedNodeIgnoresItsDisk.in(config.rules);
   if (write.chunk > 0) {
     tell_node(
         FactKind::kNote, slot, {},
         kv::Note{.kind = kv::NoteKind::kStoredChunk, .chunk = write.chunk, .chunks = write.chunks});
-    return slot.server->log_durable(write.round);
+    if (server_learns) slot.server->log_durable(write.round);
+    return;
   }
   if (write.installed) slot.durable = write.installed->index;
   if (write.last.value > 0) slot.durable = write.last;
@@ -518,7 +522,7 @@ void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write,
   auto& causes = slot.round_causes;
   causes.erase(causes.begin(), causes.lower_bound(write.caused_round));
   causes[write.caused_round] = cause;
-  slot.server->log_durable(write.round);
+  if (server_learns) slot.server->log_durable(write.round);
 }
 
 Status Cluster::State::arm_trap(NodeSlot& slot, const Crash& command) {
