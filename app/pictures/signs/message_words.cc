@@ -94,7 +94,7 @@ void name_client_traffic(const sim::MessageView& message, const sim::Request* re
     if (message.answer == nullptr || message.answer_unknown) {
       out.kind = MessageKind::kUntold;
     } else if (message.refusal) {
-      say(MessageKind::kRefuses, refusal_words(message.answer->error), out);
+      say(MessageKind::kRefuses, refusal_words(message.answer->error, request), out);
     } else if (request == nullptr) {
       say(MessageKind::kAnswers, phrase("answer"), out);
     } else {
@@ -233,9 +233,13 @@ Phrase answer_words(const sim::Request& request, const std::optional<std::string
   return phrase("done");
 }
 
-Phrase refusal_words(kv::ErrorKind error) {
+Phrase refusal_words(kv::ErrorKind error, const sim::Request* request) {
   if (error == kv::ErrorKind::kNotLeader) return phrase("not the leader");
-  if (error == kv::ErrorKind::kStaleCommand) return phrase("the term is over");
+  if (error == kv::ErrorKind::kStaleCommand) {
+    // A node gives the same error if the request names an old term.
+    return request != nullptr && !request->term ? phrase("entry was replaced")
+                                                : phrase("entry lost or old term");
+  }
   if (error == kv::ErrorKind::kEpochNotMatch) return phrase("members changed");
   if (error == kv::ErrorKind::kTooLarge) return phrase("too large");
   return error == kv::ErrorKind::kStoreNotMatch ? phrase("the wrong node")

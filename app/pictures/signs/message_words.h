@@ -31,7 +31,7 @@ Message worded_message(const sim::Fact& fact, bool even_routine);
 // `output` and `rows` are those of sim::RequestView.
 words::Phrase answer_words(const sim::Request& request, const std::optional<std::string>& output,
                            std::size_t rows);
-// Why a node turns a client away, such as "not the leader".
-words::Phrase refusal_words(kv::ErrorKind error);
+// Why a node turns a client away, such as "not the leader". `request` is null if it is not known.
+words::Phrase refusal_words(kv::ErrorKind error, const sim::Request* request = nullptr);
 
 }  // namespace picture

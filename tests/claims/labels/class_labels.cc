@@ -133,7 +133,8 @@ bool traffic_is(const Glance& g, const std::function<bool(const sim::MessageView
 
 bool reads_as_answer(const std::string& word, const sim::MessageView& message) {
   static const std::regex kRefusal(
-      "the term is over|members changed|too large|the wrong node|not taken into its log"),
+      "entry was replaced|entry lost or old term|members changed|too large|"
+      "the wrong node|not taken into its log"),
       kResult(R"(done|nothing changed|no .+|absent|a long value|\d+ keys?|commit \d+)");
   if (message.answer->error == kv::ErrorKind::kNotLeader) return word == "not the leader";
   if (message.refusal) return std::regex_match(word, kRefusal);

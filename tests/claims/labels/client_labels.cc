@@ -123,7 +123,8 @@ void add_ending_labels(LabelBook& book) {
   book.claim("client", "n#: *", [](const Said& s, Glance& g) {
     using enum kv::ErrorKind;
     const std::map<std::string, kv::ErrorKind> errors = {{"not the leader", kNotLeader},
-                                                         {"the term is over", kStaleCommand},
+                                                         {"entry was replaced", kStaleCommand},
+                                                         {"entry lost or old term", kStaleCommand},
                                                          {"members changed", kEpochNotMatch},
                                                          {"the wrong node", kStoreNotMatch},
                                                          {"too large", kTooLarge},
@@ -132,7 +133,8 @@ void add_ending_labels(LabelBook& book) {
     kv::ErrorKind heard = request.returned ? request.refusal : request.turned_away;
     if (request.outcome == sim::Outcome::kDropped) heard = kDropped;
     return has_heard_from(g, {s.number(1)}) && errors.contains(s.text(2)) &&
-           errors.at(s.text(2)) == heard;
+           errors.at(s.text(2)) == heard &&
+           (s.text(2) != "entry was replaced" || !request.request.term);
   });
   book.claim("client", "done", [](const Said&, Glance& g) {
     const auto entries = g.record.entries_of(own_request(g));

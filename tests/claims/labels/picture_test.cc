@@ -54,8 +54,8 @@ Wordings wordings_to_client(const sim::ClusterView& view, const sim::MessageView
   const sim::Request& request = view.requests[message.request - 1].request;
   if (message.answer->error == kv::ErrorKind::kNotLeader) return {"not the leader"};
   if (message.refusal)
-    return {"the term is over", "members changed", "the wrong node", "not taken into its log",
-            "too large"};
+    return {request.term ? "entry lost or old term" : "entry was replaced", "members changed",
+            "the wrong node", "not taken into its log", "too large"};
   const std::optional<std::string>& value = message.answer->output.value;
   const std::string rows = to_string(message.answer->output.rows.size());
   switch (request.operation) {

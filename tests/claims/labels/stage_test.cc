@@ -233,6 +233,14 @@ TEST(StagePictures, AnAnswerStaysUntilTheNextRequest) {
       has_all("c1 heard “x=1”", "stale: x was 2"));
 }
 
+TEST(StagePictures, ARefusalSaysThatTheEntryWasReplaced) {
+  const std::string replaced =
+      "campaign n1\nuntil converged\npartition {n1}\nput x 1 via n1\n"
+      "tick 30\nlink n1->c1 delay=5\nheal\n"
+      "until in-flight reply n1->c1 = 1\ntick 2\n";
+  EXPECT_THAT(true_words(replaced), Contains("entry was replaced"));
+}
+
 TEST(StagePictures, IslandsShowTheirCutsAndWhomTheLeaderHears) {
   EXPECT_THAT(true_words(kStageFaults),
               has_all("n4→n3 cut", "n3 hears only n1 and n2", "catches up", "3 of 3",
