@@ -41,6 +41,11 @@ TEST(WhyAfterAViolation, ANodeHasAppliedAnotherEntry) {
   EXPECT_TRUE(has(ask("two-commits", "not applied n2 2:2").first, "has applied entry 2:1"));
 }
 
+TEST(WhyRequests, AClientAvoidsALeaderThatHasTimedOut) {
+  EXPECT_TRUE(has(ask("ignored_redirect", "not answered r1").text,
+                  "n2 names n1 as the leader, but the client avoids n1 for a while"));
+}
+
 TEST(WhyVotes, ALateVoteWasGiven) {
   const Asked asked = ask("late-vote", "not leader n3");
   EXPECT_TRUE(asked.text.ends_with("n7 voted for n3, but n3 had given up when the vote arrived."));

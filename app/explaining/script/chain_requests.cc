@@ -7,6 +7,7 @@
 #include "app/explaining/script/chain_entries.h"
 #include "app/explaining/why/moment.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/teller/requests.h"
 #include "kv/server.h"
 
 namespace script {
@@ -34,7 +35,7 @@ bool is_needless_copy(const Fact& fact) {
   return loss != nullptr && (*loss == sim::Loss::kCopyOfEnded || *loss == sim::Loss::kCopyOfOpen);
 }
 
-// Tells which of the client's messages was lost first, and that the client has tried again.
+// Tells which of the client's messages was lost first, and how the client has tried again.
 void tell_silence(Chain& chain, const sim::RequestView& request) {
   const Fact* ending = ending_of(chain, request);
   const Fact* retry = chain.past.first([&](const Fact& fact) {
@@ -57,6 +58,14 @@ void tell_silence(Chain& chain, const sim::RequestView& request) {
   if (retry != nullptr)
     chain.say(phrase("c{1} got no answer in time, and sent r{2} again", request.client, request.id),
               {retry});
+  const Fact* redirect = chain.past.first([&](const Fact& fact) {
+    return std::holds_alternative<sim::IgnoresRedirect>(fact.detail) &&
+           fact.to.client == request.client && fact.event >= request.call_event &&
+           (ending == nullptr || fact.id < ending->id);
+  });
+  // While the client waits to ask the next node, `why` says this.
+  if (redirect != nullptr && !(request.outcome == sim::Outcome::kPending && request.backing_off))
+    chain.say(words::ignored_redirect_words(*redirect), {redirect});
 }
 
 void recall_sessions(Chain& chain) {

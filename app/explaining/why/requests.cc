@@ -14,6 +14,7 @@
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/requests.h"
 #include "kv/server.h"
 #include "raft/quorum.h"
 
@@ -162,6 +163,8 @@ class AttemptWords {
     answer_.reason = phrase("{1} turned r{2} away, so {3} is about to try again", node_.id,
                             request_.id, scenario::print(client_));
     explain_refusal(moment_, request_, *replied, answer_);
+    if (const Phrase ignored = words::ignored_redirect_words(*arrived); !ignored.empty())
+      answer_.more.push_back(ignored);
     mention_leadership();
   }
 

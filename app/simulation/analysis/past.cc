@@ -24,7 +24,8 @@ bool is_deciding(const Fact& fact) {
     case FactKind::kSend:
       return std::holds_alternative<sim::TriesAgain>(fact.detail);
     case FactKind::kReceive:
-      return fact.message_type == "timeout-now";
+      return fact.message_type == "timeout-now" ||
+             std::holds_alternative<sim::IgnoresRedirect>(fact.detail);
     case FactKind::kDrop:
       return fact.from.client != 0 || fact.to.client != 0;
     case FactKind::kCommit:

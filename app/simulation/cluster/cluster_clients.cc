@@ -306,12 +306,19 @@ void Cluster::State::send_answers(NodeSlot& slot) {
   }
 }
 
-bool Cluster::State::asks_again(const Client& client, const ClientTraffic& reply) const {
-  if (reply.answer.error != kv::ErrorKind::kStaleCommand || !client.open ||
+Detail Cluster::State::reaction_to(const Client& client, const InFlight& message) const {
+  const ClientTraffic& reply = *message.traffic;
+  const kv::Answer& answer = reply.answer;
+  if (answer.error == kv::ErrorKind::kNone || !client.open ||
       client.open->request != reply.request || client.open->attempt != reply.attempt)
-    return false;
+    return {};
   const Request& asked = request(reply.request).request;
-  return asked.via == raft::kNoNode && !asked.term;
+  if (asked.via != raft::kNoNode) return {};
+  if (answer.error == kv::ErrorKind::kStaleCommand && !asked.term) return AsksAgain{};
+  if (answer.error == kv::ErrorKind::kNotLeader && has_node(answer.hint) &&
+      answer.hint == client.silent && answer.hint != message.from.node && now < client.silent_until)
+    return IgnoresRedirect{answer.hint};
+  return {};
 }
 
 void Cluster::State::reply_arrived(Client& client, const InFlight& message) {

@@ -240,8 +240,7 @@ void Cluster::State::arrive(std::uint64_t id) {
 void Cluster::State::hand_over(InFlight&& message) {
   if (message.to.client != 0) {
     Client& client = clients.at(message.to.client);
-    cause = tell_message(FactKind::kReceive, message,
-                         asks_again(client, *message.traffic) ? Detail{AsksAgain{}} : Detail{});
+    cause = tell_message(FactKind::kReceive, message, reaction_to(client, message));
     return reply_arrived(client, message);
   }
   NodeSlot& slot = node(message.to.node);

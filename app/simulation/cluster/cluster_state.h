@@ -502,8 +502,8 @@ struct Cluster::State : ClusterData {
   void remark_on_lease(const NodeSlot& node, const ClientTraffic& asked);
   void send_answers(NodeSlot& node);
   void reply_arrived(Client& client, const InFlight& message);
-  // True if the reply says that the request's entry was replaced, and the client will ask again.
-  bool asks_again(const Client& client, const ClientTraffic& reply) const;
+  // Returns AsksAgain or IgnoresRedirect if reply_arrived() will act like that, or else nothing.
+  Detail reaction_to(const Client& client, const InFlight& message) const;
   void finish(Client& client, Outcome outcome, kv::ErrorKind refusal = kv::ErrorKind::kNone);
   void advance_turn(Client& client);
   void count_finished(const RequestView& record);

@@ -78,6 +78,10 @@ struct DiskLost {
 struct AsksAgain {
   bool operator==(const AsksAgain&) const = default;
 };
+struct IgnoresRedirect {
+  NodeId silent;  // the leader that the refusal names; it did not answer in time
+  bool operator==(const IgnoresRedirect&) const = default;
+};
 struct TriesAgain {
   std::uint64_t request = 0;
   NodeId silent;  // the node that did not answer in time
@@ -87,10 +91,11 @@ struct TriesAgain {
 // A fact's extra data that does not come from the core. A kDrop fact has a Loss, and the kRequest
 // fact that ends a request has an Ending. A kCommand at a node has a DiskFault. A kCrash may have
 // DiskLost. A kHalt has either one if it explains the halt. A kNote without `core` has a kv::Note.
-// A client's kReceive has AsksAgain if its entry was replaced, and it will repeat the request.
-// A client's kSend has TriesAgain if it repeats a request after a timeout.
+// A client's kReceive has AsksAgain if its entry was replaced, and it will repeat the request. It
+// has IgnoresRedirect if the client will not ask the leader that the refusal names. A client's
+// kSend has TriesAgain if it repeats a request after a timeout.
 using Detail = std::variant<std::monostate, Loss, Ending, DiskLost, DiskFault, kv::Note, AsksAgain,
-                            TriesAgain>;
+                            IgnoresRedirect, TriesAgain>;
 
 struct Fact {
   RAFTARIUM_COMPILED_ONCE(Fact);

@@ -249,7 +249,8 @@ Narration words_of_message(const Fact& fact, Voice voice) {
   if (fact.kind == FactKind::kDuplicate && voice == Voice::kHeadline)
     return {phrase("the network duplicates {1} from {2} to {3}", message(fact, voice), from, to)};
   Narration out = passage_words(fact.kind, message(fact, voice), from, to);
-  if (const auto* loss = std::get_if<sim::Loss>(&fact.detail)) out.reason = loss_words(*loss);
+  const auto* loss = std::get_if<sim::Loss>(&fact.detail);
+  out.reason = loss != nullptr ? loss_words(*loss) : ignored_redirect_words(fact);
   return out;
 }
 

@@ -1,6 +1,7 @@
 #include "app/simulation/teller/requests.h"
 
 #include <utility>
+#include <variant>
 
 #include "app/simulation/cluster/config.h"
 #include "app/support/characters/line_breaks.h"
@@ -163,6 +164,15 @@ Phrase answer_words(const sim::RequestView& request, Phrase (*show)(const std::s
 }
 
 Phrase silence_words(raft::NodeId silent) { return phrase("{1} did not answer in time", silent); }
+
+Phrase ignored_redirect_words(const sim::Fact& arrival) {
+  const auto* ignored = std::get_if<sim::IgnoresRedirect>(&arrival.detail);
+  if (ignored == nullptr) return {};
+  return phrase(
+      "{1} names {2} as the leader, but the client avoids {2} for a while, because {2} did not "
+      "answer in time",
+      arrival.from.node, ignored->silent);
+}
 
 Phrase local_read_words(const sim::RequestView& request) {
   return request.request.read == sim::ReadMode::kLocal ? phrase("a local read skips Raft's checks")

@@ -29,6 +29,8 @@ Phrase in_list(const std::string& text);
 Phrase answer_words(const sim::RequestView& request, Phrase (*show)(const std::string&) = nullptr);
 // Why a client tries again.
 Phrase silence_words(raft::NodeId silent);
+// Why a client does not ask the leader that a refusal names. Empty if this fact is no such refusal.
+Phrase ignored_redirect_words(const sim::Fact& arrival);
 // Empty unless the request asks for a local read.
 Phrase local_read_words(const sim::RequestView& request);
 // Why the request has not succeeded. Empty if it has. `request` may be null.

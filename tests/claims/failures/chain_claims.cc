@@ -3,7 +3,9 @@
 #include <set>
 #include <variant>
 
+#include "kv/command.h"
 #include "tests/claims/failures/failure_claims.h"
+#include "tests/claims/redirects.h"
 
 namespace claims {
 namespace {
@@ -397,6 +399,14 @@ void claim_requests(ChainBook& book) {
     const sim::RequestView request = a.run->view_at(a.now).requests[s.number(2) - 1];
     return request.client == s.number(1) && request.timeouts > 0 && request.attempts > 1;
   });
+  book.claim(
+      "{1} names {2} as the leader, but the client avoids {2} for a while, because {2} did not "
+      "answer in time",
+      [](const Said& s, Now& a) {
+        return has_happened(a, [&](const Fact& fact) {
+          return fact.from.node == s.node(1) && ignores_redirect(a.run->record, fact, s.node(2));
+        });
+      });
   book.claim("c{1} has got no answer to r{2}, although the write is committed",
              [](const Said& s, Now& a) {
                const std::string result = "result r" + s.text(2) + " = ";

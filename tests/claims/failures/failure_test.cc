@@ -117,8 +117,9 @@ class FailureClaims : public testing::Test {
     }
     // The clauses about a read begin with the moment of its reply, and end with the read itself.
     for (const words::Phrase& clause : reason.clauses) {
-      const bool is_about_read =
-          clause.key().starts_with("c{1}") || clause.key().ends_with("was lost");
+      const bool is_about_read = clause.key().starts_with("c{1}") ||
+                                 clause.key().ends_with("was lost") ||
+                                 clause.key().ends_with("answer in time");
       FailureScene then = of_clauses;
       if (reply && !is_about_read) then.now = *reply;
       book_.check(clause, then);

@@ -1,6 +1,7 @@
 // Claims of the sentences about a client's request.
 #include <algorithm>
 
+#include "tests/claims/redirects.h"
 #include "tests/claims/why/reading.h"
 
 namespace claims {
@@ -160,6 +161,17 @@ void add_waiting(WhyBook& book) {
   });
 }
 
+void add_redirects(WhyBook& book) {
+  book.claim(
+      "{1} names {2} as the leader, but the client avoids {2} for a while, because {2} did not "
+      "answer in time",
+      [](const Said& s, Reading& r) {
+        const Fact* reply = of_attempt(r, FactKind::kReceive, "reply");
+        return reply != nullptr && reply->from.node == s.node(1) &&
+               ignores_redirect(r.record, *reply, s.node(2));
+      });
+}
+
 void add_endings(WhyBook& book) {
   book.claim("r{1} has its answer from {2}, since tick {3}: {4}", [](const Said& s, Reading& r) {
     const sim::RequestView& ended = request(r);
@@ -215,6 +227,7 @@ void add_endings(WhyBook& book) {
 void add_request_claims(WhyBook& book) {
   add_request_conditions(book);
   add_waiting(book);
+  add_redirects(book);
   add_endings(book);
 }
 

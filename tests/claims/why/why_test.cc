@@ -412,7 +412,8 @@ TEST(WhyClaims, EveryTemplateHasOne) {
   EXPECT_EQ(whole_book().unclaimed(templates), "");
   // Answers quote only some obstacles. One without a claim fails when it is met.
   EXPECT_EQ(whole_book().outdated(
-                templates_in({"app/explaining/why", "app/explaining/explain/obstacle_words.cc"})),
+                templates_in({"app/explaining/why", "app/explaining/explain/obstacle_words.cc",
+                              "app/simulation/teller/requests.cc"})),
             "");
 }
 
