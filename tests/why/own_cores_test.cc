@@ -122,7 +122,8 @@ TEST(WhyWithOwnCores, AcknowledgementsCountIfTheLeaderReportsNoProgress) {
                                "\ntick 3\npartition {n1 n2} {n3 n4 n5}\nput x 1 via n1\ntick 4\n";
   session::Session run = planted_run("quiet", scenario);
   EXPECT_EQ(told(answer_about(run, "not committed 2")),
-            "n1 knows of 2 copies and needs 3. The link from n1 to n3 is cut.");
+            "n1 knows of 2 copies and needs 3. The link from n1 to n3 is cut. The link from n1 to "
+            "n4 is cut. The link from n1 to n5 is cut.");
   const std::string text = told(answer_about(trace_from(run), "not committed 2"));
   EXPECT_TRUE(text.starts_with("n1 knows of 2 copies and needs 3. The last ")) << text;
 }

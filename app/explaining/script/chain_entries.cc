@@ -1,6 +1,7 @@
 #include "app/explaining/script/chain_entries.h"
 
 #include <algorithm>
+#include <string>
 #include <variant>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/teller/labels.h"
 #include "app/support/words/lists.h"
+#include "kv/command.h"
 
 namespace script {
 namespace {
@@ -130,8 +132,7 @@ void tell_copies(Chain& chain, EntryId entry, const analysis::Nodes& holders, co
                    missing->voters.size()));
   for (const raft::NodeId voter : missing->voters) {
     if (!analysis::lists(holders, voter))
-      return chain.name_obstacle(append->node, voter, append->event,
-                                 std::max(rival.event, append->event));
+      chain.name_obstacle(append->node, voter, append->event, std::max(rival.event, append->event));
   }
 }
 
@@ -143,6 +144,46 @@ const Fact* latest_compaction(const Chain& chain, raft::NodeId node, std::uint64
                                      (note != nullptr && note->kind == kv::NoteKind::kCompacted));
       },
       before);
+}
+
+// Returns the leader's append of the first committed entry that compacts the log this far, or null.
+const Fact* proposal_to_compact(const Chain& chain, raft::Index through) {
+  const auto compacts = [&](const raft::EntryPtr& entry) {
+    if (entry == nullptr || entry->type != raft::EntryType::kNormal || entry->index <= through)
+      return false;
+    const auto command = kv::decode(entry->data);
+    return command && command->op == kv::Op::kCompact && command->compact_index >= through &&
+           chain.seen.lives.of(*entry).commit;
+  };
+  return chain.past.first([&](const Fact& fact) {
+    return fact.kind == FactKind::kAppend && fact.role == raft::Role::kLeader &&
+           std::any_of(fact.entries.begin(), fact.entries.end(), compacts);
+  });
+}
+
+// True if a command that fits was given in one of these events.
+bool has_command(const Chain& chain, std::uint64_t first, std::uint64_t last,
+                 bool (*fits)(const session::RecordedCommand&)) {
+  for (std::uint64_t event = first; event <= last; ++event) {
+    const session::RecordedCommand* recorded = chain.seen.session.command_at(event);
+    if (recorded != nullptr && fits(*recorded)) return true;
+  }
+  return false;
+}
+
+// Names the option by which the leader has proposed a compaction, with its value if that is known.
+words::Phrase compaction_limit_words(const Chain& chain, const Fact& proposal) {
+  const auto sets_limit = [](const session::RecordedCommand& command) {
+    const auto* set = command.as<sim::SetOption>();
+    return set != nullptr && set->key.starts_with("log-gc-");
+  };
+  const sim::NodeOptions& options = chain.view.node(proposal.node)->options;
+  if ((options.log_gc_count > 0) == (options.log_gc_bytes > 0) ||
+      has_command(chain, proposal.event + 1, chain.view.position.events, sets_limit))
+    return phrase("log-gc-count or log-gc-bytes");
+  return words::Phrase::as_is(options.log_gc_count > 0
+                                  ? "log-gc-count " + std::to_string(options.log_gc_count)
+                                  : "log-gc-bytes " + std::to_string(options.log_gc_bytes));
 }
 
 // Returns the leader's append of the entry, or null.
@@ -267,10 +308,29 @@ void tell_late_commit(Chain& chain, const sim::NodeView& node) {
   }
 }
 
+void tell_why_compacted(Chain& chain, const Fact& compaction) {
+  const auto* note = std::get_if<kv::Note>(&compaction.detail);
+  if (note == nullptr || note->kind != kv::NoteKind::kCompacted) return;
+  const Fact* proposal = proposal_to_compact(chain, note->entry);
+  if (proposal == nullptr) return;
+  const auto is_order = [](const session::RecordedCommand& command) {
+    return command.as<sim::Compact>() != nullptr;
+  };
+  if (has_command(chain, proposal->event, proposal->event, is_order)) {
+    return chain.say(phrase("line {1} told {2} to compact the log",
+                            line_of_event(chain.seen.lines, proposal->event), proposal->node));
+  }
+  // An own core may append the entry of a `compact` line in a later event.
+  if (chain.view.config.program && has_command(chain, 1, proposal->event, is_order)) return;
+  chain.say(phrase("{1}'s log had reached the limit {2}, so {1} started a compaction",
+                   proposal->node, compaction_limit_words(chain, *proposal)));
+}
+
 void tell_compaction(Chain& chain, const sim::NodeView& node) {
   const Fact* compaction = latest_compaction(chain, node.id, analysis::Past::kNow);
   if (compaction == nullptr || node.first.value <= 1) return;
   if (compaction->kind == FactKind::kSnapshot) tell_snapshot(chain, {}, node.id);
+  tell_why_compacted(chain, *compaction);
   chain.quote(compaction);
   chain.recall(phrase(
       "a snapshot replaces the entries that it covers, and later entries keep their indexes (§7)"));
@@ -301,6 +361,7 @@ void tell_snapshot(Chain& chain, raft::NodeId from, raft::NodeId to) {
   }
   tell_missed_entry(chain, {through, analysis::committed_term(chain.view, through)}, node,
                     sent->event);
+  tell_why_compacted(chain, *compaction);
   chain.say(phrase("{1} lacked entry {2}, and {3} had compacted its log through that entry", node,
                    through, sent->node),
             {compaction});

@@ -22,6 +22,8 @@ void tell_short_log(Chain& chain, const sim::NodeView& node);
 void tell_late_commit(Chain& chain, const sim::NodeView& node);
 // Tells how the start of the node's log has gone, if it has.
 void tell_compaction(Chain& chain, const sim::NodeView& node);
+// Tells which line or option has led to the compaction in this fact. It ignores other facts.
+void tell_why_compacted(Chain& chain, const sim::Fact& compaction);
 // Tells why the latest snapshot was sent. No node stands for any.
 void tell_snapshot(Chain& chain, raft::NodeId from, raft::NodeId to);
 

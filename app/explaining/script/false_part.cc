@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "app/explaining/explain/part_words.h"
+#include "app/explaining/script/chain_entries.h"
 #include "app/explaining/script/chain_requests.h"
 #include "app/explaining/script/missing_value.h"
 #include "app/explaining/script/part_reasons.h"
@@ -50,6 +51,15 @@ Phrase false_part_title(const explain::LinePart& part, const scenario::Statement
                               : part.expected;
   return waits ? phrase("{1}, but line {2} waits for {3}", found, line, expected)
                : phrase("{1}, but line {2} expects {3}", found, line, expected);
+}
+
+// If the answer says that its node needs a snapshot, this tells why the log was compacted.
+void tell_compaction_behind(Chain& chain, const why::Answer& answer) {
+  for (const why::NodeLine& line : answer.nodes) {
+    if (line.node != answer.question.node || !line.cause) continue;
+    const auto is_cause = [&](const sim::Fact& fact) { return fact.id == line.cause->fact; };
+    if (const sim::Fact* cause = chain.past.latest(is_cause)) tell_why_compacted(chain, *cause);
+  }
 }
 
 // Adds what `why` says about the present. The chain has already told where a value comes from.
@@ -154,6 +164,7 @@ Reason FalsePart::explain(const Witnessed& seen, const scenario::Statement& fail
   Chain chain(seen, reason);
   const bool has_chain = !reason.events.empty();
   if (reason.answer && replies_.empty()) tell_majority_for(chain, *reason.answer);
+  if (reason.answer) tell_compaction_behind(chain, *reason.answer);
   if (reason.answer && !has_chain) {
     reason.events_title = {};
     reason.events.insert(reason.events.end(), reason.answer->events.begin(),

@@ -229,8 +229,14 @@ void name_the_missing(Answer& answer, const Shortfall& shortfall) {
   }
   std::stable_sort(missing.begin(), missing.end(),
                    [](const NodeLine* a, const NodeLine* b) { return a->standing < b->standing; });
-  for (std::size_t i = 0; i < missing.size() && i < shortfall.need - shortfall.have; ++i)
-    answer.more.push_back(missing[i]->text);
+  const auto needed = static_cast<std::size_t>(shortfall.need - shortfall.have);
+  const bool is_stuck =
+      needed > 0 && needed <= missing.size() && missing[needed - 1]->standing > Standing::kOnItsWay;
+  for (std::size_t i = 0; i < missing.size(); ++i) {
+    // A node that only waits is not missing: nothing is asked of it yet.
+    if (i < needed || (is_stuck && missing[i]->standing != Standing::kWaits))
+      answer.more.push_back(missing[i]->text);
+  }
 }
 
 }  // namespace why

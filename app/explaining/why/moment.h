@@ -82,7 +82,8 @@ NodeLine writing_entry(const Moment& moment, const NodeView& node, raft::Index i
 NodeLine travelling(const Moment& moment, NodeId node, const sim::MessageView& message);
 NodeLine lost(const Moment& moment, NodeId node, const Fact& drop);
 
-// Adds the lines of the missing voters that are nearest to done to `more`, as many as are needed.
+// Adds the lines of the missing voters to `more`, those nearest to done first. If enough of them
+// are under way to make a majority, it adds only as many as are needed.
 void name_the_missing(Answer& answer, const Shortfall& shortfall);
 
 }  // namespace why

@@ -51,6 +51,15 @@ bool campaigns(const Fact& fact) {
          fact.core.role != raft::Role::kFollower;
 }
 
+bool proposes_compaction(const Fact& fact, NodeId leader) {
+  return fact.kind == FactKind::kAppend && fact.node == leader &&
+         fact.role == raft::Role::kLeader &&
+         std::ranges::any_of(fact.entries, [](const raft::EntryPtr& entry) {
+           const auto command = kv::decode(entry->data);
+           return command && command->op == kv::Op::kCompact;
+         });
+}
+
 void claim_elections(ChainBook& book) {
   book.claim("{1} handed the leadership to {2}", [](const Said& s, Now& a) {
     return has_happened(a, [&](const Fact& fact) {
@@ -336,6 +345,28 @@ void claim_disks_and_members(ChainBook& book) {
                         r.node(s.node(3), fact.event).first > s.number(2);
                });
              });
+  book.claim("line {1} told {2} to compact the log", [](const Said& s, Now& a) {
+    return std::ranges::any_of(a.run->record.commands(), [&](const session::RecordedCommand& one) {
+      const Event event = one.at.events + 1;
+      return one.as<sim::Compact>() != nullptr && a.run->line_of(event) == s.number(1) &&
+             a.run->record.first(event, event, [&](const Fact& fact) {
+               return proposes_compaction(fact, s.node(2));
+             }) != nullptr;
+    });
+  });
+  book.claim("{1}'s log had reached the limit {2}, so {1} started a compaction", [](const Said& s,
+                                                                                    Now& a) {
+    return has_happened(a, [&](const Fact& fact) {
+      if (!proposes_compaction(fact, s.node(1))) return false;
+      const auto* command = a.run->outcome.session->command_at(fact.event);
+      if (command != nullptr && command->as<sim::Compact>() != nullptr) return false;
+      const sim::NodeOptions options = a.run->view_at(fact.event).node(fact.node)->options;
+      return s.text(2) == "log-gc-count " + std::to_string(options.log_gc_count) ||
+             s.text(2) == "log-gc-bytes " + std::to_string(options.log_gc_bytes) ||
+             (s.text(2) == "log-gc-count or log-gc-bytes" &&
+              options.log_gc_count + options.log_gc_bytes > 0);
+    });
+  });
   book.claim("so {1} sent {2} a snapshot", [](const Said& s, Now& a) {
     return has_happened(
         a, [&](const Fact& fact) { return sends_snapshot(fact, s.node(1), s.node(2)); });

@@ -443,6 +443,7 @@ Book<FailureScene> failure_book() {
        "Raftarium does not know the reason; these are the latest events",
        "{1} and {2}",
        "line {1}",
+       "log-gc-count or log-gc-bytes",
        "r{1}",
        "not {1}",
        "one",

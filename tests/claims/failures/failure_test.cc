@@ -198,6 +198,16 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
        "same as above.\n\n\nline 5: link"},
       {"set sync-latency 3\nput x 2\nuntil last n1 = 3\ncrash n1\nexpect value n2 x = 2",
        "n1 lost entry 3:1 when it crashed"},
+      {"compact\ntick 5\nexpect first n2 = 1", "Line 5 told n1 to compact the log. At tick"},
+      {"crash n3\nput x 2\nput y 2\ntick 5\ncompact\ntick 5\nrestart n3\nuntil snapshots n1->n3 = "
+       "1\n"
+       "expect last n3 = 5",
+       "Line 9 told n1 to compact the log."},
+      {"set log-gc-count 3\nput x 2\ntick 9\nexpect first n2 = 1",
+       "n1's log had reached the limit log-gc-count 3, so n1 started a compaction."},
+      {"set log-gc-bytes 9\ntick 9\nexpect first n2 = 1", "the limit log-gc-bytes 9, so"},
+      {"set log-gc-count 3\nput x 2\ntick 9\nset log-gc-count 50\nexpect first n2 = 1",
+       "the limit log-gc-count or log-gc-bytes, so"},
       {"restart n2", "n2 is already running"},
       {"crash n2\ncrash n2", "line 5: crash n2"},
       {"crash n1\ntransfer n2", "Line 6 cannot be carried out"},
