@@ -72,6 +72,17 @@ std::string belief(const std::string& name) {
   return *files::read_text_file(in_source_tree("tests/script/beliefs/" + name + ".scenario"), 1000);
 }
 
+TEST(ResultTab, CallsAFaultACauseOnlyAfterTheReplays) {
+  Harness h(started(), 1440, 900);
+  open_in_result(h, wrong_belief());
+  EXPECT_TRUE(draws_line_with(h, "No replay has shown yet"));
+  EXPECT_FALSE(draws_line_with(h, "Line 7 is a cause"));
+  ASSERT_TRUE(h.click("result.continue"));
+  finish_diagnosis(h);
+  EXPECT_FALSE(draws_line_with(h, "No replay has shown yet"));
+  EXPECT_TRUE(draws_line_with(h, "Line 7 is a cause"));
+}
+
 TEST(ResultTab, OffersAnOptionOnceAReplayHasPassedWithIt) {
   Harness h(started(), 1440, 900);
   const std::string text = belief("rejoining-node");

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <deque>
 #include <vector>
 
 #include "app/explaining/script/fault_lines.h"
@@ -31,13 +32,15 @@ struct Explanation {
   std::vector<std::size_t> fault_lines{};  // of all faults so far, ascending
 };
 
-// Fills in Explanation::suspects and Explanation::fault_lines.
-void find_suspects(Explanation& explanation, const FaultLines& faults);
+// Fills in Explanation::suspects and Explanation::fault_lines. The first reason's proof then says
+// that the suspects are not checked yet. `facts` are the latest ones of the run.
+void find_suspects(Explanation& explanation, const FaultLines& faults,
+                   const std::deque<sim::Fact>& facts);
 // Asks the trials to test the explanation's suspects and cures.
 void put_to_trial(const Explanation& explanation, Trials& trials);
 // Removes the clauses and events about the faults that the trials have cleared. If a clause cannot
-// go, another one says that the fault is not the cause. It also names faults that stand in for
-// each other.
-void drop_cleared_faults(Explanation& explanation, const Trials& trials);
+// go, another one says that the fault is not the cause. Once all lines are tried, the first
+// reason's proof says what the trials have shown about the other suspects.
+void judge_suspects(Explanation& explanation, const Trials& trials);
 
 }  // namespace script

@@ -69,7 +69,7 @@ bool Inquiry::work(const std::function<bool()>& more) {
       replay_one_event();
     } else if (replay_->follow_history(kHistorySteps)) {
       conclude();
-      find_suspects(explanation_, faults_);
+      find_suspects(explanation_, faults_, replay_->facts());
       replay_.reset();
     }
     if (more && !more()) break;

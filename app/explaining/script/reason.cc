@@ -51,6 +51,7 @@ words::Phrase text_of(const Reason& reason) {
   };
   for (const words::Phrase& clause : reason.clauses) add(why::sentence(clause));
   if (reason.answer) add(why::text_of(*reason.answer));
+  for (const words::Phrase& clause : reason.proof) add(why::sentence(clause));
   return text;
 }
 

@@ -16,6 +16,7 @@ struct Reason {
   words::Phrase wrong{};  // the value in the title that is not as expected; may be empty
   std::vector<words::Phrase> clauses{};
   std::optional<why::Answer> answer{};  // it follows the clauses
+  std::vector<words::Phrase> proof{};   // which of the named faults the replays prove to be causes
   std::vector<words::Phrase> rules{};   // those of Raft that the line's belief overlooks
   std::vector<Cure> cures{};            // worth a replay; none is proven yet
   words::Phrase events_title{};         // "what happened to x=2"; may be empty
@@ -27,7 +28,7 @@ struct Reason {
 // exist.
 std::optional<why::Answer> ask_why(session::Session& session, const why::Question& question);
 void sort_by_time(std::vector<why::Cause>& events);
-// Returns the clauses and the answer as sentences. It may be empty.
+// Returns the clauses, the answer and the proof as sentences. It may be empty.
 words::Phrase text_of(const Reason& reason);
 // Returns the rules as sentences, after a few words that introduce them. It may be empty.
 words::Phrase rules_text(const Reason& reason);

@@ -19,23 +19,29 @@ bool all_seeds_fail_there(const Trials& trials) {
                      [&](const Trial& trial) { return trial.line == trials.verdict().line; });
 }
 
-// "line 4, 6, 8 or 11"
-Phrase line_choice_words(const std::vector<Trial>& trials, TrialEnd end) {
+Phrase lines_that_end(const std::vector<Trial>& trials, TrialEnd end) {
   constexpr std::size_t kMostNamed = 6;
   if (count_of(trials, end) > kMostNamed && count_of(trials, end) < trials.size())
     return phrase("any one of {1} other lines", count_of(trials, end));
   if (count_of(trials, end) > kMostNamed)
     return phrase("any one of the {1} lines", count_of(trials, end));
-  Phrase list, last;
+  std::vector<std::size_t> lines;
   for (const Trial& trial : trials) {
-    if (trial.end != end) continue;
-    if (!last.empty()) list = words::with_item(list, last);
-    last = Phrase::as_is(std::to_string(trial.number));
+    if (trial.end == end) lines.push_back(static_cast<std::size_t>(trial.number));
   }
-  return list.empty() ? phrase("line {1}", last) : phrase("line {1} or {2}", list, last);
+  return line_choice_words(lines);
 }
 
 }  // namespace
+
+Phrase line_choice_words(const std::vector<std::size_t>& lines) {
+  Phrase list, last;
+  for (const std::size_t line : lines) {
+    if (!last.empty()) list = words::with_item(list, last);
+    last = Phrase::as_is(std::to_string(line));
+  }
+  return list.empty() ? phrase("line {1}", last) : phrase("line {1} or {2}", list, last);
+}
 
 Phrase lines_summary(const Trials& trials) {
   if (trials.core_differs())
@@ -49,7 +55,7 @@ Phrase lines_summary(const Trials& trials) {
 }
 
 Phrase group_title(const Trials& trials, TrialEnd end) {
-  const Phrase lines = line_choice_words(trials.without_lines(), end);
+  const Phrase lines = lines_that_end(trials.without_lines(), end);
   const Phrase these = count_of(trials.without_lines(), end) == 1 ? phrase("this line")
                                                                   : phrase("one of these lines");
   if (end == TrialEnd::kFailsAlike) return phrase("It fails in the same way without {1}", lines);

@@ -5,6 +5,9 @@
 
 namespace script {
 
+// "line 4, 6, 8 or 11".
+words::Phrase line_choice_words(const std::vector<std::size_t>& lines);
+
 // "The scenario ran 9 more times, each without one line."
 words::Phrase lines_summary(const Trials& trials);
 // The title above the lines whose trials end so: "It passes if you leave out one of these lines".

@@ -174,7 +174,7 @@ Result<Exit> why_failed(const Arguments& arguments, const std::string& out) {
                         [&interrupt] { return !interrupt.came(); });
   put_to_trial(explanation, trials);
   try_for_a_while(trials, script::Trials::Only::kLines, interrupt);
-  drop_cleared_faults(explanation, trials);
+  judge_suspects(explanation, trials);
   if (!as_json) print_explanation(explanation, parts, trials);
   remark(experiment::known_faults_remark(*runner.session(), experiment::RulesFrom::kScenario));
   if (!interrupt.came()) tell_if_older_rules_pass(arguments, text, options.run.seed);

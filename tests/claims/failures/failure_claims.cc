@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <iterator>
+#include <sstream>
 #include <utility>
 #include <variant>
 
+#include "app/explaining/script/edits.h"
+#include "app/explaining/script/runner.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/words/tr.h"
 
@@ -355,6 +358,39 @@ void claim_terms_and_races(FailureBook& book) {
       });
 }
 
+// Plays the scenario without the fault of this line, and without its repair.
+bool passes_without_fault(const At& a, std::uint64_t line) {
+  script::Runner runner(a.run->text, {});
+  runner.work();
+  const std::string shorter =
+      script::leave_out(a.run->text, {runner.run().lines, runner.session()}, line).text;
+  return session::run_scenario_text(shorter, "scenario", {}).exit == session::Exit::kOk;
+}
+
+// Returns the numbers in a text such as "line 4, 6 or 8".
+std::vector<std::uint64_t> numbers_in(std::string text) {
+  std::replace_if(
+      text.begin(), text.end(), [](char c) { return c < '0' || c > '9'; }, ' ');
+  std::istringstream numbers(text);
+  return {std::istream_iterator<std::uint64_t>(numbers), {}};
+}
+
+void claim_proofs(FailureBook& book) {
+  for (const auto& [key, passes] :
+       {std::pair("line {1} is a cause: the scenario passes without it", true),
+        std::pair("lines {1} are causes: the scenario passes if you leave out one of them", true),
+        std::pair("without {1}, the scenario fails in another way", false)}) {
+    book.quotation(key, [passes = passes](const Said& s, At& a) {
+      return std::ranges::all_of(numbers_in(s.text(1)), [&](std::uint64_t line) {
+        return passes_without_fault(a, line) == passes;
+      });
+    });
+  }
+  for (const char* key : {"no replay has shown yet whether {1} is a cause",
+                          "the replays do not prove that {1} is a cause"})
+    book.quotation(key, [](const Said& s, At&) { return !numbers_in(s.text(1)).empty(); });
+}
+
 void claim_lines(FailureBook& book) {
   for (const char* key :
        {"{1}, but line {2} waits for that to end", "{1}, but line {2} rules that out",
@@ -471,6 +507,7 @@ Book<FailureScene> failure_book() {
   add_chain_claims(book);
   claim_terms_and_races(book);
   claim_lines(book);
+  claim_proofs(book);
   return book;
 }
 

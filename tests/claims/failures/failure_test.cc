@@ -5,6 +5,7 @@
 #include <optional>
 #include <sstream>
 #include <string>
+#include <tuple>
 #include <variant>
 
 #include "app/explaining/script/inquiry.h"
@@ -39,7 +40,7 @@ class FailureClaims : public testing::Test {
     if (tries) {
       put_to_trial(explanation, trials);
       trials.work({}, script::Trials::Only::kLines);
-      drop_cleared_faults(explanation, trials);
+      judge_suspects(explanation, trials);
     }
     FailedRun run(text);
     std::vector<explain::LinePart> parts = verdict.parts;
@@ -84,6 +85,7 @@ class FailureClaims : public testing::Test {
     if (reason.answer && !reason.answer->more.empty() &&
         reason.answer->more.back().key().starts_with("but line {1}"))
       book_.check(reason.answer->more.back(), scene);
+    for (const words::Phrase& clause : reason.proof) book_.check(clause, scene);
     if (part == nullptr) {
       // The first clause about a violation quotes its check.
       const bool is_refusal = reason.title.key() == "Line {1} cannot be carried out";
@@ -222,6 +224,29 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
     const std::string said = explained(
         std::string("campaign n1\nuntil converged\nput x 1\nuntil converged\n") + lines + "\n");
     EXPECT_NE(said.find(wanted), std::string::npos) << lines << "\n\n" << said;
+  }
+}
+
+TEST_F(FailureClaims, AFaultIsCalledACauseOnlyAfterAReplay) {
+  // The first of these lines is line 3. Then come the suspects, and what the replays prove.
+  const std::tuple<const char*, const char*, const char*> cases[] = {
+      {"pause n3\nput x 1\ntick 5\nexpect value n3 x = 1", "line 3",
+       "Line 3 is a cause: the scenario passes without it."},
+      {"cut n1 n3\nput x 1\ntick 5\nheal\nexpect value n3 x = 1", "line 3", "Line 3 is a cause"},
+      {"set n3 sync-latency 30\nput x 1\ntick 5\nexpect durable n3 = 2", "line 3",
+       "Line 3 is a cause"},
+      {"crash n3\ncrash n4\ncut n1 n5\nput x 1\ntick 5\nexpect result r1 = ok", "line 3, 4 or 5",
+       "Lines 3, 4, 5 are causes"},
+      {"pause n3\nput x 1\ntick 5\nput x 2\ntick 5\nexpect value n3 x = 1", "line 3",
+       "Without line 3, the scenario fails in another way."}};
+  for (const auto& [lines, suspects, proof] : cases) {
+    const std::string text = std::string("campaign n1\nuntil converged\n") + lines + "\n";
+    const std::string before = explained(text), after = explained(text, true);
+    const std::string open = std::string("No replay has shown yet whether ") + suspects + " is";
+    EXPECT_NE(before.find(open), std::string::npos) << before;
+    EXPECT_EQ(before.find(proof), std::string::npos) << before;
+    EXPECT_NE(after.find(proof), std::string::npos) << after;
+    EXPECT_EQ(after.find("No replay has shown yet"), std::string::npos) << after;
   }
 }
 

@@ -65,6 +65,9 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
                    result_marks::lead_style(page));
     if (reason.answer)
       page.paragraph(why::text_of(*reason.answer).text(), result_marks::lead_style(page));
+    if (!reason.proof.empty())
+      page.paragraph(text_of(script::Reason{.proof = reason.proof}).text(),
+                     result_marks::lead_style(page));
     if (!reason.rules.empty()) {
       page.gap(Gap::kMedium);
       page.accented([&](Column& hint) { hint.text(rules_text(reason).text(), page.type().body); });

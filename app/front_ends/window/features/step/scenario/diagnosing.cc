@@ -108,7 +108,7 @@ void Diagnosing::work() {
 void Diagnosing::share_results() {
   if (explanation() == nullptr || !explained_ || trials() == nullptr || scripting_.trial()) return;
   put_to_trial(*shown_, *trials_);
-  drop_cleared_faults(*shown_, *trials_);
+  judge_suspects(*shown_, *trials_);
 }
 
 const script::Explanation* Diagnosing::explanation() const {
