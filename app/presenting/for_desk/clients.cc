@@ -62,8 +62,8 @@ void tell_wait(const sim::ClusterView& view, const sim::RequestView& request,
     client.lines = {phrase("{1} waits for {2}", name, request.asked)};
   }
   if (request.backing_off) {
-    client.lines.push_back(
-        phrase("{1}: {2}", request.asked, picture::refusal_words(request.turned_away)));
+    client.lines.push_back(phrase("{1}: {2}", request.asked,
+                                  picture::refusal_words(request.turned_away, &request.request)));
   } else if (analysis::is_attempt_lost(view, request)) {
     client.hearing = picture::Hearing::kAnswerLost;
     client.lines.push_back(why_attempt_is_lost(request));
@@ -113,8 +113,9 @@ picture::Client desk_client(const Stage& stage, const sim::RequestView& request)
   } else {
     const kv::ErrorKind error =
         request.outcome == sim::Outcome::kDropped ? kv::ErrorKind::kDropped : request.refusal;
-    client.lines = {phrase("{1} was refused", name),
-                    phrase("{1}: {2}", request.answered, picture::refusal_words(error))};
+    client.lines = {
+        phrase("{1} was refused", name),
+        phrase("{1}: {2}", request.answered, picture::refusal_words(error, &request.request))};
   }
   return client;
 }
