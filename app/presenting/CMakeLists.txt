@@ -31,6 +31,8 @@ raftarium_library(presenting
   for_desk/remarks.cc
   for_desk/logs.cc
   for_desk/ring.cc
+  for_student/sections.cc
+  for_student/student_picture.cc
   headliner.cc
   idle_skip.cc
   lecture.cc

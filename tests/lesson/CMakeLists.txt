@@ -4,10 +4,10 @@ raftarium_test(lesson_tests
   lesson_test.cc
   playlist_test.cc
   slider_test.cc
-  time_alone_test.cc
+  task_test.cc
   verdict_test.cc
   walkthrough_test.cc
-  LIBS lesson)
+  LIBS lesson GTest::gmock)
 
 # The lessons that come with the program are true, in both languages.
 if(IS_DIRECTORY ${PROJECT_SOURCE_DIR}/lessons)

@@ -55,7 +55,7 @@ TEST(Verdict, AQuestionIsJudgedAfterItsCommandsEvenInTheNextStep) {
 TEST(Verdict, TheTerminalFollowsTheRunAndNamesTheContradiction) {
   const std::string wrong = played(false_answer(), "A\n");
   for (const char* part : {"Not quite.", "Right is B)", "Predicted right: 0 of 1",
-                           "“1” is marked as right, but “value n3 x = 1” is false."})
+                           "“1” is marked as right, but “the store of n3 has x=1” is false."})
     EXPECT_TRUE(has(wrong, part)) << part << " in " << wrong;
   EXPECT_TRUE(has(played(false_answer(), "B\n"), "Predicted right: 1 of 1"));
   EXPECT_TRUE(has(played(false_answer(), "A\n", "zh"), "以运行为准"));
@@ -80,8 +80,6 @@ TEST(Verdict, SurvivesATranslationAndAReload) {
   EXPECT_EQ(reloaded.score().right, 1U);
 }
 
-// A learner's task ends at the first event that reaches its goal, which can be earlier than the
-// moment that `lesson check` tests.
 TEST(Verdict, NoShippedLessonContradictsALearnerWhoTypesItsModelAnswer) {
   std::size_t questions = 0;
   for (const auto& file : std::filesystem::directory_iterator(in_source_tree("lessons"))) {
@@ -95,7 +93,7 @@ TEST(Verdict, NoShippedLessonContradictsALearnerWhoTypesItsModelAnswer) {
         for (const scenario::Statement& statement : answer->statements) {
           if (walk.waits() != Waits::kGoal) break;
           ASSERT_TRUE(execute_up_to(run, statement, *walk.shown_step().goal())) << file.path();
-          ASSERT_TRUE(walk.look(run)) << file.path();
+          ASSERT_TRUE(walk.follow(run)) << file.path();
         }
       }
       ASSERT_TRUE(walk.go_on(run)) << file.path();

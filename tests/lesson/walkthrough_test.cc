@@ -76,10 +76,12 @@ TEST_F(WalkthroughTest, PlaysStepByStep) {
 TEST_F(WalkthroughTest, AnyWayReachesTheGoal) {
   to_the_task();
   type("timer n3 1");
-  ASSERT_TRUE(walk_.look(session_));
-  EXPECT_EQ(walk_.waits(), Waits::kGoal);
+  walk_.see(session_);
+  EXPECT_FALSE(walk_.attempt()->has_reached_goal());
   type("until leader n3");
-  ASSERT_TRUE(walk_.look(session_));
+  walk_.see(session_);
+  EXPECT_TRUE(walk_.attempt()->has_reached_goal());
+  ASSERT_TRUE(walk_.go_on(session_));
   EXPECT_EQ(walk_.waits(), Waits::kNothing);
   EXPECT_TRUE(walk_.goal_reached());
   EXPECT_FALSE(walk_.goal_shown());
@@ -113,7 +115,7 @@ TEST_F(WalkthroughTest, WhoWandersOffComesBack) {
   type("crash n1");
   type("tick 5");
   EXPECT_NE(moment_of(session_), walk_.here());
-  ASSERT_TRUE(walk_.return_to(session_));
+  ASSERT_TRUE(walk_.come_back(session_));
   EXPECT_EQ(moment_of(session_), walk_.here());
   EXPECT_EQ(session_.view().nodes[0].state, sim::NodeState::kUp);
   // And so does the next step by itself.
@@ -127,9 +129,8 @@ TEST_F(WalkthroughTest, ALessonGoesOnWithItsOwnRun) {
   type("campaign n3");
   type("until leader n3");
   type("crash n1");
-  ASSERT_TRUE(walk_.look(session_));
-  EXPECT_FALSE(walk_.next(session_)) << "n1 cannot have the value: it is down";
-  ASSERT_TRUE(walk_.start_over(session_));
+  ASSERT_TRUE(walk_.follow(session_));
+  ASSERT_TRUE(walk_.go_on(session_) && walk_.go_on(session_)) << "n1 must get the value";
   EXPECT_TRUE(walk_.finished());
   EXPECT_EQ(session_.view().nodes[0].state, sim::NodeState::kUp);
 }
@@ -206,7 +207,7 @@ TEST(LessonText, TakesAnswersHintsAndCommands) {
   EXPECT_NE(text.find("Right. With its own vote"), std::string::npos) << text;
   EXPECT_NE(text.find("Type `campaign n3`."), std::string::npos) << text;
   EXPECT_NE(text.find("console:1:1: expected a command"), std::string::npos) << text;
-  EXPECT_NE(text.find("Goal reached: leader n3"), std::string::npos) << text;
+  EXPECT_NE(text.find("Goal reached: n3 is the leader."), std::string::npos) << text;
   EXPECT_EQ(text.find("This is how"), std::string::npos) << text;
   EXPECT_NE(text.find("Predicted right: 1 of 1"), std::string::npos) << text;
 }
@@ -217,7 +218,7 @@ TEST(LessonText, TellsTheVerdictBehindTheExperiment) {
     const std::size_t verdict =
         text.find(answer == "b" ? "Right. With its own vote" : "Right is B) One.");
     ASSERT_NE(verdict, std::string::npos) << text;
-    EXPECT_GT(verdict, text.find("Goal reached: leader n3")) << text;
+    EXPECT_GT(verdict, text.find("Goal reached:")) << text;
     EXPECT_LT(verdict, text.find("It leads.")) << text;
   }
 }
@@ -234,8 +235,15 @@ TEST(LessonText, HidesWhatIsHiddenUntilTheEnd) {
 TEST(LessonText, ARunThatWentAnotherWayIsLeft) {
   // Crashing n1 once n3 leads makes the last step impossible.
   const std::string text = joined(played("\n\nb\ntimer n3 1\ncrash n1\nuntil leader n3\n\n"));
-  EXPECT_NE(text.find("went another way"), std::string::npos) << text;
+  EXPECT_NE(text.find("The lesson goes on with its own run"), std::string::npos) << text;
   EXPECT_NE(text.find("That was the lesson."), std::string::npos) << text;
+}
+
+TEST(LessonText, OffersTheModelAnswerByNumberAfterTheHint) {
+  const std::string text = joined(played("\n\nb\nhint\n1\n\n"));
+  EXPECT_GT(text.find("Tell n3 to start an election"), text.find("Type `campaign n3`.")) << text;
+  EXPECT_NE(text.find("Goal reached:"), std::string::npos) << text;
+  EXPECT_EQ(text.find("This is how"), std::string::npos) << text;
 }
 
 TEST(LessonText, SpeaksChinese) {

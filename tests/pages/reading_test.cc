@@ -1,7 +1,7 @@
 // Lessons and puzzles as they are played on their pages.
 #include <set>
 
-#include "app/front_ends/pages/outline.h"
+#include "app/presenting/for_student/sections.h"
 #include "app/presenting/way_in.h"
 #include "app/support/words/tr.h"
 #include "tests/pages/reader.h"
@@ -137,7 +137,6 @@ TEST(FrontDoor, TheReadAtTheCrashedServerGetsNoAnswer) {
   Reader reader = front_door();
   reader.room.calm = true;
   reader.act("do 1");
-  reader.act("do 1");
   EXPECT_EQ(reader.drawn("no answer"), 1U);
   reader.act("section 5");
   EXPECT_EQ(reader.view().requests[1].outcome, sim::Outcome::kUnknown);
@@ -238,7 +237,7 @@ TEST(Reading, ATaskIsPlayedCommandByCommandAndComesBackAfterAReload) {
   reader.act("answer 1 1");
   for (const char* sender : {"n2", "n5"}) {
     EXPECT_TRUE(reader.shows("why-1", "button below"));
-    EXPECT_TRUE(reader.shows("task-4", std::string("message from ") + sender));
+    EXPECT_TRUE(reader.shows("task-4", std::string("answer of ") + sender));
     EXPECT_EQ(reader.view().leader, raft::kNoNode);
     reader.act("do 4");
     reader.wait(3);
@@ -321,12 +320,12 @@ TEST(Reading, TheRunDecidesAndNotTheMarks) {
 void expect_playable(const std::string& path) {
   SCOPED_TRACE(path);
   const std::string text = must(lesson::read_lesson_file(path));
-  const auto outline =
-      outline_of(lesson::parse_lesson(text, path, lesson::Medium::kPage).lesson.value());
+  const auto outline = presenting::in_sections(
+      lesson::parse_lesson(text, path, lesson::Medium::kPage).lesson.value());
   ASSERT_TRUE(outline) << outline.error().message;
   Reader reader(text, "lessons/it");
   reader.room = {.w = kPhone.w, .h = kPhone.h, .calm = true};
-  for (const Section& section : (*outline)->sections) {
+  for (const presenting::Section& section : (*outline)->sections) {
     const std::string number = std::to_string(&section - (*outline)->sections.data());
     reader.act("section " + number);
     EXPECT_EQ(reader.view().position, section.rest);
@@ -336,7 +335,7 @@ void expect_playable(const std::string& path) {
       reader.act("answer " + std::to_string(question->index) + " " +
                  std::to_string(right - question->choices.begin()));
     }
-    for (std::size_t i = 0; section.by_hand && i < section.stretches.size(); ++i)
+    for (std::size_t i = 0; section.task && i < section.stretches.size(); ++i)
       reader.act("do " + number);
     EXPECT_EQ(reader.view().position, section.end());
     for (const lesson::Predict* question : section.questions)
@@ -381,6 +380,33 @@ TEST(Solving, APuzzleHidesItsMistakeUntilItIsSolvedAndComesBackAfterAReload) {
   EXPECT_EQ(again.frame.parts["sentence"], "n1 and n3 both lead term 1.");
   EXPECT_TRUE(again.shows("result", "The broken rule"));
   EXPECT_EQ(again.memory.best("01-polite-voter"), 3U);
+}
+
+TEST(Solving, ASavedMoveThatCrashesTheLeaderCrashesTheLeader) {
+  Reader reader(
+      "---\ntitle: T\ngoal: G\nminutes: 1\n---\n```task\nTry.\n```\n```puzzle\nelections "
+      "1\ncrashes 1\ngoal term n1 = 9\n```\n",
+      "puzzles/t");
+  reader.act("play campaign n2\ndeliver vote n2->n3\ndeliver vote-reply n3->n2\ncrash leader\n");
+  EXPECT_TRUE(reader.live->kept().ends_with("crash n2\n")) << reader.live->kept();
+}
+
+TEST(Reading, AWrongMoveOfAChoiceIsPlayedAndSpoilsNothing) {
+  Reader reader(
+      "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\n```raft\nnodes "
+      "3\n```\n\nElect.\n\n```raft "
+      "do\ncampaign n3\n```\n\n```goal\nleader n3\ntry: campaign n2\n```\n",
+      "lessons/t");
+  EXPECT_TRUE(reader.shows("task-0", "n3</span> is the leader."));
+  EXPECT_NE(reader.frame.parts["task-0"].find("try 0 2"), std::string::npos);
+  reader.act("try 0 2");
+  reader.wait(7);
+  EXPECT_EQ(reader.view().leader, raft::NodeId{2});
+  EXPECT_TRUE(reader.shows("task-0", "That has not reached the goal yet."));
+  reader.act("do 0");
+  reader.wait(7);
+  EXPECT_EQ(reader.view().leader, raft::NodeId{3});
+  EXPECT_EQ(reader.view().node({3})->term.value, 1U);
 }
 
 }  // namespace

@@ -5,6 +5,9 @@
 #include <sstream>
 
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/print.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/puzzle/library.h"
 #include "tests/puzzle/puzzles.h"
 #include "tests/source_tree.h"
 
@@ -49,6 +52,20 @@ TEST(Game, TakesOnlyMovesThatAreLeft) {
   EXPECT_EQ(playing.make("campaign n3"), "there is no election left");
   EXPECT_EQ(playing.game.moves(playing.session).size(), 4u);  // requests for votes
   EXPECT_EQ(playing.game.count(), 2u);
+}
+
+TEST(Game, OffersOnlyMovesThatCanBeMade) {
+  for (const std::string& path :
+       std::vector(*lesson::lessons_in(in_source_tree("assets/puzzles"), false))) {
+    Playing playing(load_puzzle(path).parsed.puzzle.value());
+    for (const MoveLine& written : playing.game.puzzle().solution) {
+      for (const Move& move : playing.game.moves(playing.session)) {
+        ASSERT_EQ(playing.make(scenario::print(move.command)), "") << path << ":" << written.line;
+        ASSERT_TRUE(playing.game.step_back(playing.session));
+      }
+      ASSERT_EQ(playing.make(written.text), "");
+    }
+  }
 }
 
 TEST(Game, GoesBackMoveByMove) {

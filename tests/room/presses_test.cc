@@ -204,7 +204,7 @@ TEST_F(Presses, OfAnOpenLessonShowItsOwnSessionAtTheSameMoments) {
     const picture::Content content = last.deck->scene().on_the_way(last.press, run(), stage);
     for (std::size_t i = 0; i < content.nodes.size(); ++i)
       EXPECT_TRUE(content.nodes[i] == last.content.nodes[i]) << i;
-    EXPECT_TRUE(walk.return_to(run()));
+    EXPECT_TRUE(walk.come_back(run()));
   }
 }
 

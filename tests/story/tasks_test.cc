@@ -43,7 +43,10 @@ struct TaskLearner {
   // Returns true if the goal is reached afterwards.
   bool types(const std::string& line) {
     EXPECT_TRUE(run.execute(*scenario::parse_statement(line))) << line;
-    EXPECT_TRUE(walk.look(run));
+    EXPECT_TRUE(walk.follow(run));
+    if (walk.attempt()->has_reached_goal()) {
+      EXPECT_TRUE(walk.show(run));
+    }
     return walk.goal_reached();
   }
   auto last_digest() {
@@ -74,8 +77,11 @@ TEST(Tasks, WaitingReachesNoneAndTheLessonEndsAsWrittenWheneverTheLearnerActs) {
           const std::size_t branch = learner.run.active_branch();
           ASSERT_TRUE(learner.types(task.command)) << millis;
           EXPECT_EQ(learner.run.position(), story.played()->span_of(step).to);
-          EXPECT_NE(learner.run.active_branch(), branch);
-          EXPECT_EQ(learner.run.branch(branch).commands.back().line, task.command);
+          // Without waiting, the learner's run is the author's.
+          if (millis > 0) {
+            EXPECT_NE(learner.run.active_branch(), branch);
+            EXPECT_EQ(learner.run.branch(branch).commands.back().line, task.command);
+          }
           EXPECT_EQ(learner.last_digest(), end) << millis;
           ++tried;
         }
@@ -175,11 +181,15 @@ TEST(Tasks, AreGoalsInWordsAndAcceptWhatTheWordsSay) {
     ASSERT_TRUE(story.make_task(1, tasks_of(*story.played(), 1).at(0)));
     EXPECT_EQ(story.text_of(1), "Your turn: " + goal + ".");
     TaskLearner learner(story, 1);
-    EXPECT_FALSE(learner.types(wrong));
     // The mouse names a message by its id.
     std::string id;
     for (const sim::MessageView& message : learner.run.view().messages) {
       if (right.ends_with(" m") && message.type == "vote") id = std::to_string(message.id);
+    }
+    EXPECT_FALSE(learner.types(wrong));
+    // A wrong command's consequences arrive, and so does the message.
+    if (!id.empty()) {
+      ASSERT_TRUE(learner.walk.step_back(learner.run));
     }
     EXPECT_TRUE(learner.types(right + id));
     ASSERT_TRUE(story.remove_task(1));
@@ -228,7 +238,7 @@ TEST(Tasks, TheTerminalWaitsForTheCommandAndSaysThatItGoesBack) {
     return out;
   };
   const std::string waited = printed("tick 100\n"), acted = printed("tick 100\nput x 5\n");
-  EXPECT_NE(waited.find("Goal: give the command “put x 5”"), std::string::npos);
+  EXPECT_NE(waited.find("Goal: Write x=5."), std::string::npos);
   EXPECT_LT(waited.find("This is how:"), waited.find("Goal reached"));
   EXPECT_EQ(waited.find(lesson::own_run_words()), std::string::npos);
   EXPECT_EQ(acted.find("This is how:"), std::string::npos);
@@ -242,6 +252,27 @@ TEST(Tasks, ARemovedStepStillPlaysItsTask) {
   ASSERT_TRUE(story.remove(make_task_of(story, "put x 4")));
   ASSERT_FALSE(story.has_errors()) << story.problems().front().text;
   EXPECT_EQ(story.played()->parts.back().back(), end);
+}
+
+TEST(Tasks, ARemovedStepWaitsForTheConditionOfItsGoal) {
+  Document story(
+      "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\n```raft do\ncampaign n1\n```\n\n```goal\n"
+      "say: It leads.\nleader n1\nbuttons: shown\n```\n\n## Two\n\nText.\n",
+      "f.md");
+  ASSERT_TRUE(story.remove(0));
+  EXPECT_NE(story.text().find("\nuntil leader n1\n"), std::string::npos);
+}
+
+TEST(Tasks, ATaskOfAnEarlierVersionIsRemovedWhole) {
+  const std::string head = "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\n```raft\ntick\n";
+  Document story(
+      head +
+          "```\n\nYour turn: Crash n1.\n\n```raft window\nPress **/** to type a "
+          "command.\n```\n\n```raft do\ncrash n1\n```\n\n```hint\nOne way is the command "
+          "`crash n1`.\n```\n\n```goal\ndid crash n1\n```\n",
+      "f.md");
+  ASSERT_TRUE(story.remove_task(0));
+  EXPECT_EQ(story.text(), head + "crash n1\n```\n");
 }
 
 TEST(Tasks, EachOfAShippedLessonKeepsItsAnswersAndReachesTheClass) {

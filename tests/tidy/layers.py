@@ -112,7 +112,7 @@ OWN_TO_FEATURES = re.compile(r"std::to_array<ActionInfo>|\bDialogInfo \w+\[\]|\b
 VALUES_ONLY = {PATH[name] for name in ("analysis", "teller", "checks", "readers", *DESK_PICTURE)}
 SIM_VALUES = {f"{PATH['cluster']}/{name}" for name in (
     "chunked.h", "quick_map.h", "command.h", "compiled_once.h", "config.h", "digest.h", "earlier_requests.h", "fact.h", "fact_names.h",
-    "names.h", "time.h", "view.h")}
+    "named_message.h", "names.h", "time.h", "view.h")}
 
 # The command line only asks the window to open, or for a picture.
 DOORS = {(PATH[name], PATH["window"]): {PATH["window"] + "/window.h"} for name in ("cli", "node")}

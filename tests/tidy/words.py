@@ -10,9 +10,10 @@ from sources import Problem, code_only, files, read
 
 TABLE = "app/support/words/zh.txt"
 FOLDERS = ("app/explaining/explain", "app/explaining/trace_run", "app/explaining/node_page",
-           "app/simulation/teller/labels.cc", "app/pictures", "app/presenting/for_class", "app/explaining/step", "app/front_ends/window",
+           "app/simulation/teller/labels.cc", "app/pictures", "app/presenting/for_class", "app/presenting/for_student",
+           "app/explaining/step", "app/front_ends/window",
            "app/front_ends/web", "app/front_ends/pages",
-           "app/teaching/puzzle", "app/teaching/exercises", "app/export/exercise_files.cc", "app/teaching/lesson/contents.h",
+           "app/teaching/puzzle", "app/teaching/exercises", "app/export/exercise_files.cc", "app/teaching/lesson",
            "app/classroom", "app/front_ends/desk", "app/simulation/cluster", "app/simulation/scenario")
 CALL = re.compile(r"\b(?:tr|tr_later|phrase)\(")
 # Sentences are made wherever somebody knows what to say. Why a node halts is kept as it is, and is a key.

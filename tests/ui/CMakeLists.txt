@@ -1,5 +1,5 @@
 # The window without a display, for all programs here.
-raftarium_test_library(ui_harness every_size.cc harness.cc lecture_editing.cc unpainted_fonts.cc LIBS ui raftarium::stb)
+raftarium_test_library(ui_harness every_size.cc harness.cc lecture_editing.cc student.cc unpainted_fonts.cc LIBS ui raftarium::stb)
 
 # The main tests of Watch, Step and Story.
 raftarium_test(ui_test_of_modes
@@ -46,6 +46,7 @@ raftarium_test(ui_test
   remote_test.cc
   seating_test.cc
   lesson_fit_test.cc
+  lesson_screen_test.cc
   lesson_slider_test.cc
   lessons_fit_test.cc
   lesson_test.cc
@@ -78,7 +79,7 @@ raftarium_test(ui_test
   manual_test.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/input.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/description.cc
-  LIBS ui_harness pages network)
+  LIBS ui_harness pages network GTest::gmock)
 
 # Pictures of the window at a moment of a scenario, for looking at: ui_shots SCENARIO OUT.png [WxH] [SCALE] [THEME].
 raftarium_tool(ui_shots shots.cc LIBS ui_harness)

@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "app/front_ends/web/description.h"
+#include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/lesson_run.h"
@@ -31,12 +32,13 @@ class CoverTest : public testing::Test {
     h.frame();
     const Status opened = h.app().open_file(path_);
     ASSERT_TRUE(opened) << opened.error().message;
+    h.app().perform(action::kAllTools);
     h.state().pane_open = true;
     h.frame(3);
     ASSERT_NE(h.app().part<Guide>().lesson()->walk().asked(), nullptr);
   }
   void answer() {
-    ASSERT_TRUE(h.click("lesson.choice:1"));
+    ASSERT_TRUE(h.click("lesson.bar") && h.click("lesson.choice:1") && h.click("guide.tools"));
     h.frame(3);
   }
   int count(const std::string& text) {

@@ -130,11 +130,27 @@ TEST_F(LearningTest, AFileThatIsReadAgainAsksNothingAnew) {
       << "opened anew it is answered anew";
 }
 
+TEST_F(LearningTest, AQuitInTheMiddleOfATaskKeepsItsStepAndItsAnswer) {
+  open(path_of(kFirst));
+  h.app().part<Guide>().pass_to(3);
+  h.frame(3);
+  press("lesson.choice:2");
+  press("lesson.move:1");
+  ASSERT_EQ(walk().waits(), lesson::Waits::kGoal);
+  press("guide.close");
+  progress::Memory later;
+  later.keep_in(std::make_unique<progress::FileStore>(file()));
+  const progress::LessonLearnt& kept = later.learnt().lessons.at(kFirst);
+  EXPECT_EQ(kept.step, 4U);
+  ASSERT_EQ(kept.questions.size(), 1U);
+  EXPECT_TRUE(kept.questions.begin()->second.answers.at(0).right);
+}
+
 TEST_F(LearningTest, ASkippedQuestionIsNotAnswered) {
   open(path_of(kFirst));
   press("lesson.next");
   ASSERT_NE(walk().asked(), nullptr);
-  press("lesson.next");  // without an answer
+  press("lesson.show");  // without an answer
   press("lesson.next");
   EXPECT_EQ(learnt().lessons.at(kFirst).step, 3u);
   EXPECT_TRUE(learnt().lessons.at(kFirst).questions.empty());

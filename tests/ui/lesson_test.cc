@@ -31,8 +31,9 @@ class LessonPaneTest : public testing::Test {
 
   LessonRun& run() { return *h.app().part<Guide>().lesson(); }
   const lesson::Walkthrough& walk() { return run().walk(); }
+  // Also skips a question, or shows a task.
   void next() {
-    ASSERT_TRUE(h.click("lesson.next"));
+    ASSERT_TRUE(h.click(h.enabled("lesson.next") ? "lesson.next" : "lesson.show"));
     h.frame(3);
   }
   // Goes to the step in which the learner makes n3 the leader.
@@ -68,7 +69,7 @@ TEST_F(LessonPaneTest, GoesFromStepToStepAndBack) {
 // A clicker has only the page keys, and the console may still have the keyboard.
 TEST_F(LessonPaneTest, PagesTurnAlsoWhileOneTypes) {
   next();
-  ASSERT_TRUE(h.click("console"));
+  h.key(key::kSlash);
   h.frame(2);
   ASSERT_TRUE(h.state().console.active);
   h.key(key::kPageDown);
@@ -79,12 +80,12 @@ TEST_F(LessonPaneTest, PagesTurnAlsoWhileOneTypes) {
 TEST_F(LessonPaneTest, WhatItPointsAtComesIntoSight) {
   h.show_details();
   next();
+  ASSERT_TRUE(h.click("guide.tools"));
+  h.frame(2);
   EXPECT_FALSE(h.state().own<WatchState>().logs.show);  // the logs have scrolled to the entry
   EXPECT_NE(h.state().page, Page::kLogs);
   h.state().own<WatchState>().logs.follow = false;
   h.state().own<WatchState>().logs.first = 30;
-  ASSERT_TRUE(h.click("lesson.back"));
-  h.frame(2);
   h.state().own<WatchState>().logs.show = 1;
   h.frame(2);
   EXPECT_EQ(h.state().own<WatchState>().logs.first, 1);
@@ -108,19 +109,21 @@ TEST_F(LessonPaneTest, AGoalIsReachedByHandInAnyWay) {
   ASSERT_TRUE(h.click("lesson.hint"));
   h.frame(3);
   EXPECT_TRUE(run().hint_shown);
-  EXPECT_FALSE(h.has("lesson.return"));
+  ASSERT_TRUE(h.click("guide.tools"));
   h.key('3');
   h.key('E');  // campaign n3
   h.frame(3);
-  EXPECT_TRUE(h.has("lesson.return")) << "the task can be begun again";
   h.state().speed = 7;
   h.key(key::kSpace);
-  ASSERT_TRUE(h.frames_until(600, [&] { return walk().goal_reached(); }));
+  ASSERT_TRUE(h.frames_until(600, [&] { return run().has_reached_goal(); }));
   EXPECT_FALSE(h.state().playing) << "time stops at the goal";
   EXPECT_EQ(h.view().leader.value, 3u);
-  EXPECT_FALSE(walk().goal_shown());
+  h.frame(2);
+  EXPECT_TRUE(h.draws("Goal reached: n3 is the leader."));
+  ASSERT_TRUE(h.click("lesson.bar"));
   h.frame(3);
-  EXPECT_FALSE(h.has("lesson.return"));
+  next();
+  EXPECT_TRUE(walk().goal_reached() && !walk().goal_shown());
 }
 
 TEST_F(LessonPaneTest, TheModelAnswerCanBeShown) {
@@ -157,12 +160,9 @@ TEST_F(LessonPaneTest, ARunThatWentAnotherWayGivesWayToTheLessons) {
   h.session().tick(sim::ticks(3));
   ASSERT_TRUE(h.session().act(sim::Crash{{1}}));
   h.frame(3);
-  ASSERT_TRUE(walk().goal_reached());
+  ASSERT_TRUE(run().has_reached_goal());
   next();
-  EXPECT_FALSE(walk().finished());
-  EXPECT_NE(run().error.find("01-tiny.md:63:1: until failed"), std::string::npos) << run().error;
-  ASSERT_TRUE(h.click("lesson.own_run"));
-  h.frame(3);
+  next();
   EXPECT_EQ(run().error, "");
   EXPECT_TRUE(walk().finished());
   EXPECT_GT(h.session().branches(), 1u);
@@ -176,7 +176,11 @@ TEST_F(LessonPaneTest, AHiddenMistakeIsHiddenUntilTheEnd) {
   ASSERT_TRUE(h.app().open_file(path));
   h.frame(3);
   ASSERT_FALSE(h.view().node({1})->mistakes.list().empty());
+  const picture::Content& pictured = h.app().part<Guide>().picture().content();
+  EXPECT_TRUE(pictured.warning.empty());
+  ASSERT_TRUE(h.click("guide.tools"));
   EXPECT_FALSE(h.has("mistakes"));
+  ASSERT_TRUE(h.click("lesson.bar"));
   const auto words_of_commands = [&] {
     std::string all;
     const ShownRun& shown = h.app().playback().run();
@@ -188,6 +192,8 @@ TEST_F(LessonPaneTest, AHiddenMistakeIsHiddenUntilTheEnd) {
   EXPECT_EQ(words_of_commands().find("lie"), std::string::npos) << words_of_commands();
   next();
   ASSERT_TRUE(walk().finished());
+  EXPECT_FALSE(pictured.warning.empty());
+  ASSERT_TRUE(h.click("guide.tools"));
   EXPECT_TRUE(h.has("mistakes"));
   EXPECT_NE(words_of_commands().find("lie"), std::string::npos) << words_of_commands();
 }
@@ -211,9 +217,9 @@ TEST_F(LessonPaneTest, AWrongAnswerAlsoGetsTheReasonOfTheRightOne) {
   to_the_question();
   ASSERT_TRUE(h.click("lesson.choice:1"));
   h.frame(3);
-  EXPECT_FALSE(h.draws("Why the right answer is right")) << "the run has not decided yet";
+  EXPECT_FALSE(h.draws("The right answer")) << "the run has not decided yet";
   next();
-  EXPECT_TRUE(h.draws("Why the right answer is right"));
+  EXPECT_TRUE(h.draws("The right answer"));
 }
 
 TEST_F(LessonPaneTest, ItsEndOpensStepAtTheEventThatItNames) {
@@ -369,7 +375,7 @@ TEST_F(LessonPaneTest, AHintBehindItsGoalIsShownBeforeTheGoalIsReached) {
   const Status opened = h.app().open_file(path);
   ASSERT_TRUE(opened) << opened.error().message;
   h.frame(3);
-  EXPECT_FALSE(h.has("lesson.hint")) << "the question comes first";
+  EXPECT_FALSE(h.enabled("lesson.hint")) << "the question comes first";
   ASSERT_TRUE(h.click("lesson.choice:1"));
   h.frame(3);
   ASSERT_EQ(walk().waits(), lesson::Waits::kGoal);
@@ -431,26 +437,13 @@ class SmallLessonPaneTest : public LessonPaneTest {
   SmallLessonPaneTest() : LessonPaneTest(1024, 768) {}
 };
 
-TEST_F(SmallLessonPaneTest, ComesBackBeforeItGoesOnAndWhenTheGoalIsReached) {
-  h.key('1');
-  h.frame(3);
+TEST_F(SmallLessonPaneTest, ThePageKeyComesBackFromAllToolsBeforeItGoesOn) {
+  ASSERT_TRUE(h.click("guide.tools"));
   ASSERT_FALSE(h.has("lesson.next"));
   h.key(key::kPageDown);
   h.frame(3);
   EXPECT_TRUE(h.has("lesson.next"));
   EXPECT_EQ(walk().step(), 0u);
-  to_the_question();
-  ASSERT_TRUE(h.click("lesson.choice:1"));
-  h.frame(3);
-  ASSERT_EQ(walk().waits(), lesson::Waits::kGoal);
-  h.key('3');
-  h.frame(3);
-  ASSERT_FALSE(h.has("lesson.next"));
-  ASSERT_TRUE(h.session().act(sim::Campaign{{3}}));
-  h.session().tick(sim::ticks(4));
-  h.frame(4);
-  EXPECT_TRUE(walk().goal_reached());
-  EXPECT_TRUE(h.has("lesson.next"));
 }
 
 TEST_F(SmallLessonPaneTest, ADigitSelectsANodeAndLeavesAnOpenQuestionInSight) {
@@ -461,23 +454,13 @@ TEST_F(SmallLessonPaneTest, ADigitSelectsANodeAndLeavesAnOpenQuestionInSight) {
   EXPECT_TRUE(h.has("lesson.choice:1"));
 }
 
-TEST_F(SmallLessonPaneTest, SharesItsPlaceWithTheInspector) {
-  EXPECT_TRUE(h.has("lesson.next"));
-  h.key('1');
-  h.frame(3);
-  EXPECT_FALSE(h.has("lesson.next"));
-  ASSERT_TRUE(h.click("lesson.bar"));
-  h.frame(3);
-  EXPECT_TRUE(h.has("lesson.next"));
-}
-
 TEST_F(LessonPaneTest, SpeaksTheWindowsLanguageAndTheRunStays) {
   if (!Fonts::find_han()) GTEST_SKIP() << Fonts::find_han().error().message;
   to_the_question();
   ASSERT_TRUE(h.click("lesson.choice:1"));
   h.frame(3);
-  h.key('3');
-  h.key('E');
+  h.key('1');
+  h.key('P');
   h.frame(3);
   const std::size_t commands = h.session().commands().size();
   const sim::Position at = h.session().position();
@@ -500,14 +483,12 @@ TEST_F(LessonPaneTest, AQuestionThatWasSkippedCanBeAnsweredOnTheWayBack) {
   to_the_question();
   next();  // without an answer
   EXPECT_FALSE(h.has("lesson.choice:1"));
-  EXPECT_TRUE(h.draws("not answered"));
   next();  // show me
   ASSERT_EQ(walk().waits(), lesson::Waits::kNothing);
   next();
   ASSERT_TRUE(h.click("lesson.back"));
   h.frame(3);
   ASSERT_TRUE(h.has("lesson.choice:2"));
-  EXPECT_FALSE(h.draws("not answered"));
   const sim::Position at = h.session().position();
   ASSERT_TRUE(h.click("lesson.choice:2"));
   h.frame(3);
@@ -537,8 +518,10 @@ TEST_F(LessonPaneTest, ABlockThatFailsInItsOwnRunIsTheFilesFault) {
   std::string all;
   for (const Fonts::Drawn& text : h.drawn()) all += text.text + " ";
   EXPECT_NE(all.find("This lesson's file has an error"), std::string::npos) << all;
-  EXPECT_EQ(all.find("your run"), std::string::npos) << all;
-  EXPECT_FALSE(h.has("lesson.own_run"));
+  ASSERT_TRUE(h.app().open_file(path));
+  h.frame(3);
+  for (const Fonts::Drawn& text : h.drawn())
+    EXPECT_EQ(text.text.find(".md"), std::string::npos) << "a student reads no path";
   write("tick 2");
   ASSERT_TRUE(h.app().part<Guide>().reload());
   h.frame(3);
@@ -550,14 +533,15 @@ TEST_F(LessonPaneTest, AlsoTicksOfTheConsoleStopAtTheGoal) {
   to_the_question();
   ASSERT_TRUE(h.click("lesson.choice:2"));
   h.frame(3);
-  for (const char* line : {"campaign n3", "tick 500"}) {
+  for (const char* line : {"timer n3 3", "tick 500"}) {
+    if (!h.has("lesson.bar")) h.click("guide.tools");
     h.key(key::kSlash);
     h.frame(3);
     h.type(line);
     h.key(key::kEnter);
     h.frame(3);
   }
-  EXPECT_TRUE(walk().goal_reached());
+  EXPECT_TRUE(run().has_reached_goal());
   EXPECT_LT(h.session().position().at.millis, 100000u);
 }
 

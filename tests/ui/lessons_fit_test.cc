@@ -62,18 +62,6 @@ void open_lesson_with(Harness& h, const std::string& step) {
   open_and_draw(h, path);
 }
 
-TEST(GuideFits, TimePassesOnlyInABlockThatMovesIt) {
-  for (const auto& [lines, said] :
-       {std::pair{"seed 3\nnodes 3", "The lesson prepares the cluster"},
-        {"seed 3\nexpect linearizable", "The lesson checks the cluster"},
-        {"seed 3\nbookmark \"here\"", "The lesson adds a note"},
-        {"tick 2\nexpect linearizable", "Time passes"}}) {
-    Harness h(started());
-    open_lesson_with(h, std::string("```raft\n") + lines + "\n```\n\nThe cluster.\n");
-    EXPECT_TRUE(h.draws(said)) << lines;
-  }
-}
-
 constexpr const char* kLongQuestion =
     "```predict\nQ: Which node wins the election when two of them time out together?\n"
     "- [x] The node whose request reaches a majority first | It gets the votes.\n"
@@ -109,6 +97,10 @@ TEST(GuideFits, AnswerGoalAndHint) {
     back_to_the_top(h);
     EXPECT_TRUE(h.app().part<Guide>().lesson()->hint_shown);
   });
+}
+
+TEST(GuideFits, Header) {
+  expect_panel_fits("###guide_header", [](Harness& h) { open_lesson_with(h, "Text.\n"); });
 }
 
 TEST(GuideFits, Summary) {
@@ -150,7 +142,7 @@ TEST(GuideFits, LessonBar) {
   expect_fits_everywhere([] { return started(); },
                          [](Harness& h) {
                            open_lesson_with(h, kLongQuestion);
-                           h.state().pane_open = h.state().faults_open = true;
+                           h.app().perform(action::kAllTools);
                            return "###lesson_bar";
                          });
 }

@@ -92,6 +92,7 @@ TEST(Menus, NoneIsMostlyGreyAndEachEnabledActionIsInReach) {
     Harness h(with_leader(), 1440, 900);
     prepare(h);
     h.frame(2);
+    if (h.click("guide.tools")) h.frame(2);
     const std::set<std::string> reached = walk_menus(h);
     for (const ActionInfo& row : action_table()) {
       if (row.menu == Menu::kNone || !h.app().why_off(row.action).empty()) continue;

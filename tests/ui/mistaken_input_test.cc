@@ -81,7 +81,7 @@ TEST(FalseAnswerKey, TheRunDecidesTheVerdictAndWhatIsHandedIn) {
     h.app().part<Guide>().answer(choice);
     ASSERT_TRUE(h.frames_until(3000, [&] { return h.app().part<Guide>().lesson()->finished(); }));
     h.frame(6);
-    EXPECT_TRUE(h.draws(choice == 1 ? "answered, right" : "answered, wrong"));
+    EXPECT_TRUE(h.draws(choice == 1 ? "Your answer: right" : "Your answer: not quite"));
     const std::vector<Fonts::Drawn> texts = h.drawn();
     EXPECT_TRUE(std::any_of(texts.begin(), texts.end(), [](const Fonts::Drawn& one) {
       return one.text.starts_with("The answer key contradicts");

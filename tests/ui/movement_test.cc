@@ -104,13 +104,12 @@ TEST_F(MovingLesson, TheVerdictComesBehindTheExperiment) {
   ASSERT_TRUE(h.click("lesson.choice:2"));
   h.frame(5);
   ASSERT_TRUE(run().movement);
-  EXPECT_TRUE(h.draws("your answer"));
-  EXPECT_FALSE(h.draws("answered, wrong"));
+  EXPECT_TRUE(h.draws("The run will decide."));
+  EXPECT_FALSE(h.draws("Your answer: not quite"));
   EXPECT_FALSE(h.draws("no")) << "that is the comment";
   EXPECT_FALSE(h.draws("Whatfollows."));
   watched();
-  EXPECT_TRUE(h.draws("your answer"));
-  EXPECT_TRUE(h.draws("answered, wrong"));
+  EXPECT_TRUE(h.draws("Your answer: not quite"));
   EXPECT_TRUE(h.draws("no"));
   EXPECT_TRUE(h.draws("Whatfollows."));
 }
@@ -121,14 +120,14 @@ TEST_F(MovingLesson, AVerdictWaitsForTheLearnersTask) {
   ASSERT_TRUE(h.click("lesson.choice:1"));
   h.frame(3);
   ASSERT_EQ(walk().waits(), lesson::Waits::kGoal);
-  EXPECT_TRUE(h.draws("your answer"));
-  EXPECT_FALSE(h.draws("answered, wrong"));
+  EXPECT_TRUE(h.draws("The run will decide."));
+  EXPECT_FALSE(h.draws("Your answer: not quite"));
   h.key(key::kPageDown);  // show me
   h.frame(3);
-  EXPECT_FALSE(h.draws("answered, wrong"));
+  EXPECT_FALSE(h.draws("Your answer: not quite"));
   EXPECT_FALSE(h.draws("shown"));
   watched();
-  EXPECT_TRUE(h.draws("answered, wrong"));
+  EXPECT_TRUE(h.draws("Your answer: not quite"));
   EXPECT_TRUE(h.draws("shown"));
 }
 
@@ -216,8 +215,8 @@ TEST_F(MovingLesson, MessagesThatAreDeliveredOneByOneAreSeenOneByOne) {
   const std::uint64_t before = h.session().position().events;
   std::map<std::uint64_t, int> refusals;  // frames by event
   while (h.app().playback().moves()) {
-    const std::string told = h.state().told.what.text();
-    const std::uint64_t event = h.state().told.event;
+    const std::string told = h.app().part<Guide>().picture().words().headline;
+    const std::uint64_t event = presenting::caption_of(h.session()).event;
     if (event > before && told.find("refuses") != std::string::npos) ++refusals[event];
     h.frame();
   }
@@ -225,46 +224,24 @@ TEST_F(MovingLesson, MessagesThatAreDeliveredOneByOneAreSeenOneByOne) {
   for (const auto& [event, frames] : refusals) EXPECT_GE(frames, kFrames / 3) << event;
 }
 
-TEST_F(MovingLesson, WhatATaskWaitsForPassesByItself) {
-  for (const std::string name : {"04-leader-dies", "21-a-learner-first"}) {
-    open_lesson(name);
-    for (int i = 0; i < 60; ++i) {
-      const lesson::Commands* answer = walk().shown_step().by_hand();
-      if (walk().waits() == lesson::Waits::kGoal && answer && lesson::only_waits(*answer)) break;
-      h.app().part<Guide>().set_moves(false);
-      h.key(key::kPageDown);
-      h.app().part<Guide>().set_moves(true);
-    }
-    ASSERT_EQ(walk().waits(), lesson::Waits::kGoal) << name;
-    ASSERT_TRUE(h.frames_until(12 * kFrames, [&] { return walk().goal_reached(); })) << name;
-    EXPECT_FALSE(walk().goal_shown()) << "the learner has reached it";
-  }
-}
-
 const std::string kTask =
     "## One\n\n```raft\nseed 7\nnodes 3\ncampaign n1\nuntil leader n1\ntick 3\n```\n\n"
     "```raft do\nput x 1\n```\n\n```goal\nresult r1 = ok\n```\n";
 
-TEST_F(MovingLesson, OnceTheLearnerHasDoneHisPartTimePassesByItself) {
+TEST_F(MovingLesson, TheConsequenceOfALearnersCommandIsPlayed) {
   open_text(kTask);
   const sim::Position begin = h.session().position();
   h.frame(3 * kFrames);
   EXPECT_EQ(h.session().position(), begin) << "the task is his";
   h.app().commands().run({"crash n3"});
   h.frame(3 * kFrames);
-  EXPECT_EQ(h.session().position().at, begin.at) << "that does not lead there";
+  EXPECT_LT(h.session().position().at, begin.at + sim::ticks(1)) << "that does not lead there";
   h.app().commands().run({"put x 1"});
   ASSERT_TRUE(h.frames_until(2 * kFrames, [&] { return h.app().playback().moves(); }));
-  h.key(key::kEscape);  // out of the console
-  h.key(key::kSpace);   // and he lets time run, as he has learnt
-  h.frame(10);
-  h.key(key::kSpace);  // or a moment after it has begun by itself
-  h.frame(50);
-  EXPECT_TRUE(h.app().playback().moves());
-  EXPECT_GT(h.session().position().at, begin.at);
-  ASSERT_TRUE(h.frames_until(12 * kFrames, [&] { return walk().goal_reached(); }));
-  EXPECT_FALSE(walk().goal_shown());
-  EXPECT_EQ(h.session().branches(), 1u);
+  EXPECT_TRUE(h.draws("not yet"));
+  watched();
+  EXPECT_TRUE(h.draws("reached"));
+  EXPECT_EQ(h.view().requests[0].outcome, sim::Outcome::kOk);
 }
 
 TEST_F(MovingLesson, WithReducedMotionThatTimeIsOverAtOnce) {
@@ -287,6 +264,7 @@ TEST_F(MovingLesson, AGoalThatComesAnywayIsLeftToTheLearner) {
   EXPECT_EQ(h.session().position().events, 0u) << "he is to call the election";
   h.app().commands().run({"campaign n1"});
   ASSERT_TRUE(h.frames_until(12 * kFrames, [&] { return walk().goal_reached(); }));
+  watched();
   EXPECT_EQ(h.view().leader.value, 1u);
 }
 

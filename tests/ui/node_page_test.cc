@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <fstream>
 
+#include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/scenario/parser.h"
@@ -194,6 +195,7 @@ TEST(RightPane, ALessonThatNamesAPartOfAPageOpensIt) {
     h.state().own<WatchState>().node_page.unfolded.clear();
     h.state().stage_view = StageView::kHistory;
     ASSERT_TRUE(h.app().open_file(path));
+    h.app().perform(action::kAllTools);
     h.state().pane_open = true;
     h.frame(4);
     EXPECT_TRUE(h.has(widget)) << panel;

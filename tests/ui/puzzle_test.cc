@@ -1,6 +1,7 @@
 // A puzzle in the window: moves from the list, the stage and the console, undoing, and hints.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cmath>
 
 #include "app/front_ends/window/features/lessons/actions.h"
@@ -47,15 +48,20 @@ class PuzzlePaneTest : public testing::Test {
 
 TEST_F(PuzzlePaneTest, IsSolvedByClicks) {
   open(kPolite);
+  const auto names_its_rule = [this] {
+    return std::ranges::any_of(h.drawn(), [](const Fonts::Drawn& one) {
+      return one.text.starts_with("The broken rule") || one.text.ends_with("vote-twice");
+    });
+  };
   EXPECT_TRUE(h.draws("The polite voter"));
-  EXPECT_FALSE(h.draws("mistake: vote-twice"));  // not before it is solved
+  EXPECT_FALSE(names_its_rule());  // not before it is solved
   make("campaign n3");
   make("deliver vote n3->n2");
   EXPECT_EQ(game().count(), 2u);
   make("deliver vote-reply n2->n3");
   EXPECT_TRUE(game().solved());
   EXPECT_TRUE(h.draws("Done. You broke the cluster."));
-  EXPECT_TRUE(h.draws("mistake: vote-twice"));
+  EXPECT_TRUE(names_its_rule());
   ASSERT_TRUE(h.click("puzzle.next"));
   h.frame(3);
   EXPECT_EQ(lesson::name_of(h.app().part<Puzzling>().puzzle()->path()), "02-brand-new-machine");
@@ -70,12 +76,10 @@ TEST_F(PuzzlePaneTest, EveryWayToActIsAMove) {
   h.app().commands().run({"tick"});
   EXPECT_EQ(game().count(), 1u);
   EXPECT_FALSE(h.state().console.error.empty());
-  // A second click on a message lets it arrive.
+  // A click on a message lets it arrive.
   const std::uint64_t vote = h.view().messages.front().id;
   const std::string place = "message:m" + std::to_string(vote);
   h.frame(40);  // until the message stands still
-  ASSERT_TRUE(h.click(place));
-  EXPECT_EQ(game().count(), 1u);
   ASSERT_TRUE(h.click(place));
   EXPECT_EQ(game().count(), 2u);
 }
@@ -83,6 +87,7 @@ TEST_F(PuzzlePaneTest, EveryWayToActIsAMove) {
 TEST_F(PuzzlePaneTest, WhatAMoveSendsFliesToWhereItWaits) {
   for (const bool reduced : {false, true}) {
     h.state().reduced_motion = reduced;
+    h.app().part<Guide>().set_moves(true);
     open(kEverybody);
     ASSERT_TRUE(h.click(row_of("campaign n1")));
     h.frame(2);
@@ -106,7 +111,7 @@ TEST_F(PuzzlePaneTest, KeepsItsMovesWhileOneLooksElsewhere) {
   ASSERT_TRUE(h.click(row));
   h.frame(3);
   make("campaign n1");
-  ASSERT_TRUE(h.click("verdict"));  // the verdict is hidden, so this does nothing
+  ASSERT_TRUE(h.click("guide.tools") && h.click("lesson.bar"));
   h.frame(3);
   EXPECT_TRUE(h.has("puzzle.next"));
   h.key(key::kF7);
@@ -151,6 +156,7 @@ TEST_F(PuzzlePaneTest, SaysWhichRuleHoldsAndGoesBack) {
 }
 
 TEST_F(PuzzlePaneTest, ADoubleClickIsOneMove) {
+  h.app().part<Guide>().set_moves(true);
   open(kEverybody);
   const std::string row = row_of("campaign n1");
   ASSERT_TRUE(h.click(row));

@@ -155,6 +155,8 @@ class RandomUser {
     } else if (kind > 11 && (h_.has("bar.show") || h_.has("bar.play") || h_.has("bar.less") ||
                              h_.has("bar.all-nodes"))) {
       act_on_picture();
+    } else if (kind > 13 && h_.has("guide.tools")) {
+      click_on_lesson_screen();
     } else if (kind < 2) {
       const raft::NodeId node = one_of(app.view().nodes).id;
       done_ += "select n" + std::to_string(node.value) + ", ";
@@ -201,6 +203,19 @@ class RandomUser {
       done_ += "back to the lecture editor, ";
       h_.app().part<LectureEditor>().carry_out({LectureEdit::kResume});
     }
+  }
+
+  void click_on_lesson_screen() {
+    std::vector<std::string> names{"guide.tools"};
+    const auto start = one_of<std::string>(
+        {"lesson.move", "lesson.choice", "lesson.hint", "puzzle.move", "node:", "message:"});
+    for (const auto& [name, place] : h_.app().gui().widgets.all()) {
+      if (name.starts_with(start)) names.push_back(name);
+    }
+    const std::string name = one_of(names);
+    done_ += "click " + name + ", ";
+    h_.click(name);
+    if (h_.app().gui().menu_open) h_.key(key::kEscape);
   }
 
   // Clicks something on the class picture, or drags from a node or from beside it.
@@ -372,12 +387,9 @@ class RandomUser {
     return same ? "" : "the account is about another event";
   }
 
-  // A lesson's script may only fail where the user has solved a task in another way.
   std::string script_error() {
     const LessonRun* lesson = h_.app().part<Guide>().lesson();
-    if (lesson != nullptr && lesson->walk().waits() == lesson::Waits::kGoal) had_task_ = true;
-    if (lesson != nullptr && !lesson->error.empty() && (lesson->own_run || !had_task_))
-      return "the lesson fails: " + lesson->error;
+    if (lesson != nullptr && !lesson->error.empty()) return "the lesson fails: " + lesson->error;
     const std::string& notice = h_.state().notice;
     return notice.find(".md:") == std::string::npos ? "" : "a script error is shown: " + notice;
   }
@@ -433,7 +445,7 @@ class RandomUser {
   std::string done_;
   std::optional<std::pair<sim::Position, std::uint64_t>> waiting_;
   std::optional<Show> wanted_;
-  bool had_task_ = false, edits_lecture_ = false;
+  bool edits_lecture_ = false;
 };
 
 class RandomActions : public testing::TestWithParam<Opened> {};

@@ -48,7 +48,7 @@ class TwoPlaces {
  public:
   TwoPlaces(Harness& h, const std::string& path) : h_(h) {
     EXPECT_TRUE(h.app().open_file(path));
-    auto outline = *pages::outline_of(
+    auto outline = *presenting::in_sections(
         *lesson::parse_lesson(*lesson::read_lesson_file(path), path, lesson::Medium::kPage).lesson);
     sections_ = outline->sections;
     page_.emplace(std::move(outline), "", measure_, memory_);
@@ -79,13 +79,13 @@ class TwoPlaces {
   }
   void read_up_to(const lesson::Walkthrough& walk) {
     for (; section_ < sections_.size() && sections_[section_].step <= walk.step(); ++section_) {
-      const pages::Section& section = sections_[section_];
+      const presenting::Section& section = sections_[section_];
       act("section", section_);
       for (const lesson::Predict* question : section.questions) {
         if (walk.asked() != nullptr && walk.asked()->index == question->index) return;
         act("answer", question->index);
       }
-      for (std::size_t i = 0; section.by_hand && i < section.stretches.size(); ++i)
+      for (std::size_t i = 0; section.task && i < section.stretches.size(); ++i)
         act("do", section_);
     }
   }
@@ -93,7 +93,7 @@ class TwoPlaces {
   Harness& h_;
   scene::RoughMeasure measure_;
   progress::Memory memory_;
-  std::vector<pages::Section> sections_;
+  std::vector<presenting::Section> sections_;
   std::optional<pages::Reading> page_;
   std::size_t section_ = 0;
 };

@@ -303,7 +303,7 @@ TEST_F(Sheets, ATypedNameStaysOnlyForTheSameSubject) {
 
 TEST_F(Sheets, StoryCopiesAndSharesTheSlideOfItsStepInLight) {
   ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
-  ASSERT_NO_FATAL_FAILURE(press({"menu:Lesson", "lesson.make"}));
+  ASSERT_NO_FATAL_FAILURE(press({"guide.tools", "menu:Lesson", "lesson.make"}));
   h.app().part<Storytelling>().choose(2);
   story::Played& played = *h.app().part<Storytelling>().document()->played();
   exporter::Options options;

@@ -1,7 +1,8 @@
 // ui_shots OUT.png WxH SCALE THEME [-e LINE | -o FILE | -a ACTION | -s nX | -m | -x WIDGET |
 // -h WIDGET | -l]...: lines of the language, a file to open and steps of a person, in order, then a
 // picture. -m chooses the newest message, -x clicks, -h hovers, -l turns to Chinese, and
-// -w FRAMES waits.
+// -w FRAMES waits. -p plays the open lesson or puzzle, and writes OUT.png-01.png and so on, one
+// before each click.
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -10,6 +11,21 @@
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/job_entry.h"
 #include "tests/ui/harness.h"
+#include "tests/ui/student.h"
+
+namespace {
+
+void draw_each_click(ui::Harness& harness, const std::string& path) {
+  for (int number = 101; number < 200; ++number) {
+    harness.frame(6);
+    const std::string file = path + "-" + std::to_string(number).substr(1) + ".png";
+    const std::string button = ui::next_button_of_student(harness);
+    if (!ui::write_png(harness.picture(), file) || !ui::scroll_to(harness, button)) return;
+    harness.click(button);
+  }
+}
+
+}  // namespace
 
 int main(int argc, char** argv) {
   session::do_job_if_asked({argv + 1, argv + argc});
@@ -59,6 +75,8 @@ int main(int argc, char** argv) {
     } else if (step == "-w") {
       harness.frame(std::atoi(word.c_str()));
       ++i;
+    } else if (step == "-p") {
+      draw_each_click(harness, argv[1]);
     } else if (step == "-m") {
       if (!harness.view().messages.empty())
         harness.click("message:m" + std::to_string(harness.view().messages.back().id));

@@ -44,6 +44,7 @@ constexpr std::array<WayTo, static_cast<std::size_t>(Show::kCount)> kWaysTo = {{
     {Show::kCheck, "Check", action::kStepMode},
     {Show::kLesson, "Lesson", {}, "lessons/06-leader-in-the-minority.md", "lesson.next"},
     {Show::kPuzzle, "Puzzle", {}, "assets/puzzles/01-polite-voter.md", "puzzle.hint"},
+    {Show::kAllTools, "AllTools", action::kAllTools, "lessons/07-heal.md", "lesson.bar"},
     {Show::kComparison, "Comparison", action::kCompare, nullptr, "compare.stage.A"},
     {Show::kLessonList, "LessonList", action::kLessons, nullptr, "lesson.open:"},
     {Show::kPuzzleList, "PuzzleList", action::kPuzzles, nullptr, "puzzle.open:"},
@@ -69,6 +70,7 @@ class PairWalker {
   void begin_in(const WayTo& way) {
     ASSERT_EQ(go(way), "");
     if (asks()) discard();
+    if (way.show == Show::kAllTools && !shown().has(way.show)) h_.app().perform(*way.action);
     ASSERT_TRUE(shown().has(way.show));
     make_unsaved_work();
   }
@@ -89,11 +91,13 @@ class PairWalker {
       EXPECT_EQ(belongings(), had) << "it has asked too late";
       discard();
       if (way.show == Show::kTrial) go(way);
+      if (way.show == Show::kAllTools) h_.app().perform(*way.action);
+      h_.frame(2);
     }
     EXPECT_TRUE(shown().has(way.show)) << "neither shown nor refused";
     EXPECT_EQ(misfit_of_shown(h_), "");
     // Demo mode has no header and no panes, and a lecture takes over a lesson.
-    const bool presented = way.show == Show::kLesson && h_.app().part<Lecture>().now() != nullptr;
+    const bool presented = way.file != nullptr && h_.app().part<Lecture>().now() != nullptr;
     if (way.widget != nullptr && !shown().has(Show::kDemo) && !presented) {
       EXPECT_TRUE(draws_widget(way.widget)) << way.widget;
     }
@@ -181,8 +185,11 @@ class PairWalker {
     App& app = h_.app();
     if (way.file != nullptr) {
       // In Story itself, opening a lesson means editing it. The list plays it.
-      if (shown().has(Show::kStory) && way.show == Show::kLesson) app.perform(action::kLessons);
+      const bool is_lesson = way.show == Show::kLesson || way.show == Show::kAllTools;
+      if (shown().has(Show::kStory) && is_lesson) app.perform(action::kLessons);
       app.open_by_hand(in_source_tree(way.file));
+      h_.frame(2);
+      if (way.action && !asks()) app.perform(*way.action);
       h_.frame(2);
       return "";
     }

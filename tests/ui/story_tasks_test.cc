@@ -154,12 +154,13 @@ TEST_F(StoryAsking, SpaceAloneDoesNotReachATaskAndTheClockRunsAfterItsCommand) {
   h.replace("put x 5");
   h.key(key::kEnter);
   h.frame(3);
-  ASSERT_TRUE(walk().goal_reached());
-  EXPECT_TRUE(h.draws("reached") && !h.draws("Not there yet"));
+  ASSERT_TRUE(h.frames_until(900, [&] { return h.draws("reached"); }));
   EXPECT_TRUE(begins_a_text("The lesson goes on with its own run"));
+  EXPECT_EQ(h.view().requests.back().outcome, sim::Outcome::kOk);
   const sim::Position end = story().document()->played()->span_of(walk().step()).to;
-  EXPECT_TRUE(!session::is_before(h.session().position(), start) &&
-              session::is_before(h.session().position(), end));
+  ASSERT_TRUE(session::is_before(start, end));
+  h.app().part<Guide>().next();
+  h.app().part<Guide>().back();
   EXPECT_TRUE(h.frames_until(900, [&] { return h.session().position() == end; }));
 }
 

@@ -12,7 +12,7 @@
 #include "app/front_ends/window/features/story/story_panes.h"
 #include "app/front_ends/window/features/story/storytelling.h"
 #include "app/support/files/whole_file.h"
-#include "app/teaching/lesson/goal_words.h"
+#include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/library.h"
 #include "tests/seeds.h"
 #include "tests/source_tree.h"
@@ -154,8 +154,8 @@ TEST_F(StoryMode, QuestionsAreRewordedAndTasksRemovedAfterwards) {
   press({"mode:Story", "story.step:2"});
   const std::string first = document().text();
   press({"story.task:1"});
-  EXPECT_EQ(lesson::deed_words(*document().played()->lesson.steps[1].goal()),
-            "give the command “partition {n1 n2} {n3 n4 n5}”");
+  EXPECT_EQ(lesson::condition_of(document().played()->lesson.steps[1].goal()->source),
+            "did partition {n1 n2} {n3 n4 n5}");
   EXPECT_NE(document().text_of(1).find("with n1 and n2 on one side"), std::string::npos);
   EXPECT_FALSE(document().has_errors());
   press({"story.remove_task:2"});

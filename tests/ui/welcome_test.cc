@@ -17,6 +17,7 @@
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"
 #include "tests/ui/harness.h"
+#include "tests/ui/student.h"
 
 namespace ui {
 namespace {
@@ -82,11 +83,6 @@ TEST(Welcome, EnterBeginsLessonZeroAndLettersDoNothing) {
 }
 
 TEST(Welcome, LessonZeroIsClickedToItsEndWithTheButtonsOfItsTasks) {
-  const std::vector<std::vector<std::string>> tasks = {{"quick.write"},
-                                                       {"quick.crash"},
-                                                       {"quick.partition", "cut.leader"},
-                                                       {"quick.heal"},
-                                                       {"quick.crash", "quick.write"}};
   for (const bool chinese : {false, true}) {
     const words::LanguageScope afterwards(words::Language::kEnglish);
     Welcomed h;
@@ -96,17 +92,12 @@ TEST(Welcome, LessonZeroIsClickedToItsEndWithTheButtonsOfItsTasks) {
     h.frame(2);
     ASSERT_TRUE(h.click("welcome.learn"));
     const LessonRun& run = *h.app().part<Guide>().lesson();
-    for (const std::vector<std::string>& buttons : tasks) {
+    // Six buttons of tasks, and five times Next.
+    for (int clicks = 0; clicks < 11; ++clicks) {
       ASSERT_TRUE(h.frames_until(9000, [&] { return !run.movement; }));
-      h.frame(2);
+      h.frame(30);
       ASSERT_EQ(run.error, "");
-      ASSERT_EQ(run.walk().waits(), lesson::Waits::kGoal);
-      for (const std::string& button : buttons) ASSERT_TRUE(h.click(button)) << button;
-      ASSERT_TRUE(h.frames_until(
-          9000, [&] { return run.walk().waits() == lesson::Waits::kNothing && !run.movement; }))
-          << buttons.front() << ": " << h.session().commands().back().line << ": " << run.error;
-      h.frame(2);
-      ASSERT_TRUE(h.click("lesson.next"));
+      ASSERT_TRUE(h.click(next_button_of_student(h))) << clicks;
     }
     EXPECT_TRUE(h.frames_until(9000, [&] { return run.finished(); }));
     EXPECT_EQ(h.view().requests[0].outcome, sim::Outcome::kOk);
@@ -209,6 +200,7 @@ TEST(Welcome, HelpBringsItBackAndLeavesALessonOrATraceAlone) {
     Harness h(started());
     ASSERT_TRUE(h.app().open_file(in_source_tree(file)));
     h.frame(2);
+    h.click("guide.tools");
     const Shown before = h.state().shown;
     ASSERT_TRUE(h.click("menu:Help") && h.click("help.welcome"));
     h.frame(2);

@@ -16,19 +16,6 @@ namespace {
 // How much earlier or later than before a message may be in flight.
 constexpr sim::Duration kMessageLeeway = sim::ticks(2);
 
-const sim::MessageView* selected_message(const sim::ClusterView& view,
-                                         const sim::MessageSelector& selector) {
-  const sim::MessagePattern pattern{selector.type, selector.from, selector.to};
-  std::uint64_t matches = 0;
-  for (const sim::MessageView& message : view.messages) {
-    if (message.id == selector.id) return &message;
-    if (selector.id == 0 && pattern.matches(message.type, message.from, message.to) &&
-        ++matches == selector.nth)
-      return &message;
-  }
-  return nullptr;
-}
-
 }  // namespace
 
 Result<std::unique_ptr<Replay>> Replay::start(Script script, Outcome& outcome,

@@ -17,6 +17,7 @@
 #include "app/support/os/paths.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/other_ways.h"
 #include "app/teaching/lesson/outline/wall_check.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/playlist.h"
@@ -114,7 +115,13 @@ void examine_lesson(lesson::Parsed parsed, Verdict& out) {
   lesson::Checked run = lesson::check_run(*out.read);
   out.errors = std::move(run.errors);
   out.notes = std::move(run.notes);
-  if (!out.errors.empty() || !out.read->way_in) return;
+  if (!out.errors.empty()) return;
+  // A translation has the commands of its original.
+  if (!lesson::is_translation(out.path)) {
+    for (std::string& note : lesson::try_other_ways(*out.read))
+      out.notes.push_back(std::move(note));
+  }
+  if (!out.read->way_in) return;
   if (const auto inside = presenting::look_inside(*out.read); !inside)
     out.errors.push_back(inside.error().message);
 }

@@ -9,7 +9,6 @@ raftarium_library(pages COLD
   lists.cc
   live.cc
   node_sheet.cc
-  outline.cc
   page.cc
   practising.cc
   reading.cc

@@ -20,10 +20,15 @@ namespace {
 
 using words::tr;
 
-Result<std::unique_ptr<Outline>> read_outline(std::string_view text, const std::string& path) {
+Result<std::unique_ptr<SectionedLesson>> read_outline(std::string_view text,
+                                                      const std::string& path) {
   lesson::Parsed parsed = lesson::parse_lesson(text, path, lesson::Medium::kPage);
   if (!parsed.lesson) return Error{Code::kInvalidArgument, parsed.errors.front()};
-  return outline_of(*std::move(parsed.lesson));
+  if (parsed.lesson->disk_images)
+    return Error{Code::kInvalidArgument, path +
+                                             ": a web page cannot hold disk images; build the "
+                                             "cluster's state with commands instead"};
+  return presenting::in_sections(*std::move(parsed.lesson));
 }
 
 Result<puzzle::Puzzle> read_puzzle(std::string_view text, const std::string& path) {
@@ -126,7 +131,7 @@ std::string question_html(const lesson::Predict& question) {
 }
 
 // They stand at the end of their step, and are folded, because one may show an answer.
-std::string wall_figures_html(const Outline& outline, std::size_t number) {
+std::string wall_figures_html(const SectionedLesson& outline, std::size_t number) {
   if (number + 1 < outline.sections.size() && !outline.sections[number + 1].begins_step) return "";
   const auto figures =
       lesson::figures_for_readers(outline.lesson.steps[outline.sections[number].step]);
@@ -137,14 +142,14 @@ std::string wall_figures_html(const Outline& outline, std::size_t number) {
 }
 
 // `canvas` shows the section at its rest. `described` says that in words, or is empty.
-Result<std::string> parts_html(const Outline& outline, std::size_t number,
+Result<std::string> parts_html(const SectionedLesson& outline, std::size_t number,
                                const LessonCanvas& canvas, std::string described) {
   const Section& section = outline.sections[number];
   const std::string id = std::to_string(number);
   const std::string task =
-      section.by_hand ? element("div", attribute("id", "task-" + id) + attribute("class", "task"),
-                                task_button(section, number, 0))
-                      : "";
+      section.task ? element("div", attribute("id", "task-" + id) + attribute("class", "task"),
+                             task_html(outline, number, 0))
+                   : "";
   const std::string outcome = part("div", "outcome-" + id);
   if (section.opening)
     return prose_html(outline.lesson.opening->prose, outline.lesson.file) + described + task +
@@ -171,7 +176,7 @@ Result<std::string> parts_html(const Outline& outline, std::size_t number,
   return html + element("div", attribute("id", "skip-" + id) + attribute("class", "skip"), "");
 }
 
-Result<std::string> sections_html(const Outline& outline, const Site& site) {
+Result<std::string> sections_html(const SectionedLesson& outline, const Site& site) {
   LessonCanvas canvas(site.measure);
   std::string html, before;
   for (std::size_t i = 0; i < outline.sections.size(); ++i) {
@@ -182,8 +187,8 @@ Result<std::string> sections_html(const Outline& outline, const Site& site) {
         canvas.still_html({.w = 420, .h = 300}) + text_in("figcaption", "", canvas.sentence()));
     // A picture that stays is told again only for a question or a task.
     const std::string described = canvas.description_html();
-    const bool stays = std::exchange(before, described) == described && !section.by_hand &&
-                       section.questions.empty();
+    const bool stays =
+        std::exchange(before, described) == described && !section.task && section.questions.empty();
     RAFT_TRY_ASSIGN(const std::string parts,
                     parts_html(outline, i, canvas, stays ? "" : described));
     if (!section.stretches.empty()) before.clear();
@@ -198,7 +203,7 @@ Result<std::string> sections_html(const Outline& outline, const Site& site) {
 }
 
 Result<Page> lesson_page(std::string_view text, const std::string& path, const Site& site) {
-  RAFT_TRY_ASSIGN(const std::unique_ptr<Outline> outline, read_outline(text, path));
+  RAFT_TRY_ASSIGN(const std::unique_ptr<SectionedLesson> outline, read_outline(text, path));
   if (!site.name.empty()) link_lessons(outline->lesson);
   const lesson::Lesson& lesson = outline->lesson;
   RAFT_TRY_ASSIGN(const std::string sections, sections_html(*outline, site));
@@ -282,7 +287,7 @@ Result<std::unique_ptr<Live>> live_article(std::string_view text, const std::str
                     Solving::begin(std::move(puzzle), short_name, measure, memory));
     return solving;
   }
-  RAFT_TRY_ASSIGN(std::unique_ptr<Outline> outline, read_outline(text, path));
+  RAFT_TRY_ASSIGN(std::unique_ptr<SectionedLesson> outline, read_outline(text, path));
   std::unique_ptr<Live> reading =
       std::make_unique<Reading>(std::move(outline), short_name, measure, memory);
   RAFT_TRY(reading->act("section 0"));

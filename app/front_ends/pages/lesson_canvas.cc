@@ -16,13 +16,7 @@ namespace {
 std::string class_svg(const scene::TextMeasure& measure, const Room& room,
                       const picture::Content& content, const picture::Needs& needs,
                       picture::Glide* glide = nullptr, picture::Marks* marks = nullptr) {
-  picture::Frame frame = picture::inset_frame({0, 0, room.w, room.h});
-  // Beside a text the room is nearly square, so a ring can be larger than rows.
-  const float ring_scale = std::min(room.w / 720, room.h / 520);
-  if (needs.form == picture::Form::kRing && ring_scale > frame.scale && !content.exhibit) {
-    frame.scale = ring_scale;
-    frame.narrow = true;
-  }
+  const picture::Frame frame = picture::student_frame({0, 0, room.w, room.h}, content, needs);
   scene::DisplayList list(measure);
   const picture::Words none;
   const picture::Marks drawn =

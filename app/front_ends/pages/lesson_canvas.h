@@ -5,12 +5,15 @@
 #include <string>
 
 #include "app/front_ends/pages/canvas.h"
-#include "app/front_ends/pages/outline.h"
 #include "app/pictures/signs/glide.h"
 #include "app/pictures/signs/mark.h"
 #include "app/presenting/for_class/close_ups.h"
+#include "app/presenting/for_student/sections.h"
 
 namespace pages {
+
+using presenting::Section;
+using presenting::SectionedLesson;
 
 class LessonCanvas {
  public:

@@ -39,8 +39,8 @@ Result<ListCard> lesson_card(const std::string& path, const Site& site) {
   lesson::Loaded loaded = lesson::load_lesson(path);
   if (!loaded.parsed.lesson)
     return loaded.error.value_or(Error{Code::kInvalidArgument, path + ": is no lesson"});
-  RAFT_TRY_ASSIGN(const std::unique_ptr<Outline> outline,
-                  outline_of(*std::move(loaded.parsed.lesson)));
+  RAFT_TRY_ASSIGN(const std::unique_ptr<SectionedLesson> outline,
+                  presenting::in_sections(*std::move(loaded.parsed.lesson)));
   const lesson::Lesson& lesson = outline->lesson;
   const lesson::Card& card = lesson.card;
   LessonCanvas canvas(site.measure);

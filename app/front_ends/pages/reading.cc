@@ -6,6 +6,7 @@
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/tables.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/attempt.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/verdict.h"
 
@@ -33,10 +34,31 @@ std::string verdict_html(const lesson::Predict& question, const lesson::Choice& 
 
 }  // namespace
 
-std::string task_button(const Section& section, std::size_t number, std::size_t done) {
-  const std::string act = "do " + std::to_string(number);
-  if (done == section.stretches.size()) return button({act, "again", tr("Start again"), "plain"});
-  return button({act, section.stretches[done].icon, section.stretches[done].label, "primary"});
+std::string task_html(const SectionedLesson& outline, std::size_t number, std::size_t done,
+                      bool has_tried) {
+  using State = lesson::Offer::State;
+  const Section& section = outline.sections[number];
+  const lesson::Task& task = *section.task;
+  const std::string id = std::to_string(number);
+  std::string html;
+  if (!section.opening) {
+    const lesson::Goal& goal = *outline.lesson.steps[section.step].goal();
+    html = element("p", "",
+                   text_in("small", "", tr("Goal")) + " " +
+                       element("strong", "", inline_html(lesson::goal_sentence(goal, task))));
+  }
+  if (done == task.model) return html + button({"do " + id, "again", tr("Start again"), "plain"});
+  // A page has neither hints nor a console, so it shows a model answer at once.
+  for (const lesson::Offer& offer : lesson::offers_of(task, done, true)) {
+    if (offer.state == State::kMade) continue;
+    const lesson::Move& move = task.moves[offer.move];
+    const bool crash = move.command && std::holds_alternative<sim::Crash>(*move.command);
+    html +=
+        button({offer.move == done ? "do " + id : "try " + id + " " + std::to_string(offer.move),
+                crash ? "crash" : "play", move.label.text(),
+                offer.state == State::kNext ? "primary" : "plain", offer.can_be_pressed()});
+  }
+  return has_tried ? html + text_in("p", "", tr("That has not reached the goal yet.")) : html;
 }
 
 std::string time_buttons(bool playing) {
@@ -46,7 +68,7 @@ std::string time_buttons(bool playing) {
 
 std::string unanswered_words() { return tr("Choose one. The cluster shows whether it is true."); }
 
-Reading::Reading(std::unique_ptr<Outline> outline, std::string name,
+Reading::Reading(std::unique_ptr<SectionedLesson> outline, std::string name,
                  const scene::TextMeasure& measure, progress::Memory& memory)
     : outline_(std::move(outline)),
       name_(std::move(name)),
@@ -84,13 +106,15 @@ Status Reading::move(const sim::Position& from, double most) {
   paused_ = false;
   inside_ = nullptr;
   tapped_ = {};
+  RAFT_TRY(leave_try());
   if (from != session().position()) canvas_.arrive();
-  return movement_.begin(session(), from,
-                         done == 0 ? shown().rest : shown().stretches[done - 1].end, most);
+  return movement_.begin(session(), from, done == 0 ? shown().rest : shown().stretches[done - 1],
+                         most);
 }
 
 Status Reading::enter(std::size_t section) {
   if (section >= standings_.size()) return unknown_act("section");
+  RAFT_TRY(leave_try());
   if (acted_) {
     // The reader scrolls on while an answer is being played. Its verdict must not be lost.
     RAFT_TRY(movement_.go_to(session(), 1));
@@ -111,14 +135,42 @@ Status Reading::enter(std::size_t section) {
 Status Reading::play_next_stretch() {
   const std::size_t done = standings_[current_].done++;
   acted_ = true;
-  return move(done == 0 ? shown().rest : shown().stretches[done - 1].end,
-              shown().by_hand ? kAct : explain::Pace::kMost);
+  return move(done == 0 ? shown().rest : shown().stretches[done - 1],
+              shown().task ? kAct : explain::Pace::kMost);
 }
 
 Status Reading::press(std::size_t section) {
   if (section != current_) RAFT_TRY(enter(section));
   if (standings_[current_].done < shown().stretches.size()) return play_next_stretch();
   return act("again");
+}
+
+// A wrong move is played on a branch, which lasts until the next movement.
+Status Reading::try_move(std::size_t section, std::size_t move_number) {
+  if (section != current_) RAFT_TRY(enter(section));
+  const std::size_t done = standings_[current_].done;
+  const std::optional<lesson::Task>& task = shown().task;
+  if (!task || done == task->model || move_number <= task->model ||
+      move_number >= task->moves.size())
+    return ok();
+  const sim::Position from = done == 0 ? shown().rest : shown().stretches[done - 1];
+  RAFT_TRY(move(from));
+  RAFT_TRY(movement_.go_to(session(), 1));
+  RAFT_TRY(session().fork());
+  has_tried_ = true;
+  acted_ = false;
+  lesson::Attempt attempt(outline_->lesson.steps[shown().step], session());
+  RAFT_TRY(session().act(*task->moves[move_number].command));
+  attempt.follow(session());
+  return movement_.begin(session(), from, session().position(), kAct);
+}
+
+Status Reading::leave_try() {
+  if (!std::exchange(has_tried_, false)) return ok();
+  const std::size_t branch = session().active_branch();
+  canvas_.arrive();
+  RAFT_TRY(session().open_branch(0, session::AtPosition{shown().rest}));
+  return session().delete_branch(branch);
 }
 
 Status Reading::answer(std::size_t question, std::size_t choice) {
@@ -131,7 +183,7 @@ Status Reading::answer(std::size_t question, std::size_t choice) {
                                 progress::stored_number(*asked, choice),
                                 asked->choices[choice].right);
       answers_[question] = choice;
-      if (shown().by_hand || standings_[i].done > 0 || !is_answered(shown())) return ok();
+      if (shown().task || standings_[i].done > 0 || !is_answered(shown())) return ok();
       if (!shown().stretches.empty()) return play_next_stretch();
       acted_ = true;
       return movement_.go_to(session(), 1);
@@ -163,7 +215,7 @@ Status Reading::recall(std::string_view numbers) {
       if (choice > 0 && choice <= question->choices.size()) answers_[question->index] = choice - 1;
     }
     standing.decided =
-        standing.done == section.stretches.size() && (section.by_hand || is_answered(section));
+        standing.done == section.stretches.size() && (section.task || is_answered(section));
   }
   return move(shown().from);
 }
@@ -196,6 +248,7 @@ Status Reading::act(std::string_view line) {
   if (word == "inside") return look_inside(number);
   if (word == "answer") return answer(number, take_number(line));
   if (word == "do") return press(number);
+  if (word == "try") return try_move(number, take_number(line));
   if (word == "point") {
     pointed_ = {number};
   } else if (word == "skip" && number < standings_.size()) {
@@ -210,7 +263,7 @@ Status Reading::act(std::string_view line) {
   } else if (word == "play" && !movement_.over()) {
     paused_ = !paused_;
   } else if (word == "play" || word == "again") {
-    if (word == "again" && shown().by_hand) standings_[current_].done = 0;
+    if (word == "again" && shown().task) standings_[current_].done = 0;
     acted_ = true;
     return move(shown().from);
   } else {
@@ -247,7 +300,7 @@ void Reading::add_question(const lesson::Predict& question, std::size_t section,
   frame.chosen.push_back(id + " " + std::to_string(answer->second));
   frame.parts["why-" + id] =
       decided ? verdict_html(question, choice)
-              : escaped(tr(in.by_hand        ? "Now find out with the button below."
+              : escaped(tr(in.task           ? "Now find out with the button below."
                            : is_answered(in) ? "Watch the cluster…"
                                              : "Answer the other question, too."));
   for (std::size_t i = 0; i < question.choices.size(); ++i) {
@@ -291,8 +344,9 @@ Frame Reading::frame(double seconds, const Room& room) {
   for (std::size_t i = 0; i < standings_.size(); ++i) {
     const Section& section = outline_->sections[i];
     for (const lesson::Predict* question : section.questions) add_question(*question, i, frame);
-    if (section.by_hand)
-      frame.parts["task-" + std::to_string(i)] = task_button(section, i, standings_[i].done);
+    if (section.task)
+      frame.parts["task-" + std::to_string(i)] = task_html(
+          *outline_, i, standings_[i].done, has_tried_ && i == current_ && movement_.over());
     if (!standings_[i].outcome.empty()) {
       frame.parts["tables-" + std::to_string(i)] = standings_[i].tables;
       frame.parts["outcome-" + std::to_string(i)] = standings_[i].outcome;

@@ -10,7 +10,7 @@
 
 #include "app/front_ends/pages/lesson_canvas.h"
 #include "app/front_ends/pages/live.h"
-#include "app/front_ends/pages/outline.h"
+#include "app/presenting/for_student/sections.h"
 #include "app/teaching/progress/memory.h"
 
 namespace pages {
@@ -19,6 +19,7 @@ namespace pages {
 //   section S     the reader has scrolled to it
 //   answer Q C    chooses an option; Q is Predict::index, and C counts from 0
 //   do S          plays the next stretch of a task, or starts the task again
+//   try S M       plays a wrong move of a task; M is a place in lesson::Task::moves
 //   skip S        shows what follows the section, although its question is open
 //   point N       selects a node; 0: none
 //   tap X Y       opens the close-up of a node or a message; elsewhere, closes it
@@ -31,8 +32,8 @@ class Reading final : public Live {
  public:
   // Progress is kept under `name`, unless that is empty. `measure` and `memory` must outlive this
   // object.
-  Reading(std::unique_ptr<Outline> outline, std::string name, const scene::TextMeasure& measure,
-          progress::Memory& memory);
+  Reading(std::unique_ptr<SectionedLesson> outline, std::string name,
+          const scene::TextMeasure& measure, progress::Memory& memory);
 
   session::Session& session() override { return *shown().run; }
   Status act(std::string_view line) override;
@@ -59,6 +60,8 @@ class Reading final : public Live {
   Status move(const sim::Position& from, double most = explain::Pace::kMost);
   Status play_next_stretch();
   Status press(std::size_t section);
+  Status try_move(std::size_t section, std::size_t move_number);
+  Status leave_try();
   Status answer(std::size_t question, std::size_t choice);
   Status recall(std::string_view numbers);
   Status look_inside(std::uint64_t event);
@@ -66,7 +69,7 @@ class Reading final : public Live {
   void settle();
   void add_question(const lesson::Predict& question, std::size_t section, Frame& frame) const;
 
-  std::unique_ptr<Outline> outline_;
+  std::unique_ptr<SectionedLesson> outline_;
   const std::string name_;
   progress::Memory& memory_;
   LessonCanvas canvas_;
@@ -75,6 +78,7 @@ class Reading final : public Live {
   std::map<std::size_t, std::size_t> answers_;  // by Predict::index
   std::size_t current_ = 0;
   bool paused_ = false;
+  bool has_tried_ = false;           // the run is on the branch of a wrong move
   const Section* inside_ = nullptr;  // the section with the event that the reader looks into
   bool acted_ = false;               // the reader has started the current movement
   raft::NodeId pointed_;
@@ -83,7 +87,8 @@ class Reading final : public Live {
 };
 
 // The pieces that the page shows before the lesson is live.
-std::string task_button(const Section& section, std::size_t number, std::size_t done);
+std::string task_html(const SectionedLesson& outline, std::size_t number, std::size_t done,
+                      bool has_tried = false);
 std::string time_buttons(bool playing);
 std::string unanswered_words();
 

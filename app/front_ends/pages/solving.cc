@@ -51,8 +51,7 @@ Solving::Solving(puzzle::Game game, session::Session session, std::string name,
       measure_(measure),
       memory_(memory),
       canvas_(measure) {
-  has_logs_ = game_.puzzle().bounds.writes > 0 || game_.puzzle().bounds.changes > 0 ||
-              scene::last_index(session_.view()) > 1;
+  has_logs_ = game_.puzzle().is_about_logs() || scene::last_index(session_.view()) > 1;
 }
 
 Result<std::unique_ptr<Solving>> Solving::begin(puzzle::Puzzle puzzle, std::string name,
@@ -92,7 +91,10 @@ Status Solving::tap(scene::Point point) {
 Status Solving::play(std::string_view lines) {
   RAFT_TRY_ASSIGN(const scenario::Script script, scenario::parse_script(lines, "moves"));
   for (const scenario::Statement& statement : script.statements) {
-    if (const auto* command = std::get_if<sim::Command>(&statement.what)) RAFT_TRY(make(*command));
+    RAFT_TRY_ASSIGN(const auto meant, scenario::resolve(statement, session_.view()));
+    for (const scenario::Statement& one : meant) {
+      if (const sim::Command* command = scenario::known_command(one)) RAFT_TRY(make(*command));
+    }
   }
   return ok();
 }

@@ -16,6 +16,8 @@
 namespace pages {
 namespace {
 
+using presenting::Section;
+
 using lesson::Coverable;
 using words::figure_text;
 using words::tr;
@@ -196,7 +198,7 @@ std::string checks_html(const std::vector<check::Violation>& violations) {
 
 }  // namespace
 
-std::string tables_html(const Section& section, const lesson::Covers& covers,
+std::string tables_html(const presenting::Section& section, const lesson::Covers& covers,
                         bool pictured_stores) {
   session::Session& run = *section.run;
   const std::vector<check::Violation> violations = violations_so_far(run);

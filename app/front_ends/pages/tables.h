@@ -3,12 +3,13 @@
 
 #include <string>
 
-#include "app/front_ends/pages/outline.h"
+#include "app/presenting/for_student/sections.h"
 
 namespace pages {
 
 // Describes the current moment of the section's run. Returns "" if its focus names no such pane.
 // `pictured_stores` says that the picture shows each node's newest value.
-std::string tables_html(const Section& section, const lesson::Covers& covers, bool pictured_stores);
+std::string tables_html(const presenting::Section& section, const lesson::Covers& covers,
+                        bool pictured_stores);
 
 }  // namespace pages

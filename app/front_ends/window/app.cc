@@ -182,6 +182,7 @@ void App::draw_places(PanelContext& c) {
   if (draw(kWelcome, c)) return draw_dialogs(c);
   draw(kStrips, c);
   if (draw(kClassScreen, c)) {
+    if (c.layout.banner.h > 0) draw(kBanner, c);
     draw(kMenus, c);
     return draw_dialogs(c);
   }

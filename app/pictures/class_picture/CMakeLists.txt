@@ -1,6 +1,7 @@
 raftarium_library(class_picture
   PRECOMPILED app/simulation/cluster/view.h
   buttons.cc
+  click_mark.cc
   client_strip.cc
   close_up_description.cc
   description.cc

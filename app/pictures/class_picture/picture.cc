@@ -36,14 +36,15 @@ Box inner_of(const Frame& frame) {
   return {(whole - w) / 2, 0, w, frame.box.h / frame.scale};
 }
 
-TextBlock headline_of(const Ruler& ruler, const Words& words, float width, bool narrow) {
+TextBlock headline_of(const Ruler& ruler, const Words& words, float width, const Frame& frame) {
+  if (frame.headline > 0) return {ruler, words, words.headline, width, frame.headline};
   for (const float size : {44.0F, 40.0F, 36.0F}) {
-    if (narrow || ruler.width(words.headline, size) > width) continue;
+    if (frame.narrow || ruler.width(words.headline, size) > width) continue;
     // Code in it may be wider.
     TextBlock headline(ruler, words, words.headline, width, size);
     if (headline.lines() <= 1) return headline;
   }
-  return {ruler, words, words.headline, width, narrow ? 36.0F : 34.0F};
+  return {ruler, words, words.headline, width, frame.narrow ? 36.0F : 34.0F};
 }
 
 // Beside the clock, a headline shrinks to 32, and then takes two lines. These begin at `top`.
@@ -81,8 +82,8 @@ struct Wrapped {
                        std::max(top, kLiveMiddle - headline.height() / 2));
       text = text_of(ruler, words, {width, kLiveFoot - kAboveFoot}, false);
     } else {
-      headline = headline_of(ruler, words, width, frame.narrow);
-      top = std::max(kTab, 60 - headline.height() / 2);
+      headline = headline_of(ruler, words, width, frame);
+      top = std::max(kTab, frame.headline > 0 ? frame.margin : 60 - headline.height() / 2);
       // A table is the point of its slide, so it takes more room before its letters shrink.
       const bool has_table =
           std::any_of(words.text.begin(), words.text.end(), characters::is_table<Run>);
@@ -411,6 +412,20 @@ Frame inset_frame(const scene::Box& box) {
   constexpr float kLeastScale = 14 / kSmallestText, kLeastWide = 860;
   const float scale = std::max(kLeastScale, std::min(box.w / 1200, box.h / 600));
   return {box, scale, box.w / scale < kLeastWide, 18};
+}
+
+Frame student_frame(const scene::Box& box, const Content& content, const Needs& needs) {
+  Frame frame = inset_frame(box);
+  const bool is_ring = needs.form == Form::kRing && !content.exhibit;
+  const float wide = is_ring ? 760 : std::max(940.0F, 700 + 80 * real(needs.last));
+  if (const float scale = std::min(box.w / wide, box.h / (is_ring ? 580 : 660));
+      scale > frame.scale) {
+    frame.scale = scale;
+    frame.narrow = is_ring;
+  }
+  frame.margin = std::clamp(box.w / 20 - 12, 10.0F, 40.0F) / frame.scale;
+  frame.headline = std::clamp(box.w / 32, 18.0F, 34.0F) / frame.scale;
+  return frame;
 }
 
 Bands bands_for(const scene::TextMeasure& measure, const Frame& frame,

@@ -18,6 +18,7 @@ struct Frame {
   float scale = 1;      // at 1, the smallest text has the size 24
   bool narrow = false;  // as on a phone
   float margin = 56;    // at the sides, before it is scaled
+  float headline = 0;   // its size, before it is scaled; 0: as large as fits
   bool operator==(const Frame&) const = default;
 };
 // For a projector or a slide, where all sizes grow with the box. An upright box gets a phone's
@@ -25,6 +26,9 @@ struct Frame {
 Frame slide_frame(const scene::Box& box);
 // For a picture inside a page or a window. The smallest text is at least 14 units high.
 Frame inset_frame(const scene::Box& box);
+// The same beside a text, where the room is nearly square, so a ring or short logs can be larger.
+// The headline has one size, whatever the picture's scale.
+Frame student_frame(const scene::Box& box, const Content& content, const Needs& needs);
 
 // The heights that are kept above and below the stage.
 struct Bands {

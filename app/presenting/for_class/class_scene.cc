@@ -208,9 +208,8 @@ std::vector<picture::Paragraph> ClassScene::add_exhibit(std::size_t number,
     return CloseUps().show(shown, &session, opened, content).value_or(picture::Words()).text;
   };
   const bool asks = number + 1 < size() && cue(number + 1).answers && !moment.cue.answers;
-  if (opened.message == 0 || asks || is_in_flight(stage.view(), opened.message))
-    return open_on(stage);
-  // What an arrived message has done is no forecast, so only the question itself hides that. The
+  if (asks || is_in_flight(stage.view(), opened.message)) return open_on(stage);
+  // What a disk holds, or an arrived message has done, is hidden only by the question itself. The
   // caller's stage keeps its covers, because a page shows more from it.
   Stage own;
   own.show({stage.view(), stage.facts(), stage.milestones(), {}, session.position().events},

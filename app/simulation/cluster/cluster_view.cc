@@ -152,6 +152,8 @@ NodeState state_of(const NodeSlot& slot) {
 void view_syncs(const NodeSlot& slot, NodeView& node) {
   node.pending_epochs = slot.disk.pending_epochs();
   node.disk_busy_until = slot.syncs.empty() ? Instant{} : slot.last_sync_due;
+  node.waits_for_disk = std::any_of(slot.syncs.begin(), slot.syncs.end(),
+                                    [](const PendingSync& write) { return write.round != 0; });
   node.disk_lies = slot.disk.faults().lie || slot.disk.has_lied();
 }
 

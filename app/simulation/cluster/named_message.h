@@ -4,6 +4,8 @@
 #include <variant>
 
 #include "app/simulation/cluster/command.h"
+#include "app/simulation/cluster/message_pattern.h"
+#include "app/simulation/cluster/view.h"
 
 namespace sim {
 
@@ -15,6 +17,20 @@ auto* message_named_by(AnyCommand& command) {
   if (auto* duplicate = std::get_if<Duplicate>(&command)) return &duplicate->message;
   auto* delay = std::get_if<DelayBy>(&command);
   return delay == nullptr ? nullptr : &delay->message;
+}
+
+// Returns the message in flight that the selector names, or null.
+inline const MessageView* selected_message(const ClusterView& view,
+                                           const MessageSelector& selector) {
+  const MessagePattern pattern{selector.type, selector.from, selector.to};
+  std::uint64_t matches = 0;
+  for (const MessageView& message : view.messages) {
+    if (message.id == selector.id) return &message;
+    if (selector.id == 0 && pattern.matches(message.type, message.from, message.to) &&
+        ++matches == selector.nth)
+      return &message;
+  }
+  return nullptr;
 }
 
 }  // namespace sim

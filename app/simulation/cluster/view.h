@@ -169,6 +169,7 @@ struct NodeView {
   std::uint64_t disk_bytes = 0;      // the size of its files
   std::uint64_t pending_epochs = 0;  // syncs that the disk has not finished yet
   Instant disk_busy_until;           // when the last of these syncs will be finished
+  bool waits_for_disk = false;       // for one of these, so the command `sync` would act
   // Counts how many 4 KiB blocks were stored, lost or torn (partly written) when the power last
   // failed during a write.
   struct Crashed {

@@ -4,6 +4,8 @@
 #include <variant>
 #include <vector>
 
+#include <functional>
+#include "app/simulation/cluster/named_message.h"
 #include "app/simulation/cluster/view.h"
 #include "app/simulation/teller/labels.h"
 #include "app/support/words/lists.h"
@@ -260,6 +262,34 @@ std::string order_words(const sim::Command& command, const std::string& line,
                         const OrderSetting& setting) {
   return std::visit(OrderTeller{line, setting}, static_cast<const sim::AnyCommand&>(command))
       .text();
+}
+
+Phrase order_phrase(const sim::Command& command, const std::string& line,
+                    const sim::ClusterView& view) {
+  return std::visit(OrderTeller{line, {&view}}, static_cast<const sim::AnyCommand&>(command));
+}
+
+Phrase button_words(const sim::Command& command, const sim::ClusterView& view) {
+  const auto any_link = [&view](bool sim::LinkView::*is) {
+    return std::any_of(view.links.begin(), view.links.end(), std::mem_fn(is));
+  };
+  if (std::holds_alternative<sim::Heal>(command) && any_link(&sim::LinkView::held) &&
+      !any_link(&sim::LinkView::cut))
+    return phrase("Let the held messages go on");
+  // A single node is the only one that a client can ask.
+  if (const auto* request = std::get_if<sim::Request>(&command);
+      request != nullptr && view.nodes.size() == 1) {
+    sim::Request to_any = *request;
+    to_any.via = raft::kNoNode;
+    return order_phrase(to_any, "", view);
+  }
+  const auto* deliver = std::get_if<sim::Deliver>(&command);
+  const sim::MessageView* message =
+      deliver == nullptr ? nullptr : sim::selected_message(view, deliver->message);
+  if (message == nullptr) return order_phrase(command, "", view);
+  const std::string from = endpoint_name(message->from), to = endpoint_name(message->to);
+  return message->type.ends_with("reply") ? phrase("Deliver the answer of {1} to {2}", from, to)
+                                          : phrase("Deliver the message of {1} to {2}", from, to);
 }
 
 std::string move_words(const sim::Command& move, const sim::MessageView* message, bool lost_disks) {

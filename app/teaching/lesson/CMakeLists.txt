@@ -1,4 +1,5 @@
 raftarium_library(lesson COLD
+  attempt.cc
   blocks.cc
   boot.cc
   compare.cc
@@ -12,20 +13,21 @@ raftarium_library(lesson COLD
   lines.cc
   markdown.cc
   node_names.cc
+  other_ways.cc
   parse.cc
   picture_advice.cc
   play.cc
   playlist.cc
   playlist_lines.cc
+  rehearsal.cc
   slider_read.cc
   slider_run.cc
   slider_text.cc
   slider_trial.cc
   slider_work.cc
   step_play.cc
-  task_done.cc
+  task.cc
   text_play.cc
-  time_alone.cc
   trims.cc
   typed.cc
   verdict.cc walkthrough.cc

@@ -13,6 +13,7 @@
 #include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/task.h"
 
 namespace lesson {
 namespace {
@@ -328,6 +329,28 @@ Status read_cover_item(std::string_view line, std::string_view item, std::vector
   return ok();
 }
 
+// --- `goal` blocks
+
+// Returns false unless the line begins with `buttons:` or `try:`.
+bool take_buttons(std::string_view text, std::size_t line, Goal& goal,
+                  std::vector<Complaint>& complaints) {
+  if (characters::take_label(text, "buttons")) {
+    if (trimmed(text) != "shown") complaints.emplace_back(line, "expected buttons: shown");
+    goal.buttons = std::max(goal.buttons, Buttons::kShown);
+    return true;
+  }
+  if (!characters::take_label(text, "try")) return false;
+  goal.buttons = Buttons::kChoice;
+  if (Result<sim::Command> command = scenario::parse_command(trimmed(text))) {
+    goal.others.push_back(*std::move(command));
+  } else {
+    complaints.emplace_back(line, "expected a command after try:, such as try: campaign n3");
+  }
+  if (goal.others.size() == kMostButtons)
+    complaints.emplace_back(line, "a task has at most three buttons, so two lines try:");
+  return true;
+}
+
 }  // namespace
 
 bool is_special(std::string_view word) {
@@ -345,13 +368,23 @@ std::string_view likely_meant(std::string_view info) {
 }
 
 Goal read_goal(const Block& block, const std::string& file, std::vector<Complaint>& complaints) {
-  Goal goal{block.line, block.code, {}, {}};
+  Goal goal{block.line, "", {}, {}};
   bool found = false;
   std::size_t number = block.line;
-  for (const std::string_view line : lines_of(goal.source)) {
+  for (const std::string_view line : lines_of(block.code)) {
     ++number;
-    const std::string_view text = trimmed(line);
-    if (text.empty() || text.front() == '#') continue;
+    std::string_view text = trimmed(line);
+    const bool is_sentence = characters::take_label(text, "say");
+    goal.source.append(is_sentence ? "say:" : line).append("\n");
+    if (is_sentence) {
+      if (Result<Text> sentence = parse_inline(trimmed(text), file, number))
+        goal.sentence = *std::move(sentence);
+      if (goal.sentence.empty())
+        complaints.emplace_back(number, "say: needs the goal as a sentence");
+      continue;
+    }
+    if (text.empty() || text.front() == '#' || take_buttons(text, number, goal, complaints))
+      continue;
     if (std::exchange(found, true)) {
       complaints.emplace_back(number, "a goal is one predicate in one line; use and, or");
       break;

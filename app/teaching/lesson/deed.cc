@@ -4,7 +4,7 @@
 #include <variant>
 
 #include "app/simulation/scenario/parser.h"
-#include "app/support/words/tr.h"
+#include "app/support/characters/meant.h"
 #include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/lines.h"
 
@@ -32,13 +32,22 @@ std::optional<std::string_view> after_did(std::string_view line) {
   return take_word(line) == "did" ? std::optional(line) : std::nullopt;
 }
 
-std::optional<sim::Command> deed_of(const Goal& goal) {
-  for (const std::string_view line : lines_of(goal.source)) {
-    const std::optional<std::string_view> text = after_did(trimmed(line));
-    if (!text) continue;
-    if (Result<sim::Command> command = scenario::parse_command(*text)) return *std::move(command);
+std::string_view condition_of(std::string_view goal) {
+  for (const std::string_view line : lines_of(goal)) {
+    std::string_view rest = trimmed(line);
+    const bool is_other =
+        rest.empty() || rest.front() == '#' || characters::take_label(rest, "say") ||
+        characters::take_label(rest, "buttons") || characters::take_label(rest, "try");
+    if (!is_other) return trimmed(line);
   }
-  return std::nullopt;
+  return {};
+}
+
+std::optional<sim::Command> deed_of(const Goal& goal) {
+  const std::optional<std::string_view> text = after_did(condition_of(goal.source));
+  if (!text) return std::nullopt;
+  Result<sim::Command> command = scenario::parse_command(*text);
+  return command ? std::optional(*std::move(command)) : std::nullopt;
 }
 
 bool counts_as(const sim::Command& given, const sim::Command& wanted) {
@@ -53,10 +62,6 @@ bool counts_as(const sim::Command& given, const sim::Command& wanted) {
   if (change != nullptr && same != nullptr) return change->change == same->change;
   return given == wanted || names_same_link<sim::Cut>(given, wanted) ||
          names_same_link<sim::Mend>(given, wanted);
-}
-
-std::string own_run_words() {
-  return words::tr("The lesson goes on with its own run, and keeps your try as a branch.");
 }
 
 }  // namespace lesson

@@ -1,6 +1,5 @@
 // A goal such as `did put x 5` asks for a deed: the learner must give that command, so waiting
-// never reaches it. The lesson then plays its model answer from the start of the task. So its later
-// steps are true, whenever the learner acted.
+// never reaches it.
 #pragma once
 
 #include <optional>
@@ -19,10 +18,10 @@ std::optional<std::string_view> after_did(std::string_view line);
 // of a goal with a deed is never true.
 std::optional<sim::Command> deed_of(const Goal& goal);
 
+// Returns the line of a `goal` block that has its deed or its predicate.
+std::string_view condition_of(std::string_view goal);
+
 // True if `given` is the wanted command. It may add details, such as the node that a client asks.
 bool counts_as(const sim::Command& given, const sim::Command& wanted);
-
-// Says why the run goes back after the learner's deed.
-std::string own_run_words();
 
 }  // namespace lesson

@@ -41,11 +41,21 @@ struct Commands {
   std::vector<scenario::Statement> statements;
 };
 
+// How a task offers its model answer.
+enum class Buttons : std::uint8_t {
+  kAfterHint,
+  kShown,   // `buttons: shown`
+  kChoice,  // among the moves of its `try:` lines
+};
+
 struct Goal {
   std::size_t line = 1;
-  std::string source;
+  std::string source;  // without the words after `say:`, which a translation changes
   scenario::Predicate predicate;
   scenario::Place place;  // where the predicate is in the file
+  Text sentence{};        // from `say:`; may be empty
+  Buttons buttons = Buttons::kAfterHint;
+  std::vector<sim::Command> others{};  // from `try:`
 };
 
 struct Hint {

@@ -255,6 +255,8 @@ class LessonReader {
       }
       check_deed(step);
       const Commands* answer = step.by_hand();
+      if (!answer && step.goal() != nullptr && !step.goal()->others.empty())
+        complain(step.goal()->line, "try: needs a block `raft do` with the right move");
       if (!answer) continue;
       if (!step.goal()) {
         complain(answer->line,

@@ -9,12 +9,9 @@
 #include "app/simulation/session/narration.h"
 #include "app/support/characters/meant.h"
 #include "app/support/words/tr.h"
-#include "app/teaching/lesson/deed.h"
-#include "app/teaching/lesson/goal_words.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/picture_advice.h"
 #include "app/teaching/lesson/play.h"
-#include "app/teaching/lesson/task_done.h"
 #include "app/teaching/lesson/terminal_text.h"
 #include "app/teaching/lesson/typed.h"
 #include "app/teaching/lesson/verdict.h"
@@ -35,7 +32,7 @@ std::string as_argument(const std::string& path) {
 // The prompts in one language. {1}, {2}, … are placeholders.
 struct Words {
   std::string_view title, heading, goal, reached, choose, right, wrong, right_is, go_on, task, hint,
-      no_hint, shown, strayed, hidden, score, over;
+      no_hint, shown, hidden, score, over;
 };
 
 constexpr Words kEnglish = {
@@ -48,11 +45,10 @@ constexpr Words kEnglish = {
     "Not quite.",
     "Right is {1}) {2}.",
     "Enter goes on.",
-    "Type commands until the goal is reached. Enter alone shows how, `hint` helps.",
+    "Type commands, or a move's number. Enter alone shows how, `hint` helps.",
     "Hint:",
     "There is no hint here.",
     "This is how:",
-    "Your run went another way than the lesson's, so the lesson goes on with its own.",
     "Hidden so far was:",
     "Predicted right: {1} of {2}",
     "That was the lesson."};
@@ -66,21 +62,16 @@ constexpr Words kChinese = {"{1}（{2} 分钟）",
                             "不对。",
                             "正确的是 {1}) {2}。",
                             "按回车继续。",
-                            "输入命令，直到达成目标。只按回车会演示做法，输入 `hint` 看提示。",
+                            "输入命令或某一步的编号。只按回车会演示做法，输入 `hint` 看提示。",
                             "提示：",
                             "这里没有提示。",
                             "做法如下：",
-                            "你的运行与课程的不同，课程接下来用它自己的运行。",
                             "之前隐藏的是：",
                             "预测正确：{2} 题中 {1} 题",
                             "课程到此结束。"};
 
 std::string filled(std::string_view pattern, const std::vector<std::string>& values) {
   return words::filled(pattern, values);
-}
-
-std::string goal_text(const Goal& goal) {
-  return deed_words(goal).value_or(scenario::print(goal.predicate));
 }
 
 // Narrates the effects of a hidden block, but not its commands.
@@ -121,7 +112,7 @@ class TextPlayer {
     prose(filled(words_.title, {lesson.title, std::to_string(lesson.minutes)}));
     prose(lesson.goal);
     heading(0);
-    RAFT_TRY(moved(walk_.begin(session_)));
+    RAFT_TRY(walk_.begin(session_));
     while (true) {
       RAFT_TRY(play_step());
       if (walk_.finished()) break;
@@ -129,7 +120,7 @@ class TextPlayer {
       (void)ask();
       told_ = 0;
       heading(walk_.step() + 1);
-      RAFT_TRY(moved(walk_.next(session_)));
+      RAFT_TRY(walk_.next(session_));
     }
     summary();
     return in_.ended();
@@ -151,15 +142,6 @@ class TextPlayer {
     return text ? std::optional(std::string(trimmed(*text))) : std::nullopt;
   }
 
-  // Starts over with the model answers if a block fails after the learner's own commands.
-  Status moved(const Status& status) {
-    if (status) return ok();
-    if (!own_doing_) return status;
-    prose(words_.strayed);
-    own_doing_ = false;
-    return walk_.start_over(session_);
-  }
-
   // Prints the step's heading. Call it before the step's blocks are played, so that their narration
   // follows the heading.
   void heading(std::size_t step) {
@@ -178,7 +160,7 @@ class TextPlayer {
         RAFT_TRY(predict(*walk_.asked()));
       } else {
         RAFT_TRY(task(step));
-        prose(filled(words_.reached, {goal_text(*step.goal())}));
+        prose(filled(words_.reached, {goal_text()}));
       }
     }
   }
@@ -225,7 +207,7 @@ class TextPlayer {
       choice = choice_of(characters::as_meant(*text), predict.choices.size());
     }
     open_.push_back({&predict, choice});
-    return moved(choice ? walk_.answer(session_, *choice) : walk_.pass(session_));
+    return choice ? walk_.answer(session_, *choice) : walk_.pass(session_);
   }
 
   // Prints right or wrong for each question that the run has decided since the last call.
@@ -255,28 +237,61 @@ class TextPlayer {
     prose(verdict + (text.empty() ? "" : " " + text));
   }
 
+  std::string goal_text() const {
+    return for_terminal(goal_sentence(*walk_.shown_step().goal(), walk_.attempt()->task()));
+  }
+
+  // Prints the buttons that can be pressed, with numbers from 1. Returns their moves.
+  std::vector<std::size_t> offer_moves(bool has_seen_hint) {
+    const Attempt& attempt = *walk_.attempt();
+    std::vector<std::size_t> moves;
+    if (attempt.is_out_of_reach()) {
+      prose(out_of_reach_words() + " " + words::tr("Type `back` to go one move back."));
+      return moves;
+    }
+    for (const Offer& offer : offers_of(attempt.task(), attempt.made(), has_seen_hint)) {
+      if (!offer.can_be_pressed()) continue;
+      moves.push_back(offer.move);
+      line("  " + std::to_string(moves.size()) + ") " +
+           attempt.task().moves[offer.move].label.text());
+    }
+    return moves;
+  }
+
+  Status take_line(const std::string& text, const std::vector<std::size_t>& moves) {
+    const std::string meant = characters::as_meant(text);
+    if (meant == "back") return walk_.step_back(session_);
+    if (const auto number = choice_of(meant, moves.size()))
+      return walk_.press(session_, moves[*number]);
+    RAFT_TRY_ASSIGN(const scenario::Statement statement, scenario::parse_statement(text));
+    RAFT_TRY(leave_later_commands(session_));
+    RAFT_TRY(execute_up_to(session_, statement, *walk_.shown_step().goal()));
+    return walk_.follow(session_);
+  }
+
   // Reads the learner's commands until the goal is reached.
   Status task(const Step& step) {
-    prose(filled(words_.goal, {goal_text(*step.goal())}));
+    prose(filled(words_.goal, {goal_text()}));
     line(words_.task);
-    while (true) {
+    for (bool has_seen_hint = false; !walk_.attempt()->has_reached_goal();) {
+      const std::vector<std::size_t> moves = offer_moves(has_seen_hint);
       const auto text = ask();
       if (!text || text->empty()) break;
       if (characters::as_meant(*text) == "hint") {
         hints(step);
+        has_seen_hint = true;
         continue;
       }
-      const auto statement = scenario::parse_statement(*text);
-      const Status done =
-          statement ? execute_up_to(session_, *statement, *step.goal()) : Status(statement.error());
-      own_doing_ = true;
+      const Status done = take_line(*text, moves);
+      if (walk_.waits() != Waits::kGoal) return done;
       if (!done) line(done.error().message);
-      if (deed_of(*step.goal()) && is_task_done(walk_, session_)) prose(own_run_words());
-      RAFT_TRY(moved(walk_.look(session_)));
-      if (walk_.waits() != Waits::kGoal) return ok();
     }
-    if (step.by_hand()) prose(words_.shown);
-    return moved(walk_.show(session_));
+    if (!walk_.attempt()->has_reached_goal()) {
+      if (step.by_hand()) prose(words_.shown);
+    } else if (walk_.attempt()->has_own_commands()) {
+      prose(own_run_words());
+    }
+    return walk_.show(session_);
   }
 
   void hints(const Step& step) {
@@ -329,7 +344,6 @@ class TextPlayer {
   };
   std::vector<Answered> open_;  // questions whose verdict is not printed yet
   std::size_t told_ = 0;        // how many parts of the step are printed
-  bool own_doing_ = false;      // the learner did something by hand
 };
 
 }  // namespace

@@ -3,8 +3,8 @@
 #include <variant>
 #include <vector>
 
-#include "app/simulation/scenario/predicate.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/goal_words.h"
 
 namespace lesson {
 namespace {
@@ -37,7 +37,7 @@ std::string contradiction(const Predict& predict) {
   for (const Choice& choice : predict.choices) {
     if (!choice.holds || choice.right == choice.marked) continue;
     const std::string option = plain(choice.text);
-    const std::string condition = scenario::print(*choice.holds);
+    const std::string condition = goal_words(*choice.holds).text();
     details += ' ';
     details += choice.marked
                    ? words::tr("“{1}” is marked as right, but “{2}” is false.", option, condition)

@@ -1,18 +1,13 @@
 #include "app/teaching/lesson/walkthrough.h"
 
 #include <algorithm>
+#include <utility>
 
-#include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/play.h"
-#include "app/teaching/lesson/task_done.h"
 #include "app/teaching/lesson/trims.h"
 #include "app/teaching/lesson/verdict.h"
 
 namespace lesson {
-
-Moment moment_of(const session::Session& session) {
-  return {session.branch(session.active_branch()).name, session.position()};
-}
 
 namespace {
 
@@ -22,13 +17,13 @@ bool same_parts(const Step& one, const Step& other) {
                     [](const Part& a, const Part& b) { return a.index() == b.index(); });
 }
 
-// The user may have acted after the lesson's position. Passing time there would repeat those
-// commands, so the lesson continues on a branch without them.
-Status leave_later_commands(session::Session& session) {
-  const auto& commands = session.branch(session.active_branch()).commands;
-  if (commands.empty() || commands.back().at.events < session.position().events) return ok();
-  RAFT_TRY(session.fork());
-  return ok();
+// Returns the place of the model answer among the step's parts, or their number if it has none.
+std::size_t place_of_answer(const Step& step) {
+  const auto is_it = [answer = step.by_hand()](const Part& part) {
+    return answer != nullptr && std::get_if<Commands>(&part) == answer;
+  };
+  return static_cast<std::size_t>(std::find_if(step.parts.begin(), step.parts.end(), is_it) -
+                                  step.parts.begin());
 }
 
 }  // namespace
@@ -92,7 +87,8 @@ const Focus* Walkthrough::focus() const {
   return last;
 }
 
-Status Walkthrough::play_block(session::Session& session, const Commands& commands) {
+Status Walkthrough::play_block(session::Session& session, const Commands& commands,
+                               std::span<const scenario::Statement> statements) {
   RAFT_TRY(leave_later_commands(session));
   if (on_block) on_block(&commands);
   const std::uint64_t first = session.position().events + 1;
@@ -102,7 +98,7 @@ Status Walkthrough::play_block(session::Session& session, const Commands& comman
   });
   const std::set<std::size_t> trimmed = trimmed_lines(lesson_);
   Status played = ok();
-  for (auto one = commands.statements.begin(); played && one != commands.statements.end(); ++one) {
+  for (auto one = statements.begin(); played && one != statements.end(); ++one) {
     const sim::Position from = session.position();
     played = session.execute(*one);
     if (trimmed.contains(static_cast<std::size_t>(one->place.line)))
@@ -124,30 +120,57 @@ bool Walkthrough::is_hidden(std::uint64_t event) const {
   });
 }
 
-Status Walkthrough::advance(session::Session& session) {
+void Walkthrough::mark_here(const session::Session& session) {
+  progress().here = moment_of(session);
+  progress().digest = session.cluster().digest();
+}
+
+Status Walkthrough::play_model_answer(session::Session& session, const Commands& answer) {
+  if (attempt() == nullptr) return play_block(session, answer, answer.statements);
+  for (std::size_t i = attempt()->played(); i < attempt()->task().model; ++i)
+    RAFT_TRY(play_block(session, answer, attempt()->task().moves[i].statements));
+  return ok();
+}
+
+Status Walkthrough::advance(session::Session& session, bool asks) {
   furthest_ = std::max(furthest_, step_);
   Progress& now = progress();
   waits_ = Waits::kNothing;
+  // The author's run has the model answer at its place. So until the task is done, the commands
+  // and verdicts from there up to the goal must wait.
+  const auto waits_for_task = [&, answer = place_of_answer(shown_step())] {
+    return !now.reached && now.cursor >= answer;
+  };
   PartPlayer player;
   player.meet = [&](const Part& part) {
-    now.here = moment_of(session);
     const auto* predict = std::get_if<Predict>(&part);
-    if (predict != nullptr && !answers_.contains(predict->index)) waits_ = Waits::kAnswer;
+    if (asks && predict != nullptr && !answers_.contains(predict->index)) waits_ = Waits::kAnswer;
     return waits_ == Waits::kNothing;
   };
   player.play = [&](const Commands& commands) {
-    return commands.doing == Doing::kByHand ? ok() : play_block(session, commands);
+    if (waits_for_task()) return ok();
+    return commands.doing == Doing::kByHand ? play_model_answer(session, commands)
+                                            : play_block(session, commands, commands.statements);
   };
   player.reach = [&](const Goal& goal) -> Result<bool> {
-    now.reached = now.reached || session.holds(goal.predicate);
     if (!now.reached) waits_ = Waits::kGoal;
-    return now.reached;
+    if (!now.reached) return false;
+    RAFT_TRY(leave_later_commands(session));
+    RAFT_TRY(reach(session, goal));
+    return true;
   };
-  player.judge = [&](const Predict& predict) { let_run_judge(predict, session); };
+  player.judge = [&](const Predict& predict) {
+    if (!waits_for_task()) let_run_judge(predict, session);
+  };
+  const bool begins = now.here.branch.empty();
   const Status played = play_parts(lesson_, step_, now.cursor, player);
+  mark_here(session);
+  if (begins) now.begins_after = progress_[std::max<std::size_t>(step_, 1) - 1].here.at.events;
   if (!played) waits_ = Waits::kStuck;
-  if (waits_ == Waits::kNothing) now.here = moment_of(session);
-  return played;
+  if (waits_ != Waits::kGoal || now.attempt) return played;
+  now.attempt.emplace(shown_step(), session);
+  // A goal that holds already leaves the learner nothing to do.
+  return session.holds(shown_step().goal()->predicate) ? finish_task(session) : ok();
 }
 
 Status Walkthrough::begin(session::Session& session) { return advance(session); }
@@ -155,7 +178,7 @@ Status Walkthrough::begin(session::Session& session) { return advance(session); 
 Status Walkthrough::answer(session::Session& session, std::size_t choice) {
   const Predict* predict = asked();
   if (!predict || choice >= predict->choices.size()) return ok();
-  RAFT_TRY(return_to(session));
+  RAFT_TRY(come_back(session));
   answers_.emplace(predict->index, choice);
   return advance(session);
 }
@@ -170,36 +193,71 @@ void Walkthrough::answer_again(std::size_t choice) {
 Status Walkthrough::pass(session::Session& session) {
   const Predict* predict = asked();
   if (!predict) return ok();
-  RAFT_TRY(return_to(session));
+  RAFT_TRY(come_back(session));
   answers_.emplace(predict->index, std::nullopt);
   return advance(session);
 }
 
-Status Walkthrough::look(session::Session& session) {
-  if (!is_task_done(*this, session)) return ok();
-  if (deed_of(*shown_step().goal())) {
-    RAFT_TRY(return_to(session));
-    RAFT_TRY(play_block(session, *shown_step().by_hand()));
-  }
+Status Walkthrough::finish_task(session::Session& session) {
   progress().reached = true;
+  progress().cursor = std::min(progress().cursor, place_of_answer(shown_step()));
   return advance(session);
+}
+
+// The learner has already given the first `skipped` statements of the next move.
+Status Walkthrough::play_move(session::Session& session, std::size_t skipped) {
+  Attempt& attempt = *progress().attempt;
+  const std::span<const scenario::Statement> all =
+      attempt.task().moves[attempt.played()].statements;
+  const Commands* answer = shown_step().by_hand();
+  const Status played =
+      answer == nullptr ? ok() : play_block(session, *answer, all.subspan(skipped));
+  mark_here(session);
+  if (!played) waits_ = Waits::kStuck;
+  RAFT_TRY(played);
+  attempt.count_played(session);
+  return attempt.played() == attempt.task().model ? finish_task(session) : ok();
+}
+
+void Walkthrough::see(session::Session& session) {
+  if (waits_ == Waits::kGoal) progress().attempt->see(session);
+}
+
+Status Walkthrough::follow(session::Session& session) {
+  if (waits_ != Waits::kGoal) return ok();
+  if (attempt()->has_begun_next_move(session)) return play_move(session, 1);
+  progress().attempt->follow(session);
+  return ok();
+}
+
+Status Walkthrough::press(session::Session& session, std::size_t move) {
+  if (waits_ != Waits::kGoal || attempt()->has_reached_goal()) return ok();
+  const std::vector<Offer> offers = offers_of(attempt()->task(), attempt()->made(), true);
+  const auto is_it = [move](const Offer& one) { return one.move == move && one.can_be_pressed(); };
+  if (std::none_of(offers.begin(), offers.end(), is_it)) return ok();
+  if (move == attempt()->played() && attempt()->is_on_script(session)) return play_move(session, 0);
+  return progress().attempt->make(session, move);
+}
+
+Status Walkthrough::step_back(session::Session& session) {
+  if (waits_ != Waits::kGoal || !attempt()->can_step_back()) return ok();
+  if (progress().attempt->step_back(session)) return ok();
+  RAFT_TRY(come_back(session));
+  return follow(session);
 }
 
 Status Walkthrough::show(session::Session& session) {
   if (waits_ != Waits::kGoal) return ok();
-  RAFT_TRY(return_to(session));
-  RAFT_TRY(leave_later_commands(session));
-  if (const Commands* answer = shown_step().by_hand()) RAFT_TRY(play_block(session, *answer));
-  RAFT_TRY(reach(session, *shown_step().goal()));
-  progress().reached = true;
-  progress().showed = true;
-  return advance(session);
+  const bool is_learners = attempt()->has_reached_goal();
+  RAFT_TRY(come_back(session));
+  progress().showed = !is_learners;
+  return finish_task(session);
 }
 
 Status Walkthrough::next(session::Session& session) {
   if (at_last_step()) return ok();
   if (step_ < furthest_) return go_to(session, step_ + 1);
-  RAFT_TRY(return_to(session));
+  RAFT_TRY(come_back(session));
   open_again_.clear();
   ++step_;
   return advance(session);
@@ -212,7 +270,7 @@ Status Walkthrough::go_on(session::Session& session) {
     case Waits::kGoal:
       return show(session);
     case Waits::kStuck:
-      return start_over(session);
+      return start_over(session);  // it fails again, and says why
     case Waits::kNothing:
       break;
   }
@@ -231,56 +289,29 @@ Status Walkthrough::go_to(session::Session& session, std::size_t step) {
     if (answers_.contains(predict->index) && !answer_to(*predict))
       open_again_.insert(predict->index);
   }
-  RAFT_TRY(return_to(session));
+  RAFT_TRY(come_back(session));
   return advance(session);
 }
 
-Status Walkthrough::return_to(session::Session& session) const {
-  const Moment& to = here();
-  if (moment_of(session) == to) return ok();
-  for (std::size_t i = 0; i < session.branches(); ++i) {
-    if (session.branch(i).name != to.branch) continue;
-    const session::Target target = session::AtPosition{to.at};
-    return i == session.active_branch() ? session.seek(target) : session.open_branch(i, target);
-  }
-  return Error{Code::kNotFound, "the branch '" + to.branch + "' of the lesson is no longer there"};
-}
-
-// Replays the finished parts of a step. The model answer replaces the learner's own commands.
-Status Walkthrough::replay_step(session::Session& session, std::size_t number) {
-  const Step& step = lesson_.steps[number];
-  const Part* const goal_at = last_of_goal(step);
-  Progress& now = progress_[number];
-  const bool reached =
-      goal_at && goal_at - step.parts.data() < static_cast<std::ptrdiff_t>(now.cursor);
-  std::size_t cursor = 0;
-  PartPlayer player;
-  player.meet = [&](const Part&) { return cursor < now.cursor; };
-  player.play = [&](const Commands& commands) {
-    return reached || commands.doing != Doing::kByHand ? play_block(session, commands) : ok();
-  };
-  player.reach = [&](const Goal& goal) -> Result<bool> {
-    RAFT_TRY(reach(session, goal));
-    return true;
-  };
-  player.judge = [&](const Predict& predict) { let_run_judge(predict, session); };
-  RAFT_TRY(play_parts(lesson_, number, cursor, player));
-  now.here = moment_of(session);
-  return ok();
+Status Walkthrough::come_back(session::Session& session) {
+  // Another branch may have got the name of a deleted one.
+  if (go_to_moment(session, here()) && session.cluster().digest() == progress().digest) return ok();
+  return start_over(session);
 }
 
 Status Walkthrough::start_over(session::Session& session) {
   const session::Target begin = session::AtPosition{};
   RAFT_TRY(session.active_branch() == 0 ? session.seek(begin) : session.open_branch(0, begin));
-  for (std::size_t i = 0; i < step_; ++i) {
-    progress_[i].cursor = lesson_.steps[i].parts.size();
-    RAFT_TRY(replay_step(session, i));
+  const std::size_t shown = step_;
+  const std::vector<Progress> before =
+      std::exchange(progress_, std::vector<Progress>(progress_.size()));
+  for (step_ = 0;; ++step_) {
+    progress().reached = step_ < shown || before[step_].reached;
+    progress().showed = before[step_].showed;
+    const Status played = advance(session, step_ == shown);
+    furthest_ = step_;  // the later steps will be played again
+    if (!played || step_ == shown) return played;
   }
-  // The later steps will be played again.
-  for (std::size_t i = step_ + 1; i < progress_.size(); ++i) progress_[i] = {};
-  furthest_ = step_;
-  RAFT_TRY(replay_step(session, step_));
-  return advance(session);
 }
 
 bool Walkthrough::retell(Lesson translation) {

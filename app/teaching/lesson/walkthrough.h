@@ -1,35 +1,30 @@
 // Tracks a learner's way through a lesson. It stores the current step, the learner's answers, and
 // the position in the run that each step has reached.
 // The walkthrough plays the blocks on the caller's session. If the session has moved between two
-// calls, the walkthrough moves it back to the lesson's position.
+// calls, the walkthrough moves it back to the lesson's position. So each step, and each verdict on
+// a question, comes from the author's run, whatever the learner has done.
 #pragma once
 
 #include <functional>
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include <utility>
 #include "app/simulation/session/session.h"
+#include "app/teaching/lesson/attempt.h"
 #include "app/teaching/lesson/step_play.h"
 
 namespace lesson {
-
-// A position on one branch of a session.
-struct Moment {
-  std::string branch;
-  sim::Position at;
-  bool operator==(const Moment&) const = default;
-};
-Moment moment_of(const session::Session& session);
 
 enum class Waits : std::uint8_t {
   kNothing,  // the step is over
   kAnswer,   // the learner must answer asked()
   kGoal,     // the learner must reach the goal
-  kStuck,    // a block failed; call start_over()
+  kStuck,    // a block failed
 };
 
 // The learner's result over all questions of a lesson.
@@ -67,7 +62,9 @@ class Walkthrough {
 
   std::size_t done_parts() const { return progress().cursor; }  // in the shown step
   bool goal_reached() const { return progress().reached; }      // in the shown step
-  bool goal_shown() const { return progress().showed; }         // the model answer was played
+  bool goal_shown() const { return progress().showed; }         // and not by the learner
+  // Null until the shown step's task has begun.
+  const Attempt* attempt() const { return progress().attempt ? &*progress().attempt : nullptr; }
   // Returns the last `focus` block among the visible parts, or null.
   const Focus* focus() const;
   // True if the event belongs to a `raft hidden` block.
@@ -76,20 +73,28 @@ class Walkthrough {
   // Where each trimmed command that was played begins and ends (trims.h).
   const std::vector<std::pair<sim::Position, sim::Position>>& trims() const { return trims_; }
 
-  // The lesson's position in the run. During a task, it is where the task began.
+  // The lesson's position in the run. During a task, it is after the moves that were played.
   const Moment& here() const { return progress().here; }
 
+  // Returns the last event of the step before. In the first step, that is its preparation.
+  std::uint64_t step_begins_after() const { return progress().begins_after; }
+
   // --- These play blocks until the lesson waits for the learner. If a block fails, the error
-  // begins with its file and line, and start_over() can continue with the model answers.
+  // begins with its file and line, and the lesson is stuck.
   Status begin(session::Session& session);
   Status answer(session::Session& session, std::size_t choice);
   // Answers the question that open_again() returns. Plays no blocks.
   void answer_again(std::size_t choice);
   // Skips the question.
   Status pass(session::Session& session);
-  // Call after the run has changed. Continues if the goal holds.
-  Status look(session::Session& session);
-  // Plays the model answer, from where the task began.
+  // These four are those of Attempt, for the open task. While the learner makes the author's moves,
+  // they play the author's run, and continue after the last move. `move` is one of offers_of().
+  void see(session::Session& session);
+  Status follow(session::Session& session);
+  Status press(session::Session& session, std::size_t move);
+  Status step_back(session::Session& session);
+  // Plays the rest of the model answer, and continues. Also call it when the learner has reached
+  // the goal in another way.
   Status show(session::Session& session);
   // These go to the next or the previous step, if any. next() REQUIRES: the shown step is over.
   Status next(session::Session& session);
@@ -99,11 +104,8 @@ class Walkthrough {
   // Goes to a step that was shown before.
   Status go_to(session::Session& session, std::size_t step);
   std::size_t reached_step() const { return furthest_; }
-  // Moves the session to here().
-  Status return_to(session::Session& session) const;
-  // Rewinds the run to its beginning and replays the lesson up to the current part, on a new
-  // branch. The model answers replace the learner's own commands.
-  Status start_over(session::Session& session);
+  // Moves the session to here(). If the learner has deleted that branch, this starts over.
+  Status come_back(session::Session& session);
 
   // Call instead of begin() after the author has edited the file. Continues at the step that the
   // old walkthrough `before` showed, and keeps the answers to unchanged questions.
@@ -122,14 +124,24 @@ class Walkthrough {
     std::size_t cursor = 0;  // parts that are done
     bool reached = false;
     bool showed = false;
-    Moment here;
+    Moment here{};
+    sim::Digest digest{};  // at `here`
+    std::uint64_t begins_after = 0;
+    std::optional<Attempt> attempt{};
   };
   Progress& progress() { return progress_[step_]; }
   const Progress& progress() const { return progress_[step_]; }
-  Status advance(session::Session& session);
+  // Without `asks`, it passes the questions that have no answer.
+  Status advance(session::Session& session, bool asks = true);
+  void mark_here(const session::Session& session);
+  Status play_move(session::Session& session, std::size_t skipped);
+  Status play_model_answer(session::Session& session, const Commands& answer);
+  Status finish_task(session::Session& session);
+  // Replays the lesson up to the current part, on a new branch.
+  Status start_over(session::Session& session);
   void let_run_judge(const Predict& predict, session::Session& session);
-  Status play_block(session::Session& session, const Commands& commands);
-  Status replay_step(session::Session& session, std::size_t number);
+  Status play_block(session::Session& session, const Commands& commands,
+                    std::span<const scenario::Statement> statements);
 
   Lesson lesson_;
   std::size_t step_ = 0;

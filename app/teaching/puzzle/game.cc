@@ -5,6 +5,7 @@
 
 #include "app/checking/explore/hand.h"
 #include "app/checking/explore/same.h"
+#include "app/simulation/cluster/named_message.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/older_rules.h"
 #include "app/simulation/session/run_scenario.h"
@@ -22,19 +23,6 @@ using words::tr;
 using words::tr_later;
 
 Error not_now(std::string why) { return {Code::kUnavailable, std::move(why)}; }
-
-const sim::MessageView* message_of(const sim::ClusterView& view,
-                                   const sim::MessageSelector& selector) {
-  std::uint64_t nth = 0;
-  for (const sim::MessageView& message : view.messages) {
-    const bool found = selector.id != 0
-                           ? message.id == selector.id
-                           : message.type == selector.type && message.from == selector.from &&
-                                 message.to == selector.to && ++nth == selector.nth;
-    if (found) return &message;
-  }
-  return nullptr;
-}
 
 // True if the message carries a snapshot. A simulated node sends a snapshot in chunks, but a
 // puzzle's snapshot fits into one chunk.
@@ -138,7 +126,7 @@ class MoveReader {
   }
   Result<Step> operator()(const sim::Sync& command) const {
     RAFT_TRY_ASSIGN(const sim::NodeView* node, running(command.node));
-    if (puzzle_.bounds.sure_disks || node->pending_epochs == 0)
+    if (puzzle_.bounds.sure_disks || !node->waits_for_disk)
       return not_now(tr("the disk of {1} has nothing to store", raft::node_name(command.node)));
     return Step{MoveKind::kSync, command.node, {}, {}};
   }
@@ -189,7 +177,7 @@ class MoveReader {
                                  : tr("{1} does not lead", raft::node_name(id)));
   }
   Result<Step> message(MoveKind kind, const sim::MessageSelector& selector) const {
-    const sim::MessageView* message = message_of(view_, selector);
+    const sim::MessageView* message = sim::selected_message(view_, selector);
     if (message != nullptr && is_state(*message)) {
       raft::Message state;
       state.type = raft::MessageType::kSnapshot;
@@ -267,7 +255,7 @@ Status Game::make(session::Session& session, const sim::Command& command) {
   Made move;
   // Message ids differ between runs, so the move's line in a solution must not contain them.
   const auto without_id = [&session](const sim::MessageSelector& selector) {
-    return selector_of(session.view(), *message_of(session.view(), selector));
+    return selector_of(session.view(), *sim::selected_message(session.view(), selector));
   };
   sim::Command written = command;
   if (auto* once = std::get_if<sim::Deliver>(&written)) once->message = without_id(once->message);

@@ -317,6 +317,18 @@ std::string joined(const std::vector<MoveLine>& moves) {
 
 }  // namespace
 
+bool Puzzle::is_about_logs() const {
+  if (bounds.writes + bounds.changes > 0 || !boot.empty()) return true;
+  if (goal.predicate) return goal.source.find("log ") != std::string::npos;
+  return goal.violation != check::Property::kElectionSafety &&
+         goal.refused != explore::Defence::kSecondVote;
+}
+
+bool Puzzle::is_about_stores() const {
+  return bounds.writes > 0 && (goal.violation == check::Property::kAppliedEqualsLog ||
+                               goal.violation == check::Property::kLinearizability);
+}
+
 bool is_puzzle(std::string_view text) {
   const std::string plain = lesson::normalised(text);
   for (const std::string_view whole : lines_of(plain)) {

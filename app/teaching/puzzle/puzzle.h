@@ -49,6 +49,9 @@ struct Puzzle {
 
   // True if the puzzle shows that Raft's rules withstand the player's attack.
   bool holds() const { return goal.refused.has_value(); }
+  // These two decide what its picture shows.
+  bool is_about_logs() const;
+  bool is_about_stores() const;
 };
 
 // True if the text has a `puzzle` block, which makes it a puzzle and not a lesson.

@@ -55,18 +55,32 @@ Layout with_console(Layout l) {
   return l;
 }
 
-// A lesson without a pane of its own gets a bar above the right pane, or that pane `instead`.
-Layout with_lesson_in_pane(Layout l, const LayoutWishes& wishes, bool instead) {
-  if (wishes.lesson && !l.has_lesson && !instead && l.has_pane) {
-    constexpr float kBar = 40;
-    l.has_lesson_bar = true;
-    l.lesson_bar = {l.pane.x, l.pane.y, l.pane.w, kBar};
-    l.pane.y += kBar;
-    l.pane.h = std::max(1.0f, l.pane.h - kBar);
+// The picture is at the left of the text, or above it in an upright window.
+Layout guide_layout(Layout l, const LayoutWishes& wishes) {
+  constexpr float kHead = 52, kPage = 340, kWithPage = 1180, kConsole = 92;
+  l.guide = l.has_lesson = true;
+  l.header = {0, 0, l.w, kHead};
+  const float tape =
+      wishes.tape && !l.narrow ? kAboveTape + scene::tape_height(tape_form(l.h)) + 2 : 0;
+  l.time = {0, l.h - tape, l.w, tape};
+  if (wishes.banner) l.banner = {0, kHead, l.w, kHead};
+  const float top = kHead + l.banner.h;
+  l.stage = l.lesson = {0, top, l.w, std::max(2.0F, l.time.y - top)};
+  if (l.w < 1.05F * l.h) {
+    l.stage.h = std::round(l.stage.h * 0.44F);
+    l.lesson.y += l.stage.h;
+    l.lesson.h -= l.stage.h;
+  } else {
+    l.has_pane = wishes.pane && l.w >= kWithPage;
+    const float text = std::clamp(l.w * (l.has_pane ? 0.31F : 0.375F), 380.0F, 600.0F);
+    l.lesson.w = std::round(std::min(text, l.w / 2));
+    l.lesson.x = l.w - l.lesson.w;
+    l.stage.w = l.lesson.x - (l.has_pane ? kPage : 0);
+    if (l.has_pane) l.pane = {l.stage.w, top, kPage, l.stage.h};
   }
-  if (instead) {
-    std::swap(l.has_pane, l.has_lesson);
-    std::swap(l.pane, l.lesson);
+  if (wishes.console && tape == 0) {
+    l.stage.h = std::max(1.0F, l.stage.h - kConsole);
+    l.console = {0, l.stage.bottom(), l.stage.w, kConsole};
   }
   return l;
 }
@@ -87,6 +101,15 @@ Layout with_step_stage(Layout l, const LayoutWishes& wishes) {
   l.stage.h = std::max(1.0F, has_room ? std::min(wanted, whole - kLeastSource) : whole);
   if (has_room) l.source = {l.stage.x, l.stage.bottom(), l.stage.w, whole - l.stage.h};
   return l;
+}
+
+// On a phone, the caption and the pages get the height that the ring does not need.
+void add_caption(Layout& l, float height) {
+  constexpr float kCaption = 100, kBelow = 176, kTabs = 36;
+  l.has_caption = true;
+  const float round = std::clamp(height - kCaption - kBelow, 0.92F * l.w, 1.15F * l.w);
+  l.stage.h = std::max(1.0F, std::min(round, height - kCaption - kTabs));
+  l.caption = {8, l.stage.bottom() + 4, l.w - 16, kCaption - 8};
 }
 
 // If the rows of two branches need the width, they go on below the pane.
@@ -125,10 +148,29 @@ float script_width(const Layout& l, const LayoutWishes& wishes) {
 
 }  // namespace
 
+float guide_margin(const Layout& l) { return l.lesson.w < 440 ? 20.0F : 32.0F; }
+
+float prose_size(const Layout& l) {
+  if (l.lesson.w < 440) return 16;
+  return l.lesson.w < 530 || l.h < 820 ? 17 : 20;
+}
+
 namespace {
 
+// Returns its width, which is 0 if there is none.
+float add_left_pane(Layout& l, const LayoutWishes& wishes, float top, float height) {
+  constexpr float kFaults = 312, kLesson = 448;
+  l.has_faults = wishes.faults;
+  l.has_lesson = wishes.lesson && !wishes.faults && l.w >= kLessonBesideFrom;
+  l.has_script = wishes.script && !wishes.faults;
+  const float script = script_width(l, wishes);
+  const float width = wishes.faults ? kFaults : l.has_lesson ? kLesson : l.has_script ? script : 0;
+  (wishes.faults ? l.faults : l.has_lesson ? l.lesson : l.script) = {0, top, width, height};
+  return width;
+}
+
 Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
-  constexpr float kHead = 44, kBanner = 52, kFaults = 312, kLesson = 448, kEm = 16;
+  constexpr float kHead = 44, kBanner = 52, kEm = 16;
   constexpr float kLeastStage = 270;  // in a shorter stage, the nodes' cards overlap
   constexpr float kBeside = 1080;     // width for ring and sequence side by side
   constexpr float kStacked = 470;     // height for ring and sequence one above the other
@@ -144,30 +186,25 @@ Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
   }
   l.notes = wishes.notes;
   if (l.notes) return l;
+  if (wishes.guide) return guide_layout(l, wishes);
   constexpr float kQuickBeside = 1240, kQuickRow = 36;
   l.quick_beside = wishes.quick && w >= kQuickBeside;
-  // Leave out the row of quick actions when charts or a lesson need the height.
+  // Leave out the row of quick actions when charts or a list need the height.
   if (wishes.quick && !l.quick_beside && !wishes.charts && !wishes.lesson)
     l.quick_above = kQuickRow;
   const float time_h = kAboveTape + scene::tape_height(tape_form(h)) +
                        (wishes.footnote ? 20.0F : 2.0F) + l.quick_above +
                        static_cast<float>(wishes.lanes) * scene::kKeptLane;
   l.header = {0, 0, w, kHead};
-  if (wishes.banner) l.banner = {0, kHead, w, kBanner};
-  const float top = kHead + l.banner.h;
+  l.has_lesson_bar = wishes.lesson_bar;
+  if (wishes.lesson_bar) l.lesson_bar = {0, kHead, w, kHead};
+  if (wishes.banner) l.banner = {0, kHead + l.lesson_bar.h, w, kBanner};
+  const float top = kHead + l.lesson_bar.h + l.banner.h;
   const float time_y = std::max(top, h - time_h);
   l.time = {0, time_y, w, std::max(1.0f, h - time_y)};
-  float left = 0, right = w;
   const float body_h = std::max(1.0f, time_y - top);
-  float logs_h = rows_height(l, wishes, body_h);
-  if (!l.tabbed) {
-    l.has_faults = wishes.faults;
-    l.has_lesson = wishes.lesson && !wishes.faults && w >= kLessonBesideFrom;
-    l.has_script = wishes.script && !wishes.faults;
-    const float script = script_width(l, wishes);
-    left = wishes.faults ? kFaults : l.has_lesson ? kLesson : l.has_script ? script : 0;
-    (wishes.faults ? l.faults : l.has_lesson ? l.lesson : l.script) = {0, top, left, body_h};
-  }
+  const float left = l.tabbed ? 0 : add_left_pane(l, wishes, top, body_h);
+  float right = w, logs_h = rows_height(l, wishes, body_h);
   const bool instead = wishes.lesson && !l.has_lesson && !wishes.pane && !wishes.compare;
   l.has_pane = !l.narrow && (wishes.compare ? !l.tabbed : wishes.pane || instead);
   if (l.has_pane) {
@@ -207,14 +244,7 @@ Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
   // On a short phone, a caption would leave no room for the pane's content.
   constexpr float kShortPhone = 560;
   const bool pane_first = instead || wishes.compare || (wishes.page && body_h < kShortPhone);
-  if (l.narrow && is_upright(w, h) && !pane_first) {
-    // The caption and the pages get the height that the ring does not need.
-    constexpr float kCaption = 100, kBelow = 176, kTabs = 36;
-    l.has_caption = true;
-    const float round = std::clamp(body_h - kCaption - kBelow, 0.92f * w, 1.15f * w);
-    l.stage.h = std::max(1.0f, std::min(round, body_h - kCaption - kTabs));
-    l.caption = {8, l.stage.bottom() + 4, w - 16, kCaption - 8};
-  }
+  if (l.narrow && is_upright(w, h) && !pane_first) add_caption(l, body_h);
   const float lower_y = l.has_caption ? l.caption.bottom() + 4 : logs_y;
   const scene::Box lower{left, lower_y, stage_w, std::max(1.0f, time_y - lower_y)};
   if (l.narrow) {
@@ -225,7 +255,11 @@ Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
     l.has_logs = true;
     if (wishes.compare) widen_compared_rows(l);
   }
-  return with_lesson_in_pane(with_step_stage(l, wishes), wishes, instead);
+  if (instead) {
+    std::swap(l.has_pane, l.has_lesson);
+    std::swap(l.pane, l.lesson);
+  }
+  return with_step_stage(l, wishes);
 }
 
 }  // namespace

@@ -26,18 +26,23 @@ struct Layout {
   scene::Box source;  // in Step: the student's source, below the stage. Empty if it is not there
   bool class_stage = false;  // the stage is the class picture
   scene::Box banner;         // below the header, while a run proves an answer of Draw logs
-  scene::Box console;        // used in demo mode, while the user types
+  scene::Box console;        // used in demo mode and on the lesson screen, while the user types
   scene::Box alarm;          // used in demo mode, while a property is broken
   scene::Box caption;        // the latest event in large type, in demo mode and on an upright phone
   // The class picture, or else the lecturer's screen, fills the window. Most boxes are empty then.
   bool class_picture = false, notes = false;
+  bool guide = false;  // the lesson screen: header, stage, lesson, and what the step asks for
   bool has_pane = false, has_script = false, has_faults = false, has_logs = false,
        has_lesson = false, has_lesson_bar = false, has_caption = false;
 };
 
-// In a window at least this wide, a lesson gets its own pane on the left. In a narrower window the
-// lesson takes the place of the right pane while that pane is closed.
+// In a window at least this wide, the list of lessons gets its own pane on the left. In a narrower
+// window it takes the place of the right pane.
 inline constexpr float kLessonBesideFrom = 1440;
+
+// For the pane of a lesson, a puzzle or their lists. A line of prose has about 48 characters.
+float guide_margin(const Layout& l);
+float prose_size(const Layout& l);
 
 struct LayoutWishes {
   bool pane = true;
@@ -50,12 +55,15 @@ struct LayoutWishes {
   bool footnote = false;       // a remark stands below the tape
   bool banner = false;
   bool faults = false;
-  bool lesson = false;
+  bool lesson = false;  // the list of lessons or of puzzles
+  bool guide = false;   // the lesson screen. It has a page if `pane`, and the tape if `tape`
+  bool tape = false;
+  bool lesson_bar = false;  // the way back to the lesson screen
   bool page = false;        // the user has selected something that the right pane shows
   std::size_t lanes = 0;    // number of other branches shown below the tape
   bool both = false;        // show ring and sequence together
   bool demo = false;        // show only what a class should see
-  bool console = false;     // in demo mode: the user is typing
+  bool console = false;     // in demo mode or on the lesson screen: the user is typing
   bool alarm = false;       // in demo mode: a property is broken
   bool charts = false;      // the stage shows the charts
   bool quick = false;       // show the quick actions

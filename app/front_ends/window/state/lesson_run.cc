@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/presenting/for_student/sections.h"
 #include "app/support/os/paths.h"
 #include "app/support/words/lists.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/front_matter.h"
 #include "app/teaching/lesson/library.h"
@@ -60,13 +62,23 @@ const lesson::Predict* LessonRun::question() const {
   return last != nullptr && tells_verdict(*last) ? last : nullptr;
 }
 
+bool LessonRun::has_reached_goal() const {
+  return walk_.goal_reached() ||
+         (walk_.attempt() != nullptr && walk_.attempt()->has_reached_goal());
+}
+
+bool LessonRun::focuses_on(std::string_view panel) const {
+  return walk_.focus() != nullptr && presenting::names_panel(*walk_.focus(), panel);
+}
+
 std::optional<Page> LessonRun::focused_page() const {
   std::optional<Page> page;
   const lesson::Focus* focus = walk_.focus();
   if (focus == nullptr) return page;
   for (const lesson::FocusItem& item : focus->items) {
     if (item.kind != lesson::FocusKind::kPanel) continue;
-    if (item.panel == "store") continue;  // the rows show the stores, too
+    if (item.panel == "store" || (item.panel == "disk" && lesson::opens_node(*focus))) continue;
+    if (item.panel == "faults") page = Page::kFaults;
     if (const auto named = page_named(item.panel)) page = named;
   }
   return page;
@@ -93,7 +105,12 @@ LessonRun::LessonRun(std::string path, lesson::Lesson lesson)
     : path_(std::move(path)),
       next_path_(lesson::next_beside(path_)),
       walk_(std::move(lesson)),
-      written_(time_of(path_)) {}
+      written_(time_of(path_)) {
+  lesson::Lesson for_pictures = walk_.lesson();
+  for_pictures.opening.reset();
+  if (auto played = presenting::in_sections(std::move(for_pictures)))
+    sections_ = *std::move(played);
+}
 
 Result<LessonRun::Opened> LessonRun::open(const std::string& path) {
   lesson::Loaded loaded = lesson::load_lesson(path);

@@ -11,6 +11,10 @@
 #include "app/front_ends/window/state/pages.h"
 #include "app/teaching/lesson/walkthrough.h"
 
+namespace presenting {
+struct SectionedLesson;
+}
+
 namespace ui {
 
 class LessonSliders;
@@ -33,6 +37,8 @@ class LessonRun {
 
   lesson::Walkthrough& walk() { return walk_; }
   const lesson::Walkthrough& walk() const { return walk_; }
+  // The whole lesson, played once for its pictures. Null if a block fails.
+  const presenting::SectionedLesson* sections() const { return sections_.get(); }
   const std::string& path() const { return path_; }
   // Returns a label such as "Lesson 3", if the file has a number.
   std::string number() const;
@@ -48,6 +54,7 @@ class LessonRun {
   struct Movement {
     std::size_t parts = 0;   // how many parts of the step to show during the animation
     std::size_t done = 0;    // number of parts played before the animation
+    std::size_t made = 0;    // the moves of the task that were made before it
     bool goal = false;       // the goal was reached before the animation
     bool same_step = false;  // the animation continues the step that was already shown
   };
@@ -57,12 +64,15 @@ class LessonRun {
   // Returns true if the outcome of the prediction may be shown. REQUIRES: `predict` belongs to the
   // shown step.
   bool tells_verdict(const lesson::Predict& predict) const;
+  // True if the shown step's goal is reached, on the author's run or on the learner's own.
+  bool has_reached_goal() const;
   // Returns true if the last step and its animation are over.
   bool finished() const { return walk_.finished() && !movement; }
   // Returns the shown step's unanswered question. If there is none, returns the step's last
   // question, provided that its outcome is shown. Returns null otherwise.
   const lesson::Predict* question() const;
-  // Returns the last page that the shown step asks the learner to look at.
+  bool focuses_on(std::string_view panel) const;
+  // Returns the last page that the shown step points at, unless the class picture shows the same.
   std::optional<Page> focused_page() const;
   // Returns null while the run is not where the lesson left it.
   const lesson::Focus* focus() const { return away || presented ? nullptr : walk_.focus(); }
@@ -81,14 +91,12 @@ class LessonRun {
 
   // --- The state of the lesson pane.
   std::string error;           // the error of a failed command block, if any
-  bool own_run = false;        // the block failed without learner input, so the lesson is wrong
+  bool is_edited = false;      // its file has changed while it was open, so its author is here
   bool hint_shown = false;     // this step's hint is shown
   bool figures_shown = false;  // the code and pictures of the steps' walls are unfolded
-  bool lines_shown = false;    // command blocks show all their lines
   bool to_top = true;          // scroll to the top in the next frame
   int to_end = 0;              // frames left for scrolling to the newest part
   std::size_t new_from = 0;    // the first part that is new or was just answered
-  bool fresh = true;           // the lesson has not been drawn yet
   std::size_t shown_step = 0, shown_parts = 0;  // what the pane showed at the last update
   const lesson::Predict* shown_asked = nullptr;
   std::size_t focus_line = 0;  // the file line of the last applied lesson::Focus; 0: none
@@ -104,6 +112,7 @@ class LessonRun {
   std::string next_path_;
   bool on_trial_ = false;
   lesson::Walkthrough walk_;
+  std::shared_ptr<const presenting::SectionedLesson> sections_;
   std::filesystem::file_time_type written_;
 };
 

@@ -83,12 +83,14 @@ void Playback::open_puzzle(std::unique_ptr<PuzzleRun> puzzle) {
 std::unique_ptr<LessonRun> Playback::close_lesson() {
   state_.shown.close(Show::kLesson);
   state_.shown.close(Show::kTrial);
+  state_.shown.close(Show::kAllTools);
   return std::move(own_run_.lesson);
 }
 
 void Playback::close_puzzle() {
   if (own_run_.puzzle != nullptr) state_.inbox = false;
   state_.shown.close(Show::kPuzzle);
+  state_.shown.close(Show::kAllTools);
   own_run_.puzzle.reset();
 }
 
@@ -128,12 +130,10 @@ void Playback::walk(double seconds) {
   if (session::is_before(now, walk.to)) go_to(session::AtPosition{walk.to});
 }
 
-void Playback::move(explain::Pace pace, double rest) {
+void Playback::move(explain::Pace pace) {
   stand();
   movement_.emplace(std::move(pace));
-  moved_ = -rest;
-  by_itself_ = rest > 0;
-  state_.playing = !by_itself_;
+  state_.playing = true;
   state_.slowed = false;
 }
 
@@ -141,17 +141,7 @@ void Playback::move_on(double seconds) {
   // Limit the step, so that a slow frame does not skip part of the movement.
   constexpr double kLongestFrame = 0.15;
   const double passed = std::min(seconds, kLongestFrame);
-  if (moved_ < 0) {
-    moved_ = state_.playing ? 0 : moved_ + passed;
-    if (moved_ < 0) return;
-    state_.playing = true;
-  }
-  // If the user presses Space just after an automatic start, they meant to start the movement. Do
-  // not pause it.
-  constexpr double kMeant = 1;
-  if (by_itself_ && moved_ < kMeant) state_.playing = true;
   if (!state_.playing) return;
-  moved_ += passed;
   if (state_.reduced_motion) return finish_moving();
   move_by(passed);
 }
@@ -236,10 +226,7 @@ void Playback::follow() {
   go_on_comparing();
 }
 
-bool Playback::busy() const {
-  const bool begins = movement_ && moved_ < 0;
-  return begins || walk_ || session_.seeking() || (compare_ && !compare_there_);
-}
+bool Playback::busy() const { return walk_ || session_.seeking() || (compare_ && !compare_there_); }
 
 const presenting::Stage& Playback::stage() {
   notice_jump();

@@ -106,9 +106,8 @@ class Playback {
   void go_to_previous(session::Landmark kind, const char* none);
   bool has_next(session::Landmark kind) { return run().landmark(kind, true).has_value(); }
   // Starts a "movement", which plays the session's run to the end of `pace` slowly enough to
-  // follow. Space pauses and resumes it, and a manual step or jump cancels it. If `rest` > 0, the
-  // movement starts after that many seconds, or earlier if the user presses Space.
-  void move(explain::Pace pace, double rest = 0);
+  // follow. Space pauses and resumes it, and a manual step or jump cancels it.
+  void move(explain::Pace pace);
   bool moves() const { return movement_.has_value(); }
   // Jumps to the end of the movement.
   void finish_moving();
@@ -179,8 +178,6 @@ class Playback {
   std::optional<Walk> walk_;
   std::optional<sim::Instant> tick_end_;          // of the tick that play_tick() has begun
   std::optional<presenting::Movement> movement_;  // the movement in progress, if any
-  double moved_ = 0;        // seconds into the movement; negative before it starts
-  bool by_itself_ = false;  // the movement starts automatically
   presenting::Flow flow_;
   std::unique_ptr<explain::Comparison> compare_;
   bool compare_there_ = false;  // the other branch has reached the shown time

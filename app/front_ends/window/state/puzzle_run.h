@@ -4,6 +4,7 @@
 #include <memory>
 #include <string>
 
+#include "app/pictures/scene/target.h"
 #include "app/teaching/puzzle/game.h"
 #include "app/teaching/puzzle/standing.h"
 
@@ -25,6 +26,7 @@ class PuzzleRun {
   // Plays the command as a move, or fails if the puzzle does not allow it.
   Status act(session::Session& session, const sim::Command& command);
   bool step_back(session::Session& session) { return game_.step_back(session); }
+  Status resume(session::Session& session) { return game_.resume(session); }
   // Call once per frame. Updates the game if the run has jumped in time, and collects the result of
   // the background search.
   void follow(session::Session& session);
@@ -35,9 +37,9 @@ class PuzzleRun {
   bool hides_mistakes() const { return !game_.solved(); }
 
   // --- The state of the puzzle pane.
-  std::size_t hints = 0;  // hints shown; an extra last hint gives the distance to the goal
-  bool to_top = true;     // scroll to the top in the next frame
-  double moved_at = -1;   // ImGui::GetTime() when the player last clicked a move
+  std::size_t hints = 0;    // hints shown; an extra last hint gives the distance to the goal
+  bool to_top = true;       // scroll to the top in the next frame
+  scene::Target hovered{};  // what the move under the pointer acts on
 
  private:
   PuzzleRun(std::string path, puzzle::Puzzle puzzle);

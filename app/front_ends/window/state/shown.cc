@@ -23,7 +23,9 @@ constexpr Shows kLists{Show::kLessonList, Show::kPuzzleList};
 constexpr Shows kGuides{Show::kLesson, Show::kPuzzle};
 constexpr Shows kForAClass{Show::kDemo, Show::kNotes};
 constexpr Shows kGoWithTheRun =
-    joined({kHideTheRun, kGuides, {Show::kProof, Show::kTrial, Show::kCheck, Show::kComparison}});
+    joined({kHideTheRun,
+            kGuides,
+            {Show::kProof, Show::kTrial, Show::kCheck, Show::kAllTools, Show::kComparison}});
 
 struct ShowRow {
   Show show = Show::kWatch;
@@ -45,6 +47,7 @@ constexpr std::array<ShowRow, static_cast<std::size_t>(Show::kCount)> kShowRows 
     {.show = Show::kCheck, .closes = kGoWithTheRun, .missing = tr_later("No check of your core is open")},
     {.show = Show::kLesson, .closes = joined({kGoWithTheRun, kLists}), .covers = {Show::kStep}, .missing = tr_later("No lesson is open")},
     {.show = Show::kPuzzle, .closes = joined({kGoWithTheRun, kLists}), .covers = {Show::kStep}, .missing = tr_later("No puzzle is open")},
+    {.show = Show::kAllTools},
     {.show = Show::kComparison, .closes = kLists, .covers = kOtherModes, .missing = tr_later("No two branches are compared")},
     {.show = Show::kLessonList, .closes = joined({kLists, {Show::kComparison}}), .covers = kOtherModes},
     {.show = Show::kPuzzleList, .closes = joined({kLists, {Show::kComparison}}), .covers = kOtherModes},

@@ -22,6 +22,7 @@ enum class Show : std::uint8_t {
   kCheck,  // a behaviour or a small case with the user's core; the user's run waits
   kLesson,
   kPuzzle,
+  kAllTools,  // Watch stands in for the screen of the lesson or puzzle
   kComparison,
   // The lists, which take a lesson's place.
   kLessonList,

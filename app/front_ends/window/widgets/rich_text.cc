@@ -31,7 +31,8 @@ scene::Style span_style(const lesson::Span& span, scene::Style style, const scen
   if (span.emphasis) style.weight = std::max(style.weight, kEmphasised);
   style.italic = span.emphasis;
   if (span.strong) style = bold(style);
-  if (span.strong || span.emphasis || span.code) style.color = t.ink;
+  if ((span.strong || span.emphasis || span.code) && style.color != t.on_accent)
+    style.color = t.ink;
   if (span.code) {
     style.face = scene::Face::kMono;
     style.size *= kCodeScale;

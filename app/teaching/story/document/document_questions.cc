@@ -26,20 +26,16 @@ bool lacks_words(const Proposal& proposal) {
 
 std::string task_sentence(const std::string& goal) { return tr("Your turn: {1}.", goal); }
 
-std::string hint_for_task(const std::string& command) {
-  return tr("One way is the command {1}.",
-            markdown_of(letters_of({{.text = command, .code = true}})));
-}
-
-// Stories of earlier versions have this sentence.
+// Stories of earlier versions have these two sentences.
 std::string quoting_task_sentence(const std::string& command) {
   return tr("Your turn: give the command “{1}”.", command);
 }
 
-// The lines that make_task() puts between the halves of a block.
-constexpr std::size_t kLinesOfTaskWords = 7;
-
 std::string console_words() { return tr("Press **/** to type a command."); }
+
+// The lines that make_task() puts between the halves of a block, and the number with
+// console_words().
+constexpr std::size_t kLinesOfTaskWords = 3, kLinesOfOlderTaskWords = 7;
 
 Decision decision_after(const Played& played, std::size_t step) {
   return decision_of(played, step, played.lesson.steps[step].parts.size());
@@ -246,14 +242,10 @@ Status Document::make_task(std::size_t step, const Task& task) {
   const std::string closing = source_.lines(block->end - 1, block->end).front();
   const bool first = task.takes_block;
   Lines begin = first ? Lines{} : Lines{closing, ""};
-  begin.insert(begin.end(), {as_markdown(task_sentence(task.goal)), "", "```raft window",
-                             console_words(), "```", "", opening + " do"});
+  begin.insert(begin.end(), {as_markdown(task_sentence(task.goal)), "", opening + " do"});
   return change(
       {{first ? block->line : task.line, first ? block->line + 1 : task.line, std::move(begin)},
-       {block->end,
-        block->end,
-        {"", "```hint", hint_for_task(task.command), "```", "", "```goal", "did " + task.command,
-         "```"}}});
+       {block->end, block->end, {"", "```goal", "did " + task.command, "buttons: shown", "```"}}});
 }
 
 Status Document::remove_task(std::size_t step) {
@@ -281,7 +273,8 @@ Status Document::remove_task(std::size_t step) {
   const Piece* before = commands;
   while (before != pieces.data() && (before == commands || sets_task(*before))) --before;
   const bool joins = before->info == "raft" && before + 1 != commands &&
-                     commands->line == before->end + kLinesOfTaskWords;
+                     (commands->line == before->end + kLinesOfTaskWords ||
+                      commands->line == before->end + kLinesOfOlderTaskWords);
   std::vector<Change> changes = {source_.removal(*goal)};
   changes.push_back(joins ? Change{before->end - 1, commands->line + 1}
                           : Change{commands->line, commands->line + 1, {opening}});

@@ -339,13 +339,13 @@ Status Document::remove(std::size_t step) {
   const Piece& next = source_.steps()[step + 1].heading;
   Lines lines = source_.lines(next.line, next.end);
   for (const Piece& block : source.pieces) {
-    const bool waits = block.info == "goal" &&
-                       !lesson::deed_of({.source = block.text, .predicate = {}, .place = {}});
+    const std::string condition(lesson::condition_of(block.text));
+    const bool waits = block.info == "goal" && !lesson::after_did(condition);
     if (!block.plays() && !waits) continue;
     append(lines, {"", block.info == "raft hidden" ? "```raft hidden" : "```raft",
                    std::string(lesson::kTrimBegins)});
     append(lines, block.plays() ? source_.lines(block.line + 1, block.end - 1)
-                                : Lines{"until " + std::string(lesson::trimmed(block.text))});
+                                : Lines{"until " + condition});
     append(lines, {std::string(lesson::kTrimEnds), "```"});
   }
   // A next step without time of its own would look trimmed now.

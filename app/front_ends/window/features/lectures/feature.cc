@@ -115,7 +115,8 @@ class LecturesFeature final : public Feature {
     wishes.console = demo_.console > 0;
     // The lecturer's screen gets the whole window, unless something else has opened in it.
     wishes.notes = state_.shown.has(Show::kNotes) && !wishes.demo && !wishes.lesson &&
-                   !wishes.compare && !state_.shown.hides_run() && !wishes.banner;
+                   !wishes.guide && !wishes.lesson_bar && !wishes.compare &&
+                   !state_.shown.hides_run() && !wishes.banner;
     wishes.parts = !wishes.notes && shows_demo_parts();
     if (editor_.waits()) wishes.foot = kWayBackHeight;
   }

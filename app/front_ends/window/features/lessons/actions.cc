@@ -32,6 +32,11 @@ void ask_what_to_hand_in(Common& app) {
   open_dialog(app, Dialog::kHandIn, in_last_folder(app.state(), "answers.json"));
 }
 
+std::string why_not_guided(Common& app) {
+  const Shown& shown = app.state().shown;
+  return shown.has(Show::kPuzzle) ? "" : shown.why_missing(Show::kLesson);
+}
+
 std::string why_nothing_begun(Common& app) {
   return app.part<Learning>().begun() ? "" : tr("There is no unfinished lesson");
 }
@@ -57,8 +62,10 @@ constexpr auto kLessonsActions = std::to_array<ActionInfo>({
      OnWindow{.act = go_on_with_lesson, .why_off = why_nothing_begun, .keeps_welcome = true}},
     {action::kAskAgain, Menu::kLesson, 1470, "Ask again", "", 0, false, "Questions that you have answered wrong, after some days", "Each comes back after 1 day, then after 3, 7 and 21.",
      OnWindow{.act = ask_again, .why_off = why_nothing_to_ask}},
+    {action::kAllTools, Menu::kLesson, 1475, "All tools", "", 0, false, "Go from a lesson or a puzzle to Watch, or back", "Watch shows the same run, with its logs, console and timeline.",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().toggle_tools(); }, .why_off = why_not_guided}, kAfterLine},
     {action::kThisLesson, Menu::kLesson, 1480, "This lesson", "", 0, false, "Move through the open lesson", "",
-     OnWindow{.within = Show::kLesson, .submenu = Menu::kThisLesson}, kAfterLine},
+     OnWindow{.within = Show::kLesson, .submenu = Menu::kThisLesson}},
     {action::kLessonNext, Menu::kThisLesson, 1490, "Next step", "Page Down", 0, false, "Continue the lesson", "A prediction is skipped, an open task is shown.",
      OnWindow{.act = [](Common& app) { app.part<Guide>().next(); }, .within = Show::kLesson}, kAfterLine},
     {action::kLessonFollowing, Menu::kThisLesson, 1500, "Next lesson", "", 0, false, "Open the lesson that follows", "",
@@ -69,8 +76,8 @@ constexpr auto kLessonsActions = std::to_array<ActionInfo>({
      OnWindow{.act = [](Common& app) { app.part<Guide>().toggle_hint(); }, .within = Show::kLesson}},
     {action::kLessonReturn, Menu::kThisLesson, 1530, "Back to the lesson", "", 0, false, "Go to the lesson's current step", "What you did is kept as a branch.",
      OnWindow{.act = [](Common& app) { app.part<Guide>().return_to_lesson(); }, .within = Show::kLesson}},
-    {action::kLessonOwnRun, Menu::kThisLesson, 1540, "The lesson's own run", "", 0, false, "Play the lesson up to here with its own answers", "Your run is kept as a branch.",
-     OnWindow{.act = [](Common& app) { app.part<Guide>().own_run(); }, .within = Show::kLesson}},
+    {action::kLessonMoveBack, Menu::kThisLesson, 1540, "One move back", "", 0, false, "Take the last move back", "What you did is kept as a branch.",
+     OnWindow{.act = [](Common& app) { app.part<Guide>().step_back(); }, .within = Show::kLesson}},
     {action::kLessonInside, Menu::kThisLesson, 1550, "Look inside with Step", "", 0, false, "Open the event that the lesson was about", "This closes the lesson, and opens its own run.",
      OnWindow{.act = [](Common& app) { app.part<Guide>().look_inside(); }, .why_off = [](Common& app) { return app.part<Guide>().why_not_inside(); }}},
     {action::kLessonClose, Menu::kThisLesson, 1560, "Close the lesson", "", 0, false, "Close the lesson; the run stays", "",

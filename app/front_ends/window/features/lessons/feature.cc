@@ -16,13 +16,6 @@ namespace ui {
 
 namespace {
 
-void draw_lesson_place(PanelContext& c) {
-  if (c.state.shown.has(Show::kLessonList)) return draw_lesson_list(c);
-  if (c.state.shown.has(Show::kPuzzleList)) return draw_puzzle_list(c);
-  if (c.puzzle != nullptr) return draw_puzzle(c, *c.puzzle);
-  draw_lesson(c, *c.lesson);
-}
-
 class LessonsFeature final : public Feature {
  public:
   explicit LessonsFeature(Common& app)
@@ -42,27 +35,36 @@ class LessonsFeature final : public Feature {
     learning_.follow();
   }
 
-  bool moving() override { return guide_.busy(); }
+  bool moving() override { return shows_screen_ && guide_.picture().moving(); }
   bool watches_files() override { return guide_.lesson() != nullptr; }
   bool look_at_files() override { return guide_.reload(); }
 
   void wish(const explain::ChecksView& /*checks*/, LayoutWishes& wishes) override {
     const bool list = state_.shown.has_list(), puzzle = puzzling_.puzzle() != nullptr;
-    wishes.lesson = lesson_of_learner(app_.playback()) != nullptr || puzzle || list;
-    wishes.asks_again = learning_.round() != nullptr && !list && !wishes.compare;
-    if (list && guide_.shares_pane()) wishes.pane = false;
+    const LessonRun* lesson = lesson_of_learner(app_.playback());
+    const bool is_guided = (lesson != nullptr || puzzle) && !list && !state_.shown.hides_run();
+    wishes.lesson = list;
+    wishes.lesson_bar = is_guided && (state_.shown.has(Show::kAllTools) || wishes.compare);
+    wishes.guide = shows_screen_ = is_guided && !wishes.lesson_bar;
+    wishes.asks_again = learning_.round() != nullptr && wishes.guide;
+    if (list && app_.look().units_wide() < kLessonBesideFrom) wishes.pane = false;
     if (puzzle) wishes.quick = false;
+    if (!wishes.guide) return;
+    wishes.pane = lesson != nullptr && lesson->focused_page().has_value();
+    wishes.tape =
+        lesson != nullptr && (lesson->focuses_on("tape") || lesson->focuses_on("console"));
+    wishes.console = state_.console.is_typed_in();
   }
 
   bool draw(Place place, PanelContext& c) override {
     if (place == Place::kStrips && c.layout.asked_again.h > 0)
       draw_asked_again(c, c.layout.asked_again);
-    if (place == Place::kLesson && c.compare == nullptr) {
-      if (c.layout.has_lesson) draw_lesson_place(c);
-      if (c.layout.has_lesson_bar) draw_lesson_bar(c);
-    }
-    if (place == Place::kBorders) draw_panel_focus(c);
-    return false;
+    if (place == Place::kStrips && c.layout.has_lesson_bar) draw_lesson_bar(c);
+    if (place == Place::kLesson && c.compare == nullptr && c.layout.has_lesson)
+      state_.shown.has(Show::kLessonList) ? draw_lesson_list(c) : draw_puzzle_list(c);
+    if (place != Place::kClassScreen || !c.layout.guide) return false;
+    draw_guide_screen(c);
+    return true;
   }
 
   bool keeps_key(int code, bool /*control*/) override {
@@ -70,6 +72,10 @@ class LessonsFeature final : public Feature {
   }
 
   bool escape(Depth depth) override {
+    if (depth == Depth::kGesture && shows_screen_ && guide_.picture().has_opened()) {
+      guide_.picture().open({});
+      return true;
+    }
     if (depth != Depth::kView || !state_.shown.has_list()) return false;
     app_.perform(state_.shown.has(Show::kLessonList) ? action::kLessons : action::kPuzzles);
     return true;
@@ -101,6 +107,7 @@ class LessonsFeature final : public Feature {
   Guide guide_;
   Puzzling puzzling_;
   Learning learning_;
+  bool shows_screen_ = false;
 };
 
 constexpr DialogInfo kLessonsDialogs[] = {

@@ -18,7 +18,6 @@
 #include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/library.h"
-#include "app/teaching/lesson/task_done.h"
 
 namespace ui {
 
@@ -30,14 +29,28 @@ namespace {
 constexpr int kComesToRest = 4;
 
 bool waits_for_predicate(const lesson::Walkthrough& walk) {
-  return walk.waits() == lesson::Waits::kGoal && !lesson::deed_of(*walk.shown_step().goal());
+  return walk.waits() == lesson::Waits::kGoal && !walk.attempt()->has_reached_goal() &&
+         !lesson::deed_of(*walk.shown_step().goal());
+}
+
+// True if the step has nothing more to say once its task is done.
+bool ends_with_task(const lesson::Walkthrough& walk) {
+  const std::vector<lesson::Part>& parts = walk.shown_step().parts;
+  const auto is_prose = [](const lesson::Part& part) {
+    return std::holds_alternative<lesson::Prose>(part);
+  };
+  return lesson::parts_of<lesson::Predict>(walk.shown_step()).empty() &&
+         std::none_of(parts.begin() + static_cast<std::ptrdiff_t>(walk.done_parts()), parts.end(),
+                      is_prose);
 }
 
 }  // namespace
 
 Guide::Guide(session::Session& session, UiState& state, Playback& playback, Files& files,
              Look& look)
-    : session_(session), state_(state), playback_(playback), files_(files), look_(look) {}
+    : session_(session), state_(state), playback_(playback), files_(files), look_(look) {
+  state_.signals.new_run.listen([this] { picture_ = {}; });
+}
 
 LessonRun* Guide::lesson() { return playback_.own_run().lesson.get(); }
 
@@ -59,26 +72,33 @@ Status Guide::try_out(const std::string& path) {
 void Guide::begin(std::unique_ptr<LessonRun> run) {
   expect(run->path());
   playback_.open_lesson(std::move(run));
-  state_.pane_open = needs_pane();
+  state_.pane_open = state_.faults_open = false;
   clean_ = true;
   state_.file.clear();
   state_.notice.clear();
   state_.welcome_open = false;
   state_.page = Page::kNode;
-  after(lesson()->walk().begin(session_), true);
+  after(lesson()->walk().begin(session_));
+  lesson()->to_end = 0;
 }
 
-// The lessons that come with the program speak of the right pane. Others get its room for their
-// picture, unless they point at one of its pages.
-bool Guide::needs_pane() {
-  const auto points_at_page = [](const lesson::Focus* focus) {
-    return std::any_of(focus->items.begin(), focus->items.end(), [](const lesson::FocusItem& item) {
-      return item.kind == lesson::FocusKind::kPanel || item.panel == "message";
-    });
-  };
-  const auto all = lesson::parts_of<lesson::Focus>(lesson()->walk().lesson().steps);
-  return lesson::comes_along(lesson()->path()) ||
-         std::any_of(all.begin(), all.end(), points_at_page);
+void Guide::toggle_tools() {
+  playback_.finish_moving();
+  state_.playing = false;
+  if (!state_.shown.has(Show::kAllTools)) return state_.shown.open(Show::kAllTools);
+  state_.shown.close(Show::kAllTools);
+  state_.faults_open = false;
+  playback_.end_comparison();
+  playback_.cancel_seek();
+  picture_.arrive();
+  LessonRun* const run = lesson();
+  if (run == nullptr) return;
+  run->focus_line = 0;
+  // The learner goes on with a task from their own run, unless they have only looked back.
+  const bool has_task = run->walk().waits() == lesson::Waits::kGoal;
+  if (has_task && !session::is_before(session_.position(), run->walk().here().at))
+    return after(ok());
+  return_to_lesson();
 }
 
 void Guide::toggle_list() {
@@ -111,18 +131,23 @@ void Guide::expect(const std::string& path) {
   if (const auto text = lesson::read_lesson_file(path)) look_.expect_drawn(*text);
 }
 
-bool Guide::shares_pane() const { return look_.units_wide() < kLessonBesideFrom; }
+LessonRun::Movement Guide::state_before_movement() {
+  const lesson::Walkthrough& walk = lesson()->walk();
+  return {walk.shown_parts(), walk.done_parts(),
+          walk.attempt() == nullptr ? 0 : walk.attempt()->made(), lesson()->has_reached_goal(),
+          true};
+}
 
-void Guide::go_on(const sim::Position& from, bool reached, const Step& step) {
-  lesson::Walkthrough& walk = lesson()->walk();
-  const std::size_t number = walk.step();
-  LessonRun::Movement movement{walk.shown_parts(), walk.done_parts() + (reached ? 1 : 0),
-                               walk.goal_reached() || reached, true};
-  const Status played = step(walk);
+void Guide::show_result(const sim::Position& from, const Status& played,
+                        LessonRun::Movement before) {
+  if (lesson()->walk().step() != lesson()->shown_step) before = {};
   after(played);
-  if (!played || !moves_ || state_.reduced_motion) return;
-  if (walk.step() != number) movement = {};
-  show_movement(from, movement);
+  if (played && moves_ && !state_.reduced_motion) show_movement(from, before);
+}
+
+void Guide::go_on(sim::Position from, const Step& step) {
+  const LessonRun::Movement before = state_before_movement();
+  show_result(from, step(lesson()->walk()), before);
 }
 
 // The lesson's commands have already run. Goes back to `from`, and replays them slowly enough to
@@ -137,10 +162,10 @@ void Guide::show_movement(const sim::Position& from, LessonRun::Movement movemen
     // During the animation, hide the text that follows the commands, because it describes their
     // outcome.
     const std::vector<lesson::Part>& parts = walk.shown_step().parts;
-    while (movement.parts < walk.shown_parts() &&
+    const bool is_task = &parts[movement.done] == lesson::last_of_goal(walk.shown_step());
+    while (!is_task && movement.parts < walk.shown_parts() &&
            !std::holds_alternative<lesson::Commands>(parts[movement.parts]))
       ++movement.parts;
-    movement.parts = std::min(movement.parts + 1, walk.shown_parts());
   } else {
     // Show the text during the animation, but hold back the task until the learner can do it.
     movement.parts = walk.shown_parts() - (walk.waits() == lesson::Waits::kNothing ? 0 : 1);
@@ -150,37 +175,18 @@ void Guide::show_movement(const sim::Position& from, LessonRun::Movement movemen
   playback_.move(std::move(pace));
 }
 
-// If only time is needed to reach the goal, lets time run so that the learner need not wait.
-void Guide::pass_missing_time() {
-  lesson::Walkthrough& walk = lesson()->walk();
-  const bool wanted = moves_ && waits_for_predicate(walk);
-  const bool typing = state_.console.active && !state_.console.text.empty();
-  if (!wanted || typing || state_.dialog.open != Dialog::kNone || playback_.moves()) return;
-  std::optional<explain::Pace> way = missing_.look(session_, walk.shown_step());
-  looks_ahead_ = missing_.busy();
-  if (!way) return;
-  // If the task is only to wait, give the learner time to read the text first. The learner can
-  // press Space to skip this delay.
-  playback_.move(*std::move(way), task_is_to_wait(walk.shown_step()) ? 4 : 1);
-  state_.notice = tr("The goal only needs more time, so time is running");
-}
-
 void Guide::arrive() {
   LessonRun& run = *lesson();
   if (run.movement->same_step) run.to_end = kComesToRest;
   run.movement.reset();
-  looked_at_ = lesson::moment_of(session_);
 }
 
 // Updates the window after the lesson has moved the run. `done` is the result of that move.
-// `own_run` is true if the learner had no part in the run.
-void Guide::after(const Status& done, bool own_run) {
+void Guide::after(const Status& done) {
   LessonRun& run = *lesson();
   run.error = done ? "" : done.error().message;
-  run.own_run = own_run;
   run.movement.reset();
   playback_.stand();
-  missing_ = {};
   state_.playing = false;
   state_.notice.clear();
   state_.console.error.clear();
@@ -192,7 +198,6 @@ void Guide::after(const Status& done, bool own_run) {
   if (run.shown_step != walk.step()) {
     run.to_top = true;
     run.hint_shown = false;
-    run.lines_shown = false;
   } else if (walk.shown_parts() > run.shown_parts || run.shown_asked != walk.asked() || !done) {
     run.to_end = kComesToRest;
     run.new_from = run.shown_parts > 0 ? run.shown_parts - 1 : 0;
@@ -200,11 +205,11 @@ void Guide::after(const Status& done, bool own_run) {
   run.shown_step = walk.step();
   run.shown_parts = walk.shown_parts();
   run.shown_asked = walk.asked();
-  // In a small window the right pane may be hiding the lesson.
-  if (shares_pane()) state_.pane_open = false;
+  run.away = lesson::moment_of(session_) != walk.here();
+  state_.own<WatchState>().keyboard_focus = false;
+  picture_.open({});
   stop_at_goal();
   turn_to_focus();
-  looked_at_ = lesson::moment_of(session_);
 }
 
 // Sets a breakpoint for the current goal, and removes the one for the previous goal. Time then
@@ -252,8 +257,29 @@ void Guide::turn_to_focus() {
   }
 }
 
+// While the learner is in charge of time, this only notices the goal.
+void Guide::follow_task() {
+  lesson::Walkthrough& walk = lesson()->walk();
+  const LessonRun::Movement before = state_before_movement();
+  const lesson::Moment from = lesson::moment_of(session_);
+  Status followed = ok();
+  if (state_.shown.has(Show::kAllTools) || state_.playing) {
+    walk.see(session_);
+  } else {
+    followed = walk.follow(session_);
+  }
+  // The learner's commands were the answer to the task, so they do not count as unsaved changes.
+  const bool has_just_reached = !before.goal && lesson()->has_reached_goal();
+  if (has_just_reached) clean_ = step_clean_;
+  if (has_just_reached || !followed || lesson::moment_of(session_) != from)
+    show_result(from.at, followed, before);
+}
+
 void Guide::follow() {
-  looks_ahead_ = false;
+  const bool is_guided = lesson() != nullptr || state_.shown.has(Show::kPuzzle);
+  // A key has opened something that only Watch has.
+  if (is_guided && (state_.faults_open || playback_.comparison() != nullptr))
+    state_.shown.open(Show::kAllTools);
   if (lesson() == nullptr || session_.seeking()) return;
   if (const auto time = std::chrono::steady_clock::now();
       time - polled_ > std::chrono::milliseconds(500)) {
@@ -261,37 +287,13 @@ void Guide::follow() {
     (void)reload();
   }
   LessonRun& run = *lesson();
-  if (run.presented) {
-    clean_ = !files_.unsaved();
-    return;
+  if (!run.presented && run.movement && !playback_.moves()) arrive();
+  if (!run.presented && !run.movement) {
+    if (run.walk().waits() == lesson::Waits::kGoal) follow_task();
+    if (!run.movement) run.away = lesson::moment_of(session_) != run.walk().here();
   }
-  // In a small window the lesson replaces the right pane. A click on a node opens the pane again.
-  if (std::exchange(run.fresh, false)) state_.pane_open = state_.pane_open && !shares_pane();
   run.moves = playback_.moves();
-  if (run.movement) {
-    run.away = false;
-    if (run.moves) return;
-    arrive();
-  }
-  const lesson::Moment now = lesson::moment_of(session_);
-  lesson::Walkthrough& walk = run.walk();
-  if (now != looked_at_ && run.error.empty()) {
-    looked_at_ = now;
-    if (lesson::is_task_done(walk, session_)) {
-      // The learner's commands were the answer to the task, so they do not count as unsaved
-      // changes.
-      clean_ = step_clean_;
-      // After a deed, the lesson plays its own run from the start of the task.
-      const bool stays = waits_for_predicate(walk);
-      const sim::Position from = stays ? now.at : walk.here().at;
-      go_on(from, stays, [this](auto& way) { return way.look(session_); });
-      if (run.movement) return;
-    }
-  }
-  clean_ = !files_.unsaved();
-  if (run.error.empty()) pass_missing_time();
-  run.moves = playback_.moves();
-  run.away = lesson::moment_of(session_) != walk.here() && run.error.empty() && !run.moves;
+  if (!run.movement) clean_ = !files_.unsaved();
 }
 
 bool Guide::reload() {
@@ -310,22 +312,27 @@ bool Guide::reload() {
 Status Guide::read_again() {
   if (lesson() == nullptr) return ok();
   RAFT_TRY_ASSIGN(LessonRun::Opened opened, LessonRun::open(lesson()->path()));
+  const bool pane = state_.pane_open, has_tools = state_.shown.has(Show::kAllTools);
   const std::unique_ptr<LessonRun> before = playback_.close_lesson();
-  const bool pane = state_.pane_open;
   files_.begin(std::move(opened.session));
   playback_.open_lesson(std::move(opened.run));
   LessonRun& run = *lesson();
-  run.to_top = run.fresh = false;
+  run.to_top = false;
+  run.is_edited = true;
   run.shown_step = before->walk().step();
   state_.pane_open = pane;
-  after(run.walk().resume(session_, before->walk()), true);
+  if (has_tools) state_.shown.open(Show::kAllTools);
+  after(run.walk().resume(session_, before->walk()));
   state_.notice = tr("Reloaded {1}", run.path());
   return ok();
 }
 
-// If the right pane hides the lesson, closes the pane and returns true. The caller then does
-// nothing else, so the key press only uncovers the lesson.
-bool Guide::comes_back() { return shares_pane() && std::exchange(state_.pane_open, false); }
+// In All tools, returns to the lesson screen and returns true. The caller then does nothing else.
+bool Guide::comes_back() {
+  if (!state_.shown.has(Show::kAllTools)) return false;
+  toggle_tools();
+  return true;
+}
 
 void Guide::pass_to(std::size_t step) {
   pass_until([step](const lesson::Walkthrough& walk) { return walk.step() >= step; });
@@ -347,16 +354,16 @@ void Guide::next() {
     return;
   }
   lesson::Walkthrough& walk = lesson()->walk();
-  const sim::Position from = walk.here().at;
-  if (walk.waits() == lesson::Waits::kStuck) return after(walk.start_over(session_), true);
-  if (walk.waits() == lesson::Waits::kAnswer)
-    return go_on(from, false, [this](auto& way) { return way.pass(session_); });
-  if (walk.waits() == lesson::Waits::kGoal)
-    return go_on(from, false, [this](auto& way) { return way.show(session_); });
+  if (walk.waits() == lesson::Waits::kStuck) return;
+  const bool has_own_way = walk.waits() == lesson::Waits::kGoal && lesson()->has_reached_goal();
+  // The learner has seen the goal reached, and need not watch the author reach it again.
+  if (has_own_way && ends_with_task(walk)) after(walk.show(session_));
   // Do not animate a step that the learner has already seen.
-  if (walk.step() < walk.reached_step()) return after(walk.next(session_));
-  if (!walk.at_last_step())
-    return go_on(from, false, [this](auto& way) { return way.next(session_); });
+  if (walk.waits() == lesson::Waits::kNothing && walk.step() < walk.reached_step())
+    return go_to_step(walk.step() + 1);
+  if (!walk.finished())
+    return go_on(walk.here().at, [this](auto& way) { return way.go_on(session_); });
+  if (has_own_way) return;
   // Stay on the last step, so that an extra key press does not close the summary.
   state_.notice = lesson()->next_path().empty()
                       ? tr("This was the last step")
@@ -366,7 +373,7 @@ void Guide::next() {
 void Guide::back() {
   if (lesson() == nullptr || comes_back()) return;
   lesson::Walkthrough& walk = lesson()->walk();
-  if (walk.step() > 0) return after(walk.back(session_));
+  if (walk.step() > 0) return go_to_step(walk.step() - 1);
   state_.notice = tr("This is the first step");
 }
 
@@ -381,15 +388,32 @@ void Guide::next_lesson() {
 }
 
 void Guide::return_to_lesson() {
-  if (lesson() != nullptr) after(lesson()->walk().return_to(session_));
+  if (lesson() != nullptr) after(lesson()->walk().come_back(session_));
 }
 
-void Guide::own_run() {
-  if (lesson() != nullptr) after(lesson()->walk().start_over(session_), true);
+void Guide::press(std::size_t move) {
+  if (lesson() == nullptr || lesson()->movement) return;
+  const LessonRun::Movement before = state_before_movement();
+  const sim::Position from = session_.position();
+  const Status made = lesson()->walk().press(session_, move);
+  // The cluster may refuse a move on the learner's own run.
+  if (!made && lesson()->walk().waits() != lesson::Waits::kStuck) return show_error(state_, made);
+  show_result(from, made, before);
+}
+
+void Guide::step_back() {
+  if (lesson() == nullptr) return;
+  playback_.finish_moving();
+  picture_.arrive();
+  after(lesson()->walk().step_back(session_));
 }
 
 void Guide::toggle_hint() {
-  if (lesson() != nullptr) lesson()->hint_shown = !lesson()->hint_shown;
+  if (lesson() == nullptr) return;
+  LessonRun& run = *lesson();
+  run.hint_shown = !run.hint_shown;
+  run.to_end = kComesToRest;
+  run.new_from = run.parts_in_sight() - 1;
 }
 
 void Guide::close() {
@@ -431,15 +455,16 @@ void Guide::answer(std::size_t choice) {
   if (lesson() == nullptr) return;
   lesson::Walkthrough& walk = lesson()->walk();
   if (lesson()->movement) return next();
-  if (walk.asked() != nullptr) {
-    const sim::Position from = walk.here().at;  // a copy, because answering moves the position
-    return go_on(from, false, [this, choice](auto& way) { return way.answer(session_, choice); });
-  }
+  if (walk.asked() != nullptr)
+    return go_on(walk.here().at,
+                 [this, choice](auto& way) { return way.answer(session_, choice); });
   walk.answer_again(choice);
 }
 
 void Guide::go_to_step(std::size_t step) {
-  if (lesson() != nullptr) after(lesson()->walk().go_to(session_, step));
+  if (lesson() == nullptr) return;
+  picture_.arrive();
+  after(lesson()->walk().go_to(session_, step));
 }
 
 }  // namespace ui

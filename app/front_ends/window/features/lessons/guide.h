@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "app/front_ends/window/features/lessons/missing_time.h"
 #include "app/front_ends/window/state/lesson_run.h"
+#include "app/presenting/for_student/student_picture.h"
 #include "app/teaching/lesson/walkthrough.h"
 
 namespace ui {
@@ -33,8 +33,10 @@ class Guide {
   const std::vector<LessonEntry>& lessons() const { return lessons_; }
   void find_lessons();
   void toggle_list();
-  // Returns true if the window is so small that the lesson and the right pane share one place.
-  bool shares_pane() const;
+  // The picture of the lesson screen, which a puzzle has too.
+  presenting::StudentPicture& picture() { return picture_; }
+  // Goes from the lesson screen to Watch, or back.
+  void toggle_tools();
 
   // Sets whether steps are animated. By default they jump to their end, which suits screenshots and
   // tests.
@@ -44,8 +46,6 @@ class Guide {
   // Call once per frame. Checks whether the learner has reached the goal, or has moved the run away
   // from where the lesson left it.
   void follow();
-  // True while it finds out whether time alone leads to the goal.
-  bool busy() const { return looks_ahead_; }
   // Reloads the lesson if its file has changed, and stays at the same step. Returns true if the
   // file had changed.
   bool reload();
@@ -64,7 +64,8 @@ class Guide {
   void back();
   void next_lesson();
   void return_to_lesson();
-  void own_run();
+  void press(std::size_t move);
+  void step_back();
   void toggle_hint();
   void close();
   // Replaces the lesson with its own run, in Step at the event of its block `raft step`.
@@ -76,17 +77,18 @@ class Guide {
 
  private:
   void begin(std::unique_ptr<LessonRun> run);
-  bool needs_pane();
   bool comes_back();
   void expect(const std::string& path);
   // go_on() calls `step` to run the lesson's commands, and then replays the run from position
-  // `from` as an animation. `reached` is true if the learner has just reached the goal.
+  // `from` as an animation.
   using Step = std::function<Status(lesson::Walkthrough&)>;
-  void go_on(const sim::Position& from, bool reached, const Step& step);
+  void go_on(sim::Position from, const Step& step);
+  LessonRun::Movement state_before_movement();
+  void show_result(const sim::Position& from, const Status& played, LessonRun::Movement before);
   void show_movement(const sim::Position& from, LessonRun::Movement movement);
   void arrive();
-  void pass_missing_time();
-  void after(const Status& done, bool own_run = false);
+  void follow_task();
+  void after(const Status& done);
   void stop_at_goal();
   void turn_to_focus();
   Status read_again();
@@ -98,13 +100,11 @@ class Guide {
   Look& look_;
   std::vector<LessonEntry> lessons_;
   std::chrono::steady_clock::time_point polled_;
-  MissingTime missing_;
+  presenting::StudentPicture picture_;
   std::string stop_;  // text of the goal's breakpoint; empty if there is none
-  bool looks_ahead_ = false;
   bool moves_ = false;
-  bool clean_ = true;         // the learner has no unsaved changes
-  bool step_clean_ = true;    // the value of `clean_` when the lesson last advanced
-  lesson::Moment looked_at_;  // the moment at which the goal was last checked
+  bool clean_ = true;       // the learner has no unsaved changes
+  bool step_clean_ = true;  // the value of `clean_` when the lesson last advanced
 };
 
 }  // namespace ui

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/presenting/for_student/sections.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
 #include "app/teaching/lesson/library.h"
@@ -55,8 +56,12 @@ void Learning::follow() {
 void Learning::look(const LessonRun& run) {
   const lesson::Walkthrough& walk = run.walk();
   Seen now{walk.lesson().steps.data(), run.path(), {}, walk.reached_step(), walk.finished()};
-  for (const auto* predict : lesson::parts_of<lesson::Predict>(walk.lesson().steps))
-    now.answers.push_back(walk.has_verdict(*predict) ? walk.answer_to(*predict) : std::nullopt);
+  // The author's run has judged all questions already, so an answer need not wait for its task.
+  const presenting::SectionedLesson* judged = run.sections();
+  for (const auto* predict : lesson::parts_of<lesson::Predict>(walk.lesson().steps)) {
+    const bool counts = judged != nullptr || walk.has_verdict(*predict);
+    now.answers.push_back(counts ? walk.answer_to(*predict) : std::nullopt);
+  }
   if (now == seen_) return;
   const std::string name = lesson::name_of(run.path());
   // A lesson keeps its answers when it is reloaded or switches language.
@@ -64,6 +69,8 @@ void Learning::look(const LessonRun& run) {
   seen_ = now;
   std::map<std::string, std::size_t> answers;
   const std::vector<progress::QuestionPlace> questions = progress::questions_of(walk.lesson());
+  const auto keys =
+      lesson::parts_of<lesson::Predict>((judged != nullptr ? judged->lesson : walk.lesson()).steps);
   // In a lecture the answers come from the audience, or are wrong on purpose. Do not record them.
   const bool remembers = !state_.shown.has(Show::kNotes) && !run.is_on_trial();
   for (std::size_t i = 0; i < questions.size(); ++i) {
@@ -74,7 +81,7 @@ void Learning::look(const LessonRun& run) {
     if (!remembers || (before != answers_.end() && before->second == choice)) continue;
     memory_.remember_answer(name, questions[i],
                             progress::stored_number(*questions[i].predict, choice),
-                            questions[i].predict->choices[choice].right);
+                            keys[i]->choices[choice].right);
   }
   answers_ = std::move(answers);
   // Looking at the first step does not count as starting the lesson.

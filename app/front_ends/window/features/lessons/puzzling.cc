@@ -70,6 +70,8 @@ void Puzzling::toggle_list() {
 void Puzzling::follow() {
   if (puzzle() == nullptr || session_.seeking()) return;
   files_.forgive();  // moves are quick to repeat, so never ask to save them
+  // A look back under All tools may have ended inside a move.
+  if (!state_.shown.has(Show::kAllTools)) (void)puzzle()->resume(session_);
   puzzle()->follow(session_);
 }
 

@@ -11,6 +11,8 @@ namespace ui {
 
 void carry_out(const AnswerLesson& ask, Common& app) { app.part<Guide>().answer(ask.choice); }
 
+void carry_out(const PressMove& ask, Common& app) { app.part<Guide>().press(ask.move); }
+
 void carry_out(const GoToStep& ask, Common& app) { app.part<Guide>().go_to_step(ask.step); }
 
 void carry_out(const HandIn& ask, Common& app) {

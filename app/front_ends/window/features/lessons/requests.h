@@ -11,6 +11,9 @@ namespace ui {
 struct AnswerLesson {
   std::size_t choice = 0;
 };
+struct PressMove {
+  std::size_t move = 0;  // a place in lesson::Task::moves
+};
 struct GoToStep {
   std::size_t step = 0;
 };
@@ -20,6 +23,7 @@ struct HandIn {
 struct ForgetLearnt {};
 
 void carry_out(const AnswerLesson& ask, Common& app);
+void carry_out(const PressMove& ask, Common& app);
 void carry_out(const GoToStep& ask, Common& app);
 void carry_out(const HandIn& ask, Common& app);
 void carry_out(const ForgetLearnt& ask, Common& app);

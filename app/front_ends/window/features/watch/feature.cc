@@ -50,11 +50,6 @@ void choose_by_digit(Common& app) {
     if (app.view().node(node) == nullptr) continue;
     state.selected = scene::Target::of_node(node);
     state.own<WatchState>().keyboard_focus = true;
-    if (app.playback().own_run().puzzle != nullptr) continue;  // the pane would hide the puzzle
-    const LessonRun* lesson = app.playback().own_run().lesson.get();
-    if (lesson != nullptr && lesson->walk().asked() != nullptr &&
-        app.look().units_wide() < kLessonBesideFrom)
-      continue;  // or the question
     show_selection(state);
   }
 }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <utility>
+#include "app/front_ends/window/common/signs.h"
 
 namespace ui::drawing {
 namespace {
@@ -18,6 +19,12 @@ Box step_bar(const Box& row, std::uint64_t i, std::uint64_t count) {
 }
 
 }  // namespace
+
+Piece logo_piece() {
+  return piece::picture({26, 24}, [](Surface& s, const scene::Box& box) {
+    draw_logo(s.pen(), {box.x + 11, box.y + 12}, 10);
+  });
+}
 
 Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size_t)> go_to) {
   return piece::strip(8, [&walk, go_to = std::move(go_to)](Surface& s, const Box& row) {
@@ -53,6 +60,50 @@ Piece puzzle_steps(std::uint64_t made, std::uint64_t fewest) {
       s.list().rect(bar, 2, {.fill = i < made ? used : s.t().divider});
     }
   });
+}
+
+Piece move_button(std::string name, std::string label, lesson::Offer::State state, float text_size,
+                  Callback on_click) {
+  using State = lesson::Offer::State;
+  constexpr float kInside = 14, kLine = 1.3F, kGold = 5;
+  const scene::Style measured{.size = text_size, .weight = 600, .anchor = scene::Anchor::kMiddle};
+  const auto lines_in = [label, measured](Surface& s, float width) {
+    return wrapped(s.list().measure(), label, width - 6 * kInside, measured);
+  };
+  Piece out;
+  out.measure = [=](Surface& s, float room) {
+    return scene::Point{
+        room, 2 * kInside + kLine * text_size * static_cast<float>(lines_in(s, room).size())};
+  };
+  out.paint = [=](Surface& s, const Box& box) {
+    const scene::Theme& t = s.t();
+    const bool is_next = state == State::kNext, enabled = is_next || state == State::kChoice;
+    const Touch touch = s.touch(name, box, enabled);
+    if (is_next) {
+      const picture::Palette& gold = picture::palette_for(t);
+      s.list().rect(box, 10,
+                    {.fill = gold.highlight,
+                     .stroke = gold.highlight_edge,
+                     .width = touch.hovered ? 3.0F : 2.0F});
+      s.list().rect(box.inset(kGold), 6, {.fill = t.accent});
+    } else {
+      s.list().rect(box.inset(kGold / 2), 8,
+                    {.fill = enabled && touch.hovered ? t.select : t.panel,
+                     .stroke = enabled ? t.control : t.divider});
+    }
+    if (state == State::kMade)
+      scene::draw_icon(s.pen(), scene::Icon::kCheck, box.x + 24, box.y + box.h / 2, t.ink2);
+    float y = box.y + kInside + text_size;
+    for (const std::string& line : lines_in(s, box.w)) {
+      s.list().text(box.x + box.w / 2, y, line,
+                    colored(measured, is_next   ? t.on_accent
+                                      : enabled ? t.ink
+                                                : t.ink3));
+      y += kLine * text_size;
+    }
+    if (touch.clicked) on_click();
+  };
+  return out;
 }
 
 Piece move_sign(const sim::ClusterView& view, const sim::MessageView* message) {

@@ -9,6 +9,7 @@
 
 namespace ui::drawing {
 
+Piece logo_piece();
 // A bar for each step. A click on a step that the learner has reached calls `go_to`.
 Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size_t)> go_to);
 // A bar for each move of the shortest solution, plus a red bar for each extra move the player made.
@@ -16,5 +17,9 @@ Piece puzzle_steps(std::uint64_t made, std::uint64_t fewest);
 
 // The symbol for the message that a puzzle move delivers, or a dot if `message` is null.
 Piece move_sign(const sim::ClusterView& view, const sim::MessageView* message);
+
+// A button of a task, as wide as its line. Its label wraps.
+Piece move_button(std::string name, std::string label, lesson::Offer::State state, float text_size,
+                  Callback on_click);
 
 }  // namespace ui::drawing

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/front_ends/window/features/lessons/guide.h"
+
 namespace ui {
 namespace {
-
-float guide_margin(const Layout& layout) { return layout.small ? 20.0f : 32.0f; }
 
 // Draws a divider just inside a pane's edge.
 void draw_pane_edge(Surface& s, const scene::Box& edge) {
@@ -31,10 +31,11 @@ scene::Box pin_strips(PanelContext& c, std::vector<GuideStrip>& strips) {
 }  // namespace
 
 GuideType::GuideType(const PanelContext& c)
-    : prose{.size = c.layout.small ? 15.0f : 16.0f, .color = c.gui.theme->ink},
+    : prose{.size = prose_size(c.layout), .color = c.gui.theme->ink},
       remark(colored(prose, c.gui.theme->ink2)),
       lead(bold(prose)),
-      row{.size = 15, .color = c.gui.theme->ink} {
+      row{.size = 15, .color = c.gui.theme->ink},
+      note(colored(row, c.gui.theme->ink2)) {
   --remark.size;
   ++lead.size;
 }
@@ -46,32 +47,19 @@ void show_guide_strip(PanelContext& c, const scene::Box& box, const GuideStrip& 
 }
 
 void show_guide_pane(PanelContext& c, const char* id, const Column::Content& text,
-                     std::vector<GuideStrip> strips, const Pieces& top) {
+                     std::vector<GuideStrip> strips) {
   scene::Box box = pin_strips(c, strips);
-  // The divider is on the edge that faces the stage.
-  const auto draw_divider = [&](Surface& s, float height) {
-    const float x = box.x < c.layout.stage.x ? s.w() - s.t().line : 0.0f;
-    draw_pane_edge(s, {.x = x, .w = s.t().line, .h = height});
-  };
-  const Column::Content top_line = [&top](Column& column) { column.line(top); };
-  const float high = height_of(c.gui, box.w, guide_margin(c.layout), Gap::kSmall, top_line);
-  const bool pins_top = !top.empty() && !c.layout.narrow;
-  if (pins_top) {
-    Pane s(c.gui, "###guide_top", cut_top(box, high), c.gui.theme->panel);
-    draw_centred(s, guide_margin(c.layout), top_line);
-    draw_divider(s, s.h());
-  }
   Pane s(c.gui, id, box, c.gui.theme->panel, true);
-  const Gap above = c.layout.narrow ? Gap::kSmall : Gap::kLarge;
-  Column column(s, guide_margin(c.layout), pins_top ? Gap::kTight : above);
-  if (!pins_top && !top.empty()) column.line(top);
+  Column column(s, guide_margin(c.layout), c.layout.narrow ? Gap::kMedium : Gap::kLarge);
   text(column);
   for (const GuideStrip& strip : strips) {
     column.rule();
     strip.content(column);
   }
   column.scroll_if_needed();
-  draw_divider(s, column.used().bottom() + s.h());
+  // The divider is on the edge that faces the stage.
+  const float x = box.x < c.layout.stage.x ? s.w() - s.t().line : 0.0f;
+  draw_pane_edge(s, {.x = x, .w = s.t().line, .h = column.used().bottom() + s.h()});
 }
 
 GuideStrip guide_footer(const PanelContext& c, const char* id, Pieces buttons) {
@@ -83,9 +71,9 @@ GuideStrip guide_footer(const PanelContext& c, const char* id, Pieces buttons) {
 }
 
 Piece footer_button(const PanelContext& c, std::string name, ButtonOptions options, Action action) {
-  static constexpr float kHeight = 36, kLeastButton = 96;
+  static constexpr float kHeight = 40, kLeastButton = 72;
   const bool quiet = options.kind == ButtonKind::kQuiet;
-  Piece out = piece::button(std::move(name), std::move(options), c.sends(action));
+  Piece out = piece::button(std::move(name), std::move(options), once(c, action));
   out.measure = [quiet, usual = std::move(out.measure)](Surface& s, float room) {
     const float width = usual(s, room).x;
     // A quiet button has no frame, so it needs less padding.
@@ -95,18 +83,16 @@ Piece footer_button(const PanelContext& c, std::string name, ButtonOptions optio
   return out;
 }
 
-Pieces guide_top(const PanelContext& c, const std::string& number, const std::string& progress,
-                 Action close, const std::string& more_about_closing) {
-  const Type type(*c.gui.theme);
-  return {piece::text(number, type.small), piece::fill(), piece::text(progress, type.small),
-          piece::touchable("guide.close", piece::icon(scene::Icon::kCross, c.gui.theme->ink2),
-                           {tr(info(close).what), more_about_closing, ""}, c.sends(close))};
+bool is_second_click(const PanelContext& c) {
+  // Without animations, a script clicks faster than any person.
+  return c.part<Guide>().moves() && !c.gui.press &&
+         ImGui::GetIO().MouseClickedLastCount[0] % 2 == 0;
 }
 
-void add_guide_head(Column& column, const std::string& title, const Piece& bars) {
-  column.paragraph(title, column.type().title);
-  column.line({bars});
-  column.gap(Gap::kMedium);
+Callback once(const PanelContext& c, Request request) {
+  return [&c, send = c.sends(std::move(request))] {
+    if (!is_second_click(c)) send();
+  };
 }
 
 void add_list_head(PanelContext& c, Column& column, const std::string& name,

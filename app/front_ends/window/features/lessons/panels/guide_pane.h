@@ -16,6 +16,7 @@ struct GuideType {
   scene::Style remark;  // hints and comments
   scene::Style lead;    // a step's title, a puzzle's task
   scene::Style row;     // a row of a list
+  scene::Style note;    // labels, and what a card adds
 };
 
 // A part of the pane that does not scroll with the text.
@@ -28,21 +29,19 @@ struct GuideStrip {
 };
 
 // Draws the text with the strips fixed below it; the last strip is at the bottom. If a strip would
-// leave too little room for the text, it scrolls with the text instead. The line `top` stays
-// above the text, except on a phone.
+// leave too little room for the text, it scrolls with the text instead.
 void show_guide_pane(PanelContext& c, const char* id, const Column::Content& text,
-                     std::vector<GuideStrip> strips = {}, const Pieces& top = {});
+                     std::vector<GuideStrip> strips = {});
 void show_guide_strip(PanelContext& c, const scene::Box& box, const GuideStrip& strip);
 // The strip at the bottom, with buttons from footer_button().
 GuideStrip guide_footer(const PanelContext& c, const char* id, Pieces buttons);
 Piece footer_button(const PanelContext& c, std::string name, ButtonOptions options, Action action);
 
-// The top line of the pane: the number ("Lesson 3"), the progress ("step 2 of 7"), and the cross.
-// Esc does not do what this cross does, because one press too many would end a lesson.
-Pieces guide_top(const PanelContext& c, const std::string& number, const std::string& progress,
-                 Action close, const std::string& more_about_closing = "");
-// Adds the title, and a bar for each step.
-void add_guide_head(Column& column, const std::string& title, const Piece& bars);
+// True if this click is the second of a double click, which must not hit the next step's button.
+bool is_second_click(const PanelContext& c);
+// Like PanelContext::sends(), but a double click counts once.
+Callback once(const PanelContext& c, Request request);
+
 // The title of a list, and the key that closes it.
 void add_list_head(PanelContext& c, Column& column, const std::string& name,
                    const std::string& title, Action toggle);

@@ -1,24 +1,20 @@
 // The pane of an open lesson: the step's text, questions and goal, and the buttons below them.
 #include <algorithm>
+#include <cmath>
 #include <utility>
 #include <variant>
 
-#include "app/explaining/explain/sentences.h"
 #include "app/front_ends/window/features/lessons/actions.h"
-#include "app/front_ends/window/features/lessons/drawings/marks.h"
 #include "app/front_ends/window/features/lessons/panels/guide_pane.h"
 #include "app/front_ends/window/features/lessons/panels/lesson_slider.h"
 #include "app/front_ends/window/features/lessons/panels/lessons.h"
 #include "app/front_ends/window/features/lessons/panels/prediction.h"
-#include "app/front_ends/window/features/lessons/requests.h"
+#include "app/front_ends/window/features/lessons/panels/task_card.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/teller/orders.h"
-#include "app/teaching/lesson/deed.h"
-#include "app/teaching/lesson/goal_words.h"
 #include "app/teaching/lesson/lesson.h"
-#include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/walkthrough.h"
 #include "app/teaching/lesson/wall_figures.h"
 
@@ -26,38 +22,6 @@ namespace ui {
 namespace {
 
 using lesson::Waits;
-
-// All parts of one kind, from all steps.
-template <class Part>
-std::vector<const Part*> lesson_parts(const lesson::Lesson& lesson) {
-  std::vector<const Part*> out;
-  for (const lesson::Step& step : lesson.steps) {
-    for (const lesson::Part& part : step.parts) {
-      if (const auto* found = std::get_if<Part>(&part)) out.push_back(found);
-    }
-  }
-  return out;
-}
-
-// The first command that a beginner can read, in words.
-std::string first_deed(const lesson::Commands& commands) {
-  for (const scenario::Statement& statement : commands.statements) {
-    const auto* command = std::get_if<sim::Command>(&statement.what);
-    if (command != nullptr && !sim::is_one_of<sim::SetOption, sim::SetTimer, sim::SetNetwork,
-                                              sim::SetLink, sim::Hold, sim::SetMistake>(*command))
-      return words::order_words(*command, "");
-  }
-  const auto has = [&commands](bool (*is)(const scenario::Statement&)) {
-    return std::any_of(commands.statements.begin(), commands.statements.end(), is);
-  };
-  if (!has(scenario::is_statement_of<sim::Command>)) {
-    if (has(scenario::moves_time)) return tr("Time passes");
-    if (has(scenario::is_expectation)) return tr("The lesson checks the cluster");
-    if (has(scenario::is_statement_of<scenario::Say, scenario::Bookmark>))
-      return tr("The lesson adds a note");
-  }
-  return tr("The lesson prepares the cluster");
-}
 
 class LessonPane {
  public:
@@ -76,7 +40,7 @@ class LessonPane {
     float newest_top{};
     for (std::size_t i = 0; i < run_.parts_in_sight(); ++i) {
       if (i == run_.new_from) newest_top = column_.used().bottom();
-      add_part(parts[i], i);
+      add_part(parts[i]);
     }
     // A hint may come after the current goal in the lesson's file. Show such hints too.
     const bool hints = walk_.asked() == nullptr && !run_.movement;
@@ -104,22 +68,19 @@ class LessonPane {
   }
 
   void add_head() {
-    const lesson::Lesson& lesson = walk_.lesson();
-    const auto go_to = [this](std::size_t step) { c_.out.emplace_back(GoToStep{step}); };
-    add_guide_head(column_, lesson.title, drawing::lesson_steps(walk_, go_to));
-    if (walk_.shown_step().title != lesson.title)
-      column_.paragraph(walk_.shown_step().title, guide_.lead);
+    scene::Style title = guide_.lead;
+    title.size = std::round(1.4F * guide_.prose.size);
+    column_.paragraph(walk_.shown_step().title, title);
   }
 
-  void add_part(const lesson::Part& part, std::size_t number) {
+  void add_part(const lesson::Part& part) {
     if (const auto* prose = std::get_if<lesson::Prose>(&part)) {
       column_.gap(Gap::kMedium);
       add_prose(column_, prose->blocks, guide_.prose, run_.path());
       column_.gap(Gap::kSmall);
     }
-    if (const auto* commands = std::get_if<lesson::Commands>(&part))
-      add_commands(*commands, number);
-    if (const auto* goal = std::get_if<lesson::Goal>(&part)) add_goal(*goal);
+    if (&part == lesson::last_of_goal(walk_.shown_step()) && walk_.attempt() != nullptr)
+      add_task_card(c_, column_, run_);
     if (const auto* hint = std::get_if<lesson::Hint>(&part)) add_hint(*hint);
     if (const auto* predict = std::get_if<lesson::Predict>(&part))
       add_prediction(c_, column_, run_, *predict);
@@ -127,62 +88,16 @@ class LessonPane {
       add_slider(c_, column_, run_, *slider, guide_.prose);
   }
 
-  // Says in words what the lesson did first. A click shows all its lines.
-  void add_commands(const lesson::Commands& commands, std::size_t number) {
-    const bool hidden = commands.doing == lesson::Doing::kHidden && !run_.finished();
-    const bool not_played = commands.doing == lesson::Doing::kByHand && !walk_.goal_shown();
-    if (hidden || not_played) return;
-    std::vector<std::string> lines;
-    for (const std::string_view line : lesson::lines_of(commands.source)) {
-      const std::string_view text = lesson::trimmed(line);
-      if (!text.empty() && text.front() != '#') lines.push_back("> " + std::string(text));
-    }
-    if (lines.empty()) return;
-    const std::string more = run_.lines_shown ? "" : "…";
-    if (!run_.lines_shown) lines = {first_deed(commands)};
-    const scene::Style style = run_.lines_shown ? type_.small_code : type_.small;
-    const Tip tip{
-        tr("What the lesson did to the cluster"),
-        run_.lines_shown ? tr("Click to see one line only") : tr("Click to see every line"), ""};
-    const Touch touch = column_.item("lesson.lines:" + std::to_string(number),
-                                     {.focusable = false, .tip = tip}, [&](Column& item) {
-                                       for (const std::string& line : lines) {
-                                         item.caption(line, style, more, style);
-                                       }
-                                     });
-    if (touch.clicked) run_.lines_shown = !run_.lines_shown;
-  }
-
   void add_wall_figures() {
     const std::vector<lesson::Block> figures = lesson::figures_for_readers(walk_.shown_step());
     if (figures.empty()) return;
     const Tip tip{tr("The code or picture that a class sees at this step")};
-    const Touch touch = column_.item("lesson.figures", {.tip = tip}, [&](Column& item) {
-      item.caption(tr("From the slides"), type_.small, run_.figures_shown ? "" : "…", type_.small);
-    });
-    if (touch.clicked) run_.figures_shown = !run_.figures_shown;
+    const ButtonKind kind = run_.figures_shown ? ButtonKind::kChosen : ButtonKind::kPlain;
+    column_.gap(Gap::kMedium);
+    column_.flow(
+        {piece::button("lesson.figures", {.label = tr("From the slides"), .kind = kind, .tip = tip},
+                       [&run = run_] { run.figures_shown = !run.figures_shown; })});
     if (run_.figures_shown) add_prose(column_, figures, guide_.prose, run_.path());
-  }
-
-  void add_goal(const lesson::Goal& goal) {
-    const std::optional<sim::Command> deed = lesson::deed_of(goal);
-    const bool did = deed && walk_.goal_reached() && !walk_.goal_shown();
-    const bool reached = did || (walk_.goal_reached() && (!run_.movement || run_.movement->goal));
-    const std::string state =
-        reached ? (walk_.goal_shown() ? tr("shown") : tr("reached")) : tr("not yet");
-    column_.gap(Gap::kMedium);
-    column_.between({piece::label(tr("Goal"), type_.heading)},
-                    [&](Column& middle) {
-                      const std::optional<std::string> told =
-                          deed ? words::order_words(*deed, scenario::print(*deed))
-                               : lesson::goal_words(goal.predicate);
-                      middle.text(told.value_or(scenario::print(goal.predicate)),
-                                  told ? type_.body : type_.code);
-                    },
-                    {reached ? piece::icon(scene::Icon::kCheck, t_.ink) : piece::none(),
-                     piece::label(state, colored(type_.small, reached ? t_.ink : t_.ink2))});
-    if (did) column_.text(lesson::own_run_words(), type_.small);
-    column_.gap(Gap::kMedium);
   }
 
   void add_hint(const lesson::Hint& hint) {
@@ -203,20 +118,19 @@ class LessonPane {
     column_.gap(Gap::kMedium);
   }
 
+  // Only an author can use a line number.
   void add_error() {
-    const scene::Style danger = colored(type_.body, t_.danger);
+    const scene::Style danger = colored(guide_.remark, t_.danger);
     column_.gap(Gap::kLarge);
-    if (run_.own_run) {
+    if (run_.is_edited || run_.is_on_trial()) {
       column_.paragraph(tr("This lesson's file has an error: {1}", run_.error), danger);
-      column_.paragraph(tr("It is reloaded as soon as it changes."), type_.soft);
-      return;
+    } else {
+      column_.paragraph(tr("This lesson cannot go on, because it has an error in this step. It is "
+                           "not your fault."),
+                        danger);
+      column_.paragraph(tr("Its author can find it with raftarium lesson check."), guide_.note);
     }
-    column_.paragraph(tr("The lesson cannot go on from your run: {1}", run_.error), danger);
-    column_.flow({piece::button("lesson.own_run",
-                                {.label = tr("Go on with the lesson's own run"),
-                                 .tip = {tr("Play the lesson up to here with its own answers"),
-                                         tr("Your run is kept as a branch."), ""}},
-                                c_.sends(action::kLessonOwnRun))});
+    column_.paragraph(tr("It is reloaded as soon as it changes."), guide_.note);
   }
 
   void add_way_in() {
@@ -234,17 +148,19 @@ class LessonPane {
     column_.paragraph(tr("That was the lesson"), type_.subtitle);
     if (score.asked > 0) {
       column_.paragraph(tr("Predicted right: {1} of {2}", score.right, score.asked), guide_.row);
-      for (const auto* predict : lesson_parts<lesson::Predict>(walk_.lesson()))
+      for (const auto* predict : lesson::parts_of<lesson::Predict>(walk_.lesson().steps))
         add_prediction_result(column_, walk_, *predict);
     }
-    std::string hidden;
-    for (const auto* commands : lesson_parts<lesson::Commands>(walk_.lesson())) {
-      if (commands->doing == lesson::Doing::kHidden) hidden += commands->source;
+    bool has_heading = false;
+    for (const auto* block : lesson::parts_of<lesson::Commands>(walk_.lesson().steps)) {
+      if (block->doing != lesson::Doing::kHidden) continue;
+      for (const scenario::Statement& statement : block->statements) {
+        const sim::Command* command = scenario::known_command(statement);
+        if (command == nullptr) continue;
+        if (!std::exchange(has_heading, true)) column_.paragraph(tr("Now revealed"), type_.soft);
+        column_.text(words::order_words(*command, scenario::print(*command)), guide_.row);
+      }
     }
-    if (hidden.empty()) return;
-    column_.paragraph(tr("Now revealed"), type_.soft);
-    for (const std::string_view line : lesson::lines_of(hidden))
-      column_.line({piece::text(std::string(line), colored(type_.small_code, t_.ink))});
   }
 
   PanelContext& c_;
@@ -273,56 +189,62 @@ GuideStrip page_notice(PanelContext& c, Page page) {
                        piece::button("lesson.page", options, [&c, page] {
                          c.state.page = page;
                          c.state.pane_open = true;
+                         c.out.emplace_back(action::kAllTools);
                        }));
 }
 
 // A notice with a button that returns to the lesson after the learner has left its script.
-GuideStrip way_back_notice(const PanelContext& c, const LessonRun& run) {
-  const bool task = run.walk().waits() == Waits::kGoal;
+GuideStrip way_back_notice(const PanelContext& c) {
   const ButtonOptions options{
-      .label = task ? tr("Begin the task again") : tr("Back to the lesson"),
-      .tip = {task ? tr("To where the task began") : tr("Go to the lesson's current step"),
-              tr("What you did is kept as a branch."), ""}};
-  return lesson_notice("###lesson_back", c.gui.theme->select,
-                       task ? tr("Not there yet") : tr("You have left the lesson's run"),
+      .label = tr("Back to the lesson"),
+      .tip = {tr("Go to the lesson's current step"), tr("What you did is kept as a branch."), ""}};
+  return lesson_notice("###lesson_back", c.gui.theme->select, tr("You have left the lesson's run"),
                        piece::button("lesson.return", options, c.sends(action::kLessonReturn)));
 }
 
+bool waits_for_learner(const LessonRun& run) {
+  const Waits waits = run.walk().waits();
+  return waits == Waits::kAnswer || (waits == Waits::kGoal && !run.has_reached_goal());
+}
+
 Piece lesson_next_button(const PanelContext& c, const LessonRun& run) {
-  const lesson::Walkthrough& walk = run.walk();
-  const auto next = [&](ButtonKind kind, Action action, const std::string& label, std::string what,
-                        const std::string& more) {
-    if (action == action::kLessonNext) what += " [Page Down]";
-    return footer_button(c, "lesson.next", {.label = label, .kind = kind, .tip = {what, more, ""}},
-                         action);
+  const auto next = [&](Action action, const std::string& label, std::string what,
+                        bool is_lit = true, bool enabled = true) {
+    if (action == action::kLessonNext && enabled) what += " [Page Down]";
+    return piece::at_least(
+        Share::kQuarter, footer_button(c, "lesson.next",
+                                       {.label = label,
+                                        .kind = is_lit ? ButtonKind::kPrimary : ButtonKind::kPlain,
+                                        .enabled = enabled,
+                                        .tip = {what}},
+                                       action));
   };
-  if (run.moves) {
-    return next(ButtonKind::kPlain, action::kLessonNext, tr("To the end"),
-                tr("Show at once how this ends"), tr("Space stops and starts it."));
+  if (run.moves)
+    return next(action::kLessonNext, tr("Next"), tr("Show at once how this ends"), false);
+  if (waits_for_learner(run) || run.walk().waits() == Waits::kStuck) {
+    return next(
+        action::kLessonNext, tr("Next"),
+        run.walk().asked() != nullptr ? tr("Choose an answer first") : tr("Reach the goal first"),
+        false, false);
   }
-  if (walk.waits() == Waits::kAnswer) {
-    return next(ButtonKind::kPlain, action::kLessonNext, tr("Skip"),
-                tr("Go on without a prediction"), tr("The right one is shown."));
-  }
-  if (walk.waits() == Waits::kStuck) {
-    return next(ButtonKind::kPlain, action::kLessonOwnRun, tr("Go on"),
-                tr("Play the lesson up to here with its own answers"),
-                tr("Your run is kept as a branch."));
-  }
-  if (walk.waits() == Waits::kGoal) {
-    return next(ButtonKind::kPlain, action::kLessonNext, tr("Show me"), tr("Play the model answer"),
-                tr("From the start of the task. What you did is kept as a branch."));
-  }
-  if (!walk.at_last_step()) {
-    return next(ButtonKind::kPrimary, action::kLessonNext, tr("Next"), tr("To the next step"),
-                tr("Continues from the lesson's current step."));
-  }
-  if (!run.next_path().empty()) {
-    return next(ButtonKind::kPrimary, action::kLessonFollowing, tr("Next lesson"),
-                tr("Open the lesson that follows"), "");
-  }
-  return next(ButtonKind::kPrimary, action::kLessonClose, tr("Close"),
-              tr("Close the lesson; the run stays"), "");
+  if (!run.walk().finished()) return next(action::kLessonNext, tr("Next"), tr("To the next step"));
+  if (!run.next_path().empty())
+    return next(action::kLessonFollowing, tr("Next lesson"), tr("Open the lesson that follows"));
+  return next(action::kLessonClose, tr("Close"), tr("Close the lesson; the run stays"));
+}
+
+// The way past a question or a task.
+Piece lesson_show_button(const PanelContext& c, const LessonRun& run) {
+  const bool asks = run.walk().asked() != nullptr && !run.moves;
+  const Tip tip =
+      asks ? Tip{tr("Go on without a prediction") + " [Page Down]", tr("The right one is shown.")}
+           : Tip{tr("Play the model answer") + " [Page Down]",
+                 tr("What you did is kept as a branch.")};
+  return footer_button(c, "lesson.show",
+                       {.label = asks ? tr("Skip") : tr("Show me"),
+                        .enabled = waits_for_learner(run) && !run.moves,
+                        .tip = tip},
+                       action::kLessonNext);
 }
 
 Piece lesson_inside_button(const PanelContext& c, const LessonRun& run) {
@@ -339,42 +261,39 @@ GuideStrip lesson_footer(const PanelContext& c, const LessonRun& run) {
   const bool first = walk.step() == 0;
   const ButtonOptions back{
       .label = tr("Back"),
-      .kind = ButtonKind::kQuiet,
       .enabled = !first,
       .tip = {first ? tr("This is the first step") : tr("To the previous step [Page Up]"),
               first ? "" : tr("Time goes back with it."), ""}};
+  // Offer the hint only after the learner has answered the question.
+  const bool has_hint =
+      !lesson::parts_of<lesson::Hint>(walk.shown_step()).empty() || asks_for_own_commands(run);
   const ButtonOptions hint{.label = tr("Hint"),
                            .kind = run.hint_shown ? ButtonKind::kChosen : ButtonKind::kPlain,
+                           .enabled = has_hint && walk.asked() == nullptr && !run.movement,
                            .tip = {run.hint_shown ? tr("Hide the hint") : tr("Show the hint")}};
-  const auto& parts = walk.shown_step().parts;
-  const bool has_hint = std::any_of(parts.begin(), parts.end(), [](const lesson::Part& part) {
-    return std::holds_alternative<lesson::Hint>(part);
-  });
-  // Offer the hint only after the learner has answered the question.
-  const bool offered = has_hint && walk.asked() == nullptr && !run.movement;
+  const bool is_over = run.finished();
   return guide_footer(
       c, "###lesson_footer",
       {footer_button(c, "lesson.back", back, action::kLessonBack),
-       offered ? footer_button(c, "lesson.hint", hint, action::kLessonHint) : piece::none(),
-       piece::fill(), lesson_inside_button(c, run), lesson_next_button(c, run)});
+       is_over && !has_hint ? piece::none()
+                            : footer_button(c, "lesson.hint", hint, action::kLessonHint),
+       is_over ? piece::none() : lesson_show_button(c, run), piece::fill(),
+       lesson_inside_button(c, run), lesson_next_button(c, run)});
 }
 
 }  // namespace
 
 void draw_lesson(PanelContext& c, LessonRun& run) {
   std::vector<GuideStrip> strips;
-  if (run.away) {
-    strips.push_back(way_back_notice(c, run));
+  if (run.away && run.walk().waits() != Waits::kGoal) {
+    strips.push_back(way_back_notice(c));
   } else if (const auto page = run.focused_page(); page && !c.layout.has_pane) {
     strips.push_back(page_notice(c, *page));
   }
   strips.push_back(lesson_footer(c, run));
   show_guide_pane(
-      c, "###lesson", [&](Column& column) { LessonPane(c, run, column).draw(); }, std::move(strips),
-      guide_top(c, run.number(),
-                tr("step {1} of {2}", run.walk().step() + 1, run.walk().lesson().steps.size()),
-                action::kLessonClose,
-                run.is_on_trial() ? "" : tr("Your step and your answers are kept.")));
+      c, "###lesson", [&](Column& column) { LessonPane(c, run, column).draw(); },
+      std::move(strips));
 }
 
 }  // namespace ui

@@ -162,27 +162,4 @@ void draw_lesson_list(PanelContext& c) {
   });
 }
 
-void draw_lesson_bar(PanelContext& c) {
-  std::string text;
-  if (c.lesson != nullptr) {
-    text = tr("{1}, step {2} of {3}", c.lesson->number(), c.lesson->walk().step() + 1,
-              c.lesson->walk().lesson().steps.size());
-  } else if (c.puzzle != nullptr) {
-    text = c.puzzle->number().empty() ? c.puzzle->game().puzzle().title : c.puzzle->number();
-  }
-  if (text.empty()) return;
-  Pane s(c.gui, "###lesson_bar", c.layout.lesson_bar, c.gui.theme->select);
-  const Touch touch = s.touch("lesson.bar", {0, 0, s.w(), s.h()});
-  s.tip("lesson.bar", touch,
-        {c.lesson != nullptr ? tr("Back to the text of the lesson") : tr("Back to the puzzle")});
-  const scene::Color ink = touch.hovered ? s.t().accent : s.t().ink;
-  draw_centred(s, pane_margin(c.layout), [&](Column& column) {
-    column.line({piece::icon(scene::Icon::kBook, ink),
-                 piece::text(text, colored(column.type().heading, ink))});
-  });
-  if (touch.clicked)
-    c.out.emplace_back(c.state.faults_open && !c.layout.tabbed ? action::kFaults
-                                                               : action::kInspector);
-}
-
 }  // namespace ui

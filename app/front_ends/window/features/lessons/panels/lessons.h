@@ -8,16 +8,16 @@
 
 namespace ui {
 
+// The whole lesson screen, and then its parts.
+void draw_guide_screen(PanelContext& c);
+void draw_guide_picture(PanelContext& c);
 void draw_lesson(PanelContext& c, LessonRun& run);
 void draw_lesson_list(PanelContext& c);
 void draw_puzzle(PanelContext& c, PuzzleRun& run);
 void draw_puzzle_list(PanelContext& c);
 // The bar above a lesson while one of its questions is asked again.
 void draw_asked_again(PanelContext& c, const scene::Box& box);
-// The bar that leads back to a lesson or puzzle while the right pane covers it.
+// The bar that leads back to a lesson or puzzle from All tools.
 void draw_lesson_bar(PanelContext& c);
-
-// Highlights the panels that a lesson's step points at.
-void draw_panel_focus(PanelContext& c);
 
 }  // namespace ui

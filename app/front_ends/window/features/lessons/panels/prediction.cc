@@ -27,68 +27,59 @@ class PredictionCard {
         decided_(!open_ && run.tells_verdict(predict)) {}
 
   void draw(Column& column) {
-    column.card({.fill = t_.canvas, .stroke = decided_ ? t_.divider : t_.control},
-                [&](Column& card) {
-                  add_head(card);
-                  card.gap(Gap::kSmall);
-                  add_text(card, predict_.question, bold(guide_.prose));
-                  card.gap(Gap::kSmall);
-                  card.padded(-length(Gap::kSmall), Gap::kNone, [&](Column& wide) {
-                    for (std::size_t i = 0; i < predict_.choices.size(); ++i) add_choice(wide, i);
-                  });
-                  if (decided_) add_comment(card);
-                });
+    add_text(column, predict_.question, bold(guide_.prose));
+    column.gap(Gap::kMedium);
+    if (decided_) return add_verdict(column);
+    for (std::size_t i = 0; i < predict_.choices.size(); ++i) add_choice(column, i);
+    if (answer_) column.text(tr("The run will decide."), guide_.note);
   }
 
  private:
-  void add_head(Column& card) const {
-    const bool right = answer_ && predict_.choices[*answer_].right;
-    const std::string verdict = open_       ? ""
-                                : !answer_  ? tr("not answered")
-                                : !decided_ ? tr("the run will decide")
-                                : right     ? tr("answered, right")
-                                            : tr("answered, wrong");
-    const scene::Icon icon = right ? scene::Icon::kCheck : scene::Icon::kCross;
-    card.line({piece::label(tr("Predict"), card.type().small), piece::fill(),
-               answer_ && decided_ ? piece::icon(icon, t_.ink2) : piece::none(),
-               piece::text(verdict, card.type().small)});
-  }
-
   // A choice has no tooltip, because that would cover the choices below it.
   void add_choice(Column& column, std::size_t i) {
-    const lesson::Choice& choice = predict_.choices[i];
     const bool chosen = answer_ == i;
-    const scene::Style style = colored(guide_.remark, chosen || !decided_ ? t_.ink : t_.ink2);
-    const Piece mark = chosen ? piece::label(tr("your answer"), column.type().small)
-                       : decided_ && choice.right ? piece::icon(scene::Icon::kCheck, t_.ink)
-                                                  : piece::none();
+    if (!open_ && !chosen) return;
     const std::string name = clickable_ ? "lesson.choice:" + std::to_string(i + 1) : "";
-    const Touch touch = column.tile(name, {.chosen = chosen}, [&](Column& row) {
-      row.between({drawing::radio_button(chosen)},
-                  [&](Column& middle) { add_text(middle, choice.text, style); }, {mark});
+    const ItemOptions options{.chosen = chosen,
+                              .paint = {.fill = t_.raised, .stroke = t_.control},
+                              .padding = Gap::kMedium};
+    const Touch touch = column.tile(name, options, [&](Column& row) {
+      row.between({drawing::radio_button(chosen)}, [&](Column& middle) {
+        add_text(middle, predict_.choices[i].text, guide_.prose);
+      });
     });
-    if (touch.clicked) c_.out.emplace_back(AnswerLesson{i});
+    column.gap(Gap::kSmall);
+    if (touch.clicked) once(c_, AnswerLesson{i})();
   }
 
-  // Adds the lesson's comment on the learner's answer, and then that on the right one.
-  void add_comment(Column& card) const {
+  void add_judged(Column& column, const lesson::Choice& choice, const std::string& verdict) const {
+    const scene::Color ink = choice.right ? t_.on_accent : t_.ink,
+                       sign = choice.right ? ink : t_.danger;
+    const scene::Paint paint = choice.right ? scene::Paint{.fill = t_.accent}
+                                            : scene::Paint{.fill = t_.raised, .stroke = t_.danger};
+    column.card(paint, [&](Column& card) {
+      card.between({piece::icon(choice.right ? scene::Icon::kCheck : scene::Icon::kCross, sign)},
+                   [&](Column& text) {
+                     text.text(verdict, bold(colored(guide_.note, sign)));
+                     add_text(text, choice.text, bold(colored(guide_.prose, ink)));
+                     if (!choice.comment.empty())
+                       add_text(text, choice.comment, colored(guide_.remark, ink));
+                   });
+    });
+    column.gap(Gap::kSmall);
+  }
+
+  // Adds the learner's answer, and then the right ones, each with the lesson's comment.
+  void add_verdict(Column& column) const {
     const auto& choices = predict_.choices;
-    const auto is_right = [](const lesson::Choice& choice) { return choice.right; };
-    if (answer_ && !choices[*answer_].comment.empty()) {
-      card.rule();
-      add_text(card, choices[*answer_].comment, guide_.remark);
-    }
-    const auto right = std::find_if(choices.begin(), choices.end(), is_right);
     const bool knew = answer_ && choices[*answer_].right;
-    if (!knew && right != choices.end() && !right->comment.empty()) {
-      card.rule();
-      if (answer_) card.text(tr("Why the right answer is right"), bold(card.type().small));
-      add_text(card, right->comment, guide_.remark);
+    if (answer_)
+      add_judged(column, choices[*answer_],
+                 knew ? tr("Your answer: right") : tr("Your answer: not quite"));
+    for (const lesson::Choice& choice : choices) {
+      if (choice.right && !knew) add_judged(column, choice, tr("The right answer"));
     }
-    if (const std::string remark = lesson::contradiction(predict_); !remark.empty()) {
-      card.rule();
-      card.paragraph(remark, bold(guide_.remark));
-    }
+    column.paragraph(lesson::contradiction(predict_), bold(guide_.remark));
   }
 
   PanelContext& c_;
@@ -105,9 +96,8 @@ class PredictionCard {
 
 void add_prediction(PanelContext& c, Column& column, const LessonRun& run,
                     const lesson::Predict& predict) {
-  column.gap(Gap::kMedium);
-  column.padded(-length(Gap::kSmall), Gap::kNone,
-                [&](Column& wide) { PredictionCard(c, run, predict).draw(wide); });
+  column.gap(Gap::kLarge);
+  PredictionCard(c, run, predict).draw(column);
   column.gap(Gap::kMedium);
 }
 

@@ -32,7 +32,7 @@ class PuzzlePane {
 
   void draw() {
     if (std::exchange(run_.to_top, false)) ImGui::SetScrollY(0);
-    add_guide_head(column_, puzzle_.title, drawing::puzzle_steps(game_.count(), puzzle_.fewest));
+    run_.hovered = {};
     if (game_.solved()) return add_solution();
     add_prose(column_, puzzle_.intro, guide_.prose, run_.path());
     column_.gap(Gap::kMedium);
@@ -83,20 +83,18 @@ class PuzzlePane {
   void add_move(Column& row, const puzzle::Move& move, std::size_t number) {
     const sim::MessageView* message = find_message(c_.view, move.message);
     const std::string text = words::move_words(move.command, message, puzzle_.bounds.lost_disks);
-    const Touch touch = row.item("puzzle.move:" + std::to_string(number), {}, [&](Column& item) {
+    const ItemOptions options{.paint = {.fill = row.theme().raised, .stroke = row.theme().control}};
+    const std::string name = "puzzle.move:" + std::to_string(number);
+    const Touch touch = row.tile(name, options, [&](Column& item) {
       item.line({drawing::move_sign(c_.view, message), piece::text(text, guide_.row), piece::fill(),
                  piece::label(message ? tr("term {1}", message->term.value) : "", type_.faint)});
     });
+    row.gap(Gap::kSmall);
     if (touch.hovered) {
-      c_.state.hovered = move.message == 0 ? scene::Target::of_node(move.node)
-                                           : scene::Target::of_message(move.message);
+      run_.hovered = move.message == 0 ? scene::Target::of_node(move.node)
+                                       : scene::Target::of_message(move.message);
     }
-    // A double click makes one move, not two.
-    constexpr double kDoubleClickSeconds = 0.3;
-    if (touch.clicked && ImGui::GetTime() - run_.moved_at > kDoubleClickSeconds) {
-      run_.moved_at = ImGui::GetTime();
-      c_.out.emplace_back(move.command);
-    }
+    if (touch.clicked) once(c_, move.command)();
   }
 
   void add_solution() {
@@ -165,9 +163,7 @@ GuideStrip puzzle_footer(const PanelContext& c, const PuzzleRun& run) {
   const bool last = run.next_path().empty();
   const auto quiet = [&](const char* id, const std::string& label, bool enabled, Action action,
                          const std::string& tip) {
-    return footer_button(
-        c, id, {.label = label, .kind = ButtonKind::kQuiet, .enabled = enabled, .tip = {tip}},
-        action);
+    return footer_button(c, id, {.label = label, .enabled = enabled, .tip = {tip}}, action);
   };
   const ButtonOptions next{.label = last ? tr("Puzzles") : tr("Next puzzle"),
                            .kind = solved ? ButtonKind::kPrimary : ButtonKind::kPlain,
@@ -200,11 +196,8 @@ void draw_puzzle(PanelContext& c, PuzzleRun& run) {
   }
   strips.push_back(puzzle_footer(c, run));
   show_guide_pane(
-      c, "###puzzle", [&](Column& column) { PuzzlePane(c, run, column).draw(); }, std::move(strips),
-      guide_top(c, run.number(),
-                tr("{1}, the fewest are {2}", puzzle::count_words(run.game().count()),
-                   run.game().puzzle().fewest),
-                action::kPuzzleClose));
+      c, "###puzzle", [&](Column& column) { PuzzlePane(c, run, column).draw(); },
+      std::move(strips));
 }
 
 }  // namespace ui

@@ -3,6 +3,7 @@
 
 #include "app/front_ends/window/features/story/panels/story.h"
 #include "app/front_ends/window/features/story/story_requests.h"
+#include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/outline/trimmed_steps.h"
 
@@ -82,7 +83,7 @@ void add_questions_of(PanelContext& c, Column& page, std::size_t step) {
                                                           length(Gap::kTight), length(Gap::kTight));
   if (parts.goal() != nullptr) {
     page.card(dashed, [&](Column& card) {
-      card.text(task_line(lesson::trimmed(parts.goal()->source)), card.type().small);
+      card.text(task_line(lesson::condition_of(parts.goal()->source)), card.type().small);
       card.flow({story_link(card, "remove_task:" + std::to_string(step + 1), tr("Remove"), {},
                             c.sends(InStory{in_story::RemoveTask{step}}))},
                 Gap::kTight);

@@ -143,8 +143,8 @@ std::string task_line(std::string_view goal) {
               command ? words::order_words(*command, std::string(*deed)) : std::string(*deed));
   }
   const Result<scenario::Predicate> predicate = scenario::parse_predicate(goal);
-  const auto told = predicate ? lesson::goal_words(*predicate) : std::nullopt;
-  return tr("Task, until {1}", told.value_or(std::string(goal)));
+  return tr("Task, until {1}",
+            predicate ? lesson::goal_words(*predicate).text() : std::string(goal));
 }
 
 Piece story_link(const Column& page, const std::string& name, const std::string& label, Tip tip,

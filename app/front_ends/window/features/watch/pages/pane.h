@@ -11,6 +11,8 @@
 namespace ui {
 
 void draw_right_pane(PanelContext& c);
+// One page, without the tabs.
+void draw_page(PanelContext& c, Page page, const scene::Box& box);
 // The page "Faults" at the left of a wide window.
 void draw_faults_pane(PanelContext& c);
 // The list of requests in the history view.

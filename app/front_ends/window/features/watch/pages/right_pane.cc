@@ -9,24 +9,6 @@
 namespace ui {
 namespace {
 
-void draw_page(PanelContext& c, Page page, const scene::Box& box) {
-  const auto scrolling = [&](DrawPage draw) { draw_scrolling(c, info(page).name, box, draw); };
-  switch (page) {
-    case Page::kLogs:
-      return draw_logs(c, box);
-    case Page::kNode:
-      return draw_selected(c, box);
-    case Page::kChecks:
-      return scrolling(draw_checks);
-    case Page::kMoments:
-      return draw_moments(c, box);
-    case Page::kFaults:
-      return scrolling(draw_faults);
-    case Page::kProgram:
-      return scrolling(c.part<ProgramPage>().draw);
-  }
-}
-
 const char* tab_title(const PanelContext& c, Page page) {
   if (page == Page::kNode) return selection_title(c);
   if (page == Page::kProgram && c.layout.tabbed) return tr_later("Yours");
@@ -60,6 +42,24 @@ void draw_tabbed_pages(PanelContext& c, scene::Box rest) {
 }
 
 }  // namespace
+
+void draw_page(PanelContext& c, Page page, const scene::Box& box) {
+  const auto scrolling = [&](DrawPage draw) { draw_scrolling(c, info(page).name, box, draw); };
+  switch (page) {
+    case Page::kLogs:
+      return draw_logs(c, box);
+    case Page::kNode:
+      return draw_selected(c, box);
+    case Page::kChecks:
+      return scrolling(draw_checks);
+    case Page::kMoments:
+      return draw_moments(c, box);
+    case Page::kFaults:
+      return scrolling(draw_faults);
+    case Page::kProgram:
+      return scrolling(c.part<ProgramPage>().draw);
+  }
+}
 
 const char* selection_title(const PanelContext& c) {
   using Kind = scene::Target::Kind;

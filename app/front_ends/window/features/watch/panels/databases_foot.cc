@@ -37,7 +37,7 @@ Piece keeping_button(const PanelContext& c, bool is_kept, const std::string& why
 }  // namespace
 
 void draw_databases_foot(PanelContext& c, Column& page, raft::NodeId node) {
-  if (c.run.session() == nullptr) return;
+  if (c.run.session() == nullptr || c.layout.guide) return;
   // The action is off while another run is shown in place of the kept one.
   const std::string why_off = c.why_off(action::kKeepFolder);
   const bool is_kept = !c.state.kept.folder.empty() && why_off.empty();

@@ -63,7 +63,7 @@ void draw_floating_notice(PanelContext& c) {
   const Column::Content content = notice_content(c, text);
   const float h = height_of(c.gui, w, kMargin, Gap::kSmall, content);
   // On a phone, the buttons of a lesson are just above the bar.
-  const float bottom = c.layout.narrow ? stage.bottom() : c.layout.time.y;
+  const float bottom = c.layout.narrow || c.layout.guide ? stage.bottom() : c.layout.time.y;
   const scene::Box box{stage.right() - w - kAround, bottom - h - kAround, w, h};
   Pane s(c.gui, "###notice_above", box.inset(-kAround), {}, false, true);
   draw_floating(s.pen(), {kAround, kAround, w, h}, 6);

@@ -1,49 +1,25 @@
-#include "app/front_ends/pages/outline.h"
+#include "app/presenting/for_student/sections.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "app/explaining/explain/sentences.h"
-#include "app/simulation/scenario/parser.h"
-#include "app/simulation/scenario/print.h"
-#include "app/simulation/teller/orders.h"
-#include "app/support/words/tr.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/verdict.h"
 
-namespace pages {
+namespace presenting {
 namespace {
 
 using lesson::Commands;
 using lesson::Part;
 
-void add_stretch(Section& section, const sim::Command* command) {
-  const bool crash = command != nullptr && std::holds_alternative<sim::Crash>(*command);
-  section.stretches.push_back({command == nullptr
-                                   ? words::tr("Let time pass")
-                                   : words::order_words(*command, scenario::print(*command)),
-                               crash ? "crash" : "play", section.run->position()});
-  section.by_hand = true;
-}
-
-// Each command begins a stretch, which includes the time that passes after the command.
-Status play_resolved(Section& section, const scenario::Statement& statement) {
-  session::Session& run = *section.run;
-  const sim::Position before = run.position();
-  RAFT_TRY(run.execute(statement));
-  const auto* command = std::get_if<sim::Command>(&statement.what);
-  if (command != nullptr || (section.stretches.empty() && run.position() != before))
-    add_stretch(section, command);
-  if (!section.stretches.empty()) section.stretches.back().end = run.position();
-  return ok();
-}
-
-// An opening may say `crash leader`. Its button names the node that leads then.
-Status play_by_hand(Section& section, std::span<const scenario::Statement> statements) {
-  for (const scenario::Statement& written : statements) {
-    RAFT_TRY_ASSIGN(const auto meant, scenario::resolve(written, section.run->view()));
-    for (const scenario::Statement& statement : meant) RAFT_TRY(play_resolved(section, statement));
+// Each move is a stretch.
+Status play_task(Section& section, lesson::Task task) {
+  for (std::size_t move = 0; move < task.model; ++move) {
+    for (const scenario::Statement& statement : task.moves[move].statements)
+      RAFT_TRY(section.run->execute(statement));
+    section.stretches.push_back(section.run->position());
   }
+  section.task = std::move(task);
   return ok();
 }
 
@@ -57,28 +33,28 @@ Status skip_preparation(Section& section) {
   return ok();
 }
 
-Status add_opening(Outline& outline) {
-  const lesson::Opening& opening = *outline.lesson.opening;
-  RAFT_TRY_ASSIGN(session::Session run, lesson::boot_opening(outline.lesson));
-  outline.opening_run = std::make_unique<session::Session>(std::move(run));
+Status add_opening(SectionedLesson& whole) {
+  const lesson::Opening& opening = *whole.lesson.opening;
+  RAFT_TRY_ASSIGN(session::Session run, lesson::boot_opening(whole.lesson));
+  whole.opening_run = std::make_unique<session::Session>(std::move(run));
   Section section;
-  section.run = outline.opening_run.get();
+  section.run = whole.opening_run.get();
   section.opening = true;
   std::span<const scenario::Statement> left = opening.commands.statements;
   for (; !left.empty() && !std::holds_alternative<sim::Command>(left.front().what);
        left = left.subspan(1))
     RAFT_TRY(section.run->execute(left.front()));
   section.rest = section.run->position();
-  RAFT_TRY(play_by_hand(section, left));
+  RAFT_TRY(play_task(section, lesson::plan_task(left, nullptr, section.run->cluster())));
   RAFT_TRY(skip_preparation(section));
-  outline.sections.push_back(std::move(section));
+  whole.sections.push_back(std::move(section));
   return ok();
 }
 
 class StepReader {
  public:
-  StepReader(Outline& outline, std::size_t step)
-      : outline_(outline), number_(step), step_(outline.lesson.steps[step]), run_(*outline.run) {}
+  StepReader(SectionedLesson& whole, std::size_t step)
+      : whole_(whole), number_(step), step_(whole.lesson.steps[step]), run_(*whole.run) {}
 
   Status read() {
     begin(0);
@@ -91,9 +67,9 @@ class StepReader {
     player.play = [this](const Commands& commands) { return play(commands); };
     player.reach = [this](const lesson::Goal& goal) { return reach(goal); };
     player.judge = [this](const lesson::Predict& question) {
-      lesson::judge(outline_.lesson, question, run_);
+      lesson::judge(whole_.lesson, question, run_);
     };
-    RAFT_TRY(lesson::play_parts(outline_.lesson, number_, cursor, player));
+    RAFT_TRY(lesson::play_parts(whole_.lesson, number_, cursor, player));
     end(step_.parts.size());
     return ok();
   }
@@ -112,11 +88,11 @@ class StepReader {
 
   void end(std::size_t part) {
     section_.parts = std::span(step_.parts).subspan(first_, part - first_);
-    section_.covers_after = lesson::covers_at(outline_.lesson, number_, part);
+    section_.covers_after = lesson::covers_at(whole_.lesson, number_, part);
     if (section_.questions.empty() && section_.stretches.empty())
       section_.covers = section_.covers_after;
     section_.pointed_after = pointed_;
-    outline_.sections.push_back(std::move(section_));
+    whole_.sections.push_back(std::move(section_));
   }
 
   void take(const Part& part, std::size_t index) {
@@ -134,35 +110,35 @@ class StepReader {
     }
     if (const auto* question = std::get_if<lesson::Predict>(&part)) {
       if (section_.questions.empty())
-        section_.covers = lesson::covers_at(outline_.lesson, number_, index);
+        section_.covers = lesson::covers_at(whole_.lesson, number_, index);
       section_.questions.push_back(question);
     }
   }
 
   Result<bool> reach(const lesson::Goal& goal) {
+    if (!section_.task) RAFT_TRY(play_task(section_, lesson::plan_task(step_, run_.cluster())));
     RAFT_TRY(lesson::reach(run_, goal));
-    if (section_.stretches.empty()) add_stretch(section_, nullptr);
-    section_.stretches.back().end = run_.position();
+    section_.stretches.back() = run_.position();
     decided_ = true;
     return true;
   }
 
   Status play(const Commands& commands) {
     if (commands.doing == lesson::Doing::kByHand)
-      return play_by_hand(section_, commands.statements);
+      return play_task(section_, lesson::plan_task(step_, run_.cluster()));
     RAFT_TRY(lesson::play(run_, commands));
     if (!section_.stretches.empty()) {
-      section_.stretches.back().end = run_.position();
+      section_.stretches.back() = run_.position();
     } else if (section_.questions.empty()) {
       section_.rest = run_.position();
     } else {
-      section_.stretches.push_back({"", "", run_.position()});
+      section_.stretches.push_back(run_.position());
       decided_ = true;
     }
     return ok();
   }
 
-  Outline& outline_;
+  SectionedLesson& whole_;
   const std::size_t number_;
   const lesson::Step& step_;
   session::Session& run_;
@@ -172,16 +148,16 @@ class StepReader {
   bool decided_ = false;                    // the section's question or task is over
 };
 
-void add_cues(Section& section, bool hides_mistakes, std::vector<presenting::Cue>& cues) {
+void add_cues(Section& section, bool hides_mistakes, std::vector<Cue>& cues) {
   const auto add = [&](const sim::Position& at, const lesson::Covers& covers,
                        const lesson::Focus* focus) {
     cues.push_back({at, covers, focus == nullptr ? lesson::Focus{} : *focus, hides_mistakes});
   };
   section.rest_cue = cues.size();
   add(section.rest, section.covers, section.pointed);
-  for (const Stretch& stretch : section.stretches) {
+  for (const sim::Position& stretch : section.stretches) {
     const bool last = &stretch == &section.stretches.back();
-    add(stretch.end, section.covers_after, last ? section.pointed_after : section.pointed);
+    add(stretch, section.covers_after, last ? section.pointed_after : section.pointed);
     cues.back().answers = !section.questions.empty();
   }
   if (section.stretches.empty() && section.pointed_after != section.pointed)
@@ -190,14 +166,14 @@ void add_cues(Section& section, bool hides_mistakes, std::vector<presenting::Cue
 }
 
 // The prose calls the nodes n1, n2 and so on, so the picture does not use the names for a class.
-Status add_scene(Outline& outline, session::Session& run, presenting::ClassScene& scene) {
-  std::vector<presenting::Cue> cues;
-  for (Section& section : outline.sections) {
+Status add_scene(SectionedLesson& whole, session::Session& run, ClassScene& scene) {
+  std::vector<Cue> cues;
+  for (Section& section : whole.sections) {
     if (section.run != &run) continue;
     section.scene = &scene;
-    add_cues(section, lesson::hides_mistakes(outline.lesson, section.step), cues);
+    add_cues(section, lesson::hides_mistakes(whole.lesson, section.step), cues);
   }
-  RAFT_TRY_ASSIGN(scene, presenting::ClassScene::of(run, std::move(cues)));
+  RAFT_TRY_ASSIGN(scene, ClassScene::of(run, std::move(cues)));
   return ok();
 }
 
@@ -207,29 +183,24 @@ bool Section::names_panel(std::string_view name) const {
   return focus != nullptr && presenting::names_panel(*focus, name);
 }
 
-const Section& Outline::pictured() const {
+const Section& SectionedLesson::pictured() const {
   return *std::find_if(sections.rbegin(), sections.rend(),
                        [this](const Section& one) { return one.step < lesson.card.step; });
 }
 
-Result<std::unique_ptr<Outline>> outline_of(lesson::Lesson lesson) {
-  if (lesson.disk_images)
-    return Error{Code::kInvalidArgument, lesson.file +
-                                             ": a web page cannot hold disk images; build the "
-                                             "cluster's state with commands instead"};
-  auto outline = std::make_unique<Outline>();
-  outline->lesson = std::move(lesson);
-  RAFT_TRY_ASSIGN(session::Session run, lesson::boot(outline->lesson));
-  outline->run = std::make_unique<session::Session>(std::move(run));
-  if (outline->lesson.opening) RAFT_TRY(add_opening(*outline));
-  const std::size_t first = outline->sections.size();
-  for (std::size_t step = 0; step < outline->lesson.steps.size(); ++step)
-    RAFT_TRY(StepReader(*outline, step).read());
-  RAFT_TRY(skip_preparation(outline->sections[first]));
-  RAFT_TRY(add_scene(*outline, *outline->run, outline->scene));
-  if (outline->opening_run)
-    RAFT_TRY(add_scene(*outline, *outline->opening_run, outline->opening_scene));
-  return outline;
+Result<std::unique_ptr<SectionedLesson>> in_sections(lesson::Lesson lesson) {
+  auto whole = std::make_unique<SectionedLesson>();
+  whole->lesson = std::move(lesson);
+  RAFT_TRY_ASSIGN(session::Session run, lesson::boot(whole->lesson));
+  whole->run = std::make_unique<session::Session>(std::move(run));
+  if (whole->lesson.opening) RAFT_TRY(add_opening(*whole));
+  const std::size_t first = whole->sections.size();
+  for (std::size_t step = 0; step < whole->lesson.steps.size(); ++step)
+    RAFT_TRY(StepReader(*whole, step).read());
+  RAFT_TRY(skip_preparation(whole->sections[first]));
+  RAFT_TRY(add_scene(*whole, *whole->run, whole->scene));
+  if (whole->opening_run) RAFT_TRY(add_scene(*whole, *whole->opening_run, whole->opening_scene));
+  return whole;
 }
 
-}  // namespace pages
+}  // namespace presenting
