@@ -121,8 +121,13 @@ std::string StudentPicture::headline(session::Session& session, const Setting& s
   const session::RecordedCommand* last = session.command_at(session.position().events);
   if (last != nullptr && last->as<sim::Deliver>() != nullptr &&
       session.position().events > setting.news_after) {
-    const scene::Told told = caption_of(session, setting.secrets);
-    if (told.event == session.position().events) return told.what.capitalised().text();
+    const std::deque<sim::Fact>& facts = session.facts();
+    for (auto fact = facts.rbegin(); fact != facts.rend() && fact->event > last->at.events;
+         ++fact) {
+      if (fact->kind == sim::FactKind::kCommand || setting.secrets.covers.hides(*fact)) continue;
+      const words::Phrase what = headline_of(*fact, session.view().requests, setting.secrets).what;
+      if (!what.empty()) return what.capitalised().text();
+    }
   }
   std::string sentence = explain::cluster_sentence(stage_.view());
   for (const std::string_view stop : {".", "。"}) {
