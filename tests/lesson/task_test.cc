@@ -148,6 +148,25 @@ TEST(OwnCommands, TimeRunsOnlyForACommandThatBringsTheGoalNearer) {
   EXPECT_EQ(student.run.branches(), 2U);
 }
 
+TEST(OwnCommands, TwoQuickMovesWorkInAnyOrder) {
+  StudentAtTask student("campaign n2\ndrop vote n2->n1\ndrop vote n2->n3\ntick 2",
+                        "role n2 = candidate and in-flight vote n2->* = 0 and term n3 = 1 and "
+                        "term n1 = 1");
+  for (const char* line : {"campaign n2", "drop vote n2->n3", "drop vote n2->n1"}) {
+    EXPECT_FALSE(student.attempt().is_out_of_reach()) << line;
+    student.types(line);
+  }
+  EXPECT_TRUE(student.attempt().has_reached_goal());
+}
+
+TEST(OwnCommands, ABlockBetweenTheAnswerAndTheGoalCounts) {
+  StudentAtTask student("crash n3\n```\n```raft\nput y 2", "value n2 y = 2");
+  student.types("get x");
+  EXPECT_FALSE(student.attempt().is_out_of_reach());
+  student.presses_buttons();
+  student.expect_authors_end();
+}
+
 TEST(OwnCommands, WaitingOrCompactingFirstDoesNotBreakALaterStep) {
   for (const auto& [lesson, step, wait] :
        {std::tuple{"01", 4U, "tick 17"}, {"19", 6U, "tick 60"}, {"40", 3U, "compact"}}) {
@@ -180,6 +199,9 @@ TEST(OtherWays, AGoalThatAStrayCommandReachesGetsANote) {
   EXPECT_THAT(try_other_ways(parsed_task("put x 1", "value n1 x = 1").lesson.value()), IsEmpty());
   EXPECT_THAT(try_other_ways(parsed_task("crash n2", "not up n2\ntry: restart n1").lesson.value()),
               ElementsAre(HasSubstr("the cluster refuses a move of try:")));
+  EXPECT_THAT(
+      try_other_ways(parsed_task("campaign n3", "leader n3\ntry: transfer n3").lesson.value()),
+      ElementsAre(HasSubstr("a move of try: reaches the goal")));
 }
 
 TEST(OtherWays, NoShippedLessonGetsANoteAndEachGoalHasItsButtons) {

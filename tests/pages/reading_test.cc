@@ -234,7 +234,10 @@ TEST(Reading, AVerdictIsNotLostWhenTheReaderScrollsOn) {
 
 TEST(Reading, ATaskIsPlayedCommandByCommandAndComesBackAfterAReload) {
   Reader reader = first_lesson();
+  reader.act("section 4");
+  EXPECT_FALSE(reader.shows("task-4", "Goal") || reader.shows("task-4", "answer of n5"));
   reader.act("answer 1 1");
+  EXPECT_TRUE(reader.shows("task-4", "Goal"));
   for (const char* sender : {"n2", "n5"}) {
     EXPECT_TRUE(reader.shows("why-1", "button below"));
     EXPECT_TRUE(reader.shows("task-4", std::string("answer of ") + sender));

@@ -216,6 +216,36 @@ TEST_F(LessonScreen, SaysThatAGoalIsOutOfReachAndThatItKeepsAnOwnWay) {
   EXPECT_THAT(all_text(), HasSubstr("keeps your try as a branch"));
 }
 
+TEST_F(LessonScreen, AWrongMoveShowsWhatItBrings) {
+  open_lesson("06", 4);
+  click("lesson.move:4");
+  const auto is_refused = [](const auto& one) { return one.hearing == picture::Hearing::kRefused; };
+  EXPECT_EQ(std::ranges::count_if(shown().content().clients, is_refused), 1);
+}
+
+TEST_F(LessonScreen, APausedMovementDoesNotShowTheHeadlineOfItsEnd) {
+  open_lesson("00", 4);
+  h.app().part<Guide>().set_moves(true);
+  click("lesson.move:1");
+  h.key(key::kSpace);
+  h.frame(3);
+  const std::string paused = shown().words().headline;
+  h.key(key::kPageDown);
+  h.frame(3);
+  EXPECT_EQ(shown().words().headline, "n1 refuses x=2, and gets x=3");
+  EXPECT_NE(paused, shown().words().headline);
+}
+
+TEST_F(LessonScreen, ABrokenStepStillSaysSoAfterAllTools) {
+  const std::string path = testing::TempDir() + "/broken.md";
+  std::ofstream(path)
+      << "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n```raft\nexpect leader n1\n```\n";
+  open(path);
+  click("guide.tools");
+  click("lesson.bar");
+  EXPECT_THAT(all_text(), testing::AllOf(HasSubstr("not your fault"), Not(HasSubstr("broken.md"))));
+}
+
 TEST_F(LessonScreen, TheAnswerThatLesson18WaitsForArrives) {
   open_lesson("18", 6);
   finish_step();

@@ -148,7 +148,7 @@ Result<std::string> parts_html(const SectionedLesson& outline, std::size_t numbe
   const std::string id = std::to_string(number);
   const std::string task =
       section.task ? element("div", attribute("id", "task-" + id) + attribute("class", "task"),
-                             task_html(outline, number, 0))
+                             task_html(outline, number, 0, !section.questions.empty()))
                    : "";
   const std::string outcome = part("div", "outcome-" + id);
   if (section.opening)

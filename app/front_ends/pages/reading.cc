@@ -35,13 +35,13 @@ std::string verdict_html(const lesson::Predict& question, const lesson::Choice& 
 }  // namespace
 
 std::string task_html(const SectionedLesson& outline, std::size_t number, std::size_t done,
-                      bool has_tried) {
+                      bool asks, bool has_tried) {
   using State = lesson::Offer::State;
   const Section& section = outline.sections[number];
   const lesson::Task& task = *section.task;
   const std::string id = std::to_string(number);
   std::string html;
-  if (!section.opening) {
+  if (!section.opening && !asks) {
     const lesson::Goal& goal = *outline.lesson.steps[section.step].goal();
     html = element("p", "",
                    text_in("small", "", tr("Goal")) + " " +
@@ -50,7 +50,7 @@ std::string task_html(const SectionedLesson& outline, std::size_t number, std::s
   if (done == task.model) return html + button({"do " + id, "again", tr("Start again"), "plain"});
   // A page has neither hints nor a console, so it shows a model answer at once.
   for (const lesson::Offer& offer : lesson::offers_of(task, done, true)) {
-    if (offer.state == State::kMade) continue;
+    if (offer.state == State::kMade || (asks && offer.state == State::kLater)) continue;
     const lesson::Move& move = task.moves[offer.move];
     const bool crash = move.command && std::holds_alternative<sim::Crash>(*move.command);
     html +=
@@ -346,7 +346,8 @@ Frame Reading::frame(double seconds, const Room& room) {
     for (const lesson::Predict* question : section.questions) add_question(*question, i, frame);
     if (section.task)
       frame.parts["task-" + std::to_string(i)] = task_html(
-          *outline_, i, standings_[i].done, has_tried_ && i == current_ && movement_.over());
+          *outline_, i, standings_[i].done, !is_answered(section) && !standings_[i].passed,
+          has_tried_ && i == current_ && movement_.over());
     if (!standings_[i].outcome.empty()) {
       frame.parts["tables-" + std::to_string(i)] = standings_[i].tables;
       frame.parts["outcome-" + std::to_string(i)] = standings_[i].outcome;

@@ -87,8 +87,9 @@ class Reading final : public Live {
 };
 
 // The pieces that the page shows before the lesson is live.
+// While a question is open, the goal and the later moves are left out: they could answer it.
 std::string task_html(const SectionedLesson& outline, std::size_t number, std::size_t done,
-                      bool has_tried = false);
+                      bool asks, bool has_tried = false);
 std::string time_buttons(bool playing);
 std::string unanswered_words();
 

@@ -77,26 +77,31 @@ void StudentPicture::arrive() {
 }
 
 void StudentPicture::show_content(session::Session& session, const Setting& setting) {
+  picture::Form form = setting.form;
+  bool shows_stores = setting.shows_stores;
   if (setting.sections != nullptr) {
     const auto [section, cue] = cue_of(*setting.sections, *setting.walk);
     content_ = section->scene->on_the_way(cue, session, stage_, setting.secrets.covers);
     needs_ = section->scene->needs(cue);
-    if (setting.is_away) content_.exhibit = {};
-    return;
+    if (!setting.is_away) return;
+    // The step's focus would leave out what the student's own commands bring.
+    form = needs_.form;
+    shows_stores = std::any_of(content_.nodes.begin(), content_.nodes.end(),
+                               [](const picture::Node& node) { return !node.value.empty(); });
   }
   check_answers(session);
   stage_.show(session, setting.secrets.covers);
   const std::uint64_t events = session.position().events;
   const std::vector<session::RecordedCommand> commands = session.commands();
   content_ =
-      content_of(stage_, {.form = setting.form,
-                          .stores = setting.shows_stores,
+      content_of(stage_, {.form = form,
+                          .stores = shows_stores,
                           .clients = true,
                           .news_after = commands.empty() ? events : commands.back().at.events,
                           .hides_mistakes = setting.hides_mistakes,
                           .all_messages = true,
                           .opened_message = setting.pointed_message});
-  needs_.form = setting.form;
+  needs_.form = form;
   needs_.add(content_);
 }
 
@@ -107,15 +112,15 @@ std::string StudentPicture::headline(session::Session& session, const Setting& s
        .ticks_per_second = setting.runs ? 1.0 : 0.0,
        .seconds = setting.seconds});
   const auto* inside = picture::exhibit_in<picture::NodeCloseUp>(content_);
-  const bool is_at_rest = setting.walk != nullptr && !setting.runs && !setting.is_away;
+  const bool is_at_rest =
+      setting.walk != nullptr && !setting.runs && !setting.is_away && !setting.is_on_its_way;
   if (is_at_rest && inside != nullptr)
     return words::tr("Inside {1}", raft::node_name(inside->node));
   if (std::string of_slide = is_at_rest ? slide_headline(*setting.walk) : ""; !of_slide.empty())
     return of_slide;
   // What has happened before the step or the puzzle began is no news.
   const News& news = headliner_.news();
-  if (news.told.event > setting.news_after &&
-      (setting.runs || setting.walk == nullptr || analysis::is_major(news.change)))
+  if (news.told.event > setting.news_after && (!is_at_rest || analysis::is_major(news.change)))
     return headliner_.first_line();
   // A message that is delivered by hand matters, however little it changes.
   const session::RecordedCommand* last = session.command_at(session.position().events);

@@ -23,9 +23,10 @@ class StudentPicture {
     Secrets secrets{};
     std::uint64_t news_after = 0;  // the events up to this one get no headline
     bool hides_mistakes = false;
-    bool runs = false;     // time passes
-    bool is_away = false;  // the run is not the author's
-    double seconds = 0;    // since the last call
+    bool runs = false;           // time passes
+    bool is_away = false;        // the run is not the author's
+    bool is_on_its_way = false;  // a movement has not ended, although it may be paused
+    double seconds = 0;          // since the last call
     raft::NodeId pointed_node{};
     std::uint64_t pointed_message = 0;
   };

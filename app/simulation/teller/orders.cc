@@ -1,10 +1,10 @@
 #include "app/simulation/teller/orders.h"
 
 #include <algorithm>
+#include <functional>
 #include <variant>
 #include <vector>
 
-#include <functional>
 #include "app/simulation/cluster/named_message.h"
 #include "app/simulation/cluster/view.h"
 #include "app/simulation/teller/labels.h"

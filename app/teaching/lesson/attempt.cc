@@ -182,29 +182,43 @@ void Attempt::let_consequence_arrive(session::Session& session) {
   }
   Rehearsal rest(session.cluster(), nullptr);
   rest.settle();
-  go_along(session, rest);
+  // The next move may have to come before the messages arrive.
+  std::size_t made = count_made(session), made_later = made;
+  if (reached_ || can_reach_goal(rest.cluster(), made_later) ||
+      !can_reach_goal(session.cluster(), made))
+    go_along(session, rest);
+}
+
+std::size_t Attempt::count_made(session::Session& session) const {
+  std::size_t made = played_;
+  for (const sim::Command& command : given_since(script_end_, session)) {
+    const std::optional<sim::Command>& wanted = task_->moves[made].command;
+    if (wanted && is_same_deed(command, *wanted, session)) ++made;
+  }
+  return made;
+}
+
+bool Attempt::can_reach_goal(const sim::Cluster& from, std::size_t& made) const {
+  Rehearsal rest(from, &goal_);
+  for (std::size_t i = made; i < task_->model; ++i) {
+    for (const scenario::Statement& statement : task_->moves[i].statements) {
+      // The student may have done it out of turn, as with a node that is down already.
+      if (!rest.play(statement) && i == made) ++made;
+      if (made > i) break;
+    }
+  }
+  for (const scenario::Statement& statement : task_->afterwards) rest.play(statement);
+  rest.wait_for_goal();
+  return rest.has_reached_goal();
 }
 
 void Attempt::look_ahead(session::Session& session) {
-  const std::vector<sim::Command> given = given_since(script_end_, session);
-  has_own_commands_ = !given.empty();
+  has_own_commands_ = !given_since(script_end_, session).empty();
   made_ = played_;
   is_out_of_reach_ = false;
   if (reached_ || is_on_script(session)) return way_back_.clear();
-  for (const sim::Command& command : given) {
-    const std::optional<sim::Command>& wanted = task_->moves[made_].command;
-    if (wanted && is_same_deed(command, *wanted, session)) ++made_;
-  }
-  Rehearsal rest(session.cluster(), &goal_);
-  for (std::size_t i = made_; i < task_->model; ++i) {
-    for (const scenario::Statement& statement : task_->moves[i].statements) {
-      // The student may have done it out of turn, as with a node that is down already.
-      if (!rest.play(statement) && i == made_) ++made_;
-      if (made_ > i) break;
-    }
-  }
-  rest.wait_for_goal();
-  is_out_of_reach_ = !rest.has_reached_goal();
+  made_ = count_made(session);
+  is_out_of_reach_ = !can_reach_goal(session.cluster(), made_);
 }
 
 void Attempt::take_stock(session::Session& session) {
@@ -226,7 +240,10 @@ void Attempt::follow(session::Session& session) {
 Status Attempt::make(session::Session& session, std::size_t move) {
   RAFT_TRY(leave_later_commands(session));
   const bool is_last = move + 1 == task_->model || move == task_->model;
-  for (const scenario::Statement& statement : task_->moves[move].statements) {
+  std::vector<scenario::Statement> statements = task_->moves[move].statements;
+  if (is_last)
+    statements.insert(statements.end(), task_->afterwards.begin(), task_->afterwards.end());
+  for (const scenario::Statement& statement : statements) {
     if (reached_) break;
     if (const sim::Command* command = scenario::known_command(statement)) {
       RAFT_TRY(session.act(*command));

@@ -60,6 +60,9 @@ class Attempt {
 
  private:
   bool is_done(session::Session& session) const;
+  std::size_t count_made(session::Session& session) const;
+  // Tries the moves after `made` on a copy. `made` then also counts those that the cluster refuses.
+  bool can_reach_goal(const sim::Cluster& from, std::size_t& made) const;
   void let_consequence_arrive(session::Session& session);
   void look_ahead(session::Session& session);
   void take_stock(session::Session& session);

@@ -66,9 +66,15 @@ Status try_way(const Way& way, Walkthrough walk, session::Session& session,
 Status try_task(Walkthrough& walk, session::Session& session, std::vector<std::string>& notes) {
   const Walkthrough before = walk;
   const std::string place = before.shown_step().goal()->place.text() + ": ";
-  for (const sim::Command& other : before.shown_step().goal()->others) {
-    if (const Status taken = session.cluster().clone().execute(other); !taken)
-      notes.push_back(place + "the cluster refuses a move of try: " + taken.error().message);
+  const Task& task = before.attempt()->task();
+  for (std::size_t move = task.model + 1; move < task.moves.size(); ++move) {
+    Attempt attempt = *before.attempt();
+    if (const Status made = attempt.make(session, move); !made) {
+      notes.push_back(place + "the cluster refuses a move of try: " + made.error().message);
+    } else if (attempt.has_reached_goal()) {
+      notes.push_back(place + "a move of try: reaches the goal, but it should be a wrong one");
+    }
+    RAFT_TRY(walk.come_back(session));
   }
   RAFT_TRY(walk.show(session));
   const sim::Digest authors = session.cluster().digest();

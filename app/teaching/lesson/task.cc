@@ -61,7 +61,13 @@ Task plan_task(std::span<const scenario::Statement> answer, const Goal* goal,
 Task plan_task(const Step& step, const sim::Cluster& start) {
   const Commands* answer = step.by_hand();
   if (answer == nullptr) return plan_task({}, step.goal(), start);
-  return plan_task(answer->statements, step.goal(), start);
+  Task task = plan_task(answer->statements, step.goal(), start);
+  for (const Commands* block : parts_of<Commands>(step)) {
+    if (answer->line < block->line && block->line < step.goal()->line)
+      task.afterwards.insert(task.afterwards.end(), block->statements.begin(),
+                             block->statements.end());
+  }
+  return task;
 }
 
 Text goal_sentence(const Goal& goal, const Task& task) {

@@ -25,6 +25,8 @@ struct Task {
   // The model's last move also plays all that the author does after the goal holds.
   std::vector<Move> moves{};
   std::size_t model = 1;
+  // The blocks that the lesson itself plays between the model answer and the goal.
+  std::vector<scenario::Statement> afterwards{};
   Buttons buttons = Buttons::kShown;
   words::Phrase goal{};  // made from the predicate or the deed
 };

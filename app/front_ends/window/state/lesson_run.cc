@@ -52,16 +52,6 @@ bool LessonRun::tells_verdict(const lesson::Predict& predict) const {
   return by - walk_.shown_step().parts.data() < static_cast<std::ptrdiff_t>(movement->done);
 }
 
-const lesson::Predict* LessonRun::question() const {
-  if (walk_.asked() != nullptr && !movement) return walk_.asked();
-  const std::vector<lesson::Part>& parts = walk_.shown_step().parts;
-  const lesson::Predict* last = nullptr;
-  for (std::size_t i = 0; i < parts_in_sight() && i < parts.size(); ++i) {
-    if (const auto* predict = std::get_if<lesson::Predict>(&parts[i])) last = predict;
-  }
-  return last != nullptr && tells_verdict(*last) ? last : nullptr;
-}
-
 bool LessonRun::has_reached_goal() const {
   return walk_.goal_reached() ||
          (walk_.attempt() != nullptr && walk_.attempt()->has_reached_goal());
@@ -106,6 +96,10 @@ LessonRun::LessonRun(std::string path, lesson::Lesson lesson)
       next_path_(lesson::next_beside(path_)),
       walk_(std::move(lesson)),
       written_(time_of(path_)) {
+  play_for_pictures();
+}
+
+void LessonRun::play_for_pictures() {
   lesson::Lesson for_pictures = walk_.lesson();
   for_pictures.opening.reset();
   if (auto played = presenting::in_sections(std::move(for_pictures)))
@@ -133,6 +127,7 @@ std::string LessonRun::number() const {
 
 bool LessonRun::speak(words::Language language) {
   const bool chinese = language == words::Language::kChinese;
+  play_for_pictures();  // close-ups hold words
   if (lesson::is_translation(path_) == chinese) return true;
   const std::string twin = chinese ? lesson::translation_path(path_) : lesson::original_path(path_);
   lesson::Loaded loaded = lesson::load_lesson(twin);

@@ -68,9 +68,6 @@ class LessonRun {
   bool has_reached_goal() const;
   // Returns true if the last step and its animation are over.
   bool finished() const { return walk_.finished() && !movement; }
-  // Returns the shown step's unanswered question. If there is none, returns the step's last
-  // question, provided that its outcome is shown. Returns null otherwise.
-  const lesson::Predict* question() const;
   bool focuses_on(std::string_view panel) const;
   // Returns the last page that the shown step points at, unless the class picture shows the same.
   std::optional<Page> focused_page() const;
@@ -108,6 +105,8 @@ class LessonRun {
 
  private:
   LessonRun(std::string path, lesson::Lesson lesson);
+  void play_for_pictures();
+
   std::string path_;
   std::string next_path_;
   bool on_trial_ = false;

@@ -184,7 +184,8 @@ void Guide::arrive() {
 // Updates the window after the lesson has moved the run. `done` is the result of that move.
 void Guide::after(const Status& done) {
   LessonRun& run = *lesson();
-  run.error = done ? "" : done.error().message;
+  if (!done || run.walk().waits() != lesson::Waits::kStuck)
+    run.error = done ? "" : done.error().message;
   run.movement.reset();
   playback_.stand();
   state_.playing = false;

@@ -270,7 +270,8 @@ Status Learning::ask_again() {
 
 std::optional<progress::Answer> Learning::answered_now() const {
   const LessonRun* run = guide_.lesson();
-  if (!round_ || run == nullptr || run->movement) return std::nullopt;
+  if (!round_ || run == nullptr || run->movement || run->walk().waits() == lesson::Waits::kGoal)
+    return std::nullopt;
   const AskedAgain& question = round_->question();
   const auto lesson = memory_.learnt().lessons.find(question.lesson);
   if (lesson == memory_.learnt().lessons.end()) return std::nullopt;

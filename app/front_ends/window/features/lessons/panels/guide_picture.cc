@@ -67,6 +67,7 @@ presenting::StudentPicture::Setting picture_setting(const PanelContext& c) {
   setting.sections = c.lesson->sections();
   setting.hides_mistakes = c.lesson->hides_mistakes();
   setting.is_away = c.lesson->away;
+  setting.is_on_its_way = c.lesson->movement.has_value();
   setting.news_after = c.lesson->walk().step_begins_after();
   return setting;
 }

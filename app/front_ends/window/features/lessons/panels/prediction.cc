@@ -31,7 +31,9 @@ class PredictionCard {
     column.gap(Gap::kMedium);
     if (decided_) return add_verdict(column);
     for (std::size_t i = 0; i < predict_.choices.size(); ++i) add_choice(column, i);
-    if (answer_) column.text(tr("The run will decide."), guide_.note);
+    if (!open_)
+      column.text(answer_ ? tr("The run will decide.") : tr("You have skipped this question."),
+                  guide_.note);
   }
 
  private:
