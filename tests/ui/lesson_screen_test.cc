@@ -223,6 +223,18 @@ TEST_F(LessonScreen, AWrongMoveShowsWhatItBrings) {
   EXPECT_EQ(std::ranges::count_if(shown().content().clients, is_refused), 1);
 }
 
+TEST_F(LessonScreen, AnOwnWayGetsItsVerdictWithoutAReplay) {
+  open_lesson("01", 4);
+  click("lesson.choice:2");
+  h.app().commands().run({"deliver vote-reply n4->n3"});
+  h.frame(3);
+  click("lesson.move:1");
+  ASSERT_TRUE(run().has_reached_goal());
+  h.app().part<Guide>().set_moves(true);
+  click("lesson.next");
+  EXPECT_TRUE(!run().movement && h.draws("Your answer: right"));
+}
+
 TEST_F(LessonScreen, APausedMovementDoesNotShowTheHeadlineOfItsEnd) {
   open_lesson("00", 4);
   h.app().part<Guide>().set_moves(true);

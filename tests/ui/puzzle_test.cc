@@ -122,6 +122,19 @@ TEST_F(PuzzlePaneTest, KeepsItsMovesWhileOneLooksElsewhere) {
   EXPECT_EQ(game().count(), 1u);
 }
 
+TEST_F(PuzzlePaneTest, KeepsItsMovesAtPageDownAndInTheOtherLanguage) {
+  if (!Fonts::find_han()) GTEST_SKIP() << Fonts::find_han().error().message;
+  const words::LanguageScope restore(words::language());
+  open(kPolite);
+  make("campaign n3");
+  h.key(key::kPageDown);
+  EXPECT_EQ(game().count(), 1U);
+  h.app().perform(action::kChinese);
+  h.frame(3);
+  EXPECT_TRUE(lesson::is_translation(h.app().part<Puzzling>().puzzle()->path()));
+  EXPECT_EQ(game().solution(), "campaign n3\n");
+}
+
 TEST_F(PuzzlePaneTest, TimeStandsStill) {
   open(kEverybody);
   const sim::Position begin = h.session().position();

@@ -47,7 +47,7 @@ std::string missing_sentence(const sim::ClusterView& view) {
     if (node.state != NodeState::kUp) missing.push_back(&node);
   }
   if (missing.empty()) return "";
-  if (missing.size() > 1) return tr("{1} nodes do not run.", missing.size());
+  if (missing.size() > 1) return tr("{1} do not run.", names(missing));
   return tr(missing[0]->state == NodeState::kPaused   ? "{1} is paused."
             : missing[0]->state == NodeState::kHalted ? "{1} has halted."
                                                       : "{1} is down.",

@@ -143,7 +143,10 @@ std::string StudentPicture::headline(session::Session& session, const Setting& s
 
 void StudentPicture::show(session::Session& session, const Setting& setting) {
   const lesson::Moment now = lesson::moment_of(session);
-  if (now.branch != shown_.branch || session::is_before(now.at, shown_.at)) stage_.arrive();
+  if (now.branch != shown_.branch || session::is_before(now.at, shown_.at)) {
+    stage_.arrive();
+    headliner_ = {};
+  }
   if (std::exchange(shown_, now) != now) opened_ = {};
   glide_.pass(setting.seconds);
   show_content(session, setting);

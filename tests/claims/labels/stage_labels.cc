@@ -230,8 +230,8 @@ void add_cluster_sentences(LabelBook& book) {
   book.claim("page", "@ has halted.", [](const Said& s, Glance& g) {
     return g.node(s.node(1)).state == sim::NodeState::kHalted;
   });
-  book.claim("page", "# nodes do not run.", [](const Said& s, Glance& g) {
-    return g.nodes_that([&g](NodeId id) { return !g.node(id).runs(); }).size() == s.number(1);
+  book.claim("page", "* do not run.", [](const Said& s, Glance& g) {
+    return g.nodes_that([&g](NodeId id) { return !g.node(id).runs(); }) == s.nodes(1);
   });
 }
 

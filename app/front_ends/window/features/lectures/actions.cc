@@ -27,7 +27,7 @@ void previous_bookmark(Common& app) {
 
 void next_bookmark(Common& app) {
   if (app.part<Classroom>().put_away() || app.part<SettingUp>().go_on()) return;
-  if (app.part<Puzzling>().puzzle() != nullptr) return app.part<Puzzling>().next();
+  if (app.part<Puzzling>().puzzle() != nullptr) return app.part<Puzzling>().turn_page();
   if (app.part<Lecture>().turn(true)) return;
   if (app.part<Guide>().lesson() != nullptr) return app.part<Guide>().next();
   // A presentation clicker has only two keys, so its forward key plays and pauses when there is no

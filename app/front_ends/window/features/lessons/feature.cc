@@ -28,7 +28,10 @@ class LessonsFeature final : public Feature {
   }
 
   void work(Phase phase, double /*seconds*/) override {
-    if (phase == Phase::kNewLanguage) guide_.speak();
+    if (phase == Phase::kNewLanguage) {
+      guide_.speak();
+      puzzling_.speak();
+    }
     if (phase != Phase::kAfterTime) return;
     if (!state_.shown.has(Show::kGame)) guide_.follow();
     puzzling_.follow();

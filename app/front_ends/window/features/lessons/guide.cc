@@ -358,7 +358,12 @@ void Guide::next() {
   if (walk.waits() == lesson::Waits::kStuck) return;
   const bool has_own_way = walk.waits() == lesson::Waits::kGoal && lesson()->has_reached_goal();
   // The learner has seen the goal reached, and need not watch the author reach it again.
-  if (has_own_way && ends_with_task(walk)) after(walk.show(session_));
+  if (has_own_way) {
+    const bool says_more = !ends_with_task(walk);
+    picture_.arrive();
+    after(walk.show(session_));
+    if (says_more || walk.waits() != lesson::Waits::kNothing) return;
+  }
   // Do not animate a step that the learner has already seen.
   if (walk.waits() == lesson::Waits::kNothing && walk.step() < walk.reached_step())
     return go_to_step(walk.step() + 1);

@@ -1,5 +1,6 @@
 #include "app/front_ends/window/features/lessons/puzzling.h"
 
+#include <span>
 #include <utility>
 
 #include "app/front_ends/window/state/files.h"
@@ -7,6 +8,7 @@
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/puzzle/library.h"
@@ -94,6 +96,30 @@ void Puzzling::hint() {
   PuzzleRun& run = *puzzle();
   // After the puzzle's own hints, one extra hint shows the number of moves to the goal.
   if (run.hints <= run.game().puzzle().hints.size()) ++run.hints;
+}
+
+void Puzzling::speak() {
+  const bool chinese = state_.language == words::Language::kChinese;
+  // A puzzle that was opened at startup keeps the language of its file.
+  if (puzzle() == nullptr || !look_.ready() || lesson::is_translation(puzzle()->path()) == chinese)
+    return;
+  const std::string path = puzzle()->path();
+  const puzzle::Game before = puzzle()->game();
+  const std::size_t hints = puzzle()->hints;
+  const bool has_tools = state_.shown.has(Show::kAllTools);
+  if (!open(chinese ? lesson::translation_path(path) : lesson::original_path(path))) return;
+  puzzle()->hints = hints;
+  if (has_tools) state_.shown.open(Show::kAllTools);
+  for (const puzzle::Made& move : std::span(before.made()).last(before.count())) {
+    const Result<sim::Command> command = scenario::parse_command(move.line);
+    if (!command || !puzzle()->act(session_, *command)) return;
+  }
+}
+
+void Puzzling::turn_page() {
+  if (puzzle() == nullptr) return;
+  if (puzzle()->game().count() == 0 || puzzle()->game().solved()) return next();
+  state_.notice = tr("This puzzle is not solved yet. Click “Next puzzle” to leave it");
 }
 
 void Puzzling::next() {

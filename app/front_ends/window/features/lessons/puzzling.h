@@ -41,12 +41,15 @@ class Puzzling {
   void toggle_list();
 
   void follow();  // call once per frame
+  // Switches the open puzzle to the selected language, and keeps its moves.
+  void speak();
 
   // --- The player's actions. They do nothing if no puzzle is open.
   void step_back();
   void start_again();
   void hint();
   void next();
+  void turn_page();  // like next(), but it keeps the moves of an unsolved puzzle
   void close();
 
  private:

@@ -84,10 +84,6 @@ class GuidePicture {
     const picture::Marks& marks =
         picture_.draw(s_.pen(), all, c_.part<Guide>().moves() && !c_.state.reduced_motion);
     if (!picture_.has_opened()) {
-      for (const Mark& mark : marks) {
-        if (mark.kind == MarkKind::kMessage && mark.number == setting.pointed_message)
-          picture::draw_click_mark(s_.pen(), picture_.frame(), mark.box);
-      }
       // A message may lie on a node, and both on the line of a cut.
       for (const MarkKind kind : {MarkKind::kMessage, MarkKind::kNode, MarkKind::kPartition}) {
         for (const Mark& mark : marks) {

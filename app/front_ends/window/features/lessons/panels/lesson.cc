@@ -151,6 +151,11 @@ class LessonPane {
       for (const auto* predict : lesson::parts_of<lesson::Predict>(walk_.lesson().steps))
         add_prediction_result(column_, walk_, *predict);
     }
+    if (!run_.is_on_trial())
+      column_.flow(
+          {piece::button("lesson.all", {.label = tr("All lessons")}, c_.sends(action::kLessons)),
+           piece::button("lesson.puzzles", {.label = tr("Puzzles")}, c_.sends(action::kPuzzles))},
+          Gap::kMedium);
     bool has_heading = false;
     for (const auto* block : lesson::parts_of<lesson::Commands>(walk_.lesson().steps)) {
       if (block->doing != lesson::Doing::kHidden) continue;

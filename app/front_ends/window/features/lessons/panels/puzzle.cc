@@ -73,7 +73,7 @@ class PuzzlePane {
     session::Session* session = c_.run.session();
     if (session == nullptr) return;
     column_.gap(Gap::kLarge);
-    column_.heading(tr("What can happen next"));
+    column_.heading(tr("Choose a move. A message arrives only if you choose it"));
     const auto moves = game_.moves(*session);
     column_.long_list(moves.size(),
                       [&](Column& row, std::size_t i) { add_move(row, moves[i], i); });

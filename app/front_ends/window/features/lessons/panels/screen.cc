@@ -21,7 +21,7 @@ namespace {
 struct GuideHead {
   std::string number, title, progress, about_closing;
   Piece bars;
-  Action close;
+  Action close, list;
 };
 
 GuideHead guide_head(PanelContext& c) {
@@ -32,7 +32,8 @@ GuideHead guide_head(PanelContext& c) {
             tr("{1}, the fewest are {2}", puzzle::count_words(game.count()), game.puzzle().fewest),
             "",
             drawing::puzzle_steps(game.count(), game.puzzle().fewest),
-            action::kPuzzleClose};
+            action::kPuzzleClose,
+            action::kPuzzles};
   }
   const lesson::Walkthrough& walk = c.lesson->walk();
   return {
@@ -41,7 +42,8 @@ GuideHead guide_head(PanelContext& c) {
       tr("step {1} of {2}", walk.step() + 1, walk.lesson().steps.size()),
       c.lesson->is_on_trial() ? "" : tr("Your step and your answers are kept."),
       drawing::lesson_steps(walk, [&c](std::size_t step) { c.out.emplace_back(GoToStep{step}); }),
-      action::kLessonClose};
+      action::kLessonClose,
+      action::kLessons};
 }
 
 // Esc does not do what the cross does, because one press too many would end a lesson.
@@ -54,7 +56,9 @@ void draw_guide_header(PanelContext& c) {
   s.list().rect({.y = s.h() - t.line, .w = s.w(), .h = t.line}, {}, {.fill = t.divider});
   draw_centred(s, length(c.layout.narrow ? Gap::kMedium : Gap::kLarge), [&](Column& column) {
     column.line(
-        {unless_narrow(drawing::logo_piece()), unless_narrow(piece::label(head.number, plain)),
+        {unless_narrow(piece::touchable(
+             "guide.list", piece::joined({drawing::logo_piece(), piece::label(head.number, plain)}),
+             {tr(info(head.list).what)}, c.sends(head.list))),
          piece::text(head.title, bold(colored(plain, t.ink))), piece::fill(),
          unless_narrow(piece::exactly(Share::kFifth, head.bars)),
          unless_narrow(piece::space(Gap::kSmall)), piece::label(head.progress, small),
@@ -99,7 +103,8 @@ void draw_lesson_bar(PanelContext& c) {
   const GuideHead head = guide_head(c);
   std::string remark = tr("Nothing that you do here changes the lesson.");
   if (c.puzzle != nullptr) {
-    remark = head.title;
+    const std::vector<lesson::Block>& task = c.puzzle->game().puzzle().task;
+    remark = task.empty() ? head.title : tr("Goal: {1}", lesson::plain(task.front().text));
   } else if (const lesson::Walkthrough& walk = c.lesson->walk();
              walk.waits() == lesson::Waits::kGoal) {
     const std::string goal =
