@@ -465,6 +465,21 @@ TEST_F(KeptFolderTest, AMajorityFromAnOlderBackupDoesNotFitTheRest) {
   EXPECT_TRUE(find_mixed_databases(*boot_folder(folder)));
 }
 
+// The window applies entries late, and gives a command before it asks.
+TEST_F(KeptFolderTest, AnOlderMajorityIsNoticedWhateverTheRunDoes) {
+  Session run = run_with("1");
+  const DiskImages backup = databases_of(run);
+  play(run, {"set n3 apply-latency 900", "put x 2", "tick 8", "put y 2", "tick 8"});
+  fill(databases_of(run));
+  restore(backup, {1, 2});
+  Session booted = *boot_folder(folder, sim::with_visible_applying({}));
+  EXPECT_TRUE(find_mixed_databases(booted));
+  for (const char* line : {"network lan", "tick 5"}) {
+    play(booted, {line});
+    EXPECT_TRUE(find_mixed_databases(booted)) << line;
+  }
+}
+
 TEST_F(KeptFolderTest, ABackupOfASmallerClusterDoesNotFitTheNodesThatHaveJoined) {
   Session run = run_with("1", 3);
   const DiskImages backup = databases_of(run);

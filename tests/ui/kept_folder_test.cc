@@ -343,6 +343,21 @@ TEST_F(KeptFolderInWindow, FilesOfTwoRunsOpenOnlyToLook) {
   EXPECT_EQ(session::contents_of_folder(folder), mixed);
 }
 
+TEST_F(KeptFolderInWindow, TheNextStartAsksIfAMajorityComesFromABackup) {
+  keep();
+  const std::string backup = window.folder() + "backup";
+  std::filesystem::copy(folder, backup);
+  write("2");
+  keeping().finish(h().session());
+  for (const char* name : {"/n1.sqlite", "/n2.sqlite", "/n3.sqlite"})
+    std::filesystem::rename(backup + name, folder + name);
+  const session::FolderContents restored = session::contents_of_folder(folder);
+  start_again();
+  ASSERT_EQ(state().dialog.open, Dialog::kFolderTrouble);
+  EXPECT_EQ(state().kept.question.kind, session::FolderTrouble::Kind::kMixed);
+  EXPECT_EQ(session::contents_of_folder(folder), restored);
+}
+
 TEST_F(KeptFolderInWindow, AStartFolderIsForgottenOnlyIfItWasDeleted) {
   state().kept.start = window.folder() + "drive/my-cluster";
   EXPECT_FALSE(window.app().files().open_start_folder());

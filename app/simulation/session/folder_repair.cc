@@ -10,6 +10,7 @@
 #include "app/simulation/cluster/first_members.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/next_set.h"
+#include "app/simulation/session/savepoint.h"
 #include "app/simulation/session/set_aside.h"
 #include "app/simulation/session/world.h"
 #include "app/support/files/whole_file.h"
@@ -151,6 +152,15 @@ Sides contradicting_nodes(const std::vector<check::Violation>& violations,
   return {};
 }
 
+// Starts the nodes only to look at their databases. Each applies its committed entries at once.
+Result<sim::Cluster> boot_to_compare(const DiskImages& images) {
+  sim::ClusterConfig config;
+  config.nodes = images.size();
+  // The files may come from a run without validation, so judge only by their stored commit indexes.
+  RAFT_TRY(sim::set_option(config, raft::kNoNode, "conf-change-validation", "off"));
+  return sim::Cluster::boot(config, images);
+}
+
 std::string files_of(std::vector<raft::NodeId> nodes) {
   std::sort(nodes.begin(), nodes.end());
   std::vector<std::string> paths;
@@ -269,11 +279,7 @@ Result<Diagnosis> diagnose_files(const std::string& folder) {
       found.paths.push_back(database_path(folder, node));
     }
   }
-  sim::ClusterConfig config;
-  config.nodes = nodes;
-  // The files may come from a run without validation, so judge only by their stored commit indexes.
-  RAFT_TRY(sim::set_option(config, raft::kNoNode, "conf-change-validation", "off"));
-  RAFT_TRY_ASSIGN(sim::Cluster cluster, sim::Cluster::boot(config, images));
+  RAFT_TRY_ASSIGN(sim::Cluster cluster, boot_to_compare(images));
   const World world(std::move(cluster));
   found.trouble =
       trouble_of_mixed(contradicting_nodes(world.checkers().violations(), world.cluster()));
@@ -316,7 +322,10 @@ std::optional<FolderTrouble> find_trouble(const std::string& folder) {
 }
 
 std::optional<FolderTrouble> find_mixed_databases(const Session& booted) {
-  return trouble_of_mixed(contradicting_nodes(booted.violations(), booted.cluster()));
+  // The run may have moved on, or may apply its entries late. So look at a new start.
+  const Result<sim::Cluster> start = boot_to_compare(records_of(booted).disk_images);
+  return trouble_of_mixed(
+      contradicting_nodes(booted.violations(), start ? *start : booted.cluster()));
 }
 
 Result<std::string> repair_folder(const std::string& folder, FolderAnswer answer) {

@@ -13,8 +13,8 @@ namespace session {
 // Only reads. Returns nullopt if the folder is sound, and also if it cannot be read.
 std::optional<FolderTrouble> find_trouble(const std::string& folder);
 
-// Returns the trouble if a run has booted from databases that contradict each other. It finds the
-// most at the run's first moment.
+// Returns the trouble if a run has booted from databases that contradict each other. It judges
+// the databases as they were at the start, wherever the run stands now.
 std::optional<FolderTrouble> find_mixed_databases(const Session& booted);
 
 // Changes the folder as the answer says, unless it no longer has the trouble that the answer is
