@@ -389,6 +389,15 @@ TEST_F(KeptFolderTest, ARefusedRunLeavesNoEmptyVoter) {
   EXPECT_EQ(find_trouble(folder).value().kind, FolderTrouble::Kind::kLostMajority);
 }
 
+TEST_F(KeptFolderTest, ARefusedRunKeepsALinkToADriveThatIsNotMounted) {
+  fill(databases_of(run_with("1")));
+  const std::string link = database_path(folder, 2);
+  std::filesystem::remove(link);
+  std::filesystem::create_symlink(scratch.path() + "/drive/n2.sqlite", link);
+  EXPECT_EQ(run_on_files().exit, Exit::kFile);
+  EXPECT_TRUE(std::filesystem::is_symlink(link));
+}
+
 TEST_F(KeptFolderTest, UnvalidatedChangesDoNotMakeAFolderMixed) {
   Session run = run_with("1");
   play(run, {"set conf-change-validation off", "partition {n1}", "change -n2", "change -n3",

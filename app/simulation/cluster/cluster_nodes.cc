@@ -207,9 +207,10 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
 Status Cluster::State::boot_all() {
   std::vector<std::string> made;
   for (auto& slot : nodes) {
-    if (!slot->file.empty() && storage::NodeStore::file_size(slot->file) == 0)
-      made.push_back(slot->file);
+    const bool is_new = !slot->file.empty() && storage::NodeStore::file_size(slot->file) == 0;
     Status booted = boot(*slot);
+    // If the node wrote nothing, the name may be the user's link to a drive that is not mounted.
+    if (is_new && storage::NodeStore::file_size(slot->file) > 0) made.push_back(slot->file);
     if (!booted && !slot->file.empty())
       booted = Error{booted.error().code, slot->file + ": " + booted.error().message};
     if (booted) booted = check_members(*slot);
