@@ -21,7 +21,11 @@ bool can_halt(const NodeSlot& slot, const DiskFault& fault, bool has_program) {
   };
   if (fault.kind == DiskFaultKind::kRotLog) return has_program;
   if (fault.kind == DiskFaultKind::kRotVote) return rots(storage::RotKind::kVote) > 1;
-  if (fault.kind == DiskFaultKind::kRotKv) return rots(storage::RotKind::kKv) > 0;
+  if (fault.kind == DiskFaultKind::kRotKv) {
+    // A snapshot is read from an earlier state, which keeps the rot after the row is rewritten.
+    const bool in_snapshot = slot.server && !slot.server->snapshots().damage().empty();
+    return in_snapshot || rots(storage::RotKind::kKv) > 0;
+  }
   // A node that has lost its disk needs room for a new database.
   const bool full = fault.kind == DiskFaultKind::kFull || fault.kind == DiskFaultKind::kFullAt;
   return !full || !slot.server;
