@@ -358,6 +358,18 @@ TEST_F(KeptFolderInWindow, TheNextStartAsksIfAMajorityComesFromABackup) {
   EXPECT_EQ(session::contents_of_folder(folder), restored);
 }
 
+TEST_F(KeptFolderInWindow, TheQuestionShowsTheNameAtTheEndOfALongPath) {
+  keep();
+  keeping().finish(h().session());
+  const std::string deep = window.folder() + std::string(80, 'a') + "/week-7";
+  std::filesystem::create_directories(deep);
+  std::filesystem::copy(folder, deep);
+  std::filesystem::remove(deep + "/n1.sqlite");
+  open(deep);
+  ASSERT_EQ(state().dialog.open, Dialog::kFolderTrouble);
+  EXPECT_TRUE(h().draws("week-7"));
+}
+
 TEST_F(KeptFolderInWindow, AStartFolderIsForgottenOnlyIfItWasDeleted) {
   state().kept.start = window.folder() + "drive/my-cluster";
   EXPECT_FALSE(window.app().files().open_start_folder());

@@ -7,6 +7,7 @@
 #include "app/front_ends/window/shell/dialogs.h"
 #include "app/front_ends/window/shell/requests.h"
 #include "app/front_ends/window/state/file_dialog.h"
+#include "app/front_ends/window/state/folder.h"
 
 namespace ui {
 namespace {
@@ -16,6 +17,19 @@ void add_start_switch(const PanelContext& c, DialogBox& box, bool on,
   if (c.view.config.program != nullptr) return;  // only the user starts an own core
   box.row(tr("Start from this folder next time"), "",
           {piece::toggle("keep.start", on, std::move(on_change))});
+}
+
+// A long path is cut at its end, so the folder's name then gets a line of its own.
+void add_folder(DialogBox& box, const std::string& path) {
+  const scene::Style& style = box.type().code;
+  const scene::TextMeasure& measure = box.surface().list().measure();
+  if (measure.width(path, style.size, style.face, style.weight) <= box.width())
+    return box.paragraph(path, style);
+  const TypedPath parts = split_path(path);
+  box.gap(Gap::kSmall);
+  box.text(parts.folder, style);
+  box.text(parts.rest, style);
+  box.gap(Gap::kSmall);
 }
 
 void draw_kept_folder(PanelContext& c, DialogBox& box) {
@@ -31,7 +45,7 @@ void draw_kept_folder(PanelContext& c, DialogBox& box) {
 
 void draw_occupied_folder(PanelContext& c, DialogBox& box) {
   KeptFolder& kept = c.state.kept;
-  box.paragraph(kept.occupied, box.type().code);
+  add_folder(box, kept.occupied);
   box.paragraph(tr("This folder has other databases. Replace them? Their data would be lost."),
                 box.type().soft);
   box.error();
@@ -87,7 +101,7 @@ void draw_offer_folder(PanelContext& c, DialogBox& box) {
   box.paragraph(tr("This is the database of one node. A cluster starts from all databases in its "
                    "folder:"),
                 box.type().soft);
-  box.paragraph(folder, box.type().code);
+  add_folder(box, folder);
   box.error();
   box.foot({.yes = tr("Open"), .on_yes = c.sends(OpenFile{folder})});
 }
@@ -130,7 +144,7 @@ void draw_folder_trouble(PanelContext& c, DialogBox& box) {
                                 answers(Answer::kOpenMixed));
       break;
   }
-  box.paragraph(c.state.kept.troubled, box.type().code);
+  add_folder(box, c.state.kept.troubled);
   box.gap(Gap::kSmall);
   box.paragraph(trouble.what.text(), box.type().soft);
   box.gap(Gap::kSmall);
