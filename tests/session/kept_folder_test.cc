@@ -500,6 +500,17 @@ TEST_F(KeptFolderTest, ABackupOfASmallerClusterDoesNotFitTheNodesThatHaveJoined)
   EXPECT_NE(trouble().find("n1.sqlite, n2.sqlite on one side"), std::string::npos) << trouble();
 }
 
+TEST_F(KeptFolderTest, ABackupOfALargerClusterDoesNotFitTheNodeThatHasStayed) {
+  Session run = run_with("1", 5);
+  const DiskImages backup = databases_of(run);
+  play(run, {"change -n5", "tick 20", "change -n4", "tick 20", "put x 2", "tick 8"});
+  fill(databases_of(run));
+  std::filesystem::remove(database_path(folder, 4));
+  std::filesystem::remove(database_path(folder, 5));
+  restore(backup, {1, 2});
+  EXPECT_NE(trouble().find("n1.sqlite, n2.sqlite on one side"), std::string::npos) << trouble();
+}
+
 TEST_F(KeptFolderTest, BothGroupsOfMixedDatabasesAreNamed) {
   fill(databases_of(run_with("1", 5)));
   restore(databases_of(run_with("2", 5)), {1, 2});
@@ -514,15 +525,18 @@ TEST_F(KeptFolderTest, DatabasesWithOtherMembersDoNotBelongTogether) {
 }
 
 TEST_F(KeptFolderTest, AFormerMemberWithoutADatabaseHaltsNobody) {
-  Session run = run_with("1", 4);
-  play(run, {"change -n4", "tick 20"});
+  Session run = run_with("1");
+  play(run, {"change +n4", "tick 20", "change +n5", "tick 20", "change -n5", "tick 20",
+             "change -n4", "tick 20"});
   DiskImages images = databases_of(run);
-  images.pop_back();
+  images.resize(3);
   fill(images);
-  // n5 starts with the first members. Its log has n4 as a voter until it has caught up.
+  // n4 comes back, and gets one entry at a time. Cut off after entry 4, it asks n5 for a vote.
   Session booted = *boot_folder(folder);
-  play(booted, {"until leader any within 200", "set apply-latency 40", "change +n5",
-                "until voters = {n1 n2 n3 n5} within 400", "tick 200", "expect not halted n5"});
+  play(booted, {"network perfect", "set max-size-per-msg 0", "set max-inflight 1",
+                "until leader any within 200", "tick 5", "change +n4", "until applied n4 = 4",
+                "partition {n4}", "tick 2", "campaign n4", "tick 5", "expect not halted n4", "heal",
+                "until converged within 200"});
   EXPECT_TRUE(booted.violations().empty());
 }
 
