@@ -31,7 +31,8 @@ SLOW_UNDER_SANITIZERS = [r"^scenario\.", "ClusterChecks", "Lab/", "RandomCluster
                          "Forecasts", "Language", "DrawnText", "Fits\\.", "cli.kill_", "cli.fuzz", "export.",
                          r"^cores\.", r"^puzzle\.", r"^lesson\.", "NoLessonOfTheProgram",
                          "cli.golden", "KeepAPageBusy", r"^Ways\.ALong", "FewerDigests", r"^Cover\.(Has|Threads)", r"^Shards\.",
-                         "SameMarks.InEvery", r"^BruteForce\.", r"^Witnesses\.(OfAll|Every)", r"Exercises\.(Guess|Each|NoTwo)",
+                         "SameMarks.InEvery", "EveryLesson", "OffersOnlyMoves",
+                         r"^BruteForce\.", r"^Witnesses\.(OfAll|Every)", r"Exercises\.(Guess|Each|NoTwo)",
                          r"^StoryMode\.Clicks"]
 
 # The library, and the readers of files from strangers.

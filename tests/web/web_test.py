@@ -100,33 +100,29 @@ class Cases(SlideCases):
         user.press("F2")
         user.wait("Object.keys(raftarium.places()).some((name) => name.startsWith('lesson'))")
 
-    def choose(self, answer: int) -> None:
-        """Scrolls down to it, where the pane is too low for the question."""
-        name = f"lesson.choice:{answer}"
+    def press_in_lesson(self, name: str) -> None:
+        """Waits until the step has played, and scrolls down where the pane is too low for the button."""
+        user = self.user
+        before = None
+        while before != (now := (user.state()["tick"], user.state()["event"])):
+            before = now
+            user.rest(90)
         for _ in range(20):
-            if name in self.user.get("raftarium.places()"):
-                return self.user.click(name)
-            self.user.scroll("lesson.next", above=200, by=300)
+            if name in user.get("raftarium.places()"):
+                return user.click(name)
+            user.scroll("lesson.next", above=200, by=300)
         raise AssertionError(f"there is no {name}")
 
     def test_first_lesson(self) -> None:
-        user = self.user
         self.start("?lesson=1")
-        user.click("lesson.next")
-        self.choose(2)
-        user.click("lesson.next")
-        user.click("lesson.next")
-        self.choose(2)
-        # The learner is the network: a right click on a message would do, too.
-        self.line("deliver vote-reply n2->n3")
-        self.line("deliver vote-reply n5->n3")
-        user.wait("raftarium.state().nodes[2].role === 'leader'")
+        for name in ("next", "choice:2", "next", "next", "choice:2", "move:1", "move:2"):
+            self.press_in_lesson("lesson." + name)
+        self.user.wait("raftarium.state().nodes[2].role === 'leader'")
         self.show("lesson")
-        user.click("lesson.next")
-        user.click("lesson.next")
-        self.choose(3)
-        user.wait("raftarium.state().nodes[0].term === 2")
-        user.click("lesson.next")
+        for name in ("next", "next", "choice:3"):
+            self.press_in_lesson("lesson." + name)
+        self.user.wait("raftarium.state().nodes[0].term === 2")
+        self.press_in_lesson("lesson.next")
         self.show("lesson-end")
 
     def test_save_reload_and_open(self) -> None:
