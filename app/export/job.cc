@@ -17,10 +17,10 @@ using session::Parcel;
 // Each of these names all parts of its value, so a new part cannot be forgotten.
 void carry_scene(Parcel& parcel, story::Scene& scene) {
   auto& [kind, step, at, title, text, options, question, covers, focus, hides_mistakes, figure,
-         slide, slides, added, news_after, styled, notes] = scene;
+         slide_text, slide, slides, added, news_after, styled, notes] = scene;
   bool has_figure = figure.has_value();
-  parcel(kind, step, at, title, question, covers, hides_mistakes, has_figure, slide, slides, added,
-         news_after, notes);
+  parcel(kind, step, at, title, question, covers, hides_mistakes, has_figure, slide_text, slide,
+         slides, added, news_after, notes);
   const auto carry_text = [&](lesson::Text& paragraph) {
     parcel.each(paragraph, [&](lesson::Span& span) {
       auto& [words, emphasis, strong, code, link, cell] = span;
@@ -66,10 +66,10 @@ void carry_as(Parcel& parcel, std::optional<session::Target>& target, Parts Kind
 
 void carry_options(Parcel& parcel, Options& options) {
   auto& [format, view, all, close_up, at, from, to, width, height, theme, fps, speed, even, name,
-         story, slide] = options;
+         story, slide, handout] = options;
   std::string theme_name(theme == nullptr ? "" : theme->name);
   parcel(format, view, all, close_up, width, height, theme_name, fps, speed, even, name, slide.step,
-         slide.number);
+         slide.number, handout);
   theme = scene::find_theme(theme_name);
   static_assert(std::variant_size_v<session::Target> == 5);
   for (std::optional<session::Target>* target : {&at, &from, &to}) {

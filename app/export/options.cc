@@ -101,6 +101,8 @@ Status check(const Options& options) {
     return wrong("--all-messages is for a picture or a film with --view sequence");
   if (options.format == Format::kSlides && (ranged || options.at || options.width != 0))
     return wrong("--slides shows all steps in 16:9: leave out --at, --from, --to and --size");
+  if (options.handout && options.format != Format::kSlides)
+    return wrong("--handout needs --slides");
   if (ranged && options.format == Format::kApp)
     return wrong("--app holds the whole run: use --at to choose the moment at which it opens");
   if (ranged && options.at && !is_page(options.format))

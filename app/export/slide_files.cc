@@ -40,6 +40,7 @@ Status draw_pdf_pages(SlideSource& source, scene::DisplayList list, const TakePa
   bool has_sections = false;
   for (std::size_t number = 0; number < source.size(); ++number) {
     RAFT_TRY_ASSIGN(const SlideWords told, source.draw(number, list));
+    draw_page_number({list, theme_of(source.options())}, number + 1);
     take(list);
     if (!told.section.empty()) {
       has_sections = true;

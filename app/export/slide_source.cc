@@ -5,7 +5,9 @@
 
 #include "app/presenting/scene_script.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/lecturer_notes.h"
 #include "app/teaching/lesson/node_names.h"
+#include "app/teaching/lesson/slide_text.h"
 
 namespace exporter {
 
@@ -15,7 +17,10 @@ Status SlideSource::add(Part part) {
   RAFT_TRY(kept->slides.prepare(*kept->session));
   if (!is_playlist_) title_ = kept->slides.outline()->title;
   kept->before = size_;
-  size_ += kept->slides.pages() - kept->first_page;
+  for (std::size_t page = kept->first_page; page < kept->slides.pages(); ++page) {
+    if (!kept->slides.is_left_out(page)) kept->pages.push_back(page);
+  }
+  size_ += kept->pages.size();
   parts_.push_back(std::move(kept));
   return ok();
 }
@@ -39,11 +44,15 @@ Status SlideSource::add_story(StoryRun run) {
 }
 
 Status SlideSource::add_scene(const lesson::Playlist& playlist, std::size_t number, StoryRun run) {
-  const bool is_picture = playlist.scenes[number].is_picture();
-  RAFT_TRY_ASSIGN(Part part, part_of(std::move(run), is_picture ? View::kClass : options_.view));
+  const lesson::Scene& scene = playlist.scenes[number];
+  const bool is_filled = scene.is_picture() || !scene.text.empty();
+  RAFT_TRY_ASSIGN(Part part, part_of(std::move(run), is_filled ? View::kClass : options_.view));
   part.slides.set_card(presenting::card_before(playlist, number));
-  part.first_page = is_picture ? 1 : 0;
-  part.section = playlist.scenes[number].title;
+  part.first_page = is_filled ? 1 : 0;
+  part.section = scene.title;
+  lesson::Step spoken;
+  spoken.notes = lesson::blocks_of_slide_text(scene.notes);
+  part.notes = lesson::plain_notes_of(spoken, {});
   is_playlist_ = true;
   title_ = playlist.title;
   return add(std::move(part));
@@ -75,14 +84,15 @@ Result<std::size_t> SlideSource::find(const SlideName& name) const {
 Result<SlideWords> SlideSource::draw(std::size_t number, scene::DisplayList& list) {
   Part& part = **std::find_if(parts_.rbegin(), parts_.rend(),
                               [number](const auto& one) { return one->before <= number; });
-  const std::size_t page = number - part.before + part.first_page;
-  part.slides.set_place(part.before - std::min(part.before, part.first_page), size_);
+  const std::size_t page = part.pages[number - part.before];
+  part.slides.set_place(number, size_);
   RAFT_TRY(part.slides.show(list, *part.session, page));
   const story::Outline& outline = *part.slides.outline();
   const auto named = [&](const std::string& text) {
     return options_.view == View::kClass ? lesson::with_names(text, outline.names) : text;
   };
   SlideWords told{.title = named(outline.title),
+                  .notes = part.notes,
                   .description = part.slides.description(*part.session, page),
                   .title_page = page == 0,
                   .section = number == part.before ? part.section : ""};

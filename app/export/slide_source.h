@@ -42,9 +42,11 @@ class SlideSource {
     Slides slides;
     std::optional<session::Session> own_session{};
     session::Session* session = nullptr;
-    std::size_t first_page = 0;  // 1 if it has no title page
-    std::size_t before = 0;      // the slides of earlier parts
+    std::size_t first_page = 0;        // 1 if it has no title page
+    std::size_t before = 0;            // the slides of earlier parts
+    std::vector<std::size_t> pages{};  // those that are shown
     std::string section{};
+    std::vector<std::string> notes{};  // of a lecturer's own slide
   };
   Result<Part> part_of(StoryRun run, View view) const;
   Status add(Part part);

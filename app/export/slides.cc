@@ -189,8 +189,23 @@ Slides::Slides(const Options& options, scene::Point size)
     : outline_(options.story),
       view_(options.view),
       shows_goal_(!is_film(options.format)),
+      handout_(options.handout),
       theme_(theme_of(options)),
       size_(size) {}
+
+const story::Scene* Slides::twin_in_handout(std::size_t page, SceneKind kind) const {
+  if (!handout_ || page == 0) return nullptr;
+  const story::Scene& own = outline_->scenes[page - 1];
+  if (own.kind == SceneKind::kStep || own.kind == kind) return nullptr;
+  for (const story::Scene& scene : outline_->scenes) {
+    if (scene.kind == kind && scene.question == own.question) return &scene;
+  }
+  return nullptr;
+}
+
+bool Slides::is_left_out(std::size_t page) const {
+  return twin_in_handout(page, SceneKind::kAnswer) != nullptr;
+}
 
 void Slides::set_place(std::size_t before, std::size_t all) {
   before_ = before;
@@ -225,8 +240,10 @@ void Slides::draw(scene::DisplayList& list, session::Session& session, std::size
   if (deck_) return draw_for_class(pen, session, page, motion);
   list.rect({0, 0, size_.x, size_.y}, 0, {.fill = theme_.panel});
   if (page == 0) return draw_title_page(pen, *outline_, shows_goal_, size_);
-  const story::Scene& scene = outline_->scenes[page - 1];
-  draw_view(pen, session, page, motion.leads_in ? lead_in_to(scene) : scene);
+  story::Scene scene = outline_->scenes[page - 1];
+  if (const story::Scene* asked = twin_in_handout(page, SceneKind::kQuestion))
+    scene.text.insert(scene.text.begin(), asked->text.begin(), asked->text.end());
+  draw_view(pen, session, motion.leads_in ? lead_in_to(scene) : scene);
 }
 
 picture::Content Slides::content_now(session::Session& session, std::size_t page) {
@@ -261,7 +278,7 @@ void Slides::draw_for_class(const scene::Pen& pen, session::Session& session, st
                             const Motion& motion) {
   const picture::Frame frame = picture::slide_frame({0, 0, size_.x, size_.y});
   const float progress =
-      static_cast<float>(before_ + page) /
+      static_cast<float>(all_ == 0 ? page : before_) /
       static_cast<float>(std::max<std::size_t>(all_ == 0 ? pages() : all_, 2) - 1);
   if (page == 0 && card_) {
     picture::draw(pen, frame, {content_of_card(card_), {}, {.progress = progress}});
@@ -273,12 +290,17 @@ void Slides::draw_for_class(const scene::Pen& pen, session::Session& session, st
       motion.leads_in ? presenting::words_of(lead_in_to(outline_->scenes[press]), outline_->names)
                       : deck_->words(press);
   shown.progress = progress;
+  // The reader of a handout needs the question's premise, too.
+  if (const story::Scene* asked = twin_in_handout(page, SceneKind::kQuestion)) {
+    const picture::Words premise = presenting::words_of(*asked, outline_->names);
+    shown.text.insert(shown.text.begin(), premise.text.begin(), premise.text.end());
+  }
   const picture::Content content =
       motion.arrived ? deck_->scene().content(press) : content_now(session, page);
   deck_->draw(pen, frame, press, {&shown, &content, motion.glide});
 }
 
-void Slides::draw_view(const scene::Pen& pen, session::Session& session, std::size_t page,
+void Slides::draw_view(const scene::Pen& pen, session::Session& session,
                        const story::Scene& scene) {
   scene::DisplayList& list = pen.list;
   const float width = size_.x - 2 * kSlideMargin;
@@ -302,9 +324,13 @@ void Slides::draw_view(const scene::Pen& pen, session::Session& session, std::si
   const scene::Style foot{.size = 12, .color = theme_.ink3};
   list.text(kSlideMargin, size_.y - 14,
             words::tr("tick {1}", sim::screen_text(session.position().at)), foot);
-  const std::string place = scene::shortened(list.measure(), outline_->title, width / 2, foot) +
-                            " · " + std::to_string(page + 1);
+  const std::string place = scene::shortened(list.measure(), outline_->title, width / 2, foot);
   list.text(size_.x - kSlideMargin - list.width(place, foot), size_.y - 14, place, foot);
+}
+
+void draw_page_number(const scene::Pen& pen, std::size_t number) {
+  pen.list.text(kSlide.x - 10, kSlide.y - 14, std::to_string(number),
+                {.size = 14, .color = pen.t.ink2, .anchor = scene::Anchor::kEnd});
 }
 
 story::Outline outline_as_shown(const Options& options) {

@@ -27,7 +27,9 @@ class Slides {
   // Both may grow in prepare(), if a slide is split.
   const std::shared_ptr<const story::Outline>& outline() const { return outline_; }
   std::size_t pages() const { return outline_->scenes.size() + 1; }
-  // For a story among others: `before` pages come before it, and all have `all` together.
+  // True if a handout leaves the page out, because the page of its answer repeats it.
+  bool is_left_out(std::size_t page) const;
+  // For the bar of progress in a deck of `all` pages: `before` of them come before the next one.
   void set_place(std::size_t before, std::size_t all);
   // The class picture then shows this card in place of the title page.
   void set_card(picture::SharedExhibit card) { card_ = std::move(card); }
@@ -55,14 +57,16 @@ class Slides {
   std::vector<std::string> description(session::Session& session, std::size_t page);
 
  private:
+  // Returns the other page of a handout's question or answer, or null.
+  const story::Scene* twin_in_handout(std::size_t page, story::SceneKind kind) const;
   void draw_for_class(const scene::Pen& pen, session::Session& session, std::size_t page,
                       const Motion& motion);
-  void draw_view(const scene::Pen& pen, session::Session& session, std::size_t page,
-                 const story::Scene& scene);
+  void draw_view(const scene::Pen& pen, session::Session& session, const story::Scene& scene);
 
   std::shared_ptr<const story::Outline> outline_;
   View view_;
   bool shows_goal_;  // the title of a film passes too quickly for it
+  bool handout_;
   const scene::Theme& theme_;
   scene::Point size_;
   std::size_t before_ = 0, all_ = 0;  // pages; 0: the story stands alone
@@ -71,6 +75,9 @@ class Slides {
   std::optional<presenting::Deck> deck_;  // for the class picture
   presenting::Stage stage_;
 };
+
+// Adds the number to a page of a PDF. A PowerPoint deck has a field for it in the same corner.
+void draw_page_number(const scene::Pen& pen, std::size_t number);
 
 // Returns options.story with the names that its view gives the nodes. REQUIRES: options.story.
 story::Outline outline_as_shown(const Options& options);

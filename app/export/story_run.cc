@@ -79,8 +79,8 @@ StoryRun play_scene_of(const lesson::Playlist& playlist, std::size_t number) {
   if (files::ending_of(path) == ".raftrec") return play_recording_file(path);
   StoryRun drafted = files::ending_of(path) == ".scenario" ? play_scenario_file(path) : StoryRun();
   if (drafted.session) return drafted;
-  const Result<story::Outline> outline = scene.is_picture()
-                                             ? presenting::picture_outline(playlist, number)
+  const Result<story::Outline> outline = scene.is_picture() || !scene.text.empty()
+                                             ? presenting::slide_outline(playlist, number)
                                              : story::Outline{.title = scene.title};
   if (!outline) return {Exit::kFile, {outline.error().message}};
   Result<session::Session> fresh = session::Session::start({});

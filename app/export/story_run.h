@@ -25,7 +25,8 @@ struct StoryRun {
 StoryRun play_lesson_file(const std::string& path, const lesson::Scene* in_lecture = nullptr);
 // `file` names the run in messages.
 StoryRun play_draft_of(const session::Recording& recording, const std::string& file);
-// A spoken scene, a trace and a scenario that gives no draft have only their title.
+// A slide without text or picture, a trace and a scenario that gives no draft have only their
+// title.
 StoryRun play_scene_of(const lesson::Playlist& playlist, std::size_t number);
 
 }  // namespace exporter

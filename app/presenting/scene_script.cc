@@ -16,6 +16,7 @@
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/node_names.h"
 #include "app/teaching/lesson/outline/played.h"
+#include "app/teaching/lesson/slide_text.h"
 #include "app/teaching/lesson/verdict.h"
 
 namespace presenting {
@@ -81,8 +82,14 @@ void use_class_names(lesson::Lesson& read) {
   }
 }
 
-Result<OpenedScene> open_without_run(story::Outline outline) {
+Result<OpenedScene> open_slide(const lesson::Playlist& playlist, std::size_t number) {
+  const lesson::Scene& scene = playlist.scenes[number];
+  // While this is kept, the file is not decoded again.
+  [[maybe_unused]] const auto image =
+      scene.is_picture() ? files::read_image(lesson::path_of(playlist, scene)) : Error{};
+  RAFT_TRY_ASSIGN(story::Outline outline, slide_outline(playlist, number));
   OpenedScene opened;
+  opened.script.slide_notes = lesson::blocks_of_slide_text(scene.notes);
   RAFT_TRY_ASSIGN(opened.run.session, session::Session::start({}));
   session::Session& fresh = *opened.run.session;
   outline.scenes.front().at = fresh.position();
@@ -239,7 +246,7 @@ ClassQuestion SceneScript::question_at(std::size_t press, bool revealed) const {
 }
 
 std::vector<lesson::Block> SceneScript::notes_at(std::size_t press) const {
-  if (!lesson) return {};
+  if (!lesson) return slide_notes;
   return lesson::notes_of(lesson->steps[presses[press].in_outline()->step]);
 }
 
@@ -272,7 +279,7 @@ picture::SharedExhibit card_before(const lesson::Playlist& playlist, std::size_t
   const lesson::Scene* before = nullptr;
   for (std::size_t i = 0; i < playlist.scenes.size(); ++i) {
     const lesson::Scene& scene = playlist.scenes[i];
-    if (scene.file.empty() || scene.is_picture()) continue;
+    if (scene.is_slide()) continue;
     const lesson::Scene* const last = std::exchange(before, &scene);
     if (last != nullptr && continues_lesson(playlist, scene, *last)) continue;
     if (i == number) card.now = card.scenes.size();
@@ -282,8 +289,11 @@ picture::SharedExhibit card_before(const lesson::Playlist& playlist, std::size_t
   return picture::SharedExhibit(picture::Exhibit{std::move(card)});
 }
 
-Result<story::Outline> picture_outline(const lesson::Playlist& playlist, std::size_t number) {
+Result<story::Outline> slide_outline(const lesson::Playlist& playlist, std::size_t number) {
   const lesson::Scene& scene = playlist.scenes[number];
+  story::Outline outline{.title = scene.title,
+                         .scenes = {{.title = scene.title, .slide_text = scene.text}}};
+  if (scene.file.empty()) return outline;
   const std::string path = lesson::path_of(playlist, scene);
   const auto image = files::read_image(path);
   if (!image && image.error().code != files::kOtherPictureFormat) return image.error();
@@ -292,22 +302,16 @@ Result<story::Outline> picture_outline(const lesson::Playlist& playlist, std::si
   picture.code = os::text_of(std::filesystem::path(path).filename());
   picture.text = {{.text = scene.title}};
   // A file's name is no headline.
-  const std::string headline = scene.title == lesson::name_of(path) ? "" : scene.title;
-  return story::Outline{
-      .title = scene.title, .scenes = {{.title = headline, .figure = picture}}, .file = path};
+  if (scene.title == lesson::name_of(path)) outline.scenes.front().title.clear();
+  outline.scenes.front().figure = picture;
+  outline.file = path;
+  return outline;
 }
 
 Result<OpenedScene> open_scene(const lesson::Playlist& playlist, std::size_t number) {
   const lesson::Scene& scene = playlist.scenes[number];
-  if (scene.file.empty()) return open_without_run({.scenes = {{.title = scene.title}}});
-  const std::string path = lesson::path_of(playlist, scene);
-  if (scene.is_picture()) {
-    // While this is kept, the file is not decoded again.
-    [[maybe_unused]] const auto image = files::read_image(path);
-    RAFT_TRY_ASSIGN(story::Outline outline, picture_outline(playlist, number));
-    return open_without_run(std::move(outline));
-  }
-  RAFT_TRY_ASSIGN(OpenedScene opened, open_with_run(path, scene));
+  if (scene.is_slide()) return open_slide(playlist, number);
+  RAFT_TRY_ASSIGN(OpenedScene opened, open_with_run(lesson::path_of(playlist, scene), scene));
   if (const picture::SharedExhibit card = card_before(playlist, number)) {
     std::vector<Press>& presses = opened.script.presses;
     Press first = presses.front();

@@ -1,4 +1,4 @@
-// One scene of a lecture as a row of presses. A lesson has the presses of its deck, a spoken scene
+// One scene of a lecture as a row of presses. A lesson has the presses of its deck, a slide
 // has one, and any other run has one for each landmark.
 #pragma once
 
@@ -27,6 +27,7 @@ struct SceneScript {
   std::vector<Press> presses{};  // one or more, and no two neighbours look alike
   // Its questions and notes call the nodes what the class calls them.
   std::optional<lesson::Lesson> lesson{};
+  std::vector<lesson::Block> slide_notes{};  // of a scene that is a slide
 
   // Returns the question that is in the air at a press. An answer counts only if it is `revealed`.
   ClassQuestion question_at(std::size_t press, bool revealed) const;
@@ -43,8 +44,8 @@ struct OpenedScene {
 Result<OpenedScene> open_scene(const lesson::Playlist& playlist, std::size_t number);
 // Returns the card with which the scene begins, if its run is another one than the class saw last.
 picture::SharedExhibit card_before(const lesson::Playlist& playlist, std::size_t number);
-// Returns the one slide of a scene that shows a picture. Errors: those of files::read_image().
-Result<story::Outline> picture_outline(const lesson::Playlist& playlist, std::size_t number);
+// REQUIRES: the scene is a slide. Errors: those of files::read_image().
+Result<story::Outline> slide_outline(const lesson::Playlist& playlist, std::size_t number);
 // The run is at the lesson's end.
 Result<OpenedScene> open_lesson(lesson::Lesson lesson, const lesson::Scene& scene = {});
 

@@ -4,7 +4,9 @@
 #include <memory>
 #include <set>
 
+#include "app/pictures/signs/brush.h"
 #include "app/presenting/for_class/deck.h"
+#include "app/presenting/sight.h"
 #include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/outline/played.h"
@@ -47,6 +49,17 @@ void add_missing_messages(story::Played& played, std::vector<std::string>& probl
 }
 
 }  // namespace
+
+bool has_too_much_text(const Sight& slide, const scene::TextMeasure& measure) {
+  // A wall with the bar of buttons has the least room.
+  Sight shown = slide;
+  shown.words.above_bar = true;
+  scene::DisplayList list(measure);
+  shown.draw({list, scene::projector_theme()}, picture::slide_frame({0, 0, 1280, 720}));
+  return std::any_of(list.shapes().begin(), list.shapes().end(), [](const scene::Shape& shape) {
+    return shape.kind == scene::ShapeKind::kText && shape.style.size < picture::kSmallestText;
+  });
+}
 
 std::vector<std::string> slide_problems(const lesson::Lesson& lesson) {
   std::vector<std::string> problems;

@@ -12,9 +12,12 @@
 #include <vector>
 
 #include "app/pictures/class_picture/drag.h"
+#include "app/pictures/class_picture/exhibit.h"
 #include "app/pictures/class_picture/text_block.h"
 #include "app/presenting/for_class/deck.h"
+#include "app/presenting/scene_script.h"
 #include "app/presenting/sight.h"
+#include "app/presenting/slide_check.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/outline/played.h"
@@ -36,6 +39,7 @@ struct Press {
   std::string shown;  // all texts, also those of the picture
   bool is_answer = false;
   std::string flaws{};
+  bool is_optional = false;
 };
 
 std::string sentence_of(const picture::Words& words, bool only_bold) {
@@ -107,6 +111,7 @@ std::string flaws_of_subject(const picture::Words& words, const std::string& sta
       need("state machine|stores agree", "state machine|store"),
       need("pre-vote", "pre-vote"),
       need("own list,|count three members", "voters"),
+      need("without a majority", "no majority"),
       need("asks for votes", "candidate")};
   const std::string said = words.headline + " " + sentence_of(words, false);
   std::string found;
@@ -132,6 +137,23 @@ std::string flaws_of_commit(const picture::Words& words, const picture::Content&
   return std::any_of(content.nodes.begin(), content.nodes.end(), is_filled)
              ? ""
              : "the words call an entry committed, but all its cells are pale\n";
+}
+
+// An answer names the mistake that it depends on. Code has no red frame, so its sentence must
+// explain two crowns beside it.
+std::string flaws_of_mistake(const Press& press, const picture::Content& content,
+                             const sim::ClusterView& view) {
+  const auto leads = [&view](const sim::NodeView& node) {
+    return node.role == sim::RoleName::kLeader && node.term == view.term;
+  };
+  if (picture::exhibit_in<picture::Listing>(content) != nullptr &&
+      std::count_if(view.nodes.begin(), view.nodes.end(), leads) > 1 &&
+      !has_word(sentence_of(press.words, false), "two nodes lead"))
+    return "the words do not explain two leaders\n";
+  const bool is_on = !view.nodes.front().mistakes.list().empty();
+  return press.is_answer && is_on && !has_word(press.shown, "Mistake on")
+             ? "the answer does not say that a mistake is on\n"
+             : "";
 }
 
 // The window leaves room for its bar. Free play must then begin with the slide's nodes and logs in
@@ -210,6 +232,7 @@ void add_presses(const std::string& path, const lesson::Scene& scene, std::vecto
       if (press.is_answer)
         press.flaws += flaws_of_premise(all.back().words, commands, earlier_commands);
       earlier_commands = commands.size();
+      press.flaws += flaws_of_mistake(press, deck.scene().content(number), played.session.view());
       press.flaws += flaws_of_commit(words, deck.scene().content(number));
       const std::optional<lesson::Block>& figure = deck.outline().scenes[number].figure;
       if (!figure || figure->kind != lesson::BlockKind::kPicture)
@@ -219,18 +242,40 @@ void add_presses(const std::string& path, const lesson::Scene& scene, std::vecto
   }
 }
 
+Press press_of_slide(const lesson::Playlist& playlist, std::size_t number) {
+  const Sight sight = open_scene(playlist, number)->script.presses.front().sight;
+  Press press{sight.words, sight.words.headline};
+  const auto* slide = picture::exhibit_in<picture::OwnSlide>(sight.content);
+  if (slide == nullptr) return press;
+  for (const picture::OwnSlide::Passage& passage : slide->passages)
+    press.words.text.insert(press.words.text.end(), passage.paragraphs.begin(),
+                            passage.paragraphs.end());
+  if (has_too_much_text(sight, flaws::real_fonts())) press.flaws += "it has too much text\n";
+  EXPECT_EQ(slide->picture.has_value(), playlist.scenes[number].is_picture());
+  for (const picture::Frame& frame : flaws::slide_frames()) {
+    const flaws::Drawn picture =
+        flaws::drawn(frame, [&](const auto& pen, const auto& in) { return sight.draw(pen, in); });
+    press.flaws += flaws::of_layout(picture);
+    press.shown = picture.text();
+  }
+  return press;
+}
+
 std::vector<Press> presses_of(const std::string& name, bool chinese) {
   const words::LanguageScope language(chinese ? words::Language::kChinese
                                               : words::Language::kEnglish);
   const lesson::Playlist playlist = *lesson::load_playlist(
       in_source_tree((chinese ? "lessons/zh/" : "lessons/") + name + ".playlist"));
   std::vector<Press> all;
-  for (const lesson::Scene& scene : playlist.scenes) {
-    if (scene.file.empty()) {
-      all.push_back({{.headline = scene.title}, scene.title});
+  for (std::size_t number = 0; number < playlist.scenes.size(); ++number) {
+    const lesson::Scene& scene = playlist.scenes[number];
+    const std::size_t first = all.size();
+    if (scene.is_slide()) {
+      all.push_back(press_of_slide(playlist, number));
     } else {
       add_presses(lesson::path_of(playlist, scene), scene, all);
     }
+    for (std::size_t i = first; i < all.size(); ++i) all[i].is_optional = scene.optional;
   }
   return all;
 }
@@ -296,7 +341,9 @@ TEST_P(PlaylistPresses, AreShortAndFlawlessAndTeachEachWordFirst) {
   for (const char* name : papers_names_in(course.playlist))
     EXPECT_NE(bold.find(name), std::string::npos) << name;
   if (course.playlist != "lecture") return;
-  EXPECT_LE(presses.size(), 60U);
+  EXPECT_LE(std::count_if(presses.begin(), presses.end(),
+                          [](const Press& press) { return !press.is_optional; }),
+            60);
   for (const Press& press : presses)
     EXPECT_FALSE(has_word(press.shown, "snapshot|quorum|快照")) << press.shown;
 }
@@ -306,12 +353,12 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values(
         Course{"lecture",
                false,
-               {"node", "leader", "term", "follower", "timer", "candidate", "majorit", "heartbeat",
-                "log", "entr", "index", "append", "commit", "appl", "store", "tick", "partition",
-                "previous"}},
+               {"node", "leader", "majorit", "log", "term", "follower", "timer", "candidate",
+                "heartbeat", "entr", "index", "append", "commit", "appl", "store\\b", "tick",
+                "partition", "previous"}},
         Course{"lecture",
                true,
-               {"节点", "领导者", "任期", "跟随者", "定时器", "候选者", "多数派", "心跳", "日志",
+               {"节点", "领导者", "多数派", "日志", "任期", "跟随者", "定时器", "候选者", "心跳",
                 "条目", "索引", "append", "提交", "应用", "存储", "节拍", "分区", "前一条"}},
         Course{"fault-tolerance",
                false,
@@ -325,6 +372,21 @@ INSTANTIATE_TEST_SUITE_P(
         Course{"lab", false, {"trace", "match", "hint", "sync"}},
         Course{"lab", true, {"轨迹", "match", "提示", "落盘"}}),
     [](const auto& each) { return name_of_course(each.param); });
+
+TEST(BuiltInLectures, GiveThePapersRuleBeforeOursWhereTheyDiffer) {
+  for (const auto& [name, subjects] :
+       {std::pair<std::string, std::vector<std::string>>{"lecture", {"commitIndex", "heartbeat"}},
+        {"running", {"newest list in its log", "n3 loses", "changes lists", "from entry 7"}},
+        {"fault-tolerance", {"older term", "returns an error"}}}) {
+    std::string compared;
+    for (const Press& press : presses_of(name, false)) {
+      const std::string said = sentence_of(press.words, false);
+      if (has_word(said, "(paper|thesis).*(this implementation|ours|here)")) compared += said;
+      EXPECT_FALSE(has_word(said, "(implementation|\\bours|\\bhere).*(paper|thesis)")) << said;
+    }
+    for (const std::string& subject : subjects) EXPECT_THAT(compared, testing::HasSubstr(subject));
+  }
+}
 
 }  // namespace
 }  // namespace presenting

@@ -96,6 +96,10 @@ class Lessons(CliCase):
                 self.assertIn(self.english + place, result.err)
                 self.assertIn("FALSE", result.out)
 
+    def test_a_slide_with_too_much_text_is_named_with_its_line(self):
+        self.write("a.playlist", "1 Short\n text: a\n1 Long\n" + " text: - a point\n" * 20)
+        self.assertRegex(self.lesson_check(0, self.path("a.playlist")).err, r"\A[^\n]*a.playlist:3: this slide has too much text[^\n]*\n\Z")
+
     def test_pictures(self):
         for where, message in [("nothing.png", "there is no picture"), ("01-tiny.md", "is not a PNG, JPEG, GIF or BMP picture"),
                                ("../../secret.png", "must be in the lesson's folder")]:

@@ -61,7 +61,7 @@ TEST(Guessing, NoLetterDoesWellInTheFirstLecture) {
   const Playlist lecture = *load_playlist(in_source_tree("lessons/lecture.playlist"));
   std::vector<std::string> paths;
   for (const Scene& scene : lecture.scenes) {
-    if (!scene.file.empty()) paths.push_back(path_of(lecture, scene));
+    if (!scene.is_slide()) paths.push_back(path_of(lecture, scene));
   }
   for (std::size_t letter = 0; letter < 3; ++letter)
     EXPECT_LE(percent_by([=](const Predict&) { return letter; }, paths), kMostPercent) << letter;

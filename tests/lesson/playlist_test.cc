@@ -61,6 +61,21 @@ TEST(Playlist, SaysWhatIsWrongAndWhere) {
   EXPECT_FALSE(gone);
 }
 
+TEST(Playlist, ASlideHasLinesOfTextAndOfNotes) {
+  const auto read = parse_playlist(
+      "2 Why\r\n  text: - a\r\n  notes: Ask.\r\n  Text:   - b\n  text:\n  text: # c\n1 "
+      "a.png\ntext:d\n",
+      "a.playlist");
+  ASSERT_TRUE(read) << read.error().message;
+  EXPECT_EQ(read->scenes[0].text, "- a\n  - b\n\n# c");
+  EXPECT_EQ(read->scenes[0].notes, "Ask.");
+  EXPECT_EQ(read->scenes[1].text, "d");
+  for (const char* text : {"1 a.md\n  text: x\n", "title: T\nnotes: x\n1 A\n"})
+    EXPECT_EQ(
+        parse_playlist(text, "a.playlist").error().message,
+        "a.playlist:2: text: and notes: must stand right below the line of a title or a picture");
+}
+
 TEST(Playlist, LeavesOutStepsAndQuestions) {
   for (const std::string list : {"4,5?,6", "4, 5?, 6", "4，5？，6"}) {
     const Scene scene = parse_playlist("5 a.md omit " + list + " Cut", "a.playlist")->scenes[0];

@@ -37,7 +37,7 @@ class MouseLecturer {
   ~MouseLecturer() { words::use_language(words::Language::kEnglish); }
 
   void open_lecture(std::size_t scene, std::size_t press) {
-    ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/lecture.playlist")));
+    ASSERT_TRUE(h.app().open_file(in_source_tree("tests/ui/stored.playlist")));
     ASSERT_TRUE(h.app().part<Lecture>().go_to(scene, press));
     h.frame(3);
   }

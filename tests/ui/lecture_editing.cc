@@ -19,9 +19,10 @@ std::string edit_lecture_at_random(Harness& h, raft::Rng& rng) {
     return all[rng.below(all.size())];
   };
   const std::string start =
-      "editor." + one_of({"lesson:", "add_", "add_",
-                          "scene:", "time:", "show:", "show:", "ask:", "step:", "optional",
-                          "remove", "undo", "minutes:", "planned", "name", "title", "tab:", "key"});
+      "editor." +
+      one_of({"lesson:", "add_",  "add_",     "scene:", "time:", "show:",    "show:",
+              "ask:",    "step:", "optional", "remove", "undo",  "minutes:", "planned",
+              "name",    "title", "tab:",     "key",    "text:", "notes:",   "no_picture"});
   std::vector<std::string> names;
   for (const auto& [name, place] : h.app().gui().widgets.all()) {
     if (name.starts_with(start)) names.push_back(name);
@@ -38,6 +39,8 @@ std::string edit_lecture_at_random(Harness& h, raft::Rng& rng) {
   const std::string text = one_of({"7", "0", "9999", " ", "omit 2", "a.png", "at 5"});
   h.type(text);
   h.key(key::kEnter);
+  // In a field of several lines, Enter begins the next one.
+  if (name.starts_with("editor.text:") || name.starts_with("editor.notes:")) h.key(key::kEscape);
   return "type '" + text + "' after " + name;
 }
 

@@ -1,5 +1,6 @@
 // The lecture editor, with real clicks and keys.
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/audience.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/features/welcome/welcome.h"
@@ -12,6 +13,7 @@
 #include <vector>
 
 #include "app/front_ends/window/state/settings.h"
+#include "app/pictures/class_picture/exhibit.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
@@ -130,6 +132,100 @@ TEST_F(OwnLecture, IsMadeSavedAndTaughtWithoutATextEditor) {
   std::vector<std::string> remarks;
   EXPECT_EQ(parse_settings(print_settings(w_.app().look().settings()), {}, remarks).lectures,
             Titles{path("week.playlist")});
+}
+
+TEST_F(OwnLecture, ASlideIsTypedSurvivesAKillAndIsTaughtWithItsNotes) {
+  write("sites.png", picture());
+  edit("1 Why\n");
+  click("editor.text:1");
+  h().type("- **one** copy");
+  h().key(key::kEnter);
+  h().type("- two");
+  click("editor.notes:1");
+  h().type("Ask first");
+  fill("editor.picture", path("sites.png"));
+  h().frame(2);
+
+  w_.restart();
+  w_.app().perform(action::kRecover);
+  h().frame(3);
+  click("recover.open:1");
+  click("editor.save");
+  EXPECT_EQ(read("a.playlist"),
+            "1  sites.png  Why\n   text: - **one** copy\n   text: - two\n   notes: Ask first\n");
+  click("editor.teach");
+  const auto* slide =
+      picture::exhibit_in<picture::OwnSlide>(w_.app().part<Audience>().sight().content);
+  ASSERT_NE(slide, nullptr);
+  EXPECT_TRUE(slide->picture && slide->passages.at(0).paragraphs.size() == 2);
+  EXPECT_TRUE(h().draws("two") && h().draws("Ask first"));
+  click("notes.end");
+  click("editor.no_picture");
+  EXPECT_TRUE(editor().file().text().starts_with("1  Why\n   text: - **one**"));
+}
+
+TEST_F(OwnLecture, AllThatIsTypedIntoASlideIsUndoneAtOnce) {
+  edit("1 Why\n");
+  click("editor.text:1");
+  h().type("one");
+  h().type(" two");
+  ASSERT_EQ(editor().draft().scenes()[0].scene.text, "one two");
+  click("editor.undo");
+  EXPECT_EQ(editor().file().text(), "1 Why\n");
+}
+
+TEST_F(OwnLecture, AnyTextOfASlideSurvivesSaving) {
+  for (const std::string text : {"\n", " a\n\n  b \n", "# 1\n3 a.md\ntitle: x\nnotes: y",
+                                 "a\rb\u2028c", "text: 共识\u3000？"}) {
+    own_lecture::LectureDraft draft = *own_lecture::LectureDraft::read("1 T\n", "");
+    draft.set_text(0, text);
+    draft.set_notes(0, text);
+    const auto back = lesson::parse_playlist(draft.text(), "");
+    ASSERT_TRUE(back && back->scenes.size() == 1) << draft.text();
+    const std::string meant = text.starts_with("a\r") ? "a\nb\nc" : text;
+    EXPECT_EQ(back->scenes[0].text, meant);
+    EXPECT_EQ(back->scenes[0].notes, meant);
+  }
+}
+
+TEST_F(OwnLecture, TooMuchTextIsReportedInTheEditorAndNeverToTheClass) {
+  std::string text = "1 Short\n text: a\n1 Long\n";
+  for (int i = 0; i < 20; ++i) text += " text: - point " + std::to_string(i) + "\n";
+  edit(text);
+  const std::string advice = "Too much text. Shorten it, or make two slides";
+  EXPECT_TRUE(h().draws("Too much text") && !h().draws(advice));
+  click("editor.scene:2");
+  EXPECT_TRUE(h().draws(advice));
+  click("editor.teach");
+  h().key(key::kPageDown);
+  h().key(key::kF11);
+  EXPECT_TRUE(h().draws("point 19") && w_.state().notice.empty());
+  for (const Fonts::Drawn& one : h().drawn()) EXPECT_EQ(one.text.find("much"), std::string::npos);
+}
+
+TEST_F(OwnLecture, DroppedPagesComeInTheirOrderAndAreUndoneAtOnce) {
+  for (const char* name : {"Slide10.png", "Slide2.png", "Slide1.png"}) write(name, picture());
+  write("Slide3.png", "no picture");
+  edit("1 A\n1 B\n");
+  open_dropped_files(
+      w_.app(), {path("Slide10.png"), path("Slide3.png"), path("Slide2.png"), path("Slide1.png")});
+  EXPECT_EQ(titles(), (Titles{"A", "Slide1", "Slide2", "Slide10", "B"}));
+  EXPECT_TRUE(w_.state().notice.starts_with("1 of 4 files were not added: " + path("Slide3.png")))
+      << w_.state().notice;
+  h().frame(2);
+  click("editor.undo");
+  EXPECT_EQ(titles(), (Titles{"A", "B"}));
+}
+
+TEST_F(OwnLecture, PlayARunBeginsANewRunAlsoAfterALesson) {
+  edit("5 07-heal.md\n");
+  click("editor.teach");
+  click("notes.end");
+  ASSERT_GT(h().session().tip().events, 100U);
+  click("editor.play_run");
+  EXPECT_TRUE(h().has("way_back.add"));
+  EXPECT_EQ(h().session().tip().at.millis, 0U);
+  EXPECT_EQ(h().view().config.client_timeout, sim::ClusterConfig().client_timeout);
 }
 
 TEST_F(OwnLecture, ScenesMoveWithTheirCommentsByMouseAndKeys) {

@@ -205,7 +205,7 @@ void open_lecture_with_hands(Harness& h) {
 
 TEST(GuideFits, TheHandsNeedNoScrollbarOnALaptop) {
   Harness h(started(), 1280, 720);
-  open_and_draw(h, in_source_tree("lessons/lecture.playlist"));
+  open_and_draw(h, in_source_tree("tests/ui/stored.playlist"));
   ASSERT_TRUE(h.click("notes.scene:5"));
   h.settle();
   h.key(key::kPageDown);

@@ -19,7 +19,7 @@ namespace {
 class RemoteInLecture : public testing::Test {
  protected:
   void SetUp() override {
-    ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/lecture.playlist")));
+    ASSERT_TRUE(h.app().open_file(in_source_tree("tests/ui/stored.playlist")));
     ASSERT_TRUE(h.app().part<Lecture>().go_to(2));
     h.frame(2);
   }

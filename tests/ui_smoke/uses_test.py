@@ -23,6 +23,7 @@ expect value n3 x = 2
 def turn_the_slides(window):
     window.click("welcome.teach")
     window.click("welcome.lecture:lecture")
+    window.click("notes.scene:5")
     window.move_to("notes.end")
     window.tap("Next")
     window.tap("Next")

@@ -108,7 +108,7 @@ class InChromium(unittest.TestCase):
             self.assertEqual([(one["id"], one["nodes"][0]["html"]) for one in found], [])
 
     def test_30_phones_follow_a_first_lecture(self):
-        room = self.room("lecture")
+        room = self.room(STORED_LECTURE)
         notes = Tab(self.user, f"{room.address}desk#{room.key}", 1280, 800, touch=False)
         wall = Tab(self.user, f"{room.address}wall#{room.key}", 1280, 720, touch=False)
         self.assertNotIn(room.key, wall.get("location.href"))
@@ -182,7 +182,7 @@ class InChromium(unittest.TestCase):
         self.assertGreaterEqual(len(cast), 40 if WHOLE else 10)
 
     def test_a_phone_types_the_code_reloads_and_loses_its_connection(self):
-        room = self.room("lecture")
+        room = self.room(STORED_LECTURE)
         phone = Tab(self.user, room.address, 390, 664, theme="dark")
         for code, text in (("0000", "not the number"), (room.code, "You are in")):
             phone.tap("#digits")

@@ -33,7 +33,7 @@ void add_votes(picture::Words& shown, const Voters& voters, bool decided) {
   const room::Report* report = voters.host->report();
   if (decided || report == nullptr) return;
   const std::uint64_t votes = poll->votes_now();
-  shown.corner = tr("{1} of {2} have voted", votes, std::max(votes, report->phones)) + " · ";
+  shown.corner = tr("{1} of {2} have voted", votes, std::max(votes, report->phones));
   if (poll->question.second) shown.text = {{{tr("Talk it over, then vote again."), true}}};
 }
 
@@ -74,7 +74,8 @@ void add_room(presenting::Sight& sight, const Voters& voters, bool decided) {
   if (voters.host != nullptr && voters.host->game() != nullptr) add_game(sight, *voters.host);
   add_votes(sight.words, voters, decided);
   if (const room::Report* report = voters.host == nullptr ? nullptr : voters.host->report())
-    sight.words.corner += to_type(report->address) + " · " + report->code;
+    sight.words.corner +=
+        (sight.words.corner.empty() ? "" : " · ") + to_type(report->address) + " · " + report->code;
 }
 
 presenting::Sight preview(presenting::Sight sight, const Voters& voters, bool answers) {

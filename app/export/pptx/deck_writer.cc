@@ -103,7 +103,8 @@ void DeckWriter::add_slide(const SlideWords& words) {
   const std::string id = number_attribute("id", kFirstSlideId + deck.slides);
   const std::string ending = std::to_string(++deck.slides) + ".xml", path = "slides/slide" + ending;
   Relationships of_slide;
-  std::string xml = slide_xml({deck.list, words, deck.size, deck.theme}, deck.package, of_slide);
+  std::string xml =
+      slide_xml({deck.list, words, deck.size, deck.theme, deck.slides}, deck.package, of_slide);
   if (!words.notes.empty()) {
     std::string paragraphs;
     for (const std::string& note : words.notes) paragraphs += plain_paragraph(note);

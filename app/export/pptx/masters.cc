@@ -13,7 +13,8 @@ namespace {
 using words::tr;
 
 constexpr std::string_view kNotesRole = R"( type="body" idx="1")",
-                           kThumbnailRole = R"( type="sldImg" idx="2")";
+                           kThumbnailRole = R"( type="sldImg" idx="2")",
+                           kNumberRole = R"( type="sldNum" idx="4")";
 constexpr const char* kThemeBackground =
     R"(<p:bg><p:bgRef idx="1001"><a:schemeClr val="bg1"/></p:bgRef></p:bg>)";
 constexpr int kAccents = 6;
@@ -106,6 +107,11 @@ std::string prompt_run(const std::string& text) {
   return element("a:r", "", element("a:t", "", escaped(text)));
 }
 
+std::string number_field(const std::string& shown) {
+  return element("a:fld", R"( id="{52414654-0000-4000-8000-000000000000}" type="slidenum")",
+                 element("a:t", "", shown));
+}
+
 std::string layout_shapes(Layout layout, scene::Point slide) {
   // The boxes are in the class picture's units.
   const auto place = [slide](const scene::Box& box) {
@@ -123,11 +129,9 @@ std::string layout_shapes(Layout layout, scene::Point slide) {
         opens ? place({112, 390, 1056, 100}) : place({56, 604, 1168, 96}),
         master_text(opens ? level_style(27, false) : "", prompt_run(tr("Sentence"))));
   }
-  constexpr std::string_view kNumber =
-      R"(<a:fld id="{52414654-0000-4000-8000-000000000000}" type="slidenum"><a:t>#</a:t></a:fld>)";
-  xml += placeholder_xml(master_identity(4, tr("Slide number")), R"( type="sldNum" idx="4")",
+  xml += placeholder_xml(master_identity(4, tr("Slide number")), kNumberRole,
                          place({1224, 690, 44, 22}),
-                         master_text(level_style(12, false, "r"), kNumber));
+                         master_text(level_style(12, false, "r"), number_field("#")));
   return shape_tree(xml);
 }
 
@@ -200,6 +204,12 @@ std::string_view headline_role(Layout layout) {
 
 std::string_view sentence_role(Layout layout) {
   return layout == Layout::kTitlePage ? R"( type="subTitle" idx="1")" : R"( type="body" idx="1")";
+}
+
+std::string slide_number_xml(std::string_view identity, int number) {
+  return placeholder_xml(
+      identity, kNumberRole, "",
+      "<a:bodyPr/><a:lstStyle/>" + element("a:p", "", number_field(std::to_string(number))));
 }
 
 std::string default_text_style() { return level_style(18, false); }

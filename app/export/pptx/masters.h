@@ -26,6 +26,9 @@ inline constexpr const char* kNotesSize = R"(<p:notesSz cx="6858000" cy="9144000
 std::string_view headline_role(Layout layout);
 std::string_view sentence_role(Layout layout);
 
+// Returns the placeholder that shows a slide's number, which follows when the slide is moved.
+std::string slide_number_xml(std::string_view identity, int number);
+
 // Returns the style of a text box, as <a:lvl1pPr>.
 std::string default_text_style();
 void add_masters(Package& package, scene::Point slide, const scene::Theme& theme);

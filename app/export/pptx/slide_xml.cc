@@ -62,6 +62,7 @@ class SlideComposer {
       }
       rest = rest.subspan(count);
     }
+    shapes += slide_number_xml(identity(words::tr("Slide number")), slide_.number);
     return xml_file("p:sld", "",
                     element("p:cSld", "", background + shape_tree(shapes)) + kMastersColours);
   }

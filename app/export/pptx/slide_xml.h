@@ -13,6 +13,7 @@ struct DrawnSlide {
   const SlideWords& words;
   scene::Point size;
   const scene::Theme& theme;
+  int number = 1;
 };
 
 // Returns the slide's file. Adds its images to the package, and all that it names to

@@ -75,6 +75,7 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
     options.view = *view;
   }
   options.all_messages = arguments.has("--all-messages");
+  options.handout = arguments.has("--handout");
   constexpr std::uint64_t kMostPixels = 100000;
   RAFT_TRY_ASSIGN(const PixelSize size,
                   arguments.size({options.width, options.height}, kMostPixels, "1600x1000"));
@@ -115,8 +116,9 @@ Result<Exit> export_article(const Arguments& arguments) {
     if (arguments.has(option))
       return usage_error(option + " and --article were both given: export to one file at a time");
   }
-  for (const std::string option : {"--at", "--from", "--to", "--view", "--size", "--theme", "--fps",
-                                   "--speed", "--pace", "--short", "--lang", "--close-up"}) {
+  for (const std::string option :
+       {"--at", "--from", "--to", "--view", "--size", "--theme", "--fps", "--speed", "--pace",
+        "--short", "--lang", "--close-up", "--handout"}) {
     if (arguments.has(option))
       return usage_error(option + " does not apply to --article, which shows the whole lesson");
   }

@@ -4,9 +4,11 @@
 #include <iostream>
 #include <set>
 
+#include "app/export/font_files.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
+#include "app/presenting/scene_script.h"
 #include "app/presenting/slide_check.h"
 #include "app/presenting/way_in.h"
 #include "app/simulation/session/older_rules.h"
@@ -17,6 +19,7 @@
 #include "app/support/os/paths.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/other_ways.h"
 #include "app/teaching/lesson/outline/wall_check.h"
 #include "app/teaching/lesson/play.h"
@@ -72,12 +75,27 @@ struct Verdict {
   std::vector<std::string> notes;
 };
 
+void note_crowded_slides(const lesson::Playlist& playlist, Verdict& out) {
+  const auto fonts = exporter::load_text_measure();
+  if (!fonts)
+    return out.notes.push_back("the slides' lengths are not checked: " + fonts.error().message);
+  for (std::size_t i = 0; i < playlist.scenes.size(); ++i) {
+    if (!playlist.scenes[i].is_slide()) continue;
+    const auto opened = presenting::open_scene(playlist, i);
+    if (opened && presenting::has_too_much_text(opened->script.presses.front().sight, **fonts))
+      out.notes.push_back(lesson::at_line(
+          playlist.file, playlist.scenes[i].line,
+          "this slide has too much text for a class to read; shorten it, or make two slides"));
+  }
+}
+
 // Checks the playlist file, but not the lessons that it lists. Of its scenarios, it notes only
 // those that need older rules.
 void examine_playlist(Verdict& out) {
   const auto playlist = lesson::load_playlist(out.path);
   if (playlist) {
     out.notes = playlist->warnings;
+    note_crowded_slides(*playlist, out);
     for (const lesson::Scene& scene : playlist->scenes) {
       if (files::ending_of(scene.file) != ".scenario") continue;
       const session::RunOutcome run = session::run_scene(lesson::path_of(*playlist, scene));

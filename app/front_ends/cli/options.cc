@@ -331,6 +331,7 @@ constexpr std::array kExportOptions = {
     OptionSpec{
         "--slides", "OUT",
         "a slide for each step, and two for each question: PowerPoint for OUT.pptx, or else a PDF"},
+    OptionSpec{"--handout", "", "with --slides: one page for each question, with its answer"},
     OptionSpec{"--gif", "OUT", "a film for any page (needs ffmpeg)"},
     OptionSpec{"--mp4", "OUT", "a film (needs ffmpeg)"},
     OptionSpec{"--json", "OUT", "commands, facts and the state at the end"},

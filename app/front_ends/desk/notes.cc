@@ -129,9 +129,8 @@ std::string script_html(Talk& talk, const host::Host& host, const std::string& n
       text_in("small", "", talk.upcoming(host).remark);
   const presenting::SceneScript& script = lecture.script();
   if (!free) {
-    return script.lesson ? html + pages::prose_html(script.notes_at(lecture.place().press),
-                                                    script.lesson->file)
-                         : html;
+    return html + pages::prose_html(script.notes_at(lecture.place().press),
+                                    script.lesson ? script.lesson->file : "");
   }
   html += text_in("h2", "", tr("Since you left it"));
   for (const std::string& headline : lecture.since_leaving()) html += text_in("p", "", headline);

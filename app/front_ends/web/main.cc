@@ -367,9 +367,13 @@ EMSCRIPTEN_KEEPALIVE void web_paste(const char* text) {
   window->frame.heard();
 }
 
-// Opens a file that the user has chosen or dropped. The page has copied it to `path`.
-EMSCRIPTEN_KEEPALIVE void web_open_by_hand(const char* path) {
-  window->keyboard.after_input([file = std::string(path)] { window->app.open_by_hand(file); });
+// Opens the files that the user has chosen or dropped. `paths` has a line for the page's copy of
+// each.
+EMSCRIPTEN_KEEPALIVE void web_open_by_hand(const char* paths) {
+  std::vector<std::string> all(1);
+  for (const char c : std::string_view(paths))
+    c == '\n' ? all.push_back("") : all.back().push_back(c);
+  window->keyboard.after_input([all] { ui::open_dropped_files(window->app, all); });
   window->frame.heard();
 }
 

@@ -59,8 +59,8 @@ def cut(face: Path, to: Path, *what: str) -> bytes:
 def fonts() -> dict[str, bytes]:
     spoken = (ROOT / "app/support/words/zh.txt").read_text(encoding="utf-8")
     spoken += "".join(path.read_text(encoding="utf-8") for path in (ROOT / "docs").glob("*.md"))
-    for folder in ("lessons/zh", "assets/puzzles/zh"):
-        spoken += "".join(path.read_text(encoding="utf-8") for path in sorted((ROOT / folder).glob("*.md")))
+    for pattern in ("lessons/zh/*.md", "lessons/zh/*.playlist", "assets/puzzles/zh/*.md"):
+        spoken += "".join(path.read_text(encoding="utf-8") for path in sorted(ROOT.glob(pattern)))
     chinese = "".join(sorted({character for character in spoken if ord(character) >= 0x2E80}))
     with tempfile.TemporaryDirectory() as folder:
         to = Path(folder) / "font"

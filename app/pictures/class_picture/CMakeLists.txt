@@ -15,6 +15,7 @@ raftarium_library(class_picture
   new_run_card.cc
   node_close_up.cc
   option_cards.cc
+  own_slide.cc
   picture.cc
   ring.cc
   row_cuts.cc

@@ -10,13 +10,16 @@
 #include "app/pictures/class_picture/message_close_up.h"
 #include "app/pictures/class_picture/new_run_card.h"
 #include "app/pictures/class_picture/node_close_up.h"
+#include "app/pictures/class_picture/own_slide.h"
 
 namespace picture {
 
 struct Stage;
 
 struct Exhibit {
-  std::variant<NodeCloseUp, MessageCloseUp, Listing, Illustration, UnreadPicture, NewRunCard> shown;
+  std::variant<NodeCloseUp, MessageCloseUp, Listing, Illustration, UnreadPicture, NewRunCard,
+               OwnSlide>
+      shown;
   bool operator==(const Exhibit&) const = default;
 };
 

@@ -12,7 +12,7 @@
 namespace picture {
 namespace {
 
-constexpr float kLineHeight = 1.25F, kParagraphGap = 0.25F, kAroundTable = 0.5F;
+constexpr float kLineHeight = 1.25F, kAroundTable = 0.5F;
 
 // Returns the text in parts, of which none has a word that is wider than the room.
 std::vector<std::string_view> parts_of(std::string_view text, float room,
@@ -75,8 +75,8 @@ Box moved_by(Point corner, const Box& box) {
 }  // namespace
 
 TextBlock::TextBlock(const Ruler& ruler, std::span<const Paragraph> paragraphs, float width,
-                     float size, Font font)
-    : size_(size) {
+                     float size, Font font, float gap)
+    : size_(size), gap_(gap) {
   for (const Paragraph& paragraph : paragraphs) add(ruler, paragraph, width, font);
 }
 
@@ -95,7 +95,7 @@ TextBlock::TextBlock(const Ruler& ruler, const Words& words, const std::string& 
 void TextBlock::add(const Ruler& ruler, Paragraph paragraph, float width, Font font) {
   const bool is_table = characters::is_table(paragraph);
   const bool begins = is_table || flows_.empty() || flows_.back().columns > 0;
-  if (lines_ > 0) height_ += (begins ? kAroundTable : kParagraphGap) * size_;
+  if (lines_ > 0) height_ += (begins ? kAroundTable : gap_) * size_;
   if (is_table) return add_table(ruler, paragraph, width, font);
   if (begins) flows_.push_back({{0, height_, width, 0}, font});
   Flow& flow = flows_.back();
@@ -201,7 +201,7 @@ scene::Prose TextBlock::prose_of(const Brush& brush, Point corner, Color color,
   if (flow.alignment == characters::CellAlignment::kRight) prose.anchor = Anchor::kEnd;
   for (const Paragraph& runs : flow.paragraphs) {
     scene::ProseParagraph& paragraph = prose.paragraphs.emplace_back();
-    if (prose.paragraphs.size() > 1) paragraph.gap = kParagraphGap * size_ * brush.scale();
+    if (prose.paragraphs.size() > 1) paragraph.gap = gap_ * size_ * brush.scale();
     // An empty cell needs a size, too.
     if (runs.empty()) paragraph.runs.push_back({"", brush.style({size_, color, flow.font})});
     for (const Run& run : runs) {

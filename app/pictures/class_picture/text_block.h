@@ -16,9 +16,9 @@ namespace picture {
 class TextBlock {
  public:
   TextBlock() = default;
-  // A run that is not strong has the `font`.
+  // A run that is not strong has the `font`. `gap` lies between paragraphs, as a part of the size.
   TextBlock(const Ruler& ruler, std::span<const Paragraph> paragraphs, float width, float size,
-            Font font);
+            Font font, float gap = 0.25F);
   TextBlock(const Ruler& ruler, const std::string& text, float width, float size, Font font);
   // For the headline or an option of `words`, with its styles.
   TextBlock(const Ruler& ruler, const Words& words, const std::string& text, float width,
@@ -62,7 +62,7 @@ class TextBlock {
 
   std::vector<Flow> flows_;
   std::size_t lines_ = 0;
-  float size_ = 0, height_ = 0, widest_ = 0;
+  float size_ = 0, gap_ = 0, height_ = 0, widest_ = 0;
 };
 
 }  // namespace picture

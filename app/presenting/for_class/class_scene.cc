@@ -144,6 +144,9 @@ Result<ClassScene> ClassScene::of(session::Session& session, std::vector<Cue> cu
     Stage stage;
     Moment& moment = scene.moments_.back();
     moment.content = scene.cluster_at(scene.size() - 1, session, stage, moment.cue.covers);
+    if (const words::Phrase on = mistakes_words(session.view());
+        !subject.hides_mistakes && !moment.content.warning.empty() && moment.content.warning != on)
+      moment.mistakes = on.text();
     (ring ? scene.ring_ : scene.rows_).add(moment.content);
     if (const std::uint64_t event = lesson::event_of_opened_message(moment.cue.focus); event != 0)
       RAFT_TRY(session.seek(session::AtEvent{event}));

@@ -39,6 +39,10 @@ class ClassScene {
   const std::vector<picture::Paragraph>& own_text(std::size_t number) const {
     return moments_[number].own_text;
   }
+  // Names the mistakes that are on, if the picture's warning names a violation in their place.
+  const std::string& unnamed_mistakes(std::size_t number) const {
+    return moments_[number].mistakes;
+  }
   // What it shows while the session is on its way to that cue.
   picture::Content on_the_way(std::size_t number, session::Session& session, Stage& stage) const;
   // The same with other covers than the cue's, for a reader who has answered a later question.
@@ -53,6 +57,7 @@ class ClassScene {
     raft::NodeId opened_node{};  // or the message, if the cue has a close-up
     std::uint64_t opened_message = 0;
     std::vector<picture::Paragraph> own_text{};
+    std::string mistakes{};
   };
   void choose_close_up(const sim::ClusterView& view);
   std::vector<picture::Paragraph> add_exhibit(std::size_t number, const session::Session& session,

@@ -316,6 +316,8 @@ void keep_traffic_of_shown_clients(Content& content) {
   });
 }
 
+}  // namespace
+
 words::Phrase mistakes_words(const sim::ClusterView& view) {
   std::set<raft::Mistake> on;
   for (const sim::NodeView& node : view.nodes) {
@@ -325,8 +327,6 @@ words::Phrase mistakes_words(const sim::ClusterView& view) {
   return on.size() == 1 ? phrase("Mistake on: {1}", raft::mistake_name(*on.begin()))
                         : phrase("{1} mistakes are on", on.size());
 }
-
-}  // namespace
 
 picture::Disk disk_of(const sim::NodeView& node) {
   using enum sim::DiskFaultKind;

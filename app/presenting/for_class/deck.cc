@@ -11,6 +11,7 @@
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/node_names.h"
 #include "app/teaching/lesson/picture_advice.h"
+#include "app/teaching/lesson/slide_text.h"
 #include "app/teaching/lesson/wall_figures.h"
 
 namespace presenting {
@@ -47,13 +48,47 @@ SharedExhibit exhibit_of_figure(const lesson::Block& figure, const story::Outlin
   return SharedExhibit(Exhibit{std::move(listing)});
 }
 
+// Code keeps its lines and their indents in one paragraph.
+picture::Paragraph runs_of_slide_block(const lesson::Block& block) {
+  picture::Paragraph runs = runs_of(block.text, {});
+  if (block.kind == lesson::BlockKind::kItem) runs.insert(runs.begin(), {block.marker + " "});
+  for (picture::Run& run : runs) {
+    run.strong = run.strong || block.kind == lesson::BlockKind::kHeading;
+    run.italic = run.italic || block.quote;
+  }
+  if (block.kind != lesson::BlockKind::kCode) return runs;
+  for (const std::string& line : lesson::code_lines(block)) {
+    std::string text = runs.empty() ? "" : "\n";
+    for (const char c : line.empty() ? " " : line) text += c == ' ' ? "\u00A0" : std::string(1, c);
+    runs.push_back({.text = std::move(text), .code = true});
+  }
+  return runs;
+}
+
+SharedExhibit exhibit_of_scene(const story::Scene& scene, const story::Outline& outline) {
+  SharedExhibit figure = scene.figure ? exhibit_of_figure(*scene.figure, outline) : SharedExhibit();
+  if (scene.slide_text.empty()) return figure;
+  picture::OwnSlide slide;
+  if (figure && std::holds_alternative<picture::Illustration>(figure->shown))
+    slide.picture = std::get<picture::Illustration>(figure->shown);
+  for (const lesson::Block& block : lesson::blocks_of_slide_text(scene.slide_text)) {
+    picture::Paragraph runs = runs_of_slide_block(block);
+    if (runs.empty()) continue;
+    const std::size_t indent = block.depth - (block.kind == lesson::BlockKind::kItem ? 1 : 0);
+    if (slide.passages.empty() || slide.passages.back().indent != indent)
+      slide.passages.push_back({.indent = indent});
+    slide.passages.back().paragraphs.push_back(std::move(runs));
+  }
+  return SharedExhibit(Exhibit{std::move(slide)});
+}
+
 Cue cue_of_scene(const story::Scene& scene, const story::Outline& outline) {
   return {.at = scene.at,
           .covers = scene.covers,
           .focus = scene.focus,
           .hides_mistakes = scene.hides_mistakes,
           .text = all_text_of(words_of(scene, outline.names)),
-          .figure = scene.figure ? exhibit_of_figure(*scene.figure, outline) : SharedExhibit(),
+          .figure = exhibit_of_scene(scene, outline),
           .answers = scene.kind == SceneKind::kAnswer,
           .news_after = scene.news_after};
 }
@@ -149,7 +184,10 @@ Result<Deck> Deck::of(std::shared_ptr<const story::Outline> outline, session::Se
   for (story::Scene& scene : shown.scenes) {
     add_own_text(scene, deck.scene_.own_text(deck.size()));
     has_remark = has_remark || add_snapshot_remark(scene, deck.scene_.content(deck.size()));
-    deck.words_.push_back(words_of(scene, shown.names));
+    picture::Words words = words_of(scene, shown.names);
+    // The red tab names a violation in place of the mistake, which an answer must still name.
+    if (scene.kind == SceneKind::kAnswer) words.corner = deck.scene_.unnamed_mistakes(deck.size());
+    deck.words_.push_back(std::move(words));
     deck.words_.back().progress =
         static_cast<float>(deck.size()) / static_cast<float>(shown.scenes.size());
   }

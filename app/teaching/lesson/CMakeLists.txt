@@ -20,6 +20,7 @@ raftarium_library(lesson COLD
   playlist.cc
   playlist_lines.cc
   rehearsal.cc
+  slide_text.cc
   slider_read.cc
   slider_run.cc
   slider_text.cc

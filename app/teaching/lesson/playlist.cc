@@ -118,7 +118,8 @@ Result<std::string> complete_scene(const std::string& playlist, const PlaylistLi
   }
   RAFT_TRY_ASSIGN(const std::string file, locate_scene(playlist, scene));
   // The lists of lectures load the shipped playlists, and must not wait for their pictures.
-  const bool trusted = comes_along(file) && files::stamp_of_file(file).exists;
+  const bool trusted =
+      (comes_along(file) || comes_along(playlist)) && files::stamp_of_file(file).exists;
   if (const Status usable = trusted ? ok() : check_scene_file(file); !usable) {
     if (scene.is_picture() && usable.error().code == files::kOtherPictureFormat) {
       if (scene.title.empty()) scene.title = name_of(file);

@@ -5,6 +5,8 @@
 //   8  01-first-election.md
 //   7? 07-heal.md omit 4,5?,6  Healing
 //   3  sites.png  Our three data centres
+//      text: - Any two of them are a **majority**.
+//      notes: Ask which one failed last year.
 //   5  figure-8.raftrec at bookmark:the question
 #pragma once
 
@@ -32,8 +34,11 @@ struct Scene {
   // From `omit 5?`: steps whose questions show only their result and reason, from 1.
   std::vector<std::size_t> unasked{};
   std::string shipped{};  // the lesson's path, if it is not beside the playlist but in the program
+  // Only a slide has these. Both are Markdown, from its `text:` and `notes:` lines.
+  std::string text{}, notes{};
 
-  bool is_picture() const;  // `file` is a PNG or JPEG file
+  bool is_picture() const;                                        // `file` is a PNG or JPEG file
+  bool is_slide() const { return file.empty() || is_picture(); }  // it shows no run
   bool operator==(const Scene&) const = default;
 };
 

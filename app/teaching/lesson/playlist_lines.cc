@@ -1,5 +1,6 @@
 #include "app/teaching/lesson/playlist_lines.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "app/simulation/scenario/cursor.h"
@@ -104,6 +105,20 @@ Result<Scene> parse_scene(std::string_view line, const std::string& playlist) {
   return scene;
 }
 
+// Reads a line that goes on with the scene above it. Returns false for any other line.
+bool continue_scene(std::string_view line, Scene& scene) {
+  if (characters::take_label(line, "heading")) {
+    scene.title = trimmed(characters::with_plain_blanks(line));
+    return true;
+  }
+  const bool is_text = characters::take_label(line, "text");
+  if (!scene.is_slide() || (!is_text && !characters::take_label(line, "notes"))) return false;
+  // Further blanks indent a list or code.
+  if (line.starts_with(' ')) line.remove_prefix(1);
+  (is_text ? scene.text : scene.notes) += std::string(line) + "\n";
+  return true;
+}
+
 PlaylistLine read_playlist_line(std::string_view line, const std::string& playlist) {
   using Kind = PlaylistLine::Kind;
   PlaylistLine out;
@@ -120,6 +135,10 @@ PlaylistLine read_playlist_line(std::string_view line, const std::string& playli
     return {.kind = Kind::kUnknown,
             .error = "expected the length of the class, such as 50, found '" +
                      std::string(characters::beginning(trimmed(line), 40)) + "'"};
+  }
+  if (characters::take_label(line, "text") || characters::take_label(line, "notes")) {
+    return {.kind = Kind::kUnknown,
+            .error = "text: and notes: must stand right below the line of a title or a picture"};
   }
   Result<Scene> scene = parse_scene(line, playlist);
   if (!scene) return {.kind = Kind::kUnknown, .error = scene.error().message};
@@ -143,13 +162,10 @@ Result<std::vector<PlaylistLine>> read_playlist_lines(std::string_view text,
   std::size_t number = 0, scenes = 0;
   for (const std::string_view whole : lines_of(clean)) {
     ++number;
-    const std::string plain = characters::with_plain_blanks(whole);
-    std::string_view line = trimmed(plain);
-    if (!all.empty() && all.back().kind == Kind::kScene &&
-        characters::take_label(line, "heading")) {
-      all.back().scene.title = trimmed(line);
-    } else {
-      all.push_back(read_playlist_line(line, file));
+    const std::size_t indent = std::min(whole.find_first_not_of(" \t"), whole.size());
+    if (all.empty() || all.back().kind != Kind::kScene ||
+        !continue_scene(whole.substr(indent), all.back().scene)) {
+      all.push_back(read_playlist_line(trimmed(characters::with_plain_blanks(whole)), file));
       all.back().scene.line = number;
       if (all.back().kind == Kind::kScene && ++scenes > kMostScenes) {
         return Error{Code::kInvalidArgument,
@@ -160,6 +176,9 @@ Result<std::vector<PlaylistLine>> read_playlist_lines(std::string_view text,
     all.back().written += std::string(whole) + "\n";
   }
   for (PlaylistLine& line : all) {
+    for (std::string* lines : {&line.scene.text, &line.scene.notes}) {
+      if (!lines->empty()) lines->pop_back();
+    }
     if (line.kind != Kind::kScene || !line.scene.file.empty() || !line.scene.title.empty())
       continue;
     line.kind = Kind::kUnknown;

@@ -18,7 +18,7 @@ inline constexpr std::uint64_t kMostLectureMinutes = kMostScenes * kMostSceneMin
 struct PlaylistLine {
   enum class Kind : std::uint8_t { kComment, kTitle, kMinutes, kScene, kUnknown };
   Kind kind = Kind::kComment;  // an empty line counts as a comment
-  std::string written{};       // with its line end; a scene's `heading:` line belongs to it
+  std::string written{};       // with its line end; lines such as `heading:` belong to their scene
   // Each kind sets `line`. kTitle and kMinutes have their values in `title` and `minutes`.
   Scene scene{};
   std::string after_minutes{};  // the rest of a scene's own line

@@ -43,7 +43,7 @@ std::string omit_words(const lesson::Scene& scene) {
   return list;
 }
 
-std::string lines_of_scene(const lesson::Scene& scene, const std::string& playlist) {
+std::string first_lines_of_scene(const lesson::Scene& scene, const std::string& playlist) {
   std::string line = std::to_string(scene.minutes) + (scene.optional ? "? " : "  ");
   if (!scene.file.empty()) line += written_file_name(scene.file);
   if (scene.step > 0) line += " step " + std::to_string(scene.step);
@@ -56,6 +56,29 @@ std::string lines_of_scene(const lesson::Scene& scene, const std::string& playli
     return whole;
   // In the scene's own line, a title such as "fig.png" or "step 2" would mean something else.
   return std::string(lesson::trimmed(line)) + "\n   heading: " + scene.title + "\n";
+}
+
+std::string labelled_lines(const std::string& label, const std::string& text) {
+  if (text.empty()) return "";
+  const std::string whole = text + "\n";
+  std::string lines;
+  for (const std::string_view line : lesson::lines_of(whole))
+    lines += "   " + label + (line.empty() ? ":" : ": ") + std::string(line) + "\n";
+  return lines;
+}
+
+std::string lines_of_scene(const lesson::Scene& scene, const std::string& playlist) {
+  return first_lines_of_scene(scene, playlist) + labelled_lines("text", scene.text) +
+         labelled_lines("notes", scene.notes);
+}
+
+// A carriage return would end a line of the playlist, and leave the rest without its label.
+std::string as_slide_text(std::string_view typed) {
+  std::string text = lesson::normalised(typed);
+  std::replace_if(
+      text.begin(), text.end(), [](unsigned char c) { return c < ' ' && c != '\n' && c != '\t'; },
+      ' ');
+  return text;
 }
 
 void toggle_step_number(std::vector<std::size_t>& steps, std::size_t number) {
@@ -268,6 +291,29 @@ void LectureDraft::rename(std::size_t scene, std::string_view title) {
   DraftScene& one = scenes_[scene];
   one.scene.title = as_playlist_title(title);
   if (one.title().empty()) one.scene.title = words::tr("Untitled");
+}
+
+void LectureDraft::set_text(std::size_t scene, std::string_view text) {
+  if (scenes_[scene].scene.is_slide()) scenes_[scene].scene.text = as_slide_text(text);
+}
+
+void LectureDraft::set_notes(std::size_t scene, std::string_view notes) {
+  if (scenes_[scene].scene.is_slide()) scenes_[scene].scene.notes = as_slide_text(notes);
+}
+
+Status LectureDraft::set_picture(std::size_t scene, const std::string& file) {
+  DraftScene& one = scenes_[scene];
+  if (!one.scene.is_slide()) return ok();
+  if (!file.empty() && !lesson::names_picture(file)) {
+    return Error{Code::kInvalidArgument,
+                 words::tr("{1} is no PNG or JPEG picture",
+                           std::filesystem::path(file).filename().string())};
+  }
+  one.scene.file = file;
+  one.scene.shipped.clear();
+  find_file(one);
+  rename(scene, std::string(one.scene.title));
+  return ok();
 }
 
 void LectureDraft::toggle_optional(std::size_t scene) {

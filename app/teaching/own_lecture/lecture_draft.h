@@ -61,6 +61,10 @@ class LectureDraft {
   void remove(std::size_t scene);
   void move(std::size_t scene, std::size_t place);
   void rename(std::size_t scene, std::string_view title);
+  // These three change only a slide. An empty `file` removes its picture. Errors: it is no picture.
+  void set_text(std::size_t scene, std::string_view text);
+  void set_notes(std::size_t scene, std::string_view notes);
+  Status set_picture(std::size_t scene, const std::string& file);
   void toggle_optional(std::size_t scene);
   // With 0, the minutes follow the kept steps again.
   void set_minutes(std::size_t scene, std::uint64_t minutes);

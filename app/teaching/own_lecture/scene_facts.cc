@@ -81,7 +81,7 @@ KeptParts kept_parts(const lesson::Scene& scene, const SceneFacts& facts) {
 std::string kind_words(const SceneFacts& facts) {
   switch (facts.kind) {
     case SceneFacts::Kind::kTitle:
-      return words::tr("Title");
+      return words::tr("Slide");
     case SceneFacts::Kind::kPicture:
       return words::tr("Picture");
     case SceneFacts::Kind::kLesson:

@@ -94,7 +94,27 @@ Status write_scene_copies(const std::string& within, const std::vector<SceneFile
   return ok();
 }
 
+// Gives each number in it the same count of digits.
+std::string with_even_numbers(std::string_view path) {
+  constexpr std::size_t kDigits = 20;
+  std::string even;
+  while (!path.empty()) {
+    const std::size_t digits = std::min(path.find_first_not_of("0123456789"), path.size());
+    if (digits > 0) even.append(kDigits - std::min(digits, kDigits), '0');
+    even += path.substr(0, digits + 1);
+    path.remove_prefix(std::min(digits + 1, path.size()));
+  }
+  return even;
+}
+
 }  // namespace
+
+void sort_as_pages(std::vector<std::string>& paths) {
+  std::stable_sort(paths.begin(), paths.end(),
+                   [](const std::string& one, const std::string& other) {
+                     return with_even_numbers(one) < with_even_numbers(other);
+                   });
+}
 
 std::string written_file_name(const std::string& name) {
   for (const std::string quote : {"", "\"", "'"}) {

@@ -12,6 +12,9 @@ namespace own_lecture {
 // can hold this name.
 std::string written_file_name(const std::string& name);
 
+// Sorts by name, with "Slide2.png" before "Slide10.png".
+void sort_as_pages(std::vector<std::string>& paths);
+
 struct SceneFile {
   std::string path;
   std::string name;  // relative to the folder of the scene's own file

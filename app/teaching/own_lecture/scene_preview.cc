@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "app/presenting/slide_check.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_run.h"
 #include "app/support/files/text_file.h"
@@ -59,7 +60,8 @@ lesson::Scene scene_to_preview(const DraftScene& one) {
   scene.minutes = 0;
   scene.optional = false;
   scene.file = one.facts->path;
-  scene.title = scene.file.empty() || scene.is_picture() ? one.title() : one.facts->title;
+  scene.notes.clear();
+  scene.title = scene.is_slide() ? one.title() : one.facts->title;
   return scene;
 }
 
@@ -90,6 +92,12 @@ ScenePreview::ScenePreview(const DraftScene& one)
 bool ScenePreview::is_of(const DraftScene& one) const {
   return one.facts->path == facts_->path && one.facts->stamp == facts_->stamp &&
          one.facts->problem == facts_->problem && scene_to_preview(one) == scene_;
+}
+
+bool ScenePreview::has_too_much_text(const scene::TextMeasure& measure) const {
+  if (!scene_.is_slide() || presses_.empty()) return false;
+  if (!crowded_) crowded_ = presenting::has_too_much_text(presses_.front().sight, measure);
+  return *crowded_;
 }
 
 const presenting::Sight* ScenePreview::thumbnail() const {

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,8 @@ class ScenePreview {
   bool is_of(const DraftScene& one) const;
   // Why the scene cannot be shown, or an empty string.
   const std::string& problem() const { return problem_; }
+  // Such a slide can still be shown. The first answer is kept.
+  bool has_too_much_text(const scene::TextMeasure& measure) const;
   std::size_t size() const { return presses_.size(); }
   // Both return null if there is no picture. In a run, each press counts as a step.
   const presenting::Sight* thumbnail() const;
@@ -31,6 +34,7 @@ class ScenePreview {
   lesson::Scene scene_;
   std::string problem_;
   std::vector<presenting::Press> presses_;
+  mutable std::optional<bool> crowded_;
 };
 
 }  // namespace own_lecture

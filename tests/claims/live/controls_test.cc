@@ -221,7 +221,7 @@ TEST_F(ClassControls, TheButtonsOfACrashedLeaderCloseBeforeTheNextCrown) {
 
 TEST_F(ClassControls, FreePlayKeepsTheSlidesLayoutUntilTheLecturerAsksForTheStores) {
   open_playlist("lecture");
-  ASSERT_TRUE(lecture->go_to({2, 1}) && press("write"));
+  ASSERT_TRUE(lecture->go_to({6, 1}) && press("write"));
   EXPECT_EQ(sight.left_deck, lecture->press().sight.deck);
   ASSERT_TRUE(press("columns"));
   EXPECT_EQ(sight.left_deck, nullptr);

@@ -49,7 +49,7 @@ class Decks(unittest.TestCase):
     def test_words_are_placeholders_with_styles_and_notes(self):
         deck = self.deck(HERE / "styles.md")
         self.assertEqual(deck.core_properties.title, "Logs & <votes>")
-        self.assertEqual([shape.text for shape in deck.slides[0].placeholders], ["Logs & <votes>", "Show each kind of text."])
+        self.assertEqual([shape.text for shape in deck.slides[0].placeholders], ["Logs & <votes>", "Show each kind of text.", "1"])
         slide = titled(deck, "All have x=1")
         frame = slide.placeholders[1].text_frame
         self.assertTrue(frame.word_wrap)
@@ -116,9 +116,30 @@ class Decks(unittest.TestCase):
         text = "</a:t> & &amp; ]]> \"q\" _x000D_x000A_ {1} 领导者"
         marked = re.sub(r"([<>&\]_])", r"\\\1", text)
         slide = self.wall(f"# {marked}\n{marked}", marked)
-        self.assertEqual([shape.text for shape in slide.placeholders], [text, text])
+        self.assertEqual([shape.text for shape in slide.placeholders], [text, text, "2"])
         self.assertIn(text, slide.notes_slide.notes_text_frame.text)
         self.assertFalse([one for one in slide.element.xpath(".//a:t/text()") if re.search("_x000._", one)])
+
+    def test_an_own_slide_has_its_text_picture_notes_and_number(self):
+        text = "</a:t> & <b>x</b> ]]> {1} 领导者"
+        (self.folder / "sites.png").write_bytes((ROOT / "lessons/pictures/terms.png").read_bytes())
+        lecture = self.folder / "own.playlist"
+        lecture.write_text(f"1 Hello\n notes: Wait.\n1 sites.png  Sites\n text: - {text}\n text: - [two](javascript:x)\n notes: {text}\n", "utf-8")
+        first, slide = self.deck(lecture).slides
+        self.assertEqual([shape.text for shape in slide.placeholders], ["Sites", text + "\ntwo", "2"])
+        self.assertEqual(slide.element.xpath(".//a:fld/@type | .//a:hlinkClick"), ["slidenum"])
+        self.assertEqual(by_name(slide)["Picture"].shape_type, MSO_SHAPE_TYPE.PICTURE)
+        self.assertEqual([one.notes_slide.notes_text_frame.text for one in (first, slide)], ["Wait.", text])
+        page = run("pdftotext", "-raw", "-f", "2", export(lecture, self.folder / "own.pdf"), "-")
+        self.assertRegex("".join(page.split()), re.escape("".join(text.split())) + "•two2$")
+
+    def test_a_handout_has_each_question_once_with_its_premise_and_answer(self):
+        titles = [slide.shapes.title.text for slide in self.deck("04").slides]
+        handout = self.deck("04", "--handout")
+        self.assertEqual([slide.shapes.title.text for slide in handout.slides], list(dict.fromkeys(titles)))
+        self.assertLess(len(handout.slides), len(titles))
+        self.assertRegex(titled(handout, "In which role does n1 come back?").placeholders[1].text, "will restart.*\nA role is not stored")
+        self.assertEqual(handout.slides[-1].placeholders[4].text, str(len(handout.slides)))
 
     def test_a_caption_may_have_any_bytes(self):
         scenario = self.folder / "bytes.scenario"

@@ -146,7 +146,9 @@ const onWheel = (event) => {
  */
 const openFiles = async (chosen) => {
   const all = Array.from(chosen ?? []);
-  const file = all.find((one) => /\.playlist$/i.test(one.name)) ?? all.find((one) => /\.(md|raftlesson)$/i.test(one.name)) ?? all[0];
+  // The other files belong to a lecture or a lesson, if there is one among them.
+  const owner = all.find((one) => /\.playlist$/i.test(one.name)) ?? all.find((one) => /\.(md|raftlesson)$/i.test(one.name));
+  const file = owner ?? all[0];
   if (!file) return;
   if (await loadProgress(file)) {
     whenIdle(() => call('progress_loaded'));
@@ -155,9 +157,9 @@ const openFiles = async (chosen) => {
   }
   const folder = '/files/' + newName();
   program.FS.mkdirTree(folder);
-  const pathOf = (/** @type {File} */ one) => folder + '/' + one.name.replaceAll('/', '_');
+  const pathOf = (/** @type {File} */ one) => folder + '/' + one.name.replace(/[/\n]/g, '_');
   for (const one of all) program.FS.writeFile(pathOf(one), new Uint8Array(await one.arrayBuffer()));
-  whenIdle(() => call('open_by_hand', pathOf(file)));
+  whenIdle(() => call('open_by_hand', (owner ? [owner] : all).map(pathOf).join('\n')));
   heard();
 };
 

@@ -125,8 +125,10 @@ void on_drop(GLFWwindow* window, int count, const char** paths) {
   if (count < 1 || listener_of(window).waiting) return;
   Listener& listener = listener_of(window);
   ++listener.heard;
-  listener.keyboard.after_input(
-      [&app = listener.app, path = os::text_of(paths[0])] { app.open_by_hand(path); });
+  std::vector<std::string> all;
+  all.reserve(static_cast<std::size_t>(count));
+  for (int i = 0; i < count; ++i) all.push_back(os::text_of(paths[i]));
+  listener.keyboard.after_input([&app = listener.app, all] { open_dropped_files(app, all); });
 }
 
 // A frame has the second window's content to the right of the main window's, and one mouse for

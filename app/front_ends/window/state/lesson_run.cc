@@ -32,7 +32,7 @@ void add_lectures(bool chinese, std::vector<LessonEntry>& out) {
     if (!playlist) continue;
     words::Phrase titles;
     for (const lesson::Scene& scene : playlist->scenes) {
-      if (!scene.file.empty()) titles = words::with_item(titles, words::Phrase::as_is(scene.title));
+      if (!scene.is_slide()) titles = words::with_item(titles, words::Phrase::as_is(scene.title));
     }
     out.push_back(
         {playlist->file, name, "", playlist->title, titles.text(), playlist->minutes(), true});

@@ -34,6 +34,7 @@ struct Scene {
   lesson::Focus focus{};
   bool hides_mistakes = false;            // a `raft hidden` block may have switched one on
   std::optional<lesson::Block> figure{};  // code or a picture, which takes the stage
+  std::string slide_text{};  // the Markdown of a lecturer's own slide, which shares the stage
   // If the entries that it names do not fit, presenting::Deck splits a scene into several slides.
   std::size_t slide = 0, slides = 1;
   bool added = false;  // the split has added this slide to the lesson's own scene

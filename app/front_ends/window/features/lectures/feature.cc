@@ -180,7 +180,7 @@ class LecturesFeature final : public Feature {
 
   std::optional<Status> open(const Opening& opening) override {
     if (opening.by_hand && editor_.is_shown()) {
-      editor_.take_file(opening.path);
+      editor_.take_files({opening.path});
       return ok();
     }
     if (opening.by_hand || files::ending_of(opening.path) != ".playlist") return std::nullopt;

@@ -9,6 +9,11 @@ namespace ui {
 
 void carry_out(const EditLecture& ask, Common& app) { app.part<LectureEditor>().carry_out(ask); }
 
+void open_dropped_files(Common& app, std::vector<std::string> paths) {
+  LectureEditor& editor = app.part<LectureEditor>();
+  editor.is_shown() ? editor.take_files(std::move(paths)) : app.open_by_hand(paths.front());
+}
+
 void carry_out(const GoToScene& ask, Common& app) {
   app.part<Classroom>().put_away();
   show_error(app.state(), app.part<Lecture>().go_to(ask.scene, ask.press));

@@ -200,6 +200,8 @@ Piece course_choice(ExportState& state) {
 
 std::string format_line(PanelContext& c) {
   const ExportState& state = c.state.own<ExportState>();
+  if (state.format == Format::kSlides && state.handout)
+    return tr("Each question has only one page, with its answer");
   if (state.format == Format::kSlides && state.power_point)
     return tr("A PowerPoint deck with notes. You can change its words and shapes");
   if (exporter::is_still(state.format) && c.part<Exporting>().follows_story())
@@ -226,6 +228,10 @@ void add_options(PanelContext& c, Column& box) {
                                       {{tr_later("Light"), false}, {tr_later("Dark"), true}})
                       : piece::none(),
             course_choice(state),
+            state.format == Format::kSlides
+                ? number_choice("export.handout", state.handout,
+                                {{tr_later("To present"), false}, {tr_later("Handout"), true}})
+                : piece::none(),
             plays && has_story ? piece::either("export.steps", tr_later("In steps"),
                                                tr_later("As it ran"), state.in_steps)
                                : piece::none()});

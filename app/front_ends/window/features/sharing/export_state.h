@@ -24,6 +24,7 @@ struct ExportState {
   bool copied = false;       // the picture has gone to the clipboard
   std::string written;       // path of the finished export; empty until then
   bool power_point = false;  // slides become a PowerPoint deck, and not a PDF
+  bool handout = false;      // slides have each question only once
   bool dark = false;         // for all that follows the story
   std::string course;        // the playlist or lesson whose slides can be written; may be empty
   bool whole_course = true;  // the slides are those of `course`, and not of the run

@@ -360,6 +360,7 @@ Result<exporter::Options> Exporting::options() {
   const ExportState& state = state_.own<ExportState>();
   exporter::Options options;
   options.format = state.format;
+  options.handout = !state.lesson && state.format == exporter::Format::kSlides && state.handout;
   options.view = view();
   // Only the page of a story can show the class picture.
   if (state.format == exporter::Format::kHtml && !follows_story() &&

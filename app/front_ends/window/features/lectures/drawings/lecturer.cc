@@ -188,9 +188,9 @@ void draw_lecture_notes(PanelContext& c, const scene::Box& box, presenting::Lect
       for (const std::string& headline : headlines)
         column.paragraph(headline,
                          &headline == &headlines.back() ? style : colored(style, s.t().ink2));
-    } else if (script.lesson) {
+    } else {
       add_lecture_notes(column, script.notes_at(lecture->place().press), style,
-                        script.lesson->file);
+                        script.lesson ? script.lesson->file : "");
     }
   }
   if (c.part<Classroom>().host() != nullptr || c.part<Classroom>().has_tallies()) {

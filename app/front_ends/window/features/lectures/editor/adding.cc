@@ -103,8 +103,10 @@ void draw_adding_controls(PanelContext& c, LectureEditor& editor, Surface& s) {
        .tip = {tr("Add what you have last played or told in this window")}},
       LectureEdit::kAddCurrentRun);
   add("editor.add_run", {half + 8, 148}, {.label = tr("Run or story…")}, LectureEdit::kAskForRun);
-  add("editor.add_picture", {0, 196}, {.label = tr("Picture…")}, LectureEdit::kAskForPicture);
-  add("editor.add_title", {half + 8, 196}, {.label = tr("Title")}, LectureEdit::kAddTitle);
+  add("editor.add_picture", {0, 196},
+      {.label = tr("Picture…"), .tip = {tr("You can also drop several pictures on the window")}},
+      LectureEdit::kAskForPicture);
+  add("editor.add_title", {half + 8, 196}, {.label = tr("Slide")}, LectureEdit::kAddTitle);
   put_line(s, kRim, 270, tr("Add a lesson"), width, strong_text(s));
   const InputOptions options{
       .hint = tr("Search {1} lessons", lessons_matching(c, editor.view, "").size()),

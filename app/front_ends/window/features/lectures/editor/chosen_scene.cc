@@ -1,4 +1,4 @@
-// The lecture editor's right column: the chosen scene as the class sees it, and its steps.
+// The lecture editor's right column: the chosen scene as the class sees it, and its steps or text.
 #include <algorithm>
 #include <utility>
 
@@ -70,15 +70,43 @@ float draw_step_row(PanelContext& c, LectureEditor& editor, Surface& s, float to
 }
 
 std::string advice_for_scene(const own_lecture::SceneFacts& facts) {
-  using Kind = own_lecture::SceneFacts::Kind;
-  if (facts.kind == Kind::kTitle)
-    return tr("The class sees this title while you talk. Type it in the field above.");
-  if (!facts.stamp.exists) return tr("Add a file of this name, and it takes its place here.");
-  if (facts.kind == Kind::kPicture) return tr("Without a headline, the picture fills the slide.");
-  if (facts.kind != Kind::kRun) return "";
+  if (!facts.path.empty() && !facts.stamp.exists)
+    return tr("Add a file of this name, and it takes its place here.");
+  if (facts.kind != own_lecture::SceneFacts::Kind::kRun) return "";
   return tr(
       "Each press goes to the run’s next bookmark, or else to its next key moment. For your own "
       "words and questions, make a story of it.");
+}
+
+void add_slide_fields(PanelContext& c, LectureEditor& editor, Surface& s, Column& column,
+                      const DraftScene& one) {
+  const auto field = [&](const std::string& name, float height, std::string text,
+                         LectureEdit what) {
+    // With a name for each slide, the field's own Undo cannot bring back another slide's text.
+    const std::string id = name + std::to_string(editor.chosen() + 1), before = text;
+    input(s, id, column.picture(height), text, {.mono = false, .lines = 2});
+    if (ImGui::GetIO().WantTextInput && c.gui.edited == id) editor.view.field = id;
+    if (text != before) c.out.emplace_back(EditLecture{what, editor.chosen(), 0, text});
+  };
+  const own_lecture::ScenePreview* preview = editor.preview_of(one);
+  const bool crowded = preview != nullptr && preview->has_too_much_text(s.list().measure());
+  column.caption(tr("Text"), strong_text(s),
+                 crowded ? tr("Too much text. Shorten it, or make two slides")
+                         : tr("Markdown: - list, **bold**, `code`"),
+                 colored(soft_text(s), crowded ? s.t().danger : s.t().ink2));
+  field("editor.text:", std::clamp(s.h() - 190, 92.0F, 232.0F), one.scene.text,
+        LectureEdit::kSetText);
+  column.caption(tr("Notes"), strong_text(s), tr("Only you see them"), soft_text(s));
+  field("editor.notes:", 56, one.scene.notes, LectureEdit::kSetNotes);
+  const bool has_picture = one.scene.is_picture();
+  column.flow({piece::button("editor.picture",
+                             {.label = has_picture ? tr("Another picture…") : tr("Add a picture…")},
+                             c.sends(EditLecture{LectureEdit::kAskForSlidePicture})),
+               has_picture ? piece::button(
+                                 "editor.no_picture", {.label = tr("Remove the picture")},
+                                 c.sends(EditLecture{LectureEdit::kRemovePicture, editor.chosen()}))
+                           : piece::none()},
+              Gap::kSmall);
 }
 
 void add_presses_of_run(PanelContext& c, LectureEditor& editor, Column& column,
@@ -161,8 +189,11 @@ void draw_chosen_scene(PanelContext& c, LectureEditor& editor, scene::Box box) {
   if (steps == 0) {
     Column column(s, kRim, Gap::kMedium);
     column.text(advice_for_scene(*one.facts), soft_text(s));
-    if (one.facts->kind == own_lecture::SceneFacts::Kind::kRun)
+    if (one.scene.is_slide()) {
+      add_slide_fields(c, editor, s, column, one);
+    } else if (one.facts->kind == own_lecture::SceneFacts::Kind::kRun) {
       add_presses_of_run(c, editor, column, one);
+    }
     return column.scroll_if_needed();
   }
   const std::size_t previewed = previewed_step(editor.view, one);

@@ -33,6 +33,7 @@ void LectureEditor::show() {
   parts_.state.playing = false;
   open_ = true;
   waits_ = false;
+  wants_picture_ = false;
   view = {.origin = view.origin, .reveals = 2};
   file_.refresh();
 }
@@ -43,6 +44,20 @@ void LectureEditor::hide() {
 
 bool LectureEditor::waits() const {
   return waits_ && !parts_.state.welcome_open && !has_audience(parts_.state);
+}
+
+// The window may still hold a lesson's run, with its future and its settings.
+void LectureEditor::play_new_run() {
+  if (!added_.file.empty() && has_added_run() && parts_.files.path().empty())
+    parts_.files.forgive();
+  parts_.files.leave([this]() -> Status {
+    const sim::ClusterConfig usual;
+    RAFT_TRY(parts_.files.start(usual.seed, usual.nodes));
+    parts_.state.welcome_open = false;
+    parts_.state.shown.open(Show::kWatch);
+    waits_ = true;
+    return ok();
+  });
 }
 
 void LectureEditor::make_story() {
@@ -130,6 +145,8 @@ bool LectureEditor::busy() const {
 
 void LectureEditor::follow() {
   forgive_saved_run();
+  // A browser does not report that its picker was cancelled.
+  if (!kInBrowser && parts_.state.dialog.open == Dialog::kNone) wants_picture_ = false;
   if (view.names_scene && parts_.state.dialog.open == Dialog::kNone)
     parts_.state.dialog.fresh = false;
   if (!taught_.empty()) {
@@ -177,21 +194,28 @@ Status LectureEditor::add(const std::string& file, const std::string& title) {
   return commit(std::move(next));
 }
 
-Status LectureEditor::add_file(std::string path) {
-  if (!lesson::names_scene_file(path)) return add(path);
-  RAFT_TRY(lesson::check_scene_file(path));
-  if (lesson::comes_along(path) && lesson::number_of(path)) return add(split_path(path).rest);
-  // In these cases the spare copy could not name the file where it is.
-  if (kInBrowser || os::is_on_share(path) || own_lecture::written_file_name(path).empty()) {
-    RAFT_TRY_ASSIGN(const std::string folder, file_.make_holding_folder());
-    RAFT_TRY_ASSIGN(const std::string name, own_lecture::copy_scene_into(folder, path));
-    path = os::beside(folder + "/", name);
+// After an error, `next` is as it was.
+Status LectureEditor::add_file(std::string path, LectureFile::Version& next) {
+  if (lesson::names_scene_file(path)) {
+    RAFT_TRY(lesson::check_scene_file(path));
+    if (lesson::comes_along(path) && lesson::number_of(path)) {
+      path = split_path(path).rest;
+    } else if (kInBrowser || os::is_on_share(path) ||
+               own_lecture::written_file_name(path).empty()) {
+      // In these cases the spare copy could not name the file where it is.
+      RAFT_TRY_ASSIGN(const std::string folder, file_.make_holding_folder());
+      RAFT_TRY_ASSIGN(const std::string name, own_lecture::copy_scene_into(folder, path));
+      path = os::beside(folder + "/", name);
+    }
   }
-  LectureFile::Version next = file_.now();
-  const std::optional<std::size_t> mended = next.draft.supply(path);
-  if (!mended) return add(path);
-  next.chosen = *mended;
-  return commit(std::move(next));
+  if (wants_picture_) return next.draft.set_picture(next.chosen, path);
+  const std::optional<std::size_t> mended =
+      lesson::names_scene_file(path) ? next.draft.supply(path) : std::nullopt;
+  const std::size_t place = std::min(next.chosen + 1, next.draft.scenes().size());
+  if (!mended) RAFT_TRY(next.draft.insert(place, path));
+  next.chosen = mended.value_or(place);
+  view.tab = LectureView::Tab::kScenes;
+  return ok();
 }
 
 Status LectureEditor::add_current_run() {
@@ -249,6 +273,15 @@ Status LectureEditor::edit(const EditLecture& request) {
       break;
     case kRename:
       edited.rename(scene, request.text);
+      break;
+    case kSetText:
+      edited.set_text(scene, request.text);
+      break;
+    case kSetNotes:
+      edited.set_notes(scene, request.text);
+      break;
+    case kRemovePicture:
+      RAFT_TRY(edited.set_picture(scene, ""));
       break;
     case kSetMinutes:
       edited.set_minutes(scene, request.number);
@@ -312,9 +345,7 @@ Status LectureEditor::dispatch(const EditLecture& request) {
       return ok();
     }
     case kPlayRun:
-      parts_.state.welcome_open = false;
-      parts_.state.shown.open(Show::kWatch);
-      waits_ = true;
+      play_new_run();
       return ok();
     case kMakeStory:
       make_story();
@@ -327,6 +358,7 @@ Status LectureEditor::dispatch(const EditLecture& request) {
       return add_current_run();
     case kAskForRun:
     case kAskForPicture:
+    case kAskForSlidePicture:
       file_.leaving().stay();
       if (!pick_file())
         ask_which_file(parts_.state, "",
@@ -343,16 +375,35 @@ Status LectureEditor::dispatch(const EditLecture& request) {
 
 void LectureEditor::carry_out(const EditLecture& request) {
   parts_.state.notice.clear();
+  wants_picture_ = request.what == LectureEdit::kAskForSlidePicture && !draft().scenes().empty();
   show_error(parts_.state, dispatch(request));
 }
 
-void LectureEditor::take_file(const std::string& path) {
+void LectureEditor::take_files(std::vector<std::string> paths) {
   parts_.state.notice.clear();
-  if (files::ending_of(path) == ".playlist") return open(path);
-  close_dialog_if(parts_.state, add_file(os::normal(os::absolute(path))));
+  wants_picture_ = wants_picture_ && paths.size() == 1;
+  for (const std::string& path : paths) {
+    if (files::ending_of(path) == ".playlist") return open(path);
+  }
+  own_lecture::sort_as_pages(paths);
+  LectureFile::Version next = file_.now();
+  Status result = ok();
+  std::size_t refused = 0;
+  for (const std::string& path : paths) {
+    const Status added = add_file(os::normal(os::absolute(path)), next);
+    if (!added && refused++ == 0) result = added;
+  }
+  if (refused > 0 && paths.size() > 1) {
+    result = Error{result.error().code, tr("{1} of {2} files were not added: {3}", refused,
+                                           paths.size(), result.error().message)};
+  }
+  if (const Status kept = commit(std::move(next)); !kept) result = kept;
+  if (result) wants_picture_ = false;
+  close_dialog_if(parts_.state, result);
 }
 
 void LectureEditor::perform(Action action) {
+  wants_picture_ = false;
   parts_.state.notice.clear();
   if (action == action::kSave) return file_.save_again();
   if (action == action::kSaveAs) return file_.save_under_another_name();

@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/front_ends/window/common/requests.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_file.h"
@@ -28,12 +29,13 @@ enum class LectureEdit : std::uint8_t {
   kResume,  // shows the lecture that the editor has
   kTeach,
   kSlides,
-  kPlayRun,    // leaves the editor for the run, with a bar that leads back
+  kPlayRun,    // leaves the editor for a new run, with a bar that leads back
   kMakeStory,  // likewise, for a story of the chosen run
   kHideBar,
   kAddCurrentRun,
   kAskForRun,
   kAskForPicture,
+  kAskForSlidePicture,  // the next file becomes the picture of the chosen slide
   kAddTitle,
   kAddLesson,   // text: the name of its file
   kSetTitle,    // text
@@ -43,7 +45,10 @@ enum class LectureEdit : std::uint8_t {
   kChoose,
   kMove,  // number: its new place
   kRemove,
-  kRename,      // text
+  kRename,    // text
+  kSetText,   // text
+  kSetNotes,  // text
+  kRemovePicture,
   kSetMinutes,  // number; 0: they follow the steps
   kToggleOptional,
   kToggleStep,       // number: the step
@@ -97,8 +102,9 @@ class LectureEditor {
 
   // Errors appear as a notice.
   void carry_out(const EditLecture& request);
-  // Opens a playlist, and adds any other file as a scene.
-  void take_file(const std::string& path);
+  // Opens a playlist, if there is one among them. Otherwise each file becomes a scene, in the order
+  // of their names.
+  void take_files(std::vector<std::string> paths);
   // Save, Save as, Undo or Redo. While the editor is shown, they work on its lecture.
   void perform(Action action);
   // Handles the arrow keys and Delete.
@@ -121,10 +127,11 @@ class LectureEditor {
   Status edit(const EditLecture& request);
   Status commit(LectureFile::Version next, bool joins = false);
   Status add(const std::string& file, const std::string& title = "");
-  Status add_file(std::string path);
+  Status add_file(std::string path, LectureFile::Version& next);
   Status add_current_run();
   Result<std::string> playlist_to_show();
   Status teach();
+  void play_new_run();
   void make_story();
   bool has_added_run() const;
   void forgive_saved_run();
@@ -133,6 +140,7 @@ class LectureEditor {
   Parts parts_;
   LectureFile file_;
   bool open_ = false, waits_ = false;
+  bool wants_picture_ = false;  // for the chosen slide
   // The user's run as "Current run" has last added it.
   struct AddedRun {
     std::uint64_t run = 0, work = 0;
@@ -144,5 +152,9 @@ class LectureEditor {
   std::list<own_lecture::ScenePreview> previews_;
   words::Language language_ = words::Language::kEnglish;  // of the previews
 };
+
+// The editor takes all of these files, if it is shown. Anywhere else, the first one is opened.
+// REQUIRES: there is one.
+void open_dropped_files(Common& app, std::vector<std::string> paths);
 
 }  // namespace ui

@@ -28,7 +28,7 @@ void remove_holding_folders(const std::vector<std::string>& folders) {
 
 Status check_playlist_size(const std::string& text) {
   if (text.size() <= lesson::kMaxPlaylistBytes) return ok();
-  return Error{Code::kInvalidArgument, words::tr("A lecture holds at most {1}. Shorten its titles",
+  return Error{Code::kInvalidArgument, words::tr("A lecture holds at most {1}. Shorten its texts",
                                                  files::size_text(lesson::kMaxPlaylistBytes))};
 }
 

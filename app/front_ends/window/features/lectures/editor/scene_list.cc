@@ -30,8 +30,10 @@ void draw_scene_face(LectureEditor& editor, Surface& s, const scene::Box& row,
   const float left = picture.right() + (roomy ? 15 : 10), room = row.right() - 66 - left;
   put_line(s, left, row.y + 21, one.title(), room, colored(strong_text(s), s.t().accent));
   if (!broken) {
-    put_line(s, left, row.y + 45, own_lecture::summary_of(one.scene, *one.facts), room,
-             soft_text(s));
+    const bool crowded = preview != nullptr && preview->has_too_much_text(s.list().measure());
+    put_line(s, left, row.y + 45,
+             crowded ? tr("Too much text") : own_lecture::summary_of(one.scene, *one.facts), room,
+             colored(soft_text(s), crowded ? s.t().danger : s.t().ink2));
     return;
   }
   scene::draw_warning(s.pen(), picture.x + picture.w / 2, picture.y + picture.h / 2, 1.2F,
