@@ -28,6 +28,10 @@ void set_progress(const lesson::Playlist& playlist, std::size_t scene, SceneScri
   }
 }
 
+std::size_t step_of_press(const Press& press) {
+  return press.in_outline() == nullptr ? 0 : press.in_outline()->step;
+}
+
 bool speaks_of_holding(const lesson::Focus& focus) {
   return subject_of(focus, picture::Form::kRows).held;
 }
@@ -144,6 +148,9 @@ Status Lecture::stand_at(std::size_t press) {
   press = std::min(press, script_.presses.size() - 1);
   RAFT_TRY(move_run(branch_, script_.presses[press].target));
   place_.press = press;
+  const bool is_last = press + 1 == script_.presses.size();
+  if (press == 0 || !is_last) begun_.insert(place_.scene);
+  if (is_last && begun_.contains(place_.scene)) shown_.insert(place_.scene);
   note_arrival();
   return ok();
 }
@@ -191,7 +198,7 @@ Status Lecture::next(bool moves) {
     ++jumps_;
     return stand_at(place_.press);
   }
-  arrive();
+  if (motion_) return stand_at(place_.press);
   if (press().kind() == SceneKind::kQuestion) passed_.insert(place_);
   if (const std::size_t following = place_.press + 1; following < script_.presses.size())
     return moves ? play_to(following) : stand_at(following);
@@ -221,13 +228,16 @@ Status Lecture::go_to(Place place) {
   return ok();
 }
 
+Status Lecture::go_to_step(std::size_t step) {
+  const std::vector<Press>& presses = script_.presses;
+  const auto first = std::find_if(presses.begin(), presses.end(),
+                                  [step](const Press& one) { return step_of_press(one) >= step; });
+  return go_to({place_.scene, static_cast<std::size_t>(first - presses.begin())});
+}
+
 Status Lecture::step_from_start() {
-  const auto step_of = [this](std::size_t number) {
-    const story::Scene* scene = script_.presses[number].in_outline();
-    return scene == nullptr ? 0 : scene->step;
-  };
   std::size_t first = place_.press;
-  while (first > 0 && step_of(first - 1) == step_of(first)) --first;
+  while (first > 0 && step_of_press(script_.presses[first - 1]) == step_of_press(press())) --first;
   return go_to({place_.scene, first});
 }
 
@@ -362,6 +372,8 @@ Lecture::Upcoming Lecture::upcoming(bool covered) {
   if (improvises())
     return {&press().sight, false, tr("Return to the script"),
             tr("Your free play is kept as a branch.")};
+  if (motion_)
+    return {&press().sight, press().kind() == SceneKind::kAnswer, tr("Finish the animation")};
   if (place_.press + 1 < script_.presses.size()) {
     const Press& following = script_.presses[place_.press + 1];
     switch (following.kind()) {

@@ -43,11 +43,14 @@ class Lecture {
 
   // --- The lecturer's keys and clicks. A scene that cannot be opened leaves the place as it was.
   // With `moves`, the run then plays to the next press. In free play, it returns to the script.
+  // During a motion, it only ends that, so that the class does not miss where it leads.
   Status next(bool moves);
   // Takes back one press, or one action of free play.
   Status back();
   // A press beyond the scene's end means its last one. Its questions are asked anew from there on.
   Status go_to(Place place);
+  // Goes to the first press of a step of this scene, or of the next step that it shows.
+  Status go_to_step(std::size_t step);
   // Goes to the first press of the present step, or of a scene that has no steps.
   Status step_from_start();
   // Continues with a playlist that has the same scenes, such as a translation.
@@ -86,6 +89,8 @@ class Lecture {
   // What the next press does. The result is valid until the place changes. If the lecture is
   // `covered`, as by a room's code, the press only puts that away.
   Upcoming upcoming(bool covered = false);
+  // True if the class has seen the scene's end, and not only that.
+  bool has_shown(std::size_t scene) const { return shown_.contains(scene); }
   // The latest headlines of free play, oldest first.
   std::vector<std::string> since_leaving() const;
   // Returns the minutes that are left for this scene, `seconds` after the lecture has begun.
@@ -119,7 +124,8 @@ class Lecture {
   std::string branch_;
   lesson::Moment left_at_;  // where the script has left the run
   std::optional<Movement> motion_;
-  std::set<Place> passed_;  // the questions that the lecture has gone past
+  std::set<Place> passed_;               // the questions that the lecture has gone past
+  std::set<std::size_t> begun_, shown_;  // scenes
   Stage stage_;
   // --- Free play
   std::optional<LiveSight> live_;

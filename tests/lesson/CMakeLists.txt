@@ -7,6 +7,7 @@ raftarium_test(lesson_tests
   task_test.cc
   verdict_test.cc
   walkthrough_test.cc
+  word_search_test.cc
   LIBS lesson GTest::gmock)
 
 # The lessons that come with the program are true, in both languages.

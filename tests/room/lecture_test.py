@@ -55,8 +55,8 @@ class Lecture(unittest.TestCase):
         self.on_wall("n3 loses patience alone 100%")
         self.assertIn("Its waiting time is the shortest", self.room.wall())
         until(lambda: self.tallies() == [("no", "2", "0"), ("yes", "1", "2"), ("no", "0", "0")])
-        for order in ("next", "next"):
-            self.room.order(order)
+        self.room.turn()
+        self.room.turn()
         self.on_wall("How many of these answers")
         self.on_wall("0 of 3 have voted")
 
@@ -147,8 +147,10 @@ class Lecture(unittest.TestCase):
         self.assertEqual(ann.wait(lambda state: state["did"])["did"], "You crashed n3.")
         self.on_wall("Nodes crashed: 1 · Links cut: 1")
         until(lambda: re.search("Writes committed: [1-9].* 0 committed writes lost", self.room.wall()))
-        for order in ("next", "next", "next"):
-            self.room.order(order)
+        self.room.order("next")
+        self.on_wall("Its waiting time is the shortest")
+        self.room.turn()
+        self.room.turn()
         self.assertIn("How many", ann.question()["text"])
         self.on_wall("How many of these answers")
         self.assertNotIn("broken", self.room.desk()["notes"])
@@ -257,7 +259,7 @@ class Commands(unittest.TestCase):
             self.addCleanup(room.close)
             until(lambda: "Answer with your phone" in room.wall())
             for words in ("Nobody leads", "led", "&lt;b&gt;The end"):
-                room.order("next")
+                room.turn()
                 until(lambda: words in room.wall())
             self.assertNotIn("<b>The", room.desk()["notes"])
 

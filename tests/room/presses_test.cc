@@ -134,9 +134,24 @@ TEST_F(Presses, RevealAnAnswerOnlyWhenTheRunHasArrived) {
   EXPECT_FALSE(lecture->board().question.revisited);
 }
 
-TEST_F(Presses, DuringAMotionAreNotLost) {
+TEST_F(Presses, TickOnlyTheScenesThatTheClassHasSeen) {
+  begin_at({2, 0});
+  EXPECT_TRUE(lecture->has_shown(0) && !lecture->has_shown(1));
+  ASSERT_TRUE(lecture->back());
+  EXPECT_FALSE(lecture->has_shown(1)) << "the class has seen only its last slide";
+  ASSERT_TRUE(lecture->go_to({1, 0}));
+  while (lecture->place().scene == 1) ASSERT_TRUE(lecture->next(false));
+  EXPECT_TRUE(lecture->has_shown(1));
+}
+
+TEST_F(Presses, DuringAMotionFinishIt) {
   begin_at({1, 1});
-  for (int i = 0; i < 2; ++i) ASSERT_TRUE(lecture->next(true));
+  ASSERT_TRUE(lecture->next(true) && lecture->moving());
+  EXPECT_EQ(lecture->upcoming().sight, &lecture->press().sight);
+  ASSERT_TRUE(lecture->next(true));
+  EXPECT_EQ(lecture->place(), (Place{1, 2}));
+  EXPECT_TRUE(!lecture->moving() && lecture->board().question.decided);
+  ASSERT_TRUE(lecture->next(true));
   EXPECT_EQ(lecture->place(), (Place{1, 3}));
   ASSERT_TRUE(lecture->back());
   EXPECT_FALSE(lecture->moving());

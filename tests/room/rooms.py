@@ -58,6 +58,12 @@ class Room:
     def order(self, order: str) -> None:
         assert self.ask("/order", self.key, {"order": order})[0] == 200
 
+    def turn(self) -> None:
+        """Presses Page Down, and waits for the end of the animation, which another press would only cut short."""
+        before = self.desk()["notes"]
+        self.order("next")
+        until(lambda: (notes := self.desk()["notes"]) != before and "Finish the animation" not in notes)
+
     def wall(self) -> str:
         """The wall's words."""
         return " ".join(" ".join(re.findall(r"<text[^>]*>([^<]*)", self.desk()["wall"])).split())

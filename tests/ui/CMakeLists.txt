@@ -40,6 +40,7 @@ raftarium_test(ui_test
   lab_trace_test.cc
   language_test.cc
   learning_test.cc
+  detour_test.cc
   lecture_test.cc
   lecturing_test.cc
   wall_test.cc

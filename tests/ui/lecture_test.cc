@@ -144,8 +144,16 @@ TEST_F(LectureWindow, OneKeyLeadsBackAndKeepsWhatWasLeft) {
 TEST(Hands, AreCountedAsTheyAreTyped) {
   EXPECT_EQ(count_hands("3 22 16", 3).of, (std::vector<std::uint64_t>{3, 22, 16}));
   EXPECT_EQ(count_hands("B 22, a3", 3).of, (std::vector<std::uint64_t>{3, 22, 0}));
-  EXPECT_EQ(count_hands("1 2 3 4 5", 2).all, 3u);
-  EXPECT_EQ(count_hands("", 2).all, 0u);
+  EXPECT_EQ(count_hands("３，２", 2).of, (std::vector<std::uint64_t>{3, 2}));
+  EXPECT_EQ(count_hands("", 2).refusal, "");
+}
+
+TEST(Hands, ThatAreNoCountsAreRefused) {
+  for (const char* typed :
+       {"abc", "-3", "4 -3", "2.5", "1 2 3", "c 1", "99999999999999999999999"}) {
+    EXPECT_NE(count_hands(typed, 2).refusal, "") << typed;
+    EXPECT_EQ(count_hands(typed, 2).all, 0U) << typed;
+  }
 }
 
 }  // namespace

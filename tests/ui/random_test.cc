@@ -14,7 +14,10 @@
 #include "app/front_ends/window/features/lectures/audience.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
+#include "app/front_ends/window/features/lectures/requests.h"
+#include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/sharing/actions.h"
 #include "app/front_ends/window/features/step/actions.h"
@@ -148,6 +151,8 @@ class RandomUser {
     const std::uint64_t kind = rng_.below(20);
     if (edits_lecture_ && rng_.below(4) != 0) {
       edit_lecture();
+    } else if (h_.has("detour.words") || (kind == 6 && offers_detours(app))) {
+      take_detour();
     } else if (h_.state().shown.sets_up() && kind < 14) {
       set_up();
     } else if (h_.state().shown.has(Show::kStory) && kind < 14) {
@@ -194,6 +199,13 @@ class RandomUser {
       note_what_opens(action);
       app.perform(action);
     }
+  }
+
+  void take_detour() {
+    const auto& lesson = one_of(h_.app().part<Lecture>().lessons().entries());
+    const TakeDetour detour{lesson.path, static_cast<std::size_t>(rng_.below(lesson.steps.size()))};
+    done_ += "detour to lesson " + lesson.number + " step " + std::to_string(detour.step) + ", ";
+    carry_out(detour, h_.app());
   }
 
   void edit_lecture() {
@@ -320,6 +332,7 @@ class RandomUser {
     // From a problem, some actions lead to Practice although they name Draw logs, and the reverse.
     if (window == nullptr || !window->opens || h_.app().part<SettingUp>().practice() != nullptr)
       return;
+    if (action == action::kLessons && offers_detours(h_.app())) return;
     if (!h_.state().shown.has(*window->opens)) wanted_ = window->opens;
   }
 

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/guide.h"
@@ -78,6 +79,8 @@ class PairWalker {
   void change_to(const WayTo& way) {
     const Shown before = shown();
     if (before.has(way.show)) return;  // as the notes are in a lecture
+    // A lecture has a list of its own, which detour_test.cc tries.
+    if (way.show == Show::kLessonList && offers_detours(h_.app())) return;
     const Belongings had = belongings();
     story_may_go_ = false;
     const std::string refusal = go(way);

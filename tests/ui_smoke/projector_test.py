@@ -192,6 +192,22 @@ def swapped_and_back(hall):
         hall.shows(lecturer, "the notes", is_notes)
 
 
+def covered_while_frozen(hall):
+    """X11 forgets the pixels of a covered window, so the program must draw the frozen picture again."""
+    hall.click("notes.freeze")
+    hall.settle()
+    hall.settle()  # the release of the button waits for some frames
+    hall.tap("Right")
+    [wall] = set(windows(hall)) - {hall.main}
+    for command in ("windowminimize", "windowactivate"):
+        hall.xdotool(command, "--sync", wall)
+    hall.shows_the_slide()
+    hall.tap("Left")
+    hall.xdotool("windowactivate", "--sync", hall.main)
+    hall.click("notes.freeze")
+    hall.settle()
+
+
 def pulled_while_frozen(hall):
     hall.click("notes.freeze")
     hall.settle()
@@ -216,7 +232,8 @@ def mirrored_and_back(hall):
 
 
 STEPS = (one_screen, plugged_in_late, a_remote_in_the_window_of_the_class, pulled, plugged_in_again_on_the_other_side,
-         the_class_sees_the_pointer, acting_in_the_window_of_the_class, swapped_and_back, mirrored_and_back, pulled_while_frozen)
+         the_class_sees_the_pointer, acting_in_the_window_of_the_class, swapped_and_back, mirrored_and_back, covered_while_frozen,
+         pulled_while_frozen)
 
 
 def main(program, failures):

@@ -172,6 +172,7 @@ class InChromium(unittest.TestCase):
             notes.front().press("PageDown")
             until(lambda: room.wall() != before and has_arrived(promised))
             # The picture may stand before the run has reached the question.
+            until(lambda: "Finish the animation" not in room.desk()["notes"])
             until(lambda: not asks or "have voted" in room.wall())
             # The phones hear of a change up to a tenth of a second after the wall.
             until(lambda: ((watcher.wait(lambda _: True)["slide"]["question"] or {}).get("stand") == "open") == ("have voted" in room.wall()))

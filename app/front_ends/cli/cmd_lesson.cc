@@ -25,6 +25,7 @@
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/playlist.h"
 #include "app/teaching/lesson/text_play.h"
+#include "app/teaching/lesson/word_search.h"
 #include "app/teaching/puzzle/check.h"
 #include "app/teaching/puzzle/library.h"
 #include "app/teaching/puzzle/text_play.h"
@@ -279,14 +280,41 @@ Exit play_puzzle(const std::string& path, const std::string& text, const std::st
   return solved ? Exit::kOk : fail(Exit::kFailed, solved.error());
 }
 
+Exit print_lessons_with(const std::string& words, const std::vector<std::string>& paths,
+                        bool json) {
+  std::vector<lesson::WordSearch::Entry> entries;
+  for (const std::string& path : paths) {
+    auto entry = lesson::WordSearch::read(path);
+    entry ? entries.push_back(*std::move(entry)) : message(entry.error().message);
+  }
+  const lesson::WordSearch search(std::move(entries));
+  const std::vector<lesson::WordSearch::Found> all = search.find(words);
+  if (all.empty()) message("no lesson has these words");
+  for (const lesson::WordSearch::Found& found : all) {
+    const lesson::WordSearch::Entry& entry = search.entries()[found.entry];
+    const std::string name = lesson::name_of(entry.path), &step = entry.steps[found.step].title;
+    const json::Object line{{"lesson", name},     {"title", entry.head.title},
+                            {"file", entry.path}, {"step", std::uint64_t{found.step + 1}},
+                            {"step_title", step}, {"excerpt", found.excerpt}};
+    print_line(json ? line.text()
+                    : padded(name, 28) + " step " + padded(std::to_string(found.step + 1), 3) +
+                          step);
+  }
+  return Exit::kOk;
+}
+
 }  // namespace
 
 Result<Exit> lesson_list_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const std::string language, arguments.language("en"));
   RAFT_TRY_ASSIGN(const std::string folder, program_lessons());
-  RAFT_TRY_ASSIGN(const auto paths, or_file_error(lesson::lessons_in(folder)));
+  RAFT_TRY_ASSIGN(auto paths, or_file_error(lesson::lessons_in(folder)));
+  std::erase_if(paths, [&](const std::string& path) {
+    return lesson::is_translation(path) != (language == "zh");
+  });
+  if (const auto words = arguments.value("--search"))
+    return print_lessons_with(*words, paths, arguments.has("--json"));
   for (const std::string& path : paths) {
-    if (lesson::is_translation(path) != (language == "zh")) continue;
     const lesson::Loaded loaded = lesson::load_lesson(path);
     if (!loaded.parsed.lesson) {
       message(loaded.error ? loaded.error->message : loaded.parsed.errors.front());

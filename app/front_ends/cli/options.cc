@@ -298,6 +298,7 @@ constexpr std::array kCoreCallsOptions = {
 
 constexpr std::array kLessonListOptions = {
     OptionSpec{"--lang", "L", "the language: en (default) or zh"},
+    OptionSpec{"--search", "WORDS", "list the lessons and steps that have these words"},
     OptionSpec{"--json", "", "print a line of JSON per lesson"},
 };
 

@@ -130,6 +130,7 @@ void App::frame(double seconds) {
   draw_panels();
   draw_tooltip(gui());
   ImGui::Render();
+  if (state().presenter.size.x > 0) keep_off_wall(gui());
   drawing_ = false;
   io.DisplaySize = gui().display;
   carry_out_requests();

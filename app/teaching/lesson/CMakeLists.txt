@@ -33,6 +33,7 @@ raftarium_library(lesson COLD
   typed.cc
   verdict.cc walkthrough.cc
   wall_figures.cc
+  word_search.cc
   terminal_text.cc
 )
 target_link_libraries(lesson PUBLIC images session PRIVATE PkgConfig::MD4C)

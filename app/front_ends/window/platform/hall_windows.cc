@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/features/lectures/hall_actions.h"
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/platform/frame.h"
 #include "app/front_ends/window/platform/glfw_platform.h"
@@ -151,10 +150,7 @@ void HallWindows::arrange(Seating::Open open) {
   state.own<HallState>().projector = plan.projector;
   state.presenter.wall = plan.open.wall;
   if (open.demo && !plan.open.demo) state.shown.close(Show::kDemo);
-  if (!open.demo && plan.open.demo) {
-    state.shown.open(Show::kDemo);
-    hint_at_full_screen(app_);
-  }
+  if (!open.demo && plan.open.demo) state.shown.open(Show::kDemo);
   // A new window reaches another screen more reliably than one that is in full screen already.
   const bool closes = wall_ != nullptr && (!plan.shows_wall() || wall_on_ != plan.wall);
   if (closes) close_wall();
@@ -192,8 +188,9 @@ bool HallWindows::follow() {
 
 void HallWindows::draw(Frame& frame) {
   const auto& hall = app_.state().own<HallState>();
-  if (wall_ == nullptr || hall.frozen || app_.state().presenter.size.x <= 0) return;
-  screen_.show_in_second(wall_, [&frame] { frame.draw_wall(); });
+  if (wall_ == nullptr || app_.state().presenter.size.x <= 0) return;
+  screen_.show_in_second(
+      wall_, [&frame] { frame.draw_wall(); }, hall.frozen);
 }
 
 }  // namespace ui

@@ -4,6 +4,7 @@
 #include <imgui_impl_opengl3.h>
 
 #include <cstdlib>
+#include <optional>
 #include <string_view>
 
 #include "app/front_ends/window/platform/gl_renderer.h"
@@ -41,17 +42,45 @@ class GlScreen final : public Screen {
     return second;
   }
 
-  void show_in_second(GLFWwindow* second, const std::function<void()>& render) override {
+  void show_in_second(GLFWwindow* second, const std::function<void()>& render,
+                      bool frozen) override {
     // The first context may have uploaded textures, and has not swapped if its window is minimised.
     glFlush();
     glfwMakeContextCurrent(second);
-    render();
+    if (frozen) {
+      show_frozen(second, render);
+    } else {
+      glDeleteRenderbuffers(1, &frozen_);
+      frozen_ = 0;
+      render();
+    }
     glfwSwapBuffers(second);
     glfwMakeContextCurrent(window());
   }
 
  private:
+  void show_frozen(GLFWwindow* second, const std::function<void()>& render) {
+    int width = 0, height = 0;
+    glfwGetFramebufferSize(second, &width, &height);
+    const bool first = frozen_ == 0;
+    if (first) {
+      glGenRenderbuffers(1, &frozen_);
+      glBindRenderbuffer(GL_RENDERBUFFER, frozen_);
+      glRenderbufferStorage(GL_RENDERBUFFER, GL_RGBA8, width, height);
+    }
+    // A framebuffer belongs to its window's context, so it is not kept.
+    GLuint buffer = 0;
+    glGenFramebuffers(1, &buffer);
+    glBindFramebuffer(GL_FRAMEBUFFER, buffer);
+    glFramebufferRenderbuffer(GL_FRAMEBUFFER, GL_COLOR_ATTACHMENT0, GL_RENDERBUFFER, frozen_);
+    if (first) render();
+    glBindFramebuffer(GL_DRAW_FRAMEBUFFER, 0);
+    glBlitFramebuffer(0, 0, width, height, 0, 0, width, height, GL_COLOR_BUFFER_BIT, GL_NEAREST);
+    glDeleteFramebuffers(1, &buffer);
+  }
+
   GlRenderer renderer_;
+  GLuint frozen_ = 0;  // the renderbuffer with the frozen picture
 };
 
 class SoftwareRenderer final : public Renderer {
@@ -60,6 +89,7 @@ class SoftwareRenderer final : public Renderer {
     rasterise(data, *ImGui::GetIO().Fonts, IM_COL32(background.r, background.g, background.b, 255),
               image_);
   }
+  Image& image() { return image_; }
   void show_in(GLFWwindow* window) {
     os::show_pixels(window, image_.rgba, image_.width, image_.height);
   }
@@ -80,13 +110,20 @@ class SoftwareScreen final : public Screen {
   GLFWwindow* open_second(int width, int height) override {
     return glfwCreateWindow(width, height, "Raftarium", nullptr, nullptr);
   }
-  void show_in_second(GLFWwindow* second, const std::function<void()>& render) override {
-    render();
+  void show_in_second(GLFWwindow* second, const std::function<void()>& render,
+                      bool frozen) override {
+    if (frozen && frozen_) {
+      renderer_.image() = *frozen_;
+    } else {
+      render();
+      frozen_ = frozen ? std::optional(renderer_.image()) : std::nullopt;
+    }
     renderer_.show_in(second);
   }
 
  private:
   SoftwareRenderer renderer_;
+  std::optional<Image> frozen_;
 };
 
 Result<std::unique_ptr<Screen>> open_with_opengl(int width, int height) {

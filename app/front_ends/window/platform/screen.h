@@ -33,8 +33,11 @@ class Screen {
 
   // Returns null on failure.
   virtual GLFWwindow* open_second(int width, int height) = 0;
-  // Calls `render`, and shows the result in the second window without waiting.
-  virtual void show_in_second(GLFWwindow* second, const std::function<void()>& render) = 0;
+  // Calls `render`, and shows the result in the second window without waiting. While it is
+  // `frozen`, only the first call renders. The others show the same pixels again, because X11 loses
+  // those of a window that was covered.
+  virtual void show_in_second(GLFWwindow* second, const std::function<void()>& render,
+                              bool frozen) = 0;
 
  protected:
   explicit Screen(GLFWwindow* window) : window_(window) {}

@@ -150,6 +150,7 @@ void Look::adopt(const Settings& settings) {
   state_.kept.start = settings.start_folder;
   state_.recent = settings.recent;
   state_.lectures = settings.lectures;
+  state_.lecture_stops = settings.lecture_stops;
   state_.page_address = settings.page;
   state_.last_core = settings.core;
   state_.pane_width = static_cast<float>(settings.pane_width);
@@ -170,6 +171,7 @@ Settings Look::settings() const {
   out.start_folder = state_.kept.start;
   out.recent = state_.recent;
   out.lectures = state_.lectures;
+  out.lecture_stops = state_.lecture_stops;
   out.page = state_.page_address;
   out.core = state_.last_core;
   out.pane_width = static_cast<int>(std::lround(state_.pane_width));

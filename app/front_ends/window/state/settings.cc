@@ -72,6 +72,7 @@ bool read_value(std::string_view section, std::string_view key, std::string_view
   if (is("files", "start-from")) return read_text(value, out.start_folder);
   if (is("files", "recent")) return read_recent(value, kMostRecent, out.recent);
   if (is("files", "lecture")) return read_recent(value, kMostOwnLectures, out.lectures);
+  if (is("files", "stopped")) return read_recent(value, kMostRecent, out.lecture_stops);
   if (is("links", "page")) return read_text(value, out.page);
   if (is("core", "command")) return read_text(value, out.core);
   return true;  // an unknown key may come from a newer version
@@ -96,6 +97,7 @@ std::string path_settings(const Settings& settings) {
   add("start-from", settings.start_folder);
   for (const std::string& path : settings.recent) add("recent", path);
   for (const std::string& path : settings.lectures) add("lecture", path);
+  for (const std::string& stop : settings.lecture_stops) add("stopped", stop);
   return out;
 }
 

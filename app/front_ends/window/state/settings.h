@@ -25,9 +25,9 @@ struct Settings {
   // The last program that the user started as the nodes' Raft core. It only prefills the dialog's
   // field, and is never started automatically.
   std::string core;
-  std::string start_folder;           // the kept folder that the window starts from; empty: none
-  std::vector<std::string> recent;    // see recent.h
-  std::vector<std::string> lectures;  // see UiState
+  std::string start_folder;         // the kept folder that the window starts from; empty: none
+  std::vector<std::string> recent;  // see recent.h
+  std::vector<std::string> lectures, lecture_stops;  // see UiState
 
   bool operator==(const Settings&) const = default;
 };

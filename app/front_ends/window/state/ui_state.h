@@ -197,15 +197,16 @@ struct UiState {
   double room = kLargestScale;  // the largest scale that fits the window
   words::Language language = words::Language::kEnglish;
   bool reduced_motion = false;
-  bool details = false;                   // show every mark and number, not only the main ones
-  bool legend = true;                     // show the legend of the logs
-  float pane_width = 0, logs_height = 0;  // set by dragging; in 1/16 em; 0: the default
-  float script_width = 0;                 // likewise
-  std::vector<std::string> recent;        // see recent.h; the newest is first
-  std::vector<std::string> lectures;      // the user's own playlists; the newest is first
-  std::string last_core;                  // the command of the own core that was started last
-  std::string folder;                     // where a file was last opened or written; empty if none
-  std::string page_address;               // what stands before the '#' in a link; empty if not set
+  bool details = false;                    // show every mark and number, not only the main ones
+  bool legend = true;                      // show the legend of the logs
+  float pane_width = 0, logs_height = 0;   // set by dragging; in 1/16 em; 0: the default
+  float script_width = 0;                  // likewise
+  std::vector<std::string> recent;         // see recent.h; the newest is first
+  std::vector<std::string> lectures;       // the user's own playlists; the newest is first
+  std::vector<std::string> lecture_stops;  // where each lecture has stopped
+  std::string last_core;                   // the command of the own core that was started last
+  std::string folder;                      // where a file was last opened or written; empty if none
+  std::string page_address;                // what stands before the '#' in a link; empty if not set
 
   // --- What is in sight
   Shown shown;

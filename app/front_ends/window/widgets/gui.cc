@@ -2,15 +2,18 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstring>
 
 #include "app/front_ends/window/widgets/imgui_back_end.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/widgets/pictures.h"
 #include "app/front_ends/window/widgets/widgets.h"
 
 namespace ui {
 namespace {
 
-constexpr double kTipDelay = 0.35;  // seconds
+constexpr double kTipDelay = 0.35;              // seconds
+constexpr const char* kOnWallSuffix = "@wall";  // ends the names of the second window's panes
 
 // Begins the ImGui window and returns `gui`. Pane's initialiser calls this function, because the
 // window must exist before Surface's constructor reads it.
@@ -27,7 +30,7 @@ Gui& begun(Gui& gui, const char* id, const scene::Box& box, bool scrolls, bool o
   if (!over_panes)
     flags |= ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoFocusOnAppearing;
   if (!scrolls) flags |= ImGuiWindowFlags_NoScrollWithMouse;
-  ImGui::Begin(gui.picture ? (std::string(id) + "@wall").c_str() : id, nullptr, flags);
+  ImGui::Begin(gui.picture ? (std::string(id) + kOnWallSuffix).c_str() : id, nullptr, flags);
   return gui;
 }
 
@@ -167,6 +170,17 @@ Pane::~Pane() {
                                               im_color(t().control.faded(0.6f)), 1.5f * gui_.k);
   }
   ImGui::End();
+}
+
+void keep_off_wall(const Gui& gui) {
+  for (ImDrawList* const list : imgui::lists_of(*ImGui::GetDrawData())) {
+    if (list->_OwnerName != nullptr && std::strstr(list->_OwnerName, kOnWallSuffix) != nullptr)
+      continue;
+    for (ImDrawCmd& command : list->CmdBuffer) {
+      command.ClipRect.x = std::min(command.ClipRect.x, gui.display.x);
+      command.ClipRect.z = std::min(command.ClipRect.z, gui.display.x);
+    }
+  }
 }
 
 void draw_tooltip(Gui& gui) {

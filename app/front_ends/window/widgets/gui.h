@@ -162,5 +162,8 @@ class Pane : public Surface {
 
 // Draws the tooltip of this frame over everything, after its delay.
 void draw_tooltip(Gui& gui);
+// Call after ImGui::Render(). Both windows share one frame, so this cuts off what reaches from this
+// window into the class's: the shade behind a dialog, or the shadow of a menu.
+void keep_off_wall(const Gui& gui);
 
 }  // namespace ui

@@ -5,8 +5,10 @@ target_sources(ui PRIVATE
   classroom.cc
   feature.cc
   hall_actions.cc
+  hands.cc
   lecture.cc
   requests.cc
+  stopped_at.cc
   drawings/lecturer.cc
   drawings/lecturer_parts.cc
   editor/adding.cc
@@ -20,6 +22,7 @@ target_sources(ui PRIVATE
   panels/class_controls.cc
   panels/class_view.cc
   panels/demo.cc
+  panels/detours.cc
   panels/hall.cc
   panels/room_controls.cc
   panels/room_dialog.cc)

@@ -6,6 +6,7 @@
 
 #include "app/classroom/wall/wall.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -14,7 +15,7 @@ namespace ui {
 
 using presenting::Overlay;
 
-constexpr const char* kUndoButton = "undo";
+constexpr const char *kUndoButton = "undo", *kDetourButton = "lessons";
 
 Acting::Acting(UiState& state, Playback& playback, Lecture& lecture, const Classroom& classroom)
     : state_(state), playback_(playback), lecture_(lecture), classroom_(classroom) {}
@@ -56,13 +57,19 @@ const presenting::Offered& Acting::offered(bool with_buttons) {
   offered_.node.clear();
   if (chosen != raft::kNoNode) offered_.node = controls_.node_buttons(now);
   offered_.has_script = now.lecture != nullptr;
-  offered_.left_script = offered_.has_script && now.lecture->improvises();
+  const bool improvises = offered_.has_script && now.lecture->improvises();
+  offered_.left_script = improvises || (offered_.has_script && lecture_.waiting() != nullptr);
   if (!offered_.more.empty()) {
-    const bool can_undo = !offered_.has_script || offered_.left_script;
+    const bool can_undo = !offered_.has_script || improvises;
     offered_.more.push_back(
         {kUndoButton, words::tr("Undo"),
          can_undo ? words::tr("Take back the last action") : words::tr("You are on the script"),
          can_undo, offered_.more.back().group + 1});
+    // The lecturer's screen has a button of its own.
+    if (offered_.has_script && state_.shown.has(Show::kDemo))
+      offered_.more.push_back({kDetourButton, words::tr("Lessons…"),
+                               words::tr("Show a lesson, and then return to this slide"), true,
+                               offered_.more.back().group + 1});
   }
   return offered_;
 }
@@ -136,9 +143,11 @@ void Acting::show(const presenting::Stage& stage, presenting::Sight& sight) {
   offered_.on_slide = lecture != nullptr && !lecture->improvises() && !controls_.has_close_up();
   // A slide leaves the room for the bar too, so that nothing moves when the bar comes.
   sight.words.above_bar = true;
-  // No button cuts a single direction, so a lecturer who looks for one gets a hint.
+  // No button cuts a single direction, so a lecturer who looks for one gets a hint. In a
+  // lecture, that stands on the lecturer's screen.
   const auto& demo = overlays_[static_cast<std::size_t>(Screen::kDemo)];
-  if (demo && demo->awaits_choice() && offered_.rewires && sight.words.corner.empty())
+  if (lecture == nullptr && demo && demo->awaits_choice() && offered_.rewires &&
+      sight.words.corner.empty())
     sight.words.corner = words::tr("Drag a node onto another to cut that direction");
   presenting::preview_drag(stage, drag(), sight);
   shows_exhibit_ = static_cast<bool>(sight.content.exhibit);
@@ -158,7 +167,11 @@ Status Acting::carry_out(const presenting::Intent& intent, const Act& act) {
     return ok();
   }
   if (std::holds_alternative<asks::ReturnToScript>(intent)) {
-    if (script() != nullptr && script()->improvises()) lecture_.turn(true);
+    if (script() != nullptr && script()->improvises()) {
+      lecture_.turn(true);
+    } else {
+      lecture_.end_detour();
+    }
     return ok();
   }
   playback_.stand();
@@ -167,6 +180,10 @@ Status Acting::carry_out(const presenting::Intent& intent, const Act& act) {
     return ok();
   }
   if (const auto* press = std::get_if<asks::PressButton>(&intent)) {
+    if (press->name == kDetourButton) {
+      state_.own<HallState>().detours = {.open = true, .fresh = true};
+      return ok();
+    }
     if (press->name != kUndoButton) return controls_.press(context(act), press->name);
     if (script() == nullptr || !lecture_.turn(false)) undo_action();
     return ok();
@@ -206,7 +223,12 @@ void Acting::undo_action() {
 bool Acting::carry_out(const Act& act) {
   const std::vector<presenting::Intent> asked = std::exchange(asked_, {});
   if (asked.empty() || !is_on()) return false;
-  for (const presenting::Intent& intent : asked) show_error(state_, carry_out(intent, act));
+  for (const presenting::Intent& intent : asked) {
+    const Status done = carry_out(intent, act);
+    show_error(state_, done);
+    // An error of input or output names a path.
+    if (!done && done.error().code != Code::kIo) state_.own<HallState>().reply_with(state_.notice);
+  }
   share_choice();
   offered_for_ = 0;
   return true;

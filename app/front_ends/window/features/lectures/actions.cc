@@ -46,7 +46,6 @@ void toggle_demo(Common& app) {
   if (state.shown.has(Show::kDemo)) return state.shown.close(Show::kDemo);
   state.shown.open(Show::kDemo);
   if (state.stage_view == StageView::kBoth) state.stage_view = StageView::kRing;
-  hint_at_full_screen(app);
 }
 
 void toggle_notes(Common& app) {
@@ -65,6 +64,16 @@ void toggle_second_window(Common& app) {
   if (!state.presenter.wall) return;
   state.shown.open(Show::kNotes);
   state.welcome_open = false;
+}
+
+void end_detour(Common& app) {
+  app.part<Classroom>().put_away();
+  app.part<Lecture>().end_detour();
+}
+
+void resume_lecture(Common& app) {
+  app.part<Classroom>().put_away();
+  app.part<Lecture>().resume();
 }
 
 // Each row has two lines: first the key and the texts, then the effect and `why_off`.
@@ -96,6 +105,10 @@ constexpr auto kLecturesActions = std::to_array<ActionInfo>({
      OnWindow{.act = [](Common& app) { app.part<Lecture>().healthy_cluster(); }, .use = Use::kRun}},
     {action::kRestartClock, Menu::kNone, 1290, "Start the clock again", "", 0, false, "Start the clock again", "",
      OnWindow{.act = [](Common& app) { app.part<Lecture>().start_clock(); }}},
+    {action::kEndDetour, Menu::kNone, 1292, "Back to the lecture", "", 0, false, "End the detour, and return to the slide that you left", "",
+     OnWindow{.act = end_detour, .why_off = [](Common& app) { return app.part<Lecture>().waiting() != nullptr ? "" : tr("You are not on a detour"); }}},
+    {action::kResumeLecture, Menu::kNone, 1294, "Go on where you stopped", "", 0, false, "Return to the slide and the time at which this lecture was closed", "",
+     OnWindow{.act = resume_lecture, .why_off = [](Common& app) { return app.part<Lecture>().offered_stop() ? "" : tr("There is no earlier place to go on from"); }}},
     {action::kEndLecture, Menu::kLesson, 1570, "End the lecture", "", 0, false, "Close the lecture and the notes. The run stays", "",
      OnWindow{.act = [](Common& app) { app.part<Lecture>().end(); }, .why_off = [](Common& app) { return app.state().shown.has(Show::kNotes) ? "" : app.state().shown.why_missing(Show::kLecture); }}},
     {action::kRoom, Menu::kLesson, 1590, "Open a room…", "", 0, false, "Let the class vote with its phones", "While a room is open, this shows its buttons.",

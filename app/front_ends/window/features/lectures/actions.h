@@ -20,6 +20,8 @@ inline constexpr Action kSceneStart{"lecture.scene_start"};
 inline constexpr Action kLessonStart{"lecture.lesson_start"};
 inline constexpr Action kHealthy{"lecture.healthy"};
 inline constexpr Action kRestartClock{"lecture.clock"};
+inline constexpr Action kEndDetour{"lecture.end_detour"};
+inline constexpr Action kResumeLecture{"lecture.resume"};
 inline constexpr Action kEndLecture{"lecture.end"};
 inline constexpr Action kRoom{"room.open"};
 inline constexpr Action kRoomCode{"room.code"};

@@ -79,9 +79,10 @@ void Audience::follow_question() {
 
 wall::Voters Audience::voters() const {
   wall::Voters voters{classroom_.host()};
-  if (state_.own<HallState>().bars && board_.question.predict != nullptr)
-    voters.hands =
-        count_hands(state_.own<HallState>().hands, board_.question.predict->choices.size()).of;
+  const auto& hall = state_.own<HallState>();
+  if (!hall.bars || board_.question.predict == nullptr) return voters;
+  const Hands hands = count_hands(hall.hands, board_.question.predict->choices.size());
+  if (hands.refusal.empty()) voters.hands = hands.of;
   return voters;
 }
 

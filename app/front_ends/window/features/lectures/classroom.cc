@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/state/outside.h"
@@ -114,7 +115,7 @@ std::string Classroom::why_no_second_vote() const {
 void Classroom::present(const Status& done) {
   state_.notice = done ? "" : done.error().message;
   state_.dialog.error = state_.notice;
-  if (!done) return;
+  if (!done) return state_.own<HallState>().reply_with(state_.notice);
   state_.dialog.open = Dialog::kNone;
   state_.welcome_open = false;
   playback_.end_comparison();

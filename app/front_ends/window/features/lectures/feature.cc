@@ -14,6 +14,7 @@
 #include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lectures/panels/class_view.h"
+#include "app/front_ends/window/features/lectures/panels/detours.h"
 #include "app/front_ends/window/features/lessons/actions.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/sharing/actions.h"
@@ -125,6 +126,8 @@ class LecturesFeature final : public Feature {
     if (place == Place::kWall) draw_demo(c);
     if (place == Place::kStrips && editor_.waits()) draw_way_back(c, editor_);
     if (place == Place::kCaption && c.layout.has_caption && c.compare == nullptr) draw_caption(c);
+    if (place == Place::kMenus && state_.own<HallState>().detours.open && offers_detours(app_))
+      draw_detours(c);
     if (place == Place::kWelcome && editor_.is_shown()) {
       draw_lecture_editor(c, editor_);
       return true;
@@ -142,6 +145,8 @@ class LecturesFeature final : public Feature {
   }
 
   bool escape(Depth depth) override {
+    if (depth == Depth::kWork && std::exchange(state_.own<HallState>().detours.open, false))
+      return true;
     if (depth == Depth::kWork)
       return classroom_.cancel_home() || (!state_.console.active && audience_.acting().escape());
     const bool has_selection =
@@ -150,7 +155,7 @@ class LecturesFeature final : public Feature {
     // A remote's start button sends Esc, which must not show the notes to the class.
     if (in_lecture(app_)) {
       state_.console.error.clear();
-      hint_at_full_screen(app_);
+      state_.own<HallState>().reply_with(tr("F11 ends full screen"));
     } else {
       state_.shown.close(Show::kDemo);
     }
@@ -166,6 +171,8 @@ class LecturesFeature final : public Feature {
       effect.act = [](Common& app) {
         if (!app.part<Lecture>().turn(false)) app.part<Guide>().back();
       };
+    } else if (action == action::kLessons && offers_detours(app_)) {
+      effect = {.act = toggle_detours};
     } else if (action == action::kExport && lecture_.playlist() != nullptr) {
       effect.act = [](Common& app) {
         ask_what_to_export(app, app.part<Lecture>().playlist()->file);
@@ -220,7 +227,8 @@ class LecturesFeature final : public Feature {
     constexpr double kStays = 3;
     if (is_used(state_.console)) {
       demo_.console = kStays;
-    } else if (state_.shown.has(Show::kDemo) && state_.notice.empty() && !shows_demo_parts()) {
+    } else if (state_.shown.has(Show::kDemo) && (state_.notice.empty() || in_lecture(app_)) &&
+               !shows_demo_parts()) {
       demo_.console =
           0;  // the headline tells what the command has done, and the bar needs its place back
     } else if (demo_.console > 0) {

@@ -23,8 +23,6 @@ bool is_on_script(Common& app) {
   return lecture != nullptr && app.part<Audience>().sees_lecture() && !lecture->improvises();
 }
 
-std::string full_screen_hint() { return tr("F11 ends full screen"); }
-
 }  // namespace
 
 bool in_lecture(Common& app) {
@@ -94,11 +92,17 @@ std::string why_no_swap(Common& app) {
              : tr("The class's window is not on a second screen");
 }
 
-void hint_at_full_screen(Common& app) {
-  constexpr double kStays = 4;
-  if (!in_lecture(app)) return;
-  app.state().notice = full_screen_hint();
-  app.state().own<HallState>().hint = kStays;
+bool offers_detours(Common& app) {
+  const UiState& state = app.state();
+  const Shown& shown = state.shown;
+  return (shown.has(Show::kNotes) || shown.has(Show::kDemo)) && !state.welcome_open &&
+         !shown.hides_run() && !shown.has_list() && !shown.has(Show::kComparison) &&
+         !shown.has(Show::kProof) && app.part<Lecture>().now() != nullptr;
+}
+
+void toggle_detours(Common& app) {
+  DetourList& list = app.state().own<HallState>().detours;
+  list = {.open = !list.open, .fresh = true};
 }
 
 void pass_hall_time(Common& app, double seconds) {
@@ -107,9 +111,8 @@ void pass_hall_time(Common& app, double seconds) {
   hall.pointing.seconds = std::max(0.0, hall.pointing.seconds - seconds);
   if (hall.black && !can_be_black(app)) hall.black = false;
   if (!state.presenter.wall) hall.frozen = false;
-  if (hall.hint <= 0) return;
-  hall.hint = state.shown.has(Show::kDemo) ? hall.hint - seconds : 0;
-  if (hall.hint <= 0 && state.notice == full_screen_hint()) state.notice.clear();
+  if (hall.detours.open && !offers_detours(app)) hall.detours = {};
+  hall.hint = state.shown.has(Show::kDemo) ? std::max(0.0, hall.hint - seconds) : 0;
 }
 
 }  // namespace ui

@@ -21,10 +21,12 @@ std::string why_no_black(Common& app);
 // Opens the class's window if there is a projector, or else demo mode. It never closes either.
 void start_showing(Common& app);
 std::string why_no_swap(Common& app);
-// In a lecture's demo mode, says for a few seconds which key ends it.
-void hint_at_full_screen(Common& app);
+// True if the list of lessons leads to a detour, and not out of the lecture.
+bool offers_detours(Common& app);
+void toggle_detours(Common& app);
 
-// Call once per frame. It ends the hint, the pointer's mark and the black screen when they are due.
+// Call once per frame. It ends the reply, the pointer's mark and the black screen when they are
+// due.
 void pass_hall_time(Common& app, double seconds);
 
 }  // namespace ui

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/lesson_run.h"
@@ -23,6 +24,19 @@ using words::tr;
 
 namespace fs = std::filesystem;
 
+namespace {
+
+lesson::Playlist playlist_of_lesson(const std::string& path) {
+  const lesson::FrontMatter read = lesson::front_matter_of(path);
+  lesson::Scene only;
+  only.minutes = read.minutes;
+  only.file = os::text_of(fs::path(path).filename());
+  only.title = read.title;
+  return {path, read.title, {only}};
+}
+
+}  // namespace
+
 Lecture::Lecture(UiState& state, Playback& playback, Files& files, Guide& guide, Look& look)
     : state_(state), playback_(playback), files_(files), guide_(guide), look_(look) {}
 
@@ -31,7 +45,7 @@ explain::TraceRun* Lecture::trace() { return playback_.run().trace(); }
 std::uint64_t Lecture::runs() { return playback_.runs(); }
 
 Status Lecture::take(presenting::SceneRun run) {
-  if (plan_) RAFT_TRY(keep_run());
+  if (plan_) RAFT_TRY(keep_run(playlist()->file));
   if (run.trace) return files_.show_trace(*std::move(run.trace), run.file, session::AtEnd{});
   files_.begin(*std::move(run.session));
   state_.file.clear();
@@ -53,6 +67,8 @@ Status Lecture::open(const std::string& path) {
   RAFT_TRY_ASSIGN(lesson::Playlist list, lesson::load_playlist(path));
   RAFT_TRY_ASSIGN(presenting::Lecture plan, presenting::Lecture::begin(std::move(list), *this));
   plan_ = std::move(plan);
+  detour_.reset();
+  offered_stop_ = noted_stop_ = find_stop(state_.lecture_stops, *playlist());
   expect_texts(plan_->playlist());
   start_clock();
   // The notes would close demo mode, so they open before it.
@@ -69,7 +85,10 @@ Status Lecture::open(const std::string& path) {
 
 void Lecture::end() {
   arrive();
+  remember_place();
   plan_.reset();
+  detour_.reset();
+  offered_stop_.reset();
   begun_.reset();
   for (const Show show : {Show::kLecture, Show::kNotes, Show::kDemo}) state_.shown.close(show);
   state_.presenter.wall = false;
@@ -81,11 +100,91 @@ presenting::Lecture* Lecture::now() {
   if (lesson_ && runs() == borrowed_.run) return &*lesson_;
   // A puzzle, or a lesson that cannot be played to its end, keeps its own keys.
   const bool guided = state_.shown.has(Show::kLesson) || state_.shown.has(Show::kPuzzle);
-  return plan_ && !guided ? &*plan_ : nullptr;
+  if (!plan_ || guided) return nullptr;
+  return detour_ ? &*detour_ : &*plan_;
+}
+
+const presenting::Lecture* Lecture::waiting() {
+  return plan_ && now() != nullptr && now() != &*plan_ ? &*plan_ : nullptr;
+}
+
+presenting::Lecture::Upcoming Lecture::upcoming(bool covered) {
+  const presenting::Lecture::Upcoming own = now()->upcoming(covered);
+  return own.sight == nullptr && waiting() != nullptr ? plan_->upcoming(true) : own;
+}
+
+const lesson::WordSearch& Lecture::lessons() {
+  if (std::exchange(lessons_language_, state_.language) == state_.language) return lessons_;
+  std::vector<lesson::WordSearch::Entry> entries;
+  for (const LessonEntry& listed : lesson_entries(state_.language)) {
+    if (listed.lecture) continue;
+    if (auto entry = lesson::WordSearch::read(listed.path)) entries.push_back(*std::move(entry));
+  }
+  lessons_ = lesson::WordSearch(std::move(entries));
+  return lessons_;
+}
+
+Status Lecture::plan_lesson() {
+  const std::size_t press = lesson_->place().press;
+  RAFT_TRY(keep_run(borrowed_.path));
+  RAFT_TRY_ASSIGN(plan_, presenting::Lecture::begin(playlist_of_lesson(borrowed_.path), *this));
+  noted_stop_.reset();
+  state_.shown.open(Show::kLecture);
+  return plan_->go_to({0, press});
+}
+
+void Lecture::take_detour(const std::string& path, std::size_t step) {
+  follow();
+  if (now() == nullptr) return;
+  arrive();
+  prepare_jump();
+  report_jump([&]() -> Status {
+    if (!plan_) RAFT_TRY(plan_lesson());
+    RAFT_TRY_ASSIGN(detour_, presenting::Lecture::begin(playlist_of_lesson(path), *this));
+    expect_texts(detour_->playlist());
+    return detour_->go_to_step(step);
+  }());
+}
+
+void Lecture::end_detour() {
+  if (waiting() == nullptr) return;
+  prepare_jump();
+  // The playlist has lost its run, so this returns to its script.
+  const Status returned = plan_->next(false);
+  // If its scene no longer opens, the lecturer must still be able to reach the others.
+  detour_.reset();
+  report_jump(returned);
+}
+
+void Lecture::resume() {
+  if (!offered_stop_) return;
+  prepare_jump();
+  detour_.reset();
+  const Status gone = plan_->go_to(offered_stop_->place);
+  report_jump(gone);
+  if (!gone) return;
+  begun_ = std::chrono::steady_clock::now() - std::chrono::minutes(offered_stop_->minutes);
+  offered_stop_.reset();
+}
+
+// It is noted all the time, so that it also survives a crash of the laptop.
+void Lecture::remember_place() {
+  constexpr std::uint64_t kSecondsOfMinute = 60;
+  if (!plan_) return;
+  const presenting::Lecture::Place place = plan_->place();
+  if (offered_stop_ && place.scene == 0 && place < offered_stop_->place) return;
+  offered_stop_.reset();
+  const bool is_over = place.scene + 1 == playlist()->scenes.size() &&
+                       place.press + 1 == plan_->script().presses.size();
+  std::optional<StoppedAt> stop;
+  if (!is_over && place != presenting::Lecture::Place{})
+    stop = StoppedAt{place, seconds() / kSecondsOfMinute};
+  if (std::exchange(noted_stop_, stop) != stop) note_stop(state_.lecture_stops, *playlist(), stop);
 }
 
 void Lecture::speak() {
   if (!plan_ || !look_.ready()) return;
+  if (detour_) end_detour();
   const std::string& file = plan_->playlist().file;
   const bool chinese = state_.language == words::Language::kChinese;
   if (chinese && lesson::is_translation(file)) return;
@@ -156,7 +255,9 @@ void Lecture::pass(double seconds) {
   if (!begun_ && state_.shown.has(Show::kNotes)) start_clock();
   if (state_.playing && !was_playing_ && !playback_.moves()) before_action();
   was_playing_ = state_.playing;
+  remember_place();
   if (plan_) plan_->pass(seconds);
+  if (detour_) detour_->pass(seconds);
   if (lesson_) lesson_->pass(seconds);
 }
 
@@ -176,17 +277,28 @@ void Lecture::prepare_jump() {
   state_.selected = {};
   state_.notice.clear();
   state_.console.error.clear();
+  state_.own<HallState>().hint = 0;
+}
+
+// The reason names a file, so the class does not see it.
+void Lecture::report_jump(const Status& done) {
+  show_error(state_, done);
+  if (!done)
+    state_.own<HallState>().reply_with(tr("This slide cannot be shown. Press F11 to see why"));
 }
 
 bool Lecture::turn(bool ahead) {
   follow();
   presenting::Lecture* lecture = now();
   if (lecture == nullptr) return false;
+  // Both ends of a detour lead back to the playlist.
+  const bool at_start = lecture->place().press == 0 && !lecture->improvises();
+  if (waiting() != nullptr && (ahead ? lecture->upcoming().sight == nullptr : at_start)) {
+    end_detour();
+    return true;
+  }
   prepare_jump();
-  // After a lesson that was opened in between, the playlist goes on.
-  if (ahead && plan_ && lesson_ && lesson_->upcoming().sight == nullptr) lecture = &*plan_;
-  show_error(state_,
-             ahead ? lecture->next(guide_.moves() && !state_.reduced_motion) : lecture->back());
+  report_jump(ahead ? lecture->next(guide_.moves() && !state_.reduced_motion) : lecture->back());
   return true;
 }
 
@@ -203,7 +315,7 @@ session::Landmark Lecture::landmark() const {
 }
 
 // Saves the run automatically, because a lecturer should not face a dialog in front of the class.
-Status Lecture::keep_run() {
+Status Lecture::keep_run(const std::string& playlist) {
   files_.come_back();
   const std::string sessions = session::journal_folder();
   if (!files_.unsaved() || kInBrowser || sessions.empty()) return ok();
@@ -212,8 +324,8 @@ Status Lecture::keep_run() {
   std::error_code ignored;
   std::size_t number = 1;
   const auto path = [&] {
-    return os::text_of(folder / (fs::path(playlist()->file).stem().string() + "-" +
-                                 std::to_string(number) + ".raftrec"));
+    return os::text_of(
+        folder / (fs::path(playlist).stem().string() + "-" + std::to_string(number) + ".raftrec"));
   };
   while (fs::exists(path(), ignored)) ++number;
   RAFT_TRY(files_.save(path()));

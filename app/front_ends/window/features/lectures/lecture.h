@@ -6,7 +6,9 @@
 #include <optional>
 #include <string>
 
+#include "app/front_ends/window/features/lectures/stopped_at.h"
 #include "app/presenting/lecture.h"
+#include "app/teaching/lesson/word_search.h"
 
 namespace ui {
 
@@ -26,8 +28,12 @@ class Lecture final : private presenting::Venue {
   // Closes the playlist, the notes and what the class sees. The run and an open room stay.
   void end();
   const lesson::Playlist* playlist() const { return plan_ ? &plan_->playlist() : nullptr; }
-  // Returns null if nothing has a script. A lesson that is opened during a playlist comes first.
+  // Returns null if nothing has a script. A detour or an opened lesson comes before the playlist.
   presenting::Lecture* now();
+  // Returns the playlist's lecture while one of those stands in for it, or else null.
+  const presenting::Lecture* waiting();
+  // Like now()->upcoming(), but the waiting playlist follows the last press. REQUIRES: now().
+  presenting::Lecture::Upcoming upcoming(bool covered = false);
   // The shown run, also without a lecture.
   presenting::Venue& venue() { return *this; }
   // The kind of moment that Page Up and Page Down jump to without a script.
@@ -37,7 +43,7 @@ class Lecture final : private presenting::Venue {
   void follow();
   // Call once per frame, before the run's own time passes.
   void pass(double seconds);
-  bool moving() const { return (plan_ && plan_->moving()) || (lesson_ && lesson_->moving()); }
+  bool moving() { return now() != nullptr && now()->moving(); }
   // Switches a playlist to the selected language, if it has a translation.
   void speak();
 
@@ -49,6 +55,17 @@ class Lecture final : private presenting::Venue {
   void before_action();
   // Ends the motion to a press at once.
   void arrive();
+
+  // --- A detour shows a lesson, while the playlist keeps its place and its clock. An error becomes
+  // the notice. The lessons that come with the program, in the window's language.
+  const lesson::WordSearch& lessons();
+  // `step` counts from 0. A presented lesson first becomes a playlist of one scene, to return to.
+  void take_detour(const std::string& path, std::size_t step);
+  void end_detour();
+
+  // Where this playlist was closed last time. The offer stands during the first scene.
+  const std::optional<StoppedAt>& offered_stop() const { return offered_stop_; }
+  void resume();
 
   // Returns the wall-clock time since the lecture started.
   std::uint64_t seconds() const;
@@ -70,14 +87,20 @@ class Lecture final : private presenting::Venue {
   void give_lesson_back();
   void expect_texts(const lesson::Playlist& list);
   void prepare_jump();
-  Status keep_run();
+  void report_jump(const Status& done);
+  Status keep_run(const std::string& playlist);
+  Status plan_lesson();
+  void remember_place();
 
   UiState& state_;
   Playback& playback_;
   Files& files_;
   Guide& guide_;
   Look& look_;
-  std::optional<presenting::Lecture> plan_, lesson_;
+  std::optional<presenting::Lecture> plan_, detour_, lesson_;
+  std::optional<StoppedAt> offered_stop_, noted_stop_;
+  std::optional<words::Language> lessons_language_;
+  lesson::WordSearch lessons_;
   // The lesson of `lesson_`, or the one that could not become a lecture.
   struct Borrowed {
     std::uint64_t run = 0;

@@ -3,6 +3,7 @@
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/lectures/classroom.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
+#include "app/front_ends/window/features/lectures/hall_state.h"
 #include "app/front_ends/window/features/lectures/lecture.h"
 
 namespace ui {
@@ -17,6 +18,13 @@ void open_dropped_files(Common& app, std::vector<std::string> paths) {
 void carry_out(const GoToScene& ask, Common& app) {
   app.part<Classroom>().put_away();
   show_error(app.state(), app.part<Lecture>().go_to(ask.scene, ask.press));
+}
+
+void carry_out(const TakeDetour& ask, Common& app) {
+  app.state().own<HallState>().detours = {};
+  app.clear_focus();
+  app.part<Classroom>().put_away();
+  app.part<Lecture>().take_detour(ask.lesson, ask.step);
 }
 
 void carry_out(const OpenRoom& ask, Common& app) {

@@ -19,6 +19,10 @@ struct BackToLectures {};  // from the editor
 struct GoToScene {
   std::size_t scene = 0, press = 0;
 };
+struct TakeDetour {
+  std::string lesson;  // its path
+  std::size_t step = 0;
+};
 struct OpenRoom {
   std::string where;
 };
@@ -29,6 +33,7 @@ struct GiveHome {
 void carry_out(const EditLecture& ask, Common& app);
 void carry_out(const BackToLectures& ask, Common& app);
 void carry_out(const GoToScene& ask, Common& app);
+void carry_out(const TakeDetour& ask, Common& app);
 void carry_out(const OpenRoom& ask, Common& app);
 void carry_out(const GiveHome& ask, Common& app);
 

@@ -113,6 +113,13 @@ void draw_lecturer_head(PanelContext& c, const LecturerLayout& l,
     column.line({c.layout.narrow ? piece::none() : piece::text(title, type.subtitle), piece::fill(),
                  piece::label(clock_text(seconds), figures), piece::text(plan, type.soft),
                  piece::space(Gap::kLarge),
+                 c.layout.narrow
+                     ? piece::none()
+                     : piece::button("lecture.lessons",
+                                     {.label = tr("Lessons…"),
+                                      .tip = {tr("Show a lesson, and then return to this slide"),
+                                              key_of(info(action::kLessons))}},
+                                     c.sends(action::kLessons)),
                  piece::located(more, piece::button("lecture.more", {.label = tr("More…")},
                                                     [&opens_menu] { opens_menu = true; })),
                  piece::button("notes.end", {.label = tr("End the lecture")},
@@ -132,7 +139,7 @@ void draw_next_press(PanelContext& c, const LecturerLayout& l, presenting::Lectu
     });
   }
   const presenting::Lecture::Upcoming upcoming =
-      lecture.upcoming(wall::covers(c.part<Classroom>().host()));
+      c.part<Lecture>().upcoming(wall::covers(c.part<Classroom>().host()));
   const float high = l.next.h - l.sees.h;
   Pane s(c.gui, "###notes_next", {l.next.x, l.next.y + l.sees.h, high / kSlideShape, high},
          c.gui.theme->panel);
@@ -177,7 +184,7 @@ void draw_lecture_notes(PanelContext& c, const scene::Box& box, presenting::Lect
                         "their order, with minutes."),
                      column.type().soft);
   } else {
-    column.paragraph(lecture->upcoming(wall::covers(c.part<Classroom>().host())).remark,
+    column.paragraph(c.part<Lecture>().upcoming(wall::covers(c.part<Classroom>().host())).remark,
                      column.type().soft);
     column.gap(Gap::kLarge);
     const presenting::SceneScript& script = lecture->script();
@@ -202,11 +209,18 @@ void draw_lecture_notes(PanelContext& c, const scene::Box& box, presenting::Lect
 
 }  // namespace
 
+scene::Box side_of_lecturer_screen(const Layout& window) {
+  const LecturerLayout l = lay_lecturer(window, true);
+  const float left = l.next.h > 0 ? l.next.x - l.margin / 2 : 0, top = window.notes ? l.head.h : 0;
+  return {left, top, window.w - left, window.h - top};
+}
+
 void draw_lecturer_screen(PanelContext& c) {
   presenting::Lecture* const lecture =
       c.part<Audience>().sees_lecture() ? c.part<Lecture>().now() : nullptr;
   const LecturerLayout l = lay_lecturer(c.layout, lecture != nullptr);
-  draw_lecturer_head(c, l, lecture);
+  const presenting::Lecture* const waiting = c.part<Lecture>().waiting();
+  draw_lecturer_head(c, l, waiting != nullptr ? waiting : lecture);
   {
     Pane s(c.gui, "###notes_wall", l.sees, {});
     draw_centred(s, 0, [&c](Column& column) { add_wall_buttons(c, column); });

@@ -25,7 +25,7 @@ std::string main_button_label(const PanelContext& c, presenting::Lecture* lectur
   const host::Host* host = c.part<Classroom>().host();
   if (host != nullptr && host->screen() == host::Screen::kGame) return tr("Back to the lecture");
   if (wall::invites(host)) return tr("Put the code away");
-  if (lecture != nullptr) return lecture->upcoming().button;
+  if (lecture != nullptr) return c.part<Lecture>().upcoming().button;
   return c.part<Audience>().board().question.open ? tr("Show the answer") : tr("Next moment");
 }
 
@@ -39,11 +39,9 @@ void draw_main_buttons(PanelContext& c, Surface& s, const scene::Box& box,
                     key = key_of(info(action::kNextBookmark));
   const scene::Box main{back.right() + kBetweenButtons, box.y, box.w - back.w - kBetweenButtons,
                         box.h};
-  // After a lesson that was opened in between, the playlist goes on.
-  const bool ends = label.empty() && (c.part<Lecture>().playlist() == nullptr ||
-                                      &lecture->playlist() == c.part<Lecture>().playlist());
-  ButtonOptions options{.label = label, .kind = ButtonKind::kPrimary};
-  if (label.empty()) options.label = ends ? tr("End the lecture") : tr("Back to the lecture");
+  const bool ends = label.empty();
+  ButtonOptions options{.label = ends ? tr("End the lecture") : label,
+                        .kind = ButtonKind::kPrimary};
   if (!ends && button_width(s, options.label, key) <= main.w) options.key = key;
   if (button(s, "lecture.next", main, options))
     c.out.emplace_back(ends ? action::kEndLecture : action::kNextBookmark);
@@ -69,6 +67,7 @@ void add_speed(PanelContext& c, Column& column) {
 void add_votes(PanelContext& c, Column& column, const lesson::Predict& asked) {
   auto& hall = c.state.own<HallState>();
   Hands hands = count_hands(hall.hands, asked.choices.size());
+  const std::string refusal = hands.refusal;
   std::string turnout = hands.all > 0 ? tr("{1} hands", hands.all) : tr("The class's answers");
   const host::Host* host = c.part<Classroom>().host();
   const host::Poll* poll = host == nullptr || hands.all > 0 ? nullptr : host->polls().shown();
@@ -81,6 +80,7 @@ void add_votes(PanelContext& c, Column& column, const lesson::Predict& asked) {
   const Type& type = column.type();
   const ButtonOptions show{.label = tr(hall.bars ? "Hide" : "Show"),
                            .kind = hall.bars ? ButtonKind::kChosen : ButtonKind::kPlain,
+                           .enabled = hall.bars || refusal.empty(),
                            .tip = {tr("The class sees the bars")}};
   const bool secret =
       !hall.bars && (poll == nullptr || !c.part<Audience>().board().question.decided);
@@ -91,6 +91,7 @@ void add_votes(PanelContext& c, Column& column, const lesson::Predict& asked) {
        piece::exactly(Share::kQuarter,
                       piece::input("notes.hands", hall.hands, {.hint = tr("hands: 3 22 16")})),
        piece::button("notes.bars", show, [&hall] { hall.bars = !hall.bars; })});
+  column.text(refusal, type.error);
   column.gap(Gap::kSmall);
   column.grid(asked.choices.size(), 4, Cell::kField, [&](Column& cell, std::size_t i) {
     const lesson::Choice& choice = asked.choices[i];
@@ -128,7 +129,7 @@ void draw_scene_card(PanelContext& c, Surface& s, const scene::Box& card,
                      const presenting::Lecture& lecture, std::size_t number) {
   const scene::Theme& t = s.t();
   const lesson::Scene& planned = lecture.playlist().scenes[number];
-  const bool here = number == lecture.place().scene, done = number < lecture.place().scene;
+  const bool here = number == lecture.place().scene, done = !here && lecture.has_shown(number);
   const float rim = c.layout.small ? 7.0F : 11.0F, room = card.w - 2 * rim;
   const float upper = card.y + 0.3F * card.h + 5, lower = card.y + 0.72F * card.h;
   s.list().rect(card, 8,
@@ -148,6 +149,7 @@ void draw_scene_card(PanelContext& c, Surface& s, const scene::Box& card,
   const float end = s.list().text_within(card.x + rim, upper,
                                          fits ? title : std::to_string(number + 1), room, head);
   if (done) return scene::draw_icon(s.pen(), scene::Icon::kCheck, card.x + rim + 7, lower, t.ink3);
+  if (c.part<Lecture>().waiting() != nullptr) return;  // a detour has no planned minutes
   std::string time = here ? tr("{1} min left", lecture.minutes_left(c.part<Lecture>().seconds()))
                           : tr("{1} min", planned.minutes);
   if (const std::string longer = time + " · " + tr("optional"); planned.optional && !here)
@@ -156,6 +158,40 @@ void draw_scene_card(PanelContext& c, Surface& s, const scene::Box& card,
   if (here && end + rim + wide <= card.right() - rim)
     s.list().text(card.right() - rim - wide, upper, time, soft);
   if (!here && wide <= room) s.list().text(card.x + rim, lower + 5, time, soft);
+}
+
+std::string place_words(const presenting::Lecture& lecture, presenting::Lecture::Place place) {
+  return tr("“{1}”, slide {2}", presenting::short_title(lecture.playlist(), place.scene),
+            place.press + 1);
+}
+
+void add_offer_to_resume(PanelContext& c, Column& column, const presenting::Lecture& lecture,
+                         const StoppedAt& stop) {
+  column.card({.fill = column.theme().select}, [&](Column& card) {
+    const auto words = [&](Column& lines) {
+      lines.text(tr("Where you stopped last time"), lines.type().heading);
+      lines.line({piece::text(place_words(lecture, stop.place), lines.type().soft)});
+    };
+    card.beside(
+        piece::none(), words,
+        piece::button("lecture.resume", {.label = tr("Go on there"), .kind = ButtonKind::kChosen},
+                      c.sends(action::kResumeLecture)));
+  });
+}
+
+// The detour's slides stand at the right of the way back.
+void draw_detour_strip(PanelContext& c, Surface& s, scene::Box room,
+                       const presenting::Lecture& detour, const presenting::Lecture& waiting) {
+  constexpr float kWidestWayBack = 300, kWidestDetour = 440;
+  const scene::Box back = cut_left(room, std::min(kWidestWayBack, room.w / 2));
+  const float text = c.layout.small ? 16.0F : 28.0F;
+  if (button(s, "detour.end", {back.x, back.y, back.w, back.h - text},
+             {.label = tr("Back to the lecture"), .kind = ButtonKind::kChosen}))
+    c.out.emplace_back(action::kEndDetour);
+  s.list().text_within(back.x, back.bottom() - 0.1F * text, place_words(waiting, waiting.place()),
+                       back.w, {.size = 13, .color = s.t().ink2});
+  cut_left(room, kBetweenButtons);
+  draw_scene_card(c, s, cut_left(room, std::min(kWidestDetour, room.w)), detour, 0);
 }
 
 }  // namespace
@@ -182,6 +218,10 @@ void draw_lecture_status(PanelContext& c, const scene::Box& box,
   Acting& acting = c.part<Audience>().acting();
   if (c.state.own<DemoState>().console > 0) {
     draw_console(c, s, column.picture(32));
+  } else if (const auto& stop = c.part<Lecture>().offered_stop();
+             stop && lecture != nullptr && c.part<Lecture>().waiting() == nullptr &&
+             c.state.notice.empty()) {
+    add_offer_to_resume(c, column, *lecture, *stop);
   } else if (c.state.notice.empty() && asked == nullptr && acting.is_on() &&
              acting.offered(false).rewires) {
     column.text(tr("Drag a node onto another to cut that direction"), column.type().soft);
@@ -203,6 +243,8 @@ void draw_lecture_scenes(PanelContext& c, const scene::Box& box,
   Pane s(c.gui, "###notes_scenes", box, c.gui.theme->panel);
   const float margin = c.layout.small ? 12.0F : 32.0F, rim = 0.15F * box.h;
   const float gap = c.layout.narrow ? 4.0F : kBetweenButtons, room = box.w - 2 * margin;
+  if (const presenting::Lecture* waiting = c.part<Lecture>().waiting())
+    return draw_detour_strip(c, s, {margin, rim, room, box.h - 2 * rim}, lecture, *waiting);
   const std::size_t count = lecture.playlist().scenes.size(), here = lecture.place().scene;
   const float dots = 18 * static_cast<float>(lecture.script().presses.size()) + 24;
   const float own =

@@ -18,7 +18,8 @@ void draw_lecture_buttons(PanelContext& c, const scene::Box& box, presenting::Le
 // The console, the speed of free play, or the class's votes.
 void draw_lecture_status(PanelContext& c, const scene::Box& box,
                          const presenting::Lecture* lecture);
-// A card for each scene. The present one has a dot for each press.
+// A card for each scene. The present one has a dot for each press. A detour has the way back
+// instead.
 void draw_lecture_scenes(PanelContext& c, const scene::Box& box,
                          const presenting::Lecture& lecture);
 

@@ -1,16 +1,13 @@
 // The lecture editor's left column: lectures to copy, the user's own scenes, and the lessons.
 #include <algorithm>
-#include <map>
 #include <vector>
 
 #include "app/front_ends/window/features/lectures/editor/screen.h"
+#include "app/front_ends/window/features/lectures/lecture.h"
 #include "app/front_ends/window/features/lectures/requests.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/state/lesson_run.h"
-#include "app/support/characters/meant.h"
-#include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/library.h"
-#include "app/teaching/lesson/lines.h"
 
 namespace ui::lecture_screen {
 namespace {
@@ -43,39 +40,17 @@ void draw_origin(PanelContext& c, LectureEditor& editor, Surface& s, const scene
         EditLecture{.what = LectureEdit::kOpen, .text = paths[static_cast<std::size_t>(chosen)]});
 }
 
-// Returns 0 if the lesson lacks the word. Its number and its title count more than its text.
-std::size_t relevance_of_lesson(LectureView& view, const LessonEntry& entry,
-                                std::string_view word) {
-  constexpr std::size_t kInTitle = 1000;
-  if (word == entry.number ||
-      characters::in_small_letters(entry.title).find(word) != std::string::npos)
-    return kInTitle;
-  if (word.find_first_not_of("0123456789") == std::string_view::npos) return 0;
-  std::string& text = view.lesson_texts[entry.path];
-  if (text.empty()) {
-    const Result<std::string> read = lesson::read_lesson_file(entry.path);
-    text = entry.name + characters::in_small_letters(read ? *read : "");
-  }
-  std::size_t count = 0;
-  for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at + 1))
-    ++count;
-  return count;
-}
-
 // Returns the lessons that have all the words, the most relevant first.
-std::vector<const LessonEntry*> lessons_matching(const PanelContext& c, LectureView& view,
-                                                 const std::string& search) {
-  std::multimap<std::size_t, const LessonEntry*, std::greater<>> ranked;
-  const std::string wanted = characters::in_small_letters(characters::with_plain_blanks(search));
-  for (const LessonEntry& entry : c.part<Guide>().lessons()) {
-    std::size_t least = entry.lecture ? 0 : SIZE_MAX;
-    for (std::string_view rest = lesson::trimmed(wanted); least > 0 && !rest.empty();)
-      least = std::min(least, relevance_of_lesson(view, entry, lesson::take_word(rest)));
-    if (least > 0) ranked.emplace(least, &entry);
+std::vector<const LessonEntry*> lessons_matching(const PanelContext& c, const std::string& search) {
+  const lesson::WordSearch& lessons = c.part<Lecture>().lessons();
+  std::vector<const LessonEntry*> matching;
+  for (const lesson::WordSearch::Found& found : lessons.find(search)) {
+    for (const LessonEntry& entry : c.part<Guide>().lessons()) {
+      if (found.has_all_words && entry.path == lessons.entries()[found.entry].path)
+        matching.push_back(&entry);
+    }
   }
-  std::vector<const LessonEntry*> found;
-  for (const auto& [relevance, entry] : ranked) found.push_back(entry);
-  return found;
+  return matching;
 }
 
 void send_lesson(PanelContext& c, const LessonEntry& entry) {
@@ -108,12 +83,11 @@ void draw_adding_controls(PanelContext& c, LectureEditor& editor, Surface& s) {
       LectureEdit::kAskForPicture);
   add("editor.add_title", {half + 8, 196}, {.label = tr("Slide")}, LectureEdit::kAddTitle);
   put_line(s, kRim, 270, tr("Add a lesson"), width, strong_text(s));
-  const InputOptions options{
-      .hint = tr("Search {1} lessons", lessons_matching(c, editor.view, "").size()),
-      .mono = false,
-      .flags = ImGuiInputTextFlags_AutoSelectAll};
+  const InputOptions options{.hint = tr("Search {1} lessons", lessons_matching(c, "").size()),
+                             .mono = false,
+                             .flags = ImGuiInputTextFlags_AutoSelectAll};
   if (!input(s, "editor.search", {kRim, 292, width, 38}, editor.view.search, options)) return;
-  if (const auto found = lessons_matching(c, editor.view, editor.view.search); found.size() == 1)
+  if (const auto found = lessons_matching(c, editor.view.search); found.size() == 1)
     send_lesson(c, *found.front());
 }
 
@@ -143,8 +117,7 @@ void draw_lesson_row(PanelContext& c, LectureEditor& editor, Surface& s, const s
 }
 
 void draw_lesson_rows(PanelContext& c, LectureEditor& editor, Surface& s, float y) {
-  const std::vector<const LessonEntry*> found =
-      lessons_matching(c, editor.view, editor.view.search);
+  const std::vector<const LessonEntry*> found = lessons_matching(c, editor.view.search);
   if (found.empty())
     put_line(s, kRim, y + 20, tr("No lesson has these words."), s.w() - 2 * kRim, soft_text(s));
   for (const LessonEntry* entry : found) {

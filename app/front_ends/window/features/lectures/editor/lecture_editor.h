@@ -60,7 +60,6 @@ struct LectureView {
   enum class Tab : std::uint8_t { kAdd, kScenes, kSteps };
   Tab tab = Tab::kScenes;  // a narrow window shows one column at a time
   std::string search{};
-  std::map<std::string, std::string> lesson_texts{};  // by path, in small letters, for the search
   std::string origin{};               // the title of the lecture that this one is a copy of
   std::string field{}, typed{};       // the field that has the caret, and its text
   std::optional<std::size_t> step{};  // in the preview

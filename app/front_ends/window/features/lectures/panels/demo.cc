@@ -19,6 +19,11 @@
 namespace ui {
 namespace {
 
+// In a lecture, notices are for the lecturer's screen alone.
+bool hides_notices(const PanelContext& c) {
+  return c.gui.picture || c.state.shown.has(Show::kNotes) || c.part<Lecture>().now() != nullptr;
+}
+
 // Draws the title of the last bookmark at the left, and the leader at the right.
 void draw_head(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
@@ -75,8 +80,7 @@ void draw_tape(PanelContext& c) {
     const sim::Instant wanted = std::min(scale.instant_at(s.mouse().x), input.tip);
     if (wanted != input.now) c.out.emplace_back(GoToInstant{wanted});
   }
-  // Notices are for the lecturer.
-  if (c.state.notice.empty() || c.gui.picture) return;
+  if (c.state.notice.empty() || hides_notices(c)) return;
   // Draw over the tape's numbers, because there is no room below them.
   const scene::Style style{.size = 13, .color = t.ink2};
   const float room = s.w() - 48;
@@ -97,15 +101,16 @@ void draw_alarm(PanelContext& c) {
   column.scroll_if_needed();
 }
 
-// Notices are for the lecturer, so the second window has none. The class sees the switch to the
-// other picture only while the mouse is near it.
+// The class sees the switch to the other picture only while the mouse is near it.
 void draw_demo_corner(PanelContext& c) {
   constexpr float kHigh = 36;
   if (c.gui.picture) return;
   const ImVec2 mouse = ImGui::GetIO().MousePos;
   const bool beside = mouse.y >= 0 && mouse.y < 2 * kHigh * c.gui.k &&
                       mouse.x > 0.7F * c.gui.display.x && c.why_off(action::kDemoParts).empty();
-  const std::string notice = c.layout.class_picture ? c.state.notice : "";
+  const auto& hall = c.state.own<HallState>();
+  std::string notice = c.layout.class_picture ? c.state.notice : "";
+  if (hides_notices(c)) notice = hall.hint > 0 ? hall.reply : "";
   if (!beside && notice.empty()) return;
   const std::string label =
       c.state.own<DemoState>().parts ? tr("The class picture") : tr("Ring, logs and tape");
@@ -122,7 +127,8 @@ void draw_demo_corner(PanelContext& c) {
   }
 }
 
-// Draws the console below the picture. The second window shows what is typed in the first.
+// Draws the console below the picture. The second window shows what is typed in the first, but no
+// errors.
 void draw_typed(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
   Pane s(c.gui, "###demo_console", c.layout.console, t.canvas, false, true);
@@ -131,7 +137,7 @@ void draw_typed(PanelContext& c) {
   const ConsoleState& console = c.state.console;
   const scene::Box field = scene::Box{0, 0, s.w(), s.h()}.inset(6);
   s.list().rect(field, 6, {.fill = t.sunken, .stroke = t.control, .width = 1.2f * t.line});
-  std::string text = console.error.empty() ? console.echo : console.error;
+  std::string text = console.error.empty() ? console.echo : "";
   if (const presenting::Lecture* lecture = c.part<Lecture>().now())
     text = lesson::with_names(text, lecture->names());
   if (!console.text.empty()) text = console.text;
