@@ -1,4 +1,5 @@
-// Times Story's start for a run of 300 ticks and 15 commands, and for ten times that run.
+// Times Story's start for a run of 300 ticks and 15 commands, and for ten times that run. Then it
+// compares what `raftarium story` costs for one round of faults, and for ten such rounds.
 #include <algorithm>
 #include <cstdint>
 #include <iostream>
@@ -59,6 +60,42 @@ bool time_offer(int rounds) {
   return has_three_cards();
 }
 
+struct ListingCost {
+  std::uint64_t events = 0;
+  std::int64_t microseconds = 0;
+};
+
+// Each round changes the leader, so no command can be left out without moving all that follows.
+ListingCost time_listing(int rounds) {
+  std::string scenario = "seed 611\ntick 40\n";
+  for (int round = 1; round <= rounds; ++round) {
+    scenario += "put x " + std::to_string(round) +
+                "\ntick 32\ncrash leader\ntick 64\nget x\ntick 55\nrestart all\ntick 40\n"
+                "partition {n4 n5}\nput y " +
+                std::to_string(round) + "\ntick 50\nheal\ntick 60\n";
+  }
+  const auto run = session::run_scenario_text(scenario, "bench", {});
+  if (!run.session) return {};
+  const std::int64_t start = cpu_microseconds();
+  const auto offer = story_cards::StoryOffer::start(run.session->recording());
+  if (!offer) return {};
+  (*offer)->go_on();
+  (*offer)->choose(story_cards::StoryOffer::kEverything);
+  (*offer)->go_on();
+  const ListingCost cost{run.session->position().events, cpu_microseconds() - start};
+  std::cout << "listing the points of " << cost.events << " events: " << cost.microseconds / 1000
+            << " ms\n";
+  return cost;
+}
+
+bool compare_listings() {
+  const ListingCost one = time_listing(1), ten = time_listing(10);
+  if (one.events == 0 || ten.events == 0) return false;
+  std::cout << "  " << 100 * ten.events / one.events << " % of the events cost "
+            << 100 * ten.microseconds / one.microseconds << " % of the time\n";
+  return true;
+}
+
 }  // namespace
 
-int main() { return time_offer(1) && time_offer(10) ? 0 : 1; }
+int main() { return time_offer(1) && time_offer(10) && compare_listings() ? 0 : 1; }

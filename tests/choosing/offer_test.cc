@@ -2,12 +2,15 @@
 
 #include <cstdlib>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "app/simulation/session/run_scenario.h"
+#include "app/support/files/whole_file.h"
 #include "app/teaching/story/played/blame_searches.h"
 #include "app/teaching/story_cards/story_offer.h"
+#include "tests/source_tree.h"
 
 namespace story_cards {
 namespace {
@@ -41,8 +44,8 @@ struct Chosen {
 
   const StoryCard& card() const {
     offer->go_on();
-    EXPECT_EQ(offer->card(offer->chosen()).failure.english(), "");
-    return offer->card(offer->chosen());
+    EXPECT_EQ(offer->chosen_card().failure.english(), "");
+    return offer->chosen_card();
   }
   CardLines lines() const {
     CardLines all;
@@ -108,8 +111,6 @@ TEST(StoryOffer, ALostDiskThatIsLeftOutGetsANote) {
 TEST(StoryOffer, WhatTheTeacherHasStagedStays) {
   EXPECT_EQ(Chosen("crash n1\ntick 2\ncampaign n4\ntick 30\n", PointKind::kNewLeader).lines(),
             (CardLines{"crash n1", "campaign n4"}));
-  EXPECT_EQ(Chosen("put x 1\ntick 5\nchange +n6\ntick 9\n", PointKind::kNewMember).lines().front(),
-            "put x 1");
   const Chosen split(
       "crash n1\ntick 2\ncampaign n2\ncampaign n3\ncampaign n4\ncampaign n5\ntick 5\n",
       PointKind::kSplitVote);
@@ -251,6 +252,116 @@ TEST(StoryOffer, AStoppedSearchCallsNoCommandNeeded) {
     EXPECT_NE(chosen.notes().find("stopped early"), std::string::npos);
     EXPECT_EQ(chosen.card().commands.back().use, CommandUse::kKept);
   }
+}
+
+session::Session fault_run(const std::string& name) {
+  const auto text =
+      files::read_file(in_source_tree("tests/faults/story/" + name + ".scenario"), 9999);
+  return *session::run_scenario_text(*text, name, {}).session;
+}
+
+// True if the draft has these texts in this order.
+testing::AssertionResult tells(const StoryCard& card, const CardLines& texts) {
+  std::size_t at = 0;
+  for (const std::string& text : texts) {
+    at = card.draft.markdown.find(text, at);
+    if (at == std::string::npos)
+      return testing::AssertionFailure() << text << " is missing in\n" << card.draft.markdown;
+  }
+  return testing::AssertionSuccess();
+}
+
+TEST(StoryOffer, TheLeaderWalksBackOneSlideAtATime) {
+  const Chosen chosen(fault_run("backtracking"), PointKind::kWalkBack);
+  EXPECT_LT(chosen.offer->chosen(), chosen.offer->shown());
+  EXPECT_TRUE(tells(chosen.card(), {"put b 1 via n1\n", "What does n2 do?", "differ at entry 4",
+                                    "differ at entry 3", "differ at entry 2",
+                                    "## The logs of n2 and n1 match at entry 1"}));
+  std::set<std::string> titles;
+  for (std::size_t i = 0; i < chosen.offer->points(); ++i)
+    EXPECT_TRUE(titles.insert(chosen.offer->card(i).title.english()).second) << i;
+}
+
+TEST(StoryOffer, ALeaseAndOneCutLinkHaveTheirCards) {
+  const Chosen lease(fault_run("lease-read"), PointKind::kLease);
+  EXPECT_TRUE(
+      tells(lease.card(), {"partition", "returns 1", "## The lease of n1 ends", "” waits"}));
+  const Chosen link(fault_run("one_link_of_three_is_cut"), PointKind::kCutLink);
+  EXPECT_TRUE(tells(link.card(), {"cut n1 n3", "Can n3 win an election?", "## One cut link is"}));
+}
+
+// Stored lectures name the steps of these drafts by number.
+TEST(StoryOffer, NewKindsOfPointsMoveNoStepOfAWholeRun) {
+  for (const auto& [name, steps] :
+       {std::pair{"backtracking", 26U}, {"lease-read", 23U}, {"one_link_of_three_is_cut", 4U}})
+    EXPECT_EQ(story::draft_with_steps(fault_run(name).recording(), {})->steps.size(), steps);
+}
+
+TEST(StoryOffer, FigureEightStopsWhereAMajorityHasTheEntry) {
+  const Chosen chosen(fault_run("figure-8"), PointKind::kLostMajorityEntry);
+  EXPECT_TRUE(tells(chosen.card(), {"## Now “x=2” is on 3 of 5 disks", "Is it committed?",
+                                    "[x] No, not yet", "crash n1"}));
+}
+
+TEST(StoryOffer, AProblemAndItsCureMakeOneDeckWithAllCutsOfOneMoment) {
+  const Chosen chosen(fault_run("deaf-node"), PointKind::kDisruption);
+  EXPECT_EQ(chosen.lines(), (CardLines{"cut n1->n5", "cut n2->n5", "cut n3->n5", "cut n4->n5"}));
+  EXPECT_EQ(chosen.card().commands.front().use, CommandUse::kNeededTogether);
+  const std::string alone = chosen.card().draft.markdown;
+  ASSERT_TRUE(chosen.offer->put_back({0}) || chosen.offer->put_back({1}));
+  const std::string back = chosen.lines().front();
+  ASSERT_EQ(chosen.offer->card(1).point->kind, PointKind::kPreVote);
+  chosen.offer->add(1);
+  EXPECT_TRUE(tells(
+      chosen.card(),
+      {"Raft: a node that hears no leader, and pre-vote", back, "cut n2->n5", "```predict",
+       "## A higher term deposes even a healthy leader", "set pre-vote on\nset check-quorum on",
+       "```predict", "## With pre-vote, a node that cannot win disturbs nobody"}));
+  chosen.offer->add(1, false);
+  ASSERT_TRUE(chosen.offer->put_back({0, 1}, false));
+  EXPECT_EQ(chosen.card().draft.markdown, alone);
+}
+
+TEST(StoryOffer, CommandsOfOneMomentComeBackTogetherButASlipGoes) {
+  const Chosen chosen("put a 1\nput b 2\ntick 9\ncrash n2\nrestart n2\ncrash n1\ntick 40\n",
+                      PointKind::kNewLeader);
+  EXPECT_EQ(chosen.lines(), CardLines{"crash n1"});
+  ASSERT_TRUE(chosen.offer->put_back({1}));
+  EXPECT_EQ(chosen.lines(), (CardLines{"put a 1", "put b 2", "crash n1"}));
+}
+
+TEST(StoryOffer, PutBackMayChangeWhichEntryThePointNames) {
+  const Chosen repair(fault_run("backtracking"), PointKind::kLogRepair);
+  repair.card();
+  repair.offer->put_back({5, 6});
+  EXPECT_TRUE(tells(repair.card(), {"put b 1 via n1", "put c 1 via n1", "put d 1 via n1"}));
+  // Each of these moves the delays, so that another of the three writes may come first.
+  for (const std::size_t command : {1U, 2U, 8U, 9U, 10U, 11U, 12U, 14U}) {
+    ASSERT_TRUE(repair.offer->put_back({command}));
+    repair.card();
+    EXPECT_FALSE(repair.offer->was_refused()) << repair.offer->last_change().english();
+  }
+}
+
+TEST(StoryOffer, ANewMemberNeedsNoEarlierWrite) {
+  const Chosen chosen("put a 1\nput b 2\nput c 3\ntick 9\nchange +n6\ntick 9\n",
+                      PointKind::kNewMember);
+  EXPECT_EQ(chosen.lines(), CardLines{"change +n6"});
+}
+
+TEST(StoryOffer, ADeckOfTheWholeRunIsNamedAfterWhatHappensFirst) {
+  const auto draft = story::draft_with_steps(fault_run("sleeping-leader").recording(), {});
+  EXPECT_EQ(draft->title.english(), "Raft: the mistake local-read");
+}
+
+TEST(StoryOffer, ALongRunSaysWhatItsSlidesLeaveOut) {
+  const Chosen chosen(fault_run("long"), PointKind::kMinorityFails);
+  EXPECT_EQ(chosen.lines(), (CardLines{"partition {n4 n5}", "put y 4"}));
+  EXPECT_TRUE(chosen.card().complete);
+  chosen.offer->choose(StoryOffer::kEverything);
+  EXPECT_EQ(chosen.card().sentence.english(),
+            "The run is too long for one deck. The slides show 20 of your 70 commands.");
+  EXPECT_NE(chosen.notes().find("the ticks 2049 to 3050"), std::string::npos);
 }
 
 TEST(StoryOffer, ARunThatIsTooLongIsRefusedAtOnce) {

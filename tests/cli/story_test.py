@@ -54,6 +54,15 @@ class StoryTest(CliCase):
         self.ok("lesson", "check", "stale.md", "longer.md", "all.md", "crash.md")
         self.assertEqual(Path(self.path("run.raftrec")).read_bytes(), before)
 
+    def test_two_points_make_one_lesson(self):
+        offer = self.offer(MESSY, "--point", "3,2", "--put-back", "4", "--out", "two.md")
+        [card] = offer["points"]
+        self.assertEqual((card["number"], card["added"]), (3, [2]))
+        self.assertLessEqual({*STALE_READ, "put x 2 via n1", "pause n2"}, set(card["commands"]))
+        self.assertNotIn(2, [point["number"] for point in offer["other_points"]])
+        self.assertEqual(Path(self.path("two.md")).read_text().count("```predict"), 2)
+        self.ok("lesson", "check", "two.md")
+
     def test_each_card_has_as_many_slides_as_its_export(self):
         run = self.write("c.scenario", CRASH)
         first, whole = self.offer(run), self.offer(run, "--all")
@@ -92,7 +101,8 @@ class StoryTest(CliCase):
         run, out = self.write("run.md", CRASH), self.path("out.md")
         self.check(1, "would overwrite", "story", run, "--out", os.path.join(self.folder.name, ".", "run.md"))
         self.assertEqual(Path(run).read_text(), CRASH)
-        for text, *options in (("there is no point 99", "--point", "99"), ("--point", "--point", "0"), ("--lang", "--lang", "fr"),
+        for text, *options in (("there is no point 99", "--point", "99"), ("--point", "--point", "0"), ("no point 98", "--point", "1,98"),
+                               ("such as", "--point", "1,"), ("--lang", "--lang", "fr"),
                                ("either", "--point", "1", "--everything"), ("needs a point", "--put-back", "1"),
                                ("such as", "--point", "1", "--put-back", "1,"), ("no command 4", "--point", "1", "--put-back", "4"),
                                ("no branch", "--branch", "other")):

@@ -27,7 +27,7 @@ Point likeliest_point(const session::Session& run) {
 Document deck_of(const std::string& scenario) {
   const session::Session run = run_of(scenario);
   const Point point = likeliest_point(run);
-  return {*draft(run.recording(), {.point = &point}), "f.md"};
+  return {*draft(run.recording(), {.points = {point}}), "f.md"};
 }
 
 std::string text_under(const Document& story, const std::string& title) {
@@ -40,7 +40,7 @@ TEST(PointDeck, AsksOnceThenShowsHowAndEndsWithTheRule) {
        std::filesystem::directory_iterator(in_source_tree("tests/story/points"))) {
     const session::Session run = run_of(deck_scenario("points/" + file.path().stem().string()));
     const Point point = likeliest_point(run);
-    const Result<Draft> deck = draft_with_steps(run.recording(), {.point = &point});
+    const Result<Draft> deck = draft_with_steps(run.recording(), {.points = {point}});
     ASSERT_TRUE(deck) << file.path();
     SCOPED_TRACE(file.path().string());
     std::size_t questions = 0, close_ups = 0;
@@ -116,13 +116,14 @@ TEST(PointDeck, ReportsItsProgressAndCanBeCancelled) {
   const Point point = likeliest_point(run);
   std::vector<std::uint64_t> seen;
   const auto note = [&](std::uint64_t permille) { return seen.emplace_back(permille) <= 1000; };
-  ASSERT_TRUE(draft(run.recording(), {.progress = note, .point = &point}));
+  ASSERT_TRUE(draft(run.recording(), {.progress = note, .points = {point}}));
   EXPECT_GT(seen.size(), 30U);
   EXPECT_TRUE(std::is_sorted(seen.begin(), seen.end()));
   const auto stop = [](std::uint64_t) { return false; };
-  EXPECT_EQ(draft(run.recording(), {.progress = stop, .point = &point}).error().code,
+  EXPECT_EQ(draft(run.recording(), {.progress = stop, .points = {point}}).error().code,
             Code::kUnavailable);
-  EXPECT_EQ(draft(run_of("tick 30").recording(), {.point = &point}).error().code, Code::kNotFound);
+  EXPECT_EQ(draft(run_of("tick 30").recording(), {.points = {point}}).error().code,
+            Code::kNotFound);
 }
 
 TEST(PointDeck, SaysThatARefusedCandidateIsAFollowerAgain) {

@@ -104,6 +104,8 @@ std::vector<KindExample> election_and_log_examples() {
        "n1 hears from no majority, and gives up leading term 1."},
       {kHandover, kThreeLed + "[transfer|campaign] n2;tick 6",
        "n1 hands over to n2, which wins term 2."},
+      {kCutLink, kThreeLed + "[|set check-quorum on;]cut n1 n3;tick 30",
+       "n3 no longer hears the leader n1, and wins term 2."},
       {kReplication, kThreeLed + "put x 1;tick [5|0.9]",
        "n1 commits x=1 once a majority has stored it."},
       {kMinorityFails, kThreeLed + "crash n3;[|restart n3;]put x 1;tick 6",
@@ -172,6 +174,13 @@ std::vector<KindExample> election_and_log_examples() {
 
 std::vector<KindExample> member_and_failure_examples() {
   return {
+      {kWalkBack,
+       "nodes 3;[set fast-backtracking off;|]boot n1 log=1,3,3,3 term=3;boot n2 log=1,2,2,2 "
+       "term=3;boot n3 log=1,3,3,3 term=3;campaign n1;tick 15",
+       "n2 refuses 3 appends, until n1 finds that their logs match at entry 1."},
+      {kLease,
+       "set check-quorum on;" + kThreeWithX + "partition {n1};get x via n1[ read=lease|];tick 12",
+       "n1 answers a read of x on its lease, which then ends without a majority."},
       {kNewMember, kThreeLed + "change [+|~]n4;tick 9",
        "n1 commits the entry that makes n4 a voter."},
       {kLearner, kThreeLed + "change [~|+]n4;tick 9",
@@ -291,7 +300,7 @@ TEST(Points, RepetitionsDoNotFloodTheOffer) {
   std::string lines = kThreeLed;
   for (int i = 0; i < 20; ++i) lines += "put x " + std::to_string(i) + ";tick 3;";
   EXPECT_EQ(front_cards(lines), "replication*");
-  EXPECT_EQ(points_in(run_of_lines(lines)).all.size(), 4U);  // three writes and the election
+  EXPECT_EQ(points_in(run_of_lines(lines)).all.size(), 2U);  // one write and the election
 }
 
 TEST(Points, AScanInSlicesFindsTheSameAndReportsItsProgress) {

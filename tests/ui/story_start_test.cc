@@ -114,6 +114,22 @@ TEST_F(StoryStartScreen, KeysChooseAndPutBackAndAScreenReaderHearsIt) {
   EXPECT_FALSE(plays("heal"));
 }
 
+TEST_F(StoryStartScreen, OneClickAddsASecondPoint) {
+  press({"mode:Story"});
+  const std::size_t chosen = offer().chosen();
+  EXPECT_FALSE(h.has(add_point_widget(chosen)));
+  press({add_point_widget(1)});
+  EXPECT_EQ(offer().chosen(), chosen);
+  EXPECT_TRUE(h.draws("Remove this point") &&
+              h.draws(story().start()->chosen().strip_title.text()));
+  EXPECT_NE(web::description(h.app()).find("Remove this point"), std::string::npos);
+  press({add_point_widget(0), add_point_widget(0), "points.draft"});
+  EXPECT_TRUE(plays("put x 2 via n1") && plays("get x read=local via n1") && !plays("pause n2"))
+      << text();
+  press({"story.draft", card_widget(0)});
+  EXPECT_TRUE(offer().added().empty());
+}
+
 TEST_F(StoryStartScreen, OneClickShowsAllPoints) {
   press({"mode:Story"});
   EXPECT_FALSE(h.has(card_widget(3)));

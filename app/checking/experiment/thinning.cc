@@ -109,6 +109,37 @@ Places faults_repaired_by(const Steps& steps, std::size_t place) {
   return faults;
 }
 
+Places given_together(const Steps& steps, std::size_t place) {
+  enum class Act : std::uint8_t { kRequests, kRepairs, kOthers, kUndone };
+  std::size_t first = place;
+  while (first > 0 && steps[first - 1].given.at == steps[place].given.at) --first;
+  std::vector<Act> acts;
+  for (std::size_t i = first; i < steps.size() && steps[i].given.at == steps[place].given.at; ++i) {
+    const Places faults = faults_repaired_by(steps, i);
+    acts.push_back(faults.empty() ? Act::kOthers : Act::kRepairs);
+    if (sim::is_one_of<sim::Request>(steps[i].command)) acts.back() = Act::kRequests;
+    for (const std::size_t fault : faults) {
+      if (fault >= first) acts[fault - first] = Act::kUndone;
+    }
+  }
+  if (acts[place - first] == Act::kUndone) return {place};
+  Places together;
+  for (std::size_t i = 0; i < acts.size(); ++i) {
+    if (acts[i] == acts[place - first]) together.push_back(first + i);
+  }
+  return together;
+}
+
+Steps tail_from(const Steps& steps, std::size_t first) {
+  std::set<std::size_t> gone;
+  for (std::size_t i = 0; steps[i].given.at < steps[first].given.at; ++i) {
+    if (!sim::is_one_of<sim::SetOption, sim::SetMistake, sim::SetNetwork, sim::Change>(
+            steps[i].command))
+      gone.insert(i);
+  }
+  return without_places(steps, gone);
+}
+
 Steps without_harm_of(const Steps& steps, std::size_t place) {
   if (!loses_disk(steps[place].command)) return without_places(steps, {place});
   Steps milder = steps;
@@ -144,7 +175,7 @@ std::optional<Steps> Thinning::next_pair(const Steps& best) {
     const bool undoes = one.index() == other.index()
                             ? !sim::is_one_of<sim::Request, sim::Crash, sim::Restart>(one)
                             : std::visit(Repairs{other}, one);
-    if (undoes) return without_places(best, {first, second});
+    if (undoes) return without_places(best, with_companions(best, {first, second}));
   }
   return std::nullopt;
 }
@@ -173,12 +204,27 @@ std::optional<Steps> Thinning::next_in_stage(const Steps& best) {
     if (open.size() <= kFewCommands || stretch_ < 2) return std::nullopt;
     const auto begin = end - std::min(end - open.begin(), static_cast<std::ptrdiff_t>(stretch_));
     below_ = best[*begin].given.events;
-    return without_places(best, {begin, end});
+    return without_places(best, with_companions(best, {begin, end}));
   }
   const std::size_t place = *(end - 1);
   below_ = best[place].given.events;
   tried_.insert(below_);
-  return stage_ == Stage::kLostDisks ? without_harm_of(best, place) : without_places(best, {place});
+  if (stage_ == Stage::kLostDisks) return without_harm_of(best, place);
+  const std::set<std::size_t> gone = with_companions(best, {place});
+  for (const std::size_t one : gone) tried_.insert(best[one].given.events);
+  return without_places(best, gone);
+}
+
+std::set<std::size_t> Thinning::with_companions(const Steps& best,
+                                                const std::set<std::size_t>& places) const {
+  if (plan_ == ThinningPlan::kUsual || stage_ == Stage::kCorrected) return places;
+  std::set<std::size_t> all;
+  for (const std::size_t place : places) {
+    if (all.contains(place)) continue;
+    const Places together = given_together(best, place);
+    all.insert(together.begin(), together.end());
+  }
+  return all;
 }
 
 std::size_t Thinning::left(const Steps& best) const {

@@ -21,6 +21,7 @@ namespace experiment {
 // Says if a command may be left out. An empty one allows all.
 using MayGo = std::function<bool(const sim::Command&)>;
 
+// With Story's plans, kSlips and kThorough, a command goes only with all of given_together().
 enum class ThinningPlan : std::uint8_t {
   kUsual,
   // A partition that a later one has corrected goes before all others, and no repair goes alone.
@@ -53,6 +54,8 @@ class Thinning {
 
   std::optional<Steps> next_in_stage(const Steps& best);
   std::optional<Steps> next_pair(const Steps& best);
+  std::set<std::size_t> with_companions(const Steps& best,
+                                        const std::set<std::size_t>& places) const;
 
   MayGo may_go_;
   ThinningPlan plan_;
@@ -67,6 +70,12 @@ class Thinning {
 // Returns the places of the faults that the step at `place` repairs, the latest first. Empty if it
 // is no repair.
 std::vector<std::size_t> faults_repaired_by(const Steps& steps, std::size_t place);
+// Returns the places of the steps that form one act with the one at `place`, which is among them.
+// Of the commands of one moment, the requests are one act, the repairs another, and the rest a
+// third. A fault that is undone in the same moment belongs to none.
+std::vector<std::size_t> given_together(const Steps& steps, std::size_t place);
+// Returns the list from `first` on, with the earlier settings and changes of members.
+Steps tail_from(const Steps& steps, std::size_t first);
 // Returns the list without the step at `place` and its repair. Of a crash that loses the disk, it
 // takes only the loss.
 Steps without_harm_of(const Steps& steps, std::size_t place);

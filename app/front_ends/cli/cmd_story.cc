@@ -1,4 +1,4 @@
-// raftarium story: lists the points of a run, and drafts one of them as a lesson.
+// raftarium story: lists the points of a run, and drafts some of them as a lesson.
 
 #include <algorithm>
 #include <filesystem>
@@ -28,18 +28,22 @@ using story_cards::StoryOffer;
 
 struct StoryOrder {
   std::optional<std::size_t> card{};
-  std::vector<std::size_t> put_back{};
+  std::vector<std::size_t> added{}, put_back{};
   story_cards::StoryOfferOptions options{};
 };
 
-// Reads "2,5" as the commands 1 and 4.
-Result<std::vector<std::size_t>> put_back_numbers(const std::string& text) {
+// Reads "2,5" as 1 and 4. Returns none if the option is not given.
+Result<std::vector<std::size_t>> listed_numbers(const Arguments& arguments,
+                                                const std::string& option,
+                                                const std::string& things) {
   std::vector<std::size_t> numbers;
+  if (!arguments.value(option)) return numbers;
+  const std::string text = *arguments.value(option);
   for (std::size_t at = 0; at <= text.size();) {
     const std::size_t end = std::min(text.find(',', at), text.size());
     const auto number = scenario::to_number(text.substr(at, end - at));
     if (!number || *number == 0 || *number > UINT32_MAX)
-      return bad_value("--put-back", "the numbers of commands, such as 2 or 2,5", text);
+      return bad_value(option, "the numbers of " + things + ", such as 2 or 2,5", text);
     numbers.push_back(static_cast<std::size_t>(*number - 1));
     at = end + 1;
   }
@@ -49,19 +53,22 @@ Result<std::vector<std::size_t>> put_back_numbers(const std::string& text) {
 Result<StoryOrder> story_order(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   StoryOrder order;
-  RAFT_TRY_ASSIGN(const auto point, arguments.number("--point", 1, 9999, ""));
+  RAFT_TRY_ASSIGN(const auto points, listed_numbers(arguments, "--point", "points"));
+  const bool point = !points.empty();
   RAFT_TRY_ASSIGN(const auto questions, arguments.number("--questions", 0, 9999, ""));
   RAFT_TRY_ASSIGN(const std::string out, arguments.path("--out", "file"));
   if (point && arguments.has("--everything"))
     return usage_error("give either --point or --everything");
   if (arguments.has("--all") && (point || arguments.has("--everything") || !out.empty()))
     return usage_error("--all only lists the points; --everything drafts the whole run");
-  if (point) order.card = static_cast<std::size_t>(*point - 1);
-  if (arguments.has("--everything")) order.card = StoryOffer::kEverything;
-  if (const auto numbers = arguments.value("--put-back")) {
-    if (!point) return usage_error("--put-back needs a point: give --point N");
-    RAFT_TRY_ASSIGN(order.put_back, put_back_numbers(*numbers));
+  if (point) {
+    order.card = points.front();
+    order.added.assign(points.begin() + 1, points.end());
   }
+  if (arguments.has("--everything")) order.card = StoryOffer::kEverything;
+  if (arguments.has("--put-back") && !point)
+    return usage_error("--put-back needs a point: give --point N");
+  RAFT_TRY_ASSIGN(order.put_back, listed_numbers(arguments, "--put-back", "commands"));
   if (!out.empty()) {
     if (same_file(out, file)) return usage_error("--out would overwrite " + file);
     if (!files::names_lesson(out)) return bad_value("--out", "a name that ends in .md", out);
@@ -98,7 +105,7 @@ class OfferRunner {
 
   void finish(std::size_t card) {
     offer_.choose(card);
-    const std::string title = offer_.card(card).title.text() + ": ";
+    const std::string title = offer_.chosen_card().title.text() + ": ";
     if (!interrupted_) {
       Interrupt interrupt;
       work(title, [&interrupt] { return !interrupt.came(); });
@@ -141,7 +148,7 @@ Exit list_story_points(StoryOffer& offer, OfferRunner& runner, bool as_json) {
     exit = std::max(exit, exit_of_card(offer.card(card)));
     if (as_json) continue;
     print_line("");
-    print_story_card(offer, card, false);
+    print_chosen_card(offer, false);
   }
   if (as_json) {
     print_line(story_json(offer, cards, preselected).text());
@@ -155,8 +162,10 @@ Result<Exit> draft_story_card(StoryOffer& offer, OfferRunner& runner, const Stor
                               const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   const std::size_t preselected = offer.chosen(), number = order.card.value_or(preselected);
-  if (number != StoryOffer::kEverything && number >= offer.points()) {
-    return usage_error("there is no point " + std::to_string(number + 1) + ": " + file + " has " +
+  std::size_t highest = number;
+  for (const std::size_t added : order.added) highest = std::max(highest, added);
+  if (number != StoryOffer::kEverything && highest >= offer.points()) {
+    return usage_error("there is no point " + std::to_string(highest + 1) + ": " + file + " has " +
                        (offer.points() == 0 ? "none, but --everything drafts the whole run"
                                             : counted(offer.points(), "point")));
   }
@@ -166,9 +175,11 @@ Result<Exit> draft_story_card(StoryOffer& offer, OfferRunner& runner, const Stor
     return usage_error("--put-back: there is no command " + std::to_string(command + 1) + ": " +
                        file + " has " + counted(commands, "command"));
   }
+  offer.choose(number);
+  for (const std::size_t added : order.added) offer.add(added);
   runner.finish(number);
   if (offer.put_back(order.put_back)) runner.finish(number);
-  const story_cards::StoryCard& card = offer.card(number);
+  const story_cards::StoryCard& card = offer.chosen_card();
   if (!card.failure.empty()) return fail(Exit::kFile, file + ": " + card.failure.text());
   if (offer.was_refused()) return fail(Exit::kFailed, "--put-back: " + offer.last_change().text());
   const std::string& out = order.options.file;
@@ -179,7 +190,7 @@ Result<Exit> draft_story_card(StoryOffer& offer, OfferRunner& runner, const Stor
   if (arguments.has("--json")) {
     print_line(story_json(offer, {number}, preselected).text());
   } else {
-    print_story_card(offer, number, true);
+    print_chosen_card(offer, true);
   }
   return exit_of_card(card);
 }

@@ -130,7 +130,7 @@ constexpr std::array kWhyOptions = {
 
 constexpr std::array kStoryOptions = {
     OptionSpec{"--all", "", "find the commands of all points, and not only of the first three"},
-    OptionSpec{"--point", "N", "choose this point, and list the commands with their numbers"},
+    OptionSpec{"--point", "N,N", "choose one point or several, and list the numbered commands"},
     OptionSpec{"--everything", "", "choose the whole run instead of a point"},
     OptionSpec{"--out", "OUT.md", "write the draft (default: of the point that Story preselects)"},
     OptionSpec{"--put-back", "N,N", "with --point: also keep the commands with these numbers"},

@@ -29,6 +29,7 @@ std::string_view command_use_name(CommandUse use) {
     case CommandUse::kLeftOut:
       return "left-out";
     case CommandUse::kNeeded:
+    case CommandUse::kNeededTogether:
       return "needed";
     case CommandUse::kPutBack:
       return "put-back";
@@ -82,12 +83,14 @@ json::Object story_card_json(const StoryCard& card, std::size_t number) {
 
 }  // namespace
 
-void print_story_card(const StoryOffer& offer, std::size_t number, bool with_strip) {
-  const StoryCard& card = offer.card(number);
+void print_chosen_card(const StoryOffer& offer, bool with_strip) {
+  const StoryCard& card = offer.chosen_card();
+  std::string numbers = std::to_string(offer.chosen() + 1);
+  for (const std::size_t added : offer.added()) numbers += "," + std::to_string(added + 1);
   const auto say = [](const words::Phrase& sentence) {
     if (!sentence.empty()) print_one_line("   " + sentence.text());
   };
-  print_one_line((card.point ? std::to_string(number + 1) + ". " : "") + card.title.text() +
+  print_one_line((card.point ? numbers + ". " : "") + card.title.text() +
                  (card.failure.empty() ? " (" + card.slides_text().text() + ")" : ""));
   say(card.sentence);
   if (card.point) say(story::as_sentence(card.strip_title));
@@ -117,7 +120,11 @@ json::Object story_json(const StoryOffer& offer, const std::vector<std::size_t>&
   json::List points;
   json::Value everything = nullptr;
   for (const std::size_t number : cards) {
-    const json::Object card = story_card_json(offer.card(number), number);
+    const bool is_combined = number == offer.chosen() && !offer.added().empty();
+    json::Object card =
+        story_card_json(is_combined ? offer.chosen_card() : offer.card(number), number);
+    if (is_combined)
+      card.add("added", json::list_of(offer.added(), [](std::size_t one) { return one + 1; }));
     if (number == StoryOffer::kEverything) {
       everything = card;
     } else {
@@ -126,7 +133,9 @@ json::Object story_json(const StoryOffer& offer, const std::vector<std::size_t>&
   }
   json::List others;
   for (std::size_t i = 0; i < offer.points(); ++i) {
-    if (std::count(cards.begin(), cards.end(), i) != 0) continue;
+    if (std::count(cards.begin(), cards.end(), i) != 0 ||
+        std::count(offer.added().begin(), offer.added().end(), i) != 0)
+      continue;
     const StoryCard& card = offer.card(i);
     others.add(json::Object{{"number", i + 1},
                             {"kind", story::point_kind_name(card.point->kind)},

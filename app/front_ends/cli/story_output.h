@@ -12,7 +12,7 @@
 namespace cli {
 
 // `with_strip` lists all commands of the run with their numbers, and not only those that are kept.
-void print_story_card(const story_cards::StoryOffer& offer, std::size_t number, bool with_strip);
+void print_chosen_card(const story_cards::StoryOffer& offer, bool with_strip);
 // Prints the titles of the points that have no card yet.
 void print_further_points(const story_cards::StoryOffer& offer);
 json::Object story_json(const story_cards::StoryOffer& offer, const std::vector<std::size_t>& cards,

@@ -151,7 +151,10 @@ std::string describe_story_start(ui::App& app, const ui::StoryStart& start) {
   };
   std::vector<std::size_t> cards = start.cards();
   cards.push_back(story_cards::StoryOffer::kEverything);
-  for (const std::size_t card : cards) add(ui::card_widget(card), card_in_words(offer.card(card)));
+  for (const std::size_t card : cards) {
+    add(ui::card_widget(card), card_in_words(offer.card(card)));
+    add(ui::add_point_widget(card), start.add_label(card));
+  }
   add("points.more", start.more_label());
   lines.push_back(chosen.strip_title.text());
   for (std::size_t box = 0; box < chosen.strip.size(); ++box) {

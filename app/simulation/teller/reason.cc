@@ -91,8 +91,8 @@ Phrase without_reason(const Event& event) {
       return phrase("{1} holds entries up to {2}, the next to send is {3}", event.peer, event.index,
                     event.other_index);
     case EventKind::kProgressLowered:
-      return phrase("{1} refused what follows entry {2}, so try from entry {3}", event.peer,
-                    event.index, event.other_index);
+      return phrase("{1} lacks the leader's entry {2}, so the next append begins with entry {3}",
+                    event.peer, event.index, event.other_index);
     case EventKind::kSnapshotRestored:
       return phrase("the snapshot from {1} replaces entries up to {2}", event.peer, event.index);
     case EventKind::kReadConfirmed:

@@ -4,7 +4,6 @@
 
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/line.h"
-#include "app/teaching/story/points/point_words.h"
 #include "app/teaching/story_cards/offer_words.h"
 
 namespace story_cards {
@@ -37,10 +36,13 @@ void list_commands(const story::WholeRun& whole, const std::vector<CommandUse>& 
 }  // namespace
 
 CardWork::CardWork(story::WholeRun& whole, const StoryOfferOptions& options,
-                   std::optional<story::Point> point)
-    : whole_(whole), options_(options) {
-  card_.point = std::move(point);
-  name_card(card_, session::Line(whole.recording(), whole.recording().active).commands());
+                   std::vector<story::Point> points, std::vector<std::size_t> back)
+    : whole_(whole), options_(options), to_put_back_(std::move(back)) {
+  if (!points.empty()) {
+    card_.point = points.front();
+    card_.added.assign(points.begin() + 1, points.end());
+  }
+  name_card(card_);
   next_ = card_;
 }
 
@@ -89,7 +91,7 @@ void CardWork::stop_search() { stopped_ = true; }
 void CardWork::search(const std::function<bool()>& more) {
   if (!card_.point) return keep_all();
   if (!shortening_)
-    shortening_ = std::make_unique<story::Shortening>(whole_.recording(), *card_.point);
+    shortening_ = std::make_unique<story::Shortening>(whole_.recording(), card_.points());
   if (stopped_) shortening_->stop();
   if (!shortening_->go_on(more)) return;
   shortened_ = std::exchange(shortening_, nullptr)->result();
@@ -101,7 +103,7 @@ void CardWork::search(const std::function<bool()>& more) {
 // Lets the draft play the original run.
 void CardWork::keep_all() {
   next_.run = std::make_shared<const session::Recording>(whole_.recording());
-  point_ = card_.point;
+  next_.drafted = card_.points();
   list_commands(whole_, std::vector(whole_.script().steps.size(), CommandUse::kKept), next_);
   word_whole_strip(next_, shortened_.state == experiment::SearchState::kStoppedEarly);
   begin_draft();
@@ -120,6 +122,13 @@ std::vector<CommandUse> CardWork::uses() const {
       all.push_back(complete ? CommandUse::kNeeded : CommandUse::kKept);
     }
   }
+  // The search has not tried these one by one.
+  for (std::size_t i = 0, place = 0; i < all.size(); ++i) {
+    if (all[i] == CommandUse::kLeftOut || all[i] == CommandUse::kPutBack) continue;
+    if (experiment::given_together(shortened_.script->steps, place++).size() > 1 &&
+        all[i] == CommandUse::kNeeded)
+      all[i] = CommandUse::kNeededTogether;
+  }
   return all;
 }
 
@@ -136,24 +145,26 @@ experiment::Script CardWork::script_with_seed(std::uint64_t seed) const {
 
 void CardWork::play_short_run(const std::function<bool()>& more) {
   if (!player_) {
-    player_ = std::make_unique<story::ShortRunPlayer>(whole_, *card_.point, tries_.front().second,
+    player_ = std::make_unique<story::ShortRunPlayer>(whole_, card_.points(), tries_.front().second,
                                                       script_with_seed(tries_.front().first));
-    tries_.pop_front();
   }
   if (!player_->go_on(more)) return;
   const std::unique_ptr<story::ShortRunPlayer> player = std::move(player_);
   if (std::optional<story::ShortRun> run = player->take()) return take_short_run(*std::move(run));
+  if (tries_.front().first == shortened_.script->config.seed) {
+    const experiment::Step* step = player->impossible();
+    impossible_ = step == nullptr ? "" : scenario::print(step->command);
+  }
+  tries_.pop_front();
   if (!tries_.empty()) return;
   if (!change_) return keep_all();
-  const experiment::Step* step = player->impossible();
-  refuse(refusal_words(change_->commands, change_->back,
-                       step == nullptr ? "" : scenario::print(step->command)));
+  refuse(refusal_words(change_->commands, change_->back, impossible_));
 }
 
 void CardWork::take_short_run(story::ShortRun run) {
-  point_ = std::move(run.point);
+  next_.drafted = std::move(run.points);
   next_.run = std::make_shared<const session::Recording>(std::move(run.recording));
-  next_.sentence = story::words_of(*point_).sentence;
+  next_.sentence = sentences_of(next_.drafted);
   next_.complete = shortened_.state == experiment::SearchState::kComplete;
   next_.depends_on_timing = shortened_.depends_on_timing;
   list_commands(whole_, uses(), next_);
@@ -182,7 +193,7 @@ void CardWork::begin_draft() {
 void CardWork::start_drafting() {
   story::DraftOptions options{.questions = options_.questions.value_or(0),
                               .file = options_.file,
-                              .point = point_ ? &*point_ : nullptr,
+                              .points = next_.drafted,
                               .name = options_.name,
                               .later = &blames_};
   for (std::size_t i = 0; i < next_.commands.size(); ++i) {
@@ -227,25 +238,39 @@ Status CardWork::count_slides() {
   next_.press = 0;
   for (std::size_t press = 0; press < deck.size(); ++press) {
     const story::Scene& scene = deck.outline().scenes[press];
-    if (scene.kind == story::SceneKind::kStep && (!point_ || scene.step <= next_.draft.point_step))
+    if (scene.kind == story::SceneKind::kStep &&
+        (!next_.point || scene.step <= next_.draft.point_step))
       next_.press = press;
   }
   next_.deck = std::make_shared<const presenting::Deck>(std::move(deck));
   next_.state = StoryCard::State::kWhole;
+  if (!next_.point) word_everything(next_);
   if (change_) {
     last_change_ = change_words(change_->commands, change_->back, card_, next_);
     put_back_ = std::exchange(change_, std::nullopt)->put_back;
   }
   card_ = next_;
   stage_ = Stage::kDone;
+  put_back(std::exchange(to_put_back_, {}), true);
   return ok();
+}
+
+std::vector<std::size_t> CardWork::commands_put_back() const {
+  std::vector<std::size_t> all = to_put_back_;
+  const std::set<std::size_t>& back = change_ ? change_->put_back : put_back_;
+  all.insert(all.end(), back.begin(), back.end());
+  return all;
 }
 
 bool CardWork::put_back(const std::vector<std::size_t>& commands, bool back) {
   if (!is_done() || card_.state != StoryCard::State::kWhole) return false;
-  const auto is_named = [&commands](const OfferedCommand& command) {
-    return std::count(commands.begin(), commands.end(), command.number) != 0;
-  };
+  std::set<std::size_t> named;
+  for (const std::size_t number : commands) {
+    if (number >= whole_.script().steps.size()) continue;
+    const auto together = experiment::given_together(whole_.script().steps, number);
+    named.insert(together.begin(), together.end());
+  }
+  const auto is_named = [&named](const OfferedCommand& one) { return named.contains(one.number); };
   std::vector<OfferedCommand> moved;
   for (const CommandBox& box : card_.strip) {
     if (box.use == (back ? CommandUse::kLeftOut : CommandUse::kPutBack) &&
@@ -257,17 +282,26 @@ bool CardWork::put_back(const std::vector<std::size_t>& commands, bool back) {
   for (const OfferedCommand& command : moved) {
     if (change_->put_back.erase(command.number) == 0) change_->put_back.insert(command.number);
   }
-  // The command moves all later delays, so another node may win. The point is still there then.
-  const std::uint64_t own = whole_.recording().config.seed, found = shortened_.script->config.seed;
-  tries_.clear();
-  for (const auto likeness : {story::Likeness::kSameNodes, story::Likeness::kAnyWinner}) {
-    if (own != found && !change_->put_back.empty()) tries_.emplace_back(own, likeness);
-    tries_.emplace_back(found, likeness);
-  }
+  plan_tries();
   last_change_ = {};
   refused_ = false;
   stage_ = Stage::kShortRun;
   return true;
+}
+
+// A command moves all later delays, so another node may win, or other details may change. The point
+// is still there then. If it is not, another seed may bring it back.
+void CardWork::plan_tries() {
+  using enum story::Likeness;
+  constexpr std::uint64_t kOtherSeeds = 24;
+  const std::uint64_t own = whole_.recording().config.seed, found = shortened_.script->config.seed;
+  tries_.clear();
+  for (const auto likeness : {kSameNodes, kAnyWinner, kSameOutcome}) {
+    if (own != found && !change_->put_back.empty()) tries_.emplace_back(own, likeness);
+    tries_.emplace_back(found, likeness);
+  }
+  for (std::uint64_t other = 1; other <= kOtherSeeds; ++other)
+    tries_.emplace_back(found + other, kSameOutcome);
 }
 
 void CardWork::refuse(words::Phrase why) {

@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -23,8 +24,9 @@ namespace story_cards {
 class CardWork {
  public:
   // `whole` and `options` must outlive it. Without a point, it is the card for everything.
+  // It puts the commands `back` as soon as it is whole.
   CardWork(story::WholeRun& whole, const StoryOfferOptions& options,
-           std::optional<story::Point> point);
+           std::vector<story::Point> points, std::vector<std::size_t> back = {});
 
   // Works until `more` returns false, or a stage ends.
   void go_on(const std::function<bool()>& more);
@@ -34,6 +36,7 @@ class CardWork {
   void stop_search();
   // These are as in StoryOffer.
   bool put_back(const std::vector<std::size_t>& commands, bool back);
+  std::vector<std::size_t> commands_put_back() const;
   const StoryCard& card() const { return card_; }
   const words::Phrase& last_change() const { return last_change_; }
   bool was_refused() const { return refused_; }
@@ -59,6 +62,7 @@ class CardWork {
   Status draft(const std::function<bool()>& more);
   Status play_draft();
   Status count_slides();
+  void plan_tries();
   void refuse(words::Phrase why);
 
   story::WholeRun& whole_;
@@ -71,11 +75,12 @@ class CardWork {
   story::Shortened shortened_;
   std::deque<std::pair<std::uint64_t, story::Likeness>> tries_;  // of the short run, with seeds
   std::unique_ptr<story::ShortRunPlayer> player_;
-  std::optional<story::Point> point_;  // as in next_.run
+  std::string impossible_;  // the command at which the short run with its own seed has failed
   std::unique_ptr<story::DraftWork> drafting_;
   story::BlameSearches blames_;  // about next_.run
   std::unique_ptr<story::Played> played_;
   std::set<std::size_t> put_back_;
+  std::vector<std::size_t> to_put_back_;
   std::optional<Change> change_;
   words::Phrase last_change_;
   bool refused_ = false;

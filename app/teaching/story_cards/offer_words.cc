@@ -31,6 +31,19 @@ Phrase enough_words(std::size_t kept, std::size_t all) {
   return phrase("{1} of your {2} commands are enough for this point", kept, all);
 }
 
+std::vector<story::Span> skipped_by(const story::Draft& draft) {
+  std::vector<story::Span> all;
+  sim::Position from;
+  for (const story::DraftStep& step : draft.steps) {
+    if (story::is_before(from, step.shown_from)) {
+      if (all.empty() || all.back().to != from) all.push_back({from, from});
+      all.back().to = step.shown_from;
+    }
+    from = step.end;
+  }
+  return all;
+}
+
 Phrase slide_change_words(std::size_t before, std::size_t after) {
   if (after == before) return phrase("The number of slides stays the same.");
   if (after == before + 1) return phrase("That adds one slide.");
@@ -43,6 +56,7 @@ Phrase slide_change_words(std::size_t before, std::size_t after) {
 
 Phrase label_of(CommandUse use) {
   if (use == CommandUse::kNeeded) return phrase("needed");
+  if (use == CommandUse::kNeededTogether) return phrase("needed together");
   if (use == CommandUse::kByChance) return phrase("only for timing");
   return use == CommandUse::kKept ? phrase("in the draft") : phrase("Put back");
 }
@@ -60,17 +74,51 @@ Phrase StoryCard::button_text() const {
   return state == State::kWhole ? phrase("Draft {1} slides", slides) : phrase("Draft the slides");
 }
 
-void name_card(StoryCard& card, std::size_t commands) {
-  if (card.point) {
-    const story::PointWords said = story::words_of(*card.point);
-    card.title = said.title;
-    card.sentence = said.sentence;
-    card.name = said.name;
+std::vector<story::Point> StoryCard::points() const {
+  std::vector<story::Point> all = added;
+  if (point) all.insert(all.begin(), *point);
+  return all;
+}
+
+void name_card(StoryCard& card) {
+  if (!card.point) {
+    card.title = phrase("Everything, in order");
+    card.sentence = phrase("Your run, without choosing a point.");
     return;
   }
-  card.title = phrase("Everything, in order");
-  card.sentence = commands < 2 ? phrase("The whole run, as you played it.")
-                               : phrase("All {1} commands, as you gave them.", commands);
+  card.title = story::words_of(*card.point).title;
+  for (const story::Point& point : card.added)
+    card.title = phrase("{1} + {2}", card.title, story::words_of(point).title);
+  card.sentence = sentences_of(card.points());
+}
+
+Phrase sentences_of(const std::vector<story::Point>& points) {
+  Phrase all;
+  for (const story::Point& point : points) all = story::then(all, story::words_of(point).sentence);
+  return all;
+}
+
+void word_everything(StoryCard& card) {
+  const std::vector<story::Span> skipped = skipped_by(card.draft);
+  const std::size_t all = card.commands.size();
+  if (skipped.empty()) {
+    card.sentence = all < 2 ? phrase("The whole run, as you played it.")
+                            : phrase("All {1} commands, as you gave them.", all);
+    return;
+  }
+  const auto is_shown = [&skipped](const OfferedCommand& one) {
+    return std::none_of(skipped.begin(), skipped.end(), [&one](const story::Span& span) {
+      return span.from.events <= one.at.events && one.at.events < span.to.events;
+    });
+  };
+  card.sentence =
+      phrase("The run is too long for one deck. The slides show {1} of your {2} commands.",
+             std::count_if(card.commands.begin(), card.commands.end(), is_shown), all);
+  card.strip_title = phrase("The slides show a part of your run");
+  for (const story::Span& span : skipped) {
+    card.notes.push_back(phrase("The slides leave out the ticks {1} to {2}.",
+                                span.from.at.millis / 1000, span.to.at.millis / 1000));
+  }
 }
 
 void word_whole_strip(StoryCard& card, bool stopped) {
@@ -89,7 +137,10 @@ void word_short_strip(StoryCard& card, const session::Recording& original,
   const session::Line line(original, original.active);
   std::size_t enough = 0;
   for (const OfferedCommand& one : card.commands) enough += one.use == CommandUse::kPutBack ? 0 : 1;
-  card.strip_title = enough_words(enough, line.commands());
+  card.strip_title = card.added.empty()
+                         ? enough_words(enough, line.commands())
+                         : phrase("For these {3} points, the draft keeps {1} of your {2} commands",
+                                  card.commands.size(), line.commands(), card.added.size() + 1);
   card.strip_text = {};
   if (card.commands.size() < line.commands())
     card.strip_text = phrase("The dashed ones are left out: a replay without them still shows it.");

@@ -10,8 +10,11 @@
 
 namespace story_cards {
 
-// Gives a new card its title, its sentence and its name. The run has so many commands.
-void name_card(StoryCard& card, std::size_t commands);
+// Gives a new card its title and its sentence.
+void name_card(StoryCard& card);
+words::Phrase sentences_of(const std::vector<story::Point>& points);
+// Says how much of the run the slides of the card for everything show. REQUIRES: it has its draft.
+void word_everything(StoryCard& card);
 // These two write the strip's title and text, and the notes. The first is for a card that keeps the
 // original run. `stopped` says that its search was stopped.
 void word_whole_strip(StoryCard& card, bool stopped);

@@ -29,13 +29,14 @@ struct StoryOffer::State {
       : recording(std::move(run)), options(std::move(wishes)) {}
 
   CardWork& work(std::size_t number) { return number == kEverything ? everything : *cards[number]; }
+  CardWork& chosen_work() { return combined ? *combined : work(chosen); }
 
   // Returns the cards that shall become whole, the most urgent first.
   std::vector<CardWork*> wanted() {
-    std::vector<CardWork*> all{&work(chosen)};
+    std::vector<CardWork*> all{&chosen_work()};
     if (options.only_chosen || stopped) return all;
     for (std::size_t i = 0; i < shown; ++i) {
-      if (i != chosen) all.push_back(cards[i].get());
+      if (i != chosen || combined) all.push_back(cards[i].get());
     }
     // A play is one slice, which would hold up the window for a card that nobody has asked for.
     constexpr std::uint64_t kMostEventsUnasked = 15'000;
@@ -59,7 +60,7 @@ struct StoryOffer::State {
     const story::FoundPoints found = ended ? scan->points() : story::FoundPoints{};
     scan.reset();
     for (const story::Point& point : found.all)
-      cards.push_back(std::make_unique<CardWork>(whole, options, point));
+      cards.push_back(std::make_unique<CardWork>(whole, options, std::vector{point}));
     shown = shows_all ? cards.size() : found.in_front;
     if (!cards.empty() && !has_chosen) chosen = found.preselected;
     if (stopped) work(chosen).stop_search();
@@ -70,8 +71,10 @@ struct StoryOffer::State {
   words::Language language = words::language();
   std::unique_ptr<story::PointScan> scan;  // null once the titles are known
   story::WholeRun whole{recording};
-  CardWork everything{whole, options, std::nullopt};
+  CardWork everything{whole, options, {}};
   std::vector<std::unique_ptr<CardWork>> cards;
+  std::vector<std::size_t> added;
+  std::unique_ptr<CardWork> combined;  // null unless points are added
   std::size_t shown = 0, chosen = kEverything;
   bool has_chosen = false, shows_all = false, stopped = false, scan_failed = false;
 };
@@ -125,7 +128,7 @@ std::uint64_t StoryOffer::permille() const {
 }
 
 void StoryOffer::stop() {
-  state_->work(state_->chosen).stop_search();
+  state_->chosen_work().stop_search();
   state_->stopped = true;
 }
 
@@ -143,18 +146,40 @@ std::size_t StoryOffer::chosen() const { return state_->chosen; }
 
 void StoryOffer::choose(std::size_t number) {
   if (number != kEverything && number >= points()) return;
-  state_->chosen = number;
+  if (std::exchange(state_->chosen, number) != number) {
+    state_->added.clear();
+    state_->combined.reset();
+  }
   state_->has_chosen = true;
 }
 
-bool StoryOffer::is_chosen_ready() const { return state_->work(chosen()).is_done(); }
-
-bool StoryOffer::put_back(const std::vector<std::size_t>& commands, bool back) {
-  return state_->work(chosen()).put_back(commands, back);
+void StoryOffer::add(std::size_t number, bool added) {
+  State& state = *state_;
+  const bool has_it = std::count(state.added.begin(), state.added.end(), number) > 0;
+  if (state.chosen == kEverything || number >= points() || number == state.chosen ||
+      has_it == added)
+    return;
+  if (std::erase(state.added, number) == 0) state.added.push_back(number);
+  std::vector<story::Point> all{*card(state.chosen).point};
+  for (const std::size_t one : state.added) all.push_back(*card(one).point);
+  std::vector<std::size_t> back = state.chosen_work().commands_put_back();
+  state.combined.reset();
+  if (state.added.empty()) return;
+  state.combined =
+      std::make_unique<CardWork>(state.whole, state.options, std::move(all), std::move(back));
 }
 
-const Phrase& StoryOffer::last_change() const { return state_->work(chosen()).last_change(); }
-bool StoryOffer::was_refused() const { return state_->work(chosen()).was_refused(); }
+const std::vector<std::size_t>& StoryOffer::added() const { return state_->added; }
+const StoryCard& StoryOffer::chosen_card() const { return state_->chosen_work().card(); }
+
+bool StoryOffer::is_chosen_ready() const { return state_->chosen_work().is_done(); }
+
+bool StoryOffer::put_back(const std::vector<std::size_t>& commands, bool back) {
+  return state_->chosen_work().put_back(commands, back);
+}
+
+const Phrase& StoryOffer::last_change() const { return state_->chosen_work().last_change(); }
+bool StoryOffer::was_refused() const { return state_->chosen_work().was_refused(); }
 
 Phrase StoryOffer::introduction() const {
   if (!has_titles() || state_->scan_failed) return {};

@@ -26,6 +26,7 @@ words::Phrase why_no_story(const sim::ClusterConfig& config, std::uint64_t event
 enum class CommandUse : std::uint8_t {
   kLeftOut,
   kNeeded,
+  kNeededTogether,  // it was given in one moment with others, and the point needs one of them
   kPutBack,
   kByChance,  // it only moves the timing, but no replay without it had the point
   kKept,      // the search has not decided, or the card is the one for everything
@@ -57,8 +58,8 @@ struct StoryCard {
   };
   State state = State::kWaiting;
   std::optional<story::Point> point{};  // as in the original run. None: everything, in order
+  std::vector<story::Point> added{};    // likewise: the points that the teacher has added to it
   words::Phrase title{}, sentence{};
-  words::Phrase name{};  // for the tape, at `point->seen`
 
   std::vector<OfferedCommand> commands{};  // those that the draft keeps
   std::vector<CommandBox> strip{};         // all commands of the original run
@@ -68,6 +69,7 @@ struct StoryCard {
   bool complete = false;  // the search has tried to leave out each command
   bool depends_on_timing = false;
   std::shared_ptr<const session::Recording> run{};  // what the draft plays
+  std::vector<story::Point> drafted{};              // `point` and `added`, as that run has them
 
   story::Draft draft{};
   std::size_t slides = 0;  // of the exported draft, with its title slide
@@ -76,8 +78,9 @@ struct StoryCard {
   std::size_t press = 0;
   words::Phrase failure{};
 
-  words::Phrase slides_text() const;  // "8 slides". Empty until the card is whole
-  words::Phrase button_text() const;  // "Draft 8 slides"
+  std::vector<story::Point> points() const;  // `point`, and then `added`
+  words::Phrase slides_text() const;         // "8 slides". Empty until the card is whole
+  words::Phrase button_text() const;         // "Draft 8 slides"
 };
 
 struct StoryOfferOptions {
@@ -119,14 +122,22 @@ class StoryOffer {
   // The reference is valid for as long as the offer. REQUIRES: number < points(), or kEverything.
   const StoryCard& card(std::size_t number) const;
   std::size_t chosen() const;
+  // Choosing another card forgets the points that were added.
   void choose(std::size_t number);
+  // Adds another point to the chosen one, or takes it away again. Commands that were put back stay,
+  // if they can. It does nothing while everything is chosen.
+  void add(std::size_t number, bool added = true);
+  const std::vector<std::size_t>& added() const;
+  // Returns card(chosen()), or the card that has the added points, too. That is "the chosen card"
+  // for all other functions. The reference is valid until the next choose() or add().
+  const StoryCard& chosen_card() const;
   // True if the chosen card is whole or has failed, and no Put back is being replayed.
   bool is_chosen_ready() const;
 
   // Puts commands back into the chosen card, or leaves them out again. They are named by
-  // OfferedCommand::number, and each takes the rest of its box along. go_on() replays the run. If
-  // the point disappears, the card stays as it is. Returns false if nothing will be replayed: the
-  // card is not ready, or no such command is left out (or put back).
+  // OfferedCommand::number, and each takes the rest of its box and of its moment along. go_on()
+  // replays the run. If the point disappears, the card stays as it is. Returns false if nothing
+  // will be replayed: the card is not ready, or no such command is left out (or put back).
   bool put_back(const std::vector<std::size_t>& commands, bool back = true);
   // Says what the chosen card's latest put_back() has changed, or why it was refused. Its first
   // argument holds the commands. It may be empty.

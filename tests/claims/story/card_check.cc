@@ -4,6 +4,7 @@
 #include <set>
 
 #include "app/teaching/story/document/document.h"
+#include "app/teaching/story/points/point_words.h"
 #include "tests/claims/story/draft_check.h"
 #include "tests/claims/story/outcomes.h"
 
@@ -20,11 +21,14 @@ bool shows_point(const KnownRun& run, const story::Point& point, bool clearly) {
 }
 
 bool shows_cards_point(const KnownRun& run, const StoryCard& card) {
-  story::Point point = *card.point;
-  for (const story_cards::OfferedCommand& one : card.commands) {
-    if (one.use == story_cards::CommandUse::kPutBack) point.winner = point.other = {};
-  }
-  return shows_point(run, point);
+  if (std::ranges::count(card.commands, story_cards::CommandUse::kPutBack,
+                         &story_cards::OfferedCommand::use) == 0)
+    return std::ranges::all_of(card.points(),
+                               [&](const auto& one) { return shows_point(run, one); });
+  // A command that is put back may change all but the kind and the node.
+  return std::ranges::equal(card.points(), card.drafted, [&](const auto& one, const auto& now) {
+    return one.kind == now.kind && one.node == now.node && shows_point(run, now);
+  });
 }
 
 bool shows_point_without(const StoryCard& card, const std::vector<std::size_t>& places) {
@@ -49,7 +53,8 @@ std::string CardJudge::verdict() {
 void CardJudge::check_point(const StoryCard& card, const KnownRun& run) {
   if (!shows_cards_point(run, card))
     drafts.refute("false: the run has the point and its sequels\n  in: " + card.sentence.english());
-  for (const words::Phrase& words : {card.title, card.sentence, card.name}) {
+  for (const words::Phrase& words :
+       {card.title, card.sentence, story::words_of(*card.point).name}) {
     Memory memory{.now = run.end()};
     check_words(drafts, words,
                 {&run, {}, session::end_position(run.recording().main), &memory, false, {}}, {});

@@ -62,8 +62,8 @@ void add_heading_claims(CardBook& book) {
              [](const Said& said, CardReading& r) { return said.number(1) == r.card->slides; });
   // slips_test.cc has a test for the first. The errors are no part of a card that has a draft.
   book.states_nothing(
-      {"A command that changed nothing gets no slide.", "Draft the slides",
-       "There is no draft: {1}",
+      {"A command that changed nothing gets no slide.", "Your run, without choosing a point.",
+       "{1} + {2}", "Draft the slides", "There is no draft: {1}",
        "A lesson plays with the built-in core, so this run cannot become one",
        "A story has at most {1} events, and this run has more. Record a shorter one"});
 }
@@ -72,6 +72,12 @@ bool are_enough(const CardReading& r, std::size_t kept, std::size_t all) {
   return r.original->commands().size() == all &&
          r.drafted->commands().size() == kept + commands_put_back(*r.card) &&
          shows_cards_point(*r.drafted, *r.card);
+}
+
+bool is_skipped(const CardReading& r, Event event) {
+  const auto step = std::ranges::find_if(
+      r.card->draft.steps, [&](const story::DraftStep& one) { return one.end.events >= event; });
+  return step != r.card->draft.steps.end() && step->shown_from.events >= event;
 }
 
 void add_strip_claims(CardBook& book) {
@@ -83,6 +89,37 @@ void add_strip_claims(CardBook& book) {
     book.claim(key, is_whole);
   book.claim("All {1} commands, as you gave them.", [=](const Said& said, CardReading& r) {
     return is_whole(said, r) && said.number(1) == r.original->commands().size();
+  });
+  book.claim("The run is too long for one deck. The slides show {1} of your {2} commands.",
+             [](const Said& said, CardReading& r) {
+               const auto is_shown = [&](const KnownRun::Given& one) {
+                 return !is_skipped(r, one.event);
+               };
+               return std::cmp_equal(said.number(1),
+                                     std::ranges::count_if(r.original->given(), is_shown)) &&
+                      said.number(2) == r.original->commands().size();
+             });
+  book.claim("The slides show a part of your run", [](const Said&, CardReading& r) {
+    return is_skipped(r, 1) || is_skipped(r, r.original->end());
+  });
+  book.claim("The slides leave out the ticks {1} to {2}.", [](const Said& said, CardReading& r) {
+    return std::ranges::all_of(r.original->given(), [&](const KnownRun::Given& one) {
+      const std::uint64_t tick = one.at.millis / 1000;
+      return tick <= said.number(1) || tick >= said.number(2) || is_skipped(r, one.event);
+    });
+  });
+  book.claim("For these {3} points, the draft keeps {1} of your {2} commands",
+             [](const Said& said, CardReading& r) {
+               return are_enough(r, said.number(1) - commands_put_back(*r.card), said.number(2)) &&
+                      said.number(3) == r.card->points().size();
+             });
+  book.claim("needed together", [](const Said&, CardReading& r) {
+    std::vector<std::size_t> moment;
+    for (std::size_t place = 0; place < r.card->commands.size(); ++place) {
+      if (r.card->commands[place].at.at == r.box->commands.front().at.at) moment.push_back(place);
+    }
+    return is_box_drafted(r) && moment.size() > 1 &&
+           (commands_put_back(*r.card) > 0 || !shows_point_without(*r.card, moment));
   });
   book.claim("This point needs no command", [](const Said&, CardReading& r) {
     return are_enough(r, 0, r.original->commands().size());

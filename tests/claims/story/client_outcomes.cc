@@ -80,6 +80,28 @@ RunOutcomes waiting_reads(const KnownRun& run) {
   return all;
 }
 
+// The lease has ended when the leader sends a heartbeat without it.
+RunOutcomes ended_leases(const KnownRun& run) {
+  RunOutcomes all;
+  for (const sim::RequestView& read : run.requests()) {
+    const NodeId id = read.answered;
+    const auto uses_lease = [id](const Fact& fact) {
+      return fact.node == id && fact.core.on_lease;
+    };
+    if (read.outcome != sim::Outcome::kOk ||
+        run.last(read.call_event, run.ending(read), uses_lease) == nullptr)
+      continue;
+    const Fact* end = run.first(run.ending(read), run.end(), [&](const Fact& fact) {
+      return fact.kind == FactKind::kSend && fact.node == id && run.node(id, fact.event).leads() &&
+             !is_with_majority(run, id, fact.event) && !holds_lease(run, id, fact.event);
+    });
+    if (end != nullptr)
+      all.push_back(
+          {.at = end->event, .node = id, .key = read.request.key, .read = answer_of(read)});
+  }
+  return all;
+}
+
 // A refused write has no entry to take the label from.
 std::string label_of_request(const sim::Request& write) {
   switch (write.operation) {
@@ -135,6 +157,8 @@ RunOutcomes client_outcomes(const KnownRun& run, story::PointKind kind) {
       return answered_reads(run, kind == kStaleRead);
     case kSafeRead:
       return waiting_reads(run);
+    case kLease:
+      return ended_leases(run);
     case kRedirect:
       return refused_writes(run);
     case kRetry:

@@ -62,6 +62,15 @@ RunOutcomes successions(const KnownRun& run, bool with_write) {
   return all;
 }
 
+RunOutcomes wins_across_a_cut(const KnownRun& run) {
+  RunOutcomes all = successions(run, false);
+  std::erase_if(all, [&](const RunOutcome& one) {
+    return !run.is_cut(one.node, one.winner, one.at) || !is_with_majority(run, one.node, one.at);
+  });
+  for (RunOutcome& one : all) one.clear = run.node(one.node, one.at).leads();
+  return all;
+}
+
 RunOutcomes second_leaders(const KnownRun& run) {
   RunOutcomes all;
   for (const Fact* win : facts_of(run, Role::kLeader)) {
@@ -225,6 +234,8 @@ RunOutcomes election_outcomes(const KnownRun& run, story::PointKind kind) {
     case kNewLeader:
     case kKeptWrite:
       return successions(run, kind == kKeptWrite);
+    case kCutLink:
+      return wins_across_a_cut(run);
     case kTwoLeaders:
       return second_leaders(run);
     case kSplitVote:

@@ -113,6 +113,32 @@ RunOutcomes replaced_entries(const KnownRun& run) {
   return all;
 }
 
+// `count` is the number of the leader's steps back, and `writes` has what the follower drops.
+RunOutcomes walks_back(const KnownRun& run) {
+  RunOutcomes all;
+  for (const Fact* append : facts_of(run, FactKind::kAppend)) {
+    RunOutcome one{
+        .at = append->event, .node = append->node, .index = append->core.index.value - 1};
+    const Fact* earlier = run.last(0, one.at - 1, [&](const Fact& fact) {
+      return fact.kind == FactKind::kAppend && fact.node == one.node;
+    });
+    for (const Fact& fact : run.facts()) {
+      if (fact.core.kind != raft::EventKind::kProgressLowered || fact.core.peer != one.node ||
+          fact.term != append->term || fact.event > one.at ||
+          (earlier != nullptr && fact.event < earlier->event))
+        continue;
+      one.winner = fact.node;
+      ++one.count;
+    }
+    if (one.count < 2) continue;
+    one.writes = labels_where(run, [&](EntryName entry) {
+      return run.holds(one.node, entry, one.at - 1) && !run.holds(one.node, entry, one.at);
+    });
+    all.push_back(one);
+  }
+  return all;
+}
+
 // A later leader lacks an entry that is never committed. `count` nodes have dropped it for its own.
 RunOutcomes lost_entries(const KnownRun& run, bool from_majority) {
   RunOutcomes all;
@@ -214,6 +240,8 @@ RunOutcomes log_outcomes(const KnownRun& run, story::PointKind kind) {
       return catch_ups(run, FactKind::kAppend);
     case kSnapshot:
       return catch_ups(run, FactKind::kSnapshot);
+    case kWalkBack:
+      return walks_back(run);
     case kLogRepair:
       return replaced_entries(run);
     case kLostWrite:

@@ -66,6 +66,29 @@ void add_leader_questions(StoryBook& book) {
   book.claim("{1} asks for votes. Does it win?", [](const Said& said, Reading& r) {
     return step_has(r, kRefusedCandidate, asks_about(r, said.node(1)));
   });
+  book.claim(
+      "Check-quorum is off, and only {1} cannot hear the leader {2}. Can {1} win an election?",
+      [](const Said& said, Reading& r) {
+        return asks_about(r, said.node(1)) != said.node(2) && step_has(r, kCutLink, said.node(2));
+      });
+  book.claim("An append of {1} does not fit the log of {2}. What does {1} do?",
+             [](const Said& said, Reading& r) {
+               return nullptr != r.fact([&](const Fact& fact) {
+                 return fact.core.kind == raft::EventKind::kProgressLowered &&
+                        fact.node == asks_about(r, said.node(1)) && fact.core.peer == said.node(2);
+               });
+             });
+  either_option(book, "It tries again, further back", "It gives up leading",
+                [](const Reading& r) { return r.node(r.memory->node).leads(); });
+  book.claim("This read may use the lease of {1}. What does {1} do?",
+             [](const Said& said, Reading& r) {
+               return holds_lease(*r.run, asks_about(r, said.node(1)), r.now());
+             });
+  either_option(book, "It answers at once", "It first asks a majority", [](const Reading& r) {
+    return nullptr != r.fact([&](const Fact& fact) {
+      return fact.node == r.memory->node && fact.core.on_lease;
+    });
+  });
   either_option(book, "It wins", "It loses", [](const Reading& r) {
     return winner_of(*r.run, r.node(r.memory->node).term) == r.memory->node;
   });
@@ -181,7 +204,8 @@ void add_settled_options(StoryBook& book) {
     book.claim(key, [](const Said&, Reading& r) { return r.is_marked(true); });
   for (const char* key :
        {"Yes, the one with the most votes", "That of the old voters", "That of the new voters",
-        "It goes with its entry", "The client must repeat it", "It passes it to the leader"})
+        "It goes with its entry", "The client must repeat it", "It passes it to the leader",
+        "It takes the follower's log"})
     book.claim(key, [](const Said&, Reading& r) { return r.is_marked(false); });
   book.states_nothing(
       {"That is a majority, and any two majorities share a node.",
@@ -189,6 +213,11 @@ void add_settled_options(StoryBook& book) {
        "A node learns of a new term only from a message.",
        "After an election timeout without a majority, it gives up by itself.",
        "A leader does that only without check-quorum.",
+       "Its term is newer, and its log is not behind. So the others vote for it.",
+       "Voters stand by their leader only with check-quorum, as in section 6 of the paper.",
+       "A log that differs does not end a leader's term.",
+       "While its lease lasts, no other leader can commit a write.",
+       "A leader needs that only without a lease.",
        "A log has no gaps: each entry follows the one before it.",
        "A client talks only to the leader, which has the entry.",
        "Raft protects only committed entries.",

@@ -101,6 +101,11 @@ bool has_sequel(const KnownRun& run, const RunOutcome& outcome, const story::Poi
         return one.request.key == point.key && one.call_event <= outcome.at && one.returned &&
                run.ending(one) >= outcome.at;
       });
+    case kUnanswered:
+      return std::ranges::any_of(run.requests(), [&](const sim::RequestView& one) {
+        return one.request.operation == sim::Operation::kGet && run.ending(one) > outcome.at &&
+               run.outcome(one, ticks_after(run, one.call_event, 1)) != sim::Outcome::kOk;
+      });
     case kPromoted:
       return later([&](const Fact& fact) {
         return fact.kind == FactKind::kConfig && lists(fact.config.voters, point.node);
@@ -137,6 +142,7 @@ bool has_parts_of(const RunOutcome& outcome, const story::Point& point) {
   if (point.kind == story::PointKind::kSplitVote && point.node != raft::kNoNode &&
       outcome.node != point.node)
     return false;
+  if (point.kind == story::PointKind::kWalkBack && outcome.count < point.turns.size()) return false;
   return agree(outcome.node, point.node) && agree(outcome.winner, point.winner) &&
          agree(outcome.other, point.other) &&
          (outcome.nodes.empty() || std::ranges::all_of(point.nodes, takes_part)) &&
@@ -208,6 +214,10 @@ std::optional<std::string> value_in_store(const KnownRun& run, NodeId id, const 
   const auto rows = run.cluster(at).view().nodes.at(id.value - 1).rows;
   const auto row = rows->find(key);
   return row == rows->end() ? std::nullopt : std::optional(row->second.value);
+}
+
+bool holds_lease(const KnownRun& run, NodeId id, Event at) {
+  return run.cluster(at).nodes_view().node(id)->holds_lease;
 }
 
 bool is_with_majority(const KnownRun& run, NodeId id, Event at) {

@@ -57,6 +57,7 @@ Event ticks_after(const KnownRun& run, Event from, std::uint64_t ticks);
 std::string answer_of(const sim::RequestView& read);
 std::optional<std::string> value_in_store(const KnownRun& run, NodeId id, const std::string& key,
                                           Event at);
+bool holds_lease(const KnownRun& run, NodeId id, Event at);
 // True if the node runs, and no crash, pause or cut parts it from a majority.
 bool is_with_majority(const KnownRun& run, NodeId id, Event at);
 // True if the links have kept the node from a majority while it led, at some time before `by`.

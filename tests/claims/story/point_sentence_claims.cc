@@ -96,6 +96,13 @@ std::vector<PointSentence> point_sentences() {
        {kNode, kTerm, kOther}},
       {kCheckQuorum, "{1} hears from no majority, and gives up leading term {2}.", {kNode, kTerm}},
       {kHandover, "{1} hands over to {2}, which wins term {3}.", {kOther, kNode, kTerm}},
+      {kCutLink, "{1} no longer hears the leader {2}, and wins term {3}.", {kWinner, kNode, kTerm}},
+      {kWalkBack,
+       "{1} refuses {2} appends, until {3} finds that their logs match at entry {4}.",
+       {kNode, kCount, kWinner, kIndex}},
+      {kLease,
+       "{1} answers a read of {2} on its lease, which then ends without a majority.",
+       {kNode, kKey}},
       {kReplication, "{1} commits {2} once a majority has stored it.", {kWinner, kWrite}},
       {kMinorityFails, "{1} commits {2} without {3}.", {kWinner, kWrite, kSomeNodes}},
       {kNoMajority, "{1} waits at {2}, because no majority confirms it.", {kWrite, kNode}},
@@ -179,6 +186,44 @@ void add_read_back_claims(StoryBook& book) {
   });
 }
 
+// The steps that only the draft of a walk back or of a lease has.
+void add_turn_claims(StoryBook& book) {
+  const auto match = [](const Said& said, const Reading& r) {
+    return r.run->term_at(said.node(1), said.number(3), r.now()) ==
+           r.run->term_at(said.node(2), said.number(3), r.now());
+  };
+  book.claim("The logs of {1} and {2} match at entry {3}", match);
+  book.claim("The logs of {1} and {2} differ at entry {3}", std::not_fn(match));
+  book.claim("{1} refuses {2}'s entries", [](const Said& said, Reading& r) {
+    return nullptr != r.run->last(0, r.now(), [&](const Fact& fact) {
+      return fact.core.kind == raft::EventKind::kAppendRefused && fact.node == said.node(1) &&
+             fact.core.peer == said.node(2);
+    });
+  });
+  book.claim("{1} lacks the leader's entry {2}, so the next append begins with entry {3}",
+             [](const Said& said, Reading& r) {
+               return nullptr != r.fact([&](const Fact& fact) {
+                 return fact.core.kind == raft::EventKind::kProgressLowered &&
+                        fact.core.other_index.value == said.number(3) &&
+                        r.run->term_at(fact.node, said.number(2), fact.event) !=
+                            r.run->term_at(said.node(1), said.number(2), fact.event);
+               });
+             });
+  book.claim("{1} replaces its later entries with the leader's.", [](const Said& said, Reading& r) {
+    return nullptr != r.fact([&](const Fact& fact) {
+      return fact.kind == FactKind::kTruncate && fact.node == said.node(1);
+    });
+  });
+  book.claim("The lease of {1} ends", [](const Said& said, Reading& r) {
+    return holds_lease(*r.run, r.names(said.node(1)), r.from.events) &&
+           !holds_lease(*r.run, said.node(1), r.now());
+  });
+  book.claim(
+      "No majority has answered it in time. From now on, it must ask a majority before it answers "
+      "a read.",
+      [](const Said&, Reading& r) { return !r.reaches_majority(r.memory->node, r.now()); });
+}
+
 }  // namespace
 
 void add_point_sentence_claims(StoryBook& book) {
@@ -226,6 +271,7 @@ void add_point_sentence_claims(StoryBook& book) {
   book.claim("A client gets an answer that no order of the requests explains.",
              [](const Said&, Reading& r) { return unexplained_request(*r.run) != nullptr; });
   add_read_back_claims(book);
+  add_turn_claims(book);
 }
 
 }  // namespace claims

@@ -24,7 +24,8 @@ std::vector<WordsOfKind> words_of_elections() {
        {"How do the nodes choose a leader?",
         "Each node has one vote in a term, so a term has at most one leader."}},
       {kNewLeader,
-       {"A new leader takes over", "new leader"},
+       {"A new leader takes over", "A paused leader is replaced",
+        "A leader that is cut off is replaced", "new leader"},
        {"The followers replace a silent leader"},
        {"What happens when the leader crashes?",
         "A follower that hears no heartbeat starts an election. With the votes of a majority, it "
@@ -67,6 +68,12 @@ std::vector<WordsOfKind> words_of_elections() {
        {"With check-quorum, a leader without a majority gives up"},
        {"What does check-quorum change?",
         "Without it, that leader would keep taking requests that it cannot commit."}},
+      {kCutLink,
+       {"A leader is replaced across one cut link", "replaced leader", "one cut link"},
+       {"One cut link is enough to replace a leader"},
+       {"What happens when only one follower loses its link to the leader?",
+        "The follower that hears no leader starts an election, and the others vote for it. With "
+        "check-quorum, they would ignore it while they hear their leader."}},
       {kHandover,
        {"The leader hands over", "handover", "a leadership transfer"},
        {"A handover is an election without the wait"},
@@ -125,6 +132,12 @@ std::vector<WordsOfKind> words_of_logs() {
        {"What happens when two logs disagree?",
         "A follower drops the entries that conflict with the leader's. None of them was "
         "committed."}},
+      {kWalkBack,
+       {"The leader walks back until the logs match", "matching entry", "where two logs match"},
+       {"After each refusal, the leader goes further back"},
+       {"How does a leader find out what a follower's log lacks?",
+        "Two logs that match at one entry also match before it. So the leader sends only what "
+        "follows, and the follower drops what conflicts with that."}},
       {kBlackout,
        {"A write survives a blackout", "blackout", "all nodes lose power"},
        {"A committed write survives a blackout"},
@@ -162,6 +175,12 @@ std::vector<WordsOfKind> words_of_other_kinds() {
        {"What does a client get if it reads from a leader without a majority?",
         "Only a majority can confirm that. So the client may have to wait, but it gets no stale "
         "value."}},
+      {kLease,
+       {"A lease answers, and then ends", "end of the lease", "reads on a lease"},
+       {"A lease lets a leader answer alone, but only for a while"},
+       {"Can a leader answer a read without asking the others?",
+        "Its voters elect no other leader until the lease has ended. That is safe only if all "
+        "clocks run at about the same speed."}},
       {kRead,
        {"A read sees the latest write", "fresh read", "a write and a read"},
        {"A read sees every write that has succeeded before it"},
@@ -311,7 +330,8 @@ void add_variant_claims(StoryBook& book) {
   }
   for (const char* key : {"a lost disk", "Raft relies on the disks of its nodes"})
     book.claim(key, is_about_a_lost_disk);
-  book.states_nothing({"Raft: {1}", "A run of Raft", "What happens in this run?",
+  book.states_nothing({"Raft: {1}", "Raft: {1}, and {2}", "A run of Raft",
+                       "What happens in this run?",
                        "What happens when the leader stands still for a while?",
                        "What happens if a node forgets all that it has stored?"});
   book.states_nothing(

@@ -128,14 +128,17 @@ class SlipJudge {
 
   CardJudge judge;
   std::map<std::string_view, std::size_t> made, needed;  // drafts, by slip
-  std::size_t drafts = 0, spoiled = 0, in_front = 0, without_slips = 0;
+  std::size_t drafts = 0, spoiled = 0, in_front = 0, as_meant = 0, without_slips = 0;
 
  private:
   std::string faults_of_offer(const SlippedRun& run, const KnownRun& known, story::PointKind kind,
                               const RunOutcomes& outcomes, bool clicks) {
     const std::unique_ptr<StoryOffer> offer = offer_with_titles(run.recording);
     std::string found = judge.of_titles(*offer, known);
-    const std::optional<std::size_t> number = card_for(*offer, kind, outcomes);
+    std::optional<std::size_t> number = card_for(*offer, kind, outcomes);
+    as_meant += number ? 1U : 0U;
+    // A point is listed once, and a slip may have made it a second time.
+    if (!number) number = card_for(*offer, kind, outcomes_of(known, kind));
     if (!number) return found + "false: the point is offered\n" + offered_sentences(*offer);
     offer->choose(*number);
     offer->go_on();
@@ -224,8 +227,8 @@ TEST(PointClaims, SlipsHideNoPointAndGetNoSlide) {
   for (const std::uint64_t seed : seeds) slips.play(cases[seed % cases.size()], seed);
   EXPECT_EQ(slips.drafts, seeds.size());
   std::cout << slips.drafts << " drafts: " << slips.in_front << " among the first cards, "
-            << slips.without_slips << " without any slip. Slips spoiled " << slips.spoiled
-            << " other runs.\n";
+            << slips.as_meant << " about the time that was meant, " << slips.without_slips
+            << " without any slip. Slips spoiled " << slips.spoiled << " other runs.\n";
   if (seeds.size() < 2 * cases.size()) return;
   for (const std::string_view slip : slip_names()) {
     std::cout << slip << ": in " << slips.made[slip] << " runs, needed in " << slips.needed[slip]
@@ -235,6 +238,7 @@ TEST(PointClaims, SlipsHideNoPointAndGetNoSlide) {
   // A point could be defined so narrowly that it needs every slip, or be hidden among many.
   EXPECT_GE(10 * slips.without_slips, 8 * slips.drafts);
   EXPECT_GE(10 * slips.in_front, 9 * slips.drafts);
+  EXPECT_GE(10 * slips.as_meant, 9 * slips.drafts);
   slips.judge.cards.print_reach();
 }
 

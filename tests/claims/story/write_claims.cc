@@ -309,6 +309,26 @@ void add_fate_claims(StoryBook& book) {
 }
 
 void add_why_claims(StoryBook& book) {
+  book.claim("Now {1} is on {2} of {3} disks", [](const Said& said, Reading& r) {
+    return r.run->disks(bring_up(said, 1, r), r.now()) == said.number(2) &&
+           r.run->nodes(r.now()).size() == said.number(3);
+  });
+  const auto is_on_majority = [](const Reading& r) {
+    return 2 * r.run->disks(r.memory->it, r.now()) > r.run->nodes(r.now()).size();
+  };
+  book.claim("That is a majority. The entry is from term {1}, and the leader {2} is in term {3}.",
+             [=](const Said& said, Reading& r) {
+               return is_on_majority(r) && r.memory->it.at(0).term == said.number(1) &&
+                      r.node(said.node(2)).leads() && r.node(said.node(2)).term == said.number(3);
+             });
+  book.claim("A majority has stored {1}. Is it committed?", [=](const Said& said, Reading& r) {
+    r.memory->now = r.from.events;
+    return !bring_up(said, 1, r).empty() && is_on_majority(r);
+  });
+  book.claim("Yes, a majority is enough",
+             [](const Said&, Reading& r) { return r.is_marked(is_committed(r)); });
+  book.claim("No, not yet", [](const Said&, Reading& r) { return r.is_marked(!is_committed(r)); });
+  book.states_nothing({"A leader counts copies only for entries of its own term."});
   book.claim("Why has {1} not committed {2}?", [](const Said& said, Reading& r) {
     r.memory->now = r.from.events;
     r.memory->writer = r.memory->node = said.node(1);

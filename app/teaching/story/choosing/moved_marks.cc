@@ -47,6 +47,17 @@ const experiment::Step* step_of_mark(const session::Mark& mark, const experiment
   return nullptr;
 }
 
+// Returns the point that has begun last before the mark, or else the one that begins first.
+const Point& point_near(const session::Mark& mark, const std::vector<Point>& points) {
+  const auto distance = [&mark](const Point& one) {
+    const bool is_ahead = one.begins.events > mark.at.events;
+    return std::pair(is_ahead, is_ahead ? one.begins.events : mark.at.events - one.begins.events);
+  };
+  return *std::min_element(points.begin(), points.end(), [&](const Point& a, const Point& b) {
+    return distance(a) < distance(b);
+  });
+}
+
 // A caption after a row of writes may count them. Returns one of them that is left out, or null.
 const experiment::Step* missing_write_before(const session::Mark& caption,
                                              const experiment::Steps& all,
@@ -70,10 +81,11 @@ const experiment::Step* missing_write_before(const session::Mark& caption,
 }  // namespace
 
 SortedMarks sort_marks(const std::vector<session::Mark>& marks, const experiment::Steps& all,
-                       const experiment::Steps& kept, const Point& point) {
+                       const experiment::Steps& kept, const std::vector<Point>& points) {
   SortedMarks sorted;
   for (const session::Mark& mark : marks) {
     if (mark.kind == session::MarkKind::kExpectation || session::is_from_campaign(mark)) continue;
+    const Point& point = point_near(mark, points);
     const experiment::Step* step = step_of_mark(mark, all, kept, point);
     const bool lags = point.kind == PointKind::kCatchUp || point.kind == PointKind::kSnapshot ||
                       point.kind == PointKind::kRefusedCandidate;

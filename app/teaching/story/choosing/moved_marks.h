@@ -22,9 +22,9 @@ struct SortedMarks {
 };
 
 // A mark goes with a command that is left out if it announces that command, comes soon after it, or
-// comes while its effect lasts. `marks`, `all` and `point` are those of the original run.
+// comes while its effect lasts. `marks`, `all` and `points` are those of the original run.
 SortedMarks sort_marks(const std::vector<session::Mark>& marks, const experiment::Steps& all,
-                       const experiment::Steps& kept, const Point& point);
+                       const experiment::Steps& kept, const std::vector<Point>& points);
 
 // Maps moments of the original run to the short run. An election or the point may come earlier or
 // later there. A moment stays between the same two such events, as long after the first as before.

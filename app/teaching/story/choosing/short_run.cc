@@ -52,14 +52,14 @@ Result<bool> WholeRun::go_on(const std::function<bool()>& more) {
   return true;
 }
 
-ShortRunPlayer::ShortRunPlayer(const WholeRun& whole, const Point& point, Likeness likeness,
-                               experiment::Script script)
+ShortRunPlayer::ShortRunPlayer(const WholeRun& whole, const std::vector<Point>& points,
+                               Likeness likeness, experiment::Script script)
     : whole_(whole),
-      wanted_(point),
+      wanted_(points),
       steps_(script.steps),
       marks_(sort_marks(session::Line(whole.recording(), whole.recording().active).marks(),
-                        whole.script().steps, steps_, point)),
-      watcher_(same_point(point, likeness, [this](const Point& found) { found_ = found; })) {
+                        whole.script().steps, steps_, points)),
+      watcher_(same_points(points, likeness, &found_)) {
   script.end.at = std::max(script.end.at, whole.script().end.at + sim::ticks(1));
   if (auto started = experiment::Replay::start(std::move(script), *this))
     replay_ = *std::move(started);
@@ -84,9 +84,10 @@ experiment::Seen ShortRunPlayer::look(experiment::Replay& replay) {
   const sim::Instant end = next_whole_tick(now.at);
   if (replay.steps_left() > 0 || session.next_instant().value_or(end) < end) return Seen::kNotYet;
   if (!marks_.kept.empty() && end < marks_.kept.back().at.at) return Seen::kNotYet;
-  sim::Instant latest = found_->ends.at + kSettlingAfterPoint;
-  if (!steps_.empty() && steps_.back().given.events >= wanted_.ends.events)
-    latest = std::min(steps_.back().when.at + kSettlingAfterCommand, whole_.script().end.at);
+  const sim::Instant last_command = steps_.empty() ? sim::Instant{} : steps_.back().when.at;
+  sim::Instant latest = std::max(last_to_end(found_).ends.at, last_command) + kSettlingAfterPoint;
+  if (!steps_.empty() && steps_.back().given.events >= last_to_end(wanted_).ends.events)
+    latest = std::min(last_command + kSettlingAfterCommand, whole_.script().end.at);
   if (end < latest && !analysis::is_at_rest(session.view())) return Seen::kNotYet;
   session.run_until(end);
   return Seen::kYes;
@@ -103,18 +104,20 @@ const experiment::Step* ShortRunPlayer::impossible() const {
 }
 
 std::optional<ShortRun> ShortRunPlayer::take() {
-  if (!replay_ || !replay_->finish() || !found_) return std::nullopt;
+  if (!replay_ || !replay_->finish() || found_.empty()) return std::nullopt;
   const session::Recording& original = whole_.recording();
   session::Session& session = replay_->session();
   session.set_about(original.title, original.author);
   expect_remaining_violations(session::Line(original, original.active), session);
-  ShortRun run{session.recording(), *found_, marks_.lost};
+  ShortRun run{session.recording(), found_, marks_.lost};
 
   MomentMap moments(std::move(instants_), session.position());
   for (std::size_t i = 0; i < steps_.size(); ++i)
     moments.add_command(steps_[i].given, run.recording.main.commands[i].at);
-  moments.add(wanted_.seen, found_->seen);
-  moments.add(wanted_.ends, found_->ends);
+  for (std::size_t i = 0; i < wanted_.size(); ++i) {
+    moments.add(wanted_[i].seen, found_[i].seen);
+    moments.add(wanted_[i].ends, found_[i].ends);
+  }
   moments.add_elections(whole_.course(), election_course_of(session));
   for (session::Mark& mark : marks_.kept) {
     const bool nameless = mark.kind == session::MarkKind::kBookmark && !session::is_named(mark);

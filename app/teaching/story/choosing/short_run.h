@@ -41,23 +41,23 @@ class WholeRun : private experiment::Outcome {
 
 struct ShortRun {
   session::Recording recording{};
-  Point point{};  // as it is in this run
+  std::vector<Point> points{};  // as they are in this run
   std::vector<LostMark> lost_marks{};
 };
 
-// Plays a script until the point has happened, the last command and mark have come, and the cluster
-// has settled.
+// Plays a script until the points have happened, the last command and mark have come, and the
+// cluster has settled.
 class ShortRunPlayer : private experiment::Outcome {
  public:
-  // `whole` is played, and must outlive this object. `point` is as in that run.
-  ShortRunPlayer(const WholeRun& whole, const Point& point, Likeness likeness,
+  // `whole` is played, and must outlive this object. `points` are as in that run.
+  ShortRunPlayer(const WholeRun& whole, const std::vector<Point>& points, Likeness likeness,
                  experiment::Script script);
   ShortRunPlayer(const ShortRunPlayer&) = delete;
   ShortRunPlayer& operator=(const ShortRunPlayer&) = delete;
 
   // Works until `more` returns false. Returns true at the end.
   bool go_on(const std::function<bool()>& more);
-  // These are for the end. Nullopt if the run lacks the point, or a command was impossible.
+  // These are for the end. Nullopt if the run lacks a point, or a command was impossible.
   std::optional<ShortRun> take();
   // The step that was impossible. Null if there was none.
   const experiment::Step* impossible() const;
@@ -69,10 +69,10 @@ class ShortRunPlayer : private experiment::Outcome {
   bool holds_at_end(experiment::Replay& replay) override;
 
   const WholeRun& whole_;
-  Point wanted_;
+  std::vector<Point> wanted_;
   experiment::Steps steps_;
   SortedMarks marks_;
-  std::optional<Point> found_;
+  std::vector<Point> found_;
   std::unique_ptr<experiment::Outcome> watcher_;
   experiment::Seen point_seen_ = experiment::Seen::kNotYet;
   std::vector<sim::Instant> instants_;  // of all events

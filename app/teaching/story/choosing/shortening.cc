@@ -18,27 +18,43 @@ constexpr std::uint64_t kTimingRounds = 3;
 // Without an earlier request, a client may ask a node that is down, and wait for its timeout.
 constexpr sim::Duration kPointLeeway = sim::ticks(50);
 
+// A run with more commands than twice this is long.
+constexpr std::size_t kShortestTail = 8;
+
 }  // namespace
 
-Shortening::Shortening(const session::Recording& recording, const Point& point)
-    : search_(recording, session::Line(recording, recording.active).end(),
-              same_point(point, Likeness::kSameNodes),
-              {.leeway = kPointLeeway,
-               .other_seeds = 0,
-               .most_events = kMostShorteningEvents,
-               .plan = experiment::ThinningPlan::kSlips}),
-      outcome_(same_point(point, Likeness::kSameNodes)),
+Shortening::Shortening(const session::Recording& recording, std::vector<Point> points)
+    : recording_(recording),
+      points_(std::move(points)),
+      outcome_(same_points(points_, Likeness::kSameNodes)),
       thinning_({}, experiment::ThinningPlan::kThorough),
-      seed_(recording.config.seed),
-      begins_(point.begins.at) {}
+      seed_(recording.config.seed) {
+  const session::Line line(recording, recording.active);
+  const bool is_long = line.commands() > 2 * kShortestTail &&
+                       line.command(2 * kShortestTail).at.events < last_to_end(points_).ends.events;
+  begin_search(is_long ? Stage::kWholeRun : Stage::kSearch);
+}
+
+// In the stage kWholeRun, no command may go. That search only plays the run up to the points.
+void Shortening::begin_search(Stage stage) {
+  stage_ = stage;
+  search_ = std::make_unique<experiment::Search>(
+      recording_, session::Line(recording_, recording_.active).end(),
+      same_points(points_, Likeness::kSameNodes),
+      experiment::SearchOptions{
+          .may_go = [stage](const sim::Command&) { return stage == Stage::kSearch; },
+          .leeway = kPointLeeway,
+          .other_seeds = 0,
+          .most_events = kMostShorteningEvents,
+          .plan = experiment::ThinningPlan::kSlips});
+}
 
 bool Shortening::go_on(const std::function<bool()>& more) {
-  if (stage_ == Stage::kSearch) {
-    if (!search_.go_on(more)) return false;
-    take_search();
-  }
   while (result_.state == experiment::SearchState::kRunning) {
-    if (attempts_.empty()) {
+    if (stage_ == Stage::kWholeRun || stage_ == Stage::kSearch) {
+      if (!search_->go_on(more)) return false;
+      take_search();
+    } else if (attempts_.empty()) {
       if (!plan_trial()) next_stage();
     } else if (!replay_) {
       begin_attempt();
@@ -55,31 +71,36 @@ bool Shortening::go_on(const std::function<bool()>& more) {
 }
 
 void Shortening::stop() {
-  search_.stop();
-  if (stage_ == Stage::kSearch) take_search();
+  if (stage_ == Stage::kWholeRun || stage_ == Stage::kSearch) {
+    search_->stop();
+    take_search();
+  }
   if (result_.state == experiment::SearchState::kRunning)
     result_.state = experiment::SearchState::kStoppedEarly;
 }
 
 std::uint64_t Shortening::permille() const {
-  if (stage_ == Stage::kSearch) return search_.finding().permille * 2 / 5;
-  return 280 + 120 * static_cast<std::uint64_t>(stage_) + 120 * trials_ / (trials_ + 4);
+  if (stage_ < Stage::kSearch) return 0;
+  if (stage_ == Stage::kSearch) return search_->finding().permille * 2 / 5;
+  return 40 + 120 * static_cast<std::uint64_t>(stage_) + 120 * trials_ / (trials_ + 4);
 }
 
 void Shortening::take_search() {
-  stage_ = Stage::kTiming;
-  if (search_.finding().state != experiment::SearchState::kComplete)
-    result_.state = search_.finding().state;
-  if (search_.shortest_run() == nullptr) return;
-  result_.script = search_.shortest_script();
+  stage_ = stage_ == Stage::kWholeRun ? Stage::kTails : Stage::kTiming;
+  trials_ = 0;
+  if (search_->finding().state != experiment::SearchState::kComplete)
+    result_.state = search_->finding().state;
+  if (search_->shortest_run() == nullptr) return;
+  result_.script = search_->shortest_script();
   fewest_ = result_.script->steps;
-  course_ = election_course_of(*search_.shortest_run());
+  course_ = election_course_of(*search_->shortest_run());
 }
 
 // Returns false if this stage has no trial left.
 bool Shortening::plan_trial() {
   ++trials_;
   tried_ = fewest_;
+  if (stage_ == Stage::kTails) return plan_tail();
   if (stage_ == Stage::kLuck || stage_ == Stage::kThinningAgain) return plan_fewer_commands();
   if (stage_ == Stage::kSeeds) {
     if (!result_.by_chance.empty() && trials_ <= kMostSeedsTried)
@@ -88,6 +109,23 @@ bool Shortening::plan_trial() {
     add_steered_attempts(trials_);
   }
   return !attempts_.empty();
+}
+
+// Each tail is twice as long as the one before. It begins with the leader that the run had there.
+bool Shortening::plan_tail() {
+  const std::size_t length = kShortestTail << (trials_ - 1);
+  if (!result_.by_chance.empty() || 2 * length > fewest_.size()) return false;
+  const std::size_t first = fewest_.size() - length;
+  tried_ = experiment::tail_from(fewest_, first);
+  ElectionCourse course;
+  for (const session::Milestone& one : course_) {
+    if (one.kind == session::MilestoneKind::kLeader && one.at.at <= fewest_[first].when.at)
+      course.clear();
+    course.push_back(one);
+  }
+  for (experiment::Favourites& way : favourites_for(course, tried_, tried_))
+    attempts_.push_back({seed_ + 1, std::move(way)});
+  return true;
 }
 
 bool Shortening::plan_fewer_commands() {
@@ -109,9 +147,11 @@ bool Shortening::plan_fewer_commands() {
 bool Shortening::steers_election(const experiment::Step& step) const {
   if (!sim::is_one_of<sim::Campaign>(step.command))
     return sim::is_one_of<sim::SetTimer, sim::SetClock>(step.command);
+  sim::Instant begins = points_.front().begins.at;
+  for (const Point& point : points_) begins = std::min(begins, point.begins.at);
   std::size_t wins_before = 0, wins_after = 0;
   for (const session::Milestone& one : course_) {
-    if (one.kind == session::MilestoneKind::kLeader && one.at.at <= begins_)
+    if (one.kind == session::MilestoneKind::kLeader && one.at.at <= begins)
       ++(one.at.at <= step.when.at ? wins_before : wins_after);
   }
   return wins_before == 0 || wins_after == 0;
@@ -119,8 +159,8 @@ bool Shortening::steers_election(const experiment::Step& step) const {
 
 // The search has ended by trying its list without each single command that is no repair.
 bool Shortening::has_search_tried() const {
-  if (fewest_.size() != search_.shortest_script().steps.size() ||
-      tried_.size() + 1 != fewest_.size() || !search_.finding().disks_kept.empty())
+  if (search_ == nullptr || fewest_.size() != search_->shortest_script().steps.size() ||
+      tried_.size() + 1 != fewest_.size() || !search_->finding().disks_kept.empty())
     return false;
   std::size_t place = 0;
   while (includes_step(tried_, fewest_[place])) ++place;
@@ -128,6 +168,11 @@ bool Shortening::has_search_tried() const {
 }
 
 void Shortening::next_stage() {
+  if (stage_ == Stage::kTails) {
+    if (result_.by_chance.empty()) return begin_search(Stage::kSearch);
+    search_.reset();
+    stage_ = Stage::kSearch;
+  }
   if (stage_ == Stage::kTimingAgain || (stage_ == Stage::kLuck && result_.by_chance.empty())) {
     result_.state = experiment::SearchState::kComplete;
     return;

@@ -1,9 +1,12 @@
-// Finds commands that are enough for a point, in slices.
+// Finds commands that are enough for some points, in slices.
 //
 // experiment::Search leaves out what it can. A slip may survive that by luck: without it the delays
 // and timeouts move, and another node wins. So the rest is thinned again, in replays whose timers
 // favour the same winners. No recording can repeat those. If they need fewer commands, a seed is
 // looked for with which an ordinary replay of these commands has the point.
+//
+// In a long run, each early command moves all that follows, so the search would take many replays.
+// There it is skipped if a steered replay of only the last few commands has the point.
 #pragma once
 
 #include <cstddef>
@@ -13,6 +16,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <vector>
 
 #include "app/checking/experiment/search.h"
 #include "app/teaching/story/choosing/favourites.h"
@@ -34,7 +38,8 @@ struct Shortened {
 
 class Shortening {
  public:
-  Shortening(const session::Recording& recording, const Point& point);
+  // The recording must outlive it.
+  Shortening(const session::Recording& recording, std::vector<Point> points);
 
   // Works until `more`, which it calls every few events, returns false. Returns true at the end.
   bool go_on(const std::function<bool()>& more);
@@ -43,14 +48,25 @@ class Shortening {
   const Shortened& result() const { return result_; }
 
  private:
-  enum class Stage : std::uint8_t { kSearch, kTiming, kLuck, kSeeds, kThinningAgain, kTimingAgain };
+  enum class Stage : std::uint8_t {
+    kWholeRun,
+    kTails,
+    kSearch,
+    kTiming,
+    kLuck,
+    kSeeds,
+    kThinningAgain,
+    kTimingAgain
+  };
   // A trial replays one list of commands in several ways, until one of them has the point.
   struct Attempt {
     std::uint64_t seed = 0;
     std::optional<experiment::Favourites> favourites{};  // none: an ordinary replay
   };
 
+  void begin_search(Stage stage);
   void take_search();
+  bool plan_tail();
   bool plan_trial();
   bool plan_fewer_commands();
   bool steers_election(const experiment::Step& step) const;
@@ -61,13 +77,14 @@ class Shortening {
   bool has_other_winner();
   void end_attempt(bool has_point);
 
-  experiment::Search search_;
+  const session::Recording& recording_;
+  std::vector<Point> points_;
+  std::unique_ptr<experiment::Search> search_;  // null if it is not needed
   std::unique_ptr<experiment::Outcome> outcome_;
   experiment::Thinning thinning_;
   Shortened result_;
   Stage stage_ = Stage::kSearch;
   std::uint64_t seed_ = 0;    // of the original run
-  sim::Instant begins_;       // of the point
   experiment::Steps fewest_;  // with which any replay had the point
   ElectionCourse course_;     // of that replay
   experiment::Steps tried_;

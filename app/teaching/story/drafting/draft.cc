@@ -19,6 +19,7 @@
 #include "app/teaching/story/drafting/draft_work.h"
 #include "app/teaching/story/drafting/picking.h"
 #include "app/teaching/story/drafting/point_steps.h"
+#include "app/teaching/story/points/finding.h"
 #include "app/teaching/story/points/point_words.h"
 #include "app/teaching/story/questions/main_question.h"
 #include "app/teaching/story/questions/questions.h"
@@ -55,6 +56,11 @@ Draft titled_draft(const Plot& plot, const std::string& own_title, const std::st
   if (!plot.points.empty()) {
     const PointWords words = words_of(plot.points.front());
     draft = {words.deck_title, words.question};
+    const PointWords last = words_of(plot.points.back());
+    if (plot.chosen && last.topic != words.topic) {
+      draft.title = words::phrase("Raft: {1}, and {2}", words.topic, last.topic);
+      if (last.question != words.question) draft.subtitle = then(words.question, last.question);
+    }
   }
   if (!plot.chosen && !lesson::trimmed(own_title).empty())
     draft.title = words::Phrase::as_is(own_title);
@@ -88,7 +94,7 @@ class Drafter {
              (after_ != sim::Position{} && !is_before(after_, mark.at));
     });
     if (plot_.chosen) {
-      steps_ = steps_for_point(played_.chronicle, plot_.points.front(), options_.by_chance);
+      steps_ = steps_for_points(played_.chronicle, plot_.points, options_.by_chance);
       // The main question needs a step before the point.
       if (step_that_has(steps_, plot_.points.front().seen) == 0) step_ending({});
     } else {
@@ -103,16 +109,17 @@ class Drafter {
   // Does the next part of the work that follows plan(). Returns true after the last one.
   Result<bool> fill() {
     if (offers_.empty()) {
-      RAFT_TRY_ASSIGN(const std::size_t asked, ask_main_question());
+      RAFT_TRY_ASSIGN(const std::size_t asked, ask_main_questions());
       questions_ = options_.questions - std::min(options_.questions, asked);
       offers_.resize(steps_.size());
     } else if (told_.size() < offers_.size()) {
       RAFT_TRY(tell_next_step());
       if (told_.size() == offers_.size()) RAFT_TRY(write_steps());
-    } else if (opened_ < plot_.points.size()) {
-      RAFT_TRY(open_point(plot_.points[opened_++]));
+    } else if (opened_ < plot_.with_close_ups.size()) {
+      RAFT_TRY(open_point(opened_++));
     } else {
       if (conclusion_) steps_.push_back(*conclusion_);
+      if (plot_.chosen) RAFT_TRY(add_morals());
       return true;
     }
     return false;
@@ -125,9 +132,9 @@ class Drafter {
   Status tell_next_step() {
     const std::size_t step = told_.size();
     RAFT_TRY_ASSIGN(Told told, tell(played_, shown_span(step)));
-    if (plot_.chosen) {
-      const words::Phrase proof = read_back_words(plot_.points.front(), shown_span(step));
-      if (!proof.empty() &&
+    for (const Point& point : plot_.points) {
+      const words::Phrase proof = read_back_words(point, shown_span(step));
+      if (plot_.chosen && !proof.empty() &&
           played_.chronicle.headlines(shown_span(step)).back().news == News::kAnswer)
         told.reason = told.discreet = proof;
     }
@@ -144,7 +151,6 @@ class Drafter {
     for (std::size_t i = 0; i < steps_.size(); ++i) write_words(i, told_[i]);
     if (plot_.chosen) {
       for (std::size_t i = 0; i < steps_.size(); ++i) RAFT_TRY(lead_over(i));
-      RAFT_TRY_ASSIGN(conclusion_, conclusion());
     } else if (steps_.size() > 1 && told_.back().quiet) {
       conclusion_ = std::move(steps_.back());
       steps_.pop_back();
@@ -166,39 +172,77 @@ class Drafter {
     return ok();
   }
 
-  Status open_point(const Point& point) {
+  Status open_point(std::size_t number) {
+    const Point& point = plot_.with_close_ups[number];
     // Each run begins with an election, which needs a close-up only if the teacher asks for it.
     const bool is_routine =
         !plot_.chosen && point.kind == PointKind::kElection && point.term.value == 1;
     if (is_routine || !is_before(after_, point.seen) || is_outside(point.seen)) return ok();
+    const sim::Position answered = plot_.chosen ? answered_[number] : sim::Position{};
     return add_close_ups(played_, point,
-                         std::max(answered_, {after_.at, after_.events + 1}, is_before), steps_);
+                         std::max(answered, {after_.at, after_.events + 1}, is_before), steps_);
   }
 
   // Returns the number of questions that it has asked.
-  Result<std::size_t> ask_main_question() {
-    if (!plot_.chosen) return std::size_t{0};
-    const Point& point = plot_.points.front();
+  Result<std::size_t> ask_main_questions() {
+    std::size_t count = 0;
+    if (!plot_.chosen) return count;
     std::vector<Span> spans(steps_.size());
     for (std::size_t i = 0; i < steps_.size(); ++i) spans[i] = span_of(i);
-    RAFT_TRY_ASSIGN(const auto asked,
-                    main_question_of(played_, point, spans, step_that_has(steps_, point.seen)));
-    if (!asked) return std::size_t{0};
-    steps_[asked->decided_in - 1].questions.push_back(asked->question);
-    answered_ = steps_[asked->decided_in].end;
-    return std::size_t{1};
+    for (const Point& point : plot_.points) {
+      RAFT_TRY_ASSIGN(const auto early, turn_question_of(played_, point, spans));
+      RAFT_TRY_ASSIGN(const auto main,
+                      main_question_of(played_, point, spans, step_that_has(steps_, point.seen)));
+      for (const std::optional<MainQuestion>& one : {early, main}) {
+        if (!one || !has_room_for(*one)) continue;
+        steps_[one->decided_in - 1].questions.push_back(one->question);
+        ++count;
+      }
+      answered_.push_back(main ? steps_[main->decided_in].end : sim::Position{});
+    }
+    return count;
   }
 
-  // The rule that the point shows stands beside the last picture.
-  Result<DraftStep> conclusion() {
-    const DraftStep& before = steps_.back();
-    RAFT_TRY_ASSIGN(const Passage passage, passage_of(played_, {before.end, before.end}));
-    const StepWords moral = ending_step(passage, plot_);
-    return DraftStep{.end = before.end,
-                     .title = moral.title,
-                     .text = moral.text,
-                     .focus = moral.focus,
-                     .notes = words_of(plot_.points.front()).sentence};
+  // Two points may have the same question. One about the present leaves room for a prediction.
+  bool has_room_for(const MainQuestion& next) const {
+    for (std::size_t i = 0; i < steps_.size(); ++i) {
+      for (const Question& asked : steps_[i].questions) {
+        if (asked.text == next.question.text ||
+            (i + 1 == next.decided_in &&
+             (asked.decided_by.empty() || !next.question.decided_by.empty())))
+          return false;
+      }
+    }
+    return true;
+  }
+
+  // The rule of each point follows the step in which it ends. The last rule ends the draft.
+  Status add_morals() {
+    const Point& last = last_to_end(plot_.points);
+    for (const Point& point : plot_.points) {
+      if (&point != &last) RAFT_TRY(add_moral(point, step_that_has(steps_, point.ends)));
+    }
+    return add_moral(last, steps_.size() - 1);
+  }
+
+  Status add_moral(const Point& point, std::size_t host) {
+    const sim::Position end = steps_[host].end;
+    while (host + 1 < steps_.size() && steps_[host + 1].end == end) ++host;
+    RAFT_TRY_ASSIGN(const Moment now, moment_at(played_.session, end));
+    const StepWords moral = moral_step(now, point);
+    DraftStep step{.end = end,
+                   .title = moral.title,
+                   .text = moral.text,
+                   .focus = moral.focus,
+                   .notes = words_of(point).sentence};
+    // A question about the next step is asked last.
+    std::vector<Question>& asked = steps_[host].questions;
+    while (host + 1 < steps_.size() && !asked.empty() && asked.back().decided_by.empty()) {
+      step.questions.insert(step.questions.begin(), std::move(asked.back()));
+      asked.pop_back();
+    }
+    steps_.insert(steps_.begin() + static_cast<std::ptrdiff_t>(host + 1), std::move(step));
+    return ok();
   }
 
   // True if the step leaves out more than failed elections and clients that give up.
@@ -423,12 +467,12 @@ class Drafter {
   std::optional<DraftStep> conclusion_;  // it waits here until the close-ups are added
   Offers offers_;
   std::vector<Told> told_;
-  std::size_t questions_ = 0;     // beside the main one
-  std::size_t opened_ = 0;        // so many points have their close-ups
-  sim::Position answered_{};      // where the main question is decided
-  bool cut_short_ = false;        // the steps cover only a stretch of the run
-  Span shown_{};                  // that stretch
-  std::set<std::uint64_t> kept_;  // the events of the marks
+  std::size_t questions_ = 0;            // beside the main one
+  std::size_t opened_ = 0;               // so many points have their close-ups
+  std::vector<sim::Position> answered_;  // where the main question of each point is decided
+  bool cut_short_ = false;               // the steps cover only a stretch of the run
+  Span shown_{};                         // that stretch
+  std::set<std::uint64_t> kept_;         // the events of the marks
 };
 
 Status save(const std::string& path, const std::string& text, const session::DiskImages& images) {
@@ -471,7 +515,7 @@ struct DraftWork::State {
 
   Status plan_steps() {
     const auto progress = [this](std::uint64_t permille) { return report(1, permille); };
-    RAFT_TRY_ASSIGN(const Plot* plot, plot_of(*played, options.point, progress, options.later));
+    RAFT_TRY_ASSIGN(const Plot* plot, plot_of(*played, options.points, progress, options.later));
     drafter = std::make_unique<Drafter>(*played, *plot, options);
     // A lesson plays with the built-in core. If that changes the run, the marks have no place in
     // it.
@@ -510,7 +554,7 @@ Result<std::optional<Draft>> DraftWork::go_on() {
     RAFT_TRY(work.played == nullptr ? work.play_run() : work.plan_steps());
     return std::optional<Draft>();
   }
-  if (!work.report(2, work.drafter->permille()) && work.options.point != nullptr)
+  if (!work.report(2, work.drafter->permille()) && !work.options.points.empty())
     return Error{Code::kUnavailable, "the draft was cancelled"};
   RAFT_TRY_ASSIGN(const bool filled, work.drafter->fill());
   if (!filled) return std::optional<Draft>();

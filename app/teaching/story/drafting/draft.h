@@ -8,13 +8,12 @@
 
 #include "app/simulation/session/recording.h"
 #include "app/simulation/session/session.h"
+#include "app/teaching/story/points/point.h"
 #include "app/teaching/story/questions/questions.h"
 
 namespace story {
 
 class BlameSearches;
-
-struct Point;
 
 // A longer run keeps its weightiest stretch of this many steps, and its marks. The rest is trimmed.
 inline constexpr std::size_t kMostDraftSteps = 40;
@@ -26,9 +25,9 @@ struct DraftOptions {
   // If it returns false, a point's draft fails with kUnavailable. A draft of everything only stops
   // its searches, and its last step says so.
   session::Progress progress{};
-  // The point to show, as any replay has it. Null: everything, in order. A point's main question
+  // The points to show, as any replay has them. None: everything, in order. A point's main question
   // counts among `questions`, and is asked even if that is 0.
-  const Point* point = nullptr;
+  std::vector<Point> points{};
   std::string name{};  // of the run. It is the title if the run has no title and no point
   // The events of commands that the point needs only by chance. Their time is skipped.
   std::vector<std::uint64_t> by_chance{};
@@ -53,13 +52,13 @@ struct Draft {
   words::Phrase title{}, subtitle{};
   std::vector<DraftStep> steps{};
   std::string markdown{};      // the lesson that has these steps
-  std::size_t point_step = 0;  // the step whose picture shows DraftOptions::point
+  std::size_t point_step = 0;  // the step whose picture shows the first chosen point
 };
 
 // Drafts the active branch as a lesson with the same run, in the current language. Each step
 // makes one point, and ends where that is visible. Bookmarks and captions add steps. The first
 // violation always has a step of its own. Errors: those of session::scenario_text();
-// kInvalidArgument if the run is too long for a lesson; kNotFound if it lacks the point.
+// kInvalidArgument if the run is too long for a lesson; kNotFound if it lacks a point.
 // A point's lesson ends as soon as the point, the last command and the last mark are told.
 Result<Draft> draft_with_steps(const session::Recording& recording, const DraftOptions& options);
 // Returns only the Markdown.

@@ -10,7 +10,7 @@ namespace story {
 
 class DraftWork {
  public:
-  // The recording and the options' point must outlive it.
+  // The recording must outlive it.
   DraftWork(const session::Recording& recording, DraftOptions options);
   DraftWork(const DraftWork&) = delete;
   DraftWork& operator=(const DraftWork&) = delete;

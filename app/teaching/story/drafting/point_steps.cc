@@ -19,13 +19,19 @@ bool is_about_a_lost_election(const Point& point) {
 
 class PointThread {
  public:
-  PointThread(const Chronicle& chronicle, const Point& point,
+  PointThread(const Chronicle& chronicle, const std::vector<Point>& points,
               const std::vector<std::uint64_t>& by_chance)
-      : chronicle_(chronicle), point_(point), by_chance_(by_chance), bursts_(chronicle.bursts()) {
+      : chronicle_(chronicle), points_(points), by_chance_(by_chance), bursts_(chronicle.bursts()) {
     for (std::size_t i = bursts_.size(); i-- > 0;) show_the_premise(i);
-    add_anchor(point.seen);
-    for (const Sequel& sequel : point.sequels) add_anchor(sequel.at);
-    if (point.kind == PointKind::kSplitVote && point.has(Sequel::Kind::kElected)) show_the_timers();
+    for (const Point& point : points) {
+      for (const sim::Position& turn : point.turns) stop_at(turn);
+      // No headline tells the end of a lease.
+      if (point.kind == PointKind::kLease) stop_at(point.seen);
+      add_anchor(point.seen, is_about_a_lost_election(point));
+      for (const Sequel& sequel : point.sequels) add_anchor(sequel.at, false);
+      if (point.kind == PointKind::kSplitVote && point.has(Sequel::Kind::kElected))
+        show_the_timers(point);
+    }
     while (!bursts_.empty() && !is_needed(bursts_.back()) && !answers_a_user(bursts_.back()))
       bursts_.pop_back();
   }
@@ -58,9 +64,28 @@ class PointThread {
   }
 
  private:
+  bool has_point(PointKind kind) const {
+    return std::any_of(points_.begin(), points_.end(),
+                       [kind](const Point& one) { return one.kind == kind; });
+  }
+
+  // Lets a burst end at just this moment.
+  void stop_at(const sim::Position& at) {
+    anchors_.push_back(at);
+    const auto next = first_burst_reaching(at);
+    if (next == bursts_.end() || !next->span.has(at)) {
+      bursts_.insert(next, {{{at.at, at.events - 1}, at}, News::kSetting, at});
+    } else if (chronicle_.headlines({at, next->span.to}).empty()) {
+      next->span.to = at;
+    } else {
+      const Burst first{{std::exchange(next->span.from, at), at}, News::kSetting, at};
+      bursts_.insert(next, first);
+    }
+  }
+
   // Adds the moment just before the timeout that breaks a tie.
-  void show_the_timers() {
-    const auto ballots = chronicle_.ballots({point_.seen, point_.ends});
+  void show_the_timers(const Point& split) {
+    const auto ballots = chronicle_.ballots({split.seen, split.ends});
     if (ballots.empty()) return;
     const auto start = std::find_if(ballots.begin(), ballots.end(), [&](const sim::Fact& fact) {
       return fact.kind == sim::FactKind::kRole && fact.term == ballots.back().term;
@@ -82,7 +107,7 @@ class PointThread {
                               !has_command(next) &&
                               next.span.from.at - burst.span.to.at <= sim::ticks(2);
     const bool is_about_terms =
-        point_.kind == PointKind::kDisruption || point_.kind == PointKind::kSplitVote;
+        has_point(PointKind::kDisruption) || has_point(PointKind::kSplitVote);
     const Headline* command = nullptr;
     for (const Headline& one : chronicle_.headlines(burst.span)) {
       if (one.news == News::kLeader && acts_at_once) burst.span.to = one.at;
@@ -104,13 +129,12 @@ class PointThread {
   // Makes sure that a burst has the moment. The next burst tells it if that follows at once, such
   // as the answer to a commit. Otherwise nothing is new since the last one, which then lasts
   // longer.
-  void add_anchor(const sim::Position& at) {
+  void add_anchor(const sim::Position& at, bool is_defeat) {
     const auto next = first_burst_reaching(at);
     anchors_.push_back(at);
     if (next != bursts_.end() && next->span.has(at)) return;
     const sim::Position eve{at.at, at.events - 1};
     const bool has_last = next != bursts_.begin();
-    const bool is_defeat = at == point_.seen && is_about_a_lost_election(point_);
     if (is_defeat && !(has_last && opens_election(*(next - 1), at))) {
       bursts_.insert(next, {{eve, at}, News::kNoWinner, at});
     } else if (next != bursts_.end() && !has_command(*next) && !is_defeat &&
@@ -152,8 +176,9 @@ class PointThread {
   bool answers_a_user(const Burst& burst) const {
     return !has_command(burst) && has_headline(burst, [this](const Headline& one) {
       const auto* ending = std::get_if<sim::Ending>(&one.fact.detail);
-      return one.request == point_.request && ending != nullptr &&
-             ending->outcome == sim::Outcome::kOk;
+      const auto is_about_it = [&one](const Point& point) { return point.request == one.request; };
+      return ending != nullptr && ending->outcome == sim::Outcome::kOk &&
+             std::any_of(points_.begin(), points_.end(), is_about_it);
     });
   }
 
@@ -200,14 +225,39 @@ class PointThread {
     }
   }
 
+  // Returns no node unless the burst's only command starts an election.
+  raft::NodeId sole_candidate(const Burst& burst) const {
+    raft::NodeId node;
+    for (const Headline& one : chronicle_.headlines(burst.span)) {
+      if (!one.commanded) continue;
+      if (node != raft::kNoNode || !one.is<sim::Campaign>()) return {};
+      node = one.as<sim::Campaign>()->node;
+    }
+    return node;
+  }
+
   // A teacher crashes or restarts several nodes one by one, and talks in between.
   bool goes_on(const Burst& first, const Burst& second) const {
+    const auto is_write = [](const Headline& one) { return one.is_write(); };
     if (first.news == News::kStepDown && second.news == News::kLeader)
-      return point_.kind == PointKind::kHandover && is_anchored(second);
+      return (has_point(PointKind::kHandover) && is_anchored(second)) ||
+             (!is_anchored(first) && !is_anchored(second) &&
+              has_headline(second, [](const Headline& one) { return one.ordered; }));
+    // Writes that wait side by side make one picture, and so do their late answers.
+    if (first.news == News::kRequest && second.news == News::kRequest)
+      return first.point.at == second.point.at ||
+             (!is_anchored(first) && !is_anchored(second) && has_headline(first, is_write) &&
+              has_headline(second, is_write));
+    if (first.news == News::kAnswer && second.news == News::kAnswer)
+      return !is_needed(first) && !is_needed(second) && !has_command(first) && !has_command(second);
     // It is beside the point that a client first tries a node that is away.
     if (first.news == News::kRequest && second.news == News::kAnswer)
-      return !is_anchored(first) && !has_command(second) && point_.kind != PointKind::kRetry &&
+      return !is_anchored(first) && !has_command(second) && !has_point(PointKind::kRetry) &&
              !chronicle_.stirs({first.point, first.span.to});
+    // A candidate may need a second try, because the voters have given their votes of that term.
+    if (first.news == News::kSetting && second.news == News::kLeader)
+      return !is_anchored(first) && sole_candidate(first) != raft::kNoNode &&
+             sole_candidate(first) == sole_candidate(second);
     if (first.news != second.news || is_anchored(first) || !has_command(first) ||
         !has_command(second))
       return false;
@@ -218,10 +268,10 @@ class PointThread {
   }
 
   const Chronicle& chronicle_;
-  const Point& point_;
+  const std::vector<Point>& points_;
   const std::vector<std::uint64_t>& by_chance_;
   std::vector<Burst> bursts_;
-  std::vector<sim::Position> anchors_;  // the moments that show the point and its sequels
+  std::vector<sim::Position> anchors_;  // the moments that show the points and their sequels
 };
 
 Status add_close_up(Played& played, const DecidingMoment& moment, bool at_vote,
@@ -265,9 +315,10 @@ Status add_close_up(Played& played, const DecidingMoment& moment, bool at_vote,
 
 }  // namespace
 
-std::vector<DraftStep> steps_for_point(const Chronicle& chronicle, const Point& point,
-                                       const std::vector<std::uint64_t>& by_chance) {
-  return PointThread(chronicle, point, by_chance).steps();
+std::vector<DraftStep> steps_for_points(const Chronicle& chronicle,
+                                        const std::vector<Point>& points,
+                                        const std::vector<std::uint64_t>& by_chance) {
+  return PointThread(chronicle, points, by_chance).steps();
 }
 
 std::size_t step_that_has(const std::vector<DraftStep>& steps, const sim::Position& at) {

@@ -10,10 +10,11 @@
 
 namespace story {
 
-// Returns steps without words, up to the point's end or the last command. They skip what does not
-// serve the point. `by_chance` is as in DraftOptions.
-std::vector<DraftStep> steps_for_point(const Chronicle& chronicle, const Point& point,
-                                       const std::vector<std::uint64_t>& by_chance);
+// Returns steps without words, up to the points' end or the last command. They skip what serves
+// no point. `by_chance` is as in DraftOptions.
+std::vector<DraftStep> steps_for_points(const Chronicle& chronicle,
+                                        const std::vector<Point>& points,
+                                        const std::vector<std::uint64_t>& by_chance);
 
 // Returns the first step that ends at the position or later, or else the last one.
 std::size_t step_that_has(const std::vector<DraftStep>& steps, const sim::Position& at);

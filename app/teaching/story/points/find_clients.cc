@@ -78,6 +78,56 @@ void find_safe_read(Watch& watch) {
   });
 }
 
+// Waits for a read that the node leaves waiting, or refuses, while it is still away.
+void await_unanswered_read(Watch& watch, Sighting& lease) {
+  watch.follow([&watch, &lease, id = std::uint64_t{0}]() mutable {
+    const sim::Fact& fact = watch.fact();
+    if (!watch.memory().absence_of(lease.point.node).lasts()) return true;
+    if (id == 0 && fact.kind == sim::FactKind::kRequest &&
+        fact.client < sim::kFirstWorkloadClient) {
+      const sim::RequestView& get = watch.request(fact.message);
+      if (is_safe_get(watch, get) && get.asked == lease.point.node) id = get.id;
+    }
+    if (id == 0) return false;
+    const sim::RequestView& get = watch.request(id);
+    if (!get.returned && watch.now().at - get.called < sim::ticks(2)) return false;
+    if (!is_served_get(&get)) watch.add_sequel(lease, Sequel::Kind::kUnanswered);
+    return true;
+  });
+}
+
+// Follows the lease on which a leader has just answered, until it answers on it again.
+void find_lease(Watch& watch) {
+  const sim::RequestView* get = watch.answered();
+  if (!is_served_get(get) || !watch.memory().has_used_lease(get->answered, get->call_event)) return;
+  const sim::NodeView& reader = watch.node(get->answered);
+  if (!reader.holds_lease || !reader.mistakes.empty()) return;
+  // An answer without a majority shows the lease best, so a short run must keep that.
+  const bool is_alone = analysis::is_cut_off(watch.view(), reader);
+  const Point point{.kind = kLease,
+                    .node = reader.id,
+                    .fault = is_alone ? PointFault::kCut : PointFault::kNone,
+                    .key = get->request.key,
+                    .read = answer_label(*get),
+                    .begins = call_of(*get),
+                    .turns = {watch.now()},
+                    .term = reader.term,
+                    .request = get->id};
+  watch.follow_closely([&watch, point] {
+    const RunMemory& memory = watch.memory();
+    const sim::NodeView& leader = watch.node(point.node);
+    if (!analysis::is_up(leader) || !analysis::leads(leader) ||
+        memory.has_used_lease(leader.id, point.turns.front().events))
+      return true;
+    if (leader.holds_lease) return false;
+    if (!analysis::is_cut_off(watch.view(), leader)) return true;
+    Sighting& lease = watch.add(point);
+    for (const NodeId id : memory.absent()) lease.rests_on(memory.absence_of(id));
+    await_unanswered_read(watch, lease.shows(memory.last_loss_from(leader.id)));
+    return true;
+  });
+}
+
 void find_redirect(Watch& watch) {
   const sim::RequestView* put = watch.answered();
   if (put == nullptr || put->request.operation != sim::Operation::kPut ||
@@ -139,7 +189,7 @@ void find_busy_clients(Watch& watch) {
 }  // namespace
 
 void watch_clients(Watch& watch) {
-  for (const auto finder : {find_read, find_safe_read, find_redirect, find_retry})
+  for (const auto finder : {find_read, find_safe_read, find_lease, find_redirect, find_retry})
     watch.keep([&watch, finder] { finder(watch); });
   find_busy_clients(watch);
 }

@@ -115,6 +115,25 @@ void find_two_leaders(Watch& watch) {
   }
 }
 
+void find_cut_link(Watch& watch) {
+  if (!watch.wins()) return;
+  const sim::ClusterView& view = watch.view();
+  const NodeId winner = watch.fact().node, old = watch.memory().former.node;
+  const Candidacy candidacy = watch.memory().candidacy_of(winner);
+  if (old == raft::kNoNode || old == winner || candidacy.healthy_leader != old ||
+      candidacy.handover || analysis::is_open(view, old, winner) ||
+      !analysis::is_up(watch.node(old)) || !reaches_majority(watch, old))
+    return;
+  for (const sim::NodeView& other : view.nodes) {
+    if (other.options.check_quorum) return;
+    if (other.id != old && other.id != winner &&
+        (analysis::has_cut(view, old, other.id) || analysis::has_cut(view, winner, other.id)))
+      return;
+  }
+  add_win(watch, {.kind = kCutLink, .node = old, .begins = candidacy.since})
+      .rests_on(watch.memory().absence_since(winner, candidacy.since));
+}
+
 void find_split_vote(Watch& watch) {
   if (!watch.becomes(raft::Role::kCandidate) ||
       !watch.is_first(kSplitVote, watch.fact().term.value))
@@ -324,8 +343,8 @@ void find_hopeless_election(Watch& watch) {
 
 void watch_elections(Watch& watch) {
   for (const auto finder : {find_election, find_handover, find_new_leader, find_two_leaders,
-                            find_split_vote, find_refused_candidate, find_disruption, find_pre_vote,
-                            find_check_quorum, find_hopeless_election})
+                            find_cut_link, find_split_vote, find_refused_candidate, find_disruption,
+                            find_pre_vote, find_check_quorum, find_hopeless_election})
     watch.keep([&watch, finder] { finder(watch); });
 }
 

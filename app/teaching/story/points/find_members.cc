@@ -98,8 +98,7 @@ class MemberFinder {
 
   // A picture shows the new member best once it has the log.
   void await_log(Sighting& joined) {
-    // An earlier write gives it something to catch up on.
-    joined.is_about(watch_.memory().last_write_up_to(joined.point.index));
+    joined.follows_a_write = watch_.memory().last_write_up_to(joined.point.index) != nullptr;
     watch_.follow([&watch = watch_, &joined, append = CloseUp()]() mutable {
       if (watch.fact().node != joined.point.node) return false;
       if (watch.fact().kind == sim::FactKind::kAppend && !append)

@@ -81,6 +81,52 @@ void find_resent_append(Watch& watch) {
   }
 }
 
+// Returns the user's write that was sent first of those that a follower drops. It may be empty.
+std::string first_write_in_tail(const Watch& watch, const raft::Event& cut) {
+  const LoggedWrite* first = nullptr;
+  for (raft::Index index = cut.index;; index = raft::next_index(index)) {
+    const LoggedWrite* write = watch.memory().users_write_in({index, cut.term});
+    if (write == nullptr) return first == nullptr ? "" : first->label;
+    if (first == nullptr || write->request < first->request) first = write;
+  }
+}
+
+void add_walk_back(Watch& watch, const WalkBack& walk, const sim::Fact& last_cut) {
+  constexpr std::size_t kLongWalk = 3;  // a draft shows so many steps of it
+  const sim::Fact& append = watch.fact();
+  const CloseUp fit = watch.memory().cause_of(append);
+  if (!fit || !walk.first_misfit) return;
+  const bool is_staged =
+      walk.refusals.size() >= kLongWalk || !watch.node(fit->from.node).options.fast_backtracking;
+  Sighting& found = watch.add({.kind = kWalkBack,
+                               .node = append.node,
+                               .drops_tail = last_cut.event == append.event,
+                               .winner = fit->from.node,
+                               .begins = walk.first_misfit->at,
+                               .turns = walk.refusals,
+                               .term = walk.term,
+                               .index = raft::previous_index(append.core.index),
+                               .count = walk.refusals.size()},
+                              is_staged ? Intention::kStaged : Intention::kAside);
+  if (found.point.drops_tail) found.point.write = first_write_in_tail(watch, last_cut.core);
+  found.point.turns.resize(std::min(kLongWalk, walk.refusals.size()));
+  found.rests_on(watch.memory().absence_of(append.node)).shows(walk.first_misfit).shows(fit);
+}
+
+// One refusal is part of any catch-up, so a walk takes at least two.
+void find_walk_back(Watch& watch) {
+  watch.keep([&watch, last_cut = sim::Fact()]() mutable {
+    const sim::Fact& fact = watch.fact();
+    if (fact.kind == sim::FactKind::kTruncate) last_cut = fact;
+    if (fact.kind != sim::FactKind::kAppend || !analysis::is_up(watch.node(fact.node))) return;
+    const WalkBack* walk = watch.memory().walk_back_for(fact.node);
+    if (walk != nullptr && walk->refusals.size() > 1 && walk->term == fact.term &&
+        walk->next <= fact.core.index && fact.core.index <= walk->refused &&
+        watch.is_first(kWalkBack, walk->refusals.front().events, fact.node))
+      add_walk_back(watch, *walk, last_cut);
+  });
+}
+
 void find_restart(Watch& watch) {
   const sim::Fact& fact = watch.fact();
   const RunMemory& memory = watch.memory();
@@ -181,6 +227,7 @@ void watch_recoveries(Watch& watch) {
   for (const auto finder : {find_catch_up, find_resent_append, find_restart, find_blackout,
                             find_compaction, find_snapshot})
     watch.keep([&watch, finder] { finder(watch); });
+  find_walk_back(watch);
 }
 
 }  // namespace story::points

@@ -122,7 +122,7 @@ class LossFinder {
     const raft::Index last = std::min(entry_.index, analysis::committed_index(view));
     const raft::Term committed = analysis::committed_term(view, last);
     if (committed <= entry_.term && (last < entry_.index || committed.value == 0)) return false;
-    if (!had_majority_ && !is_last_try()) return true;
+    if (!on_majority_ && !is_last_try()) return true;
     const auto is_away = [&](NodeId id) { return watch_.memory().absence_of(id).lasts(); };
     const auto is_down = [&](NodeId id) { return view.node(id)->state == sim::NodeState::kDown; };
     if (replaced_ > 0 && std::all_of(holders_.begin(), holders_.end(), is_away)) {
@@ -137,9 +137,9 @@ class LossFinder {
   void note_holders(const sim::ClusterView& view) {
     const sim::Fact& fact = watch_.fact();
     const analysis::Holders now = analysis::holders_of(view, entry_);
-    had_majority_ = had_majority_ || analysis::tally(*view.members(), [&](NodeId id) {
-                                       return analysis::lists(now.stored, id);
-                                     }).is_majority();
+    const auto stores = [&now](NodeId id) { return analysis::lists(now.stored, id); };
+    if (!on_majority_ && analysis::tally(*view.members(), stores).is_majority())
+      on_majority_ = watch_.now();
     // Of the nodes that lose an entry, only those that crash get no other one for it.
     if (analysis::lists(holders_, fact.node) && !analysis::lists(now.all, fact.node) &&
         analysis::is_up(*view.node(fact.node))) {
@@ -159,11 +159,12 @@ class LossFinder {
 
   void add_loss() {
     const RunMemory& memory = watch_.memory();
-    lost_ = &watch_.add({.kind = had_majority_ ? kLostMajorityEntry : kLostWrite,
+    lost_ = &watch_.add({.kind = on_majority_ ? kLostMajorityEntry : kLostWrite,
                          .node = write_ == nullptr ? raft::kNoNode : write_->leader,
                          .winner = memory.leadership.node,
                          .term = entry_.term,
                          .index = entry_.index});
+    if (on_majority_ && on_majority_->events > 0) lost_->point.turns = {*on_majority_};
     if (write_ == nullptr) return;
     const Absence& absence = memory.absence_since(write_->leader, write_->appended);
 
@@ -189,7 +190,7 @@ class LossFinder {
   analysis::EntryId entry_;
   const LoggedWrite* write_;
   analysis::Nodes holders_;
-  bool had_majority_ = false;
+  std::optional<sim::Position> on_majority_;  // when a majority had first stored it
   std::uint64_t replaced_ = 0;
   CloseUp replacement_;
   Sighting* lost_ = nullptr;

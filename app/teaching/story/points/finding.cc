@@ -17,10 +17,13 @@ using experiment::Seen;
 class PointOutcome : public experiment::Outcome {
  public:
   PointOutcome() = default;
-  PointOutcome(Point wanted, Likeness likeness, std::function<void(const Point&)> on_found)
-      : wanted_(std::move(wanted)), likeness_(likeness), on_found_(std::move(on_found)) {}
+  PointOutcome(std::vector<Point> wanted, Likeness likeness, std::vector<Point>* found)
+      : wanted_(std::move(wanted)), likeness_(likeness), found_(found) {}
 
-  void begin(const Replay&) override { watch_ = std::make_unique<points::Watch>(); }
+  void begin(const Replay&) override {
+    watch_ = std::make_unique<points::Watch>();
+    met_.assign(wanted_.size(), nullptr);
+  }
   void on_fact(const sim::Fact& fact) override { watch_->on_fact(fact); }
   Seen look(Replay& replay) override {
     watch_->look(replay.session());
@@ -34,21 +37,26 @@ class PointOutcome : public experiment::Outcome {
   const points::Watch& watch() const { return *watch_; }
 
  private:
-  bool has_wanted(const Replay& replay) const {
-    // The original run may have the same point earlier, by a slip.
-    if (!wanted_ || (replay.is_original() && watch_->now().events < wanted_->ends.events))
-      return false;
-    for (const Point* found : watch_->news()) {
-      if (!is_same_point(*wanted_, *found, likeness_)) continue;
-      if (on_found_) on_found_(*found);
-      return true;
+  bool has_wanted(const Replay& replay) {
+    for (const Point* news : watch_->news()) {
+      for (std::size_t i = 0; i < wanted_.size(); ++i) {
+        // The original run may have the same point earlier, by a slip.
+        const bool is_early = replay.is_original() && watch_->now().events < wanted_[i].ends.events;
+        if (met_[i] == nullptr && !is_early && is_same_point(wanted_[i], *news, likeness_))
+          met_[i] = news;
+      }
     }
-    return false;
+    if (wanted_.empty() || std::count(met_.begin(), met_.end(), nullptr) > 0) return false;
+    if (found_ == nullptr) return true;
+    found_->clear();
+    for (const Point* one : met_) found_->push_back(*one);
+    return true;
   }
 
-  std::optional<Point> wanted_;
+  std::vector<Point> wanted_;
   Likeness likeness_ = Likeness::kSameNodes;
-  std::function<void(const Point&)> on_found_;
+  std::vector<Point>* found_ = nullptr;
+  std::vector<const Point*> met_;  // for each wanted point; null until this replay has it
   std::unique_ptr<points::Watch> watch_ = std::make_unique<points::Watch>();
 };
 
@@ -104,9 +112,15 @@ Result<FoundPoints> find_points(const session::Recording& recording, const sim::
   return scan.points();
 }
 
-std::unique_ptr<experiment::Outcome> same_point(Point wanted, Likeness likeness,
-                                                std::function<void(const Point&)> on_found) {
-  return std::make_unique<PointOutcome>(std::move(wanted), likeness, std::move(on_found));
+std::unique_ptr<experiment::Outcome> same_points(std::vector<Point> wanted, Likeness likeness,
+                                                 std::vector<Point>* found) {
+  return std::make_unique<PointOutcome>(std::move(wanted), likeness, found);
+}
+
+const Point& last_to_end(const std::vector<Point>& points) {
+  return *std::max_element(points.begin(), points.end(), [](const Point& a, const Point& b) {
+    return a.ends.events < b.ends.events;
+  });
 }
 
 }  // namespace story

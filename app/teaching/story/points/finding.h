@@ -20,6 +20,9 @@ struct FoundPoints {
   // So many of them get a card at once: one to three, unless there is no point.
   std::size_t in_front = 0;
   std::size_t preselected = 0;  // among those: a violation, or else the last that is not minor
+  // The points whose close-ups are in a draft of the whole run. Stored lectures name the steps of
+  // such a draft by number, so this list must stay the same, whatever else is offered.
+  std::vector<Point> with_close_ups{};
 };
 
 // Plays the recording's active branch up to `end` once, in slices. It keeps its own copy.
@@ -48,9 +51,15 @@ class PointScan {
 // Scans a run in one go.
 Result<FoundPoints> find_points(const session::Recording& recording, const sim::Position& end);
 
-// Returns the outcome "this point happens". A replay has it from Point::ends on. Each time that a
-// replay has it, `on_found` gets the point as it is there.
-std::unique_ptr<experiment::Outcome> same_point(Point wanted, Likeness likeness,
-                                                std::function<void(const Point&)> on_found = {});
+// Returns the outcome "all these points happen". A replay has it from the last Point::ends on.
+// `found`, if given, then has the points as they are in that replay. It must outlive the outcome.
+std::unique_ptr<experiment::Outcome> same_points(std::vector<Point> wanted, Likeness likeness,
+                                                 std::vector<Point>* found = nullptr);
+inline std::unique_ptr<experiment::Outcome> same_point(const Point& wanted, Likeness likeness) {
+  return same_points({wanted}, likeness);
+}
+
+// Returns the point that ends last. REQUIRES: there is one.
+const Point& last_to_end(const std::vector<Point>& points);
 
 }  // namespace story

@@ -3,15 +3,21 @@
 #include <algorithm>
 #include <initializer_list>
 #include <map>
+#include <optional>
 #include <set>
+#include <span>
+#include <string>
 #include <tuple>
+#include <utility>
+
+#include "app/teaching/story/points/point_words.h"
 
 namespace story::points {
 namespace {
 
 using enum PointKind;
 
-constexpr std::size_t kMostInFront = 3, kMostOfKind = 3;
+constexpr std::size_t kMostInFront = 3;
 // A fault that is undone within this time was probably a slip.
 constexpr sim::Duration kAtOnce = sim::ticks(5);
 
@@ -52,13 +58,20 @@ bool brings_along(const Point& whole, const Point& part) {
     case kHandover:
       return is_change;
     case kTwoLeaders:
+    case kCutLink:
     case kInheritedWrite:
     case kHalt:
       return is_change || is_absence;
     case kRefusedCandidate:
       return is_change || is_absence || is_among(part.kind, {kSplitVote, kDisruption});
     case kDisruption:
-      return part.kind == kMinorityFails;
+      return is_among(part.kind, {kMinorityFails, kCutLink});
+    case kWalkBack:
+      return is_change || is_absence ||
+             is_among(part.kind, {kTwoLeaders, kHandover, kNoMajority, kLogRepair});
+    case kLease:
+      return is_change || is_absence ||
+             is_among(part.kind, {kTwoLeaders, kCheckQuorum, kNoMajority, kSafeRead});
     case kPreVote:
       return is_absence;
     case kCheckQuorum:
@@ -110,7 +123,7 @@ std::ptrdiff_t effort_for(const Sighting& one) {
   const std::ptrdiff_t slips =
       std::count_if(one.faults.begin(), one.faults.end(), was_undone_at_once);
   return std::ssize(one.faults) - 2 * slips + std::ssize(point.sequels) +
-         (point.write.empty() ? 0 : 1) + (point.read.empty() ? 0 : 1);
+         (point.write.empty() && !one.follows_a_write ? 0 : 1) + (point.read.empty() ? 0 : 1);
 }
 
 bool is_likelier(const Contender& a, const Contender& b) {
@@ -122,10 +135,12 @@ bool is_likelier(const Contender& a, const Contender& b) {
 }
 
 // Returns the likeliest first. Of two equal ones that is the later, as a first try often fails.
-std::vector<Contender> contenders_of(const Watch& watch) {
+std::vector<Contender> contenders_of(const Watch& watch,
+                                     std::initializer_list<PointKind> without = {}) {
   constexpr std::size_t kMostCompared = 16;  // of each kind
   std::vector<Contender> all;
   for (auto one = watch.sightings().rbegin(); one != watch.sightings().rend(); ++one) {
+    if (is_among(one->point.kind, without)) continue;
     // Each run elects a leader. Without any command, there is nothing to choose or to leave out.
     if (one->point.kind != kElection || watch.memory().last_command != 0)
       all.push_back({&*one, intention_in_hindsight(*one)});
@@ -148,39 +163,34 @@ std::vector<Contender> contenders_of(const Watch& watch) {
 }
 
 // The repair that removes a lost write would have the same commands and the same picture.
-bool retells_loss(const Point& point, const std::vector<Contender>& likelier) {
+bool retells_loss(const Point& point, std::span<const Contender> likelier) {
   return point.kind == kLogRepair &&
          std::any_of(likelier.begin(), likelier.end(), [&point](const Contender& one) {
            return one.point().kind == kLostWrite && one.point().write == point.write;
          });
 }
 
-// Keeps the likeliest point of each kind, and a few others that the teacher may have meant instead.
-std::vector<Contender> without_echoes(const std::vector<Contender>& all) {
+// Of the points that have the same title, keeps only the likeliest.
+std::vector<Contender> each_once(const std::vector<Contender>& all) {
   std::vector<Contender> kept;
-  for (Contender one : all) {
-    std::size_t earlier = 0;
-    bool is_echo = false;
-    for (const Contender& other : kept) {
-      const Point &a = one.point(), &b = other.point();
-      if (a.kind != b.kind || a.property != b.property) continue;
-      ++earlier;
-      is_echo =
-          is_echo || (one.is_stage && a.write == b.write) ||
-          one.intention != all.front().intention ||
-          std::tie(a.node, a.nodes, a.write, a.read) == std::tie(b.node, b.nodes, b.write, b.read);
-    }
-    one.is_repetition = earlier > 0 || retells_loss(one.point(), kept);
-    if (!is_echo && earlier < kMostOfKind) kept.push_back(one);
+  std::set<std::string> titles;
+  std::set<std::pair<PointKind, std::optional<check::Property>>> kinds;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    Contender one = all[i];
+    const Point& point = one.point();
+    Point plain = point;
+    plain.sequels.clear();  // they add to the title, but make no other point
+    if (!titles.insert(words_of(plain).title.english()).second) continue;
+    one.is_repetition =
+        !kinds.emplace(point.kind, point.property).second || retells_loss(point, {all.data(), i});
+    kept.push_back(one);
   }
   std::stable_sort(kept.begin(), kept.end(), is_likelier);
   return kept;
 }
 
-}  // namespace
-
-FoundPoints in_order(const Watch& watch) {
-  const std::vector<Contender> offered = without_echoes(contenders_of(watch));
+// Puts the main points in front, in the order in which they begin.
+FoundPoints with_main_points_first(const std::vector<Contender>& offered) {
   FoundPoints found;
   for (const Contender& one : offered) {
     const bool minor = !found.all.empty() && (one.is_stage || one.is_repetition ||
@@ -189,12 +199,35 @@ FoundPoints in_order(const Watch& watch) {
     found.all.back().minor = minor;
     if (!minor && found.in_front < kMostInFront) ++found.in_front;
   }
-  // The cards stand in the order of the run.
   std::stable_sort(
       found.all.begin(), found.all.begin() + static_cast<std::ptrdiff_t>(found.in_front),
       [](const Point& a, const Point& b) {
         return std::tie(a.begins.events, a.seen.events) < std::tie(b.begins.events, b.seen.events);
       });
+  return found;
+}
+
+// Leaves out the kinds that Story has learnt since lectures could first name a draft's steps.
+std::vector<Point> points_with_close_ups(const Watch& watch) {
+  FoundPoints found =
+      with_main_points_first(each_once(contenders_of(watch, {kCutLink, kWalkBack, kLease})));
+  found.all.resize(found.in_front);
+  return std::move(found.all);
+}
+
+}  // namespace
+
+FoundPoints in_order(const Watch& watch) {
+  const std::vector<Contender> offered = each_once(contenders_of(watch));
+  FoundPoints found = with_main_points_first(offered);
+  found.with_close_ups = points_with_close_ups(watch);
+  // A repair begins with the leader's election, but the class sees nothing of it until much later.
+  const auto moment = [](const Point& one) {
+    return one.kind == kLogRepair ? one.seen.events : one.begins.events;
+  };
+  std::stable_sort(found.all.begin(),
+                   found.all.begin() + static_cast<std::ptrdiff_t>(found.in_front),
+                   [&](const Point& a, const Point& b) { return moment(a) < moment(b); });
   for (std::size_t i = 0; i < found.in_front; ++i) {
     if (found.all[i].is_violation() || !found.all[found.preselected].is_violation())
       found.preselected = i;

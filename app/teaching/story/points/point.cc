@@ -5,6 +5,17 @@
 #include <tuple>
 
 namespace story {
+namespace {
+
+// Other points name a write only as an example, such as the first one that a node has missed.
+bool is_about_a_writes_fate(PointKind kind) {
+  using enum PointKind;
+  return kind == kReplication || kind == kMinorityFails || kind == kNoMajority ||
+         kind == kLostWrite || kind == kLostMajorityEntry || kind == kInheritedWrite ||
+         kind == kRedirect || kind == kRetry;
+}
+
+}  // namespace
 
 std::string_view point_kind_name(PointKind kind) {
   static constexpr std::string_view kNames[] = {"election",
@@ -17,6 +28,7 @@ std::string_view point_kind_name(PointKind kind) {
                                                 "pre-vote",
                                                 "check-quorum",
                                                 "handover",
+                                                "cut-link",
                                                 "replication",
                                                 "minority-fails",
                                                 "no-majority",
@@ -25,12 +37,14 @@ std::string_view point_kind_name(PointKind kind) {
                                                 "lost-majority-entry",
                                                 "inherited-write",
                                                 "log-repair",
+                                                "walk-back",
                                                 "blackout",
                                                 "restart",
                                                 "compaction",
                                                 "snapshot",
                                                 "stale-read",
                                                 "safe-read",
+                                                "lease",
                                                 "read",
                                                 "redirect",
                                                 "retry",
@@ -51,9 +65,13 @@ bool Point::has(Sequel::Kind sequel) const {
 }
 
 bool is_same_point(const Point& wanted, const Point& found, Likeness likeness) {
+  if (wanted.kind != found.kind || wanted.node != found.node || wanted.property != found.property)
+    return false;
+  if (likeness == Likeness::kSameOutcome)
+    return wanted.write == found.write || !is_about_a_writes_fate(wanted.kind);
+  if (wanted.kind == PointKind::kWalkBack && found.turns.size() < wanted.turns.size()) return false;
   const auto values = [](const Point& one) {
-    return std::tie(one.kind, one.node, one.nodes, one.fault, one.key, one.write, one.read,
-                    one.property);
+    return std::tie(one.nodes, one.fault, one.drops_tail, one.key, one.write, one.read);
   };
   const auto recurs = [&](const Sequel& sequel) {
     return std::any_of(found.sequels.begin(), found.sequels.end(), [&](const Sequel& one) {

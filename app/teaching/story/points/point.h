@@ -31,6 +31,7 @@ enum class PointKind : std::uint8_t {
   kPreVote,           // `node` fails its pre-votes, and `other` stays the leader
   kCheckQuorum,       // the leader `node` hears no majority, and steps down
   kHandover,          // the leader `other` hands over to `node`
+  kCutLink,           // `winner` replaces the healthy leader `node`, as their link is cut
   // Logs.
   kReplication,    // the leader `winner` commits `write`
   kMinorityFails,  // the leader `winner` commits `write`, while `nodes` have a `fault`
@@ -40,6 +41,7 @@ enum class PointKind : std::uint8_t {
   kLostMajorityEntry,  // the same, although a majority had stored the entry (figure 8)
   kInheritedWrite,     // `winner` commits `write`, which the leader `node` had left uncommitted
   kLogRepair,          // `winner` replaces the entries of `node` from `index` on
+  kWalkBack,           // `node` refuses `count` appends, until `winner` finds a match at `index`
   kBlackout,           // all nodes are down at once, and the next leader `winner` has `write`
   kRestart,            // `node` crashes, and reads its term, its vote and `write` from its disk
   kCompaction,         // the leader `winner` drops its entries up to `index`
@@ -47,6 +49,7 @@ enum class PointKind : std::uint8_t {
   // Clients.
   kStaleRead,    // `node` answers `read`, after `write` has succeeded
   kSafeRead,     // `node` leads without a majority, and does not answer a read of `key`
+  kLease,        // `node` answers `read` on its lease, which then ends for lack of a majority
   kRead,         // `winner` answers `read`, which is the result of `write`
   kRedirect,     // `node` refuses `write`, because it does not lead
   kRetry,        // `write` is committed twice, and takes effect once
@@ -81,13 +84,14 @@ struct DecidingMoment {
 // short run must have it, too.
 struct Sequel {
   enum class Kind : std::uint8_t {
-    kReadBack,   // a read of `key` shows what has become of the write
-    kCommitted,  // the write that has waited is committed, or the cluster commits a new one
-    kElected,    // a node wins an election after all
-    kReturned,   // the node is back, and follows the leader
-    kAnswered,   // the client gets its answer
-    kPromoted,   // the learner becomes a voter
-    kAgain,      // the same happens a second time
+    kReadBack,    // a read of `key` shows what has become of the write
+    kCommitted,   // the write that has waited is committed, or the cluster commits a new one
+    kElected,     // a node wins an election after all
+    kReturned,    // the node is back, and follows the leader
+    kAnswered,    // the client gets its answer
+    kUnanswered,  // the node does not answer the next read
+    kPromoted,    // the learner becomes a voter
+    kAgain,       // the same happens a second time
   };
   Kind kind = Kind::kReadBack;
   sim::Position at{};
@@ -103,6 +107,7 @@ struct Point {
   raft::NodeId node{};
   std::vector<raft::NodeId> nodes{};  // if `node` is a leader that is cut off: its island
   PointFault fault = PointFault::kNone;
+  bool drops_tail = false;  // kWalkBack: the follower had entries after the match, such as `write`
   bool leader_failed = false;  // one of the faults that it rests on has hit a leader
   std::string key{}, write{};  // "x" and "x=3"
   std::string read{};          // "x=1". Empty if the key has no value
@@ -117,9 +122,10 @@ struct Point {
   bool won_by_command = false;  // a command made it a candidate after the point's leader had failed
 
   // These may differ in another replay. A position is the one just after its event.
-  sim::Position begins{};  // the fault or the request with which it begins
-  sim::Position seen{};    // a picture of this moment shows it
-  sim::Position ends{};    // its last sequel, or the moment from which it is certain
+  sim::Position begins{};              // the fault or the request with which it begins
+  sim::Position seen{};                // a picture of this moment shows it
+  sim::Position ends{};                // its last sequel, or the moment from which it is certain
+  std::vector<sim::Position> turns{};  // moments before `seen` at which a draft stops
   std::vector<DecidingMoment> deciding{};  // at most two, oldest first
   raft::Term term{};
   raft::Index index{};        // the entry that it is about
@@ -141,8 +147,14 @@ struct Point {
 
 // Chance picks the winner of an election. A slip may move the timers, and so be needed for the same
 // winner, although the point does not depend on who wins.
-enum class Likeness : std::uint8_t { kSameNodes, kAnyWinner };
-// True if `found`, a point of another replay, is `wanted` with all of its sequels.
+enum class Likeness : std::uint8_t {
+  kSameNodes,
+  kAnyWinner,
+  // The same happens to the same node, and to the same write if the point is about its fate. The
+  // other values and the sequels may differ.
+  kSameOutcome,
+};
+// True if `found`, a point of another replay, is `wanted`.
 bool is_same_point(const Point& wanted, const Point& found, Likeness likeness);
 
 }  // namespace story

@@ -106,6 +106,15 @@ Phrase sentence_of(const Point& point) {
     case kHandover:
       return phrase("{1} hands over to {2}, which wins term {3}.", point.other, point.node,
                     point.term);
+    case kCutLink:
+      return phrase("{1} no longer hears the leader {2}, and wins term {3}.", point.winner,
+                    point.node, point.term);
+    case kWalkBack:
+      return phrase("{1} refuses {2} appends, until {3} finds that their logs match at entry {4}.",
+                    point.node, point.count, point.winner, point.index);
+    case kLease:
+      return phrase("{1} answers a read of {2} on its lease, which then ends without a majority.",
+                    point.node, shortened(point.key));
     case kReplication:
       return phrase("{1} commits {2} once a majority has stored it.", point.winner, point.write);
     case kMinorityFails:

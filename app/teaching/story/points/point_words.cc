@@ -14,10 +14,10 @@ using words::phrase;
 using words::Phrase;
 using words::tr_later;
 
-// The words that most points of a kind have. The deck's title still lacks "Raft:".
+// The words that most points of a kind have.
 struct UsualPointWords {
   PointKind kind{};
-  words::Template<0> title, name, deck_title, question, moral, because;
+  words::Template<0> title, name, topic, question, moral, because;
 };
 constexpr UsualPointWords kUsualPointWords[] = {
     {PointKind::kElection, tr_later("A leader is elected"),
@@ -85,6 +85,13 @@ constexpr UsualPointWords kUsualPointWords[] = {
      tr_later("A handover is an election without the wait"),
      tr_later("No timer has to run out. But the new leader still needs a new term, and the "
               "votes of a majority.")},
+    {PointKind::kCutLink, tr_later("A leader is replaced across one cut link"),
+
+     tr_later("replaced leader"), tr_later("one cut link"),
+     tr_later("What happens when only one follower loses its link to the leader?"),
+     tr_later("One cut link is enough to replace a leader"),
+     tr_later("The follower that hears no leader starts an election, and the others vote for it. "
+              "With check-quorum, they would ignore it while they hear their leader.")},
     {PointKind::kReplication, tr_later("A write is replicated and committed"),
 
      tr_later("committed write"), tr_later("log replication"),
@@ -139,6 +146,13 @@ constexpr UsualPointWords kUsualPointWords[] = {
      tr_later("What happens when two logs disagree?"), tr_later("The leader's log wins"),
      tr_later("A follower drops the entries that conflict with the leader's. None of them "
               "was committed.")},
+    {PointKind::kWalkBack, tr_later("The leader walks back until the logs match"),
+
+     tr_later("matching entry"), tr_later("where two logs match"),
+     tr_later("How does a leader find out what a follower's log lacks?"),
+     tr_later("After each refusal, the leader goes further back"),
+     tr_later("Two logs that match at one entry also match before it. So the leader sends only "
+              "what follows, and the follower drops what conflicts with that.")},
     {PointKind::kBlackout, tr_later("A write survives a blackout"),
 
      tr_later("blackout"), tr_later("all nodes lose power"),
@@ -178,6 +192,13 @@ constexpr UsualPointWords kUsualPointWords[] = {
      tr_later("A leader answers a read only if it is sure that it still leads"),
      tr_later("Only a majority can confirm that. So the client may have to wait, but it "
               "gets no stale value.")},
+    {PointKind::kLease, tr_later("A lease answers, and then ends"),
+
+     tr_later("end of the lease"), tr_later("reads on a lease"),
+     tr_later("Can a leader answer a read without asking the others?"),
+     tr_later("A lease lets a leader answer alone, but only for a while"),
+     tr_later("Its voters elect no other leader until the lease has ended. That is safe only if "
+              "all clocks run at about the same speed.")},
     {PointKind::kRead, tr_later("A read sees the latest write"),
 
      tr_later("fresh read"), tr_later("a write and a read"),
@@ -244,13 +265,13 @@ PointWords usual_words(PointKind kind) {
   for (const UsualPointWords& row : kUsualPointWords) {
     if (row.kind == kind)
       return {phrase(row.title),    {},
-              phrase(row.name),     phrase(row.deck_title),
+              phrase(row.name),     phrase(row.topic),
               phrase(row.question), phrase(row.moral),
               phrase(row.because)};
   }
   // A violation gets its other words from its property.
   return {.name = phrase("violation"),
-          .deck_title = phrase("a guarantee under test"),
+          .topic = phrase("a guarantee under test"),
           .question = phrase("Does the cluster keep its guarantees in this run?")};
 }
 
@@ -290,13 +311,13 @@ std::pair<Phrase, Phrase> moral_of_property(check::Property property) {
 
 void name_leaders_fault(const Point& point, PointWords& said) {
   if (point.fault == PointFault::kCrash) return;
-  said.deck_title = phrase("a leader that fails");
+  said.topic = phrase("a leader that fails");
   Phrase question = phrase("What happens when the leader fails?");
   if (point.fault == PointFault::kCut) {
-    said.deck_title = phrase("a leader that is cut off");
+    said.topic = phrase("a leader that is cut off");
     question = phrase("What happens when the network cuts off the leader?");
   } else if (point.fault == PointFault::kPause) {
-    said.deck_title = phrase("a paused leader");
+    said.topic = phrase("a paused leader");
     question = phrase("What happens when the leader stands still for a while?");
   }
   if (point.kind != PointKind::kKeptWrite) said.question = question;
@@ -305,15 +326,15 @@ void name_leaders_fault(const Point& point, PointWords& said) {
 // A violation or a halt is about what has caused it.
 void name_cause_of_failure(const Point& point, PointWords& said) {
   if (point.local_read) return;
-  if (point.kind == PointKind::kStaleRead) said.deck_title = phrase("a write and a read");
+  if (point.kind == PointKind::kStaleRead) said.topic = phrase("a write and a read");
   if (point.property) std::tie(said.moral, said.because) = moral_of_property(*point.property);
   if (!point.mistakes.empty()) {
     const raft::Mistake mistake = point.mistakes.list().front();
-    said.deck_title = phrase("the mistake {1}", raft::mistake_name(mistake));
+    said.topic = phrase("the mistake {1}", raft::mistake_name(mistake));
     said.question =
         phrase("What happens if {1}?", Phrase::of_key(std::string(raft::mistake_rule(mistake))));
   } else if (point.lost_disk) {
-    said.deck_title = phrase("a lost disk");
+    said.topic = phrase("a lost disk");
     said.question = phrase("What happens if a node forgets all that it has stored?");
     std::tie(said.moral, said.because) = disk_moral();
   }
@@ -327,6 +348,10 @@ PointWords words_of(const Point& point) {
   said.sentence = sentence_of(point);
   if (point.kind == kNewLeader || point.kind == kKeptWrite || point.kind == kTwoLeaders)
     name_leaders_fault(point, said);
+  if (point.kind == kNewLeader && point.fault == PointFault::kPause)
+    said.title = phrase("A paused leader is replaced");
+  if (point.kind == kNewLeader && point.fault == PointFault::kCut)
+    said.title = phrase("A leader that is cut off is replaced");
   if (point.kind == kNoMajority && point.write.empty())
     said.title = phrase("No majority, no new leader");
   if (point.kind == kDisruption && point.has(Sequel::Kind::kAgain))
@@ -335,14 +360,14 @@ PointWords words_of(const Point& point) {
     said.title = phrase("An uncommitted entry is replaced");
   if (point.kind == kCatchUp && point.fault == PointFault::kNone && !point.write.empty()) {
     said.title = phrase("A lost message does no harm");
-    said.deck_title = phrase("a lost message");
+    said.topic = phrase("a lost message");
   }
   if (point.kind == kLearner && point.has(Sequel::Kind::kPromoted))
     said.title = phrase("A new node is a learner first");
   if (point.kind == kViolation && point.property)
     said.title = phrase("“{1}” is violated", title_of_property(*point.property));
   if (point.kind == kHalt || point.is_violation()) name_cause_of_failure(point, said);
-  said.deck_title = phrase("Raft: {1}", said.deck_title);
+  said.deck_title = phrase("Raft: {1}", said.topic);
   return said;
 }
 

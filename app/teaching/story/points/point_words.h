@@ -13,9 +13,10 @@ struct PointWords {
   words::Phrase sentence{};  // "n1 answers x=1 after the write x=3 has succeeded."
   words::Phrase name{};      // for the tape: "stale read". It is singular, and fits after "The"
   // For the first slide. They do not say how the run ends.
-  words::Phrase deck_title{}, question{};
+  words::Phrase topic{}, question{};
   // For the last slide: a rule of Raft as a headline, and its reason.
   words::Phrase moral{}, because{};
+  words::Phrase deck_title{};  // "Raft:" and the topic
 };
 PointWords words_of(const Point& point);
 

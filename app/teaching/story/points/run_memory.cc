@@ -107,8 +107,13 @@ void RunMemory::note_fact(const sim::Fact& fact, session::Session& session) {
         .shows = DecidingMoment::Shows::kDisk, .at = {fact.at, fact.event}, .node = fact.node};
   if (fact.has_core && fact.core.kind == raft::EventKind::kAppendRefused)
     misfits_[fact.node] = cause_of(fact);
-  if (fact.has_core && fact.core.kind == raft::EventKind::kReadConfirmed)
+  if (fact.has_core && fact.core.kind == raft::EventKind::kReadConfirmed) {
     confirmations_[fact.node] = cause_of(fact);
+    lease_reads_[fact.node] = fact.core.on_lease ? fact.event : 0;
+  }
+  if (fact.has_core && fact.core.kind == raft::EventKind::kProgressLowered &&
+      fact.core.reason == raft::Reason::kNone)
+    note_refusal(fact);
   if (fact.kind == kRole) note_role(fact, session.view());
   if (fact.kind == kAppend) note_append(fact, session);
   if (fact.kind == kCommit && fact.core.index > commit_) note_commit(fact, session.view());
@@ -143,6 +148,16 @@ void RunMemory::note_message(const sim::Fact& fact) {
   last_arrival_ = sent;
   last_arrival_event_ = fact.event;
   arrivals_[{fact.to, fact.message_type, fact.content != nullptr && fact.content->reject}] = sent;
+}
+
+void RunMemory::note_refusal(const sim::Fact& fact) {
+  WalkBack& walk = walks_[fact.core.peer];
+  // Each step goes further back.
+  if (walk.term != fact.term || fact.core.index >= walk.refused)
+    walk = {.term = fact.term, .first_misfit = misfit_at(fact.core.peer)};
+  walk.refusals.push_back({fact.at, fact.event});
+  walk.refused = fact.core.index;
+  walk.next = fact.core.other_index;
 }
 
 void RunMemory::note_role(const sim::Fact& fact, const sim::ClusterView& view) {
@@ -271,6 +286,15 @@ CloseUp RunMemory::last_loss_from(NodeId node) const { return remembered(losses_
 CloseUp RunMemory::confirmation_at(NodeId node) const { return remembered(confirmations_, node); }
 
 CloseUp RunMemory::misfit_at(NodeId node) const { return remembered(misfits_, node); }
+
+const WalkBack* RunMemory::walk_back_for(NodeId node) const {
+  const auto found = walks_.find(node);
+  return found == walks_.end() ? nullptr : &found->second;
+}
+
+bool RunMemory::has_used_lease(NodeId node, std::uint64_t after) const {
+  return remembered(lease_reads_, node) > after;
+}
 
 const LoggedWrite* RunMemory::users_write_in(analysis::EntryId entry) const {
   const auto found = writes_.find({entry.index, entry.term});

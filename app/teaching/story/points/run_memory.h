@@ -50,6 +50,14 @@ struct Leadership {
   bool lasts = false;
 };
 
+// A leader's search for the last entry at which a follower's log matches its own.
+struct WalkBack {
+  raft::Term term{};
+  std::vector<sim::Position> refusals{};  // when each has reached the leader
+  raft::Index refused{}, next{};  // the follower lacks `refused`, so the leader sends from `next`
+  CloseUp first_misfit{};
+};
+
 // An entry with a write. A client that tries again puts its write into another entry.
 struct LoggedWrite {
   analysis::EntryId id{};
@@ -93,6 +101,10 @@ class RunMemory {
   CloseUp confirmation_at(NodeId node) const;
   // Returns the last append that did not fit the node's log.
   CloseUp misfit_at(NodeId node) const;
+  // Returns the latest search for a match in the node's log, or null.
+  const WalkBack* walk_back_for(NodeId node) const;
+  // True if the node's lease has confirmed its last read, and that was after the event.
+  bool has_used_lease(NodeId node, std::uint64_t after) const;
   // Returns the last message from this node to another that was lost.
   CloseUp last_loss_from(NodeId node) const;
   // Returns the answer to this client that was lost last.
@@ -120,6 +132,7 @@ class RunMemory {
 
  private:
   void note_message(const sim::Fact& fact);
+  void note_refusal(const sim::Fact& fact);
   void note_role(const sim::Fact& fact, const sim::ClusterView& view);
   void note_append(const sim::Fact& fact, session::Session& session);
   void note_commit(const sim::Fact& fact, const sim::ClusterView& view);
@@ -135,6 +148,8 @@ class RunMemory {
   std::uint64_t last_arrival_event_ = 0;
   std::map<NodeId, CloseUp> disks_, misfits_, confirmations_, losses_;
   std::map<std::pair<raft::Index, raft::Term>, LoggedWrite> writes_;
+  std::map<NodeId, WalkBack> walks_;
+  std::map<NodeId, std::uint64_t> lease_reads_;  // the event of the last read; 0: it used no lease
   raft::Index commit_;
   LoggedWrites by_users_;  // those that have taken effect, by index
   std::map<std::string, const LoggedWrite*> by_key_;

@@ -85,6 +85,7 @@ void Watch::look(session::Session& session) {
     if (concerns_finders(fact)) show(fact);
   }
   facts_.clear();
+  if (is_sound_) close_follow_ups_.remove_if([](FollowUp& one) { return one(); });
   if (!pulse) return;
   next_pulse_ = now().at + sim::ticks(1);
   returned_ = std::move(back);

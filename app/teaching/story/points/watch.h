@@ -30,6 +30,7 @@ struct Sighting {
   Point point{};
   Intention intention = Intention::kStaged;
   std::vector<const Absence*> faults{};  // those that it rests on
+  bool follows_a_write = false;          // the teacher has written before, which it does not need
 
   Sighting& rests_on(const Absence& absence);
   // Adds a deciding moment, unless it lies before the point and its faults. The last two stay.
@@ -90,6 +91,8 @@ class Watch {
   void add_sequel(Sighting& sighting, Sequel::Kind kind, std::string value = {});
   // Calls `follow_up` like a finder, from the current fact on.
   void follow(FollowUp follow_up);
+  // Calls `follow_up` after each event. That is for a change that no fact reports.
+  void follow_closely(FollowUp follow_up) { close_follow_ups_.push_back(std::move(follow_up)); }
   // Calls `finder` like a finder until the run ends. It may keep a state of its own.
   void keep(std::function<void()> finder) { finders_.push_back(std::move(finder)); }
 
@@ -109,7 +112,7 @@ class Watch {
   std::function<bool()> failures_;
   std::size_t violations_ = 0;
   bool is_sound_ = true;
-  std::list<FollowUp> follow_ups_;
+  std::list<FollowUp> follow_ups_, close_follow_ups_;
   std::set<std::tuple<PointKind, std::uint64_t, NodeId>> occasions_;
   std::deque<Sighting> sightings_;
   std::vector<const Point*> news_;

@@ -35,8 +35,14 @@ class PointAsker {
     if (point_.kind == kBusyClients) return how_many_copies();
     if (point_.kind == kLostWrite || point_.kind == kLostMajorityEntry || point_.kind == kLogRepair)
       return which_entry_wins();
-    if (!passage_.span.has(point_.seen)) return;
+    if (!passage_.span.has(point_.turns.empty() ? point_.seen : point_.turns.front())) return;
     switch (point_.kind) {
+      case kCutLink:
+        return whether_one_cut_is_enough();
+      case kWalkBack:
+        return what_a_refusal_brings();
+      case kLease:
+        return what_a_lease_allows();
       case kElection:
       case kNewLeader:
         return how_many_votes();
@@ -167,6 +173,43 @@ class PointAsker {
           checks ? phrase("A leader does that only without check-quorum.")
                  : phrase("Even a leader with a majority gives way to a higher term."),
           leads}});
+  }
+
+  void whether_one_cut_is_enough() {
+    const std::string leads = "leader " + node_name(point_.winner);
+    add(Topic::kLeader,
+        phrase("Check-quorum is off, and only {1} cannot hear the leader {2}. Can {1} win an "
+               "election?",
+               point_.winner, point_.node),
+        {{phrase("It wins"),
+          phrase("Its term is newer, and its log is not behind. So the others vote for it."),
+          leads},
+         {phrase("It loses"),
+          phrase(
+              "Voters stand by their leader only with check-quorum, as in section 6 of the paper."),
+          "not " + leads}});
+  }
+
+  void what_a_refusal_brings() {
+    const std::string goes_on = "leader " + node_name(point_.winner);
+    add(Topic::kEntry,
+        phrase("An append of {1} does not fit the log of {2}. What does {1} do?", point_.winner,
+               point_.node),
+        {{phrase("It tries again, further back"),
+          phrase("A leader keeps trying until each follower has its log."), goes_on},
+         {phrase("It takes the follower's log"),
+          phrase("Entries flow only from the leader to its followers.")},
+         {phrase("It gives up leading"), phrase("A log that differs does not end a leader's term."),
+          "not " + goes_on}});
+  }
+
+  void what_a_lease_allows() {
+    add(Topic::kClient,
+        phrase("This read may use the lease of {1}. What does {1} do?", point_.node),
+        {{phrase("It answers at once"),
+          phrase("While its lease lasts, no other leader can commit a write."), result_ + "ok"},
+         {phrase("It first asks a majority"), phrase("A leader needs that only without a lease."),
+          result_ + "pending"}});
   }
 
   void what_a_timeout_brings() {

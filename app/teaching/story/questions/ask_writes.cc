@@ -63,11 +63,30 @@ bool is_just_sent(const Passage& passage, const Life& life) {
          earlier.back().at.events < life.first_append;
 }
 
+// This is the moment (c) of the paper's figure 8.
+void ask_about_an_old_majority(Asker& asker) {
+  const Passage& passage = asker.passage();
+  const OpenEntry* open = old_entry_on_majority(passage, passage.before);
+  if (open == nullptr) return;
+  const std::string committed = "committed " + id_of(*open);
+  asker.add({Topic::kNotCommitted,
+             9,
+             phrase("A majority has stored {1}. Is it committed?",
+                    entry_name(passage, *open->entry, passage.span.from.events)),
+             {{phrase("Yes, a majority is enough"),
+               phrase("A leader counts copies only for entries of its own term."), committed},
+              {phrase("No, not yet"),
+               phrase("An older entry commits only together with one of the leader's own term."),
+               "not " + committed}},
+             "expect not " + committed});
+}
+
 }  // namespace
 
 void ask_about_the_present(Asker& asker) {
   const Passage& passage = asker.passage();
   const Moment& now = passage.before;
+  ask_about_an_old_majority(asker);
   // With one or two nodes, a leader does wait for all.
   if (now.majority == now.view.nodes.size()) return;
   for (const sim::NodeView* leader : now.leaders()) {

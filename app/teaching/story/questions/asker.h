@@ -34,7 +34,7 @@ class Asker {
   std::vector<Question> found_;
 };
 
-// Asks why a leader's newest write is not committed. REQUIRES: the session is at the start.
+// Asks about entries that are not committed. REQUIRES: the session is at the start.
 void ask_about_the_present(Asker& asker);
 void ask_about_entries(Asker& asker);
 void ask_about_a_client(Asker& asker);

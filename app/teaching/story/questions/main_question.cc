@@ -75,4 +75,19 @@ Result<std::optional<MainQuestion>> main_question_of(Played& played, const Point
   return std::optional(MainQuestion{std::move(others.front()), seen});
 }
 
+Result<std::optional<MainQuestion>> turn_question_of(Played& played, const Point& point,
+                                                     const std::vector<Span>& steps) {
+  if (point.kind != PointKind::kLostMajorityEntry || point.turns.empty())
+    return std::optional<MainQuestion>();
+  for (std::size_t step = 1; step < steps.size(); ++step) {
+    if (!steps[step - 1].has(point.turns.front())) continue;
+    RAFT_TRY_ASSIGN(std::vector<Question> found, questions_of(played, steps[step]));
+    for (Question& one : found) {
+      if (one.topic == Topic::kNotCommitted)
+        return std::optional(MainQuestion{std::move(one), step});
+    }
+  }
+  return std::optional<MainQuestion>();
+}
+
 }  // namespace story

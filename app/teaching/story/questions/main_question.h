@@ -1,4 +1,4 @@
-// The one question that the draft of a point asks.
+// The questions that the draft of a point asks.
 #pragma once
 
 #include <cstddef>
@@ -21,5 +21,9 @@ struct MainQuestion {
 Result<std::optional<MainQuestion>> main_question_of(Played& played, const Point& point,
                                                      const std::vector<Span>& steps,
                                                      std::size_t seen);
+// Returns the question about the moment at which a majority has stored an entry that is lost later.
+// Nullopt for any other point. The rest is as above.
+Result<std::optional<MainQuestion>> turn_question_of(Played& played, const Point& point,
+                                                     const std::vector<Span>& steps);
 
 }  // namespace story

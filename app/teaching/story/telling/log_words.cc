@@ -4,6 +4,8 @@
 
 #include "app/simulation/teller/deeds.h"
 #include "app/simulation/teller/narrate.h"
+#include "app/simulation/teller/reason.h"
+#include "app/teaching/story/telling/plot.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
 #include "app/teaching/story/telling/write_words.h"
@@ -196,6 +198,65 @@ StepWords catch_up_step(const Passage& passage, const Headline& append) {
                more),
           {},
           plain_focus(one ? nodes.front() : raft::kNoNode)};
+}
+
+StepWords walk_back_step(const Passage& passage) {
+  const Point* walk = chosen_point(passage.played, PointKind::kWalkBack);
+  if (walk == nullptr) return {};
+  const auto focus = [walk](raft::Index index) {
+    return entry_focus(index) + ", " + plain_focus(walk->node) + ", show match";
+  };
+  if (passage.span.has(walk->seen)) {
+    sim::Fact append;
+    append.event = walk->seen.events;
+    append.node = walk->node;
+    append.term = walk->term;
+    append.core.index = raft::next_index(walk->index);
+    return {
+        phrase("The logs of {1} and {2} match at entry {3}", walk->winner, walk->node, walk->index),
+        then(walk_back_words(passage, append),
+             walk->drops_tail
+                 ? phrase("{1} replaces its later entries with the leader's.", walk->node)
+                 : phrase("The leader {1} sends what is missing, from entry {2} on.", walk->winner,
+                          append.core.index)),
+        {},
+        focus(walk->index)};
+  }
+  StepWords point;
+  for (const sim::Position& turn : walk->turns) {
+    if (!passage.span.has(turn)) continue;
+    for (const LeaderDecision& one :
+         passage.played.chronicle.decisions(turn.events - 1, turn.events)) {
+      if (one.core.kind != raft::EventKind::kProgressLowered || one.core.peer != walk->node)
+        continue;
+      point = {phrase("The logs of {1} and {2} differ at entry {3}", one.node, walk->node,
+                      one.core.index),
+               then(as_sentence(words::done_by(walk->node, words::deed::refuses_entries(one.node))),
+                    as_sentence(words::describe(one.core))),
+               {},
+               focus(one.core.index)};
+    }
+  }
+  return point;
+}
+
+StepWords old_majority_step(const Passage& passage) {
+  const OpenEntry* open = old_entry_on_majority(passage, passage.after);
+  if (open == nullptr) return {};
+  const OpenEntry* earlier = passage.before.find(*open->entry);
+  const auto is_weightier = [](const Headline& one) { return one.news > News::kCaughtUp; };
+  if ((earlier != nullptr && earlier->disks >= passage.before.majority) ||
+      std::any_of(passage.headlines().begin(), passage.headlines().end(), is_weightier))
+    return {};
+  const sim::NodeView& leader = *passage.after.leaders().back();
+  return {
+      phrase("Now {1} is on {2} of {3} disks",
+             entry_name(passage, *open->entry, passage.span.to.events), open->disks,
+             passage.after.view.nodes.size()),
+      phrase("That is a majority. The entry is from term {1}, and the leader {2} is in term {3}.",
+             open->entry->term, leader.id, leader.term),
+      {},
+      entry_focus(open->entry->index) + ", " + plain_focus() + ", show count"};
 }
 
 StepWords compaction_step(const Passage& passage, const Headline& compaction) {

@@ -7,6 +7,7 @@
 #include "app/simulation/teller/reason.h"
 #include "app/simulation/teller/requests.h"
 #include "app/teaching/lesson/outline/shortened.h"
+#include "app/teaching/story/telling/plot.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
 #include "kv/server.h"
@@ -283,6 +284,16 @@ raft::NodeId local_reader(const Passage& passage, const RequestView& read) {
                      (read.request.read <= sim::ReadMode::kIndex && errs(node) && errs(earlier) &&
                       read.call_event > passage.span.from.events);
   return local ? read.answered : raft::kNoNode;
+}
+
+StepWords lease_step(const Passage& passage) {
+  const Point* lease = chosen_point(passage.played, PointKind::kLease);
+  if (lease == nullptr || !passage.span.has(lease->seen)) return {};
+  return {phrase("The lease of {1} ends", lease->node),
+          phrase("No majority has answered it in time. From now on, it must ask a majority before "
+                 "it answers a read."),
+          {},
+          plain_focus(lease->node)};
 }
 
 StepWords busy_step(const Passage& passage) {

@@ -100,24 +100,10 @@ bool is_stuck(const Moment& now, const sim::NodeView& leader) {
   return outlook.flow >= analysis::Flow::kStalled && !outlook.is_brief;
 }
 
-StepWords moral_step(const Moment& now, const Point& point) {
-  const PointWords words = words_of(point);
-  using enum PointKind;
-  StepWords moral{words.moral, words.because, {}, plain_focus()};
-  if (point.kind == kSplitVote) moral.focus += ", show timer, show timeout";
-  if (point.kind == kStaleRead || point.kind == kRetry) {
-    moral.focus += ", panel store";
-  } else if (!point.write.empty() && point.kind != kNoMajority && point.kind != kCompaction &&
-             point.kind != kSnapshot && point.index >= now.view.nodes.front().first) {
-    moral.focus = entry_focus(point.index) + ", " + moral.focus;
-  }
-  return moral;
-}
-
 StepWords moral_or_standing(const Passage& passage, const Plot& plot) {
   const Moment& now = passage.after;
   for (const Point& point : plot.points) {
-    if (plot.chosen || point.is_violation()) return moral_step(now, point);
+    if (point.is_violation()) return moral_step(now, point);
   }
   const sim::NodeView* leader = running_leader(now);
   const bool works = leader != nullptr && !is_stuck(now, *leader);
@@ -218,9 +204,23 @@ StepWords quiet_step(const Passage& passage) {
           plain_focus()};
 }
 
+StepWords moral_step(const Moment& now, const Point& point) {
+  const PointWords words = words_of(point);
+  using enum PointKind;
+  StepWords moral{words.moral, words.because, {}, plain_focus()};
+  if (point.kind == kSplitVote) moral.focus += ", show timer, show timeout";
+  if (point.kind == kStaleRead || point.kind == kRetry) {
+    moral.focus += ", panel store";
+  } else if (!point.write.empty() && point.kind != kNoMajority && point.kind != kCompaction &&
+             point.kind != kSnapshot && point.index >= now.view.nodes.front().first) {
+    moral.focus = entry_focus(point.index) + ", " + moral.focus;
+  }
+  return moral;
+}
+
 StepWords ending_step(const Passage& passage, const Plot& plot) {
   StepWords point = moral_or_standing(passage, plot);
-  if (!plot.chosen && (plot.stopped_early || blame_of(passage.played).stopped_early))
+  if (plot.stopped_early || blame_of(passage.played).stopped_early)
     point.text = then(point.text, phrase("The search for a cause stopped early."));
   return point;
 }

@@ -10,6 +10,8 @@
 
 namespace story {
 
+struct Point;
+
 struct StepWords {
   words::Phrase title{}, text{};  // no title: the last picture does not show the headline any more
   words::Phrase hint{};           // goes after the text, and may answer a question
@@ -50,6 +52,10 @@ StepWords last_try_step(const Passage& passage);
 StepWords overwrite_step(const Passage& passage, const Headline& overwrite);
 StepWords inherited_step(const Passage& passage, const Headline& commit);
 StepWords catch_up_step(const Passage& passage, const Headline& append);
+// Returns no title unless the teacher has chosen a walk back, and the passage has a part of it.
+StepWords walk_back_step(const Passage& passage);
+// Returns no title unless the passage brings an entry to a majority in vain, as in figure 8.
+StepWords old_majority_step(const Passage& passage);
 StepWords compaction_step(const Passage& passage, const Headline& compaction);
 StepWords sending_step(const Passage& passage, const Headline& snapshot);
 StepWords snapshot_step(const Passage& passage, const Headline& snapshot);
@@ -57,6 +63,8 @@ StepWords members_step(const Passage& passage, const Headline& change);
 
 // The headline is a request or its answer.
 StepWords request_step(const Passage& passage, const Headline& headline);
+// Returns no title unless the teacher has chosen a lease, and it ends in the passage.
+StepWords lease_step(const Passage& passage);
 StepWords busy_step(const Passage& passage);
 // Names the kind of a read that asks for one. Empty for any other request.
 words::Phrase read_kind_words(const sim::RequestView& request);
@@ -79,8 +87,10 @@ words::Phrase notes_on(const Passage& passage, const Headline& headline);
 
 // For a passage in which nothing new happens.
 StepWords quiet_step(const Passage& passage);
-// The same at the end of the run. If all has gone well, it states the rule that the last point
-// shows.
+// States the rule that the point shows, beside the picture of this moment.
+StepWords moral_step(const Moment& now, const Point& point);
+// Like quiet_step(), but at the end of the run. If all has gone well, it states the rule that the
+// last point shows.
 StepWords ending_step(const Passage& passage, const Plot& plot);
 // Tells how many of the old and of the new voters the node reaches. Empty unless its configuration
 // is joint.

@@ -125,12 +125,11 @@ StepWords point_of(const Passage& passage, const Headline& headline) {
 // A refused candidate may also depose the leader. If the refusal is the point, it keeps the title.
 // Returns no title for any other passage.
 StepWords chosen_refusal_step(const Passage& passage) {
-  const Plot* plot = passage.played.plot.get();
+  const Point* point = chosen_point(passage.played, PointKind::kRefusedCandidate);
   const std::vector<const Headline*> deposed = passage.all(News::kStepDown);
-  if (plot == nullptr || !plot->chosen || deposed.empty() || !passage.after.leaders().empty())
+  if (point == nullptr || !passage.span.has(point->seen) || deposed.empty() ||
+      !passage.after.leaders().empty())
     return {};
-  const Point& point = plot->points.front();
-  if (point.kind != PointKind::kRefusedCandidate || !passage.span.has(point.seen)) return {};
   StepWords refusal = last_try_step(passage);
   refusal.text =
       then(refusal.text, phrase("{1} no longer acts as leader.", deposed.back()->fact.node));
@@ -150,7 +149,10 @@ Result<StepWords> weightiest_point(const Passage& passage) {
     if (a->news != b->news) return a->news > b->news;
     return a->news == News::kViolation ? a < b : a > b;
   });
-  if (StepWords refusal = chosen_refusal_step(passage); !refusal.title.empty()) return refusal;
+  for (const auto special : {chosen_refusal_step, walk_back_step, lease_step, old_majority_step}) {
+    if (!passage.all(News::kViolation).empty() && special != chosen_refusal_step) break;
+    if (StepWords point = special(passage); !point.title.empty()) return point;
+  }
   if (const Headline* chosen = chosen_violation(passage)) all.insert(all.begin(), chosen);
   for (const Headline* one : all) {
     StepWords point = one->is<sim::Campaign>() && one->at.at < passage.span.to.at

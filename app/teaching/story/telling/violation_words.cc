@@ -41,12 +41,13 @@ std::vector<raft::NodeId> twin_leaders(const Passage& passage, const Headline& v
 
 const Headline* chosen_violation(const Passage& passage) {
   const Plot* plot = passage.played.plot.get();
-  if (plot == nullptr || !plot->chosen || !passage.span.has(plot->points.front().seen))
-    return nullptr;
-  for (const Headline* one : passage.all(News::kViolation)) {
-    // The step about a second vote tells the two leaders, too.
-    if (one->property == plot->points.front().property || !twin_leaders(passage, *one).empty())
-      return one;
+  if (plot == nullptr || !plot->chosen) return nullptr;
+  for (const Point& point : plot->points) {
+    if (!passage.span.has(point.seen)) continue;
+    for (const Headline* one : passage.all(News::kViolation)) {
+      // The step about a second vote tells the two leaders, too.
+      if (one->property == point.property || !twin_leaders(passage, *one).empty()) return one;
+    }
   }
   return nullptr;
 }

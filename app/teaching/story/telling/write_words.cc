@@ -83,6 +83,18 @@ Phrase survival_words(const Passage& passage, const raft::Entry& entry) {
              : Phrase();
 }
 
+const OpenEntry* old_entry_on_majority(const Passage& passage, const Moment& now) {
+  const std::vector<const sim::NodeView*> leaders = now.leaders();
+  if (now.majority == 0 || leaders.empty()) return nullptr;
+  for (const OpenEntry& open : now.open) {
+    const Life& life = passage.lives().of(*open.entry);
+    if (open.disks >= now.majority && open.entry->term < leaders.back()->term &&
+        analysis::lists(open.holders, leaders.back()->id) && !life.is_committed(kEver - 1))
+      return &open;
+  }
+  return nullptr;
+}
+
 Phrase removal_title(const Passage& passage, const OpenEntry& removed) {
   const raft::Entry& entry = *removed.entry;
   // A message on its way may bring the entry back.

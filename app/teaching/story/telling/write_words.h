@@ -16,6 +16,10 @@ words::Phrase entry_name(const Passage& passage, const raft::Entry& entry, std::
 // can still try again. Empty if neither holds.
 words::Phrase survival_words(const Passage& passage, const raft::Entry& entry);
 
+// Returns an entry that a majority has stored at this moment, and that is never committed. Null
+// unless a leader of a later term has it, too.
+const OpenEntry* old_entry_on_majority(const Passage& passage, const Moment& now);
+
 // The title for the nodes that have replaced an uncommitted entry.
 words::Phrase removal_title(const Passage& passage, const OpenEntry& removed);
 

@@ -55,6 +55,10 @@ struct StoryHandler {
     switch (ask.what) {
       case AtStart::What::kChooseCard:
         return start->choose(ask.number);
+      case AtStart::What::kAddPoint:
+        return start->add(ask.number, true);
+      case AtStart::What::kRemovePoint:
+        return start->add(ask.number, false);
       case AtStart::What::kShowAllPoints:
         return start->toggle_all_points();
       case AtStart::What::kPutBack:

@@ -38,7 +38,9 @@ enum class Button : std::uint8_t {
 // --- The start screen
 struct AtStart {
   enum class What : std::uint8_t {
-    kChooseCard,  // `number` is that of story_cards::StoryOffer::card()
+    kChooseCard,   // `number` is that of story_cards::StoryOffer::card()
+    kAddPoint,     // likewise
+    kRemovePoint,  // likewise
     kShowAllPoints,
     kPutBack,   // `number` is a place in the strip of commands
     kLeaveOut,  // likewise

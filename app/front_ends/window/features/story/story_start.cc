@@ -81,6 +81,21 @@ void StoryStart::choose_neighbour(bool next) {
   turned = true;
 }
 
+void StoryStart::add(std::size_t card, bool added) {
+  wants_draft = unfolded = false;
+  first_box = 0;
+  offer_->add(card, added);
+}
+
+bool StoryStart::is_added(std::size_t card) const {
+  return std::count(offer_->added().begin(), offer_->added().end(), card) > 0;
+}
+
+std::string StoryStart::add_label(std::size_t card) const {
+  if (card == StoryOffer::kEverything || card == offer_->chosen() || !chosen().point) return "";
+  return is_added(card) ? words::tr("Remove this point") : words::tr("Add this point");
+}
+
 void StoryStart::toggle_all_points() {
   if (front_.empty()) front_ = cards();
   if (front_.empty()) return;
@@ -90,9 +105,12 @@ void StoryStart::toggle_all_points() {
 }
 
 std::vector<std::size_t> StoryStart::cards() const {
-  if (!shows_all_ && !front_.empty()) return front_;
   std::vector<std::size_t> all(offer_->shown());
   std::iota(all.begin(), all.end(), std::size_t{0});
+  if (shows_all_ || front_.empty()) return all;
+  std::erase_if(all, [this](std::size_t card) {
+    return !is_added(card) && std::count(front_.begin(), front_.end(), card) == 0;
+  });
   return all;
 }
 
@@ -132,6 +150,8 @@ std::string card_widget(std::size_t card) {
   return card == StoryOffer::kEverything ? "points.everything"
                                          : "points.card:" + std::to_string(card + 1);
 }
+
+std::string add_point_widget(std::size_t card) { return "points.add:" + std::to_string(card + 1); }
 
 std::string put_back_widget(std::size_t box) {
   return "points.put_back:" + std::to_string(box + 1);

@@ -33,12 +33,17 @@ class StoryStart {
   bool is_stopped() const { return stopped_; }
 
   const story_cards::StoryOffer& offer() const { return *offer_; }
-  const story_cards::StoryCard& chosen() const { return offer_->card(offer_->chosen()); }
+  const story_cards::StoryCard& chosen() const { return offer_->chosen_card(); }
   // True if the search has ended, and has found no point.
   bool has_no_choice() const;
   // `card` may be StoryOffer::kEverything.
   void choose(std::size_t card);
   void choose_neighbour(bool next);
+  // Adds the card's point to the chosen one, or takes it away again.
+  void add(std::size_t card, bool added);
+  bool is_added(std::size_t card) const;
+  // The label of the card's button that does so. Empty if it has none.
+  std::string add_label(std::size_t card) const;
   // Shows all points, or only the first ones again. The chosen one stays among those.
   void toggle_all_points();
   // The points whose cards are in sight.
@@ -73,8 +78,9 @@ class StoryStart {
 
 // Returns the commands of a box with their ticks.
 std::string box_in_words(const story_cards::CommandBox& box);
-// The names of the widgets for a card, and for a box of the strip.
+// The names of the widgets for a card, for its button, and for a box of the strip.
 std::string card_widget(std::size_t card);
+std::string add_point_widget(std::size_t card);
 std::string put_back_widget(std::size_t box);
 
 }  // namespace ui

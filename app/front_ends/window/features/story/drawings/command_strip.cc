@@ -7,6 +7,7 @@
 #include "app/front_ends/window/features/story/panels/start.h"
 #include "app/front_ends/window/features/story/story_requests.h"
 #include "app/support/characters/shortened.h"
+#include "app/teaching/story/points/point_words.h"
 
 namespace ui::drawing {
 namespace {
@@ -64,7 +65,11 @@ class CommandStrip {
         if ((one.use != CommandUse::kLeftOut) == kept) draw_dots(one);
       }
     }
-    draw_point_mark();
+    float taken = box_.x;
+    std::vector<story::Point> points = start_.chosen().points();
+    std::stable_sort(points.begin(), points.end(),
+                     [](const auto& a, const auto& b) { return a.seen.events < b.seen.events; });
+    for (const story::Point& point : points) taken = draw_point_mark(point, taken);
   }
 
  private:
@@ -213,7 +218,7 @@ class CommandStrip {
       s_.list().rect(sign, 4, {.fill = t.accent});
       scene::draw_icon(s_.pen(), scene::Icon::kCheck, sign.x + 8, sign.y + 8, t.on_accent, 0.8F);
       style.color = t.warn;
-    } else if (use == CommandUse::kNeeded) {
+    } else if (use == CommandUse::kNeeded || use == CommandUse::kNeededTogether) {
       scene::draw_icon(s_.pen(), scene::Icon::kCheck, sign.x + 7, sign.y + 8, t.ink2, 0.8F);
       style = bold(colored(style, t.ink));
       x -= 5;
@@ -243,13 +248,12 @@ class CommandStrip {
       s_.list().circle(scale_.x_of(command.at.at), dots_, 3.5F, {fill, color, 1.2F});
   }
 
-  // The name stands beside its line, and above the dots if one is in its way.
-  void draw_point_mark() {
-    const story_cards::StoryCard& card = start_.chosen();
-    if (!card.point) return;
+  // The name stands beside its line, and above the dots if one is in its way. It is left out
+  // if an earlier name, which ends at `taken`, has its room. Returns where the last name ends.
+  float draw_point_mark(const story::Point& point, float taken) {
     const scene::Style style = bold(colored(label_style(), s_.t().danger));
-    const std::string name = card.name.text();
-    const float x = scale_.x_of(card.point->seen.at), wide = s_.list().width(name, style);
+    const std::string name = story::words_of(point).name.text();
+    const float x = scale_.x_of(point.seen.at), wide = s_.list().width(name, style);
     const float left = x + 6 + wide <= box_.right() ? x + 6 : std::max(box_.x, x - 6 - wide);
     float y = dots_;
     for (const CommandBox& one : strip_) {
@@ -258,9 +262,13 @@ class CommandStrip {
         if (dot > left - 3 && dot < left + wide + 3) y = dots_ - 9;
       }
     }
-    s_.list().rect({left - 2, y - 12, wide + 4, 16}, 3, {.fill = s_.t().panel.faded(0.85F)});
+    const bool has_room = left >= taken;
+    if (has_room)
+      s_.list().rect({left - 2, y - 12, wide + 4, 16}, 3, {.fill = s_.t().panel.faded(0.85F)});
     s_.list().line({x, y - 10}, {x, dots_ + 6}, s_.pen().stroked(style.color, 2));
+    if (!has_room) return taken;
     s_.list().text(left, y, name, style);
+    return left + wide + 8;
   }
 
   PanelContext& c_;

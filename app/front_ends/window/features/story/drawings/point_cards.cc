@@ -51,7 +51,7 @@ class PointCards {
   }
 
  private:
-  static constexpr float kApart = 20, kCorner = 9, kLine = 20, kIndent = 26;
+  static constexpr float kApart = 20, kCorner = 9, kLine = 20, kIndent = 26, kButton = 28;
 
   static bool is_slim(float width) { return width < 410; }
   static float side_of(float width) { return is_slim(width) ? 12 : 18; }
@@ -60,7 +60,7 @@ class PointCards {
     const StoryCard& card = offer_.card(number);
     scene::Style title = column.type().subtitle;
     if (!is_slim(width) && !c_.layout.small) title.size = 18;
-    const Piece radio = radio_button(number == offer_.chosen());
+    const Piece radio = radio_button(number == offer_.chosen() || start_.is_added(number));
     // The count comes late, and must not move the cards. In a small card, the title needs its room.
     const Piece slides = width < 320 && card.point
                              ? piece::none()
@@ -94,6 +94,7 @@ class PointCards {
       words = std::max(words, words_height(number, width_));
       commands = std::max(commands, offer_.card(number).commands.size());
     }
+    if (offer_.points() > 1) words += kButton + length(Gap::kSmall);
     // The strip has the commands too, so they give way to the picture.
     auto lines = std::min(
         commands, static_cast<std::size_t>(std::max(0.0F, room - words - kGoodPicture) / kLine));
@@ -126,11 +127,10 @@ class PointCards {
   }
 
   void draw_card(std::size_t number, const scene::Box& box, float picture, std::size_t lines) {
-    const Touch touch = take_clicks(number, box);
-    if (!s_.visible(box)) return;
+    if (!s_.visible(box)) return void(take_clicks(number, box));
     const scene::Theme& t = s_.t();
     const StoryCard& card = offer_.card(number);
-    const bool chosen = number == offer_.chosen();
+    const bool chosen = number == offer_.chosen() || start_.is_added(number);
     s_.list().push_clip({box.x, box.y + picture, box.w, box.h - picture});
     s_.list().rect(box, kCorner, {.fill = chosen ? t.raised : t.panel});
     s_.list().pop_clip();
@@ -140,9 +140,24 @@ class PointCards {
     add_words(column, number, box.w);
     draw_commands(card, {box.x + side + kIndent, column.used().bottom() + 23},
                   column.width() - kIndent, lines);
+    // Of two widgets that overlap, the first gets the click.
+    draw_add_button(number,
+                    {box.x + side + kIndent, box.bottom() - kButton - length(Gap::kMedium)});
+    const Touch touch = take_clicks(number, box);
     const scene::Color edge = touch.hovered ? t.control : t.divider;
     s_.list().rect(box, kCorner,
                    chosen ? s_.pen().stroked(t.accent, 2) : s_.pen().stroked(edge, 1));
+  }
+
+  void draw_add_button(std::size_t number, scene::Point corner) {
+    using What = in_story::AtStart::What;
+    const std::string label = start_.add_label(number);
+    if (label.empty() ||
+        !button(s_, add_point_widget(number),
+                {corner.x, corner.y, button_width(s_, label, ""), kButton}, {.label = label}))
+      return;
+    c_.out.emplace_back(InStory{
+        in_story::AtStart{start_.is_added(number) ? What::kRemovePoint : What::kAddPoint, number}});
   }
 
   void draw_picture(const StoryCard& card, const scene::Box& box) {
