@@ -1,12 +1,15 @@
 #include "app/export/page_data.h"
 
 #include <algorithm>
+#include <utility>
+#include <vector>
 
 #include "app/explaining/explain/run_words.h"
 #include "app/export/page_sprites.h"
 #include "app/export/page_story.h"
 #include "app/export/picture.h"
 #include "app/export/walk.h"
+#include "app/pictures/desk_picture/leadership.h"
 #include "app/pictures/desk_picture/tape.h"
 #include "app/presenting/pictures.h"
 #include "app/presenting/stage.h"
@@ -92,6 +95,25 @@ bool is_listed(const sim::Fact& fact) {
   }
 }
 
+// True if the fact may come with a change of the logs, the stores or the network.
+bool is_news_for_rows(const sim::Fact& fact) {
+  return is_listed(fact) ||
+         (fact.kind == sim::FactKind::kReceive && !analysis::is_heartbeat_type(fact.message_type));
+}
+
+// Returns the numbers of the logs and the table that can change without such a fact.
+std::vector<std::uint64_t> quiet_numbers_of(const presenting::Stage& stage) {
+  const sim::ClusterView& view = stage.view();
+  std::vector<std::uint64_t> numbers = {stage.marks().overdue.value, stage.marks().gone.size(),
+                                        stage.marks().repeats.size(), view.open_requests.size()};
+  for (const sim::NodeView& node : view.nodes) {
+    numbers.insert(numbers.end(),
+                   {node.leader.value, node.commit.value, node.applied.value, node.durable.value,
+                    node.staged_chunks, scene::leads_in_vain(view, node) ? 1U : 0U});
+  }
+  return numbers;
+}
+
 class PageData {
  public:
   PageData(const Options& options, const Range& range, const scene::TextMeasure& measure)
@@ -120,6 +142,11 @@ class PageData {
   float logs_height_ = 0;
   Sprites sprites_;
   presenting::Stage stage_;
+  // Most events are heartbeats and ticks. They leave the logs and the table as they are, and those
+  // take longer to make as the logs grow. So both are made only if one of these has changed.
+  bool rows_outdated_ = true;
+  std::vector<std::uint64_t> quiet_numbers_;
+  const story::Scene* scene_ = nullptr;
   Dictionary strings_;
   std::size_t moments_ = 0;
   std::size_t violations_ = 0;
@@ -158,11 +185,16 @@ void PageData::moment(session::Session& session, const std::deque<sim::Fact>& fr
       trimmed = trimmed || (trim.from.events < event && event < trim.to.events);
     trimmed = trimmed && (scene == nullptr || scene->at.events != event);
   }
+  if (scene != scene_ || session.command_at(view.position.events) != nullptr ||
+      std::any_of(fresh.begin(), fresh.end(), is_news_for_rows))
+    rows_outdated_ = true;
+  scene_ = scene;
   if (!trimmed) take_pictures(session, scene);
   if (!options_.follows_story()) {
-    take_table(view);
+    if (rows_outdated_) take_table(view);
     take_facts(session, fresh);
   }
+  if (!trimmed) rows_outdated_ = false;
   ++moments_;
 }
 
@@ -177,6 +209,9 @@ void PageData::take_pictures(session::Session& session, const story::Scene* scen
                                  {.box = kPageRing, .bare = true, .for_each_event = true});
   });
   sprites_.add(moments_, view, ring);
+  const std::vector<std::uint64_t> before = std::exchange(quiet_numbers_, quiet_numbers_of(stage_));
+  rows_outdated_ = rows_outdated_ || before != quiet_numbers_;
+  if (!rows_outdated_) return;
   logs_->add(moments_, [&](const scene::Theme& theme, scene::DisplayList& list) {
     presenting::draw_logs(
         {list, theme}, view, stage_.marks(),
@@ -200,14 +235,13 @@ void PageData::take_table(const sim::ClusterView& view) {
     if (i == table_.size()) table_.push_back(cells);
   }
   if (changed) table_changes_.add(change);
-  const std::string summary = summary_of(view);
-  if (summary == summary_) return;
-  summary_ = summary;
-  summaries_.add(moments_);
-  summaries_.add(string(summary));
 }
 
 void PageData::take_facts(session::Session& session, const std::deque<sim::Fact>& fresh) {
+  if (std::string summary = summary_of(session.view()); summary != summary_) {
+    summaries_.add(moments_).add(string(summary));
+    summary_ = std::move(summary);
+  }
   const auto list = [&](const std::string& what, const std::string& why, bool weighty) {
     event_moments_.add(moments_);
     event_what_.add(string(what));

@@ -4,8 +4,8 @@
 
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "app/pictures/scene/display_list.h"
@@ -21,7 +21,7 @@ class Dictionary {
   json::List list() const;
 
  private:
-  std::map<std::string, std::size_t> numbers_;
+  std::unordered_map<std::string, std::size_t> numbers_;
   std::vector<const std::string*> order_;
 };
 

@@ -36,6 +36,15 @@ class Lessons(CliCase):
                               timeout=60, check=False)
         return done.returncode, done.stdout.decode(), done.stderr.decode()
 
+    def test_an_answer_without_a_condition_is_named_as_not_checked(self):
+        path = self.path("own.md")
+        with open(path, "w", encoding="utf-8") as file:
+            file.write("---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n```raft\ntick 1\n```\n"
+                       "```predict\nQ: Why?\n- [x] So\n- [ ] Not so\n```\n")
+        result = self.lesson_check(0, path, "--json")
+        self.assertIn("own.md:10: this answer is not checked against the run", result.err)
+        self.assertEqual(json.loads(result.out.splitlines()[0])["unchecked"], [10])
+
     def test_true_lessons(self):
         result = self.lesson_check(0, self.path("lessons"))
         self.assertIn("2 of 2 lessons are true", result.out)

@@ -1,6 +1,7 @@
 raftarium_test(export_tests
   font_files_test.cc
   options_test.cc
+  page_data_test.cc
   page_shapes_test.cc
   pptx_test.cc
   story_film_test.cc

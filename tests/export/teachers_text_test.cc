@@ -60,9 +60,10 @@ std::string letters_drawn_in(const scene::DisplayList& list) {
 // Each piece means something in a scenario, Markdown, YAML, JSON, HTML or a translated sentence.
 std::string tricky_text(std::mt19937_64& random, std::size_t pieces) {
   const std::vector<std::string> all = {
-      "\\", "\\", "\\\\", "\\n", "\\x41", "\"",  "'",     "''", "`",      "```",  "*",
-      "_",  "|",  "-|-",  "#",   "A # B", "<b>", "&amp;", "&",  "[A](B)", "!",    "{1}",
-      "%s", "~",  "-",    "1.",  ":",     "中",  "É",     "“",  "$",      "<!--", "="};
+      "\\", "\\",   "\\\\", "\\n",    "\\x41",   "\"",    "'",        "''",    "`", "```",
+      "*",  "_",    "|",    "-|-",    "#",       "A # B", "<b>",      "&amp;", "&", "[A](B)",
+      "!",  "{1}",  "%s",   "~",      "-",       "1.",    ":",        "中",    "É", "“",
+      "$",  "<!--", "=",    "holds:", "holds：", "｜",    "</script>"};
   std::string text;
   while (pieces-- > 0) text += all[random() % all.size()];
   return text;
@@ -89,6 +90,9 @@ TEST(TeachersText, ArrivesAsTypedOnSlidesAndOnThePage) {
     ASSERT_TRUE(document.set_text(form.text() + "\n## More\n"));
     ASSERT_TRUE(document.set_title_of(document.steps() - 1, heading) &&
                 document.set_text_of(document.steps() - 1, prose));
+    const std::string question = tricky_text(random, 4), option = tricky_text(random, 3),
+                      reason = tricky_text(random, 3);
+    ASSERT_TRUE(document.ask(document.steps() - 1, {question, {{option, reason, true}, {"No"}}}));
 
     const Options options = options_to_show(document);
     session::Session& played = document.played()->session;
@@ -104,8 +108,8 @@ TEST(TeachersText, ArrivesAsTypedOnSlidesAndOnThePage) {
       ASSERT_TRUE(slides.show(list, played, i));
       on_slides += letters_drawn_in(list);
     }
-    for (std::string typed :
-         {caption, bookmark, title, key + "=" + value, form.goal, heading, prose}) {
+    for (std::string typed : {caption, bookmark, title, key + "=" + value, form.goal, heading,
+                              prose, question, option, reason}) {
       EXPECT_THAT(on_page, HasSubstr(typed));
       std::erase(typed, ' ');
       EXPECT_THAT(on_slides, HasSubstr(typed));

@@ -171,6 +171,8 @@ TEST(Document, RandomEditsKeepTheRunAndCanBeUndone) {
             return story.trim({at, other});
           },
           [&] { return story.trim_lulls(); },
+          [&] { return story.add_close_up(step, at, {.node = {1 + step % 5}}); },
+          [&] { return story.add_close_up(step, at, {.message = 1 + at.events / 2}); },
           [&] { return trims.empty() ? ok() : story.untrim(trims.front()); },
           [&] { return step + 1 == story.steps() ? ok() : story.remove(step); },
           [&] { return tasks.empty() ? ok() : story.make_task(step, tasks.back()); }};

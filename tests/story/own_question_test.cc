@@ -59,6 +59,36 @@ TEST(OwnQuestion, TheRunMustMakeExactlyOneOptionRight) {
   EXPECT_TRUE(written.options[0].right && !written.options[1].right);
 }
 
+TEST(OwnQuestion, TheTeacherCanDecideWithoutConditions) {
+  Document story = drafted(run_of(kLostWrite));
+  const std::size_t last = story.steps() - 1;
+  OwnQuestion question = opened_question(story, last);
+  question.choose(0, "leader n1");
+  question.by_run = false;
+  question.words.question = "What holds: a | holds: b?";
+  question.words.options[1] = {.text = "holds：up n1", .comment = "holds：up n1"};
+  EXPECT_EQ(question.lack(), "Mark the right option.");
+  question.words.options[1].right = true;
+  ASSERT_TRUE(question.write(story));
+  // No commands follow, and still another edit keeps it.
+  ASSERT_TRUE(story.join_with_next(0));
+  ASSERT_TRUE(story.problems().empty()) << story.problems().front().text;
+  const auto asked = lesson::parts_of<lesson::Predict>(story.played()->lesson.steps);
+  ASSERT_EQ(asked.size(), 1U);
+  EXPECT_FALSE(is_checked_in_story(*asked.front()));
+
+  OwnQuestion again = opened_question(story, last - 1, 0);
+  EXPECT_FALSE(again.by_run);
+  EXPECT_EQ(again.words.options[1].comment, "holds：up n1");
+  EXPECT_TRUE(!again.is_right(0) && again.is_right(1));
+  again.by_run = true;
+  again.choose(0, "leader n3");
+  again.choose(1, kNoneOfTheOthers);
+  ASSERT_TRUE(again.write(story));
+  ASSERT_TRUE(story.problems().empty()) << story.problems().front().text;
+  EXPECT_TRUE(story.question(last - 1, 0).options[0].right);
+}
+
 TEST(OwnQuestion, ItCanFollowEveryStepReachesTheClassAndCanBeRemoved) {
   for (const bool shipped : {true, false}) {
     Document story =

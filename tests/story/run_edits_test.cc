@@ -1,6 +1,7 @@
 // What a class sees after Trim, Join and Record again.
 #include <gmock/gmock.h>
 
+#include "app/presenting/for_class/deck.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/outline/trimmed_steps.h"
 #include "app/teaching/story/document/close_up_steps.h"
@@ -116,6 +117,89 @@ TEST(Joining, RepeatsNoEditedSentenceAndKeepsTheSecondReason) {
   ASSERT_TRUE(story.set_text_of(0, first + " Mine.") && story.join_with_next(0));
   EXPECT_EQ(story.text_of(0).rfind(first), 0U) << story.text_of(0);
   EXPECT_THAT(story.text_of(0), testing::EndsWith(second));
+}
+
+TEST(Joining, TellsACommandAfterTheElectionThatCameFirst) {
+  Document story = drafted(run_of("campaign n1\ntick 9\npartition {n1}\ntick 2\n"));
+  ASSERT_EQ(story.title_of(0), "n1 leads term 1");
+  ASSERT_TRUE(story.join_with_next(0));
+  EXPECT_EQ(story.title_of(0), "n1 leads term 1");
+  EXPECT_THAT(story.text_of(0), testing::EndsWith(". The network cuts off n1 from the others."));
+}
+
+TEST(Answers, AnEditThatTakesOneAwayWaitsAndNamesTheQuestion) {
+  Document story = lettered_story();
+  ASSERT_TRUE(story.set_title("Mine") && story.undo());
+  const std::string first = story.text();
+  const Span second = story.played()->span_of(1);
+  ASSERT_TRUE(story.played()->session.seek(session::AtEvent{second.from.events + 1}));
+  const sim::Position early = story.played()->session.position();
+  const std::vector<std::function<Status(Document&)>> edits = {
+      [](Document& one) { return one.remove(1); }, [&](Document& one) { return one.trim(second); },
+      [&](Document& one) { return one.move_end(1, early); },
+      [&](Document& one) { return one.split(early); }};
+  for (const auto& edit : edits) {
+    EXPECT_EQ(*story.edit_keeping_answers(edit), "b");
+    EXPECT_EQ(story.text(), first);
+    EXPECT_TRUE(story.can_redo() && !story.can_undo());
+  }
+  EXPECT_EQ(*story.edit_keeping_answers([](Document& one) { return one.join_with_next(1); }), "");
+  EXPECT_EQ(story.steps(), 5U);
+}
+
+TEST(CloseUps, EveryNodeAndMessageOfEveryStepGetsOneThatCanBeRemoved) {
+  const session::Session run = run_of(story::kLostWrite);
+  Document story = drafted(run, 2);
+  const std::string first = story.text();
+  const std::size_t steps = story.steps(), answers = story.answered().size();
+  ASSERT_EQ(answers, 2U);
+  for (std::size_t step = 0; step < steps; ++step) {
+    const sim::Position end = story.played()->span_of(step).to;
+    std::vector<CloseLook> looks = {{.node = {1 + step % 5}}};
+    for (const std::uint64_t back : {0U, 7U}) {
+      session::Session& session = story.played()->session;
+      ASSERT_TRUE(session.seek(session::AtEvent{end.events - back}));
+      for (const sim::MessageView& message : session.view().messages) {
+        if (message.from.client + message.to.client == 0 && looks.size() < 2 + back / 7)
+          looks.push_back({.message = message.id});
+      }
+    }
+    for (const CloseLook& look : looks) {
+      SCOPED_TRACE(story.title_of(step) + ", m" + std::to_string(look.message));
+      ASSERT_TRUE(story.add_close_up(step, end, look));
+      ASSERT_EQ(faults_of(story, run), "");
+      const std::optional<CloseLook> added = close_look_of(*story.played(), step + 1);
+      ASSERT_TRUE(added && added->message == look.message && added->node == look.node);
+      EXPECT_EQ(story.answered().size(), answers);
+      const auto deck = presenting::Deck::of(std::make_shared<Outline>(outline_of(*story.played())),
+                                             story.played()->session);
+      const std::vector<Scene>& scenes = deck->outline().scenes;
+      const auto own = std::find_if(scenes.begin(), scenes.end(),
+                                    [step](const Scene& one) { return one.step == step + 1; });
+      EXPECT_TRUE(deck->scene().content(static_cast<std::size_t>(own - scenes.begin())).exhibit);
+      EXPECT_TRUE(look.message != 0 || !own->text.empty());
+      EXPECT_NE((own - 1)->kind, SceneKind::kQuestion);
+      if (story.steps() == steps) continue;  // the draft has this close-up
+      ASSERT_TRUE(story.remove(step + 1));
+      EXPECT_EQ(story.answered().size(), answers);
+      ASSERT_TRUE(story.undo() && story.undo());
+      ASSERT_EQ(story.text(), first);
+    }
+  }
+}
+
+TEST(CloseUps, ANodeInsideAStepIsShownAtThatMomentInOneEdit) {
+  Document story = lettered_story();
+  const std::string first = story.text();
+  ASSERT_TRUE(story.played()->session.seek(session::AtEvent{3}));
+  const sim::Position at = story.played()->session.position();
+  EXPECT_FALSE(story.add_close_up(0, at, {.node = {9}}));
+  EXPECT_EQ(story.text(), first);
+  ASSERT_TRUE(story.add_close_up(0, at, {.node = {2}}));
+  EXPECT_EQ(story.title_of(1), "Inside n2");
+  EXPECT_EQ(story.played()->span_of(1), (Span{at, at}));
+  ASSERT_TRUE(story.undo());
+  EXPECT_EQ(story.text(), first);
 }
 
 TEST(RecordingAgain, DropsOnlyTheQuestionAboutTheReplacedRun) {

@@ -120,7 +120,7 @@ class RandomAuthor {
     for (const auto& [name, place] : w_.app().gui().widgets.all()) {
       const std::string kind = name.substr(0, name.find(':'));
       const bool field = std::find(kFields.begin(), kFields.end(), kind) != kFields.end();
-      if ((name.starts_with("story.") || name.starts_with("node:")) && field == fields &&
+      if ((name.starts_with("story.") || kind == "node" || kind == "message") && field == fields &&
           place.enabled)
         names.push_back(name);
     }

@@ -303,7 +303,8 @@ class RandomUser {
          "story.task",      "story.join",    "story.trim",     "story.quiet", "story.own_q",
          "story.condition", "story.holds",   "story.subject",  "story.add_o", "story.drop_",
          "story.reword",    "story.add_s",   "story.remove_s", "story.style", "story.for",
-         "story.more",      "story.way:",    "story.picture",  "node:",       "key"});
+         "story.more",      "story.way:",    "story.picture",  "node:",       "message:",
+         "story.anyway",    "story.keep_a",  "story.decider",  "story.right", "key"});
     if (h_.app().part<Storytelling>().start() != nullptr)
       start = one_of<std::string>({"points.", "points.", "points.draft", "points.draft", "key"});
     for (const auto& [name, place] : h_.app().gui().widgets.all()) {

@@ -141,7 +141,9 @@ TEST_F(StoryFields, TheStageShowsThePressThatIsEditedAndAClickPointsInIt) {
   press({"story.text"});
   EXPECT_THAT(words_in("###stage"), testing::HasSubstr("By these rules"));
   choose(5);
-  press({"node:n1"});
+  h.frame(3);
+  ASSERT_TRUE(h.right_click("node:n1"));
+  h.frame(3);
   EXPECT_THAT(document().text(),
               testing::HasSubstr("show count, show only, node n1, show nodes\n"));
   press({"story.span:5", "story.remove_slide:1"});
@@ -174,7 +176,7 @@ TEST_F(StoryFields, TheSubtitleThePictureAndTheWayIntoStepCanBeChanged) {
 TEST_F(StoryFields, RecordingAgainAtAnEarlyStepLeavesNoError) {
   open("01-first-election");
   choose(2);
-  press({"story.again"});
+  press({"story.again", "story.anyway"});
   ASSERT_TRUE(h.session().act(sim::Crash{{1}}));
   h.session().tick(sim::ticks(2));
   press({"mode:Story"});

@@ -126,7 +126,9 @@ TEST_F(StoryMode, TheMouseSplitsMovesAndTrimsAndUndoTakesItBack) {
   h.frame(2);
   h.key('M');
   EXPECT_EQ(document().steps(), 11U) << h.state().notice;
-  press({"node:n3", "story.trim", "story.span:2", "story.trim"});
+  h.frame(3);
+  ASSERT_TRUE(h.right_click("node:n3"));
+  press({"story.trim", "story.span:2", "story.trim"});
   EXPECT_EQ(document().focus_of(0), "node n3, show nodes");
   EXPECT_EQ(document().played()->trimmed.at(0).from, document().played()->span_of(0).to);
   EXPECT_TRUE(h.draws("step 2 · trimmed, without a slide"));
@@ -341,14 +343,15 @@ TEST(StoryFits, StepsAndQuestions) {
   }
 }
 
-TEST_F(StoryMode, EachClickOnANodeTurnsItsHighlightOnOrOffBesideAnEntry) {
+TEST_F(StoryMode, EachRightClickOnANodeTurnsItsHighlightOnOrOffBesideAnEntry) {
   play_lost_write();
   press({"mode:Story", "story.span:4", "entry:n1:1"});
   Storytelling& telling = h.app().part<Storytelling>();
   const auto picture = [&] { return telling.view().content(telling.press()); };
   for (const raft::NodeId node : {raft::NodeId{1}, raft::NodeId{2}, raft::NodeId{4}}) {
     for (const int highlights : {1, 0, 1}) {
-      press({"node:n" + std::to_string(node.value)});
+      ASSERT_TRUE(h.right_click("node:n" + std::to_string(node.value)));
+      h.frame(3);
       const std::vector<raft::NodeId> lit = picture().highlighted_nodes;
       EXPECT_EQ(std::count(lit.begin(), lit.end(), node), highlights) << document().focus_of(3);
       EXPECT_FALSE(picture().highlights.empty());
@@ -356,6 +359,67 @@ TEST_F(StoryMode, EachClickOnANodeTurnsItsHighlightOnOrOffBesideAnEntry) {
   }
   EXPECT_EQ(picture().highlighted_nodes.size(), 3U);
   EXPECT_FALSE(document().has_errors());
+}
+
+TEST_F(StoryMode, AClickOnANodeOrAMessageAddsItsCloseUp) {
+  play_lost_write();
+  press({"mode:Story", "story.span:4", "node:n2"});
+  Storytelling& telling = h.app().part<Storytelling>();
+  EXPECT_EQ(telling.step(), 4U);
+  EXPECT_EQ(document().focus_of(4), "node n2, panel disk");
+  EXPECT_TRUE(telling.view().content(telling.press()).exhibit);
+  press({"story.span:1"});
+  std::string message;
+  for (int events = 0; events < 30 && message.empty(); ++events) {
+    h.key(key::kLeft);
+    h.frame(2);
+    for (const auto& [name, place] : h.app().gui().widgets.all()) {
+      if (name.starts_with("message:")) message = name;
+    }
+  }
+  press({message});
+  EXPECT_EQ(telling.step(), 1U);
+  EXPECT_TRUE(document().focus_of(1).ends_with("show message m" + message.substr(8)));
+  EXPECT_TRUE(telling.view().content(telling.press()).exhibit);
+  EXPECT_EQ(document().steps(), 12U);
+}
+
+TEST_F(StoryMode, RemovingAnAnswerAsksFirstAndTheStageFollowsEachEdit) {
+  play_lost_write();
+  press({"mode:Story", "story.step:3", "story.add_question", "story.span:4"});
+  Storytelling& telling = h.app().part<Storytelling>();
+  const std::string asked = document().text();
+  const std::string warning =
+      "This takes away the answer to your question “" + document().question(2, 0).question + "”";
+  for (const char* edit : {"story.again", "story.remove"}) {
+    press({edit});
+    EXPECT_TRUE(h.draws(warning)) << edit;
+    press({"story.keep_answer"});
+    EXPECT_FALSE(h.draws(warning));
+    EXPECT_EQ(document().text(), asked);
+  }
+  press({"story.remove", "story.anyway"});
+  EXPECT_EQ(document().steps(), 9U);
+  EXPECT_EQ(telling.view().at(), document().played()->span_of(3).to);
+  press({"story.span:1", "story.join"});
+  EXPECT_EQ(document().steps(), 8U);
+  EXPECT_EQ(telling.view().at(), document().played()->span_of(0).to);
+}
+
+TEST_F(StoryMode, ATeachersOwnAnswerIsMarkedAsNotChecked) {
+  play_lost_write();
+  press({"mode:Story", "story.own_question", "story.decider:I decide", "story.right:2"});
+  for (const char* field : {"story.question", "story.option:1", "story.option:2"}) {
+    press({field});
+    h.replace(field);
+  }
+  // A quit or a kill keeps what the file would get.
+  EXPECT_NE(h.app().part<Storytelling>().file().text().find("- [x] story.option:2\n"),
+            std::string::npos);
+  press({"story.add_question"});
+  EXPECT_TRUE(document().question(0, 0).options[1].right);
+  EXPECT_TRUE(h.draws("Not checked against the run"));
+  EXPECT_TRUE(h.draws("No errors. Answers not checked: 1"));
 }
 
 }  // namespace

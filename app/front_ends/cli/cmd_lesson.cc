@@ -25,6 +25,7 @@
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/playlist.h"
 #include "app/teaching/lesson/text_play.h"
+#include "app/teaching/lesson/verdict.h"
 #include "app/teaching/lesson/word_search.h"
 #include "app/teaching/puzzle/check.h"
 #include "app/teaching/puzzle/library.h"
@@ -74,6 +75,7 @@ struct Verdict {
   std::string shortest;                  // a shortest solution, if the file has none
   std::vector<std::string> errors;
   std::vector<std::string> notes;
+  std::vector<std::size_t> unchecked;  // the lines of the questions that the run does not decide
 };
 
 void note_crowded_slides(const lesson::Playlist& playlist, Verdict& out) {
@@ -134,6 +136,13 @@ void examine_lesson(lesson::Parsed parsed, Verdict& out) {
   lesson::Checked run = lesson::check_run(*out.read);
   out.errors = std::move(run.errors);
   out.notes = std::move(run.notes);
+  for (const lesson::Predict* question : lesson::parts_of<lesson::Predict>(out.read->steps)) {
+    if (lesson::is_checked(*question)) continue;
+    out.unchecked.push_back(question->line);
+    out.notes.push_back(lesson::at_line(
+        out.path, question->line,
+        "this answer is not checked against the run, because it has no condition (holds:)"));
+  }
   if (!out.errors.empty()) return;
   // A translation has the commands of its original.
   if (!lesson::is_translation(out.path)) {
@@ -261,6 +270,7 @@ void print_verdict(const Verdict& verdict, bool json) {
     json::Object line{
         {"lesson", verdict.path}, {"ok", verdict.errors.empty()}, {"errors", verdict.errors}};
     if (!verdict.shortest.empty()) line.add("solution", verdict.shortest);
+    if (!verdict.unchecked.empty()) line.add("unchecked", verdict.unchecked);
     print_line_now(line.text());
   } else {
     print_line_now((verdict.errors.empty() ? "true   " : "FALSE  ") + verdict.path);

@@ -1,5 +1,6 @@
 #include "app/teaching/lesson/verdict.h"
 
+#include <algorithm>
 #include <variant>
 #include <vector>
 
@@ -18,6 +19,11 @@ std::vector<Choice>& choices_at(Lesson& lesson, const Predict& predict) {
 }
 
 }  // namespace
+
+bool is_checked(const Predict& predict) {
+  return std::any_of(predict.choices.begin(), predict.choices.end(),
+                     [](const Choice& choice) { return choice.marked && choice.holds; });
+}
 
 void judge(Lesson& lesson, const Predict& predict, session::Session& session) {
   for (Choice& choice : choices_at(lesson, predict)) {

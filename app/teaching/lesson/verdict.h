@@ -9,6 +9,9 @@
 
 namespace lesson {
 
+// False if only the author says which option is right, because no right option has a condition.
+bool is_checked(const Predict& predict);
+
 // Sets Choice::right of each option that has a condition, from the session's present state.
 // REQUIRES: `predict` belongs to `lesson`.
 void judge(Lesson& lesson, const Predict& predict, session::Session& session);

@@ -1,9 +1,11 @@
-// Drafted close-ups have no time of their own. They follow the end of the step before them.
+// Close-ups have no time of their own. They follow the end of the step before them.
 #pragma once
 
 #include <cstddef>
 #include <optional>
+#include <vector>
 
+#include "app/teaching/story/document/source.h"
 #include "app/teaching/story/telling/close_up_words.h"
 
 namespace story {
@@ -15,5 +17,8 @@ std::optional<CloseLook> close_look_of(const Played& played, std::size_t step);
 // such step, or else the last step.
 std::size_t step_before_close_ups(const Played& played, std::size_t step);
 std::size_t step_after_close_ups(const Played& played, std::size_t step);
+
+// Returns the questions and covers that end the step. Only notes may follow them.
+std::vector<const Piece*> closing_questions(const SourceStep& step);
 
 }  // namespace story

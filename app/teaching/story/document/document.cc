@@ -94,6 +94,19 @@ void Document::restore(std::vector<std::string>& from, std::vector<std::string>&
   from.pop_back();
 }
 
+Status Document::as_one_edit(const std::function<Status()>& edits,
+                             const std::function<bool()>& stays) {
+  std::vector<std::string> redo = redo_;
+  const std::size_t before = undo_.size();
+  Status done = edits();
+  if (undo_.size() == before) return done;
+  undo_.resize(before + 1);
+  if (done && (!stays || stays())) return done;
+  restore(undo_, redo_);
+  redo_ = std::move(redo);
+  return done;
+}
+
 Status Document::undo() {
   if (undo_.empty()) return refused(tr("Nothing to undo"));
   restore(undo_, redo_);

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -12,7 +13,7 @@
 #include "app/teaching/story/document/source.h"
 #include "app/teaching/story/questions/questions.h"
 #include "app/teaching/story/questions/tasks.h"
-#include "app/teaching/story/telling/telling.h"
+#include "app/teaching/story/telling/close_up_words.h"
 
 namespace story {
 
@@ -28,6 +29,12 @@ struct WayInOffer {
   std::uint64_t hit = 1;  // of that stop, in the whole run
   sim::Position at{};
   std::string words{};  // "n3 wins"
+};
+
+// A question whose answer a class sees.
+struct AnsweredQuestion {
+  std::string question{};
+  sim::Position at{};  // of the answer
 };
 
 // Steps count from 0. An edit that fails changes nothing, and its error tells the user what to do.
@@ -84,6 +91,10 @@ class Document {
   Proposal question(std::size_t step, std::size_t question) const;
   // Gives it the words and the options of `reworded`. Texts that stay keep their styles.
   Status reword(std::size_t step, std::size_t question, const Proposal& reworded);
+  // Leaves out the questions that the run contradicts, or answers in trimmed time.
+  std::vector<AnsweredQuestion> answered() const;
+  // Makes the edit, unless that takes away the answer to a question. Returns that question, or "".
+  Result<std::string> edit_keeping_answers(const std::function<Status(Document&)>& edit);
   Status make_task(std::size_t step, const Task& task);
   // The lesson plays the task's commands itself again.
   Status remove_task(std::size_t step);
@@ -96,6 +107,9 @@ class Document {
   Status trim_lulls();
   Status untrim(const Span& span);
   Status move_trim(const Span& old, const Span& moved);
+  // Adds a step after this one, in which no time passes. It takes over the questions at the step's
+  // end. For a node at a moment inside the step, it first ends the step there.
+  Status add_close_up(std::size_t step, const sim::Position& at, const CloseLook& look);
   // Trims the step, and drops its texts. Removing the last step ends the run earlier.
   Status remove(std::size_t step);
   // Replaces this step and all later ones with a draft of the recording, which must have the same
@@ -131,6 +145,9 @@ class Document {
   std::size_t pictured() const { return source_.front().card.step - 1; }
   // Reads the last text of `from`, and keeps the present one in `to`.
   void restore(std::vector<std::string>& from, std::vector<std::string>& to);
+  // Makes edits that undo() takes back together. If they fail, or if `stays` is given and false
+  // afterwards, nothing changes.
+  Status as_one_edit(const std::function<Status()>& edits, const std::function<bool()>& stays = {});
   Status check_run() const;
   const Piece* find_block(std::size_t step, std::string_view info) const;
   const Piece* find_focus(std::size_t step, std::size_t line) const;

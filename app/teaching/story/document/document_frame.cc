@@ -27,7 +27,7 @@ std::vector<Change> without_loose_ends(const Source& source) {
   for (auto step = source.steps().rbegin(); step != source.steps().rend(); ++step) {
     for (auto piece = step->pieces.rbegin(); piece != step->pieces.rend(); ++piece) {
       const bool question = piece->info == "predict";
-      const bool loose = question ? !plays_later && piece->text.find("holds:") != std::string::npos
+      const bool loose = question ? !plays_later && piece->has_conditions()
                                   : piece->info == "cover" && !asks_later;
       if (loose) changes.push_back(source.removal(*piece));
       plays_later = plays_later || piece->plays();

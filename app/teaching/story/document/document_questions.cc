@@ -232,6 +232,45 @@ Status Document::remove_question(std::size_t step, std::size_t question) {
   return change(std::move(changes));
 }
 
+std::vector<AnsweredQuestion> Document::answered() const {
+  std::vector<AnsweredQuestion> found;
+  if (played() == nullptr) return found;
+  const auto questions = lesson::parts_of<lesson::Predict>(played_->lesson.steps);
+  for (const Scene& scene : outline_of(*played_).scenes) {
+    if (scene.kind != SceneKind::kAnswer) continue;
+    const std::vector<lesson::Part>& parts = played_->lesson.steps[scene.step].parts;
+    std::size_t part = 0;
+    while (std::get_if<lesson::Predict>(&parts[part]) != questions[scene.question]) ++part;
+    const Span way = decision_of(*played_, scene.step, part).span;
+    const auto hides = [&way](const Span& trim) {
+      return way.from != way.to && !is_before(way.from, trim.from) && trim.has(way.to);
+    };
+    const auto contradicts = [&](const Problem& one) {
+      return one.step == scene.step && !one.warning;
+    };
+    if (std::none_of(played_->trimmed.begin(), played_->trimmed.end(), hides) &&
+        std::none_of(problems_.begin(), problems_.end(), contradicts))
+      found.push_back({scene.title, way.to});
+  }
+  return found;
+}
+
+Result<std::string> Document::edit_keeping_answers(const std::function<Status(Document&)>& edit) {
+  std::vector<AnsweredQuestion> lost = answered();
+  bool keeps = true;
+  const auto keeps_answers = [&] {
+    for (const AnsweredQuestion& kept : answered()) {
+      const auto same = std::find_if(lost.begin(), lost.end(), [&](const AnsweredQuestion& old) {
+        return old.question == kept.question;
+      });
+      if (same != lost.end()) lost.erase(same);
+    }
+    return keeps = lost.empty();
+  };
+  RAFT_TRY(as_one_edit([&] { return edit(*this); }, keeps_answers));
+  return keeps ? "" : lost.front().question;
+}
+
 Status Document::make_task(std::size_t step, const Task& task) {
   const std::vector<Piece>& pieces = source_.steps()[step].pieces;
   const auto block = std::find_if(pieces.begin(), pieces.end(), [&](const Piece& piece) {

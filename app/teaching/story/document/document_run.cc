@@ -60,7 +60,10 @@ bool decides_question(const Source& source, const Piece& block) {
 // Returns the words that a draft would give the step, if it had this span.
 Result<Told> tell_step(Played& played, std::size_t step, const Span& span) {
   const std::optional<CloseLook> look = close_look_of(played, step);
-  return look ? tell_close_up(played, span.to, *look) : tell(played, span);
+  if (!look) return tell(played, span);
+  // A close-up that explains an event gets no plain title in its place.
+  RAFT_TRY_ASSIGN(const Told now, tell_close_up(played, played.span_of(step).to, *look));
+  return (now.title.empty() ? tell_any_close_up : tell_close_up)(played, span.to, *look);
 }
 
 // Returns the changes that remove this comment from the blocks, where it stands in the span.
@@ -90,8 +93,7 @@ std::vector<Change> without_open_questions(const Source& source, std::size_t lin
     for (const Piece& piece : step.pieces) {
       if (piece.line >= line) return changes;
       if (piece.plays() || piece.info == "goal") changes.clear();
-      if (piece.info == "predict" && piece.text.find("holds:") != std::string::npos)
-        changes.push_back(source.removal(piece));
+      if (piece.has_conditions()) changes.push_back(source.removal(piece));
     }
   }
   return changes;
@@ -313,17 +315,10 @@ Status Document::untrim(const Span& span) {
 
 Status Document::move_trim(const Span& old, const Span& moved) {
   if (moved == old) return ok();
-  const std::vector<std::string> redo = redo_;
-  const std::size_t before = undo_.size();
-  RAFT_TRY(untrim(old));
-  const Status trimmed = trim(moved);
-  if (!trimmed && undo_.size() > before) {
-    restore(undo_, redo_);
-    redo_ = redo;
-  }
-  // Both changes are undone together.
-  if (undo_.size() > before + 1) undo_.pop_back();
-  return trimmed;
+  return as_one_edit([&]() -> Status {
+    RAFT_TRY(untrim(old));
+    return trim(moved);
+  });
 }
 
 Status Document::remove(std::size_t step) {
@@ -337,7 +332,15 @@ Status Document::remove(std::size_t step) {
   }
   // The commands must still run, so they go to the next step.
   const Piece& next = source_.steps()[step + 1].heading;
-  Lines lines = source_.lines(next.line, next.end);
+  Lines lines;
+  // The questions of a close-up are about the next step, so they stay.
+  if (played() != nullptr && close_look_of(*played_, step)) {
+    for (const Piece* block : closing_questions(source)) {
+      append(lines, source_.lines(block->line, block->end));
+      lines.emplace_back();
+    }
+  }
+  append(lines, source_.lines(next.line, next.end));
   for (const Piece& block : source.pieces) {
     const std::string condition(lesson::condition_of(block.text));
     const bool waits = block.info == "goal" && !lesson::after_did(condition);

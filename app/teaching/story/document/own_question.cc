@@ -56,6 +56,8 @@ OwnQuestion::OwnQuestion(const Document& document, std::size_t step, std::size_t
     : step_(step) {
   if (question < questions_in(document, step).size()) old_ = as_edited(document, step, question);
   words = old_.value_or(Proposal{.options = std::vector<Option>(kLeastOptions)});
+  by_run = !old_ || std::any_of(words.options.begin(), words.options.end(),
+                                [](const Option& one) { return !one.holds.empty(); });
 }
 
 std::optional<std::size_t> OwnQuestion::number_in(const Document& document) const {
@@ -128,10 +130,15 @@ std::string OwnQuestion::condition_words(std::size_t option) const {
   return sentences;
 }
 
-bool OwnQuestion::has_old_conditions() const { return old_ && holds_of(words) == holds_of(*old_); }
+bool OwnQuestion::has_old_conditions() const {
+  const std::vector<std::string> holds = holds_of(words);
+  const auto has_one = [](const std::string& one) { return !one.empty(); };
+  return old_ && holds == holds_of(*old_) && std::any_of(holds.begin(), holds.end(), has_one);
+}
 
 bool OwnQuestion::is_right(std::size_t option) const {
   const Option& one = words.options[option];
+  if (!by_run) return one.right;
   // The author's mark counts for an option without a condition.
   if (one.holds.empty()) return one.right && has_old_conditions();
   if (one.holds != kNoneOfTheOthers) return true_.contains(one.holds);
@@ -142,7 +149,7 @@ bool OwnQuestion::is_right(std::size_t option) const {
 
 std::string OwnQuestion::lack() const {
   const std::vector<Option>& options = words.options;
-  const bool as_before = has_old_conditions();
+  const bool as_before = has_old_conditions() || !by_run;
   if (!as_before && (options.size() < kLeastOptions || options.size() > kMostOptions))
     return tr("A question has two to four options.");
   std::vector<std::size_t> right;
@@ -154,7 +161,9 @@ std::string OwnQuestion::lack() const {
     if (std::count(holds.begin(), holds.end(), holds[i]) > 1)
       return tr("Two options have the same condition. Change one.");
   }
-  if (right.empty()) return tr("The run makes no option right. Change a condition.");
+  if (right.empty())
+    return by_run ? tr("The run makes no option right. Change a condition.")
+                  : tr("Mark the right option.");
   if (right.size() > 1 && !as_before)
     return tr("The run makes options {1} and {2} right. Change a condition.", right[0], right[1]);
   const auto blank = [](const Option& one) { return lesson::trimmed(one.text).empty(); };
@@ -172,9 +181,11 @@ Status OwnQuestion::write(Document& document) const {
   for (std::size_t i = 0; i < question.options.size(); ++i) {
     Option& option = question.options[i];
     option.right = now.is_right(i);
+    if (!by_run) option.holds.clear();
     if (option.holds == kNoneOfTheOthers) option.holds = none_but(words.options, i);
   }
-  question.decided_by = now.deciding_step_ || now.has_old_conditions() ? "" : kDecidedHere;
+  const bool needs_block = by_run && !now.deciding_step_ && !now.has_old_conditions();
+  question.decided_by = needs_block ? kDecidedHere : "";
   const std::optional<std::size_t> number = now.number_in(document);
   return number ? document.reword(step_, *number, question) : document.ask(step_, question);
 }

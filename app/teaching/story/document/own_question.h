@@ -1,5 +1,5 @@
-// A question that a teacher writes or changes. The teacher gives the words, and chooses a condition
-// for each option. The run decides which option is right.
+// A question that a teacher writes or changes. The teacher gives the words. Either each option gets
+// a condition, and the run decides which is right, or the teacher marks the right ones.
 #pragma once
 
 #include <cstddef>
@@ -31,6 +31,8 @@ class OwnQuestion {
   OwnQuestion(const Document& document, std::size_t step, std::size_t question);
 
   Proposal words;
+  // If false, Option::right counts, and write() leaves out the conditions.
+  bool by_run = true;
 
   // Call it after each edit of the document. It finds out what the run decides, and keeps `words`.
   // If the question is no longer in the step, it becomes a new one. Moves the document's session.

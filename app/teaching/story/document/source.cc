@@ -47,6 +47,9 @@ std::string as_markdown(std::string_view text) {
     if (begins || kSpecial.find(c) != std::string_view::npos) out += '\\';
     out += c;
   }
+  // A backslash cannot escape a Chinese colon, which also ends that label.
+  if (std::string_view rest = out; characters::take_label(rest, "holds"))
+    out.replace(0, 1, "&#" + std::to_string(out.front()) + ";");
   return out;
 }
 
@@ -65,6 +68,16 @@ std::string as_value(std::string_view text) {
   std::string value = "'";
   for (const char c : line) value.append(c == '\'' ? 2 : 1, c);
   return value + "'";
+}
+
+bool Piece::has_conditions() const {
+  for (std::size_t bar = 1; info == "predict" && bar < text.size(); ++bar) {
+    if (text[bar] != '|' || text[bar - 1] == '\\') continue;
+    std::string_view rest = std::string_view(text).substr(bar + 1);
+    rest.remove_prefix(std::min(rest.find_first_not_of(" \t\n"), rest.size()));
+    if (characters::take_label(rest, "holds")) return true;
+  }
+  return false;
 }
 
 std::size_t SourceStep::end_of_prose() const {

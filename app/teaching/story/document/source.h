@@ -29,6 +29,8 @@ struct Piece {
   bool fenced = false;
   bool plays() const { return info == "raft" || info == "raft do" || info == "raft hidden"; }
   bool asks() const { return info == "cover" || info == "predict"; }
+  // True for a question that the run decides.
+  bool has_conditions() const;
 };
 
 struct SourceStep {

@@ -6,6 +6,7 @@
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/outline/shortened.h"
+#include "app/teaching/lesson/verdict.h"
 #include "app/teaching/story/questions/asker.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
@@ -123,6 +124,15 @@ void ask_which_property(Asker& asker, const Headline& violation, int worth) {
   asker.add(Topic::kViolation, worth, phrase("What goes wrong next?"), std::move(choices));
 }
 
+std::optional<Property> property_named_by(const lesson::Choice& choice) {
+  const std::string text = lesson::plain(choice.text);
+  for (const check::PropertyWords& row : check::kPropertyTable) {
+    if (text == breach_words(row.property).text() || text == promise_words(row.property).text())
+      return row.property;
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 void ask_about_a_violation(Asker& asker) {
@@ -147,6 +157,13 @@ void ask_about_a_violation(Asker& asker) {
   if (!asked && first) ask_which_property(asker, *violation, kClimax);
 }
 
+bool is_checked_in_story(const lesson::Predict& question) {
+  return lesson::is_checked(question) ||
+         std::any_of(
+             question.choices.begin(), question.choices.end(),
+             [](const lesson::Choice& one) { return one.marked && property_named_by(one); });
+}
+
 std::vector<std::string> wrong_properties(const Played& played) {
   std::vector<std::string> errors;
   for (const lesson::Predict* question : lesson::parts_of<lesson::Predict>(played.lesson.steps)) {
@@ -154,15 +171,11 @@ std::vector<std::string> wrong_properties(const Played& played) {
     const Span span = next < played.parts.size() ? played.span_of(next) : Span{};
     for (const lesson::Choice& choice : question->choices) {
       if (!choice.marked || choice.holds) continue;
-      for (const check::PropertyWords& row : check::kPropertyTable) {
-        const std::string text = lesson::plain(choice.text);
-        const bool names_it =
-            text == breach_words(row.property).text() || text == promise_words(row.property).text();
-        if (!names_it || breaks(played.chronicle.headlines(span), row.property)) continue;
-        errors.push_back(lesson::at_line(played.lesson.file, choice.line,
-                                         words::tr("The next step does not violate this check. "
-                                                   "Move its end, or remove the question.")));
-      }
+      const std::optional<Property> named = property_named_by(choice);
+      if (!named || breaks(played.chronicle.headlines(span), *named)) continue;
+      errors.push_back(lesson::at_line(played.lesson.file, choice.line,
+                                       words::tr("The next step does not violate this check. "
+                                                 "Move its end, or remove the question.")));
     }
   }
   return errors;

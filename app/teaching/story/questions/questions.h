@@ -60,6 +60,8 @@ Proposal proposal_of(const Question& question);
 // Options that name a property have no condition, so a lesson's check cannot test them. Returns an
 // error for each that is marked as right, although the next step does not violate its property.
 std::vector<std::string> wrong_properties(const Played& played);
+// True if its conditions or wrong_properties() test the question's answer.
+bool is_checked_in_story(const lesson::Predict& question);
 
 // Return lines of a `predict` block.
 std::string question_line(const Proposal& proposal);

@@ -281,6 +281,11 @@ StepWords inside_close_up(Played& played, raft::NodeId id) {
            more)};
 }
 
+std::string close_up_focus(const sim::Fact& message) {
+  return "link " + raft::node_name(message.from.node) + "->" + raft::node_name(message.to.node) +
+         ", show message m" + std::to_string(message.message);
+}
+
 }  // namespace
 
 Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseLook& look) {
@@ -307,9 +312,7 @@ Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseL
     if (look.at_vote) told = vote_close_up(arrival);
     const bool shows_vote = !told.title.empty() && arrival.led;
     if (!shows_vote) told = arrival_close_up(arrival);
-    told.focus = "link " + raft::node_name(arrival.from()) + "->" + raft::node_name(arrival.to()) +
-                 ", show message m" + std::to_string(look.message) +
-                 (shows_vote ? ", show vote" : "");
+    told.focus = close_up_focus(arrival.end) + (shows_vote ? ", show vote" : "");
     notes =
         phrase("This close-up looks back at tick {1}. Read the message first, and then the checks.",
                sim::short_text({arrival.end.at.millis}));
@@ -319,6 +322,23 @@ Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseL
               .discreet = told.text,
               .focus = told.focus,
               .notes = notes};
+}
+
+Result<Told> tell_any_close_up(Played& played, const sim::Position& at, const CloseLook& look) {
+  RAFT_TRY_ASSIGN(Told told, tell_close_up(played, at, look));
+  if (!told.title.empty()) return told;
+  RAFT_TRY(move_session(played.session, at));
+  if (played.session.view().node(look.node) != nullptr)
+    told.title = phrase("Inside {1}", look.node);
+  for (const sim::Fact& fact : played.session.facts()) {
+    if (look.message == 0 || fact.message != look.message || fact.from.node == raft::kNoNode ||
+        fact.to.node == raft::kNoNode)
+      continue;
+    told.title = phrase("A message from {1} to {2}", fact.from.node, fact.to.node);
+    told.focus = close_up_focus(fact);
+    break;
+  }
+  return told;
 }
 
 }  // namespace story

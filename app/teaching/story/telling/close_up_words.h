@@ -18,5 +18,8 @@ struct CloseLook {
 // if the message is still on its way, or has done nothing worth telling. Moves the session.
 // Errors: those of Session::seek().
 Result<Told> tell_close_up(Played& played, const sim::Position& at, const CloseLook& look);
+// The same, but any node and any message between nodes gets a title, if only a plain one without a
+// text.
+Result<Told> tell_any_close_up(Played& played, const sim::Position& at, const CloseLook& look);
 
 }  // namespace story

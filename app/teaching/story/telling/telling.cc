@@ -263,16 +263,16 @@ Phrase Told::text(bool is_discreet) const {
 Result<Told> tell(Played& played, const Span& span) {
   RAFT_TRY_ASSIGN(const Passage passage, passage_of(played, without_skipped_start(played, span)));
   RAFT_TRY_ASSIGN(const StepWords point, weightiest_point(passage));
-  Phrase text;
+  Phrase text, others;
   for (const Headline& one : passage.headlines()) {
     if (!one.commanded || std::count(point.tells.begin(), point.tells.end(), &one) > 0) continue;
-    text = then(text, side_deed_words(passage, one, point));
+    Phrase& part = point.headline != nullptr && point.headline->at.at < one.at.at ? others : text;
+    part = then(part, side_deed_words(passage, one, point));
   }
   // In the reason, "it" is the title's request. So other requests are told after it.
   const std::size_t of_requests =
       passage.all(News::kAnswer).size() + passage.all(News::kRequest).size();
-  const Phrase others =
-      of_requests == passage.headlines().size() ? std::exchange(text, {}) : Phrase();
+  if (of_requests == passage.headlines().size()) others = then(std::exchange(text, {}), others);
   if (!text.empty() && needs_title_again(passage, point))
     text = then(text, as_sentence(point.title));
   return Told{point.title,

@@ -14,8 +14,8 @@ enum class Hint : std::uint8_t { kCommits, kElections, kWhyItWaits };
 
 struct Told {
   words::Phrase title{};
-  words::Phrase deeds{};     // the commands that the title does not tell
-  words::Phrase others{};    // the same for other requests, if the title is about a request
+  words::Phrase deeds{};     // the commands before the title's event
+  words::Phrase others{};    // later commands, and other requests if the title is about a request
   words::Phrase reason{};    // explains the title
   words::Phrase discreet{};  // the reason without what may answer a question
   Hint hint = Hint::kCommits;

@@ -5,19 +5,6 @@
 #include "app/front_ends/window/features/story/storytelling.h"
 
 namespace ui {
-namespace {
-
-// If the chosen step gets another end, the stage goes there, because the step's words are about it.
-void restore_and_follow_step(Storytelling& telling, Status (story::Document::*restore)()) {
-  const auto end_of_step = [&telling] {
-    const story::Played* played = telling.document()->played();
-    return played == nullptr ? sim::Position{} : played->span_of(telling.step()).to;
-  };
-  const sim::Position before = end_of_step();
-  if (telling.edit(restore) && end_of_step() != before) telling.choose(telling.step());
-}
-
-}  // namespace
 
 Status Storytelling::open(const std::string& path) {
   commit();
@@ -70,13 +57,13 @@ void Storytelling::undo() {
     return file_.keep();
   }
   if (!document_->can_undo() && !earlier_.empty()) return exchange_story(earlier_, later_);
-  restore_and_follow_step(*this, &story::Document::undo);
+  edit(&story::Document::undo);
 }
 
 void Storytelling::redo() {
   commit();
   if (can_redo_draft()) return exchange_story(later_, earlier_);
-  restore_and_follow_step(*this, &story::Document::redo);
+  edit(&story::Document::redo);
 }
 
 // Each commit plays the run again, so not every key gets one.

@@ -21,7 +21,7 @@ struct StoryHandler {
       case Button::kTrimHere:
         return telling.trim_here();
       case Button::kTrimLulls:
-        return void(telling.edit(&Document::trim_lulls));
+        return void(telling.edit_steps(&Document::trim_lulls));
       case Button::kAddPress:
         return telling.add_press();
       case Button::kRemoveWayIn:
@@ -46,6 +46,10 @@ struct StoryHandler {
         return telling.add_new_part();
       case Button::kDeclineNewPart:
         return telling.decline_new_part();
+      case Button::kEditAnyway:
+        return telling.edit_anyway();
+      case Button::kKeepAnswer:
+        return telling.warning.reset();
     }
   }
 
@@ -74,12 +78,13 @@ struct StoryHandler {
 
   void operator()(const ChooseStep& ask) { telling.choose(ask.step); }
   void operator()(const JoinWithNext& ask) {
-    telling.edit([&](Document& story) { return story.join_with_next(ask.step); });
+    telling.edit_steps([ask](Document& story) { return story.join_with_next(ask.step); });
   }
   void operator()(const RemoveStep& ask) {
-    telling.edit([&](Document& story) { return story.remove(ask.step); });
+    telling.edit_steps([ask](Document& story) { return story.remove(ask.step); });
   }
   void operator()(const ToggleFocus& ask) { telling.toggle_focus(ask.item); }
+  void operator()(const AddCloseUp& ask) { telling.add_close_up({ask.message, ask.node}); }
   void operator()(const RemovePress& ask) { telling.remove_press(ask.field); }
   void operator()(const SetPicture& ask) {
     telling.edit([&](Document& story) { return story.set_picture(ask.step, ask.logs); });
@@ -110,13 +115,13 @@ struct StoryHandler {
   void operator()(const DragHandle& ask) { telling.view().go_to(telling.view().event_at(ask.at)); }
   void operator()(const MoveStepEnd& ask) {
     const sim::Position to = telling.view().at();
-    telling.edit([&](Document& story) { return story.move_end(ask.step, to); });
+    telling.edit_steps([ask, to](Document& story) { return story.move_end(ask.step, to); });
     telling.choose(ask.step);
   }
   void operator()(const MoveTrimEdge& ask) {
     story::Span moved = ask.trim;
     (ask.start ? moved.from : moved.to) = telling.view().at();
-    telling.edit([&](Document& story) { return story.move_trim(ask.trim, moved); });
+    telling.edit_steps([ask, moved](Document& story) { return story.move_trim(ask.trim, moved); });
   }
   void operator()(const Untrim& ask) {
     telling.edit([&](Document& story) { return story.untrim(ask.trim); });

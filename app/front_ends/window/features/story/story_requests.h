@@ -33,6 +33,8 @@ enum class Button : std::uint8_t {
   kBackToStory,
   kAddNewPart,
   kDeclineNewPart,
+  kEditAnyway,
+  kKeepAnswer,
 };
 
 // --- The start screen
@@ -63,6 +65,11 @@ struct RemoveStep {
 };
 struct ToggleFocus {
   std::string item;
+};
+// One of the two is set.
+struct AddCloseUp {
+  std::uint64_t message = 0;
+  raft::NodeId node{};
 };
 struct RemovePress {
   std::size_t field = 0;  // index into the fields of Storytelling::typed
@@ -113,10 +120,11 @@ struct Untrim {
 
 struct InStory {
   std::variant<in_story::Button, in_story::ChooseStep, in_story::JoinWithNext, in_story::RemoveStep,
-               in_story::ToggleFocus, in_story::RemovePress, in_story::SetPicture,
-               in_story::SetWayIn, in_story::RewordQuestion, in_story::RemoveQuestion,
-               in_story::MakeTask, in_story::RemoveTask, in_story::GoTo, in_story::DragHandle,
-               in_story::MoveStepEnd, in_story::MoveTrimEdge, in_story::Untrim, in_story::AtStart>
+               in_story::ToggleFocus, in_story::AddCloseUp, in_story::RemovePress,
+               in_story::SetPicture, in_story::SetWayIn, in_story::RewordQuestion,
+               in_story::RemoveQuestion, in_story::MakeTask, in_story::RemoveTask, in_story::GoTo,
+               in_story::DragHandle, in_story::MoveStepEnd, in_story::MoveTrimEdge,
+               in_story::Untrim, in_story::AtStart>
       what;
 };
 

@@ -139,6 +139,7 @@ void Storytelling::take(std::unique_ptr<story::Document> document,
 }
 
 void Storytelling::refresh() {
+  warning.reset();
   dropped_.reset();
   dropped_forms_.clear();
   view_.show(document_->played());
@@ -243,18 +244,49 @@ void Storytelling::play_or_pause() {
   view_.play_to(span.to);
 }
 
-bool Storytelling::edit(const std::function<Status(story::Document&)>& change) {
+bool Storytelling::edit(const Edit& change) {
   commit();
+  const auto end_of_step = [this] {
+    const story::Played* played = document_->played();
+    return played == nullptr ? sim::Position{} : played->span_of(step_).to;
+  };
+  const sim::Position before = end_of_step();
   const Status done = change(*document_);
   state_.notice = done ? "" : done.error().message;
   refresh();
+  if (done && end_of_step() != before) choose(step_);
   file_.keep();
   return done.has_value();
 }
 
+bool Storytelling::edit_steps(const Edit& change, bool next_step) {
+  const auto show_result = [this, next_step, next = step_ + 1](bool done) {
+    if (done && next_step) choose(next);
+    return done;
+  };
+  std::string question;
+  const bool done = edit([&](story::Document& story) -> Status {
+    RAFT_TRY_ASSIGN(question, story.edit_keeping_answers(change));
+    return ok();
+  });
+  if (question.empty()) return show_result(done);
+  warning = {question, [this, change, show_result] { show_result(edit(change)); }};
+  return false;
+}
+
+void Storytelling::edit_anyway() {
+  if (const std::optional<Warning> waiting = std::exchange(warning, std::nullopt)) waiting->go_on();
+}
+
+void Storytelling::add_close_up(const story::CloseLook& look) {
+  edit_steps([step = step_, at = view_.at(),
+              look](story::Document& story) { return story.add_close_up(step, at, look); },
+             true);
+}
+
 void Storytelling::end_step_here() {
   const sim::Position at = view_.at();
-  if (edit([&](story::Document& story) { return story.split(at); })) go_to(at);
+  if (edit_steps([at](story::Document& story) { return story.split(at); })) go_to(at);
 }
 
 void Storytelling::trim_here() {
@@ -265,7 +297,7 @@ void Storytelling::trim_here() {
   }
   story::Span span{*trim_start_, view_.at()};
   if (story::is_before(span.to, span.from)) std::swap(span.from, span.to);
-  edit([&](story::Document& story) { return story.trim(span); });
+  edit_steps([span](story::Document& story) { return story.trim(span); });
 }
 
 // A focus may name a node that has no highlight, such as a leader. A click must give it one.
@@ -338,7 +370,16 @@ bool Storytelling::take_keys() {
 void Storytelling::record_again() {
   commit();
   if (document_->played() == nullptr) return;
-  files_.leave([this, step = step_]() -> Status {
+  for (const story::AnsweredQuestion& one : document_->answered()) {
+    if (!story::is_before(document_->played()->span_of(step_).from, one.at)) continue;
+    warning = {one.question, [this, step = step_] { record_from(step); }};
+    return;
+  }
+  record_from(step_);
+}
+
+void Storytelling::record_from(std::size_t step) {
+  files_.leave([this, step]() -> Status {
     const story::Played& played = *document_->played();
     RAFT_TRY_ASSIGN(session::Session run,
                     session::Session::replay(played.session.recording(),

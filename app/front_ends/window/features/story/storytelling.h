@@ -108,8 +108,20 @@ class Storytelling {
   void add_press();
   void remove_press(std::size_t field);
   const std::vector<story::WayInOffer>& ways_in();
-  // An error appears as a notice. Returns true if there is none.
-  bool edit(const std::function<Status(story::Document&)>& change);
+  using Edit = std::function<Status(story::Document&)>;
+  // An error appears as a notice. Returns true if there is none. If the chosen step gets another
+  // end, the stage goes there, because the step's words are about it.
+  bool edit(const Edit& change);
+  // The same, but an edit that takes away a question's answer waits in `warning`. So it must own
+  // its values. `next_step` chooses the step after the chosen one once the edit is made.
+  bool edit_steps(const Edit& change, bool next_step = false);
+  struct Warning {
+    std::string question;
+    std::function<void()> go_on;
+  };
+  std::optional<Warning> warning;  // any edit ends it
+  void edit_anyway();
+  void add_close_up(const story::CloseLook& look);
   void end_step_here();
   // The first call marks the start, and the second trims.
   void trim_here();
@@ -175,6 +187,7 @@ class Storytelling {
   // Returns the line at which the shown press gets its focus, or 0.
   std::size_t line_of_focus();
   bool run_has_changed() const;
+  void record_from(std::size_t step);
 
   session::Session& session_;
   UiState& state_;

@@ -31,9 +31,12 @@ class PredictionCard {
     column.gap(Gap::kMedium);
     if (decided_) return add_verdict(column);
     for (std::size_t i = 0; i < predict_.choices.size(); ++i) add_choice(column, i);
-    if (!open_)
-      column.text(answer_ ? tr("The run will decide.") : tr("You have skipped this question."),
-                  guide_.note);
+    if (open_) return;
+    column.text(!answer_ ? tr("You have skipped this question.")
+                : lesson::is_checked(predict_)
+                    ? tr("The run will decide.")
+                    : tr("The answer follows. It is not checked against the run."),
+                guide_.note);
   }
 
  private:

@@ -1,4 +1,8 @@
-// The chosen step in the class picture. A click on a node or an entry makes it the step's focus.
+// The chosen step in the class picture. A click adds a close-up, or changes the step's focus.
+#include <algorithm>
+#include <optional>
+#include <utility>
+
 #include "app/front_ends/window/features/story/panels/story.h"
 #include "app/front_ends/window/features/story/story_requests.h"
 #include "raft/node_name.h"
@@ -14,12 +18,38 @@ picture::Frame stage_frame(const scene::Box& box) {
   return {box, box.w / kWideLayout, false, inset.margin};
 }
 
-// Returns what a click on the mark adds to a `focus`, or an empty text.
-std::string focus_item(const picture::Mark& mark) {
-  if (mark.kind == picture::MarkKind::kNode) return "node " + raft::node_name(mark.node);
-  if (mark.kind != picture::MarkKind::kEntries || mark.entries.first != mark.entries.last)
-    return "";
-  return "log " + std::to_string(mark.entries.first);
+// What the mouse does with a mark of the picture.
+struct StageOffer {
+  std::string widget{};  // empty: it does nothing
+  std::string tip{};
+  InStory click{};
+  std::optional<InStory> right_click{};
+};
+
+StageOffer stage_offer(const picture::Mark& mark, const picture::Content& content) {
+  using in_story::AddCloseUp;
+  using in_story::ToggleFocus;
+  const std::string node = raft::node_name(mark.node);
+  if (mark.kind == picture::MarkKind::kNode)
+    return {"node:" + node,
+            tr("Click to add a close-up. Right-click to highlight it, or to stop that"),
+            {AddCloseUp{.node = mark.node}},
+            InStory{ToggleFocus{"node " + node}}};
+  if (mark.kind == picture::MarkKind::kEntries && mark.entries.first == mark.entries.last) {
+    const std::string index = std::to_string(mark.entries.first);
+    return {"entry:" + node + ":" + index,
+            tr("Click to point students at this, or to stop that"),
+            {ToggleFocus{"log " + index}}};
+  }
+  const auto is_between_nodes = [&mark](const picture::Message& one) {
+    return one.id == mark.number && one.client == 0;
+  };
+  if (mark.kind != picture::MarkKind::kMessage || mark.number == 0 ||
+      std::none_of(content.messages.begin(), content.messages.end(), is_between_nodes))
+    return {};
+  return {"message:" + std::to_string(mark.number),
+          tr("Click to add a close-up"),
+          {AddCloseUp{.message = mark.number}}};
 }
 
 }  // namespace
@@ -40,23 +70,24 @@ void draw_story_stage(PanelContext& c, const scene::Box& box) {
   }
   if (s.h() < kLeastForTitle) shown.headline.clear();
   const scene::Box all{0, 0, s.w(), s.h()};
+  const picture::Content content = view.content(press);
   const picture::Marks marks =
       picture::draw(s.pen(), stage_frame(all),
-                    {view.content(press), deck->scene().needs(press), shown,
+                    {content, deck->scene().needs(press), shown,
                      s.h() < kLeastForText ? picture::Bands{} : picture::usual_bands()});
   const Touch touch = s.touch("stage", all, true, false);
+  StageOffer hovered;
   for (const picture::Mark& mark : marks) {
-    const std::string item = focus_item(mark);
-    if (item.empty()) continue;
-    const std::string node = raft::node_name(mark.node);
-    const bool is_node = mark.kind == picture::MarkKind::kNode;
-    c.gui.widgets.add(
-        is_node ? "node:" + node : "entry:" + node + ":" + std::to_string(mark.entries.first),
-        s.at(mark.box.x, mark.box.y), s.at(mark.box.right(), mark.box.bottom()), true);
-    if (!touch.hovered || !mark.box.contains(s.mouse())) continue;
-    s.tip("story.focus", touch, {tr("Click to point students at this, or to stop that")});
-    if (touch.clicked) c.out.emplace_back(InStory{in_story::ToggleFocus{item}});
+    StageOffer offer = stage_offer(mark, content);
+    if (offer.widget.empty()) continue;
+    c.gui.widgets.add(offer.widget, s.at(mark.box.x, mark.box.y),
+                      s.at(mark.box.right(), mark.box.bottom()), true);
+    if (touch.hovered && mark.box.contains(s.mouse())) hovered = std::move(offer);
   }
+  if (hovered.widget.empty()) return;
+  s.tip("story.focus", touch, {hovered.tip});
+  if (touch.clicked) c.out.emplace_back(hovered.click);
+  if (touch.right_clicked && hovered.right_click) c.out.emplace_back(*hovered.right_click);
 }
 
 }  // namespace ui::drawing

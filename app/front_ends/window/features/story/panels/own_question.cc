@@ -78,11 +78,16 @@ bool add_own_option(Column& page, QuestionForm& form, std::size_t i) {
   page.gap(Gap::kTight);
   page.between({right_mark(page, false)}, [&](Column& rest) {
     const std::string sentence = question.condition_words(i);
-    rest.line({piece::grown(piece::button(
-        "story.condition:" + number,
-        {.label = sentence.empty() ? tr("Choose a condition…") : tr("Change the condition…")},
-        [&form, i] { form.choosing = i; }))});
-    if (!sentence.empty()) rest.text(tr("Right if: {1}", sentence), rest.type().small);
+    if (question.by_run) {
+      rest.line({piece::grown(piece::button(
+          "story.condition:" + number,
+          {.label = sentence.empty() ? tr("Choose a condition…") : tr("Change the condition…")},
+          [&form, i] { form.choosing = i; }))});
+      if (!sentence.empty()) rest.text(tr("Right if: {1}", sentence), rest.type().small);
+    } else {
+      rest.line({piece::toggle("story.right:" + number, option.right),
+                 piece::text(tr("This option is right"), rest.type().small)});
+    }
     rest.gap(Gap::kTight);
     rest.text(tr("Reason, shown to those who choose it"), rest.type().faint);
     rest.line({piece::input(
@@ -111,8 +116,12 @@ void add_question_form(PanelContext& c, Column& page, QuestionForm& form) {
   page.gap(Gap::kTight);
   std::size_t right = 0;
   while (right < options.size() && !question.is_right(right)) ++right;
-  page.text(lack.empty() ? tr("The run makes option {1} right.", right + 1) : lack,
-            page.type().small);
+  const std::string verdict = question.by_run ? tr("The run makes option {1} right.", right + 1)
+                                              : tr("Not checked against the run");
+  page.text(lack.empty() ? verdict : lack, page.type().small);
+  page.flow({piece::either("story.decider", tr_later("The run decides"), tr_later("I decide"),
+                           question.by_run)},
+            Gap::kSmall);
   page.field(tr("Your question"), {piece::input("story.question", question.words.question,
                                                 {.mono = false, .lines = 2})});
   std::optional<std::size_t> removed;

@@ -97,6 +97,8 @@ void add_questions_of(PanelContext& c, Column& page, std::size_t step) {
     page.card(dashed, [&](Column& card) {
       card.between({piece::label("?", card.type().heading)}, [&](Column& words) {
         words.text(lesson::plain(question->question), words.type().small);
+        if (!story::is_checked_in_story(*question))
+          words.text(tr("Not checked against the run"), words.type().faint);
         words.flow({story_link(words, "reword" + name, tr("Reword"), {}, reword),
                     story_link(words, "remove" + name, tr("Remove"), {}, remove)},
                    Gap::kTight);

@@ -74,17 +74,27 @@ void add_transport(PanelContext& c, Column& bar) {
   if (runs) bar.line({drawing::story_tape(c)});
 }
 
+// REQUIRES: the lesson has no errors.
+std::string good_verdict_of(const story::Document& document) {
+  std::vector<const lesson::Predict*> asked;
+  if (document.played() != nullptr)
+    asked = lesson::parts_of<lesson::Predict>(document.played()->lesson.steps);
+  if (asked.empty()) return tr("The lesson plays without errors.");
+  const auto unchecked = std::count_if(asked.begin(), asked.end(), [](const lesson::Predict* one) {
+    return !story::is_checked_in_story(*one);
+  });
+  return unchecked == 0 ? tr("Every answer agrees with the run.")
+                        : tr("No errors. Answers not checked: {1}", unchecked);
+}
+
 void add_ending(PanelContext& c, Column& foot) {
   const story::Document& document = *c.part<Storytelling>().document();
   const bool wrong = document.has_errors();
-  const bool asks = document.played() != nullptr &&
-                    !lesson::parts_of<lesson::Predict>(document.played()->lesson.steps).empty();
   if (wrong || (!c.layout.tabbed && c.layout.h >= kLeastHeightForVerdict)) {
     foot.line({piece::icon(wrong ? scene::Icon::kCross : scene::Icon::kCheck,
                            wrong ? foot.theme().danger : foot.theme().ink2),
-               piece::text(wrong  ? tr("The lesson has errors. They are marked in red.")
-                           : asks ? tr("Every answer agrees with the run.")
-                                  : tr("The lesson plays without errors."),
+               piece::text(wrong ? tr("The lesson has errors. They are marked in red.")
+                                 : good_verdict_of(document),
                            wrong ? foot.type().error : foot.type().small)});
     foot.gap(Gap::kSmall);
   }
@@ -99,27 +109,39 @@ void add_ending(PanelContext& c, Column& foot) {
              piece::grown(action_button(c, action::kExport, {.kind = ButtonKind::kPrimary}))});
 }
 
+void draw_top_bar(PanelContext& c, scene::Box& rest, const std::string& text,
+                  const Pieces& buttons) {
+  const auto content = [&](Column& bar) { bar.row(text, "", buttons); };
+  const float margin = pane_margin(c.layout);
+  Pane s(c.gui, "###story_new_part",
+         cut_top(rest, height_of(c.gui, rest.w, margin, Gap::kSmall, content)),
+         c.gui.theme->select);
+  draw_centred(s, margin, content);
+}
+
+void draw_warning_bar(PanelContext& c, scene::Box& rest, const std::string& question) {
+  draw_top_bar(
+      c, rest, tr("This takes away the answer to your question “{1}”", question),
+      {story_button("anyway", {.label = tr("Do it anyway")},
+                    c.sends(InStory{in_story::Button::kEditAnyway})),
+       story_button("keep_answer", {.label = tr("Keep the answer"), .kind = ButtonKind::kPrimary},
+                    c.sends(InStory{in_story::Button::kKeepAnswer}))});
+}
+
 void draw_new_part_bar(PanelContext& c, scene::Box& rest) {
   const bool other = c.part<Storytelling>().has_other_run();
   const std::string offer =
       other ? tr("Your story keeps its own run. Draft again uses the changed one")
             : c.part<Storytelling>().new_part();
   if (offer.empty()) return;
-  const auto content = [&](Column& bar) {
-    bar.row(offer, "",
-            {story_button(other ? "draft_changed" : "add_part",
-                          {.label = other ? tr("Draft again") : tr("Add it to the story"),
-                           .kind = ButtonKind::kPrimary},
-                          c.sends(InStory{other ? in_story::Button::kDraftAgain
-                                                : in_story::Button::kAddNewPart})),
-             story_button("decline_part", {.label = tr("Not now")},
-                          c.sends(InStory{in_story::Button::kDeclineNewPart}))});
-  };
-  const float margin = pane_margin(c.layout);
-  Pane s(c.gui, "###story_new_part",
-         cut_top(rest, height_of(c.gui, rest.w, margin, Gap::kSmall, content)),
-         c.gui.theme->select);
-  draw_centred(s, margin, content);
+  draw_top_bar(c, rest, offer,
+               {story_button(other ? "draft_changed" : "add_part",
+                             {.label = other ? tr("Draft again") : tr("Add it to the story"),
+                              .kind = ButtonKind::kPrimary},
+                             c.sends(InStory{other ? in_story::Button::kDraftAgain
+                                                   : in_story::Button::kAddNewPart})),
+                story_button("decline_part", {.label = tr("Not now")},
+                             c.sends(InStory{in_story::Button::kDeclineNewPart}))});
 }
 
 void draw_middle(PanelContext& c, const scene::Box& rest) {
@@ -156,7 +178,11 @@ Piece story_link(const Column& page, const std::string& name, const std::string&
 void draw_story(PanelContext& c) {
   scene::Box rest{0, c.layout.header.bottom(), c.layout.w, c.layout.h - c.layout.header.bottom()};
   if (c.part<Storytelling>().start() != nullptr) return draw_story_start(c, rest);
-  draw_new_part_bar(c, rest);
+  if (const auto& warning = c.part<Storytelling>().warning) {
+    draw_warning_bar(c, rest, warning->question);
+  } else {
+    draw_new_part_bar(c, rest);
+  }
   draw_foot(c, "###story_time", rest, [&](Column& bar) { add_transport(c, bar); });
   drawing::draw_edge(c, "###story_lower_edge", cut_bottom(rest, kStoryEdge));
   const bool three = c.layout.w >= kThreePanesFrom;
