@@ -94,7 +94,7 @@ constexpr std::string_view kEditsLecture = "lecture ";
 void restore_lecture_editor(ui::App& app, const std::string& path) {
   ui::LectureEditor& editor = app.part<ui::LectureEditor>();
   const std::vector<ui::Spare> spares = editor.file().spares();
-  if (!path.empty()) return editor.take_file(path);
+  if (!path.empty()) return editor.take_files({path});
   if (spares.empty()) return app.part<ui::Welcome>().open_lectures();
   ui::close_dialog_if(app.state(), editor.file().recover(spares.front().path));
 }
