@@ -332,8 +332,6 @@ TEST(StoryOffer, CommandsOfOneMomentComeBackTogetherButASlipGoes) {
 
 TEST(StoryOffer, PutBackMayChangeWhichEntryThePointNames) {
   const Chosen repair(fault_run("backtracking"), PointKind::kLogRepair);
-  repair.card();
-  repair.offer->put_back({5, 6});
   EXPECT_TRUE(tells(repair.card(), {"put b 1 via n1", "put c 1 via n1", "put d 1 via n1"}));
   // Each of these moves the delays, so that another of the three writes may come first.
   for (const std::size_t command : {1U, 2U, 8U, 9U, 10U, 11U, 12U, 14U}) {

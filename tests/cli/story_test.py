@@ -63,6 +63,12 @@ class StoryTest(CliCase):
         self.assertEqual(Path(self.path("two.md")).read_text().count("```predict"), 2)
         self.ok("lesson", "check", "two.md")
 
+    def test_writes_that_change_only_a_detail_can_be_put_back(self):
+        run = str(ROOT / "tests/faults/story/backtracking.scenario")
+        [number] = [card["number"] for card in self.offer(run, "--all")["points"] if card["title"] == "An uncommitted entry is replaced"]
+        [card] = self.offer(run, "--point", str(number), "--put-back", "6,7")["points"]
+        self.assertLessEqual({"put c 1 via n1", "put d 1 via n1"}, set(card["commands"]))
+
     def test_each_card_has_as_many_slides_as_its_export(self):
         run = self.write("c.scenario", CRASH)
         first, whole = self.offer(run), self.offer(run, "--all")

@@ -228,6 +228,22 @@ TEST_F(OwnLecture, PlayARunBeginsANewRunAlsoAfterALesson) {
   EXPECT_EQ(h().view().config.client_timeout, sim::ClusterConfig().client_timeout);
 }
 
+TEST_F(OwnLecture, ItsFileOffersThePlaceAtWhichItWasLeftInTheEditor) {
+  edit("1 A\n1 B\n1 C\n");
+  click("editor.teach");
+  h().key(key::kPageDown);
+  click("notes.end");
+  Lecture& lecture = w_.app().part<Lecture>();
+  ASSERT_TRUE(lecture.open(path("a.playlist")));
+  ASSERT_TRUE(lecture.offered_stop());
+  EXPECT_EQ(lecture.offered_stop()->place.scene, 1U);
+}
+
+TEST_F(OwnLecture, ACopyOfTheChineseLectureHasItsChineseDiagrams) {
+  words::use_language(words::Language::kChinese);
+  EXPECT_TRUE(lesson::shipped_file("pictures/roles.png").ends_with("zh/pictures/roles.png"));
+}
+
 TEST_F(OwnLecture, ScenesMoveWithTheirCommentsByMouseAndKeys) {
   const std::string text = "# Monday\nTitle:  T\n1 A\n# about B\n2    B\nroom: 12\n3 C\n# end\n";
   edit(text);

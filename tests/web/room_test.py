@@ -1,6 +1,6 @@
 """A class in Chromium: room_test.py PROGRAM PAGES PICTURES. Each phone has a host name of its own below localhost, and so its own storage.
 
-At night, 30 phones follow "A first lecture" to its end. Otherwise they follow its first lesson.
+At night, 30 phones follow "A first lecture" to its end. Otherwise they follow the lesson about the first election.
 """
 
 import csv
@@ -20,6 +20,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "room"))
 from rooms import Phone, Room, until  # noqa: E402
 
 WHOLE = bool(os.environ.get("WEB_TEST_NIGHT"))
+STORED_LECTURE = str(Path(__file__).resolve().parents[1] / "ui/stored.playlist")
 NUMBERS = itertools.count()
 TEXT = "document.body.innerText"
 PLACED_WORDS = re.compile(r"<text[^>]*>[^<]*")
@@ -108,7 +109,7 @@ class InChromium(unittest.TestCase):
             self.assertEqual([(one["id"], one["nodes"][0]["html"]) for one in found], [])
 
     def test_30_phones_follow_a_first_lecture(self):
-        room = self.room(STORED_LECTURE)
+        room = self.room("lecture" if WHOLE else STORED_LECTURE)
         notes = Tab(self.user, f"{room.address}desk#{room.key}", 1280, 800, touch=False)
         wall = Tab(self.user, f"{room.address}wall#{room.key}", 1280, 720, touch=False)
         self.assertNotIn(room.key, wall.get("location.href"))

@@ -67,10 +67,11 @@ std::string shipped_file(const std::string& name) {
   const fs::path file = os::normal(name);
   if (folder.empty() || name.empty() || file.has_root_path() || *file.begin() == "..") return "";
   const std::string path = os::text_of(folder / file);
+  const std::string translated = os::text_of(fs::path(folder) / kTranslations / file);
   std::error_code ignored;
   if (words::language() == words::Language::kChinese &&
-      fs::is_regular_file(translation_path(path), ignored))
-    return translation_path(path);
+      fs::is_regular_file(translated, ignored))
+    return translated;
   return fs::is_regular_file(path, ignored) ? path : "";
 }
 

@@ -182,11 +182,11 @@ class PointAsker {
                "election?",
                point_.winner, point_.node),
         {{phrase("It wins"),
-          phrase("Its term is newer, and its log is not behind. So the others vote for it."),
+          phrase("By §6 of the paper the voters would ignore it, but here they do that only with check-quorum."),
           leads},
          {phrase("It loses"),
           phrase(
-              "Voters stand by their leader only with check-quorum, as in section 6 of the paper."),
+              "That is the answer by §6 of the paper. Here its newer term gets the votes."),
           "not " + leads}});
   }
 

@@ -55,20 +55,21 @@ Status Lecture::take(presenting::SceneRun run) {
 // Loads all characters at once, so that no press has to wait for the fonts.
 void Lecture::expect_texts(const lesson::Playlist& list) {
   for (const lesson::Scene& scene : list.scenes) {
-    look_.expect_drawn(scene.title);
+    look_.expect_drawn(scene.title + scene.text + scene.notes);
     if (!files::names_lesson(scene.file)) continue;
     if (const auto text = lesson::read_lesson_file(lesson::path_of(list, scene)))
       look_.expect_drawn(*text);
   }
 }
 
-Status Lecture::open(const std::string& path) {
+Status Lecture::open(const std::string& path, const std::string& original) {
   const words::LanguageScope language(state_.language);
   RAFT_TRY_ASSIGN(lesson::Playlist list, lesson::load_playlist(path));
   RAFT_TRY_ASSIGN(presenting::Lecture plan, presenting::Lecture::begin(std::move(list), *this));
   plan_ = std::move(plan);
   detour_.reset();
-  offered_stop_ = noted_stop_ = find_stop(state_.lecture_stops, *playlist());
+  file_in_stops_ = original.empty() ? playlist()->file : original;
+  offered_stop_ = noted_stop_ = find_stop(state_.lecture_stops, file_in_stops_, playlist()->scenes.size());
   expect_texts(plan_->playlist());
   start_clock();
   // The notes would close demo mode, so they open before it.
@@ -128,6 +129,7 @@ Status Lecture::plan_lesson() {
   const std::size_t press = lesson_->place().press;
   RAFT_TRY(keep_run(borrowed_.path));
   RAFT_TRY_ASSIGN(plan_, presenting::Lecture::begin(playlist_of_lesson(borrowed_.path), *this));
+  file_in_stops_ = borrowed_.path;
   noted_stop_.reset();
   state_.shown.open(Show::kLecture);
   return plan_->go_to({0, press});
@@ -179,7 +181,7 @@ void Lecture::remember_place() {
   std::optional<StoppedAt> stop;
   if (!is_over && place != presenting::Lecture::Place{})
     stop = StoppedAt{place, seconds() / kSecondsOfMinute};
-  if (std::exchange(noted_stop_, stop) != stop) note_stop(state_.lecture_stops, *playlist(), stop);
+  if (std::exchange(noted_stop_, stop) != stop) note_stop(state_.lecture_stops, file_in_stops_, stop);
 }
 
 void Lecture::speak() {

@@ -24,7 +24,8 @@ class Lecture final : private presenting::Venue {
   Lecture(UiState& state, Playback& playback, Files& files, Guide& guide, Look& look);
 
   // Opens a playlist and shows its first scene. On an error nothing changes.
-  Status open(const std::string& path);
+  // If the playlist is a temporary copy, `original` is the file for which its place is remembered.
+  Status open(const std::string& path, const std::string& original = "");
   // Closes the playlist, the notes and what the class sees. The run and an open room stay.
   void end();
   const lesson::Playlist* playlist() const { return plan_ ? &plan_->playlist() : nullptr; }
@@ -99,6 +100,7 @@ class Lecture final : private presenting::Venue {
   Look& look_;
   std::optional<presenting::Lecture> plan_, detour_, lesson_;
   std::optional<StoppedAt> offered_stop_, noted_stop_;
+  std::string file_in_stops_;
   std::optional<words::Language> lessons_language_;
   lesson::WordSearch lessons_;
   // The lesson of `lesson_`, or the one that could not become a lecture.

@@ -9,8 +9,7 @@ namespace ui {
 namespace {
 
 // A translation has the same scenes, and so shares the line of its original.
-std::string path_in_stops(const lesson::Playlist& playlist) {
-  const std::string& file = playlist.file;
+std::string path_in_stops(const std::string& file) {
   return usual_path(lesson::is_translation(file) ? lesson::original_path(file) : file);
 }
 
@@ -28,19 +27,18 @@ std::optional<StoppedAt> stop_in_line(std::string_view line, const std::string& 
 
 }  // namespace
 
-std::optional<StoppedAt> find_stop(const std::vector<std::string>& lines,
-                                   const lesson::Playlist& playlist) {
-  const std::string path = path_in_stops(playlist);
+std::optional<StoppedAt> find_stop(const std::vector<std::string>& lines, const std::string& file, std::size_t scenes) {
+  const std::string path = path_in_stops(file);
   for (const std::string& line : lines) {
     const std::optional<StoppedAt> stop = stop_in_line(line, path);
-    if (stop && stop->place.scene < playlist.scenes.size()) return stop;
+    if (stop && stop->place.scene < scenes) return stop;
   }
   return std::nullopt;
 }
 
-void note_stop(std::vector<std::string>& lines, const lesson::Playlist& playlist,
+void note_stop(std::vector<std::string>& lines, const std::string& file,
                const std::optional<StoppedAt>& stop) {
-  const std::string path = path_in_stops(playlist);
+  const std::string path = path_in_stops(file);
   std::erase_if(lines,
                 [&path](const std::string& line) { return stop_in_line(line, path).has_value(); });
   if (!stop) return;

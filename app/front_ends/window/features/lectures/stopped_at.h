@@ -16,11 +16,11 @@ struct StoppedAt {
   bool operator==(const StoppedAt&) const = default;
 };
 
-// Returns nullopt if no line is about this playlist, or if it no longer has that scene.
-std::optional<StoppedAt> find_stop(const std::vector<std::string>& lines,
-                                   const lesson::Playlist& playlist);
-// Without `stop`, it forgets the playlist.
-void note_stop(std::vector<std::string>& lines, const lesson::Playlist& playlist,
+// Returns nullopt if no line is about the lecture in `file`, or if it no longer has that scene.
+std::optional<StoppedAt> find_stop(const std::vector<std::string>& lines, const std::string& file,
+                                   std::size_t scenes);
+// Without `stop`, it forgets the lecture.
+void note_stop(std::vector<std::string>& lines, const std::string& file,
                const std::optional<StoppedAt>& stop);
 
 }  // namespace ui

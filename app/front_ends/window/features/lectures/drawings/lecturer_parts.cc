@@ -130,7 +130,7 @@ void draw_scene_card(PanelContext& c, Surface& s, const scene::Box& card,
   const scene::Theme& t = s.t();
   const lesson::Scene& planned = lecture.playlist().scenes[number];
   const bool here = number == lecture.place().scene, done = !here && lecture.has_shown(number);
-  const float rim = c.layout.small ? 7.0F : 11.0F, room = card.w - 2 * rim;
+  const float rim = std::min(c.layout.small ? 7.0F : 11.0F, card.w / 8), room = card.w - 2 * rim;
   const float upper = card.y + 0.3F * card.h + 5, lower = card.y + 0.72F * card.h;
   s.list().rect(card, 8,
                 here ? scene::Paint{.fill = t.select, .stroke = t.accent, .width = 1.5F}
@@ -145,7 +145,7 @@ void draw_scene_card(PanelContext& c, Surface& s, const scene::Box& card,
   const scene::Style soft{.size = 13, .color = t.ink2};
   const std::string title = presenting::short_title(lecture.playlist(), number);
   // A narrow card has only its number.
-  const bool fits = room >= std::min(80.0F, s.list().width(title, head));
+  const bool fits = room >= std::min(56.0F, s.list().width(title, head));
   const float end = s.list().text_within(card.x + rim, upper,
                                          fits ? title : std::to_string(number + 1), room, head);
   if (done) return scene::draw_icon(s.pen(), scene::Icon::kCheck, card.x + rim + 7, lower, t.ink3);
@@ -239,7 +239,7 @@ void draw_lecture_status(PanelContext& c, const scene::Box& box,
 
 void draw_lecture_scenes(PanelContext& c, const scene::Box& box,
                          const presenting::Lecture& lecture) {
-  constexpr float kLeastCard = 30, kWidestCard = 220, kLeastOwn = 160;
+  constexpr float kLeastCard = 30, kTitledCard = 110, kWidestCard = 220, kLeastOwn = 160;
   Pane s(c.gui, "###notes_scenes", box, c.gui.theme->panel);
   const float margin = c.layout.small ? 12.0F : 32.0F, rim = 0.15F * box.h;
   const float gap = c.layout.narrow ? 4.0F : kBetweenButtons, room = box.w - 2 * margin;
@@ -253,12 +253,23 @@ void draw_lecture_scenes(PanelContext& c, const scene::Box& box,
   const std::size_t others = std::min(
       count - 1, static_cast<std::size_t>(std::max(0.0F, room - own) / (kLeastCard + gap)));
   const std::size_t first = std::min(here - std::min(here, others / 2), count - 1 - others);
-  const float wide = std::min(
-      kWidestCard, (room - own) / static_cast<float>(std::max<std::size_t>(others, 1)) - gap);
+  const auto share = [&](float free, std::size_t cards) {
+    return std::min(kWidestCard, free / static_cast<float>(std::max<std::size_t>(cards, 1)) - gap);
+  };
+  // If not all titles fit, the single slides leave their room to the longer scenes.
+  const bool crowded = share(room - own, others) < kTitledCard;
+  const auto is_narrow = [&](std::size_t i) {
+    return crowded && i != here && lecture.playlist().scenes[i].is_slide();
+  };
+  std::size_t narrow = 0;
+  for (std::size_t i = first; i <= first + others; ++i) narrow += is_narrow(i) ? 1 : 0;
+  const float wide =
+      share(room - own - static_cast<float>(narrow) * (kLeastCard + gap), others - narrow);
+  const float slide = narrow == others ? share(room - own, others) : kLeastCard;
   float x = margin;
   for (std::size_t i = first; i <= first + others; ++i) {
     const float single = count == 1 ? std::min(room, 2 * own) : own;
-    const scene::Box card{x, rim, i == here ? single : wide, box.h - 2 * rim};
+    const scene::Box card{x, rim, i == here ? single : is_narrow(i) ? slide : wide, box.h - 2 * rim};
     draw_scene_card(c, s, card, lecture, i);
     x = card.right() + gap;
   }

@@ -321,7 +321,7 @@ Result<std::string> LectureEditor::playlist_to_show() {
 Status LectureEditor::teach() {
   RAFT_TRY_ASSIGN(const std::string playlist, playlist_to_show());
   parts_.files.leave([this, playlist]() -> Status {
-    RAFT_TRY(parts_.lecture.open(playlist));
+    RAFT_TRY(parts_.lecture.open(playlist, file_.path().empty() ? file_.title() : file_.path()));
     taught_ = playlist;
     return ok();
   });
