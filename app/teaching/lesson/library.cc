@@ -69,8 +69,7 @@ std::string shipped_file(const std::string& name) {
   const std::string path = os::text_of(folder / file);
   const std::string translated = os::text_of(fs::path(folder) / kTranslations / file);
   std::error_code ignored;
-  if (words::language() == words::Language::kChinese &&
-      fs::is_regular_file(translated, ignored))
+  if (words::language() == words::Language::kChinese && fs::is_regular_file(translated, ignored))
     return translated;
   return fs::is_regular_file(path, ignored) ? path : "";
 }

@@ -45,7 +45,9 @@ class EveryPress : public testing::TestWithParam<Way>,
   void expect(const std::string& button, const Consequence& consequence) {
     const std::string before = words();
     if (!press(button)) {
-      EXPECT_TRUE(button == "partition" && sight.content.islands.size() > 1) << transcript;
+      const bool has_nothing_to_cut =
+          sight.content.islands.size() > 1 || run().view().nodes.size() == 1;
+      EXPECT_TRUE(button == "partition" && has_nothing_to_cut) << transcript;
       return;
     }
     EXPECT_NE(words(), before) << transcript;

@@ -65,6 +65,9 @@ void add_loss_close_ups(StoryBook& book) {
   claim_of_message(
       book, "This close-up looks back at tick {1}. Read the message first, and then the checks.",
       [](const Said& said, Opened m) { return said.tick(1) == m.end.at; });
+  claim_of_message(book, "A message from {1} to {2}", [](const Said& said, Opened m) {
+    return said.node(1) == m.from && said.node(2) == m.to;
+  });
   claim_of_message(book, "Why {1} does not hear from {2}", [](const Said& said, Opened m) {
     return said.node(1) == m.to && said.node(2) == m.from && m.end.kind == FactKind::kDrop;
   });
@@ -341,7 +344,7 @@ void add_node_close_ups(StoryBook& book) {
                return r.node(r.memory->node).commit < said.number(1) &&
                       !r.run->commits(said.number(1), r.now()).empty();
              });
-  book.states_nothing({"What {1} knows"});
+  book.states_nothing({"What {1} knows", "Inside {1}"});
   book.claim("{1} follows {2} in term {3}. It takes new entries only from a leader.",
              [](const Said& said, Reading& r) {
                return r.node(said.node(1)).leader == said.node(2) &&

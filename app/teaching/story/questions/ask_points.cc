@@ -182,11 +182,11 @@ class PointAsker {
                "election?",
                point_.winner, point_.node),
         {{phrase("It wins"),
-          phrase("By §6 of the paper the voters would ignore it, but here they do that only with check-quorum."),
+          phrase("By §6 of the paper the voters would ignore it, but here they do that only with "
+                 "check-quorum."),
           leads},
          {phrase("It loses"),
-          phrase(
-              "That is the answer by §6 of the paper. Here its newer term gets the votes."),
+          phrase("That is the answer by §6 of the paper. Here its newer term gets the votes."),
           "not " + leads}});
   }
 

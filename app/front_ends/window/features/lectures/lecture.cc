@@ -69,7 +69,8 @@ Status Lecture::open(const std::string& path, const std::string& original) {
   plan_ = std::move(plan);
   detour_.reset();
   file_in_stops_ = original.empty() ? playlist()->file : original;
-  offered_stop_ = noted_stop_ = find_stop(state_.lecture_stops, file_in_stops_, playlist()->scenes.size());
+  offered_stop_ = noted_stop_ =
+      find_stop(state_.lecture_stops, file_in_stops_, playlist()->scenes.size());
   expect_texts(plan_->playlist());
   start_clock();
   // The notes would close demo mode, so they open before it.
@@ -181,7 +182,8 @@ void Lecture::remember_place() {
   std::optional<StoppedAt> stop;
   if (!is_over && place != presenting::Lecture::Place{})
     stop = StoppedAt{place, seconds() / kSecondsOfMinute};
-  if (std::exchange(noted_stop_, stop) != stop) note_stop(state_.lecture_stops, file_in_stops_, stop);
+  if (std::exchange(noted_stop_, stop) != stop)
+    note_stop(state_.lecture_stops, file_in_stops_, stop);
 }
 
 void Lecture::speak() {

@@ -27,7 +27,8 @@ std::optional<StoppedAt> stop_in_line(std::string_view line, const std::string& 
 
 }  // namespace
 
-std::optional<StoppedAt> find_stop(const std::vector<std::string>& lines, const std::string& file, std::size_t scenes) {
+std::optional<StoppedAt> find_stop(const std::vector<std::string>& lines, const std::string& file,
+                                   std::size_t scenes) {
   const std::string path = path_in_stops(file);
   for (const std::string& line : lines) {
     const std::optional<StoppedAt> stop = stop_in_line(line, path);

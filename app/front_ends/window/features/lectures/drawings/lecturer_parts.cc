@@ -269,7 +269,11 @@ void draw_lecture_scenes(PanelContext& c, const scene::Box& box,
   float x = margin;
   for (std::size_t i = first; i <= first + others; ++i) {
     const float single = count == 1 ? std::min(room, 2 * own) : own;
-    const scene::Box card{x, rim, i == here ? single : is_narrow(i) ? slide : wide, box.h - 2 * rim};
+    const scene::Box card{x, rim,
+                          i == here      ? single
+                          : is_narrow(i) ? slide
+                                         : wide,
+                          box.h - 2 * rim};
     draw_scene_card(c, s, card, lecture, i);
     x = card.right() + gap;
   }
