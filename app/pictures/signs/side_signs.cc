@@ -36,6 +36,8 @@ std::string hearing_word(Hearing hearing) {
       return tr("refused");
     case Hearing::kAnswerLost:
       return tr("answer lost");
+    case Hearing::kNoMatch:
+      return tr("no match");
     case Hearing::kGivesUp:
       break;
   }

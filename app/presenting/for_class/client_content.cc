@@ -19,7 +19,9 @@ using picture::Hearing;
 Hearing hearing_of(const sim::RequestView& request) {
   if (request.outcome == sim::Outcome::kPending) return Hearing::kWaits;
   if (request.outcome == sim::Outcome::kUnknown) return Hearing::kGivesUp;
-  return request.outcome == sim::Outcome::kOk ? Hearing::kDone : Hearing::kRefused;
+  if (request.outcome != sim::Outcome::kOk) return Hearing::kRefused;
+  const bool misses = request.request.operation == sim::Operation::kCas && request.output == "false";
+  return misses ? Hearing::kNoMatch : Hearing::kDone;
 }
 
 bool is_cut_from(const sim::ClusterView& view, std::uint64_t client, raft::NodeId node) {
@@ -143,6 +145,8 @@ picture::Client laptop_of(const sim::ClusterView& view, const sim::RequestView& 
     if (!client.command.empty()) client.hearing = Hearing::kReads;
   } else if (asked.operation == sim::Operation::kPut) {
     client.command = if_short(asked.key + "=" + asked.value);
+  } else if (asked.operation == sim::Operation::kCas) {
+    client.command = if_short(asked.key + "=" + asked.value + "?");
   } else if (asked.operation == sim::Operation::kAppend && request.output) {
     client.command = if_short(asked.key + "=" + *request.output);
   } else {

@@ -194,7 +194,9 @@ std::optional<std::string> short_cell_command(const raft::Entry& entry, std::siz
   std::string text = if_short(whole, most_columns);
   if (text.empty() && entry.type == raft::EntryType::kNormal) {
     const Result<kv::Command> command = kv::decode(entry.data);
-    if (command) text = if_short(key_and_deed(*command), most_columns);
+    if (command && command->op == kv::Op::kCas)
+      text = if_short(words::value_label(command->key, command->value) + "?", most_columns);
+    if (command && text.empty()) text = if_short(key_and_deed(*command), most_columns);
   }
   // A batch is named only by its first command.
   if (text.empty() || text.ends_with("…")) return std::nullopt;

@@ -104,10 +104,12 @@ void add_hindrance_claims(StoryBook& book) {
   });
   const auto lags = [](const Said& said, Reading& r) {
     Trial copy(r.run->cluster(r.now()));
-    const NodeId id = said.node(1);
     copy.play(sim::ticks(2));
-    return copy.node(id).pending_epochs > 0 || copy.node(id).options.sync_latency > sim::ticks(1);
+    return std::ranges::all_of(said.nodes(1), [&](NodeId id) {
+      return copy.node(id).pending_epochs > 0 || copy.node(id).options.sync_latency > sim::ticks(1);
+    });
   };
+  book.claim("the disks of {1} are slow", lags);
   book.claim("{1}'s disk is stalled", lags);
   book.claim("{1}'s disk is slow", lags);
   book.claim("{1} is in a newer term", [](const Said& said, Reading& r) {

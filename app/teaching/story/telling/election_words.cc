@@ -8,6 +8,7 @@
 #include "app/teaching/story/played/contest.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
+#include "kv/command.h"
 #include "raft/node_name.h"
 
 namespace story {
@@ -84,11 +85,14 @@ Phrase skipped_terms_words(const Passage& passage, const Headline& win) {
 }
 
 // Names the newest write that was committed before the election. Empty unless the winner has it.
+// A `cas` is passed over, because the log has its entry even if it did not match.
 Phrase kept_write_words(const Passage& passage, const Headline& win) {
   const sim::NodeView& winner = *passage.played.session.view().node(win.fact.node);
   for (std::uint64_t index = winner.last.value; index >= winner.first.value; --index) {
     const Life& life = passage.lives().of(*winner.log->entry({index}));
-    if (life.client != 0 && !life.label.empty() && life.is_committed(win.at.events - 1))
+    if (life.client == 0 || life.label.empty() || !life.is_committed(win.at.events - 1)) continue;
+    const Result<kv::Command> command = kv::decode(life.entry->data);
+    if (!command || command->op != kv::Op::kCas)
       return phrase("Its log still has “{1}”.", life.label);
   }
   return {};

@@ -67,7 +67,16 @@ Phrase one_way_words(const Moment& now, const sim::NodeView& node) {
                 node.id, reach.have + unheard, reach.of, reach.have);
 }
 
-Phrase delay_words(const analysis::Outlook& outlook) {
+Phrase delay_words(const Moment& now, const analysis::Outlook& outlook) {
+  // One slow disk is in the way only because others are slow, too.
+  const auto slow_disk = analysis::Obstacle::Kind::kDiskStalled;
+  analysis::Nodes slow;
+  for (const sim::NodeView& node : now.view.nodes) {
+    if (node.state == sim::NodeState::kUp && analysis::at_disk(now.view, node).kind == slow_disk)
+      slow.push_back(node.id);
+  }
+  if (outlook.obstacle.kind == slow_disk && slow.size() > 1)
+    return phrase("the disks of {1} are slow", all_of(slow));
   return outlook.is_brief ? phrase("{1}'s disk is slow", outlook.obstacle.node)
                           : explain::obstacle_words(outlook.obstacle);
 }
@@ -81,14 +90,14 @@ Phrase commit_outlook_words(const Moment& now, const sim::NodeView& leader) {
   return {};
 }
 
-Phrase election_outlook_words(const analysis::Outlook& outlook) {
-  switch (outlook.flow) {
+Phrase election_outlook_words(const Moment& now) {
+  switch (now.election.flow) {
     case analysis::Flow::kFree:
       return phrase("A majority can talk, so it can elect a leader.");
     case analysis::Flow::kUncertain:
       break;
     case analysis::Flow::kStalled:
-      return phrase("An election has to wait, because {1}.", delay_words(outlook));
+      return phrase("An election has to wait, because {1}.", delay_words(now, now.election));
     case analysis::Flow::kBlocked:
       return phrase("No node reaches a majority, so none can win an election.");
   }
@@ -139,7 +148,7 @@ Phrase short_reach_words(const Moment& now, const sim::NodeView& node) {
 
 Phrase hindrance_words(const Moment& now, const sim::NodeView& leader) {
   const analysis::Outlook& outlook = now.commits.at(leader.id);
-  const Phrase obstacle = delay_words(outlook);
+  const Phrase obstacle = delay_words(now, outlook);
   if (obstacle.empty() || outlook.obstacle.kind >= analysis::Obstacle::Kind::kCut) return {};
   if (outlook.flow == analysis::Flow::kUncertain)
     return phrase("A commit may be late or fail, because {1}.", obstacle);
@@ -183,7 +192,7 @@ StepWords standing_step(const Passage& passage) {
     point.text = phrase("Only 1 of {1} nodes is running, and it does not lead.", nodes.size());
   if (running == 0) point.text = phrase("No node is running.");
   point.foretells = Hint::kElections;
-  if (running > 0) point.hint = election_outlook_words(now.election);
+  if (running > 0) point.hint = election_outlook_words(now);
   return point;
 }
 
