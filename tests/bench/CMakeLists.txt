@@ -10,6 +10,7 @@ raftarium_tool(step_bench EXCLUDE_FROM_ALL step_bench.cc LIBS step)
 raftarium_tool(why_bench EXCLUDE_FROM_ALL why_bench.cc LIBS why)
 
 if(TARGET ui)
+  raftarium_tool(editor_bench EXCLUDE_FROM_ALL editor_bench.cc LIBS ui_harness)
   raftarium_tool(room_frames EXCLUDE_FROM_ALL room_frames.cc LIBS ui_harness source_tree)
 endif()
 

@@ -1,3 +1,3 @@
 raftarium_test(characters_tests
-  json_writer_test.cc line_breaks_test.cc meant_test.cc unicode_test.cc
+  editing_test.cc json_writer_test.cc line_breaks_test.cc meant_test.cc unicode_test.cc
   LIBS characters raft)

@@ -99,6 +99,7 @@ raftarium_test(ui_together_test
   kept_folder_test.cc
   core_checks_test.cc
   core_loop_test.cc
+  editor_keys_test.cc
   scenario_file_test.cc
   restartable.cc
   same_marks_test.cc

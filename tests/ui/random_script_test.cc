@@ -91,13 +91,16 @@ class RandomDebugger {
 
   std::string take_step() {
     const bool is_stuck = s_.progress() == Scripting::Progress::kErrors && rng_.below(2) == 0;
-    std::string kind = is_stuck
-                           ? "undo"
-                           : pick<std::string>({"type", "type", "type", "click", "click", "console",
-                                                "expect", "move", "move", "move", "try", "watch",
-                                                "undo", "redo", "reload", "save"});
+    std::string kind =
+        is_stuck ? "undo"
+                 : pick<std::string>({"type", "type", "type", "click", "click", "console", "expect",
+                                      "move", "move", "move", "try", "watch", "undo", "redo",
+                                      "reload", "save", "lines", "replace", "letter"});
     note(kind);
     if (kind == "type") type();
+    if (kind == "lines") edit_lines();
+    if (kind == "replace") replace();
+    if (kind == "letter") press_letter();
     if (kind == "click") press_button();
     if (kind == "console") use_console();
     if (kind == "expect") expect_role();
@@ -138,11 +141,55 @@ class RandomDebugger {
     for (int i = 0; i < 3 && ImGui::GetIO().WantTextInput; ++i) h_.key(key::kEscape);
   }
 
-  void type() {
+  // Returns true if the editor has got the keyboard.
+  bool click_into_text() {
     const auto field = h_.app().gui().widgets.find("script.text").value();
     const float share = static_cast<float>(5 + rng_.below(90)) / 100;
     h_.click_at({field.min.x + 80, field.min.y + share * (field.max.y - field.min.y)});
-    if (!ImGui::GetIO().WantTextInput) return;
+    return ImGui::GetIO().WantTextInput;
+  }
+
+  void edit_lines() {
+    if (!click_into_text()) return;
+    const auto [code, mods] = pick<std::pair<int, int>>({{key::kUp, mod::kAlt},
+                                                         {key::kDown, mod::kAlt},
+                                                         {'D', mod::kControl},
+                                                         {'K', mod::kControl | mod::kShift},
+                                                         {key::kF9, 0}});
+    note("key " + std::to_string(code));
+    give({.down = true, .code = code, .mods = mods});
+    h_.frame();
+    give({.code = code});
+    wait_for_script(h_);
+    leave_field();
+    click_any(pick<std::string>({"script.renumber", "script.leave"}));
+  }
+
+  void replace() {
+    h_.key('F', true);
+    h_.replace(pick<std::string>({"n1", "n2", "3"}));
+    h_.key('H', true);
+    h_.replace(pick<std::string>({"n3", "2"}));
+    click_any("find.");
+    if (h_.has("find.close")) h_.click("find.close");
+    leave_field();
+  }
+
+  void press_letter() {
+    const std::string text = s_.text();
+    const std::uint64_t shown = s_.text_id();
+    const bool is_file = s_.is_scenario() && !s_.trial();
+    const int code = pick<int>({'C', 'E', 'H', 'M', 'T', 'X'});
+    note("key " + std::to_string(code));
+    h_.key('2');
+    h_.key(code);
+    wait_for_script(h_);
+    if (is_file && s_.text_id() == shown && s_.text() != text)
+      wrong_ = "a letter has changed the text";
+  }
+
+  void type() {
+    if (!click_into_text()) return;
     h_.key(key::kEnd);
     const std::uint64_t how = rng_.below(6);
     if (how == 0) h_.key(key::kHome, false, true);
@@ -163,7 +210,7 @@ class RandomDebugger {
     const auto name =
         pick<std::string>({"quick.write", "quick.read", "quick.crash", "quick.partition", "M"});
     note(name);
-    if (name == "M") return h_.key('M');
+    if (name == "M") return h_.app().perform(action::kBookmark);
     h_.click(name);
     h_.click("cut.leader");
     if (h_.app().gui().menu_open) h_.key(key::kEscape);
@@ -194,7 +241,7 @@ class RandomDebugger {
       note("to " + sim::short_text({at.millis}));
       return h_.app().playback().go_to(session::AtTick{at});
     }
-    const int code = pick<int>({'T', 'T', 'N', key::kEnd, key::kRight, key::kLeft});
+    const int code = pick<int>({'T', 'T', 'N', key::kEnd, key::kRight, key::kLeft, key::kF5});
     note("key " + std::to_string(code));
     h_.key(code);
   }
@@ -274,7 +321,7 @@ TEST(RandomActionsOnAScenario, KeepTheVerdictAndDigestOfItsText) {
     EXPECT_EQ(RandomDebugger(seed, effects).work(kSteps), "") << "RAFTARIUM_FIRST_SEED=" << seed;
   if (seeds < kUsualSeeds) return;  // too few steps to have each kind
   for (const char* kind :
-       {"type", "click", "console", "expect", "try", "watch", "undo", "reload", "save"})
+       {"type", "click", "console", "expect", "try", "watch", "undo", "reload", "save", "lines"})
     EXPECT_GT(effects[kind], 0) << kind;
 }
 

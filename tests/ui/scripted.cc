@@ -7,13 +7,13 @@ namespace ui {
 namespace {
 
 std::string misfit_of_session(const session::Session& shown, session::RunOutcome& fresh,
-                              bool is_trial) {
+                              bool may_go_on) {
   session::Session& wanted = *fresh.session;
   const session::Recording recording = shown.recording();
   if (session::Line(recording, recording.active).commands() != wanted.commands().size())
     return "the text has other commands than the run";
-  // Time may pass after a failure, and after the end of a trial.
-  if (!is_trial && !fresh.failed && shown.tip() != wanted.position())
+  const bool goes_on = session::is_before(wanted.position(), shown.tip());
+  if (!fresh.failed && shown.tip() != wanted.position() && !(may_go_on && goes_on))
     return "the text ends elsewhere than the run";
   if (!fresh.failed && shown.all_marks().size() < wanted.all_marks().size())
     return "a mark is missing";
@@ -56,7 +56,11 @@ std::string misfit_of_script(Harness& h) {
     } else if (scripting.is_scenario()) {
       return "there is no verdict";
     }
-    return misfit_of_session(h.session(), fresh, scripting.trial().has_value());
+    // Time may pass after a failure, and after the end of a trial. In Step, it may also pass after
+    // a scenario's last line, but undo must then be able to take it back.
+    const bool in_step = h.state().shown.has(Show::kStep) && scripting.is_scenario();
+    return misfit_of_session(h.session(), fresh,
+                             scripting.trial() || (in_step && scripting.can_undo()));
   }();
   return misfit.empty() ? "" : misfit + ", for this text:\n" + text;
 }

@@ -50,6 +50,11 @@ TEST(WebKeys, LeaveToTheBrowserWhatIsItsOwn) {
   EXPECT_TRUE(is_ours(key_event("F5", "F5", true, kShift), false, true))
       << "a remote, in a lecture";
   EXPECT_TRUE(is_ours(key_event(".", "Period", true, 0), false, true));
+  for (const auto& event : {key_event("F5", "F5", true, 0), key_event("f", "KeyF", true, kControl),
+                            key_event("ArrowUp", "ArrowUp", true, kAlt)}) {
+    EXPECT_TRUE(is_ours(event, true, false, true)) << "in Step: " << event.code;
+    EXPECT_FALSE(is_ours(event, false)) << event.code;
+  }
   EXPECT_FALSE(ours("r", "KeyR", kControl, false)) << "loads the page anew";
   EXPECT_TRUE(ours("r", "KeyR", 0, false));
   key_event("a", "KeyA", true, 0);  // Latin again, for the other tests

@@ -16,6 +16,7 @@ BranchText::BranchText(std::string text, Kind kind, bool has_run)
 void BranchText::mark_saved() {
   kind_ = Kind::kScenario;
   text_.mark_saved();
+  if (later_time_ == LaterTime::kInHistory) later_time_ = LaterTime::kNone;
 }
 
 void BranchText::set_text(std::string text) {
@@ -36,7 +37,15 @@ void BranchText::change(std::string text) {
   set_text(std::move(text));
 }
 
+bool BranchText::can_undo(bool redo) const {
+  return redo ? history_.can_redo() : history_.can_undo() || later_time_ == LaterTime::kUnwritten;
+}
+
 void BranchText::undo(const session::Session& session, bool redo) {
+  if (!redo && later_time_ == LaterTime::kUnwritten && !needs_run()) {
+    later_time_ = LaterTime::kUndone;
+    return;
+  }
   Undone state{text_.get(), kind_, spot(session), text_.stops()};
   if (!(redo ? history_.redo(state) : history_.undo(state))) return;
   const LineMap map(text_.get(), state.text);
@@ -50,6 +59,7 @@ void BranchText::undo(const session::Session& session, bool redo) {
 }
 
 bool BranchText::needs_run() const {
+  if (later_time_ == LaterTime::kUndone) return true;
   if (rewritten_) return false;
   return results_ ? results_->first_edited() != 0 : kind_ != Kind::kLive;
 }
@@ -79,6 +89,8 @@ void BranchText::take_run(Outcome outcome, const session::Session& session) {
   behind_ = grown_ = rewritten_ = false;
   keeps_to_end_ = !session.in_past() && (keeps_to_end_ || results_->line_at(session.tip()) == 0);
   marks_to_write_ = 0;
+  later_time_ = LaterTime::kNone;
+  written_to_ = session.tip();
   aim.reset();
   actions_ = actions_in(session);
   last_seen_ = session.position();
@@ -108,6 +120,8 @@ void BranchText::notice_actions(const session::Session& session, bool as_edit) {
   if (!results_) return;
   history_.add({text_.get(), kind_, results_->spot(session, before)}, false, text_.get().size());
   if (commanded && kind_ != Kind::kScenario) mark_saved();
+  later_time_ = LaterTime::kInHistory;
+  behind_ = true;
   has_new_command_ = commanded && as_edit;
   new_line = 0;
 }
@@ -130,8 +144,24 @@ void BranchText::update_results(Outcome outcome) {
   ++results_revision_;
 }
 
-void BranchText::follow(const session::Session& session, const std::function<bool()>& more) {
-  if (needs_run() || rewritten_) return;
+bool BranchText::notice_time(const session::Session& session, bool writes_time) {
+  const bool only_time =
+      kind_ == Kind::kScenario && growth_ && results_ && !behind_ && session.tip() != written_to_;
+  if (only_time && !writes_time) {
+    later_time_ = LaterTime::kUnwritten;
+    return false;
+  }
+  if (only_time && std::exchange(later_time_, LaterTime::kInHistory) != LaterTime::kInHistory) {
+    history_.add({text_.get(), kind_, results_->spot(session, written_to_)}, false,
+                 text_.get().size());
+  }
+  written_to_ = session.tip();
+  return true;
+}
+
+void BranchText::follow(const session::Session& session, const std::function<bool()>& more,
+                        bool writes_time) {
+  if (needs_run() || rewritten_ || !notice_time(session, writes_time)) return;
   if (auto grown = growth_ ? growth_->follow(session, more) : std::nullopt) {
     if (results_ && kind_ != Kind::kLive) {
       grown->options = results_->outcome().options;

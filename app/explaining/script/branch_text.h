@@ -47,7 +47,7 @@ class BranchText {
   // Call it before change(), unless the change is to be undone together with the last one.
   void begin_edit(const session::Session& session, bool joins = false);
   void change(std::string text);
-  bool can_undo(bool redo) const { return redo ? history_.can_redo() : history_.can_undo(); }
+  bool can_undo(bool redo) const;
   void undo(const session::Session& session, bool redo);
   // True if the branch is not the run of the text.
   bool needs_run() const;
@@ -60,7 +60,9 @@ class BranchText {
   // Notices new commands and changed marks. They count as an edit of a scenario. With `as_edit`,
   // they do so for any text.
   void notice_actions(const session::Session& session, bool as_edit);
-  void follow(const session::Session& session, const std::function<bool()>& more);
+  // Without `writes_time`, the time after a scenario's last line gets no line until an action
+  // follows it. Undo takes that time back in either case.
+  void follow(const session::Session& session, const std::function<bool()>& more, bool writes_time);
   // Call it instead of follow() while nobody reads the text.
   void fall_behind() { behind_ = true; }
   bool is_behind() const { return !needs_run() && (behind_ || rewritten_); }
@@ -95,6 +97,8 @@ class BranchText {
     std::vector<session::Mark> marks;
   };
   static Actions actions_in(const session::Session& session);
+  // Returns false if the text is not to follow the branch now.
+  bool notice_time(const session::Session& session, bool writes_time);
   void set_text(std::string text);
   void update_results(Outcome outcome);
   void begin_growing(const std::vector<session::Mark>& known);
@@ -111,6 +115,15 @@ class BranchText {
   bool grown_ = false;      // `results_` come from `growth_`
   bool rewritten_ = false;  // the text fits the branch, but `results_` belong to another text
   bool has_new_command_ = false;
+  // What has become of the time that passed after the scenario's last line.
+  enum class LaterTime : std::uint8_t {
+    kNone,
+    kUnwritten,  // the run has it, and the text does not
+    kUndone,     // the same, but the text must run again to end it
+    kInHistory,  // the last step of the undo history takes it back, and any more of it
+  };
+  LaterTime later_time_ = LaterTime::kNone;
+  sim::Position written_to_;  // the branch's end when the text last followed it
   // A text without statements has no line for the position. It then keeps to the end, until the
   // user goes back.
   bool keeps_to_end_ = false;

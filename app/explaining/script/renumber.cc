@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/explaining/script/line_map.h"
 #include "app/explaining/step/rerun.h"
 #include "app/simulation/cluster/message_pattern.h"
 #include "app/simulation/scenario/cursor.h"
@@ -150,6 +151,15 @@ std::optional<std::string> with_message_link(const WrittenWords& written, std::u
   return written.with(written.code, named);
 }
 
+// Returns the new number of an old line, also if it was moved past others. 0 means that it is gone.
+std::size_t line_after_edit(const WrittenLine& old, const LineMap& map, const WrittenLines& lines) {
+  if (map.now(old.was) != 0) return map.now(old.was);
+  const auto moved = std::find_if(lines.begin(), lines.end(), [&](const WrittenLine& line) {
+    return map.was(line.was) == 0 && line.text == old.text;
+  });
+  return moved == lines.end() ? 0 : moved->was;
+}
+
 }  // namespace
 
 std::size_t renumber_requests(WrittenLines& lines, std::size_t first, const Played& played,
@@ -194,6 +204,47 @@ void name_messages_by_link(WrittenLines& lines, std::size_t first, const Played&
     if (auto named = with_message_link(written, *id, rerun.cluster().view()))
       lines[i].text = *std::move(named);
   }
+}
+
+void RequestWatch::follow(const Outcome& ran) {
+  const std::vector<Line>& results = ran.run.lines;
+  std::map<std::uint64_t, Maker> makers;
+  for (std::size_t i = 0; i < results.size(); ++i) {
+    for (std::size_t nth = 0; nth < results[i].requests.size(); ++nth)
+      makers[results[i].requests[nth]] = {i + 1, nth};
+  }
+  shifted_.clear();
+  const WrittenLines old = written_lines(text_), lines = written_lines(ran.text);
+  const LineMap map(text_, ran.text);
+  const std::uint64_t unused = unused_request_number({results, nullptr});
+  bool is_undecided = false;
+  for (const WrittenLine& line : lines) {
+    const std::size_t was = map.was(line.was);
+    if (was == 0 || was > old.size() || old[was - 1].text != line.text) continue;
+    for (const auto& [offset, size, number] : mentioned_requests(line)) {
+      const auto maker = makers_.find(number);
+      if (maker == makers_.end()) continue;
+      const std::size_t now = line_after_edit(old[maker->second.line - 1], map, lines);
+      const Line none, &made = now == 0 || now > results.size() ? none : results[now - 1];
+      if (made.state == LineState::kNotReached || made.state == LineState::kFailed) {
+        is_undecided = true;
+      } else if (maker->second.nth >= made.requests.size()) {
+        if (makers.contains(number)) shifted_.push_back({line.was, offset, size, number, unused});
+      } else if (made.requests[maker->second.nth] != number) {
+        shifted_.push_back({line.was, offset, size, number, made.requests[maker->second.nth]});
+      }
+    }
+  }
+  if (is_undecided || !shifted_.empty()) return;
+  text_ = ran.text;
+  makers_ = std::move(makers);
+}
+
+std::string RequestWatch::renumbered(std::string_view text) const {
+  WrittenLines lines = written_lines(text);
+  for (const Shifted& one : shifted_)
+    lines[one.line - 1].text.replace(one.offset, one.size, std::to_string(one.meant));
+  return joined_like(text, lines);
 }
 
 }  // namespace script

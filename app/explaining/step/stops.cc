@@ -307,6 +307,7 @@ std::optional<words::Phrase> run_to_stop(session::Session& session, const Stops&
   }
   session.run_until(line != nullptr ? line->at.at : at);
   if (line == nullptr) return std::nullopt;
+  if (line->line == 0) return words::phrase("a line fails");
   return words::phrase("before line {1}", line->line);
 }
 

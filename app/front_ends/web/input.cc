@@ -101,7 +101,7 @@ int scancode_of(std::string_view place) {
 bool is_for_field(int code, bool control) {
   if (!control) return true;
   if (code < key::kEscape)
-    return std::string_view(" /ABCIKXYZ").find(static_cast<char>(code)) != std::string::npos;
+    return std::string_view(" /ABCDIKXYZ").find(static_cast<char>(code)) != std::string::npos;
   // Leave Ctrl with Tab, Page Up, Page Down or a function key to the browser. It uses them to
   // switch tabs or reload the page.
   return code <= key::kEnd && code != key::kTab && code != key::kPageUp && code != key::kPageDown;
@@ -133,11 +133,13 @@ ui::Keyboard::Event key_event(std::string_view prints, std::string_view place, b
   return {.down = down, .code = code, .scancode = scancode_of(place), .action = down, .mods = mods};
 }
 
-bool is_ours(const ui::Keyboard::Event& event, bool typing, bool lecture) {
+bool is_ours(const ui::Keyboard::Event& event, bool typing, bool lecture, bool stepping) {
   // On a Mac, Option moves and erases by words.
   const bool by_words = event.code == key::kLeft || event.code == key::kRight ||
                         event.code == key::kBackspace || event.code == key::kDelete;
-  if (typing && by_words && (event.mods & kSuper) == 0) return true;
+  // In the scenario's editor, Alt moves and copies lines.
+  const bool by_lines = stepping && (event.code == key::kUp || event.code == key::kDown);
+  if (typing && (by_words || by_lines) && (event.mods & kSuper) == 0) return true;
   // Leave Alt to the browser, which uses it for its history and its menus.
   if (event.code <= 0 || (event.mods & (kAlt | kSuper)) != 0) return false;
   if (event.code >= key::kFirstModifier && event.code <= key::kLastModifier) return true;
@@ -146,7 +148,8 @@ bool is_ours(const ui::Keyboard::Event& event, bool typing, bool lecture) {
   if (control && event.code == 'V') return false;
   if (event.code == key::kInsert && !control) return false;
   if (typing && is_for_field(event.code, control)) return true;
-  const ui::KeyScopes anywhere{.message = true, .inbox = true, .compare = true, .remote = lecture};
+  const ui::KeyScopes anywhere{
+      .stepping = stepping, .message = true, .inbox = true, .compare = true, .remote = lecture};
   if (const auto action = ui::action_of_key(event.code, control, anywhere))
     return !is_browsers(*action);
   if (control) return false;

@@ -13,7 +13,8 @@ using ui::mod::kAlt, ui::mod::kControl, ui::mod::kShift, ui::mod::kSuper;
 ui::Keyboard::Event key_event(std::string_view prints, std::string_view place, bool down, int mods);
 
 // True if an action or a text field uses the key. The browser handles all other keys.
-// In a lecture, the F5 of a remote must not reload the page.
-bool is_ours(const ui::Keyboard::Event& event, bool typing, bool lecture = false);
+// F5 must not reload the page in a lecture, where a remote sends it, or in Step.
+bool is_ours(const ui::Keyboard::Event& event, bool typing, bool lecture = false,
+             bool stepping = false);
 
 }  // namespace web

@@ -312,11 +312,12 @@ EMSCRIPTEN_KEEPALIVE bool web_key(const char* prints, const char* place, bool do
     ui::use_mac_keys(name == "Meta");
   const ui::Keyboard::Event event = web::key_event(prints, place, down, mods);
   const bool lecture = ui::in_lecture(window->app);
+  const bool stepping = window->app.state().shown.has(ui::Show::kStep);
   if (down && window->waiting) {
     window->gave_up |= std::string_view(prints) == "Escape";
-    return web::is_ours(event, false, lecture);
+    return web::is_ours(event, false, lecture, stepping);
   }
-  if (down && !web::is_ours(event, window->typing, lecture)) return false;
+  if (down && !web::is_ours(event, window->typing, lecture, stepping)) return false;
   // After Esc, the next key fills the screen again. A browser allows that only during input.
   if (down && lecture && window->demo && event.code != ui::key::kEscape &&
       event.code != ui::key::kF11)

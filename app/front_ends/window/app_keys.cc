@@ -6,6 +6,7 @@
 
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/common/action_names.h"
+#include "app/front_ends/window/common/shortcuts.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/text_field.h"
 
@@ -85,6 +86,10 @@ void App::handle_keys() {
         (typing || gui().menu_open || !gui().focus.empty()))
       continue;
     gui().close_menus = true;
+    if (is_key_off(row, state().shown)) {
+      state().notice = tr("In Step, this key gives no command. To type, click the text first");
+      continue;
+    }
     // Ctrl+Shift+Z also means redo.
     perform(row.action == action::kUndo && io.KeyShift ? action::kRedo : row.action);
   }

@@ -14,6 +14,7 @@ target_sources(ui PRIVATE
   recovering.cc
   requests.cc
   scaled_copy.cc
+  shortcuts.cc
   signs.cc
   tab_bar.cc
   waiting.cc)

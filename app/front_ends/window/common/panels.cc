@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/explaining/explain/printed_log.h"
+#include "app/front_ends/window/common/shortcuts.h"
 #include "app/simulation/scenario/text.h"
 #include "app/support/characters/shortened.h"
 
@@ -24,7 +25,7 @@ void draw_foot(PanelContext& c, const char* id, scene::Box& rest, const Column::
 
 Piece action_button(PanelContext& c, Action action, ButtonOptions options) {
   const ActionInfo& row = info(action);
-  const std::string why_off = c.why_off(action), key = key_of(row);
+  const std::string why_off = c.why_off(action), key = working_key_of(row, c.state.shown);
   if (options.label.empty()) options.label = tr(row.label);
   options.enabled = why_off.empty();
   if (!why_off.empty()) options.tip.what = why_off;
@@ -49,7 +50,7 @@ MenuItem menu_item_of(const PanelContext& c, const ActionInfo& row) {
   const bool opens_menu = window != nullptr && window->submenu;
   MenuItem item{.name = std::string(row.action.name),
                 .label = tr(row.label),
-                .key = opens_menu ? "›" : key_of(row),
+                .key = opens_menu ? "›" : working_key_of(row, c.state.shown),
                 .checked = window != nullptr && window->on != nullptr && window->on(c.state),
                 .why_off = c.why_off(row.action)};
   item.enabled = item.why_off.empty();

@@ -36,9 +36,11 @@ bool is_shifted_there(int place, char sign) {
 
 bool opens_field(const Keyboard::Event& event) {
   if (!event.down) return false;
-  const auto action = action_of_key(event.code, (event.mods & mod::kControl) != 0);
-  return action == action::kPropose || action == action::kPalette || action == action::kStops ||
-         action == action::kNewRun || action == action::kOpen || action == action::kSave;
+  const auto action =
+      action_of_key(event.code, (event.mods & mod::kControl) != 0, {.stepping = true});
+  return action == action::kFind || action == action::kReplace || action == action::kPropose ||
+         action == action::kPalette || action == action::kStops || action == action::kNewRun ||
+         action == action::kOpen || action == action::kSave;
 }
 
 }  // namespace

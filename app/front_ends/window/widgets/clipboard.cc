@@ -11,6 +11,7 @@ namespace {
 struct State {
   Outside outside;
   bool in_field = false;
+  bool is_line = false;  // what `copied` is
   std::string copied, pasted;
 };
 
@@ -34,8 +35,22 @@ const char* get() {
 
 void set(const char* text) {
   State& now = state();
+  now.is_line = false;
   now.copied = now.in_field ? from_field(text) : text;
   if (now.outside.set != nullptr) now.outside.set(now.copied.c_str());
+}
+
+void set_line(const char* line) {
+  std::string whole = line;
+  if (!whole.ends_with('\n')) whole += '\n';
+  set(whole.c_str());
+  state().is_line = true;
+}
+
+bool is_line(const char* pasted) {
+  std::string plain = pasted;
+  std::erase(plain, '\r');  // a clipboard of Windows may add these
+  return state().is_line && plain == state().copied;
 }
 
 InField::InField() { state().in_field = true; }

@@ -13,6 +13,9 @@ void connect(Outside outside);
 // Returns null if there is nothing to paste. The text is valid until the next call.
 const char* get();
 void set(const char* text);
+// An editor copies the caret's line if nothing is selected, and then pastes it as a whole line.
+void set_line(const char* line);
+bool is_line(const char* pasted);
 
 // A text field holds substitutes for some characters (stand_ins.h). While an InField object exists,
 // copying restores the real characters, and pasting inserts substitutes.

@@ -10,6 +10,7 @@
 #include "app/front_ends/window/widgets/own_field.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 #include "app/front_ends/window/widgets/text_field.h"
+#include "app/support/characters/line_edits.h"
 #include "app/support/characters/unicode.h"
 
 namespace ui {
@@ -147,7 +148,11 @@ bool TextField::take_clipboard(const FieldOptions& options) {
     const char* const pasted = clipboard::get();
     if (pasted == nullptr || *pasted == '\0') return true;
     text_.end_undo_step();
-    options.paste ? options.paste(pasted) : text_.type(pasted);
+    if (options.is_editor && !text_.selects() && clipboard::is_line(pasted)) {
+      characters::insert_line_above(text_, pasted);
+    } else {
+      options.paste ? options.paste(pasted) : text_.type(pasted);
+    }
     text_.end_undo_step();
     return true;
   }
@@ -155,11 +160,11 @@ bool TextField::take_clipboard(const FieldOptions& options) {
   if (!cuts && !control_key_pressed('C') && !control_key_pressed(key::kInsert)) return false;
   // Without a selection, an editor takes the caret's line.
   const TextRange before{text_.anchor(), text_.caret()};
-  if (!text_.selects() && options.is_editor)
-    text_.select(whole_paragraph(text_, text_.caret().paragraph));
+  const bool takes_line = !text_.selects() && options.is_editor;
+  if (takes_line) text_.select(whole_paragraph(text_, text_.caret().paragraph));
   if (!text_.selects()) return false;
   if (options.before_copy) options.before_copy();
-  clipboard::set(text_.selected_words().c_str());
+  (takes_line ? clipboard::set_line : clipboard::set)(text_.selected_words().c_str());
   cuts ? text_.erase(1) : text_.select(before);
   return true;
 }

@@ -14,6 +14,8 @@ target_sources(ui PRIVATE
   drawings/result_marks.cc
   drawings/tick_changes.cc
   editor/completion_list.cc
+  editor/find_bar.cc
+  editor/line_keys.cc
   editor/line_notes.cc
   editor/script.cc
   editor/script_editor.cc

@@ -5,6 +5,7 @@
 #include "app/explaining/step/lab_way.h"
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/step/debugging.h"
+#include "app/front_ends/window/features/step/editor/script_pane.h"
 #include "app/front_ends/window/features/step/requests.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
@@ -27,6 +28,26 @@ void ask_when_to_stop(Common& app) {
   begin_stepping(app);
   app.state().own<StepState>().stops_open = true;
   if (app.state().tabbed) app.state().own<StepState>().show(StepTab::kStops);
+}
+
+// The editor shows its caret only while it has the keyboard. Otherwise the triangle marks the line.
+void toggle_stop(Common& app) {
+  Scripting& scripting = app.part<Scripting>();
+  const ScriptPane& pane = app.state().own<ScriptPane>();
+  const std::size_t line = editor_has_keys(app.gui()) || pane.find.has_keys()
+                               ? pane.text.caret().paragraph + 1
+                               : scripting.current_line();
+  if (line == 0 || line > scripting.line_count()) {
+    app.state().notice = tr("Click a line of the scenario first");
+    return;
+  }
+  scripting.carry_out({InScript::What::kToggleStop, line});
+}
+
+template <bool to_replace>
+void open_find_bar(Common& app) {
+  ScriptPane& pane = app.state().own<ScriptPane>();
+  pane.find.open(pane.text, to_replace);
 }
 
 void begin_new_scenario(Common& app) {
@@ -75,12 +96,18 @@ constexpr auto kStepActions = std::to_array<ActionInfo>({
      OnWindow{.act = begin_new_scenario, .why_off = why_no_new_scenario}},
     {action::kSaveScenario, Menu::kNone, 90, "Save as scenario…", "", 0, false, "Save this branch as a text that you can edit", "",
      OnWindow{.act = save_as_scenario, .needs = Needs::kSaving, .use = Use::kRun}},
+    {action::kFind, Menu::kNone, 92, "Find text…", "Ctrl+F", 'F', true, "In Step: find words in the scenario", "",
+     OnWindow{.act = open_find_bar<false>, .within = Show::kStep}, false, KeyScope::kStepping},
+    {action::kReplace, Menu::kNone, 94, "Replace text…", "Ctrl+H", 'H', true, "In Step: replace words in the scenario", "",
+     OnWindow{.act = open_find_bar<true>, .why_off = [](Common& app) { return app.part<Scripting>().why_read_only(); }, .within = Show::kStep}, false, KeyScope::kStepping},
     {action::kStops, Menu::kSession, 200, "Stop when…", "U", 'U', false, "Choose the events at which stepping and playing stop", "From a list, or as predicates of the scenario language.",
      OnWindow{.act = ask_when_to_stop, .use = Use::kRun}},
-    {action::kNextStop, Menu::kNone, 210, "Next stop", "U", 'U', false, "In Step: go to the next event that a stop hits", "With the built-in core, it looks up to 500 ticks past the end.",
-     OnWindow{.act = [](Common& app) { app.part<Stepping>().go_to_stop(true); }, .use = Use::kRun, .within = Show::kStep, .needs_run = true}, false, KeyScope::kStepping},
+    {action::kNextStop, Menu::kNone, 210, "Next stop", "F5", key::kF5, false, "In Step: run to the next stop, or to the line that fails", "With the built-in core, it looks up to 500 ticks past the end.",
+     OnWindow{.act = [](Common& app) { app.part<Stepping>().go_to_stop(!ImGui::GetIO().KeyShift); }, .use = Use::kRun, .within = Show::kStep, .needs_run = true}, false, KeyScope::kStepping},
     {action::kPreviousStop, Menu::kNone, 220, "Previous stop", "", 0, false, "In Step: go to the last event that a stop has hit", "",
      OnWindow{.act = [](Common& app) { app.part<Stepping>().go_to_stop(false); }, .use = Use::kRun, .within = Show::kStep}},
+    {action::kToggleStop, Menu::kNone, 225, "Set or remove a stop", "F9", key::kF9, false, "In Step: stop before the line with the caret", "",
+     OnWindow{.act = toggle_stop, .use = Use::kRun, .within = Show::kStep}, false, KeyScope::kStepping},
     {action::kNextLine, Menu::kNone, 230, "Next line", "F10", key::kF10, false, "In Step: run one line of the scenario", "With Shift, it goes back by one line.",
      OnWindow{.act = [](Common& app) { app.part<Stepping>().go_by_line(!ImGui::GetIO().KeyShift); }, .use = Use::kRun, .within = Show::kStep, .needs_run = true}, false, KeyScope::kStepping},
     {action::kPreviousLine, Menu::kNone, 240, "Previous line", "", 0, false, "In Step: go back by one line of the scenario", "",

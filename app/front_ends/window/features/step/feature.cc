@@ -10,6 +10,7 @@
 #include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/dialogs.h"
 #include "app/front_ends/window/features/step/editor/script.h"
+#include "app/front_ends/window/features/step/editor/script_pane.h"
 #include "app/front_ends/window/features/step/pages/step.h"
 #include "app/front_ends/window/features/step/scenario/diagnosing.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
@@ -94,19 +95,34 @@ class StepFeature final : public Feature, public StepInWatch {
     // If the editor went out of sight during typing, the next letters would be shortcuts.
     if (place == Place::kLeft && c.layout.tabbed && editor_has_keys(c.gui))
       own_.tab = StepTab::kScenario;
+    if (place == Place::kLaidOut) show_editor_if_needed(c.layout);
     if (place == Place::kLeft && c.layout.has_script) draw_step_side(c);
     if (place == Place::kSource && c.layout.source.h > 0 && c.compare == nullptr)
       draw_step_source(c, c.layout.source);
     return false;
   }
 
-  // Tab completes the word in the dialog of stops.
+  // The key that leads from Watch to the stops also goes to the next one.
+  bool take_keys(const KeyboardUse& use) override {
+    const bool goes_on = use.for_mode && state_.shown.has(Show::kStep) && !ImGui::GetIO().KeyCtrl &&
+                         key_pressed(info(action::kStops).code, false);
+    if (goes_on) app_.perform(action::kNextStop);
+    return goes_on;
+  }
+
+  // F3 goes to the next match of a search. Tab completes the word in the dialog of stops.
   bool keeps_key(int code, bool /*control*/) override {
+    if (code == key::kF3) return is_finding();
     return code == key::kTab && ImGui::GetIO().WantTextInput &&
            state_.dialog.open == Dialog::kStops && !state_.dialog.path.empty();
   }
 
   bool escape(Depth depth) override {
+    if (depth == Depth::kWork && is_finding() && !state_.console.active) {
+      state_.own<ScriptPane>().focus = find_bar().has_keys();
+      find_bar().close();
+      return true;
+    }
     if (depth == Depth::kWork) return stepping_.cancel();
     if (depth != Depth::kConsole || !scripting_.cancel()) return false;
     state_.notice.clear();
@@ -159,6 +175,17 @@ class StepFeature final : public Feature, public StepInWatch {
   }
 
  private:
+  FindBar& find_bar() { return state_.own<ScriptPane>().find; }
+  bool is_finding() { return state_.shown.has(Show::kStep) && find_bar().is_open(); }
+
+  // In a small window, the editor is a tab.
+  void show_editor_if_needed(const Layout& layout) {
+    const bool offers = file_.offer() != nullptr,
+               is_new = !std::exchange(offered_, offers) && offers;
+    if (!layout.has_script && (is_new || (is_finding() && find_bar().has_keys())))
+      own_.show(StepTab::kScenario);
+  }
+
   void open_pane_at_new_failure(const explain::ChecksView& checks) {
     if (std::exchange(violations_, checks.unexpected) < checks.unexpected) own_.pane_open = true;
     // While the text runs again, its last verdict still counts.
@@ -178,6 +205,7 @@ class StepFeature final : public Feature, public StepInWatch {
   ScenarioFile file_;
   Diagnosing diagnosing_;
   std::size_t violations_ = 0;
+  bool offered_ = false;  // the file had unsaved text to offer in the last frame
   std::optional<sim::Position> failure_;
 };
 

@@ -2,6 +2,7 @@
 
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/step/debugging.h"
+#include "app/front_ends/window/features/step/editor/script_pane.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 
@@ -9,6 +10,26 @@ namespace ui {
 
 void carry_out(const AnswerChangedFile& ask, Common& app) {
   app.part<ScenarioFile>().answer(ask.load);
+}
+
+void carry_out(const AnswerUnsavedText& ask, Common& app) {
+  app.part<ScenarioFile>().answer_offer(ask.restore);
+}
+
+void carry_out(const AnswerShiftedRequests& ask, Common& app) {
+  Scripting& scripting = app.part<Scripting>();
+  script::RequestWatch& watch = app.state().own<ScriptPane>().requests;
+  scripting.catch_up();
+  const script::Outcome* const ran = scripting.own_outcome();
+  if (ran == nullptr) return;
+  if (!ask.renumber) watch = {};
+  watch.follow(*ran);
+  if (!ask.renumber) return;
+  if (ran->text == scripting.text()) {
+    scripting.type(0, ran->text.size(), watch.renumbered(ran->text));
+  } else {
+    app.state().notice = tr("The numbers are known only after the edited text has run");
+  }
 }
 
 void carry_out(const ChooseSource& ask, Common& app) {

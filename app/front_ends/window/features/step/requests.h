@@ -13,12 +13,22 @@ namespace ui {
 struct AnswerChangedFile {
   bool load = false;
 };
+// The answer when a file was opened whose unsaved text has survived a crash.
+struct AnswerUnsavedText {
+  bool restore = false;
+};
+// The answer when an edit has made a mention such as r2 mean another request.
+struct AnswerShiftedRequests {
+  bool renumber = false;
+};
 // Lets Step read the source files below the folder.
 struct ChooseSource {
   std::string folder;
 };
 
 void carry_out(const AnswerChangedFile& ask, Common& app);
+void carry_out(const AnswerUnsavedText& ask, Common& app);
+void carry_out(const AnswerShiftedRequests& ask, Common& app);
 void carry_out(const ChooseSource& ask, Common& app);
 void carry_out(const InScript& ask, Common& app);
 

@@ -36,6 +36,23 @@ const script::Verdict* failing_verdict(const Scripting& scripting) {
   return &*outcome->run.verdict;
 }
 
+// Returns the line at which the run of the text has stopped, or 0.
+std::size_t failed_line(const Scripting& scripting) {
+  if (failing_verdict(scripting) == nullptr) return 0;
+  const std::vector<script::Line>& lines = scripting.outcome()->run.lines;
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (lines[i].state == script::LineState::kFailed) return scripting.line_now(i + 1);
+  }
+  return 0;
+}
+
+// True at the end of the last line that runs, and after it.
+bool has_scenario_ended(const Scripting& scripting, const sim::Position& here) {
+  const script::Outcome* const outcome = scripting.outcome();
+  return scripting.is_scenario() && outcome != nullptr && outcome->run.verdict &&
+         !session::is_before(here, outcome->run.verdict->end);
+}
+
 }  // namespace
 
 Stepping::Stepping(session::Session& session, UiState& state, Playback& playback)
@@ -66,6 +83,8 @@ void Stepping::follow() {
   for (const Scripting::Stop& stop : scripting_->stops()) {
     if (is_shown() && stop.at) playback_.own_run().stops.lines.push_back({stop.line, *stop.at});
   }
+  if (const script::Verdict* failure = failing_verdict(*scripting_); failure && is_shown())
+    playback_.own_run().stops.lines.push_back({0, failure->end});
   playback_.own_run().finder = is_shown() && !is_traced() ? &hits_ : nullptr;
   if (!is_shown()) jump_.reset();
   if (is_shown() && is_traced()) hits_.follow(*playback_.run().trace(), frame_share());
@@ -246,6 +265,7 @@ void Stepping::mark_tape(scene::TapeInput& tape) const {
   tape.stops = marks();
   if (!is_shown()) return;
   for (const step::LineStop& stop : stops().lines) {
+    if (stop.line == 0) continue;
     const bool is_named = std::any_of(tape.events.begin(), tape.events.end(),
                                       [&](const auto& one) { return one.line == stop.line; });
     tape.stops.push_back(
@@ -362,13 +382,32 @@ void Stepping::finish_going_to_stop() {
     return;
   }
   const bool ahead = std::exchange(jump_, std::nullopt)->ahead;
-  const step::LineStop* const line =
-      step::nearest_line_stop(stops(), playback_.run().view().position, ahead);
+  const sim::Position here = playback_.run().view().position;
+  const step::LineStop* line = step::nearest_line_stop(stops(), here, ahead);
+  const std::size_t failed = failed_line(*scripting_);
+  const bool has_ended = ahead && has_scenario_ended(*scripting_, here);
+  // An `expect` takes no time, so it fails at the very moment at which the line above it ends.
+  const bool fails_next =
+      has_ended && scripting_->current_line() < failed && here == failing_verdict(*scripting_)->end;
+  // As in a debugger, a scenario that has ended runs again from its start.
+  const bool starts_again = has_ended && !stops().lines.empty() && stops().lines.front().line != 0;
+  if (fails_next || starts_again) {
+    line = fails_next ? &stops().lines.back() : &stops().lines.front();
+    hit.reset();
+  }
   if (line != nullptr && (!hit || (ahead ? session::is_before(line->at, hit->at)
                                          : session::is_before(hit->at, line->at)))) {
+    if (failed != 0 && line->at == failing_verdict(*scripting_)->end) {
+      turn_to_step_tab(state_.own<StepState>(), StepTab::kResult);
+      scripting_->carry_out({InScript::What::kGoToLine, failed});
+      state_.notice = tr("stopped: {1}", tr("line {1} fails", failed));
+      return;
+    }
     turn_to_step_tab(state_.own<StepState>(), StepTab::kTick);
     playback_.go_to(session::AtPosition{line->at});
-    state_.notice = tr("stopped: {1}", tr("before line {1}", line->line));
+    state_.notice = starts_again
+                        ? tr("Ran again from the start, and stopped before line {1}", line->line)
+                        : tr("stopped: {1}", tr("before line {1}", line->line));
     return;
   }
   if (hit) {

@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/common/shortcuts.h"
 #include "app/front_ends/window/features/draw_logs/actions.h"
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lessons/guide.h"
@@ -100,8 +101,9 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
   std::vector<Item> all;
   for (const ActionInfo& row : action_table()) {
     if (row.action == action::kPalette || row.action == action::kEscape) continue;
-    all.push_back({tr(row.label), row.action, c.line_of(row.action), key_of(row),
-                   c.why_off(row.action), other_names_of(row), std::string(row.action.name),
+    all.push_back({tr(row.label), row.action, c.line_of(row.action),
+                   working_key_of(row, c.state.shown), c.why_off(row.action), other_names_of(row),
+                   std::string(row.action.name),
                    tr(row.what) + " " + std::string(row.what) + " " + std::string(row.more)});
   }
   const bool can_act = c.run.why_not(Needs::kActing).empty();

@@ -1,6 +1,7 @@
 #include "app/front_ends/window/features/step/editor/completion_list.h"
 
 #include <algorithm>
+#include <cctype>
 #include <cmath>
 
 #include "app/explaining/script/played.h"
@@ -48,6 +49,7 @@ std::size_t played_line_at_caret(const Scripting& scripting, const characters::P
 
 void CompletionList::notice(const characters::TextChange& change,
                             const characters::PlainText& text) {
+  completed_ = false;
   if (change.text.find_first_of("\n\t") != std::string::npos || (change.text.empty() && !open_))
     return close();
   open_ = outdated_ = true;
@@ -111,12 +113,33 @@ void CompletionList::accept(characters::PlainText& text) {
   text.type(word);
   text.end_undo_step();
   close();
+  // `lose=` or `n1->` goes on without a blank.
+  completed_ = word.size() <= 2 || std::string_view("=>:{(").find(word.back()) == std::string::npos;
+  caret_ = text.caret();
+  revision_ = text.revision();
+}
+
+bool CompletionList::is_after_completed_word(const characters::PlainText& text) const {
+  return completed_ && !text.selects() && text.caret() == caret_ && text.revision() == revision_;
+}
+
+void CompletionList::keep_words_apart(characters::PlainText& text) const {
+  const ImGuiIO& io = ImGui::GetIO();
+  if (!is_after_completed_word(text) || io.InputQueueCharacters.empty() || io.KeyCtrl) return;
+  const ImWchar next = io.InputQueueCharacters[0];
+  if (next > 0x7F || std::isalnum(static_cast<int>(next)) != 0 ||
+      std::string_view("\"{#=<>!").find(static_cast<char>(next)) != std::string::npos)
+    text.type(" ");
 }
 
 bool CompletionList::take_keys(const PanelContext& c, characters::PlainText& text) {
   follow(c, text);
   const ImGuiIO& io = ImGui::GetIO();
   const bool tab = editor_takes_tab(c.gui) && key_pressed(key::kTab);
+  if (tab && is_after_completed_word(text)) {
+    text.type(" ");
+    return true;
+  }
   const std::size_t count = found_.candidates.size();
   if (control_key_pressed(key::kSpace) ||
       (tab && count == 0 && !is_blank_text(line_before_caret(text)))) {
@@ -127,10 +150,14 @@ bool CompletionList::take_keys(const PanelContext& c, characters::PlainText& tex
     const bool found = !found_.candidates.empty();
     if (tab && found_.candidates.size() == 1) accept(text);
     // A Tab that completes nothing is typed.
-    return found && (open_ || text.revision() != revision_);
+    return found;
   }
   if (count == 0 || io.KeyCtrl || io.KeyShift || io.KeyAlt) return false;
-  if (tab || (picked_ && key_pressed(key::kEnter))) {
+  // After a line that is whole, such as `put x 1` while the list offers 10, Enter begins a new
+  // line.
+  const bool wants_word =
+      picked_ || asked_ || c.part<Scripting>().check().error_of(caret_.paragraph + 1) != nullptr;
+  if (tab || (wants_word && key_pressed(key::kEnter))) {
     accept(text);
   } else if (key_pressed(key::kDown) || key_pressed(key::kUp)) {
     chosen_ = (chosen_ + (key_pressed(key::kDown) ? 1 : count - 1)) % count;

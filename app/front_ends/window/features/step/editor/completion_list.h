@@ -23,6 +23,8 @@ class CompletionList {
   // Finds the words after a change, and closes the list when the caret has moved away.
   void follow(const PanelContext& c, const characters::PlainText& text);
   void close();
+  // Call it before the frame's letters are typed. A word that follows a completed one gets a blank.
+  void keep_words_apart(characters::PlainText& text) const;
   // Returns true if the list has used the frame's key.
   bool take_keys(const PanelContext& c, characters::PlainText& text);
   // Returns true if the mouse is over the list. A click takes the word.
@@ -32,12 +34,14 @@ class CompletionList {
  private:
   const sim::ClusterView* view_before(const PanelContext& c, const characters::PlainText& text);
   void accept(characters::PlainText& text);
+  bool is_after_completed_word(const characters::PlainText& text) const;
   scene::Box box_of_row(std::size_t candidate) const;
   void draw_row(Surface& s, std::size_t candidate) const;
 
   bool open_ = false, outdated_ = false;
-  bool asked_ = false;   // the user has opened it with a key
-  bool picked_ = false;  // the user has chosen with the arrows, so Enter also takes the word
+  bool completed_ = false;  // a word of the list was taken, and ends at `caret_`
+  bool asked_ = false;      // the user has opened it with a key
+  bool picked_ = false;     // the user has chosen with the arrows, so Enter also takes the word
   TextPlace caret_;
   std::uint64_t revision_ = 0;
   script::Completion found_;

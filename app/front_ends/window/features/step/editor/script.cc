@@ -64,7 +64,7 @@ void draw_script(PanelContext& c, scene::Box box) {
   if (box.h >= kLeastForFolds) draw_script_folds(c, pane, box);
   if (c.layout.has_script && c.part<CoreInStep>().has_checks(c))
     c.part<CoreInStep>().draw_fold(c, pane, box);
-  draw_run_banner(c, pane, box);
+  draw_run_banners(c, pane, box);
   const std::uint64_t edits = c.part<Scripting>().edits();
   draw_script_editor(c, pane, box);
   if (edits != c.part<Scripting>().edits()) c.part<CoreInStep>().notice_typing(c);

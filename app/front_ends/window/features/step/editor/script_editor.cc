@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "app/front_ends/window/features/step/editor/script_pane.h"
-#include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/own_field.h"
 
 namespace ui {
@@ -88,68 +87,15 @@ void mend_line(const PanelContext& c, characters::PlainText& text, std::size_t l
   text.end_undo_step();
 }
 
-// Makes comments of the selected lines. If all are comments already, it takes their signs away.
-void toggle_comments(characters::PlainText& text) {
-  const auto [from, to] = text.selection();
-  const std::size_t last = to.paragraph - (to.letter == 0 && from < to ? 1 : 0);
-  std::string with, without;
-  bool all_comments = true;
-  for (std::size_t i = from.paragraph; i <= last; ++i) {
-    std::string line = std::string(text.line(i)) + (i < last ? "\n" : "");
-    const std::size_t first = line.find_first_not_of(" \t\n");
-    with += first == std::string::npos ? line : "# " + line;
-    if (first != std::string::npos) {
-      all_comments = all_comments && line[first] == '#';
-      line.erase(first, line[first + 1] == ' ' ? 2 : 1);
-    }
-    without += line;
-  }
-  text.select({{from.paragraph, 0}, {last, text.length(last)}});
-  text.type(all_comments ? without : with);
-  text.select({from < to ? TextPlace{from.paragraph, 0} : text.caret(), text.caret()});
-}
-
 bool take_script_keys(const PanelContext& c, ScriptPane& pane) {
-  if (!control_key_pressed(key::kSlash)) return pane.completions.take_keys(c, pane.text);
-  toggle_comments(pane.text);
-  pane.completions.close();
-  return true;
-}
-
-// A right click in `box` opens it. Its items act on the selection, or else at the caret.
-void draw_text_menu(PanelContext& c, Surface& s, ScriptPane& pane, const scene::Box& box) {
-  if (ImGui::IsMouseReleased(ImGuiMouseButton_Right) && box.contains(s.mouse()) &&
-      ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem)) {
-    imgui::leave_field();
-    ImGui::OpenPopup("menu.text");
-    c.state.menu_at = ImGui::GetIO().MousePos;
+  if (take_line_keys(c, pane.text)) {
+    pane.completions.close();
+    return true;
   }
-  if (!ImGui::IsPopupOpen("menu.text")) return;
-  characters::PlainText& text = pane.text;
-  constexpr int kCut = 0, kCopy = 1, kPaste = 2, kComment = 3;
-  // key_of() names a key as the user's keyboard does.
-  const auto with_control = [](char letter) {
-    ActionInfo row = info(action::kUndo);
-    std::string keys(row.keys);
-    keys.back() = letter;
-    row.keys = keys;
-    row.code = static_cast<unsigned char>(letter);
-    return key_of(row);
-  };
-  const int chosen = menu(c.gui, "menu.text", c.state.menu_at, "",
-                          {{"text.cut", tr("Cut text"), with_control('X'), text.selects()},
-                           {"text.copy", tr("Copy text"), with_control('C'), text.selects()},
-                           // A browser hands over its clipboard only for the key.
-                           {"text.paste", tr("Paste text"), with_control('V'), !c.state.in_browser},
-                           {"text.comment", tr("Comment or uncomment"), with_control('/')}});
-  if (chosen < 0) return;
-  text.end_undo_step();
-  if (chosen == kCut || chosen == kCopy) clipboard::set(text.selected_words().c_str());
-  if (chosen == kCut) text.erase(1);
-  if (const char* pasted = chosen == kPaste ? clipboard::get() : nullptr) text.type(pasted);
-  if (chosen == kComment) toggle_comments(text);
-  text.end_undo_step();
-  pane.focus = true;
+  if (pane.completions.take_keys(c, pane.text)) return true;
+  if (!pane.find.is_open() || !key_pressed(key::kEscape, false)) return false;
+  pane.find.close();
+  return true;
 }
 
 TextLook script_look(const PanelContext& c, Surface& s, const ScriptPane& pane,
@@ -180,8 +126,9 @@ void follow_script_position(const Scripting& scripting, ScriptPane& pane, TextFi
                             float note) {
   const std::size_t line = scripting.current_line();
   const bool moved = std::exchange(pane.followed_line, line) != line;
-  const bool grown = std::exchange(pane.followed_note, note) < note && !field.active();
-  const bool typing = pane.awaits_run && field.active();
+  const bool grown =
+      std::exchange(pane.followed_note, note) < note && !field.active() && !pane.find.has_keys();
+  const bool typing = pane.awaits_run && (field.active() || pane.find.has_keys());
   if ((moved || grown) && !typing) reveal_script_line(pane, field, line);
   if (!scripting.busy()) pane.awaits_run = false;
   if (moved || pane.awaits_run || ImGui::IsMouseClicked(ImGuiMouseButton_Left))
@@ -214,11 +161,17 @@ void draw_empty_script_hint(Surface& s, const scene::Box& room, bool is_trace) {
 
 }  // namespace
 
-void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box) {
-  Pane s(c.gui, "###script", box, script_paper(*c.gui.theme));
+void draw_script_editor(PanelContext& c, ScriptPane& pane, scene::Box box) {
   const bool undone = follow_script_text(c, pane);
+  pane.text.owner = script_owner(c, pane);
+  const std::uint64_t revision = pane.text.revision();
+  const FindBar::Done found = pane.find.draw(c, pane.text, box);
+  if (pane.text.revision() != revision) pane.completions.close();
+  pane.focus = pane.focus || found.left;
+  Pane s(c.gui, "###script", box, script_paper(*c.gui.theme));
   const bool has_keys = editor_has_keys(c.gui);
-  if (has_keys && c.state.dialog.open != Dialog::kNone && c.state.dialog.fresh)
+  if ((has_keys || pane.find.has_keys()) && c.state.dialog.open != Dialog::kNone &&
+      c.state.dialog.fresh)
     imgui::leave_field();
   // An error that appears moves the lines below it, which must not happen during a click.
   const bool left_line = !has_keys || pane.text.caret().paragraph + 1 != pane.typed_line;
@@ -226,8 +179,8 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box
       pane.pointed != c.part<Scripting>().pointer().count)
     pane.typed_line = 0;
 
-  pane.text.owner = script_owner(c, pane);
   mend_line(c, pane.text, std::exchange(pane.mends, 0));
+  if (has_keys) pane.completions.keep_words_apart(pane.text);
   const ScriptColumns columns = script_columns(c, s, pane.text.paragraphs());
   const scene::Box area{0, column_heads_height(s), s.w(), s.h() - column_heads_height(s)};
   const scene::Box room{columns.text, area.y + columns.air, columns.results - columns.text - 2,
@@ -251,6 +204,7 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box
   follow_script_position(c.part<Scripting>(), pane, field,
                          line_note_height(c, pane, columns, c.part<Scripting>().current_line()));
   if (undone || (resized && field.active())) field.reveal(pane.text.caret(), kScriptRow);
+  if (found.moved) field.reveal(pane.text.caret(), 2 * kScriptRow);
   field.scroll(on_list ? scene::Box{} : area);
 
   draw_column_heads(s, columns);

@@ -1,12 +1,14 @@
 // The scenario's name with its menu, and the banners.
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "app/explaining/script/trial_words.h"
 #include "app/front_ends/window/features/step/actions.h"
 #include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/editor/script_pane.h"
 #include "app/front_ends/window/features/step/requests.h"
+#include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/state/program.h"
@@ -137,6 +139,38 @@ ScriptBanner file_banner(const PanelContext& c) {
            {"script.keep", {.label = tr("Keep mine")}, AnswerChangedFile{false}}}};
 }
 
+ScriptBanner offer_banner(const PanelContext& c) {
+  const ScenarioFile::Offer* const offer = c.part<ScenarioFile>().offer();
+  if (offer == nullptr) return {};
+  return {offer->file_has_changed
+              ? tr("There is unsaved text for this file, but the file has changed since.")
+              : tr("Raftarium ended before you saved your edits of this file."),
+          {{"script.restore",
+            {.label = tr("Restore them"), .tip = {tr("Undo brings the file's text back")}},
+            AnswerUnsavedText{true}},
+           {"script.later",
+            {.label = tr("Later"), .tip = {tr("File > Recover keeps the text")}},
+            AnswerUnsavedText{false}}}};
+}
+
+ScriptBanner requests_banner(const Scripting& scripting, ScriptPane& pane) {
+  const script::Outcome* const ran = scripting.own_outcome();
+  if (pane.text_id != scripting.text_id()) pane.requests = {};
+  if (ran != nullptr && ran->run.verdict &&
+      std::exchange(pane.watched, scripting.own_outcomes()) != scripting.own_outcomes())
+    pane.requests.follow(*ran);
+  if (ran == nullptr || scripting.trial() || pane.requests.shifted().empty()) return {};
+  const script::RequestWatch::Shifted& first = pane.requests.shifted().front();
+  const std::size_t line = scripting.line_now(first.line);
+  if (line == 0) return {};
+  return {tr("After your edit, r{1} in line {2} means another request.", first.written, line),
+          {{"script.renumber",
+            {.label = tr("Renumber"),
+             .tip = {tr("Write r{1} there, and correct the other lines, too", first.meant)}},
+            AnswerShiftedRequests{true}},
+           {"script.leave", {.label = tr("Leave it")}, AnswerShiftedRequests{false}}}};
+}
+
 ScriptBanner check_banner(const core_check::Row& check) {
   const ScriptBanner::Choice back{
       "script.back",
@@ -224,10 +258,13 @@ void draw_script_head(PanelContext& c, scene::Box& rest) {
     return draw_script_banner(c, "###script_check", check_banner(*check), rest);
   draw_script_title(c, cut_top(rest, c.layout.tabbed ? 35 : 41));
   draw_script_banner(c, "###script_file", file_banner(c), rest);
+  draw_script_banner(c, "###script_offer", offer_banner(c), rest);
   draw_script_banner(c, "###script_change", change_banner(c.part<Scripting>()), rest);
 }
 
-void draw_run_banner(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
+void draw_run_banners(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
+  draw_script_banner(c, "###script_requests", requests_banner(c.part<Scripting>(), pane), rest,
+                     cut_bottom);
   draw_script_banner(c, "###script_run", run_banner(c, pane.running_since), rest, cut_bottom);
 }
 

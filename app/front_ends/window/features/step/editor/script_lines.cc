@@ -305,6 +305,7 @@ void draw_script_lines(PanelContext& c, Surface& s, ScriptPane& pane, TextField&
     while (end < rows.size() && rows[end].row->paragraph == rows[first].row->paragraph) ++end;
     lines.emplace_back(c, s, pane, columns, rows.subspan(first, end - first)).draw_band();
   }
+  pane.find.draw_matches(s, pane.text, field);
   field.draw_selection();
   pane.notes.clear();
   std::size_t paragraph = rows.front().row->paragraph;

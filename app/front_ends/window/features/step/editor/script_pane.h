@@ -7,8 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/script/renumber.h"
 #include "app/front_ends/window/common/panels.h"
 #include "app/front_ends/window/features/step/editor/completion_list.h"
+#include "app/front_ends/window/features/step/editor/find_bar.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 
 namespace ui {
@@ -29,6 +31,9 @@ struct ScriptPane {
   std::size_t mends = 0;          // the line whose offer the user has just accepted
   scene::Point window;            // its size in that frame
   CompletionList completions;
+  FindBar find;
+  script::RequestWatch requests;
+  std::uint64_t watched = 0;  // Scripting::own_outcomes() when `requests` last saw the run
   std::optional<double> running_since;
   std::optional<bool> seeds_open;  // none until the user chooses
 };
@@ -56,16 +61,22 @@ inline scene::Style script_style(scene::Color color, int weight = 400) {
 // --- script_head.cc
 // Takes the title and the banners from the top of `rest`.
 void draw_script_head(PanelContext& c, scene::Box& rest);
-// The banner of a slow run comes and goes by itself. It stands at the bottom, so that no line
-// moves.
-void draw_run_banner(PanelContext& c, ScriptPane& pane, scene::Box& rest);
+// The banners of a slow run and of shifted requests come while the user types. They stand at the
+// bottom, so that no line moves.
+void draw_run_banners(PanelContext& c, ScriptPane& pane, scene::Box& rest);
 // A low button with small letters. Returns true on a click.
 bool script_button(Surface& s, const std::string& name, scene::Point right_middle,
                    const ButtonOptions& options);
 float script_button_width(const Gui& gui, const ButtonOptions& options);
 
 // --- script_editor.cc
-void draw_script_editor(PanelContext& c, ScriptPane& pane, const scene::Box& box);
+void draw_script_editor(PanelContext& c, ScriptPane& pane, scene::Box box);
+
+// --- line_keys.cc
+// Returns true if it has used the frame's key.
+bool take_line_keys(const PanelContext& c, characters::PlainText& text);
+// A right click in `box` opens it. Its items act on the selection, or else at the caret.
+void draw_text_menu(PanelContext& c, Surface& s, ScriptPane& pane, const scene::Box& box);
 
 // --- script_lines.cc
 // Draws the shown lines. They take no clicks if the mouse is `covered`.

@@ -72,6 +72,7 @@ Status ScenarioFile::open_text(const std::string& text, const std::string& name,
   const std::string command = core.empty() ? core_in_use() : core;
   RAFT_TRY(scripting_.open({.text = text, .file = name, .core = command, .at = at}));
   opened_with_ = command;
+  offer_.reset();
   name_ = split_path(name).rest;
   adopt({.saved = text, .bytes = text});
   return ok();
@@ -94,6 +95,7 @@ Status ScenarioFile::open_file(const std::string& path, const session::Target& a
   known_ = seen_ = stamp;
   opening_for_ = 0;
   note_recent(state().recent, path);
+  find_offer();
   return ok();
 }
 

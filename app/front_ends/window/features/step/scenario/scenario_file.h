@@ -32,6 +32,16 @@ class ScenarioFile final : public TextWork, public RunText {
   // Load it, or Keep mine.
   void answer(bool load);
 
+  // The unsaved text that an earlier window has left for the opened file.
+  struct Offer {
+    std::string spare{};
+    bool file_has_changed = false;
+  };
+  // Null if there is none, or if the user has answered.
+  const Offer* offer() const;
+  // The restored text is an edit that can be undone. Otherwise it stays for File > Recover.
+  void answer_offer(bool restore);
+
   Status begin_empty();
   // From now on the editor's text is compared with this origin.
   void adopt(Origin origin);
@@ -63,6 +73,7 @@ class ScenarioFile final : public TextWork, public RunText {
   std::string objection_to(const std::string& path) override;
   std::vector<Spare> spares() const override;
   Status recover(const std::string& spare) override;
+  void delete_spare(const std::string& spare) override;
 
  private:
   static constexpr const char* kScenarioEnding = ".scenario";
@@ -87,6 +98,7 @@ class ScenarioFile final : public TextWork, public RunText {
   bool would_lose_text() const;
   void take_edits();
   void follow_opening(double seconds);
+  void find_offer();
   void park(const std::string& text);
   static Result<Origin> read_scenario(const std::string& path);
   void read_changed_file();
@@ -108,6 +120,7 @@ class ScenarioFile final : public TextWork, public RunText {
   files::FileStamp known_, seen_;      // the file when it was last read, and at the last look
   std::optional<double> opening_for_;  // the seconds that a file has run since it was opened
   std::list<Parked> parked_;
+  std::optional<Offer> offer_;
 };
 
 }  // namespace ui

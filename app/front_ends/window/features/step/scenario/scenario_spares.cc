@@ -12,6 +12,7 @@
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
+#include "app/support/os/paths.h"
 
 namespace ui {
 
@@ -24,6 +25,7 @@ void ScenarioFile::close() {
   if (rescues) park(text_);
   // No question has named the texts of other branches, so they stay for File > Recover.
   parked_.clear();
+  offer_.reset();
   const std::string last = std::exchange(text_, "");
   name_.clear();
   opened_with_.clear();
@@ -107,6 +109,41 @@ Status ScenarioFile::recover(const std::string& spare) {
   state().own<ScenarioFileState>().changed_outside =
       is_unsaved() && !Work::objection_to(path()).empty();
   return ok();
+}
+
+void ScenarioFile::delete_spare(const std::string& spare) {
+  if (offer_ && offer_->spare == spare) offer_.reset();
+  TextWork::delete_spare(spare);
+}
+
+void ScenarioFile::find_offer() {
+  for (const Spare& spare : TextWork::spares()) {
+    const SpareNote note = note_of(spare.path);
+    // The text of another branch names the file, too, but must not replace it.
+    if (!note.writable || os::resolved(note.source) != os::resolved(origin().source)) continue;
+    const Result<std::string> text = files::read_file(spare.path, most_bytes());
+    if (!text || *text == origin().saved) continue;
+    offer_ = Offer{spare.path, note.fingerprint != std::hash<std::string>()(origin().bytes)};
+    return show();
+  }
+}
+
+const ScenarioFile::Offer* ScenarioFile::offer() const {
+  return offer_ && is_in_editor() && scripting_.holds_file() ? &*offer_ : nullptr;
+}
+
+void ScenarioFile::answer_offer(bool restore) {
+  if (offer() == nullptr) return;
+  if (!restore) return offer_.reset();
+  const Result<std::string> text = files::read_text_file(offer_->spare, most_bytes());
+  if (!text) return show_error(state(), text.error());
+  scripting_.type(0, scripting_.text().size(), *text);
+  if (scripting_.text() != *text) return;  // it is read-only for now, as the notice says
+  catch_up();
+  // The old copy goes only when the new one is there. Otherwise a notice says why it is not.
+  if (state().notice.empty()) remove_spare(offer_->spare);
+  offer_.reset();
+  scripting_.catch_up();
 }
 
 Status ScenarioFile::resume(const std::string& text, const std::string& name, Origin origin,

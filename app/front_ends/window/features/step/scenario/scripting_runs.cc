@@ -174,7 +174,8 @@ void Scripting::State::look(const std::function<bool()>& more, bool needs_text) 
     BranchText& text = branch();
     text.notice_actions(session, in_step() && why_fixed().empty());
     if (needs_text || in_step() || text.kind() != BranchText::Kind::kLive) {
-      text.follow(session, more);
+      // In Step, Space or T may have been meant for the editor.
+      text.follow(session, more, !in_step());
     } else {
       text.fall_behind();
     }

@@ -2,6 +2,7 @@
 #include <optional>
 #include <utility>
 
+#include "app/front_ends/window/common/shortcuts.h"
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/drawings/drawings.h"
@@ -40,7 +41,7 @@ void draw_link_faults(PanelContext& c, Column& page) {
                tr("Choose a node to cut off only that one, or draw a line across the ring"), ""};
   const std::string why = c.why_off(action::kHeal);
   ButtonOptions heal{.label = tr("Heal all"),
-                     .key = key_of(info(action::kHeal)),
+                     .key = working_key_of(info(action::kHeal), c.state.shown),
                      .enabled = why.empty(),
                      .tip = {why.empty() ? "> heal" : why}};
   Callback sends_split = c.sends(sim::Command{split.value_or(sim::Partition{})});

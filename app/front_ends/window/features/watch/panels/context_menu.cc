@@ -1,4 +1,5 @@
 #include "app/front_ends/window/common/message_actions.h"
+#include "app/front_ends/window/common/shortcuts.h"
 #include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/node_actions.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
@@ -32,6 +33,9 @@ struct Entry {
 
 class Builder {
  public:
+  explicit Builder(const Shown& shown) : shown_(shown) {}
+
+  std::string key(Action action) const { return working_key_of(info(action), shown_); }
   void add(const std::string& name, const std::string& label, const std::string& key,
            const std::optional<sim::Command>& command, const std::string& why_off = "") {
     Entry entry{{name, label, key, why_off.empty(), false, why_off, ""}, {}};
@@ -46,6 +50,9 @@ class Builder {
   }
   void separator() { entries.emplace_back(); }
   std::vector<Entry> entries;
+
+ private:
+  const Shown& shown_;
 };
 
 constexpr std::pair<NodePage, const char*> kNodePages[] = {
@@ -62,7 +69,7 @@ void page_entries(Builder& b, NodePage page, const sim::NodeView& node,
       b.separator();
     const std::string name =
         "node." + std::string(row.action.name.substr(row.action.name.find('.') + 1));
-    b.add(name, node_label(*action, node), key_of(row), action->command(node, view),
+    b.add(name, node_label(*action, node), b.key(row.action), action->command(node, view),
           why_node_off(row.action, node, view));
   }
 }
@@ -97,7 +104,7 @@ void message_entries(Builder& b, const sim::MessageView& message, const sim::Clu
   for (const auto& [action, label] : kEntries) {
     const ActionInfo& row = info(action);
     b.add("menu." + std::string(row.action.name.substr(row.action.name.find('.') + 1)), tr(label),
-          key_of(row), std::get<OnMessage>(row.does).command(message, view));
+          b.key(action), std::get<OnMessage>(row.does).command(message, view));
   }
   if (message.from.client != 0 || message.to.client != 0) return;
   b.separator();
@@ -107,7 +114,7 @@ void message_entries(Builder& b, const sim::MessageView& message, const sim::Clu
   b.add("menu.hold",
         std::holds_alternative<sim::Release>(hold) ? tr("Release link {1} to {2}", from, to)
                                                    : tr("Hold link {1} to {2}", from, to),
-        key_of(info(action::kHoldLink)), hold);
+        b.key(action::kHoldLink), hold);
   b.add("menu.cut", tr("Cut link {1} to {2}", from, to), "",
         sim::Cut{message.from, message.to, false});
 }
@@ -185,7 +192,7 @@ void draw_context_menu(PanelContext& c) {
     c.state.own<WatchState>().context_asked = c.state.own<WatchState>().menu_turns = false;
   }
   if (!ImGui::IsPopupOpen(kId)) return;
-  Builder b;
+  Builder b(c.state.shown);
   std::string title;
   const scene::Target& target = c.state.own<WatchState>().menu_target;
   switch (target.kind) {
