@@ -437,8 +437,9 @@ TEST(Keyboard, ControlThatIsHeldIsNotPressedAgain) {
 
 }  // namespace
 // Each key stands before the words for it, on the screen at once or as one scrolls.
-void see_all_keys(float width, float height, int pages) {
+void see_all_keys(float width, float height, int pages, Show mode = Show::kWatch) {
   Harness h(with_leader(), width, height);
+  h.state().shown.open(mode);
   h.app().perform(action::kKeys);
   std::set<std::pair<std::string, std::string>> seen;
   for (int page = 0; page < pages; ++page) {
@@ -452,6 +453,7 @@ void see_all_keys(float width, float height, int pages) {
   for (const ActionInfo& row : action_table()) {
     // Only a lecture lists the keys of a remote; remote_test.cc looks for them.
     if (row.keys.empty() || row.scope == KeyScope::kRemote) continue;
+    if ((row.scope == KeyScope::kStepping) != (mode == Show::kStep)) continue;
     EXPECT_TRUE(std::any_of(seen.begin(), seen.end(),
                             [&row](const auto& line) {
                               return line.first == key_of(row) &&
@@ -463,6 +465,7 @@ void see_all_keys(float width, float height, int pages) {
 
 TEST(KeysDialog, ShowsAllOfThem) {
   see_all_keys(1024, 768, 1);
+  see_all_keys(1024, 768, 1, Show::kStep);
   see_all_keys(800, 540, 3);
 }
 

@@ -4,6 +4,7 @@
 #include <span>
 
 #include "app/front_ends/window/common/dialog_box.h"
+#include "app/front_ends/window/common/shortcuts.h"
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/shell/dialogs.h"
@@ -21,6 +22,7 @@ enum KeyGroup : std::uint8_t {
   kRemote,
   kFile,
   kSession,
+  kStep,
   kNode,
   kMessage,
   kClass,
@@ -35,6 +37,7 @@ KeyGroup group_of_key(const ActionInfo& row) {
   if (row.scope == KeyScope::kMessage || row.scope == KeyScope::kInbox) return kMessage;
   if (row.scope == KeyScope::kCompare || row.action == action::kCompare) return kComparing;
   if (row.scope == KeyScope::kRemote) return kRemote;
+  if (row.scope == KeyScope::kStepping) return kStep;
   if (row.scope == KeyScope::kLecture || row.action.name.starts_with("room.")) return kClass;
   if (row.menu == Menu::kFile) return kFile;
   if (row.action.name.starts_with("view.")) return kView;
@@ -48,11 +51,19 @@ bool yields_to_remote(const ActionInfo& row) {
          (arrow || row.code == info(action::kBlack).code);
 }
 
-// In a lecture, the keys of a remote come first, and replace their usual meanings.
-std::vector<Group> groups(bool lecture) {
+bool yields_to_step(const ActionInfo& row) {
+  return row.code != 0 && row.scope == KeyScope::kAlways &&
+         action_of_key(row.code, row.control, {.stepping = true}) != row.action;
+}
+
+// In a lecture, the keys of a remote come first, and replace their usual meanings. Step's keys do
+// the same in Step.
+std::vector<Group> groups(bool lecture, const Shown& shown) {
+  const bool stepping = shown.has(Show::kStep);
   const std::array<std::string, kKeyGroups> headings = {tr("In a lecture"),
                                                         tr("File"),
                                                         tr("Run"),
+                                                        tr("Step"),
                                                         tr("A chosen node"),
                                                         tr("A chosen message, and the inbox"),
                                                         tr("With lecturer's notes, or a room"),
@@ -66,10 +77,12 @@ std::vector<Group> groups(bool lecture) {
   out[kRemote].push_back({tr("Space, Enter"), tr("Go on, except in free play")});
   out[kRemote].push_back({tr("Left, Up"), tr("Back")});
   for (const ActionInfo& row : action_table()) {
-    if (lecture && yields_to_remote(row)) continue;
+    if ((lecture && yields_to_remote(row)) || (stepping && yields_to_step(row))) continue;
+    if (is_key_off(row, shown)) continue;
     if (!row.keys.empty()) out[group_of_key(row)].push_back({key_of(row), tr(row.label)});
   }
   out[kRemote].push_back({".", tr(info(action::kBlack).label)});
+  if (!stepping) out.erase(out.begin() + kStep);
   if (!lecture) out.erase(out.begin() + kRemote);
   return out;
 }
@@ -110,7 +123,7 @@ std::vector<std::size_t> spread_over_columns(const std::vector<float>& heights, 
 void draw_keys(PanelContext& c, DialogBox& box) {
   constexpr std::size_t kMostColumns = 3;
   const std::size_t count = box.cells_in_row(kMostColumns, Cell::kText);
-  const std::vector<Group> all = groups(c.why_off(action::kStartShowing).empty());
+  const std::vector<Group> all = groups(c.why_off(action::kStartShowing).empty(), c.state.shown);
   std::vector<std::size_t> columns;
   box.grid(count, count, Cell::kText, [&](Column& column, std::size_t number) {
     if (columns.empty()) {
