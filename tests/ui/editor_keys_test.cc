@@ -49,6 +49,7 @@ class ProgrammersKeys : public ScenarioWindow {
     ASSERT_TRUE(w.h().click(widget)) << widget;
     wait_for_script(w.h());
     w.h().settle();
+    w.h().frame(2);
   }
   void undo() { hit('Z', mod::kControl); }
   void only_stop_at_lines() {
@@ -356,6 +357,7 @@ TEST_F(ProgrammersKeys, AFileOffersTheTextThatAKilledWindowHadNotSaved) {
   EXPECT_TRUE(text() == kRefusedWrite && !w.h().has("script.restore"));
   for (int kills = 0; kills < 2; ++kills) {
     kill_and_open("./a.scenario");
+    ASSERT_TRUE(w.h().has("script.restore"));
     EXPECT_FALSE(w.app().part<ScenarioFile>().offer()->file_has_changed);
     click("script.restore");
     EXPECT_EQ(text(), typed);
@@ -363,6 +365,7 @@ TEST_F(ProgrammersKeys, AFileOffersTheTextThatAKilledWindowHadNotSaved) {
   }
   write("a.scenario", "tick 1\n");
   kill_and_open("a.scenario");
+  ASSERT_TRUE(w.h().has("script.restore"));
   EXPECT_TRUE(w.app().part<ScenarioFile>().offer()->file_has_changed);
   click("script.restore");
   undo();

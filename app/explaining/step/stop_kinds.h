@@ -26,10 +26,10 @@ inline constexpr std::size_t kStopKinds = 15;
 inline constexpr std::size_t kViolationStop = 13, kDifferenceStop = 14;
 std::span<const StopKind, kStopKinds> stop_kinds();
 
-// A stop before a line of the scenario.
+// A stop before a line of the scenario, or at its failure.
 struct LineStop {
-  std::size_t line = 0;  // from 1
-  sim::Position at;      // where that line begins
+  std::size_t line = 0;  // from 1; 0 for the failure
+  sim::Position at;      // where that line begins, or fails
 };
 
 struct Stops {

@@ -91,6 +91,10 @@ void Stepping::follow() {
   if (is_shown() && !is_traced()) hits_.follow(session_, session_.breakpoints(), frame_share());
   halt_trace_at_stop();
   if (is_shown()) finish_going_to_stop();
+  if (arrival_ && !session_.seeking()) {
+    if (arrival_->at == playback_.run().view().position) state_.notice = arrival_->notice;
+    arrival_.reset();
+  }
   follow_account();
   follow_tick();
   follow_source();
@@ -371,6 +375,22 @@ void Stepping::go_to_stop(bool ahead) {
   jump_ = {ahead, basis().event};
 }
 
+void Stepping::go_to_line_stop(const step::LineStop& stop, bool starts_again) {
+  const std::size_t failed = failed_line(*scripting_);
+  if (failed != 0 && stop.at == failing_verdict(*scripting_)->end) {
+    turn_to_step_tab(state_.own<StepState>(), StepTab::kResult);
+    arrival_ = {stop.at, tr("stopped: {1}", tr("line {1} fails", failed))};
+    return scripting_->carry_out({InScript::What::kGoToLine, failed});
+  }
+  turn_to_step_tab(state_.own<StepState>(), StepTab::kTick);
+  // The user may just have deleted the line that fails.
+  const std::string where = stop.line == 0 ? tr("a line fails") : tr("before line {1}", stop.line);
+  arrival_ = {stop.at, starts_again
+                           ? tr("Ran again from the start, and stopped before line {1}", stop.line)
+                           : tr("stopped: {1}", where)};
+  playback_.go_to(session::AtPosition{stop.at});
+}
+
 void Stepping::finish_going_to_stop() {
   if (jump_ && jump_->from != basis().event) jump_.reset();  // the user has moved on
   if (!jump_) return;
@@ -384,11 +404,10 @@ void Stepping::finish_going_to_stop() {
   const bool ahead = std::exchange(jump_, std::nullopt)->ahead;
   const sim::Position here = playback_.run().view().position;
   const step::LineStop* line = step::nearest_line_stop(stops(), here, ahead);
-  const std::size_t failed = failed_line(*scripting_);
   const bool has_ended = ahead && has_scenario_ended(*scripting_, here);
   // An `expect` takes no time, so it fails at the very moment at which the line above it ends.
-  const bool fails_next =
-      has_ended && scripting_->current_line() < failed && here == failing_verdict(*scripting_)->end;
+  const bool fails_next = has_ended && scripting_->current_line() < failed_line(*scripting_) &&
+                          here == failing_verdict(*scripting_)->end;
   // As in a debugger, a scenario that has ended runs again from its start.
   const bool starts_again = has_ended && !stops().lines.empty() && stops().lines.front().line != 0;
   if (fails_next || starts_again) {
@@ -397,18 +416,7 @@ void Stepping::finish_going_to_stop() {
   }
   if (line != nullptr && (!hit || (ahead ? session::is_before(line->at, hit->at)
                                          : session::is_before(hit->at, line->at)))) {
-    if (failed != 0 && line->at == failing_verdict(*scripting_)->end) {
-      turn_to_step_tab(state_.own<StepState>(), StepTab::kResult);
-      scripting_->carry_out({InScript::What::kGoToLine, failed});
-      state_.notice = tr("stopped: {1}", tr("line {1} fails", failed));
-      return;
-    }
-    turn_to_step_tab(state_.own<StepState>(), StepTab::kTick);
-    playback_.go_to(session::AtPosition{line->at});
-    state_.notice = starts_again
-                        ? tr("Ran again from the start, and stopped before line {1}", line->line)
-                        : tr("stopped: {1}", tr("before line {1}", line->line));
-    return;
+    return go_to_line_stop(*line, starts_again);
   }
   if (hit) {
     turn_to_step_tab(state_.own<StepState>(), StepTab::kEvent);

@@ -87,6 +87,7 @@ class Stepping {
   void choose_first_stops();
   std::size_t traced_line() const;
   void finish_going_to_stop();
+  void go_to_line_stop(const step::LineStop& stop, bool starts_again);
   // Steps on until `arrived` returns true. Returns false if the run ends first, or after many
   // events.
   bool step_until(const std::function<bool()>& arrived);
@@ -130,6 +131,12 @@ class Stepping {
     std::uint64_t from;
   };
   std::optional<Jump> jump_;
+  // The way to a line's stop may take several frames, and its end clears the notice.
+  struct Arrival {
+    sim::Position at;
+    std::string notice;
+  };
+  std::optional<Arrival> arrival_;
 };
 
 }  // namespace ui
