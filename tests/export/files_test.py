@@ -89,7 +89,8 @@ class FilesTest(unittest.TestCase):
     @unittest.skipUnless(shutil.which("pdftoppm"), "no poppler")
     def test_the_picture_of_a_step_is_its_page_of_the_slides(self):
         def page(name, number):
-            return subprocess.check_output(["pdftoppm", "-r", "40", "-f", str(number), "-l", str(number), self.path(name)])
+            # The right edge is left out, because only a deck numbers its pages there.
+            return subprocess.check_output(["pdftoppm", "-scale-to", "500", "-W", "485", "-f", str(number), "-l", str(number), self.path(name)])
         for source, places in ((case.lesson(self.folder.name), {"slide:1": 1, "step:1": 2, "step:1.2": 3, "step:1.3": 4, "step:2": 5}),
                                (self.two_scenes(), {"slide:4": 4}),
                                (os.path.join(os.path.dirname(case.TOUR), "figures.md"), {"step:1": 2})):

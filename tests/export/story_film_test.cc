@@ -318,7 +318,7 @@ TEST_F(LessonFilm, CaptionsHaveTheNamesThatThePictureHas) {
 TEST_F(LessonFilm, TheBarOfAPlaylistShowsTheWholeLecture) {
   const auto bar = [this](std::size_t page) {
     Slides slides(options);
-    slides.set_place(10, 21);
+    slides.set_place(10 + page, 21);
     float shortest = kSlide.x;
     const scene::DisplayList list = slide(page, std::move(slides));
     for (const scene::Shape& shape : list.shapes()) {

@@ -225,7 +225,7 @@ TEST_F(OwnLecture, PlayARunBeginsANewRunAlsoAfterALesson) {
   click("editor.play_run");
   EXPECT_TRUE(h().has("way_back.add"));
   EXPECT_EQ(h().session().tip().at.millis, 0U);
-  EXPECT_EQ(h().view().config.client_timeout, sim::ClusterConfig().client_timeout);
+  EXPECT_EQ(h().view().config.client_timeout, sim::ticks(8));
 }
 
 TEST_F(OwnLecture, ItsFileOffersThePlaceAtWhichItWasLeftInTheEditor) {

@@ -60,8 +60,8 @@ TEST_F(LectureWindow, ANewLecturerGetsThroughByClicks) {
   EXPECT_EQ(lecture.place(), (Place{1, 0}));
   ASSERT_TRUE(h.click("lecture.back"));
   EXPECT_EQ(lecture.place(), Place{});
-  ASSERT_TRUE(h.click("notes.scene:3") && h.click("lecture.press:2"));
-  EXPECT_EQ(lecture.place(), (Place{2, 1}));
+  ASSERT_TRUE(h.click("notes.scene:7") && h.click("lecture.press:2"));
+  EXPECT_EQ(lecture.place(), (Place{6, 1}));
   const presenting::Sight left = h.app().part<Audience>().sight();
   ASSERT_TRUE(h.click("bar.partition"));
   EXPECT_EQ(h.app().part<Audience>().sight().content.islands.size(), 2U);

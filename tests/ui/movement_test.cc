@@ -104,7 +104,7 @@ TEST_F(MovingLesson, TheVerdictComesBehindTheExperiment) {
   ASSERT_TRUE(h.click("lesson.choice:2"));
   h.frame(5);
   ASSERT_TRUE(run().movement);
-  EXPECT_TRUE(h.draws("The run will decide."));
+  EXPECT_TRUE(h.draws("The answer follows. It is not checked against the run."));
   EXPECT_FALSE(h.draws("Your answer: not quite"));
   EXPECT_FALSE(h.draws("no")) << "that is the comment";
   EXPECT_FALSE(h.draws("Whatfollows."));

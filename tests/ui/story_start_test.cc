@@ -86,7 +86,7 @@ TEST_F(StoryStartScreen, EnterDraftsThePointAndTheRunStaysAsItIs) {
   EXPECT_EQ(story().start(), nullptr);
   EXPECT_EQ(text(), drafted);
   EXPECT_FALSE(h.has("story.add_part"));
-  press({"story.step:2", "story.again"});
+  press({"story.step:2", "story.again", "story.anyway"});
   EXPECT_EQ(h.state().dialog.open, Dialog::kUnsaved);
   EXPECT_TRUE(h.session().recording() == run);
 }

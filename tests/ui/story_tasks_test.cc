@@ -159,7 +159,9 @@ TEST_F(StoryAsking, SpaceAloneDoesNotReachATaskAndTheClockRunsAfterItsCommand) {
   EXPECT_EQ(h.view().requests.back().outcome, sim::Outcome::kOk);
   const sim::Position end = story().document()->played()->span_of(walk().step()).to;
   ASSERT_TRUE(session::is_before(start, end));
-  h.app().part<Guide>().next();
+  const std::size_t step = walk().step();
+  h.app().part<Guide>().pass_until(
+      [step](const lesson::Walkthrough& way) { return way.step() > step; });
   h.app().part<Guide>().back();
   EXPECT_TRUE(h.frames_until(900, [&] { return h.session().position() == end; }));
 }

@@ -103,7 +103,7 @@ Headline amid_election(const ClusterView& view) {
   if (rival != view.nodes.end()) out.next.push_back(phrase("{1} is a candidate, too", rival->id));
   if (!missing || missing->joint || missing->have == 0 || view.config.program != nullptr)
     return out;
-  out.first = phrase("{1} has {2} and needs {3}", runner->id,
+  out.first = phrase("{1} knows of {2} and needs {3}", runner->id,
                      missing->have == 1 ? phrase("1 vote") : phrase("{1} votes", missing->have),
                      missing->need);
   return out;

@@ -20,7 +20,8 @@ Hearing hearing_of(const sim::RequestView& request) {
   if (request.outcome == sim::Outcome::kPending) return Hearing::kWaits;
   if (request.outcome == sim::Outcome::kUnknown) return Hearing::kGivesUp;
   if (request.outcome != sim::Outcome::kOk) return Hearing::kRefused;
-  const bool misses = request.request.operation == sim::Operation::kCas && request.output == "false";
+  const bool misses =
+      request.request.operation == sim::Operation::kCas && request.output == "false";
   return misses ? Hearing::kNoMatch : Hearing::kDone;
 }
 
@@ -83,6 +84,7 @@ void add_live_clients(const Stage& stage, picture::Content& content) {
 void add_scripted_clients(const Stage& stage, const Subject& subject, picture::Content& content) {
   constexpr std::size_t kMostClients = 2, kMostRequestsLookedAt = 16;
   const sim::Requests& requests = stage.view().requests;
+  bool newer_waits = false;  // an old "done" would then look like that request's answer
   for (std::size_t back = 1;
        back <= std::min<std::uint64_t>(requests.size(), kMostRequestsLookedAt); ++back) {
     const sim::RequestView& request = requests[requests.size() - back];
@@ -90,6 +92,7 @@ void add_scripted_clients(const Stage& stage, const Subject& subject, picture::C
     if (asked == nullptr || makes_load(request)) continue;
     const std::vector<raft::NodeId>& named = subject.pointed.nodes;
     const bool waits = request.outcome == sim::Outcome::kPending;
+    newer_waits = newer_waits || waits;
     const bool lost = waits && request.passage == sim::Passage::kAnswerLost;
     const bool just_lost = lost && last_fact(stage, [&](const sim::Fact& fact) {
                                      return fact.kind == sim::FactKind::kDrop &&
@@ -105,7 +108,8 @@ void add_scripted_clients(const Stage& stage, const Subject& subject, picture::C
         just_lost || (heard ? request.return_event : request.call_event) > subject.news_after;
     const bool in_hand =
         waits && asked->role == sim::RoleName::kLeader && asked->role_since <= request.called;
-    if (!news && !in_hand && !(subject.clients && (waits || content.clients.empty()))) continue;
+    const bool stands_in = content.clients.empty() && !newer_waits;
+    if (!news && !in_hand && !(subject.clients && (waits || stands_in))) continue;
     picture::Client& client =
         *content.clients.insert(content.clients.begin(), laptop_of(stage.view(), request));
     client.spoken_of = subject.clients || just_lost || client.cut;

@@ -199,7 +199,7 @@ void add_leader_claims(Book<H>& book) {
              [](S s, H& h) { return h.node(s.node(1)).role == sim::RoleName::kPreCandidate; });
   book.claim("with a majority, {1} becomes the leader of term {2}",
              [=](S s, H& h) { return stands(s, h) && h.node(s.node(1)).term == s.number(2); });
-  book.quotation("{1} has {2} and needs {3}", [=](S s, H& h) {
+  book.quotation("{1} knows of {2} and needs {3}", [=](S s, H& h) {
     const std::size_t votes = count_nodes(h, [&](NodeId id) {
       if (!votes_in(h.node(s.node(1)).members, id)) return false;
       return id == s.node(1) || nullptr != h.record.last(0, h.now, [&](const Fact& fact) {

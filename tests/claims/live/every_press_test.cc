@@ -180,6 +180,8 @@ TEST_P(EveryPress, ShowsTheConsequenceOfAnActionAndReturnsExactly) {
     for (const sim::NodeView& one : run().view().nodes) {
       if (victim == raft::kNoNode && one.state == sim::NodeState::kUp) victim = one.id;
     }
+    // In lesson 0, the only node is down at one press.
+    if (victim == raft::kNoNode) continue;
     click(victim);
     expect("crash", election);
     click(victim);

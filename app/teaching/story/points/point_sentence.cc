@@ -72,6 +72,25 @@ Phrase sentence_with_write(const Point& point) {
   }
 }
 
+Phrase member_sentence(const Point& point) {
+  if (point.kind == PointKind::kNewMember)
+    return phrase("{1} commits the entry that makes {2} a voter.", point.winner, point.node);
+  if (point.kind == PointKind::kLearner)
+    return phrase("{1} commits the entry that makes {2} a learner.", point.winner, point.node);
+  if (point.kind == PointKind::kRemovedMember)
+    return phrase("{1} commits the entry that removes {2}.", point.winner, point.node);
+  return phrase("{1} commits one change for {2}, and then needs two majorities.", point.winner,
+                all_of(point.nodes));
+}
+
+Phrase lost_write_sentence(const Point& point) {
+  if (point.count > 0)
+    return phrase("{1} reaches no majority, so {2}'s entry replaces it.", point.write,
+                  point.winner);
+  return phrase("{1} reaches no majority, and the new leader {2} lacks it.", point.write,
+                point.winner);
+}
+
 }  // namespace
 
 Phrase sentence_of(const Point& point) {
@@ -124,11 +143,7 @@ Phrase sentence_of(const Point& point) {
     case kCatchUp:
       return phrase("{1} gets the entries that it lacks from {2}.", point.node, point.winner);
     case kLostWrite:
-      if (point.count > 0)
-        return phrase("{1} reaches no majority, so {2}'s entry replaces it.", point.write,
-                      point.winner);
-      return phrase("{1} reaches no majority, and the new leader {2} lacks it.", point.write,
-                    point.winner);
+      return lost_write_sentence(point);
     case kLostMajorityEntry:
       return phrase("A majority had stored entry {1} of term {2}, but {3} leads without it.",
                     point.index, point.term, point.winner);
@@ -164,14 +179,10 @@ Phrase sentence_of(const Point& point) {
       return phrase("The clients' first {1} writes are committed, up to entry {2}.", point.count,
                     point.index);
     case kNewMember:
-      return phrase("{1} commits the entry that makes {2} a voter.", point.winner, point.node);
     case kLearner:
-      return phrase("{1} commits the entry that makes {2} a learner.", point.winner, point.node);
     case kRemovedMember:
-      return phrase("{1} commits the entry that removes {2}.", point.winner, point.node);
     case kJointChange:
-      return phrase("{1} commits one change for {2}, and then needs two majorities.", point.winner,
-                    all_of(point.nodes));
+      return member_sentence(point);
     case kHalt:
       return phrase("{1} halts: {2}.", point.node, Phrase::of_key(point.reason));
     case kViolation:
