@@ -103,6 +103,7 @@ func (s *share) count(ctx context.Context, t turn, out *console) error {
 	}
 	switch {
 	case known:
+		return cmp.Or(t.err, s.reportOtherFailure(ctx, t.result, s.row, out))
 	case t.err != nil:
 		s.row.Message = s.testersMessage(t.result)
 	case t.once:

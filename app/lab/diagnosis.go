@@ -42,6 +42,11 @@ func (p *player) diagnose(r result) diagnosis {
 	if p.lab.tiny && d.possibleFirst && d.cause != nil && d.cause.mistake != nil { // its lines may be right, and only have had a wrong input
 		d.cause.guess = len(d.cause.places) > 0
 	}
+	for _, f := range []*finding{d.cause, d.after} {
+		if p.lab.tiny && f != nil && f.topic == crashing { // the run shows where the peer stopped, but not why
+			f.guess = len(f.places) > 0
+		}
+	}
 	return d
 }
 

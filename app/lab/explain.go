@@ -69,6 +69,16 @@ func (p *player) testersMessage(r result) string {
 	return oneLine(last)
 }
 
+// symptomOf returns the same text for failures whose messages differ only in keys, values and numbers.
+func (p *player) symptomOf(r result) string {
+	const mostWords = 6
+	if r.elapsed >= p.limit { // a brief record does not show this
+		return "the test has not ended"
+	}
+	words := slices.DeleteFunc(strings.Fields(p.testersMessage(r)), func(word string) bool { return strings.ContainsAny(word, `0123456789"`) })
+	return strings.Join(words[:min(mostWords, len(words))], " ")
+}
+
 func lastRecord(records []record, kind string) *record {
 	for i := len(records) - 1; i >= 0; i-- {
 		if records[i].Kind == kind {

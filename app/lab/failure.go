@@ -7,13 +7,17 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 )
 
 func (p *player) reportFailure(ctx context.Context, r result, row *testRow, counts string, out *console) {
 	d, file := r.diagnosis, p.traceFile(r.seed)
-	row.Message, row.next = p.testersMessage(r), p.printsCommand(r.seed)
-	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, row.Message, counts)
+	if row.symptoms == nil {
+		row.Message, row.next = p.testersMessage(r), p.printsCommand(r.seed)
+	}
+	row.symptoms = append(row.symptoms, r.symptom)
+	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, p.testersMessage(r), counts)
 	row.Suspicion = row.Suspicion && !p.failsAtAnySpeed(r)
 	if p.reportUnread(r, out); row.Suspicion {
 		printDetail(out, "only a suspicion", p.suspicion())
@@ -33,6 +37,20 @@ func (p *player) reportFailure(ctx context.Context, r result, row *testRow, coun
 	p.printDiagnosis(d, r, out)
 	p.countDiagnosis(d, r, written)
 	p.printRun(out, r, r.firstStop(), written)
+}
+
+// reportOtherFailure reports a further seed of a failed test, if -all is given and its message is a new one.
+func (p *player) reportOtherFailure(ctx context.Context, r result, row *testRow, out *console) (err error) {
+	const mostMessages = 5 // a test may end with any line that the student prints
+	isNew := func() bool { return r.failed && !slices.Contains(row.symptoms, r.symptom) }
+	if !p.all || len(row.symptoms) >= mostMessages || !isNew() {
+		return nil
+	}
+	if r, err = p.inDetail(ctx, r, out); err == nil && isNew() {
+		p.otherSeeds = append(p.otherSeeds, r.seed)
+		p.reportFailure(ctx, r, row, "", out)
+	}
+	return err
 }
 
 func (p *player) printDiagnosis(d diagnosis, r result, out *console) {

@@ -93,6 +93,7 @@ var (
 		"snapshot-keeps-conflict": snapshotHint, "snapshot-removes-entry": snapshotHint, "installs-old-snapshot": snapshotHint, "installs-unknown-snapshot": snapshotHint,
 		"append-differs-from-log": differenceHints["wrong-previous-term"], "sends-high-commit": sendingHint, "sends-wrong-commit": sendingHint,
 		"leads-without-majority": countingHint, "commits-old-term": {[]topic{olderTerm}, commitHint.clue}, "no-progress": hints["catch-up"],
+		"same-timeout":           {[]topic{noElection}, timerHint.clue},
 		"term-goes-back":         {termHint.topics, clue{field: termField}},
 		"term-not-stored":        {[]topic{lostVote}, clue{lost: lostSomewhere, field: termField}},
 		"names-wrong-last-entry": {sendingHint.topics, clue{builds: lastLogField, request: "vote"}},

@@ -21,6 +21,8 @@ type player struct {
 	program string
 	work    string
 	tally   *tally
+
+	otherSeeds []int // the failures that were reported after the first
 }
 
 // How much of a run is recorded. These are the values of LAB_RECORD.
@@ -33,6 +35,7 @@ const (
 type result struct {
 	seed      int
 	failed    bool
+	symptom   string        // if it failed: see symptomOf
 	spins     bool          // the clock stood still
 	tooLarge  bool          // it was ended for its memory
 	elapsed   time.Duration // on the test's clock
@@ -120,6 +123,9 @@ func (p *player) play(ctx context.Context, seed int, recording string) (result, 
 	default:
 		r.records, err = readRecords(records.Name())
 		p.retell(&r, recording == detailed)
+	}
+	if r.failed {
+		r.symptom = p.symptomOf(r)
 	}
 	return r, err
 }

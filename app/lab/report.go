@@ -40,6 +40,11 @@ func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, 
 			}
 			slices.Sort(row.FailedSeeds)
 			p.reportFailure(ctx, r, row, p.failureCounts(row, time.Since(begin)), out)
+			for _, other := range c.failures {
+				if err = p.reportOtherFailure(ctx, other, row, out); err != nil {
+					return false, err
+				}
+			}
 			return false, p.reportUnnoticed(ctx, all, out)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -49,6 +50,9 @@ func (p *player) howToSee(file string) string {
 func (p *player) traceFile(seed int) string {
 	if info, err := os.Stat(p.trace); p.trace == "" || err == nil && info.IsDir() {
 		return filepath.Join(p.trace, fmt.Sprintf("%s-%d.jsonl", p.test, seed))
+	}
+	if slices.Contains(p.otherSeeds, seed) { // the named file holds the first failure
+		return fmt.Sprintf("%s-%d.jsonl", strings.TrimSuffix(p.trace, ".jsonl"), seed)
 	}
 	return p.trace
 }

@@ -70,9 +70,11 @@ func (t *teller) withheld(s *server) *mistake {
 	return nil
 }
 
+// Fewer elections without a winner may be chance.
+const leastTies = 4
+
 // endlessTies finds candidates that keep starting their elections together. The clue points at their timeout.
 func (t *teller) endlessTies(where clue) *mistake {
-	const leastTies = 4
 	var last *message
 	var tied []int // terms
 	for _, m := range t.messages {

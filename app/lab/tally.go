@@ -18,7 +18,8 @@ type testRow struct {
 	Suspicion   bool    `json:"failure_is_suspicion,omitempty"`
 	Seconds     float64 `json:"seconds"`
 
-	next string // the command that plays its failure again
+	next     string   // the command that plays its failure again
+	symptoms []string // of the failures that were reported
 }
 
 type cause struct {

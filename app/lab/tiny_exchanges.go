@@ -51,13 +51,14 @@ func (t *tinyTeller) campaigns(u *peerTurn) {
 		p.timeout = u
 		t.checkNeedlessElection(p.server)
 	}
+	t.unwonTerms = joined(t.unwonTerms, p.term)
 	t.candidates[[2]int{p.number, p.term}], t.elections[p.number], p.oldMatch = true, &election{request: ownMessage(u, "vote")}, nil
 }
 
 func (t *tinyTeller) takesLead(u *peerTurn, progress []int) {
 	p := u.peer
 	t.checkElection(p.server)
-	t.unelected = nil
+	t.unelected, t.unwonTerms, p.ticksLed = nil, nil, nil
 	t.messages = append(t.messages, ownMessage(u, "append"))
 	for ; len(progress) > 0; progress = progress[3:] {
 		other, match := t.byID[progress[0]], progress[1]

@@ -133,10 +133,17 @@ func (t *tinyTeller) whyLeadersChange(u *peerTurn) *mistake {
 		return t.needless
 	case len(old.voters) > 0 && !slices.Contains(old.voters, rival.id):
 		return t.mistakeNow(noElection, guessed(old.values["Prs.len"].clue()), lead+"%s has deposed %s, whose Prs does not hold it", rival.name, old.name)
-	case t.lastBuilt[exchangeKey{"heartbeat", old.id, rival.id}] == nil && (beat == nil || beat.by.turn.work != "tick"):
+	case t.lastBuilt[exchangeKey{"heartbeat", old.id, rival.id}] == nil && (beat == nil || beat.by.turn.work != "tick") && old.owedHeartbeat(beat):
 		return t.mistakeNow(noElection, old.leadersTick.withoutMessage("MsgHeartbeat"), lead+"%s has sent no heartbeats to %s, which then deposed it", old.name, rival.name)
 	}
 	return t.mistakeNow(noElection, guessed(rival.timeout.clue("")), lead+"%s has deposed %s, the leader of term %d", rival.name, old.name, term)
+}
+
+// owedHeartbeat reports whether a leader has had more ticks than a heartbeat may take, since its election and since `sent`.
+func (p *peer) owedHeartbeat(sent *draft) bool {
+	const usualTicks = 2 // as in the lab's tests
+	silent := slices.DeleteFunc(slices.Clone(p.ticksLed), func(tick int64) bool { return sent != nil && tick <= sent.by.Time })
+	return len(silent) > max(usualTicks, p.value("heartbeatTimeout"))
 }
 
 func (t *tinyTeller) lastEntryOf(p *peer) entry {
@@ -184,6 +191,9 @@ func (t *tinyTeller) whyNobodyWins(newest *peer) *mistake {
 			return t.mistakeNow(noElection, where, lead+"%s refuses %s its vote in the new term %d, although that log is at least as up to date (§5.4.1)",
 				voter.name, best.name, u.got.term)
 		}
+	}
+	if n := len(t.unwonTerms); n < leastTies {
+		return t.mistakeNow(noElection, clue{}, lead+"%s had no winner, up to term %d; that also happens to correct code", counted(n, "election"), newest.term)
 	}
 	return t.mistakeNow(noElection, guessed(best.latestOf["MsgRequestVoteResponse"].clue("")), lead+"the elections go on up to term %d, and nobody wins one", newest.term)
 }

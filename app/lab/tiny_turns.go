@@ -76,6 +76,7 @@ type peerMemory struct {
 	oldLog     raftLog              // before this turn
 	odd        []*oddity
 	timeout    *peerTurn // the tick that has started its last election
+	ticksLed   []int64   // the times of its ticks since it was last elected
 
 	// The latest turns of some kinds.
 	deposed, leadersTick, timerReset *peerTurn
@@ -98,6 +99,7 @@ type turnBook struct {
 	requests    map[letter]*message // by their reply
 	progress    map[int][2]string   // by id: the paths of Match and Next
 	unelected   *mistake            // since the last leader, a candidate has had a majority in vain
+	unwonTerms  []int               // the terms with a candidate since the last leader
 	timerMoves  bool                // some peer's electionElapsed has been other than 0
 }
 
@@ -188,7 +190,7 @@ func (t *tinyTeller) endTurn(u *peerTurn, r *record) {
 	case u.work == "MsgSnapshot" && u.wrote("committed") != nil && !p.oldLog.covers(u.got.index, u.got.logTerm):
 		p.restored, p.restoredIn = u, nil
 	case u.work == "tick" && p.role == "leader":
-		p.leadersTick = u
+		p.leadersTick, p.ticksLed = u, append(p.ticksLed, u.begin.Time)
 	case r.Fields.get("newTimer") < r.Fields.get("timer"):
 		p.timerReset = u
 	}

@@ -440,6 +440,7 @@ func (s *share) count(ctx context.Context, t turn, out *console) error {
 	}
 	switch {
 	case known:
+		return cmp.Or(t.err, s.reportOtherFailure(ctx, t.result, s.row, out))
 	case t.err != nil:
 		s.row.Message = s.testersMessage(t.result)
 	case t.once:
@@ -1575,6 +1576,11 @@ func (p *player) diagnose(r result) diagnosis {
 	if p.lab.tiny && d.possibleFirst && d.cause != nil && d.cause.mistake != nil { // its lines may be right, and only have had a wrong input
 		d.cause.guess = len(d.cause.places) > 0
 	}
+	for _, f := range []*finding{d.cause, d.after} {
+		if p.lab.tiny && f != nil && f.topic == crashing { // the run shows where the peer stopped, but not why
+			f.guess = len(f.places) > 0
+		}
+	}
 	return d
 }
 
@@ -2343,6 +2349,16 @@ func (p *player) testersMessage(r result) string {
 	return oneLine(last)
 }
 
+// symptomOf returns the same text for failures whose messages differ only in keys, values and numbers.
+func (p *player) symptomOf(r result) string {
+	const mostWords = 6
+	if r.elapsed >= p.limit { // a brief record does not show this
+		return "the test has not ended"
+	}
+	words := slices.DeleteFunc(strings.Fields(p.testersMessage(r)), func(word string) bool { return strings.ContainsAny(word, `0123456789"`) })
+	return strings.Join(words[:min(mostWords, len(words))], " ")
+}
+
 func lastRecord(records []record, kind string) *record {
 	for i := len(records) - 1; i >= 0; i-- {
 		if records[i].Kind == kind {
@@ -2544,8 +2560,11 @@ func (p *player) explainHang(limit *record) (finding, bool) {
 
 func (p *player) reportFailure(ctx context.Context, r result, row *testRow, counts string, out *console) {
 	d, file := r.diagnosis, p.traceFile(r.seed)
-	row.Message, row.next = p.testersMessage(r), p.printsCommand(r.seed)
-	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, row.Message, counts)
+	if row.symptoms == nil {
+		row.Message, row.next = p.testersMessage(r), p.printsCommand(r.seed)
+	}
+	row.symptoms = append(row.symptoms, r.symptom)
+	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, p.testersMessage(r), counts)
 	row.Suspicion = row.Suspicion && !p.failsAtAnySpeed(r)
 	if p.reportUnread(r, out); row.Suspicion {
 		printDetail(out, "only a suspicion", p.suspicion())
@@ -2565,6 +2584,20 @@ func (p *player) reportFailure(ctx context.Context, r result, row *testRow, coun
 	p.printDiagnosis(d, r, out)
 	p.countDiagnosis(d, r, written)
 	p.printRun(out, r, r.firstStop(), written)
+}
+
+// reportOtherFailure reports a further seed of a failed test, if -all is given and its message is a new one.
+func (p *player) reportOtherFailure(ctx context.Context, r result, row *testRow, out *console) (err error) {
+	const mostMessages = 5 // a test may end with any line that the student prints
+	isNew := func() bool { return r.failed && !slices.Contains(row.symptoms, r.symptom) }
+	if !p.all || len(row.symptoms) >= mostMessages || !isNew() {
+		return nil
+	}
+	if r, err = p.inDetail(ctx, r, out); err == nil && isNew() {
+		p.otherSeeds = append(p.otherSeeds, r.seed)
+		p.reportFailure(ctx, r, row, "", out)
+	}
+	return err
 }
 
 func (p *player) printDiagnosis(d diagnosis, r result, out *console) {
@@ -3188,6 +3221,7 @@ var (
 		"snapshot-keeps-conflict": snapshotHint, "snapshot-removes-entry": snapshotHint, "installs-old-snapshot": snapshotHint, "installs-unknown-snapshot": snapshotHint,
 		"append-differs-from-log": differenceHints["wrong-previous-term"], "sends-high-commit": sendingHint, "sends-wrong-commit": sendingHint,
 		"leads-without-majority": countingHint, "commits-old-term": {[]topic{olderTerm}, commitHint.clue}, "no-progress": hints["catch-up"],
+		"same-timeout":           {[]topic{noElection}, timerHint.clue},
 		"term-goes-back":         {termHint.topics, clue{field: termField}},
 		"term-not-stored":        {[]topic{lostVote}, clue{lost: lostSomewhere, field: termField}},
 		"names-wrong-last-entry": {sendingHint.topics, clue{builds: lastLogField, request: "vote"}},
@@ -5490,6 +5524,8 @@ type player struct {
 	program string
 	work    string
 	tally   *tally
+
+	otherSeeds []int // the failures that were reported after the first
 }
 
 // How much of a run is recorded. These are the values of LAB_RECORD.
@@ -5502,6 +5538,7 @@ const (
 type result struct {
 	seed      int
 	failed    bool
+	symptom   string        // if it failed: see symptomOf
 	spins     bool          // the clock stood still
 	tooLarge  bool          // it was ended for its memory
 	elapsed   time.Duration // on the test's clock
@@ -5589,6 +5626,9 @@ func (p *player) play(ctx context.Context, seed int, recording string) (result, 
 	default:
 		r.records, err = readRecords(records.Name())
 		p.retell(&r, recording == detailed)
+	}
+	if r.failed {
+		r.symptom = p.symptomOf(r)
 	}
 	return r, err
 }
@@ -6107,6 +6147,11 @@ func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, 
 			}
 			slices.Sort(row.FailedSeeds)
 			p.reportFailure(ctx, r, row, p.failureCounts(row, time.Since(begin)), out)
+			for _, other := range c.failures {
+				if err = p.reportOtherFailure(ctx, other, row, out); err != nil {
+					return false, err
+				}
+			}
 			return false, p.reportUnnoticed(ctx, all, out)
 		}
 	}
@@ -7080,6 +7125,9 @@ func (p *player) traceFile(seed int) string {
 	if info, err := os.Stat(p.trace); p.trace == "" || err == nil && info.IsDir() {
 		return filepath.Join(p.trace, fmt.Sprintf("%s-%d.jsonl", p.test, seed))
 	}
+	if slices.Contains(p.otherSeeds, seed) { // the named file holds the first failure
+		return fmt.Sprintf("%s-%d.jsonl", strings.TrimSuffix(p.trace, ".jsonl"), seed)
+	}
 	return p.trace
 }
 
@@ -7880,9 +7928,11 @@ func (t *teller) withheld(s *server) *mistake {
 	return nil
 }
 
+// Fewer elections without a winner may be chance.
+const leastTies = 4
+
 // endlessTies finds candidates that keep starting their elections together. The clue points at their timeout.
 func (t *teller) endlessTies(where clue) *mistake {
-	const leastTies = 4
 	var last *message
 	var tied []int // terms
 	for _, m := range t.messages {
@@ -8171,7 +8221,8 @@ type testRow struct {
 	Suspicion   bool    `json:"failure_is_suspicion,omitempty"`
 	Seconds     float64 `json:"seconds"`
 
-	next string // the command that plays its failure again
+	next     string   // the command that plays its failure again
+	symptoms []string // of the failures that were reported
 }
 
 type cause struct {
@@ -8667,13 +8718,14 @@ func (t *tinyTeller) campaigns(u *peerTurn) {
 		p.timeout = u
 		t.checkNeedlessElection(p.server)
 	}
+	t.unwonTerms = joined(t.unwonTerms, p.term)
 	t.candidates[[2]int{p.number, p.term}], t.elections[p.number], p.oldMatch = true, &election{request: ownMessage(u, "vote")}, nil
 }
 
 func (t *tinyTeller) takesLead(u *peerTurn, progress []int) {
 	p := u.peer
 	t.checkElection(p.server)
-	t.unelected = nil
+	t.unelected, t.unwonTerms, p.ticksLed = nil, nil, nil
 	t.messages = append(t.messages, ownMessage(u, "append"))
 	for ; len(progress) > 0; progress = progress[3:] {
 		other, match := t.byID[progress[0]], progress[1]
@@ -9509,10 +9561,17 @@ func (t *tinyTeller) whyLeadersChange(u *peerTurn) *mistake {
 		return t.needless
 	case len(old.voters) > 0 && !slices.Contains(old.voters, rival.id):
 		return t.mistakeNow(noElection, guessed(old.values["Prs.len"].clue()), lead+"%s has deposed %s, whose Prs does not hold it", rival.name, old.name)
-	case t.lastBuilt[exchangeKey{"heartbeat", old.id, rival.id}] == nil && (beat == nil || beat.by.turn.work != "tick"):
+	case t.lastBuilt[exchangeKey{"heartbeat", old.id, rival.id}] == nil && (beat == nil || beat.by.turn.work != "tick") && old.owedHeartbeat(beat):
 		return t.mistakeNow(noElection, old.leadersTick.withoutMessage("MsgHeartbeat"), lead+"%s has sent no heartbeats to %s, which then deposed it", old.name, rival.name)
 	}
 	return t.mistakeNow(noElection, guessed(rival.timeout.clue("")), lead+"%s has deposed %s, the leader of term %d", rival.name, old.name, term)
+}
+
+// owedHeartbeat reports whether a leader has had more ticks than a heartbeat may take, since its election and since `sent`.
+func (p *peer) owedHeartbeat(sent *draft) bool {
+	const usualTicks = 2 // as in the lab's tests
+	silent := slices.DeleteFunc(slices.Clone(p.ticksLed), func(tick int64) bool { return sent != nil && tick <= sent.by.Time })
+	return len(silent) > max(usualTicks, p.value("heartbeatTimeout"))
 }
 
 func (t *tinyTeller) lastEntryOf(p *peer) entry {
@@ -9560,6 +9619,9 @@ func (t *tinyTeller) whyNobodyWins(newest *peer) *mistake {
 			return t.mistakeNow(noElection, where, lead+"%s refuses %s its vote in the new term %d, although that log is at least as up to date (§5.4.1)",
 				voter.name, best.name, u.got.term)
 		}
+	}
+	if n := len(t.unwonTerms); n < leastTies {
+		return t.mistakeNow(noElection, clue{}, lead+"%s had no winner, up to term %d; that also happens to correct code", counted(n, "election"), newest.term)
 	}
 	return t.mistakeNow(noElection, guessed(best.latestOf["MsgRequestVoteResponse"].clue("")), lead+"the elections go on up to term %d, and nobody wins one", newest.term)
 }
@@ -11797,6 +11859,7 @@ type peerMemory struct {
 	oldLog     raftLog              // before this turn
 	odd        []*oddity
 	timeout    *peerTurn // the tick that has started its last election
+	ticksLed   []int64   // the times of its ticks since it was last elected
 
 	// The latest turns of some kinds.
 	deposed, leadersTick, timerReset *peerTurn
@@ -11819,6 +11882,7 @@ type turnBook struct {
 	requests    map[letter]*message // by their reply
 	progress    map[int][2]string   // by id: the paths of Match and Next
 	unelected   *mistake            // since the last leader, a candidate has had a majority in vain
+	unwonTerms  []int               // the terms with a candidate since the last leader
 	timerMoves  bool                // some peer's electionElapsed has been other than 0
 }
 
@@ -11909,7 +11973,7 @@ func (t *tinyTeller) endTurn(u *peerTurn, r *record) {
 	case u.work == "MsgSnapshot" && u.wrote("committed") != nil && !p.oldLog.covers(u.got.index, u.got.logTerm):
 		p.restored, p.restoredIn = u, nil
 	case u.work == "tick" && p.role == "leader":
-		p.leadersTick = u
+		p.leadersTick, p.ticksLed = u, append(p.ticksLed, u.begin.Time)
 	case r.Fields.get("newTimer") < r.Fields.get("timer"):
 		p.timerReset = u
 	}
