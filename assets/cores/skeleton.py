@@ -326,10 +326,13 @@ class Lines:
     """Notes the lines that run in one call. Step asks for them, in a process of its own."""
 
     def __init__(self) -> None:
+        self.earlier: list[Json] = []  # the call's own functions, once ready() runs
         self.functions: dict[Any, Json] = {}  # by their code, in the order of their last calls
         self.open: list[list[int]] = []  # the lines of each function that has not returned yet
 
     def run(self, function: Any, *arguments: Any) -> Any:
+        self.earlier += self.functions.values()
+        self.functions = {}
         sys.settrace(self.enter)
         try:
             return function(*arguments)
@@ -364,7 +367,8 @@ class Lines:
         while link:
             innermost, link = self.functions.get(link.tb_frame.f_code, innermost), link.tb_next
         innermost["raised"] = type(error).__name__
-        return [{**function, "ran": list(dict.fromkeys(function["ran"][::-1]))[::-1]} for function in self.functions.values()]
+        return [{**function, "ran": list(dict.fromkeys(function["ran"][::-1]))[::-1]}
+                for function in [*self.earlier, *self.functions.values()]]
 
 
 def run_plainly(function: Any, *arguments: Any) -> Any:
@@ -395,7 +399,7 @@ def carry_out(raft: Any, request: Json, run: Any) -> tuple[Raft, Json]:
         except Refused as refusal:
             answer["error"] = str(refusal)
     if name != "apply_change":
-        answer["ready"] = raft.ready()
+        answer["ready"] = raft.ready() if run is run_in_debugger else run(raft.ready)
     answer["status"] = raft.status()
     return raft, {key: part for key, part in answer.items() if part}
 

@@ -16,6 +16,8 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
 endif()
 add_test(NAME cores.first_stop
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/first_stop_test.py $<TARGET_FILE:raftarium>)
+add_test(NAME cores.two_steps
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/two_steps_test.py $<TARGET_FILE:raftarium>)
 add_test(NAME cores.tinykv
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/tinykv_test.py)
 set_tests_properties(cores.tinykv PROPERTIES SKIP_RETURN_CODE 77)

@@ -91,14 +91,22 @@ class TinyKv(Members, Transfers, NoOp):
 class OneEntry(Server):
     """An append has at most one entry, and its acknowledgement brings the next one."""
 
+    batch = 1
+
     def post_append(self, peer, previous, entries):
-        super().post_append(peer, previous, entries[:1])
+        super().post_append(peer, previous, entries[:self.batch])
 
     def acknowledged(self, peer, index):
         more = self.match_index[peer] < index < max(self.log)
         super().acknowledged(peer, index)
         if more:
             self.replicate(peer)
+
+
+class Batches(OneEntry):
+    """An append has at most eight entries."""
+
+    batch = 8
 
 
 class BackByTerm(Server):
@@ -377,6 +385,7 @@ CORRECT = {
     "heartbeats": Heartbeats, "silent": Silent, "sticky": Sticky, "steps-down": StepsDown, "lazy-commit": LazyCommit, "on-ticks": OnTicks,
     "minimal-status": MinimalStatus, "own-match": OwnMatch, "numbered": Numbered, "volatile-commit": VolatileCommit,
     "after-advance": AfterAdvance, "asks-again": AsksAgain, "skips-committed": SkipsCommitted, "refuses-compacted": RefusesCompacted,
+    "batches": Batches,
 }
 WRONG = {"ignores-previous-term": IgnoresPreviousTerm, "acknowledges-whole-log": AcknowledgesWholeLog}
 

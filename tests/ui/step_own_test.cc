@@ -103,6 +103,25 @@ TEST_F(StepOwn, AMessageLeadsToItsSendingAndBack) {
   EXPECT_TRUE(h.draws("2 of 28"));
 }
 
+TEST_F(StepOwn, AnOldReplyIsNamedAndTheMembersAreNot) {
+  std::string source = *files::read_file(folder + "/my_raft.py", 1 << 20);
+  source.insert(source.find("return\n", source.find("in RESPONSE:")), "    ");
+  ASSERT_TRUE(files::write_file(folder + "/my_raft.py", source));
+  session::RunOptions options;
+  options.core = "python3 '" + folder + "/my_raft.py'";
+  Harness h(*session::run_scenario_text(
+                 "nodes 3\nnetwork perfect\ncut n1 n3\ncampaign n1\nuntil in-flight vote-reply "
+                 "n2->n1 >= 1\ndelay vote-reply n2->n1 3\ncut n1->n2\ncampaign n1\ntick 6\n",
+                 "test", options)
+                 .session,
+            1440, 900);
+  clicks(h, {"mode:Step"});
+  ASSERT_FALSE(h.session().violations().empty());
+  ASSERT_EQ(h.session().position().events, h.session().violations().front().event);
+  EXPECT_TRUE(h.draws("Raft's rule, §5.1"));
+  EXPECT_FALSE(h.draws("“Membership” is violated"));
+}
+
 TEST_F(StepOwn, NextStopSaysThatItCannotLookPastTheEnd) {
   Harness h(lagging(), 1440, 900);
   clicks(h, {"mode:Step", "quick.session.next_stop"});

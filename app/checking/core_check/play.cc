@@ -4,9 +4,11 @@
 #include <map>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "app/checking/core_check/resignation.h"
 #include "app/simulation/checks/majorities.h"
+#include "app/simulation/checks/old_replies.h"
 #include "app/simulation/checks/reference_differences.h"
 #include "app/simulation/own_core/excuse.h"
 #include "app/simulation/own_core/program.h"
@@ -31,6 +33,7 @@ struct Trouble {
   std::uint64_t event = 0;
   std::string_view difference{};  // its name, if `why` begins with one
   raft::NodeId node{};
+  bool by_old_reply = false;
 };
 
 Phrase with_cite(const Phrase& text, std::string_view cite) {
@@ -59,6 +62,7 @@ class Watcher : public session::Listener {
     }
     if (unused_majority && unused_majority->node == fact.node && fact.kind == sim::FactKind::kRole)
       unused_majority.reset();
+    follow_refusals(fact);
   }
   // A refused command explains later failures only until the next command begins.
   void on_begin(const scenario::Statement& statement, const sim::Position& /*at*/) override {
@@ -66,10 +70,21 @@ class Watcher : public session::Listener {
     if (command == nullptr) return;
     refusal = {};
     unused_majority.reset();
+    refusals_.clear();
     if (std::holds_alternative<sim::Campaign>(*command)) resignation.forget();
   }
   void on_done(const scenario::Statement& /*statement*/, const sim::Position& /*at*/,
                bool /*done*/) override {}
+
+  // A follower that keeps refusing votes, and starts no election, resets its timer at each refusal.
+  // Returns the second in its term, since the first may have brought that term.
+  std::optional<Trouble> delaying_refusal() const {
+    constexpr std::size_t kLeastRefusals = 4;
+    for (const auto& [node, events] : refusals_) {
+      if (events.size() >= kLeastRefusals) return Trouble{{}, events[1], {}, node};
+    }
+    return std::nullopt;
+  }
 
   std::optional<Trouble> first;
   Phrase refusal;
@@ -78,6 +93,14 @@ class Watcher : public session::Listener {
   bool flooded = false;  // the messages multiply, so that the run would never end
 
  private:
+  void follow_refusals(const sim::Fact& fact) {
+    if (fact.kind == sim::FactKind::kTerm || fact.role != raft::Role::kFollower) {
+      refusals_.erase(fact.node);
+    } else if (fact.has_core && fact.core.kind == raft::EventKind::kVoteRefused) {
+      refusals_[fact.node].push_back(fact.event);
+    }
+  }
+
   void count_message(const sim::Fact& fact) {
     constexpr std::uint64_t kMostInATick = 2000;
     if (fact.at - counted_since_ >= sim::ticks(1)) {
@@ -98,6 +121,7 @@ class Watcher : public session::Listener {
   std::size_t majority_;
   sim::Instant counted_since_;
   std::map<raft::NodeId, std::uint64_t> sent_;
+  std::map<raft::NodeId, std::vector<std::uint64_t>> refusals_;  // their events, by the voter
 };
 
 // Skips the differences whose evidence was complete before the event `since`.
@@ -105,7 +129,8 @@ std::optional<Trouble> first_difference(const session::Session& session, bool su
                                         std::uint64_t since = 0) {
   for (const check::Difference& found : session::differences_of(session)) {
     if (found.suspicion != suspicion || found.evidence.events < since) continue;
-    return Trouble{with_cite(found.text, found.cite), found.at.events, found.name, found.node};
+    return Trouble{with_cite(found.text, found.cite), found.at.events, found.name, found.node,
+                   check::is_about_old_reply(found)};
   }
   return std::nullopt;
 }
@@ -163,6 +188,23 @@ std::optional<Trouble> earlier_violation(const session::Session& session,
                  first.event};
 }
 
+// A second vote only shows the harm if the node has forgotten its first in an earlier event. This
+// then moves `trouble` there. It leaves the session at any position.
+void go_back_to_forgotten_vote(session::Session& session, Trouble& trouble) {
+  if (trouble.difference != "second-vote" || !session.seek(session::AtEvent{trouble.event})) return;
+  const raft::Term term = session.view().node(trouble.node)->term;
+  for (std::uint64_t event = trouble.event; event > 0 && session.back(); --event) {
+    const sim::NodeView& before = *session.view().node(trouble.node);
+    if (before.state != sim::NodeState::kUp || before.term != term) return;
+    if (before.vote == raft::kNoNode) continue;
+    if (event == trouble.event) return;
+    trouble.why = phrase("{1} forgets its vote for {2}, and later {3}", trouble.node, before.vote,
+                         trouble.why);
+    trouble.event = event;
+    return;
+  }
+}
+
 // Chooses what explains the run best, and notes its kind in `out`. `failed` is the scenario's line
 // that has failed, if any.
 std::optional<Trouble> first_trouble(session::Session& session, const Watcher& watcher,
@@ -176,6 +218,8 @@ std::optional<Trouble> first_trouble(session::Session& session, const Watcher& w
   if (proven && !out.checked && proven->difference == "refused-again") proven.reset();
   const bool differs = proven && (!trouble || proven->event < trouble->event);
   if (differs) {
+    trouble = proven;
+  } else if (proven && proven->event == trouble->event && proven->by_old_reply) {
     trouble = proven;
   } else if (proven && proven->event == trouble->event &&
              proven->difference.starts_with("match-")) {
@@ -244,9 +288,11 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
     out.cause = (watcher.refusal.empty() ? failed->why : watcher.refusal).english();
     if (out.checked && !watcher.refusal.empty())
       failed->why = phrase("{1}; {2}", watcher.refusal, failed->why);
-    if (out.timed_out && watcher.unused_majority) {
-      failed->event = watcher.unused_majority->event;
-      failed->node = watcher.unused_majority->node;
+    if (const auto cause =
+            watcher.unused_majority ? watcher.unused_majority : watcher.delaying_refusal();
+        cause && out.timed_out) {
+      failed->event = cause->event;
+      failed->node = cause->node;
     }
     break;
   }
@@ -263,6 +309,7 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
   out.answers = std::any_of(program->steps().begin(), program->steps().end(),
                             [](const own::Step& step) { return step.number > 1; });
   if (trouble) {
+    go_back_to_forgotten_vote(session, *trouble);
     // A node that halts while it boots produces no fact.
     out.said = out.answers ? trouble->why : words::trouble(session.view().nodes.front());
     out.why = out.said.english();

@@ -62,7 +62,8 @@ Result<RowResult> check_behaviour(const SuiteEntry& entry, const std::string& co
   row.event = outcome.event;
   row.node = outcome.node;
   for (const check::Difference& found : session::differences_of(*outcome.session)) {
-    if (found.name == row.difference && found.at.events == row.event) row.rule = found.rule;
+    if (found.name == row.difference && found.at.events >= row.event && row.rule.empty())
+      row.rule = found.rule;
   }
   return result;
 }

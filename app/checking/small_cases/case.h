@@ -97,6 +97,7 @@ struct Breach {
   std::string_view cite{};  // such as "§5.4.1"; static storage; may be empty
   words::Phrase text{};     // what the node did, and what the rule asks for
   SentPtr blames{};         // if set, the mistake is in the earlier call that sent this message
+  const Case* made_in = nullptr;  // or in this earlier call. Cluster::accuse() clears it
 };
 
 struct Failure {

@@ -167,8 +167,10 @@ void Cluster::give_up(words::Phrase reason) {
 void Cluster::accuse(const Case& at, Breach breach) {
   if (stopped()) return;
   const auto found = std::find_if(run_.begin(), run_.end(), [&](const Case& one) {
-    return &one == &at || std::count(one.sent.begin(), one.sent.end(), breach.blames) > 0;
+    return &one == &at || &one == breach.made_in ||
+           std::count(one.sent.begin(), one.sent.end(), breach.blames) > 0;
   });
+  breach.made_in = nullptr;
   if (found == run_.end()) return;
   deciding_ = static_cast<std::size_t>(found - run_.begin());
   breach_ = std::move(breach);

@@ -295,6 +295,10 @@ void begin_after_snapshot(Cluster& cluster) {
 
 }  // namespace
 
+void play_late_follower(Cluster& cluster, const LogPair& pair) {
+  play_appends(cluster, pair, {.commits_first = true});
+}
+
 std::vector<Story> append_stories(Depth depth) {
   std::vector<Story> stories;
   bool rival = true;

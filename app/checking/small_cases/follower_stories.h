@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "app/checking/small_cases/group.h"
+#include "app/checking/small_cases/log_pairs.h"
 
 namespace small_cases {
 
@@ -13,5 +14,8 @@ std::vector<Story> append_stories(Depth depth);
 std::vector<Story> restart_stories(Depth depth);
 // The leader has compacted its log up to each index.
 std::vector<Story> snapshot_stories(Depth depth);
+
+// The sender leads, and commits with the third node before it brings the receiver up to date.
+void play_late_follower(Cluster& cluster, const LogPair& pair);
 
 }  // namespace small_cases

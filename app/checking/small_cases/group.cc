@@ -3,6 +3,7 @@
 #include "app/checking/small_cases/follower_stories.h"
 #include "app/checking/small_cases/judge.h"
 #include "app/checking/small_cases/reply_groups.h"
+#include "app/checking/small_cases/two_step_groups.h"
 #include "app/checking/small_cases/voter_stories.h"
 
 namespace small_cases {
@@ -34,6 +35,7 @@ std::vector<Group> groups() {
        .stories = vote_order_stories,
        .counts = gets_vote_request},
       candidate_group(),
+      timeout_group(),
       {.name = "small-vote-logs",
        .title = phrase("a voter compares any two small logs correctly"),
        .part = "2AB",
@@ -49,6 +51,8 @@ std::vector<Group> groups() {
        .stories = append_stories,
        .counts = gets_leaders_request},
       leader_group(),
+      pair_group(),
+      batch_group(),
       {.name = "small-restarts",
        .title = phrase("a node stores each vote and entry before it replies"),
        .part = "2AC",

@@ -128,13 +128,24 @@ std::optional<Breach> judge_given_vote(const Cluster& cluster, const Case& one, 
   const raft::Term term = term_of_vote(sent);
   // Some cores note the leader as their vote. A vote for the winner changes nothing.
   if (one.before.term == term && one.before.leader == choice) return std::nullopt;
+  const Case* forgets = nullptr;
   for (auto earlier = cluster.run().rbegin(); earlier != cluster.run().rend(); ++earlier) {
     if (earlier->node() != one.node()) continue;
     // judge_restart() has made sure that a node never falls below a term in which it has voted.
     if (earlier->after.term < term) break;
+    if (earlier->before.term == term && earlier->before.vote != raft::kNoNode &&
+        earlier->after.term == term && earlier->after.vote == raft::kNoNode)
+      forgets = &*earlier;
     for (const SentPtr& old : earlier->sent) {
       const raft::NodeId other = vote_given_by(*old);
       if (other == raft::kNoNode || other == choice || term_of_vote(*old) != term) continue;
+      if (forgets != nullptr) {
+        return Breach{"votes-twice", "§5.2",
+                      phrase("{1} forgets its vote for {2} in term {3}, and later votes for {4}; "
+                             "only a newer term frees the vote",
+                             one.node(), other, term, choice),
+                      nullptr, forgets};
+      }
       return Breach{"votes-twice", "§5.2",
                     phrase("{1} votes for {2} in term {3}, in which it has voted for {4}; a node "
                            "votes once in a term",

@@ -14,14 +14,6 @@
 namespace small_cases {
 namespace {
 
-// The uncommitted entries of earlier terms with which n1 is elected.
-struct InheritedLogs {
-  std::uint64_t shared = 0;
-  std::uint64_t leader = 0;    // after those, only n1 has these
-  std::uint64_t follower = 0;  // only n2 has these
-  bool followers_are_newer = false;
-};
-
 // What the link between n1 and n2 does in each round of requests and replies.
 enum class Traffic : std::uint8_t {
   kPrompt,  // nothing is lost, and the leader gets no command
@@ -403,6 +395,8 @@ bool is_followers_reply(const Case& one) {
 }
 
 }  // namespace
+
+void play_reign(Cluster& cluster, const InheritedLogs& logs) { Reign(cluster, {logs}).play(); }
 
 Group leader_group() {
   return {.name = "small-leaders",

@@ -10,6 +10,16 @@ Group candidate_group();
 Group leader_group();
 Group compacting_leader_group();
 
+// The uncommitted entries of earlier terms with which n1 is elected.
+struct InheritedLogs {
+  std::uint64_t shared = 0;
+  std::uint64_t leader = 0;    // after those, only n1 has these
+  std::uint64_t follower = 0;  // only n2 has these
+  bool followers_are_newer = false;
+};
+// n1 is elected with these logs. Its log then grows while the replies of n2 are on their way.
+void play_reign(Cluster& cluster, const InheritedLogs& logs);
+
 // A core may act on a reply only at a later tick. A story waits this long for it.
 inline constexpr int kTicksToHeedReply = 10;
 

@@ -32,11 +32,13 @@ Blame blame_of_latest(const session::Session& session, const std::vector<check::
   const std::uint64_t event = session.position().events;
   for (const check::Difference& one : all) {
     if (one.at.events != event) continue;
+    if (one.cite == "§5.1") return Blame::kTerm;
     const bool sets = one.value && (one.value->name == "match" || one.value->name == "next");
     return sets ? Blame::kProgress : Blame::kDecision;
   }
   for (const check::Violation& one : session.violations()) {
-    if (one.event == event) return Blame::kDecision;
+    if (one.event != event) continue;
+    return one.property == check::Property::kDurableBeforeAck ? Blame::kStorage : Blame::kDecision;
   }
   // The recording of a failed check has a title, and its verdict as a caption at the deciding
   // event. A caption in a story counts, too, which only changes the order of the functions.

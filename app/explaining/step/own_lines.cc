@@ -37,6 +37,24 @@ words::Phrase remark_on_known_line(const std::string& did) {
   return {};
 }
 
+// After the call's own function, the frame may call one that makes the Ready. That one runs in
+// every call, so it is shown only if something is wrong. A helper of both is shown once.
+own::LineReport part_to_show(const own::LineReport& report, Blame blame) {
+  const auto raised = [](const own::ReportedFunction& one) { return !one.raised.empty(); };
+  const bool is_wrong = blame != Blame::kNone || std::any_of(report.begin(), report.end(), raised);
+  own::LineReport shown;
+  std::size_t roots = 0;
+  for (const own::ReportedFunction& one : report) {
+    if (one.line != 0 && one.depth == 0) ++roots;
+    const auto is_same = [&one](const own::ReportedFunction& other) {
+      return other.file == one.file && other.line == one.line;
+    };
+    if (roots < 2 || raised(one) || (is_wrong && std::none_of(shown.begin(), shown.end(), is_same)))
+      shown.push_back(one);
+  }
+  return shown;
+}
+
 // Finds the functions of reports below one folder, and remembers why it could not.
 class ReportReader {
  public:
@@ -208,6 +226,11 @@ WrongCall LineFinder::State::wrong_call(const own::Step& call, Blame blame) {
   if (blame == Blame::kNone) return wrong;
   const Result<own::Answer> answer = own::read_answer(call.answer, {});
   wrong.did_nothing = answer && answer->ready == nullptr;
+  if (answer && answer->status && answer->status->vote == raft::kNoNode && call.before != nullptr) {
+    const Result<own::Answer> last = own::read_answer(call.before->answer, {});
+    wrong.forgets_vote = last && last->status && last->status->term == answer->status->term &&
+                         last->status->vote != raft::kNoNode;
+  }
   for (const own::Step* one = call.before;
        one != nullptr && call.number - one->number <= kMostCompared; one = one->before)
     ++wrong.earlier[&replay->lines_of(*one, std::nullopt)->report];
@@ -248,12 +271,13 @@ OwnLines LineFinder::State::lines_of(const Calls& made, const std::string& folde
     return without_lines(words::phrase("Your core names no lines in this event."));
 
   ReportReader reader(folder, ".");
-  std::vector<SourceFunction> functions = reader.functions_of(report);
+  std::vector<SourceFunction> functions = reader.functions_of(part_to_show(report, blame));
   std::vector<CallFunctions> other;
   for (const own::Step* one : made) {
     if (one == &call || own::kind_of_call(*one) == "advance") continue;
-    CallFunctions more{std::string(own::kind_of_call(*one)),
-                       reader.functions_of(replay->lines_of(*one, deadline)->report)};
+    CallFunctions more{
+        std::string(own::kind_of_call(*one)),
+        reader.functions_of(part_to_show(replay->lines_of(*one, deadline)->report, Blame::kNone))};
     if (!more.functions.empty()) other.push_back(std::move(more));
   }
   // A compiled program names the lines as they were when it was built.

@@ -70,6 +70,8 @@ enum class Blame : std::uint8_t {
   kNone,
   kDecision,
   kProgress,  // a leader's `match` or `next`
+  kTerm,      // it acts on a message of the wrong term
+  kStorage,   // it replies before it has stored what the reply promises
 };
 
 // It may keep a process of the user's program between calls. Always use it with the same run.

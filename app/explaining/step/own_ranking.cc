@@ -75,22 +75,60 @@ std::int64_t runs_of_rarest_line(const WrongCall& call, const SourceFunction& fu
   return least;
 }
 
+bool compares_terms(const SourceFunction& function) {
+  return std::any_of(function.lines.begin(), function.lines.end(), [](const FunctionLine& line) {
+    const auto has = [&line](const char* part) {
+      return line.text.find(part) != std::string::npos;
+    };
+    return line.ran && (has("if ") || has("if(")) && (has("term") || has("Term"));
+  });
+}
+
+bool sets_vote(const SourceFunction& function) {
+  return std::any_of(function.lines.begin(), function.lines.end(), [](const FunctionLine& line) {
+    const std::size_t name = std::min(line.text.find("vote"), line.text.find("Vote"));
+    return line.ran && line.text.find(" = ", name) != std::string::npos &&
+           line.text.compare(name + 1, 4, "otes") != 0;  // "votes" are those of others
+  });
+}
+
+// Returns the function whose job the broken rule is, or null. The outermost function that compares
+// terms should have stopped a message. The last that the frame has called makes the Ready.
+const SourceFunction* responsible_for(const WrongCall& call,
+                                      const std::vector<SourceFunction>& functions) {
+  const Blame blame = call.blame;
+  const SourceFunction* found = nullptr;
+  for (const SourceFunction& function : functions) {
+    const std::size_t depth = function.reported.depth;
+    if (call.forgets_vote && sets_vote(function)) return &function;
+    if (blame == Blame::kTerm && compares_terms(function) &&
+        (found == nullptr || depth < found->reported.depth))
+      found = &function;
+    if (blame == Blame::kStorage && depth == 0 && &function != &functions.front() &&
+        skips_code(function))
+      found = &function;
+  }
+  return found;
+}
+
 }  // namespace
 
 std::vector<SourceFunction*> ranked_functions(std::vector<SourceFunction>& functions,
                                               const SourceFunction& handler,
                                               const WrongCall& call) {
-  enum class Tier : std::uint8_t { kRaised, kGaveUp, kActs, kComputes, kOutside };
+  enum class Tier : std::uint8_t { kRaised, kResponsible, kGaveUp, kActs, kComputes, kOutside };
   std::vector<std::tuple<Tier, std::int64_t, bool, std::int64_t, std::size_t, SourceFunction*>>
       ranks;
+  const SourceFunction* const responsible = responsible_for(call, functions);
   bool inside = false;  // the functions that the handler has called follow it
   for (SourceFunction& function : functions) {
     const own::ReportedFunction& reported = function.reported;
     inside = &function == &handler || (inside && reported.depth > handler.reported.depth);
     Tier tier = &function != &handler && only_computes(function) ? Tier::kComputes : Tier::kActs;
     if (!inside) tier = Tier::kOutside;
+    if (&function == responsible) tier = Tier::kResponsible;
     if (!reported.raised.empty()) tier = Tier::kRaised;
-    const bool decides = tier == Tier::kActs && call.blame == Blame::kDecision;
+    const bool decides = tier == Tier::kActs && call.blame != Blame::kProgress;
     // If nothing came of the call, the innermost function that skipped code has given up.
     if (decides && call.did_nothing && skips_code(function)) {
       ranks.emplace_back(Tier::kGaveUp, -static_cast<std::int64_t>(reported.depth), false, 0, 0,

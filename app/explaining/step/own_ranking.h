@@ -1,6 +1,6 @@
-// Orders the functions of a wrong call by how likely each has decided it. It knows no names. It
-// compares the call's lines with those of the node's earlier calls, because a helper runs the same
-// way in many calls, while the deciding function takes a rare path.
+// Orders the functions of a wrong call by how likely each has decided it. It knows no function
+// by its name. It compares the call's lines with those of the node's earlier calls, because a
+// helper runs the same way in many calls, while the deciding function takes a rare path.
 #pragma once
 
 #include <cstddef>
@@ -14,7 +14,8 @@ namespace step {
 
 struct WrongCall {
   Blame blame = Blame::kNone;
-  bool did_nothing = false;  // the call has written, sent and applied nothing
+  bool did_nothing = false;   // the call has written, sent and applied nothing
+  bool forgets_vote = false;  // the node has had a vote in this term, and now has none
   // The reports of the node's earlier calls, and how many calls had each.
   std::map<const own::LineReport*, std::size_t> earlier{};
 };

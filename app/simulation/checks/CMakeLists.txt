@@ -22,6 +22,7 @@ raftarium_library(check
   model.cc
   needless_elections.cc
   newer.cc
+  old_replies.cc
   order_search.cc
   outcomes.cc
   packed_trace.cc

@@ -195,6 +195,7 @@ void RuleWatch::received(Node& node, const Flight& flight, const sim::Fact& fact
     }
   }
   if (!raft::is_reply(said.type)) return;
+  old_replies_.received(state, said, at);
   const bool heeded = must_heed(node, flight, fact.at);
   if (said.type == MessageType::kVoteReply) {
     const bool counts = heeded && said.reject == false && state.role == Role::kCandidate;
@@ -272,6 +273,7 @@ void RuleWatch::after_event(const sim::ClusterView& view) {
     match_misleads_ = match_misleads_ || node.acknowledgements.begins_beyond_log(shown);
     if (!match_misleads_) node.acknowledgements.see(shown, view.position, found_);
   }
+  old_replies_.explain(found_);
 }
 
 }  // namespace check

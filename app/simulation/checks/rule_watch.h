@@ -14,6 +14,7 @@
 #include "app/simulation/checks/exchanges.h"
 #include "app/simulation/checks/majorities.h"
 #include "app/simulation/checks/needless_elections.h"
+#include "app/simulation/checks/old_replies.h"
 #include "app/simulation/checks/refusals.h"
 #include "app/simulation/checks/watched_node.h"
 
@@ -64,6 +65,7 @@ class RuleWatch {
   Exchanges exchanges_;
   Refusals refusals_;
   CommitNotices commit_notices_;
+  OldReplies old_replies_;
   std::map<NodeId, Node> nodes_;
   Differences found_;
   bool members_vary_ = false;    // a node has changed its members

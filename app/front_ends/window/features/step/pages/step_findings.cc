@@ -7,6 +7,7 @@
 #include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/pages/step.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
+#include "app/simulation/checks/old_replies.h"
 #include "app/simulation/session/halts.h"
 #include "app/simulation/teller/labels.h"
 
@@ -146,8 +147,11 @@ void draw_step_findings(PanelContext& c, Column& page) {
   }
   if (c.checks.violations == nullptr) return;
   const std::vector<check::Violation>& violations = *c.checks.violations;
+  // An old reply also breaks the majority of the members, but the members are not its cause.
+  const bool by_old_reply = !found.here.empty() && check::is_about_old_reply(*found.here[0].first);
   std::size_t cards = 0;
   for (auto one = violations.begin(); one != violations.end() && cards < kMost; ++one) {
+    if (by_old_reply && one->property == check::Property::kMembership) continue;
     const auto is_like = [&](const check::Violation& other) {
       return other.property == one->property && c.run.event_of(other) == event;
     };
