@@ -19,6 +19,10 @@ std::string core_in_style(const std::string& style) {
 
 small_cases::Failure last_case_of(const small_cases::Group& group, const std::string& core) {
   const auto stories = group.stories(small_cases::Depth::kDefault);
+  if (group.name == "small-batches") {  // its first story measures the batch for the others
+    small_cases::Cluster first(*own::split_command(core), group.nodes, group.judge, {});
+    stories.front().play(first);
+  }
   const small_cases::Story& story = stories[stories.size() / 2];
   small_cases::Cluster cluster(*own::split_command(core),
                                story.nodes == 0 ? group.nodes : story.nodes, group.judge, {});
@@ -31,9 +35,9 @@ small_cases::Failure last_case_of(const small_cases::Group& group, const std::st
 }
 
 TEST(CaseRun, RepeatsACaseOfEachGroupAndAccusesNoCorrectCore) {
-  const std::string core = core_in_style("paper");
   for (const small_cases::Group& group : small_cases::groups()) {
     SCOPED_TRACE(group.name);
+    const std::string core = core_in_style(group.name == "small-batches" ? "batches" : "paper");
     const auto run = run_of_case(last_case_of(group, core), "title", core, {});
     ASSERT_TRUE(run);
     EXPECT_TRUE(run->session.violations().empty());

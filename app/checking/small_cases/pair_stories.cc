@@ -48,8 +48,9 @@ class ContestedTerm {
     return others;
   }
 
+  // Only n4 and n5 get its pre-votes, since a refusal of another candidate would use up the term.
   void stand_in_term(NodeId node) {
-    if (!stand_in(cluster_, node, others_than(node), term_) || cluster_[node].term != term_)
+    if (!stand_in(cluster_, node, {kN4, kN5}, term_) || cluster_[node].term != term_)
       cluster_.give_up(phrase("{1} does not start an election", node));
   }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures `core check` with mistakes that nobody chose. It changes each rule of two correct cores, and sees which mutants pass.
+"""Measures `core check` with mistakes that nobody chose. It changes each rule of three correct cores, and sees which mutants pass.
 
 Each mutant that passes needs a reason in tests/cores/survivors. The exit code is 1 if one has none, or if a correct one fails."""
 
@@ -26,9 +26,23 @@ class Core(NamedTuple):
     path: Path
     class_name: str
     options: list[str]
+    edits: tuple[tuple[str, str], ...] = ()  # they make another correct core of the file
+    functions: tuple[str, ...] = ()  # if there are any, only these are mutated
+
+    def source(self) -> str:
+        text = self.path.read_text(encoding="utf-8")
+        for old, new in self.edits:
+            if text.count(old) != 1:
+                sys.exit(f"{self.path} no longer has this text exactly once, so update CORES in {__file__}: {old}")
+            text = text.replace(old, new)
+        return text
 
 
+BATCHES_OF_EIGHT = (("entries=self.log[progress.next - self.first:]", "entries=self.log[progress.next - self.first:][:8]"),
+                    ("progress.next = self.last + 1", "progress.next = min(previous + 8, self.last) + 1"))
+REPLICATION = ("become_leader", "send_append", "handle_append", "handle_append_response", "advance_commit")
 CORES = {"raft": Core(ROOT / "assets/cores/raft.py", "Raft", []),
+         "batches": Core(ROOT / "assets/cores/raft.py", "Raft", [], BATCHES_OF_EIGHT, REPLICATION),
          "second": Core(ROOT / "tests/cores/second_core.py", "Server", ["--lab"])}
 
 
@@ -51,8 +65,8 @@ def read_survivors(path: Path, every: list[Mutant]) -> dict[str, str]:
 
 def measure(server: ForkServer, name: str, options: argparse.Namespace) -> Counter[str]:
     core = CORES[name]
-    source = core.path.read_text(encoding="utf-8")
-    every = list(mutants(source, core.class_name))
+    source = core.source()
+    every = [mutant for mutant in mutants(source, core.class_name) if not core.functions or mutant.function in core.functions]
     survivors = read_survivors(options.survivors / f"{name}.txt", every)
     chosen = [mutant for mutant in every if options.matching in mutant.name]
     if options.sample:
@@ -61,6 +75,7 @@ def measure(server: ForkServer, name: str, options: argparse.Namespace) -> Count
     rows = [trial.record(row) for row in options.row or trial.row_names()] if chosen else []
     gc.freeze()
     counts: Counter[str] = Counter()
+    title = f"{core.path.name} with {name}" if core.edits else core.path.name
     for mutant in chosen:
         row = trial.first_failure(mutant, rows)
         if row:
@@ -69,7 +84,7 @@ def measure(server: ForkServer, name: str, options: argparse.Namespace) -> Count
             verdict = survivors.get(mutant.name, "UNEXPLAINED")
         counts[verdict] += 1
         print(f"{verdict:<11} {core.path.name}:{mutant.lines[0]} {mutant.name}{f'  ({row})' if row else ''}", flush=True)
-    print(", ".join([f"{core.path.name}: {len(chosen)} of {len(every)} mutants tried", *(f"{n} {what}" for what, n in counts.most_common())]))
+    print(", ".join([f"{title}: {len(chosen)} of {len(every)} mutants tried", *(f"{n} {what}" for what, n in counts.most_common())]))
     return counts
 
 
