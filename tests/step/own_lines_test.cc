@@ -139,6 +139,15 @@ TEST_F(OwnLinesTest, AtADifferenceTheDecidingFunctionComesFirstAndNoLitLineIsFol
   EXPECT_EQ(blame_of_latest(*session_, {}), Blame::kNone);
 }
 
+TEST_F(OwnLinesTest, ForAWrongTermTheLinesThatShouldHaveStoppedTheMessageAreShown) {
+  write_core();
+  play(kLagging);
+  go_to_call(1, "\"msg_type\":6");
+  const Listing listing = finder_.latest(*session_, {1}, folder_, 6, Blame::kTerm).listing;
+  EXPECT_EQ(listing.functions.at(0).name, "step");
+  EXPECT_THAT(rows_of(listing.lines), Contains("if m[\"msg_type\"] in RESPONSE:"));
+}
+
 TEST_F(OwnLinesTest, ARefusalOpensAtItsHandler) {
   write_core(kGoesBack, "");
   play(kLagging);

@@ -115,7 +115,7 @@ TEST_F(StepOwn, AnOldReplyIsNamedAndTheMembersAreNot) {
                  "test", options)
                  .session,
             1440, 900);
-  clicks(h, {"mode:Step"});
+  clicks(h, {"mode:Step", "step.first_difference"});
   ASSERT_FALSE(h.session().violations().empty());
   ASSERT_EQ(h.session().position().events, h.session().violations().front().event);
   EXPECT_TRUE(h.draws("Raft's rule, §5.1"));

@@ -233,11 +233,13 @@ class Folder {
   void show_wrong_call(const WrongCall& wrong) {
     if (complete_) ordered_ = ranked_functions(functions_, *main_, wrong);
     main_ = ordered_.front();
+    // The root's other branches are about other messages, unless it should have stopped this one.
+    const bool shows_all = main_ != root_ || wrong.blame == Blame::kTerm;
     for (SourceFunction& function : functions_) {
       function.open = true;
       for (FunctionLine& line : function.lines) {
         // A core that names only single lines may have gone wrong in any other.
-        line.shown = line.ran || !complete_ || (&function == main_ && main_ != root_ && line.code);
+        line.shown = line.ran || !complete_ || (&function == main_ && shows_all && line.code);
       }
     }
   }
