@@ -74,6 +74,24 @@ TEST_F(StepOwn, FiveClicksLeadFromTheSymptomToTheDebugger) {
   EXPECT_EQ(session::program_of(h.session())->steps().size(), calls) << "the run got no new call";
 }
 
+TEST_F(StepOwn, ASourceLineKeepsItsFontAndIndentationWhateverSignsItHas) {
+  const std::string original = *files::read_file(folder + "/my_raft.py", 1 << 20);
+  const std::string planted = "the planted mistake", indented = "        return  # ";
+  std::vector<std::pair<float, float>> ends;
+  for (const std::string comment : {"S5.3", "§5.3"}) {
+    std::string source = original;
+    source.replace(source.find(planted), planted.size(), comment);
+    ASSERT_TRUE(files::write_file(folder + "/my_raft.py", source));
+    Harness h(lagging(), 1440, 900);
+    clicks(h, {"mode:Step", "step.first_difference", "step.this_folder", "script.stops"});
+    for (const Fonts::Drawn& line : h.drawn()) {
+      if (line.text == indented + comment) ends.emplace_back(line.left, line.right);
+    }
+  }
+  ASSERT_EQ(ends.size(), 2U);
+  EXPECT_EQ(ends[0], ends[1]);
+}
+
 TEST_F(StepOwn, WatchNamesTheDifferenceAndLeadsToIt) {
   Harness h(lagging(), 1440, 900);
   clicks(h, {"core.go"});

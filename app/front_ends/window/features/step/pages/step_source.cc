@@ -32,14 +32,13 @@ void draw_code_line(Column& page, const ListedLine& line) {
   Column(page.surface(), {row.x, row.y}, row.w)
       .line({piece::right_aligned(line.number == 0 ? "" : std::to_string(line.number),
                                   type.small_code, kWidestLineNumber),
-             piece::space(Gap::kNone),
-             piece::text(text, with_face(style_of_line(page, line), text)), piece::fill(),
+             piece::space(Gap::kNone), piece::text(text, style_of_line(page, line)), piece::fill(),
              piece::label(line.remark.text(), type.small)});
 }
 
 // The mistake may be at the end of a long line, so that end gets rows of its own.
 void draw_whole_code_line(Column& page, const ListedLine& line) {
-  const scene::Style style = with_face(page.type().code, line.text);
+  const scene::Style& style = page.type().code;
   const auto& list = page.surface().list();
   const std::string indent = line.text.substr(0, line.text.find_first_not_of(' '));
   const float room = page.width() - list.width(kWidestLineNumber + indent + "    ", style);
@@ -130,7 +129,7 @@ void draw_step_printed(const PanelContext& c, Column& page, const step::NodeAcco
   for (const std::string& printed :
        std::span(node.printed).first(std::min(node.printed.size(), kMost))) {
     const std::string text = characters::printable(printed);
-    page.line({drawing::quote_bar(), piece::text(text, with_face(page.type().code, text))});
+    page.line({drawing::quote_bar(), piece::text(text, page.type().code)});
   }
   if (node.printed.size() > kMost)
     page.text(tr("and {1} more", node.printed.size() - kMost), page.type().faint);
