@@ -74,6 +74,14 @@ class WaysIn(unittest.TestCase):
         self.say(400, slide={**SLIDE, "picture": {**SLIDE["picture"], "dark": "x" * 300000}})
         self.assertEqual(self.phone.vote(0), 200)
 
+    def test_the_cookies_of_other_pages_on_the_host_may_fill_the_headers(self):
+        def page(cookies, size):
+            """A request of exactly that size."""
+            start = "GET / HTTP/1.1\r\nHost: 127.0.0.1\r\nCookie: " + "; ".join(f"c{number}=x" for number in range(cookies))
+            return self.raw((start.ljust(size - 4, "x") + "\r\n\r\n").encode())
+        for cookies in (1, 180):  # Chrome keeps up to 180 for a domain
+            self.assertEqual([page(cookies, size) for size in (8100, 16384, 16385)], [200, 200, 431], cookies)
+
     def test_malformed_requests_change_nothing(self):
         for body in (b"", b"{", b"[]", b"\xff\x00", b"[" * 250, {}, {**VOTE, "answer": -1}, {**VOTE, "answer": "1"}, {**VOTE, "answer": 1e99}):
             self.assertEqual(self.room.ask("/vote", self.phone.token, body)[0], 400, body)

@@ -19,7 +19,10 @@ namespace {
 
 using words::tr;
 
-constexpr std::size_t kConnectionBytes = 16U << 10U;  // also limits the headers
+constexpr std::size_t kMostHeaderBytes = 16U << 10U;
+// The library reads into one half of this. The other half takes its copy of the cookies, and a list
+// of them. A browser sends all cookies of the host, even though a room sets none.
+constexpr std::size_t kConnectionBytes = 4 * kMostHeaderBytes;
 constexpr unsigned kIdleSeconds = 30;
 constexpr std::size_t kShortestKey = 16, kLongestAddress = 200;
 
@@ -160,6 +163,11 @@ class MicroServer final : public Server {
 
   // The length must be known beforehand, so that no body beyond its limit is ever read.
   MHD_Result begin(Exchange& exchange) {
+    const MHD_ConnectionInfo* const head =
+        MHD(get_connection_info)(exchange.connection, MHD_CONNECTION_INFO_REQUEST_HEADER_SIZE);
+    if (head != nullptr && head->header_size > kMostHeaderBytes)
+      return send(exchange,
+                  room::complaint(431, "the headers exceed 16 KiB; delete this site's cookies"));
     const std::string length = value_of(exchange.connection, MHD_HEADER_KIND, "Content-Length");
     const auto bytes = scenario::to_number(length.empty() ? "0" : length);
     if (!bytes || !value_of(exchange.connection, MHD_HEADER_KIND, "Transfer-Encoding").empty())
