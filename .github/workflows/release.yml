@@ -17,7 +17,19 @@ jobs:
     permissions:
       contents: read
 
+  version:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: scripts/tools/release-files tag "$GITHUB_REF_NAME"
+
   build:
+    needs: version
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     container: debian:12

@@ -61,6 +61,13 @@ class Release(unittest.TestCase):
         with tarfile.open(self.folder / self.files.OWN_SOURCE) as archive:
             self.assertEqual(archive.getnames()[1:], [f"raftarium-{self.files.VERSION}/LICENSE"])
 
+    def test_a_tag_must_name_the_version(self):
+        self.files.main(["tag", f"v{self.files.VERSION}"])
+        for tag in ("v0.0.1", f"v{self.files.VERSION}.1"):
+            self.assertRaisesRegex(SystemExit, f"{tag}, but .* version {self.files.VERSION}", self.files.main, ["tag", tag])
+        workflow = (ROOT / ".github/workflows/release.yml").read_text(encoding="utf-8")
+        self.assertRegex(workflow, r'release-files tag "\$GITHUB_REF_NAME"\s+build:\s+needs: version')
+
     def test_a_busy_hdiutil_gets_five_tries(self):
         with mock.patch("subprocess.call", side_effect=[1, 1, 1, 1, 0] + [1] * 5) as hdiutil:
             self.files.make_disk_image(self.folder, self.folder / "a.dmg", pause=0)
