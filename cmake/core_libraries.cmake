@@ -27,7 +27,7 @@ endfunction()
 
 if(NOT RAFTARIUM_APP)
   include(${CMAKE_CURRENT_LIST_DIR}/missing.cmake)
-  need_package(SQLite libsqlite3-dev SQLite3)
+  need_sqlite()
   need_package(zlib zlib1g-dev ZLIB)
   stop_if_anything_is_missing()
 endif()

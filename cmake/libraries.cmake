@@ -27,7 +27,7 @@ endif()
 
 need_package(pkg-config pkg-config PkgConfig)
 need_package("Python 3" python3 Python3 COMPONENTS Interpreter)
-need_package(SQLite libsqlite3-dev SQLite3)
+need_sqlite()
 need_package(zlib zlib1g-dev ZLIB)
 need_package("JSON for Modern C++" nlohmann-json3-dev nlohmann_json)
 need_module(Cairo libcairo2-dev CAIRO cairo cairo-ft cairo-pdf cairo-svg freetype2)

@@ -321,6 +321,12 @@ class SetUp(unittest.TestCase):
             self.assertIn("GLFW 3.3", said)
             self.assertIn(command, said)
 
+    def test_the_build_refuses_apples_sqlite_and_then_finds_another(self):
+        (self.root / "sqlite3.h").write_text('#define SQLITE_VERSION "3.51.0"\n')
+        said = self.configure("brew", f"-DSQLite3_INCLUDE_DIR={self.root}")
+        self.assertRegex(said, f"sqlite3_hard_heap_limit64 .*{self.root}.* brew install sqlite")
+        self.assertNotIn("sqlite", self.configure("brew", "-DCMAKE_DISABLE_FIND_PACKAGE_glfw3=ON").lower())
+
     def test_the_build_refuses_an_imgui_that_is_too_old(self):
         (self.root / "imgui.h").write_text("#define IMGUI_VERSION_NUM 18100\n")
         (self.root / "imgui-config.cmake").write_text(
