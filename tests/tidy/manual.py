@@ -33,7 +33,7 @@ ON_NODE = re.compile(r'\.(?:words|back) = \{tr_later\("([^"]+)"\)')
 MENU_TITLES = {"Session": "Run"}
 # Keys that are no action of the table: Tab goes from button to button, a figure chooses a node.
 # F8 begins a new run in a browser. Alt+Up and Alt+Down move a scene in the lecture editor.
-MORE_KEYS = {"Tab", "F8", "Alt+Up", "Alt+Down", *"123456789"}
+MORE_KEYS = {"⌘J", "Tab", "F8", "Alt+Up", "Alt+Down", *"123456789"}
 
 
 @dataclass

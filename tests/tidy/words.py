@@ -139,7 +139,7 @@ def bare(root):
             literal = match.group(1)
             if line.lstrip().startswith("#") or literal in BARE or not SENTENCE.search(literal):
                 continue
-            if not any(start <= match.start() < end for start, end in wrapped):
+            if not line.endswith("shortcut_name(") and not any(start <= match.start() < end for start, end in wrapped):
                 yield path, text.count("\n", 0, match.start()) + 1, literal
 
 

@@ -77,6 +77,7 @@ raftarium_test(ui_test
   welcome_test.cc
   wire_test.cc
   frame_clock_test.cc
+  mac_test.cc
   manual_test.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/input.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/description.cc

@@ -153,6 +153,11 @@ class RandomUser {
       edit_lecture();
     } else if (h_.has("detour.words") || (kind == 6 && offers_detours(app))) {
       take_detour();
+    } else if (kind == 7 && h_.state().shown.has(Show::kDemo)) {
+      done_ += "click demo.end, ";
+      imgui::add_pointer({1, 1});
+      h_.frame(2);
+      h_.click("demo.end");
     } else if (h_.state().shown.sets_up() && kind < 14) {
       set_up();
     } else if (h_.state().shown.has(Show::kStory) && kind < 14) {

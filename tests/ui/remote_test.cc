@@ -109,6 +109,22 @@ TEST_F(RemoteInLecture, EscClosesTheConsoleAndThenOnlyHints) {
   EXPECT_TRUE(h.has("notes.end") && !h.draws("F11 ends full screen"));
 }
 
+TEST_F(RemoteInLecture, AButtonEndsFullScreenAndShowsOnlyWhileTheMouseIsAtTheTop) {
+  for (const bool in_lecture : {true, false}) {
+    h.key(key::kF11);
+    imgui::add_pointer({500, 300});
+    h.frame(2);
+    EXPECT_FALSE(h.has("demo.end"));
+    imgui::add_pointer({500, 0});
+    h.frame(2);
+    ASSERT_TRUE(h.click("demo.end"));
+    h.frame(2);
+    EXPECT_FALSE(h.state().shown.has(Show::kDemo));
+    EXPECT_EQ(h.has("notes.end"), in_lecture);
+    h.app().perform(action::kEndLecture);
+  }
+}
+
 TEST_F(RemoteInLecture, TheListOfKeysHasTheirPresentMeaning) {
   h.app().perform(action::kKeys);
   h.frame(2);

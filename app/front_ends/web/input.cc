@@ -130,7 +130,10 @@ ui::Keyboard::Event key_event(std::string_view prints, std::string_view place, b
                                                         : '\0',
                            .latin = prints_latin(prints)};
   const int code = ui::meant_key(code_of(place), gives);
-  return {.down = down, .code = code, .scancode = scancode_of(place), .action = down, .mods = mods};
+  ui::Keyboard::Event event{
+      .down = down, .code = code, .scancode = scancode_of(place), .action = down, .mods = mods};
+  ui::replace_mac_shortcut(event);
+  return event;
 }
 
 bool is_ours(const ui::Keyboard::Event& event, bool typing, bool lecture, bool stepping) {

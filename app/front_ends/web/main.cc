@@ -38,6 +38,7 @@
 #include "app/front_ends/window/platform/gl_renderer.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/widgets/clipboard.h"
+#include "app/front_ends/window/widgets/key_names.h"
 #include "app/front_ends/window/widgets/text_field.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
@@ -260,7 +261,7 @@ using web::window;
 EMSCRIPTEN_KEEPALIVE const char* web_begin(double ratio, const char* language, const char* theme,
                                            bool reduced_motion, bool light, bool apple) {
   if (const Status begun = web::begin_window(); !begun) return web::answer(begun);
-  if (apple) ui::control_name() = "⌘";
+  ui::set_mac_keyboard(apple);
   ui::App& app = window->app;
   window->ratio = ratio;
   app.look().set_natural_scale(static_cast<int>(std::lround(ratio * 100)));

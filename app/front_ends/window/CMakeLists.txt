@@ -47,6 +47,7 @@ raftarium_library(ui
   widgets/imgui_back_end.cc
   widgets/imgui_versions.cc
   widgets/kept_drawings.cc
+  widgets/key_names.cc
   widgets/keys.cc
   widgets/pictures.cc
   widgets/pieces.cc

@@ -236,7 +236,15 @@ struct Count {
 
 // With kAnswerLost, the client still waits, and does not know of the loss.
 // With kNoMatch, its `cas` has found another value, and has changed nothing.
-enum class Hearing : std::uint8_t { kWaits, kDone, kReads, kRefused, kGivesUp, kAnswerLost, kNoMatch };
+enum class Hearing : std::uint8_t {
+  kWaits,
+  kDone,
+  kReads,
+  kRefused,
+  kGivesUp,
+  kAnswerLost,
+  kNoMatch
+};
 
 struct Client {
   std::uint64_t request = 0;

@@ -20,7 +20,8 @@ Hearing hearing_of(const sim::RequestView& request) {
   if (request.outcome == sim::Outcome::kPending) return Hearing::kWaits;
   if (request.outcome == sim::Outcome::kUnknown) return Hearing::kGivesUp;
   if (request.outcome != sim::Outcome::kOk) return Hearing::kRefused;
-  const bool misses = request.request.operation == sim::Operation::kCas && request.output == "false";
+  const bool misses =
+      request.request.operation == sim::Operation::kCas && request.output == "false";
   return misses ? Hearing::kNoMatch : Hearing::kDone;
 }
 

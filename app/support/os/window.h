@@ -25,6 +25,13 @@ void place_candidates(GLFWwindow* window, int x, int y);
 // An input method of Windows takes the letter keys, so allow it only in a text field.
 void allow_input_method(GLFWwindow* window, bool allowed);
 
+// Only macOS has this. It takes the window's frame away, and lifts the window above the menu bar
+// and the Dock. With false, it undoes that.
+void cover_desktop(GLFWwindow* window, bool covers);
+// Only Windows has this. While the user drags or resizes a window there, GLFW's functions for
+// events do not return. `draw` is then called about 60 times a second instead.
+void draw_while_dragged(GLFWwindow* window, void (*draw)(GLFWwindow*));
+
 // Is exact to about a millisecond. A plain sleep on Windows can be late by a whole frame.
 void sleep_exactly(std::chrono::nanoseconds time);
 

@@ -8,6 +8,7 @@
 #include "app/front_ends/window/common/action_names.h"
 #include "app/front_ends/window/common/feature.h"
 #include "app/front_ends/window/state/outside.h"
+#include "app/front_ends/window/widgets/key_names.h"
 #include "raft/assert.h"
 
 namespace ui {
@@ -53,15 +54,8 @@ std::string key_of(const ActionInfo& row) {
   // Browsers reserve Ctrl+N, so app/front_ends/web/input.cc uses F8 instead.
   if (kInBrowser && row.action == action::kNewRun) return "F8";
   const auto named = row.keys.empty() ? key_names().end() : key_names().find(row.code);
-  constexpr std::string_view kControl = "Ctrl+";
-  const bool renamed = named != key_names().end() && !named->second.empty();
-  if (!row.keys.starts_with(kControl)) return renamed ? named->second : std::string(row.keys);
-  return control_name() + (renamed ? named->second : std::string(row.keys.substr(kControl.size())));
-}
-
-std::string& control_name() {
-  static std::string name = "Ctrl+";
-  return name;
+  if (named == key_names().end() || named->second.empty()) return shortcut_name(row.keys);
+  return shortcut_name((row.control ? "Ctrl+" : "") + named->second);
 }
 
 void name_key(int code, std::string keys) { key_names()[code] = std::move(keys); }

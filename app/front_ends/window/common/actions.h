@@ -132,8 +132,6 @@ std::string key_of(const ActionInfo& row);
 // Sets which keys are shown for a key code, such as "Shift+7" for kSlash on a German keyboard. An
 // empty string restores the US name. The setting is global.
 void name_key(int code, std::string keys);
-// What key_of() writes for the Control key: "Ctrl+", or "⌘" on a Mac. The setting is global.
-std::string& control_name();
 // The scopes that are active when a key is pressed.
 struct KeyScopes {
   bool stepping = false, message = false, inbox = false, compare = false, lecture = false;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/front_ends/window/widgets/wheel_rows.h"
+
 namespace ui {
 namespace {
 
@@ -24,7 +26,8 @@ float top_of(const DialogState& dialog, float window_height) {
 }
 
 // Handles the arrow keys and the wheel, and keeps a newly chosen row in sight.
-void steer_list(DialogState& dialog, const PickList& list, int shown) {
+void steer_list(UiState& state, const PickList& list, int shown) {
+  DialogState& dialog = state.dialog;
   const int count = static_cast<int>(list.count), before = dialog.chosen;
   const int least = list.optional ? -1 : 0;
   if (list.arrows && key_pressed(key::kDown)) ++dialog.chosen;
@@ -32,7 +35,7 @@ void steer_list(DialogState& dialog, const PickList& list, int shown) {
   dialog.chosen = std::max(least, std::min(dialog.chosen, count - 1));
   if ((dialog.chosen != before || dialog.fresh) && dialog.chosen >= 0)
     dialog.first = std::clamp(dialog.first, dialog.chosen - shown + 1, dialog.chosen);
-  dialog.first -= static_cast<int>(ImGui::GetIO().MouseWheel * kRowsPerNotch);
+  dialog.first += state.own<WheelRows>().take(kRowsPerNotch);
   dialog.first = std::clamp(dialog.first, 0, std::max(0, count - shown));
 }
 
@@ -161,7 +164,7 @@ std::optional<std::size_t> DialogBox::pick_list(const PickList& list) {
   const float below = kCounters + (list.above_field ? kField : 0) + dialog.scroll;
   const std::size_t shown = std::clamp(lines_left(kListRow, below), kLeastRows, kMostRows);
   const int page = static_cast<int>(shown);
-  steer_list(dialog, list, page);
+  steer_list(c_.state, list, page);
   // The list keeps its height, so that the buttons below stay under the mouse.
   const scene::Box box = picture(kListRow * static_cast<float>(shown));
   Column rows(surface(), {box.x, box.y}, box.w);

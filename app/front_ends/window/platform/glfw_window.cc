@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cmath>
 #include <cstdio>
+#include <functional>
 #include <string>
 #include <utility>
 
@@ -31,6 +32,7 @@
 #include "app/front_ends/window/state/keeping.h"
 #include "app/front_ends/window/widgets/clipboard.h"
 #include "app/front_ends/window/widgets/imgui_versions.h"
+#include "app/front_ends/window/widgets/key_names.h"
 #include "app/front_ends/window/widgets/text_field.h"
 #include "app/front_ends/window/window.h"
 #include "app/simulation/scenario/text.h"
@@ -74,6 +76,9 @@ struct Listener {
   bool gave_up = false;
   // Under Wayland, GLFW crashes if we query keys before it has seen a keyboard.
   bool has_keyboard = !os::is_wayland();
+  // Draws a frame while the user drags a window. It is set only between frames.
+  std::function<void()> draw_between_frames{};
+  bool draws_in_drag = false;
 
   bool ignores_keys() const {
     return waiting && !(ImGui::GetIO().WantTextInput && app.state().dialog.open == Dialog::kNone);
@@ -151,9 +156,19 @@ void on_mouse_button(GLFWwindow* window, int button, int action, int /*mods*/) {
   listener.pointer.press(button, action == GLFW_PRESS, listener.keyboard);
 }
 
+[[maybe_unused]] void on_drag_timer(GLFWwindow* window) {
+  Listener& listener = listener_of(window);
+  if (!listener.draw_between_frames || listener.draws_in_drag) return;
+  ++listener.heard;
+  listener.draws_in_drag = true;
+  listener.draw_between_frames();
+  listener.draws_in_drag = false;
+}
+
 // Installs the callbacks, on the main window or the second one.
 void listen(GLFWwindow* window) {
   listen_for_keys(window);
+  if constexpr (os::kWindows) os::draw_while_dragged(window, on_drag_timer);
   glfwSetDropCallback(window, on_drop);
   glfwSetMouseButtonCallback(window, on_mouse_button);
   glfwSetScrollCallback(window, [](GLFWwindow* at, double x, double y) {
@@ -217,7 +232,7 @@ bool show_waiting(Screen& screen, Listener& listener, Frame& frame, const Waitin
   GLFWwindow* const window = screen.window();
   listener.waiting = true;
   listener.gave_up = false;
-  glfwPollEvents();
+  if (!listener.draws_in_drag) glfwPollEvents();  // GLFW forbids that within its own call
   listener.waiting = false;
   const ImVec2 pixels = pixels_of(window);
   if (pixels.x > 0 && pixels.y > 0) {
@@ -290,6 +305,25 @@ class FramePace {
   FrameClock clock_;
 };
 
+bool is_seen(GLFWwindow* window) {
+  int width = 0, height = 0;
+  glfwGetWindowSize(window, &width, &height);
+  return width > 0 && height > 0 && glfwGetWindowAttrib(window, GLFW_ICONIFIED) == GLFW_FALSE;
+}
+
+// `rest` is what Frame::rest() has returned.
+void wait_for_events(App& app, std::optional<double> rest) {
+  if (rest && *rest == 0) {
+    glfwPollEvents();
+  } else if (rest) {
+    glfwWaitEventsTimeout(*rest);
+  } else if (app.watches_files()) {
+    glfwWaitEventsTimeout(files::kLookEvery);
+  } else {
+    glfwWaitEvents();
+  }
+}
+
 int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
   GLFWwindow* const window = screen.window();
   Keyboard& keyboard = listener.keyboard;
@@ -309,6 +343,19 @@ int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
   frame.heard();
   double before = glfwGetTime(), named = -1;
   std::string title;
+  // Draws a frame, and shows it in both windows.
+  const auto draw = [&]() -> Status {
+    const bool seen = is_seen(window);
+    if (seen) pixels = pixels_of(window);
+    follow_scale(window, app);
+    const double now = glfwGetTime(), seconds = std::clamp(now - before, 0.0, 0.25);
+    before = now;
+    RAFT_TRY(frame.draw(keyboard, listener.pointer, pixels, seconds));
+    pace.follow(app.state().presenter);
+    if (seen) screen.show();
+    hall.draw(frame);
+    return ok();
+  };
   while (!app.state().quit) {
     // Treat the close button like any other way to quit, so that it asks about unsaved changes.
     if (glfwWindowShouldClose(window) == GLFW_TRUE) {
@@ -321,56 +368,38 @@ int run(Screen& screen, App& app, Listener& listener, SettingsKeeper& keeper) {
     pace.wait();
     const std::uint64_t before_wait = listener.heard;
     const std::optional<double> rest = frame.rest(keyboard);
-    if (rest && *rest == 0) {
-      glfwPollEvents();
-    } else if (rest) {
-      glfwWaitEventsTimeout(*rest);
-    } else if (app.watches_files()) {
-      // The user may be editing in another program. Draw only if a file has changed.
-      glfwWaitEventsTimeout(files::kLookEvery);
-      if (app.look_at_files()) ++listener.heard;
-      if (listener.heard == before_wait && !hall.needs_look()) continue;
-    } else {
-      glfwWaitEvents();
-      // Windows also ends the wait for its own timers.
-      if (listener.heard == before_wait && !hall.needs_look()) continue;
-    }
+    // An error shows again in the next frame of this loop.
+    listener.draw_between_frames = [&draw] { static_cast<void>(draw()); };
+    wait_for_events(app, rest);
+    listener.draw_between_frames = {};
+    // The user may be editing in another program.
+    if (!rest && app.watches_files() && app.look_at_files()) ++listener.heard;
+    // Draw only if something has changed. Windows also ends the wait for its own timers.
+    if (!rest && listener.heard == before_wait && !hall.needs_look()) continue;
     if (listener.heard != before_wait) frame.heard();
     if (hall.follow()) frame.heard();
     pace.follow(app.state().presenter);
-    int width = 0, height = 0;
-    glfwGetWindowSize(window, &width, &height);
-    const bool seen =
-        width > 0 && height > 0 && glfwGetWindowAttrib(window, GLFW_ICONIFIED) == GLFW_FALSE;
-    if (seen) {
-      pixels = pixels_of(window);
-    } else if (!pace.in_lecture()) {
+    if (!is_seen(window) && !pace.in_lecture()) {
       app.files().keeping().pulse(app.files().own_run(), false);
       glfwWaitEventsTimeout(0.2);
       continue;
     }
-    const double now = glfwGetTime();
     // The keyboard layout may change at any time, and GLFW does not report that.
     constexpr double kLayoutStays = 0.5;
-    if (listener.has_keyboard && now - named > kLayoutStays) {
+    if (listener.has_keyboard && glfwGetTime() - named > kLayoutStays) {
       name_signs();
-      named = now;
+      named = glfwGetTime();
     }
-    follow_scale(window, app);
-    const Status drawn =
-        frame.draw(keyboard, listener.pointer, pixels, std::clamp(now - before, 0.0, 0.25));
-    if (!drawn) return fail(drawn.error().message);
+    if (const Status drawn = draw(); !drawn) return fail(drawn.error().message);
     cursors.follow(window);
     if (std::string wanted = app.title(); wanted != title) {
       title = std::move(wanted);
       glfwSetWindowTitle(window, title.c_str());
     }
     follow_caret(window, caret, app.gui().k);
-    before = now;
-    pace.follow(app.state().presenter);
-    if (seen) screen.show();
-    hall.draw(frame);
-    if (seen && !hall.fills()) keeper.note_size(width, height);
+    int width = 0, height = 0;
+    glfwGetWindowSize(window, &width, &height);
+    if (is_seen(window) && !hall.fills()) keeper.note_size(width, height);
     keeper.note(app);
   }
   app.set_display({});
@@ -462,6 +491,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   App app(session);
   app.part<CoreChecking>().start_by_itself();
   use_mac_keys(os::kMacOs);
+  set_mac_keyboard(os::kMacOs);
   const LoadedSettings kept = load_settings();
   app.look().adopt(kept.settings);
   if (options.language) app.look().lend_language(language);

@@ -11,6 +11,7 @@
 #include "app/front_ends/window/platform/frame.h"
 #include "app/front_ends/window/platform/glfw_platform.h"
 #include "app/front_ends/window/platform/screen.h"
+#include "app/support/os/system.h"
 #include "app/support/os/window.h"
 
 namespace ui {
@@ -35,13 +36,18 @@ DesktopArea window_area(GLFWwindow* window) {
   return area;
 }
 
-// This also ends full screen.
 void put_window(GLFWwindow* window, const DesktopArea& area) {
   glfwSetWindowMonitor(window, nullptr, area.x, area.y, area.w, area.h, GLFW_DONT_CARE);
 }
 
 // REQUIRES: the window lies on that screen, because Openbox ignores which screen we name.
 void fill_monitor(GLFWwindow* window, const Monitor& wanted) {
+  // GLFW's full screen would change the resolution of a Retina screen, because GLFW does not know
+  // the scaled modes. So a window without a frame covers the screen instead.
+  if constexpr (os::kMacOs) {
+    os::cover_desktop(window, true);
+    return put_window(window, wanted.area);
+  }
   // Otherwise a click into the other window would minimise this one.
   glfwSetWindowAttrib(window, GLFW_AUTO_ICONIFY, GLFW_FALSE);
   for (GLFWmonitor* const monitor : glfw_monitors()) {
@@ -50,6 +56,11 @@ void fill_monitor(GLFWwindow* window, const Monitor& wanted) {
       glfwSetWindowMonitor(window, monitor, 0, 0, mode->width, mode->height, mode->refreshRate);
     return;
   }
+}
+
+void end_full_screen(GLFWwindow* window, const DesktopArea& area) {
+  if constexpr (os::kMacOs) os::cover_desktop(window, false);
+  put_window(window, area);
 }
 
 bool is_minimised(GLFWwindow* window) {
@@ -94,7 +105,7 @@ void HallWindows::place_main(const Seating::Plan& plan) {
   }
   const DesktopArea area =
       os::is_wayland() ? windowed_ : brought_onto(windowed_, plan.lecturer.area);
-  if (filled_) put_window(window, area);
+  if (filled_) end_full_screen(window, area);
   const bool shrinks = area.w < windowed_.w || area.h < windowed_.h;
   if (std::exchange(windowed_, area) != area) {
     // Window managers do not move a maximised window.

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/common/actions.h"
 #include "app/front_ends/window/features/step/actions.h"
 #include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/widgets/key_names.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 
 namespace ui {
@@ -64,7 +65,14 @@ int meant_key(int place, const KeyGives& gives) {
   return is_shifted_there(place, gives.sign) ? place : 0;
 }
 
+void replace_mac_shortcut(Keyboard::Event& event) {
+  if (!has_mac_keyboard() || event.code != kMacLetterForF11 || event.mods != mod::kControl) return;
+  event.code = key::kF11;
+  event.mods = 0;
+}
+
 void Keyboard::add(Event event) {
+  replace_mac_shortcut(event);
   // Drop the repeat events of non-printing keys, because ImGui repeats held keys by itself. A
   // queued repeat would also delay the key's release.
   if (event.down && event.repeated() && event.code >= key::kEscape) return;

@@ -78,4 +78,7 @@ class Keyboard {
   bool asked_ = false;
 };
 
+// On a Mac, turns ⌘J into F11. Keyboard::add() calls it.
+void replace_mac_shortcut(Keyboard::Event& event);
+
 }  // namespace ui

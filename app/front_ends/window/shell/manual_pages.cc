@@ -52,6 +52,15 @@ std::string without_tables(std::string_view text) {
   return out;
 }
 
+// The pages for developers, and the files of the source tree, are not a part of the program.
+bool can_follow(std::string_view link) {
+  const std::string_view name = link.substr(0, link.find('#'));
+  const auto& all = manual_files();
+  return lesson::is_web_address(link) || name.empty() ||
+         std::any_of(all.begin(), all.end(),
+                     [name](const files::Embedded& file) { return file.name == name; });
+}
+
 ManualPage read_page(const files::Embedded& file) {
   auto blocks = lesson::parse_markdown(without_tables(file.text), file.name);
   if (!blocks) return {std::string(file.name), {{blocks.error().message, {}}}};
@@ -59,8 +68,11 @@ ManualPage read_page(const files::Embedded& file) {
   for (lesson::Block& block : *blocks) {
     if (sections.empty() || (block.kind == lesson::BlockKind::kHeading && block.level <= 2))
       sections.push_back({lesson::plain(block.text), {}});
-    // A link's words are often a title. Its button stands below the section.
-    for (lesson::Span& span : block.text) span.emphasis = span.emphasis || !span.link.empty();
+    for (lesson::Span& span : block.text) {
+      if (can_follow(span.link)) continue;
+      span.link.clear();
+      span.emphasis = true;  // its words are often a title
+    }
     sections.back().blocks.push_back(std::move(block));
   }
   return {std::string(file.name), std::move(sections)};
@@ -73,16 +85,19 @@ std::string letters_of_heading(std::string_view text) {
   return letters;
 }
 
-std::size_t section_with(const ManualPage& page, std::string_view heading) {
+// Returns the page's start if it has no such heading.
+ManualPlace place_of_heading(std::size_t page, std::string_view heading) {
   const std::string wanted = letters_of_heading(heading);
-  for (std::size_t i = 0; i < page.sections.size(); ++i) {
-    for (const lesson::Block& block : page.sections[i].blocks) {
-      if (block.kind == lesson::BlockKind::kHeading &&
-          letters_of_heading(lesson::plain(block.text)) == wanted)
-        return i;
+  const std::vector<ManualSection>& sections = manual_pages()[page].sections;
+  for (std::size_t section = 0; section < sections.size(); ++section) {
+    const std::vector<lesson::Block>& blocks = sections[section].blocks;
+    for (std::size_t i = 0; i < blocks.size(); ++i) {
+      if (blocks[i].kind == lesson::BlockKind::kHeading &&
+          letters_of_heading(lesson::plain(blocks[i].text)) == wanted)
+        return {page, section, i};
     }
   }
-  return 0;
+  return {page};
 }
 
 }  // namespace
@@ -102,8 +117,8 @@ std::optional<ManualPlace> place_of_link(std::string_view link, std::size_t page
   const std::string_view file = mark == 0 ? pages[page].file : link.substr(0, mark);
   for (std::size_t i = 0; i < pages.size(); ++i) {
     if (pages[i].file == file)
-      return ManualPlace{
-          i, mark == std::string_view::npos ? 0 : section_with(pages[i], link.substr(mark))};
+      return mark == std::string_view::npos ? ManualPlace{i}
+                                            : place_of_heading(i, link.substr(mark));
   }
   return std::nullopt;
 }

@@ -20,17 +20,18 @@ struct ManualPage {
   std::vector<ManualSection> sections;
 };
 
-// The first page is the table of contents.
+// The first page is the table of contents. Each link leads to one of these pages, or to the web.
 const std::vector<ManualPage>& manual_pages();
 
 struct ManualPlace {
   std::size_t page = 0, section = 0;
+  std::size_t block = 0;  // a heading within the section
   bool operator==(const ManualPlace&) const = default;
 };
 
 // Where a link such as "step.md#stops" leads from that page. Nothing: out of these pages.
 std::optional<ManualPlace> place_of_link(std::string_view link, std::size_t page);
-// The other sections to which this one links, each once.
+// The other places to which this section links, each once.
 std::vector<ManualPlace> links_from(ManualPlace place);
 
 }  // namespace ui

@@ -14,6 +14,7 @@
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/front_ends/window/widgets/key_names.h"
 #include "app/presenting/live/class_skip.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/bookmark_name.h"
@@ -485,9 +486,11 @@ void Playback::undo() {
   arrive();
   if (!done) return show_error(state_, done);
   // Undoing a command moves the run. Undoing a bookmark or a caption does not.
-  state_.notice = session_.position() == before
-                      ? tr("undone: the last bookmark or caption [Ctrl+Y: back]")
-                      : tr("undone: {1}; a new branch continues without it [Ctrl+Y: back]", last);
+  state_.notice =
+      session_.position() == before
+          ? tr("undone: the last bookmark or caption [{1}: back]", shortcut_name("Ctrl+Y"))
+          : tr("undone: {1}; a new branch continues without it [{2}: back]", last,
+               shortcut_name("Ctrl+Y"));
 }
 
 void Playback::redo() {

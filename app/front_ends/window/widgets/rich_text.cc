@@ -48,11 +48,12 @@ scene::Box add_indented(Column& column, float indent, const Column::Content& con
   return column.picture(inner.used().h);
 }
 
-void add_list_item(Column& column, const lesson::Block& item, const scene::Style& style) {
+void add_list_item(Column& column, const lesson::Block& item, const scene::Style& style,
+                   const OnLink& on_link) {
   scene::DisplayList& list = column.surface().list();
   const float indent = std::max(kListIndent, list.width(item.marker + " ", style));
-  scene::Box box =
-      add_indented(column, indent, [&](Column& inner) { add_text(inner, item.text, style); });
+  scene::Box box = add_indented(column, indent,
+                                [&](Column& inner) { add_text(inner, item.text, style, on_link); });
   box.h = prose_line_height(style);
   list.text(box.x, prose_baseline(box, style), item.marker, colored(style, column.theme().ink3));
 }
@@ -89,8 +90,9 @@ void add_prose_picture(Column& column, const lesson::Block& block, const std::st
   add_text(column, block.text, caption);
 }
 
-RichText rich_text_of(Column& column, const lesson::Text& text, const scene::Style& style) {
-  RichText rich(column, style);
+RichText rich_text_of(Column& column, const lesson::Text& text, const scene::Style& style,
+                      const OnLink& on_link = {}) {
+  RichText rich(column, style, on_link);
   for (const lesson::Span& span : text) rich.add(span);
   return rich;
 }
@@ -142,17 +144,17 @@ void add_prose_table(Column& column, const lesson::Text& table, const scene::Sty
 }
 
 void add_prose_block(Column& column, const lesson::Block& block, scene::Style style,
-                     const std::string& file) {
+                     const std::string& file, const OnLink& on_link) {
   switch (block.kind) {
     case BlockKind::kHeading:
       style.size += block.level <= 2 ? 2.0f : 1.0f;
       return add_text(column, block.text, bold(colored(style, column.theme().ink)));
     case BlockKind::kItem:
-      return add_list_item(column, block, style);
+      return add_list_item(column, block, style, on_link);
     case BlockKind::kTable:
       return add_prose_table(column, block.text, style);
     case BlockKind::kParagraph:
-      return add_text(column, block.text, style);
+      return add_text(column, block.text, style, on_link);
     case BlockKind::kPicture:
       return add_prose_picture(column, block, file);
     case BlockKind::kCode:
@@ -165,10 +167,12 @@ void add_prose_block(Column& column, const lesson::Block& block, scene::Style st
 }  // namespace
 
 void RichText::add(const lesson::Span& span) {
-  const scene::Style style = span_style(span, style_, column_.theme());
+  scene::Style style = span_style(span, style_, column_.theme());
+  const bool is_link = on_link_ && !span.link.empty();
+  if (is_link) style.color = column_.theme().accent;
   const scene::DisplayList& list = column_.surface().list();
   paragraph_.add(span.text, [&](std::string_view text) { return list.width(text, style); });
-  runs_.push_back({.style = style});
+  runs_.push_back({.style = style, .link = is_link ? span.link : ""});
 }
 
 void RichText::add_number(std::string text, const scene::Style& style, std::string_view widest,
@@ -180,6 +184,13 @@ void RichText::add_number(std::string text, const scene::Style& style, std::stri
   runs_.push_back({style, width, std::move(decoration)});
 }
 
+void RichText::draw_link(const StyledRun& run, const scene::Box& box) {
+  Surface& s = column_.surface();
+  const float y = prose_baseline(box, style_) + 2.5f;
+  if (s.visible(box)) s.list().line({box.x, y}, {box.right(), y}, {.stroke = run.style.color});
+  on_link_(run.link, box);
+}
+
 void RichText::draw(characters::CellAlignment alignment) {
   Surface& s = column_.surface();
   for (const characters::Paragraph::Line pieces : paragraph_.lines(column_.width())) {
@@ -188,6 +199,7 @@ void RichText::draw(characters::CellAlignment alignment) {
     const float baseline = prose_baseline(line, style_);
     float x =
         line.x + characters::aligned_offset(alignment, line.w - characters::width_of_line(pieces));
+    float run_start = x;
     for (const characters::Paragraph::Piece& piece : pieces) {
       const StyledRun& run = runs_[piece.run];
       const float width = run.number_width.value_or(piece.width);
@@ -197,17 +209,22 @@ void RichText::draw(characters::CellAlignment alignment) {
       } else if (visible) {
         s.list().text(x, baseline, piece.text, run.style);
       }
+      const bool ends_run = &piece == &pieces.back() || std::next(&piece)->run != piece.run;
+      if (ends_run && !run.link.empty())
+        draw_link(run, {run_start, line.y, std::min(x + width - run_start, line.w), line.h});
       x += width + piece.blanks;
+      if (ends_run) run_start = x;
     }
   }
 }
 
-void add_text(Column& column, const lesson::Text& text, const scene::Style& style) {
-  rich_text_of(column, text, style).draw();
+void add_text(Column& column, const lesson::Text& text, const scene::Style& style,
+              const OnLink& on_link) {
+  rich_text_of(column, text, style, on_link).draw();
 }
 
-void add_prose(Column& column, const std::vector<lesson::Block>& blocks, const scene::Style& style,
-               const std::string& file) {
+void add_prose(Column& column, std::span<const lesson::Block> blocks, const scene::Style& style,
+               const std::string& file, const OnLink& on_link) {
   bool in_list = false;
   for (const lesson::Block& block : blocks) {
     const bool item = block.kind == BlockKind::kItem;
@@ -215,8 +232,9 @@ void add_prose(Column& column, const std::vector<lesson::Block>& blocks, const s
     in_list = block.depth > 0;
     // A list item indents itself to make room for its marker, so indent it one level less here.
     const float indent = kListIndent * (static_cast<float>(block.depth) - static_cast<float>(item));
-    const scene::Box box = add_indented(
-        column, indent, [&](Column& inner) { add_prose_block(inner, block, style, file); });
+    const scene::Box box = add_indented(column, indent, [&](Column& inner) {
+      add_prose_block(inner, block, style, file, on_link);
+    });
     if (block.quote) {
       column.surface().list().line({box.x, box.y}, {box.x, box.bottom()},
                                    {.stroke = column.theme().control, .width = 2});

@@ -4,8 +4,10 @@
 
 #include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "app/front_ends/window/widgets/column.h"
@@ -14,11 +16,16 @@
 
 namespace ui {
 
+// Receives a link's target, and the box of its words in one line, so that it can take a click
+// there. Without this callback, links look like other words.
+using OnLink = std::function<void(const std::string& target, const scene::Box&)>;
+
 // One paragraph, without a gap around it.
-void add_text(Column& column, const lesson::Text& text, const scene::Style& style);
+void add_text(Column& column, const lesson::Text& text, const scene::Style& style,
+              const OnLink& on_link = {});
 // Blocks with gaps between them. Pictures are looked up beside `file`, the Markdown file.
-void add_prose(Column& column, const std::vector<lesson::Block>& blocks, const scene::Style& style,
-               const std::string& file);
+void add_prose(Column& column, std::span<const lesson::Block> blocks, const scene::Style& style,
+               const std::string& file, const OnLink& on_link = {});
 
 // Builds a paragraph from spans and from numbers that change.
 class RichText {
@@ -26,7 +33,8 @@ class RichText {
   // A callback that receives a number's box just before the number is drawn.
   using Decoration = std::function<void(const scene::Box&)>;
 
-  RichText(Column& column, const scene::Style& style) : column_(column), style_(style) {}
+  RichText(Column& column, const scene::Style& style, OnLink on_link = {})
+      : column_(column), style_(style), on_link_(std::move(on_link)) {}
 
   void add(const lesson::Span& span);
   // Adds a number that can change. For line breaks it counts as wide as the text `widest`, so the
@@ -43,10 +51,14 @@ class RichText {
     scene::Style style;
     std::optional<float> number_width{};  // a number may be narrower than the room that it takes
     Decoration decoration{};
+    std::string link{};
   };
+
+  void draw_link(const StyledRun& run, const scene::Box& box);
 
   Column& column_;
   scene::Style style_;
+  OnLink on_link_;
   characters::Paragraph paragraph_;
   std::vector<StyledRun> runs_;
 };

@@ -1,10 +1,25 @@
 #include "app/support/os/window.h"
 
 #include <GLFW/glfw3.h>
+#include <objc/message.h>
+#include <objc/runtime.h>
 
 #include <thread>
 
+// GLFW's own header for this would include Apple's frameworks.
+extern "C" id glfwGetCocoaWindow(GLFWwindow* window);
+
 namespace os {
+namespace {
+
+// Calls a method of an Objective-C object. The types must be exactly those of the method.
+template <class Returned, class... Arguments>
+Returned call_method(id object, const char* name, Arguments... arguments) {
+  const auto send = reinterpret_cast<Returned (*)(id, SEL, Arguments...)>(objc_msgSend);
+  return send(object, sel_registerName(name), arguments...);
+}
+
+}  // namespace
 
 // In a bundle, GLFW would change the current folder, and so the meaning of the arguments.
 bool start_glfw() {
@@ -17,6 +32,18 @@ void hint_window() { glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, GLFW_TRUE); }
 bool load_opengl() { return true; }
 void place_candidates(GLFWwindow* /*window*/, int /*x*/, int /*y*/) {}
 void allow_input_method(GLFWwindow* /*window*/, bool /*allowed*/) {}
+
+void cover_desktop(GLFWwindow* window, bool covers) {
+  constexpr long kNormalLevel = 0, kAboveMenuBar = 25;
+  const id native = glfwGetCocoaWindow(window);
+  glfwSetWindowAttrib(window, GLFW_DECORATED, covers ? GLFW_FALSE : GLFW_TRUE);
+  glfwSetWindowAttrib(window, GLFW_RESIZABLE, covers ? GLFW_FALSE : GLFW_TRUE);
+  call_method<void>(native, "setLevel:", covers ? kAboveMenuBar : kNormalLevel);
+  call_method<void>(native, "setHasShadow:", static_cast<BOOL>(!covers));
+  // A window without a frame forgets its title. GLFW gives the same one to its icon in the Dock.
+  if (!covers) call_method<void>(native, "setTitle:", call_method<id>(native, "miniwindowTitle"));
+}
+
 void sleep_exactly(std::chrono::nanoseconds time) { std::this_thread::sleep_for(time); }
 
 }  // namespace os

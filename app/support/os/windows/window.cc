@@ -3,6 +3,7 @@
 #include "app/support/os/windows/calls.h"
 // These need windows.h.
 #include <GLFW/glfw3.h>
+#include <commctrl.h>
 #include <imm.h>
 #define GLFW_EXPOSE_NATIVE_WIN32
 #include <GLFW/glfw3native.h>
@@ -10,6 +11,27 @@
 #include "app/support/os/opengl.h"
 
 namespace os {
+namespace {
+
+using DrawWindow = void (*)(GLFWwindow*);
+
+// Windows runs a message loop of its own during a drag, and while the window's menu is open. It
+// asks for no repainting when a window only moves, but it does deliver a timer's messages.
+LRESULT CALLBACK on_drag_message(HWND native, UINT message, WPARAM first, LPARAM second,
+                                 UINT_PTR window, DWORD_PTR draw) {
+  constexpr UINT kFrameMillis = 15;
+  const UINT_PTR timer = window;  // any number that GLFW does not use
+  if (message == WM_ENTERSIZEMOVE || message == WM_ENTERMENULOOP)
+    ::SetTimer(native, timer, kFrameMillis, nullptr);
+  if (message == WM_EXITSIZEMOVE || message == WM_EXITMENULOOP) ::KillTimer(native, timer);
+  if (message == WM_NCDESTROY) ::RemoveWindowSubclass(native, on_drag_message, window);
+  if (message != WM_TIMER || first != timer)
+    return ::DefSubclassProc(native, message, first, second);
+  reinterpret_cast<DrawWindow>(draw)(reinterpret_cast<GLFWwindow*>(window));
+  return 0;
+}
+
+}  // namespace
 
 bool start_glfw() { return glfwInit() == GLFW_TRUE; }
 bool is_wayland() { return false; }
@@ -37,6 +59,11 @@ void allow_input_method(GLFWwindow* window, bool allowed) {
   if (method != nullptr) ::ImmReleaseContext(native, method);
   if (allowed != (method != nullptr))
     ::ImmAssociateContextEx(native, nullptr, allowed ? IACE_DEFAULT : 0);
+}
+
+void draw_while_dragged(GLFWwindow* window, DrawWindow draw) {
+  ::SetWindowSubclass(glfwGetWin32Window(window), on_drag_message,
+                      reinterpret_cast<UINT_PTR>(window), reinterpret_cast<DWORD_PTR>(draw));
 }
 
 // Unlike timeBeginPeriod(), this timer costs no power while the window rests, and stays exact while

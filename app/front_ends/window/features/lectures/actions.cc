@@ -83,7 +83,7 @@ constexpr auto kLecturesActions = std::to_array<ActionInfo>({
      OnWindow{.act = previous_bookmark, .use = Use::kRun}, kAfterLine},
     {action::kNextBookmark, Menu::kGoTo, 340, "Next moment", "Page Down", key::kPageDown, false, "To the next moment: a leader, a cut, a crash, a bookmark", "",
      OnWindow{.act = next_bookmark, .use = Use::kPageDown}},
-    {action::kDemo, Menu::kView, 1190, "Class picture", "F11", key::kF11, false, "The picture for a class, on the whole screen", "Page Up goes back to the last bookmark, Page Down on; F11 ends it.",
+    {action::kDemo, Menu::kView, 1190, "Class picture", "F11", key::kF11, false, "The picture for a class, on the whole screen", "Page Up and Page Down go from bookmark to bookmark. To end it, move the mouse to the top edge.",
      OnWindow{.act = toggle_demo, .on = [](const UiState& state) { return state.shown.has(Show::kDemo); }, .opens = Show::kDemo}, kAfterLine},
     {action::kDemoParts, Menu::kNone, 1200, "Ring, logs and tape", "", 0, false, "Show them on the whole screen, instead of the class picture", "",
      OnWindow{.act = [](Common& app) { app.state().own<DemoState>().parts = !app.state().own<DemoState>().parts; }, .why_off = [](Common& app) { return app.part<Lecture>().now() == nullptr ? "" : tr("A lesson or a lecture has only the class picture"); }, .on = [](const UiState& state) { return state.own<DemoState>().parts; }, .use = Use::kRun}},

@@ -21,6 +21,7 @@
 #include "app/front_ends/window/features/sharing/exporting.h"
 #include "app/front_ends/window/features/story/storytelling.h"
 #include "app/front_ends/window/state/recent.h"
+#include "app/front_ends/window/widgets/key_names.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
 
@@ -155,7 +156,7 @@ class LecturesFeature final : public Feature {
     // A remote's start button sends Esc, which must not show the notes to the class.
     if (in_lecture(app_)) {
       state_.console.error.clear();
-      state_.own<HallState>().reply_with(tr("F11 ends full screen"));
+      state_.own<HallState>().reply_with(tr("{1} ends full screen", shortcut_name("F11")));
     } else {
       state_.shown.close(Show::kDemo);
     }

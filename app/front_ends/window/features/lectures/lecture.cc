@@ -11,6 +11,7 @@
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/front_ends/window/widgets/key_names.h"
 #include "app/presenting/branches.h"
 #include "app/simulation/session/journal.h"
 #include "app/support/files/new_file.h"
@@ -288,7 +289,8 @@ void Lecture::prepare_jump() {
 void Lecture::report_jump(const Status& done) {
   show_error(state_, done);
   if (!done)
-    state_.own<HallState>().reply_with(tr("This slide cannot be shown. Press F11 to see why"));
+    state_.own<HallState>().reply_with(
+        tr("This slide cannot be shown. Press {1} to see why", shortcut_name("F11")));
 }
 
 bool Lecture::turn(bool ahead) {

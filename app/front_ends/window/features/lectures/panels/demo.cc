@@ -101,30 +101,40 @@ void draw_alarm(PanelContext& c) {
   column.scroll_if_needed();
 }
 
-// The class sees the switch to the other picture only while the mouse is near it.
-void draw_demo_corner(PanelContext& c) {
-  constexpr float kHigh = 36;
-  if (c.gui.picture) return;
-  const ImVec2 mouse = ImGui::GetIO().MousePos;
-  const bool beside = mouse.y >= 0 && mouse.y < 2 * kHigh * c.gui.k &&
-                      mouse.x > 0.7F * c.gui.display.x && c.why_off(action::kDemoParts).empty();
+// Draws the button that ends full screen, and the switch to the other picture. The class sees them
+// only while the mouse is near them, or at the top edge. Returns true if they are shown.
+bool draw_demo_buttons(PanelContext& c) {
+  constexpr float kHigh = 36, kEdge = 8, kAround = 4;
+  const scene::Point mouse{ImGui::GetIO().MousePos.x / c.gui.k,
+                           ImGui::GetIO().MousePos.y / c.gui.k};
+  const bool switches = c.why_off(action::kDemoParts).empty();
+  const float end_width = 170, switch_width = switches ? 176 : 0, wide = end_width + switch_width;
+  const float reach = mouse.x > c.layout.w - wide - kHigh ? 2 * kHigh : kEdge;
+  if (mouse.y < 0 || mouse.y >= reach || mouse.x > c.layout.w) return false;
+  Pane s(c.gui, "###demo_buttons", {c.layout.w - wide, 0, wide, kHigh}, c.gui.theme->panel, false,
+         true);
+  const std::string other =
+      c.state.own<DemoState>().parts ? tr("The class picture") : tr("Ring, logs and tape");
+  if (switches &&
+      button(s, "demo.parts", scene::Box{0, 0, switch_width + kAround, kHigh}.inset(kAround),
+             {.label = other}))
+    c.out.emplace_back(action::kDemoParts);
+  if (button(s, "demo.end", scene::Box{switch_width, 0, end_width, kHigh}.inset(kAround),
+             {.label = tr("End full screen"), .key = key_of(info(action::kDemo))}))
+    c.out.emplace_back(action::kDemo);
+  return true;
+}
+
+void draw_demo_notice(PanelContext& c) {
   const auto& hall = c.state.own<HallState>();
   std::string notice = c.layout.class_picture ? c.state.notice : "";
   if (hides_notices(c)) notice = hall.hint > 0 ? hall.reply : "";
-  if (!beside && notice.empty()) return;
-  const std::string label =
-      c.state.own<DemoState>().parts ? tr("The class picture") : tr("Ring, logs and tape");
+  if (notice.empty()) return;
   const float wide =
-      beside ? 180
-             : std::min(c.layout.w, c.gui.fonts->width(notice, 13, scene::Face::kSans, 400) + 24);
+      std::min(c.layout.w, c.gui.fonts->width(notice, 13, scene::Face::kSans, 400) + 24);
   // At the right, a notice would cover a room's code or the tab of a mistake.
-  Pane s(c.gui, "###demo_corner", {beside ? c.layout.w - wide : 0, 0, wide, beside ? kHigh : 22},
-         c.gui.theme->panel, false, true);
-  if (!beside) {
-    s.list().text_within(12, 16, notice, wide - 20, {.size = 13, .color = s.t().ink2});
-  } else if (button(s, "demo.parts", {4, 4, wide - 8, kHigh - 8}, {.label = label})) {
-    c.out.emplace_back(action::kDemoParts);
-  }
+  Pane s(c.gui, "###demo_corner", {0, 0, wide, 22}, c.gui.theme->panel, false, true);
+  s.list().text_within(12, 16, notice, wide - 20, {.size = 13, .color = s.t().ink2});
 }
 
 // Draws the console below the picture. The second window shows what is typed in the first, but no
@@ -211,7 +221,7 @@ void draw_demo(PanelContext& c) {
     draw_tape(c);
   }
   if (c.layout.console.w > 0) draw_typed(c);
-  draw_demo_corner(c);
+  if (!c.gui.picture && !draw_demo_buttons(c)) draw_demo_notice(c);
 }
 
 }  // namespace ui

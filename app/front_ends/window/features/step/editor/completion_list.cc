@@ -178,9 +178,12 @@ scene::Box CompletionList::box_of_row(std::size_t candidate) const {
 
 bool CompletionList::take_mouse(Surface& s, characters::PlainText& text) {
   if (!box_.contains(s.mouse()) || text.revision() != revision_) return false;
-  const float wheel = ImGui::GetIO().MouseWheel;
-  if (wheel > 0 && first_ > 0) chosen_ = first_ - 1;
-  if (wheel < 0 && first_ + rows_ < found_.candidates.size()) chosen_ = first_ + rows_;
+  // The list scrolls to the chosen word.
+  const int rows = wheel_.take();
+  const auto distance = static_cast<std::size_t>(std::abs(rows));
+  if (rows < 0 && first_ > 0) chosen_ = first_ - std::min(distance, first_);
+  if (rows > 0 && first_ + rows_ < found_.candidates.size())
+    chosen_ = std::min(first_ + rows_ + distance, found_.candidates.size()) - 1;
   if (!ImGui::IsMouseClicked(ImGuiMouseButton_Left)) return true;
   for (std::size_t i = first_; i < first_ + rows_; ++i) {
     if (!box_of_row(i).contains(s.mouse())) continue;

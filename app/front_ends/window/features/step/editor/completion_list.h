@@ -9,6 +9,7 @@
 #include "app/explaining/script/completion.h"
 #include "app/front_ends/window/common/panel_context.h"
 #include "app/front_ends/window/widgets/text_field.h"
+#include "app/front_ends/window/widgets/wheel_rows.h"
 
 namespace sim {
 class Cluster;
@@ -46,6 +47,7 @@ class CompletionList {
   std::uint64_t revision_ = 0;
   script::Completion found_;
   std::size_t chosen_ = 0, first_ = 0, rows_ = 0;
+  WheelRows wheel_;
   scene::Box box_;                         // as it was drawn last
   std::shared_ptr<sim::Cluster> cluster_;  // `view_` points into its logs and stores
   std::shared_ptr<const sim::ClusterView> view_;

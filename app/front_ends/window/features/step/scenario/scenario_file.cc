@@ -12,6 +12,7 @@
 #include "app/front_ends/window/features/step/step_state.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/recent.h"
+#include "app/front_ends/window/widgets/key_names.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/own_program.h"
@@ -248,7 +249,8 @@ void ScenarioFile::read_changed_file() {
   Result<Origin> read = read_scenario(origin().source);
   state().own<ScenarioFileState>().changed_outside = false;
   if (!read) {
-    state().notice = tr("Ctrl+S writes your text again. {1}", read.error().message);
+    state().notice =
+        tr("{2} writes your text again. {1}", read.error().message, shortcut_name("Ctrl+S"));
     // The editor has the only copy now. The old bytes stay, so that saving keeps their form.
     begin({.source = origin().source, .writable = true, .bytes = origin().bytes});
     return;

@@ -6,6 +6,7 @@
 #include "app/front_ends/window/features/step/requests.h"
 #include "app/front_ends/window/features/step/scenario/scripting_state.h"
 #include "app/front_ends/window/state/program.h"
+#include "app/front_ends/window/widgets/key_names.h"
 
 namespace ui {
 
@@ -83,7 +84,7 @@ Status Scripting::State::require_run() {
       }
       break;
     case Progress::kHeld:
-      why = tr("The edited text has not run yet. Press Ctrl+Enter in Step");
+      why = tr("The edited text has not run yet. Press {1} in Step", shortcut_name("Ctrl+Enter"));
       break;
     case Progress::kTyping:
     case Progress::kRunning:

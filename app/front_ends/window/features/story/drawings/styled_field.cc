@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/front_ends/window/features/story/panels/story.h"
+#include "app/front_ends/window/widgets/key_names.h"
 #include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/text_field.h"
 #include "app/support/characters/unicode.h"
@@ -164,10 +165,13 @@ Piece style_tools(PanelContext& c, std::size_t field) {
                                const std::string& tip) {
       if (tool(name, sign, {}, editor.is_in(list), tip)) editor.toggle(list);
     };
-    letter_tool("bold", "B", &LetterStyle::strong, tr("Bold") + " [Ctrl+B]");
-    letter_tool("italics", "I", &LetterStyle::emphasis, tr("Italics") + " [Ctrl+I]");
+    letter_tool("bold", "B", &LetterStyle::strong,
+                tr("Bold") + " [" + shortcut_name("Ctrl+B") + "]");
+    letter_tool("italics", "I", &LetterStyle::emphasis,
+                tr("Italics") + " [" + shortcut_name("Ctrl+I") + "]");
     letter_tool("code", "<>", &LetterStyle::code, tr("Code or a command"));
-    if (tool("link", "url", {.link = "url"}, false, tr("Link to a page") + " [Ctrl+K]")) {
+    if (tool("link", "url", {.link = "url"}, false,
+             tr("Link to a page") + " [" + shortcut_name("Ctrl+K") + "]")) {
       c.part<Storytelling>().editing.focus = false;
       ask_for_address(c.part<Storytelling>().editing, editor);
     }

@@ -3,6 +3,7 @@
 
 #include "app/front_ends/window/features/story/panels/story.h"
 #include "app/front_ends/window/features/story/story_requests.h"
+#include "app/front_ends/window/widgets/key_names.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/outline/trimmed_steps.h"
@@ -127,7 +128,8 @@ void add_steps(PanelContext& c, Column& page) {
        story_link(page, "more", story.editing.more ? tr("Less") : tr("More"),
                   {tr("The lesson's picture, and its way into Step")},
                   [&story] { story.editing.more = !story.editing.more; }),
-       story_link(page, "save", tr("Save"), {tr("Save the story as a lesson") + " [Ctrl+S]"},
+       story_link(page, "save", tr("Save"),
+                  {tr("Save the story as a lesson") + " [" + shortcut_name("Ctrl+S") + "]"},
                   c.sends(InStory{in_story::Button::kSave})),
        story_link(page, "draft", tr("Draft again"), {tr("Begin a new story from the run of Watch")},
                   c.sends(InStory{in_story::Button::kDraftAgain}))});

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
+#include "app/front_ends/window/widgets/wheel_rows.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"
 #include "app/simulation/teller/labels.h"
@@ -89,9 +90,9 @@ void draw_request_list(PanelContext& c, Surface& s, const scene::Box& box) {
   const auto fitting =
       std::min(all, static_cast<std::size_t>(std::max(kRow, box.h - kHead) / kRow));
   std::size_t& newer = c.state.own<WatchState>().history.newer;
-  const float wheel = ImGui::IsWindowHovered() ? ImGui::GetIO().MouseWheel : 0;
-  newer = static_cast<std::size_t>(std::clamp(std::round(static_cast<float>(newer) - wheel), 0.0F,
-                                              static_cast<float>(all - fitting)));
+  const int rows = ImGui::IsWindowHovered() ? c.state.own<WheelRows>().take() : 0;
+  newer = static_cast<std::size_t>(
+      std::clamp(static_cast<int>(newer) + rows, 0, static_cast<int>(all - fitting)));
   const std::size_t first = newer;
   const auto turn = [&](const char* name, std::string label, std::size_t to) {
     if (fitting == all) return piece::none();
