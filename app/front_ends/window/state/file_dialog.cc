@@ -31,6 +31,8 @@ Dialog dialog_that_writes(Writing what) {
 }  // namespace
 
 std::string choosing_title(const DialogState& dialog) {
+  if (dialog.open == Dialog::kOpen && dialog.sought == Sought::kScenePicture)
+    return tr("Add a picture");
   if (dialog.open == Dialog::kOpen)
     return dialog.sought == Sought::kAnything ? tr("Open") : tr("Add a scene");
   if (dialog.writing == Writing::kLecture) return tr("Save the lecture");
