@@ -80,6 +80,28 @@ class TwoSteps(unittest.TestCase):
         row = json.loads(self.raftarium(0, core, "core", "check", command, "--only", "small-batches", "--json"))
         self.assertEqual((row["holds"], row["not_checked"]), (True, []))
 
+    def test_a_slow_leader_gets_the_time_that_a_long_log_needs(self) -> None:
+        slow = ("import sys; sys.path.insert(0, sys.argv.pop()); from styles import *\n"
+                "class Slow(OnTicks, OneEntry):\n"
+                "    batch = 64\n"
+                "    def __init__(self, start):\n"
+                "        super().__init__(start)\n"
+                "        self.heartbeat_interval = 5\n"
+                "main(Slow)")
+        command = shlex.join([os.path.realpath(sys.executable), "-BSc", slow, os.path.dirname(os.path.abspath(__file__))])
+        row = json.loads(self.raftarium(0, self.core(())[0], "core", "check", command, "--lab", "--only", "small-batches", "--json"))
+        self.assertEqual((row["holds"], row["not_checked"]), (True, []))
+
+    def test_a_frame_may_call_several_functions(self) -> None:
+        handler = "            run(getattr(raft, name), "
+        core, command = self.core((handler, "            run(raft.status)\n" + handler))
+        core.path.with_name("a.scenario").write_text("nodes 3\ncampaign n1\nuntil leader n1\n")
+        self.raftarium(0, core, "run", "a.scenario", "--core", command, "--record", "a.raftrec")
+        step = json.loads(self.raftarium(0, core, "explain", "a.raftrec", "--at", "end", "--core", command, "--source", ".", "--json"))
+        names = [one["name"] for one in step["source"]["functions"]]
+        self.assertIn("step", names)
+        self.assertNotIn("ready", names)
+
 
 if __name__ == "__main__":
     unittest.main()

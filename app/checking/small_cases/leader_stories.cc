@@ -208,7 +208,9 @@ class Reign {
   // From now on a majority gets every message, so the leader must commit a new entry. It has much
   // time, since it may wait for the silent nodes in each round.
   void expect_progress() {
-    constexpr std::uint64_t kMostTicks = 15 * kElectionTick;
+    // A slow leader goes back by one entry in each election timeout.
+    const std::uint64_t most_ticks =
+        std::max<std::uint64_t>(15, plan_.logs.leader + 10) * kElectionTick;
     constexpr std::size_t kMostRequests = 8;
     get_ahead();
     const raft::Index last = cluster_[kN1].last();
@@ -217,7 +219,7 @@ class Reign {
       return cluster_.give_up(words::phrase("a leader does not take a command"));
     const Case* stuck = nullptr;  // n2's reply when it last got nearer to `last`, or its first
     std::uint64_t ticks = 0;
-    for (std::uint64_t round = 1; ticks < kMostTicks && waits(); ++round) {
+    for (std::uint64_t round = 1; ticks < most_ticks && waits(); ++round) {
       bool is_quiet = true;
       for (const raft::NodeId follower : with_n2_) {
         std::vector<SentPtr> requests = cluster_.take(kN1, follower);

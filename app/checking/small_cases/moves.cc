@@ -172,13 +172,16 @@ std::vector<SentPtr> next_requests(Cluster& cluster, NodeId leader, NodeId follo
 
 bool talk(Cluster& cluster, NodeId leader, const Nodes& followers,
           const std::function<bool()>& done) {
-  constexpr int kMostRounds = 600;
+  constexpr std::uint64_t kMostRounds = 600;
+  // A leader may go back by only one entry at each heartbeat, so a long log needs more time.
+  const std::uint64_t patience = 1 + cluster[leader].last().value / 8;
   // A leader may repeat a refused append at once, and mend things only at a tick.
-  constexpr int kRoundsPerTick = 16;
+  constexpr std::uint64_t kRoundsPerTick = 16;
   // A follower's clock runs only just after a message, so that it starts no election.
   std::map<NodeId, int> ticks_due;
   std::uint64_t ticks = 0;
-  for (int round = 1; round <= kMostRounds && ticks <= 4 * kElectionTick; ++round) {
+  for (std::uint64_t round = 1;
+       round <= patience * kMostRounds && ticks <= patience * 4 * kElectionTick; ++round) {
     bool quiet = true;
     for (const NodeId follower : followers) {
       for (const bool back : {true, false}) {

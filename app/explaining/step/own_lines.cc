@@ -43,13 +43,12 @@ own::LineReport part_to_show(const own::LineReport& report, Blame blame) {
   const auto raised = [](const own::ReportedFunction& one) { return !one.raised.empty(); };
   const bool is_wrong = blame != Blame::kNone || std::any_of(report.begin(), report.end(), raised);
   own::LineReport shown;
-  std::size_t roots = 0;
   for (const own::ReportedFunction& one : report) {
-    if (one.line != 0 && one.depth == 0) ++roots;
     const auto is_same = [&one](const own::ReportedFunction& other) {
       return other.file == one.file && other.line == one.line;
     };
-    if (roots < 2 || raised(one) || (is_wrong && std::none_of(shown.begin(), shown.end(), is_same)))
+    if (!one.ready || raised(one) ||
+        (is_wrong && std::none_of(shown.begin(), shown.end(), is_same)))
       shown.push_back(one);
   }
   return shown;

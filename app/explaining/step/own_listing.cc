@@ -152,7 +152,7 @@ class Folder {
     root_ = main_ = &*std::min_element(functions_.begin(), functions_.end(), shallower);
     const SourceFunction* last_called = nullptr;
     for (SourceFunction& function : functions_) {
-      if (&function > root_ && function.reported.depth == root_->reported.depth) break;
+      if (function.reported.ready) break;
       if (function.reported.depth != root_->reported.depth + 1) continue;
       last_called = &function;
       // A getter or send() is not what the event is about. The root itself has then done the work.

@@ -93,7 +93,7 @@ bool sets_vote(const SourceFunction& function) {
 }
 
 // Returns the function whose job the broken rule is, or null. The outermost function that compares
-// terms should have stopped a message. The last that the frame has called makes the Ready.
+// terms should have stopped a message. What is stored is decided with the Ready.
 const SourceFunction* responsible_for(const WrongCall& call,
                                       const std::vector<SourceFunction>& functions) {
   const Blame blame = call.blame;
@@ -104,8 +104,7 @@ const SourceFunction* responsible_for(const WrongCall& call,
     if (blame == Blame::kTerm && compares_terms(function) &&
         (found == nullptr || depth < found->reported.depth))
       found = &function;
-    if (blame == Blame::kStorage && depth == 0 && &function != &functions.front() &&
-        skips_code(function))
+    if (blame == Blame::kStorage && depth == 0 && function.reported.ready && skips_code(function))
       found = &function;
   }
   return found;

@@ -94,7 +94,8 @@ LineReport read_line_report(std::string_view lines) {
                               .depth = reported_number(one, "depth"),
                               .called_at = reported_number(one, "called_at"),
                               .raised = reported_text(one, "raised"),
-                              .did = reported_text(one, "did")};
+                              .did = reported_text(one, "did"),
+                              .ready = one.contains("ready") && one["ready"] == true};
     if (const auto ran = one.find("ran"); ran != one.end() && ran->is_array()) {
       for (const nlohmann::json& line : *ran) {
         if (as_line(line) != 0) function.ran.push_back(as_line(line));

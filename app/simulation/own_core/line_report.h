@@ -21,6 +21,7 @@ struct ReportedFunction {
   std::size_t called_at = 0;       // the line of its last call, in its caller
   std::string raised{};            // the error that began here and ended the process
   std::string did{};               // what the last line did, such as "sent" or "wrote"
+  bool ready = false;              // it ran to make the Ready, after the call's own functions
 };
 // The functions are in the order of their last calls.
 using LineReport = std::vector<ReportedFunction>;

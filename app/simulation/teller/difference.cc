@@ -45,7 +45,8 @@ Phrase yours(NodeId node, const kv::Difference& difference) {
           node, index, difference.other);
     case DifferenceKind::kLogHolds:
       return phrase(
-          "your {1} keeps another entry {2} than {3} has sent; the reference core "
+          "your {1} keeps another entry {2} than {3} has sent, or does not store the new one; the "
+          "reference core "
           "replaces it",
           node, index, peer);
     case DifferenceKind::kAcknowledges:
