@@ -63,6 +63,11 @@ class StoryTest(CliCase):
         self.assertEqual(Path(self.path("two.md")).read_text().count("```predict"), 2)
         self.ok("lesson", "check", "two.md")
 
+    def test_a_problem_stays_before_its_cure(self):
+        self.offer(str(ROOT / "tests/faults/story/problem-then-cure.scenario"), "--point", "1,2", "--out", "two.md")
+        text = Path(self.path("two.md")).read_text()
+        self.assertLess(text.index("steps down"), text.index("set pre-vote on"))
+
     def test_writes_that_change_only_a_detail_can_be_put_back(self):
         run = str(ROOT / "tests/faults/story/backtracking.scenario")
         [number] = [card["number"] for card in self.offer(run, "--all")["points"] if card["title"] == "An uncommitted entry is replaced"]

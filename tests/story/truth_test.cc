@@ -113,7 +113,8 @@ TEST(DraftTruth, ASlowDiskIsNotStalled) {
   const Document story =
       drafted(run_of("set election-tick 30\nset sync-latency 3\ncampaign n1\ntick 20\ncrash "
                      "n5\ntick 5\nput x 1\ntick 20\n"));
-  EXPECT_NE(story.text().find("disk is slow"), std::string::npos) << story.text();
+  EXPECT_NE(story.text().find("the disks of n1, n2, n3 and n4 are slow"), std::string::npos)
+      << story.text();
   EXPECT_EQ(titles_of(story).back(), "A majority does not wait for the rest");
 }
 

@@ -47,9 +47,22 @@ class PointOutcome : public experiment::Outcome {
       }
     }
     if (wanted_.empty() || std::count(met_.begin(), met_.end(), nullptr) > 0) return false;
+    if (likeness_ == Likeness::kSameNodes && !replay.is_original() && !keeps_order()) return false;
     if (found_ == nullptr) return true;
     found_->clear();
     for (const Point* one : met_) found_->push_back(*one);
+    return true;
+  }
+
+  // A problem that was seen before its cure began must stay before it.
+  bool keeps_order() const {
+    for (std::size_t i = 0; i < wanted_.size(); ++i) {
+      for (std::size_t later = 0; later < wanted_.size(); ++later) {
+        if (wanted_[i].seen.events < wanted_[later].begins.events &&
+            met_[i]->seen.events >= met_[later]->begins.events)
+          return false;
+      }
+    }
     return true;
   }
 
