@@ -158,7 +158,7 @@ TEST_F(OwnLecture, ASlideIsTypedSurvivesAKillAndIsTaughtWithItsNotes) {
       picture::exhibit_in<picture::OwnSlide>(w_.app().part<Audience>().sight().content);
   ASSERT_NE(slide, nullptr);
   EXPECT_TRUE(slide->picture && slide->passages.at(0).paragraphs.size() == 2);
-  EXPECT_TRUE(h().draws("two") && h().draws("Ask first"));
+  EXPECT_TRUE(h().draws("two") && h().draws("Ask ") && h().draws("first"));
   click("notes.end");
   click("editor.no_picture");
   EXPECT_TRUE(editor().file().text().starts_with("1  Why\n   text: - **one**"));

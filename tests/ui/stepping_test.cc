@@ -56,7 +56,7 @@ TEST(Step, StopsLeadToARefusalAndItsCode) {
   EXPECT_TRUE(h.draws(
       "  if (asks(Rule::kPreviousDiffers, differs, append)) return refuse_append(append);"));
   h.key(key::kEscape);
-  h.key('U');
+  h.key(key::kF5);
   h.settle();
   EXPECT_TRUE(h.draws("Do entries conflict? Then remove them."));
   EXPECT_EQ(h.view().node({1})->log->entry({4})->term, raft::Term{2});

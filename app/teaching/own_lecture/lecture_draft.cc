@@ -75,7 +75,7 @@ std::string lines_of_scene(const lesson::Scene& scene, const std::string& playli
 // A carriage return would end a line of the playlist, and leave the rest without its label.
 std::string as_slide_text(std::string_view typed) {
   std::string text = lesson::normalised(typed);
-  std::ranges::replace(text, '\r', '\n');
+  std::replace(text.begin(), text.end(), '\r', '\n');
   std::replace_if(
       text.begin(), text.end(), [](unsigned char c) { return c < ' ' && c != '\n' && c != '\t'; },
       ' ');

@@ -9,7 +9,10 @@ bool is_key_off(const ActionInfo& row, const Shown& shown) {
 }
 
 std::string working_key_of(const ActionInfo& row, const Shown& shown) {
-  return is_key_off(row, shown) ? "" : key_of(row);
+  const bool yields_to_step =
+      shown.has(Show::kStep) && row.code != 0 && row.scope == KeyScope::kAlways &&
+      action_of_key(row.code, row.control, {.stepping = true}) != row.action;
+  return yields_to_step || is_key_off(row, shown) ? "" : key_of(row);
 }
 
 }  // namespace ui

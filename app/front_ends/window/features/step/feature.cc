@@ -103,13 +103,6 @@ class StepFeature final : public Feature, public StepInWatch {
   }
 
   // The key that leads from Watch to the stops also goes to the next one.
-  bool take_keys(const KeyboardUse& use) override {
-    const bool goes_on = use.for_mode && state_.shown.has(Show::kStep) && !ImGui::GetIO().KeyCtrl &&
-                         key_pressed(info(action::kStops).code, false);
-    if (goes_on) app_.perform(action::kNextStop);
-    return goes_on;
-  }
-
   // F3 goes to the next match of a search. Tab completes the word in the dialog of stops.
   bool keeps_key(int code, bool /*control*/) override {
     if (code == key::kF3) return is_finding();

@@ -51,11 +51,6 @@ bool yields_to_remote(const ActionInfo& row) {
          (arrow || row.code == info(action::kBlack).code);
 }
 
-bool yields_to_step(const ActionInfo& row) {
-  return row.code != 0 && row.scope == KeyScope::kAlways &&
-         action_of_key(row.code, row.control, {.stepping = true}) != row.action;
-}
-
 // In a lecture, the keys of a remote come first, and replace their usual meanings. Step's keys do
 // the same in Step.
 std::vector<Group> groups(bool lecture, const Shown& shown) {
@@ -77,9 +72,9 @@ std::vector<Group> groups(bool lecture, const Shown& shown) {
   out[kRemote].push_back({tr("Space, Enter"), tr("Go on, except in free play")});
   out[kRemote].push_back({tr("Left, Up"), tr("Back")});
   for (const ActionInfo& row : action_table()) {
-    if ((lecture && yields_to_remote(row)) || (stepping && yields_to_step(row))) continue;
-    if (is_key_off(row, shown)) continue;
-    if (!row.keys.empty()) out[group_of_key(row)].push_back({key_of(row), tr(row.label)});
+    if (lecture && yields_to_remote(row)) continue;
+    if (!working_key_of(row, shown).empty())
+      out[group_of_key(row)].push_back({key_of(row), tr(row.label)});
   }
   out[kRemote].push_back({".", tr(info(action::kBlack).label)});
   if (!stepping) out.erase(out.begin() + kStep);
