@@ -271,8 +271,8 @@ class Pages(Visit):
             self.visit(PUZZLE, *how)
             self.user.browser.call("navigate", {"url": SERVER + "/"})
             self.user.wait("location.pathname.includes('what-raft-is-for') && document.querySelector('.live') !== null")
-            for stage, (button, effect) in enumerate((("Write x=1", "done"), ("Crash n1", ""), ("Read x", "no answer"),
-                                                      ("Partition the network", "n3"), ("Restore all links", "x=3"), ("Crash n2", ""),
+            for stage, (button, effect) in enumerate((("Write x=1", "done"), ("Crash n1", "no answer"),
+                                                      ("Cut off n1", "n3"), ("Restore all links", "x=3"), ("Crash n2", ""),
                                                       ("Write x=4", "done"))):
                 self.use(button)
                 self.user.wait("document.getElementById('share').value === '1000'")
