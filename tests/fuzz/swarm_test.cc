@@ -34,6 +34,15 @@ TEST(Swarm, DrawsEverySizeAndEveryKindOfStart) {
   EXPECT_TRUE(stored_disks);
 }
 
+// In the first two, a late change of members needs a node that stays broken. In the others, a
+// removed leader stays in office during a joint configuration.
+TEST(Swarm, HealsWhatALastChangeOfMembersLeavesBehind) {
+  for (const std::uint64_t seed : {3404542U, 3508138U, 3223299U, 3601906U}) {
+    const Played run = play(swarm(seed));
+    EXPECT_EQ(run.outcome.exit, session::Exit::kOk) << seed << ": " << run.outcome.text;
+  }
+}
+
 // Returns whether the swarm may give the last of these commands, after the others.
 bool allows(std::initializer_list<const char*> lines) {
   session::RunOutcome run =

@@ -86,7 +86,8 @@ void tidy_up(session::Session& session) {
   const sim::ClusterView& view = session.view();
   if (view.leader == raft::kNoNode) return;
   const raft::ConfState members = *view.members();
-  if (!members.outgoing.empty() && !members.auto_leave) {
+  // A leader that has stayed in office after its removal takes no change, so it is shut down first.
+  if (!members.outgoing.empty() && !members.auto_leave && is_member(members, view.leader)) {
     const sim::NodeView& leader = *view.node(view.leader);
     if (leader.options.conf_change_validation || leader.applied == leader.last)
       try_to(session, sim::Change{});
@@ -213,7 +214,9 @@ std::optional<std::string> await(session::Session& session, std::uint16_t spared
 }
 
 // Repeats a write, and then a read, until each has succeeded.
+// A change of members that was still on its way may need the spared nodes, and so ends the wait.
 std::optional<std::string> await_service(session::Session& session, std::uint16_t spared) {
+  const raft::ConfState members = *session.view().members();
   for (const sim::Operation operation : {sim::Operation::kPut, sim::Operation::kGet}) {
     const bool writes = sim::is_write(operation);
     std::uint64_t request = 0;
@@ -221,6 +224,7 @@ std::optional<std::string> await_service(session::Session& session, std::uint16_
       const sim::Outcome outcome =
           request == 0 ? sim::Outcome::kUnknown : session.cluster().request(request)->outcome;
       if (outcome == sim::Outcome::kOk) return std::nullopt;
+      if (spared != 0 && *session.view().members() != members) return std::nullopt;
       if (outcome != sim::Outcome::kPending && session.view().leader != raft::kNoNode) {
         sim::Request again;
         again.operation = operation;
