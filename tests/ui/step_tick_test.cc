@@ -144,7 +144,7 @@ TEST(StepTick, StopsInTheGutterHaltPlayingAndNextStopButNoTick) {
   }
   click_in_step(h, "quick.session.previous_stop");
   EXPECT_EQ(h.session().position(), start_of(8));
-  press_in_step(h, 'U');
+  press_in_step(h, key::kF5);
   EXPECT_EQ(h.session().position(), start_of(10));
   h.app().playback().go_to(session::AtTick{{35000}});
   h.settle();

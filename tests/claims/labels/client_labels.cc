@@ -182,6 +182,8 @@ void add_client_labels(LabelBook& book) {
   // Another request, or a value that was read.
   book.claim("client", "*", [](const Said& s, Glance& g) {
     const sim::RequestView& request = own_request(g);
+    if (request.request.operation == sim::Operation::kCas)
+      return s.text(1) == request.request.key + "=" + request.request.value + "?";
     return shows(s.text(1), sim::describe(request.request)) ||
            shows("put " + s.text(1), sim::describe(request.request)) ||
            (request.output && shows(s.text(1), request.request.key + "=" + *request.output));
