@@ -373,8 +373,13 @@ EMSCRIPTEN_KEEPALIVE void web_paste(const char* text) {
 // each.
 EMSCRIPTEN_KEEPALIVE void web_open_by_hand(const char* paths) {
   std::vector<std::string> all(1);
-  for (const char c : std::string_view(paths))
-    c == '\n' ? all.push_back("") : all.back().push_back(c);
+  for (const char c : std::string_view(paths)) {
+    if (c == '\n') {
+      all.emplace_back();
+    } else {
+      all.back().push_back(c);
+    }
+  }
   window->keyboard.after_input([all] { ui::open_dropped_files(window->app, all); });
   window->frame.heard();
 }
