@@ -208,7 +208,8 @@ std::vector<WordSearch::Found> WordSearch::rank(const std::vector<std::string>& 
       return lesson_has_word(entry, word);
     });
     // An earlier lesson needs less knowledge.
-    ranked.emplace(score / static_cast<double>(3 * entries_.size() / 2 + i), std::move(found));
+    const std::size_t lateness = 3 * entries_.size() / 2 + i;
+    ranked.emplace(score / static_cast<double>(lateness), std::move(found));
   }
   std::vector<Found> all;
   for (auto& [score, found] : ranked) all.push_back(std::move(found));

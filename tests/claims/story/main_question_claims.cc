@@ -213,8 +213,8 @@ void add_settled_options(StoryBook& book) {
        "A node learns of a new term only from a message.",
        "After an election timeout without a majority, it gives up by itself.",
        "A leader does that only without check-quorum.",
-       "By §6 of the paper the voters would ignore it, but here they do that only with "
-       "check-quorum.",
+       ("By §6 of the paper the voters would ignore it, but here they do that only with "
+        "check-quorum."),
        "That is the answer by §6 of the paper. Here its newer term gets the votes.",
        "A log that differs does not end a leader's term.",
        "While its lease lasts, no other leader can commit a write.",

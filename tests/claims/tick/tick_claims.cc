@@ -192,7 +192,7 @@ void add_refusals_and_members(TickBook& book) {
               });
   for (const auto& [key, list] : {std::pair{"{1}, learning: {2}", &raft::ConfState::learners},
                                   {"{1}, to be learners: {2}", &raft::ConfState::learners_next}}) {
-    book.claim(key, [list](const Said& said, TickScene& scene) {
+    book.claim(key, [list = list](const Said& said, TickScene& scene) {
       const MoveTest has_them = [list](const Said& s, const Move& m) {
         return m.has_fact([&](const Fact& one) { return one.config.*list == s.nodes(2); });
       };

@@ -6,6 +6,7 @@
 
 #include "app/front_ends/window/features/step/editor/script_pane.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
+#include "app/simulation/teller/labels.h"
 
 namespace ui {
 namespace {
