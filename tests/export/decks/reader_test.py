@@ -97,8 +97,9 @@ class Decks(unittest.TestCase):
             deck = self.deck("lecture", "--lang", language)
             pages = run("pdftotext", "-raw", export("lecture", self.folder / "deck.pdf", "--lang", language), "-").split("\f")[:-1]
             for slide, page in zip(deck.slides, pages, strict=True):
-                for shape in slide.placeholders:
-                    self.assertIn("".join(shape.text.split()), "".join(page.split()))
+                # The deck leaves the numbers of a list to the viewer, so each paragraph is looked for alone.
+                for paragraph in (one for shape in slide.placeholders for one in shape.text_frame.paragraphs):
+                    self.assertIn("".join(paragraph.text.split()), "".join(page.split()))
             with zipfile.ZipFile(self.path) as file:
                 fonts = {font for name in file.namelist() for font in re.findall(rb'typeface="([^+"]*)"', file.read(name))}
                 self.assertIn(b"<p14:section ", file.read("ppt/presentation.xml"))
@@ -124,7 +125,9 @@ class Decks(unittest.TestCase):
         text = "</a:t> & <b>x</b> ]]> {1} 领导者"
         (self.folder / "sites.png").write_bytes((ROOT / "lessons/pictures/terms.png").read_bytes())
         lecture = self.folder / "own.playlist"
-        lecture.write_text(f"1 Hello\n notes: Wait.\n1 sites.png  Sites\n text: - {text}\n text: - [two](javascript:x)\n notes: {text}\n", "utf-8")
+        marked = "\\" + text  # in Markdown, a word with a colon between < and > is a link
+        lecture.write_text(f"1 Hello\n notes: Wait.\n1 sites.png  Sites\n text: - {marked}\n text: - [two](javascript:x)\n notes: {marked}\n",
+                           "utf-8")
         first, slide = self.deck(lecture).slides
         self.assertEqual([shape.text for shape in slide.placeholders], ["Sites", text + "\ntwo", "2"])
         self.assertEqual(slide.element.xpath(".//a:fld/@type | .//a:hlinkClick"), ["slidenum"])

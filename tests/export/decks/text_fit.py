@@ -45,6 +45,8 @@ def lines_of(paragraph, room):
 def fits(frame, width, height):
     needed = 0
     for paragraph in frame.paragraphs:
+        if paragraph._p.xpath("a:fld[@type='slidenum']"):
+            continue  # the viewer fills in the page number, in the layout's font
         lines = lines_of(paragraph, width + POINT / 10 - int(paragraph._p.pPr.get("marL", 0)))
         if frame.word_wrap is False:
             return lines == 1
