@@ -11,7 +11,7 @@ from itertools import groupby
 from pathlib import Path
 from typing import Iterator
 
-# A commit of main that has passed CI's lint, so its lines need no second look. Move it forward when linting gets slow.
+# A commit of main that the linters have passed, so its lines need no second look. Move it forward when linting gets slow.
 BASE = "5448ea8f214c80b57c17341bd548213ed4ef485a"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20

@@ -102,7 +102,6 @@ class StepFeature final : public Feature, public StepInWatch {
     return false;
   }
 
-  // The key that leads from Watch to the stops also goes to the next one.
   // F3 goes to the next match of a search. Tab completes the word in the dialog of stops.
   bool keeps_key(int code, bool /*control*/) override {
     if (code == key::kF3) return is_finding();

@@ -138,7 +138,7 @@ void ScenarioFile::answer_offer(bool restore) {
   const Result<std::string> text = files::read_text_file(offer_->spare, most_bytes());
   if (!text) return show_error(state(), text.error());
   scripting_.type(0, scripting_.text().size(), *text);
-  if (scripting_.text() != *text) return;  // it is read-only for now, as the notice says
+  if (scripting_.text() != *text) return;  // the editor is read-only, as the notice says
   catch_up();
   // The old copy goes only when the new one is there. Otherwise a notice says why it is not.
   if (state().notice.empty()) remove_spare(offer_->spare);
