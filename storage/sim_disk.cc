@@ -83,6 +83,8 @@ void SimDisk::complete_epoch() {
   }
   epochs_.pop_front();
   lies_.erase(lies_.begin());
+  for (Mending& mending : mendings_) --mending.epochs;
+  std::erase_if(mendings_, [](const Mending& mending) { return mending.epochs == 0; });
 }
 
 void SimDisk::complete_all() {
@@ -113,6 +115,7 @@ void SimDisk::crash(raft::Rng stream, Lose lose) {
                       : epochs_.empty() ? written()
                                         : epochs_.front(),
                       !identity_.power_safe_overwrite, stream, crashed_);
+      restore_rots();
       break;
     case Lose::kNothing:
       durable_ = now_;
@@ -125,6 +128,7 @@ void SimDisk::crash(raft::Rng stream, Lose lose) {
   now_ = durable_;
   epochs_.clear();
   lies_.clear();
+  mendings_.clear();
   lied_.reset();
   platter_.reset();
   open_changes_ = false;
@@ -139,6 +143,7 @@ SimDisk SimDisk::read_image() const {
   image.now_ = image.durable_;
   image.epochs_.clear();
   image.lies_.clear();
+  image.mendings_.clear();
   image.lied_.reset();
   image.platter_.reset();
   image.open_changes_ = false;
@@ -418,25 +423,44 @@ bool SimDisk::rot(const Rot& rot, bool by_block) {
   }
   if (found) rots_.push_back(rot);
   may_be_damaged_ = may_be_damaged_ || found;
+  follows_mendings_ = by_block;
   return found;
 }
 
+template <class IsMended>
+void SimDisk::mend(const IsMended& is_mended) {
+  for (const Rot& rot : rots_) {
+    if (follows_mendings_ && !epochs_.empty() && is_mended(rot))
+      mendings_.push_back({rot, epochs_.size()});
+  }
+  std::erase_if(rots_, is_mended);
+}
+
+void SimDisk::restore_rots() {
+  for (const Mending& mending : mendings_) {
+    // The epoch that the crash has torn may have been stored whole.
+    if (mending.epochs == 1 && equal(durable_, epochs_.front())) continue;
+    const int copies = mending.rot.kind == RotKind::kVote ? 2 : 1;
+    if (std::count(rots_.begin(), rots_.end(), mending.rot) < copies) rots_.push_back(mending.rot);
+  }
+}
+
 void SimDisk::mended_log(std::uint64_t first, std::uint64_t end) {
-  std::erase_if(rots_, [&](const Rot& rot) {
+  mend([&](const Rot& rot) {
     return rot.kind == RotKind::kLog && rot.index >= first && rot.index < end;
   });
 }
 
 void SimDisk::mended_vote() {
-  std::erase_if(rots_, [](const Rot& rot) { return rot.kind == RotKind::kVote; });
+  mend([](const Rot& rot) { return rot.kind == RotKind::kVote; });
 }
 
 void SimDisk::mended_row(std::string_view key) {
-  std::erase_if(rots_, [&](const Rot& rot) { return rot.kind == RotKind::kKv && rot.key == key; });
+  mend([&](const Rot& rot) { return rot.kind == RotKind::kKv && rot.key == key; });
 }
 
 void SimDisk::mended_rows() {
-  std::erase_if(rots_, [](const Rot& rot) { return rot.kind == RotKind::kKv; });
+  mend([](const Rot& rot) { return rot.kind == RotKind::kKv; });
 }
 
 std::uint64_t SimDisk::bytes_beyond(const SimDisk& other) const {
@@ -488,10 +512,11 @@ bool SimDisk::operator==(const SimDisk& other) const {
                     equal) &&
          lies_ == other.lies_ && lied_.has_value() == other.lied_.has_value() &&
          (!lied_ || equal(*lied_, *other.lied_)) && rots_ == other.rots_ &&
-         open_changes_ == other.open_changes_ && faults_ == other.faults_ &&
-         powered_off_ == other.powered_off_ && generation_ == other.generation_ &&
-         next_inode_ == other.next_inode_ && transactions_ == other.transactions_ &&
-         transaction_epochs_ == other.transaction_epochs_ && calls_ == other.calls_;
+         mendings_ == other.mendings_ && open_changes_ == other.open_changes_ &&
+         faults_ == other.faults_ && powered_off_ == other.powered_off_ &&
+         generation_ == other.generation_ && next_inode_ == other.next_inode_ &&
+         transactions_ == other.transactions_ && transaction_epochs_ == other.transaction_epochs_ &&
+         calls_ == other.calls_;
 }
 
 }  // namespace storage

@@ -154,6 +154,7 @@ class SimDisk {
   // none has it. rots() lists the damage until the row is rewritten or deleted.
   // A half-written image may hide the row. With `by_block`, its block rots there too. Otherwise the
   // block would differ between the images, and a crash could tear it like an unfinished write.
+  // With `by_block`, rots() also lists the damage again once a crash has lost the rewriting.
   bool rot(const Rot& rot, bool by_block = false);
   const std::vector<Rot>& rots() const { return rots_; }
   // NodeStore calls these when it has rewritten or deleted rows: the log entries [first, end), the
@@ -229,6 +230,12 @@ class SimDisk {
   void forget_unsynced();
   const Image& written() const { return platter_ ? *platter_ : now_; }
 
+  // Takes the damage for which `is_mended` holds from rots().
+  template <class IsMended>
+  void mend(const IsMended& is_mended);
+  // Puts the damage whose rewriting a crash has just lost back into rots().
+  void restore_rots();
+
   std::vector<Image*> images();
   static void flip_in(Image& image, const std::string& name, std::uint64_t offset,
                       unsigned char mask);
@@ -250,6 +257,14 @@ class SimDisk {
   // The first epoch that the disk has reported as durable without storing it, if there is one.
   std::optional<Image> lied_;
   std::vector<Rot> rots_;
+  // Damage whose row is rewritten. The rewriting is durable after so many more epochs.
+  struct Mending {
+    Rot rot;
+    std::size_t epochs = 0;
+    bool operator==(const Mending&) const = default;
+  };
+  std::vector<Mending> mendings_;
+  bool follows_mendings_ = false;
   bool open_changes_ = false;
   DiskFaults faults_;
   bool powered_off_ = false;

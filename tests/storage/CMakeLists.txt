@@ -9,6 +9,7 @@ raftarium_test(storage_tests
   node_store_test.cc
   peer_storage_test.cc
   plain_database_test.cc
+  rot_test.cc
   sim_disk_test.cc
   sim_vfs_test.cc
   spares_test.cc
