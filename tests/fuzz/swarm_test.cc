@@ -37,10 +37,15 @@ TEST(Swarm, DrawsEverySizeAndEveryKindOfStart) {
 // In the first two, a late change of members needs a node that stays broken. In the others, a
 // removed leader stays in office during a joint configuration.
 TEST(Swarm, HealsWhatALastChangeOfMembersLeavesBehind) {
-  for (const std::uint64_t seed : {3404542U, 3508138U, 3223299U, 3601906U}) {
+  for (const std::uint64_t seed : {3404542U, 3508138U, 3223299U, 3601906U, 538857372U}) {
     const Played run = play(swarm(seed));
     EXPECT_EQ(run.outcome.exit, session::Exit::kOk) << seed << ": " << run.outcome.text;
   }
+}
+
+TEST(Swarm, RotThatACrashHasBroughtBackExplainsAHalt) {
+  const Played run = play(swarm(3308586));
+  EXPECT_EQ(run.outcome.exit, session::Exit::kOk) << run.outcome.text;
 }
 
 // Returns whether the swarm may give the last of these commands, after the others.

@@ -91,10 +91,10 @@ void tidy_up(session::Session& session) {
     const sim::NodeView& leader = *view.node(view.leader);
     if (leader.options.conf_change_validation || leader.applied == leader.last)
       try_to(session, sim::Change{});
-    return;
   }
+  // A removed node that runs can depose each leader before it has ended the joint configuration.
   std::vector<sim::NodeId> gone;
-  for (const sim::NodeView& node : view.nodes) {
+  for (const sim::NodeView& node : session.view().nodes) {
     if (!is_member(members, node.id) && node.state == sim::NodeState::kUp) gone.push_back(node.id);
   }
   for (const sim::NodeId node : gone) try_to(session, sim::Crash{node});
