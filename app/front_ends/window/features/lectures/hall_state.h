@@ -17,6 +17,7 @@ struct DemoState {
   std::string note;               // text of the last `say`, until a later event is narrated
   double console = 0;             // seconds until the console hides again
   bool parts = false;             // ring, logs and tape stand instead of the class picture
+  bool buttons = false;           // the buttons at the top edge were shown in the last frame
   bool dark = false;              // the user has chosen the dark theme, also for that picture
 };
 

@@ -109,10 +109,14 @@ bool draw_demo_buttons(PanelContext& c) {
                            ImGui::GetIO().MousePos.y / c.gui.k};
   const bool switches = c.why_off(action::kDemoParts).empty();
   const float end_width = 170, switch_width = switches ? 176 : 0, wide = end_width + switch_width;
-  // On a phone, a tap in the middle must not land on a button that it could not see.
-  const float corner = std::max(c.layout.w - wide - kHigh, 0.7F * c.layout.w);
+  // Only the corner calls the buttons, so that a tap in the middle of a phone does not land on one
+  // that it could not see. Once shown, they stay while the mouse is near them.
+  bool& shown = c.state.own<DemoState>().buttons;
+  const float beside = c.layout.w - wide - kHigh;
+  const float corner = shown ? beside : std::max(beside, 0.7F * c.layout.w);
   const float reach = mouse.x > corner ? 2 * kHigh : kEdge;
-  if (mouse.y < 0 || mouse.y >= reach || mouse.x > c.layout.w) return false;
+  shown = mouse.y >= 0 && mouse.y < reach && mouse.x <= c.layout.w;
+  if (!shown) return false;
   Pane s(c.gui, "###demo_buttons", {c.layout.w - wide, 0, wide, kHigh}, c.gui.theme->panel, false,
          true);
   const std::string other =
