@@ -161,6 +161,20 @@ TEST_F(WholeSystem, ASlideDrawsTheCutLinkOfAClient) {
               testing::ElementsAre(testing::Field(&picture::Client::cut, true)));
 }
 
+TEST_F(WholeSystem, AnOldDoneDoesNotStandInWhileANewerWriteWaitsElsewhere) {
+  const auto clients_after = [this](const std::string& commands) {
+    play("put x 1\ntick 5\ncrash n2\n" + commands + "tick 1\n");
+    lesson::Focus focus = kOnly;
+    focus.items.push_back({lesson::FocusKind::kNode, {1}, {}, 0, ""});
+    focus.items.push_back({lesson::FocusKind::kPanel, {}, {}, 0, "clients"});
+    const sim::Position end = session_.position();
+    scene_ = *ClassScene::of(session_, {{.at = end, .focus = focus}, {.at = end, .focus = focus}});
+    return scene_.content(1).clients.size();
+  };
+  EXPECT_EQ(clients_after(""), 1U);
+  EXPECT_EQ(clients_after("put y 2 via n2\n"), 0U);
+}
+
 TEST_F(WholeSystem, SeveralOneWayCutsGetTheRingOrElseTheirNames) {
   const std::string deaf = "put x 1\ntick 5\ncut n1->n5\ncut n3->n5\ncut n4->n5\n";
   play(deaf);

@@ -118,6 +118,14 @@ TEST(DraftTruth, ASlowDiskIsNotStalled) {
   EXPECT_EQ(titles_of(story).back(), "A majority does not wait for the rest");
 }
 
+TEST(DraftTruth, ALearnersSlowDiskIsNotInTheWay) {
+  const Document story =
+      drafted(run_of("set election-tick 30\ncampaign n1\ntick 5\nchange learner n4\ntick 5\nset "
+                     "sync-latency 3\ncrash n5\ntick 5\nput x 1\ntick 20\n"));
+  EXPECT_NE(story.text().find("the disks of n1, n2 and n3 are slow"), std::string::npos)
+      << story.text();
+}
+
 TEST(DraftTruth, TwoCandidatesAtOnceAreAskedAboutByWhatFollows) {
   const Document tie = drafted(run_of_file("split-by-a-cut.scenario"), 3);
   // Neither candidate could win alone, so the rival is not the reason.

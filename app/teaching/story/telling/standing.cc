@@ -68,11 +68,12 @@ Phrase one_way_words(const Moment& now, const sim::NodeView& node) {
 }
 
 Phrase delay_words(const Moment& now, const analysis::Outlook& outlook) {
-  // One slow disk is in the way only because others are slow, too.
+  // One slow disk is in the way only because others are slow, too. No majority needs a learner's.
   const auto slow_disk = analysis::Obstacle::Kind::kDiskStalled;
   analysis::Nodes slow;
   for (const sim::NodeView& node : now.view.nodes) {
-    if (node.state == sim::NodeState::kUp && analysis::at_disk(now.view, node).kind == slow_disk)
+    if (node.state == sim::NodeState::kUp && raft::is_voter(*now.view.members(), node.id) &&
+        analysis::at_disk(now.view, node).kind == slow_disk)
       slow.push_back(node.id);
   }
   if (outlook.obstacle.kind == slow_disk && slow.size() > 1)
