@@ -129,6 +129,26 @@ TEST_F(ProgrammersKeys, WhatIsTypedAfterEscapeLeavesTheFileAlone) {
   EXPECT_EQ(w.state().own<ScenarioFileState>().saved, ScenarioFileState::Saved::kSaved);
 }
 
+TEST_F(ProgrammersKeys, ACancelledDialogGivesTheKeyboardBack) {
+  open(kRefusedWrite);
+  click_into(10, 99);
+  hit('P', mod::kControl);
+  ASSERT_NE(w.state().dialog.open, Dialog::kNone);
+  hit(key::kEscape);
+  type(" # mine");
+  EXPECT_EQ(text(), replaced(kRefusedWrite, "heal", "heal # mine"));
+}
+
+TEST_F(ProgrammersKeys, AnEditedBranchSaysThatItIsNotTheFilesText) {
+  open(wrong_belief());
+  hit(key::kF11);
+  type("2c");
+  hit(key::kF11);
+  edit("crash n2", "crash n3");
+  ASSERT_TRUE(scripting().is_scenario() && !scripting().holds_file());
+  EXPECT_TRUE(w.h().has("script.branches"));
+}
+
 TEST_F(ProgrammersKeys, OnlyWatchHasLettersForCommandsAndShowsThem) {
   open("nodes 3\ntick 2\n");
   for (const Action mode : {action::kStepMode, action::kWatchMode}) {

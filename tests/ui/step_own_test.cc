@@ -137,7 +137,7 @@ TEST_F(StepOwn, AnOldReplyIsNamedAndTheMembersAreNot) {
   ASSERT_FALSE(h.session().violations().empty());
   ASSERT_EQ(h.session().position().events, h.session().violations().front().event);
   EXPECT_TRUE(h.draws("Raft's rule, §5.1"));
-  EXPECT_FALSE(h.draws("“Membership” is violated"));
+  EXPECT_FALSE(h.draws("“Majority rule” is violated"));
 }
 
 TEST_F(StepOwn, NextStopSaysThatItCannotLookPastTheEnd) {

@@ -62,8 +62,9 @@ inline constexpr PropertyWords kPropertyTable[] = {
      words::tr_later("Each store is the result of its log up to the applied index."), "§2"},
     {Property::kOneOutcome, "one-outcome", words::tr_later("One outcome"),
      words::tr_later("A request has one outcome, and takes effect at most once."), "§8"},
-    {Property::kMembership, "membership", words::tr_later("Membership"),
-     words::tr_later("Two active configurations never decide independently."), "§6"},
+    {Property::kMembership, "membership", words::tr_later("Majority rule"),
+     words::tr_later("Only a majority of the members decides, also while the members change."),
+     "§6"},
     {Property::kLinearizability, "linearizability", words::tr_later("Linearizability"),
      words::tr_later(
          "What clients saw can be put in an order that one single store could have made."),

@@ -13,6 +13,7 @@ inline constexpr Action kEventBack{"session.event_back"};
 inline constexpr Action kTickBack{"session.tick_back"};
 inline constexpr Action kUndo{"session.undo"};
 inline constexpr Action kRedo{"session.redo"};
+inline constexpr Action kBookmark{"session.bookmark"};
 inline constexpr Action kBranches{"session.branches"};
 inline constexpr Action kWatchMode{"view.watch"};
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -53,8 +54,11 @@ void offer_spares(Leaving& leaving, UiState& state) {
 void mention_spares(Leaving& leaving, UiState& state) {
   if (!find_spares(leaving, state)) return;
   std::string names;
-  for (const Spare& spare : state.dialog.spares)
-    names = names.empty() ? spare.name : words::tr("{1}, {2}", names, spare.name);
+  std::set<std::string> named;
+  for (const Spare& spare : state.dialog.spares) {
+    if (named.insert(spare.name).second)
+      names = names.empty() ? spare.name : words::tr("{1}, {2}", names, spare.name);
+  }
   state.notice = words::tr("File > Recover opens work that was not saved: {1}", names);
 }
 

@@ -1,10 +1,12 @@
 #include "app/front_ends/window/common/shortcuts.h"
 
+#include "app/front_ends/window/common/action_names.h"
+
 namespace ui {
 
 bool is_key_off(const ActionInfo& row, const Shown& shown) {
   const bool writes_line =
-      !std::holds_alternative<OnWindow>(row.does) || row.action.name == "session.bookmark";
+      !std::holds_alternative<OnWindow>(row.does) || row.action == action::kBookmark;
   return writes_line && !row.control && shown.has(Show::kStep);
 }
 

@@ -63,6 +63,9 @@ struct FieldOptions {
   std::function<void(std::string_view)> paste{};
 };
 
+// Pastes the clipboard's text as one step of undo.
+void paste_into(characters::EditableText& text, const FieldOptions& options);
+
 // It lives for one frame. Call take_input(), then scroll(), and then draw.
 class TextField {
  public:

@@ -142,18 +142,22 @@ void TextField::take_erasing() {
   if (key_pressed(key::kDelete)) text_.erase(1, word_key_is_down());
 }
 
+void paste_into(characters::EditableText& text, const FieldOptions& options) {
+  const char* const pasted = clipboard::get();
+  if (pasted == nullptr || *pasted == '\0') return;
+  text.end_undo_step();
+  if (options.is_editor && !text.selects() && clipboard::is_line(pasted)) {
+    characters::insert_line_above(text, pasted);
+  } else {
+    options.paste ? options.paste(pasted) : text.type(pasted);
+  }
+  text.end_undo_step();
+}
+
 bool TextField::take_clipboard(const FieldOptions& options) {
   const bool shift = ImGui::GetIO().KeyShift;
   if (control_key_pressed('V', true) || (shift && key_pressed(key::kInsert))) {
-    const char* const pasted = clipboard::get();
-    if (pasted == nullptr || *pasted == '\0') return true;
-    text_.end_undo_step();
-    if (options.is_editor && !text_.selects() && clipboard::is_line(pasted)) {
-      characters::insert_line_above(text_, pasted);
-    } else {
-      options.paste ? options.paste(pasted) : text_.type(pasted);
-    }
-    text_.end_undo_step();
+    paste_into(text_, options);
     return true;
   }
   const bool cuts = control_key_pressed('X') || (shift && key_pressed(key::kDelete, false));

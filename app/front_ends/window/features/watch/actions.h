@@ -14,7 +14,6 @@ inline constexpr Action kToStart{"session.start"};
 inline constexpr Action kToTip{"session.tip"};
 inline constexpr Action kPreviousElection{"session.election_before"};
 inline constexpr Action kNextElection{"session.election_behind"};
-inline constexpr Action kBookmark{"session.bookmark"};
 inline constexpr Action kCaption{"session.caption"};
 inline constexpr Action kNextBranch{"session.next_branch"};
 inline constexpr Action kFaults{"view.faults"};

@@ -37,14 +37,6 @@ std::string with_control(char letter, const std::string& shift = "") {
   return key_of(row);
 }
 
-void paste_into(PlainText& text) {
-  const char* const pasted = clipboard::get();
-  if (pasted == nullptr) return;
-  if (clipboard::is_line(pasted) && !text.selects())
-    return characters::insert_line_above(text, pasted);
-  text.type(pasted);
-}
-
 }  // namespace
 
 bool take_line_keys(const PanelContext& c, PlainText& text) {
@@ -94,7 +86,7 @@ void draw_text_menu(PanelContext& c, Surface& s, ScriptPane& pane, const scene::
   text.end_undo_step();
   if (name == "text.cut" || name == "text.copy") clipboard::set(text.selected_words().c_str());
   if (name == "text.cut") text.erase(1);
-  if (name == "text.paste") paste_into(text);
+  if (name == "text.paste") paste_into(text, {.is_editor = true});
   if (name == "text.up" || name == "text.down")
     move_with_stops(c.part<Scripting>(), text, name == "text.up" ? -1 : 1);
   if (name == "text.duplicate") characters::duplicate_lines(text, 1);

@@ -171,8 +171,10 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, scene::Box box) {
   Pane s(c.gui, "###script", box, script_paper(*c.gui.theme));
   const bool has_keys = editor_has_keys(c.gui);
   if ((has_keys || pane.find.has_keys()) && c.state.dialog.open != Dialog::kNone &&
-      c.state.dialog.fresh)
+      c.state.dialog.fresh) {
     imgui::leave_field();
+    pane.lends_keys = pane.lends_keys || has_keys;
+  }
   // An error that appears moves the lines below it, which must not happen during a click.
   const bool left_line = !has_keys || pane.text.caret().paragraph + 1 != pane.typed_line;
   if ((left_line && !ImGui::IsMouseDown(ImGuiMouseButton_Left)) ||
@@ -197,6 +199,9 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, scene::Box box) {
                       .is_editor = true,
                       .own_keys = [&] { return take_script_keys(c, pane); }});
   pane.text.owner = {};
+  // A dialog that was cancelled gives the keyboard back, in the frame after its Esc.
+  if (c.state.dialog.open == Dialog::kNone && std::exchange(pane.lends_keys, false))
+    pane.focus = key_pressed(key::kEscape, false);
   field.active() ? pane.completions.follow(c, pane.text) : pane.completions.close();
   const scene::Point window{c.layout.w, c.layout.h};
   const bool resized = std::exchange(pane.window, window) != window;

@@ -183,7 +183,8 @@ ScriptBanner check_banner(const core_check::Row& check) {
            back}};
 }
 
-ScriptBanner change_banner(const Scripting& scripting) {
+ScriptBanner change_banner(const PanelContext& c) {
+  const Scripting& scripting = c.part<Scripting>();
   if (const std::optional<ScriptTrial>& trial = scripting.trial()) {
     return {trial->kind == ScriptTrial::Kind::kSeed
                 ? tr("You are trying the run with seed {1}.", trial->number)
@@ -196,8 +197,12 @@ ScriptBanner change_banner(const Scripting& scripting) {
               {.label = tr("Go back"), .key = "Esc"},
               InScript{InScript::What::kEndTrial}}}};
   }
-  if (scripting.has_left_scenario()) {
-    return {tr("This is a branch. It lacks the later lines of the scenario."),
+  const bool has_file = c.state.own<ScenarioFileState>().saved != ScenarioFileState::Saved::kNoFile;
+  if (scripting.has_left_scenario() ||
+      (has_file && !scripting.holds_file() && scripting.new_line() == 0)) {
+    return {scripting.has_left_scenario()
+                ? tr("This is a branch. It lacks the later lines of the scenario.")
+                : tr("This is a branch. The file holds the text of another one."),
             {{"script.branches", {.label = tr("Branches…")}, action::kBranches}}};
   }
   if (scripting.new_line() == 0) return {};
@@ -259,7 +264,7 @@ void draw_script_head(PanelContext& c, scene::Box& rest) {
   draw_script_title(c, cut_top(rest, c.layout.tabbed ? 35 : 41));
   draw_script_banner(c, "###script_file", file_banner(c), rest);
   draw_script_banner(c, "###script_offer", offer_banner(c), rest);
-  draw_script_banner(c, "###script_change", change_banner(c.part<Scripting>()), rest);
+  draw_script_banner(c, "###script_change", change_banner(c), rest);
 }
 
 void draw_run_banners(PanelContext& c, ScriptPane& pane, scene::Box& rest) {
