@@ -1,6 +1,7 @@
 #include "storage/sim_disk.h"
 
 #include <algorithm>
+#include <bit>
 #include <cstring>
 #include <set>
 #include <utility>
@@ -83,8 +84,8 @@ void SimDisk::complete_epoch() {
   }
   epochs_.pop_front();
   lies_.erase(lies_.begin());
-  for (Mending& mending : mendings_) --mending.epochs;
-  std::erase_if(mendings_, [](const Mending& mending) { return mending.epochs == 0; });
+  for (Mending& mending : mendings_) mending.epochs -= mending.epochs > 0 ? 1 : 0;
+  if (!lie) std::erase_if(mendings_, [](const Mending& mending) { return mending.epochs == 0; });
 }
 
 void SimDisk::complete_all() {
@@ -408,6 +409,13 @@ bool SimDisk::rot(const Rot& rot, bool by_block) {
     Copy& copy = copies.emplace_back(Copy{image, file->second.body->bytes(), {}});
     copy.place = find_row_byte(copy.bytes, rot, static_cast<std::uint64_t>(before));
   }
+  // An older image may still have earlier rot in this row. Flipping the same bit would heal it.
+  const bool rotten_before =
+      std::any_of(mendings_.begin(), mendings_.end(),
+                  [&rot](const Mending& mending) { return mending.rot == rot; });
+  constexpr int kOtherBits = 7;
+  const unsigned char mask =
+      std::rotl(kRotMask, rotten_before ? 1 + static_cast<int>(rots_by_block_ % kOtherBits) : 0);
   bool found = false;
   for (const Copy& copy : copies) {
     std::set<std::uint64_t> places;
@@ -418,20 +426,20 @@ bool SimDisk::rot(const Rot& rot, bool by_block) {
           by_block && copy.bytes.compare(block, kChunkBytes, other.bytes, block, kChunkBytes) == 0;
       if (shared || &other == &copy) places.insert(*other.place);
     }
-    for (const std::uint64_t place : places) flip_in(*copy.image, kRotFile, place, kRotMask);
+    for (const std::uint64_t place : places) flip_in(*copy.image, kRotFile, place, mask);
     found = found || copy.place;
   }
   if (found) rots_.push_back(rot);
   may_be_damaged_ = may_be_damaged_ || found;
-  follows_mendings_ = by_block;
+  if (found && by_block) ++rots_by_block_;
   return found;
 }
 
 template <class IsMended>
 void SimDisk::mend(const IsMended& is_mended) {
   for (const Rot& rot : rots_) {
-    if (follows_mendings_ && !epochs_.empty() && is_mended(rot))
-      mendings_.push_back({rot, epochs_.size()});
+    if (rots_by_block_ > 0 && !epochs_.empty() && is_mended(rot))
+      mendings_.push_back({rot, std::count(rots_.begin(), rots_.end(), rot), epochs_.size()});
   }
   std::erase_if(rots_, is_mended);
 }
@@ -440,8 +448,8 @@ void SimDisk::restore_rots() {
   for (const Mending& mending : mendings_) {
     // The epoch that the crash has torn may have been stored whole.
     if (mending.epochs == 1 && equal(durable_, epochs_.front())) continue;
-    const int copies = mending.rot.kind == RotKind::kVote ? 2 : 1;
-    if (std::count(rots_.begin(), rots_.end(), mending.rot) < copies) rots_.push_back(mending.rot);
+    while (std::count(rots_.begin(), rots_.end(), mending.rot) < mending.copies)
+      rots_.push_back(mending.rot);
   }
 }
 
@@ -512,11 +520,11 @@ bool SimDisk::operator==(const SimDisk& other) const {
                     equal) &&
          lies_ == other.lies_ && lied_.has_value() == other.lied_.has_value() &&
          (!lied_ || equal(*lied_, *other.lied_)) && rots_ == other.rots_ &&
-         mendings_ == other.mendings_ && open_changes_ == other.open_changes_ &&
-         faults_ == other.faults_ && powered_off_ == other.powered_off_ &&
-         generation_ == other.generation_ && next_inode_ == other.next_inode_ &&
-         transactions_ == other.transactions_ && transaction_epochs_ == other.transaction_epochs_ &&
-         calls_ == other.calls_;
+         mendings_ == other.mendings_ && rots_by_block_ == other.rots_by_block_ &&
+         open_changes_ == other.open_changes_ && faults_ == other.faults_ &&
+         powered_off_ == other.powered_off_ && generation_ == other.generation_ &&
+         next_inode_ == other.next_inode_ && transactions_ == other.transactions_ &&
+         transaction_epochs_ == other.transaction_epochs_ && calls_ == other.calls_;
 }
 
 }  // namespace storage

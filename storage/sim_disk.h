@@ -14,6 +14,7 @@
 #pragma once
 
 #include <array>
+#include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -257,14 +258,15 @@ class SimDisk {
   // The first epoch that the disk has reported as durable without storing it, if there is one.
   std::optional<Image> lied_;
   std::vector<Rot> rots_;
-  // Damage whose row is rewritten. The rewriting is durable after so many more epochs.
+  // Damage whose row is rewritten, but not durably yet.
   struct Mending {
     Rot rot;
-    std::size_t epochs = 0;
+    std::ptrdiff_t copies = 0;  // how many copies of the row were rotten
+    std::size_t epochs = 0;     // the pending epochs up to the end of the rewriting
     bool operator==(const Mending&) const = default;
   };
   std::vector<Mending> mendings_;
-  bool follows_mendings_ = false;
+  std::uint64_t rots_by_block_ = 0;  // without any, there are no mendings
   bool open_changes_ = false;
   DiskFaults faults_;
   bool powered_off_ = false;

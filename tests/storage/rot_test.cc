@@ -30,5 +30,25 @@ TEST(Rot, IsListedAgainIfACrashLosesItsRewriting) {
   EXPECT_EQ(met.size(), 2U);
 }
 
+TEST(Rot, MoreOfItDoesNotHealWhatAnUnfinishedRewritingLeaves) {
+  for (const bool lies : {false, true}) {
+    SimDisk disk;
+    const auto store = NodeStore::create(disk, {{{1}, {2}, {3}}, {}, {}, {}, false}, {});
+    ASSERT_TRUE(store);
+    disk.complete_all();
+    disk.set_faults({.lie = lies});
+    for (std::uint64_t term = 1; term <= 2; ++term) {
+      ASSERT_TRUE(disk.rot({RotKind::kVote, 0, {}}, true));
+      ASSERT_TRUE((*store)->write_log({raft::HardState{{term}, {2}, {}}, {}, {}}));
+      if (lies) disk.complete_all();
+    }
+    disk.crash(raft::Rng(1), Lose::kUnsynced);
+    const auto restarted = NodeStore::open(disk, {});
+    ASSERT_TRUE(restarted) << lies;
+    EXPECT_EQ((*restarted)->notes().size(), 1U) << lies;
+    EXPECT_EQ(disk.rots().size(), 1U) << lies;
+  }
+}
+
 }  // namespace
 }  // namespace storage
