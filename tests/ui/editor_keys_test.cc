@@ -149,6 +149,19 @@ TEST_F(ProgrammersKeys, AnEditedBranchSaysThatItIsNotTheFilesText) {
   EXPECT_TRUE(w.h().has("script.branches"));
 }
 
+TEST_F(ProgrammersKeys, AnEditedLiveRunIsNoBranch) {
+  open(kRefusedWrite);
+  w.app().perform(action::kNewRun);
+  hit(key::kEnter);
+  w.app().perform(action::kStepMode);
+  hit(key::kEscape);
+  ASSERT_FALSE(scripting().is_scenario());
+  click_into(1, 99);
+  type(" # mine");
+  ASSERT_TRUE(scripting().is_scenario());
+  EXPECT_FALSE(w.h().has("script.branches"));
+}
+
 TEST_F(ProgrammersKeys, OnlyWatchHasLettersForCommandsAndShowsThem) {
   open("nodes 3\ntick 2\n");
   for (const Action mode : {action::kStepMode, action::kWatchMode}) {

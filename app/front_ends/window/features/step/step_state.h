@@ -16,6 +16,7 @@ struct ScenarioFileState {
   std::string name;
   enum class Saved : std::uint8_t { kNoFile, kSaved, kEdited };
   Saved saved = Saved::kNoFile;
+  bool of_other_branch = false;  // the file holds the text of another branch than the editor's
   bool changed_outside = false;  // the user has yet to choose Load it or Keep mine
 };
 

@@ -197,9 +197,8 @@ ScriptBanner change_banner(const PanelContext& c) {
               {.label = tr("Go back"), .key = "Esc"},
               InScript{InScript::What::kEndTrial}}}};
   }
-  const bool has_file = c.state.own<ScenarioFileState>().saved != ScenarioFileState::Saved::kNoFile;
   if (scripting.has_left_scenario() ||
-      (has_file && !scripting.holds_file() && scripting.new_line() == 0)) {
+      (c.state.own<ScenarioFileState>().of_other_branch && scripting.new_line() == 0)) {
     return {scripting.has_left_scenario()
                 ? tr("This is a branch. It lacks the later lines of the scenario.")
                 : tr("This is a branch. The file holds the text of another one."),

@@ -222,6 +222,7 @@ void ScenarioFile::follow(double seconds) {
   ScenarioFileState& shown = state().own<ScenarioFileState>();
   shown.name = is_in_editor() ? name() : files_.name();
   shown.saved = Saved::kNoFile;
+  shown.of_other_branch = open_ && is_in_editor() && !of_file_ && !origin().source.empty();
   if (!open_ || !is_in_editor()) return;
   if (!path().empty()) shown.saved = Saved::kSaved;
   if (text_ != origin().saved) shown.saved = Saved::kEdited;
