@@ -173,12 +173,12 @@ class InChromium(Visit):
     def play_puzzle(self, *how: Any) -> None:
         self.visit(PUZZLE, *how)
         self.show("puzzle")
-        self.use("n2 starts an election")
+        self.use("Tell n2 to start an election")
         self.sees("#news", "can no longer be reached")
         self.use("Undo")
         self.use("Hint")
         self.sees("#news", "votes")
-        for made, move in enumerate(("n3 starts an election", "n3 to n2: asks for a vote", "n2 to n3: granted"), 1):
+        for made, move in enumerate(("Tell n3 to start an election", "n3 to n2: asks for a vote", "n2 to n3: granted"), 1):
             self.use(move)
             self.sees("#score", f"{made} move")
         self.sees("#result", "Done")

@@ -43,6 +43,7 @@ class SlideCases:
     def test_a_slide_is_copied_or_else_downloaded(self: Any) -> None:
         user = self.user
         self.start("?lesson=1&lang=en")
+        user.click("guide.tools")
         user.click("menu:Lesson")
         user.click("lesson.make")
         user.get("(navigator.clipboard.write = async ([item]) => { window.copied = await item.getType('image/png'); }, true)")
