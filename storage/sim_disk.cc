@@ -1,7 +1,6 @@
 #include "storage/sim_disk.h"
 
 #include <algorithm>
-#include <bit>
 #include <cstring>
 #include <set>
 #include <utility>
@@ -413,9 +412,9 @@ bool SimDisk::rot(const Rot& rot, bool by_block) {
   const bool rotten_before =
       std::any_of(mendings_.begin(), mendings_.end(),
                   [&rot](const Mending& mending) { return mending.rot == rot; });
-  constexpr int kOtherBits = 7;
-  const unsigned char mask =
-      std::rotl(kRotMask, rotten_before ? 1 + static_cast<int>(rots_by_block_ % kOtherBits) : 0);
+  constexpr unsigned kBits = 8;
+  const std::uint64_t turn = rotten_before ? 1 + rots_by_block_ % (kBits - 1) : 0;
+  const auto mask = static_cast<unsigned char>(kRotMask << turn | kRotMask >> (kBits - turn));
   bool found = false;
   for (const Copy& copy : copies) {
     std::set<std::uint64_t> places;
