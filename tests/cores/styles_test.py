@@ -41,7 +41,8 @@ class Correct(Checked):
         self.check("styles.py own-match back-by-term one-entry silent minimal-status", "--lab", "--part", "3B")
 
     def test_a_node_with_a_leader_may_ignore_an_election(self) -> None:
-        self.assertIn("ignores the election", self.rows(0, "styles.py sticky tinykv", "--only", "newer-term")[0]["why"])
+        for name in ("newer-term", "vote-after-snapshot"):
+            self.assertIn("ignores the election", self.rows(0, "styles.py sticky tinykv", "--only", name)[0]["why"])
 
     @at_night
     def test_every_style(self) -> None:
