@@ -109,8 +109,8 @@ bool draw_demo_buttons(PanelContext& c) {
                            ImGui::GetIO().MousePos.y / c.gui.k};
   const bool switches = c.why_off(action::kDemoParts).empty();
   const float end_width = 170, switch_width = switches ? 176 : 0, wide = end_width + switch_width;
-  // Only the corner calls the buttons, so that a tap in the middle of a phone does not land on one
-  // that it could not see. Once shown, they stay while the mouse is near them.
+  // Hidden buttons appear only at the top edge or in the right corner, so that a tap in the middle
+  // of a phone does not press one unseen. Once shown, they stay while the mouse is near them.
   bool& shown = c.state.own<DemoState>().buttons;
   const float beside = c.layout.w - wide - kHigh;
   const float corner = shown ? beside : std::max(beside, 0.7F * c.layout.w);
