@@ -1,6 +1,7 @@
 // Disks that fail, lie, rot and run full, and what nodes make of it.
 #include "app/simulation/teller/narrate.h"
 #include "raft/rng.h"
+#include "storage/node_store.h"
 #include "tests/sim/sim_test.h"
 
 namespace {
@@ -72,6 +73,35 @@ TEST(DiskFaults, RotIsListedUntilItsRowIsGone) {
   run(cluster, 80);
   EXPECT_EQ(value_on(cluster, victim.value, "k7"), "6");
   EXPECT_EQ(node(cluster, victim).disk_faults, std::vector<std::string>{});
+}
+
+// A crash may undo the write that carried the rotten row, or roll its page back from the journal.
+TEST(DiskFaults, AfterACrashRotIsListedExactlyIfTheDiskHasIt) {
+  sim::Cluster writing = busy(41, 3);
+  const sim::NodeId victim = follower(writing);
+  act(writing, sim::SetOption{victim, "sync-latency", "1"});
+  sim::DiskFault rot_kv{victim, Kind::kRotKv};
+  rot_kv.key = "k1";
+  const std::vector<sim::DiskFault> rots{rot_log(victim, node(writing, victim).last.value + 1),
+                                         rot_log(victim, 3), fault(victim, Kind::kRotVote), rot_kv};
+  act(writing, put("k1", "new"));
+  int undone = 0;
+  int kept = 0;
+  for (int event = 0; event < 60; ++event, writing.step()) {
+    for (const sim::DiskFault& rot : rots) {
+      sim::Cluster cluster = writing.clone();
+      if (!cluster.execute(rot)) continue;  // the row is not written yet
+      act(cluster, sim::Crash{victim});
+      storage::SimDisk disk = cluster.disk(victim);
+      const auto store = storage::NodeStore::open(disk, {});
+      ASSERT_TRUE(store);
+      const bool damaged = !(*store)->problems().empty();
+      EXPECT_EQ(node(cluster, victim).disk_faults.size(), damaged ? 1U : 0U) << event;
+      ++(damaged ? kept : undone);
+    }
+  }
+  EXPECT_GT(undone, 0);
+  EXPECT_GT(kept, 0);
 }
 
 TEST(DiskFaults, ADamagedLogIsKeptToldAndRefilledByTheLeaderThatHadItsAcknowledgement) {

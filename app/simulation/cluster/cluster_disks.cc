@@ -31,6 +31,17 @@ bool can_halt(const NodeSlot& slot, const DiskFault& fault, bool has_program) {
   return !full || !slot.server;
 }
 
+// A crash may undo the write of a rotten row, or restore its page from the journal. So the disk
+// stops listing rot in the rows that `recovered`, the store of its copy, has found intact or
+// absent.
+void forget_undone_rot(storage::SimDisk& disk, const storage::NodeStore& recovered,
+                       bool rows_are_intact) {
+  const auto& damage = recovered.damage();
+  disk.mended_log(recovered.first_index().value, damage ? damage->first.value : UINT64_MAX);
+  if (recovered.notes().empty()) disk.mended_vote();
+  if (rows_are_intact) disk.mended_rows();
+}
+
 }  // namespace
 
 // Opens the node's database, or creates a new one. A node that lost its disk gets an empty database
@@ -202,7 +213,10 @@ void Cluster::State::look_at_disk(NodeSlot& slot) {
   content.applied = (*store)->applied();
   content.log = (*store)->log();
   content.truncated_term = (*store)->truncated_term();
-  if (auto rows = (*store)->load_rows()) content.rows = *std::move(rows);
+  auto rows = (*store)->load_rows();
+  if (raft::rule::kRotStaysRotten.in(config.rules))
+    forget_undone_rot(slot.disk, **store, static_cast<bool>(rows));
+  if (rows) content.rows = *std::move(rows);
   if (auto sessions = (*store)->load_sessions()) content.sessions = sessions->size();
   slot.durable = content.log.last_index();
 }
