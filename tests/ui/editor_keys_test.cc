@@ -139,6 +139,19 @@ TEST_F(ProgrammersKeys, ACancelledDialogGivesTheKeyboardBack) {
   EXPECT_EQ(text(), replaced(kRefusedWrite, "heal", "heal # mine"));
 }
 
+TEST_F(ProgrammersKeys, ACancelledDialogGivesTheKeyboardBackToTheFindBar) {
+  open(kRefusedWrite);
+  click_into(1);
+  hit('F', mod::kControl);
+  type("he");
+  hit('P', mod::kControl);
+  ASSERT_NE(w.state().dialog.open, Dialog::kNone);
+  hit(key::kEscape);
+  type("al");
+  EXPECT_EQ(field().selected_words(), "heal");
+  EXPECT_EQ(text(), kRefusedWrite);
+}
+
 TEST_F(ProgrammersKeys, AnEditedBranchSaysThatItIsNotTheFilesText) {
   open(wrong_belief());
   hit(key::kF11);

@@ -81,7 +81,10 @@ void FindBar::draw_field(Surface& s, Field which, const scene::Box& box,
                         }});
   // An input method, or a very quick hand, can bring a line end among the letters.
   if (words.paragraphs() > 1) words.follow(std::string(words.line(0)));
-  if (field.active()) active_in_ = ImGui::GetFrameCount();
+  if (field.active()) {
+    active_in_ = ImGui::GetFrameCount();
+    active_ = which;
+  }
   field.scroll({});
   draw_field_frame(s, box, field.active());
   s.list().push_clip({box.x, room.y, box.w, room.h});

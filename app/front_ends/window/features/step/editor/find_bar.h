@@ -21,6 +21,8 @@ class FindBar {
   bool is_open() const { return open_; }
   // True while one of its fields has the keyboard, or is about to get it.
   bool has_keys() const;
+  // The field that had the keyboard last gets it again.
+  void take_keys_back() { focus_ = active_; }
 
   struct Done {
     bool moved = false;  // the editor's selection must come into sight
@@ -47,8 +49,9 @@ class FindBar {
   void replace_all(PanelContext& c, characters::PlainText& text);
 
   bool open_ = false;
-  int active_in_ = 0;           // the last frame in which a field had the keyboard
-  std::optional<Field> focus_;  // it takes the keyboard in the next frame
+  int active_in_ = 0;            // the last frame in which a field had the keyboard
+  Field active_ = Field::kFind;  // that field
+  std::optional<Field> focus_;   // it takes the keyboard in the next frame
   characters::PlainText sought_, replacement_;
   characters::TextSearch search_;
   // The revision of `replacement_` that was used last. Until it changes, undo is the editor's.

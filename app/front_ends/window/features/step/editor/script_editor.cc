@@ -159,6 +159,14 @@ void draw_empty_script_hint(Surface& s, const scene::Box& room, bool is_trace) {
   for (const char* line : kFirstLines) hint.text(line, script_style(s.t().ink3));
 }
 
+// A dialog that was cancelled gives the keyboard back, in the frame after its Esc.
+void end_lending_keys(ScriptPane& pane) {
+  const ScriptPane::Lender lender = std::exchange(pane.lender, ScriptPane::Lender::kNone);
+  if (!key_pressed(key::kEscape, false)) return;
+  if (lender == ScriptPane::Lender::kEditor) pane.focus = true;
+  if (lender == ScriptPane::Lender::kFindBar) pane.find.take_keys_back();
+}
+
 }  // namespace
 
 void draw_script_editor(PanelContext& c, ScriptPane& pane, scene::Box box) {
@@ -173,7 +181,7 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, scene::Box box) {
   if ((has_keys || pane.find.has_keys()) && c.state.dialog.open != Dialog::kNone &&
       c.state.dialog.fresh) {
     imgui::leave_field();
-    pane.lends_keys = pane.lends_keys || has_keys;
+    pane.lender = has_keys ? ScriptPane::Lender::kEditor : ScriptPane::Lender::kFindBar;
   }
   // An error that appears moves the lines below it, which must not happen during a click.
   const bool left_line = !has_keys || pane.text.caret().paragraph + 1 != pane.typed_line;
@@ -199,9 +207,7 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, scene::Box box) {
                       .is_editor = true,
                       .own_keys = [&] { return take_script_keys(c, pane); }});
   pane.text.owner = {};
-  // A dialog that was cancelled gives the keyboard back, in the frame after its Esc.
-  if (c.state.dialog.open == Dialog::kNone && std::exchange(pane.lends_keys, false))
-    pane.focus = key_pressed(key::kEscape, false);
+  if (c.state.dialog.open == Dialog::kNone) end_lending_keys(pane);
   field.active() ? pane.completions.follow(c, pane.text) : pane.completions.close();
   const scene::Point window{c.layout.w, c.layout.h};
   const bool resized = std::exchange(pane.window, window) != window;

@@ -27,7 +27,8 @@ struct ScriptPane {
   bool awaits_run = false;        // the user has typed, so the next run must not scroll the text
   bool awaits_undo = false;       // the caret goes to the next change of the text
   bool focus = false;             // the editor takes the keyboard in the next frame
-  bool lends_keys = false;        // a dialog has taken the keyboard from the editor
+  enum class Lender : std::uint8_t { kNone, kEditor, kFindBar };
+  Lender lender = Lender::kNone;  // a dialog has taken the keyboard from it
   std::vector<scene::Box> notes;  // where the last frame drew them
   std::size_t mends = 0;          // the line whose offer the user has just accepted
   scene::Point window;            // its size in that frame
