@@ -18,6 +18,7 @@ raftarium_core_library(storage
   plain_database.cc
   plain_update.cc
   rot.cc
+  rot_recovery.cc
   schema.cc
   sim_disk.cc
   sim_vfs.cc
@@ -29,5 +30,5 @@ target_link_libraries(${library} PUBLIC Raftarium::kv Raftarium::raft PRIVATE SQ
 if(EMSCRIPTEN)
   # A run seldom calls these, so they are compiled for a short download.
   set_source_files_properties(database_check.cc database_tables.cc node_store_core_disk.cc node_store_open.cc node_store_snapshot.cc
-    plain_database.cc plain_update.cc rot.cc schema.cc stored_database.cc PROPERTIES COMPILE_OPTIONS -Oz)
+    plain_database.cc plain_update.cc rot.cc rot_recovery.cc schema.cc stored_database.cc PROPERTIES COMPILE_OPTIONS -Oz)
 endif()

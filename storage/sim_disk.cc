@@ -470,6 +470,11 @@ void SimDisk::mended_rows() {
   mend([](const Rot& rot) { return rot.kind == RotKind::kKv; });
 }
 
+void SimDisk::limit_rot(const Rot& rot, std::size_t copies) {
+  while (static_cast<std::size_t>(std::count(rots_.begin(), rots_.end(), rot)) > copies)
+    rots_.erase(std::find(rots_.begin(), rots_.end(), rot));
+}
+
 std::uint64_t SimDisk::bytes_beyond(const SimDisk& other) const {
   return bytes_beyond(other, other);
 }

@@ -164,6 +164,8 @@ class SimDisk {
   void mended_vote();
   void mended_row(std::string_view key);
   void mended_rows();
+  // Lists `rot` at most `copies` times from now on, because a crash has undone the rest.
+  void limit_rot(const Rot& rot, std::size_t copies);
   // True if a page cache could hide a read fault or a damaged row.
   bool reads_differ() const { return faults_.reads.has_value() || !rots_.empty(); }
 

@@ -1,4 +1,6 @@
 // Disks that fail, lie, rot and run full, and what nodes make of it.
+#include <set>
+
 #include "app/simulation/teller/narrate.h"
 #include "raft/rng.h"
 #include "storage/node_store.h"
@@ -75,33 +77,84 @@ TEST(DiskFaults, RotIsListedUntilItsRowIsGone) {
   EXPECT_EQ(node(cluster, victim).disk_faults, std::vector<std::string>{});
 }
 
-// A crash may undo the write that carried the rotten row, or roll its page back from the journal.
-TEST(DiskFaults, AfterACrashRotIsListedExactlyIfTheDiskHasIt) {
+// A follower is about to write an entry and a key, slowly.
+class RotDuringAWrite : public testing::Test {
+ protected:
+  static constexpr int kEvents = 60;  // the writes end within them
+
+  void SetUp() override {
+    act(writing, sim::SetOption{victim, "sync-latency", "1"});
+    sim::DiskFault rot_kv{victim, Kind::kRotKv};
+    rot_kv.key = "k1";
+    old_rows = {rot_log(victim, 3), fault(victim, Kind::kRotVote), rot_kv};
+    new_entry = rot_log(victim, node(writing, victim).last.value + 1);
+    act(writing, put("k1", "new"));
+  }
+  bool is_damaged(const sim::Cluster& cluster) const {
+    storage::SimDisk disk = cluster.disk(victim);
+    const auto store = storage::NodeStore::open(disk, {});
+    return !store || !(*store)->problems().empty();
+  }
+  std::size_t listed(const sim::Cluster& cluster) const {
+    return node(cluster, victim).disk_faults.size();
+  }
+
   sim::Cluster writing = busy(41, 3);
-  const sim::NodeId victim = follower(writing);
-  act(writing, sim::SetOption{victim, "sync-latency", "1"});
-  sim::DiskFault rot_kv{victim, Kind::kRotKv};
-  rot_kv.key = "k1";
-  const std::vector<sim::DiskFault> rots{rot_log(victim, node(writing, victim).last.value + 1),
-                                         rot_log(victim, 3), fault(victim, Kind::kRotVote), rot_kv};
-  act(writing, put("k1", "new"));
-  int undone = 0;
-  int kept = 0;
-  for (int event = 0; event < 60; ++event, writing.step()) {
+  sim::NodeId victim = follower(writing);
+  std::vector<sim::DiskFault> old_rows;
+  sim::DiskFault new_entry;
+};
+
+// A crash may undo the write that carried the rotten row, or roll its page back from the journal.
+TEST_F(RotDuringAWrite, IsListedAfterACrashExactlyIfTheDiskHasIt) {
+  std::vector<sim::DiskFault> rots = old_rows;
+  rots.push_back(new_entry);
+  std::set<bool> met;
+  for (int event = 0; event < kEvents; ++event, writing.step()) {
+    sim::Cluster with_all = writing.clone();
+    std::size_t lasting = 0;
     for (const sim::DiskFault& rot : rots) {
       sim::Cluster cluster = writing.clone();
       if (!cluster.execute(rot)) continue;  // the row is not written yet
+      act(with_all, rot);
       act(cluster, sim::Crash{victim});
-      storage::SimDisk disk = cluster.disk(victim);
-      const auto store = storage::NodeStore::open(disk, {});
-      ASSERT_TRUE(store);
-      const bool damaged = !(*store)->problems().empty();
-      EXPECT_EQ(node(cluster, victim).disk_faults.size(), damaged ? 1U : 0U) << event;
-      ++(damaged ? kept : undone);
+      EXPECT_EQ(listed(cluster), is_damaged(cluster) ? 1U : 0U) << event;
+      lasting += listed(cluster);
+      met.insert(is_damaged(cluster));
+    }
+    // One damaged row does not hide what became of the others.
+    act(with_all, sim::Crash{victim});
+    EXPECT_EQ(listed(with_all), lasting) << event;
+  }
+  EXPECT_EQ(met.size(), 2U);
+}
+
+TEST_F(RotDuringAWrite, IsListedOnceForEachCopyOfTheVoteThatHasIt) {
+  act(writing, fault(victim, Kind::kRotVote));
+  std::set<std::size_t> met;
+  for (int event = 0; event < kEvents; ++event, writing.step()) {
+    sim::Cluster cluster = writing.clone();
+    act(cluster, fault(victim, Kind::kRotVote));
+    act(cluster, fault(victim, Kind::kRotVote));
+    act(cluster, sim::Crash{victim});
+    storage::SimDisk disk = cluster.disk(victim);
+    const auto store = storage::NodeStore::open(disk, {});
+    EXPECT_EQ(listed(cluster), store ? (*store)->notes().size() : 2U) << event;
+    met.insert(listed(cluster));
+  }
+  EXPECT_TRUE(met.contains(1) && met.contains(2));
+}
+
+TEST_F(RotDuringAWrite, HitsACrashedNodeWhateverTheCrashHasTorn) {
+  for (int event = 0; event < kEvents; ++event, writing.step()) {
+    for (const sim::DiskFault& rot : old_rows) {
+      sim::Cluster cluster = writing.clone();
+      act(cluster, sim::Crash{victim});
+      act(cluster, rot);
+      EXPECT_TRUE(is_damaged(cluster)) << event;
+      EXPECT_EQ(listed(cluster), 1U) << event;
     }
   }
-  EXPECT_GT(undone, 0);
-  EXPECT_GT(kept, 0);
 }
 
 TEST(DiskFaults, ADamagedLogIsKeptToldAndRefilledByTheLeaderThatHadItsAcknowledgement) {

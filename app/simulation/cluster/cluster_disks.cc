@@ -5,6 +5,7 @@
 #include "app/simulation/cluster/cluster_state.h"
 #include "app/support/words/error.h"
 #include "raft/node_name.h"
+#include "storage/rot_recovery.h"
 
 namespace sim {
 
@@ -29,17 +30,6 @@ bool can_halt(const NodeSlot& slot, const DiskFault& fault, bool has_program) {
   // A node that has lost its disk needs room for a new database.
   const bool full = fault.kind == DiskFaultKind::kFull || fault.kind == DiskFaultKind::kFullAt;
   return !full || !slot.server;
-}
-
-// A crash may undo the write of a rotten row, or restore its page from the journal. So the disk
-// stops listing rot in the rows that `recovered`, the store of its copy, has found intact or
-// absent.
-void forget_undone_rot(storage::SimDisk& disk, const storage::NodeStore& recovered,
-                       bool rows_are_intact) {
-  const auto& damage = recovered.damage();
-  disk.mended_log(recovered.first_index().value, damage ? damage->first.value : UINT64_MAX);
-  if (recovered.notes().empty()) disk.mended_vote();
-  if (rows_are_intact) disk.mended_rows();
 }
 
 }  // namespace
@@ -120,10 +110,14 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
     const auto before = std::count(slot.disk.rots().begin(), slot.disk.rots().end(), what);
     const bool stays = raft::rule::kRotStaysRotten.in(config.rules);
     const bool rotten = stays && before >= (what.kind == storage::RotKind::kVote ? 2 : 1);
-    if (!rotten && !slot.disk.rot(what, stays)) {
+    // Recovery from a crash could undo the rot, or bring its row back. So recovery comes first.
+    const bool crashed = !slot.server && slot.halted.empty();
+    storage::SimDisk disk = stays && crashed ? storage::recovered(slot.disk) : slot.disk;
+    if (!rotten && !disk.rot(what, stays)) {
       return words::error_of(Code::kNotFound,
                              phrase("the disk of {1} holds no {2}", raft::node_name(slot.id), row));
     }
+    slot.disk = std::move(disk);
     told = "rot " + row;
     return ok();
   };
@@ -213,10 +207,7 @@ void Cluster::State::look_at_disk(NodeSlot& slot) {
   content.applied = (*store)->applied();
   content.log = (*store)->log();
   content.truncated_term = (*store)->truncated_term();
-  auto rows = (*store)->load_rows();
-  if (raft::rule::kRotStaysRotten.in(config.rules))
-    forget_undone_rot(slot.disk, **store, static_cast<bool>(rows));
-  if (rows) content.rows = *std::move(rows);
+  if (auto rows = (*store)->load_rows()) content.rows = *std::move(rows);
   if (auto sessions = (*store)->load_sessions()) content.sessions = sessions->size();
   slot.durable = content.log.last_index();
 }

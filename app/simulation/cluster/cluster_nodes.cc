@@ -9,6 +9,7 @@
 #include "raft/follow_model.h"
 #include "raft/node_name.h"
 #include "raft/rules.h"
+#include "storage/rot_recovery.h"
 
 namespace sim {
 namespace {
@@ -629,6 +630,7 @@ void Cluster::State::crash(NodeSlot& slot, Lose what) {
                                                       : storage::Lose::kDisk;
   if (!slot.file.empty() && what == Lose::kDisk) storage::NodeStore::remove(slot.file);
   slot.disk.crash(rng_of(Stream::kCrash, slot.id.value, slot.crashes), lost);
+  if (raft::rule::kRotStaysRotten.in(config.rules)) storage::forget_undone_rot(slot.disk);
   look_at_disk(slot);
 }
 

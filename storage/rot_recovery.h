@@ -1,0 +1,17 @@
+// What becomes of rot when SQLite recovers from a crash. Recovery undoes an unfinished write: it
+// removes the new rows, and restores old pages from the journal, which has no rot.
+#pragma once
+
+#include "storage/sim_disk.h"
+
+namespace storage {
+
+// Returns the disk as it is once SQLite has recovered. Its faults stay, but do not hinder that.
+// REQUIRES: nothing was written since the crash.
+SimDisk recovered(const SimDisk& crashed);
+
+// Takes from the disk's rots() the rows that are gone or intact after recovery. A row that cannot
+// be read stays listed. The disk's files do not change.
+void forget_undone_rot(SimDisk& crashed);
+
+}  // namespace storage
