@@ -9,6 +9,7 @@ import json
 import os
 import re
 import tempfile
+import time
 import unittest
 from pathlib import Path
 from typing import Any
@@ -179,6 +180,8 @@ class InChromium(Visit):
         self.use("Hint")
         self.sees("#news", "votes")
         for made, move in enumerate(("Tell n3 to start an election", "n3 to n2: asks for a vote", "n2 to n3: granted"), 1):
+            # The next move may stand where the last one stood. Without time to read it, the two presses are a double click.
+            time.sleep(0.3)
             self.use(move)
             self.sees("#score", f"{made} move")
         self.sees("#result", "Done")
@@ -192,6 +195,17 @@ class InChromium(Visit):
             with self.subTest(how):
                 self.play_lesson(*how)
                 self.play_puzzle(*how)
+
+    def test_a_double_click_makes_one_move(self) -> None:
+        for seconds_between, score in ((0.1, "2 moves"), (0.4, "3 moves")):
+            self.visit(PUZZLE, "mouse", (390, 844))
+            self.use("Tell n3 to start an election")
+            place, now = self.user.run(PLACE, "n3 to n2: asks for a vote"), time.time()
+            for count, stamp in ((1, now), (2, now + seconds_between)):
+                for kind in ("mousePressed", "mouseReleased"):
+                    self.cdp("Input.dispatchMouseEvent", type=kind, x=place["x"], y=place["y"], button="left", clickCount=count, timestamp=stamp)
+                self.user.rest()
+            self.sees("#score", score)
 
     def test_practice_judges_plays_and_remembers(self) -> None:
         for how in (("touch", (390, 664)), ("keys", (1440, 900))):
