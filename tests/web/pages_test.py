@@ -196,17 +196,6 @@ class InChromium(Visit):
                 self.play_lesson(*how)
                 self.play_puzzle(*how)
 
-    def test_a_double_click_makes_one_move(self) -> None:
-        for seconds_between, score in ((0.1, "2 moves"), (0.4, "3 moves")):
-            self.visit(PUZZLE, "mouse", (390, 844))
-            self.use("Tell n3 to start an election")
-            place, now = self.user.run(PLACE, "n3 to n2: asks for a vote"), time.time()
-            for count, stamp in ((1, now), (2, now + seconds_between)):
-                for kind in ("mousePressed", "mouseReleased"):
-                    self.cdp("Input.dispatchMouseEvent", type=kind, x=place["x"], y=place["y"], button="left", clickCount=count, timestamp=stamp)
-                self.user.rest()
-            self.sees("#score", score)
-
     def test_practice_judges_plays_and_remembers(self) -> None:
         for how in (("touch", (390, 664)), ("keys", (1440, 900))):
             with self.subTest(how):
@@ -279,6 +268,17 @@ class Pages(Visit):
         self.user.open(SERVER + "/index.html?play")
         self.use("Go on with lesson 1, step")
         self.user.wait("location.pathname.includes('first-election') && scrollY > 500")
+
+    def test_a_double_click_makes_one_move(self) -> None:
+        for seconds_between, score in ((0.1, "2 moves"), (0.4, "3 moves")):
+            self.visit(PUZZLE, "mouse", (390, 844))
+            self.use("Tell n3 to start an election")
+            place, now = self.user.run(PLACE, "n3 to n2: asks for a vote"), time.time()
+            for count, stamp in ((1, now), (2, now + seconds_between)):
+                for kind in ("mousePressed", "mouseReleased"):
+                    self.cdp("Input.dispatchMouseEvent", type=kind, x=place["x"], y=place["y"], button="left", clickCount=count, timestamp=stamp)
+                self.user.rest()
+            self.sees("#score", score)
 
     def test_a_newcomer_breaks_each_stage_and_finds_the_ways_on(self) -> None:
         for how in (("touch", (390, 664)), ("mouse", (1440, 900))):
