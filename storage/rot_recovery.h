@@ -1,5 +1,6 @@
 // What becomes of rot when SQLite recovers from a crash. Recovery undoes an unfinished write: it
-// removes the new rows, and restores old pages from the journal, which has no rot.
+// removes the new rows, and restores old pages from the journal. Those pages keep the rot that they
+// had before the write, and lose the rot that came during it.
 #pragma once
 
 #include "storage/sim_disk.h"
