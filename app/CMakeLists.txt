@@ -1,6 +1,6 @@
 set(folders
   support/os support/characters support/files support/words
-  simulation/own_core simulation/cluster simulation/analysis simulation/teller
+  simulation/models simulation/own_core simulation/cluster simulation/analysis simulation/teller
   simulation/checks simulation/scenario simulation/session
   checking/readers checking/interact checking/explore checking/experiment checking/fuzz checking/small_cases checking/core_check checking/drawn
   checking/file_kinds

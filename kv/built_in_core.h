@@ -59,7 +59,6 @@ class BuiltInCore final : public Core {
   raft::NodeStatus status() const override { return node_.status(); }
   const char* halted() const override { return node_.halted(); }
   const raft::MistakeSet& mistakes() const override { return node_.mistakes(); }
-  std::uint64_t rules() const override { return node_.rules(); }
   std::uint64_t hidden_state() const override { return node_.rng_state(); }
 
   void watch(raft::RuleWatcher* watcher) override { node_.watch(watcher); }

@@ -45,7 +45,7 @@ struct Command {
   std::uint64_t session_limit = 0;
   std::vector<Command> ops{};   // batch: operations on keys, without sessions
   raft::Index compact_index{};  // compact: the last entry to drop
-  // append: refuse a result beyond kMaxValueBytes. Entries from before model 8 lack this flag, and
+  // append: refuse a result beyond kMaxValueBytes. Entries in old logs lack this flag, and
   // every node must still cut their result.
   bool whole = false;
   bool operator==(const Command&) const = default;

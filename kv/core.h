@@ -59,7 +59,6 @@ class Core {
   virtual raft::NodeStatus status() const = 0;
   virtual const char* halted() const = 0;
   virtual const raft::MistakeSet& mistakes() const = 0;
-  virtual std::uint64_t rules() const = 0;
   // Returns a hash of the state that status() omits but that affects the future. Digests use it.
   virtual std::uint64_t hidden_state() const = 0;
 

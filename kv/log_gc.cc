@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "kv/server.h"
-#include "raft/rules.h"
 
 namespace kv {
 namespace {
@@ -51,8 +50,8 @@ void Server::count_log_bytes() {
 
 // A user's program may drop a proposal that had to wait for it, and nobody is told.
 void Server::forget_dropped_compaction() {
-  if (compact_proposed_ > compact_goal_ && applied_ == node_->last_index() &&
-      node_->takes_calls() && raft::rule::kDroppedCompactionIsRepeated.in(node_->rules()))
+  if (wrong(Mistake::kDroppedCompactionIsPending)) return;
+  if (compact_proposed_ > compact_goal_ && applied_ == node_->last_index() && node_->takes_calls())
     compact_proposed_ = {};
 }
 
@@ -82,13 +81,13 @@ void Server::collect_log() {
   const raft::Index least{applied_.value - (count + 1) / 2};
   const raft::Index through = std::max(slowest, least);
   // Each compaction is an entry itself. To compact only those would go on for ever.
-  if (raft::rule::kIdleLogIsNotCompacted.in(node_->rules()) && only_compactions(start, through))
-    return;
+  if (only_compactions(start, through)) return;
   does(Rule::kLogTooLong, count, through.value);
   (void)compact(through);
 }
 
 bool Server::only_compactions(raft::Index after, raft::Index through) const {
+  if (wrong(Mistake::kIdleLogIsCompacted)) return false;
   const raft::Index first = std::max(raft::next_index(after), node_->first_index());
   for (raft::Index index = first; index <= through; index = raft::next_index(index)) {
     const raft::EntryPtr entry = node_->entry(index);
@@ -120,8 +119,8 @@ Result<bool> Server::maintain() {
   maintenance_due_ = false;
   // On a full disk the waiting writes come first. Only deleting rows may make room for them.
   const bool deletes = store_->compacted_rows() > 0 && !receiver_.has_bad_chunks();
-  if (disk_is_full_ && !(deletes && raft::rule::kFullDiskDeletesRows.in(node_->rules())))
-    return false;
+  if (wrong(Mistake::kFullDiskKeepsRows) && disk_is_full_) return false;
+  if (disk_is_full_ && !deletes) return false;
   const auto written = [this](const Status& done) -> Result<bool> {
     if (done) return true;
     if (done.error().code == Code::kUnavailable)
@@ -149,8 +148,8 @@ Result<bool> Server::maintain() {
     does(Rule::kDeletesRows, store_->compacted_rows());
     if (!disk_is_full_) {
       const Result<bool> deleted = written(store_->delete_compacted(kRowsPerPiece));
-      if (!deleted || *deleted || !raft::rule::kFullDiskDeletesRows.in(node_->rules()))
-        return deleted;
+      if (wrong(Mistake::kFullDiskKeepsRows)) return deleted;
+      if (!deleted || *deleted) return deleted;
     }
     return written(store_->delete_compacted(kRowsOnFullDisk));
   }

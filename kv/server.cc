@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "kv/built_in_core.h"
-#include "raft/rules.h"
 
 namespace kv {
 
@@ -26,7 +25,8 @@ Result<Server> Server::open(Options options, std::unique_ptr<Store> store, raft:
   Server server({}, std::move(node), std::move(store));
   server.options_ = options.server;
   server.election_tick_ = options.raft.election_tick;
-  server.sender_.set_rules(options.raft.rules);
+  server.mistakes_ = options.raft.mistakes;
+  server.sender_.set_mistakes(server.mistakes_);
   server.machine_ = StateMachine(std::move(rows), std::move(sessions));
   server.applied_ = server.store_->applied();
   server.compact_goal_ = raft::previous_index(server.store_->first_index());
@@ -58,7 +58,7 @@ void Server::halt(std::string reason) {
 }
 
 void Server::tick() {
-  if (raft::rule::kStalledLeaderStepsDown.in(node_->rules())) watch_disk();
+  watch_disk();
   forget_dropped_compaction();
   node_->tick();
   maintenance_due_ = true;
@@ -76,6 +76,8 @@ void Server::tick() {
 void Server::reconfigure(const Options& options) {
   options_ = options.server;
   election_tick_ = options.raft.election_tick;
+  mistakes_ = options.raft.mistakes;
+  sender_.set_mistakes(mistakes_);
   node_->reconfigure(options.raft);
 }
 
@@ -105,7 +107,10 @@ void Server::request(Ticket ticket, const Header& header, const Command& command
   answer.ticket = ticket;
   if (!is_read(command.op)) way = ReadWay::kLog;
   if (node_->reads_by_log() && way != ReadWay::kLocal) way = ReadWay::kLog;
-  const bool local = is_read(command.op) && (way == ReadWay::kLocal || reads_carelessly());
+  bool local = way == ReadWay::kLocal;
+  // Mistake: the leader reads its own rows, although it may have been deposed.
+  if (wrong(Mistake::kLocalRead) && is_read(command.op) && node_->role() == raft::Role::kLeader)
+    local = true;
   answer.error = check(header);
   if (asks(Rule::kReadsLocally, local && answer.error != ErrorKind::kStoreNotMatch)) {
     answer.error = ErrorKind::kNone;
@@ -121,10 +126,10 @@ void Server::request(Ticket ticket, const Header& header, const Command& command
   } else if (answer.error == ErrorKind::kNone) {
     Command proposed = command;
     if (proposed.client != 0) proposed.session_limit = options_.session_limit;
-    if (raft::rule::kOversizeAppendIsRefused.in(node_->rules())) {
-      proposed.whole = proposed.op == Op::kAppend;
-      for (Command& part : proposed.ops) part.whole = part.op == Op::kAppend;
-    }
+    bool whole = true;
+    if (wrong(Mistake::kOversizeAppendIsCut)) whole = false;
+    proposed.whole = whole && proposed.op == Op::kAppend;
+    for (Command& part : proposed.ops) part.whole = whole && part.op == Op::kAppend;
     if (check_limits(proposed) && node_->propose(encode(proposed))) {
       return remember(ticket, proposed);
     }
@@ -136,20 +141,16 @@ void Server::request(Ticket ticket, const Header& header, const Command& command
 // Remembers the proposal that was just appended, to answer the ticket later.
 void Server::remember(Ticket ticket, const Command& command) {
   const raft::Index index = node_->last_index();
-  // Model 5 refuses the requests that wait at this index or later, since this log has lost their
-  // entries. That is wrong: another node may still have such an entry, and commit it as leader.
-  while (!raft::rule::kOnlyHopelessRequestsAreRefused.in(node_->rules()) && !pending_.empty() &&
-         pending_.back().index >= index) {
-    refuse_stale(pending_.back().ticket);
-    pending_.pop_back();
-  }
+  if (wrong(Mistake::kOpenRequestIsRefused)) refuse_from(index);
   pending_.push_back(
       {node_->term(), index, ticket, command.client, command.sequence, is_read(command.op)});
 }
 
-// Mistake local-read: the leader reads its own rows, although it may have been deposed.
-bool Server::reads_carelessly() const {
-  return node_->mistakes().has(raft::Mistake::kLocalRead) && node_->role() == raft::Role::kLeader;
+// Refuses the requests that wait at this index or later, since this log has lost their entries.
+// That is wrong: another node may still have such an entry, and commit it as leader.
+void Server::refuse_from(raft::Index index) {
+  for (; !pending_.empty() && pending_.back().index >= index; pending_.pop_back())
+    refuse_stale(pending_.back().ticket);
 }
 
 std::vector<Answer> Server::take_answers() { return std::exchange(answers_, {}); }
@@ -159,9 +160,8 @@ std::vector<Answer> Server::take_answers() { return std::exchange(answers_, {});
 // newer term, which no log allows. An entry of a newer term has to wait for a commit in that term
 // or a later one.
 bool Server::is_settled(const Pending& pending, raft::Index index, raft::Term term) const {
-  // Model 5 compares only the index, so requests past the end of the new leader's log keep waiting.
-  if (!raft::rule::kOnlyHopelessRequestsAreRefused.in(node_->rules()))
-    return pending.index <= index;
+  // Mistake: requests past the end of the new leader's log keep waiting.
+  if (wrong(Mistake::kOpenRequestIsRefused)) return pending.index <= index;
   return std::pair(pending.term, pending.index) <= std::pair(term, index);
 }
 
@@ -182,9 +182,9 @@ void Server::answer(raft::Index index, raft::Term term, const Output& output) {
 // then its session has the result, and the request must not be refused.
 void Server::answer_unapplied(const Pending& pending) {
   const auto session = sessions().find(pending.client);
-  const bool done = raft::rule::kOnlyHopelessRequestsAreRefused.in(node_->rules()) &&
-                    !pending.reads && session != sessions().end() &&
-                    session->second.sequence == pending.sequence;
+  bool done =
+      !pending.reads && session != sessions().end() && session->second.sequence == pending.sequence;
+  if (wrong(Mistake::kOpenRequestIsRefused)) done = false;
   if (asks(Rule::kProposalReplaced, !done, pending.index.value, pending.term.value)) {
     return refuse_stale(pending.ticket);
   }
@@ -209,7 +209,7 @@ void Server::refuse_stale(Ticket ticket) {
 bool Server::apply_waits_for_write() const {
   if (unwritten_install_ != nullptr) return true;
   if (!unwritten_log_ || !unwritten_log_->hard_state) return false;
-  if (!raft::rule::kApplyWaitsForTerm.in(node_->rules())) return false;
+  if (wrong(Mistake::kApplyOvertakesTerm)) return false;
   const Result<raft::InitialState> stored = store_->initial_state();
   return stored && stored->hard_state.term < unwritten_log_->hard_state->term;
 }
@@ -233,8 +233,7 @@ Result<Round> Server::persist_ready() {
     received = receiver_.decided(*node_, ready);
   std::vector<ChunkAnswer>& owed = received.answers;
   // A new commit index alone causes no transaction. It is written with the next one.
-  const std::optional<raft::HardState> hard_state =
-      hard_state_writer_.to_store(ready, node_->rules());
+  const std::optional<raft::HardState> hard_state = hard_state_writer_.to_store(ready, mistakes_);
   const bool writes = raft::needs_write(ready);
   if (writes) {
     // Merge this write with those that did not fit on the disk earlier.
@@ -271,9 +270,7 @@ Result<Round> Server::persist_ready() {
 
 // Mistake term-and-vote-in-two-writes: a crash between the two leaves the new vote in the old term.
 Status Server::write_vote_first(const LogWrite& write) {
-  if (!write.hard_state || !node_->mistakes().has(raft::Mistake::kTermAndVoteInTwoWrites)) {
-    return ok();
-  }
+  if (!write.hard_state) return ok();
   RAFT_TRY_ASSIGN(const raft::InitialState stored, store_->initial_state());
   LogWrite vote;
   vote.hard_state = stored.hard_state;
@@ -281,17 +278,16 @@ Status Server::write_vote_first(const LogWrite& write) {
   return store_->write_log(vote);
 }
 
-// Mistake sync-error-ignored: after a failed sync nobody knows what the disk holds.
-bool Server::ignores(const Error& error) const {
-  return error.code == Code::kIo && node_->mistakes().has(raft::Mistake::kSyncErrorIgnored);
-}
-
 bool Server::found_no_room(const Status& written) const {
   return asks(Rule::kDiskFull, !written && written.error().code == Code::kUnavailable);
 }
 
 bool Server::must_halt(const Status& written) const {
-  return !written && asks(Rule::kDiskFails, !ignores(written.error()));
+  if (written) return false;
+  bool halts = true;
+  // Mistake: go on, although nobody knows what the disk holds after a failed sync.
+  if (wrong(Mistake::kSyncErrorIgnored) && written.error().code == Code::kIo) halts = false;
+  return asks(Rule::kDiskFails, halts);
 }
 
 // Committed entries wait for the new term, and one of them may be the compaction that makes room.
@@ -310,7 +306,8 @@ Status Server::write_term_alone() {
 Status Server::write_waiting(Round& round) {
   if (!unwritten_log_) return ok();
   does(Rule::kWrites);
-  Status written = write_vote_first(*unwritten_log_);
+  Status written = ok();
+  if (wrong(Mistake::kTermAndVoteInTwoWrites)) written = write_vote_first(*unwritten_log_);
   if (written) written = store_->write_log(*unwritten_log_);
   const bool is_full = found_no_room(written);
   if (is_full) written = write_term_alone();
@@ -324,8 +321,8 @@ Status Server::write_waiting(Round& round) {
   }
   const LogWrite write = *std::exchange(unwritten_log_, std::nullopt);
   const raft::SnapshotPtr installed = std::exchange(unwritten_install_, nullptr);
-  if (!written) {
-    // Mistake sync-error-ignored: do not wait for the failed write.
+  // Mistake: do not wait for the failed write.
+  if (wrong(Mistake::kSyncErrorIgnored) && !written) {
     outstanding_.back().wrote = false;
     return ok();
   }
@@ -358,6 +355,7 @@ void Server::note_room() {
 // election. So it steps down when its disk hangs, provided that the others can do without it
 // (docs/storage.md).
 void Server::watch_disk() {
+  if (wrong(Mistake::kStalledLeaderStays)) return;
   const bool waiting = !outstanding_.empty() && !disk_is_full_;
   ticks_waiting_for_disk_ = waiting ? ticks_waiting_for_disk_ + 1 : 0;
   if (ticks_waiting_for_disk_ <= election_tick_ || node_->role() != raft::Role::kLeader) return;
@@ -453,38 +451,17 @@ Result<std::optional<Applied>> Server::apply_committed() {
   done.entries = std::exchange(to_apply_, {});
   done.first = done.entries.front()->index;
   done.last = done.entries.back()->index;
-  if (done.first != raft::next_index(applied_) &&
-      !node_->mistakes().has(raft::Mistake::kPageLimitSkips)) {
-    // Only the mistake page-limit-skips leaves such a gap. It has been switched off since.
+  bool has_gap = done.first != raft::next_index(applied_);
+  if (wrong(Mistake::kPageLimitSkips)) has_gap = false;
+  if (has_gap) {
     halt("a committed entry was never handed to its state machine");
     return Error{Code::kCorruption, "a committed entry was never handed to the state machine"};
   }
   does(Rule::kApplies, done.first.value, done.last.value);
-  // Mistake no-dedupe: apply a retried request again.
-  const bool forgets = node_->mistakes().has(raft::Mistake::kNoDedupe);
   // Hold the new answers back until the write has succeeded.
   std::vector<Answer> before = std::exchange(answers_, {});
   ApplyWrite write;
-  for (const raft::EntryPtr& entry : done.entries) {
-    Output output;
-    if (entry->type != raft::EntryType::kNormal) {
-      apply_change(*entry, write);
-    } else if (!entry->data.empty()) {
-      Result<Command> command = decode(entry->data);
-      if (!command) {
-        halt("a committed entry of its log cannot be read");
-        return command.error();
-      }
-      if (watcher_ != nullptr && machine_.has_applied(*command)) {
-        does(Rule::kRepeatedRequest, entry->index.value, command->client);
-      }
-      output = machine_.apply(*command, entry->index, !forgets, write);
-      if (command->op == Op::kCompact && command->compact_index < entry->index) {
-        compact_goal_ = std::max(compact_goal_, command->compact_index);
-      }
-    }
-    answer(entry->index, entry->term, output);
-  }
+  for (const raft::EntryPtr& entry : done.entries) RAFT_TRY(apply_entry(*entry, write));
   write.applied = done.last;
   write.applied_term = done.entries.back()->term;
   const raft::Index through = compactable(compact_goal_, done.last);
@@ -500,13 +477,39 @@ Result<std::optional<Applied>> Server::apply_committed() {
   return write_apply();
 }
 
+// Applies one entry in memory, adds its changes to `write`, and answers the requests that it
+// settles.
+Status Server::apply_entry(const raft::Entry& entry, ApplyWrite& write) {
+  Output output;
+  if (entry.type != raft::EntryType::kNormal) {
+    apply_change(entry, write);
+  } else if (!entry.data.empty()) {
+    Result<Command> command = decode(entry.data);
+    if (!command) {
+      halt("a committed entry of its log cannot be read");
+      return command.error();
+    }
+    if (watcher_ != nullptr && machine_.has_applied(*command))
+      does(Rule::kRepeatedRequest, entry.index.value, command->client);
+    bool skips_repeats = true;
+    if (wrong(Mistake::kNoDedupe)) skips_repeats = false;
+    output = machine_.apply(*command, entry.index, skips_repeats, write);
+    if (command->op == Op::kCompact && command->compact_index < entry.index)
+      compact_goal_ = std::max(compact_goal_, command->compact_index);
+  }
+  answer(entry.index, entry.term, output);
+  return ok();
+}
+
 Result<std::optional<Applied>> Server::write_apply() {
   const Status written = store_->write_apply(unwritten_apply_->write);
   if (found_no_room(written)) {
-    // In model 5, rows and sessions stay ahead of the applied index while the disk is full.
-    if (raft::rule::kFullDiskUndoesApply.in(node_->rules()) &&
-        !std::exchange(unwritten_apply_->undone, true))
+    bool is_ahead = !unwritten_apply_->undone;
+    if (wrong(Mistake::kFullDiskKeepsRowsAhead)) is_ahead = false;
+    if (is_ahead) {
       machine_.undo();
+      unwritten_apply_->undone = true;
+    }
     note_room();
     return std::optional<Applied>();
   }

@@ -146,6 +146,7 @@ class ServerState {
   };
 
   ServerOptions options_;
+  raft::MistakeSet mistakes_;
   std::uint64_t election_tick_ = 10;
   StateMachine machine_;
   raft::Index applied_;
@@ -315,11 +316,11 @@ class Server : private ServerState {
     asks(rule, true, first, second);
   }
 
-  // Mistakes, see server.cc.
-  bool reads_carelessly() const;
+  // True if this deliberate mistake is switched on (raft/mistakes.h).
+  bool wrong(Mistake mistake) const { return mistakes_.has(mistake); }
+  // Only mistakes call these two.
   Status write_vote_first(const LogWrite& write);
-  Status write_term_alone();
-  bool ignores(const Error& error) const;
+  void refuse_from(raft::Index index);
 
   ErrorKind check(const Header& header) const;
   // Reads (kv/server_reads.cc).
@@ -360,12 +361,14 @@ class Server : private ServerState {
   void log_compacted(raft::Index through, raft::Term term);
   // Writes `unwritten_log_`. If the disk is full, it keeps waiting, and `round.wrote` stays false.
   Status write_waiting(Round& round);
+  Status write_term_alone();
   void note_room();
   bool apply_waits_for_write() const;
   bool found_no_room(const Status& written) const;
   bool must_halt(const Status& written) const;
   void watch_disk();
   void update_may_lead();
+  Status apply_entry(const raft::Entry& entry, ApplyWrite& write);
   // Writes `unwritten_apply_` and answers its requests. If the disk is full, both wait.
   Result<std::optional<Applied>> write_apply();
 

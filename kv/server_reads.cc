@@ -40,7 +40,7 @@ void Server::take_read_states(const std::vector<raft::ReadState>& states) {
 // the read when its client has long given up. A leader's own reads end with its term.
 void Server::expire_lost_reads() {
   constexpr std::uint64_t kElectionTimeouts = 20;
-  if (!raft::rule::kLostReadExpires.in(node_->rules())) return;
+  if (wrong(Mistake::kLostReadWaits)) return;
   for (auto at = reads_.begin(); at != reads_.end();) {
     Read& read = at->second;
     const bool waits = !read.index && read.leader != node_->id();
@@ -57,9 +57,9 @@ void Server::answer_reads() {
     Answer answer;
     answer.ticket = at->first;
     if (read.index) {
-      // Mistake read-before-apply: the rows may still lack writes that are committed.
-      const bool may_read =
-          applied_ >= *read.index || node_->mistakes().has(raft::Mistake::kReadBeforeApply);
+      bool may_read = applied_ >= *read.index;
+      // Mistake: the rows may still lack writes that are committed.
+      if (wrong(Mistake::kReadBeforeApply)) may_read = true;
       if (read.command && !asks(Rule::kReadIndexApplied, may_read, read.index->value)) {
         ++at;
         continue;

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "kv/server.h"
-#include "raft/rules.h"
 
 namespace kv {
 // ---------------------------------------------------------------- sending
@@ -18,8 +17,9 @@ void Server::start_transfers(std::vector<raft::Message>& messages) {
   }
   if (leads && store_->take_snapshot_wanted()) {
     does(Rule::kMakesSnapshot);
-    // Mistake snapshot-unchecked: skip the checksums, so that damaged rows spread to followers.
-    const bool checked = !node_->mistakes().has(raft::Mistake::kSnapshotUnchecked);
+    bool checked = true;
+    // Mistake: skip the checksums, so that damaged rows spread to followers.
+    if (wrong(Mistake::kSnapshotUnchecked)) checked = false;
     sender_.make(*store_, options_.snapshot, [&]() -> Result<std::unique_ptr<StateView>> {
       if (past_ == nullptr || past_->index().value == 0) return store_->freeze(checked);
       return view_of(past_);
@@ -39,11 +39,11 @@ void Server::report_transfers() {
   pump_transfers();
 }
 
-// A leader that cannot read its own state halts, so that another leader can send the snapshot. In
-// model 5 it stays leader and retries forever.
+// A leader that cannot read its own state halts, so that another leader can send the snapshot.
 void Server::pump_transfers() {
   sender_.pump(options_.snapshot);
-  if (raft::rule::kUnreadableStateHalts.in(node_->rules()) && !sender_.damage().empty()) {
+  if (wrong(Mistake::kUnreadableStateLeads)) return;
+  if (!sender_.damage().empty()) {
     halt("it cannot read its state for a snapshot: " + sender_.damage());
   }
 }
@@ -148,10 +148,10 @@ void Server::answer_covered(raft::Index index, raft::Term term) {
   while (!pending_.empty() && is_settled(pending_.front(), index, term)) {
     const Pending pending = pending_.front();
     pending_.pop_front();
-    // Model 5 refuses all of them, even those that have taken effect.
-    if (knows_outcome(pending, index) ||
-        !raft::rule::kOnlyHopelessRequestsAreRefused.in(node_->rules()))
-      answer_unapplied(pending);
+    bool known = knows_outcome(pending, index);
+    // Mistake: refuse all of them, even those that have taken effect.
+    if (wrong(Mistake::kOpenRequestIsRefused)) known = true;
+    if (known) answer_unapplied(pending);
   }
 }
 
@@ -166,7 +166,7 @@ bool Server::knows_outcome(const Pending& pending, raft::Index covered) const {
   const bool found = session != sessions().end();
   if (found && session->second.sequence >= pending.sequence)
     return session->second.sequence == pending.sequence;
-  if (!raft::rule::kOnlyOlderSessionProves.in(node_->rules()))
+  if (wrong(Mistake::kAnySessionProves))
     return found || options_.session_limit == 0 || sessions().size() < options_.session_limit;
   return sessions().size() < options_.least_session_limit ||
          std::any_of(sessions().begin(), sessions().end(),

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "raft/assert.h"
-#include "raft/rules.h"
 
 namespace kv {
 namespace {
@@ -36,6 +35,8 @@ std::uint64_t through(const StagedSnapshot& staged) {
 }
 
 using Node = SnapshotReceiver::Node;
+
+bool wrong(const Node& node, Mistake mistake) { return node.core.mistakes().has(mistake); }
 
 // Marks a rule, as Server::asks() does. Returns `answer`.
 bool asks(const Node& node, Rule rule, bool answer, std::uint64_t first = 0,
@@ -92,11 +93,10 @@ std::optional<ChunkAnswer> SnapshotReceiver::receive(const Node& node, const Sna
   // During an install, ignore chunks. The reply is sent when the install is durable.
   if (asks(node, Rule::kChunkDuringInstall, installing_ > 0 || is_deciding())) return std::nullopt;
   const raft::Index covered = chunk.snapshot->index;
-  // Mistake snapshot-replaces-log: a late copy of what was installed is received once more.
-  const bool again =
-      core.mistakes().has(raft::Mistake::kSnapshotReplacesLog) && covered >= node.applied;
-  if (asks(node, Rule::kSnapshotNotNeeded, covered <= core.held_commit() && !again,
-           covered.value)) {
+  bool needless = covered <= core.held_commit();
+  // Mistake: a late copy of what was installed is received once more.
+  if (wrong(node, Mistake::kSnapshotReplacesLog) && covered >= node.applied) needless = false;
+  if (asks(node, Rule::kSnapshotNotNeeded, needless, covered.value)) {
     // A program of the user's own answers for itself. If it takes no calls now, it will be asked
     // again.
     if (core.built_in() == nullptr && chunk.number == 1 && core.takes_calls()) {
@@ -112,11 +112,10 @@ std::optional<ChunkAnswer> SnapshotReceiver::receive(const Node& node, const Sna
   if (asks(node, Rule::kChunkOvertaken, late))
     return reply_now(node, chunk, ChunkVerdict::kNotNeeded);
   // Two leaders may cut one snapshot into equally many chunks of different sizes.
-  if (staged && staged->id == id_of(chunk) && chunk.count > 1 && !staged_stream_.empty() &&
-      staged_stream_ != chunk.snapshot->data &&
-      raft::rule::kWholeSnapshotIdCounts.in(core.rules())) {
-    staged_is_bad_ = true;
-  }
+  bool other_size = staged && staged->id == id_of(chunk) && chunk.count > 1 &&
+                    !staged_stream_.empty() && staged_stream_ != chunk.snapshot->data;
+  if (wrong(node, Mistake::kChunkSizesMix)) other_size = false;
+  if (other_size) staged_is_bad_ = true;
   if (asks(node, Rule::kChunksBeingDropped, staged_is_bad_)) return std::nullopt;
   const bool known = staged && staged->id == id_of(chunk) && has(*staged, chunk.number);
   if (asks(node, Rule::kChunkKnown, known, chunk.number)) return staged_answer(node, chunk);
@@ -157,8 +156,8 @@ void SnapshotReceiver::durable(const Node& node, const ChunkAnswer& answer) {
   const auto& staged = node.store.staged();
   if (answer.snapshot == nullptr || !staged) return;
   // Meanwhile, the chunks of another snapshot or of another size may have replaced this one.
-  const bool same_size = staged->id.chunks == answer.chunks ||
-                         !raft::rule::kWholeSnapshotIdCounts.in(node.core.rules());
+  bool same_size = staged->id.chunks == answer.chunks;
+  if (wrong(node, Mistake::kChunkSizesMix)) same_size = true;
   const bool current = staged->id.index == answer.snapshot->index &&
                        staged->id.term == answer.snapshot->term && same_size;
   if (!current || is_deciding() || installing_ > 0 || reply.term < node.core.term()) return;

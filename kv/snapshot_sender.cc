@@ -5,7 +5,6 @@
 
 #include "raft/assert.h"
 #include "raft/quorum.h"
-#include "raft/rules.h"
 
 namespace kv {
 namespace {
@@ -90,7 +89,7 @@ void SnapshotSender::begin(raft::NodeId self, const raft::Message& message) {
   transfer.term = message.term;
   transfer.number = next_number_++;
   // A restarted leader counts from 1 again, and must not mistake an old reply for a new one.
-  if (raft::rule::kTransferNumberHasTerm.in(rules_)) transfer.number += message.term.value << 32U;
+  if (!wrong(Mistake::kTransferNumbersRepeat)) transfer.number += message.term.value << 32U;
   transfer.snapshot = made_->snapshot;
   transfer.said = message.context;
   transfer.info = made_->info;
@@ -145,8 +144,7 @@ bool SnapshotSender::send_next(raft::NodeId to, Transfer& transfer) {
 void SnapshotSender::start_next(std::uint64_t streams) {
   std::vector<std::pair<std::uint64_t, raft::NodeId>> waiting;
   for (const auto& [to, transfer] : transfers_) {
-    // Before model 8, the lowest id comes first.
-    const bool in_turn = raft::rule::kTransfersTakeTurns.in(rules_);
+    const bool in_turn = !wrong(Mistake::kLowestIdGoesFirst);
     if (!transfer.started) waiting.emplace_back(in_turn ? transfer.number : 0, to);
   }
   std::sort(waiting.begin(), waiting.end());
@@ -173,13 +171,14 @@ bool SnapshotSender::has_room(const Transfer& transfer, std::uint64_t window) {
 
 void SnapshotSender::pump(const SnapshotLimits& limits) {
   start_next(limits.streams);
-  paces_ = limits.rate > 0 && raft::rule::kEveryChunkIsPaid.in(rules_);
+  paces_ = limits.rate > 0 && !wrong(Mistake::kChunksOverdrawRate);
   if (paces_) return send_paced(limits);
   for (auto at = transfers_.begin(); at != transfers_.end();) {
     const raft::NodeId to = at->first;
     Transfer& transfer = (at++)->second;  // finish() may remove it
     transfer.paced = false;
-    // Before model 8, one tick's budget pays for a chunk of any size.
+    // Only kChunksOverdrawRate gets here with a rate: one tick's budget pays for a chunk of any
+    // size.
     while (has_room(transfer, limits.window) &&
            (limits.rate == 0 || budget_ >= std::min(limits.rate, transfer.info.chunk_bytes))) {
       if (!send_next(to, transfer)) break;
@@ -281,7 +280,7 @@ void SnapshotSender::finish(raft::NodeId to, NoteKind how, const std::string& wh
   // Otherwise followers that fail in turn would keep an old snapshot in use, and the log would
   // grow.
   if (!delivered && made_ && made_->snapshot == found->second.snapshot)
-    made_->refused = raft::rule::kRefusedSnapshotIsReplaced.in(rules_);
+    made_->refused = !wrong(Mistake::kRefusedSnapshotStays);
   transfers_.erase(found);
   reports_.emplace_back(to, delivered);
 }
@@ -291,7 +290,7 @@ void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
                           std::uint64_t election_tick) {
   ++now_;
   if (maker_) make_some(store);
-  paces_ = limits.rate > 0 && raft::rule::kEveryChunkIsPaid.in(rules_);
+  paces_ = limits.rate > 0 && !wrong(Mistake::kChunksOverdrawRate);
   if (paces_) {
     // Unused budget is kept only for the chunk that waits for it.
     budget_ = std::min(budget_, needed_) + limits.rate;
@@ -322,14 +321,14 @@ void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
   };
   for (auto at = transfers_.begin(); at != transfers_.end();) {
     if (is_gone(*at)) note({.kind = NoteKind::kNoLongerMember, .peer = at->first});
-    if (is_gone(*at) && raft::rule::kRemovalEndsTransfer.in(rules_))
+    if (is_gone(*at) && !wrong(Mistake::kRemovalHidesTransferEnd))
       reports_.emplace_back(at->first, false);
     at = is_gone(*at) ? transfers_.erase(at) : std::next(at);
   }
   std::erase_if(behind_, is_gone);
   const auto in_use = [this](const auto& t) { return t.second.snapshot == made_->snapshot; };
   // The core fetches a snapshot at a heartbeat's reply, and heartbeats may be far apart.
-  const bool outlasts = made_ && !made_->sent && raft::rule::kSnapshotOutlastsHeartbeats.in(rules_);
+  const bool outlasts = made_ && !made_->sent && !wrong(Mistake::kSnapshotExpiresEarly);
   const std::uint64_t keep = std::max(kKeepTicks, outlasts ? 2 * election_tick : 0);
   if (made_ && now_ - made_->tick > keep &&
       std::none_of(transfers_.begin(), transfers_.end(), in_use)) {

@@ -16,7 +16,6 @@
 #include "kv/snapshot.h"
 #include "kv/store.h"
 #include "raft/raw_node.h"
-#include "raft/rules.h"
 
 namespace kv {
 
@@ -43,7 +42,7 @@ struct TransferStatus {
 
 class SnapshotSender {
  public:
-  void set_rules(std::uint64_t rules) { rules_ = rules; }  // see raft::Config::rules
+  void set_mistakes(const raft::MistakeSet& mistakes) { mistakes_ = mistakes; }
   // make() starts a snapshot of the view that `freeze` returns. It does nothing while one is being
   // made, or shortly after a failure.
   using Freeze = std::function<Result<std::unique_ptr<StateView>>()>;
@@ -70,7 +69,7 @@ class SnapshotSender {
   std::vector<TransferStatus> transfers() const;
   bool making() const { return maker_.has_value(); }
   bool idle() const {
-    const bool retries = now_ < next_try_ && raft::rule::kFailedSnapshotIsTriedAgain.in(rules_);
+    const bool retries = now_ < next_try_ && !wrong(Mistake::kFailedSnapshotStopsClock);
     return !maker_ && !made_ && transfers_.empty() && behind_.empty() && !retries;
   }
 
@@ -129,6 +128,7 @@ class SnapshotSender {
     std::uint64_t tick = 0;  // when `match` last rose
   };
 
+  bool wrong(Mistake mistake) const { return mistakes_.has(mistake); }
   void make_some(Store& store);
   void look_after(raft::NodeId to, Transfer& transfer, std::uint64_t patience);
   void start_next(std::uint64_t streams);
@@ -150,7 +150,7 @@ class SnapshotSender {
   std::uint64_t now_ = 0;       // own ticks
   std::uint64_t next_try_ = 0;  // tick before which nothing is made
   std::uint64_t next_number_ = 1;
-  std::uint64_t rules_ = raft::kNewestRules;
+  raft::MistakeSet mistakes_;
   bool paces_ = false;        // there is a rate, so only send_paced() sends chunks
   std::uint64_t budget_ = 0;  // bytes that the rate still allows
   std::uint64_t needed_ = 0;  // the size of the chunk that waits for more budget; 0: none

@@ -12,10 +12,13 @@
 #include <vector>
 
 #include "raft/message.h"
+#include "raft/mistakes.h"
 #include "raft/result.h"
 #include "raft/storage.h"
 
 namespace kv {
+
+using raft::Mistake;
 
 // A row of the state machine. `index` is the log entry that wrote it.
 struct Row {

@@ -12,12 +12,6 @@ namespace raft {
 
 inline constexpr std::uint64_t kNoLimit = UINT64_MAX;
 
-// Config::rules is a version number for the behaviour of cores, servers and the simulation. A
-// recorded run keeps the version that it started with. So when a rule changes, the code keeps the
-// old behaviour, too (rules.h). Versions below kOldestRules behave like kOldestRules.
-inline constexpr std::uint64_t kOldestRules = 5;
-inline constexpr std::uint64_t kNewestRules = 8;
-
 // How a leader answers a ReadIndex request (thesis section 6.4). With kSafe it sends a heartbeat
 // and waits for a majority to answer. With kLease it answers at once with its commit index. That
 // needs check_quorum, and is correct only while clocks drift little.
@@ -90,9 +84,8 @@ struct Config {
   // to RawNode::step_own(). In this mode, persisted() reports only the one Ready that it names, and
   // the caller may reorder or skip those calls. Off: persisted() delivers the messages itself.
   bool hand_out_own_messages = false;
-  std::uint64_t rules = kNewestRules;  // lower values count as kOldestRules
-  MistakeSet mistakes;                 // the deliberate mistakes that are switched on
-  Rng rng;                             // draws the election timeouts
+  MistakeSet mistakes;  // the deliberate mistakes that are switched on
+  Rng rng;              // draws the election timeouts
   // Paper figure 2: reject every request of an older term, so that its sender learns the new term.
   // Off: ignore it, as etcd does.
   bool answer_old_terms = false;

@@ -2,12 +2,11 @@
 // has changed. Such a hard state is delayed until the next write (raw_node.h).
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <utility>
 
+#include "raft/mistakes.h"
 #include "raft/raw_node.h"
-#include "raft/rules.h"
 
 namespace raft {
 
@@ -16,8 +15,8 @@ inline bool needs_write(const Ready& ready) { return ready.must_sync || ready.sn
 class HardStateWriter {
  public:
   // Call this for every Ready. Returns the hard state that the Ready's write must store, if any.
-  std::optional<HardState> to_store(const Ready& ready, std::uint64_t rules) {
-    if (ready.hard_state || !rule::kEveryWriteStoresCommit.in(rules)) delayed_ = ready.hard_state;
+  std::optional<HardState> to_store(const Ready& ready, const MistakeSet& mistakes = {}) {
+    if (ready.hard_state || mistakes.has(Mistake::kCommitIsNotStored)) delayed_ = ready.hard_state;
     if (!needs_write(ready)) return std::nullopt;
     return std::exchange(delayed_, std::nullopt);
   }

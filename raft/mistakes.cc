@@ -51,7 +51,7 @@ constexpr std::array<Row, kMistakes> kRows = {{
     {"read-before-apply", "a read is answered before its read index is applied"},
 }};
 
-const Row& row(Mistake mistake) { return kRows[static_cast<std::uint8_t>(mistake)]; }
+const Row& row(Mistake mistake) { return kRows.at(static_cast<std::uint8_t>(mistake)); }
 
 }  // namespace
 

@@ -15,7 +15,7 @@ Raft::Raft(const Config& config, RaftLog log, ConfState members, const HardState
       vote_(hard_state.vote),
       applied_at_start_(applied) {
   log_.set_apply_unstable(config_.apply_unstable);
-  log_.set_rules(config_.rules);
+  log_.set_mistakes(config_.mistakes);
   load_members(std::move(members));
   restarted_ = term_.value > 0;
   durable_term_ = term_;
@@ -32,23 +32,22 @@ Raft::Raft(const Raft& other, const Storage& storage, Observer* observer) : Raft
 }
 
 void Raft::reconfigure(const Config& config) {
-  Config changed = config;
-  changed.id = config_.id;
-  changed.applied = config_.applied;
-  changed.rng = config_.rng;
-  const bool other_timeout = changed.election_tick != config_.election_tick;
-  if (other_timeout && rule::kNewElectionTickDrawsLimit.in(changed.rules))
-    limit_is_outdated_ = true;
-  // No member may rely on a promise that is longer than this member's timeout (peer_breaks_lease).
-  if (other_timeout && rule::kLeaseNeedsSteadySettings.in(changed.rules))
-    may_commit_at_ = std::min(may_commit_at_, ticks_ + changed.election_tick + 1);
-  // The answers so far are promises under the old settings.
-  const bool other_promise = other_timeout || changed.check_quorum != config_.check_quorum ||
-                             changed.peer_breaks_lease != config_.peer_breaks_lease;
-  if (other_promise && rule::kLeaseNeedsSteadySettings.in(changed.rules)) lease_.clear();
-  config_ = changed;
+  const Config before = std::exchange(config_, config);
+  config_.id = before.id;
+  config_.applied = before.applied;
+  config_.rng = before.rng;
   log_.set_apply_unstable(config_.apply_unstable);
-  log_.set_rules(config_.rules);
+  log_.set_mistakes(config_.mistakes);
+  const bool other_timeout = config_.election_tick != before.election_tick;
+  if (other_timeout) limit_is_outdated_ = true;
+  if (wrong(Mistake::kOldTimeoutStays)) limit_is_outdated_ = false;
+  if (wrong(Mistake::kLeaseOutlivesSettings)) return;
+  // No member may rely on a promise that is longer than this member's timeout (peer_breaks_lease).
+  if (other_timeout) may_commit_at_ = std::min(may_commit_at_, ticks_ + config_.election_tick + 1);
+  // The answers so far are promises under the old settings.
+  const bool other_promise = other_timeout || config_.check_quorum != before.check_quorum ||
+                             config_.peer_breaks_lease != before.peer_breaks_lease;
+  if (other_promise) lease_.clear();
 }
 
 // Stops this member; the others continue without it. Only a broken disk or a deliberate mistake
@@ -74,16 +73,17 @@ void Raft::send(Message&& message) {
 // A message waits for the disk if it makes a promise that must survive a crash. docs/raft.md
 // explains each type. A leader may send its entries at once (thesis section 10.2.1).
 bool Raft::waits_for_sync(MessageType type) const {
+  if (wrong(Mistake::kAskBeforeSync) &&
+      (type == MessageType::kVote || type == MessageType::kPreVote))
+    return false;
+  if (wrong(Mistake::kVoteNotDurable) && type == MessageType::kVoteReply) return false;
+  if (wrong(Mistake::kAckBeforeSync) && type == MessageType::kAppendReply) return false;
   switch (type) {
     case MessageType::kVote:
     case MessageType::kPreVote:
-      // Mistake: request votes at once, although a crash can still undo the term and shorten the
-      // log.
-      return config_.requests_after_sync && !wrong(Mistake::kAskBeforeSync);
+      return config_.requests_after_sync;
     case MessageType::kVoteReply:
-      return !wrong(Mistake::kVoteNotDurable);  // mistake: a crash can undo the vote
     case MessageType::kAppendReply:
-      return !wrong(Mistake::kAckBeforeSync);  // mistake: a crash can lose the entries
     case MessageType::kPreVoteReply:
       return true;
     case MessageType::kHeartbeatReply:
@@ -170,8 +170,8 @@ void Raft::tick_as_leader() {
   if (asks(Rule::kHeartbeatDue, heartbeat_elapsed_ >= config_.heartbeat_tick, heartbeat_elapsed_)) {
     heartbeat_elapsed_ = 0;
     // A lease counts from the heartbeat that a reply names, so no two may have the same number.
-    const bool numbered =
-        lease_from_answers() && rule::kEachHeartbeatHasOwnNumber.in(config_.rules);
+    bool numbered = lease_from_answers();
+    if (wrong(Mistake::kHeartbeatsShareNumber)) numbered = false;
     broadcast_heartbeat(numbered ? reads_.next_number() : reads_.newest());
   }
   if (ticks_ == may_commit_at_ && maybe_commit()) {
@@ -192,7 +192,10 @@ Status Raft::step(const Message& message) {
   if (asks(Rule::kImpossibleMessage, !possible, message)) return possible;
   log_.follow_compaction();
   // Mistake: reset the timer on any message. Only the leader's messages and granted votes should.
-  if (asks(Rule::kAnyMessageResetsTimer, wrong(Mistake::kAnyMessageResetsTimer))) rewind_timer();
+  if (wrong(Mistake::kAnyMessageResetsTimer)) {
+    does(Rule::kAnyMessageResetsTimer);
+    rewind_timer();
+  }
   if (check_term(message)) RAFT_TRY(step_in_role(message));
   if (message.commit_term.value > 0) [[unlikely]]
     learn_of_change(message);
@@ -246,34 +249,34 @@ void Raft::take_term(const Message& message) {
 
 void Raft::handle_older_term(const Message& message) {
   // Mistakes: count a reply from an earlier term as if it were from this term.
-  const bool vote = message.type == MessageType::kVoteReply;
-  const bool acknowledgement = message.type == MessageType::kAppendReply;
-  if (wrong(Mistake::kStaleVoteCounts) && vote) return handle_vote_reply(message);
-  if (wrong(Mistake::kStaleAppendReplyCounts) && acknowledgement) return handle_reply(message);
-  const bool from_leader =
-      message.type == MessageType::kAppend || message.type == MessageType::kHeartbeat;
-  const bool from_candidate = message.type == MessageType::kVote;
-  const bool request = from_leader || from_candidate || message.type == MessageType::kSnapshot;
-  // An election deposes no leader if it is a pre-vote, or if the leader has check-quorum.
-  const bool leader_stays =
-      config_.check_quorum || config_.pre_vote ||
-      (config_.peer_checks_quorum && rule::kStuckMemberAnswersLeader.in(config_.rules));
-  const bool must_answer = (from_leader && leader_stays) ||
-                           ((from_leader || from_candidate) && !can_spread_term(message.from));
-  if (must_answer || message.type == MessageType::kPreVote ||
-      (request && config_.answer_old_terms)) {
-    return reject_older_term(message);
-  }
+  if (wrong(Mistake::kStaleVoteCounts) && message.type == MessageType::kVoteReply)
+    return handle_vote_reply(message);
+  if (wrong(Mistake::kStaleAppendReplyCounts) && message.type == MessageType::kAppendReply)
+    return handle_reply(message);
+  const bool request = message.type == MessageType::kAppend ||
+                       message.type == MessageType::kHeartbeat ||
+                       message.type == MessageType::kVote || message.type == MessageType::kSnapshot;
+  // Figure 2 refuses every request of an older term. etcd ignores most of them.
+  if (request && config_.answer_old_terms) return reject_older_term(message);
+  if (must_answer_older_term(message)) return reject_older_term(message);
   does(Rule::kIgnoresOlderTerm, message);
   report().older_term_ignored(message, request);
+}
+
+// True if the sender would not learn of this member's term in another way.
+bool Raft::must_answer_older_term(const Message& message) const {
+  if (message.type == MessageType::kPreVote) return true;
+  if (message.type == MessageType::kVote) return !can_spread_term(message.from);
+  if (message.type != MessageType::kAppend && message.type != MessageType::kHeartbeat) return false;
+  // An election deposes no leader if it is a pre-vote, or if the leader has check-quorum.
+  const bool leader_stays = config_.check_quorum || config_.pre_vote || config_.peer_checks_quorum;
+  return leader_stays || !can_spread_term(message.from);
 }
 
 // True if this member's next election would tell that node its term. Otherwise the member must
 // answer the node's requests of older terms, or it would be stuck alone in its higher term.
 bool Raft::can_spread_term(NodeId peer) const {
-  if (!config_.answer_leader_when_stuck || !rule::kStuckMemberAnswersLeader.in(config_.rules)) {
-    return true;
-  }
+  if (!config_.answer_leader_when_stuck) return true;
   return promotable() && !config_.pre_vote && is_voter(members_, peer);
 }
 

@@ -30,7 +30,6 @@
 #include "raft/raw_node.h"
 #include "raft/read_index.h"
 #include "raft/rule_check.h"
-#include "raft/rules.h"
 
 namespace raft {
 
@@ -142,6 +141,7 @@ class Raft {
   bool check_higher_term(const Message& message);
   void take_term(const Message& message);
   void handle_older_term(const Message& message);
+  bool must_answer_older_term(const Message& message) const;
   bool can_spread_term(NodeId peer) const;
   void reject_older_term(const Message& request);
   bool leader_lease_holds() const;
@@ -222,6 +222,7 @@ class Raft {
   // Returns true, and reports the reason, if the change may not be appended now. `before` is the
   // entry that has to be applied first.
   bool refuse_change(const ConfChange& change, EntryType type, Index before) const;
+  void confirm_reads_again();
   void leave_joint_if_due();
   void commit_older_change();
   // Adds this member's commit index to a message (Config::votes_carry_commit).
@@ -239,6 +240,7 @@ class Raft {
   // --- raft_read.cc
   void handle_read_index(const Message& message, ReadMode mode);
   void start_read(Message request, ReadMode mode);
+  void read_with_others(Message request, ReadMode mode);
   bool answer_if_alone(const Message& request);
   void release_held_reads();
   void answer_reads(const std::vector<ReadQueue::Read>& confirmed);
@@ -249,7 +251,8 @@ class Raft {
   bool lease_from_answers() const { return config_.check_quorum && config_.lease_from_answers; }
   // True if each heartbeat reply of this node is a promise not to help elect another leader.
   bool owes_lease() const {
-    return lease_from_answers() && rule::kNewLeaderWaitsForLease.in(config_.rules);
+    if (wrong(Mistake::kNewLeaderIgnoresLease)) return false;
+    return lease_from_answers();
   }
   std::uint64_t lease_owed() const;
   bool committed_in_own_term() const { return log_.term_or_zero(log_.committed()) == term_; }

@@ -44,8 +44,8 @@ Status Raft::check_message(const Message& message) const {
                  type() + " is what a node tells itself, it cannot come from another"};
   }
   // A leader that has removed itself may still answer reads.
-  const bool from_leader = message.type == MessageType::kReadIndexReply &&
-                           message.from == leader_ && rule::kRemovedLeaderGoesOn.in(config_.rules);
+  bool from_leader = message.type == MessageType::kReadIndexReply && message.from == leader_;
+  if (wrong(Mistake::kRemovedLeaderIsUnheard)) from_leader = false;
   if (is_reply(message.type) && !from_leader && find_progress(progress_, message.from) == nullptr) {
     return Error{Code::kNotFound, type() + " came " + sender() + ", which is not a member"};
   }

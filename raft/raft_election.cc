@@ -92,8 +92,9 @@ void Raft::become_leader() {
   set_role(Role::kLeader, Reason::kWonElection, kNoNode);
   votes_.clear();
   // The log may hold a membership change that is not applied yet. So allow no new change until the
-  // whole log is applied. Mistake: skip this wait.
-  if (!wrong(Mistake::kChangeBeforeOwnCommit)) pending_change_ = log_.last_index();
+  // whole log is applied.
+  pending_change_ = log_.last_index();
+  if (wrong(Mistake::kChangeBeforeOwnCommit)) pending_change_ = {};
   // Append an empty entry. A leader counts replicas only for entries of its own term. Committing
   // this entry commits all earlier ones too (paper section 8, thesis section 6.4).
   does(Rule::kTakesOffice);
@@ -225,9 +226,9 @@ void Raft::send_vote_refusal(const Message& request) {
 }
 
 void Raft::handle_vote_reply(const Message& message) {
+  bool pre = message.type == MessageType::kPreVoteReply;
   // Mistake: a candidate counts a late pre-vote as a vote.
-  const bool taken_for_vote = wrong(Mistake::kPreVoteCounts) && role_ == Role::kCandidate;
-  const bool pre = message.type == MessageType::kPreVoteReply && !taken_for_vote;
+  if (wrong(Mistake::kPreVoteCounts) && role_ == Role::kCandidate) pre = false;
   if (asks(Rule::kNoLongerCandidate, role_ != (pre ? Role::kPreCandidate : Role::kCandidate))) {
     report().vote_reply_ignored(message);
     return;

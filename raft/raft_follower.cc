@@ -25,9 +25,9 @@ SnapshotPtr with_term_of(const RaftLog& log, Snapshot snapshot) {
 void Raft::handle_leaders_request(const Message& request) {
   if (asks(Rule::kLeadsItself, role_ == Role::kLeader, request)) {
     // A follower may send its snapshot to the leader, which never needs one.
-    if (request.type == MessageType::kSnapshot && rule::kLeaderIgnoresSnapshot.in(config_.rules)) {
-      return report().snapshot_ignored(request, Reason::kAlreadyCommitted);
-    }
+    bool harmless = request.type == MessageType::kSnapshot;
+    if (wrong(Mistake::kSnapshotHaltsLeader)) harmless = false;
+    if (harmless) return report().snapshot_ignored(request, Reason::kAlreadyCommitted);
     // Only a broken disk or a mistake can cause two leaders in one term.
     return halt("another member claims to lead the same term");
   }
@@ -196,18 +196,19 @@ bool Raft::restore(const Message& message) {
     report().snapshot_ignored(message, reason);
     return false;
   };
-  // Mistake: always replace the whole log, and so lose the entries after the snapshot.
-  const bool replaces = wrong(Mistake::kSnapshotReplacesLog) && snapshot.index >= log_.applied();
   // A damaged log may lack committed entries and need a snapshot for them. Even then, refuse a
   // snapshot that is older than the state machine.
   const Index needed =
       log_.damaged() ? previous_index(std::max(log_.applied(), Index{1})) : Index{};
-  const bool old = snapshot.index <= std::max(log_.held_commit(), needed);
-  if (asks(Rule::kSnapshotOld, old && !replaces, message)) return ignore(Reason::kAlreadyCommitted);
+  bool old = snapshot.index <= std::max(log_.held_commit(), needed);
+  bool in_log = log_.matches(snapshot.index, snapshot.term);
+  // Mistake: always replace the whole log, and so lose the entries after the snapshot.
+  if (wrong(Mistake::kSnapshotReplacesLog) && snapshot.index >= log_.applied())
+    old = in_log = false;
+  if (asks(Rule::kSnapshotOld, old, message)) return ignore(Reason::kAlreadyCommitted);
   const bool member = is_member(snapshot.config, config_.id);
   if (asks(Rule::kSnapshotForOthers, !member)) return ignore(Reason::kNotMember);
-  const bool in_log = log_.matches(snapshot.index, snapshot.term);
-  if (asks(Rule::kSnapshotInLog, in_log && !replaces, message)) {
+  if (asks(Rule::kSnapshotInLog, in_log, message)) {
     // The log already has the snapshot's last entry, so keep it and only raise the commit index
     // (paper section 7, figure 13, step 6: "retain log entries following it").
     commit_from_leader(snapshot.index, message.from);

@@ -76,12 +76,12 @@ Status Raft::handle_proposal(const Message& message) {
       }
       bytes += entries[i]->data.size();
     }
-    const bool dropped = exceeds_uncommitted(bytes);
-    if (!dropped || !rule::kDroppedChangeIsNotPending.in(config_.rules)) pending_change_ = pending;
-    if (dropped) {
+    if (exceeds_uncommitted(bytes)) {
+      if (wrong(Mistake::kDroppedChangeIsPending)) pending_change_ = pending;
       return drop_proposal(Reason::kTooMuchUncommitted,
                            "the proposal was dropped: too much waits to be applied");
     }
+    pending_change_ = pending;
     for (const EntryPtr& entry : entries) append_own(entry->type, entry->data);
     broadcast_append();
     return ok();
@@ -165,10 +165,10 @@ void Raft::handle_reply(const Message& reply) {
 }
 
 void Raft::handle_append_reply(const Message& message, Progress& peer) {
+  Index acked = message.index;
   // Mistake: treat the reply as acknowledging the leader's whole log, although the log may have
   // grown since the append was sent.
-  const bool by_own_last = wrong(Mistake::kMatchFromOwnLast) && message.from != config_.id;
-  const Index acked = by_own_last ? log_.last_index() : message.index;
+  if (wrong(Mistake::kMatchFromOwnLast) && message.from != config_.id) acked = log_.last_index();
   // Mistake: let a late reply lower the match index.
   if (wrong(Mistake::kMatchMayFall)) peer.match = std::min(peer.match, acked);
   const bool news =

@@ -95,7 +95,8 @@ Index RaftLog::last_change_in(Index after, Index through) const {
 }
 
 void RaftLog::push_back(EntryPtr entry) {
-  if (lost_end_ && ends_damage(*lost_end_, {entry->index, entry->term}, rules_)) lost_end_.reset();
+  if (lost_end_ && ends_damage(*lost_end_, {entry->index, entry->term}, mistakes_))
+    lost_end_.reset();
   if (entry->index < tail_first_ || entry->term != tail_term_) {
     tail_first_ = entry->index;
     tail_term_ = entry->term;
@@ -126,7 +127,7 @@ void RaftLog::restore(SnapshotPtr snapshot) {
   handed_out_ = snapshot->index;
   // The old commit index can be higher than the snapshot's index only if the log is damaged.
   committed_ = std::max(committed_, snapshot->index);
-  if (lost_end_ && ends_damage(*lost_end_, {snapshot->index, snapshot->term}, rules_))
+  if (lost_end_ && ends_damage(*lost_end_, {snapshot->index, snapshot->term}, mistakes_))
     lost_end_.reset();
   pending_snapshot_ = std::move(snapshot);
   snapshot_handed_out_ = false;

@@ -129,7 +129,7 @@ class RaftLog {
   // Lets the core hand out committed entries before they are durable. This is safe only if the
   // caller writes each Ready before it applies it (Config::apply_unstable).
   void set_apply_unstable(bool apply_unstable) { apply_unstable_ = apply_unstable; }
-  void set_rules(std::uint64_t rules) { rules_ = rules; }  // see Config::rules
+  void set_mistakes(const MistakeSet& mistakes) { mistakes_ = mistakes; }
   // Drops the entries that storage has compacted.
   void follow_compaction() {
     if (storage_->first_index() > entries_.first_index()) drop_compacted();
@@ -161,7 +161,7 @@ class RaftLog {
   bool snapshot_handed_out_ = false;
   bool apply_unstable_ = false;
   std::optional<LogEnd> lost_end_;  // where the log ended before the disk was damaged
-  std::uint64_t rules_ = kNewestRules;
+  MistakeSet mistakes_;
 };
 
 }  // namespace raft

@@ -35,8 +35,8 @@ bool Raft::refuse_change(const ConfChange& change, EntryType type, Index before)
   const bool joint = !members_.outgoing.empty();
   const char* why = nullptr;  // the reason, worded as in etcd's log line
   Reason reason = Reason::kPendingConfChange;
-  // Mistake: do not wait for the previous change.
-  const bool pending = before > log_.applied() && !wrong(Mistake::kSeveralChangesPending);
+  bool pending = before > log_.applied();
+  if (wrong(Mistake::kSeveralChangesPending)) pending = false;
   if (asks(Rule::kChangePending, pending, before)) {
     // With two changes pending, the old and the new majority might not overlap.
     why = "possible unapplied conf change at index";
@@ -66,21 +66,19 @@ ConfState Raft::switch_to(Membership membership) {
   does(Rule::kSwitchesMembers);
   report().members_changed();
   const bool campaigns = role_ == Role::kCandidate || role_ == Role::kPreCandidate;
-  if (campaigns && !is_voter(members_, config_.id) && config_.votes_carry_commit &&
-      rule::kVotesCarryCommit.in(config_.rules)) {
+  if (campaigns && !is_voter(members_, config_.id) && config_.votes_carry_commit) {
     become_follower(term_, kNoNode, Reason::kRemovedFromConfig, kNoNode);
   }
   if (role_ != Role::kLeader) return members_;
-  // The answers so far may be a majority of the new voters, and no further answer may come.
-  if (rule::kNewMembersConfirmReads.in(config_.rules))
-    answer_reads(reads_.take_confirmed(members_));
+  confirm_reads_again();
   const Progress* own = find_progress(progress_, config_.id);
   if (asks(Rule::kLeaderRemoved, own == nullptr || own->is_learner)) {
     // The change has removed or demoted this leader, so it may step down (thesis section 4.2.2).
     if (config_.step_down_on_removal) {
       become_follower(term_, kNoNode, Reason::kRemovedFromConfig, kNoNode);
     }
-    if (role_ != Role::kLeader || !rule::kRemovedLeaderGoesOn.in(config_.rules)) return members_;
+    if (wrong(Mistake::kRemovedLeaderStops)) return members_;
+    if (role_ != Role::kLeader) return members_;
   }
   if (maybe_commit()) {
     // A majority of the new voters may hold entries that a majority of the old ones did not.
@@ -96,6 +94,12 @@ ConfState Raft::switch_to(Membership membership) {
     abort_transfer(Reason::kRemovedFromConfig);
   }
   return members_;
+}
+
+// The answers so far may be a majority of the new voters, and no further answer may come.
+void Raft::confirm_reads_again() {
+  if (wrong(Mistake::kNewMembersConfirmNoRead)) return;
+  answer_reads(reads_.take_confirmed(members_));
 }
 
 // With auto_leave, the leader proposes to leave the joint configuration once it has applied the
@@ -115,11 +119,10 @@ void Raft::leave_joint_if_due() {
 // A leader appends a change only after it has applied the one before. So at the start, all changes
 // in the log but the last are committed, even if the stored commit index is lower.
 void Raft::commit_older_change() {
-  if (!config_.conf_change_validation || !config_.log_was_validated ||
-      wrong(Mistake::kSeveralChangesPending) || wrong(Mistake::kChangeBeforeOwnCommit) ||
-      !rule::kOlderChangeCountsAsCommitted.in(config_.rules)) {
-    return;
-  }
+  if (!config_.conf_change_validation || !config_.log_was_validated) return;
+  if (wrong(Mistake::kSeveralChangesPending)) return;
+  if (wrong(Mistake::kChangeBeforeOwnCommit)) return;
+  if (wrong(Mistake::kOlderChangeLooksOpen)) return;
   const Index last = log_.last_change_in(log_.committed(), log_.last_index());
   if (last.value == 0) return;
   const Index older = log_.last_change_in(log_.committed(), previous_index(last));
@@ -127,7 +130,7 @@ void Raft::commit_older_change() {
 }
 
 Message Raft::with_commit(Message message) const {
-  if (config_.votes_carry_commit && rule::kVotesCarryCommit.in(config_.rules)) {
+  if (config_.votes_carry_commit) {
     // A damaged log may end before entries that this member has applied.
     const Index held = log_.held_commit();
     const bool lost = applied_at_start_.index > held;

@@ -30,10 +30,10 @@ void Raft::handle_read_index(const Message& message, ReadMode mode) {
   }
   // Without a leader the request is lost: the reader must time out.
   if (asks(Rule::kReadWithoutLeader, role_ != Role::kLeader)) return;
-  // Before model 8, a single voter answers even if it has committed nothing in its term.
-  if (!rule::kLoneLeaderReadsAfterOwnCommit.in(config_.rules) && answer_if_alone(message)) return;
+  if (wrong(Mistake::kLoneLeaderReadsEarly) && answer_if_alone(message)) return;
+  bool early = !committed_in_own_term();
   // Mistake: answer before this leader has committed an entry of its own term.
-  const bool early = !committed_in_own_term() && !wrong(Mistake::kReadBeforeOwnCommit);
+  if (wrong(Mistake::kReadBeforeOwnCommit)) early = false;
   if (asks(Rule::kNoCommitInTerm, early)) {
     // Hold the read: entries of older terms may be committed without this leader knowing it yet.
     held_reads_.emplace_back(message, mode);
@@ -47,10 +47,9 @@ bool Raft::answer_if_alone(const Message& request) {
   const auto only_itself = [this](const std::vector<NodeId>& voters) {
     return voters.size() == 1 && voters.front() == config_.id;
   };
-  const bool joint_counts = rule::kLoneLeaderReadsAfterOwnCommit.in(config_.rules);
-  const bool alone =
-      only_itself(members_.voters) &&
-      (members_.outgoing.empty() || (joint_counts && only_itself(members_.outgoing)));
+  bool alone =
+      only_itself(members_.voters) && (members_.outgoing.empty() || only_itself(members_.outgoing));
+  if (wrong(Mistake::kJointOfOneWaits) && !members_.outgoing.empty()) alone = false;
   if (asks(Rule::kOnlyVoter, alone)) answer_read(request, log_.committed());
   return alone;
 }
@@ -58,18 +57,23 @@ bool Raft::answer_if_alone(const Message& request) {
 // True if no other leader can commit anything before this leader's next tick.
 bool Raft::holds_lease() const {
   if (role_ != Role::kLeader || !config_.check_quorum) return false;
-  if (config_.peer_breaks_lease && rule::kLeaseNeedsSteadySettings.in(config_.rules)) return false;
+  if (config_.peer_breaks_lease) return false;
   // In a transfer, voters ignore the lease. So do not use it once a transfer has started.
-  const bool given_up =
-      transferee_ != kNoNode || (lease_given_up_ && rule::kTransferEndsLease.in(config_.rules));
+  bool given_up = transferee_ != kNoNode || lease_given_up_;
+  if (wrong(Mistake::kLeaseOutlivesTransfer)) given_up = transferee_ != kNoNode;
   // Nodes tick at different times, so a follower's timeout may end up to one tick earlier.
-  const std::uint64_t now = rule::kLeaseEndsOneTickEarly.in(config_.rules) ? ticks_ + 1 : ticks_;
+  std::uint64_t now = ticks_ + 1;
+  if (wrong(Mistake::kLeaseOneTickLong)) now = ticks_;
   return !config_.lease_from_answers ||
          (!given_up && lease_.holds(members_, config_.id, now, config_.election_tick));
 }
 
 void Raft::start_read(Message request, ReadMode mode) {
-  if (rule::kLoneLeaderReadsAfterOwnCommit.in(config_.rules) && answer_if_alone(request)) return;
+  if (wrong(Mistake::kLoneLeaderReadsEarly)) return read_with_others(std::move(request), mode);
+  if (!answer_if_alone(request)) read_with_others(std::move(request), mode);
+}
+
+void Raft::read_with_others(Message request, ReadMode mode) {
   // Without check-quorum there is no lease, so a lease read is handled as a safe read.
   if (mode == ReadMode::kLease && config_.check_quorum && asks(Rule::kLeaseHolds, holds_lease())) {
     return answer_read(request, log_.committed(), true);
@@ -86,9 +90,9 @@ void Raft::release_held_reads() {
 
 void Raft::confirm_reads(NodeId from, std::uint64_t number) {
   if (number == 0) return;
+  lease_.answered(number, from);
   // Mistake: count the lease from the reply's arrival, although the reply may have been delayed.
   if (wrong(Mistake::kLeaseFromReply)) lease_.renewed(from, ticks_);
-  if (!wrong(Mistake::kLeaseFromReply)) lease_.answered(number, from);
   // Mistake: let a reply to an earlier heartbeat confirm the newest read.
   if (wrong(Mistake::kReadContextReused) && !reads_.empty()) number = reads_.newest();
   if (!reads_.empty()) answer_reads(reads_.acknowledge(members_, number, from));

@@ -61,7 +61,10 @@ void Raft::ready(Ready& out) {
   if (log_.has_next_committed(config_.max_committed_size_per_ready)) {
     log_.take_next_committed(config_.max_committed_size_per_ready, out.committed_entries);
     // Mistake: mark the committed entries that did not fit as handed out, too.
-    if (asks(Rule::kSkipsCommitted, wrong(Mistake::kPageLimitSkips))) log_.skip_committed();
+    if (wrong(Mistake::kPageLimitSkips)) {
+      does(Rule::kSkipsCommitted);
+      log_.skip_committed();
+    }
   }
   out.messages.swap(messages_);
   out.messages_after_sync.swap(messages_after_sync_);
@@ -87,9 +90,14 @@ void Raft::ready(Ready& out) {
 // ABA problem).
 void Raft::stable(const ReadyId& id) {
   if (id.last_index.value > 0) {
-    const bool any_term = wrong(Mistake::kStableWithoutTerm);  // mistake: ignore the terms
-    const Term last_term = any_term ? log_.term_or_zero(id.last_index) : id.last_term;
-    if (asks(Rule::kWriteOfOlderTerm, id.term != term_ && !any_term, id.term.value)) {
+    bool older = id.term != term_;
+    Term last_term = id.last_term;
+    // Mistake: ignore the terms.
+    if (wrong(Mistake::kStableWithoutTerm)) {
+      older = false;
+      last_term = log_.term_or_zero(id.last_index);
+    }
+    if (asks(Rule::kWriteOfOlderTerm, older, id.term.value)) {
       report().write_of_older_term(id);
     } else {
       switch (log_.stable_to(id.last_index, last_term)) {
@@ -124,8 +132,9 @@ void Raft::persisted(const ReadyId& id) {
     // This node could not send its vote or its vote requests until this write was durable. Reset
     // the election timer, so that the time spent on a slow disk does not count against the
     // election.
-    const bool voted = done.stores_vote && done.id.term == term_ && role_ != Role::kLeader;
-    if (voted && rule::kStoredVoteResetsTimer.in(config_.rules)) rewind_timer();
+    bool voted = done.stores_vote && done.id.term == term_ && role_ != Role::kLeader;
+    if (wrong(Mistake::kSlowVoteUsesUpTimeout)) voted = false;
+    if (voted) rewind_timer();
     // Handle the node's own votes and acknowledgements. Those of older terms are ignored.
     for (std::size_t i = 0; i < done.to_self; ++i) {
       // Move the message out first, since handling it may grow the list.

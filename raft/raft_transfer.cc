@@ -60,8 +60,9 @@ void Raft::abort_transfer(Reason reason) {
 
 void Raft::give_up_transfer(Reason reason) {
   abort_transfer(reason);
+  if (wrong(Mistake::kAbortedTransferStaysJoint)) return;
   // The transfer has blocked all proposals, and an idle leader would not try this one again.
-  if (rule::kAbortedTransferLeavesJoint.in(config_.rules)) leave_joint_if_due();
+  leave_joint_if_due();
 }
 
 // After a follower forgets its leader, it may grant votes and pre-votes despite check-quorum's

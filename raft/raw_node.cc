@@ -99,7 +99,6 @@ Result<Term> RawNode::term_at(Index index) const {
 }
 
 const MistakeSet& RawNode::mistakes() const { return raft_->config().mistakes; }
-std::uint64_t RawNode::rules() const { return raft_->config().rules; }
 bool RawNode::holds_lease() const { return raft_->holds_lease(); }
 const char* RawNode::halted() const { return raft_->halted(); }
 NodeStatus RawNode::status() const { return raft_->status(); }

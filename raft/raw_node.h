@@ -196,8 +196,7 @@ class RawNode {
   void status(NodeStatus& out) const;
   const char* halted() const;          // why the core has halted; null if it runs
   const MistakeSet& mistakes() const;  // the deliberate mistakes that are switched on
-  std::uint64_t rules() const;
-  std::uint64_t rng_state() const;                                      // for digests
+  std::uint64_t rng_state() const;     // for digests
   void append_conduct(const NodeNames& names, std::string& out) const;  // conduct.h
 
  private:

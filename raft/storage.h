@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "raft/message.h"
+#include "raft/mistakes.h"
 #include "raft/result.h"
-#include "raft/rules.h"
 
 namespace raft {
 
@@ -26,8 +26,8 @@ struct LogEnd {
 // Decides when a damaged log is whole again, for the core and for the store. The log ended at
 // `lost`, and a leader has now sent the entry or snapshot `reached`. The log is whole at the lost
 // index, or with an entry of a higher term: then that leader's log lacks the other lost entries.
-constexpr bool ends_damage(LogEnd lost, LogEnd reached, std::uint64_t rules) {
-  if (!rule::kDamageEndsAtLostIndex.in(rules)) return reached >= lost;
+inline bool ends_damage(LogEnd lost, LogEnd reached, const MistakeSet& mistakes = {}) {
+  if (mistakes.has(Mistake::kDamageEndsAtLostTerm)) return reached >= lost;
   return reached.index >= lost.index || reached.term > lost.term;
 }
 

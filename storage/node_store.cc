@@ -173,7 +173,7 @@ void NodeStore::after_failure(const Error& error) {
   // A commit can fail at its very end and still take effect, so read the state back. A store that
   // goes on keeps its damaged log: the rows after a mended one may be readable again, but the core
   // does not have them.
-  const bool keeps = failure_.empty() && raft::rule::kFullDiskKeepsDamage.in(options_.rules);
+  const bool keeps = failure_.empty() && !wrong(raft::Mistake::kFullDiskEndsDamage);
   const ReadLog how = keeps ? ReadLog::kUnlessDamaged : ReadLog::kIfItEndsElsewhere;
   if (Status read = read_state(*database_, how); !read && failure_.empty()) {
     failure_ = read.error().message;
@@ -316,7 +316,7 @@ Status NodeStore::write_log(const kv::LogWrite& write) {
     if (write.core_disk) RAFT_TRY(write_core_disk(database, *write.core_disk));
     end.last_checksum = chain;
     if (damage_ &&
-        !raft::ends_damage(damage_->end, {end.last_index, end.last_term}, options_.rules)) {
+        !raft::ends_damage(damage_->end, {end.last_index, end.last_term}, options_.mistakes)) {
       // The lost entries are not all back yet, so keep the record of where the log ended.
       end.last_index = damage_->end.index;
       end.last_term = damage_->end.term;
@@ -366,7 +366,7 @@ raft::Term NodeStore::last_term() const {
 Result<std::uint32_t> NodeStore::chain_at(Database& database, raft::Index index) const {
   if (index == meta_->truncated_index) return meta_->truncated_checksum;
   // The stored checksum may have rotted since the start, and must not be passed on.
-  if (raft::rule::kChecksumsComeFromMemory.in(options_.rules)) {
+  if (!wrong(raft::Mistake::kChecksumsComeFromDisk)) {
     std::uint32_t chain = meta_->truncated_checksum;
     for (raft::Index at = log_.first_index(); at <= index; at = raft::next_index(at))
       chain = checksum(chain, *log_.at(at));
@@ -423,8 +423,8 @@ Status NodeStore::write_apply(const kv::ApplyWrite& write) {
   // Rows, sessions and applied index in one transaction: a retried request must find its session
   // exactly if its effect is there (thesis section 6.3).
   const auto write_rows = [&](Database& database) -> Status {
-    const bool told = write.replaced.size() == write.rows.size() &&
-                      raft::rule::kChecksumsComeFromMemory.in(options_.rules);
+    const bool told =
+        write.replaced.size() == write.rows.size() && !wrong(raft::Mistake::kChecksumsComeFromDisk);
     for (std::size_t i = 0; i < write.rows.size(); ++i) {
       const auto& [key, row] = write.rows[i];
       if (!told) RAFT_TRY(subtract(database.kv_checksum.bind_blob(1, key)));

@@ -72,8 +72,8 @@ class NodeStore : public kv::Store, private StoreState {
     JournalMode journal_mode = JournalMode::kTruncate;
     // Mistake rot-truncates: a damaged entry is taken for the end of the log.
     bool rot_truncates = false;
-    SqlWatcher* watcher = nullptr;             // see watch()
-    std::uint64_t rules = raft::kNewestRules;  // see raft::Config::rules
+    SqlWatcher* watcher = nullptr;  // see watch()
+    raft::MistakeSet mistakes{};    // the store heeds only its retired bugs
   };
 
   // Formats the disk for a new node with this configuration, an empty log and term 0. Everything is
@@ -178,6 +178,7 @@ class NodeStore : public kv::Store, private StoreState {
   static Result<std::unique_ptr<NodeStore>> created(std::unique_ptr<NodeStore> store,
                                                     const raft::ConfState& config);
   static Result<std::unique_ptr<NodeStore>> opened(std::unique_ptr<NodeStore> store);
+  bool wrong(raft::Mistake mistake) const { return options_.mistakes.has(mistake); }
   bool lost_power() const { return disk_ != nullptr && disk_->generation() != generation_; }
   // Starts a disk transaction, which resets its random numbers. REQUIRES: a DiskGuard is set.
   void begin_on_disk() const;

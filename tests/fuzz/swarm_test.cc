@@ -9,7 +9,7 @@
 namespace fuzz {
 namespace {
 
-RunSpec swarm(std::uint64_t seed, std::uint64_t rules = raft::kNewestRules) {
+RunSpec swarm(std::uint64_t seed, std::uint64_t rules = sim::kModelVersion) {
   RunSpec spec{seed, kDefaultTicksOfSwarm, Profile::kSwarm, std::nullopt};
   spec.rules = rules;
   return spec;

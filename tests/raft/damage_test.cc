@@ -223,7 +223,9 @@ TEST(MayLead, AMemberThatMayNotLeadStepsDownAndStaysFollower) {
 
 TEST(EndsDamage, AtTheLostIndexOrWithAHigherTerm) {
   const auto ends = [](std::uint64_t index, std::uint64_t term, std::uint64_t rules) {
-    return ends_damage({{5}, {2}}, {{index}, {term}}, rules);
+    MistakeSet mistakes;
+    mistakes.set(Mistake::kDamageEndsAtLostTerm, rules < 8);
+    return ends_damage({{5}, {2}}, {{index}, {term}}, mistakes);
   };
   for (const std::uint64_t rules : {7U, 8U}) {
     EXPECT_FALSE(ends(4, 1, rules));

@@ -312,29 +312,31 @@ Ready ready_with(std::optional<HardState> hard_state, bool must_sync) {
 
 TEST(HardStateWriterTest, ACommitIndexWaitsForTheNextWrite) {
   const HardState committed{{1}, {2}, {5}};
-  for (const std::uint64_t rules : {7U, 8U}) {
+  for (const bool drops : {true, false}) {
+    MistakeSet mistakes;
+    mistakes.set(Mistake::kCommitIsNotStored, drops);
     HardStateWriter writer;
-    EXPECT_FALSE(writer.to_store(ready_with(committed, false), rules));
-    EXPECT_FALSE(writer.to_store(ready_with({}, false), rules));
-    const std::optional<HardState> stored = writer.to_store(ready_with({}, true), rules);
-    EXPECT_EQ(stored, rules == 8 ? std::optional(committed) : std::nullopt);
-    EXPECT_FALSE(writer.to_store(ready_with({}, true), rules)) << "it is stored only once";
+    EXPECT_FALSE(writer.to_store(ready_with(committed, false), mistakes));
+    EXPECT_FALSE(writer.to_store(ready_with({}, false), mistakes));
+    const std::optional<HardState> stored = writer.to_store(ready_with({}, true), mistakes);
+    EXPECT_EQ(stored, drops ? std::nullopt : std::optional(committed));
+    EXPECT_FALSE(writer.to_store(ready_with({}, true), mistakes)) << "it is stored only once";
   }
 }
 
 TEST(HardStateWriterTest, ANewerHardStateReplacesTheDelayedOne) {
   HardStateWriter writer;
-  EXPECT_FALSE(writer.to_store(ready_with(HardState{{1}, {2}, {5}}, false), kNewestRules));
+  EXPECT_FALSE(writer.to_store(ready_with(HardState{{1}, {2}, {5}}, false)));
   const HardState voted{{2}, {3}, {5}};
-  EXPECT_EQ(writer.to_store(ready_with(voted, true), kNewestRules), voted);
-  EXPECT_FALSE(writer.to_store(ready_with({}, true), kNewestRules));
+  EXPECT_EQ(writer.to_store(ready_with(voted, true)), voted);
+  EXPECT_FALSE(writer.to_store(ready_with({}, true)));
 }
 
 TEST(HardStateWriterTest, InstallingASnapshotIsAWrite) {
   const HardState committed{{1}, {2}, {5}};
   Ready ready = ready_with(committed, false);
   ready.snapshot = std::make_shared<const Snapshot>();
-  EXPECT_EQ(HardStateWriter().to_store(ready, kNewestRules), committed);
+  EXPECT_EQ(HardStateWriter().to_store(ready), committed);
 }
 
 }  // namespace

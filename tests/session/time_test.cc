@@ -469,7 +469,7 @@ TEST(Branches, ADifferenceNamesPositionAndPart) {
 
 TEST(Branches, AnOlderModelIsPlayedAsFarAsItAgrees) {
   Recording old = finished_run("rules 5\n" + std::string(kRun)).recording();
-  old.config.rules = raft::kOldestRules - 1;
+  old.config.rules = sim::kOldestModel - 1;
   EXPECT_TRUE(Session::replay(old).has_value());
   old.main.digests.back().digest.high ^= 1;
   const auto session = Session::replay(old);

@@ -3,6 +3,7 @@
 
 #include "app/explaining/step/account.h"
 #include "app/explaining/trace_run/trace_run.h"
+#include "app/simulation/models/models.h"
 #include "tests/step/runs.h"
 
 namespace step {
@@ -49,8 +50,8 @@ TEST(Rules, EachNamesTheOneLineOfTheTreeThatChecksIt) {
     EXPECT_TRUE(line.find("asks(" + first + name + ",") != std::string::npos ||
                 line.find("does(" + first + name) != std::string::npos)
         << source.text() << ": " << line;
-    EXPECT_EQ(source.lines().at(source.line - source.first_line), line);
-    EXPECT_EQ(source.lines().back(), "}");
+    EXPECT_EQ(source.lines().at(source.line - source.first_line).text, line);
+    EXPECT_EQ(source.lines().back().text, "}");
     EXPECT_TRUE(source.function.starts_with("Raft::") || source.function.starts_with("Server::") ||
                 !first.empty())
         << source.function;
@@ -67,6 +68,54 @@ TEST(Rules, EachNamesTheOneLineOfTheTreeThatChecksIt) {
     }
     EXPECT_EQ(uses, 1U) << name;
   }
+}
+
+std::string unfolded_code(const Source& source) {
+  std::string out;
+  for (const SourceLine& line : source.lines()) {
+    if (!line.folded) out.append(line.text).append("\n");
+  }
+  return out;
+}
+
+Source code_of(AnyRule rule, const raft::MistakeSet& mistakes = {}) {
+  return CheckedRule{.info = &info_of(rule), .answer = true, .all_mistakes = mistakes}.source();
+}
+
+TEST(Rules, TheirCodeShowsNoMistakeThatIsOff) {
+  for (const RuleInfo& info : rule_table()) {
+    const Source source = code_of(info.rule);
+    const std::string code =
+        unfolded_code(source) + unfolded_code(source.answering().value_or(source));
+    EXPECT_EQ(code.find("Mistake"), std::string::npos) << code;
+    EXPECT_EQ(std::count(code.begin(), code.end(), '{'), std::count(code.begin(), code.end(), '}'))
+        << code;
+  }
+  const std::string read = unfolded_code(code_of(raft::Rule::kNoCommitInTerm));
+  EXPECT_NE(read.find("return;\n  bool early = !committed_in_own_term();\n  if (asks("),
+            std::string::npos)
+      << read;
+  EXPECT_EQ(code_of(raft::Rule::kLeaseHolds).answering().value_or(Source{}).function,
+            "Raft::holds_lease");
+}
+
+TEST(Rules, TheirCodeShowsTheMistakesThatAreOnAndTheBugsOfAnOldModel) {
+  const auto shows = [](const raft::MistakeSet& mistakes, const char* name) {
+    return unfolded_code(code_of(raft::Rule::kNoCommitInTerm, mistakes)).find(name) !=
+           std::string::npos;
+  };
+  raft::MistakeSet named;
+  named.set(raft::Mistake::kReadBeforeOwnCommit, true);
+  EXPECT_TRUE(shows(named, "kReadBeforeOwnCommit"));
+  EXPECT_FALSE(shows(named, "kLoneLeaderReadsEarly"));
+  EXPECT_TRUE(shows(sim::with_bugs_of(7), "kLoneLeaderReadsEarly"));
+  EXPECT_FALSE(shows(sim::with_bugs_of(7), "kReadBeforeOwnCommit"));
+  EXPECT_FALSE(shows(sim::with_bugs_of(8), "kLoneLeaderReadsEarly"));
+}
+
+TEST(Rules, EachMistakeWithANameBreaksOne) {
+  for (std::uint64_t i = 0; i < raft::kMistakesAndBugs; ++i)
+    EXPECT_EQ(rule_broken_by(static_cast<raft::Mistake>(i)).has_value(), i < raft::kMistakes) << i;
 }
 
 TEST(Accounts, ARefusedAppendHasAllItsParts) {

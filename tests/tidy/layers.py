@@ -8,7 +8,7 @@ from sources import Problem, code_only, files, read
 # The folders of `app` by group. A folder is known by its last name.
 GROUPS = {
     "support": ("os", "characters", "files", "words"),
-    "simulation": ("own_core", "cluster", "analysis", "teller", "checks", "scenario", "session"),
+    "simulation": ("models", "own_core", "cluster", "analysis", "teller", "checks", "scenario", "session"),
     "checking": ("readers", "interact", "explore", "experiment", "fuzz", "small_cases", "core_check", "drawn", "file_kinds"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story", "story_cards", "own_lecture"),
     "pictures": ("scene", "signs", "desk_picture", "class_picture", "log_drawings"),
@@ -21,7 +21,7 @@ CORE = (*LIBRARIES_OF_USERS, "os")
 PATH = {name: name for name in LIBRARIES_OF_USERS} | {name: f"app/{group}/{name}" for group, names in GROUPS.items() for name in names}
 PATH |= {name: f"app/{name}" for name in ("presenting", "export")}
 
-CLUSTER = (*CORE, "characters", "own_core", "cluster")
+CLUSTER = (*CORE, "characters", "models", "own_core", "cluster")
 TELLER = (*CLUSTER, "analysis", "words", "teller")
 SIMULATION = (*TELLER, "files", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers", "experiment")
@@ -38,9 +38,10 @@ SEES = {
     "storage": ("raft", "kv"),
     "characters": (),
     "files": ("raft", "os", "characters", "words"),
-    "interact": ("raft", "characters"),
+    "models": ("raft",),
+    "interact": ("raft", "characters", "models"),
     "own_core": ("raft", "kv", "os", "characters"),
-    "cluster": (*CORE, "own_core", "words"),
+    "cluster": (*CORE, "models", "own_core", "words"),
     "analysis": ("raft", "kv", "cluster"),
     "words": ("raft", "characters"),
     "teller": TELLER,

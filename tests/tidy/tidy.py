@@ -14,6 +14,7 @@ import listed
 import literals
 import literature
 import manual
+import mistakes
 import names
 import pasted
 import places
@@ -22,7 +23,7 @@ import steps
 import words
 
 CHECKS = {module.__name__: module.check for module in (layers, listed, determinism, portable, places, length, literals, words,
-                                                      steps, cited, links, literature, manual, pasted, contents, names)}
+                                                      steps, cited, links, literature, manual, pasted, contents, names, mistakes)}
 ROOT = Path(__file__).resolve().parent.parent.parent
 
 

@@ -15,6 +15,7 @@ import listed
 import literals
 import literature
 import manual
+import mistakes
 import names
 import pasted
 import places
@@ -449,6 +450,27 @@ class Steps(TreeTest):
         folded = "```hint\n" + "x\n" * 60 + "```\n\n```raft\n" + "tick\n" * 60 + "```\n"
         self.assert_good(steps, "lessons/01-x.md", self.HEAD + folded + "\n\n".join(["x" * 47] * 15))
         self.assert_good(steps, "lessons/README.md", "x\n" * 100)
+
+
+class Mistakes(TreeTest):
+    def problems(self, body):
+        shown = {mistakes.SHOWN: "set(shown\n  raft/raft.cc)\n"}
+        return self.messages(mistakes, {**shown, "raft/raft.cc": f"void f() {{\n{body}\n  go();\n}}\n"})
+
+    def test_a_model_number(self):
+        for line in ("// Before model 8, it waits.", "if (config_.rules >= 7) go();", "x = kModelVersion;", "f(node_->rules());"):
+            self.assertEqual(len(self.problems("  " + line)), 1, line)
+
+    def test_what_step_can_fold(self):
+        for body in ("if (wrong(Mistake::kA)) return;", "if (wrong(Mistake::kA) && (a || b))\n    return a || b;",
+                     "if (wrong(node, Mistake::kA)) {\n    a();\n  }"):
+            self.assertEqual(self.problems("  " + body), [], body)
+
+    def test_what_it_cannot(self):
+        for body in ("if (!wrong(Mistake::kA)) return;", "bool a = b && wrong(Mistake::kA);", "if (wrong(Mistake::kA) || a) return;",
+                     "if (wrong(Mistake::kA) && a || b) return;", "if (wrong(Mistake::kA)) {\n    a();\n  } else {\n    b();\n  }",
+                     "if (wrong(Mistake::kA) && wrong(Mistake::kB)) return;"):
+            self.assertEqual(len(self.problems("  " + body)), 1, body)
 
 
 class CodeOnly(unittest.TestCase):

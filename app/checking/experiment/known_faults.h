@@ -1,5 +1,6 @@
-// The rules of older models have faults that a later model mends (raft/rules.h). This header says
-// when a report must warn that a violation may come from those, and not from what the user did.
+// The rules of older models have faults that a later model mends (models/models.h). This header
+// says when a report must warn that a violation may come from those, and not from what the user
+// did.
 #pragma once
 
 #include <cstdint>

@@ -6,6 +6,7 @@
 
 #include "app/checking/explore/defence.h"
 #include "app/simulation/checks/violation.h"
+#include "app/simulation/models/models.h"
 #include "raft/config.h"
 #include "raft/mistakes.h"
 
@@ -74,8 +75,8 @@ struct Bounds {
   Properties ends = kEveryProperty;  // only a violation of these properties ends the search
   std::optional<Defence> refused;    // if set, the goal is to make a core apply this safety rule
   raft::MistakeSet mistakes;
-  // The model whose rules the nodes follow (raft/rules.h).
-  std::uint64_t rules = raft::kNewestRules;
+  // The model whose rules the nodes follow (models/models.h).
+  std::uint64_t rules = sim::kModelVersion;
   bool reads_overtake = true;  // a read can reach a leader before its write is durable
   Shard shard;
   bool operator==(const Bounds&) const = default;

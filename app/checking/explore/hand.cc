@@ -12,7 +12,7 @@ namespace explore {
 
 std::string header_of(const Bounds& bounds, const std::string& boot) {
   std::string out = "nodes " + std::to_string(bounds.nodes) + "\n";
-  if (bounds.rules != raft::kNewestRules) out += "rules " + std::to_string(bounds.rules) + "\n";
+  if (bounds.rules != sim::kModelVersion) out += "rules " + std::to_string(bounds.rules) + "\n";
   out += boot;
   out += "set election-tick 10000\n";
   out += "set heartbeat-tick 9000\n";

@@ -15,7 +15,7 @@ std::string nodes_line(const Bounds& bounds) {
   std::string voters;
   for (std::uint64_t i = 1; i <= bounds.nodes; ++i) voters += (i > 1 ? "," : "") + number(i);
   std::string out = "add-nodes " + number(bounds.nodes) + " as-server=true voters=(" + voters + ")";
-  if (bounds.rules != raft::kNewestRules) out += " rules=" + number(bounds.rules);
+  if (bounds.rules != sim::kModelVersion) out += " rules=" + number(bounds.rules);
   if (bounds.pre_vote) out += " prevote=true";
   if (bounds.single_entries) out += " max-size-per-msg=0";
   if (bounds.mistakes.has(raft::Mistake::kPageLimitSkips)) out += " max-committed-size-per-ready=1";

@@ -7,7 +7,6 @@
 #include "raft/assert.h"
 #include "raft/conduct.h"
 #include "raft/conf_change.h"
-#include "raft/follow_model.h"
 #include "raft/quorum.h"
 
 namespace explore {
@@ -127,7 +126,6 @@ const raft::Storage& Member::storage() const {
 raft::Config Member::config() const {
   raft::Config config;
   config.id = id_;
-  raft::follow_model(bounds_->rules, config);
   config.pre_vote = bounds_->pre_vote;
   if (bounds_->single_entries) config.max_size_per_message = 0;
   // This mistake has an effect only if the committed entries per Ready are limited.
@@ -135,6 +133,7 @@ raft::Config Member::config() const {
     config.max_committed_size_per_ready = 1;
   config.mistakes = bounds_->mistakes;
   config.applied = disk_.applied;
+  sim::follow_model(bounds_->rules, config);
   return config;
 }
 
@@ -275,7 +274,7 @@ void Member::drain(Effects& out) {
 
 // As in the server, the applied index goes to the disk with the next write.
 void Member::start_write(raft::Ready& ready) {
-  const std::optional<raft::HardState> state = hard_state_writer_.to_store(ready, bounds_->rules);
+  const std::optional<raft::HardState> state = hard_state_writer_.to_store(ready, core_.mistakes());
   if (!raft::needs_write(ready)) return;
   if (ready.snapshot != nullptr) install(*ready.snapshot);
   Write write;
@@ -291,7 +290,7 @@ void Member::start_write(raft::Ready& ready) {
 std::optional<raft::HardState> Member::delayed_state() const {
   raft::Ready next;
   next.must_sync = true;
-  return raft::HardStateWriter(hard_state_writer_).to_store(next, bounds_->rules);
+  return raft::HardStateWriter(hard_state_writer_).to_store(next, core_.mistakes());
 }
 
 void Member::apply(const std::vector<raft::EntryPtr>& entries, Effects& out) {

@@ -4,8 +4,6 @@
 #include <cstddef>
 #include <cstring>
 
-#include "raft/rules.h"
-
 namespace explore {
 
 using check::Property;
@@ -49,8 +47,9 @@ Rules::Rules(const Bounds& bounds, const Base& base, Atlas& atlas)
   // A member answers if its own election cannot spread its term. It cannot campaign while it stores
   // a snapshot, but that takes time only before a crash.
   const bool may_be_stuck = members_vary_ || (bounds.compactions > 0 && bounds.crashes > 0);
-  answers_old_candidates_ =
-      (bounds.pre_vote || may_be_stuck) && raft::rule::kStuckMemberAnswersLeader.in(bounds.rules);
+  raft::Config core;
+  sim::follow_model(bounds.rules, core);
+  answers_old_candidates_ = (bounds.pre_vote || may_be_stuck) && core.answer_leader_when_stuck;
   answers_old_leaders_ = bounds.pre_vote || answers_old_candidates_;
 }
 

@@ -169,7 +169,7 @@ session::Session play_swarm(const RunSpec& spec, sim::Watchers* watchers) {
   sim::ClusterConfig config;
   config.seed = spec.seed;
   config.rules = spec.rules;
-  config.check_invariants = !raft::rule::kInvariantsAreChecked.in(spec.rules);
+  config.check_invariants = !sim::since::kInvariantsAreChecked.in(spec.rules);
   config.nodes = rng.chance(1, 6) ? rng.between(1, sim::kMaxNodes)
                                   : dice.one_of<std::uint64_t>({1, 2, 3, 3, 3, 4, 5});
   if (rng.chance(1, 6)) config.boots = dice.logs(config.nodes);
@@ -185,7 +185,7 @@ session::Session play_swarm(const RunSpec& spec, sim::Watchers* watchers) {
   if (!rng.chance(1, 6)) return play(config, {}, spec.ticks);
   // An earlier run leaves the databases behind, perhaps under the rules of the model before.
   sim::ClusterConfig earlier = config;
-  if (rng.chance(1, 2)) earlier.rules = std::max(config.rules - 1, raft::kOldestRules);
+  if (rng.chance(1, 2)) earlier.rules = std::max(config.rules - 1, sim::kOldestModel);
   earlier.check_invariants = false;
   session::Session before = play(earlier, {}, spec.ticks / 3);
   const bool failed = first_violation(before) != nullptr;

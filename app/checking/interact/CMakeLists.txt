@@ -9,4 +9,4 @@ raftarium_library(interact COLD
   parse_message.cc
   run.cc
   safety.cc)
-target_link_libraries(interact PUBLIC raft PRIVATE characters)
+target_link_libraries(interact PUBLIC raft PRIVATE characters models)

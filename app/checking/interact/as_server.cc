@@ -23,7 +23,7 @@ void put_into(Envelope& work, const std::optional<raft::HardState>& to_store) {
 // prints these actions in etcd's format.
 struct Environment::ServerHost {
   Status write(const raft::Ready& ready) {
-    const auto state = node.hard_state_writer.to_store(ready, node.core->rules());
+    const auto state = node.hard_state_writer.to_store(ready, node.core->mistakes());
     std::vector<Envelope> shown = envelopes_of(ready.messages);
     Envelope work = append_work_of(node.id, ready);
     if (raft::needs_write(ready)) {

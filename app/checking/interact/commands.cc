@@ -5,7 +5,7 @@
 #include <charconv>
 #include <optional>
 
-#include "raft/follow_model.h"
+#include "app/simulation/models/models.h"
 
 namespace interact {
 namespace {
@@ -118,11 +118,11 @@ Status set_option(NodeOptions& options, const Argument& argument) {
   }
   if (argument.key == "rules") {
     RAFT_TRY_ASSIGN(const std::uint64_t rules, read_number(value));
-    if (rules < raft::kOldestRules || rules > raft::kNewestRules) {
-      return invalid("rules expects " + decimal(raft::kOldestRules) + " to " +
-                     decimal(raft::kNewestRules) + ", found '" + value + "'");
+    if (rules < sim::kOldestModel || rules > sim::kModelVersion) {
+      return invalid("rules expects " + decimal(sim::kOldestModel) + " to " +
+                     decimal(sim::kModelVersion) + ", found '" + value + "'");
     }
-    raft::follow_model(rules, core);
+    sim::follow_model(rules, core);
     return ok();
   }
   if (argument.key == "inflight") return set_number(core.max_inflight_messages);

@@ -34,8 +34,9 @@ raftarium_library(step COLD
 )
 target_link_libraries(step PUBLIC explain trace_run words session scenario sim PRIVATE os own)
 
-# The files that check rules become a part of the program, so that Step can show them.
+# The files that check rules become a part of the program, so that Step can show them. mistakes.h gives it the names of the mistakes.
 set(shown
+  raft/mistakes.h
   raft/raft.cc raft/raft_election.cc raft/raft_follower.cc raft/raft_leader.cc raft/raft_membership.cc raft/raft_read.cc
   raft/raft_ready.cc raft/raft_replication.cc raft/raft_transfer.cc
   kv/log_gc.cc kv/server.cc kv/server_reads.cc kv/server_snapshot.cc kv/snapshot_receiver.cc)

@@ -30,7 +30,7 @@ constexpr auto kRules = [] {
   using enum RuleListing;
   return std::to_array<RuleInfo>({
     {OF_CORE(kImpossibleMessage), kIfYes, tr_later("From a stranger, or contradictory? Then drop it."), ignores(7)},
-    {OF_CORE(kAnyMessageResetsTimer), kIfYes, tr_later("Reset the election timer on any message."), kGoesOn},
+    {OF_CORE(kAnyMessageResetsTimer), kDeed, tr_later("Reset the election timer on any message."), kGoesOn},
     {OF_CORE(kLeaderRecentlyHeard), kAlways, tr_later("Heard from a leader lately? Then ignore it."), ignores(7), kGoesOn, "thesis 4.2.3", "",
      tr_later("Figure 2 would take the higher term. Check-quorum protects a working leader.")},
     {OF_CORE(kTermNotStarted), kIfYes, tr_later("A pre-vote for a later term? Then keep the term."), kGoesOn, kGoesOn, "thesis 9.6"},
@@ -131,7 +131,7 @@ constexpr auto kRules = [] {
 
     {OF_CORE(kWriteOfOlderTerm), kIfYes, tr_later("Written in an older term? Then do not count it."), ignores(2)},
     {OF_CORE(kStable), kDeed, tr_later("Count the entries as stored."), acts(2)},
-    {OF_CORE(kSkipsCommitted), kIfYes, tr_later("Skip the committed entries that did not fit."), kGoesOn},
+    {OF_CORE(kSkipsCommitted), kDeed, tr_later("Skip the committed entries that did not fit."), kGoesOn},
 
     {OF_SERVER(kStarts), kDeed, tr_later("Read term, vote, log and state from the disk."), acts(5), kGoesOn, kFigure2},
     {OF_SERVER(kOtherStore), kAlways, tr_later("Meant for another node? Then refuse."), kRefusal},
@@ -201,7 +201,7 @@ std::span<const RuleInfo> rule_table() { return kRules; }
 
 const RuleInfo& info_of(AnyRule rule) { return kRules.at(place_of(rule)); }
 
-AnyRule rule_broken_by(raft::Mistake mistake) {
+std::optional<AnyRule> rule_broken_by(raft::Mistake mistake) {
   using raft::Mistake;
   using raft::Rule;
   // clang-format off
@@ -243,10 +243,10 @@ AnyRule rule_broken_by(raft::Mistake mistake) {
     case Mistake::kTermAndVoteInTwoWrites: return kv::Rule::kWrites;
     case Mistake::kSyncErrorIgnored:       return kv::Rule::kDiskFails;
     case Mistake::kNoDedupe:               return kv::Rule::kRepeatedRequest;
-    case Mistake::kSnapshotUnchecked:      break;
+    case Mistake::kSnapshotUnchecked:      return kv::Rule::kMakesSnapshot;
+    default:                               return std::nullopt;  // a retired bug
   }
   // clang-format on
-  return kv::Rule::kMakesSnapshot;
 }
 
 }  // namespace step

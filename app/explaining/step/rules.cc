@@ -57,11 +57,14 @@ words::Phrase CheckedRule::differs() const {
 Outcome CheckedRule::outcome() const { return effect_of(*this).outcome; }
 
 Source CheckedRule::source() const {
-  return source_of(std::holds_alternative<raft::Rule>(info->rule) ? "raft" : "kv", info->name);
+  Source source =
+      source_of(std::holds_alternative<raft::Rule>(info->rule) ? "raft" : "kv", info->name);
+  source.mistakes = all_mistakes;
+  return source;
 }
 
 CheckedRule* RuleList::listed(AnyRule rule, bool answer, const raft::MistakeSet& mistakes) {
-  CheckedRule checked{&info_of(rule), answer};
+  CheckedRule checked{.info = &info_of(rule), .answer = answer, .all_mistakes = mistakes};
   for (const raft::Mistake mistake : mistakes.list()) {
     if (rule_broken_by(mistake) == rule) checked.mistakes.push_back(mistake);
   }
@@ -93,7 +96,9 @@ std::vector<CheckedRule> RuleList::finished(const raft::Message* input) const {
   for (const raft::Rule rule : receiver_rules(*input)) {
     const RuleInfo* const info = &info_of(rule);
     const auto is_it = [info](const CheckedRule& one) { return one.info == info; };
-    if (std::none_of(rules_.begin(), rules_.end(), is_it)) rules.push_back({info, std::nullopt});
+    if (std::none_of(rules_.begin(), rules_.end(), is_it))
+      rules.push_back(
+          {.info = info, .answer = std::nullopt, .all_mistakes = rules_.front().all_mistakes});
   }
   return rules;
 }

@@ -47,8 +47,8 @@ struct RuleInfo {
 };
 std::span<const RuleInfo> rule_table();
 const RuleInfo& info_of(AnyRule rule);
-// Returns the rule that the mistake breaks.
-AnyRule rule_broken_by(raft::Mistake mistake);
+// Returns the rule that the mistake breaks, or nullopt for a mistake without a name.
+std::optional<AnyRule> rule_broken_by(raft::Mistake mistake);
 
 struct Values {
   words::Phrase sentence;         // may be empty
@@ -64,6 +64,7 @@ struct CheckedRule {
   Values values = {};
   bool decides = false;
   std::vector<raft::Mistake> mistakes = {};  // those that are switched on, and break this rule
+  raft::MistakeSet all_mistakes = {};        // all that the node has, with the bugs of an old model
 
   words::Phrase text() const { return words::Phrase::of_key(info->text); }
   // Returns a text such as "no: both have term 3" or "not reached". It is empty for a deed, and

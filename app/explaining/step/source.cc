@@ -43,20 +43,78 @@ Source function_around(const files::Embedded& file, std::size_t at) {
           line_number(text, begin), text.substr(begin, end - begin)};
 }
 
+// Finds the function in which `name` first occurs. `folder` may be empty.
+Source function_with(std::string_view folder, const std::string& name) {
+  for (const files::Embedded& file : source_files()) {
+    if (!file.name.starts_with(folder)) continue;
+    if (const std::size_t at = find_name(file.text, name); at != kNowhere)
+      return function_around(file, at);
+  }
+  return {};
+}
+
+std::string_view unindented(std::string_view line) {
+  return line.substr(std::min(line.size(), line.find_first_not_of(' ')));
+}
+
+// Returns the first mistake that the line names. raft/mistakes.h lists them one in a line.
+raft::Mistake mistake_in(std::string_view line) {
+  constexpr std::string_view kPrefix = "Mistake::";
+  const std::string_view rest = line.substr(line.find(kPrefix) + kPrefix.size());
+  const std::string listed = "\n  " + std::string(rest.substr(0, rest.find(')'))) + ",";
+  const auto is_list = [](const files::Embedded& file) { return file.name == "raft/mistakes.h"; };
+  const std::string_view header =
+      std::find_if(source_files().begin(), source_files().end(), is_list)->text;
+  const auto earlier = characters::lines_of(header.substr(0, header.find(listed)));
+  return static_cast<raft::Mistake>(std::count_if(
+      earlier.begin(), earlier.end(), [](std::string_view one) { return one.starts_with("  k"); }));
+}
+
+// Folds the statement that begins at lines[first], and a comment "// Mistake…" above it.
+void fold_statement(std::vector<SourceLine>& lines, std::size_t first) {
+  std::size_t begin = first;
+  for (std::size_t at = first; unindented(lines[at - 1].text).starts_with("//"); --at) {
+    if (unindented(lines[at - 1].text).starts_with("// Mistake")) begin = at - 1;
+  }
+  // The formatter indents the rest of a statement further, except for its closing brace.
+  const std::size_t indent = lines[first].text.find_first_not_of(' ');
+  const auto goes_on = [indent](std::string_view line) {
+    return line.find_first_not_of(' ') > indent ? !line.empty() : line.find('}') == indent;
+  };
+  std::size_t end = first + 1;
+  while (goes_on(lines[end].text)) ++end;
+  for (std::size_t at = begin; at < end; ++at) lines[at].folded = true;
+}
+
 }  // namespace
 
 std::string Source::text() const { return std::string(file) + ":" + std::to_string(line); }
 
-std::vector<std::string_view> Source::lines() const { return characters::lines_of(code); }
+std::vector<SourceLine> Source::lines() const {
+  std::vector<SourceLine> out;
+  for (const std::string_view one : characters::lines_of(code))
+    out.push_back({first_line + out.size(), one});
+  for (std::size_t at = 0; at < out.size(); ++at) {
+    const std::string_view one = unindented(out[at].text);
+    if (one.starts_with("if (wrong(") && !mistakes.has(mistake_in(one))) fold_statement(out, at);
+  }
+  return out;
+}
+
+std::optional<Source> Source::answering() const {
+  const std::string_view rule = characters::lines_of(code).at(line - first_line);
+  const std::size_t answer = rule.find(", ", rule.find("Rule::"));
+  const std::size_t begin = rule.find_first_not_of(", !", answer);
+  if (begin == kNowhere) return std::nullopt;
+  const std::string_view name = rule.substr(begin, rule.find("()", begin) - begin);
+  const std::string_view owner = function.substr(0, function.rfind(':') + 1);
+  Source found = function_with("", "bool " + std::string(owner) + std::string(name));
+  found.mistakes = mistakes;
+  return found.line == 0 ? std::nullopt : std::optional(found);
+}
 
 Source source_of(std::string_view folder, std::string_view name) {
-  const std::string wanted = "Rule::" + std::string(name);
-  for (const files::Embedded& file : source_files()) {
-    if (!file.name.starts_with(folder)) continue;
-    if (const std::size_t at = find_name(file.text, wanted); at != kNowhere)
-      return function_around(file, at);
-  }
-  return {};
+  return function_with(folder, "Rule::" + std::string(name));
 }
 
 }  // namespace step

@@ -2,26 +2,37 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "app/support/files/embedded.h"
+#include "raft/mistakes.h"
 
 namespace step {
 
 std::span<const files::Embedded> source_files();
 
+struct SourceLine {
+  std::size_t number = 0;
+  std::string_view text;
+  bool folded = false;  // it belongs to a mistake that is off (raft/mistakes.h)
+};
+
 // A line of that code. Lines count from 1.
 struct Source {
   std::string_view file;
   std::size_t line = 0;
-  std::string_view function;   // such as "Raft::handle_append"
-  std::size_t first_line = 0;  // where the comment above the function begins
-  std::string_view code;       // the function, from that line on
+  std::string_view function;    // such as "Raft::handle_append"
+  std::size_t first_line = 0;   // where the comment above the function begins
+  std::string_view code;        // the function, from that line on
+  raft::MistakeSet mistakes{};  // those that are on, with the bugs of an old model
 
   std::string text() const;  // FILE:LINE
-  std::vector<std::string_view> lines() const;
+  std::vector<SourceLine> lines() const;
+  // If the line takes its rule's answer from a function such as holds_lease(), returns that one.
+  std::optional<Source> answering() const;
 };
 
 // Finds the line that names `Rule::NAME` in a file of this folder, "raft" or "kv". If there is

@@ -45,7 +45,7 @@ constexpr std::array kBounds = {
     Bound{"--transfers", &explore::Bounds::transfers, 0, explore::kMostOfAKind},
     Bound{"--compactions", &explore::Bounds::compactions, 0, explore::kMostOfAKind},
     Bound{"--reads", &explore::Bounds::reads, 0, explore::kMostReads},
-    Bound{"--rules", &explore::Bounds::rules, raft::kOldestRules, raft::kNewestRules},
+    Bound{"--rules", &explore::Bounds::rules, sim::kOldestModel, sim::kModelVersion},
 };
 
 Status read_bounds(const Arguments& arguments, explore::Bounds& out) {
@@ -113,7 +113,7 @@ std::string bounds_text(const explore::Bounds& bounds) {
   if (bounds.reads > 0) out += ", " + counted(bounds.reads, "read");
   if (bounds.single_entries) out += ", one entry a message";
   if (bounds.pre_vote) out += ", pre-vote";
-  if (bounds.rules != raft::kNewestRules) out += ", rules " + std::to_string(bounds.rules);
+  if (bounds.rules != sim::kModelVersion) out += ", rules " + std::to_string(bounds.rules);
   const explore::Shard& shard = bounds.shard;
   if (shard.count == 1) return out;
   return out + ", shard " + std::to_string(shard.index + 1) + " of " + std::to_string(shard.count);

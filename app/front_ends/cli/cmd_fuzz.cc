@@ -101,8 +101,8 @@ Result<Campaign> read_campaign(const Arguments& arguments) {
   }
   out.spec.ticks = ticks.value_or(fuzz::usual_ticks(out.spec));
   RAFT_TRY_ASSIGN(const auto rules,
-                  arguments.number("--rules", raft::kOldestRules, raft::kNewestRules, ""));
-  out.spec.rules = rules.value_or(raft::kNewestRules);
+                  arguments.number("--rules", sim::kOldestModel, sim::kModelVersion, ""));
+  out.spec.rules = rules.value_or(sim::kModelVersion);
   out.reached = arguments.has("--reached");
   RAFT_TRY_ASSIGN(out.spec.mistake, arguments.mistake());
   if (arguments.has("--core")) {

@@ -21,7 +21,7 @@ bool breaks_rules(const sim::Command& command) {
 
 // Old runs keep their verdicts, unless they ask for these checks.
 bool is_reported_under(const sim::ClusterConfig& config) {
-  return config.check_invariants || raft::rule::kInvariantsAreChecked.in(config.rules);
+  return config.check_invariants || sim::since::kInvariantsAreChecked.in(config.rules);
 }
 
 // Returns true if there is a change of members among the entries.
@@ -87,15 +87,14 @@ void InvariantChecks::on_fact(const sim::Fact& fact, Findings& reported) {
 
 void InvariantChecks::refilled(NodeId node, raft::LogEnd reached) {
   const auto damage = damages_.find(node);
-  if (damage != damages_.end() &&
-      raft::ends_damage(damage->second.lost, reached, raft::kNewestRules))
+  if (damage != damages_.end() && raft::ends_damage(damage->second.lost, reached))
     damage->second.is_refilled = true;
 }
 
 void InvariantChecks::stored(const sim::Fact& write, Findings& findings) {
   const raft::LogEnd end{write.entries.back()->index, write.entries.back()->term};
   const auto damage = damages_.find(write.node);
-  if (damage != damages_.end() && raft::ends_damage(damage->second.lost, end, raft::kNewestRules))
+  if (damage != damages_.end() && raft::ends_damage(damage->second.lost, end))
     damage->second.stored_end = end.index;
 
   std::vector<Index>& changes = changes_[write.node];

@@ -20,7 +20,7 @@ raftarium_library(sim
   message_pattern.cc
   other_seed.cc
   names.cc)
-target_link_libraries(sim PUBLIC own kv raft words PRIVATE raft_wire storage raftarium::xxhash)
+target_link_libraries(sim PUBLIC models own kv raft words PRIVATE raft_wire storage raftarium::xxhash)
 if(EMSCRIPTEN)
   # A run seldom calls these, so they are compiled for a short download.
   set_source_files_properties(boot.cc cluster_commands.cc config.cc PROPERTIES COMPILE_OPTIONS -Oz)

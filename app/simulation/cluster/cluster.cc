@@ -7,7 +7,6 @@
 #include "app/simulation/cluster/first_members.h"
 #include "raft/assert.h"
 #include "raft/node_name.h"
-#include "raft/rules.h"
 #include "storage/plain_database.h"
 
 namespace sim {
@@ -69,7 +68,7 @@ Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::strin
     if (!state->config.boots.empty()) RAFT_TRY(state->write_drawn_database(slot));
   }
   const bool stored = !databases.empty() || state->stored_members;
-  if (stored && raft::rule::kNewNodeStartsAsTheFirstDid.in(state->config.rules))
+  if (stored && since::kNewNodeStartsAsTheFirstDid.in(state->config.rules))
     state->stored_members = first_members_of(state->nodes);
   RAFT_TRY(state->boot_all());
   state->measure_links();

@@ -8,7 +8,6 @@
 #include "app/simulation/cluster/watchers.h"
 #include "app/support/words/error.h"
 #include "raft/node_name.h"
-#include "raft/rules.h"
 
 namespace sim {
 
@@ -247,7 +246,7 @@ void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
   // Also drop a copy of an attempt that is still open. The copy could take effect after the
   // original was refused. Model version 5 does not drop the copy.
   if (!slot.open_tries.insert(attempt).second &&
-      raft::rule::kCopiesOfRequestsAreDropped.in(config.rules)) {
+      since::kCopiesOfRequestsAreDropped.in(config.rules)) {
     return lose(message, Loss::kCopyOfOpen);
   }
   note_passage(attempt.first, attempt.second, Passage::kArrived);
@@ -268,7 +267,7 @@ void Cluster::State::remark_on_lease(const NodeSlot& slot, const ClientTraffic& 
       asked.way == kv::ReadWay::kLease || (asked.way == kv::ReadWay::kUsual && by_option);
   if (!wants_lease || said_reads_safely || !kv::is_read(asked.command->op) ||
       slot.server->raft().role() != raft::Role::kLeader ||
-      !raft::rule::kLeaseNeedsSteadySettings.in(config.rules)) {
+      !since::kCoresLearnOthersSettings.in(config.rules)) {
     return;
   }
   const NodeId breaker = lease_breaker(slot.id);
@@ -286,7 +285,7 @@ void Cluster::State::send_answers(NodeSlot& slot) {
     traffic->attempt = found->second.attempt;
     if (answer.error != kv::ErrorKind::kNone) {
       slot.over.emplace(traffic->request, traffic->attempt);
-    } else if (raft::rule::kCopiesOfDoneRequestsAreDropped.in(config.rules)) {
+    } else if (since::kCopiesOfDoneRequestsAreDropped.in(config.rules)) {
       auto& done = slot.done[found->second.client.client];
       done = std::max(done, {traffic->request, traffic->attempt});
     }
@@ -356,7 +355,7 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
     // An earlier attempt that timed out may have taken effect, so the outcome is unknown. Model
     // version 5 reports a refusal instead.
     if (header_wrong && open.timeouts > 0 &&
-        raft::rule::kRefusalAfterTimeoutIsUnknown.in(config.rules)) {
+        since::kRefusalAfterTimeoutIsUnknown.in(config.rules)) {
       return finish(client, Outcome::kUnknown);
     }
     if (answer.error == kv::ErrorKind::kDropped) return finish(client, Outcome::kDropped);

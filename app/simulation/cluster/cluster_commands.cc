@@ -6,7 +6,6 @@
 #include "app/simulation/cluster/message_pattern.h"
 #include "app/support/words/error.h"
 #include "raft/node_name.h"
-#include "raft/rules.h"
 
 namespace sim {
 
@@ -47,7 +46,7 @@ class Executor {
     // If the core refuses to campaign, it reports that as a fact. Only model version 5 treats the
     // refusal as an error, which ends the run.
     const Status done = slot.server->raft().campaign();
-    if (!done && !raft::rule::kRefusedCampaignIsNoError.in(state_.config.rules)) return done;
+    if (!done && !since::kRefusedCampaignIsNoError.in(state_.config.rules)) return done;
     state_.drain(slot);
     return ok();
   }

@@ -41,7 +41,7 @@ Result<std::unique_ptr<storage::NodeStore>> Cluster::State::open_store(NodeSlot&
   const bool on_file = !slot.file.empty();
   NodeStore::Options options;
   options.rot_truncates = slot.mistakes.has(raft::Mistake::kRotTruncates);
-  options.rules = config.rules;
+  options.mistakes = with_bugs_of(config.rules);
   if (watchers != nullptr) options.watcher = &watchers->of(slot.id);
   auto store = on_file ? NodeStore::open(slot.file, options) : NodeStore::open(slot.disk, options);
   if (!store && store.error().code == Code::kNotFound) {
@@ -88,7 +88,7 @@ void Cluster::State::learn_sequences(const kv::Server& server) {
     const raft::EntryPtr entry = core.entry(i);
     if (!entry->data.empty() && entry->type == raft::EntryType::kNormal) learn_from(entry->data);
   }
-  if (!raft::rule::kClientsAvoidHiddenEntries.in(config.rules)) return;
+  if (!since::kClientsAvoidHiddenEntries.in(config.rules)) return;
   // Rows that cannot be read now cannot be read after a repair either.
   const auto hidden = static_cast<const storage::NodeStore&>(server.store()).data_past_damage();
   if (hidden) std::for_each(hidden->begin(), hidden->end(), learn_from);
@@ -108,7 +108,7 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
   const auto rot = [&](storage::Rot what, const std::string& row) -> Status {
     // Flipping the same bit again would heal the row.
     const auto before = std::count(slot.disk.rots().begin(), slot.disk.rots().end(), what);
-    const bool stays = raft::rule::kRotStaysRotten.in(config.rules);
+    const bool stays = since::kRotStaysRotten.in(config.rules);
     const bool rotten = stays && before >= (what.kind == storage::RotKind::kVote ? 2 : 1);
     // Recovery from a crash could undo the rot, or bring its row back. So recovery comes first.
     const bool crashed = !slot.server && slot.halted.empty();

@@ -170,7 +170,7 @@ void Cluster::State::send_synced(NodeSlot& slot) {
 // A stored log may name a former member that this cluster does not have. Nothing is sent to it.
 bool Cluster::State::is_absent(NodeId id) const {
   return id != raft::kNoNode && !has_node(id) && !config.program &&
-         raft::rule::kAbsentNodeIsSilent.in(config.rules);
+         since::kAbsentNodeIsSilent.in(config.rules);
 }
 
 // Halts a user's program that addresses a node that does not exist.

@@ -6,9 +6,7 @@
 #include "app/simulation/own_core/core.h"
 #include "app/support/words/error.h"
 #include "raft/assert.h"
-#include "raft/follow_model.h"
 #include "raft/node_name.h"
-#include "raft/rules.h"
 #include "storage/rot_recovery.h"
 
 namespace sim {
@@ -100,7 +98,6 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   const NodeOptions& options = options_of(slot.id);
   raft::Config core;
   core.id = slot.id;
-  raft::follow_model(config.rules, core);
   core.election_tick = options.election_tick;
   core.heartbeat_tick = options.heartbeat_tick;
   core.pre_vote = options.pre_vote;
@@ -124,6 +121,7 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   core.log_was_validated = !was_unvalidated && validates_changes(config);
   core.mistakes = slot.mistakes;
   core.rng = rng_of(Stream::kCore, slot.id.value, slot.boots);
+  follow_model(config.rules, core);
   return core;
 }
 
@@ -172,7 +170,8 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   if (config.program) {
     make_core = [&](const raft::Config& core, const kv::Store& on,
                     raft::Observer* observer) -> Result<std::unique_ptr<kv::Core>> {
-      return own::OwnCore::start(config.program, slot.told_votes, core, on, observer);
+      return own::OwnCore::start(config.program, slot.told_votes,
+                                 since::kOwnCoreHasDisk.in(config.rules), core, on, observer);
     };
   }
   auto server =
@@ -490,7 +489,7 @@ void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write,
   slot.last_fact = 0;
   // A halted node's disk finishes the write, but its server must not act on that.
   const bool server_learns =
-      slot.halted.empty() || !raft::rule::kHaltedNodeIgnoresItsDisk.in(config.rules);
+      slot.halted.empty() || !since::kHaltedNodeIgnoresItsDisk.in(config.rules);
   if (write.chunk > 0) {
     tell_node(
         FactKind::kNote, slot, {},
@@ -576,7 +575,7 @@ void Cluster::State::stop(NodeSlot& slot) {
   if (slot.server) {
     slot.told_votes = slot.server->raft().told_votes();
     slot.pasts = slot.server->take_earlier_pasts();
-    if (!raft::rule::kOwnCoreKeepsItsPast.in(config.rules)) slot.pasts.clear();
+    if (!since::kOwnCoreKeepsItsPast.in(config.rules)) slot.pasts.clear();
     if (slot.server->past()) slot.pasts.push_back(slot.server->past());
     slot.server->raft().ended();
   }
@@ -590,7 +589,7 @@ void Cluster::State::stop(NodeSlot& slot) {
   slot.last_sync_due = {};
   // The open attempts may still take effect, so late copies of them must be dropped, not refused.
   // Model version 5 serves copies that arrive after a crash.
-  if (raft::rule::kCopiesOfRequestsAreDropped.in(config.rules)) {
+  if (since::kCopiesOfRequestsAreDropped.in(config.rules)) {
     for (const auto& [ticket, open] : slot.tickets) {
       slot.over.emplace(open.request, open.attempt);
     }
@@ -630,7 +629,7 @@ void Cluster::State::crash(NodeSlot& slot, Lose what) {
                                                       : storage::Lose::kDisk;
   if (!slot.file.empty() && what == Lose::kDisk) storage::NodeStore::remove(slot.file);
   slot.disk.crash(rng_of(Stream::kCrash, slot.id.value, slot.crashes), lost);
-  if (raft::rule::kRotStaysRotten.in(config.rules)) storage::forget_undone_rot(slot.disk);
+  if (since::kRotStaysRotten.in(config.rules)) storage::forget_undone_rot(slot.disk);
   look_at_disk(slot);
 }
 

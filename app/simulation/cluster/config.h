@@ -10,6 +10,7 @@
 #include "app/simulation/cluster/boot.h"
 #include "app/simulation/cluster/compiled_once.h"
 #include "app/simulation/cluster/time.h"
+#include "app/simulation/models/models.h"
 #include "raft/config.h"
 #include "raft/result.h"
 #include "raft/types.h"
@@ -20,9 +21,6 @@ class Program;
 
 namespace sim {
 
-// Increases whenever a change to the code alters a run's digests. A recording is replayed with the
-// rules of the version that made it.
-inline constexpr std::uint64_t kModelVersion = raft::kNewestRules;
 inline constexpr std::uint64_t kMaxNodes = 9;
 
 // The options of one node, which `set` changes.

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "raft/membership.h"
-#include "raft/rules.h"
 #include "raft/stored_log.h"
 
 namespace own {
@@ -28,13 +27,14 @@ bool repeats_ready_for_ever(const Step& step, const OwnReady& ready) {
 }  // namespace
 
 std::unique_ptr<kv::Core> OwnCore::start(std::shared_ptr<Program> program, Votes told_votes,
-                                         const raft::Config& config, const kv::Store& store,
-                                         raft::Observer* observer) {
+                                         bool has_disk, const raft::Config& config,
+                                         const kv::Store& store, raft::Observer* observer) {
   auto core = std::make_unique<OwnCore>(OwnState{}, store, observer);
   core->program_ = std::move(program);
   core->told_votes_ = std::move(told_votes);
   core->id_ = config.id;
-  core->rules_ = config.rules;
+  core->mistakes_ = config.mistakes;
+  core->has_disk_ = has_disk;
   core->applied_ = config.applied;
   const auto stored = store.initial_state();
   const auto entries =
@@ -56,7 +56,7 @@ std::unique_ptr<kv::Core> OwnCore::start(std::shared_ptr<Program> program, Votes
   core->log_.reset(store.first_index());
   for (const raft::EntryPtr& entry : *entries) core->log_.push_back(entry);
 
-  auto disk = raft::rule::kOwnCoreHasDisk.in(config.rules) ? store.load_core_disk() : std::string();
+  auto disk = has_disk ? store.load_core_disk() : std::string();
   if (!disk) {
     core->halted_ = disk.error().message;
     return core;
@@ -125,7 +125,7 @@ std::shared_ptr<const OwnReady> OwnCore::ask(const Call& what) {
     return nullptr;
   }
   at_ = step;
-  Result<Answer> answer = read_answer(step->answer, numbers_, rules_ >= 7);
+  Result<Answer> answer = read_answer(step->answer, numbers_, has_disk_);
   std::string wrong = answer ? "" : answer.error().message;
   if (answer && answer->ready) {
     wrong = open_ == nullptr ? fault_in(*answer->ready) : "has a Ready, though one is open";

@@ -67,15 +67,15 @@ class OwnState {
   std::string halted_;
   std::string restart_due_;
   raft::MistakeSet mistakes_;
-  std::uint64_t rules_ = raft::kNewestRules;
+  bool has_disk_ = true;  // the protocol has the field `disk`; in old recordings it has not
 };
 
 class OwnCore final : public kv::Core, private OwnState {
  public:
   // Starts the program with the durable content of the store.
   static std::unique_ptr<kv::Core> start(std::shared_ptr<Program> program, Votes told_votes,
-                                         const raft::Config& config, const kv::Store& store,
-                                         raft::Observer* observer);
+                                         bool has_disk, const raft::Config& config,
+                                         const kv::Store& store, raft::Observer* observer);
   OwnCore(OwnState state, const raft::Storage& storage, raft::Observer* observer)
       : OwnState(std::move(state)), storage_(&storage), observer_(observer) {}
   ~OwnCore() override = default;
@@ -115,7 +115,6 @@ class OwnCore final : public kv::Core, private OwnState {
   raft::NodeStatus status() const override;
   const char* halted() const override { return halted_.empty() ? nullptr : halted_.c_str(); }
   const raft::MistakeSet& mistakes() const override { return mistakes_; }
-  std::uint64_t rules() const override { return rules_; }
   std::uint64_t hidden_state() const override;
 
   bool reads_by_log() const override { return true; }

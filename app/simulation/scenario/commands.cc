@@ -186,8 +186,8 @@ std::string print_nodes(const Nodes& line) { return std::to_string(line.nodes); 
 // rules 5
 Rules read_rules(Cursor& c) {
   return {c.number(
-      phrase("the version of a model from {1} to {2}", raft::kOldestRules, sim::kModelVersion),
-      raft::kOldestRules, sim::kModelVersion)};
+      phrase("the version of a model from {1} to {2}", sim::kOldestModel, sim::kModelVersion),
+      sim::kOldestModel, sim::kModelVersion)};
 }
 
 std::string print_rules(const Rules& line) { return std::to_string(line.rules); }

@@ -67,7 +67,7 @@ Result<Session> Session::replay(const Recording& recording, const Target& target
   state.finder_of(state.walk->line());
   const Status played = session.seek(target, progress);
   if (played) return session;
-  const bool other_model = recording.config.rules < raft::kOldestRules;
+  const bool other_model = recording.config.rules < sim::kOldestModel;
   if (other_model && played.error().code == Code::kCorruption) {
     return Error{Code::kCorruption, recorded + ", " + ours + ": " + played.error().message};
   }

@@ -51,7 +51,7 @@ std::string scenario_head(const Recording& recording, const std::string& images_
   if (!recording.title.empty()) head += "# " + scenario::printable(recording.title) + "\n";
   head += line_of(scenario::Seed{recording.config.seed});
   head += line_of(scenario::Nodes{recording.config.nodes});
-  head += line_of(scenario::Rules{std::max(recording.config.rules, raft::kOldestRules)});
+  head += line_of(scenario::Rules{std::max(recording.config.rules, sim::kOldestModel)});
   if (!recording.disk_images.empty()) head += line_of(scenario::DiskImages{images_folder});
   for (const sim::Boot& boot : recording.config.boots) head += line_of(boot);
   head += settings(recording.config);

@@ -325,7 +325,7 @@ std::uint64_t Session::checkpoint_bytes() const { return state_->timeline.bytes(
 void Session::set_checkpoint_budget(std::uint64_t bytes) { state_->timeline.set_budget(bytes); }
 
 std::uint64_t rules_of(const Session& session) {
-  return std::max(session.cluster().config().rules, raft::kOldestRules);
+  return std::max(session.cluster().config().rules, sim::kOldestModel);
 }
 
 words::Phrase violation_words(const check::Violation& violation) {

@@ -4,7 +4,6 @@
 
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/session/halts.h"
-#include "raft/rules.h"
 
 namespace session {
 

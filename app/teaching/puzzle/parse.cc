@@ -36,7 +36,7 @@ constexpr std::array kCounts = {
     Count{"transfers", &Bounds::transfers, 0, explore::kMostOfAKind},
     Count{"compactions", &Bounds::compactions, 0, explore::kMostOfAKind},
     Count{"reads", &Bounds::reads, 0, explore::kMostReads},
-    Count{"rules", &Bounds::rules, raft::kOldestRules, raft::kNewestRules},
+    Count{"rules", &Bounds::rules, sim::kOldestModel, sim::kModelVersion},
 };
 constexpr std::uint64_t kMostMoves = 99;
 

@@ -52,7 +52,8 @@ struct StepState {
   // The event that the user has opened from the tab Tick. There, the tab keeps its tick.
   std::optional<std::uint64_t> event_of_tick;
   bool sql_open = false;
-  step::Source source;  // the code that the dialog shows
+  step::Source source;            // the code that the dialog shows
+  bool unfolds_mistakes = false;  // in that dialog
 
   // Also opens the pane, which a step from one event to the next must not do.
   void show(StepTab wanted) {
