@@ -4,7 +4,9 @@ raftarium_core_library(kv
   past_state.cc
   server.cc
   server_reads.cc
+  server_sessions.cc
   server_snapshot.cc
+  server_waiting.cc
   snapshot.cc
   snapshot_receiver.cc
   snapshot_sender.cc

@@ -6,10 +6,12 @@ namespace kv {
 namespace {
 
 constexpr std::uint8_t kWholeAppend = 9;  // stands for Op::kAppend with Command::whole
+constexpr std::uint8_t kRepeats = 16;     // added to the first byte for Command::repeats
 
 void put_command(std::string& out, const Command& command) {
   const bool whole = command.op == Op::kAppend && command.whole;
-  out.push_back(static_cast<char>(whole ? kWholeAppend : static_cast<std::uint8_t>(command.op)));
+  const std::uint8_t op = whole ? kWholeAppend : static_cast<std::uint8_t>(command.op);
+  out.push_back(static_cast<char>(command.repeats ? op + kRepeats : op));
   put_number(out, command.client);
   if (command.client != 0) {
     put_number(out, command.sequence);
@@ -44,6 +46,8 @@ void put_command(std::string& out, const Command& command) {
 Command take_command(ByteReader& in, bool part_of_batch) {
   Command command;
   std::uint8_t op = in.byte();
+  command.repeats = op > kRepeats && !part_of_batch;
+  if (command.repeats) op = static_cast<std::uint8_t>(op - kRepeats);
   command.whole = op == kWholeAppend;
   if (command.whole) op = static_cast<std::uint8_t>(Op::kAppend);
   const auto last = static_cast<std::uint8_t>(part_of_batch ? Op::kScan : Op::kCompact);
@@ -179,7 +183,7 @@ Status check_limits(const Command& command) {
                                              std::to_string(command.ops.size())};
   }
   for (const Command& part : command.ops) {
-    if (part.op >= Op::kBatch || part.client != 0) {
+    if (part.op >= Op::kBatch || part.client != 0 || part.repeats) {
       return Error{Code::kInvalidArgument,
                    "a batch holds single operations on keys, without sessions"};
     }

@@ -48,6 +48,9 @@ struct Command {
   // append: refuse a result beyond kMaxValueBytes. Entries in old logs lack this flag, and
   // every node must still cut their result.
   bool whole = false;
+  // An earlier entry has this request or a later one of its client. So this entry must not take
+  // effect, even if the session has expired by then. A leader sets this only if that can happen.
+  bool repeats = false;
   bool operator==(const Command&) const = default;
 };
 
@@ -65,6 +68,7 @@ struct Output {
   std::vector<std::pair<std::string, std::string>> rows{};  // scan: the rows, ordered by key
   std::vector<Output> parts{};                              // batch: one for each operation
   bool too_large = false;  // append: the value would exceed kMaxValueBytes, so nothing has changed
+  bool expired = false;    // the session with the first result is gone; no session stores this
   bool operator==(const Output&) const = default;
 };
 

@@ -117,10 +117,11 @@ raft::Index Server::compactable(raft::Index wanted, raft::Index applied) const {
 Result<bool> Server::maintain() {
   if (!maintenance_due_ || !halted_.empty()) return false;
   maintenance_due_ = false;
-  // On a full disk the waiting writes come first. Only deleting rows may make room for them.
+  // On a full disk the waiting writes come first. Only deleting rows or chunks may make room for
+  // them.
   const bool deletes = store_->compacted_rows() > 0 && !receiver_.has_bad_chunks();
   if (wrong(Mistake::kFullDiskKeepsRows) && disk_is_full_) return false;
-  if (disk_is_full_ && !deletes) return false;
+  if (wrong(Mistake::kFullDiskKeepsChunks) && disk_is_full_ && !deletes) return false;
   const auto written = [this](const Status& done) -> Result<bool> {
     if (done) return true;
     if (done.error().code == Code::kUnavailable)

@@ -124,17 +124,22 @@ void Server::request(Ticket ticket, const Header& header, const Command& command
     if (way == ReadWay::kLease) mode = raft::ReadMode::kLease;
     return ask_for_index(ticket, {command, {}, {}, {}}, mode);
   } else if (answer.error == ErrorKind::kNone) {
-    Command proposed = command;
-    if (proposed.client != 0) proposed.session_limit = options_.session_limit;
-    bool whole = true;
-    if (wrong(Mistake::kOversizeAppendIsCut)) whole = false;
-    proposed.whole = whole && proposed.op == Op::kAppend;
-    for (Command& part : proposed.ops) part.whole = whole && part.op == Op::kAppend;
-    if (check_limits(proposed) && node_->propose(encode(proposed))) {
-      return remember(ticket, proposed);
-    }
-    answer.error = ErrorKind::kDropped;
+    return propose(std::move(answer), header, command);
   }
+  answers_.push_back(std::move(answer));
+}
+
+// Appends the request to the log, or gives `answer` with the reason why not.
+void Server::propose(Answer answer, const Header& header, Command command) {
+  if (command.client != 0) command.session_limit = options_.session_limit;
+  bool whole = true;
+  if (wrong(Mistake::kOversizeAppendIsCut)) whole = false;
+  command.whole = whole && command.op == Op::kAppend;
+  for (Command& part : command.ops) part.whole = whole && part.op == Op::kAppend;
+  const bool admitted = admit_write(header, command);
+  if (admitted && check_limits(command) && node_->propose(encode(command)))
+    return remember(answer.ticket, command);
+  answer.error = admitted ? ErrorKind::kDropped : ErrorKind::kSessionExpired;
   answers_.push_back(std::move(answer));
 }
 
@@ -193,7 +198,9 @@ void Server::answer_unapplied(const Pending& pending) {
 }
 
 void Server::give_result(Ticket ticket, const Output& output, raft::Index index) {
-  const ErrorKind error = output.too_large ? ErrorKind::kTooLarge : ErrorKind::kNone;
+  const ErrorKind error = output.too_large ? ErrorKind::kTooLarge
+                          : output.expired ? ErrorKind::kSessionExpired
+                                           : ErrorKind::kNone;
   answers_.push_back({ticket, error, raft::kNoNode, output, index});
 }
 
@@ -261,8 +268,11 @@ Result<Round> Server::persist_ready() {
     node_->persisted(ready.id);
     return round;
   }
-  outstanding_.push_back({ready.id, round.number, writes, std::move(ready.messages_after_sync),
-                          std::move(owed), true, ready.snapshot != nullptr});
+  round.joined = !writes && owed.empty() && joins_last_round(ready);
+  if (!round.joined) {
+    outstanding_.push_back({ready.id, round.number, writes, std::move(ready.messages_after_sync),
+                            std::move(owed), true, ready.snapshot != nullptr});
+  }
   RAFT_TRY(write_waiting(round));
   finish_rounds();
   return round;
@@ -351,28 +361,15 @@ void Server::note_room() {
   update_may_lead();
 }
 
-// A leader answers no client before its own disk has the entry, and its heartbeats prevent an
-// election. So it steps down when its disk hangs, provided that the others can do without it
-// (docs/storage.md).
-void Server::watch_disk() {
-  if (wrong(Mistake::kStalledLeaderStays)) return;
-  const bool waiting = !outstanding_.empty() && !disk_is_full_;
-  ticks_waiting_for_disk_ = waiting ? ticks_waiting_for_disk_ + 1 : 0;
-  if (ticks_waiting_for_disk_ <= election_tick_ || node_->role() != raft::Role::kLeader) return;
-  // A program of the user's own decides for itself.
-  if (node_->built_in() == nullptr) return;
-  const bool others_have_stored_more = node_->commit() > node_->status().durable;
-  if (!others_have_stored_more) return;
-  disk_is_stalled_ = true;
-  update_may_lead();
-}
-
 void Server::update_may_lead() {
   node_->set_may_lead(!disk_is_full_ && !disk_is_stalled_,
                       disk_is_stalled_ ? raft::Reason::kDiskStalled : raft::Reason::kDiskFull);
 }
 
 void Server::log_durable(std::uint64_t number) {
+  bool runs = halted_.empty();
+  if (wrong(Mistake::kHaltedServerHeedsDisk)) runs = true;
+  if (!runs) return;
   does(Rule::kWriteDurable);
   durable_round_ = number;
   ticks_waiting_for_disk_ = 0;
@@ -393,7 +390,8 @@ void Server::finish_rounds() {
     const Outstanding done = std::move(first);
     outstanding_.pop_front();
     if (done.installs) receiver_.installed();
-    if (watcher_ != nullptr) watcher_->finished(done.number);
+    for (std::uint64_t later = 0; watcher_ != nullptr && later <= done.joined; ++later)
+      watcher_->finished(done.number + later);
     if (done.of_raft) node_->persisted(done.id);
     for (const ChunkAnswer& answer : done.chunks) receiver_.durable(as_receiver(), answer);
   }
@@ -489,11 +487,14 @@ Status Server::apply_entry(const raft::Entry& entry, ApplyWrite& write) {
       halt("a committed entry of its log cannot be read");
       return command.error();
     }
-    if (watcher_ != nullptr && machine_.has_applied(*command))
+    if (watcher_ != nullptr && (command->repeats || machine_.has_applied(*command)))
       does(Rule::kRepeatedRequest, entry.index.value, command->client);
     bool skips_repeats = true;
     if (wrong(Mistake::kNoDedupe)) skips_repeats = false;
     output = machine_.apply(*command, entry.index, skips_repeats, write);
+    if (const auto last = logged_.sequences.find(command->client);
+        last != logged_.sequences.end() && last->second <= command->sequence)
+      logged_.sequences.erase(last);
     if (command->op == Op::kCompact && command->compact_index < entry.index)
       compact_goal_ = std::max(compact_goal_, command->compact_index);
   }

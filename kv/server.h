@@ -37,6 +37,8 @@ enum class ErrorKind : std::uint8_t {
   kStoreNotMatch,  // the request names another node
   kDropped,        // Raft did not take the proposal
   kTooLarge,       // an append would exceed kMaxValueBytes, so this attempt has no effect
+  // This attempt has no effect. An earlier one may have had, but its session would be gone by now.
+  kSessionExpired,
 };
 
 struct Answer {
@@ -52,6 +54,10 @@ struct Header {
   std::optional<raft::NodeId> store;
   std::optional<raft::Term> term;
   std::optional<std::uint64_t> conf_version;
+  // An index that was committed before the first attempt of this write. With it, the server can
+  // tell a new client from one whose session has expired (thesis 6.3). Without it, the client
+  // counts as new.
+  std::optional<raft::Index> since{};
 };
 
 // How a read is answered (thesis section 6.4). Of these only kLocal may be stale.
@@ -97,6 +103,7 @@ struct Round {
   std::uint64_t chunks = 0;             // the number of chunks in that snapshot
   std::vector<raft::Message> messages;  // may be sent at once
   raft::Index deferred{};  // the last committed entry that began to wait in this round; 0: none
+  bool joined = false;  // it only waits for an earlier round, and has no messages of its own left
 };
 
 // A message that may be sent, because the writes that it waited for are durable.
@@ -133,8 +140,9 @@ class ServerState {
     bool wrote = false;
     std::vector<raft::Message> after_sync;
     std::vector<ChunkAnswer> chunks;
-    bool of_raft = true;    // false for a snapshot chunk, which has no `id`
-    bool installs = false;  // the write installs a snapshot
+    bool of_raft = true;       // false for a snapshot chunk, which has no `id`
+    bool installs = false;     // the write installs a snapshot
+    std::uint64_t joined = 0;  // how many of the next rounds it stands for, too
   };
   // Applied entries that found no room on the disk.
   struct UnwrittenApply {
@@ -162,6 +170,13 @@ class ServerState {
   std::vector<Note> notes_;
   raft::HardStateWriter hard_state_writer_;
   std::deque<Pending> pending_;  // in the order of proposal: by term, then by index
+  // The last request of each client among the unapplied entries up to `through`, in a leader's
+  // term.
+  struct Logged {
+    raft::Term term;
+    raft::Index through;
+    std::map<std::uint64_t, std::uint64_t> sequences;
+  } logged_;
   std::map<Ticket, Read> reads_;
   std::vector<Answer> answers_;
   std::vector<raft::EntryPtr> to_apply_;
@@ -174,6 +189,13 @@ class ServerState {
   bool disk_is_full_ = false;
   std::uint64_t ticks_waiting_for_disk_ = 0;  // since the disk last finished a write of the log
   bool disk_is_stalled_ = false;
+  // How fast the others commit while a leader waits for its own disk.
+  struct OthersPace {
+    std::uint64_t ticks = 0;
+    std::list<std::pair<raft::Index, std::uint64_t>> open;  // the log's end, and the tick of that
+    raft::Index seen;                                       // the log's end at the last tick
+    raft::Index quick;  // the last entry that they committed within half an election timeout
+  } pace_;
   // The merged writes of the Readies that did not fit on the disk; nullopt if none wait.
   std::optional<LogWrite> unwritten_log_;
   raft::SnapshotPtr unwritten_install_;  // the snapshot in it
@@ -330,6 +352,7 @@ class Server : private ServerState {
   void expire_lost_reads();
   void take_committed(const std::vector<raft::EntryPtr>& entries, Round& round);
   void apply_change(const raft::Entry& entry, ApplyWrite& write);
+  void propose(Answer answer, const Header& header, Command command);
   void remember(Ticket ticket, const Command& command);
   bool is_settled(const Pending& pending, raft::Index index, raft::Term term) const;
   void give_result(Ticket ticket, const Output& output, raft::Index index);
@@ -339,6 +362,16 @@ class Server : private ServerState {
   void answer_unapplied(const Pending& pending);
   void refuse_stale(Ticket ticket);
   void finish_rounds();
+  // Sessions (kv/server_sessions.cc).
+  bool has_sessions_from(raft::Index first) const;
+  bool admit_write(const Header& header, Command& command);
+  bool is_logged(const Command& command);
+  // Waiting for a slow disk (kv/server_waiting.cc).
+  Outstanding* find_waiting(const std::function<bool(Outstanding&)>& fits);
+  bool joins_last_round(raft::Ready& ready);
+  bool replaces_waiting_answer(ChunkAnswer& answer);
+  void watch_disk();
+  void measure_others();
   // kv/server_snapshot.cc
   void start_transfers(std::vector<raft::Message>& messages);
   void report_transfers();
@@ -366,7 +399,6 @@ class Server : private ServerState {
   bool apply_waits_for_write() const;
   bool found_no_room(const Status& written) const;
   bool must_halt(const Status& written) const;
-  void watch_disk();
   void update_may_lead();
   Status apply_entry(const raft::Entry& entry, ApplyWrite& write);
   // Writes `unwritten_apply_` and answers its requests. If the disk is full, both wait.

@@ -70,7 +70,7 @@ std::vector<Note> Server::take_notes() {
 void Server::receive(const SnapshotChunk& chunk) {
   if (!halted_.empty()) return;
   if (std::optional<ChunkAnswer> answer = receiver_.receive(as_receiver(), chunk)) {
-    answer_when_durable(*std::move(answer), false);
+    if (!replaces_waiting_answer(*answer)) answer_when_durable(*std::move(answer), false);
     finish_rounds();
   }
 }
@@ -156,9 +156,7 @@ void Server::answer_covered(raft::Index index, raft::Term term) {
 }
 
 // True if the server can know whether the request is part of a snapshot through `covered`. Only the
-// sessions show that. They expire in the order of the log, by limits that other leaders have
-// chosen. So a missing session proves something only if none can have expired, or if one from
-// before the request survives.
+// sessions show that. A missing session proves something only if it cannot have expired.
 bool Server::knows_outcome(const Pending& pending, raft::Index covered) const {
   if (pending.index > covered || pending.reads) return true;
   if (pending.client == 0) return false;
@@ -168,9 +166,7 @@ bool Server::knows_outcome(const Pending& pending, raft::Index covered) const {
     return session->second.sequence == pending.sequence;
   if (wrong(Mistake::kAnySessionProves))
     return found || options_.session_limit == 0 || sessions().size() < options_.session_limit;
-  return sessions().size() < options_.least_session_limit ||
-         std::any_of(sessions().begin(), sessions().end(),
-                     [&pending](const auto& other) { return other.second.index < pending.index; });
+  return has_sessions_from(pending.index);
 }
 
 }  // namespace kv

@@ -35,6 +35,7 @@ Output StateMachine::apply(const Command& command, raft::Index index, bool dedup
     Result<Output> before = decode_output(sessions().at(command.client).result);
     return before ? *before : Output{};
   }
+  if (dedupe && command.repeats) return {.expired = true};
   Output output = execute(command, index, write);
   const Session session{command.sequence, encode(output), index};
   set_session(command.client, session);

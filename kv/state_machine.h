@@ -26,6 +26,8 @@ class StateMachine {
   Output apply(const Command& command, raft::Index index, bool dedupe, ApplyWrite& write);
   // True if the client's session shows that this write has taken effect already.
   bool has_applied(const Command& command) const;
+  // Returns the entry of the session that expires next. REQUIRES: there is a session.
+  raft::Index oldest_session() const { return tables_->by_age.begin()->first; }
   // Makes the changes of apply() final. Call it once their write is stored.
   void keep() { before_.clear(); }
   // Rolls rows and sessions back to the last keep(), so that they match the applied index while the

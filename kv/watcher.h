@@ -23,6 +23,7 @@ enum class Rule : std::uint8_t {
   kReadIndexApplied,  // the read index
   kReadOutdated,      // the term in which the read began
   kChangeAtFollower,
+  kSessionMayHaveExpired,  // the client, and the index that its request names
   // --- Ready
   kWrites,
   kDiskFull,

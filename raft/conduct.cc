@@ -108,6 +108,7 @@ class ConductWriter {
     log();
     append_members(core_.members_, names_, out_);
     out_.push_back(core_.may_lead_ ? 1 : 0);
+    number(core_.lacks_committed() ? core_.missed_commit_.index.value : 0);
     own_messages();
     number(core_.held_reads_.size());
     for (const auto& [request, mode] : core_.held_reads_) {

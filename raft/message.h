@@ -126,6 +126,10 @@ inline constexpr std::string_view kCampaignTransfer = "CampaignTransfer";
 // after reject_hint. It may have acknowledged those entries earlier.
 inline constexpr std::string_view kLostEntries = "LostEntries";
 
+// The context of a refusal that answers a vote request of an older term. The refusal has the
+// voter's term, but says nothing about an election in that term.
+inline constexpr std::string_view kOlderRequest = "OlderRequest";
+
 // True for replies, which only members may send.
 bool is_reply(MessageType type);
 // True for messages that a node sends only to itself or its storage. step() refuses them.

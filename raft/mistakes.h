@@ -57,25 +57,32 @@ enum class Mistake : std::uint8_t {
   kSyncErrorIgnored,
   kAskBeforeSync,
   kReadBeforeApply,
+  kExpiredSessionIsNew,
   // --- Retired bugs of the core
-  kNewLeaderIgnoresLease,      // it commits while the old leader's lease may still run
-  kLeaseOutlivesTransfer,      // an aborted transfer brings the lease back
-  kLeaseOneTickLong,           // the lease ignores that nodes tick at different times
-  kSnapshotHaltsLeader,        // a follower's snapshot is taken for a second leader's
-  kSlowVoteUsesUpTimeout,      // storing a vote does not reset the election timer
-  kOlderChangeLooksOpen,       // a start commits no change of members
-  kLoneLeaderReadsEarly,       // the only voter reads before it has committed in its term
-  kJointOfOneWaits,            // the only voter of a joint configuration asks for confirmation
-  kNewMembersConfirmNoRead,    // a change of members does not count the answers again
-  kHeartbeatsShareNumber,      // a late reply counts for a later heartbeat
-  kLeaseOutlivesSettings,      // promises stay valid when the settings change
-  kOldTimeoutStays,            // a new election_tick does not draw a new limit
-  kAbortedTransferStaysJoint,  // nothing proposes again to leave the joint configuration
-  kDroppedChangeIsPending,     // a dropped change of members blocks the next one
-  kRemovedLeaderStops,         // a removed leader that stays in office commits nothing more
-  kRemovedLeaderIsUnheard,     // followers refuse such a leader's read index
-  kDamageEndsAtLostTerm,       // entries of a lower term never make a damaged log whole
-  kCommitIsNotStored,          // a write drops the commit index of an earlier Ready
+  kNewLeaderIgnoresLease,       // it commits while the old leader's lease may still run
+  kLeaseOutlivesTransfer,       // an aborted transfer brings the lease back
+  kLeaseOneTickLong,            // the lease ignores that nodes tick at different times
+  kSnapshotHaltsLeader,         // a follower's snapshot is taken for a second leader's
+  kSlowVoteUsesUpTimeout,       // storing a vote does not reset the election timer
+  kOlderChangeLooksOpen,        // a start commits no change of members
+  kLoneLeaderReadsEarly,        // the only voter reads before it has committed in its term
+  kJointOfOneWaits,             // the only voter of a joint configuration asks for confirmation
+  kNewMembersConfirmNoRead,     // a change of members does not count the answers again
+  kHeartbeatsShareNumber,       // a late reply counts for a later heartbeat
+  kLeaseOutlivesSettings,       // promises stay valid when the settings change
+  kOldTimeoutStays,             // a new election_tick does not draw a new limit
+  kAbortedTransferStaysJoint,   // nothing proposes again to leave the joint configuration
+  kDroppedChangeIsPending,      // a dropped change of members blocks the next one
+  kRemovedLeaderStops,          // a removed leader that stays in office commits nothing more
+  kRemovedLeaderIsUnheard,      // followers refuse such a leader's read index
+  kDamageEndsAtLostTerm,        // entries of a lower term never make a damaged log whole
+  kCommitIsNotStored,           // a write drops the commit index of an earlier Ready
+  kTimeoutIgnoresUnstoredTerm,  // a slow disk lets the term run away
+  kOutdatedMemberCampaigns,     // a member that can never win deposes every leader
+  kLeaderMissesChange,          // a leader never learns that a change of members is committed
+  kLatePreVoteCounts,           // a pre-vote for an earlier term counts for the next one
+  kOldRefusalCounts,            // the refusal of an old request counts in a later election
+  kOlderEntriesFreeRoom,        // applying older entries lets a leader exceed max_uncommitted_size
   // --- Retired bugs of the server
   kOpenRequestIsRefused,        // a request is refused although it may still take effect
   kFullDiskKeepsRowsAhead,      // rows in memory stay ahead of the applied index
@@ -96,15 +103,22 @@ enum class Mistake : std::uint8_t {
   kChunksOverdrawRate,          // large and repeated chunks exceed the rate
   kFailedSnapshotStopsClock,    // the pause after a failed snapshot never ends
   kRemovalHidesTransferEnd,     // the core is not told that a removal has ended a transfer
+  kSlowLeaderStepsDown,         // it steps down although the others' disks are slow, too
+  kEveryRoundWaits,             // a full or hanging disk queues a round for each heartbeat
+  kHaltedServerHeedsDisk,       // a halted server acts on a finished write
+  kFullDiskKeepsChunks,         // a full disk deletes no needless chunks
   // --- Retired bugs of the store
-  kFullDiskEndsDamage,     // a write without room reads a damaged log again
-  kChecksumsComeFromDisk,  // a rotten checksum is passed on
+  kFullDiskEndsDamage,      // a write without room reads a damaged log again
+  kChecksumsComeFromDisk,   // a rotten checksum is passed on
+  kFailedRollbackIsNoRoom,  // a disk error is lost if the disk is also full
+  kRecoveryIsNotSynced,     // a second crash undoes the rot of a crashed node
+  kRotHitsKey,              // rot changes a row's key, and then outlives the row
 };
 // The first kMistakes have a name. Recordings store names, so each name is a promise for ever.
 inline constexpr std::uint64_t kMistakes =
     static_cast<std::uint64_t>(Mistake::kNewLeaderIgnoresLease);
 inline constexpr std::uint64_t kMistakesAndBugs =
-    static_cast<std::uint64_t>(Mistake::kChecksumsComeFromDisk) + 1;
+    static_cast<std::uint64_t>(Mistake::kRotHitsKey) + 1;
 
 // Returns the name in scenarios and JSON, such as "vote-twice". REQUIRES: it has one.
 std::string_view mistake_name(Mistake mistake);

@@ -151,6 +151,11 @@ void Raft::tick() {
   if (!asks(Rule::kElectionTimeout, timer_.elapsed >= timer_.limit)) return;
   // A node that may not lead, such as a learner, ignores its timer. hup() checks the rest.
   if (asks(Rule::kTimeoutWithoutRight, !promotable())) return;
+  // A node with a slow disk would raise its term faster than its vote requests can leave.
+  bool unstored = term_ > durable_term_ && !config_.hand_out_own_messages;
+  if (wrong(Mistake::kTimeoutIgnoresUnstoredTerm)) unstored = false;
+  if (asks(Rule::kTermNotStored, unstored)) return;
+  if (asks(Rule::kLacksCommitted, lacks_committed(), missed_commit_.index)) return;
   rewind_timer();
   (void)hup(Reason::kElectionTimeout, usual_campaign());
 }
@@ -198,7 +203,7 @@ Status Raft::step(const Message& message) {
   }
   if (check_term(message)) RAFT_TRY(step_in_role(message));
   if (message.commit_term.value > 0) [[unlikely]]
-    learn_of_change(message);
+    learn_of_commit(message);
   if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
   return ok();
 }
@@ -277,7 +282,7 @@ bool Raft::must_answer_older_term(const Message& message) const {
 // answer the node's requests of older terms, or it would be stuck alone in its higher term.
 bool Raft::can_spread_term(NodeId peer) const {
   if (!config_.answer_leader_when_stuck) return true;
-  return promotable() && !config_.pre_vote && is_voter(members_, peer);
+  return promotable() && !lacks_committed() && !config_.pre_vote && is_voter(members_, peer);
 }
 
 // Refuses a request of an older term. The reply has this member's term, but no index. The
@@ -287,7 +292,8 @@ void Raft::reject_older_term(const Message& request) {
   const bool vote = request.type == MessageType::kPreVote || request.type == MessageType::kVote;
   does(Rule::kAnswersOlderTerm, request);
   report().older_term_refused(request);
-  if (vote) return send_vote_refusal(request);
+  if (wrong(Mistake::kOldRefusalCounts) && vote) return send_vote_refusal(request);
+  if (vote) return send_vote_refusal(request, kOlderRequest);
   // When etcd answers an old leader, it does not set `reject`.
   send({.type = MessageType::kAppendReply, .to = request.from, .reject = config_.answer_old_terms});
 }

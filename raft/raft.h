@@ -90,6 +90,11 @@ class Raft {
   Progress* mutable_progress(NodeId peer) { return find_progress(progress_, peer); }
   NodeId transferee() const { return transferee_; }
   bool holds_lease() const;
+  // True if this member knows of a committed entry that its log lacks. It cannot win an election.
+  bool lacks_committed() const {
+    return missed_commit_.index > log_.committed() &&
+           !log_.matches(missed_commit_.index, missed_commit_.term);
+  }
   const char* halted() const { return halted_; }
   NodeStatus status() const;
   void status(NodeStatus& out) const;
@@ -164,7 +169,7 @@ class Raft {
   bool is_free_to_vote(const Message& request) const;
   void grant_vote(const Message& request);
   void refuse_vote(const Message& request, Reason reason);
-  void send_vote_refusal(const Message& request);
+  void send_vote_refusal(const Message& request, Context context = {});
   void handle_vote_reply(const Message& message);
 
   // --- raft_follower.cc
@@ -176,6 +181,7 @@ class Raft {
   void append_from_leader(std::span<const EntryPtr> entries, NodeId leader);
   void commit_from_leader(Index commit, NodeId leader);
   void acknowledge(NodeId leader, Index index);
+  void acknowledge(const Message& append, Index index);
   void accept_committed(const Message& append);
   void refuse_append(const Message& append);
   void roll_back_and_retry(const Message& append);
@@ -227,8 +233,11 @@ class Raft {
   void commit_older_change();
   // Adds this member's commit index to a message (Config::votes_carry_commit).
   Message with_commit(Message message) const;
+  void learn_of_commit(const Message& message);
   void learn_of_change(const Message& message);
   void learn_from_damaged(const Message& reply);
+  void learn_of_missed_commit(const Message& message);
+  bool leader_may_miss_change(const Message& append) const;
 
   // --- raft_transfer.cc
   void handle_transfer(NodeId to);
@@ -290,6 +299,7 @@ class Raft {
   bool restarted_ = false;                    // the stored term was above 0 at the start
   std::optional<std::uint64_t> answered_at_;  // tick of the last heartbeat reply
   Term durable_term_;
+  LogEnd missed_commit_;  // the highest commit that a node outside the voters has reported
   // Reads that wait until this leader has committed an entry of its own term.
   std::vector<std::pair<Message, ReadMode>> held_reads_;
   std::vector<ReadState> read_states_;

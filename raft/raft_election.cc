@@ -208,8 +208,10 @@ void Raft::grant_vote(const Message& request) {
                 .to = request.from,
                 .term = request.term,
                 .context = read_context(owes ? lease_owed() : 0)};
-  // A member that starts no election can pass on its commit index only in its replies.
-  const bool tells_commit = !promotable() && (!pre || term_ < request.term);
+  // The candidate may have missed the commit of a change. A granted pre-vote must not tell of a
+  // commit in the term that it is for (learn_of_change).
+  bool tells_commit = !pre || term_ < request.term;
+  if (wrong(Mistake::kLeaderMissesChange) && promotable()) tells_commit = false;
   send(tells_commit ? with_commit(std::move(reply)) : std::move(reply));
 }
 
@@ -218,11 +220,12 @@ void Raft::refuse_vote(const Message& request, Reason reason) {
   send_vote_refusal(request);
 }
 
-void Raft::send_vote_refusal(const Message& request) {
+void Raft::send_vote_refusal(const Message& request, Context context) {
   const bool pre = request.type == MessageType::kPreVote;
   send(with_commit({.type = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply,
                     .to = request.from,
-                    .reject = true}));
+                    .reject = true,
+                    .context = std::move(context)}));
 }
 
 void Raft::handle_vote_reply(const Message& message) {
@@ -233,6 +236,14 @@ void Raft::handle_vote_reply(const Message& message) {
     report().vote_reply_ignored(message);
     return;
   }
+  // A granted pre-vote has the term that it is for.
+  bool late = pre && !message.reject && message.term.value != term_.value + 1;
+  if (wrong(Mistake::kLatePreVoteCounts)) late = false;
+  if (asks(Rule::kOtherElection, late || message.context == kOlderRequest, message))
+    return report().vote_reply_ignored(message);
+  bool brings_commit = !message.reject && message.commit_term.value > 0;
+  if (wrong(Mistake::kLeaderMissesChange)) brings_commit = false;
+  if (brings_commit) learn_of_change(message);
   report().vote_reply_received(message);
   const bool known = std::any_of(votes_.begin(), votes_.end(),
                                  [&](const auto& vote) { return vote.first == message.from; });

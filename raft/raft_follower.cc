@@ -79,7 +79,7 @@ void Raft::handle_append(const Message& append) {
   if (wrong(Mistake::kApplyOnAppend)) commit = last_index_of(append);
   commit_from_leader(commit, append.from);
   does(Rule::kAcknowledges, append);
-  acknowledge(append.from, last_index_of(append));
+  acknowledge(append, last_index_of(append));
 }
 
 // Returns the append's entries from the first one that this log does not have. A late or duplicated
@@ -120,9 +120,16 @@ void Raft::acknowledge(NodeId leader, Index index) {
   send({.type = MessageType::kAppendReply, .to = leader, .index = index});
 }
 
+void Raft::acknowledge(const Message& append, Index index) {
+  if (append.commit < log_.committed() && leader_may_miss_change(append)) [[unlikely]]
+    return send(
+        with_commit({.type = MessageType::kAppendReply, .to = append.from, .index = index}));
+  acknowledge(append.from, index);
+}
+
 void Raft::accept_committed(const Message& append) {
   report().append_below_commit(append);
-  acknowledge(append.from, log_.held_commit());
+  acknowledge(append, log_.held_commit());
 }
 
 void Raft::refuse_append(const Message& append) {

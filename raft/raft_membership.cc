@@ -140,13 +140,30 @@ Message Raft::with_commit(Message message) const {
   return message;
 }
 
-// A member that has missed the commit of a change goes by the old members. It may then refuse every
-// candidate and never win itself, so no leader could bring the news. It learns of the commit from
-// a vote request or its reply instead. Other commits can wait for a leader.
-void Raft::learn_of_change(const Message& message) {
+// True if this follower knows of a committed change that the append's sender takes for uncommitted.
+// Compacted entries may have held one, too.
+bool Raft::leader_may_miss_change(const Message& append) const {
+  if (wrong(Mistake::kLeaderMissesChange)) return false;
+  return next_index(append.commit) < log_.first_index() ||
+         log_.last_change_in(append.commit, log_.held_commit()).value > 0;
+}
+
+// Handles the commit index in a message that with_commit() has made.
+void Raft::learn_of_commit(const Message& message) {
   if (halted_ != nullptr) return;
+  learn_of_change(message);
   if (message.type == MessageType::kAppendReply) return learn_from_damaged(message);
-  if (role_ == Role::kLeader) return;
+  learn_of_missed_commit(message);
+}
+
+// A member that has missed the commit of a change goes by the old members. It may then refuse every
+// candidate and never win itself, so no leader could bring the news. As a leader it may wait for
+// members that are gone. It learns of the commit from a vote request or a reply instead. Other
+// commits can wait for a leader.
+void Raft::learn_of_change(const Message& message) {
+  if (wrong(Mistake::kLeaderMissesChange) &&
+      (role_ == Role::kLeader || message.type == MessageType::kAppendReply))
+    return;
   // The sender of a pre-vote request, or of a granted pre-vote, is still in an earlier term.
   const bool pre_vote = message.type == MessageType::kPreVote ||
                         (message.type == MessageType::kPreVoteReply && !message.reject);
@@ -166,13 +183,14 @@ void Raft::learn_of_change(const Message& message) {
   // a grant it goes on: it may win with the members before or after this one change.
   const bool is_request =
       message.type == MessageType::kVote || message.type == MessageType::kPreVote;
-  if (role_ != Role::kFollower && (is_request || message.reject))
+  const bool campaigns = role_ == Role::kCandidate || role_ == Role::kPreCandidate;
+  if (campaigns && (is_request || message.reject))
     become_follower(term_, kNoNode, Reason::kVoterSaid, message.from);
 }
 
 // A follower with a damaged log may need a snapshot, and takes none that is older than its state.
 // If the leader has missed that commit, and needs this follower for a majority, neither could go
-// on. A leader commits only by counting, so it steps down to take the follower's word.
+// on. So the leader steps down, and takes the follower's word.
 void Raft::learn_from_damaged(const Message& reply) {
   const Index before = log_.committed();
   if (role_ != Role::kLeader || reply.term != term_) return;
@@ -180,6 +198,17 @@ void Raft::learn_from_damaged(const Message& reply) {
   become_follower(term_, kNoNode, Reason::kVoterSaid, reply.from);
   log_.commit_to(reply.commit);
   report().committed_by(reply.from, Reason::kVoterSaid, before);
+}
+
+// A node outside this member's voters asks for its vote, so the members have changed. If that node
+// knows of a committed entry that this log lacks, this member can never win (section 5.4.1). Its
+// elections would not even reach that node, and only raise a term that deposes every leader.
+void Raft::learn_of_missed_commit(const Message& message) {
+  if (wrong(Mistake::kOutdatedMemberCampaigns)) return;
+  if (is_voter(members_, message.from) || message.commit <= missed_commit_.index) return;
+  missed_commit_ = {message.commit, message.commit_term};
+  if (lacks_committed() && (role_ == Role::kCandidate || role_ == Role::kPreCandidate))
+    become_follower(term_, kNoNode, Reason::kVoterSaid, message.from);
 }
 
 }  // namespace raft

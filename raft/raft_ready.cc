@@ -81,6 +81,11 @@ void Raft::ready(Ready& out) {
   // Most Readies leave nothing to do in persisted().
   const bool writes = unstable || stores_vote || out.snapshot != nullptr || term_ != durable_term_;
   if (!writes && outstanding_.empty() && to_self_.empty()) return;
+  // While the disk is full or hangs, most Readies add nothing to the one before them.
+  if (!outstanding_.empty() && !out.must_sync && to_self_.size() == to_self_taken_) {
+    const ReadyId& last = outstanding_.back().id;
+    if (id == ReadyId{id.number, last.term, last.last_index, last.last_term, {}}) return;
+  }
   outstanding_.push_back({id, to_self_.size() - to_self_taken_, stores_vote});
   to_self_taken_ = to_self_.size();
 }
@@ -155,7 +160,12 @@ void Raft::applied(Index index) {
   if (uncommitted_bytes_ > 0) {
     const Index first = std::max(next_index(log_.applied()), log_.first_index());
     for (Index i = first; i <= index; i = next_index(i)) {
-      uncommitted_bytes_ -= std::min<std::uint64_t>(uncommitted_bytes_, log_.entry(i)->data.size());
+      // Only this leader's own entries were counted.
+      const EntryPtr entry = log_.entry(i);
+      bool counted = entry->term == term_;
+      if (wrong(Mistake::kOlderEntriesFreeRoom)) counted = true;
+      if (counted)
+        uncommitted_bytes_ -= std::min<std::uint64_t>(uncommitted_bytes_, entry->data.size());
     }
   }
   log_.applied_to(index);
@@ -188,6 +198,7 @@ void Raft::status(NodeStatus& out) const {
     out.progress.clear();
   }
   out.is_learner = is_learner(members_, config_.id);
+  out.lacks_committed = lacks_committed();
   out.halted = halted_;
   out.heartbeat_elapsed = role_ == Role::kLeader ? heartbeat_elapsed_ : 0;
 }

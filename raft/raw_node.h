@@ -7,6 +7,10 @@
 //   3. Then call persisted(ready.id).
 //   4. Apply ready.committed_entries, then call applied() with the last index.
 //
+// Step 4 need not wait until the write is durable, because those entries are durable already. But
+// the applied state must never reach the disk before the term and the snapshot of that write do.
+// Once a Ready has a snapshot, skip the entries that it covers, and their changes of members.
+//
 // A hard state that changes only the commit index (must_sync is false) may be delayed, but never
 // dropped: the next write must store it. Otherwise a restarted member could campaign with outdated
 // members (docs/raft.md). hard_state_writer.h has this rule.
@@ -97,6 +101,8 @@ struct NodeStatus {
   ConfState config;
   std::vector<std::pair<NodeId, Progress>> progress;  // ascending by node, the leader included
   bool is_learner = false;
+  // Its timer starts no election, because it knows of a committed entry that its log lacks.
+  bool lacks_committed = false;
   const char* halted = nullptr;         // why the core has halted; null if it runs
   std::uint64_t heartbeat_elapsed = 0;  // leaders only: ticks since the last heartbeat
 };

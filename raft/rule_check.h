@@ -23,6 +23,8 @@ enum class Rule : std::uint8_t {
   // --- Timers
   kElectionTimeout,
   kTimeoutWithoutRight,
+  kTermNotStored,
+  kLacksCommitted,
   kQuorumLost,
   kTransferTimeout,
   kHeartbeatDue,
@@ -36,6 +38,7 @@ enum class Rule : std::uint8_t {
   kLogOlder,
   kGrantsVote,
   kNoLongerCandidate,
+  kOtherElection,
   kMajorityGranted,
   kMajorityRefused,
   kTakesOffice,

@@ -140,13 +140,13 @@ Status NodeStore::transact(const std::string& what, const Body& body) {
     RAFT_TRY(body(*database));
     return holding_ ? ok() : database->commit.run();
   };
+  const std::uint64_t failed_before = failed_disk_calls();
   Status done = watched(*database, run);
   if (done) return done;
   Error error = with_context(what, done.error());
   // Earlier writes of a shared transaction are lost too, although they were reported as done.
   if (!alone) error.code = Code::kIo;
-  after_failure(error);
-  return error;
+  return after_failure(std::move(error), failed_before);
 }
 
 }  // namespace storage

@@ -155,21 +155,25 @@ Status NodeStore::flush() {
   if (Status done = database->commit.run(); !done) {
     Error error = with_context("committing", done.error());
     error.code = Code::kIo;
-    after_failure(error);
-    return error;
+    return after_failure(std::move(error), failed_disk_calls());
   }
   return ok();
 }
 
-void NodeStore::after_failure(const Error& error) {
+Error NodeStore::after_failure(Error error, std::uint64_t failed_before) {
   holding_ = false;
   // SQLite has rolled back already after most errors; if this fails too, the connection is of no
   // use.
   if (database_->connection.in_transaction()) (void)database_->rollback.run().has_value();
-  if (error.code != Code::kUnavailable) {
-    // After a failed write or sync nobody knows what the disk holds.
-    failure_ = error.message;
-  }
+  // After a failed write or sync nobody knows what the disk holds. That is so even if SQLite
+  // reports only that it has found no room.
+  const auto note_failure = [&] {
+    if (error.code == Code::kUnavailable && failed_disk_calls() != failed_before &&
+        !wrong(raft::Mistake::kFailedRollbackIsNoRoom))
+      error = {Code::kIo, error.message + ", and it has failed while the write was undone"};
+    if (error.code != Code::kUnavailable) failure_ = error.message;
+  };
+  note_failure();
   // A commit can fail at its very end and still take effect, so read the state back. A store that
   // goes on keeps its damaged log: the rows after a mended one may be readable again, but the core
   // does not have them.
@@ -178,6 +182,8 @@ void NodeStore::after_failure(const Error& error) {
   if (Status read = read_state(*database_, how); !read && failure_.empty()) {
     failure_ = read.error().message;
   }
+  note_failure();  // reading may have finished the rollback
+  return error;
 }
 
 Status NodeStore::check_log_write(const kv::LogWrite& write) const {

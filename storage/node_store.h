@@ -208,7 +208,9 @@ class NodeStore : public kv::Store, private StoreState {
   // Runs `transaction`, and reports its statements to the watcher, if there is one.
   template <class Run>
   Status watched(Database& database, const Run& transaction) const;
-  void after_failure(const Error& error);
+  // `failed_before` is failed_disk_calls() at the start of the transaction. Returns the error to
+  // report.
+  Error after_failure(Error error, std::uint64_t failed_before);
   raft::Term last_term() const;
   Result<std::uint32_t> chain_at(Database& database, raft::Index index) const;
   Status check_log_write(const kv::LogWrite& write) const;

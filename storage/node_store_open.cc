@@ -129,7 +129,7 @@ Status NodeStore::connect(bool create) const {
   auto database = std::make_unique<Database>();
   RAFT_TRY_ASSIGN(database->connection,
                   Connection::open(simulated ? kFileName : path_,
-                                   simulated ? kSimVfsName : kSystemVfsName, create));
+                                   simulated ? kSimVfsName : kPlainVfsName, create));
   // Somebody may look at the file with a tool of their own meanwhile.
   if (!simulated) database->connection.wait_for_others(path_);
   if (simulated && !create && !disk_->faults().reads) {

@@ -156,7 +156,7 @@ std::optional<std::uint64_t> byte_of(const Row& row, std::initializer_list<std::
 }  // namespace
 
 std::optional<std::uint64_t> find_row_byte(std::string_view file, const Rot& rot,
-                                           std::uint64_t copy) {
+                                           std::uint64_t copy, const raft::MistakeSet& mistakes) {
   const Reader reader(file);
   if (!reader.valid()) return std::nullopt;
   std::optional<std::uint64_t> place;
@@ -180,7 +180,9 @@ std::optional<std::uint64_t> find_row_byte(std::string_view file, const Rot& rot
       reader.walk(root_page(reader, "kv"), 0, [&](const Row& row) {
         if (!reader.has_key(row, rot.key)) return false;
         const bool overflows = row.columns[0].offset + row.columns[0].bytes > row.local_end;
-        place = overflows ? reader.place(row, row.columns[2].offset) : byte_of(row, {3, 2, 0});
+        // The key stays as it is, or no later write would find the rotten row.
+        place = byte_of(row, {3, 2}).value_or(reader.place(row, row.columns[2].offset));
+        if (mistakes.has(raft::Mistake::kRotHitsKey) && !overflows) place = byte_of(row, {3, 2, 0});
         return true;
       });
       break;

@@ -17,6 +17,7 @@ inline constexpr unsigned char kRotMask = 0x04;
 // Returns the offset of a byte that damages only this row: in its payload, or else in its checksum.
 // `copy` selects one of the vote's two rows; a higher number selects the last one.
 std::optional<std::uint64_t> find_row_byte(std::string_view file, const Rot& rot,
-                                           std::uint64_t copy);
+                                           std::uint64_t copy,
+                                           const raft::MistakeSet& mistakes = {});
 
 }  // namespace storage

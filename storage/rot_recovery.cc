@@ -58,7 +58,7 @@ Result<std::size_t> rotten_keys(Connection& connection, const std::string& key) 
 
 }  // namespace
 
-SimDisk recovered(const SimDisk& crashed) {
+SimDisk recovered(const SimDisk& crashed, const raft::MistakeSet& mistakes) {
   SimDisk disk = crashed;
   disk.set_faults({});
   {
@@ -66,6 +66,8 @@ SimDisk recovered(const SimDisk& crashed) {
     (void)connect_and_recover();  // the node's next start reports a database that is lost
   }
   disk.complete_all();
+  // SQLite does not sync the removal of the journal, so the next crash could bring it back.
+  if (!mistakes.has(raft::Mistake::kRecoveryIsNotSynced)) disk.sync_all();
   disk.set_faults(crashed.faults());
   return disk;
 }

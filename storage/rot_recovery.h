@@ -9,7 +9,7 @@ namespace storage {
 
 // Returns the disk as it is once SQLite has recovered. Its faults stay, but do not hinder that.
 // REQUIRES: nothing was written since the crash.
-SimDisk recovered(const SimDisk& crashed);
+SimDisk recovered(const SimDisk& crashed, const raft::MistakeSet& mistakes = {});
 
 // Takes from the disk's rots() the rows that are gone or intact after recovery. A row that cannot
 // be read stays listed. The disk's files do not change.

@@ -91,6 +91,11 @@ void SimDisk::complete_all() {
   while (!epochs_.empty()) complete_epoch();
 }
 
+void SimDisk::sync_all() {
+  if (open_changes_) close_epoch();
+  complete_all();
+}
+
 void SimDisk::close_epoch() {
   epochs_.push_back(written());
   lies_.push_back(faults_.lie);
@@ -393,7 +398,7 @@ std::vector<SimDisk::Image*> SimDisk::images() {
   return all;
 }
 
-bool SimDisk::rot(const Rot& rot, bool by_block) {
+bool SimDisk::rot(const Rot& rot, bool by_block, const raft::MistakeSet& mistakes) {
   // The second rot of a vote takes the second copy.
   const auto before = std::count(rots_.begin(), rots_.end(), rot);
   struct Copy {
@@ -406,7 +411,7 @@ bool SimDisk::rot(const Rot& rot, bool by_block) {
     const auto file = image->find(kRotFile);
     if (file == image->end()) continue;
     Copy& copy = copies.emplace_back(Copy{image, file->second.body->bytes(), {}});
-    copy.place = find_row_byte(copy.bytes, rot, static_cast<std::uint64_t>(before));
+    copy.place = find_row_byte(copy.bytes, rot, static_cast<std::uint64_t>(before), mistakes);
   }
   // An older image may still have earlier rot in this row. Flipping the same bit would heal it.
   const bool rotten_before =

@@ -24,6 +24,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/mistakes.h"
 #include "raft/rng.h"
 #include "storage/cow_file.h"
 #include "storage/disk_image.h"
@@ -134,6 +135,8 @@ class SimDisk {
   // The oldest pending epoch becomes durable. REQUIRES: pending_epochs() > 0.
   void complete_epoch();
   void complete_all();
+  // Makes the unsynced writes durable, too.
+  void sync_all();
 
   // The node loses power. Every durable epoch stays. Of the first one that is not (the open one, if
   // no closed one is pending) each chunk is old, new, mixed at 512 bytes or garbage, each size,
@@ -156,7 +159,7 @@ class SimDisk {
   // A half-written image may hide the row. With `by_block`, its block rots there too. Otherwise the
   // block would differ between the images, and a crash could tear it like an unfinished write.
   // With `by_block`, rots() also lists the damage again once a crash has lost the rewriting.
-  bool rot(const Rot& rot, bool by_block = false);
+  bool rot(const Rot& rot, bool by_block = false, const raft::MistakeSet& mistakes = {});
   const std::vector<Rot>& rots() const { return rots_; }
   // NodeStore calls these when it has rewritten or deleted rows: the log entries [first, end), the
   // term and vote, one row of the state machine, or all of its rows.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <list>
 #include <memory>
 #include <new>
 #include <string>
@@ -12,6 +13,13 @@ namespace storage {
 namespace {
 
 SimDisk* current_disk = nullptr;  // see DiskGuard
+std::uint64_t failed_calls = 0;
+
+// Returns SQLite's code for a call, and counts it if it has failed.
+int counted(int code) {
+  if (code != SQLITE_OK && code != SQLITE_FULL && code != SQLITE_IOERR_SHORT_READ) ++failed_calls;
+  return code;
+}
 
 // SQLite allocates these and sees the base; open_file and close_file construct and destroy the
 // rest.
@@ -31,7 +39,7 @@ bool served(const VfsFile& file) { return file.disk != nullptr && file.disk == c
 // Returns SQLite's code for the status. `io_error` is its code for a failure of this kind of call.
 int sqlite_code(DiskStatus status, int io_error) {
   if (status == DiskStatus::kFull) return SQLITE_FULL;
-  return status == DiskStatus::kOk ? SQLITE_OK : io_error;
+  return status == DiskStatus::kOk ? SQLITE_OK : counted(io_error);
 }
 
 int close_file(sqlite3_file* base) {
@@ -49,7 +57,7 @@ int read_file(sqlite3_file* base, void* out, int length, sqlite3_int64 offset) {
   } else if (!served(file) ||
              file.disk->read(file.handle, static_cast<std::uint64_t>(offset),
                              static_cast<char*>(out), wanted, inside) != DiskStatus::kOk) {
-    return SQLITE_IOERR_READ;
+    return counted(SQLITE_IOERR_READ);
   }
   // The rest is zero-filled already, which SQLite relies on.
   return inside == wanted ? SQLITE_OK : SQLITE_IOERR_SHORT_READ;
@@ -202,6 +210,45 @@ bool name_system_vfs() {
   return sqlite3_vfs_register(&named, 0) == SQLITE_OK;
 }
 
+// The methods of a plain file: those of the system's VFS, of which four count their failures.
+struct CountingMethods : sqlite3_io_methods {
+  const sqlite3_io_methods* system;
+};
+
+template <auto Method, class... Arguments>
+int call_and_count(sqlite3_file* file, Arguments... arguments) {
+  const sqlite3_io_methods* system = static_cast<const CountingMethods*>(file->pMethods)->system;
+  return counted((system->*Method)(file, arguments...));
+}
+
+int open_plain_file(sqlite3_vfs* /*vfs*/, const char* name, sqlite3_file* file, int flags,
+                    int* out_flags) {
+  static std::list<CountingMethods> known;  // databases and journals have different methods
+  sqlite3_vfs* system = sqlite3_vfs_find(kSystemVfsName);
+  const int code = system->xOpen(system, name, file, flags, out_flags);
+  if (code != SQLITE_OK) return code;
+  auto methods = std::find_if(known.begin(), known.end(), [file](const CountingMethods& one) {
+    return one.system == file->pMethods;
+  });
+  if (methods == known.end()) {
+    methods = known.insert(known.end(), {*file->pMethods, file->pMethods});
+    methods->xRead = call_and_count<&sqlite3_io_methods::xRead>;
+    methods->xWrite = call_and_count<&sqlite3_io_methods::xWrite>;
+    methods->xTruncate = call_and_count<&sqlite3_io_methods::xTruncate>;
+    methods->xSync = call_and_count<&sqlite3_io_methods::xSync>;
+  }
+  file->pMethods = &*methods;
+  return SQLITE_OK;
+}
+
+// REQUIRES: name_system_vfs() has succeeded.
+bool register_plain_vfs() {
+  static sqlite3_vfs plain = *sqlite3_vfs_find(kSystemVfsName);
+  plain.zName = kPlainVfsName;
+  plain.xOpen = open_plain_file;
+  return sqlite3_vfs_register(&plain, 0) == SQLITE_OK;
+}
+
 // Nothing waits in the simulation: locks never collide.
 int sleep_microseconds(sqlite3_vfs* /*vfs*/, int microseconds) { return microseconds; }
 
@@ -232,9 +279,12 @@ bool register_sim_vfs() {
     v.xGetLastError = last_error;
     return v;
   }();
-  static const bool registered = name_system_vfs() && sqlite3_vfs_register(&vfs, 1) == SQLITE_OK;
+  static const bool registered =
+      name_system_vfs() && register_plain_vfs() && sqlite3_vfs_register(&vfs, 1) == SQLITE_OK;
   return registered;
 }
+
+std::uint64_t failed_disk_calls() { return failed_calls; }
 
 DiskGuard::DiskGuard(SimDisk* disk) : previous_(current_disk) { current_disk = disk; }
 DiskGuard::~DiskGuard() { current_disk = previous_; }

@@ -5,6 +5,7 @@
 // opened under the name of the operating system's VFS, "unix".
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 #include "storage/sim_disk.h"
@@ -15,9 +16,15 @@ namespace storage {
 
 inline constexpr const char* kSimVfsName = "raftarium-sim";
 inline constexpr const char* kSystemVfsName = "unix";
+// The system's VFS, with its failed calls counted.
+inline constexpr const char* kPlainVfsName = "raftarium-plain";
 
 // Registers the VFS; later calls do nothing. False: SQLite could not start.
 bool register_sim_vfs();
+
+// Counts the reads, writes, cuts and syncs that have failed for another reason than a full disk, on
+// simulated disks and under kPlainVfsName. SQLite does not report those of its own rollback.
+std::uint64_t failed_disk_calls();
 
 // While a guard lives, the VFS uses its disk. Put one around each SQLite call; guards may nest. The
 // current disk is a global variable, because SQLite's interface offers no other way.

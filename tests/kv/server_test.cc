@@ -159,6 +159,46 @@ TEST_F(ServerTest, SessionsBeyondTheLimitAreForgottenOldestFirst) {
   EXPECT_EQ(server_->sessions(), sessions);
 }
 
+TEST_F(ServerTest, ARetryWhoseSessionMayHaveExpiredIsRefused) {
+  options_.session_limit = 1;
+  open();
+  lead();
+  const auto append = [&](std::uint64_t client, raft::Index since) {
+    server_->request(++ticket_, {{}, {}, {}, since},
+                     {Op::kAppend, "x", "i", std::nullopt, client, 1});
+    run();
+    return server_->take_answers().at(0).error;
+  };
+  const raft::Index first = server_->applied();
+  EXPECT_EQ(append(7, first), ErrorKind::kNone);
+  EXPECT_EQ(append(7, first), ErrorKind::kNone);
+  EXPECT_EQ(append(8, server_->applied()), ErrorKind::kNone);
+  EXPECT_EQ(append(7, first), ErrorKind::kSessionExpired);
+  EXPECT_EQ(server_->rows().at("x").value, "ii");
+}
+
+TEST_F(ServerTest, ACopyWhoseSessionExpiresBeforeItIsAppliedHasNoEffect) {
+  options_.session_limit = 1;
+  open();
+  lead();
+  for (const std::uint64_t client : {7U, 8U, 7U})
+    server_->request(++ticket_, {}, {Op::kAppend, "x", "i", std::nullopt, client, 1});
+  run();
+  EXPECT_EQ(server_->take_answers().at(2).error, ErrorKind::kSessionExpired);
+  EXPECT_EQ(server_->rows().at("x").value, "ii");
+}
+
+TEST_F(ServerTest, AHaltedServerCommitsNothingWhenItsWriteEnds) {
+  lead();
+  server_->request(1, {}, {Op::kPut, "x", "1"});
+  const auto round = server_->persist_ready();
+  ASSERT_TRUE(round);
+  const raft::Index before = server_->raft().commit();
+  server_->halt("it was told to");
+  server_->log_durable(round->number);
+  EXPECT_EQ(server_->raft().commit(), before);
+}
+
 TEST_F(ServerTest, AWrongStoreIsToldBeforeAnythingElse) {
   // A follower, a stale term and a wrong configuration: the store comes first, then leadership.
   const auto refused = [&](kv::Header header) {

@@ -22,6 +22,21 @@ TEST(PreVoteTest, AskingChangesNeitherTermNorVote) {
   EXPECT_EQ(sent[0].term, Term{5});
 }
 
+TEST(ElectionTest, TheRefusalOfAnOlderRequestDoesNotCountLater) {
+  Core voter(2, {.voters = ids(3), .more = [](Config& config) { config.answer_old_terms = true; }});
+  voter.make_follower(2, 0);
+  EXPECT_TRUE(voter.step({.type = M::kVote, .from = {1}, .term = {1}}));
+  EXPECT_TRUE(voter.step({.type = M::kVote, .from = {1}, .term = {2}}));
+  const std::vector<Message> answers = voter.take_messages();
+  ASSERT_EQ(answers.size(), 2U);
+  ASSERT_TRUE(answers[0].reject);
+  Core candidate(1, {.voters = ids(3)});
+  EXPECT_TRUE(candidate.campaign());
+  EXPECT_TRUE(candidate.campaign());
+  for (const Message& answer : answers) EXPECT_TRUE(candidate.step(answer));
+  EXPECT_EQ(candidate->role(), Role::kLeader);
+}
+
 TEST(PreVoteTest, AGrantBindsNobodyAndCarriesTheTermAskedFor) {
   Core voter(1, {.voters = ids(3)});
   voter.make_follower(4, 0);

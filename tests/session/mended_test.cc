@@ -1,4 +1,5 @@
-// Each file of tests/scenarios/mended shows a fault of model 7 (tests/scenarios/README.md).
+// Each file of tests/scenarios/mended shows a fault of model 7, and each of mended_in_9 one of
+// model 8 (tests/scenarios/README.md).
 #include "app/simulation/teller/reason.h"
 #include "kv/command.h"
 #include "tests/session/scenario_files.h"
@@ -24,6 +25,57 @@ INSTANTIATE_TEST_SUITE_P(All, MendedScenario, testing::ValuesIn(scenario_names("
                          [](const testing::TestParamInfo<std::string>& shown) {
                            return test_name(shown.param);
                          });
+
+class MendedInModel9 : public testing::TestWithParam<std::string> {};
+
+TEST_P(MendedInModel9, PassesNowAndFailsUnderModel8) {
+  const std::string text = read_scenario("mended_in_9", GetParam());
+  const RunOutcome now = run_scenario_text(text, GetParam(), {});
+  EXPECT_EQ(now.exit, Exit::kOk) << now.message;
+  const RunOutcome before = run_scenario_text("rules 8\n" + text, GetParam(), {});
+  ASSERT_TRUE(before.session) << before.message;
+  EXPECT_NE(before.exit, Exit::kOk);
+}
+
+INSTANTIATE_TEST_SUITE_P(All, MendedInModel9, testing::ValuesIn(scenario_names("mended_in_9")),
+                         [](const testing::TestParamInfo<std::string>& shown) {
+                           return test_name(shown.param);
+                         });
+
+// Returns the lines in which the clients from c2 on each append to a key of their own.
+std::string appends_of(int clients) {
+  std::string text;
+  for (int i = 2; i < clients + 2; ++i)
+    text += "append k" + std::to_string(i) + " a as c" + std::to_string(i) + "\n";
+  return text;
+}
+
+TEST(Mended, ARetryAfterAThousandOtherClientsTakesEffectOnce) {
+  const std::string text =
+      "campaign n1\nuntil converged\ncut n1->c1\nappend x a as c1\nuntil value n1 x = a\n" +
+      appends_of(1000) +
+      "tick 10\nmend n1->c1\nuntil not result r1 = pending within 100\ntick 5\nexpect value n1 x = "
+      "a and result r1 = unknown\n";
+  finished_run(text);
+  EXPECT_NE(run_scenario_text("rules 8\n" + text, "test", {}).exit, Exit::kOk);
+}
+
+TEST(Mended, MoreNewClientsAtOnceThanSessionsAllSucceed) {
+  const Session run = finished_run("set session-limit 10\ncampaign n1\nuntil converged\n" +
+                                   appends_of(200) + "tick 5\nexpect last n1 = 201\n");
+  for (const sim::RequestView& request : run.view().requests)
+    EXPECT_EQ(request.outcome, sim::Outcome::kOk) << request.id;
+}
+
+TEST(Mended, ACrashAmidMoreClientsThanSessionsRepeatsNoWrite) {
+  const std::string text =
+      "set session-limit 10\ncampaign n1\nuntil converged\n" + appends_of(40) +
+      "until durable n2 = 41 and durable n3 = 41\ncrash n1\ntick 200\nexpect linearizable\n";
+  const Session run = finished_run(text);
+  ASSERT_EQ(run.view().node({2})->rows->size(), 40U);
+  for (const auto& [key, row] : *run.view().node({2})->rows) EXPECT_EQ(row.value, "a") << key;
+  EXPECT_NE(run_scenario_text("rules 8\n" + text, "test", {}).exit, Exit::kOk);
+}
 
 // The value is too long for a file in that folder.
 TEST(Mended, AnAppendBeyondTheLimitIsRefusedInsteadOfCut) {

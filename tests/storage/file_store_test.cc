@@ -1,13 +1,17 @@
 // The same store on plain files of this machine.
 #include <gtest/gtest.h>
+#include <sqlite3.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <filesystem>
 #include <memory>
 #include <string>
 
 #include "storage/node_store.h"
+#include "storage/sim_vfs.h"
 #include "tests/storage/entries.h"
 
 namespace storage {
@@ -55,6 +59,39 @@ TEST_F(FileStore, WhatIsWrittenIsThereForTheNextProcess) {
   EXPECT_EQ(store->load_rows()->at("k").value, "v");
   EXPECT_TRUE(store->problems().empty());
   EXPECT_FALSE(NodeStore::create(path_, {}, {}));
+}
+
+// While it lives, no file of SQLite grows beyond 100 kB. With `cuts_fail`, it cannot be cut either.
+struct SmallDisk {
+  explicit SmallDisk(bool cuts_fail) {
+    const auto write = +[](int file, const void* bytes, size_t size, off_t at) -> ssize_t {
+      errno = ENOSPC;
+      return at > 100000 ? -1 : pwrite(file, bytes, size, at);
+    };
+    const auto cut = +[](int, off_t) {
+      errno = EIO;
+      return -1;
+    };
+    for (const char* name : {"pwrite", "pwrite64"})
+      vfs->xSetSystemCall(vfs, name, reinterpret_cast<sqlite3_syscall_ptr>(write));
+    if (cuts_fail)
+      vfs->xSetSystemCall(vfs, "ftruncate", reinterpret_cast<sqlite3_syscall_ptr>(cut));
+  }
+  ~SmallDisk() { vfs->xSetSystemCall(vfs, nullptr, nullptr); }
+  sqlite3_vfs* vfs = sqlite3_vfs_find(kSystemVfsName);
+};
+
+TEST_F(FileStore, AFullDiskCountsAsFailedIfItsRollbackFails) {
+  const auto store = create();
+  const kv::LogWrite large{.hard_state = {}, .entries = {entry(1, 1, std::string(200000, 'd'))}};
+  for (const bool cuts_fail : {false, true}) {
+    const SmallDisk small(cuts_fail);
+    const Status written = store->write_log(large);
+    ASSERT_FALSE(written);
+    EXPECT_EQ(written.error().code, cuts_fail ? Code::kIo : Code::kUnavailable)
+        << written.error().message;
+  }
+  EXPECT_FALSE(store->write_log(large));
 }
 
 // A process that dies before the flush has told nobody.

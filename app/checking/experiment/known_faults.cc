@@ -10,7 +10,7 @@ namespace {
 
 using words::phrase;
 
-constexpr std::uint64_t kLastFaultyModel = 7;
+constexpr std::uint64_t kLastFaultyModel = 8;
 
 bool reads_locally(const session::RecordedCommand& recorded) {
   if (const auto* request = recorded.as<sim::Request>())

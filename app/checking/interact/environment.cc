@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/simulation/models/models.h"
 #include "raft/raft.h"
 
 namespace interact {
@@ -87,8 +88,9 @@ Status Environment::open(Node& node) {
     config.lease_from_answers = false;
     config.requests_after_sync = false;
     config.any_term_resets_timer = true;
-    config.votes_carry_commit = false;
-    config.answer_leader_when_stuck = false;
+    // Each mend of the core since this model departs from etcd.
+    constexpr std::uint64_t kLastModelLikeEtcd = 7;
+    sim::follow_model(kLastModelLikeEtcd, config);
   }
   config.applied = node.storage->newest.index();
   RAFT_TRY_ASSIGN(raft::RawNode core,

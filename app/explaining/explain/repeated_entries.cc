@@ -47,8 +47,8 @@ void RepeatedEntries::see_applied(const raft::Entry& entry) {
     return;
   }
   if (list_.size() == kMostKept) list_.erase(list_.begin());
-  list_.push_back(
-      {entry.index, entry.term, entry.index.value - last.index.value > least_sessions_});
+  list_.push_back({entry.index, entry.term,
+                   !write->repeats && entry.index.value - last.index.value > least_sessions_});
 }
 
 void RepeatedEntries::update(const std::deque<sim::Fact>& facts, const session::Session& session,

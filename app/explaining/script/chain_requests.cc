@@ -202,8 +202,13 @@ void tell_write(Chain& chain, const sim::RequestView& write, raft::NodeId node) 
   tell_dropped_copy(chain, write);
   if (const analysis::Life* repeat = repeated_entry(chain.seen, write))
     tell_repeat(chain, write, *effective, *repeat, node);
-  if (write.outcome == sim::Outcome::kUnknown ||
-      (write.outcome == sim::Outcome::kPending && write.timeouts > 0)) {
+  if (write.refusal == kv::ErrorKind::kSessionExpired) {
+    chain.say(phrase("c{1}'s session had expired when it retried r{2}, so the retry did not run",
+                     write.client, write.id));
+    chain.recall(phrase(
+        "a store recognises a repeat only while it remembers the client's session (thesis §6.3)"));
+  } else if (write.outcome == sim::Outcome::kUnknown ||
+             (write.outcome == sim::Outcome::kPending && write.timeouts > 0)) {
     chain.say(phrase("c{1} has got no answer to r{2}, although the write is committed",
                      write.client, write.id));
     chain.recall(

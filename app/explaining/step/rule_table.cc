@@ -42,6 +42,8 @@ constexpr auto kRules = [] {
 
     {OF_CORE(kElectionTimeout), kAlways, tr_later("Has the election timer run out?"), acts(6), waits(1), kFigure2},
     {OF_CORE(kTimeoutWithoutRight), kIfYes, tr_later("May this node not lead? Then keep waiting."), waits(7)},
+    {OF_CORE(kTermNotStored), kIfYes, tr_later("Is its term not on the disk yet? Then keep waiting."), waits(7)},
+    {OF_CORE(kLacksCommitted), kIfYes, tr_later("Does its log lack a committed entry? Then keep waiting."), waits(7), kGoesOn, "§5.4.1"},
     {OF_CORE(kQuorumLost), kAlways, tr_later("No word from a majority? Then step down."), acts(7), kGoesOn, "thesis 6.2"},
     {OF_CORE(kTransferTimeout), kIfYes, tr_later("Has a transfer taken too long? Then abort it."), acts(5), kGoesOn, "thesis 3.10"},
     {OF_CORE(kHeartbeatDue), kAlways, tr_later("Time for a heartbeat? Then send one to all."), acts(2), waits(1), kFigure2, "",
@@ -56,6 +58,7 @@ constexpr auto kRules = [] {
     {OF_CORE(kLogOlder), kAlways, tr_later("Is the candidate's log older? Then refuse."), kRefusal, kGoesOn, kFigure2, "2"},
     {OF_CORE(kGrantsVote), kDeed, tr_later("Grant the vote."), accepts(7), kGoesOn, kFigure2},
     {OF_CORE(kNoLongerCandidate), kIfYes, tr_later("No longer asking for votes? Then ignore it."), ignores(1)},
+    {OF_CORE(kOtherElection), kIfYes, tr_later("An answer from an earlier election? Then ignore it."), ignores(7)},
     {OF_CORE(kMajorityGranted), kAlways, tr_later("Has a majority granted its vote?"), acts(7), waits(3), kFigure2},
     {OF_CORE(kMajorityRefused), kIfYes, tr_later("Can it no longer win? Then follow again."), acts(7), kGoesOn, "", "",
      tr_later("In figure 2 the candidate waits for its timer instead.")},
@@ -144,6 +147,7 @@ constexpr auto kRules = [] {
     {OF_SERVER(kReadIndexApplied), kAlways, tr_later("Is the read index applied? Then answer the read."), accepts(1), waits(0), "thesis 6.4"},
     {OF_SERVER(kReadOutdated), kDeed, tr_later("Term or leader has changed, so refuse a waiting read."), kGoesOn},
     {OF_SERVER(kChangeAtFollower), kIfYes, tr_later("Not the leader? Then refuse the change."), kRefusal},
+    {OF_SERVER(kSessionMayHaveExpired), kDeed, tr_later("The client's session may have expired, so do not run the request."), kRefusal, kGoesOn, "thesis 6.3"},
     {OF_SERVER(kWrites), kIfMistaken, tr_later("Write term, vote and entries in one transaction."), kGoesOn, kGoesOn, kFigure2},
     {OF_SERVER(kDiskFull), kIfYes, tr_later("Is the disk full? Then wait, and try again."), waits(8)},
     {OF_SERVER(kDiskFails), kIfYes, tr_later("Has the disk failed? Then halt."), kHalt},
@@ -242,6 +246,7 @@ std::optional<AnyRule> rule_broken_by(raft::Mistake mistake) {
     case Mistake::kLocalRead:              return kv::Rule::kReadsLocally;
     case Mistake::kTermAndVoteInTwoWrites: return kv::Rule::kWrites;
     case Mistake::kSyncErrorIgnored:       return kv::Rule::kDiskFails;
+    case Mistake::kExpiredSessionIsNew:    return kv::Rule::kSessionMayHaveExpired;
     case Mistake::kNoDedupe:               return kv::Rule::kRepeatedRequest;
     case Mistake::kSnapshotUnchecked:      return kv::Rule::kMakesSnapshot;
     default:                               return std::nullopt;  // a retired bug

@@ -246,6 +246,11 @@ Values of_timers_and_elections(raft::Rule rule, const Seen& seen) {
     case kTimeoutWithoutRight:
     case kMayNotLead:
       return why_may_not_lead(seen);
+    case kTermNotStored:
+      return {phrase("{1} is still storing term {2}.", seen.node, core.term())};
+    case kLacksCommitted:
+      return {
+          phrase("Entry {1} is committed, so {2} cannot win without it.", seen.number, seen.node)};
     case kQuorumLost:
       return heard_from(seen);
     case kTransferTimeout:
@@ -424,6 +429,9 @@ Values values_of(const kv::RuleCheck& check) {
     case kApplies:
       if (first == second) return {phrase("That is entry {1}.", first)};
       return {phrase("These are entries {1} to {2}.", first, second)};
+    case kSessionMayHaveExpired:
+      return {phrase("c{1} began after entry {2}, and no session from that time is left.", first,
+                     second)};
     case kRepeatedRequest:
       return {phrase("Entry {1} repeats a request of c{2}.", first, second)};
     case kProposalReplaced:

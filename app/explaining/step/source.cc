@@ -53,7 +53,7 @@ Source function_with(std::string_view folder, const std::string& name) {
   return {};
 }
 
-std::string_view unindented(std::string_view line) {
+std::string_view without_indent(std::string_view line) {
   return line.substr(std::min(line.size(), line.find_first_not_of(' ')));
 }
 
@@ -73,8 +73,8 @@ raft::Mistake mistake_in(std::string_view line) {
 // Folds the statement that begins at lines[first], and a comment "// Mistake…" above it.
 void fold_statement(std::vector<SourceLine>& lines, std::size_t first) {
   std::size_t begin = first;
-  for (std::size_t at = first; unindented(lines[at - 1].text).starts_with("//"); --at) {
-    if (unindented(lines[at - 1].text).starts_with("// Mistake")) begin = at - 1;
+  for (std::size_t at = first; without_indent(lines[at - 1].text).starts_with("//"); --at) {
+    if (without_indent(lines[at - 1].text).starts_with("// Mistake")) begin = at - 1;
   }
   // The formatter indents the rest of a statement further, except for its closing brace.
   const std::size_t indent = lines[first].text.find_first_not_of(' ');
@@ -95,7 +95,7 @@ std::vector<SourceLine> Source::lines() const {
   for (const std::string_view one : characters::lines_of(code))
     out.push_back({first_line + out.size(), one});
   for (std::size_t at = 0; at < out.size(); ++at) {
-    const std::string_view one = unindented(out[at].text);
+    const std::string_view one = without_indent(out[at].text);
     if (one.starts_with("if (wrong(") && !mistakes.has(mistake_in(one))) fold_statement(out, at);
   }
   return out;

@@ -29,7 +29,8 @@ std::optional<NodeLine> may_not_lead(const Moment& moment, const NodeView& node)
                            : phrase("{1}, so it cannot lead", *outside)};
   }
   if (node.reason.empty()) return std::nullopt;
-  return NodeLine{node.id, node.damage ? Standing::kWaits : Standing::kDiskStalled,
+  const bool of_disk = !node.damage && (node.waits_for_room || node.waits_for_disk);
+  return NodeLine{node.id, of_disk ? Standing::kDiskStalled : Standing::kWaits,
                   phrase("{1} may not lead: {2}", node.id, words::trouble(node))};
 }
 

@@ -242,6 +242,7 @@ Phrase refusal_words(kv::ErrorKind error, const sim::Request* request) {
   }
   if (error == kv::ErrorKind::kEpochNotMatch) return phrase("members changed");
   if (error == kv::ErrorKind::kTooLarge) return phrase("too large");
+  if (error == kv::ErrorKind::kSessionExpired) return phrase("session expired");
   return error == kv::ErrorKind::kStoreNotMatch ? phrase("the wrong node")
                                                 : phrase("not taken into its log");
 }

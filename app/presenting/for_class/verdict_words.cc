@@ -271,6 +271,7 @@ class VerdictWriter {
       case kGrantsVote:
         return (void)decide(is_pre_vote() ? kGivesPreVote : kVotesForSender, from_);
       case kNoLongerCandidate:
+      case kOtherElection:
         fail(tr("{1} no longer waits for this answer.", to_));
         return decide_because(
             kIgnoresIt, rule_.leads ? tr("it is the leader") : tr("the answer comes too late"));

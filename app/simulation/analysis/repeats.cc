@@ -20,6 +20,7 @@ std::optional<kv::Command> short_write_at(const NodeView& node, raft::Index inde
     return std::nullopt;
   auto command = kv::decode(entry->data);
   if (!command || command->op == kv::Op::kRead || command->op == kv::Op::kScan) return std::nullopt;
+  command->repeats = false;  // so that a copy equals the first entry
   return *std::move(command);
 }
 

@@ -261,13 +261,14 @@ std::optional<sim::Instant> timeout_of(const ClusterView& view, const NodeView& 
       std::any_of(view.messages.begin(), view.messages.end(), may_reset))
     return std::nullopt;
   const sim::Instant at = when_count_reaches(node, node.timer->elapsed, node.timer->limit);
-  // A write that takes long may hold the node's vote, and then its end resets the timer.
+  // A write that takes long may hold the node's vote, and then its end resets the timer. If it
+  // holds the term, the election waits for it.
   const bool writes_long =
       node.pending_epochs > 0 &&
       (node.timer->elapsed > 0 || at_disk(view, node).flow() == Flow::kStalled);
   // A node that finds its disk full may not lead.
   if (node.applying && may_fail_to_write(node)) return std::nullopt;
-  if (writes_long && node.vote != raft::kNoNode && node.disk_busy_until <= at) return std::nullopt;
+  if (writes_long && (node.vote != raft::kNoNode || node.disk_busy_until > at)) return std::nullopt;
   return at;
 }
 

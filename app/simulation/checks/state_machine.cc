@@ -57,6 +57,7 @@ void Replay::apply(const raft::Entry& entry) {
 // A retry of a command that has taken effect changes nothing (thesis 6.3). If there are more
 // sessions than the command's limit, the oldest are forgotten.
 bool Replay::new_in_session(const kv::Command& command, Index index) {
+  if (command.repeats) return false;
   Session& session = sessions_[command.client];
   if (command.sequence <= session.sequence) return false;
   if (session.index.value > 0) session_ages_.erase(session.index);

@@ -76,6 +76,8 @@ std::string_view error_name(kv::ErrorKind kind) {
       return "dropped";
     case kv::ErrorKind::kTooLarge:
       return "too-large";
+    case kv::ErrorKind::kSessionExpired:
+      return "session-expired";
   }
   return "";
 }
@@ -125,6 +127,7 @@ Status Cluster::State::call(const Request& request) {
   client.last_request = record.id;
   client.open.emplace();
   client.open->request = record.id;
+  client.open->since = committed.last();  // a real client learns this when it connects
   Fact fact;
   if (const auto stored = stored_sequences.find(id); stored != stored_sequences.end()) {
     client.last_sequence = std::max(client.last_sequence, stored->second);
@@ -169,6 +172,7 @@ void Cluster::State::ask(Client& client, NodeId silent) {
   traffic->header.store = request.store;
   if (request.term) traffic->header.term = raft::Term{*request.term};
   traffic->header.conf_version = request.conf_version;
+  traffic->header.since = open.since;
   InFlight flight;
   flight.type = "request";
   flight.from = {raft::kNoNode, client.id};
@@ -347,6 +351,15 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
     return finish(client, Outcome::kRefused, answer.error);
   }
   if (reply.attempt != open.attempt) return;  // a late refusal of an earlier attempt
+  if (answer.error == kv::ErrorKind::kSessionExpired) {
+    if (open.timeouts > 0 || record.request.via != raft::kNoNode) {
+      record.answered = message.from.node;
+      return finish(client, Outcome::kUnknown, answer.error);
+    }
+    // Every attempt was refused, so the client may begin again.
+    open.since = committed.last();
+    return ask(client);
+  }
   const bool header_wrong = answer.error == kv::ErrorKind::kEpochNotMatch ||
                             answer.error == kv::ErrorKind::kStoreNotMatch ||
                             (answer.error == kv::ErrorKind::kStaleCommand && record.request.term);

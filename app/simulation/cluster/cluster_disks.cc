@@ -112,8 +112,9 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
     const bool rotten = stays && before >= (what.kind == storage::RotKind::kVote ? 2 : 1);
     // Recovery from a crash could undo the rot, or bring its row back. So recovery comes first.
     const bool crashed = !slot.server && slot.halted.empty();
-    storage::SimDisk disk = stays && crashed ? storage::recovered(slot.disk) : slot.disk;
-    if (!rotten && !disk.rot(what, stays)) {
+    const raft::MistakeSet bugs = with_bugs_of(config.rules);
+    storage::SimDisk disk = stays && crashed ? storage::recovered(slot.disk, bugs) : slot.disk;
+    if (!rotten && !disk.rot(what, stays, bugs)) {
       return words::error_of(Code::kNotFound,
                              phrase("the disk of {1} holds no {2}", raft::node_name(slot.id), row));
     }
@@ -163,6 +164,8 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
   slot.disk.set_faults(faults);
   if (command.kind != DiskFaultKind::kOk) slot.disk_faults_since_start.push_back(command);
   if (!told.empty() && (config.program || can_halt(slot, command, false))) slot.damage = command;
+  if (command.kind == DiskFaultKind::kLie || command.kind == DiskFaultKind::kMisdirect)
+    slot.lasting_damage = command;
   if (!told.empty()) tell_node(FactKind::kCommand, slot, std::move(told), command);
   if (slot.content) look_at_disk(slot);
   // Retry the writes that waited for disk space.
@@ -182,7 +185,7 @@ Detail Cluster::State::fault_behind_halt(const NodeSlot& slot, bool by_core) con
   // Rot ends when its row is rewritten. But a crash may lose that write, so a start can meet it.
   const auto* damage = std::get_if<DiskFault>(&slot.damage);
   const bool ended = damage != nullptr && slot.server && !can_halt(slot, *damage, has_program);
-  return ended ? Detail{} : slot.damage;
+  return ended ? slot.lasting_damage : slot.damage;
 }
 
 // Reads the disk of a node that is down. It uses a copy, because recovery writes to the disk.

@@ -360,7 +360,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
     Result<kv::Round> round = server.persist_ready();
     if (!round) return disk_failed(slot, round.error().message);
     const std::uint64_t caused_by = cause_at(slot);
-    if (!server.rounds_finished()) slot.round_causes[round->number] = caused_by;
+    if (!server.rounds_finished() && !round->joined) slot.round_causes[round->number] = caused_by;
     if (round->wrote && spring(slot, CrashPoint::kBeforeSync)) return;
     if (round->installed && spring(slot, CrashPoint::kMidApply)) return;
     if (round->wrote) {
@@ -618,7 +618,7 @@ void Cluster::State::crash(NodeSlot& slot, Lose what) {
   faults.power_off_at_call.reset();
   slot.disk.set_faults(faults);
   if (what == Lose::kDisk) {
-    slot.damage = DiskLost{};
+    slot.damage = slot.lasting_damage = DiskLost{};
     tell_node(FactKind::kCrash, slot, "its disk is lost", DiskLost{});
   } else {
     tell_node(FactKind::kCrash, slot);

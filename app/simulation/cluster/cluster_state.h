@@ -176,6 +176,7 @@ struct NodeData {
   // The injected faults that can explain a halt. They are not part of the digest.
   std::vector<DiskFault> disk_faults_since_start;
   Detail damage;           // the last DiskFault or DiskLost that may have destroyed stored data
+  Detail lasting_damage;   // the same without rot, which ends when its row is rewritten
   Detail damage_at_start;  // `damage` as it was when the node last started
   Ratio clock{1, 1};
   // The node ticks at tick_base + k / clock, for whole numbers k.
@@ -266,6 +267,7 @@ struct OpenRequest {
   std::uint64_t sequence = 0;
   std::uint64_t attempt = 0;
   std::uint64_t timeouts = 0;
+  raft::Index since;  // see kv::Header
   NodeId target;
   bool backing_off = false;  // true if the timer is a one-tick pause before a retry
 };

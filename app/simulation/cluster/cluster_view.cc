@@ -66,6 +66,8 @@ void view_running(const NodeSlot& slot, NodeView& view) {
     const int others = votes.term == view.term ? std::popcount(votes.voters) : 0;
     view.votes_arrived = 1 + static_cast<std::uint64_t>(others);
   }
+  if (status.lacks_committed && status.soft_state.leader == raft::kNoNode && slot.halted.empty())
+    view.reason = "its log lacks a committed entry: it starts no election until it has caught up";
   view.transferee = status.transferee;
   view.holds_lease = view.role == RoleName::kLeader && core.built_in() != nullptr &&
                      core.built_in()->holds_lease();

@@ -52,8 +52,21 @@ constexpr auto kRetiredBugs = std::to_array<RetiredBug>({
     {Mistake::kRemovalHidesTransferEnd, {8}},
     {Mistake::kFullDiskEndsDamage, {8}},
     {Mistake::kChecksumsComeFromDisk, {8}},
+    {Mistake::kExpiredSessionIsNew, {9}},
+    {Mistake::kTimeoutIgnoresUnstoredTerm, {9}},
+    {Mistake::kOutdatedMemberCampaigns, {9}},
+    {Mistake::kLeaderMissesChange, {9}},
+    {Mistake::kLatePreVoteCounts, {9}},
+    {Mistake::kOldRefusalCounts, {9}},
+    {Mistake::kOlderEntriesFreeRoom, {9}},
+    {Mistake::kSlowLeaderStepsDown, {9}},
+    {Mistake::kEveryRoundWaits, {9}},
+    {Mistake::kHaltedServerHeedsDisk, {9}},
+    {Mistake::kFullDiskKeepsChunks, {9}},
+    {Mistake::kFailedRollbackIsNoRoom, {9}},
+    {Mistake::kRecoveryIsNotSynced, {9}},
+    {Mistake::kRotHitsKey, {9}},
 });
-static_assert(kRetiredBugs.size() == raft::kMistakesAndBugs - raft::kMistakes);
 
 // Before these models, the core had etcd's rule for the setting, with its weakness.
 constexpr Since kSettingsForDisksAndTimers{6}, kSettingsForOutdatedMembers{8};

@@ -13,7 +13,7 @@ namespace sim {
 // Lower models behave like this one.
 inline constexpr std::uint64_t kOldestModel = 5;
 // Rises whenever a change to the code alters a run's digests.
-inline constexpr std::uint64_t kModelVersion = 8;
+inline constexpr std::uint64_t kModelVersion = 9;
 
 struct Since {
   std::uint64_t first_model;

@@ -57,6 +57,8 @@ Phrase refusal_words(kv::ErrorKind refusal) {
       return phrase("it was meant for another node");
     case kv::ErrorKind::kTooLarge:
       return phrase("the value would be longer than 1 MiB");
+    case kv::ErrorKind::kSessionExpired:
+      return phrase("its session may have expired, so nobody can tell whether it has taken effect");
     case kv::ErrorKind::kNone:
     case kv::ErrorKind::kDropped:
       return {};
@@ -183,7 +185,8 @@ Phrase failure_words(const sim::Ending& ending, const sim::RequestView* request)
   if (ending.refusal == kv::ErrorKind::kStaleCommand && request != nullptr &&
       !request->request.term)
     return phrase("its place in the log went to another entry");
-  if (ending.outcome == sim::Outcome::kRefused) return refusal_words(ending.refusal);
+  if (ending.outcome == sim::Outcome::kRefused || ending.refusal == kv::ErrorKind::kSessionExpired)
+    return refusal_words(ending.refusal);
   if (ending.outcome == sim::Outcome::kDropped)
     return phrase("the node it reached does not take it into its log");
   const bool may_write = request == nullptr || sim::is_write(request->request.operation);

@@ -25,6 +25,8 @@ Phrase request_title(const RequestView& request) {
   const std::string name = request_name(request);
   if (is_failed_cas(request)) return phrase("“{1}” changes nothing", name);
   if (request.outcome == Outcome::kPending) return phrase("“{1}” waits", name);
+  if (request.refusal == kv::ErrorKind::kSessionExpired)
+    return phrase("“{1}” ends without a result", name);
   if (request.outcome == Outcome::kUnknown) return phrase("“{1}” gets no answer", name);
   if (request.outcome != Outcome::kOk) return phrase("“{1}” is refused", name);
   if (request.request.operation != sim::Operation::kGet) return phrase("“{1}” succeeds", name);
