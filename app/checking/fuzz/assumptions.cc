@@ -18,21 +18,9 @@ std::optional<sim::ReadMode> read_mode_of(const sim::Command& command) {
   return std::nullopt;
 }
 
-bool limits_sessions(const sim::Command& command) {
-  const auto* option = std::get_if<sim::SetOption>(&command);
-  constexpr std::size_t kDigitsOfEnough = 3;  // no run has a hundred clients
-  return option != nullptr && option->key == "session-limit" && option->value != "0" &&
-         option->value.size() < kDigitsOfEnough;
-}
-
-bool may_repeat_write(const sim::Command& command) {
-  if (const auto* request = std::get_if<sim::Request>(&command))
-    return sim::is_write(request->operation) && request->via == raft::kNoNode;
-  if (const auto* workload = std::get_if<sim::Workload>(&command)) return workload->clients > 0;
-  if (const auto* link = std::get_if<sim::SetLink>(&command)) return link->duplicate.has_value();
-  if (const auto* network = std::get_if<sim::SetNetwork>(&command))
-    return sim::network_preset(network->preset)->duplicate.numerator > 0;
-  return sim::is_one_of<sim::Duplicate>(command);
+// Returns how long so many ticks of the node's own clock take, in thousandths of a tick.
+std::uint64_t millis_of(const sim::NodeView& node, std::uint64_t ticks) {
+  return sim::ticks(ticks).millis * node.clock.denominator / node.clock.numerator;
 }
 
 bool is_minority(unsigned nodes, unsigned voters) {
@@ -53,15 +41,12 @@ bool Assumptions::allow(const sim::Command& command, const sim::ClusterView& vie
       read == sim::ReadMode::kLocal) {
     return false;
   }
-  const auto allow_one = [](Either& had, bool first, bool second) {
-    const Either has{had.first || first, had.second || second};
-    if (has.first && has.second) return false;
-    had = has;
-    return true;
-  };
-  return allow_one(leases_or_false_clocks_, read == sim::ReadMode::kLease,
-                   sim::is_one_of<sim::SetClock, sim::Pause>(command)) &&
-         allow_one(few_sessions_or_retries_, limits_sessions(command), may_repeat_write(command));
+  const bool leases = has_leases_ || read == sim::ReadMode::kLease;
+  const bool false_clocks = has_false_clocks_ || sim::is_one_of<sim::SetClock, sim::Pause>(command);
+  if (leases && false_clocks) return false;
+  has_leases_ = leases;
+  has_false_clocks_ = false_clocks;
+  return true;
 }
 
 bool Assumptions::allow_disk_fault(const sim::DiskFault& fault) {
@@ -92,35 +77,57 @@ bool Assumptions::allow_change(const raft::ConfChange& change, const sim::Cluste
   return true;
 }
 
-std::vector<sim::SetOption> timely_options(const sim::ClusterView& view) {
-  constexpr std::uint64_t kShortestTimeout = 10;
+std::vector<sim::Command> timely_options(const sim::ClusterView& view, std::uint16_t sound) {
+  // A message takes up to 0.8 ticks. A sound node's timeout also has room for the disks.
+  constexpr std::uint64_t kShortestTimeout = 4;
+  constexpr std::uint64_t kShortestSoundTimeout = 10;
   constexpr std::uint64_t kLongestTimeout = 100;
   constexpr std::uint64_t kFewestBytes = 16;  // of a snapshot, in a chunk and in a tick
-  std::uint64_t shortest = kLongestTimeout;
+  std::uint64_t slowest_tick = 0;
   for (const sim::NodeView& node : view.nodes)
-    shortest = std::min(shortest, std::max(node.options.election_tick, kShortestTimeout));
-  const auto lacks_pre_vote = [](const sim::NodeView& node) { return !node.options.pre_vote; };
-  const auto has_other_members = [&view](const sim::NodeView& node) {
-    return node.config != view.nodes.front().config;
+    slowest_tick = std::max(slowest_tick, millis_of(node, 1));
+  const auto timeout_of = [&](const sim::NodeView& node) {
+    const bool is_sound = (sound & sim::node_bit(node.id)) != 0;
+    const std::uint64_t least = is_sound ? kShortestSoundTimeout : kShortestTimeout;
+    std::uint64_t timeout = std::clamp(node.options.election_tick, least, kLongestTimeout);
+    while (millis_of(node, timeout) < std::max(sim::ticks(least).millis, 2 * slowest_tick))
+      ++timeout;
+    return timeout;
   };
-  const bool one_interval = std::any_of(view.nodes.begin(), view.nodes.end(), lacks_pre_vote) &&
-                            std::any_of(view.nodes.begin(), view.nodes.end(), has_other_members);
-  std::vector<sim::SetOption> out;
+  std::uint64_t shortest = UINT64_MAX;
+  for (const sim::NodeView& node : view.nodes)
+    shortest = std::min(shortest, millis_of(node, timeout_of(node)));
+  std::vector<sim::Command> out;
   for (const sim::NodeView& node : view.nodes) {
     const sim::NodeOptions& has = node.options;
     const auto set_if = [&](bool needed, const char* key, std::uint64_t value) {
-      if (needed) out.push_back({node.id, key, std::to_string(value)});
+      if (needed) out.emplace_back(sim::SetOption{node.id, key, std::to_string(value)});
     };
-    const std::uint64_t timeout =
-        one_interval ? shortest : std::clamp(has.election_tick, kShortestTimeout, kLongestTimeout);
-    set_if(2 * has.heartbeat_tick > shortest, "heartbeat-tick", 1);
+    const std::uint64_t timeout = timeout_of(node);
+    set_if(2 * millis_of(node, has.heartbeat_tick) > shortest, "heartbeat-tick", 1);
     set_if(timeout != has.election_tick, "election-tick", timeout);
+    if (node.state == sim::NodeState::kUp && node.timer->limit > 2 * timeout)
+      out.emplace_back(sim::SetTimer{node.id, timeout});
     set_if(has.snapshot_chunk < kFewestBytes, "snapshot-chunk", kFewestBytes);
     set_if(has.snapshot_rate > 0 && has.snapshot_rate < kFewestBytes, "snapshot-rate",
            kFewestBytes);
+    set_if(has.apply_latency > sim::ticks(1) && has.max_committed_size > 0, "max-committed-size",
+           0);
   }
-  out.push_back({{}, "client-timeout", std::to_string(2 * kShortestTimeout)});
+  const sim::Duration usual = sim::ClusterConfig{}.client_timeout;
+  if (view.config.client_timeout != usual)
+    out.emplace_back(sim::SetOption{{}, "client-timeout", sim::short_text(usual)});
   return out;
+}
+
+std::uint64_t longest_timeout(const sim::ClusterView& view) {
+  std::uint64_t longest = 0;
+  for (const sim::NodeView& node : view.nodes) {
+    const sim::NodeOptions& has = node.options;
+    if (node.state != sim::NodeState::kUp) continue;
+    longest = std::max(longest, millis_of(node, has.election_tick) + has.sync_latency.millis);
+  }
+  return longest / sim::ticks(1).millis;
 }
 
 }  // namespace fuzz

@@ -1,20 +1,22 @@
 // What Raft itself assumes. The swarm gives every command that this one list allows, so whatever
 // fails there is a bug. docs/explore.md repeats the list for users.
+// Add nothing for the sake of a seed, unless the paper or the thesis assumes it.
 //
 // Safety assumes that
-// - nodes follow the rules: no `mistake`, and no `read=local`;
-// - disks are honest: they may fail and rot, but never lie, misdirect a write, or come back empty;
-// - a run with lease reads has true clocks: no `clock` or `pause`;
-// - a session outlives its retries: with a small session-limit, no write is sent twice;
-// - without conf-change-validation, the operator makes one valid change of members at a time.
+// - nodes follow the rules (paper section 2): no `mistake`, and no `read=local`;
+// - disks keep what they have confirmed (thesis section 3.8): they may fail and rot, but never lie,
+//   misdirect a write, or come back empty;
+// - a run with lease reads has true clocks (thesis section 6.4.1): no `clock` or `pause`;
+// - without conf-change-validation, the operator makes one valid change of members at a time
+//   (thesis section 4.1).
 //
 // Progress assumes that
-// - the nodes whose data has rotted are a minority of every set of voters;
-// - in the end, messages and disks beat the timeouts (timely_options), and removed nodes are shut
-//   down (healing.h);
-// - without pre-vote, nodes that disagree about the members draw their timeouts from one interval
-//   (section 5.2). Otherwise a node with outdated members and a shorter timeout raises its term
-//   faster than a candidate that it does not know of can ask for its vote.
+// - a majority works (paper section 2). So rot hits only a minority of every set of voters, and in
+//   the end a majority runs with quick disks. The other nodes may stay as they are;
+// - in the end, messages and heartbeats beat every election timeout, and no wait is endless (paper
+//   section 5.6). Clocks and timeouts may still differ;
+// - a removed node runs for as long as it may be needed (thesis section 4.2.2). Then it is shut
+//   down, unless check-quorum makes the others ignore it (thesis section 4.2.3).
 #pragma once
 
 #include <cstdint>
@@ -36,19 +38,18 @@ class Assumptions {
   bool allow_change(const raft::ConfChange& change, const sim::ClusterView& view);
   bool allow_disk_fault(const sim::DiskFault& fault);
 
-  // Two things that no run may have both of. The one that comes first stays.
-  struct Either {
-    bool first = false;
-    bool second = false;
-  };
-  Either leases_or_false_clocks_;
-  Either few_sessions_or_retries_;
+  // No run may have both. The one that comes first stays.
+  bool has_leases_ = false;
+  bool has_false_clocks_ = false;
   Nodes rotten_ = 0;
   std::vector<Nodes> voter_sets_;  // all that the run has had, or may get by a proposed change
 };
 
-// Returns the `set` commands after which messages, disks and timeouts are in the order that
-// progress needs (paper section 5.6). All other options stay as odd as they are.
-std::vector<sim::SetOption> timely_options(const sim::ClusterView& view);
+// Returns the commands after which the timing is as progress assumes, and a follower can catch up
+// within the healing's patience. All else stays as odd as it is. `sound` is a set of nodes.
+std::vector<sim::Command> timely_options(const sim::ClusterView& view, std::uint16_t sound);
+
+// Returns the most ticks that a running node needs for an election timeout and a write.
+std::uint64_t longest_timeout(const sim::ClusterView& view);
 
 }  // namespace fuzz

@@ -41,12 +41,14 @@ Dice::Dice(raft::Rng rng)
       taste_(rng_.below(UINT32_MAX)),
       keys_(rng_.between(1, 3)),
       victim_(rng_.below(UINT32_MAX)),
-      victims_in_four_(rng_.below(4)) {
+      victims_in_four_(rng_.below(4)),
+      outdates_(rng_.chance(1, 4)) {
   const std::uint64_t one_in = one_of<std::uint64_t>({4, 12, 40});
   while (rows_.empty()) {
     for (const scenario::CommandRow* row : cluster_commands()) {
       const bool many = has_many_forms(row->help.word);
-      if (many ? rng_.chance(3, 5) : rng_.chance(1, one_in))
+      const bool needed = outdates_ && row->help.word == "change";
+      if (needed || (many ? rng_.chance(3, 5) : rng_.chance(1, one_in)))
         rows_.insert(rows_.end(), rng_.between(1, many ? 8 : 4), row);
     }
   }
@@ -191,6 +193,19 @@ std::optional<sim::Command> Dice::command(const sim::ClusterView& view, NodeId f
   return *std::move(command);
 }
 
+std::vector<sim::Command> Dice::companions(const sim::Command& command, std::uint64_t nodes) {
+  if (outdates_ && sim::is_one_of<sim::Change>(command)) return {sim::Cut{{{nodes}}, {}, true}};
+  const auto* fault = std::get_if<sim::DiskFault>(&command);
+  if (fault == nullptr || fault->kind != sim::DiskFaultKind::kFullAt) return {};
+  // This cas fails, so its long entry needs room in the log, but in no snapshot.
+  sim::Request write;
+  write.operation = sim::Operation::kCas;
+  write.key = write.value = "long";
+  write.expect = std::string(rng_.between(1, 12000), 'v');
+  if (rng_.chance(1, 3)) return {write};
+  return {write, sim::DiskFault{fault->node, sim::DiskFaultKind::kSyncError, rng_.below(8)}};
+}
+
 void Dice::vary(sim::Request& request) {
   if (request.operation == sim::Operation::kReadIndex) return;
   if (rng_.chance(1, 2)) request.via = node();
@@ -228,8 +243,8 @@ sim::DiskFault Dice::disk_fault() {
   using Kind = sim::DiskFaultKind;
   const sim::NodeView& at = *view_->node(node());
   sim::DiskFault out{at.id, static_cast<Kind>(form(3, static_cast<int>(Kind::kOk)))};
-  // A node goes on with these two, and so gets into the most states.
-  if (form(4, 2) == 0) out.kind = one_of({Kind::kFull, Kind::kRotLog});
+  // A node goes on with these, and so gets into the most states.
+  if (form(4, 2) == 0) out.kind = one_of({Kind::kFull, Kind::kFullAt, Kind::kRotLog});
   const bool counts = out.kind == Kind::kWriteError || out.kind == Kind::kSyncError;
   if (counts) out.after = rng_.below(12);
   if (counts || out.kind == Kind::kReadError) out.always = rng_.chance(1, 3);

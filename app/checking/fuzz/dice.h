@@ -38,6 +38,9 @@ class Dice {
   std::vector<sim::SetOption> first_options(const sim::ClusterView& view);
   // Returns a command that is mostly about `focus`. It need not be possible or allowed.
   std::optional<sim::Command> command(const sim::ClusterView& view, sim::NodeId focus);
+  // Returns what goes with `command`, and has no end of its own. A disk that is nearly full gets a
+  // long write, and perhaps a failing sync. In some runs, the node `nodes` misses every change.
+  std::vector<sim::Command> companions(const sim::Command& command, std::uint64_t nodes);
   sim::Workload workload();
 
  private:
@@ -68,6 +71,7 @@ class Dice {
   sim::NodeId focus_;
   std::uint64_t victim_;  // chooses a node on which odd options and faults pile up
   std::uint64_t victims_in_four_;
+  bool outdates_;  // a voter misses the changes of members
 };
 
 }  // namespace fuzz

@@ -1,7 +1,8 @@
 #include "app/checking/fuzz/healing.h"
 
 #include <algorithm>
-#include <variant>
+#include <tuple>
+#include <utility>
 
 #include "app/checking/experiment/script.h"
 #include "app/checking/fuzz/assumptions.h"
@@ -50,8 +51,7 @@ void write_once(session::Session& session) {
   try_to(session, write);
 }
 
-// Leaves the nodes in `spared` as they are: down, halted, or with a faulty disk.
-void mend_everything(session::Session& session, std::uint16_t spared = 0) {
+void mend_network_and_traps(session::Session& session) {
   try_to(session, sim::Heal{});
   try_to(session, sim::SetNetwork{"lan"});
   // Without fast backtracking, a follower could need as long as the whole run to catch up.
@@ -60,24 +60,28 @@ void mend_everything(session::Session& session, std::uint16_t spared = 0) {
   for (const sim::ArmedTrap& trap : session.cluster().traps()) {
     try_to(session, sim::Crash{trap.crash.node});
   }
+}
+
+// Returns the commands after which the node runs, with a quick disk that has no fault.
+std::vector<sim::Command> repairs_of(const sim::NodeView& node) {
+  std::vector<sim::Command> out;
+  if (node.options.sync_latency > kSlowestDisk)
+    out.emplace_back(sim::SetOption{node.id, "sync-latency", sim::short_text(kSlowestDisk)});
+  if (node.options.apply_latency > kSlowestApply)
+    out.emplace_back(sim::SetOption{node.id, "apply-latency", sim::short_text(kSlowestApply)});
+  if (!node.disk_faults.empty()) out.emplace_back(sim::DiskFault{node.id, sim::DiskFaultKind::kOk});
+  if (node.state == sim::NodeState::kPaused) out.emplace_back(sim::Resume{node.id});
+  if (node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted)
+    out.emplace_back(sim::Restart{node.id});
+  return out;
+}
+
+void mend_everything(session::Session& session) {
+  mend_network_and_traps(session);
   const std::vector<sim::NodeView> nodes = session.view().nodes;
   for (const sim::NodeView& node : nodes) {
     if (node.clock != sim::Ratio{1, 1}) try_to(session, sim::SetClock{node.id, {1, 1}});
-    if (node.options.sync_latency > kSlowestDisk) {
-      try_to(session, sim::SetOption{node.id, "sync-latency", sim::short_text(kSlowestDisk)});
-    }
-    if (node.options.apply_latency > kSlowestApply) {
-      try_to(session, sim::SetOption{node.id, "apply-latency", sim::short_text(kSlowestApply)});
-    }
-    if (node.state == sim::NodeState::kPaused && spared != 0) try_to(session, sim::Resume{node.id});
-    if ((spared & sim::node_bit(node.id)) != 0) continue;
-    if (!node.disk_faults.empty()) {
-      try_to(session, sim::DiskFault{node.id, sim::DiskFaultKind::kOk});
-    }
-    if (node.state == sim::NodeState::kPaused) try_to(session, sim::Resume{node.id});
-    if (node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted) {
-      try_to(session, sim::Restart{node.id});
-    }
+    for (const sim::Command& repair : repairs_of(node)) try_to(session, repair);
   }
 }
 
@@ -149,116 +153,152 @@ std::optional<std::string> await_convergence(session::Session& session) {
   return std::nullopt;
 }
 
-// --- What the healing of the swarm adds
+// Heals a run of the swarm. It repairs only what assumptions.h promises, and demands progress.
+class Operator {
+ public:
+  explicit Operator(session::Session& session) : session_(session) {}
 
-// Ends the waits that began under the odd timing: long election timers and slow writes.
-void make_timely(session::Session& session) {
-  for (const sim::SetOption& option : timely_options(session.view())) try_to(session, option);
-  const std::vector<sim::NodeView> nodes = session.view().nodes;
-  for (const sim::NodeView& node : nodes) {
-    const std::uint64_t timeout = node.options.election_tick;
-    if (node.timer && node.timer->limit > 2 * timeout)
-      try_to(session, sim::SetTimer{node.id, timeout});
-    if (node.disk_busy_until <= session.position().at + kLastWork) continue;
-    for (std::uint64_t i = 0; i < node.pending_epochs; ++i) try_to(session, sim::Sync{node.id});
-  }
-}
-
-// Returns the nodes that cannot work, if all nodes agree on the members and the rest is a majority.
-std::uint16_t broken_minority(const sim::ClusterView& view) {
-  const raft::ConfState& members = *view.members();
-  std::uint16_t broken = 0;
-  std::size_t sound = 0;
-  for (const sim::NodeView& node : view.nodes) {
-    if (node.config != members || !members.outgoing.empty()) return 0;
-    for (raft::Index i = node.last; i > node.applied && i >= node.first;
-         i = raft::previous_index(i)) {
-      if (node.log->entry(i)->type != raft::EntryType::kNormal) return 0;
+  // First a sound majority must serve beside the other nodes. Then all members must converge.
+  std::optional<std::string> heal() {
+    try_to(session_, sim::Workload{});
+    mend_network_and_traps(session_);
+    look_after_nodes();
+    const auto is_broken = [](const sim::NodeView& node) { return !repairs_of(node).empty(); };
+    if (std::any_of(nodes().begin(), nodes().end(), is_broken) ||
+        !timely_options(session_.view(), sim::kAllNodes).empty()) {
+      if (auto still = await_service("beside a minority that is not sound")) return still;
     }
-    const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
-    if (!runs || node.trap || node.damage || !node.disk_faults.empty()) {
-      broken |= sim::node_bit(node.id);
-    } else if (raft::is_voter(members, node.id)) {
-      ++sound;
+    repairs_all_ = true;
+    sound_ = 0;
+    // An idle cluster must converge too, so the write comes afterwards.
+    const auto converge = [this] { return await([this] { return missing(session_); }); };
+    if (auto still = converge()) return still;
+    if (auto still = await_service("with all faults repaired")) return still;
+    return converge();
+  }
+
+ private:
+  // These three count election timeouts. A leader has lasted when every timer could have run out.
+  static constexpr std::uint64_t kLasting = 2;
+  static constexpr std::uint64_t kForElections = 40;  // the time without a leader that has lasted
+  static constexpr std::uint64_t kForCatchingUp = 200;
+
+  const sim::ClusterView& view() const { return session_.cluster().nodes_view(); }
+  const std::vector<sim::NodeView>& nodes() const { return view().nodes; }
+  bool is_repaired(const sim::NodeView& node) const {
+    return (sound_ & sim::node_bit(node.id)) != 0;
+  }
+  bool works(const sim::NodeView& node) const {
+    return is_repaired(node) && node.state == sim::NodeState::kUp && !node.damage;
+  }
+  template <class Rank>
+  const sim::NodeView& first_by(Rank rank) const {
+    return *std::max_element(nodes().begin(), nodes().end(),
+                             [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
+  }
+
+  // Repairs a majority or all of the members. The most broken and outdated nodes come last.
+  void repair(const raft::ConfState& members) {
+    const auto is_left = [&](const sim::NodeView& node) {
+      return !is_repaired(node) &&
+             (repairs_all_ ? raft::is_member : raft::is_voter)(members, node.id);
+    };
+    while (std::any_of(nodes().begin(), nodes().end(), is_left)) {
+      raft::Votes votes;
+      for (const sim::NodeView& node : nodes()) votes.emplace_back(node.id, works(node));
+      if (!repairs_all_ && raft::vote_result(members, votes) == raft::VoteResult::kWon) return;
+      const sim::NodeView& next = first_by([&](const sim::NodeView& node) {
+        return std::tuple(is_left(node), repairs_of(node).empty(), node.applied);
+      });
+      sound_ |= sim::node_bit(next.id);
+      for (const sim::Command& command : repairs_of(next)) try_to(session_, command);
     }
   }
-  return 2 * sound > members.voters.size() ? broken : 0;
-}
 
-// A member that has not heard of a removal may still need the removed node, and a deposed leader
-// may have had members shut down. So the operator starts them again.
-void restart_if_needed(session::Session& session, std::uint16_t spared) {
-  const sim::ClusterView view = session.view();
-  for (const sim::NodeView& node : view.nodes) {
-    const bool needed = view.leader == raft::kNoNode || is_member(*view.members(), node.id);
-    if (needed && node.state == sim::NodeState::kDown && (spared & sim::node_bit(node.id)) == 0)
-      try_to(session, sim::Restart{node.id});
+  void look_after_nodes() {
+    const std::uint16_t before = sound_;
+    const raft::ConfState newest = first_by([](const auto& node) { return node.applied; }).config;
+    repair(newest);
+    // The former members are needed until a sound voter knows that the change is committed.
+    const raft::ConfState known =
+        first_by([this](const sim::NodeView& node) {
+          return std::tuple(works(node), is_voter(node.config, node.id), node.applied);
+        }).config;
+    repair(known);
+    const bool ignore_removed = std::all_of(
+        nodes().begin(), nodes().end(), [](const auto& node) { return node.options.check_quorum; });
+    std::vector<sim::Command> commands;
+    for (const sim::NodeView& node : nodes()) {
+      if (is_member(newest, node.id) || is_member(known, node.id)) continue;
+      const bool follows = node.state == sim::NodeState::kUp && node.role != sim::RoleName::kLeader;
+      if (node.state == sim::NodeState::kDown || (follows && ignore_removed)) continue;
+      sound_ &= static_cast<std::uint16_t>(~sim::node_bit(node.id));
+      commands.emplace_back(sim::Crash{node.id});
+    }
+    for (const sim::Command& command : commands) try_to(session_, command);
+    if (sound_ == before) return;
+    for (const sim::Command& command : timely_options(session_.view(), sound_))
+      try_to(session_, command);
   }
-}
 
-// Runs with an operator at hand until `missing_now` returns nothing, and returns its last answer.
-std::optional<std::string> await(session::Session& session, std::uint16_t spared,
-                                 const std::function<std::optional<std::string>()>& missing_now) {
-  std::uint64_t timeout = 0;
-  for (const sim::NodeView& node : session.view().nodes)
-    timeout = std::max(timeout, node.options.election_tick);
-  const std::uint64_t patience = 200 * timeout;
-  for (std::uint64_t waited = 1;; ++waited) {
-    const std::optional<std::string> still = missing_now();
-    if (!still) return std::nullopt;
-    if (waited > patience) return *still + ", for " + std::to_string(patience) + " ticks";
-    tidy_up(session);
-    if (waited % (10 * timeout) == 0) restart_if_needed(session, spared);
-    if (!run_safely(session, session.position().at + kLook)) return std::nullopt;
+  // Runs until `missing_now` returns nothing, a property is violated, or the time is up.
+  std::optional<std::string> await(const std::function<std::optional<std::string>()>& missing_now) {
+    std::uint64_t timeout = 0;
+    std::uint64_t unsteady = 0;
+    for (std::uint64_t waited = 0; !violated_; ++waited) {
+      look_after_nodes();
+      timeout = std::max(timeout, longest_timeout(view()));
+      const sim::NodeView* leader = view().node(view().leader);
+      const bool leads = leader != nullptr && leader->state == sim::NodeState::kUp;
+      const raft::Term before = std::exchange(led_term_, leads ? leader->term : raft::Term{});
+      ticks_led_ = leads && led_term_ == before ? ticks_led_ + 1 : 0;
+      has_lasted_ = ticks_led_ > kLasting * timeout;
+      const std::optional<std::string> still = missing_now();
+      if (!still) break;
+      const std::string time = ", for " + std::to_string(waited) + " ticks";
+      if (!has_lasted_ && ++unsteady > kForElections * timeout)
+        return *still + time + ", and no leader lasts";
+      if (waited >= kForCatchingUp * timeout) return *still + time;
+      violated_ = !run_safely(session_, session_.position().at + kLook);
+    }
+    return std::nullopt;
   }
-}
 
-// Repeats a write, and then a read, until each has succeeded.
-// A change of members that was still on its way may need the spared nodes, and so ends the wait.
-std::optional<std::string> await_service(session::Session& session, std::uint16_t spared) {
-  const raft::ConfState members = *session.view().members();
-  for (const sim::Operation operation : {sim::Operation::kPut, sim::Operation::kGet}) {
-    const bool writes = sim::is_write(operation);
+  // One leader must serve a write, last, and then serve a read.
+  std::optional<std::string> await_service(const std::string& how) {
+    const sim::Cluster& cluster = session_.cluster();
     std::uint64_t request = 0;
-    auto still = await(session, spared, [&]() -> std::optional<std::string> {
-      const sim::Outcome outcome =
-          request == 0 ? sim::Outcome::kUnknown : session.cluster().request(request)->outcome;
-      if (outcome == sim::Outcome::kOk) return std::nullopt;
-      if (spared != 0 && *session.view().members() != members) return std::nullopt;
-      if (outcome != sim::Outcome::kPending && session.view().leader != raft::kNoNode) {
-        sim::Request again;
-        again.operation = operation;
-        again.key = "healed";
-        if (writes) again.value = "1";
-        again.via = session.view().leader;
-        if (session.act(again)) request = session.view().requests.size();
+    raft::Term asked,
+        written;  // the terms in which the request, and the last good write, were sent
+    return await([&]() -> std::optional<std::string> {
+      const sim::RequestView* last = request == 0 ? nullptr : cluster.request(request);
+      if (last != nullptr && last->outcome == sim::Outcome::kOk) {
+        if (sim::is_read(last->request.operation) && asked == led_term_) return std::nullopt;
+        written = asked;
       }
-      return std::string(writes ? "no write" : "no read") + " has succeeded with " +
-             (spared != 0 ? "a sound majority" : "all faults repaired");
+      const bool writes = ticks_led_ == 0 || written != led_term_;
+      const bool is_free = last == nullptr || last->outcome != sim::Outcome::kPending;
+      if (is_free && ticks_led_ > 0 && (writes || has_lasted_)) {
+        sim::Request next;
+        next.operation = writes ? sim::Operation::kPut : sim::Operation::kGet;
+        next.key = "healed";
+        if (writes) next.value = "1";
+        next.via = view().leader;
+        asked = led_term_;
+        request = session_.act(next) ? cluster.request_count() : 0;
+      }
+      return "no leader has served a write and a read " + how;
     });
-    if (still) return still;
   }
-  return std::nullopt;
-}
 
-// First a sound majority must serve while the other nodes stay broken. Then all must converge.
-std::optional<std::string> heal_in_two_stages(session::Session& session) {
-  try_to(session, sim::Workload{});
-  if (const std::uint16_t spared = broken_minority(session.view())) {
-    mend_everything(session, spared);
-    make_timely(session);
-    if (auto still = await_service(session, spared)) return still;
-    if (first_violation(session) != nullptr) return std::nullopt;
-  }
-  mend_everything(session);
-  make_timely(session);
-  // An idle cluster must converge too, so the write comes afterwards.
-  const auto converge = [&] { return await(session, 0, [&] { return missing(session); }); };
-  if (auto still = converge()) return still;
-  if (first_violation(session) != nullptr) return std::nullopt;
-  if (auto still = await_service(session, 0)) return still;
-  return first_violation(session) == nullptr ? converge() : std::nullopt;
-}
+  session::Session& session_;
+  std::uint16_t sound_ = 0;  // the nodes that have been repaired
+  bool repairs_all_ = false;
+  bool violated_ = false;
+  raft::Term led_term_;  // 0: no leader runs
+  std::uint64_t ticks_led_ = 0;
+  bool has_lasted_ = false;
+};
 
 bool has_bookmark(const session::Session& session, std::string_view name) {
   const std::vector<session::Mark> marks = session.marks();
@@ -272,7 +312,7 @@ std::optional<std::string> heal_slow_run(session::Session& session) {
   std::optional<std::string> still;
   const check::Violation* first = first_violation(session);
   if (first == nullptr || first->is_halt) session.bookmark(kHealingBookmark);
-  if (first == nullptr) still = heal_in_two_stages(session);
+  if (first == nullptr) still = Operator(session).heal();
   const auto& all = session.violations();
   if (std::any_of(all.begin(), all.end(), is_slowness))
     session.expect_violation({check::Property::kLiveness});

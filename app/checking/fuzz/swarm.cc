@@ -108,25 +108,27 @@ class Swarm : private session::Listener {
   }
 
   bool give(const sim::Command& command) {
-    return assumptions_.allow(command, session_.view()) && session_.act(command);
+    return !is_write_too_many(command) && assumptions_.allow(command, session_.view()) &&
+           session_.act(command);
   }
 
-  std::uint64_t open_writes() {
-    const auto& requests = session_.view().requests;
-    return static_cast<std::uint64_t>(
-        std::count_if(requests.begin(), requests.end(), [](const sim::RequestView& one) {
-          return one.outcome == sim::Outcome::kPending && sim::is_write(one.request.operation);
-        }));
+  bool is_write_too_many(const sim::Command& command) {
+    const auto* request = std::get_if<sim::Request>(&command);
+    if (request == nullptr || !sim::is_write(request->operation)) return false;
+    std::uint64_t writes = unknown_writes_;
+    for (const std::uint64_t open : session_.view().open_requests)
+      writes += sim::is_write(session_.cluster().request(open)->request.operation) ? 1U : 0U;
+    return writes >= kMostUnknownWrites;
   }
 
   void begin_something() {
     const std::optional<sim::Command> command = dice_.command(session_.view(), focus_);
     if (!command) return;
-    const auto* request = std::get_if<sim::Request>(&*command);
-    const bool writes = request != nullptr && sim::is_write(request->operation);
-    if (writes && unknown_writes_ + open_writes() >= kMostUnknownWrites) return;
     const std::optional<sim::Command> ending = end_of(*command, session_.view());
-    if (!give(*command) || !ending) return;
+    if (!give(*command)) return;
+    for (const sim::Command& more : dice_.companions(*command, session_.cluster().config().nodes))
+      give(more);
+    if (!ending) return;
     const sim::Instant until = now() + dice_.time_up_to(lasting_);
     if (dice_.rng().chance(7, 8)) endings_.emplace(until, *ending);
     const auto* fault = std::get_if<sim::DiskFault>(&*command);
