@@ -17,6 +17,7 @@
 #include "app/support/files/scratch_folder.h"
 #include "raft/node_name.h"
 #include "raft/rng.h"
+#include "tests/source_tree.h"
 
 namespace claims {
 namespace {
@@ -292,12 +293,7 @@ std::string folder_with(const session::DiskImages& images, std::uint64_t seed) {
   return (folder / *session::write_images_beside(scenario, images)).string();
 }
 
-}  // namespace
-
-UntidyRun swarm_run(std::uint64_t seed) {
-  constexpr std::uint64_t kTicks = 80;
-  const session::Session played =
-      fuzz::play_swarm({seed, kTicks, fuzz::Profile::kSwarm, std::nullopt}, nullptr);
+UntidyRun run_of_swarm(const session::Session& played, std::uint64_t seed) {
   UntidyRun run;
   run.recording = played.recording();
   const Result<std::string> text =
@@ -310,10 +306,22 @@ UntidyRun swarm_run(std::uint64_t seed) {
   return run;
 }
 
+}  // namespace
+
+UntidyRun swarm_run(std::uint64_t seed) {
+  const Result<session::Session> kept = session::Session::open(
+      in_source_tree("tests/claims/swarm/" + std::to_string(seed) + ".raftrec"));
+  if (!kept) throw std::runtime_error(kept.error().message);
+  return run_of_swarm(*kept, seed);
+}
+
 bool plays_swarm() { return std::getenv("RAFTARIUM_SWARM") != nullptr; }
 
 UntidyRun untidy_run(std::uint64_t seed, std::string_view settings) {
-  return plays_swarm() ? swarm_run(seed) : UntidyUser(seed, settings).play();
+  if (!plays_swarm()) return UntidyUser(seed, settings).play();
+  constexpr std::uint64_t kTicks = 80;
+  return run_of_swarm(
+      fuzz::play_swarm({seed, kTicks, fuzz::Profile::kSwarm, std::nullopt}, nullptr), seed);
 }
 
 std::vector<std::string_view> untidy_plots() { return sketch_names(kUntidyPlots); }

@@ -19,10 +19,11 @@ struct UntidyRun : Run {
 
 // The run has 3 to 7 nodes at first. Consecutive seeds take the plots in turn as their last one.
 // `settings` has more lines for the start of the scenario.
-// If plays_swarm(), it returns swarm_run(seed) instead.
+// If plays_swarm(), it returns a run of the swarm instead, which has at most 80 ticks.
 UntidyRun untidy_run(std::uint64_t seed, std::string_view settings = {});
 
-// A run of at most 80 ticks, with any option and any command. It has no plots and no slips.
+// A run that the swarm once drew from this seed. It is kept in the folder `swarm`, because a seed
+// gives another run when the swarm changes. It has no plots and no slips.
 UntidyRun swarm_run(std::uint64_t seed);
 // True if the environment has RAFTARIUM_SWARM=1.
 bool plays_swarm();

@@ -1,4 +1,4 @@
-"""The swarm reaches all that it can, and finds the faults of model 7."""
+"""The swarm reaches all that it can, and finds the faults of models 7 and 8."""
 import json
 import sys
 import unittest
@@ -22,13 +22,9 @@ class SwarmTest(CliCase):
         _, (summary,) = self.swarm("1..2", "--reached")
         self.assertTrue(any(one["count"] == 0 and not one["reason"] for one in summary["reached"]))
 
-    def test_a_new_node_starts_with_a_first_member_that_the_first_change_removed(self):
-        exit_code, (summary,) = self.swarm("799082960..799082960")
-        self.assertEqual((exit_code, summary["failures"]), (0, 0))
-
-    def test_the_healing_gives_nodes_that_disagree_about_the_members_one_timeout(self):
-        exit_code, (summary,) = self.swarm("799092390..799092390")
-        self.assertEqual((exit_code, summary["failures"]), (0, 0))
+    def test_faults_of_model_8_are_found(self):
+        _, (*found, _) = self.swarm("1..300", "--rules", "8", "--keep-going")
+        self.assertEqual({one["property"] for one in found}, {"linearizability", "liveness"})
 
     def test_a_fault_of_model_7_is_found_replayed_and_shrunk(self):
         exit_code, (found, _) = self.swarm("1..1000", "--rules", "7", "--out", self.path("found"))

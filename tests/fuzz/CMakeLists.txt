@@ -3,5 +3,5 @@ raftarium_test(fuzz_tests
   pool_test.cc
   shrink_test.cc
   swarm_test.cc
-  LIBS fuzz
+  LIBS fuzz source_tree
 )

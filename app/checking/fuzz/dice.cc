@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/checking/fuzz/plan.h"
 #include "raft/node_name.h"
 
 namespace fuzz {
@@ -36,14 +37,14 @@ std::vector<const scenario::CommandRow*> cluster_commands() {
   return rows;
 }
 
-Dice::Dice(raft::Rng rng)
+Dice::Dice(raft::Rng rng, std::uint64_t nodes)
     : rng_(rng),
       taste_(rng_.below(UINT32_MAX)),
       keys_(rng_.between(1, 3)),
-      victim_(rng_.below(UINT32_MAX)),
+      victim_{rng_.between(1, nodes)},
       victims_in_four_(rng_.below(4)),
       outdates_(rng_.chance(1, 4)) {
-  const std::uint64_t one_in = one_of<std::uint64_t>({4, 12, 40});
+  const std::uint64_t one_in = pick<std::uint64_t>(rng_, {4, 12, 40});
   while (rows_.empty()) {
     for (const scenario::CommandRow* row : cluster_commands()) {
       const bool many = has_many_forms(row->help.word);
@@ -52,11 +53,12 @@ Dice::Dice(raft::Rng rng)
         rows_.insert(rows_.end(), rng_.between(1, many ? 8 : 4), row);
     }
   }
-  const std::uint64_t options_in = one_of<std::uint64_t>({2, 4, 8});
+  const std::uint64_t options_in = pick<std::uint64_t>(rng_, {2, 4, 8});
   for (const sim::OptionValue& known : sim::option_values({}, raft::kNoNode)) {
     // A latency changes the order of events, and so matters together with everything else.
     const bool latency = known.key.ends_with("latency");
-    if (rng_.chance(1, latency ? 2 : options_in)) options_.push_back(known);
+    const bool often = latency || (outdates_ && known.key == "election-tick");
+    if (rng_.chance(1, often ? 2 : options_in)) options_.push_back(known);
   }
 }
 
@@ -76,9 +78,9 @@ std::uint64_t Dice::form(std::uint64_t topic, std::uint64_t forms) {
 NodeId Dice::any_node() { return view_->nodes[rng_.below(view_->nodes.size())].id; }
 
 NodeId Dice::node() {
-  if (rng_.chance(victims_in_four_, 4)) return view_->nodes[victim_ % view_->config.nodes].id;
+  if (rng_.chance(victims_in_four_, 4)) return victim_;
   const NodeId any = any_node();
-  const NodeId chosen = one_of({focus_, focus_, focus_, view_->leader, any});
+  const NodeId chosen = pick(rng_, {focus_, focus_, focus_, view_->leader, any});
   return chosen == raft::kNoNode ? any : chosen;
 }
 
@@ -115,8 +117,9 @@ std::string Dice::option_value(std::string_view expects) {
     return std::string(values[rng_.below(values.size())]);
   }
   if (expects.find("decimals") != std::string_view::npos)
-    return one_of({"0", "0.001", "0.3", "1", "2", "3", "5", "8", "15", "30"});
-  return one_of({"0", "1", "1", "2", "3", "4", "6", "9", "16", "25", "64", "300", "1000000000"});
+    return pick(rng_, {"0", "0.001", "0.3", "1", "2", "3", "5", "8", "15", "30"});
+  return pick(rng_,
+              {"0", "1", "1", "2", "3", "4", "6", "9", "16", "25", "64", "300", "1000000000"});
 }
 
 sim::SetOption Dice::option(const sim::OptionValue& of) {
@@ -140,7 +143,7 @@ std::string Dice::filled_word(std::string_view word) {
   if (word == "nX") return raft::node_name(node());
   if (word == "nX->nY") {
     std::string ends[] = {raft::node_name(node()), raft::node_name(any_node())};
-    if (rng_.chance(1, 4)) ends[1] = one_of({"*", "*", "c1", "c101"});
+    if (rng_.chance(1, 4)) ends[1] = pick(rng_, {"*", "*", "c1", "c101"});
     if (rng_.chance(1, 2)) std::swap(ends[0], ends[1]);
     return ends[0] + "->" + ends[1];
   }
@@ -152,7 +155,7 @@ std::string Dice::filled_word(std::string_view word) {
   if (word == "OLD") return "v" + std::to_string(values_);
   if (word == "V" || word == "NEW") return "v" + std::to_string(++values_);
   if (word == "N") return std::to_string(rng_.between(1, 4));
-  if (word == "N/M") return one_of({"1/4", "1/2", "9/10", "10/9", "2/1", "4/1"});
+  if (word == "N/M") return pick(rng_, {"1/4", "1/2", "9/10", "10/9", "2/1", "4/1"});
   return std::string(word);
 }
 
@@ -193,8 +196,8 @@ std::optional<sim::Command> Dice::command(const sim::ClusterView& view, NodeId f
   return *std::move(command);
 }
 
-std::vector<sim::Command> Dice::companions(const sim::Command& command, std::uint64_t nodes) {
-  if (outdates_ && sim::is_one_of<sim::Change>(command)) return {sim::Cut{{{nodes}}, {}, true}};
+std::vector<sim::Command> Dice::companions(const sim::Command& command) {
+  if (outdates_ && sim::is_one_of<sim::Change>(command)) return {sim::Cut{{victim_}, {}, true}};
   const auto* fault = std::get_if<sim::DiskFault>(&command);
   if (fault == nullptr || fault->kind != sim::DiskFaultKind::kFullAt) return {};
   // This cas fails, so its long entry needs room in the log, but in no snapshot.
@@ -219,11 +222,11 @@ void Dice::vary(sim::Request& request) {
 
 sim::Workload Dice::workload() {
   using sim::Operation;
-  sim::Workload out{one_of<std::uint64_t>({0, 1, 1, 2, 4})};
+  sim::Workload out{pick<std::uint64_t>(rng_, {0, 1, 1, 2, 4})};
   out.options.operations.insert(out.options.operations.end(),
                                 {Operation::kDelete, Operation::kScan});
   out.options.keys = keys_;
-  out.options.think = {{500}, sim::ticks(one_of<std::uint64_t>({2, 10, 40}))};
+  out.options.think = {{500}, sim::ticks(pick<std::uint64_t>(rng_, {2, 10, 40}))};
   out.options.read = static_cast<sim::ReadMode>(form(1, 4));
   return out;
 }
@@ -244,7 +247,7 @@ sim::DiskFault Dice::disk_fault() {
   const sim::NodeView& at = *view_->node(node());
   sim::DiskFault out{at.id, static_cast<Kind>(form(3, static_cast<int>(Kind::kOk)))};
   // A node goes on with these, and so gets into the most states.
-  if (form(4, 2) == 0) out.kind = one_of({Kind::kFull, Kind::kFullAt, Kind::kRotLog});
+  if (form(4, 2) == 0) out.kind = pick(rng_, {Kind::kFull, Kind::kFullAt, Kind::kRotLog});
   const bool counts = out.kind == Kind::kWriteError || out.kind == Kind::kSyncError;
   if (counts) out.after = rng_.below(12);
   if (counts || out.kind == Kind::kReadError) out.always = rng_.chance(1, 3);
@@ -262,12 +265,17 @@ sim::Change Dice::change() {
   if (rng_.chance(members.outgoing.empty() ? 1 : 24, 32)) return out;  // leaves the joint phase
   const std::uint64_t highest = std::min(view_->nodes.back().id.value + 2, sim::kMaxNodes);
   auto& changes = out.change.changes;
+  // A new node replaces the leader, so that the next leader may be a stranger to the victim.
+  if (outdates_ && rng_.chance(2, 3)) {
+    changes = {{Type::kRemoveNode, view_->leader}, {Type::kAddNode, {view_->nodes.size() + 1}}};
+    return out;
+  }
   for (std::uint64_t count = 1 + form(5, 4); count > 0; --count) {
     const NodeId id = rng_.chance(1, 2) ? node() : NodeId{rng_.between(1, highest)};
     const bool votes = std::count(members.voters.begin(), members.voters.end(), id) != 0;
     const Type usual = votes ? Type::kRemoveNode : Type::kAddNode;
     const Type odd =
-        one_of({Type::kAddLearner, Type::kAddLearner, Type::kRemoveNode, Type::kAddNode});
+        pick(rng_, {Type::kAddLearner, Type::kAddLearner, Type::kRemoveNode, Type::kAddNode});
     const bool named = std::any_of(changes.begin(), changes.end(),
                                    [id](const auto& one) { return one.node == id; });
     if (!named) changes.push_back({rng_.chance(1, 4) ? odd : usual, id});
@@ -275,13 +283,13 @@ sim::Change Dice::change() {
   out.first_version = changes.size() == 1 && rng_.chance(1, 4);
   if (!out.first_version && rng_.chance(1, 4))
     out.change.transition =
-        one_of({raft::ConfTransition::kImplicit, raft::ConfTransition::kExplicit});
+        pick(rng_, {raft::ConfTransition::kImplicit, raft::ConfTransition::kExplicit});
   return out;
 }
 
 sim::Partition Dice::partition() {
   const NodeId first = node();
-  const std::uint64_t one_in = one_of<std::uint64_t>({2, 3, 100});
+  const std::uint64_t one_in = pick<std::uint64_t>(rng_, {2, 3, 100});
   std::vector<NodeId> group;
   for (const sim::NodeView& other : view_->nodes) {
     if (other.id == first || rng_.chance(1, one_in)) group.push_back(other.id);

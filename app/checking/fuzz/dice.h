@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -21,13 +20,9 @@ std::vector<const scenario::CommandRow*> cluster_commands();
 class Dice {
  public:
   // Chooses the few kinds of commands, and the few options, that this run uses.
-  explicit Dice(raft::Rng rng);
+  Dice(raft::Rng rng, std::uint64_t nodes);
 
   raft::Rng& rng() { return rng_; }
-  template <class T>
-  T one_of(std::initializer_list<T> all) {
-    return all.begin()[rng_.below(all.size())];
-  }
   // Returns a time up to `most`. Short times are as likely as long ones: each doubling has the
   // same chance.
   sim::Duration time_up_to(sim::Duration most);
@@ -39,8 +34,8 @@ class Dice {
   // Returns a command that is mostly about `focus`. It need not be possible or allowed.
   std::optional<sim::Command> command(const sim::ClusterView& view, sim::NodeId focus);
   // Returns what goes with `command`, and has no end of its own. A disk that is nearly full gets a
-  // long write, and perhaps a failing sync. In some runs, the node `nodes` misses every change.
-  std::vector<sim::Command> companions(const sim::Command& command, std::uint64_t nodes);
+  // long write, and perhaps a failing sync.
+  std::vector<sim::Command> companions(const sim::Command& command);
   sim::Workload workload();
 
  private:
@@ -69,9 +64,9 @@ class Dice {
   std::vector<sim::OptionValue> options_;
   const sim::ClusterView* view_ = nullptr;  // valid during a public call
   sim::NodeId focus_;
-  std::uint64_t victim_;  // chooses a node on which odd options and faults pile up
+  sim::NodeId victim_;  // the node on which odd options and faults pile up
   std::uint64_t victims_in_four_;
-  bool outdates_;  // a voter misses the changes of members
+  bool outdates_;  // the victim misses the changes of members
 };
 
 }  // namespace fuzz

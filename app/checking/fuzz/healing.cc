@@ -300,13 +300,6 @@ class Operator {
   bool has_lasted_ = false;
 };
 
-bool has_bookmark(const session::Session& session, std::string_view name) {
-  const std::vector<session::Mark> marks = session.marks();
-  return std::any_of(marks.begin(), marks.end(), [name](const session::Mark& mark) {
-    return mark.kind == session::MarkKind::kBookmark && mark.text == name;
-  });
-}
-
 // Heals a run that may be slow. If it was, its recording says that this is no failure.
 std::optional<std::string> heal_slow_run(session::Session& session) {
   std::optional<std::string> still;
@@ -323,6 +316,13 @@ std::optional<std::string> heal_slow_run(session::Session& session) {
 
 }  // namespace
 
+std::optional<sim::Position> bookmark_at(const session::Session& session, std::string_view name) {
+  for (const session::Mark& mark : session.marks()) {
+    if (mark.kind == session::MarkKind::kBookmark && mark.text == name) return mark.at;
+  }
+  return std::nullopt;
+}
+
 bool is_slowness(const check::Violation& violation) {
   return violation.property == check::Property::kLiveness && !violation.is_halt;
 }
@@ -332,7 +332,7 @@ void allow_slow_progress(session::Session& session) {
 }
 
 bool allows_slow_progress(const session::Session& session) {
-  return has_bookmark(session, session::kSlowBookmark);
+  return bookmark_at(session, session::kSlowBookmark).has_value();
 }
 
 const check::Violation* first_violation(const session::Session& session) {
@@ -378,9 +378,9 @@ std::optional<std::string> heal_and_demand(session::Session& session) {
 
 std::optional<std::string> failed_healing(session::Session& session) {
   const std::vector<session::Mark> marks = session.marks();
-  const bool healed = has_bookmark(session, kHealingBookmark);
   // A campaign ends the recording with a note if the healing fails.
-  const bool noted = healed && marks.back().kind == session::MarkKind::kNote &&
+  const bool noted = bookmark_at(session, kHealingBookmark) &&
+                     marks.back().kind == session::MarkKind::kNote &&
                      marks.back().at == session.position();
   if (!noted) return std::nullopt;
   if (allows_slow_progress(session)) return marks.back().text;

@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "app/simulation/session/bookmark_name.h"
 #include "app/simulation/session/session.h"
@@ -12,6 +13,8 @@
 namespace fuzz {
 
 using session::kHealingBookmark;
+
+std::optional<sim::Position> bookmark_at(const session::Session& session, std::string_view name);
 
 // Runs every event before `at`, then sets the time to `at`. Stops right after an event with an
 // unexpected violation. Returns false if the run has such a violation, new or old. It also stops

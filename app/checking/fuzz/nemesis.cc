@@ -4,6 +4,7 @@
 #include <string>
 
 #include "app/checking/fuzz/healing.h"
+#include "app/simulation/analysis/nodes.h"
 
 namespace fuzz {
 
@@ -47,15 +48,8 @@ void Nemesis::act() {
 }
 
 void Nemesis::finish(const Due& due) {
-  if (due.trap) {
-    const auto traps = session_.cluster().traps();
-    const auto& crash = std::get<sim::Crash>(due.command);
-    const bool waits = std::any_of(traps.begin(), traps.end(), [&](const sim::ArmedTrap& armed) {
-      return armed.crash.node == crash.node;
-    });
-    if (!waits) return;
-  }
-  issue(due.command);
+  if (!due.trap || session_.view().node(std::get<sim::Crash>(due.command).node)->trap)
+    issue(due.command);
 }
 
 void Nemesis::begin_trouble() {
@@ -144,11 +138,9 @@ void Nemesis::slow_apply() {
 
 void Nemesis::trap() {
   using sim::CrashPoint;
-  constexpr CrashPoint kPoints[] = {CrashPoint::kBeforeSync,    CrashPoint::kBeforeSync,
-                                    CrashPoint::kAfterSync,     CrashPoint::kMidApply,
-                                    CrashPoint::kSnapshotChunk, CrashPoint::kIo};
   sim::Crash crash{any_node()};
-  crash.at = kPoints[rng_.below(std::size(kPoints))];
+  crash.at = pick(rng_, {CrashPoint::kBeforeSync, CrashPoint::kBeforeSync, CrashPoint::kAfterSync,
+                         CrashPoint::kMidApply, CrashPoint::kSnapshotChunk, CrashPoint::kIo});
   const bool counted = crash.at == CrashPoint::kSnapshotChunk || crash.at == CrashPoint::kIo;
   if (counted) crash.nth = rng_.between(1, crash.at == CrashPoint::kIo ? 40 : 3);
   if (rng_.chance(1, 6)) crash.lose = sim::Lose::kNothing;
@@ -271,21 +263,18 @@ void Nemesis::change() {
     issue(sim::Change{change});
     return;
   }
-  const auto is_in = [](const std::vector<NodeId>& list, NodeId node) {
-    return std::count(list.begin(), list.end(), node) != 0;
-  };
   constexpr std::uint64_t kLastNode = 7;
   std::uint64_t voters = members->voters.size();
   const std::uint64_t count = rng_.chance(1, 3) ? rng_.between(2, 3) : 1;
   std::vector<NodeId> named;
   for (std::uint64_t i = 0; i < count; ++i) {
     const NodeId node{rng_.between(1, kLastNode)};
-    if (is_in(named, node)) continue;
+    if (analysis::lists(named, node)) continue;
     named.push_back(node);
-    const bool votes = is_in(members->voters, node);
+    const bool votes = analysis::lists(members->voters, node);
     const bool learner = rng_.chance(1, 4);
     raft::ConfChangeSingle single{raft::ConfChangeType::kAddNode, node};
-    if (votes || is_in(members->learners, node)) {
+    if (votes || analysis::lists(members->learners, node)) {
       if (votes && voters <= 3) continue;  // with fewer voters, one crash would cost the majority
       if (votes || learner) {
         single.type =
@@ -335,10 +324,9 @@ void Nemesis::misdirect() {
 
 void Nemesis::disk_error() {
   using sim::DiskFaultKind;
-  constexpr DiskFaultKind kKinds[] = {DiskFaultKind::kWriteError, DiskFaultKind::kSyncError,
-                                      DiskFaultKind::kSyncError, DiskFaultKind::kReadError};
   sim::DiskFault fault{any_node()};
-  fault.kind = kKinds[rng_.below(std::size(kKinds))];
+  fault.kind = pick(rng_, {DiskFaultKind::kWriteError, DiskFaultKind::kSyncError,
+                           DiskFaultKind::kSyncError, DiskFaultKind::kReadError});
   const std::uint64_t after = rng_.below(12);
   if (fault.kind != DiskFaultKind::kReadError) fault.after = after;
   fault.always = rng_.chance(1, 3);

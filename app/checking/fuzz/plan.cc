@@ -1,7 +1,6 @@
 #include "app/checking/fuzz/plan.h"
 
 #include <array>
-#include <initializer_list>
 
 #include "app/checking/fuzz/nemesis.h"
 #include "raft/assert.h"
@@ -48,11 +47,6 @@ std::vector<Weighted> troubles_of(Profile profile) {
       break;
   }
   return {};
-}
-
-template <class T>
-T pick(raft::Rng& rng, std::initializer_list<T> of) {
-  return of.begin()[rng.below(of.size())];
 }
 
 class Planner {

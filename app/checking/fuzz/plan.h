@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -69,6 +70,11 @@ struct Plan {
 };
 
 Plan make_plan(const RunSpec& spec);  // REQUIRES: the profile is not kSwarm
+
+template <class T>
+T pick(raft::Rng& rng, std::initializer_list<T> of) {
+  return of.begin()[rng.below(of.size())];
+}
 
 // The fuzzer's random streams, which are separate from those of the cluster.
 enum class Stream : std::uint64_t { kPlan = 0xF0220001, kTroubles = 0xF0220002 };

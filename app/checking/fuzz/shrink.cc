@@ -73,14 +73,6 @@ RunSize size_of(const session::Session& session) {
           session.cluster().config().nodes};
 }
 
-// Returns where the healing phase begins, or nullopt if the recording has none.
-std::optional<sim::Position> healing_of(const session::Session& session) {
-  for (const session::Mark& mark : session.marks()) {
-    if (mark.kind == session::MarkKind::kBookmark && mark.text == kHealingBookmark) return mark.at;
-  }
-  return std::nullopt;
-}
-
 // Adapts the command to a cluster with only the first `nodes` nodes. Returns nullopt if nothing is
 // left of it.
 std::optional<sim::Command> with_fewer_nodes(const sim::Command& command, std::uint64_t nodes) {
@@ -243,7 +235,7 @@ class Shrinker {
 
 // Returns the failure that shrinking must keep, or nullopt if nothing fails in the recording.
 std::optional<Goal> goal_of(session::Session& session) {
-  const auto healing = healing_of(session);
+  const auto healing = bookmark_at(session, kHealingBookmark);
   session.check_linearizability();
   const check::Violation* violation = first_violation(session);
   Goal goal;
@@ -281,7 +273,8 @@ Result<Shrunk> shrink(const session::Recording& recording, const ShrinkProgress&
                       "no check is violated in it, so that there is nothing to shrink"};
   const std::optional<Goal> goal = goal_of(whole);
   if (!goal) return nothing;
-  const sim::Position end = goal->healing ? *healing_of(whole) : whole.position();
+  const sim::Position end =
+      goal->healing ? *bookmark_at(whole, kHealingBookmark) : whole.position();
   RAFT_TRY_ASSIGN(Script candidate, experiment::script_of(recording, end));
   Shrinker shrinker(std::move(candidate), *goal, progress);
   if (!shrinker.begin()) return nothing;

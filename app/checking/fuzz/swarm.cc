@@ -17,6 +17,7 @@ using sim::FactKind;
 // With more writes of unknown outcome, the check of linearizability could stay undecided. A write
 // that is still pending may become one.
 constexpr std::uint64_t kMostUnknownWrites = 10;
+constexpr std::uint64_t kEventsInTick = 9;  // a run that is busier than this ends earlier
 
 // Returns the command that ends what `command` begins. `view` is from before the command.
 std::optional<sim::Command> end_of(const sim::Command& command, const sim::ClusterView& view) {
@@ -50,25 +51,25 @@ class Swarm : private session::Listener {
   Swarm(const Swarm&) = delete;
   Swarm& operator=(const Swarm&) = delete;
 
-  void play(sim::Duration length) {
+  void play(std::uint64_t ticks) {
     raft::Rng& rng = dice_.rng();
-    const sim::Instant end = now() + length;
-    const sim::Duration pause = sim::ticks(dice_.one_of<std::uint64_t>({8, 25, 60}));
-    lasting_ = sim::ticks(dice_.one_of<std::uint64_t>({10, 40, 120}));
+    const sim::Instant end{rng.between(ticks * 200, ticks * 1000)};
+    const sim::Duration pause = sim::ticks(pick<std::uint64_t>(rng, {8, 25, 60}));
+    lasting_ = sim::ticks(pick<std::uint64_t>(rng, {10, 40, 120}));
     const std::uint64_t strikes_in_four = rng.below(4);
     const FactKind triggers[] = {any_trigger(), any_trigger(), any_trigger()};
     for (const sim::SetOption& option : dice_.first_options(session_.view())) give(option);
     give(sim::SetNetwork{
-        dice_.one_of({"perfect", "perfect", "lan", "lan", "wan", "lossy", "adversarial"})});
+        pick(rng, {"perfect", "perfect", "lan", "lan", "wan", "lossy", "adversarial"})});
     if (rng.chance(1, 2)) give(dice_.workload());
     if (rng.chance(3, 4)) give(sim::Campaign{{1}});
-    while (now() < end) {
+    while (now() < end && session_.position().events < kEventsInTick * ticks) {
       const bool strikes = rng.chance(strikes_in_four, 4);
       trigger_ = triggers[rng.below(std::size(triggers))];
       facts_left_ = strikes ? rng.between(1, 3) : UINT64_MAX;
       if (!wait(std::min(end, now() + (strikes ? pause : dice_.time_up_to(pause))))) return;
       if (unknown_writes_ >= kMostUnknownWrites) return;
-      for (auto burst = dice_.one_of({1, 1, 1, 2, 3}); burst > 0; --burst) begin_something();
+      for (auto burst = pick(rng, {1, 1, 1, 2, 3}); burst > 0; --burst) begin_something();
     }
   }
 
@@ -76,9 +77,10 @@ class Swarm : private session::Listener {
   sim::Instant now() const { return session_.position().at; }
 
   FactKind any_trigger() {
-    return dice_.one_of({FactKind::kRequest, FactKind::kVote, FactKind::kCommit, FactKind::kDurable,
-                         FactKind::kConfig, FactKind::kRole, FactKind::kAppend, FactKind::kApply,
-                         FactKind::kSnapshot, FactKind::kTruncate, FactKind::kSend});
+    return pick(dice_.rng(),
+                {FactKind::kRequest, FactKind::kVote, FactKind::kCommit, FactKind::kDurable,
+                 FactKind::kConfig, FactKind::kRole, FactKind::kAppend, FactKind::kApply,
+                 FactKind::kSnapshot, FactKind::kTruncate, FactKind::kSend});
   }
 
   void on_fact(const sim::Fact& fact) override {
@@ -108,8 +110,8 @@ class Swarm : private session::Listener {
   }
 
   bool give(const sim::Command& command) {
-    return !is_write_too_many(command) && assumptions_.allow(command, session_.view()) &&
-           session_.act(command);
+    return !is_write_too_many(command) &&
+           assumptions_.allow(command, session_.cluster().nodes_view()) && session_.act(command);
   }
 
   bool is_write_too_many(const sim::Command& command) {
@@ -126,8 +128,7 @@ class Swarm : private session::Listener {
     if (!command) return;
     const std::optional<sim::Command> ending = end_of(*command, session_.view());
     if (!give(*command)) return;
-    for (const sim::Command& more : dice_.companions(*command, session_.cluster().config().nodes))
-      give(more);
+    for (const sim::Command& more : dice_.companions(*command)) give(more);
     if (!ending) return;
     const sim::Instant until = now() + dice_.time_up_to(lasting_);
     if (dice_.rng().chance(7, 8)) endings_.emplace(until, *ending);
@@ -167,13 +168,13 @@ session::DiskImages images_of(session::Session& session) {
 
 session::Session play_swarm(const RunSpec& spec, sim::Watchers* watchers) {
   raft::Rng rng(spec.seed, static_cast<std::uint64_t>(Stream::kPlan));
-  Dice dice(raft::Rng(spec.seed, static_cast<std::uint64_t>(Stream::kTroubles)));
   sim::ClusterConfig config;
   config.seed = spec.seed;
   config.rules = spec.rules;
   config.check_invariants = !raft::rule::kInvariantsAreChecked.in(spec.rules);
   config.nodes = rng.chance(1, 6) ? rng.between(1, sim::kMaxNodes)
-                                  : dice.one_of<std::uint64_t>({1, 2, 3, 3, 3, 4, 5});
+                                  : pick<std::uint64_t>(rng, {1, 2, 3, 3, 3, 4, 5});
+  Dice dice(raft::Rng(spec.seed, static_cast<std::uint64_t>(Stream::kTroubles)), config.nodes);
   if (rng.chance(1, 6)) config.boots = dice.logs(config.nodes);
   Assumptions assumptions(config.nodes);
   const auto play = [&](const sim::ClusterConfig& with, session::DiskImages images,
@@ -181,7 +182,7 @@ session::Session play_swarm(const RunSpec& spec, sim::Watchers* watchers) {
     session::Session session = start_run(spec, with, std::move(images), watchers);
     allow_slow_progress(session);
     if (spec.mistake) (void)session.act(sim::SetMistake{*spec.mistake, true, {}});
-    Swarm(session, dice, assumptions).play({rng.between(ticks * 200, ticks * 1000)});
+    Swarm(session, dice, assumptions).play(ticks);
     return session;
   };
   if (!rng.chance(1, 6)) return play(config, {}, spec.ticks);
