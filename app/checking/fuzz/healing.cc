@@ -44,11 +44,13 @@ bool disturbs_disk(const session::RecordedCommand& recorded, sim::NodeId node) {
 // Ignores errors, because a repair that is impossible at this moment is not needed.
 void try_to(session::Session& session, const sim::Command& command) { (void)session.act(command); }
 
-void write_once(session::Session& session) {
-  sim::Request write;
-  write.key = "healed";
-  write.value = "1";
-  try_to(session, write);
+Status ask(session::Session& session, sim::Operation operation, sim::NodeId via = {}) {
+  sim::Request request;
+  request.operation = operation;
+  request.key = "healed";
+  if (sim::is_write(operation)) request.value = "1";
+  request.via = via;
+  return session.act(request);
 }
 
 void mend_network_and_traps(session::Session& session) {
@@ -145,7 +147,7 @@ std::optional<std::string> await_convergence(session::Session& session) {
     // The user's program may commit the entries of earlier terms only with a new one, as the
     // paper's figure 2 allows. So keep writing.
     if (session::program_of(session) && session.position().at >= next_write) {
-      write_once(session);
+      (void)ask(session, sim::Operation::kPut);
       next_write = session.position().at + kBetweenWrites;
     }
     if (!run_safely(session, session.position().at + kLook)) return std::nullopt;
@@ -227,15 +229,14 @@ class Operator {
     repair(known);
     const bool ignore_removed = std::all_of(
         nodes().begin(), nodes().end(), [](const auto& node) { return node.options.check_quorum; });
-    std::vector<sim::Command> commands;
-    for (const sim::NodeView& node : nodes()) {
+    for (std::size_t i = 0; i < nodes().size(); ++i) {
+      const sim::NodeView& node = nodes()[i];
       if (is_member(newest, node.id) || is_member(known, node.id)) continue;
       const bool follows = node.state == sim::NodeState::kUp && node.role != sim::RoleName::kLeader;
       if (node.state == sim::NodeState::kDown || (follows && ignore_removed)) continue;
       sound_ &= static_cast<std::uint16_t>(~sim::node_bit(node.id));
-      commands.emplace_back(sim::Crash{node.id});
+      try_to(session_, sim::Crash{node.id});
     }
-    for (const sim::Command& command : commands) try_to(session_, command);
     if (sound_ == before) return;
     for (const sim::Command& command : timely_options(session_.view(), sound_))
       try_to(session_, command);
@@ -266,26 +267,21 @@ class Operator {
 
   // One leader must serve a write, last, and then serve a read.
   std::optional<std::string> await_service(const std::string& how) {
-    const sim::Cluster& cluster = session_.cluster();
     std::uint64_t request = 0;
-    raft::Term asked,
-        written;  // the terms in which the request, and the last good write, were sent
+    raft::Term asked;    // the term in which that request was sent
+    raft::Term written;  // the term in which a write has succeeded
     return await([&]() -> std::optional<std::string> {
-      const sim::RequestView* last = request == 0 ? nullptr : cluster.request(request);
-      if (last != nullptr && last->outcome == sim::Outcome::kOk) {
+      const sim::RequestView* last = request == 0 ? nullptr : session_.cluster().request(request);
+      const sim::Outcome outcome = last == nullptr ? sim::Outcome::kUnknown : last->outcome;
+      if (outcome == sim::Outcome::kOk) {
         if (sim::is_read(last->request.operation) && asked == led_term_) return std::nullopt;
         written = asked;
       }
-      const bool writes = ticks_led_ == 0 || written != led_term_;
-      const bool is_free = last == nullptr || last->outcome != sim::Outcome::kPending;
-      if (is_free && ticks_led_ > 0 && (writes || has_lasted_)) {
-        sim::Request next;
-        next.operation = writes ? sim::Operation::kPut : sim::Operation::kGet;
-        next.key = "healed";
-        if (writes) next.value = "1";
-        next.via = view().leader;
+      const bool writes = written != led_term_;
+      if (outcome != sim::Outcome::kPending && ticks_led_ > 0 && (writes || has_lasted_) &&
+          ask(session_, writes ? sim::Operation::kPut : sim::Operation::kGet, view().leader)) {
         asked = led_term_;
-        request = session_.act(next) ? cluster.request_count() : 0;
+        request = session_.cluster().request_count();
       }
       return "no leader has served a write and a read " + how;
     });
@@ -371,7 +367,7 @@ std::optional<std::string> heal_and_demand(session::Session& session) {
   try_to(session, sim::Workload{});
   if (auto still = await_convergence(session)) return still;
   if (first_violation(session) != nullptr) return std::nullopt;
-  write_once(session);
+  (void)ask(session, sim::Operation::kPut);
   if (auto still = await_convergence(session)) return still;
   return first_violation(session) == nullptr ? halt_by_mistake(session) : std::nullopt;
 }
