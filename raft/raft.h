@@ -30,7 +30,6 @@
 #include "raft/raw_node.h"
 #include "raft/read_index.h"
 #include "raft/rule_check.h"
-#include "raft/rules.h"
 
 namespace raft {
 
@@ -91,6 +90,11 @@ class Raft {
   Progress* mutable_progress(NodeId peer) { return find_progress(progress_, peer); }
   NodeId transferee() const { return transferee_; }
   bool holds_lease() const;
+  // True if this member knows of a committed entry that its log lacks. It cannot win an election.
+  bool lacks_committed() const {
+    return missed_commit_.index > log_.committed() &&
+           !log_.matches(missed_commit_.index, missed_commit_.term);
+  }
   const char* halted() const { return halted_; }
   NodeStatus status() const;
   void status(NodeStatus& out) const;
@@ -142,6 +146,7 @@ class Raft {
   bool check_higher_term(const Message& message);
   void take_term(const Message& message);
   void handle_older_term(const Message& message);
+  bool must_answer_older_term(const Message& message) const;
   bool can_spread_term(NodeId peer) const;
   void reject_older_term(const Message& request);
   bool leader_lease_holds() const;
@@ -164,7 +169,7 @@ class Raft {
   bool is_free_to_vote(const Message& request) const;
   void grant_vote(const Message& request);
   void refuse_vote(const Message& request, Reason reason);
-  void send_vote_refusal(const Message& request);
+  void send_vote_refusal(const Message& request, Context context = {});
   void handle_vote_reply(const Message& message);
 
   // --- raft_follower.cc
@@ -176,6 +181,7 @@ class Raft {
   void append_from_leader(std::span<const EntryPtr> entries, NodeId leader);
   void commit_from_leader(Index commit, NodeId leader);
   void acknowledge(NodeId leader, Index index);
+  void acknowledge(const Message& append, Index index);
   void accept_committed(const Message& append);
   void refuse_append(const Message& append);
   void roll_back_and_retry(const Message& append);
@@ -222,12 +228,16 @@ class Raft {
   // Returns true, and reports the reason, if the change may not be appended now. `before` is the
   // entry that has to be applied first.
   bool refuse_change(const ConfChange& change, EntryType type, Index before) const;
+  void confirm_reads_again();
   void leave_joint_if_due();
   void commit_older_change();
   // Adds this member's commit index to a message (Config::votes_carry_commit).
   Message with_commit(Message message) const;
+  void learn_of_commit(const Message& message);
   void learn_of_change(const Message& message);
   void learn_from_damaged(const Message& reply);
+  void learn_of_missed_commit(const Message& message);
+  bool leader_may_miss_change(const Message& append) const;
 
   // --- raft_transfer.cc
   void handle_transfer(NodeId to);
@@ -239,6 +249,7 @@ class Raft {
   // --- raft_read.cc
   void handle_read_index(const Message& message, ReadMode mode);
   void start_read(Message request, ReadMode mode);
+  void read_with_others(Message request, ReadMode mode);
   bool answer_if_alone(const Message& request);
   void release_held_reads();
   void answer_reads(const std::vector<ReadQueue::Read>& confirmed);
@@ -249,7 +260,8 @@ class Raft {
   bool lease_from_answers() const { return config_.check_quorum && config_.lease_from_answers; }
   // True if each heartbeat reply of this node is a promise not to help elect another leader.
   bool owes_lease() const {
-    return lease_from_answers() && rule::kNewLeaderWaitsForLease.in(config_.rules);
+    if (wrong(Mistake::kNewLeaderIgnoresLease)) return false;
+    return lease_from_answers();
   }
   std::uint64_t lease_owed() const;
   bool committed_in_own_term() const { return log_.term_or_zero(log_.committed()) == term_; }
@@ -287,6 +299,7 @@ class Raft {
   bool restarted_ = false;                    // the stored term was above 0 at the start
   std::optional<std::uint64_t> answered_at_;  // tick of the last heartbeat reply
   Term durable_term_;
+  LogEnd missed_commit_;  // the highest commit that a node outside the voters has reported
   // Reads that wait until this leader has committed an entry of its own term.
   std::vector<std::pair<Message, ReadMode>> held_reads_;
   std::vector<ReadState> read_states_;

@@ -92,8 +92,9 @@ void Raft::become_leader() {
   set_role(Role::kLeader, Reason::kWonElection, kNoNode);
   votes_.clear();
   // The log may hold a membership change that is not applied yet. So allow no new change until the
-  // whole log is applied. Mistake: skip this wait.
-  if (!wrong(Mistake::kChangeBeforeOwnCommit)) pending_change_ = log_.last_index();
+  // whole log is applied.
+  pending_change_ = log_.last_index();
+  if (wrong(Mistake::kChangeBeforeOwnCommit)) pending_change_ = {};
   // Append an empty entry. A leader counts replicas only for entries of its own term. Committing
   // this entry commits all earlier ones too (paper section 8, thesis section 6.4).
   does(Rule::kTakesOffice);
@@ -207,8 +208,10 @@ void Raft::grant_vote(const Message& request) {
                 .to = request.from,
                 .term = request.term,
                 .context = read_context(owes ? lease_owed() : 0)};
-  // A member that starts no election can pass on its commit index only in its replies.
-  const bool tells_commit = !promotable() && (!pre || term_ < request.term);
+  // The candidate may have missed the commit of a change. A granted pre-vote must not tell of a
+  // commit in the term that it is for (learn_of_change).
+  bool tells_commit = !pre || term_ < request.term;
+  if (wrong(Mistake::kLeaderMissesChange) && promotable()) tells_commit = false;
   send(tells_commit ? with_commit(std::move(reply)) : std::move(reply));
 }
 
@@ -217,21 +220,30 @@ void Raft::refuse_vote(const Message& request, Reason reason) {
   send_vote_refusal(request);
 }
 
-void Raft::send_vote_refusal(const Message& request) {
+void Raft::send_vote_refusal(const Message& request, Context context) {
   const bool pre = request.type == MessageType::kPreVote;
   send(with_commit({.type = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply,
                     .to = request.from,
-                    .reject = true}));
+                    .reject = true,
+                    .context = std::move(context)}));
 }
 
 void Raft::handle_vote_reply(const Message& message) {
+  bool pre = message.type == MessageType::kPreVoteReply;
   // Mistake: a candidate counts a late pre-vote as a vote.
-  const bool taken_for_vote = wrong(Mistake::kPreVoteCounts) && role_ == Role::kCandidate;
-  const bool pre = message.type == MessageType::kPreVoteReply && !taken_for_vote;
+  if (wrong(Mistake::kPreVoteCounts) && role_ == Role::kCandidate) pre = false;
   if (asks(Rule::kNoLongerCandidate, role_ != (pre ? Role::kPreCandidate : Role::kCandidate))) {
     report().vote_reply_ignored(message);
     return;
   }
+  // A granted pre-vote has the term that it is for.
+  bool late = pre && !message.reject && message.term.value != term_.value + 1;
+  if (wrong(Mistake::kLatePreVoteCounts)) late = false;
+  if (asks(Rule::kOtherElection, late || message.context == kOlderRequest, message))
+    return report().vote_reply_ignored(message);
+  bool brings_commit = !message.reject && message.commit_term.value > 0;
+  if (wrong(Mistake::kLeaderMissesChange)) brings_commit = false;
+  if (brings_commit) learn_of_change(message);
   report().vote_reply_received(message);
   const bool known = std::any_of(votes_.begin(), votes_.end(),
                                  [&](const auto& vote) { return vote.first == message.from; });

@@ -35,8 +35,8 @@ bool Raft::refuse_change(const ConfChange& change, EntryType type, Index before)
   const bool joint = !members_.outgoing.empty();
   const char* why = nullptr;  // the reason, worded as in etcd's log line
   Reason reason = Reason::kPendingConfChange;
-  // Mistake: do not wait for the previous change.
-  const bool pending = before > log_.applied() && !wrong(Mistake::kSeveralChangesPending);
+  bool pending = before > log_.applied();
+  if (wrong(Mistake::kSeveralChangesPending)) pending = false;
   if (asks(Rule::kChangePending, pending, before)) {
     // With two changes pending, the old and the new majority might not overlap.
     why = "possible unapplied conf change at index";
@@ -66,21 +66,19 @@ ConfState Raft::switch_to(Membership membership) {
   does(Rule::kSwitchesMembers);
   report().members_changed();
   const bool campaigns = role_ == Role::kCandidate || role_ == Role::kPreCandidate;
-  if (campaigns && !is_voter(members_, config_.id) && config_.votes_carry_commit &&
-      rule::kVotesCarryCommit.in(config_.rules)) {
+  if (campaigns && !is_voter(members_, config_.id) && config_.votes_carry_commit) {
     become_follower(term_, kNoNode, Reason::kRemovedFromConfig, kNoNode);
   }
   if (role_ != Role::kLeader) return members_;
-  // The answers so far may be a majority of the new voters, and no further answer may come.
-  if (rule::kNewMembersConfirmReads.in(config_.rules))
-    answer_reads(reads_.take_confirmed(members_));
+  confirm_reads_again();
   const Progress* own = find_progress(progress_, config_.id);
   if (asks(Rule::kLeaderRemoved, own == nullptr || own->is_learner)) {
     // The change has removed or demoted this leader, so it may step down (thesis section 4.2.2).
     if (config_.step_down_on_removal) {
       become_follower(term_, kNoNode, Reason::kRemovedFromConfig, kNoNode);
     }
-    if (role_ != Role::kLeader || !rule::kRemovedLeaderGoesOn.in(config_.rules)) return members_;
+    if (wrong(Mistake::kRemovedLeaderStops)) return members_;
+    if (role_ != Role::kLeader) return members_;
   }
   if (maybe_commit()) {
     // A majority of the new voters may hold entries that a majority of the old ones did not.
@@ -96,6 +94,12 @@ ConfState Raft::switch_to(Membership membership) {
     abort_transfer(Reason::kRemovedFromConfig);
   }
   return members_;
+}
+
+// The answers so far may be a majority of the new voters, and no further answer may come.
+void Raft::confirm_reads_again() {
+  if (wrong(Mistake::kNewMembersConfirmNoRead)) return;
+  answer_reads(reads_.take_confirmed(members_));
 }
 
 // With auto_leave, the leader proposes to leave the joint configuration once it has applied the
@@ -115,11 +119,10 @@ void Raft::leave_joint_if_due() {
 // A leader appends a change only after it has applied the one before. So at the start, all changes
 // in the log but the last are committed, even if the stored commit index is lower.
 void Raft::commit_older_change() {
-  if (!config_.conf_change_validation || !config_.log_was_validated ||
-      wrong(Mistake::kSeveralChangesPending) || wrong(Mistake::kChangeBeforeOwnCommit) ||
-      !rule::kOlderChangeCountsAsCommitted.in(config_.rules)) {
-    return;
-  }
+  if (!config_.conf_change_validation || !config_.log_was_validated) return;
+  if (wrong(Mistake::kSeveralChangesPending)) return;
+  if (wrong(Mistake::kChangeBeforeOwnCommit)) return;
+  if (wrong(Mistake::kOlderChangeLooksOpen)) return;
   const Index last = log_.last_change_in(log_.committed(), log_.last_index());
   if (last.value == 0) return;
   const Index older = log_.last_change_in(log_.committed(), previous_index(last));
@@ -127,7 +130,7 @@ void Raft::commit_older_change() {
 }
 
 Message Raft::with_commit(Message message) const {
-  if (config_.votes_carry_commit && rule::kVotesCarryCommit.in(config_.rules)) {
+  if (config_.votes_carry_commit) {
     // A damaged log may end before entries that this member has applied.
     const Index held = log_.held_commit();
     const bool lost = applied_at_start_.index > held;
@@ -137,13 +140,30 @@ Message Raft::with_commit(Message message) const {
   return message;
 }
 
-// A member that has missed the commit of a change goes by the old members. It may then refuse every
-// candidate and never win itself, so no leader could bring the news. It learns of the commit from
-// a vote request or its reply instead. Other commits can wait for a leader.
-void Raft::learn_of_change(const Message& message) {
+// True if this follower knows of a committed change that the append's sender takes for uncommitted.
+// Compacted entries may have held one, too.
+bool Raft::leader_may_miss_change(const Message& append) const {
+  if (wrong(Mistake::kLeaderMissesChange)) return false;
+  return next_index(append.commit) < log_.first_index() ||
+         log_.last_change_in(append.commit, log_.held_commit()).value > 0;
+}
+
+// Handles the commit index in a message that with_commit() has made.
+void Raft::learn_of_commit(const Message& message) {
   if (halted_ != nullptr) return;
+  learn_of_change(message);
   if (message.type == MessageType::kAppendReply) return learn_from_damaged(message);
-  if (role_ == Role::kLeader) return;
+  learn_of_missed_commit(message);
+}
+
+// A member that has missed the commit of a change goes by the old members. It may then refuse every
+// candidate and never win itself, so no leader could bring the news. As a leader it may wait for
+// members that are gone. It learns of the commit from a vote request or a reply instead. Other
+// commits can wait for a leader.
+void Raft::learn_of_change(const Message& message) {
+  if (wrong(Mistake::kLeaderMissesChange) &&
+      (role_ == Role::kLeader || message.type == MessageType::kAppendReply))
+    return;
   // The sender of a pre-vote request, or of a granted pre-vote, is still in an earlier term.
   const bool pre_vote = message.type == MessageType::kPreVote ||
                         (message.type == MessageType::kPreVoteReply && !message.reject);
@@ -163,13 +183,14 @@ void Raft::learn_of_change(const Message& message) {
   // a grant it goes on: it may win with the members before or after this one change.
   const bool is_request =
       message.type == MessageType::kVote || message.type == MessageType::kPreVote;
-  if (role_ != Role::kFollower && (is_request || message.reject))
+  const bool campaigns = role_ == Role::kCandidate || role_ == Role::kPreCandidate;
+  if (campaigns && (is_request || message.reject))
     become_follower(term_, kNoNode, Reason::kVoterSaid, message.from);
 }
 
 // A follower with a damaged log may need a snapshot, and takes none that is older than its state.
 // If the leader has missed that commit, and needs this follower for a majority, neither could go
-// on. A leader commits only by counting, so it steps down to take the follower's word.
+// on. So the leader steps down, and takes the follower's word.
 void Raft::learn_from_damaged(const Message& reply) {
   const Index before = log_.committed();
   if (role_ != Role::kLeader || reply.term != term_) return;
@@ -177,6 +198,17 @@ void Raft::learn_from_damaged(const Message& reply) {
   become_follower(term_, kNoNode, Reason::kVoterSaid, reply.from);
   log_.commit_to(reply.commit);
   report().committed_by(reply.from, Reason::kVoterSaid, before);
+}
+
+// A node outside this member's voters asks for its vote, so the members have changed. If that node
+// knows of a committed entry that this log lacks, this member can never win (section 5.4.1). Its
+// elections would not even reach that node, and only raise a term that deposes every leader.
+void Raft::learn_of_missed_commit(const Message& message) {
+  if (wrong(Mistake::kOutdatedMemberCampaigns)) return;
+  if (is_voter(members_, message.from) || message.commit <= missed_commit_.index) return;
+  missed_commit_ = {message.commit, message.commit_term};
+  if (lacks_committed() && (role_ == Role::kCandidate || role_ == Role::kPreCandidate))
+    become_follower(term_, kNoNode, Reason::kVoterSaid, message.from);
 }
 
 }  // namespace raft

@@ -61,7 +61,10 @@ void Raft::ready(Ready& out) {
   if (log_.has_next_committed(config_.max_committed_size_per_ready)) {
     log_.take_next_committed(config_.max_committed_size_per_ready, out.committed_entries);
     // Mistake: mark the committed entries that did not fit as handed out, too.
-    if (asks(Rule::kSkipsCommitted, wrong(Mistake::kPageLimitSkips))) log_.skip_committed();
+    if (wrong(Mistake::kPageLimitSkips)) {
+      does(Rule::kSkipsCommitted);
+      log_.skip_committed();
+    }
   }
   out.messages.swap(messages_);
   out.messages_after_sync.swap(messages_after_sync_);
@@ -78,6 +81,11 @@ void Raft::ready(Ready& out) {
   // Most Readies leave nothing to do in persisted().
   const bool writes = unstable || stores_vote || out.snapshot != nullptr || term_ != durable_term_;
   if (!writes && outstanding_.empty() && to_self_.empty()) return;
+  // While the disk is full or hangs, most Readies add nothing to the one before them.
+  if (!outstanding_.empty() && !out.must_sync && to_self_.size() == to_self_taken_) {
+    const ReadyId& last = outstanding_.back().id;
+    if (id == ReadyId{id.number, last.term, last.last_index, last.last_term, {}}) return;
+  }
   outstanding_.push_back({id, to_self_.size() - to_self_taken_, stores_vote});
   to_self_taken_ = to_self_.size();
 }
@@ -87,9 +95,14 @@ void Raft::ready(Ready& out) {
 // ABA problem).
 void Raft::stable(const ReadyId& id) {
   if (id.last_index.value > 0) {
-    const bool any_term = wrong(Mistake::kStableWithoutTerm);  // mistake: ignore the terms
-    const Term last_term = any_term ? log_.term_or_zero(id.last_index) : id.last_term;
-    if (asks(Rule::kWriteOfOlderTerm, id.term != term_ && !any_term, id.term.value)) {
+    bool older = id.term != term_;
+    Term last_term = id.last_term;
+    // Mistake: ignore the terms.
+    if (wrong(Mistake::kStableWithoutTerm)) {
+      older = false;
+      last_term = log_.term_or_zero(id.last_index);
+    }
+    if (asks(Rule::kWriteOfOlderTerm, older, id.term.value)) {
       report().write_of_older_term(id);
     } else {
       switch (log_.stable_to(id.last_index, last_term)) {
@@ -124,8 +137,9 @@ void Raft::persisted(const ReadyId& id) {
     // This node could not send its vote or its vote requests until this write was durable. Reset
     // the election timer, so that the time spent on a slow disk does not count against the
     // election.
-    const bool voted = done.stores_vote && done.id.term == term_ && role_ != Role::kLeader;
-    if (voted && rule::kStoredVoteResetsTimer.in(config_.rules)) rewind_timer();
+    bool voted = done.stores_vote && done.id.term == term_ && role_ != Role::kLeader;
+    if (wrong(Mistake::kSlowVoteUsesUpTimeout)) voted = false;
+    if (voted) rewind_timer();
     // Handle the node's own votes and acknowledgements. Those of older terms are ignored.
     for (std::size_t i = 0; i < done.to_self; ++i) {
       // Move the message out first, since handling it may grow the list.
@@ -146,7 +160,12 @@ void Raft::applied(Index index) {
   if (uncommitted_bytes_ > 0) {
     const Index first = std::max(next_index(log_.applied()), log_.first_index());
     for (Index i = first; i <= index; i = next_index(i)) {
-      uncommitted_bytes_ -= std::min<std::uint64_t>(uncommitted_bytes_, log_.entry(i)->data.size());
+      // Only this leader's own entries were counted.
+      const EntryPtr entry = log_.entry(i);
+      bool counted = entry->term == term_;
+      if (wrong(Mistake::kOlderEntriesFreeRoom)) counted = true;
+      if (counted)
+        uncommitted_bytes_ -= std::min<std::uint64_t>(uncommitted_bytes_, entry->data.size());
     }
   }
   log_.applied_to(index);
@@ -179,6 +198,7 @@ void Raft::status(NodeStatus& out) const {
     out.progress.clear();
   }
   out.is_learner = is_learner(members_, config_.id);
+  out.lacks_committed = lacks_committed();
   out.halted = halted_;
   out.heartbeat_elapsed = role_ == Role::kLeader ? heartbeat_elapsed_ : 0;
 }

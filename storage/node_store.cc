@@ -155,29 +155,35 @@ Status NodeStore::flush() {
   if (Status done = database->commit.run(); !done) {
     Error error = with_context("committing", done.error());
     error.code = Code::kIo;
-    after_failure(error);
-    return error;
+    return after_failure(std::move(error), failed_disk_calls());
   }
   return ok();
 }
 
-void NodeStore::after_failure(const Error& error) {
+Error NodeStore::after_failure(Error error, std::uint64_t failed_before) {
   holding_ = false;
   // SQLite has rolled back already after most errors; if this fails too, the connection is of no
   // use.
   if (database_->connection.in_transaction()) (void)database_->rollback.run().has_value();
-  if (error.code != Code::kUnavailable) {
-    // After a failed write or sync nobody knows what the disk holds.
-    failure_ = error.message;
-  }
+  // After a failed write or sync nobody knows what the disk holds. That is so even if SQLite
+  // reports only that it has found no room.
+  const auto note_failure = [&] {
+    if (error.code == Code::kUnavailable && failed_disk_calls() != failed_before &&
+        !wrong(raft::Mistake::kFailedRollbackIsNoRoom))
+      error = {Code::kIo, error.message + ", and it has failed while the write was undone"};
+    if (error.code != Code::kUnavailable) failure_ = error.message;
+  };
+  note_failure();
   // A commit can fail at its very end and still take effect, so read the state back. A store that
   // goes on keeps its damaged log: the rows after a mended one may be readable again, but the core
   // does not have them.
-  const bool keeps = failure_.empty() && raft::rule::kFullDiskKeepsDamage.in(options_.rules);
+  const bool keeps = failure_.empty() && !wrong(raft::Mistake::kFullDiskEndsDamage);
   const ReadLog how = keeps ? ReadLog::kUnlessDamaged : ReadLog::kIfItEndsElsewhere;
   if (Status read = read_state(*database_, how); !read && failure_.empty()) {
     failure_ = read.error().message;
   }
+  note_failure();  // reading may have finished the rollback
+  return error;
 }
 
 Status NodeStore::check_log_write(const kv::LogWrite& write) const {
@@ -316,7 +322,7 @@ Status NodeStore::write_log(const kv::LogWrite& write) {
     if (write.core_disk) RAFT_TRY(write_core_disk(database, *write.core_disk));
     end.last_checksum = chain;
     if (damage_ &&
-        !raft::ends_damage(damage_->end, {end.last_index, end.last_term}, options_.rules)) {
+        !raft::ends_damage(damage_->end, {end.last_index, end.last_term}, options_.mistakes)) {
       // The lost entries are not all back yet, so keep the record of where the log ended.
       end.last_index = damage_->end.index;
       end.last_term = damage_->end.term;
@@ -366,7 +372,7 @@ raft::Term NodeStore::last_term() const {
 Result<std::uint32_t> NodeStore::chain_at(Database& database, raft::Index index) const {
   if (index == meta_->truncated_index) return meta_->truncated_checksum;
   // The stored checksum may have rotted since the start, and must not be passed on.
-  if (raft::rule::kChecksumsComeFromMemory.in(options_.rules)) {
+  if (!wrong(raft::Mistake::kChecksumsComeFromDisk)) {
     std::uint32_t chain = meta_->truncated_checksum;
     for (raft::Index at = log_.first_index(); at <= index; at = raft::next_index(at))
       chain = checksum(chain, *log_.at(at));
@@ -423,8 +429,8 @@ Status NodeStore::write_apply(const kv::ApplyWrite& write) {
   // Rows, sessions and applied index in one transaction: a retried request must find its session
   // exactly if its effect is there (thesis section 6.3).
   const auto write_rows = [&](Database& database) -> Status {
-    const bool told = write.replaced.size() == write.rows.size() &&
-                      raft::rule::kChecksumsComeFromMemory.in(options_.rules);
+    const bool told =
+        write.replaced.size() == write.rows.size() && !wrong(raft::Mistake::kChecksumsComeFromDisk);
     for (std::size_t i = 0; i < write.rows.size(); ++i) {
       const auto& [key, row] = write.rows[i];
       if (!told) RAFT_TRY(subtract(database.kv_checksum.bind_blob(1, key)));

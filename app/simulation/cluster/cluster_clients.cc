@@ -8,7 +8,6 @@
 #include "app/simulation/cluster/watchers.h"
 #include "app/support/words/error.h"
 #include "raft/node_name.h"
-#include "raft/rules.h"
 
 namespace sim {
 
@@ -77,6 +76,8 @@ std::string_view error_name(kv::ErrorKind kind) {
       return "dropped";
     case kv::ErrorKind::kTooLarge:
       return "too-large";
+    case kv::ErrorKind::kSessionExpired:
+      return "session-expired";
   }
   return "";
 }
@@ -126,6 +127,7 @@ Status Cluster::State::call(const Request& request) {
   client.last_request = record.id;
   client.open.emplace();
   client.open->request = record.id;
+  client.open->since = committed.last();  // a real client learns this when it connects
   Fact fact;
   if (const auto stored = stored_sequences.find(id); stored != stored_sequences.end()) {
     client.last_sequence = std::max(client.last_sequence, stored->second);
@@ -170,6 +172,7 @@ void Cluster::State::ask(Client& client, NodeId silent) {
   traffic->header.store = request.store;
   if (request.term) traffic->header.term = raft::Term{*request.term};
   traffic->header.conf_version = request.conf_version;
+  traffic->header.since = open.since;
   InFlight flight;
   flight.type = "request";
   flight.from = {raft::kNoNode, client.id};
@@ -247,7 +250,7 @@ void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
   // Also drop a copy of an attempt that is still open. The copy could take effect after the
   // original was refused. Model version 5 does not drop the copy.
   if (!slot.open_tries.insert(attempt).second &&
-      raft::rule::kCopiesOfRequestsAreDropped.in(config.rules)) {
+      since::kCopiesOfRequestsAreDropped.in(config.rules)) {
     return lose(message, Loss::kCopyOfOpen);
   }
   note_passage(attempt.first, attempt.second, Passage::kArrived);
@@ -268,7 +271,7 @@ void Cluster::State::remark_on_lease(const NodeSlot& slot, const ClientTraffic& 
       asked.way == kv::ReadWay::kLease || (asked.way == kv::ReadWay::kUsual && by_option);
   if (!wants_lease || said_reads_safely || !kv::is_read(asked.command->op) ||
       slot.server->raft().role() != raft::Role::kLeader ||
-      !raft::rule::kLeaseNeedsSteadySettings.in(config.rules)) {
+      !since::kCoresLearnOthersSettings.in(config.rules)) {
     return;
   }
   const NodeId breaker = lease_breaker(slot.id);
@@ -286,7 +289,7 @@ void Cluster::State::send_answers(NodeSlot& slot) {
     traffic->attempt = found->second.attempt;
     if (answer.error != kv::ErrorKind::kNone) {
       slot.over.emplace(traffic->request, traffic->attempt);
-    } else if (raft::rule::kCopiesOfDoneRequestsAreDropped.in(config.rules)) {
+    } else if (since::kCopiesOfDoneRequestsAreDropped.in(config.rules)) {
       auto& done = slot.done[found->second.client.client];
       done = std::max(done, {traffic->request, traffic->attempt});
     }
@@ -348,6 +351,15 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
     return finish(client, Outcome::kRefused, answer.error);
   }
   if (reply.attempt != open.attempt) return;  // a late refusal of an earlier attempt
+  if (answer.error == kv::ErrorKind::kSessionExpired) {
+    if (open.timeouts > 0 || record.request.via != raft::kNoNode) {
+      record.answered = message.from.node;
+      return finish(client, Outcome::kUnknown, answer.error);
+    }
+    // Every attempt was refused, so the client may begin again.
+    open.since = committed.last();
+    return ask(client);
+  }
   const bool header_wrong = answer.error == kv::ErrorKind::kEpochNotMatch ||
                             answer.error == kv::ErrorKind::kStoreNotMatch ||
                             (answer.error == kv::ErrorKind::kStaleCommand && record.request.term);
@@ -356,7 +368,7 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
     // An earlier attempt that timed out may have taken effect, so the outcome is unknown. Model
     // version 5 reports a refusal instead.
     if (header_wrong && open.timeouts > 0 &&
-        raft::rule::kRefusalAfterTimeoutIsUnknown.in(config.rules)) {
+        since::kRefusalAfterTimeoutIsUnknown.in(config.rules)) {
       return finish(client, Outcome::kUnknown);
     }
     if (answer.error == kv::ErrorKind::kDropped) return finish(client, Outcome::kDropped);
