@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "app/presenting/scene_script.h"
-#include "app/simulation/session/older_rules.h"
+#include "app/simulation/session/run_scenario.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/outline/played.h"
@@ -22,7 +22,10 @@ StoryRun play_parsed(lesson::Parsed parsed, const session::DiskImages& images,
   if (!parsed.lesson) return {Exit::kUsage, parsed.errors};
   Result<story::Played> played = story::play(*std::move(parsed.lesson), images);
   if (!played) return {Exit::kFile, {played.error().message}};
-  if (!played->checked.errors.empty()) return {Exit::kFailed, played->checked.errors};
+  if (lesson::Checked& checked = played->checked; !checked.errors.empty()) {
+    for (const std::string& note : checked.notes) checked.errors.push_back("note: " + note);
+    return {Exit::kFailed, checked.errors};
+  }
   StoryRun run;
   for (const std::string& problem : story::picture_problems(played->lesson))
     run.messages.push_back("note: " + problem);
@@ -52,7 +55,7 @@ StoryRun play_recording_file(const std::string& path) {
 
 // A run that violates a property is worth showing, but one that stops early is not.
 StoryRun play_scenario_file(const std::string& path) {
-  const session::RunOutcome outcome = session::run_scene(path);
+  const session::RunOutcome outcome = session::run_scenario(path, {});
   if (!outcome.session || outcome.exit == Exit::kFailed) return {outcome.exit, {outcome.message}};
   return with_first_message(outcome.message, play_draft_of(outcome.session->recording(), path));
 }

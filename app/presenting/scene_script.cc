@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "app/pictures/class_picture/exhibit.h"
-#include "app/simulation/session/older_rules.h"
+#include "app/simulation/session/run_scenario.h"
 #include "app/support/files/image.h"
 #include "app/support/files/text_file.h"
 #include "app/support/os/paths.h"
@@ -15,6 +15,7 @@
 #include "app/teaching/lesson/lecturer_notes.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/node_names.h"
+#include "app/teaching/lesson/older_rules.h"
 #include "app/teaching/lesson/outline/played.h"
 #include "app/teaching/lesson/slide_text.h"
 #include "app/teaching/lesson/verdict.h"
@@ -111,21 +112,33 @@ Sight still_of(const Stage& stage, const session::Session* session) {
   return LiveSight().show(stage, setting);
 }
 
-Result<session::Session> read_run(const std::string& path) {
+void add_remark(Press& press, const words::Phrase& remark) {
+  if (!remark.empty()) press.sight.words.text.push_back({{remark.text(), true}});
+}
+
+// Sets `early_end` if the run is a scenario that stops before its last line.
+Result<session::Session> read_run(const std::string& path, words::Phrase& early_end) {
   if (files::ending_of(path) != ".scenario") {
     RAFT_TRY_ASSIGN(const session::LoadedRecording loaded, session::read_recording(path));
     auto opened = session::Session::replay_what_agrees(loaded.recording);
     if (!opened) return Error{opened.error().code, path + ": " + opened.error().message};
     return std::move(opened->session);
   }
-  session::RunOutcome outcome = session::run_scene(path);
+  session::RunOutcome outcome = session::run_scenario(path, {});
   if (!outcome.session) return Error{Code::kInvalidArgument, outcome.message};
+  if (outcome.failed) {
+    early_end = words::phrase(
+        "The scene stops here, because line {1} of its scenario fails. A scenario for an earlier "
+        "version needs the line “rules N”.",
+        outcome.failed->place.line);
+  }
   return *std::move(outcome.session);
 }
 
 Result<OpenedScene> open_recorded(const std::string& path, const session::Target& start) {
   OpenedScene opened{{}, {.file = path}};
-  RAFT_TRY_ASSIGN(opened.run.session, read_run(path));
+  words::Phrase early_end;
+  RAFT_TRY_ASSIGN(opened.run.session, read_run(path, early_end));
   session::Session& run = *opened.run.session;
   const bool by_bookmarks = landmark_of(run) == session::Landmark::kBookmark;
   RAFT_TRY(run.seek(start));
@@ -163,6 +176,7 @@ Result<OpenedScene> open_recorded(const std::string& path, const session::Target
     stage.show(run);
     add_press(opened.script, {target, still_of(stage, &run)});
   }
+  add_remark(opened.script.presses.back(), early_end);
   return opened;
 }
 
@@ -191,12 +205,25 @@ Result<OpenedScene> open_traced(const std::string& path, const session::Target& 
   return opened;
 }
 
+// A lesson that cannot be played to its end would stop the lecture. If older rules play it, the
+// scene takes those, and names them to the class.
+Result<OpenedScene> open_stored_lesson(const lesson::Lesson& read, const lesson::Scene& scene) {
+  Result<OpenedScene> opened = open_lesson(read, scene);
+  if (const auto outdated = opened ? std::nullopt : lesson::find_outdated(read, false))
+    opened = open_lesson(lesson::with_rules(read, outdated->rules), scene);
+  if (opened) {
+    add_remark(opened->script.presses.front(),
+               lesson::old_rules_words(opened->script.lesson->config.rules));
+  }
+  return opened;
+}
+
 Result<OpenedScene> open_with_run(const std::string& path, const lesson::Scene& scene) {
   if (files::names_lesson(path)) {
     lesson::Loaded loaded = lesson::load_lesson(path);
     if (loaded.error) return *loaded.error;
     if (!loaded.parsed.lesson) return Error{Code::kInvalidArgument, loaded.parsed.errors.front()};
-    return open_lesson(*std::move(loaded.parsed.lesson), scene);
+    return open_stored_lesson(*loaded.parsed.lesson, scene);
   }
   session::Target start = session::AtTick{};
   if (!scene.at.empty()) {

@@ -74,25 +74,6 @@ class Lessons(CliCase):
             self.assertIn("01-first-election.md", result.out)
         self.check(2, "999", "lesson", "check", "999")
 
-    def test_a_shipped_puzzle_opens_under_its_old_path(self):
-        clone, name = self.folder.name, "01-polite-voter.md"
-        os.makedirs(self.path("assets/puzzles/zh"))
-        for file in (name, "zh/" + name):
-            shutil.copy(os.path.join(SCENARIOS, "..", "..", "assets", "puzzles", file), self.path("assets/puzzles/" + file))
-        old = "puzzles/" + name
-        for words in (["lesson", "play", "--text", old], ["lesson", "check", self.path(old)]):
-            result = self.run_cli(*words, cwd=clone)
-            self.assertEqual(result.exit, 0, (words, result.err))
-        self.assertIn("2 of 2 lessons are true", self.run_cli("lesson", "check", "puzzles", cwd=clone).out)
-        new = self.path("assets/" + old)
-        self.check(1, new, "export", self.path(old), "--article", new)  # it would overwrite its input
-        # The file is read before the window looks for a display.
-        self.assertRegex(self.run_cli("puzzles/zh/" + name, cwd=clone).err, "display|has no window")
-        self.check(2, self.path("puzzles/99-none.md"), "lesson", "play", self.path("puzzles/99-none.md"))
-        os.mkdir(self.path("puzzles"))
-        self.write(old, "the user's own file")
-        self.assertEqual(self.run_cli("lesson", "check", old, cwd=clone).exit, 1)
-
     def test_untrue_lessons(self):
         for piece, other, place in [
                 ("role n3 = leader", "role n3 = follower", ":36:22: the option 'One' is marked right"),

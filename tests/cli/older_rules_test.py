@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Files that were written for model 7, and runs that meet its known faults."""
+import os
 import sys
 import unittest
 
-from cli_case import CliCase
+from cli_case import SCENARIOS, CliCase
 
 # Under model 7, the followers keep their long timeout, so nobody leads at the end. Under model 8, one does.
 SHORTER_TIMEOUT = """nodes 3
@@ -66,8 +67,9 @@ campaign n1
 {solution}
 ```
 """
+NO_LEADER = "```raft\ntick 99\nexpect no leader\n```\n"
+STALE_LESSON = os.path.join(os.path.dirname(SCENARIOS), "lesson", "stale-read-as-right.md")
 KNOWN_FAULTS = "have known faults"
-PASSES = "passes with the line “rules 7”"
 
 
 def lesson(claims, header=""):
@@ -123,90 +125,78 @@ class KnownFaults(CliCase):
 
 
 class Scenarios(CliCase):
-    def test_it_fails_and_says_that_it_passes_with_rules_7(self):
-        for text in (OLD_SCENARIO, "\ufeff" + OLD_SCENARIO.replace("\n", "\r\n"), "# rules 5\n" + OLD_SCENARIO):
-            file = self.write("a.scenario", text)
-            for options in ([], ["--json"], ["--lines"], ["--seeds", "1..3"]):
-                result = self.run_cli("run", file, *options)
-                self.assertEqual((result.exit, result.err.count(PASSES)), (7, 1), (options, result.err))
-        self.assertIn(PASSES, self.run_cli("why", file, "failed").err)
+    def test_it_is_played_only_under_the_rules_that_it_names(self):
+        result = self.run_cli("run", self.write("a.scenario", OLD_SCENARIO))
+        self.assertEqual(result.exit, 7)
+        self.assertNotIn("rules 7", result.err)
         self.assertEqual(self.run_cli("run", self.write("b.scenario", "rules 7\n" + OLD_SCENARIO)).exit, 0)
-
-    def test_it_says_nothing_if_the_model_is_named_or_not_the_cause(self):
-        for text in ("seed 1\nrules 8\n" + OLD_SCENARIO, OLD_SCENARIO + "expect up n1\n"):
-            result = self.run_cli("run", self.write("a.scenario", text))
-            self.assertEqual(result.exit, 7)
-            self.assertNotIn(PASSES, result.err)
 
 
 class Lessons(CliCase):
     def checked(self, text, name="a.md"):
         return self.run_cli("lesson", "check", self.write(name, text))
 
-    def test_a_lesson_plays_under_the_rules_for_which_it_is_true(self):
-        for claims in ("```raft\ntick 99\nexpect no leader\n```\n", QUESTION + "```raft\ntick 99\n```\n",
+    def assert_needs_rules_7(self, text, what):
+        result = self.checked(text)
+        self.assertEqual(result.exit, 7, result.err)
+        self.assertIn(f"{what} for an earlier version needs the line `rules N`. This one is true with `rules 7`", result.err)
+        return result
+
+    def test_a_stale_read_is_no_right_answer(self):
+        with open(STALE_LESSON, encoding="utf-8") as file:
+            result = self.assert_needs_rules_7(file.read(), "a lesson")
+        self.assertIn("FALSE", result.out)
+        self.assertIn("the option 'Nothing' is marked right", result.err)
+        exported = self.run_cli("export", self.path("a.md"), "--html", self.path("a.html"))
+        self.assertEqual(exported.exit, 7)
+        self.assertIn("`rules N`", exported.err)
+
+    def test_a_lesson_for_older_rules_fails_until_it_names_them(self):
+        for claims in (NO_LEADER, QUESTION + "```raft\ntick 99\n```\n",
                        "```raft do\ntick 99\n```\n```goal\nup n2 and term n2 = 1 and term n3 = 1 and no leader\n```\n"):
             with self.subTest(claims):
-                result = self.checked(lesson(claims))
-                self.assertEqual(result.exit, 0, result.err)
-                self.assertIn("a.md:7: this lesson fails under the rules of model 8, so it plays under those of model 7", result.err)
-                played = self.run_cli("lesson", "play", self.path("a.md"), "--text")
-                self.assertEqual(played.exit, 0, played.err)
-                self.assertEqual(self.checked(lesson(claims, "rules 8\n")).exit, 7)
+                self.assertIn("a.md:7: a lesson for", self.assert_needs_rules_7(lesson(claims), "a lesson").err)
                 named = self.checked(lesson(claims, "rules 7\n"))
                 self.assertEqual(named.exit, 0)
-                self.assertNotIn("model 7", named.err)
+                self.assertNotIn("`rules N`", named.err)
 
-    def test_other_lessons_keep_the_newest_rules(self):
-        true = self.checked(lesson("```raft\ntick 99\nexpect leader any\n```\n"))
-        self.assertEqual((true.exit, true.err), (0, ""))
+    def test_a_lesson_that_no_rules_make_true_gets_no_note(self):
         false = self.checked(lesson("```raft\ntick 99\nexpect no leader\nexpect up n1\n```\n"))
         self.assertEqual(false.exit, 7)
-        self.assertIn("no leader; but n3 leads", false.err)
-        self.assertNotIn("model 7", false.err)
+        self.assertNotIn("`rules N`", false.err)
 
     def test_a_slider_and_an_opening_have_their_own_rules(self):
         slider = ("```slider\nAfter {wait} ticks, {none} runs have no leader.\n\nvalue wait 90 100\nruns 2\ncount none no leader\n"
                   "expect none at 100 = 2\n" + SHORTER_TIMEOUT.replace("tick 100", "tick {wait}") + "```\n")
-        result = self.checked(lesson(f"{slider}```raft opening\nTry it.\n\n{OLD_SCENARIO}```\n"))
-        self.assertEqual(result.exit, 0, result.err)
-        self.assertIn("this slider fails under", result.err)
-        self.assertIn("this opening fails under", result.err)
-        self.assertNotIn("this lesson", result.err)
+        for block, what in ((slider, "a lesson"), (f"```raft opening\nTry it.\n\n{OLD_SCENARIO}```\n", "an opening")):
+            self.assert_needs_rules_7(lesson(block), what)
+            self.assertEqual(self.checked(lesson(block.replace("nodes 3", "rules 7\nnodes 3"))).exit, 0)
 
-    def test_a_lecture_plays_old_lessons_and_scenarios(self):
-        self.write("a.md", lesson("```raft\ntick 99\nexpect no leader\n```\n"))
-        self.write("b.scenario", OLD_SCENARIO)
-        result = self.checked("title: T\n1 a.md\n1 b.scenario\n", "c.playlist")
-        self.assertEqual(result.exit, 0, result.err)
-        self.assertIn("b.scenario: this scene fails under", result.err)
-        exported = self.run_cli("export", self.path("c.playlist"), "--slides", self.path("c.pdf"))
-        self.assertEqual(exported.exit, 0, exported.err)
-        self.assertNotIn("expect failed", exported.err)
+    def test_a_student_is_told_of_old_rules(self):
+        for text, is_old in ((lesson(NO_LEADER, "rules 7\n"), True), (puzzle("rules 7\n"), True), (lesson(""), False), (puzzle(commit=2), False)):
+            file = self.write("a.md", text)
+            self.assertEqual(self.run_cli("export", file, "--article", self.path("a.html")).exit, 0)
+            with open(self.path("a.html"), encoding="utf-8") as page:
+                self.assertEqual("old rules of model 7" in page.read(), is_old)
+            self.assertEqual("old rules of model 7" in self.run_cli("lesson", "play", file, "--text").out, is_old)
 
-    def test_a_scene_that_ends_in_a_violation_falls_back_too(self):
-        self.write("b.scenario", OLD_SCENARIO + "restart n1\n")
-        self.assertIn("b.scenario: this scene fails under", self.checked("title: T\n1 b.scenario\n", "c.playlist").err)
+    def test_the_check_of_a_lecture_notes_a_scenario_that_stops_early(self):
+        for header in ("", "rules 7\n"):
+            self.write("b.scenario", header + OLD_SCENARIO)
+            result = self.checked("title: T\n1 b.scenario\n", "c.playlist")
+            self.assertEqual((result.exit, "needs the line `rules N`" in result.err), (0, not header), result.err)
 
-    def test_a_puzzle_plays_under_the_rules_for_which_its_solution_works(self):
-        result = self.checked(puzzle())
-        self.assertEqual(result.exit, 0, result.err)
-        self.assertIn("this puzzle fails under the rules of model 8", result.err)
+    def test_a_puzzle_for_older_rules_fails_until_it_names_them(self):
+        self.assertIn("the solution does not reach the goal", self.assert_needs_rules_7(puzzle(), "a puzzle").err)
         named = self.checked(puzzle("rules 7\n"))
         self.assertEqual((named.exit, named.err), (0, ""))
-        newest = self.checked(puzzle("rules 8\n"))
-        self.assertEqual(newest.exit, 7)
-        self.assertIn("the solution does not reach the goal", newest.err)
         wrong = self.checked(puzzle("rules 4\n"))
         self.assertEqual(wrong.exit, 1)
-        self.assertIn("rules expects a number from 5 to 8, found '4'", wrong.err)
+        self.assertRegex(wrong.err, r"rules expects a number from 5 to \d+, found '4'")
 
     def test_a_puzzle_that_has_got_a_shorter_solution_says_what_to_add(self):
         longer = "deliver append n1->n2\ndeliver vote n1->n2"
-        result = self.checked(puzzle(commit=2, solution=longer))
-        self.assertEqual(result.exit, 7)
-        self.assertIn("a shortest way has 1 move", result.err)
-        self.assertIn("this puzzle is true with the line `rules 7`", result.err)
+        self.assertIn("a shortest way has 1 move", self.assert_needs_rules_7(puzzle(commit=2, solution=longer), "a puzzle").err)
         self.assertEqual(self.checked(puzzle("rules 7\n", 2, longer)).exit, 0)
 
 

@@ -56,7 +56,7 @@ TEST_P(FindsMistake, OnWholeNodes) {
   EXPECT_EQ(played.broken, GetParam().property) << played.text;
 }
 
-// Two more take some seconds; scripts/schedules looks for all that README.md names.
+// Two more take some seconds; scripts/checks/schedules looks for all that README.md names.
 INSTANTIATE_TEST_SUITE_P(
     Core, FindsMistake,
     testing::Values(

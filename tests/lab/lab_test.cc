@@ -1,5 +1,5 @@
 // The tables of parts 2B and 2C. RAFTARIUM_LAB_SEEDS=N plays each with N seeds and three rounds, as
-// the lab does (scripts/lab-tests); the fast suite plays one seed and one round.
+// the lab does (scripts/checks/lab-tests); the fast suite plays one seed and one round.
 #include <cstdlib>
 
 #include "tests/lab/lab.h"

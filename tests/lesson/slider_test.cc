@@ -239,20 +239,6 @@ TEST(Slider, AFewRunsAtATimeComeToTheSame) {
   }
 }
 
-// Under model 7, followers keep their long timeout, so no run has a leader at its end.
-TEST(Slider, TheBackgroundWorkFallsBackOnOlderRules) {
-  for (const std::string claim : {"expect none at 100 = 2\n", "expect no leader\n"}) {
-    SliderWork work(slider_of(
-        "After {wait} ticks, {none} runs have no leader.\n\nvalue wait 90 100\nruns 2\n"
-        "count none no leader\nnodes 3\nset election-tick 200\ncampaign n1\nuntil converged\n"
-        "set election-tick 10\ntick 50\ncrash n1\ntick {wait}\n" +
-        claim));
-    while (!work.done()) work.follow(0);
-    EXPECT_EQ(work.error(), "");
-    EXPECT_EQ(work.curve(), Curve(2, Totals{2000})) << claim;
-  }
-}
-
 TEST(Slider, APictureDoesNotWait) {
   SliderWork work(slider_of(replaced(kSlider, "runs 12", "runs 3")));
   work.follow(0);

@@ -93,11 +93,11 @@ TEST(OwnRecording, AProgramThatDoesNotRepeatItselfIsToldSo) {
   EXPECT_EQ(again.cluster().digest(), session.cluster().digest());
 }
 
-TEST(OwnRecording, WhatNeedsNoProgramKeepsTheOldVersion) {
+TEST(OwnRecording, HasTheSameVersionAsEveryOtherRecording) {
   const auto version = [](const session::RunOutcome& outcome) {
     return static_cast<int>(session::encode_recording(outcome.session->recording()).at(8));
   };
-  EXPECT_EQ(version(session::run_scenario_text("tick 1\n", "test", {})), 2);
+  EXPECT_EQ(version(session::run_scenario_text("tick 1\n", "test", {})), 3);
   EXPECT_EQ(version(run("nodes 1\ntick 1\n", python_core())), 3);
 }
 

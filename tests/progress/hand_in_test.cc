@@ -85,11 +85,11 @@ TEST(HandIn, ALaterFileWithMorePracticeIsNoCopy) {
   EXPECT_FALSE(holds_all_of(first, second) || holds_all_of(second, third));
 }
 
-TEST(Practice, CountsOfTwoWindowsAddUpOnceAndOnlyTheyNeedVersionTwo) {
+TEST(Practice, CountsOfTwoWindowsAddUpOnce) {
   Memory one;
   Memory other;
   one.remember_solved("p", 3);
-  EXPECT_TRUE(print_learnt(one.learnt()).starts_with(R"({"raftarium":"learning","version":1})"));
+  EXPECT_TRUE(print_learnt(one.learnt()).starts_with(R"({"raftarium":"learning","version":2})"));
   one.remember_practice("entry", 1, true);
   const std::string early = print_learnt(one.learnt());
   EXPECT_TRUE(early.starts_with(R"({"raftarium":"learning","version":2})"));

@@ -127,7 +127,13 @@ TEST(RecordingFile, EveryChangedByteIsFound) {
     for (const char flip : {'\x01', '\x80', '\xFF'}) {
       bytes[at] = static_cast<char>(bytes[at] ^ flip);
       const auto loaded = decode_recording(bytes, "f");
-      EXPECT_FALSE(loaded.has_value()) << "byte " << at;
+      // Version 2 is the same format, without the answers of an own core.
+      if (at == 8 && bytes[at] == 2) {
+        ASSERT_TRUE(loaded.has_value());
+        EXPECT_EQ(encode_recording(loaded->recording), sample());
+      } else {
+        EXPECT_FALSE(loaded.has_value()) << "byte " << at;
+      }
       bytes[at] = static_cast<char>(bytes[at] ^ flip);
     }
   }

@@ -112,11 +112,5 @@ TEST(Wire, IsKeptWithTheRun) {
   EXPECT_NE(text->find("\nset wire on\n"), std::string::npos) << *text;
 }
 
-// Earlier versions read it.
-TEST(Wire, ARecordingWithoutItDoesNotNameIt) {
-  const std::string bytes = encode_recording(finished_run().recording());
-  EXPECT_EQ(bytes.find("wire"), std::string::npos);
-}
-
 }  // namespace
 }  // namespace session

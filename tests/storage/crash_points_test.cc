@@ -1,7 +1,7 @@
 // A crash at every mutating disk call of twelve scenarios, with every number of durable epochs and
 // several ways to tear the next one; a second crash at every call of the recovery; every error at
-// every call of all twelve. scripts/crash-points runs all of it and prints the counts; here a share
-// is tried, chosen anew by nothing: always the same one.
+// every call of all twelve. scripts/checks/crash-points runs all of it and prints the counts; here
+// a share is tried, chosen anew by nothing: always the same one.
 #include <gtest/gtest.h>
 
 #include <cstdio>

@@ -32,7 +32,7 @@ def prose(text: str) -> list[tuple[int, str]]:
 
 
 def anchors(text: str) -> set[str]:
-    """Those of headings. An old address that only `<a id>` keeps is not for new links."""
+    """Those of headings."""
     return {anchor(line.lstrip("#")) for _, line in prose(text) if re.match(r"#+ ", line)}
 
 

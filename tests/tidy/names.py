@@ -23,19 +23,16 @@ FORMER_NAMES = {
     r"Copy link|复制链接": "Copy web address",
     r"as a learner\*\*|^Try as a learner": "student",
 }
-# The search of actions still knows the former names.
-SEARCH = "app/front_ends/window/shell/dialogs/palette.cc"
 # Commands, files and addresses keep their names.
-NO_PROSE = re.compile(r"`[^`]*`|\]\([^)]*\)|<a id=[^>]*>|\.playlist")
+NO_PROSE = re.compile(r"`[^`]*`|\]\([^)]*\)|\.playlist")
 
 
 def texts(root: Path) -> list[tuple[str, int, str]]:
     """(path, line, text) of all that users read."""
     found = []
     if (root / words.TABLE).exists():
-        searched = set(words.LITERAL.findall(read(root, SEARCH))) if (root / SEARCH).exists() else set()
         entries, _ = words.table(root)
-        found += [(words.TABLE, line, f"{english} {chinese}") for english, (line, chinese) in entries.items() if english not in searched]
+        found += [(words.TABLE, line, f"{english} {chinese}") for english, (line, chinese) in entries.items()]
     for path in files(root, ".md", ".playlist"):
         if path == "README.md" or path.startswith(("docs/", "lessons/", "assets/puzzles/")):
             found += [(path, line, text) for line, text in enumerate(read(root, path).splitlines(), 1)]

@@ -364,29 +364,10 @@ class AptLock(unittest.TestCase):
 
 
 class Layout(unittest.TestCase):
-    RELEASED = """build build-time campaign ci.py crash-points digests format fuzz gallery golden jumps kill-files kill-runs kill-window kills
-                  lab lab-tests lint mutants.py newest night npm npm-test package package-test pictures portable run schedules seeds setup
-                  systems test web web-test""".split()
-
-    def test_the_released_paths_are_programs(self):
-        for name in self.RELEASED:
-            self.assertTrue(os.access(SCRIPTS / name, os.X_OK) and (SCRIPTS / name).is_file(), name)
-
-    def test_a_script_finds_the_tree_through_its_link(self):
-        links = [SCRIPTS / name for name in self.RELEASED if (SCRIPTS / name).is_symlink()]
-        for link in links:
-            text = link.read_text()
-            if "bash" in text.partition("\n")[0]:
-                line = re.search(r"^source .*lib\.sh.*", text, re.M)[0].replace("${BASH_SOURCE[0]}", str(link))
-                root = subprocess.run(["bash", "-ec", line + '; echo -n "$root"'], capture_output=True, text=True, check=True).stdout
-            else:
-                root = getattr(load(link.name), "ROOT", SCRIPTS.parent)
-            self.assertEqual(Path(root), SCRIPTS.parent, link)
-
     def test_the_readme_names_every_script(self):
         readme = (SCRIPTS / "README.md").read_text()
         for path in [*SCRIPTS.glob("*"), *SCRIPTS.glob("*/*")]:
-            if not path.is_symlink() and path.name not in ("README.md", "__pycache__") and path.parent.name != "__pycache__":
+            if path.name not in ("README.md", "__pycache__") and path.parent.name != "__pycache__":
                 self.assertIn(f"`{path.name}`", readme)
 
 

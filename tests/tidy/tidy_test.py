@@ -95,16 +95,15 @@ class Portable(TreeTest):
 
 
 class Contents(TreeTest):
-    def test_the_order_the_size_and_the_old_addresses(self):
-        good = {contents.CONTENTS: "- [A](a.md)\n", contents.ADDRESSES: "docs/a.md keys json\ndocs/b.md more\n", "README.md": "x\n" * 120,
-                "docs/a.md": '# A\n## Keys\n<a id="json"></a>\n', "docs/b.md": "# Moved\n", "CHANGELOG.md": "## 0.4.0\n\n### When you upgrade\n",
+    def test_the_order_the_size_and_the_version(self):
+        good = {contents.CONTENTS: "- [A](a.md)\n", "README.md": "x\n" * 120, "docs/a.md": "# A\n",
+                "CHANGELOG.md": "## Unreleased\n\n### When you upgrade\n\n## 0.4.0\n\n### When you upgrade\n",
                 "CMakeLists.txt": "project(raftarium VERSION 0.4.0)\n"}
         self.assertEqual(self.messages(contents, good), [])
-        self.assertEqual(self.messages(contents, {**good, "docs/b.md": "# Moved" + " word" * 100_000}), [])
-        for path, text, expected in (("docs/a.md", "# A\n## Keys\n", "#json"), ("docs/b.md", "# B\n## More\n", "does not list"),
-                                     ("README.md", "x\n" * 121, "121 lines"), ("README.md", "`raftarium-0.3.0-macos.dmg`\n", "version 0.3.0"),
+        for path, text, expected in (("README.md", "x\n" * 121, "121 lines"), ("README.md", "`raftarium-0.3.0-macos.dmg`\n", "version 0.3.0"),
                                      ("CMakeLists.txt", "project(raftarium VERSION 0.5.0)\n", "version 0.4.0"),
-                                     (contents.ADDRESSES, "docs/c.md\n", "docs/c.md"), ("CHANGELOG.md", "## 0.4.0\n\n- New\n", "upgrade")):
+                                     ("CHANGELOG.md", "## 0.4.0\n\n- New\n", "upgrade"), ("CHANGELOG.md", "## Unreleased\n\n- New\n", "upgrade"),
+                                     ("docs/b.md", "# B\n", "does not list")):
             self.assertIn(expected, " ".join(self.messages(contents, {**good, path: text})))
 
 

@@ -56,6 +56,7 @@ raftarium_test(ui_test
   movement_test.cc
   needs_test.cc
   node_page_test.cc
+  older_rules_test.cc
   open_test.cc
   own_core_test.cc
   pages_fit_test.cc

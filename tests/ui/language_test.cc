@@ -366,36 +366,6 @@ TEST(Language, TheMenuSwitchesAndTheFontFollows) {
   EXPECT_EQ(words::language(), Language::kEnglish);
 }
 
-void expect_former_names_find_actions(Language language) {
-  Harness h(with_leader());
-  h.state().language = language;
-  h.frame(2);
-  const auto expect_found = [&h](const char* former, const char* label) {
-    for (const std::string& typed : {std::string(former), words::tr(former)}) {
-      h.key('P', true);
-      h.type(typed);
-      h.frame(2);
-      EXPECT_TRUE(h.has("palette:" + words::tr(label))) << typed;
-      h.key(key::kEscape);
-      h.frame();
-    }
-  };
-  expect_found("Demo mode", "Class picture");
-  expect_found("Projector", "High contrast");
-  expect_found("playlist", "End the lecture");
-  expect_found("Make a lesson of this run", "Open this run in Story");
-  expect_found("Put these logs on a sheet", "Make exercises from these logs");
-  expect_found("Copy link", "Copy web address");
-  h.state().language = Language::kEnglish;
-  h.frame();
-}
-
-TEST(Language, ThePaletteFindsAnActionByItsFormerName) {
-  expect_former_names_find_actions(Language::kEnglish);
-  if (!Fonts::find_han()) GTEST_SKIP() << Fonts::find_han().error().message;
-  expect_former_names_find_actions(Language::kChinese);
-}
-
 TEST(Language, ThePaletteKnowsWhatIsCalledOtherwiseInEnglish) {
   if (!Fonts::find_han()) GTEST_SKIP() << Fonts::find_han().error().message;
   Harness h(with_leader());

@@ -113,19 +113,6 @@ TEST(ResultTab, TriesItWithoutAFaultAndItsRepair) {
   EXPECT_EQ(h.app().part<Scripting>().outcome()->run.lines[7].state, script::LineState::kLeftOut);
 }
 
-TEST(ResultTab, SaysThatAScenarioPassesUnderOlderRules) {
-  Harness h(started(), 1440, 900);
-  open_in_result(h,
-                 "nodes 3\nset election-tick 200\ncampaign n1\nuntil converged\n"
-                 "set election-tick 10\ntick 50\ncrash n1\ntick 100\nexpect no leader\n");
-  EXPECT_TRUE(h.draws("Line 9 fails"));
-  EXPECT_TRUE(draws_line_with(h, "This scenario passes with the line"));
-  h.app().part<Scripting>().type(0, 0, "rules 8\n");
-  finish_diagnosis(h);
-  EXPECT_TRUE(h.draws("Line 10 fails"));
-  EXPECT_FALSE(draws_line_with(h, "This scenario passes with the line"));
-}
-
 TEST(ResultTab, SaysThatOlderRulesHaveKnownFaults) {
   Harness h(started(), 1440, 900);
   open_in_result(h,

@@ -1,16 +1,11 @@
 """The manual on the site: manual_test.py PROGRAM PAGES PICTURES [TEST…]."""
 
 import re
-import sys
 import unittest
-from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 from hosting import PAGES, PICTURES, SERVER
 from pages_test import LESSON, Visit
-
-sys.path.append("tests/tidy")
-from contents import released_addresses  # noqa: E402
 
 MANUAL = (PAGES / "site/manual").resolve()
 TEXTS = {page: page.read_text(encoding="utf-8") for page in MANUAL.rglob("*.html")}
@@ -32,11 +27,6 @@ class Files(unittest.TestCase):
         for page, text in TEXTS.items():
             prose = re.sub(r"(?s)<(code|script)\b.*?</\1>", "x", text)
             self.assertEqual(re.findall(r"(?m)^ *(?:- |\d\. |\| |#+ ).*|.*(?:```|\*\*|\]\().*", prose), [], page)
-
-    def test_the_released_addresses_work_here_too(self):
-        for page, *names in released_addresses(Path.cwd())[1:]:
-            text = TEXTS[MANUAL / f"{Path(page).stem.replace('README', 'index')}.html"]
-            self.assertEqual([name for name in names if f'id="{name}"' not in text and 'id="moved"' not in text], [], page)
 
 
 class Reader(Visit):

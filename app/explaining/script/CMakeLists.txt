@@ -25,7 +25,6 @@ raftarium_library(script COLD
   live_text.cc
   mark_lines.cc
   missing_value.cc
-  older_run.cc
   part_reasons.cc
   option_words.cc
   played.cc

@@ -11,7 +11,7 @@
 #include "app/presenting/scene_script.h"
 #include "app/presenting/slide_check.h"
 #include "app/presenting/way_in.h"
-#include "app/simulation/session/older_rules.h"
+#include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/files/image.h"
@@ -93,7 +93,7 @@ void note_crowded_slides(const lesson::Playlist& playlist, Verdict& out) {
 }
 
 // Checks the playlist file, but not the lessons that it lists. Of its scenarios, it notes only
-// those that need older rules.
+// those that stop early.
 void examine_playlist(Verdict& out) {
   const auto playlist = lesson::load_playlist(out.path);
   if (playlist) {
@@ -101,8 +101,10 @@ void examine_playlist(Verdict& out) {
     note_crowded_slides(*playlist, out);
     for (const lesson::Scene& scene : playlist->scenes) {
       if (files::ending_of(scene.file) != ".scenario") continue;
-      const session::RunOutcome run = session::run_scene(lesson::path_of(*playlist, scene));
-      if (run.note.ends_with(session::older_rules_note("scene"))) out.notes.push_back(run.note);
+      const session::RunOutcome run = session::run_scenario(lesson::path_of(*playlist, scene), {});
+      if (run.failed)
+        out.notes.push_back(run.message + ". The scene stops there; a scenario for an earlier " +
+                            "version needs the line `rules N`");
     }
     return;
   }

@@ -81,7 +81,6 @@ Result<Exit> run_command(const Arguments& arguments) {
   const bool has_failed = outcome.exit != Exit::kOk;
   using enum experiment::RulesFrom;
   remark(experiment::known_faults_remark(*outcome.session, onto ? kRecording : kScenario));
-  if (has_failed) tell_if_older_rules_pass(arguments, text, seed);
   if (!arguments.has("--json") && !arguments.has("--state") && !arguments.has("--lines")) {
     print_late_difference(*outcome.session);
     tell_cause(outcome);

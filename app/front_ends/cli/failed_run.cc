@@ -3,7 +3,6 @@
 #include <filesystem>
 #include <system_error>
 
-#include "app/explaining/script/older_run.h"
 #include "app/explaining/script/part_reasons.h"
 #include "app/explaining/script/trials.h"
 #include "app/explaining/step/own_lines.h"
@@ -36,16 +35,6 @@ void tell_cause(session::RunOutcome& outcome) {
       if (!reason.empty()) print_one_line(reason.english());
     }
   }
-}
-
-void tell_if_older_rules_pass(const Arguments& arguments, const std::string& text,
-                              std::optional<std::uint64_t> seed) {
-  if (continues_other_run(arguments)) return;
-  script::Options options{.file = arguments.rest().front(), .run = {seed}};
-  options.run.core = arguments.value("--core").value_or("");
-  script::OlderRun older(text, options);
-  older.work();
-  remark(older.remark());
 }
 
 std::string hint_to_ask(const Arguments& arguments, std::optional<std::uint64_t> seed) {

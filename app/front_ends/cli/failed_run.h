@@ -18,9 +18,6 @@ Result<Exit> run_seeds(const Arguments& arguments);
 
 // Prints the reason that the last moment shows, if a condition has failed.
 void tell_cause(session::RunOutcome& outcome);
-// Prints a remark if the scenario, which has failed, passes under the rules of older files.
-void tell_if_older_rules_pass(const Arguments& arguments, const std::string& text,
-                              std::optional<std::uint64_t> seed);
 // Returns the end of the error line, with the command that explains the failure. It is empty if no
 // other command can repeat the run.
 std::string hint_to_ask(const Arguments& arguments, std::optional<std::uint64_t> seed);

@@ -5,7 +5,6 @@
 
 #include "app/checking/file_kinds/wrong_file.h"
 #include "app/front_ends/cli/output.h"
-#include "app/teaching/puzzle/library.h"
 
 namespace cli {
 namespace {
@@ -68,8 +67,7 @@ struct Input {
   bool told = false;
 };
 
-// Also replaces the old path of a bundled puzzle in `arguments`.
-std::vector<Input> inputs_of(const CommandSpec& command, Arguments& arguments) {
+std::vector<Input> inputs_of(const CommandSpec& command, const Arguments& arguments) {
   std::vector<Input> inputs;
   for (const Takes& row : table_of_inputs()) {
     if (row.command != command.name || (!row.with.empty() && !arguments.has(row.with))) continue;
@@ -80,11 +78,9 @@ std::vector<Input> inputs_of(const CommandSpec& command, Arguments& arguments) {
                         {"the option " + std::string(row.with), row.kinds, row.otherwise}});
       continue;
     }
-    std::vector<std::string>& rest = arguments.rest();
-    for (std::size_t i = 0; i < std::min(row.files, rest.size()); ++i) {
-      rest[i] = puzzle::path_after_move(rest[i]);
+    const std::vector<std::string>& rest = arguments.rest();
+    for (std::size_t i = 0; i < std::min(row.files, rest.size()); ++i)
       inputs.push_back({rest[i], {name, row.kinds, row.otherwise}});
-    }
     break;
   }
   return inputs;
@@ -104,7 +100,7 @@ Input* suspect_in(std::string_view text, std::vector<Input>& inputs) {
 
 }  // namespace
 
-Exit run_on_inputs(const CommandSpec& command, Arguments arguments) {
+Exit run_on_inputs(const CommandSpec& command, const Arguments& arguments) {
   std::vector<Input> inputs = inputs_of(command, arguments);
   // Only the exit code shows whether a message meant that the file could not be read. Later
   // messages wait too, so that they keep their order.

@@ -7,6 +7,6 @@
 namespace cli {
 
 // Runs the command's handler, and prints the error that it returns.
-Exit run_on_inputs(const CommandSpec& command, Arguments arguments);
+Exit run_on_inputs(const CommandSpec& command, const Arguments& arguments);
 
 }  // namespace cli

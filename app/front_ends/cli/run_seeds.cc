@@ -58,7 +58,6 @@ Result<Exit> run_seeds(const Arguments& arguments) {
   message("it fails with " + std::to_string(failing) + " of " +
           counted(seeds.second - seeds.first + 1, "seed") + hint_to_ask(arguments, first_failing));
   if (!faults.empty()) message(faults.english());
-  tell_if_older_rules_pass(arguments, text, first_failing);
   return first_exit;
 }
 

@@ -177,7 +177,6 @@ Result<Exit> why_failed(const Arguments& arguments, const std::string& out) {
   judge_suspects(explanation, trials);
   if (!as_json) print_explanation(explanation, parts, trials);
   remark(experiment::known_faults_remark(*runner.session(), experiment::RulesFrom::kScenario));
-  if (!interrupt.came()) tell_if_older_rules_pass(arguments, text, options.run.seed);
   try_for_a_while(trials, script::Trials::Only::kSeeds, interrupt);
   interrupt.forget();
   as_json ? print_failure_json(verdict, parts, explanation, &trials) : print_trials(trials);

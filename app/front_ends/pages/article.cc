@@ -12,6 +12,7 @@
 #include "app/simulation/own_core/base64.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/older_rules.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/wall_figures.h"
 
@@ -47,6 +48,11 @@ std::string cluster_html(const std::string& still, const std::string& sentence_h
                  attribute("class", "cluster") + attribute("aria-label", tr("The cluster")),
                  stage_html(still) + element("div", attribute("class", "under"),
                                              part("p", "sentence", sentence_html) + buttons_html));
+}
+
+std::string old_rules_html(std::uint64_t rules) {
+  const words::Phrase old = lesson::old_rules_words(rules);
+  return old.empty() ? "" : element("p", "", text_in("strong", "", old.text()));
 }
 
 std::string moment_html(const Site& site) {
@@ -209,7 +215,8 @@ Result<Page> lesson_page(std::string_view text, const std::string& path, const S
   RAFT_TRY_ASSIGN(const std::string sections, sections_html(*outline, site));
   RAFT_TRY_ASSIGN(const std::string inside, inside_html(lesson, site));
   const std::string html =
-      text_in("h1", "", lesson.title) + text_in("p", "goal", lesson.goal) + sections +
+      text_in("h1", "", lesson.title) + text_in("p", "goal", lesson.goal) +
+      old_rules_html(lesson.config.rules) + sections +
       element("footer", "",
               inside + next_html(path, site) + ways_on_html(path, site) + moment_html(site));
   LessonCanvas canvas(site.measure);
@@ -243,6 +250,7 @@ Result<Page> puzzle_page(std::string_view text, const std::string& path, const S
                   attribute("aria-label", tr("All puzzles")),
               icon("back"));
   const std::string scrolling =
+      old_rules_html(puzzle.bounds.rules) +
       element("div", attribute("class", "intro"), prose_html(puzzle.intro, path)) +
       shown("div", "result") +
       element("div",

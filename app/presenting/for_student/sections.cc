@@ -35,7 +35,7 @@ Status skip_preparation(Section& section) {
 
 Status add_opening(SectionedLesson& whole) {
   const lesson::Opening& opening = *whole.lesson.opening;
-  RAFT_TRY_ASSIGN(session::Session run, lesson::boot_opening(whole.lesson));
+  RAFT_TRY_ASSIGN(session::Session run, session::Session::start(opening.config));
   whole.opening_run = std::make_unique<session::Session>(std::move(run));
   Section section;
   section.run = whole.opening_run.get();

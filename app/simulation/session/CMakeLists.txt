@@ -26,7 +26,6 @@ raftarium_library(session
   milestones.cc
   narration.cc
   next_set.cc
-  older_rules.cc
   own_program.cc
   printed.cc
   record_file.cc

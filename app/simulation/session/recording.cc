@@ -10,6 +10,8 @@
 namespace session {
 namespace {
 
+constexpr std::uint32_t kFirstVersionWithAnswers = 3;
+
 struct Record {
   RecordType type = RecordType::kHeader;
   std::string_view body;
@@ -35,11 +37,6 @@ class Reader {
     if (ended_ && at_ != bytes_.size())
       return corrupt(at_, "there is more data after the end record");
     RAFT_TRY(check_forks());
-    // The writer uses the lowest format version that the content allows. A higher version therefore
-    // means that the file is damaged.
-    if (version_ > kPlainFormatVersion && !out_.recording.config.program) {
-      return corrupt(kMagic.size(), "a format version for answers that the file does not have");
-    }
     if (!ended_) note_missing_tail();
     return std::move(out_);
   }
@@ -176,7 +173,7 @@ class Reader {
     if (record_.type == RecordType::kBranch) return read_branch();
     if (record_.type == RecordType::kAbout) return read_about();
     if (record_.type == RecordType::kDiskImage) return read_disk_image();
-    if (record_.type == RecordType::kAnswers && version_ > kPlainFormatVersion) {
+    if (record_.type == RecordType::kAnswers && version_ >= kFirstVersionWithAnswers) {
       const Status read =
           decode_answers(record_.body, out_.recording.config.program, answer_bytes_);
       return read ? ok() : Status(bad_record(read.error().message));

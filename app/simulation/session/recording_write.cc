@@ -48,15 +48,11 @@ recording::Header make_header(const Recording& recording) {
   for (const sim::OptionValue& option : sim::option_values(recording.config, raft::kNoNode)) {
     const bool of_nodes = std::any_of(
         first.begin(), first.end(), [&](const sim::OptionValue& o) { return o.key == option.key; });
-    // Leave out the cluster's switches that are off, so that earlier versions can read the file.
-    const bool plain = option.value == "off";
-    if (!of_nodes && !plain) add(0, option);
+    if (!of_nodes) add(0, option);
   }
   for (std::uint64_t node = 1; node <= recording.config.nodes; ++node) {
-    for (const sim::OptionValue& option : sim::option_values(recording.config, {node})) {
-      // Likewise for `apply-latency`.
-      if (option.key != "apply-latency" || option.value != "0") add(node, option);
-    }
+    for (const sim::OptionValue& option : sim::option_values(recording.config, {node}))
+      add(node, option);
   }
   // For nodes that may be added later, store only the options that differ from the default.
   const std::vector<sim::OptionValue> usual = sim::option_values(sim::ClusterConfig{}, {1});
@@ -121,7 +117,7 @@ std::string encode_branch(const Recording& recording, std::size_t number) {
 std::string encode_beginning(const Recording& recording) {
   std::string out(kMagic);
   const auto& program = recording.config.program;
-  put_u32(out, program ? kFormatVersion : kPlainFormatVersion);
+  put_u32(out, kFormatVersion);
   out += one_record(RecordType::kHeader, make_header(recording));
   put_disk_images(out, recording.disk_images);
   if (program) out += encode_answers(*program, 0);

@@ -1,7 +1,6 @@
 raftarium_library(lesson COLD
   attempt.cc
   blocks.cc
-  boot.cc
   compare.cc
   cover.cc
   deed.cc
@@ -13,6 +12,7 @@ raftarium_library(lesson COLD
   lines.cc
   markdown.cc
   node_names.cc
+  older_rules.cc
   other_ways.cc
   parse.cc
   picture_advice.cc

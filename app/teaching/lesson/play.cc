@@ -2,11 +2,13 @@
 
 #include <utility>
 
-#include "app/simulation/session/older_rules.h"
+#include "app/simulation/session/disk_images.h"
+#include "app/support/files/named_file.h"
 #include "app/teaching/lesson/blocks.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/given_away.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/older_rules.h"
 #include "app/teaching/lesson/walkthrough.h"
 #include "app/teaching/lesson/watched_check.h"
 
@@ -27,13 +29,10 @@ class Check {
       : session_(session), lesson_(lesson), watcher_(watcher), given_away_(lesson) {}
 
   Checked run() && {
-    if (session::rules_of(session_) != lesson_.config.rules) {
-      out_.notes.push_back(at_line(lesson_.file, parts_of<Commands>(lesson_.steps).front()->line,
-                                   session::older_rules_note("lesson")));
-    }
     for (std::size_t i = 0; i < lesson_.steps.size(); ++i) {
       if (!run(i)) break;
     }
+    if (!out_.errors.empty()) look_for_older_rules();
     look_for_answers();
     std::vector<std::string>& told = covers_ ? out_.errors : out_.notes;
     told.insert(told.end(), shown_.begin(), shown_.end());
@@ -126,6 +125,15 @@ class Check {
     }
   }
 
+  void look_for_older_rules() {
+    const auto outdated = find_outdated(lesson_, watcher_ == nullptr);
+    if (!outdated) return;
+    const std::vector<const Commands*> blocks = parts_of<Commands>(lesson_.steps);
+    out_.notes.push_back(at_line(lesson_.file, blocks.empty() ? 1 : blocks.front()->line,
+                                 older_rules_note("a lesson", outdated->rules) +
+                                     ". Put it into the first block of commands and each slider"));
+  }
+
   void look_for_answers() {
     const std::vector<std::string> found = given_away_.test(session_);
     shown_.insert(shown_.end(), found.begin(), found.end());
@@ -152,16 +160,42 @@ class Check {
   Checked out_;
 };
 
-Status check_opening(const Lesson& lesson, std::vector<std::string>& notes) {
-  if (!lesson.opening) return ok();
-  RAFT_TRY_ASSIGN(session::Session session, boot_opening(lesson));
-  const Commands& commands = lesson.opening->commands;
-  if (session::rules_of(session) != lesson.opening->config.rules)
-    notes.push_back(at_line(lesson.file, commands.line, session::older_rules_note("opening")));
-  return play(session, commands);
+Status play_opening(const Opening& opening, std::uint64_t rules) {
+  sim::ClusterConfig config = opening.config;
+  config.rules = rules;
+  RAFT_TRY_ASSIGN(session::Session session, session::Session::start(config));
+  return play(session, opening.commands);
+}
+
+void check_opening(const Opening& opening, const std::string& file, Checked& out) {
+  const Status played = play_opening(opening, opening.config.rules);
+  if (played) return;
+  out.errors.push_back(played.error().message);
+  const auto holds = [&](std::uint64_t rules) { return play_opening(opening, rules).has_value(); };
+  if (const auto rules = find_older_rules(opening.config.rules, holds))
+    out.notes.push_back(
+        at_line(file, opening.commands.line, older_rules_note("an opening", *rules)));
 }
 
 }  // namespace
+
+Result<session::Session> boot(const Lesson& lesson, const session::DiskImages& images) {
+  sim::ClusterConfig config = lesson.config;
+  session::DiskImages disks = images;
+  if (lesson.disk_images && images.empty()) {
+    RAFT_TRY_ASSIGN(const std::string folder, files::named_by(lesson.file, *lesson.disk_images));
+    RAFT_TRY_ASSIGN(disks, session::read_disk_images(folder));
+    if (!lesson.nodes_given) config.nodes = disks.size();
+    if (disks.size() != config.nodes) {
+      return Error{Code::kInvalidArgument,
+                   lesson.file + ": the folder has databases of " + std::to_string(disks.size()) +
+                       " nodes, the cluster has " + std::to_string(config.nodes)};
+    }
+  }
+  auto session = session::Session::start(config, std::move(disks));
+  if (!session) return Error{session.error().code, lesson.file + ": " + session.error().message};
+  return session;
+}
 
 Result<session::Session> play_own_run(const Lesson& lesson) {
   RAFT_TRY_ASSIGN(session::Session session, boot(lesson));
@@ -211,8 +245,7 @@ Checked check_run(const Lesson& lesson) {
   auto session = boot(lesson);
   if (!session) return {{session.error().message}, {}};
   Checked checked = Check(*session, lesson, nullptr).run();
-  if (const Status opened = check_opening(lesson, checked.notes); !opened)
-    checked.errors.push_back(opened.error().message);
+  if (lesson.opening) check_opening(*lesson.opening, lesson.file, checked);
   return checked;
 }
 

@@ -5,11 +5,13 @@
 #include <vector>
 
 #include "app/simulation/session/session.h"
-#include "app/teaching/lesson/boot.h"
 #include "app/teaching/lesson/step_play.h"
 
 namespace lesson {
 
+// Starts the cluster that the lesson's header describes. If there are `images`, they stand for the
+// lesson's folder of databases. Errors name the lesson's file.
+Result<session::Session> boot(const Lesson& lesson, const session::DiskImages& images = {});
 // Plays the whole lesson with its model answers.
 Result<session::Session> play_own_run(const Lesson& lesson);
 

@@ -7,7 +7,6 @@
 #include "app/simulation/cluster/cluster.h"
 #include "app/simulation/scenario/node_number.h"
 #include "app/simulation/scenario/print.h"
-#include "app/simulation/session/older_rules.h"
 #include "app/teaching/lesson/slider.h"
 #include "app/teaching/lesson/slider_trial.h"
 
@@ -145,37 +144,6 @@ std::uint64_t number_at(const Operand& operand, const Curve& curve) {
   return operand.measure ? (*curve[operand.value])[*operand.measure] : operand.thousandths;
 }
 
-std::vector<std::string> false_claims(const Slider& slider, const Curve& curve) {
-  std::vector<std::string> errors;
-  for (const Claim& claim : slider.claims) {
-    const std::uint64_t left = number_at(claim.left, curve), right = number_at(claim.right, curve);
-    if (scenario::compare(left, claim.comparison, right)) continue;
-    errors.push_back(claim.place.text() + ": the runs do not bear out '" + claim.source +
-                     "': it is " + result_text(left) + " and " + result_text(right));
-  }
-  return errors;
-}
-
-struct KnownResults {
-  Curve curve;
-  bool by_older_rules = false;
-};
-
-KnownResults& results_of(const Slider& slider) {
-  static std::map<std::string, KnownResults> known;
-  KnownResults& results = known[slider.rules];
-  results.curve.resize(slider.values.size());
-  return results;
-}
-
-Status complete_curve(const Slider& slider, Curve& curve) {
-  for (std::size_t i = 0; i < curve.size(); ++i) {
-    if (curve[i]) continue;
-    RAFT_TRY_ASSIGN(curve[i], play_value(slider, i));
-  }
-  return ok();
-}
-
 }  // namespace
 
 Status play_runs(const Slider& slider, std::size_t value, std::uint64_t first_seed,
@@ -216,34 +184,32 @@ Result<Totals> play_value(const Slider& slider, std::size_t value) {
   return totals_of(slider, std::move(sums));
 }
 
-Curve& known_results(const Slider& slider) { return results_of(slider).curve; }
+Curve& known_results(const Slider& slider) {
+  static std::map<std::string, Curve> known;
+  Curve& curve = known[slider.rules];
+  curve.resize(slider.values.size());
+  return curve;
+}
 
 Result<Curve> play_all(const Slider& slider) {
-  KnownResults& known = results_of(slider);
-  const Status played = complete_curve(slider, known.curve);
-  Curve older_curve(slider.values.size());
-  const auto holds = [&](std::uint64_t rules) {
-    if (rules == sim::kModelVersion) return played && false_claims(slider, known.curve).empty();
-    Slider older = slider;
-    older.script = session::with_older_rules(slider.script);
-    return complete_curve(older, older_curve) && false_claims(slider, older_curve).empty();
-  };
-  if (!session::names_rules(slider.script) && session::needs_older_rules(holds)) {
-    known = {std::move(older_curve), true};
-  } else {
-    RAFT_TRY(played);
+  Curve& curve = known_results(slider);
+  for (std::size_t i = 0; i < curve.size(); ++i) {
+    if (curve[i]) continue;
+    RAFT_TRY_ASSIGN(curve[i], play_value(slider, i));
   }
-  return known.curve;
+  return curve;
 }
 
 void check_slider(const Slider& slider, std::vector<std::string>& errors,
                   std::vector<std::string>& notes) {
   const auto curve = play_all(slider);
   if (!curve) return errors.push_back(curve.error().message);
-  for (std::string& error : false_claims(slider, *curve)) errors.push_back(std::move(error));
-  if (results_of(slider).by_older_rules) {
-    notes.push_back(slider.file + ":" + std::to_string(slider.line) + ": " +
-                    session::older_rules_note("slider"));
+  for (const Claim& claim : slider.claims) {
+    const std::uint64_t left = number_at(claim.left, *curve),
+                        right = number_at(claim.right, *curve);
+    if (scenario::compare(left, claim.comparison, right)) continue;
+    errors.push_back(claim.place.text() + ": the runs do not bear out '" + claim.source +
+                     "': it is " + result_text(left) + " and " + result_text(right));
   }
   if (slider.claims.empty()) {
     const std::string& name = slider.measures.front().name;

@@ -89,8 +89,6 @@ void SliderWork::follow(std::size_t near) {
       curve_[*value_] = totals_of(slider_, std::move(sums_));
       value_.reset();
     }
-    // Failed runs and false claims may need older rules, and play_all() decides that.
-    if (played ? done() : played.error().code == Code::kInvalidArgument) finish();
     if (done()) return;
   }
   if (!value_) choose(near);
@@ -99,8 +97,7 @@ void SliderWork::follow(std::size_t near) {
 
 void SliderWork::finish() {
   child_.reset();
-  const auto played = play_all(slider_);
-  error_ = played ? "" : played.error().message;
+  if (const auto played = play_all(slider_); !played) error_ = played.error().message;
 }
 
 }  // namespace lesson

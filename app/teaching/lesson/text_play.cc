@@ -10,6 +10,7 @@
 #include "app/support/characters/meant.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/older_rules.h"
 #include "app/teaching/lesson/picture_advice.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/terminal_text.h"
@@ -111,6 +112,8 @@ class TextPlayer {
     const Lesson& lesson = walk_.lesson();
     prose(filled(words_.title, {lesson.title, std::to_string(lesson.minutes)}));
     prose(lesson.goal);
+    if (const words::Phrase old = old_rules_words(lesson.config.rules); !old.empty())
+      prose(old.text());
     heading(0);
     RAFT_TRY(walk_.begin(session_));
     while (true) {

@@ -124,8 +124,7 @@ Read read_learnt(std::string_view kept) {
 
 std::string print_learnt(const Learnt& learnt) {
   if (learnt.empty()) return "";
-  const std::uint64_t version = learnt.practice.empty() ? 1 : kVersion;
-  std::string out = json::Object{{"raftarium", kFormat}, {"version", version}}.text() + '\n';
+  std::string out = json::Object{{"raftarium", kFormat}, {"version", kVersion}}.text() + '\n';
   for (const auto& [name, lesson] : learnt.lessons) print_lesson(name, lesson, out);
   for (const auto& [name, puzzle] : learnt.puzzles) {
     out += json::Object{{"puzzle", name}, {"moves", puzzle.moves}, {"at", puzzle.at}}.text() + '\n';

@@ -9,7 +9,7 @@
 
 namespace progress {
 
-// Version 2 adds Practice. Progress without it is still written as version 1.
+// Version 2 adds Practice.
 inline constexpr std::uint64_t kVersion = 2;
 inline constexpr std::uint64_t kMostBytes = 16u << 20;
 

@@ -1,7 +1,7 @@
 #include "app/teaching/puzzle/check.h"
 
-#include "app/simulation/session/older_rules.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/older_rules.h"
 #include "app/teaching/puzzle/game.h"
 
 namespace puzzle {
@@ -19,10 +19,6 @@ class Check {
   Checked run() && {
     auto session = game_.begin();
     if (!session) return {{session.error().message}, ""};
-    if (game_.puzzle().bounds.rules != puzzle_.bounds.rules) {
-      out_.notes.push_back(
-          lesson::at_line(puzzle_.file, puzzle_.goal_line, session::older_rules_note("puzzle")));
-    }
     if (game_.solved()) complain("the goal is reached before the player has done anything");
     const explore::Question question = game_.question();
     if (!puzzle_.solution.empty()) play(*session);
@@ -90,7 +86,7 @@ class Check {
 
   // Returns the moves that the search found, as the text of a `solution` block.
   std::string told(const explore::Outcome& outcome) {
-    Game game(game_.puzzle());
+    Game game(puzzle_);
     auto session = game.begin();
     for (const explore::Step& step : outcome.schedule) {
       const auto command = game.command_of(*session, step);
@@ -110,17 +106,16 @@ class Check {
 
 Checked check_puzzle(const Puzzle& puzzle, const explore::Limits& limits) {
   Checked checked = Check(puzzle, limits).run();
-  if (puzzle.rules_given || puzzle.solution.empty() || !checked.notes.empty()) return checked;
-  // Only a search shows that a solution is no longer the shortest, and a game cannot wait for that.
-  const auto holds = [&](std::uint64_t rules) {
-    if (rules == puzzle.bounds.rules) return checked.errors.empty();
-    return Check(with_rules(puzzle, rules), limits).run().errors.empty();
-  };
-  if (!session::needs_older_rules(holds)) return checked;
-  checked.notes.push_back(lesson::at_line(puzzle.file, puzzle.goal_line,
-                                          "this puzzle is true with the line `rules " +
-                                              std::to_string(session::kRulesOfOlderFiles) +
-                                              "` in its block `puzzle`"));
+  if (checked.errors.empty() || puzzle.solution.empty()) return checked;
+  Puzzle older = puzzle;
+  const auto rules = lesson::find_older_rules(puzzle.bounds.rules, [&](std::uint64_t tried) {
+    older.bounds.rules = tried;
+    return Check(older, limits).run().errors.empty();
+  });
+  if (rules) {
+    checked.notes.push_back(lesson::at_line(puzzle.file, puzzle.goal_line,
+                                            lesson::older_rules_note("a puzzle", *rules)));
+  }
   return checked;
 }
 

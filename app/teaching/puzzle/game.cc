@@ -7,7 +7,6 @@
 #include "app/checking/explore/same.h"
 #include "app/simulation/cluster/named_message.h"
 #include "app/simulation/scenario/print.h"
-#include "app/simulation/session/older_rules.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
@@ -198,30 +197,9 @@ class MoveReader {
   const sim::ClusterView& view_;
 };
 
-bool solution_works(const Puzzle& puzzle) {
-  Game game(puzzle);
-  auto session = game.begin();
-  if (!session) return false;
-  for (const MoveLine& move : puzzle.solution) {
-    if (!game.make(*session, move.command)) return false;
-  }
-  return game.solved() || puzzle.solution.empty();
-}
-
 }  // namespace
 
-Puzzle with_rules(Puzzle puzzle, std::uint64_t rules) {
-  puzzle.bounds.rules = rules;
-  puzzle.rules_given = true;
-  return puzzle;
-}
-
 Result<session::Session> Game::begin() {
-  const auto works = [this](std::uint64_t rules) {
-    return solution_works(with_rules(puzzle_, rules));
-  };
-  if (!puzzle_.rules_given && session::needs_older_rules(works))
-    puzzle_.bounds.rules = session::kRulesOfOlderFiles;
   session::RunOutcome begun = session::run_scenario_text(
       explore::header_of(puzzle_.bounds, puzzle_.boot), puzzle_.file, {});
   if (!begun.session) return Error{Code::kInvalidArgument, puzzle_.file + ": " + begun.message};

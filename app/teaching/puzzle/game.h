@@ -38,16 +38,12 @@ struct Move {
   std::uint64_t message = 0;  // the id of its message; 0: none
 };
 
-// Returns the puzzle as it would be with the line `rules N`.
-Puzzle with_rules(Puzzle puzzle, std::uint64_t rules);
-
 class Game {
  public:
   explicit Game(Puzzle puzzle) : puzzle_(std::move(puzzle)) {}
 
   const Puzzle& puzzle() const { return puzzle_; }
   // Starts the cluster and makes the moves of the `before` block. Errors name the puzzle's file.
-  // If the solution works only under older rules (session/older_rules.h), puzzle() gets those.
   Result<session::Session> begin();
 
   // Fails, and changes nothing, if the command is not a possible move. The error is for the player.

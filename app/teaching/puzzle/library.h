@@ -11,10 +11,6 @@ namespace puzzle {
 // Returns the folder of the bundled puzzles, or an empty string if there is none.
 std::string puzzles_folder();
 
-// The bundled puzzles used to lie in puzzles/, and teachers' scripts still name that folder. If
-// `path` is missing but exists below assets/puzzles, returns that path. Otherwise returns `path`.
-std::string path_after_move(const std::string& path);
-
 // The result of reading and parsing a puzzle file. `error` is set if the file cannot be read.
 struct Loaded {
   Parsed parsed;

@@ -140,7 +140,6 @@ class Reader {
     if (count != kCounts.end()) {
       if (const auto value = number_in(number, word, rest, count->least, count->most))
         out_.bounds.*count->field = *value;
-      if (word == "rules") out_.rules_given = true;
     } else if (word == "mistake") {
       const auto mistake = raft::mistake_of(name);
       if (!mistake) return complain(number, "there is no mistake '" + shown(rest) + "'");
@@ -355,7 +354,7 @@ std::vector<std::string> differences(const Puzzle& original, const Puzzle& trans
   const bool same_rules =
       original.bounds == translation.bounds && original.boot == translation.boot &&
       original.goal.source == translation.goal.source && original.fewest == translation.fewest &&
-      original.proven == translation.proven && original.rules_given == translation.rules_given;
+      original.proven == translation.proven;
   if (!same_rules) differ("the block `puzzle` says other things");
   if (joined(original.before) != joined(translation.before))
     differ("the block `before` has other moves");

@@ -37,9 +37,8 @@ struct Puzzle {
   std::vector<lesson::Block> behind;  // shown after the puzzle is solved
   std::vector<lesson::Hint> hints;    // the least revealing hint first
 
-  explore::Bounds bounds;    // the limits also count the moves of `before`
-  std::string boot;          // its `boot` lines; may be empty
-  bool rules_given = false;  // it has a `rules` line
+  explore::Bounds bounds;  // the limits also count the moves of `before`
+  std::string boot;        // its `boot` lines; may be empty
   Goal goal;
   std::size_t goal_line = 1;
   std::uint64_t fewest = 0;        // fewest moves that solve it, not counting `before`

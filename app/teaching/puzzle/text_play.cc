@@ -10,6 +10,7 @@
 #include "app/support/characters/meant.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/older_rules.h"
 #include "app/teaching/lesson/terminal_text.h"
 #include "app/teaching/lesson/typed.h"
 #include "app/teaching/puzzle/game.h"
@@ -32,6 +33,8 @@ class Player {
 
   Result<bool> run() {
     say(puzzle_.title);
+    if (const words::Phrase old = lesson::old_rules_words(puzzle_.bounds.rules); !old.empty())
+      say(old.text());
     say(puzzle_.intro);
     say(tr("Your task"));
     say(puzzle_.task);

@@ -16,8 +16,6 @@ Linter = Callable[[Path, Sequence[str]], list[Finding]]
 
 def language(root: Path, path: str) -> str:
     """C++, Python, JavaScript, or nothing that is linted here."""
-    if (root / path).is_symlink():
-        return ""
     suffix = Path(path).suffix
     if suffix:
         return {".cc": "C++", ".h": "C++", ".py": "Python", ".js": "JavaScript"}.get(suffix, "")

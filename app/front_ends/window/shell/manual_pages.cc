@@ -42,7 +42,7 @@ std::string without_tables(std::string_view text) {
   while (!text.empty()) {
     const std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(line.size() + 1, text.size()));
-    if (line.starts_with("![") || line.starts_with("|-") || line.starts_with("<a id=")) continue;
+    if (line.starts_with("![") || line.starts_with("|-")) continue;
     if (text.starts_with("|-")) {
       heads = cells_of_row(line);
     } else {

@@ -106,13 +106,17 @@ void LessonRun::play_for_pictures() {
     sections_ = *std::move(played);
 }
 
-Result<LessonRun::Opened> LessonRun::open(const std::string& path) {
+Result<LessonRun::Opened> LessonRun::open(const std::string& path, std::uint64_t rules) {
   lesson::Loaded loaded = lesson::load_lesson(path);
   if (loaded.error) return *loaded.error;
   if (!loaded.parsed.lesson) return Error{Code::kInvalidArgument, loaded.parsed.errors.front()};
-  RAFT_TRY_ASSIGN(session::Session session, lesson::boot(*loaded.parsed.lesson));
-  return Opened{std::unique_ptr<LessonRun>(new LessonRun(path, *std::move(loaded.parsed.lesson))),
-                std::move(session)};
+  lesson::Lesson& read = *loaded.parsed.lesson;
+  if (rules != 0) read = lesson::with_rules(std::move(read), rules);
+  RAFT_TRY_ASSIGN(session::Session session, lesson::boot(read));
+  auto run = std::unique_ptr<LessonRun>(new LessonRun(path, std::move(read)));
+  run->rules_ = rules;
+  if (!lesson::comes_along(path)) run->outdated = lesson::find_outdated(run->walk_.lesson(), false);
+  return Opened{std::move(run), std::move(session)};
 }
 
 void LessonRun::put_on_trial() {
@@ -131,7 +135,9 @@ bool LessonRun::speak(words::Language language) {
   if (lesson::is_translation(path_) == chinese) return true;
   const std::string twin = chinese ? lesson::translation_path(path_) : lesson::original_path(path_);
   lesson::Loaded loaded = lesson::load_lesson(twin);
-  if (!loaded.parsed.lesson || !walk_.retell(*std::move(loaded.parsed.lesson))) return false;
+  std::optional<lesson::Lesson>& read = loaded.parsed.lesson;
+  if (read && rules_ != 0) read = lesson::with_rules(*std::move(read), rules_);
+  if (!read || !walk_.retell(*std::move(read))) return false;
   path_ = twin;
   next_path_ = lesson::next_beside(path_);
   written_ = time_of(path_);

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/front_ends/window/state/pages.h"
+#include "app/teaching/lesson/older_rules.h"
 #include "app/teaching/lesson/walkthrough.h"
 
 namespace presenting {
@@ -32,8 +33,9 @@ std::vector<LessonEntry> lesson_entries(words::Language language);
 class LessonRun {
  public:
   // open() reads the lesson and starts its cluster. Call walk().begin() to start the first step.
+  // `rules` replaces the model of the file, unless it is 0.
   struct Opened;
-  static Result<Opened> open(const std::string& path);
+  static Result<Opened> open(const std::string& path, std::uint64_t rules = 0);
 
   lesson::Walkthrough& walk() { return walk_; }
   const lesson::Walkthrough& walk() const { return walk_; }
@@ -75,6 +77,9 @@ class LessonRun {
   const lesson::Focus* focus() const { return away || presented ? nullptr : walk_.focus(); }
   bool hides_mistakes() const { return !finished() && walk_.has_hidden(); }
 
+  // Set if the lesson fails, but is true under older rules.
+  std::optional<lesson::Outdated> outdated;
+
   // Returns true if the file has changed since it was read.
   bool changed_on_disk() const;
   void read_again_later();  // ignores the file until it changes again
@@ -110,6 +115,7 @@ class LessonRun {
   std::string path_;
   std::string next_path_;
   bool on_trial_ = false;
+  std::uint64_t rules_ = 0;  // as given to open()
   lesson::Walkthrough walk_;
   std::shared_ptr<const presenting::SectionedLesson> sections_;
   std::filesystem::file_time_type written_;

@@ -1,10 +1,13 @@
 // The open puzzle: its game, and the state of the puzzle pane.
 #pragma once
 
+#include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "app/pictures/scene/target.h"
+#include "app/teaching/lesson/older_rules.h"
 #include "app/teaching/puzzle/game.h"
 #include "app/teaching/puzzle/standing.h"
 
@@ -12,9 +15,10 @@ namespace ui {
 
 class PuzzleRun {
  public:
-  // open() reads the puzzle and starts its cluster.
+  // open() reads the puzzle and starts its cluster. `rules` replaces the model of the file, unless
+  // it is 0. A puzzle that can begin only under older rules gets those.
   struct Opened;
-  static Result<Opened> open(const std::string& path);
+  static Result<Opened> open(const std::string& path, std::uint64_t rules = 0);
 
   const puzzle::Game& game() const { return game_; }
   const std::string& path() const { return path_; }
@@ -35,6 +39,9 @@ class PuzzleRun {
   const Outlook& outlook() const { return lookout_.outlook(); }
   bool searches() const { return lookout_.busy(); }
   bool hides_mistakes() const { return !game_.solved(); }
+
+  // Set if the file's solution works only under older rules.
+  std::optional<lesson::Outdated> outdated;
 
   // --- The state of the puzzle pane.
   std::size_t hints = 0;    // hints shown; an extra last hint gives the distance to the goal

@@ -54,8 +54,8 @@ Guide::Guide(session::Session& session, UiState& state, Playback& playback, File
 
 LessonRun* Guide::lesson() { return playback_.own_run().lesson.get(); }
 
-Status Guide::open(const std::string& path) {
-  RAFT_TRY_ASSIGN(LessonRun::Opened opened, LessonRun::open(path));
+Status Guide::open(const std::string& path, std::uint64_t rules) {
+  RAFT_TRY_ASSIGN(LessonRun::Opened opened, LessonRun::open(path, rules));
   files_.begin(std::move(opened.session));
   begin(std::move(opened.run));
   return ok();

@@ -24,8 +24,8 @@ class Guide {
   Guide(session::Session& session, UiState& state, Playback& playback, Files& files, Look& look);
 
   // Starts the lesson's cluster and its first step. Fails, and changes nothing, if the file is
-  // unreadable or is not a valid lesson.
-  Status open(const std::string& path);
+  // unreadable or is not a valid lesson. `rules` is that of LessonRun::open().
+  Status open(const std::string& path, std::uint64_t rules = 0);
   // The same for an author. The user's run waits, and is back when the lesson is closed.
   Status try_out(const std::string& path);
   LessonRun* lesson();  // null: none is open

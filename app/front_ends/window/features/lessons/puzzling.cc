@@ -25,17 +25,16 @@ PuzzleRun* Puzzling::puzzle() { return playback_.own_run().puzzle.get(); }
 
 bool Puzzling::takes(const std::string& path) {
   if (files::is_stream(path)) return false;
-  const auto text = lesson::read_lesson_file(puzzle::path_after_move(path));
+  const auto text = lesson::read_lesson_file(path);
   return text && puzzle::is_puzzle(*text);
 }
 
-Status Puzzling::open(const std::string& path) {
-  const std::string file = puzzle::path_after_move(path);
-  RAFT_TRY_ASSIGN(PuzzleRun::Opened opened, PuzzleRun::open(file));
+Status Puzzling::open(const std::string& path, std::uint64_t rules) {
+  RAFT_TRY_ASSIGN(PuzzleRun::Opened opened, PuzzleRun::open(path, rules));
   files_.begin(std::move(opened.session));
   playback_.open_puzzle(std::move(opened.run));
   files_.forgive();
-  if (const auto text = lesson::read_lesson_file(file)) look_.expect_drawn(*text);
+  if (const auto text = lesson::read_lesson_file(path)) look_.expect_drawn(*text);
   state_.file.clear();
   state_.notice.clear();
   state_.playing = false;
@@ -107,7 +106,8 @@ void Puzzling::speak() {
   const puzzle::Game before = puzzle()->game();
   const std::size_t hints = puzzle()->hints;
   const bool has_tools = state_.shown.has(Show::kAllTools);
-  if (!open(chinese ? lesson::translation_path(path) : lesson::original_path(path))) return;
+  const std::string twin = chinese ? lesson::translation_path(path) : lesson::original_path(path);
+  if (!open(twin, before.puzzle().bounds.rules)) return;
   puzzle()->hints = hints;
   if (has_tools) state_.shown.open(Show::kAllTools);
   for (const puzzle::Made& move : std::span(before.made()).last(before.count())) {

@@ -33,7 +33,8 @@ class Puzzling {
   // Returns true if the file is a puzzle rather than a lesson.
   static bool takes(const std::string& path);
   // Fails, and changes nothing, if the file is unreadable or is not a valid puzzle.
-  Status open(const std::string& path);
+  // `rules` is that of PuzzleRun::open().
+  Status open(const std::string& path, std::uint64_t rules = 0);
   PuzzleRun* puzzle();  // null: none is open
   // The bundled puzzles. The list is empty until find_puzzles() is called.
   const std::vector<PuzzleEntry>& puzzles() const { return puzzles_; }

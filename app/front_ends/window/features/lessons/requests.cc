@@ -5,6 +5,7 @@
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/learning.h"
+#include "app/front_ends/window/features/lessons/puzzling.h"
 #include "app/front_ends/window/state/file_dialog.h"
 
 namespace ui {
@@ -14,6 +15,13 @@ void carry_out(const AnswerLesson& ask, Common& app) { app.part<Guide>().answer(
 void carry_out(const PressMove& ask, Common& app) { app.part<Guide>().press(ask.move); }
 
 void carry_out(const GoToStep& ask, Common& app) { app.part<Guide>().go_to_step(ask.step); }
+
+void carry_out(const PlayUnderRules& ask, Common& app) {
+  app.files().leave([&app, ask] {
+    return Puzzling::takes(ask.path) ? app.part<Puzzling>().open(ask.path, ask.rules)
+                                     : app.part<Guide>().open(ask.path, ask.rules);
+  });
+}
 
 void carry_out(const HandIn& ask, Common& app) {
   DialogState& dialog = app.state().dialog;

@@ -17,6 +17,11 @@ struct PressMove {
 struct GoToStep {
   std::size_t step = 0;
 };
+// Opens the lesson or puzzle again, under this model.
+struct PlayUnderRules {
+  std::string path;
+  std::uint64_t rules = 0;
+};
 struct HandIn {
   std::string path, name;
 };
@@ -25,6 +30,7 @@ struct ForgetLearnt {};
 void carry_out(const AnswerLesson& ask, Common& app);
 void carry_out(const PressMove& ask, Common& app);
 void carry_out(const GoToStep& ask, Common& app);
+void carry_out(const PlayUnderRules& ask, Common& app);
 void carry_out(const HandIn& ask, Common& app);
 void carry_out(const ForgetLearnt& ask, Common& app);
 

@@ -38,36 +38,12 @@ struct Item {
   std::string label;
   Request request;
   std::string line{}, key{}, why_off{};
-  std::string also{};         // the English label and a former name; these are searched too
+  std::string also{};         // the English label, which is searched too
   std::string name{}, tip{};  // of its action; these are searched too
   raft::NodeId database{};    // if set, the item saves this node's database instead
   bool is_lesson = false;
   PaletteMatch match = PaletteMatch::kNone;
 };
-
-// What earlier releases called an action. It is never shown, but still finds the action.
-struct FormerName {
-  Action action;
-  const char* name = "";
-};
-constexpr FormerName kFormerNames[] = {
-    {action::kDemo, tr_later("Demo mode")},
-    {action::kProjector, tr_later("Projector")},
-    {action::kEndLecture, tr_later("playlist")},
-    {action::kMakeLesson, tr_later("Make a lesson of this run")},
-    {action::kOwnSheet, tr_later("Put these logs on a sheet")},
-    {action::kCopyLink, tr_later("Copy link")},
-    {action::kCopyLinkSaying, tr_later("Copy link with a sentence…")}};
-
-// Returns the English label, and any former name in English and in the window's language.
-std::string other_names_of(const ActionInfo& row) {
-  std::string names(row.label);
-  for (const FormerName& former : kFormerNames) {
-    if (former.action == row.action)
-      names += " " + std::string(former.name) + " " + tr(former.name);
-  }
-  return names;
-}
 
 std::string lowered(std::string text) {
   for (char& c : text) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
@@ -102,8 +78,8 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
   for (const ActionInfo& row : action_table()) {
     if (row.action == action::kPalette || row.action == action::kEscape) continue;
     all.push_back({tr(row.label), row.action, c.line_of(row.action),
-                   working_key_of(row, c.state.shown), c.why_off(row.action), other_names_of(row),
-                   std::string(row.action.name),
+                   working_key_of(row, c.state.shown), c.why_off(row.action),
+                   std::string(row.label), std::string(row.action.name),
                    tr(row.what) + " " + std::string(row.what) + " " + std::string(row.more)});
   }
   const bool can_act = c.run.why_not(Needs::kActing).empty();

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/front_ends/window/features/lessons/guide.h"
+#include "app/front_ends/window/features/lessons/requests.h"
 
 namespace ui {
 namespace {
@@ -81,6 +82,25 @@ Piece footer_button(const PanelContext& c, std::string name, ButtonOptions optio
                         kHeight};
   };
   return out;
+}
+
+void add_rules_strip(const PanelContext& c, const std::string& path, std::uint64_t rules,
+                     const std::optional<lesson::Outdated>& outdated,
+                     std::vector<GuideStrip>& strips) {
+  const words::Phrase old = lesson::old_rules_words(rules);
+  if (!outdated && old.empty()) return;
+  const auto content = [&c, path, old, outdated](Column& column) {
+    if (!old.empty()) column.text(old.text(), column.type().body);
+    if (!outdated) return;
+    column.text(outdated->failure.text(), colored(column.type().body, column.theme().danger));
+    column.text(tr("This file seems to be written for an earlier version."), column.type().body);
+    column.flow(
+        {piece::button("guide.old_rules",
+                       {.label = tr("Play under the rules of model {1}", outdated->rules),
+                        .tip = {tr("Start again under the old rules, which have known faults")}},
+                       c.sends(PlayUnderRules{path, outdated->rules}))});
+  };
+  strips.push_back({"###guide_rules", c.gui.theme->sunken, content, Gap::kMedium});
 }
 
 bool is_second_click(const PanelContext& c) {

@@ -1,10 +1,13 @@
 // The pane that lessons, puzzles and their lists share: text that scrolls, and strips below it.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "app/front_ends/window/common/panels.h"
+#include "app/teaching/lesson/older_rules.h"
 
 namespace ui {
 
@@ -36,6 +39,11 @@ void show_guide_strip(PanelContext& c, const scene::Box& box, const GuideStrip& 
 // The strip at the bottom, with buttons from footer_button().
 GuideStrip guide_footer(const PanelContext& c, const char* id, Pieces buttons);
 Piece footer_button(const PanelContext& c, std::string name, ButtonOptions options, Action action);
+
+// Adds a strip if the file plays under old rules, or if it fails and older rules can be offered.
+void add_rules_strip(const PanelContext& c, const std::string& path, std::uint64_t rules,
+                     const std::optional<lesson::Outdated>& outdated,
+                     std::vector<GuideStrip>& strips);
 
 // True if this click is the second of a double click, which must not hit the next step's button.
 bool is_second_click(const PanelContext& c);

@@ -290,6 +290,9 @@ GuideStrip lesson_footer(const PanelContext& c, const LessonRun& run) {
 
 void draw_lesson(PanelContext& c, LessonRun& run) {
   std::vector<GuideStrip> strips;
+  // Story names the older rules to the author.
+  add_rules_strip(c, run.path(), run.walk().lesson().config.rules,
+                  run.is_on_trial() ? std::nullopt : run.outdated, strips);
   if (run.away && run.walk().waits() != Waits::kGoal) {
     strips.push_back(way_back_notice(c));
   } else if (const auto page = run.focused_page(); page && !c.layout.has_pane) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <memory>
+#include <utility>
 
 #include "app/front_ends/window/common/actions.h"
 #include "app/front_ends/window/common/panel_context.h"
@@ -129,8 +130,7 @@ void add_slider(PanelContext& c, Column& column, LessonRun& run, const lesson::S
                 const scene::Style& style) {
   if (!run.sliders) run.sliders = std::make_shared<LessonSliders>();
   LessonSliders::Slider& now = run.sliders->of(slider);
-  const bool working = !now.work.done();
-  if (working) now.work.follow(now.at);
+  now.work.follow(now.at);
   SliderView view(column, now, slider);
   column.gap(Gap::kSmall);
   view.add_sentence(style);
@@ -140,7 +140,9 @@ void add_slider(PanelContext& c, Column& column, LessonRun& run, const lesson::S
     column.paragraph(now.work.error(), colored(column.type().body, column.theme().danger));
   }
   column.gap(Gap::kSmall);
-  if (working) c.out.emplace_back(Unfinished{});
+  if (!now.is_judged) c.out.emplace_back(Unfinished{});
+  if (now.work.done() && !std::exchange(now.is_judged, true) && !lesson::is_true(slider))
+    run.outdated = lesson::find_outdated(run.walk().lesson(), true);
 }
 
 void finish_sliders(LessonRun* run) {

@@ -27,6 +27,7 @@ class LessonSliders {
       std::size_t at;  // the chosen value at that time
     };
     std::optional<Drag> drag;
+    bool is_judged = false;  // its results were compared with its claims
   };
   Slider& of(const lesson::Slider& slider);
   void finish();

@@ -189,6 +189,7 @@ GuideStrip puzzle_footer(const PanelContext& c, const PuzzleRun& run) {
 
 void draw_puzzle(PanelContext& c, PuzzleRun& run) {
   std::vector<GuideStrip> strips;
+  add_rules_strip(c, run.path(), run.game().puzzle().bounds.rules, run.outdated, strips);
   // This strip is below the list of moves, so the moves stay in place when it appears.
   if (!run.game().solved() && (is_dead_end(run) || last_refusal(run.game()) != nullptr)) {
     strips.push_back({"###puzzle_news", c.gui.theme->sunken,

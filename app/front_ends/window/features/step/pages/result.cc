@@ -87,17 +87,14 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
     page.paragraph(tr("Playing the run again …"), page.type().faint);
 }
 
-void draw_remarks_about_rules(const PanelContext& c, Column& page) {
+void draw_known_faults(const PanelContext& c, Column& page) {
   const session::Session* session = c.run.session();
   if (session == nullptr) return;
-  for (const words::Phrase& remark :
-       {experiment::known_faults_remark(*session, experiment::RulesFrom::kScenario),
-        c.part<Scripting>().trial() ? words::Phrase()
-                                    : c.part<Diagnosing>().older_rules_remark()}) {
-    if (remark.empty()) continue;
-    page.gap(Gap::kMedium);
-    page.accented([&](Column& hint) { hint.text(remark.text(), page.type().body); });
-  }
+  const words::Phrase remark =
+      experiment::known_faults_remark(*session, experiment::RulesFrom::kScenario);
+  if (remark.empty()) return;
+  page.gap(Gap::kMedium);
+  page.accented([&](Column& hint) { hint.text(remark.text(), page.type().body); });
 }
 
 void draw_passed(const PanelContext& c, Column& page, const script::Outcome& outcome) {
@@ -188,7 +185,7 @@ void draw_result_of_checks(PanelContext& c, Column& page) {
     page.paragraph(why::sentence(clause).text(), result_marks::lead_style(page));
   page.flow({piece::button("result.violation", {.label = tr("Go there")},
                            c.sends(GoToEvent{failure.event}))});
-  draw_remarks_about_rules(c, page);
+  draw_known_faults(c, page);
   draw_needs(c, page, *violation);
 }
 
@@ -215,7 +212,7 @@ void draw_result(PanelContext& c, Column& page) {
     draw_passed(c, page, *outcome);
   } else if (const script::Explanation* explanation = c.part<Diagnosing>().explanation()) {
     draw_explanation(c, page, *explanation);
-    draw_remarks_about_rules(c, page);
+    draw_known_faults(c, page);
   }
   draw_dependence(c, page);
 }

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "app/explaining/script/inquiry.h"
-#include "app/explaining/script/older_run.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -44,19 +43,14 @@ bool Diagnosing::needs_trials() const {
          !scripting_.trial() && scripting_.progress() == Scripting::Progress::kCurrent;
 }
 
-bool Diagnosing::is_trying_older_rules() const {
-  return trials() != nullptr && older_ && !older_->done();
-}
-
 bool Diagnosing::has_time_for(Only which) const {
   return trials() != nullptr && !trials_->done(which) && !waits_for_click(which) &&
          scripting_.progress() == Scripting::Progress::kCurrent;
 }
 
 bool Diagnosing::busy() const {
-  return may_work() &&
-         (needs_inquiry() || is_explaining() || needs_trials() || is_trying_older_rules() ||
-          has_time_for(Only::kLines) || has_time_for(Only::kSeeds));
+  return may_work() && (needs_inquiry() || is_explaining() || needs_trials() ||
+                        has_time_for(Only::kLines) || has_time_for(Only::kSeeds));
 }
 
 void Diagnosing::begin_trials() {
@@ -71,8 +65,6 @@ void Diagnosing::begin_trials() {
   const sim::ClusterConfig& config = session_.cluster().config();
   trials_ = std::make_unique<script::Trials>(own.text, own.options, own.run, session_.recording(),
                                              patience);
-  const bool fails = own.run.verdict->exit != session::Exit::kOk;
-  older_ = fails ? std::make_unique<script::OlderRun>(own.text, own.options) : nullptr;
   line_seconds_ = seed_seconds_ = config.program ? 0 : allowance_;
 }
 
@@ -94,7 +86,6 @@ void Diagnosing::work() {
     return share_results();
   }
   share_results();
-  if (is_trying_older_rules()) return older_->work(more);
   const Only which = has_time_for(Only::kLines) ? Only::kLines : Only::kSeeds;
   if (!has_time_for(which)) return;
   slice_began_ = std::chrono::steady_clock::now();
@@ -117,10 +108,6 @@ const script::Explanation* Diagnosing::explanation() const {
 
 const script::Trials* Diagnosing::trials() const {
   return own_outcomes_ == scripting_.own_outcomes() ? trials_.get() : nullptr;
-}
-
-words::Phrase Diagnosing::older_rules_remark() const {
-  return trials() != nullptr && older_ ? older_->remark() : words::Phrase();
 }
 
 bool Diagnosing::waits_for_click(Only which) const {

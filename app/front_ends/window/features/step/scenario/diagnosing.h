@@ -13,7 +13,6 @@
 
 namespace script {
 class Inquiry;
-class OlderRun;
 struct Explanation;
 }  // namespace script
 
@@ -41,8 +40,6 @@ class Diagnosing {
   bool is_explaining() const { return inquiry_ != nullptr && !explained_; }
   // These are about the text itself, also during a trial. Null if there are none.
   const script::Trials* trials() const;
-  // Says that the text, which fails, passes under older rules. Empty if it does not.
-  words::Phrase older_rules_remark() const;
   // True if the lines or the seeds are not all tried, and go on only after allow().
   bool waits_for_click(Only which) const;
   // True if they go on because of allow(), and so without a limit.
@@ -57,7 +54,6 @@ class Diagnosing {
   bool may_work() const;
   bool needs_inquiry() const;
   bool needs_trials() const;
-  bool is_trying_older_rules() const;
   bool has_time_for(Only which) const;
   void begin_trials();
   void share_results();
@@ -71,7 +67,6 @@ class Diagnosing {
   std::unique_ptr<script::Explanation> shown_;  // the inquiry's, without the cleared faults
   bool explained_ = false;
   std::unique_ptr<script::Trials> trials_;
-  std::unique_ptr<script::OlderRun> older_;  // belongs to trials_; null if the text passes
   double allowance_ = 2, line_seconds_ = 0,
          seed_seconds_ = 0;  // the last two: the time that is left
   std::chrono::steady_clock::time_point slice_began_;

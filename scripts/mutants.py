@@ -1,1 +1,0 @@
-checks/mutants.py
