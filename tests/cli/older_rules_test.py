@@ -3,6 +3,7 @@
 import os
 import sys
 import unittest
+import zipfile
 
 from cli_case import SCENARIOS, CliCase
 
@@ -175,9 +176,10 @@ class Lessons(CliCase):
     def test_a_student_is_told_of_old_rules(self):
         for text, is_old in ((lesson(NO_LEADER, "rules 7\n"), True), (puzzle("rules 7\n"), True), (lesson(""), False), (puzzle(commit=2), False)):
             file = self.write("a.md", text)
-            self.assertEqual(self.run_cli("export", file, "--article", self.path("a.html")).exit, 0)
-            with open(self.path("a.html"), encoding="utf-8") as page:
-                self.assertEqual("old rules of model 7" in page.read(), is_old)
+            if "```puzzle" not in text:
+                self.assertEqual(self.run_cli("export", file, "--slides", self.path("a.pptx")).exit, 0)
+                with zipfile.ZipFile(self.path("a.pptx")) as deck:
+                    self.assertEqual(b"old rules of model 7" in deck.read("ppt/slides/slide1.xml"), is_old)
             self.assertEqual("old rules of model 7" in self.run_cli("lesson", "play", file, "--text").out, is_old)
 
     def test_the_check_of_a_lecture_notes_a_scenario_that_stops_early(self):

@@ -110,6 +110,19 @@ TEST(Article, HasTheCloseUpsOfAFocusAndTheCodeOfAWall) {
     EXPECT_NE(html.find(text), std::string::npos) << text;
 }
 
+TEST(Article, NamesOldRules) {
+  const std::string head = "---\ntitle: T\ngoal: G\nminutes: 1\n---\n";
+  for (const std::string rules : {"", "rules 7\n"}) {
+    for (const std::string& text :
+         {head + "## S\nText.\n```raft\n" + rules + "tick 1\n```\n",
+          head + "```task\nDo it.\n```\n```puzzle\n" + rules +
+              "nodes 3\nelections 1\ngoal term n1 = 1\nfewest 1\n```\n"}) {
+      const std::string html = must(page_of(text)).body;
+      EXPECT_EQ(html.find("old rules of model 7") == std::string::npos, rules.empty()) << text;
+    }
+  }
+}
+
 TEST(Article, HasThePagesProseAndTheWindowHasItsOwn) {
   const std::string text =
       "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## S\nBoth.\n```raft "

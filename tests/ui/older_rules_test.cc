@@ -37,15 +37,21 @@ class OlderRules : public testing::Test {
     ASSERT_TRUE(opened) << opened.error().message;
     h.frame(3);
   }
+  // The text may go over several lines.
+  bool shows(const std::string& text) {
+    std::string all;
+    for (const Fonts::Drawn& one : h.drawn()) all += one.text + " ";
+    return all.find(text) != std::string::npos;
+  }
   void expect_old_rules() {
     EXPECT_EQ(session::rules_of(h.session()), 7U);
-    EXPECT_TRUE(h.draws("old rules of model 7"));
+    EXPECT_TRUE(shows("old rules of model 7"));
     EXPECT_FALSE(h.has("guide.old_rules"));
   }
   void take_offer(const std::string& failure) {
     EXPECT_EQ(session::rules_of(h.session()), sim::kModelVersion);
-    EXPECT_TRUE(h.draws(failure)) << failure;
-    EXPECT_FALSE(h.draws("old rules of model"));
+    EXPECT_TRUE(shows(failure)) << failure;
+    EXPECT_FALSE(shows("old rules of model"));
     ASSERT_TRUE(h.click("guide.old_rules"));
     h.frame(3);
     expect_old_rules();
@@ -66,7 +72,7 @@ TEST_F(OlderRules, ALessonSaysWhatFailsAndOffersThem) {
 TEST_F(OlderRules, ATrueLessonNamesNone) {
   open(in_source_tree("tests/lesson/lessons/01-tiny.md"));
   EXPECT_FALSE(h.has("guide.old_rules"));
-  EXPECT_FALSE(h.draws("old rules of model"));
+  EXPECT_FALSE(shows("old rules of model"));
 }
 
 TEST_F(OlderRules, ASliderOffersThemWhenItsRunsAreDone) {

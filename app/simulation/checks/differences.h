@@ -50,10 +50,8 @@ class DifferenceFinder {
   ~DifferenceFinder();
 
   void on_fact(const sim::Fact& fact);
-  // Call it after each event for which wants_view() is true. Cluster::nodes_view() is enough.
+  // Call it after each event, even one that left no fact. Cluster::nodes_view() is enough.
   void after_event(const sim::ClusterView& view);
-  // From the first fact on each event counts, since a command or a tick may leave no fact.
-  bool wants_view() const { return watch_ != nullptr; }
   // Rises whenever found() changes. Unlike found(), it costs nothing.
   std::uint64_t changes() const;
   // Ordered by `at`. The list is made anew after each change.

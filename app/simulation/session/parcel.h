@@ -18,7 +18,6 @@ class Parcel {
   explicit Parcel(std::string bytes) : bytes_(std::move(bytes)), unpacks_(true) {}
 
   const std::string& bytes() const { return bytes_; }
-  bool unpacks() const { return unpacks_; }
 
   // A value is a string, a plain value without pointers, or a vector or an optional of these.
   template <class... Values>

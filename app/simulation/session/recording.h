@@ -19,9 +19,6 @@
 namespace session {
 
 inline constexpr std::uint32_t kFormatVersion = 3;
-// The format that earlier versions of Raftarium can read. Recordings use it unless the nodes run a
-// user's program.
-inline constexpr std::uint32_t kPlainFormatVersion = 2;
 inline constexpr std::uint64_t kMaxFileBytes = 256ull << 20;
 // The longest command is a cas with a key and two values of 1 MiB, each byte written as \xHH.
 inline constexpr std::uint64_t kMaxRecordBytes = 10ull << 20;

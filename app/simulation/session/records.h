@@ -9,8 +9,7 @@
 
 namespace session {
 
-// The header keeps each `boot` line as an option with this key. Older programs refuse the key, and
-// so never replay such a run from empty disks.
+// The header keeps each `boot` line as an option with this key.
 inline constexpr std::string_view kBootOption = "boot";
 
 // As in PNG, the first byte is not ASCII. So no text file matches, and neither does a recording

@@ -9,10 +9,6 @@
 #include "app/front_ends/window/common/panels.h"
 #include "app/pictures/signs/content.h"
 
-namespace scene {
-struct VotePips;
-}
-
 namespace ui::drawing {
 
 // --- Signs are small symbols. The large versions go beside a page's title.

@@ -9,6 +9,7 @@
 #include "app/teaching/lesson/close_up_focus.h"
 #include "app/teaching/lesson/deed.h"
 #include "app/teaching/lesson/lecturer_notes.h"
+#include "app/teaching/lesson/older_rules.h"
 #include "app/teaching/lesson/outline/played.h"
 #include "app/teaching/lesson/outline/premise.h"
 #include "app/teaching/lesson/outline/trimmed_steps.h"
@@ -83,8 +84,9 @@ class Outliner {
           !lesson::opens_message(scene->focus) && !lesson::opens_node(scene->focus))
         scene->covers.add({lesson::Coverable::kForecast, {}});
     }
-    return {lesson.title,    lesson.goal,  std::move(scenes_),
-            played_.trimmed, lesson.names, lesson.file};
+    const words::Phrase old = lesson::old_rules_words(lesson.config.rules);
+    const std::string goal = old.empty() ? lesson.goal : lesson.goal + " " + old.text();
+    return {lesson.title, goal, std::move(scenes_), played_.trimmed, lesson.names, lesson.file};
   }
 
  private:
