@@ -239,8 +239,9 @@ class PageTest(unittest.TestCase):
         self.assertEqual(self.clock(), stands)
         # The clock rounds to hundredths of a tick, the address to thousandths.
         link = self.run_script("return location.hash")
-        self.assertTrue(link.startswith("#t="), link)
-        self.assertAlmostEqual(float(link[3:]), stands[0], delta=0.0051)
+        if link != f"#e={stands[1]}":  # it has stopped exactly at an event
+            self.assertTrue(link.startswith("#t="), link)
+            self.assertAlmostEqual(float(link[3:]), stands[0], delta=0.0051)
         # At the end it stops by itself, behind the last event.
         end = case.state(self.recording, "end")
         self.run_script(f"location.hash = 't={end['tick'] - 0.3:.3f}'")
@@ -248,6 +249,18 @@ class PageTest(unittest.TestCase):
         self.press(" ")
         self.wait("return document.body.dataset.playing === 'false'")
         self.assertEqual(self.clock(), (end["tick"], end["event"]))
+
+    def test_the_link_and_a_reload_keep_the_event(self):
+        self.open(self.page, "#t=0")
+        for act in ("[...document.querySelectorAll('#events button')].find(b => b.textContent.includes('n1 leads')).click()",
+                    *(f"document.getElementById('{button}').click()" for button in ("step", "step", "back", "next", "last", "first"))):
+            self.run_script(act)
+            stands = self.clock()
+            self.browser.refresh()
+            self.wait("return document.body.dataset.ready === 'true'")
+            self.assertEqual(self.clock(), stands, act)
+            self.open(self.run_script("return document.getElementById('link').href"))
+            self.assertEqual(self.clock(), stands, act)
 
     def test_obeys_the_keyboard(self):
         end = case.state(self.recording, "end")

@@ -31,6 +31,9 @@
   const momentBefore = (at) => Math.max(0, count(times.length, (i) => times[i] < at) - 1);
   const ticks = (millis) => (millis / 1000).toFixed(3);
   const shortTicks = (millis) => String(Math.round(millis) / 1000);
+  // A tick alone means the moment before the events at that tick.
+  const address = () =>
+    momentBefore(Math.round(now.at)) === now.moment ? '#t=' + shortTicks(now.at) : '#e=' + event(now.moment);
   const event = (moment) => data.events + moment;
   const grouped = (n) => String(n).replace(/\B(?=(\d{3})+$)/g, '\u202f');
 
@@ -232,6 +235,7 @@
     button.addEventListener('click', () => {
       pause();
       go(list.moments[i]);
+      remember();
     });
     item.append(button);
     return item;
@@ -281,7 +285,7 @@
     const scrub = el('scrub');
     scrub.value = String(Math.round(now.at));
     scrub.setAttribute('aria-valuetext', clock);
-    el('link').href = '#t=' + shortTicks(now.at);
+    el('link').href = address();
     layers[0].canvas.setAttribute('aria-label', 'Ring of nodes: ' + el('summary').textContent + ', ' + clock);
   }
 
@@ -307,7 +311,7 @@
   }
   function remember() {
     try {
-      history.replaceState(null, '', '#t=' + shortTicks(now.at));
+      history.replaceState(null, '', address());
     } catch (error) {
       // A frame without an address of its own has nothing to remember.
     }
