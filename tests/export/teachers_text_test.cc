@@ -215,6 +215,23 @@ TEST(TeachersText, TheTerminalShowsATableAndTheCheckReportsABrokenOne) {
   EXPECT_EQ(lesson_with_step("a | b\nc | d\n").text_of(0), "a | b c | d");
 }
 
+TEST(TeachersText, OneDashMakesATableAsOnGitHub) {
+  const auto shown = [](const std::string& text) {
+    return lesson::for_terminal(*lesson::parse_markdown(text, ""), 80);
+  };
+  for (const std::string dashes : {"|-|-:|", "|--|--:|", "| :- | -: |  ", "-|-:", "-- | -:"}) {
+    EXPECT_THAT(shown("| node | term |\n" + dashes + "\n|-|-|\n| n1 | 2 |"),
+                ElementsAre("node    term", "------------", "-          -", "n1         2"))
+        << dashes;
+  }
+  EXPECT_EQ(lesson::parse_markdown("> a|b\n> -|-\n", "")->at(0).kind, lesson::BlockKind::kTable);
+  EXPECT_EQ(lesson::parse_markdown("a | b\n- | -\n", "")->at(1).kind, lesson::BlockKind::kItem);
+  EXPECT_EQ(lesson::parse_markdown("```\n|a|b|\n|-|-|\n```\n", "")->at(0).code, "|a|b|\n|-|-|\n");
+  const story::Document glued = lesson_with_step("Text\n|a|b|\n|-|-|\n");
+  EXPECT_EQ(glued.text_of(0), "Text |a|b| |-|-|");
+  EXPECT_THAT(glued.problems().at(0).text, HasSubstr("needs an empty line"));
+}
+
 TEST(TeachersText, TypingInStoryKeepsATable) {
   for (const std::string table :
        {"| a | b |\n|---|---|\n| 1 | 2 |\n", "| | |\n|---|---|\n| 1 | 2 |\n"}) {

@@ -77,6 +77,38 @@ std::size_t cells_in_row(std::string_view row) {
   return filled;
 }
 
+// As on GitHub, each cell of the row below a table's header has one dash or more, and may have a
+// colon at either end. A dash and a blank begin a list instead.
+bool is_delimiter_row(std::string_view row) {
+  row = trimmed(row.substr(std::min(row.find_first_not_of(" \t>"), row.size())));
+  return row.find('|') != std::string_view::npos && !row.starts_with("- ") &&
+         !row.starts_with("-\t") && row.find_first_not_of("|-: \t") == std::string_view::npos;
+}
+
+// Before version 0.5, md4c wants three characters in such a cell. So it gets more dashes, and
+// checks the rest itself. The row may turn out to be text or code, which must lose them again.
+struct Widened {
+  std::string text;
+  std::vector<bool> added;  // for each byte of the text
+};
+
+Widened with_wide_delimiters(std::string_view source) {
+  Widened out;
+  for (const std::string_view line : lines_of(source)) {
+    const bool widens = is_delimiter_row(line);
+    for (std::size_t i = 0; i < line.size(); ++i) {
+      out.text += line[i];
+      if (!widens || line[i] != '-' || (i > 0 && line[i - 1] == '-')) continue;
+      out.added.resize(out.text.size());
+      out.text += "--";
+      out.added.resize(out.text.size(), true);
+    }
+    out.text += '\n';
+  }
+  out.added.resize(out.text.size());
+  return out;
+}
+
 struct List {
   bool ordered = false;
   std::uint64_t next = 1;
@@ -87,8 +119,8 @@ struct List {
 // pointers into the source.
 class MarkdownReader {
  public:
-  MarkdownReader(std::string_view source, std::size_t first_line)
-      : source_(source), line_(first_line) {}
+  MarkdownReader(const Widened& source, std::size_t first_line)
+      : source_(source.text), added_(source.added), line_(first_line) {}
 
   int enter(MD_BLOCKTYPE type, void* detail) {
     finish_implied();
@@ -212,9 +244,13 @@ class MarkdownReader {
     return 0;
   }
 
-  int text(MD_TEXTTYPE type, std::string_view text) {
+  int text(MD_TEXTTYPE type, std::string_view read) {
     begin_implied();
-    found_at(text.data());
+    const bool in_source = found_at(read.data());
+    std::string text;
+    for (std::size_t i = 0; i < read.size(); ++i) {
+      if (!in_source || !added_[counted_ + i]) text += read[i];
+    }
     if (type == MD_TEXT_NULLCHAR) {
       add("\uFFFD");
     } else if (type == MD_TEXT_BR) {
@@ -270,12 +306,12 @@ class MarkdownReader {
     if (cells_in_row(rest.substr(0, rest.find('\n'))) > column_) block_.overfull_line = line_;
   }
 
-  // Advances `line_` to the line that contains `at`. Does nothing if `at` points outside the
+  // Advances `line_` to the line that contains `at`. Returns false if `at` points outside the
   // source, as it does for the line ends that md4c adds.
-  void found_at(const char* at) {
+  bool found_at(const char* at) {
     const std::less<const char*> before{};
     const char* const begin = source_.data();
-    if (before(at, begin + counted_) || !before(at, begin + source_.size())) return;
+    if (before(at, begin + counted_) || !before(at, begin + source_.size())) return false;
     const auto offset = static_cast<std::size_t>(at - begin);
     line_ += line_ends(source_.substr(counted_, offset - counted_));
     counted_ = offset;
@@ -289,6 +325,7 @@ class MarkdownReader {
         block_.line -= 1 + line_ends(block_.code);
       }
     }
+    return true;
   }
 
   // Starts a paragraph if no block is open. md4c reports no paragraphs for the items of a list
@@ -370,6 +407,7 @@ class MarkdownReader {
   }
 
   std::string_view source_;
+  const std::vector<bool>& added_;
   std::size_t line_;
   std::size_t counted_ = 0;  // lines are counted up to this byte of the source
   std::vector<Block> blocks_;
@@ -434,11 +472,12 @@ Result<std::vector<Block>> parse_markdown(std::string_view text, std::string_vie
   parser.text = [](MD_TEXTTYPE type, const MD_CHAR* at, MD_SIZE size, void* reader) {
     return static_cast<MarkdownReader*>(reader)->text(type, {at, size});
   };
+  const Widened wide = with_wide_delimiters(text);
   std::size_t line = first_line;
   for (const int flags : {MD_FLAG_TABLES, 0}) {
     parser.flags = static_cast<unsigned>(flags);
-    MarkdownReader reader(text, first_line);
-    if (md_parse(text.data(), static_cast<MD_SIZE>(text.size()), &parser, &reader) == 0)
+    MarkdownReader reader(wide, first_line);
+    if (md_parse(wide.text.data(), static_cast<MD_SIZE>(wide.text.size()), &parser, &reader) == 0)
       return reader.take();
     line = reader.line();
   }

@@ -17,7 +17,7 @@ bool has_dashes_of_table(const Text& text) {
   std::string signs;
   for (const Span& span : text) signs += span.code ? "`" : span.text;
   std::erase_if(signs, [](char c) { return c == ' ' || c == ':'; });
-  return signs.find("--|--") != std::string::npos;
+  return signs.find("-|-") != std::string::npos;
 }
 
 class Check {
