@@ -222,9 +222,15 @@ class BackEnd {
 
 }  // namespace
 
-void draw(const scene::DisplayList& list, cairo_t* to, const FontSet& fonts, double scale,
-          bool pixels) {
+Status draw(const scene::DisplayList& list, cairo_t* to, const FontSet& fonts, double scale,
+            bool pixels, const std::string& place) {
+  for (const Shape& shape : list.shapes()) {
+    if (shape.kind != ShapeKind::kText) continue;
+    if (const Status known = fonts.check(list.text_of(shape), shape.style); !known)
+      return Error{Code::kIo, place + ": " + known.error().message};
+  }
   BackEnd(list, to, fonts, scale, pixels).run();
+  return ok();
 }
 
 cairo_status_t append_bytes(void* text, const unsigned char* data, unsigned length) {

@@ -3,6 +3,8 @@
 
 #include <cairo.h>
 
+#include <string>
+
 #include "app/export/font_set.h"
 
 namespace exporter {
@@ -30,8 +32,9 @@ Status finish(const Canvas& canvas);
 Status finish_png(const Canvas& canvas, std::string& bytes);
 
 // `scale` is the size of a scene unit on the surface. If `pixels` is set, rectangles and straight
-// lines snap to whole pixels, so that they are sharp.
-void draw(const scene::DisplayList& list, cairo_t* to, const FontSet& fonts, double scale,
-          bool pixels);
+// lines snap to whole pixels, so that they are sharp. Errors: those of FontSet::check(), after
+// `place`, such as "slide 3".
+Status draw(const scene::DisplayList& list, cairo_t* to, const FontSet& fonts, double scale,
+            bool pixels, const std::string& place);
 
 }  // namespace exporter

@@ -16,10 +16,14 @@ Result<std::string> pdf_of(const std::string& title, scene::Point page, const Dr
   cairo_pdf_surface_set_metadata(canvas.surface, CAIRO_PDF_METADATA_TITLE,
                                  characters::printable(title).c_str());
   cairo_pdf_surface_set_metadata(canvas.surface, CAIRO_PDF_METADATA_CREATOR, "Raftarium");
+  Status drawn = ok();
+  std::size_t pages = 0;
   draw(*fonts, [&](const scene::DisplayList& list) {
-    exporter::draw(list, canvas.to, *fonts, kPointsInUnit, false);
+    const std::string place = "page " + std::to_string(++pages);
+    if (drawn) drawn = exporter::draw(list, canvas.to, *fonts, kPointsInUnit, false, place);
     cairo_show_page(canvas.to);
   });
+  RAFT_TRY(drawn);
   int parent = CAIRO_PDF_OUTLINE_ROOT;
   for (const OutlineItem& item : outline) {
     const int added = cairo_pdf_surface_add_outline(
@@ -42,7 +46,8 @@ Result<std::vector<std::string>> pngs_of(const DrawPictures& draw) {
         CAIRO_FORMAT_RGB24, static_cast<int>(size.x * kScale), static_cast<int>(size.y * kScale)));
     cairo_set_source_rgb(canvas.to, 1, 1, 1);
     cairo_paint(canvas.to);
-    exporter::draw(list, canvas.to, *fonts, kScale, true);
+    const std::string place = "picture " + std::to_string(files.size() + 1);
+    if (drawn) drawn = exporter::draw(list, canvas.to, *fonts, kScale, true, place);
     if (drawn) drawn = finish_png(canvas, files.emplace_back());
   });
   RAFT_TRY(drawn);

@@ -8,6 +8,7 @@
 #include "app/export/picture.h"
 #include "app/export/story_film.h"
 #include "app/export/walk.h"
+#include "app/simulation/session/position_text.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
@@ -32,10 +33,10 @@ class Camera {
         seen_(fonts) {}
 
   // Returns false if the picture is the one that it has already.
-  bool look_at(const scene::DisplayList& list, double scale) {
+  Result<bool> look_at(const scene::DisplayList& list, double scale, const std::string& place) {
     if (list.looks_as(seen_)) return false;
     seen_ = list;
-    draw(list, canvas_.to, fonts_, scale, true);
+    RAFT_TRY(draw(list, canvas_.to, fonts_, scale, true, place));
     cairo_surface_flush(canvas_.surface);
     return true;
   }
@@ -80,7 +81,8 @@ Status write_story_film(session::Session& session, Options options, FontSet& fon
     bool changed = false;
     if (!story.rests()) {
       story.draw(list, session);
-      changed = camera.look_at(list, static_cast<double>(scale));
+      const std::string slide = "slide " + std::to_string(story.page() + 1);
+      RAFT_TRY_ASSIGN(changed, camera.look_at(list, static_cast<double>(scale), slide));
     }
     if (changed || Encoder::needs_frame(film, frame, shot)) {
       RAFT_TRY(camera.shoot(frame));
@@ -119,6 +121,10 @@ Status write_film(session::Session& session, const Options& options, const Range
                                   film_frames(options, range)},
                                  file.place()));
   Camera camera(std::move(encoder), **fonts, width, height);
+  const auto look = [&] {
+    const std::string place = session::position_text(session.position());
+    return camera.look_at(picture.build(session), picture.scale(), place);
+  };
   RAFT_TRY(approach(session, range.from));
   const std::uint64_t moving = moving_frames(options, range), all = film_frames(options, range);
   for (std::uint64_t i = 0; i <= moving; ++i) {
@@ -126,13 +132,13 @@ Status write_film(session::Session& session, const Options& options, const Range
         i == moving ? range.to.at
                     : range.from.at + sim::Duration{i * options.millis_per_second / options.fps};
     if (i > 0 || moving == 0) RAFT_TRY(run_on(session, at, range.to, i == moving));
-    camera.look_at(picture.build(session), picture.scale());
+    RAFT_TRY(look());
     RAFT_TRY(camera.shoot(i));
     if (progress && !progress(i * 1000 / all)) return Error{Code::kUnavailable, "cancelled"};
   }
   for (std::uint64_t i = moving + 1; i < all; ++i) {
     // The class picture still comes to rest.
-    if (options.view == View::kClass) camera.look_at(picture.build(session), picture.scale());
+    if (options.view == View::kClass) RAFT_TRY(look());
     RAFT_TRY(camera.shoot(i));
   }
   RAFT_TRY(camera.finish());

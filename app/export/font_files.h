@@ -32,7 +32,11 @@ constexpr std::array<FaceFile, 5> kFaceFiles = {{
 // This font is optional. Only Chinese keys, values and titles need it.
 constexpr FaceFile kWide = {"wqy-microhei.ttc", "truetype/wqy", "fonts-wqy-microhei",
                             "sans-serif:lang=zh-cn", U'选'};
-constexpr std::size_t kWideIndex = kFaceFiles.size();
+// This one is optional, too. It has signs and emoji, in one colour.
+constexpr FaceFile kSigns = {"Symbola_hint.ttf", "truetype/ancient-scripts", "fonts-symbola",
+                             "Symbola", U'✅'};
+constexpr std::size_t kWideIndex = kFaceFiles.size(), kSignsIndex = kWideIndex + 1;
+constexpr std::size_t kAllFaces = kSignsIndex + 1;
 constexpr char32_t kMissing = 0x25A1;
 
 std::size_t face_index(scene::Face face, int weight);

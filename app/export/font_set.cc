@@ -5,6 +5,8 @@
 #include FT_FREETYPE_H
 
 #include <array>
+#include <cstdio>
+#include <string>
 #include <unordered_map>
 #include <vector>
 
@@ -16,8 +18,13 @@ namespace {
 struct Glyph {
   std::size_t face = 0;
   unsigned index = 0;
-  float advance = 0;  // in ems
+  float advance = 0;     // in ems
+  bool missing = false;  // `index` is that of a box
 };
+
+// The scripts from Hebrew to Sinhala run from right to left, or join their letters. A font that
+// replaces ours may have them, but we only put one glyph after the other.
+bool needs_shaping(char32_t character) { return character >= 0x0590 && character <= 0x0DFF; }
 
 // Cairo's caches can use a face after its FontSet is gone, so Cairo frees it. Each face has a
 // library of its own, and freeing that frees the face.
@@ -27,19 +34,24 @@ void free_library(void* library) { FT_Done_FreeType(static_cast<FT_Library>(libr
 }  // namespace
 
 struct FontSet::Faces {
-  std::array<FT_Face, kFaceFiles.size() + 1> ft{};
-  std::array<cairo_font_face_t*, kFaceFiles.size() + 1> cairo{};
-  mutable std::array<std::unordered_map<char32_t, Glyph>, kFaceFiles.size() + 1> known;
+  std::array<FT_Face, kAllFaces> ft{};
+  std::array<cairo_font_face_t*, kAllFaces> cairo{};
+  mutable std::array<std::unordered_map<char32_t, Glyph>, kAllFaces> known;
+  std::string not_installed;  // the packages of the optional fonts that are missing
 
   const Glyph& glyph(std::size_t face, char32_t character) const {
     const auto [place, fresh] = known[face].try_emplace(character);
     Glyph& out = place->second;
     if (!fresh) return out;
-    for (const auto& [where, what] :
-         {std::pair{face, character}, {kWideIndex, character}, {face, kMissing}, {face, U'?'}}) {
+    for (const auto& [where, what] : {std::pair{face, character},
+                                      {kWideIndex, character},
+                                      {kSignsIndex, character},
+                                      {face, kMissing},
+                                      {face, U'?'}}) {
       if (ft[where] == nullptr) continue;
       out.face = where;
       out.index = FT_Get_Char_Index(ft[where], what);
+      out.missing = out.index == 0 || what != character || needs_shaping(character);
       if (out.index != 0) break;
     }
     const FT_Face from = ft[out.face];
@@ -85,7 +97,9 @@ Result<std::unique_ptr<FontSet>> FontSet::load() {
     return ok();
   };
   for (std::size_t i = 0; i < kFaceFiles.size(); ++i) RAFT_TRY(open(i, kFaceFiles[i]));
-  (void)open(kWideIndex, kWide);
+  for (const auto& [i, face] : {std::pair{kWideIndex, kWide}, {kSignsIndex, kSigns}}) {
+    if (!open(i, face)) faces.not_installed += std::string("install ") + face.package + ", or ";
+  }
   return out;
 }
 
@@ -95,6 +109,23 @@ float FontSet::width(std::string_view text, float size, scene::Face face, int we
   int bytes = 0;
   while (!text.empty()) ems += faces_->glyph(index, next_character(text, bytes)).advance;
   return ems * size;
+}
+
+Status FontSet::check(std::string_view text, const scene::Style& style) const {
+  int bytes = 0;
+  for (std::string_view rest = text; !rest.empty();) {
+    const char* const begin = rest.data();
+    const char32_t character = next_character(rest, bytes);
+    if (!faces_->glyph(face_index(style.face, style.weight), character).missing) continue;
+    std::array<char, 16> code{};
+    std::snprintf(code.data(), code.size(), "U+%04X", static_cast<unsigned>(character));
+    return Error{Code::kIo,
+                 std::string("cannot draw ") + code.data() + " '" +
+                     std::string(begin, rest.data()) + "' in the text '" + std::string(text) +
+                     "'; " + faces_->not_installed +
+                     "replace that character, or export a page (--html) or a PowerPoint deck"};
+  }
+  return ok();
 }
 
 void FontSet::show(cairo_t* to, std::string_view text, double x, double y,

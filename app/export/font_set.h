@@ -21,6 +21,8 @@ class FontSet final : public scene::TextMeasure {
 
   // Returns the width in scene units. A missing character has the width of a hollow box.
   float width(std::string_view text, float size, scene::Face face, int weight) const override;
+  // Errors: kIo, with the first character that show() cannot draw correctly.
+  Status check(std::string_view text, const scene::Style& style) const;
   // Draws the text. `x` and the baseline `y` are in Cairo's user space. Vector files store the
   // characters as well as the glyphs, so that the text can be searched and copied.
   void show(cairo_t* to, std::string_view text, double x, double y,

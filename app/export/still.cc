@@ -52,7 +52,7 @@ struct StillFile {
 };
 
 Result<std::string> bytes_of_still(const StillFile& file, const scene::DisplayList& list,
-                                   const FontSet& fonts) {
+                                   const FontSet& fonts, const std::string& place) {
   // `unit` is the size of a pixel on the canvas.
   const auto draw_on = [&](const Canvas& canvas, double unit) {
     // Each picture begins with its background.
@@ -62,14 +62,14 @@ Result<std::string> bytes_of_still(const StillFile& file, const scene::DisplayLi
       cairo_paint(canvas.to);
     }
     cairo_translate(canvas.to, unit * file.left, unit * file.top);
-    draw(list, canvas.to, fonts, file.scale * unit, file.format == Format::kPng);
+    return draw(list, canvas.to, fonts, file.scale * unit, file.format == Format::kPng, place);
   };
   std::string bytes;
   const int w = file.width, h = file.height;
   switch (file.format) {
     case Format::kPng: {
       const Canvas canvas(cairo_image_surface_create(CAIRO_FORMAT_RGB24, w, h));
-      draw_on(canvas, 1);
+      RAFT_TRY(draw_on(canvas, 1));
       RAFT_TRY(finish_png(canvas, bytes));
       return bytes;
     }
@@ -83,7 +83,7 @@ Result<std::string> bytes_of_still(const StillFile& file, const scene::DisplayLi
       if (!file.author.empty()) about(CAIRO_PDF_METADATA_AUTHOR, file.author);
       about(CAIRO_PDF_METADATA_SUBJECT, file.description);
       about(CAIRO_PDF_METADATA_CREATOR, "Raftarium");
-      draw_on(canvas, kPointsInUnit);
+      RAFT_TRY(draw_on(canvas, kPointsInUnit));
       cairo_show_page(canvas.to);
       RAFT_TRY(finish(canvas));
       return bytes;
@@ -91,7 +91,7 @@ Result<std::string> bytes_of_still(const StillFile& file, const scene::DisplayLi
     default: {
       const Canvas canvas(cairo_svg_surface_create_for_stream(append_bytes, &bytes, w, h));
       cairo_svg_surface_set_document_unit(canvas.surface, CAIRO_SVG_UNIT_PX);
-      draw_on(canvas, 1);
+      RAFT_TRY(draw_on(canvas, 1));
       RAFT_TRY(finish(canvas));
       const scene::Point corner{static_cast<float>(file.left), static_cast<float>(file.top)};
       bytes.insert(bytes.rfind("</svg>"), svg_links(list, corner, static_cast<float>(file.scale)));
@@ -112,7 +112,7 @@ Result<std::string> still(session::Session& session, const Options& options, con
   return bytes_of_still({options.format, picture.width(), picture.height(), picture.scale(),
                          recording.title.empty() ? "Raftarium" : recording.title, recording.author,
                          description(session, options, picture)},
-                        list, *fonts);
+                        list, *fonts, session::position_text(session.position()));
 }
 
 Result<std::string> still_of_slide(SlideSource& source, std::size_t number) {
@@ -131,7 +131,7 @@ Result<std::string> still_of_slide(SlideSource& source, std::size_t number) {
   file.left = static_cast<int>((size.x - scale * kSlide.x) / 2);
   file.top = static_cast<int>((size.y - scale * kSlide.y) / 2);
   file.description = told.whole_description();
-  return bytes_of_still(file, list, **fonts);
+  return bytes_of_still(file, list, **fonts, "slide " + std::to_string(number + 1));
 }
 
 }  // namespace exporter

@@ -39,8 +39,11 @@ class StbMeasure final : public scene::TextMeasure {
   float advance(std::size_t face, char32_t character) const {
     const auto [place, fresh] = known_.try_emplace({face, character}, 0.0f);
     if (!fresh) return place->second;
-    for (const auto& [where, what] :
-         {std::pair{face, character}, {kWideIndex, character}, {face, kMissing}, {face, U'?'}}) {
+    for (const auto& [where, what] : {std::pair{face, character},
+                                      {kWideIndex, character},
+                                      {kSignsIndex, character},
+                                      {face, kMissing},
+                                      {face, U'?'}}) {
       const Face& from = faces_[where];
       if (from.em == 0) continue;
       const int glyph = stbtt_FindGlyphIndex(&from.font, static_cast<int>(what));
@@ -53,7 +56,7 @@ class StbMeasure final : public scene::TextMeasure {
     return place->second;
   }
 
-  std::array<Face, kFaceFiles.size() + 1> faces_;
+  std::array<Face, kAllFaces> faces_;
   mutable std::map<std::pair<std::size_t, char32_t>, float> known_;
 };
 
@@ -63,6 +66,7 @@ Result<std::unique_ptr<scene::TextMeasure>> load_text_measure() {
   auto measure = std::make_unique<StbMeasure>();
   for (std::size_t i = 0; i < kFaceFiles.size(); ++i) RAFT_TRY(measure->open(i, kFaceFiles[i]));
   (void)measure->open(kWideIndex, kWide);
+  (void)measure->open(kSignsIndex, kSigns);
   return std::unique_ptr<scene::TextMeasure>(std::move(measure));
 }
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-FONTS = ("fonts-inter", "fonts-jetbrains-mono", "fonts-wqy-microhei")
+FONTS = ("fonts-inter", "fonts-jetbrains-mono", "fonts-symbola", "fonts-wqy-microhei")
 # Where each pinned source has its licence.
 IN_SOURCE = {
     "cairo": ("COPYING", "COPYING-MPL-1.1"), "freetype": ("LICENSE.TXT", "docs/FTL.TXT"), "glfw": ("LICENSE.md",),

@@ -60,6 +60,33 @@ class FilesTest(unittest.TestCase):
         svg = xml.etree.ElementTree.fromstring(self.export("styles.svg", "--at", "step:1", recording=case.STYLES))
         self.assertEqual({link.get("href") for link in svg.iter("{http://www.w3.org/2000/svg}a")}, {case.PAPER})
 
+    def written(self, name, text):
+        with open(self.path(name), "w", encoding="utf-8") as file:
+            file.write(text)
+        return self.path(name)
+
+    def test_each_sign_has_a_picture_of_its_own(self):
+        pictures = {self.export("sign.png", "--at", "slide:1", recording=self.written("sign.playlist", f"title: T\n1 Done {sign}\n"))
+                    for sign in ("□", "✅", "❌", "🎉", "👍", "⚠", "⚠\ufe0f", "∀")}
+        self.assertEqual(len(pictures), 7)  # the variation selector is invisible
+
+    def test_a_script_that_cannot_be_set_stops_each_export_that_draws_it(self):
+        playlist = self.written("hebrew.playlist", "title: T\n1 Done ✅\n1 Peace\n   text: Hebrew שלום\n")
+        lesson = self.written("thai.md", "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\nThai สวัสดี\n")
+        run = self.written("hindi.scenario", 'say "नमस्ते"\ntick 1\n')
+        cases = [(playlist, "--slides", "old.pdf", [], "page 2: cannot draw U+05E9 'ש' in the text 'Hebrew שלום'"),
+                 (lesson, "--svg", "old.svg", ["--at", "step:1"], "slide 2: cannot draw U+0E2A"),
+                 *((run, "--" + kind, "old." + kind, [], "tick 1, event 5: cannot draw U+0928") for kind in ("png", "pdf"))]
+        if shutil.which("ffmpeg"):
+            cases += [(lesson, "--mp4", "old.mp4", [], "slide 2: cannot draw U+0E2A"), (run, "--gif", "old.gif", [], "cannot draw U+0928")]
+        for source, option, name, more, message in cases:
+            with self.subTest(name):
+                out = self.written(name, "")
+                before = sorted(os.listdir(self.folder.name))
+                self.assertIn(message, case.call("export", source, option, out, *more, expect=2).stderr.decode())
+                self.assertEqual((os.path.getsize(out), sorted(os.listdir(self.folder.name))), (0, before))
+        case.call("export", playlist, "--slides", self.path("hebrew.pptx"))
+
     def test_a_scenario_gives_what_its_recording_gives(self):
         self.assertEqual(self.export("played.json", recording=case.TOUR), self.export("recorded.json"))
         self.assertEqual(self.export("played.png", "--at", "9", recording=case.TOUR), self.export("recorded.png", "--at", "9"))

@@ -7,6 +7,7 @@
 #include <cmath>
 #include <filesystem>
 
+#include "app/export/font_files.h"
 #include "app/front_ends/window/platform/keyboard.h"
 #include "app/front_ends/window/widgets/face_for.h"
 #include "tests/ui/harness.h"
@@ -41,11 +42,11 @@ TEST(StandIns, SayWhatTheyStandFor) {
   EXPECT_EQ(stand_in_code((part(0) & 0xF) << 12 | part(1) << 6 | part(2)), "E9");
 }
 
-// Two names that differ in an emoji alone do not look the same.
-TEST(StandIns, AreDrawnAsTheirCode) {
+// Two names that differ in one such character do not look the same.
+TEST(StandIns, AreDrawnAsTheirSignOrTheirCode) {
   Harness h(with_leader());
   ASSERT_TRUE(h.click("console"));
-  h.type("🎉🚀");
+  h.type("🎉🚀𠮷𠮟✅α");
   ASSERT_TRUE(h.app().complete_frame(1920, 1080, [] {}));
   const imgui::Texels atlas = imgui::texels_of(*ImGui::GetIO().Fonts);
   ImFontBaked* const font = h.app().gui().fonts->pick(scene::Face::kMono, 400, 15).glyphs;
@@ -62,8 +63,12 @@ TEST(StandIns, AreDrawnAsTheirCode) {
     }
     return out;
   };
-  EXPECT_GT(picture(0x1F389).size(), 100u);
-  EXPECT_EQ(picture(0x1F389).size(), picture(0x1F680).size());
+  EXPECT_GT(picture(0x20BB7).size(), 100u);
+  EXPECT_EQ(picture(0x20BB7).size(), picture(0x20B9F).size());
+  EXPECT_NE(picture(0x20BB7), picture(0x20B9F));
+  if (!exporter::font_for(exporter::kSigns)) GTEST_SKIP() << "fonts-symbola is not installed";
+  EXPECT_FALSE(picture(U'✅').empty() || picture(U'α').empty() || picture(0x1F389).empty());
+  EXPECT_NE(picture(0x1F389).size(), picture(0x20BB7).size()) << "it is no box";
   EXPECT_NE(picture(0x1F389), picture(0x1F680));
 }
 

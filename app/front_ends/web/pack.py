@@ -38,6 +38,11 @@ FACES = {
     "truetype/jetbrains-mono/JetBrainsMono-Bold.ttf": "JetBrains Mono:600 900",
 }
 CHINESE = "truetype/wqy/wqy-microhei.ttc"
+SIGNS = "truetype/ancient-scripts/Symbola_hint.ttf"
+# All of its signs would add a megabyte to the page. These are arrows, mathematics, and the emoji that slides often have.
+COMMON_SIGNS = ("U+200D,U+FE0F,U+2190-22FF,U+2308-230B,U+231A-231B,U+23F0-23F3,U+25B6,U+25CB,U+25CF,U+2605-2606,U+2610-2612,U+26A0-26A1,"
+                "U+26D4,U+2705,U+2713-2718,U+274C-2757,U+2764,U+2795-2797,U+27A1,U+2B05-2B07,U+2B50,U+2B55,U+1F389,U+1F449,U+1F44D-1F44E,"
+                "U+1F451,U+1F480,U+1F4A1,U+1F4A5,U+1F4BE,U+1F512,U+1F525,U+1F5F3,U+1F600,U+1F642,U+1F680,U+1F6AB,U+1F914")
 SCRIPTS = ["program", "arriving", "terminal", "frames", "keeping", "slide", "page", "room", "input", "embedding", "loading",
            "patching", "live", "reading", "list", "start"]
 STYLES = ["page", "article", "start", "list"]
@@ -66,6 +71,7 @@ def fonts() -> dict[str, bytes]:
         to = Path(folder) / "font"
         made = {f"{FONTS / face}": cut(FONTS / face, to, f"--unicodes={LATIN}") for face in FACES}
         made[f"{FONTS / CHINESE}"] = cut(FONTS / CHINESE, to, "--font-number=0", f"--text={chinese}")
+        made[f"{FONTS / SIGNS}"] = cut(FONTS / SIGNS, to, f"--unicodes={COMMON_SIGNS}")
     return made
 
 

@@ -1,6 +1,6 @@
-// If no font has a character, it is drawn as a box with its hexadecimal code, such as 01F389 for an
-// emoji or E9 for an invalid byte. The user can then distinguish names that differ only in such
-// characters.
+// Draws the characters that ImGui knows only by their stand-ins. An emoji comes from the font of
+// signs. Any other is a box with its hexadecimal code, such as 020BB7, or E9 for an invalid byte.
+// The user can then distinguish names that differ only in such characters.
 #pragma once
 
 #include <imgui.h>
@@ -10,10 +10,14 @@
 #include <utility>
 #include <vector>
 
+#include "app/export/font_files.h"
+
 namespace ui {
 
 class CodeBoxes {
  public:
+  // `signs` may be null.
+  explicit CodeBoxes(const exporter::FontData* signs) : signs_(signs) {}
   // Call before the atlas is built. Reserves a glyph that shows `code` (hexadecimal digits) for the
   // character `place` in `font`. `em` and `line` are the font's em and line heights in pixels.
   void reserve(ImFontAtlas& atlas, ImFont& font, float em, float line, std::uint16_t place,
@@ -24,9 +28,9 @@ class CodeBoxes {
  private:
   struct Box {
     int rect;  // id of its rectangle in the atlas
-    int dot;   // size of one dot in pixels
-    std::string code;
+    std::vector<std::uint8_t> alpha;
   };
+  const exporter::FontData* signs_;
   std::vector<Box> boxes_;
 };
 

@@ -10,6 +10,7 @@
 #include "app/front_ends/window/widgets/code_boxes.h"
 #include "app/front_ends/window/widgets/face_for.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
+#include "app/support/characters/unicode.h"
 
 namespace ui {
 namespace {
@@ -54,14 +55,22 @@ Result<AddedFont> add_font(ImFontAtlas& atlas, const exporter::FontData& data, f
   return AddedFont{font, line};
 }
 
-// Merges the Chinese font into the font that was added last.
-Status merge_han(ImFontAtlas& atlas, const exporter::FontData& han, float size,
-                 float pixels_per_unit, const ImWchar* ranges) {
+// Returns null if the font is not needed, or not installed.
+const exporter::FontData* optional_font(const exporter::FaceFile& face, bool needed) {
+  if (!needed) return nullptr;
+  const auto font = exporter::font_for(face);
+  return font ? *font : nullptr;
+}
+
+// Gives the font that was added last the characters that it still lacks.
+Status merge_font(ImFontAtlas& atlas, const exporter::FontData* font, float em,
+                  const ImWchar* ranges) {
+  if (font == nullptr || *ranges == 0) return ok();
   ImFontConfig config;
   config.MergeMode = true;
   config.OversampleH = 1;
   config.PixelSnapH = true;
-  RAFT_TRY(add_font(atlas, han, std::max(size, kSmallestHan) * pixels_per_unit, config, ranges));
+  RAFT_TRY(add_font(atlas, *font, em, config, ranges));
   return ok();
 }
 
@@ -110,22 +119,18 @@ Status Fonts::find_han() {
 }
 
 void add_characters(std::string_view text, std::set<std::uint16_t>& to) {
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const auto byte = static_cast<unsigned char>(text[i]);
-    // Three bytes encode U+0800 to U+FFFF. Latin-1 is always loaded, and Debian's ImGui cannot draw
-    // four-byte characters.
-    if ((byte & 0xF0) != 0xE0 || i + 2 >= text.size()) continue;
-    const auto second = static_cast<unsigned char>(text[i + 1]),
-               third = static_cast<unsigned char>(text[i + 2]);
-    to.insert(
-        static_cast<std::uint16_t>((byte & 0x0F) << 12 | (second & 0x3F) << 6 | (third & 0x3F)));
-    i += 2;
+  for (std::size_t at = 0; at < text.size();) {
+    const auto [code, bytes] = characters::character_at(text, at);
+    // Latin-1 is always loaded, and Debian's ImGui cannot draw four-byte characters.
+    if (bytes > 1 && code > 0xFF && code <= 0xFFFF) to.insert(static_cast<std::uint16_t>(code));
+    at += std::max<std::size_t>(bytes, 1);
   }
 }
 
 void Fonts::note_drawn(std::string_view text) const {
+  constexpr unsigned char kBeyondLatin = 0xC4;  // UTF-8 lead byte of U+0100
   if (std::none_of(text.begin(), text.end(),
-                   [](char c) { return (static_cast<unsigned char>(c) & 0xF0) == 0xE0; }))
+                   [](char c) { return static_cast<unsigned char>(c) >= kBeyondLatin; }))
     return;
   std::set<std::uint16_t> found;
   add_characters(text, found);
@@ -155,10 +160,11 @@ Result<Fonts> Fonts::load(ImFontAtlas& atlas, float pixels_per_unit,
     ranges.push_back(character);
   }
   ranges.push_back(0);
-  const exporter::FontData* han = nullptr;
-  if (ranges.Size > 1 && find_han()) han = *exporter::font_for(exporter::kWide);
+  const exporter::FontData* const han = optional_font(exporter::kWide, ranges.Size > 1);
+  const exporter::FontData* const signs =
+      optional_font(exporter::kSigns, ranges.Size > 1 || !stand_ins.empty());
   atlas.Clear();
-  CodeBoxes boxes;
+  CodeBoxes boxes(signs);
   for (std::size_t i = 0; i < fonts.faces_.size(); ++i) {
     RAFT_TRY_ASSIGN(const exporter::FontData* const face,
                     exporter::font_for(exporter::kFaceFiles[i]));
@@ -172,8 +178,9 @@ Result<Fonts> Fonts::load(ImFontAtlas& atlas, float pixels_per_unit,
       ImFontConfig config;
       config.OversampleH = pixels_per_unit >= 1.75f ? 1 : 2;
       RAFT_TRY_ASSIGN(const AddedFont added, add_font(atlas, *face, size * scale, config, kGlyphs));
-      if (han != nullptr && has_han(i, size))
-        RAFT_TRY(merge_han(atlas, *han, size, scale, ranges.Data));
+      if (has_han(i, size))
+        RAFT_TRY(merge_font(atlas, han, std::max(size, kSmallestHan) * scale, ranges.Data));
+      RAFT_TRY(merge_font(atlas, signs, size * scale, ranges.Data));
       const float em = added.line / face->line;
       fonts.faces_[i].push_back({added.font, added.line, em});
       for (const std::uint16_t stand_in : stand_ins)
