@@ -41,6 +41,10 @@ class Lecture {
   // True if anything has taken the run away from the script.
   bool improvises() const;
 
+  // The questions that the lecture has gone past. Their votes stay closed.
+  const std::set<Place>& passed() const { return passed_; }
+  void note_passed(Place question) { passed_.insert(question); }
+
   // --- The lecturer's keys and clicks. A scene that cannot be opened leaves the place as it was.
   // With `moves`, the run then plays to the next press. In free play, it returns to the script.
   // During a motion, it only ends that, so that the class does not miss where it leads.
@@ -124,7 +128,7 @@ class Lecture {
   std::string branch_;
   lesson::Moment left_at_;  // where the script has left the run
   std::optional<Movement> motion_;
-  std::set<Place> passed_;               // the questions that the lecture has gone past
+  std::set<Place> passed_;
   std::set<std::size_t> begun_, shown_;  // scenes
   Stage stage_;
   // --- Free play

@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 from pathlib import Path
 
@@ -92,6 +93,44 @@ class Lecture(unittest.TestCase):
         until(lambda: self.room.desk()["wall"] == script)
         self.room.order("end")
         until(lambda: self.room.wall().startswith("A test"))
+
+    def test_behind_freeze_or_black_the_phones_get_nothing_new(self):
+        def notes_have(words):
+            until(lambda: words in self.room.desk()["notes"])
+
+        def class_sees(phone):
+            time.sleep(1)  # the phones would have their news after a tenth of that
+            state = phone.wait(lambda _: True)
+            return state["slide"], state["picture"], self.room.desk()["said"]
+
+        ann = Phone(self.room)
+        for cover in ("freeze", "black"):
+            for order in ("scene 1", cover):
+                self.room.order(order)
+                before = class_sees(ann)
+            for order, words in (("press 1", "Show the answer"), ("press 2", "Next step")):
+                self.room.order(order)
+                notes_have(words)
+                self.assertEqual(class_sees(ann), before, cover)
+            self.room.order("gremlins")
+            notes_have("End Freeze or Black first")
+            for order in ("press 0", cover):
+                self.room.order(order)
+
+    def test_a_vote_goes_on_while_the_lecturer_looks_at_its_answer(self):
+        ann, bob = self.first_question(2)
+        self.assertEqual(ann.vote(0), 200)
+        self.room.order("freeze")
+        until(lambda: 'data-order="freeze" aria-pressed="true"' in self.room.desk()["notes"])
+        self.room.turn()
+        self.assertEqual(bob.vote(1), 200)
+        for order in ("back", "again"):
+            self.room.order(order)
+        self.assertEqual(ann.question(second=True)["right"], [])
+        self.room.order("freeze")
+        self.on_wall("Talk it over")
+        self.assertEqual(ann.vote(1), 200)
+        until(lambda: self.tallies() == [("no", "1", "0"), ("yes", "1", "1"), ("no", "0", "0")])
 
     def test_the_desk_has_the_buttons_of_the_picture_and_takes_typed_commands(self):
         for order in ("scene 1", "button healthy", "type crash leader", "button next"):

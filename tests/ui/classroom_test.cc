@@ -244,6 +244,27 @@ TEST_F(RoomInWindow, TheDialogCancelsARunThatIsOnItsWayHome) {
   EXPECT_EQ(host().home_progress() + h.state().notice, "");
 }
 
+TEST_F(RoomInWindow, BehindFreezeThePhonesOfARoomElsewhereGetNoAnswer) {
+  const auto server = *network::Server::start({.listen = "127.0.0.1:0"});
+  open_lecture();
+  connect(server->address() + "desk#" + server->key());
+  join(2);
+  for (int i = 0; i < 3; ++i) h.key(key::kPageDown);
+  h.state().presenter.wall = true;
+  h.app().perform(action::kNotes);
+  h.frame(2);
+  ASSERT_TRUE(h.click("notes.freeze"));
+  h.key(key::kPageDown);
+  ASSERT_TRUE(h.app().part<Audience>().sight().words.options[1].right);
+  vote(1);
+  const auto has_answer = [&] {
+    return ask_room(address, "/state", phones[0]).find("is the shortest") != std::string::npos;
+  };
+  EXPECT_FALSE(has_answer());
+  ASSERT_TRUE(h.click("notes.freeze"));
+  EXPECT_TRUE(until(has_answer));
+}
+
 TEST_F(RoomInWindow, TheLectureGoesOnWhileARoomElsewhereIsGoneAndFindsItAgain) {
   auto server = *network::Server::start({.listen = "127.0.0.1:0"});
   const network::Server::Options again{

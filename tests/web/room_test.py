@@ -10,6 +10,7 @@ import random
 import re
 import sys
 import tempfile
+import time
 import unittest
 from pathlib import Path
 
@@ -244,6 +245,46 @@ class InChromium(unittest.TestCase):
         self.user.ready()
         self.user.wait("raftarium.state().nodes[1].status === 'down'")
         ann.picture("at-home")
+
+    def test_a_reload_keeps_the_lecturers_slide_and_the_votes(self):
+        for name in ("lecture", "1", "tests/room/two-questions.md"):
+            with self.subTest(name):
+                self.lecture_with_reloads(name)
+
+    def lecture_with_reloads(self, name):
+        room, user, own = self.room(), self.user, name.endswith(".md")
+        lecturer = Tab(user, f"{room.address}program{'' if own else '?lesson=' + name}#room={room.key}", 1280, 720, touch=False)
+        user.ready()
+        if own:
+            user.choose_file(str(Path(name).resolve()))
+        ann, bob = Phone(room), Phone(room)
+        wall = "document.getElementById('logs').textContent"
+
+        def question():
+            return ann.wait(lambda _: True)["slide"]["question"] or {"stand": ""}
+
+        def turn_until(key, stand):
+            until(lambda: question()["stand"] == stand or user.press(key) or time.sleep(1.5))
+
+        def reload_at(words):
+            before = user.wait(f"{wall}.includes(arguments[0]) && {wall}", words), user.state()["digest"], question()
+            user.browser.call("refresh", {})
+            user.ready()
+            user.wait(f"{wall} === arguments[0]", before[0])
+            self.assertEqual((user.state()["digest"], question()), before[1:])
+
+        turn_until("PageDown", "open")
+        self.assertEqual(ann.vote(0), 200)
+        reload_at("1 of 2 have voted")
+        lecturer.picture("reloaded")
+        bob.question()
+        self.assertEqual(bob.vote(1), 200)
+        user.wait(f"{wall}.includes('2 of 2 have voted')")
+        turn_until("PageDown", "decided")
+        turn_until("PageUp", "closed")
+        reload_at("2 of 2 have voted")
+        user.get("raftarium.execute('crash n2')")
+        reload_at("n2 is down")
 
     def test_the_window_in_a_browser_uses_the_room_that_served_it_and_no_other(self):
         room = self.room()

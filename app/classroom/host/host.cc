@@ -27,6 +27,18 @@ Host::Host(std::unique_ptr<Line> line)
 
 Host::~Host() { line_->send_last(room::to_json(room::Word{.close = true})); }
 
+room::Memory Host::memory() const {
+  return {polls_.all(), name_, games_, souvenirs_, screen_ == Screen::kJoin};
+}
+
+void Host::recall(room::Memory memory) {
+  polls_ = Polls(std::move(memory.polls));
+  name_ = std::move(memory.lecture);
+  games_ = memory.games;
+  souvenirs_ = memory.souvenirs;
+  screen_ = memory.invites ? Screen::kJoin : Screen::kLecture;
+}
+
 void Host::drop_game(session::Session& session) {
   game_.reset();
   screen_ = Screen::kLecture;
@@ -78,7 +90,6 @@ room::Slide Host::slide_of(const Shown& shown) {
   } else {
     slide.picture = sent_.picture;
   }
-  if (without_pictures_ > 0) slide.picture.light = slide.picture.dark = "";
   return slide;
 }
 
@@ -176,14 +187,17 @@ bool Host::choose_address(const std::string& address) {
 }
 
 bool Host::show(const Shown& shown, double seconds) {
-  polls_.follow(shown.board);
+  if (!shown.hidden) held_.reset();
+  polls_.follow(shown.board, !held_);
+  if (shown.hidden && !held_) held_ = slide_of(shown);
   since_word_ += seconds;
   since_picture_ += seconds;
   without_pictures_ = std::max(0.0, without_pictures_ - seconds);
   bool heard = listen();
   heard = follow_home() || heard;
   if (waiting_ || since_word_ < (trouble_.empty() ? kWordEvery : kRetryEvery)) return heard;
-  room::Word word{.slide = slide_of(shown), .address = address_};
+  room::Word word{.slide = held_ ? *held_ : slide_of(shown), .address = address_};
+  if (without_pictures_ > 0) word.slide->picture.light = word.slide->picture.dark = "";
   // After a failure, a small word first shows whether the room is there.
   if (report() != nullptr) word.souvenir = souvenir_;
   if (report() != nullptr && report_->lecture == name_ && *word.slide == sent_) {
@@ -221,6 +235,7 @@ void Host::switch_code(session::Session& session) {
 std::string Host::why_no_game() const {
   if (game_) return "";
   if (report() == nullptr) return tr("The room does not answer");
+  if (held_) return tr("The class cannot see the game. End Freeze or Black first");
   return open_vote() != 0 ? tr("The class is voting. Page Down closes the vote") : "";
 }
 
@@ -232,6 +247,8 @@ Status Host::vote_again(session::Session& session) {
   if (!polls_.can_vote_again()) return Error{Code::kUnavailable, why_no_second_vote()};
   put_away(session);
   polls_.vote_again();
+  if (held_ && held_->question && held_->question->id == open_vote())
+    held_->question->second = true;
   return ok();
 }
 

@@ -37,6 +37,7 @@ struct Shown {
   const sim::ClusterView& view;  // without what a lesson hides
   presenting::Board board{};
   const presenting::Sight* sight = nullptr;  // null: the phones get no picture
+  bool hidden = false;  // the wall is frozen or black, so the phones keep what they have
 };
 
 class Host {
@@ -48,6 +49,10 @@ class Host {
   Host& operator=(const Host&) = delete;
   Host(Host&&) = delete;
   Host& operator=(Host&&) = delete;
+
+  room::Memory memory() const;
+  // Goes on with the lecture of an earlier Host. Call it before the first show().
+  void recall(room::Memory memory);
 
   // Call these two several times a second, in this order. `run` changes when another run replaces
   // the session's. Both return true if the wall must be drawn again.
@@ -123,6 +128,7 @@ class Host {
   std::string trouble_, problem_;
   std::optional<std::string> address_;  // the lecturer's choice
   room::Slide sent_;
+  std::optional<room::Slide> held_;                    // while the lecture is hidden
   bool sent_souvenir_ = false, sent_picture_ = false;  // what the last word had
   double without_pictures_ = 0;                        // seconds until the next try
   bool pictures_refused_ = false;

@@ -36,9 +36,7 @@ void describe(const lesson::Predict& predict, room::Question& question) {
 
 }  // namespace
 
-std::uint64_t Poll::votes_now() const { return sum_of(question.second ? second : first); }
-
-void Polls::follow(const presenting::Board& board) {
+void Polls::follow(const presenting::Board& board, bool class_sees) {
   presenting::ClassQuestion question = board.question;
   shown_.reset();
   if (question.predict == nullptr) return;
@@ -48,8 +46,11 @@ void Polls::follow(const presenting::Board& board) {
            poll.first.size() == answers;
   });
   const bool known = same != polls_.rend();
-  if (question.revisited && known && got_votes(*same)) question.open = false;
-  if (question.open && (!known || same->question.stand != room::Stand::kOpen)) {
+  if (known) shown_ = static_cast<std::size_t>(polls_.rend() - same) - 1;
+  if (!class_sees) return;
+  const bool closed = known && same->question.stand != room::Stand::kOpen;
+  if (question.revisited && closed && got_votes(*same)) question.open = false;
+  if (question.open && (!known || closed)) {
     const std::vector<std::uint64_t> none(answers);
     polls_.push_back({board.lesson,
                       board.title,
@@ -58,11 +59,8 @@ void Polls::follow(const presenting::Board& board) {
                       none,
                       none});
     shown_ = polls_.size() - 1;
-  } else if (known) {
-    shown_ = static_cast<std::size_t>(polls_.rend() - same) - 1;
-  } else {
-    return;
   }
+  if (!shown_) return;
   room::Question& asked = polls_[*shown_].question;
   describe(*question.predict, asked);
   if (!question.open) asked.stand = question.decided ? room::Stand::kDecided : room::Stand::kClosed;
@@ -102,7 +100,7 @@ bool Polls::has_votes() const { return std::any_of(polls_.begin(), polls_.end(),
 std::string Polls::csv() const {
   std::string out = std::string(csv::kStart) +
                     "lesson,question,letter,answer,right,first_vote,second_vote,round\n";
-  std::map<std::pair<std::string, std::size_t>, std::uint64_t> rounds;
+  std::map<std::pair<std::string, std::uint64_t>, std::uint64_t> rounds;
   for (const Poll& poll : polls_) {
     const room::Question& asked = poll.question;
     const std::uint64_t round = got_votes(poll) ? ++rounds[{poll.lesson, poll.index}] : 0;

@@ -1,30 +1,29 @@
 // The votes of a lecture: a poll for each time that a question was asked.
 #pragma once
 
-#include <cstdint>
+#include <cstddef>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "app/classroom/room/slide.h"
+#include "app/classroom/room/wire.h"
 #include "app/presenting/board.h"
 
 namespace host {
 
-struct Poll {
-  std::string lesson, title;  // the lesson's name and its title
-  std::size_t index = 0;      // lesson::Predict::index
-  room::Question question;    // with its right answers, decided or not
-  std::vector<std::uint64_t> first, second;
-
-  std::uint64_t votes_now() const;
-};
+using room::Poll;
 
 class Polls {
  public:
+  Polls() = default;
+  explicit Polls(std::vector<Poll> earlier) : polls_(std::move(earlier)) {}
+  const std::vector<Poll>& all() const { return polls_; }
+
   // Call with the question on the wall. One that is asked anew starts without votes. One that
-  // is only revisited keeps its votes, and stays closed if it has any.
-  void follow(const presenting::Board& board);
+  // is only revisited keeps its votes, and stays closed if it has any. If only the lecturer sees
+  // the question, no poll opens or closes.
+  void follow(const presenting::Board& board, bool class_sees = true);
   // Takes the counts from the report.
   void count(const room::Report& report);
   // Returns null if no question is shown, or if the phones were never asked it.

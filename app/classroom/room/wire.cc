@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <numeric>
 #include <type_traits>
 
 namespace room {
@@ -63,6 +64,14 @@ template <class F> void fields(F& f, Desk& m) {
    ("tallies", m.tallies);
 }
 template <class F> void fields(F& f, Order& m) { f("order", m.order); }
+template <class F> void fields(F& f, Poll& m) {
+  f("lesson", m.lesson)("title", m.title)("index", m.index)("question", m.question)
+   ("first", m.first)("second", m.second);
+}
+template <class F> void fields(F& f, Memory& m) {
+  f("polls", m.polls)("lecture", m.lecture)("games", m.games)("souvenirs", m.souvenirs)
+   ("invites", m.invites);
+}
 template <class F> void fields(F& f, Complaint& m) { f("error", m.error); }
 // clang-format on
 
@@ -159,6 +168,11 @@ constexpr bool kHasVersion = std::is_same_v<Message, Word> || std::is_same_v<Mes
 
 }  // namespace
 
+std::uint64_t Poll::votes_now() const {
+  const std::vector<std::uint64_t>& votes = question.second ? second : first;
+  return std::accumulate(votes.begin(), votes.end(), std::uint64_t{0});
+}
+
 bool is_page_address(std::string_view text) {
   const auto plain = [](char c) {
     return static_cast<unsigned char>(c) > ' ' &&
@@ -200,6 +214,7 @@ template std::string to_json(const Word&);
 template std::string to_json(const Report&);
 template std::string to_json(const PhoneState&);
 template std::string to_json(const Desk&);
+template std::string to_json(const Memory&);
 template std::string to_json(const Complaint&);
 template Result<Word> from_json(std::string_view);
 template Result<Report> from_json(std::string_view);
@@ -207,6 +222,7 @@ template Result<Knock> from_json(std::string_view);
 template Result<Vote> from_json(std::string_view);
 template Result<Choice> from_json(std::string_view);
 template Result<Order> from_json(std::string_view);
+template Result<Memory> from_json(std::string_view);
 template Result<Complaint> from_json(std::string_view);
 
 }  // namespace room

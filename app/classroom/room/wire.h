@@ -57,6 +57,23 @@ struct Order {
   std::string order{};
 };
 
+// The votes for one time that a question was asked.
+struct Poll {
+  std::string lesson{}, title{};  // the lesson's name and its title
+  std::uint64_t index = 0;        // lesson::Predict::index
+  Question question{};            // with its right answers, decided or not
+  std::vector<std::uint64_t> first{}, second{};
+
+  std::uint64_t votes_now() const;
+};
+// What a lecturer's browser keeps over a reload, to go on with the same phones and votes.
+struct Memory {
+  std::vector<Poll> polls{};
+  std::string lecture{};                   // Slide::lecture; empty if the room is closed
+  std::uint64_t games = 0, souvenirs = 0;  // the last ids
+  bool invites = false;                    // the wall shows the room's code
+};
+
 struct Complaint {
   std::string error{};
 };

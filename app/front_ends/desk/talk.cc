@@ -156,9 +156,10 @@ Status Talk::carry_out(const std::string& order, host::Host& host) {
     controls_.choose({controls_.chosen().value == *node ? 0 : *node});
     if (controls_.has_close_up()) controls_.open_node(context(), {*node});
   } else if (order == "freeze") {
-    state_.frozen = !state_.frozen;
+    state_.frozen = !state_.frozen && !state_.black;
   } else if (order == "black") {
     state_.black = !state_.black;
+    state_.frozen = false;
   } else {
     return order_room(order, host);
   }
@@ -203,7 +204,8 @@ bool Talk::pass(host::Host& host, double seconds) {
     board = {lecture_.playlist().title};
     sight_ = {.words = {.headline = board.title}};
   }
-  const bool heard = host.show({lecture_.stage().view(), board, &sight_}, seconds);
+  const bool heard =
+      host.show({lecture_.stage().view(), board, &sight_, state_.frozen || state_.black}, seconds);
   wall::add_room(sight_, {&host}, board.question.decided);
   if (std::string problem = host.take_problem(); !problem.empty())
     state_.notice = std::move(problem);
@@ -212,7 +214,7 @@ bool Talk::pass(host::Host& host, double seconds) {
 }
 
 void Talk::draw(Wall& shape, const host::Host& host, const scene::TextMeasure& measure) {
-  if (state_.frozen && !state_.black) return;
+  if (state_.frozen) return;
   scene::DisplayList list(measure);
   const scene::Pen pen{list, scene::projector_theme()};
   if (jumps_ != lecture_.jumps()) shape.glide.jump();
@@ -235,7 +237,7 @@ room::Desk Talk::desk(const host::Host& host, const scene::TextMeasure& measure)
   for (Wall& shape : walls_) draw(shape, host, measure);
   jumps_ = lecture_.jumps();
   undrawn_ = 0;
-  std::string next, said = sight_.words.headline;
+  std::string next;
   if (const presenting::Lecture::Upcoming press = upcoming(host); press.sight != nullptr) {
     const presenting::Sight sight = wall::preview(*press.sight, {&host}, press.answers);
     const scene::Box& box = walls_.front().box;
@@ -243,12 +245,15 @@ room::Desk Talk::desk(const host::Host& host, const scene::TextMeasure& measure)
     sight.draw({list, scene::projector_theme()}, picture::slide_frame(box));
     next = exporter::svg_of(list, box.w, box.h);
   }
-  for (const std::string& sentence : picture::description_of(sight_.content, sight_.needs().form))
-    said += " " + sentence;
+  if (!state_.frozen && !state_.black) {
+    said_ = sight_.words.headline;
+    for (const std::string& sentence : picture::description_of(sight_.content, sight_.needs().form))
+      said_ += " " + sentence;
+  }
   return {.language = std::string(words::language_name(words::language())),
           .wall = walls_[0].svg,
           .narrow_wall = walls_[1].svg,
-          .said = said,
+          .said = said_,
           .notes = notes_html(*this, host, next),
           .tallies = host.polls().csv()};
 }

@@ -72,6 +72,7 @@ class Talk {
   presenting::IdleSkip skip_;
   presenting::Sight sight_;
   std::array<Wall, 2> walls_ = {Wall{{0, 0, 1280, 720}}, Wall{{0, 0, 1024, 768}}};
+  std::string said_;         // the wall in words
   std::uint64_t jumps_ = 0;  // Lecture::jumps() at the last picture
   double undrawn_ = 0;       // seconds since then
 };

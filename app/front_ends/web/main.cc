@@ -457,6 +457,14 @@ EMSCRIPTEN_KEEPALIVE void web_restore_tab(const char* state) {
   window->frame.heard();
 }
 
+EMSCRIPTEN_KEEPALIVE const char* web_class_state() {
+  return web::answer(web::class_state(window->app));
+}
+
+EMSCRIPTEN_KEEPALIVE void web_restore_class(const char* state) {
+  web::restore_class(window->app, state);
+}
+
 // After this call, the page is notified whenever another run replaces the current one.
 EMSCRIPTEN_KEEPALIVE void web_watch() {
   window->app.files().watch([] { web::leave(web::kept_run()); });

@@ -124,15 +124,24 @@ const openOwn = () => {
   return run !== '' && openKept(run) === '';
 };
 
-/** The mode, the scenario, the drawing and the story. They begin with their place, so that only a reload brings them back. */
+/**
+ * The lecture and its votes; then the mode, the scenario, the drawing and the story, which may cover the lecture.
+ * Each text begins with its place, so that only a reload brings it back.
+ */
+const TAB_PARTS = [['class', 'class_state', 'restore_class'], ['shown', 'tab_state', 'restore_tab']];
+
 const keepTab = () => {
-  // If there is no room, an older state must not come back instead.
-  if (!tab.set('shown', place + ' ' + ask('tab_state'))) tab.remove('shown');
+  for (const [name, state] of TAB_PARTS) {
+    // If there is no room, an older state must not come back instead.
+    if (!tab.set(name, place + ' ' + ask(state))) tab.remove(name);
+  }
 };
 
 const restoreTab = () => {
-  const shown = tab.get('shown');
-  if (shown.startsWith(place + ' ') && !terminal?.reopens) call('restore_tab', shown.slice(place.length + 1));
+  for (const [name, , restore] of TAB_PARTS) {
+    const kept = tab.get(name);
+    if (kept.startsWith(place + ' ') && !terminal?.reopens) call(restore, kept.slice(place.length + 1));
+  }
 };
 
 const watchRuns = () => {

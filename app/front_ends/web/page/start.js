@@ -71,8 +71,8 @@ const startWindow = async () => {
   document.documentElement.classList.add('window');
   listen();
   const remarks = [await openFirst(trace), wishes.get('panels') ? ask('show_panels', wishes.get('panels') ?? '') : ''];
-  restoreTab();
   if (wantedRoom()) remarks.push(ask('open_room', wantedRoom()));
+  restoreTab();
   for (const text of remarks.filter((one) => one !== '').slice(0, 1)) remark(text);
   watchRuns();
   watchContext();

@@ -113,8 +113,9 @@ void Audience::follow(double seconds, std::optional<presenting::DrawnBoard> draw
   }
   if (drawn_) board_ = drawn_->board();
   follow_question();
-  classroom_.show(
-      seconds, {sees_lecture_ ? lecture->stage().view() : playback_.run().view(), board_, &sight_});
+  const auto& hall = state_.own<HallState>();
+  classroom_.show(seconds, {sees_lecture_ ? lecture->stage().view() : playback_.run().view(),
+                            board_, &sight_, hall.frozen || hall.black});
   wall::add_room(sight_, voters(), board_.question.decided);
 }
 

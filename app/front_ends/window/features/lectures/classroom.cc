@@ -191,4 +191,13 @@ Status Classroom::save_tallies(const std::string& path) const {
   return ok();
 }
 
+room::Memory Classroom::memory() const {
+  return host_ != nullptr ? host_->memory() : room::Memory{last_polls_.all()};
+}
+
+void Classroom::recall(room::Memory memory) {
+  last_polls_ = host::Polls(memory.polls);
+  if (host_ != nullptr && !memory.lecture.empty()) host_->recall(std::move(memory));
+}
+
 }  // namespace ui

@@ -56,6 +56,9 @@ class Classroom {
   // The tallies can still be saved after the room has closed.
   bool has_tallies() const;
   Status save_tallies(const std::string& path) const;
+  // A browser keeps this over a reload. Call recall() after the room is open again.
+  room::Memory memory() const;
+  void recall(room::Memory memory);
 
  private:
   void present(const Status& done);

@@ -65,7 +65,8 @@ void Lecture::expect_texts(const lesson::Playlist& list) {
 
 Status Lecture::open(const std::string& path, const std::string& original) {
   const words::LanguageScope language(state_.language);
-  RAFT_TRY_ASSIGN(lesson::Playlist list, lesson::load_playlist(path));
+  RAFT_TRY_ASSIGN(lesson::Playlist list, files::names_lesson(path) ? playlist_of_lesson(path)
+                                                                   : lesson::load_playlist(path));
   RAFT_TRY_ASSIGN(presenting::Lecture plan, presenting::Lecture::begin(std::move(list), *this));
   plan_ = std::move(plan);
   detour_.reset();
@@ -167,7 +168,7 @@ void Lecture::resume() {
   const Status gone = plan_->go_to(offered_stop_->place);
   report_jump(gone);
   if (!gone) return;
-  begun_ = std::chrono::steady_clock::now() - std::chrono::minutes(offered_stop_->minutes);
+  start_clock(std::chrono::minutes(offered_stop_->minutes));
   offered_stop_.reset();
 }
 

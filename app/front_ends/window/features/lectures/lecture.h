@@ -23,7 +23,7 @@ class Lecture final : private presenting::Venue {
   // The arguments must outlive this object.
   Lecture(UiState& state, Playback& playback, Files& files, Guide& guide, Look& look);
 
-  // Opens a playlist and shows its first scene. On an error nothing changes.
+  // Opens a playlist, or a lesson as one, and shows its first scene. On an error nothing changes.
   // If the playlist is a temporary copy, `original` is the file for which its place is remembered.
   Status open(const std::string& path, const std::string& original = "");
   // Closes the playlist, the notes and what the class sees. The run and an open room stay.
@@ -70,7 +70,9 @@ class Lecture final : private presenting::Venue {
 
   // Returns the wall-clock time since the lecture started.
   std::uint64_t seconds() const;
-  void start_clock() { begun_ = std::chrono::steady_clock::now(); }
+  void start_clock(std::chrono::seconds passed = {}) {
+    begun_ = std::chrono::steady_clock::now() - passed;
+  }
 
   // --- Return to a known state. The abandoned part of the run is kept as a branch.
   void scene_from_start();
