@@ -79,6 +79,7 @@ raftarium_test(ui_test
   frame_clock_test.cc
   mac_test.cc
   manual_test.cc
+  ${PROJECT_SOURCE_DIR}/app/front_ends/web/class_state.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/input.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/description.cc
   LIBS ui_harness pages network GTest::gmock)

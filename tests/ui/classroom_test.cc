@@ -2,9 +2,13 @@
 #include <gtest/gtest.h>
 
 #include <array>
+#include <filesystem>
+#include <memory>
 #include <thread>
+#include <tuple>
 
 #include "app/classroom/network/server.h"
+#include "app/front_ends/web/class_state.h"
 #include "app/front_ends/window/features/draw_logs/setting_up.h"
 #include "app/front_ends/window/features/lectures/actions.h"
 #include "app/front_ends/window/features/lectures/audience.h"
@@ -14,6 +18,7 @@
 #include "app/front_ends/window/features/lessons/learning.h"
 #include "app/front_ends/window/features/sharing/actions.h"
 #include "app/front_ends/window/platform/png.h"
+#include "app/simulation/session/link.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/play.h"
 #include "tests/room/ask_room.h"
@@ -78,7 +83,48 @@ class RoomInWindow : public testing::Test {
   void open_lecture() {
     ASSERT_TRUE(h.app().open_file(in_source_tree("tests/room/short.playlist")));
   }
+  // Does what a browser's page does. It opens the run or the built-in `lesson` again, then the
+  // room.
+  void expect_same_after_reload(const std::string& lesson = "") {
+    const auto seen = [this] {
+      const presenting::Sight& sight = h.app().part<Audience>().sight();
+      return std::tuple(sight.words.headline, h.session().position().events, host().polls().csv(),
+                        host().polls().for_phones(), host().report()->lecture, host().screen(),
+                        h.state().shown.has(Show::kDemo), h.state().shown.has(Show::kNotes),
+                        h.app().part<Lecture>().waiting() != nullptr);
+    };
+    h.frame(2);
+    const auto before = seen();
+    const std::string state = web::class_state(h.app());
+    const std::string run = session::link_fragment(h.session().recording(), h.session().position());
+    const session::AtPosition at{h.session().position()};
+    std::destroy_at(&h);
+    std::filesystem::remove(dropped);
+    std::construct_at(&h, started(), 1280.0F, 720.0F);
+    ASSERT_TRUE(lesson.empty() ? h.app().open_file(run, at) : h.app().open_file(lesson));
+    ASSERT_TRUE(h.app().part<Classroom>().open("127.0.0.1:0"));
+    web::restore_class(h.app(), state);
+    ASSERT_TRUE(until([&] { return host().report() != nullptr; }));
+    EXPECT_EQ(seen(), before) << h.state().notice;
+  }
+  void vote_and_reload(const std::string& lesson = "") {
+    connect("127.0.0.1:0");
+    expect_same_after_reload(lesson);
+    address = host().report()->address;
+    join(2);
+    for (int i = 0; i < 20 && host().polls().shown() == nullptr; ++i) h.key(key::kPageDown);
+    vote(1);
+    expect_same_after_reload(lesson);
+    EXPECT_TRUE(voted("2 of 2"));
+    h.key(key::kPageDown);
+    expect_same_after_reload(lesson);
+    h.key(key::kPageUp);
+    EXPECT_EQ(host().polls().shown()->question.stand, room::Stand::kClosed);
+    h.key(key::kF9);
+    expect_same_after_reload(lesson);
+  }
 
+  const std::string dropped = testing::TempDir() + "dropped-" + std::to_string(::getpid()) + ".md";
   Harness h;
   std::string address;
   std::vector<std::string> phones;
@@ -242,6 +288,29 @@ TEST_F(RoomInWindow, TheDialogCancelsARunThatIsOnItsWayHome) {
     h.frame(2);
   });
   EXPECT_EQ(host().home_progress() + h.state().notice, "");
+}
+
+TEST_F(RoomInWindow, AReloadKeepsALectureItsVotesFreePlayAndADetour) {
+  open_lecture();
+  vote_and_reload();
+  h.app().commands().run({"crash n2"});
+  expect_same_after_reload();
+  EXPECT_EQ(h.view().node(raft::NodeId{2})->state, sim::NodeState::kDown);
+  h.app().part<Lecture>().take_detour(in_source_tree("lessons/03-one-write.md"), 2);
+  expect_same_after_reload();
+}
+
+TEST_F(RoomInWindow, AReloadKeepsThePlaceInALesson) {
+  const std::string lesson = in_source_tree("tests/room/two-questions.md");
+  ASSERT_TRUE(h.app().open_file(lesson));
+  vote_and_reload(lesson);
+}
+
+TEST_F(RoomInWindow, AReloadBringsBackALessonWhoseFileIsGone) {
+  std::filesystem::copy_file(in_source_tree("tests/room/two-questions.md"), dropped);
+  ASSERT_TRUE(h.app().open_file(dropped));
+  vote_and_reload();
+  std::filesystem::remove(dropped);
 }
 
 TEST_F(RoomInWindow, BehindFreezeThePhonesOfARoomElsewhereGetNoAnswer) {

@@ -46,7 +46,8 @@ TEST(StandIns, SayWhatTheyStandFor) {
 TEST(StandIns, AreDrawnAsTheirSignOrTheirCode) {
   Harness h(with_leader());
   ASSERT_TRUE(h.click("console"));
-  h.type("🎉🚀𠮷𠮟✅α");
+  h.paint_glyphs();
+  h.type("🎉🚀👍𠮷𠮟✅α");
   ASSERT_TRUE(h.app().complete_frame(1920, 1080, [] {}));
   const imgui::Texels atlas = imgui::texels_of(*ImGui::GetIO().Fonts);
   ImFontBaked* const font = h.app().gui().fonts->pick(scene::Face::kMono, 400, 15).glyphs;
@@ -68,7 +69,7 @@ TEST(StandIns, AreDrawnAsTheirSignOrTheirCode) {
   EXPECT_NE(picture(0x20BB7), picture(0x20B9F));
   if (!exporter::font_for(exporter::kSigns)) GTEST_SKIP() << "fonts-symbola is not installed";
   EXPECT_FALSE(picture(U'✅').empty() || picture(U'α').empty() || picture(0x1F389).empty());
-  EXPECT_NE(picture(0x1F389).size(), picture(0x20BB7).size()) << "it is no box";
+  EXPECT_NE(picture(0x1F44D).size(), picture(0x20BB7).size()) << "it is no box";
   EXPECT_NE(picture(0x1F389), picture(0x1F680));
 }
 

@@ -258,33 +258,33 @@ class InChromium(unittest.TestCase):
         if own:
             user.choose_file(str(Path(name).resolve()))
         ann, bob = Phone(room), Phone(room)
-        wall = "document.getElementById('logs').textContent"
 
         def question():
             return ann.wait(lambda _: True)["slide"]["question"] or {"stand": ""}
 
         def turn_until(key, stand):
-            until(lambda: question()["stand"] == stand or user.press(key) or time.sleep(1.5))
+            until(lambda: question()["stand"] == stand or user.press(key) or time.sleep(2))
 
-        def reload_at(words):
-            before = user.wait(f"{wall}.includes(arguments[0]) && {wall}", words), user.state()["digest"], question()
+        def reload():
+            def once_the_room_knows():
+                user.get("performance.clearResourceTimings()")
+                user.wait("performance.getEntriesByType('resource').filter((one) => one.name.endsWith('/lecture')).length > 3")
+                return user.state()["digest"], question(), ann.state["slide"]["lecture"]
+            before = once_the_room_knows()
             user.browser.call("refresh", {})
             user.ready()
-            user.wait(f"{wall} === arguments[0]", before[0])
-            self.assertEqual((user.state()["digest"], question()), before[1:])
+            self.assertEqual(once_the_room_knows(), before)
 
         turn_until("PageDown", "open")
         self.assertEqual(ann.vote(0), 200)
-        reload_at("1 of 2 have voted")
+        reload()
         lecturer.picture("reloaded")
         bob.question()
         self.assertEqual(bob.vote(1), 200)
-        user.wait(f"{wall}.includes('2 of 2 have voted')")
         turn_until("PageDown", "decided")
+        self.assertEqual(ann.state["class_votes"], 2)
         turn_until("PageUp", "closed")
-        reload_at("2 of 2 have voted")
-        user.get("raftarium.execute('crash n2')")
-        reload_at("n2 is down")
+        reload()  # the question would open again if the lecturer had lost its votes
 
     def test_the_window_in_a_browser_uses_the_room_that_served_it_and_no_other(self):
         room = self.room()

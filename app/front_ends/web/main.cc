@@ -15,6 +15,7 @@
 
 #include "app/explaining/explain/first_start.h"
 #include "app/front_ends/web/browser.h"
+#include "app/front_ends/web/class_state.h"
 #include "app/front_ends/web/description.h"
 #include "app/front_ends/web/input.h"
 #include "app/front_ends/web/kept_lectures.h"
