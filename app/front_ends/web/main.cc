@@ -15,6 +15,7 @@
 
 #include "app/explaining/explain/first_start.h"
 #include "app/front_ends/web/browser.h"
+#include "app/front_ends/web/class_state.h"
 #include "app/front_ends/web/description.h"
 #include "app/front_ends/web/input.h"
 #include "app/front_ends/web/kept_lectures.h"
@@ -455,6 +456,14 @@ EMSCRIPTEN_KEEPALIVE const char* web_tab_state() {
 EMSCRIPTEN_KEEPALIVE void web_restore_tab(const char* state) {
   web::restore_tab(window->app, state);
   window->frame.heard();
+}
+
+EMSCRIPTEN_KEEPALIVE const char* web_class_state() {
+  return web::answer(web::class_state(window->app));
+}
+
+EMSCRIPTEN_KEEPALIVE void web_restore_class(const char* state) {
+  web::restore_class(window->app, state);
 }
 
 // After this call, the page is notified whenever another run replaces the current one.
