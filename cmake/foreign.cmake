@@ -66,7 +66,7 @@ endfunction()
 function(common_from_sources sources)
   # We read lists of files and settings from the sources, and another version has other ones.
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scripts/sources.txt)
-  foreach(library nlohmann_json::nlohmann_json raftarium::xxhash)
+  foreach(library nlohmann_json::nlohmann_json raftarium::utfcpp raftarium::xxhash)
     add_library(${library} INTERFACE IMPORTED GLOBAL)
     target_include_directories(${library} INTERFACE ${sources}/headers)
   endforeach()

@@ -29,7 +29,9 @@ std::string stream_header(const Encoder::Film& film) {
 
 std::vector<std::string> words_of(const Encoder::Film& film, const FfmpegFeatures& features,
                                   const std::string& path) {
-  std::vector<std::string> words = {"ffmpeg", "-hide_banner", "-loglevel", "error", "-y"};
+  // Without -xerror, ffmpeg exits with 0 although a full disk has cut the film.
+  std::vector<std::string> words = {"ffmpeg", "-hide_banner", "-loglevel",
+                                    "error",  "-xerror",      "-y"};
   const auto add = [&](std::initializer_list<const char*> more) {
     words.insert(words.end(), more.begin(), more.end());
   };
@@ -79,17 +81,21 @@ std::vector<std::string> words_of(const Encoder::Film& film, const FfmpegFeature
 
 }  // namespace
 
-Encoder::Encoder(os::Process ffmpeg, Film film)
-    : ffmpeg_(std::move(ffmpeg)), film_(std::move(film)), unsent_(stream_header(film_)) {}
+Encoder::Encoder(files::NewFile file, os::Process ffmpeg, Film film)
+    : file_(std::move(file)),
+      ffmpeg_(std::move(ffmpeg)),
+      film_(std::move(film)),
+      unsent_(stream_header(film_)) {}
 
 Result<Encoder> Encoder::start(const Film& film, const std::string& path) {
+  RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
   const FfmpegFeatures features = ask_ffmpeg();
   if (!film.gif && !features.x264 && !features.openh264)
     return Error{Code::kIo,
                  "an MP4 needs the encoder libx264 or libopenh264, and this ffmpeg has neither; "
                  "install an ffmpeg that has one, or export a GIF"};
-  Result<os::Process> started = os::Process::start(words_of(film, features, path));
-  if (started) return Encoder(*std::move(started), film);
+  Result<os::Process> started = os::Process::start(words_of(film, features, file.place()));
+  if (started) return Encoder(std::move(file), *std::move(started), film);
   if (started.error().code == Code::kNotFound)
     return Error{Code::kIo,
                  "films are made by ffmpeg, which is not installed; install the package ffmpeg"};
@@ -111,7 +117,8 @@ Error Encoder::failed() {
   while (listen(false)) {
   }
   const std::string text = messages_.substr(0, messages_.find_first_of("\r\n"));
-  return {Code::kIo, "ffmpeg failed" + (text.empty() ? "" : ": " + text)};
+  return {Code::kIo, file_.target() + ": cannot be written, nothing was changed: ffmpeg failed" +
+                         (text.empty() ? "" : ": " + text)};
 }
 
 bool Encoder::needs_frame(const Film& film, std::uint64_t frame, std::uint64_t last) {
@@ -147,7 +154,7 @@ Status Encoder::finish() {
   ffmpeg_.close_input();
   const Error if_failed = failed();
   const os::Ending ending = ffmpeg_.wait_for_end();
-  return ending.status == 0 && ending.signal == 0 ? ok() : Status(if_failed);
+  return ending.status == 0 && ending.signal == 0 ? file_.finish() : Status(if_failed);
 }
 
 }  // namespace exporter

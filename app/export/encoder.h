@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "app/export/yuv_picture.h"
+#include "app/support/files/new_file.h"
 #include "app/support/os/process.h"
 #include "raft/result.h"
 
@@ -22,7 +23,7 @@ class Encoder {
     bool skips_frames = false;  // a frame that looks like the one before may be left out
     std::string chapters{};     // the path of a file in ffmpeg's metadata format; empty: none
   };
-  // Starts ffmpeg, which writes `path` itself. Errors: kIo, also if it is not installed.
+  // Starts ffmpeg. Only finish() replaces `path`. Errors: kIo, also if it is not installed.
   static Result<Encoder> start(const Film& film, const std::string& path);
 
   // Writes the picture that stays from this frame until the next one that is written. Each pixel
@@ -34,12 +35,13 @@ class Encoder {
   Status finish();
 
  private:
-  Encoder(os::Process ffmpeg, Film film);
+  Encoder(files::NewFile file, os::Process ffmpeg, Film film);
   // Waits a little, and keeps what ffmpeg has said. Returns false once it says no more.
   bool listen(bool sends);
   Error failed();
   Status send(std::string_view bytes);
 
+  files::NewFile file_;
   os::Process ffmpeg_;
   Film film_;
   YuvPicture yuv_;

@@ -9,6 +9,7 @@
 #include "app/export/story_film.h"
 #include "app/export/walk.h"
 #include "app/support/files/new_file.h"
+#include "app/support/files/old_text.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
 #include "app/support/os/process.h"
@@ -64,14 +65,13 @@ Status write_story_film(session::Session& session, Options options, FontSet& fon
   const std::vector<Shot>& shots = story.shots();
   film.frames = story.frames();
   film.skips_frames = true;
-  RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
   // This file is never finished, so it leaves no trace.
   RAFT_TRY_ASSIGN(const files::NewFile chapters, files::NewFile::begin(path + ".chapters"));
   if (!gif) {
     film.chapters = chapters.place();
     RAFT_TRY(files::write_file(film.chapters, chapters_text(options, shots)));
   }
-  RAFT_TRY_ASSIGN(Encoder encoder, Encoder::start(film, file.place()));
+  RAFT_TRY_ASSIGN(Encoder encoder, Encoder::start(film, path));
   Camera camera(std::move(encoder), fonts, film.width, film.height);
   scene::DisplayList list(fonts);
   std::uint64_t shot = 0;  // the last frame that went to ffmpeg
@@ -90,10 +90,11 @@ Status write_story_film(session::Session& session, Options options, FontSet& fon
       return Error{Code::kUnavailable, "cancelled"};
   }
   RAFT_TRY(camera.finish());
-  RAFT_TRY(file.finish());
   if (gif) return ok();
-  return files::write_file(os::text_of(std::filesystem::path(path).replace_extension(".vtt")),
-                           captions_text(options, shots));
+  const std::string captions = os::text_of(std::filesystem::path(path).replace_extension(".vtt"));
+  RAFT_TRY(files::keeping_old_text(
+      captions, [&] { return files::write_file(captions, captions_text(options, shots)); }));
+  return ok();
 }
 
 }  // namespace
@@ -112,12 +113,10 @@ Status write_film(session::Session& session, const Options& options, const Range
   Picture picture(**fonts, options, range, session.recording());
   const int width = picture.width(), height = picture.height();
 
-  // Open the file first, so that a bad path is reported before anything is drawn.
-  RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
   RAFT_TRY_ASSIGN(Encoder encoder,
                   Encoder::start({width, height, options.fps, options.format == Format::kGif,
                                   film_frames(options, range)},
-                                 file.place()));
+                                 path));
   Camera camera(std::move(encoder), **fonts, width, height);
   RAFT_TRY(approach(session, range.from));
   const std::uint64_t moving = moving_frames(options, range), all = film_frames(options, range);
@@ -135,8 +134,7 @@ Status write_film(session::Session& session, const Options& options, const Range
     if (options.view == View::kClass) camera.look_at(picture.build(session), picture.scale());
     RAFT_TRY(camera.shoot(i));
   }
-  RAFT_TRY(camera.finish());
-  return file.finish();
+  return camera.finish();
 }
 
 }  // namespace exporter

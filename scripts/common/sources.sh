@@ -76,7 +76,7 @@ ensure_web_sources() {
   local sources=$root/build/web/sources
   ensure_sources "$sources" unicode-data imgui md4c protobuf qr-code-generator re2 sqlite3 stb zlib
   mkdir -p "$sources/headers"
-  ln -sfn /usr/include/{xxhash.h,nlohmann} ../stb "$sources/headers/"
+  ln -sfn /usr/include/{xxhash.h,nlohmann,utf8} ../stb "$sources/headers/"
 }
 
 # What the downloads of all systems need, in build/pinned.
@@ -85,7 +85,7 @@ ensure_release_sources() {
   # shellcheck disable=SC2046  # one word for each name
   ensure_sources "$sources" unicode-data $(awk '$1 != "#" && $1 != "mingw-w64" {print $1}' "$root/scripts/sources.txt")
   mkdir -p "$sources/headers"
-  ln -sfn ../xxhash/xxhash.h ../json/single_include/nlohmann ../stb "$sources/headers/"
+  ln -sfn ../xxhash/xxhash.h ../json/single_include/nlohmann ../utfcpp/source/utf8 ../stb "$sources/headers/"
 }
 
 # configure_microhttpd PRESET OPTION...: libmicrohttpd finds out for itself what a POSIX system has.

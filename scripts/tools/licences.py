@@ -14,14 +14,15 @@ IN_SOURCE = {
     "imgui": ("LICENSE.txt",), "json": ("LICENSE.MIT",), "libmicrohttpd": ("COPYING",), "libpng": ("LICENSE",),
     "md4c": ("LICENSE.md",), "mimalloc": ("LICENSE",), "pixman": ("COPYING",), "protobuf": ("LICENSE",),
     "qr-code-generator": ("Readme.markdown",), "re2": ("LICENSE",), "sqlite3": ("LICENSE.md",), "stb": ("LICENSE",),
-    "xxhash": ("LICENSE",), "zlib": ("LICENSE",), "mingw-w64": ("COPYING", "COPYING.MinGW-w64-runtime/COPYING.MinGW-w64-runtime.txt"),
+    "utfcpp": ("LICENSE",), "xxhash": ("LICENSE",), "zlib": ("LICENSE",),
+    "mingw-w64": ("COPYING", "COPYING.MinGW-w64-runtime/COPYING.MinGW-w64-runtime.txt"),
     **{name: (f"usr/share/doc/{name}/copyright",) for name in (*FONTS, "unicode-data")},
 }
 # Debian's packages with parts that are compiled into the installed program.
-PACKAGES_IN_PROGRAM = ("libimgui-dev", "libre2-dev", "libstb-dev", "nlohmann-json3-dev", "python3-glad")
+PACKAGES_IN_PROGRAM = ("libimgui-dev", "libre2-dev", "libstb-dev", "libutfcpp-dev", "nlohmann-json3-dev", "python3-glad")
 # Debian's packages with parts that are in the browser edition.
-PACKAGES_IN_PAGE = ("emscripten", "libimgui-dev", "libprotobuf-dev", "libre2-dev", "libxxhash-dev", "nlohmann-json3-dev", "unicode-data",
-                    *FONTS)
+PACKAGES_IN_PAGE = ("emscripten", "libimgui-dev", "libprotobuf-dev", "libre2-dev", "libutfcpp-dev", "libxxhash-dev", "nlohmann-json3-dev",
+                    "unicode-data", *FONTS)
 # These libraries are newer than the installed packages, so their licences come from their sources.
 SOURCES_IN_PAGE = ("md4c", "sqlite3", "stb", "zlib")
 

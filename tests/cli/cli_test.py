@@ -137,7 +137,7 @@ class CliTest(CliCase):
                    self.path("d"), "--record", self.path("r"))
         same = self.write("s.scenario", "tick\n")
         for option in ("--record", "--history", "--trace"):
-            self.check(1, option + " would overwrite", "run", same, option, same)
+            self.check(1, "would overwrite a file that it is made from", "run", same, option, same)
 
     # --- run
 
@@ -218,7 +218,7 @@ class CliTest(CliCase):
         five = self.write("five", "nodes 5\ntick 1\n")
         self.check(2, "begin the scenario with: nodes 6", "run", five, "--disk=files", folder)
         os.rename(os.path.join(folder, "n6.sqlite"), os.path.join(folder, "n7.sqlite"))
-        self.check(2, "n6.sqlite is not", "run", again, "--disk=files", folder)
+        self.check(2, "Missing or damaged: n6.sqlite.", "run", again, "--disk=files", folder)
 
     def test_say_cannot_command_the_terminal(self):
         result = self.run_cli("run", self.write("a", 'say "\\x1b[2J\\xff"\n'))
@@ -232,7 +232,7 @@ class CliTest(CliCase):
         self.assertEqual(os.listdir(self.folder.name), ["bad.scenario"])
         self.check(1, ":2:1: seed is a header line", "run", self.write("b", "tick\nseed 4\n"))
         self.check(1, ":1:1: back is for the window's console only", "run", self.write("c", "back\n"))
-        self.check(1, ":1:1: this byte is not UTF-8", "run", self.write("d", b"\xff\x00"))
+        self.check(1, ": is not UTF-8 in line 1, column 1; save it as UTF-8", "run", self.write("d", b"\xff\x00"))
 
     def test_a_failed_expectation_stops_the_run_and_is_recorded(self):
         bad = self.write("bad.scenario", "tick 5\nexpect leader n9\nput x 1\n")

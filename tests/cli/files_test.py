@@ -57,8 +57,10 @@ class Files(CliCase):
         state = self.state("run", go_on, "--disk=files", folder)
         self.assertEqual([node["id"] for node in state["nodes"]], [1, 2, 3])
         self.assertEqual({node["term"] for node in state["nodes"]}, {state["nodes"][0]["term"]})
-        # One that has lost its disk belongs to them all the same.
+        # One that has lost its disk belongs to them all the same, and starts from a copy.
         os.remove(os.path.join(folder, "n3.sqlite"))
+        source = self.check(2, "Missing or damaged: n3.sqlite.", "run", go_on, "--disk=files", folder).err.split("a copy of ")[1].split()[0]
+        shutil.copy(os.path.join(folder, source), os.path.join(folder, "n3.sqlite"))
         state = self.state("run", go_on, "--disk=files", folder)
         self.assertEqual(state["nodes"][2]["kv"], {"color": "red"})
         # Who asks for more gets nodes that wait to be taken in.
@@ -138,6 +140,23 @@ os._exit(0)
                 file.write(LONG)
             self.addCleanup(os.remove, path)
         return path
+
+    @unittest.skipUnless(shutil.which("ffmpeg"), "films need ffmpeg")
+    def test_a_film_that_a_full_disk_has_cut_replaces_nothing(self) -> None:
+        for film in ("gif", "mp4"):
+            export = f'raftarium export "$SHORT" --{film} a.{film} --to tick:30 --size 320x180 --fps 1'
+            # It tries no room at all, and room for all but the film's last page.
+            done = self.on_a_small_disk(
+                f'{export} && size=$(stat -c %s a.{film}) && echo old >a.{film} && for room in 0 $((size - 4096)); do '
+                f'head -c $((196 * 1024 - room)) /dev/zero >filler; {export}; echo $? $(head -c 3 a.{film}) $(ls); done')
+            self.assertEqual(done.stdout, f"2 old a.{film} filler\n" * 2, done.stderr)
+            self.assertEqual(done.stderr.count(f"a.{film}: cannot be written, nothing was changed"), 2, done.stderr)
+
+    def test_a_full_disk_keeps_an_edited_text_as_it_is(self) -> None:
+        done = self.on_a_small_disk(
+            'raftarium run "$LOAD" --record "$LOAD.raftrec" --json >/dev/null && echo "tick 7" >a.scenario && head -c 180k /dev/zero >filler && '
+            'raftarium replay "$LOAD.raftrec" --scenario a.scenario; echo $? $(cat a.scenario) $(ls); rm "$LOAD.raftrec"')
+        self.assertEqual(done.stdout, "2 tick 7 a.scenario filler\n", done.stderr)
 
     def test_a_full_disk_is_named_and_loses_nothing(self) -> None:
         full = "No space left on device"

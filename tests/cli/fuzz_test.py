@@ -144,7 +144,7 @@ class FuzzTest(CliCase):
     def test_shrink_wrong_usage(self):
         path, _ = self.record()
         self.check(1, "no check is violated in it", "shrink", path)
-        self.check(1, "--out would overwrite", "shrink", path, "--out", path)
+        self.check(1, "would overwrite a file that it is made from", "shrink", path, "--out", path)
         self.check(2, "is a scenario, but raftarium shrink takes a recording", "shrink", LEADER_CRASH)
         self.check(2, "cannot be opened", "shrink", self.path("none.raftrec"))
         self.assertEqual(os.listdir(self.folder.name), ["a.raftrec"])

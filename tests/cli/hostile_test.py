@@ -196,19 +196,20 @@ class HostileTest(CliCase):
 
     def test_a_disk_without_room(self):
         """The old file stays, nothing else is left."""
-        old = self.write("old", "old")
 
         def no_room():
             signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
             resource.setrlimit(resource.RLIMIT_FSIZE, (100, 100))
-        for option in ("--record", "--history", "--trace"):
+        for option, name in (("--record", "old.raftrec"), ("--history", "old.jsonl"), ("--trace", "old.jsonl")):
+            old = self.write(name, "old")
             result = subprocess.run([PROGRAM, "run", LEADER_CRASH, "--state", option, old], check=False,
                                     capture_output=True, preexec_fn=no_room, text=True)
             self.assertEqual(result.returncode, 2, result.stderr)
             self.assertIn("cannot be written, nothing was changed", result.stderr)
             with open(old, encoding="utf-8") as file:
                 self.assertEqual(file.read(), "old")
-            self.assertEqual(os.listdir(self.folder.name), ["old"])
+            self.assertEqual(os.listdir(self.folder.name), [name])
+            os.remove(old)
 
     def test_standard_output_without_room(self):
         with open("/dev/full", "wb") as full:

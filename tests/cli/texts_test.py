@@ -105,7 +105,6 @@ SAVED = {
     "a byte order mark": lambda text: b"\xef\xbb\xbf" + text.encode(),
     "UTF-16 with its mark": lambda text: text.encode("utf-16"),
     "UTF-16 the other way round": lambda text: b"\xfe\xff" + text.encode("utf-16-be"),
-    "UTF-16 without a mark": lambda text: text.encode("utf-16-le"),
     "line ends of Windows": lambda text: text.replace("\n", "\r\n").encode(),
     "Notepad's Unicode": lambda text: text.replace("\n", "\r\n").encode("utf-16"),
     "line ends of old Macs": lambda text: text.replace("\n", "\r").encode(),
@@ -328,17 +327,38 @@ class Texts(CliCase):
         shown = self.run_cli("view", "--check", "--rules", self.write("r", RULES.replace("becomes leader", "“leader”")), printed)
         self.assertIn("the rule in line 3 finds nothing, and its column 20 has a curly quote “ (U+201C)", shown.out)
 
+    def test_every_kind_of_text_gets_one_message_for_another_encoding(self):
+        self.write("01-lesson.md", LESSON)
+        printed = self.write("p.log", PRINTED)
+        for name, text, *command in (
+                ("a.scenario", "tick\n", "run"), ("a.md", LESSON, "lesson", "check"), ("a.md", PUZZLE, "lesson", "check"),
+                ("a.playlist", PLAYLIST, "lesson", "check"), ("a.playlist", PLAYLIST, "export", "--slides", self.path("a.pptx")),
+                ("a.jsonl", '{"key":"x"}\n', "check"), ("a.jsonl", "# long\n" * 50_000, "view", "--check"),
+                ("a.txt", "add-nodes 1\n----\n", "interact"), ("a.raftlogs", "n1: 1 1\n", "logs"),
+                ("a.rules", RULES, "view", "--check", printed, "--rules")):
+            last = text.count("\n") + 1
+            for data, line, column in ((text.encode() + "# Größe\n".encode("cp1252"), last, 5),
+                                       (text.encode() + "# é".encode() + "选举\n".encode("gbk")[2:], last, 4),
+                                       (text.encode("utf-16-le"), 1, 2), (text.encode("utf-16-be"), 1, 1),
+                                       (text.encode("utf-16") + b"\x3d\xd8x\0", last, 1)):
+                with self.subTest(command=command, end=data[-8:]):
+                    result = self.run_cli(*command, self.write(name, data))
+                    self.assertIn(result.exit, (1, 2))
+                    self.assertIn(f"{name}: is not UTF-8 in line {line}, column {column}; save it as UTF-8", result.out + result.err)
+
+    def test_a_printed_log_may_hold_any_bytes(self):
+        printed = self.write("p.log", PRINTED.encode("cp1252") + b"\0\xff\n")
+        self.assertEqual(self.run_cli("view", "--check", "--rules", self.write("r", RULES), printed).exit, 4)
+
     def test_characters_that_were_meant_otherwise_are_named(self):
         for command, name, text, exit_code, words in (
                 (["run"], "a.scenario", "put x “a”\n", 1, ":1:7: a curly quote “ (U+201C)"),
                 (["run"], "a.scenario", "cut n1–>n2\n", 1, ":1:7: a dash – (U+2013)"),
                 (["run"], "a.scenario", "CRSH N1\n", 1, "try: crash n1"),
                 (["run"], "a.scenario", "My first try\n", 1, ":1:1: expected a command"),
-                (["run"], "a.scenario", b"say \"caf\xe9\"\n", 1, ":1:9: this byte is not UTF-8"),
                 (["interact"], "a.txt", "add-nodes\u00a01\n----\n", 1, "line 1: column 10 has a no-break space (U+00A0)"),
                 (["check"], "a.jsonl", "{“client”:1}\n", 2, "column 2 has a curly quote “ (U+201C), JSON has \""),
                 (["check"], "a.jsonl", "{'client':1}\n", 2, "column 2 has a ', JSON has \""),
-                (["check"], "a.jsonl", b'{"key":"caf\xe9"}\n', 2, "column 12 has a byte that is no UTF-8"),
                 (["check"], "a.edn", "{:process 0, :type :invoke, :f :write, :value “a”}", 2, "a curly quote “ (U+201C)"),
                 (["view", "--rules", "{}"], "a.rules", "role role=“x” : a\n", 2, "line 1: column 11 has a curly quote"),
                 (["run"], "a.scenario", "put x a b'\n", 1, "put a text between two \""),

@@ -62,7 +62,7 @@ class View(CliCase):
         self.assertEqual((result.exit, result.out, result.err), (0, "", ""))
         self.assertIn("checked: election-safety", self.report(0, out))
         self.assertEqual(self.run_cli("shot", out, self.path("one.png")).exit, 0)
-        self.check(1, "--out would overwrite", "view", "--out", out, out)
+        self.check(1, "would overwrite a file that it is made from", "view", "--out", out, out)
 
     def test_printed_lines(self):
         printed = told("printed-columns.txt")

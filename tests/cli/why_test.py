@@ -179,7 +179,7 @@ class Why(CliCase):
         scenario = self.write("cut.scenario", CUT)
         self.check(1, "the nodes are n1 n2 n3 n4 n5", "why", scenario, "behind", "n7")
         self.check(1, "expected committed, applied, leader or answered", "why", scenario, "not there")
-        self.check(1, "--out would overwrite", "why", scenario, "no leader", "--out", scenario)
+        self.check(1, "would overwrite a file that it is made from", "why", scenario, "no leader", "--out", scenario)
         self.check(2, "missing.scenario", "why", self.path("missing.scenario"), "no leader")
 
 

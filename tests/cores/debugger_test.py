@@ -118,7 +118,7 @@ class Python(Case):
         self.assertIs(calls[-1]["stop"], True)
 
         for says, words in {"makes no call": ("--at", "bookmark:cut"), "n1 n2 n3; choose one with --node": ("--at", "event:0"),
-                            "not that of n3": ("--at", "bookmark:elected", "--node", "n3"), "would replace": ("--out", "a.raftrec")}.items():
+                            "not that of n3": ("--at", "bookmark:elected", "--node", "n3"), "would overwrite": ("--out", "a.raftrec")}.items():
             self.assertIn(says, self.raftarium("core", "calls", "a.raftrec", *words, code=1))
         self.assertIn("n2.calls has 1 call ", self.raftarium("core", "calls", "a.raftrec", "--at", "event:0", "--node", "n2"))
         self.assertIn("built-in core", self.raftarium("core", "calls", "a.scenario", code=1))

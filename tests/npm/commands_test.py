@@ -73,6 +73,22 @@ class ThePackage(unittest.TestCase):
         self.assertRegex(done.stdout, f"^npx --allow-remote=root {address}: test -run 3C --help\n$", done.stderr)
         self.assertEqual(done.returncode, 5)
 
+    def test_a_folder_of_databases_belongs_to_one_run(self):
+        folder = new_folder()
+        (folder / "long.scenario").write_text("nodes 3\nuntil leader any within 300\nclients 3 think=1..3\ntick 100000\n")
+        (folder / "short.scenario").write_text("tick 1\n")
+        second = ("run", "short.scenario", "--disk=files", "db")
+        # Nobody reads the rest of its output, so it does not end.
+        with subprocess.Popen([COMMAND, "run", "long.scenario", "--disk=files", "db"], stdout=subprocess.PIPE, cwd=folder) as first:
+            try:
+                while b"leads term" not in first.stdout.readline():
+                    self.assertIsNone(first.poll())
+                refused = run(*second, cwd=folder)
+            finally:
+                first.kill()
+        self.assertEqual((refused.returncode, "db: is in use" in refused.stderr), (2, True), refused.stderr)
+        self.assertEqual(run(*second, cwd=folder).returncode, 0)
+
     def test_lab_says_that_it_needs_go(self):
         done = run(COMMAND, "lab", "test", program=shutil.which("node"), env={"PATH": str(new_folder())})
         self.assertEqual((done.returncode, done.stderr), (2, "raftarium: the labs need Go, but there is no program 'go' on the PATH\n"))

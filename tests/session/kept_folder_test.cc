@@ -372,13 +372,14 @@ TEST_F(KeptFolderTest, ASkippedIdStartsWithTheFirstMembers) {
   EXPECT_EQ(again.cluster().nodes_view().node({4})->config.voters, std::vector<raft::NodeId>{{1}});
 }
 
-TEST_F(KeptFolderTest, ARunOnFilesWarnsOfALostDatabase) {
+TEST_F(KeptFolderTest, ARunOnFilesRefusesALostDatabase) {
   fill(databases_of(run_with("1")));
-  EXPECT_EQ(run_on_files().warning, "");
+  EXPECT_EQ(run_on_files().exit, Exit::kOk);
   std::filesystem::remove(database_path(folder, 2));
   const RunOutcome outcome = run_on_files();
-  EXPECT_EQ(outcome.exit, Exit::kOk);
-  EXPECT_NE(outcome.warning.find("Missing or damaged: n2.sqlite."), std::string::npos);
+  EXPECT_EQ(outcome.exit, Exit::kFile);
+  EXPECT_NE(outcome.message.find("Missing or damaged: n2.sqlite."), std::string::npos);
+  EXPECT_FALSE(std::filesystem::exists(database_path(folder, 2)));
 }
 
 TEST_F(KeptFolderTest, ARefusedRunLeavesNoEmptyVoter) {
@@ -428,7 +429,7 @@ TEST_F(KeptFolderTest, ARunOnFilesContinuesAfterASkippedId) {
   const char* grows = "nodes 3\ncampaign n1\ntick 5\nchange +n7\ntick 30\n";
   ASSERT_EQ(run_scenario_text(grows, "test", options).exit, Exit::kOk);
   const RunOutcome again = run_on_files();
-  EXPECT_EQ(again.message + again.warning, "");
+  EXPECT_EQ(again.message, "");
 }
 
 TEST_F(KeptFolderTest, ARunOnFilesLeavesTheFilesOfOthersAlone) {

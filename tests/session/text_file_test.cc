@@ -1,4 +1,5 @@
 #include "app/support/files/text_file.h"
+#include "app/support/files/rough_text.h"
 
 #include <sys/stat.h>
 #include <unistd.h>
@@ -18,6 +19,11 @@ using std::string_literals::operator""s;
 std::string read(std::string bytes) {
   const auto text = files::plain_text(std::move(bytes));
   return text ? *text : "refused: " + text.error().message;
+}
+
+std::string not_utf8(int line, int column) {
+  return "refused: is not UTF-8 in line " + std::to_string(line) + ", column " +
+         std::to_string(column) + "; save it as UTF-8";
 }
 
 std::string utf16(std::u16string_view text, bool little) {
@@ -57,13 +63,14 @@ TEST(PlainText, MayComeInUtf16) {
   const std::string right = "say \"é 语 😀\"\n";
   for (const bool little : {true, false}) {
     EXPECT_EQ(read(utf16(u"\uFEFF" + text, little)), right);
-    EXPECT_EQ(read(utf16(text, little)), right) << "without a mark";
+    EXPECT_EQ(read(utf16(text, little)), not_utf8(1, little ? 2 : 1)) << "without a mark";
     EXPECT_EQ(read(utf16(u"\uFEFFa", little)), "a");
   }
-  EXPECT_EQ(read(utf16(u"\uFEFFab\ncd", true) + "e"),
-            "refused: is a text in UTF-16 with half a character in line 2; save it in UTF-8");
-  const std::u16string half = {u'a', u'b', u'\n', char16_t{0xD83D}, u'x'};
-  EXPECT_NE(read(utf16(half, true)).find("half a character in line 2"), std::string::npos);
+  EXPECT_EQ(read(utf16(u"\uFEFFab\ncd", true) + "e"), not_utf8(2, 3));
+  for (const char16_t half : {char16_t{0xD83D}, char16_t{0xDE00}}) {
+    for (const char16_t* rest : {u"", u"x", u"😀"})
+      EXPECT_EQ(read(utf16(std::u16string(u"\uFEFFab\n") + half + rest, true)), not_utf8(2, 1));
+  }
 }
 
 TEST(PlainText, LeavesOutWhatCarriedIt) {
@@ -76,10 +83,10 @@ TEST(PlainText, LeavesOutWhatCarriedIt) {
   EXPECT_EQ(read("a\r\n\x1A"), "a\n") << "the end of a text of DOS";
 }
 
-// What it may be, the reader of the format knows.
-TEST(PlainText, KeepsOtherBytes) {
-  EXPECT_EQ(read("caf\xE9\n"), "caf\xE9\n");
-  EXPECT_EQ(read("a\0b"s), "a\0b"s);
+TEST(PlainText, OnlyARoughTextKeepsOtherBytes) {
+  EXPECT_EQ(read("a\r语 caf\xE9\n"), not_utf8(2, 6));
+  EXPECT_EQ(read("a\0b"s), not_utf8(1, 2));
+  EXPECT_EQ(*files::rough_text("caf\xE9\r\na\0b"s), "caf\xE9\na\0b"s);
   EXPECT_EQ(read(""), "");
 }
 

@@ -132,6 +132,7 @@ LIBRARIES = [
     (re.compile(r"^nlohmann/"), "the JSON parser",
      ("app/checking/drawn/text", "app/checking/readers", "app/classroom/room", "app/simulation/own_core", "app/simulation/session", "tests")),
     (re.compile(r"^re2/"), "RE2", ("app/checking/readers",)),
+    (re.compile(r"^utf8"), "utfcpp", (PATH["characters"], PATH["files"])),
     (re.compile(r"^md4c"), "md4c", ("app/teaching/lesson",)),
     (re.compile(r"^sqlite3\.h$"), "SQLite", ("storage", "tests/storage", "tests/step", "tests/bench")),
     (re.compile(r"^(gtest|gmock|rapidcheck)(/|\.h$)"), "a test library", ("tests",)),

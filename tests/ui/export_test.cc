@@ -129,6 +129,22 @@ TEST_F(ExportDialog, AsksBeforeItOverwrites) {
   EXPECT_GT(std::filesystem::file_size(path("a.json")), 100u);
 }
 
+TEST_F(ExportDialog, NeverReplacesWorkOfAnotherKind) {
+  Harness h(with_leader());
+  ASSERT_TRUE(files::write_file(path("a.scenario"), "tick 7\n").has_value());
+  h.app().perform(action::kExport);
+  h.state().own<ExportState>().format = exporter::Format::kJson;
+  h.frame(3);
+  h.replace(path("a.scenario"));
+  for (int press = 0; press < 2; ++press) {
+    h.frame(2);
+    ASSERT_TRUE(h.click("dialog.yes"));
+    EXPECT_FALSE(h.state().own<ExportState>().running);
+    EXPECT_NE(h.state().dialog.error.find("would overwrite a scenario"), std::string::npos);
+  }
+  EXPECT_EQ(*files::read_file(path("a.scenario"), 100), "tick 7\n");
+}
+
 TEST_F(ExportDialog, SaysWhatIsWrongAndStaysOpen) {
   Harness h(with_leader());
   h.app().perform(action::kExport);

@@ -193,6 +193,28 @@ TEST_F(Unsaved, ARecoveredSessionCountsAsUnsaved) {
   ASSERT_EQ(unsetenv("XDG_STATE_HOME"), 0);
 }
 
+TEST_F(Unsaved, ARecordingNeverReplacesWorkOfAnotherKind) {
+  const std::string mine = folder_ + "my_raft.py";
+  ASSERT_TRUE(files::write_file(mine, "print(1)\n"));
+  work();
+  h.key('S', true);
+  h.frame(3);
+  h.replace(mine);
+  h.key(key::kEnter);
+  h.frame(3);
+  EXPECT_EQ(h.state().dialog.open, Dialog::kSave);
+  EXPECT_NE(h.state().dialog.error.find("would overwrite a file of another kind"),
+            std::string::npos);
+  EXPECT_EQ(*files::read_file(mine, 100), "print(1)\n");
+}
+
+TEST_F(Unsaved, ALessonOfTheRunKeepsTheEditedOneBesideIt) {
+  ASSERT_TRUE(files::write_file(folder_ + "mine.md", "my words\n"));
+  work();
+  ASSERT_TRUE(h.app().files().save(folder_ + "mine.md"));
+  EXPECT_EQ(*files::read_file(folder_ + "mine.before.md", 100), "my words\n");
+}
+
 TEST_F(Unsaved, NeitherARecordingNorAStoryIsSavedUnderAScenariosName) {
   ASSERT_TRUE(h.app().open_file(other_));
   work();

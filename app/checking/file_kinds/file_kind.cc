@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
-#include <fstream>
 #include <vector>
 
 #include "app/checking/drawn/reader.h"
@@ -14,6 +13,7 @@
 #include "app/checking/readers/trace_file.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link_file.h"
+#include "app/support/files/rough_text.h"
 #include "app/support/files/stream_head.h"
 #include "app/support/files/text_file.h"
 
@@ -21,29 +21,6 @@ namespace file_kinds {
 namespace {
 
 using Lines = std::vector<std::string_view>;
-
-using files::kHeadBytes;
-
-std::string first_bytes(const std::string& path) {
-  std::error_code failed;
-  const std::string& kept = files::stream_head(path);
-  if (!kept.empty() || !std::filesystem::is_regular_file(path, failed)) return kept;
-  std::ifstream in(path, std::ios::binary);
-  std::string head(kHeadBytes, '\0');
-  in.read(head.data(), static_cast<std::streamsize>(head.size()));
-  head.resize(static_cast<std::size_t>(in.gcount()));
-  return head;
-}
-
-// The last line of a long file's beginning is left out, because it may be cut.
-std::string head_of(const std::string& path) {
-  std::string head = first_bytes(path);
-  const std::size_t end = head.rfind('\n');
-  // In UTF-16, a zero byte may belong to that line end.
-  if (head.size() == kHeadBytes && end != std::string::npos)
-    head.resize(end + (head[end + 1] == '\0' && end % 2 == 0 ? 2 : 1));
-  return head;
-}
 
 FileKind kind_by_magic(std::string_view bytes) {
   if (bytes.starts_with("\x89RAFTREC")) return FileKind::kRecording;
@@ -119,12 +96,15 @@ RecognisedFile recognise_text(const std::string& text, FileKind named) {
 RecognisedFile recognise_file(const std::string& path) {
   std::error_code failed;
   if (std::filesystem::is_directory(path, failed)) return {FileKind::kFolder};
-  const std::string head = head_of(path);
+  std::string head = files::stream_head(path);
+  if (head.empty()) head = files::first_bytes(path, files::kHeadBytes);
   if (const FileKind kind = kind_by_magic(head); kind != FileKind::kUnknown) return {kind};
   if (session::link_in(head)) return {FileKind::kLink};
-  const Result<std::string> text = files::plain_text(head);
+  const Result<std::string> text = files::rough_text(head);
   if (!text) return {FileKind::kOther, text.error().message};
-  return recognise_text(*text, kind_by_name(path));
+  // The last line of a long file's beginning is left out, because it may be cut.
+  const std::size_t end = head.size() == files::kHeadBytes ? text->rfind('\n') : std::string::npos;
+  return recognise_text(text->substr(0, end), kind_by_name(path));
 }
 
 FileKind kind_by_name(const std::string& path) {

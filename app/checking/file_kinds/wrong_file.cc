@@ -53,9 +53,9 @@ bool takes(const FileTaker& taker, FileKind kind) {
 }
 
 std::string what_it_takes(const FileTaker& taker) {
-  std::string list = tr(words_for(taker.kinds.front()).name);
+  std::string list = name_of(taker.kinds.front());
   for (std::size_t i = 1; i < taker.kinds.size(); ++i) {
-    const std::string name = tr(words_for(taker.kinds[i]).name);
+    const std::string name = name_of(taker.kinds[i]);
     list = i + 1 < taker.kinds.size() ? tr("{1}, {2}", list, name) : tr("{1} or {2}", list, name);
   }
   return tr("{1} takes {2}", taker.name, list);
@@ -107,6 +107,8 @@ std::string other_file(const std::string& path, const std::string& error, const 
 
 }  // namespace
 
+std::string name_of(FileKind kind) { return tr(words_for(kind).name); }
+
 FileTaker window_as_taker() {
   FileTaker window{
       tr("the window"),
@@ -137,10 +139,10 @@ WrongFile wrong_file(const std::string& path, const FileTaker& taker) {
     return {};
   // A link is read only from a file, whatever its name.
   if (file.kind == FileKind::kLink && takes(taker, file.kind) && !files::stream_head(path).empty())
-    return {tr("{1}: is {2}; save it in a file", path, tr(words_for(file.kind).name))};
+    return {tr("{1}: is {2}; save it in a file", path, name_of(file.kind))};
   if (takes(taker, file.kind)) return {wrong_name(path, file.kind, taker)};
   const std::string text =
-      tr("{1}: is {2}, but {3}", path, tr(words_for(file.kind).name), what_it_takes(taker));
+      tr("{1}: is {2}, but {3}", path, name_of(file.kind), what_it_takes(taker));
   const std::string advice = advice_for(file, taker);
   return {advice.empty() ? text : tr("{1}; {2}", text, advice)};
 }

@@ -17,6 +17,8 @@ struct FileTaker {
 };
 
 FileTaker window_as_taker();
+// Such as "a recording". REQUIRES: the kind is neither kUnknown nor kOther.
+std::string name_of(FileKind kind);
 
 struct WrongFile {
   // Takes the place of the reader's errors. It is empty unless the kind or the name is wrong.

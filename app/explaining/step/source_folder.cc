@@ -8,7 +8,7 @@
 #include "app/support/characters/lines.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/descriptor.h"
-#include "app/support/files/text_file.h"
+#include "app/support/files/rough_text.h"
 #include "app/support/os/files.h"
 #include "app/support/os/paths.h"
 
@@ -110,7 +110,7 @@ Result<SourceFile> SourceFolder::read(const std::string& named) const {
       files::read_all(file.get(), bytes, kMostBytes) != 0)
     return Error{Code::kIo, named + " cannot be read"};
   if (bytes.size() > kMostBytes) return Error{Code::kInvalidArgument, named + " is too large"};
-  const Result<std::string> text = files::plain_text(std::move(bytes));
+  const Result<std::string> text = files::rough_text(std::move(bytes));
   if (!text || text->find('\0') != std::string::npos)
     return Error{Code::kInvalidArgument, named + " is no text"};
   SourceFile source{os::text_of(path->lexically_relative(root_)), {}, facts->written};

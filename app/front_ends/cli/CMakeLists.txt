@@ -50,10 +50,11 @@ raftarium_library(raftarium_cli COLD
   trace_report.cc
   why_failed.cc
   why_output.cc
+  written_files.cc
   ${on_desktops})
 target_link_libraries(raftarium_cli
   PUBLIC readers session
-  PRIVATE core_check drawn exercise_files file_kinds fuzz explore exporter interact lesson os pages progress puzzle script step story_cards why)
+  PRIVATE core_check drawn exercise_files file_kinds fuzz explore exporter interact lesson os own_lecture pages progress puzzle script step story_cards why)
 target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 if(EMSCRIPTEN)
   target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_HAS_WINDOW)

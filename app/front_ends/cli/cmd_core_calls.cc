@@ -9,6 +9,7 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/written_files.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/characters/json_writer.h"
@@ -40,8 +41,6 @@ Result<Exit> core_calls_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(const session::Target target, arguments.target());
   RAFT_TRY_ASSIGN(std::string out, arguments.path("--out", "file"));
-  if (!out.empty() && same_file(file, out))
-    return usage_error("--out would replace " + file + "; name another file");
   const std::string core = arguments.value("--core").value_or("");
   const Opened opened = open_run(file, target, core);
   if (!opened.session) return opened.exit;
@@ -55,6 +54,7 @@ Result<Exit> core_calls_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const std::string calls, step::calls_until_latest(session, node));
   const std::string name = raft::node_name(node);
   if (out.empty()) out = name + ".calls";
+  RAFT_TRY(check_output({out, ".calls"}, arguments));
   RAFT_TRY(or_file_error(files::write_file(out, calls)));
 
   const auto count = static_cast<std::uint64_t>(std::count(calls.begin(), calls.end(), '\n'));

@@ -47,8 +47,6 @@ Result<Exit> disk_extract_command(const Arguments& arguments) {
   const std::string& out = arguments.rest()[1];
   RAFT_TRY_ASSIGN(const raft::NodeId node, disk_node_option(arguments));
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
-  if (same_file(file, out)) return fail(Exit::kUsage, out + ": would overwrite the recording");
-  RAFT_TRY(check_writable(out));
   const Opened session = open_recording(file, target);
   if (!session.session) return session.exit;
   const auto database = session.session->cluster().database(node);
@@ -91,7 +89,6 @@ Result<Exit> disk_boot_command(const Arguments& arguments) {
     return fail(Exit::kUsage, "--ticks expects at most " + std::to_string(kMostBootTicks));
   }
   RunReport report(arguments);
-  RAFT_TRY(report.check_options(folder));
   RAFT_TRY(report.begin());
   sim::ClusterConfig config;
   config.seed = seed.value_or(config.seed);

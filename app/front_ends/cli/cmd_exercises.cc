@@ -37,16 +37,7 @@ Result<std::vector<ExerciseFile>> wanted_files(const Arguments& arguments) {
         {"--qti", exporter::exercises_qti},
         {"--json", exporter::exercises_json}}) {
     RAFT_TRY_ASSIGN(file.path, arguments.path(file.option, "file"));
-    if (file.path.empty()) continue;
-    if (!arguments.rest().empty() && same_file(file.path, arguments.rest().front()))
-      return usage_error(std::string(file.option) + " would overwrite " + file.path);
-    for (const ExerciseFile& other : files) {
-      if (same_file(other.path, file.path))
-        return usage_error(std::string(other.option) + " and " + file.option + " name one file, " +
-                           file.path);
-    }
-    RAFT_TRY(check_writable(file.path));
-    files.push_back(std::move(file));
+    if (!file.path.empty()) files.push_back(std::move(file));
   }
   if (files.empty())
     return usage_error("say where to write them: --pdf, --html, --moodle, --qti or --json");

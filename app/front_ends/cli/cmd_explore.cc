@@ -11,10 +11,10 @@
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
+#include "app/front_ends/cli/written_files.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/support/characters/json_writer.h"
-#include "app/support/files/whole_file.h"
 
 namespace cli {
 namespace {
@@ -158,7 +158,8 @@ Exit tell_interaction(const Asked& asked, const explore::Outcome& outcome,
       "# A shortest schedule after which " + what + " on bare cores: " + steps +
       ".\n# Whole nodes do not break it. `raftarium interact` plays " +
       "this file, and its last command says what is violated.\n\n" + interaction.text;
-  const Status written = file.empty() ? ok() : files::write_file(file, text);
+  Status written = file.empty() ? ok() : file_kinds::guard_output({file, ".txt"}, {asked.from});
+  if (written && !file.empty()) written = write_text(file, text);
   if (!written) return fail(Exit::kFile, written.error());
   if (asked.json) {
     print_line(json_of(outcome, &played, file, text));
@@ -188,7 +189,7 @@ Exit tell_schedule(const Asked& asked, const explore::Outcome& outcome) {
   std::string text = "# A shortest schedule after which " + what + ": " + steps + ".\n";
   if (!reached && !played.text.empty()) text += "# " + played.text + "\n";
   text += played.scenario;
-  const Status written = asked.out.empty() ? ok() : files::write_file(asked.out, text);
+  const Status written = asked.out.empty() ? ok() : write_text(asked.out, text);
   if (!written) return fail(Exit::kFile, written.error());
   if (asked.json) {
     print_line(json_of(outcome, &played, asked.out));
@@ -263,7 +264,6 @@ Result<explore::Outcome> search_small_first(Asked& asked, const Interrupt& inter
 
 Result<Exit> explore_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(Asked asked, read(arguments));
-  if (!asked.out.empty()) RAFT_TRY(check_writable(asked.out));
   Opened run;
   if (!asked.from.empty()) {
     RAFT_TRY_ASSIGN(const auto target, arguments.target());

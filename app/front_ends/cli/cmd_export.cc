@@ -125,8 +125,6 @@ Result<Exit> export_article(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const std::string out, arguments.path("--article", "file"));
   const auto path = lesson::find_lesson(arguments.rest().front(), lesson::lessons_folder());
   if (!path) return fail(Exit::kFile, path.error());
-  if (same_file(*path, out)) return fail(Exit::kUsage, out + ": would overwrite the input file");
-  RAFT_TRY(check_writable(out));
   const words::LanguageScope language(lesson::is_translation(*path) ? words::Language::kChinese
                                                                     : words::Language::kEnglish);
   const auto html = pages::article_file(*path);
@@ -226,8 +224,6 @@ Result<Exit> export_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   std::string out;
   RAFT_TRY_ASSIGN(auto options, options_of(arguments, out));
-  if (same_file(file, out)) return fail(Exit::kUsage, out + ": would overwrite the input file");
-  RAFT_TRY(check_writable(out));
   if (files::ending_of(file) == ".playlist") return export_playlist(arguments, file, options, out);
   // A download has its playlists inside, so they need a name: "lecture" or "zh/lecture".
   const bool translates = arguments.value("--lang") == "zh" && !lesson::is_translation(file);

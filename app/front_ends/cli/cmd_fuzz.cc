@@ -13,10 +13,10 @@
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/step_command.h"
 #include "app/front_ends/cli/system.h"
+#include "app/front_ends/cli/written_files.h"
 #include "app/simulation/own_core/answer.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/cursor.h"
-#include "app/simulation/session/recording_name.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
@@ -324,9 +324,7 @@ Result<Exit> shrink_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(std::string out, arguments.path("--out", "file"));
   if (out.empty()) out = os::text_of(std::filesystem::path(file).replace_extension(".min.raftrec"));
-  if (same_file(out, file)) return usage_error("--out would overwrite the input file, " + file);
-  RAFT_TRY(or_file_error(session::check_recording_name(out)));
-  RAFT_TRY(check_writable(out));
+  RAFT_TRY(check_output({out, ".raftrec"}, arguments));
   RAFT_TRY_ASSIGN(const auto recording, load_recording(file));
 
   Interrupt interrupt;

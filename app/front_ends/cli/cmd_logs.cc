@@ -5,10 +5,10 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/written_files.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
-#include "app/support/files/whole_file.h"
 #include "app/teaching/story/drafting/proof_draft.h"
 
 namespace cli {
@@ -141,10 +141,6 @@ Result<Exit> logs_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const std::string out, arguments.path("--witness", "file"));
   const auto wish = arguments.value("--of");
   if (wish && out.empty()) return usage_error("--of goes with --witness");
-  if (!out.empty()) {
-    if (same_file(out, file)) return usage_error("--witness would overwrite " + file);
-    RAFT_TRY(check_writable(out));
-  }
   std::vector<words::Phrase> remarks;
   RAFT_TRY_ASSIGN(const drawn::Drawing drawing, drawing_in(file, remarks));
   const drawn::Answers answers = drawn::answers_for(drawing);
@@ -165,7 +161,7 @@ Result<Exit> logs_command(const Arguments& arguments) {
     print_drawing(drawing, answers);
   }
   if (!witness.empty()) {
-    RAFT_TRY(or_file_error(files::write_file(out, witness)));
+    RAFT_TRY(write_text(out, witness));
   } else if (!out.empty()) {
     message(out + " was not written, because there is no run to show");
   }

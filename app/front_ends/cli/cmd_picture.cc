@@ -91,9 +91,7 @@ Result<std::uint64_t> lesson_step(const Arguments& arguments) {
 Result<Exit> shot_command(const Arguments& arguments) {
   const std::string& file = arguments.rest()[0];
   const std::string& out = arguments.rest()[1];
-  if (same_file(file, out)) return fail(Exit::kUsage, out + ": would overwrite the input file");
   RAFT_TRY_ASSIGN(const auto options, shot_options(arguments));
-  RAFT_TRY(check_writable(out));
   if (files::names_lesson(file)) {
     RAFT_TRY_ASSIGN(const std::uint64_t step, lesson_step(arguments));
     return exit_of(ui::render_lesson_png(file, step, options, out));

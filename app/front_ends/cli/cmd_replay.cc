@@ -8,6 +8,7 @@
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/story_output.h"
+#include "app/front_ends/cli/written_files.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_text.h"
@@ -69,7 +70,7 @@ Result<session::Session> play(session::Recording& recording, const Arguments& ar
 }
 
 Status write_branch(const session::Recording& recording, const std::string& path) {
-  return write_scenario(path, recording, [&](const std::string& folder) {
+  return write_scenario(path, recording.disk_images, [&](const std::string& folder) {
     return session::scenario_text(recording, folder);
   });
 }
@@ -82,7 +83,7 @@ Status write_draft(const session::Recording& recording, const std::string& path,
       .name = std::filesystem::path(source).stem().string()};
   RAFT_TRY_ASSIGN(const story::Draft draft, story::draft_with_steps(recording, options));
   tell_missing_questions(draft, questions, path);
-  return story::save(path, draft.markdown, recording.disk_images);
+  return write_text(path, draft.markdown, recording.disk_images);
 }
 
 }  // namespace
@@ -95,10 +96,6 @@ Result<Exit> replay_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const auto questions, arguments.number("--questions"));
   if (questions && !(out && files::names_lesson(*out)))
     return usage_error("--questions needs a lesson to write: give --scenario OUT.md");
-  if (out) {
-    if (same_file(*out, file)) return fail(Exit::kUsage, "--scenario would overwrite " + file);
-    RAFT_TRY(check_writable(*out));
-  }
   auto loaded = session::read_recording(file);
   if (!loaded) return fail(Exit::kFile, loaded.error());
   if (!loaded->note.empty()) {

@@ -37,7 +37,6 @@ Result<Exit> run_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(const auto seed, arguments.number("--seed"));
   RunReport report(arguments);
-  RAFT_TRY(report.check_options(file));
 
   if (arguments.has("--disk") && arguments.has("--record")) {
     return fail(Exit::kUsage,
@@ -74,7 +73,6 @@ Result<Exit> run_command(const Arguments& arguments) {
   }
   if (!outcome.message.empty())
     message(outcome.message + (outcome.session ? hint_to_ask(arguments, seed) : ""));
-  if (outcome.session && !outcome.warning.empty()) message(outcome.warning);
   if (!outcome.note.empty()) message(outcome.note);
   if (!outcome.session) return outcome.exit;
   tell_rules(*outcome.session, onto.value_or(file));

@@ -14,6 +14,7 @@
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/story_output.h"
 #include "app/front_ends/cli/system.h"
+#include "app/front_ends/cli/written_files.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/link.h"
@@ -69,11 +70,8 @@ Result<StoryOrder> story_order(const Arguments& arguments) {
   if (arguments.has("--put-back") && !point)
     return usage_error("--put-back needs a point: give --point N");
   RAFT_TRY_ASSIGN(order.put_back, listed_numbers(arguments, "--put-back", "commands"));
-  if (!out.empty()) {
-    if (same_file(out, file)) return usage_error("--out would overwrite " + file);
-    if (!files::names_lesson(out)) return bad_value("--out", "a name that ends in .md", out);
-    RAFT_TRY(check_writable(out));
-  }
+  if (!out.empty() && !files::names_lesson(out))
+    return bad_value("--out", "a name that ends in .md", out);
   order.options = {.file = out, .only_chosen = true};
   if (questions) order.options.questions = static_cast<std::size_t>(*questions);
   if (!session::is_link(file)) order.options.name = std::filesystem::path(file).stem().string();
@@ -184,7 +182,7 @@ Result<Exit> draft_story_card(StoryOffer& offer, OfferRunner& runner, const Stor
   if (offer.was_refused()) return fail(Exit::kFailed, "--put-back: " + offer.last_change().text());
   const std::string& out = order.options.file;
   if (!out.empty()) {
-    RAFT_TRY(or_file_error(story::save(out, card.draft.markdown, offer.original().disk_images)));
+    RAFT_TRY(write_text(out, card.draft.markdown, offer.original().disk_images));
     tell_missing_questions(card.draft, order.options.questions.value_or(0), out);
   }
   if (arguments.has("--json")) {

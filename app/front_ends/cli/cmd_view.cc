@@ -9,6 +9,7 @@
 #include "app/front_ends/cli/trace_report.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/recording.h"
+#include "app/support/files/rough_text.h"
 #include "app/support/files/scratch_folder.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
@@ -45,7 +46,7 @@ Result<std::vector<check::TraceText>> read_files(const std::vector<std::string>&
   std::vector<check::TraceText> files;
   std::uint64_t left = session::kMaxFileBytes;
   for (const std::string& name : names) {
-    RAFT_TRY_ASSIGN(std::string text, files::read_text_file(name, left));
+    RAFT_TRY_ASSIGN(std::string text, files::read_rough_text(name, left));
     left -= std::min<std::uint64_t>(left, text.size());
     files.push_back({name, std::move(text)});
   }
@@ -127,9 +128,6 @@ Result<Exit> view_command(const Arguments& arguments) {
   }
   const check::PackedRun& run = (*runs)[chosen - 1];
   if (const auto out = arguments.value("--out")) {
-    if (std::find(names.begin(), names.end(), *out) != names.end()) {
-      return usage_error("--out would overwrite " + *out);
-    }
     RAFT_TRY(or_file_error(files::write_file(*out, as_one_file(run))));
     if (!arguments.has("--check")) {
       if (!rules.unread.empty()) message(rules.unread);

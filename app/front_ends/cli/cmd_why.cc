@@ -14,6 +14,7 @@
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
 #include "app/front_ends/cli/why_output.h"
+#include "app/front_ends/cli/written_files.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
 #include "app/support/characters/json_writer.h"
@@ -88,9 +89,9 @@ Status write_way_on(session::Session& session, const why::Answer& answer, const 
     say_nothing_written(path);
     return ok();
   }
-  return or_file_error(write_scenario(path, session.recording(), [&](const std::string& folder) {
+  return write_scenario(path, session.recording().disk_images, [&](const std::string& folder) {
     return why::scenario_of(session, answer, way, folder);
-  }));
+  });
 }
 
 // Ctrl+C ends the search, but not the program.
@@ -147,7 +148,7 @@ Result<Exit> ask_about_violation(const Arguments& arguments, session::Session& s
     return Exit::kOk;
   }
   const auto text = [&](const std::string& folder) { return why::scenario_of(*shortest, folder); };
-  RAFT_TRY(or_file_error(write_scenario(out, shortest->recording(), text)));
+  RAFT_TRY(write_scenario(out, shortest->recording().disk_images, text));
   return Exit::kOk;
 }
 
@@ -183,10 +184,6 @@ Result<Exit> why_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
   RAFT_TRY_ASSIGN(const std::string out, arguments.path("--out", "file"));
-  if (!out.empty()) {
-    if (same_file(out, file)) return usage_error("--out would overwrite " + file);
-    RAFT_TRY(check_writable(out));
-  }
   if (why::asks_why_failed(joined({arguments.rest().begin() + 1, arguments.rest().end()}, " ")))
     return why_failed(arguments, out);
   if (arguments.has("--seed")) return usage_error("--seed goes with the question 'failed'");

@@ -5,6 +5,7 @@
 
 #include "app/checking/file_kinds/wrong_file.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/written_files.h"
 #include "app/teaching/puzzle/library.h"
 
 namespace cli {
@@ -116,7 +117,8 @@ Exit run_on_inputs(const CommandSpec& command, Arguments arguments) {
       if (input != nullptr || !held.empty()) held.emplace_back(input, text);
       return !held.empty();
     });
-    const Result<Exit> result = command.handler(arguments);
+    const Status writable = check_outputs(command, arguments);
+    const Result<Exit> result = writable ? command.handler(arguments) : writable.error();
     if (result) {
       exit = *result;
     } else {

@@ -4,13 +4,9 @@
 
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
-#include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/link_file.h"
-#include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
-#include "app/support/files/whole_file.h"
-#include "app/support/os/paths.h"
 
 namespace cli {
 namespace {
@@ -48,28 +44,10 @@ Result<session::Recording> load_recording(const std::string& file) {
   return std::move(loaded.recording);
 }
 
-bool same_file(const std::string& a, const std::string& b) {
-  std::error_code ignored;
-  return a == b || std::filesystem::equivalent(a, b, ignored);
-}
-
-Status check_writable(const std::string& path) {
-  return or_file_error(files::check_can_write(path));
-}
-
 Status make_folder(const std::string& path) {
   std::error_code failed;
   std::filesystem::create_directories(path, failed);
   return failed ? file_error(path + ": " + failed.message()) : ok();
-}
-
-Status write_scenario(const std::string& path, const session::Recording& recording,
-                      const std::function<Result<std::string>(const std::string&)>& text_with) {
-  RAFT_TRY(text_with("disks"));  // if there is no text, write no folder
-  RAFT_TRY_ASSIGN(const std::string folder,
-                  session::write_images_beside(path, recording.disk_images));
-  RAFT_TRY_ASSIGN(const std::string text, text_with(folder));
-  return files::write_file(path, text);
 }
 
 Exit replay_exit(const Error& error) {

@@ -1,7 +1,6 @@
-// Opens the files that commands read, and checks the places where they write.
+// Opens the files that commands read.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <string>
 
@@ -29,15 +28,8 @@ Result<std::string> scenario_in(const std::string& file);
 // Reads a recording without replaying it. Prints a note if the file was cut short. Errors: kIo.
 Result<session::Recording> load_recording(const std::string& file);
 
-// True if the names are equal, or name the same existing file.
-bool same_file(const std::string& a, const std::string& b);
-// Both return kIo on failure.
-Status check_writable(const std::string& path);
+// Errors: kIo.
 Status make_folder(const std::string& path);
-// Writes a scenario, and the databases that its run booted from into a folder beside it.
-// `text_with` makes the scenario's text for that folder's name.
-Status write_scenario(const std::string& path, const session::Recording& recording,
-                      const std::function<Result<std::string>(const std::string&)>& text_with);
 // Returns the exit code for an error of Session::replay().
 session::Exit replay_exit(const Error& error);
 

@@ -6,6 +6,8 @@
 namespace cli {
 namespace {
 
+// A value or a last argument that is called "OUT.ending" is an output, which written_files.cc
+// guards.
 constexpr std::array kWindowOptions = {
     OptionSpec{"--at", "POS", "open at this position: a tick, event:N, bookmark:TEXT or end"},
     OptionSpec{"--core", "CMD",
@@ -52,7 +54,7 @@ constexpr std::array kReplayOptions = {
     OptionSpec{"--json", "", "print how the replay ended as JSON"},
     OptionSpec{"--branch", "NAME", "replay this branch instead of the active one"},
     OptionSpec{"--find", "PREDICATE", "stop after the first event that makes this true"},
-    OptionSpec{"--scenario", "OUT.scenario",
+    OptionSpec{"--scenario", "OUT.scenario|.md",
                "write the branch as a scenario; if OUT ends in .md, as the draft of a lesson"},
     OptionSpec{"--questions", "N", "add the N best questions to that draft"},
 };
@@ -98,7 +100,7 @@ constexpr std::string_view kLogForms =
 
 constexpr std::array kLogsOptions = {
     OptionSpec{"--json", "", "print the answers as JSON (docs/formats.md)"},
-    OptionSpec{"--witness", "OUT.scenario",
+    OptionSpec{"--witness", "OUT.scenario|.md",
                "write a run that ends in these logs; OUT.md gets it as a lesson"},
     OptionSpec{"--of", "WHAT", "let the witness show \"elect n2\", \"commit 3:2\" or \"lose 3:2\""},
 };
@@ -110,19 +112,19 @@ constexpr std::array kExercisesOptions = {
     OptionSpec{"--kind", "K", "occur, elect, entry or node, or several with commas (default: all)"},
     OptionSpec{"--level", "N", "from 1, with three or four nodes, to 3 (default 2)"},
     OptionSpec{"--lang", "L", "the problems' language: en (default) or zh"},
-    OptionSpec{"--pdf", "OUT", "write numbered exercises, and the key on pages of its own"},
-    OptionSpec{"--html", "OUT", "write the same pages as a web page to print"},
-    OptionSpec{"--key", "OUT",
+    OptionSpec{"--pdf", "OUT.pdf", "write numbered exercises, and the key on pages of its own"},
+    OptionSpec{"--html", "OUT.html", "write the same pages as a web page to print"},
+    OptionSpec{"--key", "OUT.pdf|.html",
                "write the key to this PDF or .html file, and not with the exercises"},
     OptionSpec{"--moodle", "OUT.xml", "write questions in Moodle XML"},
     OptionSpec{"--qti", "OUT.zip", "write a quiz in QTI 1.2, for Canvas"},
-    OptionSpec{"--json", "OUT", "write the problems as JSON (docs/formats.md)"},
+    OptionSpec{"--json", "OUT.json", "write the problems as JSON (docs/formats.md)"},
 };
 
 constexpr std::array kWhyOptions = {
     OptionSpec{"--at", "POS", "ask at a tick, event:N, bookmark:TEXT or end (default)"},
     OptionSpec{"--json", "", "print the answer as JSON (docs/formats.md)"},
-    OptionSpec{"--out", "RUN.scenario",
+    OptionSpec{"--out", "OUT.scenario",
                "write a run in which the missing thing, or the violation, happens"},
     OptionSpec{"--core", "CMD", "run this program, your own Raft, in each node and in the search"},
     OptionSpec{"--seed", "S", "with failed: use this seed instead of the file's"},
@@ -323,20 +325,20 @@ constexpr std::array kLessonReportOptions = {
 };
 
 constexpr std::array kExportOptions = {
-    OptionSpec{"--html", "OUT", "a page that plays the run, in one file"},
-    OptionSpec{"--app", "OUT", "the whole program as a page, with the run in it"},
-    OptionSpec{"--article", "OUT", "a lesson or puzzle as a page, with its live cluster"},
-    OptionSpec{"--svg", "OUT", "a drawing of a moment"},
-    OptionSpec{"--png", "OUT", "a picture of a moment"},
-    OptionSpec{"--pdf", "OUT", "a moment as a page for printing"},
+    OptionSpec{"--html", "OUT.html", "a page that plays the run, in one file"},
+    OptionSpec{"--app", "OUT.html", "the whole program as a page, with the run in it"},
+    OptionSpec{"--article", "OUT.html", "a lesson or puzzle as a page, with its live cluster"},
+    OptionSpec{"--svg", "OUT.svg", "a drawing of a moment"},
+    OptionSpec{"--png", "OUT.png", "a picture of a moment"},
+    OptionSpec{"--pdf", "OUT.pdf", "a moment as a page for printing"},
     OptionSpec{
-        "--slides", "OUT",
+        "--slides", "OUT.pdf|.pptx",
         "a slide for each step, and two for each question: PowerPoint for OUT.pptx, or else a PDF"},
     OptionSpec{"--handout", "", "with --slides: one page for each question, with its answer"},
-    OptionSpec{"--gif", "OUT", "a film for any page (needs ffmpeg)"},
-    OptionSpec{"--mp4", "OUT", "a film (needs ffmpeg)"},
-    OptionSpec{"--json", "OUT", "commands, facts and the state at the end"},
-    OptionSpec{"--trace", "OUT", "a trace, with a vector clock in each line"},
+    OptionSpec{"--gif", "OUT.gif", "a film for any page (needs ffmpeg)"},
+    OptionSpec{"--mp4", "OUT.mp4", "a film (needs ffmpeg)"},
+    OptionSpec{"--json", "OUT.json", "commands, facts and the state at the end"},
+    OptionSpec{"--trace", "OUT.jsonl", "a trace, with a vector clock in each line"},
     OptionSpec{"--at", "POS",
                "the moment to show: a tick, event:N, bookmark:TEXT or end (default); or a slide: "
                "step:N, step:N.K or slide:N"},

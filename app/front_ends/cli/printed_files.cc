@@ -7,6 +7,7 @@
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/characters/unicode.h"
+#include "app/support/files/rough_text.h"
 #include "app/support/files/text_file.h"
 
 namespace cli {
@@ -169,7 +170,7 @@ std::string ready_rules_hint(std::string_view printed) {
 
 std::string ready_rules_hint_for_file(const std::string& name) {
   if (files::is_stream(name)) return "";
-  const auto text = files::read_text_file(name, session::kMaxFileBytes);
+  const auto text = files::read_rough_text(name, session::kMaxFileBytes);
   return text ? ready_rules_hint(*text) : "";
 }
 

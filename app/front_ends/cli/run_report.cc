@@ -5,7 +5,6 @@
 
 #include "app/checking/readers/history_file.h"
 #include "app/checking/readers/trace_file.h"
-#include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/checks/history.h"
@@ -16,8 +15,6 @@
 
 namespace cli {
 namespace {
-
-constexpr const char* kFileOptions[] = {"--record", "--history", "--trace"};
 
 // If stdout is not a terminal, the narration is buffered. These two constants limit the delay and
 // the size of the buffer.
@@ -46,27 +43,8 @@ RunReport::RunReport(const Arguments& arguments) : arguments_(&arguments) {
   if (!silent) narrator_.emplace(arguments.has("--disk") ? print_line_now : print_line);
 }
 
-Status RunReport::check_options(const std::string& source) const {
-  RAFT_TRY(arguments_->number("--log-tail"));
-  for (const char* option : kFileOptions) {
-    RAFT_TRY_ASSIGN(const std::string path, arguments_->path(option, "file"));
-    if (path.empty()) continue;
-    if (same_file(path, source)) {
-      return usage_error(std::string(option) + " would overwrite the input file, " + source);
-    }
-    for (const char* other : kFileOptions) {
-      if (other == option) break;
-      if (arguments_->value(other) != path) continue;
-      return usage_error(std::string(other) + " and " + option + " name one file, " + path);
-    }
-  }
-  return ok();
-}
-
 Status RunReport::begin() {
-  for (const char* option : {"--history", "--trace"}) {
-    if (const auto path = arguments_->value(option)) RAFT_TRY(check_writable(*path));
-  }
+  RAFT_TRY(arguments_->number("--log-tail"));
   const auto path = arguments_->value("--record");
   if (!path) return ok();
   RAFT_TRY_ASSIGN(recording_, or_file_error(session::GrowingRecording::begin(

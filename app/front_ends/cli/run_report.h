@@ -21,10 +21,7 @@ namespace cli {
 class RunReport : public session::Listener {
  public:
   explicit RunReport(const Arguments& arguments);
-  // Errors: kInvalidArgument for a wrong value, or if an output would overwrite `source` or another
-  // output.
-  Status check_options(const std::string& source) const;
-  // Checks before the run that the outputs can be written. Errors: kIo.
+  // Call it before the run. Errors: kInvalidArgument for a wrong value, kIo.
   Status begin();
   // Starts to record the session, if the options ask for it.
   Status follow(session::Session& session);

@@ -10,8 +10,8 @@
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
 #include "app/front_ends/cli/why_output.h"
+#include "app/front_ends/cli/written_files.h"
 #include "app/support/files/text_file.h"
-#include "app/support/files/whole_file.h"
 
 namespace cli {
 namespace {
@@ -82,7 +82,7 @@ void try_for_a_while(script::Trials& trials, script::Trials::Only only, Interrup
 
 Status write_cured(const std::string& out, const std::string& text, const script::Trials* trials) {
   if (trials != nullptr && trials->cure())
-    return or_file_error(files::write_file(out, script::with_cure(text, *trials->cure())));
+    return write_text(out, script::with_cure(text, *trials->cure()));
   message(out + " was not written, because no option is known to change the result");
   return ok();
 }

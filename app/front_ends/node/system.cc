@@ -3,6 +3,7 @@
 #include "app/support/characters/json_writer.h"
 
 #include <emscripten.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -15,6 +16,7 @@ EM_JS(bool, system_signal_came, (), { return Module.system.signalCame(); });
 EM_JS(void, system_forget_signal, (), { Module.system.forgetSignal(); });
 EM_JS(bool, system_become, (const char* json), { return Module.system.become(UTF8ToString(json)); });
 EM_JS(bool, system_sync, (int file), { return Module.system.sync(file); });
+EM_JS(int, system_lock, (int file, bool reads, bool writes), { return Module.system.lock(file, Boolean(reads), Boolean(writes)); });
 // clang-format on
 
 // Emscripten's own versions of these two do nothing.
@@ -24,6 +26,15 @@ extern "C" int fsync(int file) {
   return -1;
 }
 extern "C" int fdatasync(int file) { return fsync(file); }
+
+// So does its flock(), for which the linker takes this function.
+// NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming): the linker's name
+extern "C" int __wrap_flock(int file, int how) {
+  const int locked = system_lock(file, (how & LOCK_SH) != 0, (how & LOCK_EX) != 0);
+  if (locked == 1) return 0;
+  errno = locked == 0 ? EWOULDBLOCK : ENOLCK;
+  return -1;
+}
 
 namespace cli {
 

@@ -33,7 +33,6 @@ raftarium_library(session
   record_log.cc
   recording.cc
   recording_file.cc
-  recording_name.cc
   recording_write.cc
   replace_branch.cc
   replay.cc

@@ -109,22 +109,25 @@ bool folder_has_images(const std::string& scenario, const std::string& name,
   return there && *there == images;
 }
 
-Result<std::string> write_images_beside(const std::string& scenario, const DiskImages& images) {
+std::string folder_for_images(const std::string& scenario, const DiskImages& images) {
   const std::string stem = os::text_of(std::filesystem::path(scenario).stem()) + "-disks";
-  std::string name = stem;
-  for (int number = 2; !images.empty() && !folder_has_images(scenario, name, images); ++number) {
-    const std::string folder = os::beside(scenario, name);
-    std::error_code failed;
-    if (std::filesystem::exists(folder, failed)) {
-      name = stem + "-" + std::to_string(number);
-      continue;
-    }
-    std::filesystem::create_directory(folder, failed);
-    if (failed) return Error{Code::kIo, folder + ": " + failed.message()};
-    for (std::size_t i = 0; i < images.size(); ++i)
-      RAFT_TRY(write_database(database_path(folder, i + 1), images[i]));
-    break;
+  std::error_code ignored;
+  for (int number = 1;; ++number) {
+    std::string name = number == 1 ? stem : stem + "-" + std::to_string(number);
+    if (images.empty() || !std::filesystem::exists(os::beside(scenario, name), ignored) ||
+        folder_has_images(scenario, name, images))
+      return name;
   }
+}
+
+Result<std::string> write_images_beside(const std::string& scenario, const DiskImages& images) {
+  std::string name = folder_for_images(scenario, images);
+  const std::string folder = os::beside(scenario, name);
+  std::error_code failed;
+  const bool is_new = !images.empty() && std::filesystem::create_directory(folder, failed);
+  if (failed) return Error{Code::kIo, folder + ": " + failed.message()};
+  for (std::size_t i = 0; is_new && i < images.size(); ++i)
+    RAFT_TRY(write_database(database_path(folder, i + 1), images[i]));
   return name;
 }
 

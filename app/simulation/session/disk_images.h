@@ -31,8 +31,10 @@ Status write_database(const std::string& file, std::string_view bytes);
 // True if `disk-images NAME` in that scenario file leads to these databases.
 bool folder_has_images(const std::string& scenario, const std::string& name,
                        const DiskImages& images);
-// Writes the databases into a folder beside the scenario file, and returns the folder's name. It
-// replaces nothing: if STEM-disks has other files, it takes STEM-disks-2, and so on.
+// Names a folder beside the scenario or lesson that is free, or has these databases already: if
+// STEM-disks has other files, it takes STEM-disks-2, and so on.
+std::string folder_for_images(const std::string& scenario, const DiskImages& images);
+// Writes the databases into that folder, and returns its name.
 Result<std::string> write_images_beside(const std::string& scenario, const DiskImages& images);
 
 // Checks that a node can start from each image. Errors: kCorruption, naming the node and the

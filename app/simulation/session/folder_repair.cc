@@ -297,6 +297,8 @@ Result<Diagnosis> diagnose_files(const std::string& folder) {
                      "The other nodes are no majority, so restore all files from one backup."};
   }
   for (const auto& [id, database] : sound) {
+    // A run that was killed while it created the files has stored nothing.
+    if (database.log_end.index.value == 0) continue;
     for (const raft::NodeId voter : raft::voter_ids(database.members.rbegin()->second)) {
       if (storage::NodeStore::file_size(
               database_path(folder, static_cast<std::size_t>(voter.value))) == 0)

@@ -2,7 +2,7 @@
 
 #include <cerrno>
 
-#include "app/simulation/session/recording_name.h"
+#include "app/support/files/old_text.h"
 #include "app/support/os/files.h"
 
 namespace session {
@@ -17,7 +17,6 @@ GrowingRecording::GrowingRecording(std::string path, files::NewFile file, HeldOu
 
 Result<std::unique_ptr<GrowingRecording>> GrowingRecording::begin(const std::string& path,
                                                                   HeldOutput output) {
-  RAFT_TRY(check_recording_name(path));
   RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
   return std::unique_ptr<GrowingRecording>(
       new GrowingRecording(path, std::move(file), std::move(output)));
@@ -36,20 +35,14 @@ Status GrowingRecording::keep_what_was_there(const std::string& target) {
   if (!os::facts_of(target)) return ok();
   // Do not keep an unfinished recording from a killed program. This run replaces it.
   if (const auto old = read_recording(target); old && !old->note.empty()) return ok();
-  for (int number = 1;; ++number) {
-    before_ = files::with_mark(target, ".before" + (number == 1 ? "" : std::to_string(number)));
-    const int linked = os::link_file(target, before_);
-    if (linked == 0) return ok();
-    if (linked == EEXIST) continue;
-    // The file system has no hard links, so rename the file instead.
-    if (os::facts_of(before_)) continue;
-    const int renamed = os::rename_file(target, before_);
-    if (renamed == 0) return ok();
-    const Error error{Code::kIo, path_ + ": cannot be kept as " + before_ +
-                                     " while the run goes on: " + os::error_text(renamed)};
-    before_.clear();
-    return error;
+  const std::string name = files::name_for_old(target);
+  // If the file system has no hard links, rename the file instead.
+  if (const int linked = os::link_file(target, name); linked != 0) {
+    if (const int why = linked == EEXIST ? linked : os::rename_file(target, name))
+      return files::io_error(path_, "cannot be kept as " + name + " while the run goes on", why);
   }
+  before_ = name;
+  return ok();
 }
 
 Status GrowingRecording::replace(const Recording& recording) {

@@ -2,12 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
-#include <fstream>
 
 #include "app/simulation/session/link.h"
 #include "app/support/characters/meant.h"
-#include "app/support/files/text_file.h"
+#include "app/support/files/rough_text.h"
 
 namespace session {
 namespace {
@@ -27,7 +25,7 @@ std::string joined(std::string_view text) {
 
 std::optional<std::string> link_in(std::string_view bytes) {
   if (bytes.size() > 2 * kMostLinkBytes) return std::nullopt;
-  const auto text = files::plain_text(std::string(bytes));
+  const auto text = files::rough_text(std::string(bytes));
   if (!text) return std::nullopt;
   std::string_view part = *text;
   if (const std::size_t url = part.find(kShortcut);
@@ -44,13 +42,8 @@ std::optional<std::string> link_in(std::string_view bytes) {
 }
 
 bool holds_link(const std::string& path) {
-  std::error_code failed;
-  if (!std::filesystem::is_regular_file(path, failed)) return false;
-  std::ifstream in(path, std::ios::binary);
-  std::string head(4096, '\0');  // enough to reach the "#r=" of any link
-  in.read(head.data(), static_cast<std::streamsize>(head.size()));
-  head.resize(static_cast<std::size_t>(in.gcount()));
-  return link_in(head).has_value();
+  constexpr std::size_t kEnough = 4096;  // to reach the "#r=" of any link
+  return link_in(files::first_bytes(path, kEnough)).has_value();
 }
 
 }  // namespace session

@@ -2,7 +2,7 @@
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/link_file.h"
 #include "app/simulation/session/recording.h"
-#include "app/simulation/session/recording_name.h"
+#include "app/support/files/rough_text.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 
@@ -20,7 +20,7 @@ Result<LoadedRecording> read_recording(const std::string& path) {
   }
   auto loaded = decode_recording(bytes, path);
   if (loaded || loaded.error().code != Code::kCorruption) return loaded;
-  const auto text = files::plain_text(bytes);
+  const auto text = files::rough_text(bytes);
   const bool is_text = text && text->find('\0') == std::string::npos;
   if (is_text && text->find("#r=") != std::string::npos) {
     return Error{Code::kCorruption, path +
@@ -32,7 +32,6 @@ Result<LoadedRecording> read_recording(const std::string& path) {
 }
 
 Status write_recording(const std::string& path, const Recording& recording) {
-  RAFT_TRY(check_recording_name(path));
   const auto bytes = encode_storable(recording);
   if (bytes) return files::write_file(path, *bytes);
   return Error{bytes.error().code, path + ": was not written: " + bytes.error().message};

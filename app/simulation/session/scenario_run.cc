@@ -77,14 +77,12 @@ PlainFolder open_plain_folder(const std::string& directory) {
   const std::optional<FolderTrouble> trouble = find_trouble(directory);
   if (trouble && trouble->kind == FolderTrouble::Kind::kMixed)
     return {0, Exit::kViolated, trouble->error_in(directory).message};
+  // With an empty disk, a voter could elect a leader that lacks committed entries (§5.4.1).
+  if (trouble && trouble->lacks_voter)
+    return {0, Exit::kFile, trouble->error_in(directory).message};
   const auto nodes = nodes_on_files(directory);
   if (!nodes) return {0, Exit::kFile, nodes.error().message};
-  if (!trouble || !trouble->lacks_voter) return {*nodes};
-  return {*nodes, Exit::kOk,
-          directory + ": " + trouble->what.english() +
-              " A voter that starts with an empty disk can make the cluster lose "
-              "committed writes. " +
-              trouble->advice};
+  return {*nodes};
 }
 
 // Describes the first `never` or `expect` that could not have failed in this cluster. Empty if
@@ -191,7 +189,6 @@ void ScenarioRun::find_databases() {
   RAFT_ASSERT(options_.open_folder != nullptr);
   PlainFolder folder = options_.open_folder(directory);
   if (folder.exit != Exit::kOk) return refuse(folder.exit, std::move(folder.message));
-  outcome_.warning = std::move(folder.message);
   stored_nodes_ = folder.nodes;
 }
 

@@ -9,3 +9,4 @@ raftarium_library(characters
   table_cells.cc
   text_search.cc
   unicode.cc)
+target_link_libraries(characters PRIVATE raftarium::utfcpp)

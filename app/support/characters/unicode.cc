@@ -1,33 +1,22 @@
 #include "app/support/characters/unicode.h"
 
+#include <utf8/unchecked.h>
+
 #include <algorithm>
+#include <iterator>
 
 namespace characters {
 
 constexpr std::string_view kHexDigits = "0123456789abcdef";
 
 Character character_at(std::string_view text, std::size_t at) {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[at + i]); };
-  const char32_t lead = byte(0);
+  const auto lead = static_cast<unsigned char>(text[at]);
   if (lead < 0x80) return {lead, 1};
-  std::size_t length = 0;
-  char32_t code = 0;
-  char32_t lowest = 0;
-  if ((lead & 0xE0) == 0xC0) {
-    length = 2, code = lead & 0x1F, lowest = 0x80;
-  } else if ((lead & 0xF0) == 0xE0) {
-    length = 3, code = lead & 0x0F, lowest = 0x800;
-  } else if ((lead & 0xF8) == 0xF0) {
-    length = 4, code = lead & 0x07, lowest = 0x10000;
-  }
-  if (length == 0 || text.size() - at < length) return {};
-  for (std::size_t i = 1; i < length; ++i) {
-    if ((byte(i) & 0xC0) != 0x80) return {};
-    code = (code << 6) | (byte(i) & 0x3Fu);
-  }
-  const bool surrogate = code >= 0xD800 && code <= 0xDFFF;
-  if (code < lowest || code > 0x10FFFF || surrogate) return {};
-  return {code, length};
+  const std::string_view most = text.substr(at, 4);
+  std::string_view::const_iterator next = most.begin();
+  if (utf8::find_invalid(next, most.end()) == next) return {};
+  const char32_t code = utf8::unchecked::next(next);
+  return {code, static_cast<std::size_t>(next - most.begin())};
 }
 
 std::string_view bytes_at(std::string_view text, std::size_t at) {
@@ -35,19 +24,7 @@ std::string_view bytes_at(std::string_view text, std::size_t at) {
 }
 
 void append_utf8(std::string& out, char32_t code) {
-  const auto put = [&out](char32_t byte) { out += static_cast<char>(byte); };
-  if (code < 0x80) return put(code);
-  if (code < 0x800) {
-    put(0xC0 | code >> 6);
-  } else if (code < 0x10000) {
-    put(0xE0 | code >> 12);
-    put(0x80 | (code >> 6 & 0x3F));
-  } else {
-    put(0xF0 | code >> 18);
-    put(0x80 | (code >> 12 & 0x3F));
-    put(0x80 | (code >> 6 & 0x3F));
-  }
-  put(0x80 | (code & 0x3F));
+  utf8::unchecked::append(code, std::back_inserter(out));
 }
 
 std::string unicode_escape(char32_t code) {

@@ -2,6 +2,7 @@ raftarium_library(files
   deflate.cc
   descriptor.cc
   new_file.cc
+  old_text.cc
   packed_files.cc
   program_files.cc
   scratch_folder.cc
@@ -12,7 +13,7 @@ raftarium_library(files
   zip.cc)
 include(GNUInstallDirs)
 target_compile_definitions(files PRIVATE RAFTARIUM_SHARE="${CMAKE_INSTALL_FULL_DATADIR}/raftarium")
-target_link_libraries(files PUBLIC raft PRIVATE characters os ZLIB::ZLIB)
+target_link_libraries(files PUBLIC raft PRIVATE characters os raftarium::utfcpp ZLIB::ZLIB)
 
 raftarium_library(images image.cc)
 target_link_libraries(images PUBLIC raft PRIVATE files words raftarium::stb)

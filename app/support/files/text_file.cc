@@ -1,5 +1,7 @@
 #include "app/support/files/text_file.h"
 
+#include <utf8/unchecked.h>
+
 #include <algorithm>
 #include <array>
 #include <cerrno>
@@ -9,7 +11,9 @@
 
 #include "app/support/characters/unicode.h"
 #include "app/support/files/descriptor.h"
+#include "app/support/files/file_stamp.h"
 #include "app/support/files/new_file.h"
+#include "app/support/files/rough_text.h"
 #include "app/support/files/stream_head.h"
 #include "app/support/files/utf16.h"
 #include "app/support/files/whole_file.h"
@@ -36,8 +40,8 @@ std::optional<std::string_view> other_kind(std::string_view bytes) {
       {"\x1F\x8B"sv, "compressed; unpack it with gunzip first"},
       {"<!doctype"sv, "a web page; download the file itself (on GitHub with the button Raw)"},
       {"<html"sv, "a web page; download the file itself (on GitHub with the button Raw)"},
-      {"\xFF\xFE\0\0"sv, "a text in UTF-32; save it in UTF-8"},
-      {"\0\0\xFE\xFF"sv, "a text in UTF-32; save it in UTF-8"},
+      {"\xFF\xFE\0\0"sv, "a text in UTF-32; save it as UTF-8"},
+      {"\0\0\xFE\xFF"sv, "a text in UTF-32; save it as UTF-8"},
   }};
   for (const Kind& kind : kKinds) {
     const std::string_view head = std::string_view(bytes).substr(0, kind.begin.size());
@@ -108,8 +112,7 @@ void clean_lines(std::string& text) {
 
 // True if a file that begins like this needs nothing but clean_lines().
 bool begins_plainly(std::string_view bytes) {
-  return (bytes.starts_with("{\"") || bytes.starts_with("# ")) &&
-         encoding_of(bytes) == Encoding::kBytes;
+  return bytes.starts_with("{\"") || bytes.starts_with("# ");
 }
 
 // Empties the ``` lines around a text copied from a chat or a README. The lines themselves remain,
@@ -150,20 +153,56 @@ Result<std::string> read_stream(const std::string& path, std::uint64_t limit,
   return says_too_much(path, shown_limit == 0 ? limit : shown_limit);
 }
 
+// No text has a zero byte, but UTF-16 without a byte order mark has many.
+Status check_utf8(std::string_view text, std::int64_t lines_before = 0) {
+  const std::string_view most = text.substr(0, text.find('\0'));
+  const std::string_view good = most.substr(
+      0, static_cast<std::size_t>(utf8::find_invalid(most.begin(), most.end()) - most.begin()));
+  if (good.size() == text.size()) return ok();
+  const std::string_view last = good.substr(good.rfind('\n') + 1);
+  const std::int64_t line = lines_before + std::count(good.begin(), good.end(), '\n') + 1,
+                     column = utf8::unchecked::distance(last.begin(), last.end()) + 1;
+  return Error{Code::kInvalidArgument, "is not UTF-8 in line " + std::to_string(line) +
+                                           ", column " + std::to_string(column) +
+                                           "; save it as UTF-8"};
+}
+
+template <class T>
+Result<T> naming_file(const std::string& path, Result<T> read) {
+  if (read) return read;
+  return Error{read.error().code, path + ": " + read.error().message};
+}
+
+Result<std::string> read_bytes(const std::string& path, std::uint64_t limit,
+                               std::uint64_t shown_limit) {
+  return (is_stream(path) ? read_stream : read_file)(path, limit, shown_limit);
+}
+
 }  // namespace
 
-Result<std::string> plain_text(std::string bytes) {
+Result<std::string> rough_text(std::string bytes) {
   if (const auto other = other_kind(bytes)) {
     return Error{Code::kInvalidArgument, "is " + std::string(*other)};
   }
-  if (const Encoding encoding = encoding_of(bytes); encoding != Encoding::kBytes) {
-    RAFT_TRY_ASSIGN(bytes, from_utf16(bytes, encoding));
-  }
+  bytes = decoded(std::move(bytes));
   // DOS ended text files with this byte, and `copy a+b c` on Windows still does.
   if (bytes.ends_with('\x1A')) bytes.pop_back();
   clean_lines(bytes);
   empty_fences(bytes);
   return bytes;
+}
+
+Result<std::string> plain_text(std::string bytes) {
+  RAFT_TRY_ASSIGN(std::string text, rough_text(std::move(bytes)));
+  RAFT_TRY(check_utf8(text));
+  return text;
+}
+
+std::string first_bytes(const std::string& path, std::size_t count) {
+  if (!stamp_of_file(path).exists) return "";
+  const Descriptor file(os::open_file(path, os::Opening::kReadAtOnce));
+  std::string bytes;
+  return file && read_all(file.get(), bytes, count) == 0 ? bytes.substr(0, count) : "";
 }
 
 bool is_stream(const std::string& path) {
@@ -175,11 +214,13 @@ const std::string& stream_head(const std::string& path) { return stream_heads[pa
 
 Result<std::string> read_text_file(const std::string& path, std::uint64_t limit,
                                    std::uint64_t shown_limit) {
-  const auto reader = is_stream(path) ? read_stream : read_file;
-  RAFT_TRY_ASSIGN(std::string bytes, reader(path, limit, shown_limit));
-  auto text = plain_text(std::move(bytes));
-  if (!text) return Error{text.error().code, path + ": " + text.error().message};
-  return text;
+  RAFT_TRY_ASSIGN(std::string bytes, read_bytes(path, limit, shown_limit));
+  return naming_file(path, plain_text(std::move(bytes)));
+}
+
+Result<std::string> read_rough_text(const std::string& path, std::uint64_t limit) {
+  RAFT_TRY_ASSIGN(std::string bytes, read_bytes(path, limit, 0));
+  return naming_file(path, rough_text(std::move(bytes)));
 }
 
 Status read_text_in_parts(const std::string& path, std::uint64_t limit,
@@ -195,6 +236,7 @@ Status read_text_in_parts(const std::string& path, std::uint64_t limit,
   if (!stream) return io_error(path, "cannot be opened", errno);
   std::string bytes;
   std::uint64_t given = 0;  // the bytes before these
+  std::int64_t lines = 0;   // in those bytes
   for (bool more = true; more;) {
     // Without a line's end in sight, the parts double, so that the searches stay cheap.
     const std::uint64_t enough =
@@ -211,11 +253,13 @@ Status read_text_in_parts(const std::string& path, std::uint64_t limit,
     bytes.erase(0, whole);
     given += whole;
     clean_lines(part);
+    RAFT_TRY(naming_file(path, check_utf8(part, lines)));
+    lines += std::count(part.begin(), part.end(), '\n');
     RAFT_TRY(take(part));
   }
   if (bytes.empty()) return ok();
-  const auto text = plain_text(std::move(bytes));
-  return text ? take(*text) : Error{text.error().code, path + ": " + text.error().message};
+  RAFT_TRY_ASSIGN(const std::string text, naming_file(path, plain_text(std::move(bytes))));
+  return take(text);
 }
 
 std::string ending_of(std::string_view path) {

@@ -53,22 +53,16 @@ std::string in_form_of(const std::string& original, std::string_view text,
   const Result<std::string> plain = plain_text(original);
   if (!plain) return std::string(text);
   if (*plain == text) return original;
-  const Encoding encoding = encoding_of(original);
-  const std::string decoded =
-      encoding == Encoding::kBytes ? original : *from_utf16(original, encoding);
-  const std::string head(decoded.starts_with(kByteOrderMark) ? kByteOrderMark : "");
-  const std::string tail = decoded.ends_with('\x1A') ? "\x1A" : "";
+  const std::string whole = decoded(original);
+  const std::string head(whole.starts_with(kByteOrderMark) ? kByteOrderMark : "");
+  const std::string tail = whole.ends_with('\x1A') ? "\x1A" : "";
   const std::vector<StoredLine> stored = stored_lines(
-      std::string_view(decoded).substr(head.size(), decoded.size() - head.size() - tail.size()));
+      std::string_view(whole).substr(head.size(), whole.size() - head.size() - tail.size()));
   std::string out = in_stored_lines(text, stored, characters::lines_of(*plain), old_line);
   // The ``` lines around a text are hidden only while they come first and last.
   if (const Result<std::string> read = plain_text(out); !read || *read != text)
     out = in_stored_lines(text, stored, {}, old_line);
-  out = head + out + tail;
-  if (encoding == Encoding::kBytes) return out;
-  out = to_utf16(out, encoding);
-  // Without a mark, UTF-16 is recognised only if it begins with ASCII.
-  return encoding_of(out) == encoding ? out : to_utf16(kByteOrderMark, encoding) + out;
+  return encoded(head + out + tail, encoding_of(original));
 }
 
 }  // namespace files

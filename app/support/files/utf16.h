@@ -1,11 +1,9 @@
-// Recognises UTF-16, and converts it from and to UTF-8.
+// A byte order mark says whether a file is in UTF-8 or UTF-16. Without one, it is in UTF-8.
 #pragma once
 
 #include <cstdint>
 #include <string>
 #include <string_view>
-
-#include "raft/result.h"
 
 namespace files {
 
@@ -15,10 +13,9 @@ enum class Encoding : std::uint8_t { kBytes, kLittleEndian, kBigEndian };
 
 Encoding encoding_of(std::string_view bytes);
 
-// Both convert a byte order mark like any other character. REQUIRES: `encoding` is not kBytes.
-// Errors: kInvalidArgument for half a character.
-Result<std::string> from_utf16(std::string_view bytes, Encoding encoding);
-// A byte that is invalid in UTF-8 becomes U+FFFD.
-std::string to_utf16(std::string_view text, Encoding encoding);
+// Converts UTF-16 and its mark to UTF-8. Half a character becomes invalid UTF-8.
+std::string decoded(std::string bytes);
+// The way back. In UTF-16, an invalid byte becomes U+FFFD.
+std::string encoded(std::string_view text, Encoding encoding);
 
 }  // namespace files

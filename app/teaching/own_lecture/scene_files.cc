@@ -134,6 +134,22 @@ std::vector<SceneFile> files_of_scene(const std::string& path) {
   return all;
 }
 
+std::vector<std::string> with_named_files(std::vector<std::string> paths) {
+  for (const std::string& path : std::vector(paths)) {
+    if (files::ending_of(path) != ".playlist" || !files::stamp_of_file(path).exists) continue;
+    const Result<lesson::Playlist> playlist = lesson::load_playlist(path);
+    if (!playlist) continue;
+    for (const lesson::Scene& scene : playlist->scenes) {
+      if (!scene.file.empty()) paths.push_back(lesson::path_of(*playlist, scene));
+    }
+  }
+  std::vector<std::string> all;
+  for (const std::string& path : paths) {
+    for (const SceneFile& file : files_of_scene(path)) all.push_back(file.path);
+  }
+  return all;
+}
+
 Status copy_story_parts(const std::string& folder, const std::string& text,
                         const std::string& home) {
   std::vector<SceneFile> parts;

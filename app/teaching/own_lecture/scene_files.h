@@ -21,6 +21,8 @@ struct SceneFile {
 };
 // Lists the file itself, and then the existing files that it names.
 std::vector<SceneFile> files_of_scene(const std::string& path);
+// Lists these files and all that they lead to, such as the pictures of a lecture's lessons.
+std::vector<std::string> with_named_files(std::vector<std::string> paths);
 
 // Returns the name by which a playlist in `folder` finds the file. No file is ever overwritten: an
 // equal one is used again, and a different one makes the copy take another name. A file stays where

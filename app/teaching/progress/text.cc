@@ -2,7 +2,7 @@
 
 #include "app/checking/readers/json_lines.h"
 #include "app/support/characters/json_writer.h"
-#include "app/support/files/text_file.h"
+#include "app/support/files/rough_text.h"
 #include "app/teaching/lesson/lines.h"
 
 namespace progress {
@@ -107,7 +107,7 @@ void print_lesson(const std::string& name, const LessonLearnt& lesson, std::stri
 Read read_learnt(std::string_view kept) {
   Read out;
   // An editor may have saved the file in another encoding.
-  const auto plain = files::plain_text(std::string(kept));
+  const auto plain = files::rough_text(std::string(kept));
   if (!plain || (plain->empty() && !kept.empty())) return {{}, kVersion, 1};
   for (const std::string_view line : lesson::lines_of(*plain)) {
     if (lesson::trimmed(line).empty()) continue;

@@ -2,6 +2,7 @@
 'use strict';
 
 const fs = require('fs');
+const { unlock } = require('./folder_locks.js');
 
 const windows = process.platform === 'win32';
 const STDIN = '/dev/stdin';
@@ -37,7 +38,10 @@ for (const name of ['lstatSync', 'statSync', 'openSync', 'mkdirSync', 'writeFile
   };
 }
 files.renameSync = (/** @type {string} */ from, /** @type {string} */ to) => fs.renameSync(realPath(from), realPath(to));
-files.closeSync = (/** @type {number} */ file) => { if (file > 2) fs.closeSync(file); };
+files.closeSync = (/** @type {number} */ file) => {
+  unlock(file);
+  if (file > 2) fs.closeSync(file);
+};
 
 const never = new Int32Array(new SharedArrayBuffer(4));
 

@@ -8,6 +8,7 @@ const tty = require('tty');
 const vm = require('vm');
 const { receiveMessageOnPort, workerData } = require('worker_threads');
 const { files, mendStreams, posixPath, realPath } = require('./files.js');
+const { lock, unlock } = require('./folder_locks.js');
 const { ownCommand } = require('./own_command.js');
 const { BELL, HOLDING, SIGNAL } = require('./slots.js');
 
@@ -66,6 +67,22 @@ const system = {
       return fs.fstatSync(nfd).isDirectory();  // Windows cannot do it for a folder
     }
     return true;
+  },
+  /**
+   * Only folders are locked. Returns 1 if it is done, 0 if another lock is in the way, and -1 after an error.
+   * @param {number} file
+   * @param {boolean} reads
+   * @param {boolean} writes
+   */
+  lock(file, reads, writes) {
+    const { nfd } = program.FS.streams[file];
+    try {
+      if ((reads || writes) && fs.fstatSync(nfd).isDirectory()) return Number(lock(nfd, writes));
+      unlock(nfd);
+      return 1;
+    } catch {
+      return -1;
+    }
   },
 };
 

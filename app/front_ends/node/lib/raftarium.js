@@ -13,6 +13,7 @@ const os = require('os');
 const path = require('path');
 const { MessageChannel, Worker } = require('worker_threads');
 const { Children } = require('./children.js');
+const { unlockAll } = require('./folder_locks.js');
 const { BELL, HOLDING, SIGNAL, SLOTS } = require('./slots.js');
 
 const shared = new Int32Array(new SharedArrayBuffer(4 * SLOTS));
@@ -27,6 +28,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
  */
 const endBySignal = (number) => {
   Children.endEverything();
+  unlockAll();
   for (const signal of SIGNALS) process.removeAllListeners(signal);
   if (process.platform === 'win32') process.exit(128 + number);
   process.kill(process.pid, number);
@@ -39,6 +41,7 @@ let onSignal = (signal) => {
 };
 for (const signal of SIGNALS) process.on(signal, () => onSignal(signal));
 process.on('exit', () => Children.endEverything());
+process.on('exit', unlockAll);
 
 /** @param {Uint8Array | boolean} reply */
 const wake = (reply) => {

@@ -1,12 +1,13 @@
 #include "app/front_ends/window/common/requests.h"
 
 #include <filesystem>
+#include <utility>
 
+#include "app/checking/file_kinds/output_guard.h"
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/state/file_dialog.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/run_text.h"
-#include "app/simulation/session/recording_name.h"
 #include "app/support/files/text_file.h"
 
 namespace ui {
@@ -14,12 +15,26 @@ namespace ui {
 namespace {
 
 bool name_fits(Writing what, const std::string& path) {
-  if (what == Writing::kRun)
-    return files::names_lesson(path) || session::check_recording_name(path).has_value();
   if (what == Writing::kScenario) return files::ending_of(path) == ".scenario";
   if (what == Writing::kLecture) return files::ending_of(path) == ".playlist";
   // A drawing is also saved in the language of scenarios.
   return what == Writing::kDrawing || files::ending_of(path) != ".scenario";
+}
+
+// Returns "" if the file may be written. An export and a hand-in ask the guard by themselves.
+std::string why_not_written(const UiState& state, const std::string& path) {
+  const DialogState& dialog = state.dialog;
+  if (!name_fits(dialog.writing, path))
+    return tr("A {1} file cannot hold this. Choose a name that ends in {2}.",
+              files::ending_of(path), dialog.ending);
+  if (state.in_browser || dialog.writing == Writing::kExport || dialog.writing == Writing::kAnswers)
+    return "";
+  const std::string endings = dialog.writing == Writing::kRun        ? ".raftrec|.md"
+                              : dialog.writing == Writing::kScenario ? ".scenario"
+                              : dialog.writing == Writing::kDrawing  ? ".raftlogs|.scenario"
+                                                                     : dialog.ending;
+  const Status guarded = file_kinds::guard_output({path, endings});
+  return guarded ? "" : guarded.error().message;
 }
 
 std::string objection_to(Common& app, const std::string& path) {
@@ -78,11 +93,10 @@ void carry_out(const SaveFile& ask, Common& app) {
              (ending == ".raftrec" || files::names_lesson(ask.path))) {
     dialog.writing = Writing::kRun;
   }
-  if (!name_fits(dialog.writing, ask.path)) {
+  if (std::string why = why_not_written(app.state(), ask.path); !why.empty()) {
     dialog.open = Dialog::kSave;
     dialog.fresh = true;  // the field takes the keyboard again
-    dialog.error =
-        tr("A {1} file cannot hold this. Choose a name that ends in {2}.", ending, dialog.ending);
+    dialog.error = std::move(why);
     return;
   }
   std::error_code ignored;

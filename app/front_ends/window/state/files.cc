@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/checking/explore/interaction_trace.h"
+#include "app/checking/file_kinds/output_guard.h"
 #include "app/explaining/explain/first_start.h"
 #include "app/front_ends/window/state/built_in_texts.h"
 #include "app/front_ends/window/state/keeping.h"
@@ -20,6 +21,7 @@
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/files/new_file.h"
+#include "app/support/files/old_text.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/story/drafting/draft.h"
@@ -324,6 +326,7 @@ Status Files::show_trace(explain::TraceRun trace, const std::string& path,
 }
 
 Status Files::save(const std::string& path) {
+  RAFT_TRY(file_kinds::guard_output({path, ".raftrec|.md"}));
   if (tries_out()) come_back();
   // A lesson holds only the current branch, so the run still counts as unsaved.
   if (files::names_lesson(path)) {
@@ -332,7 +335,8 @@ Status Files::save(const std::string& path) {
         const std::string text,
         story::draft(recording,
                      {.file = path, .name = std::filesystem::path(name()).stem().string()}));
-    RAFT_TRY(story::save(path, text, recording.disk_images));
+    RAFT_TRY(files::keeping_old_text(
+        path, [&] { return story::save(path, text, recording.disk_images); }));
     hand_over(path);
     return ok();
   }

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <optional>
 
 #include "app/checking/drawn/saved.h"
 #include "app/support/characters/unicode.h"
+#include "app/support/files/rough_text.h"
 #include "app/support/files/text_file.h"
 #include "app/support/os/paths.h"
 #include "app/support/os/system.h"
@@ -19,11 +19,7 @@ namespace fs = std::filesystem;
 
 // Returns the start of the file as UTF-8, whichever encoding the editor used.
 std::string head_of(const fs::path& path) {
-  std::ifstream in(path, std::ios::binary);
-  std::string head(4096, '\0');
-  in.read(head.data(), static_cast<std::streamsize>(head.size()));
-  head.resize(static_cast<std::size_t>(in.gcount()));
-  const auto text = files::plain_text(std::move(head));
+  const auto text = files::rough_text(files::first_bytes(os::text_of(path), 4096));
   return text ? *text : "";
 }
 

@@ -11,7 +11,7 @@
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/new_file.h"
-#include "app/support/files/text_file.h"
+#include "app/support/files/rough_text.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
 #include "app/support/os/system.h"
@@ -104,7 +104,7 @@ std::string path_settings(const Settings& settings) {
 void load(const std::string& path, LoadedSettings& loaded) {
   std::error_code error;
   if (!std::filesystem::exists(path, error)) return;
-  const auto text = files::read_text_file(path, kMostBytes);
+  const auto text = files::read_rough_text(path, kMostBytes);
   if (!text) {
     loaded.remarks.push_back(text.error().message);
     return;

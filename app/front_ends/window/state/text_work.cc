@@ -7,6 +7,7 @@
 
 #include "app/front_ends/window/state/outside.h"
 #include "app/support/files/new_file.h"
+#include "app/support/files/rough_text.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
@@ -51,7 +52,7 @@ Status TextWork::open(const std::string& path) {
 
 Status TextWork::recover(const std::string& spare) {
   RAFT_TRY_ASSIGN(const std::string bytes, files::read_file(spare, most_bytes()));
-  RAFT_TRY_ASSIGN(const std::string read, text_of_file(spare, bytes));
+  RAFT_TRY_ASSIGN(const std::string read, files::rough_text(bytes));
   const std::string source = note_of(spare).source;
   RAFT_TRY(take(read, source.empty() ? spare : source));
   const bool writable = inherit(spare).writable, own = is_in_use(spare);

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "app/simulation/session/bookmark_name.h"
+#include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_text.h"
 #include "app/support/characters/line_breaks.h"
@@ -31,10 +32,6 @@
 
 namespace story {
 namespace {
-
-std::string images_folder(const std::string& file) {
-  return (file.empty() ? "lesson" : std::filesystem::path(file).stem().string()) + "-disks";
-}
 
 Error too_long(std::size_t bytes) {
   return {Code::kInvalidArgument, "the run is too long for a lesson: it would have " +
@@ -497,8 +494,9 @@ struct DraftWork::State {
   }
 
   Status play_run() {
-    RAFT_TRY_ASSIGN(const std::string scenario,
-                    session::scenario_text(recording, images_folder(options.file)));
+    const std::string folder = session::folder_for_images(
+        options.file.empty() ? "lesson" : options.file, recording.disk_images);
+    RAFT_TRY_ASSIGN(const std::string scenario, session::scenario_text(recording, folder));
     source = bare_lesson(scenario);
     if (source.text().size() > lesson::kMaxLessonBytes) return too_long(source.text().size());
     lesson::Parsed parsed = lesson::parse_lesson(source.text(), options.file);

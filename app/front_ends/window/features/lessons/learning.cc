@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/checking/file_kinds/output_guard.h"
 #include "app/front_ends/window/features/lessons/guide.h"
 #include "app/front_ends/window/features/lessons/puzzling.h"
 #include "app/front_ends/window/state/lesson_run.h"
@@ -284,6 +285,7 @@ std::optional<progress::Answer> Learning::answered_now() const {
 
 Status Learning::hand_in(const std::string& path, const std::string& name) const {
   RAFT_TRY_ASSIGN(const progress::HandedIn handed_in, progress::hand_in(memory_.learnt(), name));
+  RAFT_TRY(file_kinds::guard_output({path, ".json", file_kinds::FileKind::kHandIn}));
   RAFT_TRY(files::write_file(path, progress::print_handed_in(handed_in)));
   hand_over(path);
   return ok();

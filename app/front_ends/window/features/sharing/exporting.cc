@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "app/checking/file_kinds/output_guard.h"
 #include "app/export/film.h"
 #include "app/export/job.h"
 #include "app/export/page.h"
@@ -18,8 +19,10 @@
 #include "app/simulation/session/session.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/new_file.h"
+#include "app/support/files/old_text.h"
 #include "app/support/files/text_file.h"
 #include "app/support/os/paths.h"
+#include "app/teaching/own_lecture/scene_files.h"
 #include "app/teaching/story/drafting/draft.h"
 
 namespace ui {
@@ -347,9 +350,13 @@ Status Exporting::begin_copy() {
 }
 
 Status Exporting::write_lesson(const std::string& path) {
-  RAFT_TRY(state_.shown.has(Show::kStory) ? storytelling_.file().save(path)
-                                          : story::save(path, story()->text(), story()->images()));
-  if (!state_.shown.has(Show::kStory)) hand_over(path);
+  if (state_.shown.has(Show::kStory)) {
+    RAFT_TRY(storytelling_.file().save(path));
+  } else {
+    RAFT_TRY(files::keeping_old_text(
+        path, [&] { return story::save(path, story()->text(), story()->images()); }));
+    hand_over(path);
+  }
   remember_folder_of(state_, path);
   state_.own<ExportState>().written = path;
   state_.own<ExportState>().overwrite.clear();
@@ -409,14 +416,16 @@ Status Exporting::begin() {
   }
   std::error_code error;
   const std::string path = os::absolute(state.path);
-  if (!state_.file.empty() && std::filesystem::equivalent(path, state_.file, error))
-    return Error{Code::kInvalidArgument, "this would overwrite the recording"};
-  if (writes_course() && std::filesystem::equivalent(path, state.course, error))
-    return Error{
-        Code::kInvalidArgument,
-        tr("The slides would replace the file that they are made from. Choose another name.")};
   // A download replaces nothing.
-  if (!state_.in_browser && state.overwrite != state.path && std::filesystem::exists(path, error)) {
+  const bool replaces = !state_.in_browser && std::filesystem::exists(path, error);
+  if (replaces) {
+    // A story that is shared as a lesson is only saved.
+    const std::string told = state.lesson ? "" : storytelling_.file().origin().source;
+    RAFT_TRY(file_kinds::guard_output(
+        {path, state.ending()},
+        own_lecture::with_named_files({state_.file, writes_course() ? state.course : told})));
+  }
+  if (replaces && state.overwrite != state.path) {
     state.overwrite = state.path;
     const bool own = state.lesson && state_.shown.has(Show::kStory);
     const std::string why = own ? storytelling_.file().objection_to(state.path) : "";

@@ -10,7 +10,7 @@
 #include "app/front_ends/window/state/files.h"
 #include "app/support/characters/lines.h"
 #include "app/support/files/new_file.h"
-#include "app/support/files/text_file.h"
+#include "app/support/files/rough_text.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
 
@@ -135,7 +135,7 @@ const ScenarioFile::Offer* ScenarioFile::offer() const {
 void ScenarioFile::answer_offer(bool restore) {
   if (offer() == nullptr) return;
   if (!restore) return offer_.reset();
-  const Result<std::string> text = files::read_text_file(offer_->spare, most_bytes());
+  const Result<std::string> text = files::read_rough_text(offer_->spare, most_bytes());
   if (!text) return show_error(state(), text.error());
   scripting_.type(0, scripting_.text().size(), *text);
   if (scripting_.text() != *text) return;  // the editor is read-only, as the notice says
@@ -164,7 +164,7 @@ Status ScenarioFile::resume(const std::string& text, const std::string& name, Or
     const Result<std::string> bytes = files::read_file(spare.path, most_bytes());
     if (bytes && *bytes == text) remove_spare(spare.path);
   }
-  RAFT_TRY_ASSIGN(origin.saved, files::plain_text(origin.bytes));
+  RAFT_TRY_ASSIGN(origin.saved, files::rough_text(origin.bytes));
   adopt(std::move(origin));
   if (!unsaved) TextWork::give_up();
   return ok();
