@@ -172,12 +172,12 @@ os._exit(0)
         self.assertIn("\nfiller\nold\nr.raftrec\n", done.stdout)
         # Traces and exports.
         done = self.on_a_small_disk(
-            'raftarium run "$SHORT" --record r.raftrec --json && echo old >t && echo old >e && '
-            '! raftarium run "$LOAD" --json --trace t && ! cat /dev/zero >filler 2>/dev/null && '
-            '! raftarium export r.raftrec --html e && rm filler && cat t e && ls')
+            'raftarium run "$SHORT" --record r.raftrec --json && echo old >t.jsonl && echo old >e.html && '
+            '! raftarium run "$LOAD" --json --trace t.jsonl && ! cat /dev/zero >filler 2>/dev/null && '
+            '! raftarium export r.raftrec --html e.html && rm filler && cat t.jsonl e.html && ls')
         self.assertEqual(done.returncode, 0, (done.stdout, done.stderr))
         self.assertEqual(done.stderr.count(full), 2, done.stderr)
-        self.assertTrue(done.stdout.endswith("old\nold\ne\nr.raftrec\nt\n"), done.stdout)
+        self.assertTrue(done.stdout.endswith("old\nold\ne.html\nr.raftrec\nt.jsonl\n"), done.stdout)
 
     def test_databases_on_a_full_disk(self) -> None:
         done = self.on_a_small_disk(

@@ -16,7 +16,7 @@ KINDS = {
     "a.json": "a file of handed-in answers", "e.json": "a run that was exported as data", "p.png": "a picture", "folder": "a folder",
     "f.pdf": "a PDF document", "w.html": "a web page"}
 RECORDING, RUN = "r.raftrec link.url", "r.raftrec link.url s.scenario"
-NO_TEXT = "r.raftrec f.pdf w.html folder"
+NO_TEXT = "r.raftrec n.sqlite p.png f.pdf w.html folder"
 # The command with @ for the file, the files that it takes, and those others for which it exits with 2 and not with 1. None: all.
 COMMANDS = [
     ("@", RUN + " t.jsonl l.md z.md y.playlist i.txt d.txt folder", None),
