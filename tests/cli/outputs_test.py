@@ -103,7 +103,8 @@ class Outputs(CliCase):
 
     def test_an_edited_text_is_kept_beside_the_new_one(self):
         writers = [(line, ending) for line, ending in WRITERS.items() if ending == ".scenario"]
-        writers += [(line, ".md") for line in ("story a.raftrec --everything --out @", "replay a.raftrec --scenario @", "logs a.raftlogs --witness @")]
+        writers += [(line, ".md") for line in ("story a.raftrec --everything --out @", "replay a.raftrec --scenario @",
+                                               "logs a.raftlogs --witness @")]
         for number, (line, ending) in enumerate(writers):
             text = self.here / f"{number}{ending}"
             self.ok(line, text.name)

@@ -28,7 +28,6 @@ extern "C" int fsync(int file) {
 extern "C" int fdatasync(int file) { return fsync(file); }
 
 // So does its flock(), for which the linker takes this function.
-// NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming): the linker's name
 extern "C" int __wrap_flock(int file, int how) {
   const int locked = system_lock(file, (how & LOCK_SH) != 0, (how & LOCK_EX) != 0);
   if (locked == 1) return 0;

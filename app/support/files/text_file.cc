@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstring>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -153,15 +154,28 @@ Result<std::string> read_stream(const std::string& path, std::uint64_t limit,
   return says_too_much(path, shown_limit == 0 ? limit : shown_limit);
 }
 
-// No text has a zero byte, but UTF-16 without a byte order mark has many.
-Status check_utf8(std::string_view text, std::int64_t lines_before = 0) {
-  const std::string_view most = text.substr(0, text.find('\0'));
-  const std::string_view good = most.substr(
-      0, static_cast<std::size_t>(utf8::find_invalid(most.begin(), most.end()) - most.begin()));
-  if (good.size() == text.size()) return ok();
-  const std::string_view last = good.substr(good.rfind('\n') + 1);
-  const std::int64_t line = lines_before + std::count(good.begin(), good.end(), '\n') + 1,
-                     column = utf8::unchecked::distance(last.begin(), last.end()) + 1;
+// The library takes longer than the reader of traces, so it gets only what follows this beginning.
+std::size_t ascii_bytes(std::string_view text) {
+  std::size_t at = 0;
+  for (std::uint64_t eight = 0; at + sizeof eight <= text.size(); at += sizeof eight) {
+    std::memcpy(&eight, text.data() + at, sizeof eight);
+    if ((eight & 0x8080808080808080U) != 0) break;
+  }
+  return at;
+}
+
+// No text has a zero byte, but UTF-16 without a byte order mark has many. `line` is the number of
+// the first line. Returns that of the last one.
+Result<std::uint64_t> check_utf8(std::string_view text, std::uint64_t line = 1) {
+  std::string_view good = text.substr(0, text.find('\0'));
+  const std::string_view rest = good.substr(ascii_bytes(good));
+  good.remove_suffix(
+      static_cast<std::size_t>(rest.end() - utf8::find_invalid(rest.begin(), rest.end())));
+  const bool whole = good.size() == text.size();
+  for (std::size_t end = 0; (end = good.find('\n')) != std::string_view::npos; ++line)
+    good.remove_prefix(end + 1);
+  if (whole) return line;
+  const auto column = utf8::unchecked::distance(good.begin(), good.end()) + 1;
   return Error{Code::kInvalidArgument, "is not UTF-8 in line " + std::to_string(line) +
                                            ", column " + std::to_string(column) +
                                            "; save it as UTF-8"};
@@ -236,7 +250,7 @@ Status read_text_in_parts(const std::string& path, std::uint64_t limit,
   if (!stream) return io_error(path, "cannot be opened", errno);
   std::string bytes;
   std::uint64_t given = 0;  // the bytes before these
-  std::int64_t lines = 0;   // in those bytes
+  std::uint64_t line = 1;
   for (bool more = true; more;) {
     // Without a line's end in sight, the parts double, so that the searches stay cheap.
     const std::uint64_t enough =
@@ -253,8 +267,7 @@ Status read_text_in_parts(const std::string& path, std::uint64_t limit,
     bytes.erase(0, whole);
     given += whole;
     clean_lines(part);
-    RAFT_TRY(naming_file(path, check_utf8(part, lines)));
-    lines += std::count(part.begin(), part.end(), '\n');
+    RAFT_TRY_ASSIGN(line, naming_file(path, check_utf8(part, line)));
     RAFT_TRY(take(part));
   }
   if (bytes.empty()) return ok();
