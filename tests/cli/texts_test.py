@@ -203,7 +203,7 @@ class Texts(CliCase):
         lesson, out = self.write("mine.md", "---\ntitle: Mine\n"), self.path("mine.html")
         self.check(1, "export to one file at a time", "export", lesson, "--article", out, "--png", self.path("mine.png"))
         self.check(1, "--theme does not apply to --article", "export", lesson, "--article", out, "--theme", "dark")
-        self.check(1, "would overwrite the input file", "export", lesson, "--article", lesson)
+        self.check(1, "would overwrite a file that it is made from", "export", lesson, "--article", lesson)
         self.check(2, "nothing.md", "export", self.path("nothing.md"), "--article", out)
         self.assertFalse(os.path.exists(out))
 

@@ -279,7 +279,7 @@ for line in sys.stdin:
     def test_says_what_is_wrong_and_writes_nothing(self):
         out = self.path("new.png")
         self.refused(1, "give one of --html", "--view", "ring")
-        self.refused(1, "one file at a time", "--png", out, "--svg", out)
+        self.refused(1, "one file at a time", "--png", out, "--svg", self.path("new.svg"))
         self.refused(1, "--all-messages is for a picture or a film with --view sequence", "--png", out, "--all-messages")
         self.refused(1, "--close-up is for --png, --svg or --pdf", "--png", out, "--close-up", "n1", "--view", "ring")
         self.refused(1, "no node or message 'n12'", "--png", out, "--close-up", "n12")
