@@ -258,6 +258,10 @@ void Raft::handle_older_term(const Message& message) {
     return handle_vote_reply(message);
   if (wrong(Mistake::kStaleAppendReplyCounts) && message.type == MessageType::kAppendReply)
     return handle_reply(message);
+  if (message.type == MessageType::kAppend) {
+    const Term known = message.commit == message.index ? message.log_term : Term{};
+    learn_of_missed_commit(message.from, {message.commit, known});
+  }
   const bool request = message.type == MessageType::kAppend ||
                        message.type == MessageType::kHeartbeat ||
                        message.type == MessageType::kVote || message.type == MessageType::kSnapshot;

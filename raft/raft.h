@@ -91,10 +91,7 @@ class Raft {
   NodeId transferee() const { return transferee_; }
   bool holds_lease() const;
   // True if this member knows of a committed entry that its log lacks. It cannot win an election.
-  bool lacks_committed() const {
-    return missed_commit_.index > log_.committed() &&
-           !log_.matches(missed_commit_.index, missed_commit_.term);
-  }
+  bool lacks_committed() const;
   const char* halted() const { return halted_; }
   NodeStatus status() const;
   void status(NodeStatus& out) const;
@@ -236,7 +233,7 @@ class Raft {
   void learn_of_commit(const Message& message);
   void learn_of_change(const Message& message);
   void learn_from_damaged(const Message& reply);
-  void learn_of_missed_commit(const Message& message);
+  void learn_of_missed_commit(NodeId from, LogEnd commit);
   bool leader_may_miss_change(const Message& append) const;
 
   // --- raft_transfer.cc
@@ -299,7 +296,8 @@ class Raft {
   bool restarted_ = false;                    // the stored term was above 0 at the start
   std::optional<std::uint64_t> answered_at_;  // tick of the last heartbeat reply
   Term durable_term_;
-  LogEnd missed_commit_;  // the highest commit that a node outside the voters has reported
+  // The highest commit that a node outside the voters has reported. Its term is 0 if unknown.
+  LogEnd missed_commit_;
   // Reads that wait until this leader has committed an entry of its own term.
   std::vector<std::pair<Message, ReadMode>> held_reads_;
   std::vector<ReadState> read_states_;

@@ -153,7 +153,7 @@ void Raft::learn_of_commit(const Message& message) {
   if (halted_ != nullptr) return;
   learn_of_change(message);
   if (message.type == MessageType::kAppendReply) return learn_from_damaged(message);
-  learn_of_missed_commit(message);
+  learn_of_missed_commit(message.from, {message.commit, message.commit_term});
 }
 
 // A member that has missed the commit of a change goes by the old members. It may then refuse every
@@ -200,15 +200,21 @@ void Raft::learn_from_damaged(const Message& reply) {
   report().committed_by(reply.from, Reason::kVoterSaid, before);
 }
 
-// A node outside this member's voters asks for its vote, so the members have changed. If that node
+// If a node outside this member's voters campaigns or leads, the members have changed. If that node
 // knows of a committed entry that this log lacks, this member can never win (section 5.4.1). Its
 // elections would not even reach that node, and only raise a term that deposes every leader.
-void Raft::learn_of_missed_commit(const Message& message) {
+void Raft::learn_of_missed_commit(NodeId from, LogEnd commit) {
   if (wrong(Mistake::kOutdatedMemberCampaigns)) return;
-  if (is_voter(members_, message.from) || message.commit <= missed_commit_.index) return;
-  missed_commit_ = {message.commit, message.commit_term};
+  if (is_voter(members_, from) || commit.index < missed_commit_.index) return;
+  if (commit.index > missed_commit_.index || commit.term.value > 0) missed_commit_ = commit;
   if (lacks_committed() && (role_ == Role::kCandidate || role_ == Role::kPreCandidate))
-    become_follower(term_, kNoNode, Reason::kVoterSaid, message.from);
+    become_follower(term_, kNoNode, Reason::kVoterSaid, from);
+}
+
+bool Raft::lacks_committed() const {
+  const auto [index, term] = missed_commit_;
+  if (index <= log_.committed()) return false;
+  return index > log_.last_index() || (term.value > 0 && !log_.matches(index, term));
 }
 
 }  // namespace raft
