@@ -141,6 +141,12 @@ void Server::propose(Answer answer, const Header& header, Command command) {
     return remember(answer.ticket, command);
   answer.error = admitted ? ErrorKind::kDropped : ErrorKind::kSessionExpired;
   answers_.push_back(std::move(answer));
+  if (wrong(Mistake::kSlowLeaderStepsDown)) return;
+  // A hanging disk keeps max_uncommitted_size exceeded, and watch_disk() needs a new entry to time
+  // the others. An empty one always fits.
+  const bool all_timed =
+      pace_.ticks > election_tick_ && pace_.open.empty() && pace_.seen == node_->last_index();
+  if (admitted && all_timed) (void)node_->propose({});
 }
 
 // Remembers the proposal that was just appended, to answer the ticket later.
@@ -493,7 +499,8 @@ Status Server::apply_entry(const raft::Entry& entry, ApplyWrite& write) {
     if (wrong(Mistake::kNoDedupe)) skips_repeats = false;
     output = machine_.apply(*command, entry.index, skips_repeats, write);
     if (const auto last = logged_.sequences.find(command->client);
-        last != logged_.sequences.end() && last->second <= command->sequence)
+        !is_read(command->op) && last != logged_.sequences.end() &&
+        last->second <= command->sequence)
       logged_.sequences.erase(last);
     if (command->op == Op::kCompact && command->compact_index < entry.index)
       compact_goal_ = std::max(compact_goal_, command->compact_index);
@@ -509,6 +516,7 @@ Result<std::optional<Applied>> Server::write_apply() {
     if (wrong(Mistake::kFullDiskKeepsRowsAhead)) is_ahead = false;
     if (is_ahead) {
       machine_.undo();
+      logged_ = {};
       unwritten_apply_->undone = true;
     }
     note_room();

@@ -81,7 +81,8 @@ void Server::measure_others() {
   for (; !pace_.open.empty() && pace_.open.front().first <= node_->commit();
        pace_.open.pop_front()) {
     const auto [index, appended] = pace_.open.front();
-    if (2 * (pace_.ticks - appended) <= election_tick_) pace_.quick = index;
+    // A voter's write and a round trip must fit into a candidate's timeout.
+    if (pace_.ticks - appended <= election_tick_) pace_.quick = index;
   }
 }
 

@@ -8,8 +8,7 @@
 //                                                state at once, or calls start_write().
 //   Status send(std::vector<Message>&)           May move the messages away.
 //   Status apply(const std::vector<EntryPtr>&)   Gets at least one committed entry. Stores its
-//   state
-//                                                only after the writes that it has started.
+//                                                state only after the writes that it has started.
 //   Status store(Pending&)                       Puts a started write on the disk. Only
 //                                                finish_write() needs it.
 //

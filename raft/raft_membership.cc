@@ -190,12 +190,13 @@ void Raft::learn_of_change(const Message& message) {
 
 // A follower with a damaged log may need a snapshot, and takes none that is older than its state.
 // If the leader has missed that commit, and needs this follower for a majority, neither could go
-// on. So the leader steps down, and takes the follower's word.
+// on. So the leader takes the follower's word.
 void Raft::learn_from_damaged(const Message& reply) {
   const Index before = log_.committed();
   if (role_ != Role::kLeader || reply.term != term_) return;
   if (reply.commit <= before || !log_.matches(reply.commit, reply.commit_term)) return;
-  become_follower(term_, kNoNode, Reason::kVoterSaid, reply.from);
+  if (wrong(Mistake::kLeaderMissesChange))
+    become_follower(term_, kNoNode, Reason::kVoterSaid, reply.from);
   log_.commit_to(reply.commit);
   report().committed_by(reply.from, Reason::kVoterSaid, before);
 }

@@ -259,7 +259,7 @@ Answer origin_of_commit(const Moment& moment, const NodeView& node) {
     if (origin->role != raft::Role::kLeader && !moment.keeps_rules && !was_told(moment, *origin))
       return phrase("it took that entry for committed, although {1} did not say so",
                     message_name(arrival));
-    if (origin->role != raft::Role::kLeader)
+    if (origin->role != raft::Role::kLeader || origin->core.reason == raft::Reason::kVoterSaid)
       return phrase("it learned that from {1}", message_name(arrival));
     if (origin->core.members.empty()) return phrase("it committed that entry as the leader");
     return phrase("it led, and knew that {1} have that entry",

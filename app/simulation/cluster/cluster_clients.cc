@@ -352,9 +352,10 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
   }
   if (reply.attempt != open.attempt) return;  // a late refusal of an earlier attempt
   if (answer.error == kv::ErrorKind::kSessionExpired) {
-    if (open.timeouts > 0 || record.request.via != raft::kNoNode) {
+    const bool once = record.request.via != raft::kNoNode;
+    if (once || open.timeouts > 0) {
       record.answered = message.from.node;
-      return finish(client, Outcome::kUnknown, answer.error);
+      return finish(client, once ? Outcome::kRefused : Outcome::kUnknown, answer.error);
     }
     // Every attempt was refused, so the client may begin again.
     open.since = committed.last();

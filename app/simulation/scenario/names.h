@@ -61,7 +61,8 @@ inline constexpr sim::RoleName kRoles[] = {sim::RoleName::kNone,         sim::Ro
 inline constexpr sim::Outcome kOutcomes[] = {sim::Outcome::kPending, sim::Outcome::kOk,
                                              sim::Outcome::kRefused, sim::Outcome::kDropped,
                                              sim::Outcome::kUnknown};
-inline constexpr std::string_view kRefusalWords[] = {
-    "not-leader", "stale-command", "epoch-not-match", "store-not-match", "too-large"};
+inline constexpr std::string_view kRefusalWords[] = {"not-leader",      "stale-command",
+                                                     "epoch-not-match", "store-not-match",
+                                                     "too-large",       "session-expired"};
 
 }  // namespace scenario

@@ -58,7 +58,9 @@ Phrase refusal_words(kv::ErrorKind refusal) {
     case kv::ErrorKind::kTooLarge:
       return phrase("the value would be longer than 1 MiB");
     case kv::ErrorKind::kSessionExpired:
-      return phrase("its session may have expired, so nobody can tell whether it has taken effect");
+      return phrase(
+          "the client's session may have expired, so the node cannot rule out that it has run "
+          "before");
     case kv::ErrorKind::kNone:
     case kv::ErrorKind::kDropped:
       return {};

@@ -50,9 +50,9 @@ Phrase rule_of_fact(const sim::Fact& fact, bool leads) {
   if (fact.kind == kVote) return rule_of_vote(fact.core);
   if (fact.kind == kAppend && leads) return phrase("an entry is not safe until it is committed");
   if (fact.kind == kAppend) return phrase("a follower answers when the entry is on its disk");
-  if (fact.kind == kCommit && leads) return rule_of_commit(fact.core);
-  if (fact.kind == kCommit && fact.core.reason != raft::Reason::kVoterSaid)
-    return phrase("a follower learns from its leader what is committed");
+  const bool commits = fact.kind == kCommit && fact.core.reason != raft::Reason::kVoterSaid;
+  if (commits && leads) return rule_of_commit(fact.core);
+  if (commits) return phrase("a follower learns from its leader what is committed");
   if (fact.kind == kTruncate) return phrase("where two logs conflict, the leader's entries win");
   if (fact.kind == kSnapshot) return phrase("a snapshot has all that its sender had applied");
   if (fact.kind == kCrash) return phrase("a crash loses all that the disk has not stored");
