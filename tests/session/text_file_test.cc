@@ -1,5 +1,4 @@
 #include "app/support/files/text_file.h"
-#include "app/support/files/rough_text.h"
 
 #include <sys/stat.h>
 #include <unistd.h>

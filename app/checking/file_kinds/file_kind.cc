@@ -13,7 +13,6 @@
 #include "app/checking/readers/trace_file.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link_file.h"
-#include "app/support/files/rough_text.h"
 #include "app/support/files/stream_head.h"
 #include "app/support/files/text_file.h"
 

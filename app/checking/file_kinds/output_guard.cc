@@ -9,7 +9,6 @@
 #include "app/checking/file_kinds/wrong_file.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/file_stamp.h"
-#include "app/support/files/rough_text.h"
 #include "app/support/files/text_file.h"
 #include "app/support/os/paths.h"
 #include "app/support/words/tr.h"

@@ -8,7 +8,7 @@
 #include "app/support/characters/lines.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/descriptor.h"
-#include "app/support/files/rough_text.h"
+#include "app/support/files/text_file.h"
 #include "app/support/os/files.h"
 #include "app/support/os/paths.h"
 

@@ -9,7 +9,6 @@
 #include "app/front_ends/cli/trace_report.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/recording.h"
-#include "app/support/files/rough_text.h"
 #include "app/support/files/scratch_folder.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"

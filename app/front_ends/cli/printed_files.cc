@@ -7,7 +7,6 @@
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/characters/unicode.h"
-#include "app/support/files/rough_text.h"
 #include "app/support/files/text_file.h"
 
 namespace cli {

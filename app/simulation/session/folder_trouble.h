@@ -19,7 +19,7 @@ struct FolderTrouble {
   Kind kind = Kind::kTwoSets;
   words::Phrase what;        // names the files
   std::string advice;        // for the command line, which cannot ask
-  bool lacks_voter = false;  // a voter has no database at all
+  bool lacks_voter = false;  // a voter has no database, and another node has entries
 
   Error error_in(const std::string& folder) const {
     return {Code::kCorruption, folder + ": " + what.english() + " " + advice};

@@ -5,7 +5,7 @@
 
 #include "app/simulation/session/link.h"
 #include "app/support/characters/meant.h"
-#include "app/support/files/rough_text.h"
+#include "app/support/files/text_file.h"
 
 namespace session {
 namespace {

@@ -2,7 +2,6 @@
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/link_file.h"
 #include "app/simulation/session/recording.h"
-#include "app/support/files/rough_text.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 

@@ -45,7 +45,7 @@ Verdict conclude(Session& session, std::string_view file);
 struct PlainFolder {
   std::uint64_t nodes = 0;  // 0 if there are no databases
   Exit exit = Exit::kOk;    // otherwise the run is refused
-  std::string message{};    // why it is refused, or else a warning
+  std::string message{};    // why it is refused
 };
 
 struct RunOptions {
@@ -73,7 +73,6 @@ struct RunOutcome {
   std::optional<Session> session = {};  // where the run stopped; none for kUsage and kFile
   std::optional<scenario::Statement> failed = {};  // the statement at which it stopped
   bool condition_failed = false;                   // the reason is its predicate
-  std::string warning = {};                        // about the databases that it started from
   Error error = {};                                // why `failed` has failed
 };
 

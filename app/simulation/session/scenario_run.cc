@@ -40,8 +40,8 @@ Result<DiskImages> disk_images_of(const scenario::Script& script, std::string_vi
   return images;
 }
 
-// Returns the number of nodes in the cluster whose databases are in the directory. A node that has
-// lost its database still counts if another database lists it as a member. Returns 0 if there are
+// Returns the number of nodes in the cluster whose databases are in the directory. A node that
+// lacks its database still counts if another database lists it as a member. Returns 0 if there are
 // no databases.
 Result<std::uint64_t> nodes_on_files(const std::string& directory) {
   RAFT_TRY(finish_next_set(directory));

@@ -14,7 +14,6 @@
 #include "app/support/files/descriptor.h"
 #include "app/support/files/file_stamp.h"
 #include "app/support/files/new_file.h"
-#include "app/support/files/rough_text.h"
 #include "app/support/files/stream_head.h"
 #include "app/support/files/utf16.h"
 #include "app/support/files/whole_file.h"

@@ -2,6 +2,7 @@
 // line ends and no byte order mark. Every text format is read through these functions.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <string>
@@ -11,9 +12,8 @@
 
 namespace files {
 
-// Decodes UTF-8 or UTF-16, with or without a byte order mark, and with any line ends. It does not
-// reject invalid UTF-8. Errors: kInvalidArgument for other kinds of file, such as a Word document.
-// The message begins with "is …" and says what to do.
+// Decodes UTF-8, or UTF-16 with a byte order mark, with any line ends. Errors: kInvalidArgument for
+// another encoding, or another kind of file. The message begins with "is …" and says what to do.
 Result<std::string> plain_text(std::string bytes);
 
 // Reads a text file of at most `limit` bytes. For a pipe or /dev/stdin, it waits until the writer
@@ -26,6 +26,13 @@ Result<std::string> read_text_file(const std::string& path, std::uint64_t limit,
 // last ends with a line. An error of `take` ends the reading, and is returned as it is.
 Status read_text_in_parts(const std::string& path, std::uint64_t limit,
                           const std::function<Status(std::string_view)>& take);
+
+// These two keep zero bytes and invalid UTF-8. They are for printed logs, source code, the cut
+// beginning of a file, and what the program has stored for the user, which must open in any case.
+Result<std::string> rough_text(std::string bytes);
+Result<std::string> read_rough_text(const std::string& path, std::uint64_t limit);
+// Returns at most `count` bytes. Empty unless it is a regular file that can be read.
+std::string first_bytes(const std::string& path, std::size_t count);
 
 // True for a pipe or /dev/stdin, which can be read only once.
 bool is_stream(const std::string& path);

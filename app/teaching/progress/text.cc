@@ -2,7 +2,7 @@
 
 #include "app/checking/readers/json_lines.h"
 #include "app/support/characters/json_writer.h"
-#include "app/support/files/rough_text.h"
+#include "app/support/files/text_file.h"
 #include "app/teaching/lesson/lines.h"
 
 namespace progress {

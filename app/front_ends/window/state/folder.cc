@@ -6,7 +6,6 @@
 
 #include "app/checking/drawn/saved.h"
 #include "app/support/characters/unicode.h"
-#include "app/support/files/rough_text.h"
 #include "app/support/files/text_file.h"
 #include "app/support/os/paths.h"
 #include "app/support/os/system.h"

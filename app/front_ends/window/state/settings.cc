@@ -11,7 +11,7 @@
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/new_file.h"
-#include "app/support/files/rough_text.h"
+#include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
 #include "app/support/os/system.h"

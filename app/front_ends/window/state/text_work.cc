@@ -7,7 +7,6 @@
 
 #include "app/front_ends/window/state/outside.h"
 #include "app/support/files/new_file.h"
-#include "app/support/files/rough_text.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
@@ -20,12 +19,6 @@ constexpr std::string_view kSparePrefix = "unsaved-";
 
 bool lies_in(const std::string& path, const std::string& folder) {
   return !folder.empty() && os::resolved(path).starts_with(os::resolved(folder) + "/");
-}
-
-Result<std::string> text_of_file(const std::string& path, const std::string& bytes) {
-  Result<std::string> text = files::plain_text(bytes);
-  if (!text) return Error{text.error().code, path + ": " + text.error().message};
-  return text;
 }
 
 }  // namespace
@@ -43,8 +36,9 @@ Status TextWork::open(const std::string& path) {
   if (lies_in(whole, folder_) && split_path(whole).rest.starts_with(kSparePrefix))
     return recover(whole);
   RAFT_TRY_ASSIGN(std::string bytes, files::read_file(path, most_bytes()));
-  RAFT_TRY_ASSIGN(const std::string read, text_of_file(path, bytes));
-  RAFT_TRY(take(read, path));
+  const Result<std::string> read = files::plain_text(bytes);
+  if (!read) return Error{read.error().code, path + ": " + read.error().message};
+  RAFT_TRY(take(*read, path));
   remember(whole);
   begin({whole, !lies_in(whole, lesson::lessons_folder()), text(), std::move(bytes)});
   return ok();

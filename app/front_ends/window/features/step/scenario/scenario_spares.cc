@@ -10,7 +10,7 @@
 #include "app/front_ends/window/state/files.h"
 #include "app/support/characters/lines.h"
 #include "app/support/files/new_file.h"
-#include "app/support/files/rough_text.h"
+#include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
 
