@@ -194,7 +194,7 @@ class ServerState {
     std::uint64_t ticks = 0;
     std::list<std::pair<raft::Index, std::uint64_t>> open;  // the log's end, and the tick of that
     raft::Index seen;                                       // the log's end at the last tick
-    raft::Index quick;  // the last entry that they committed within half an election timeout
+    raft::Index quick;  // the last entry that they committed within an election timeout
   } pace_;
   // The merged writes of the Readies that did not fit on the disk; nullopt if none wait.
   std::optional<LogWrite> unwritten_log_;
