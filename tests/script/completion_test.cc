@@ -82,7 +82,7 @@ TEST(Completion, KnowsTheValuesAtItsLine) {
   const std::pair<const char*, const char*> rows[] = {
       {"expect result r2 = ref",
        "refused stale-command!, refused not-leader, refused epoch-not-match, refused "
-       "store-not-match, refused too-large"},
+       "store-not-match, refused too-large, refused session-expired"},
       {"expect result r2 = refused n", "refused not-leader"},
       {"expect value n3 x = ", "1!, 2, absent"},
       {"expect not value n3 x = ", "2!, absent!, 1"},

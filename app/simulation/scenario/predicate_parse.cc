@@ -205,7 +205,8 @@ class PredicateParser {
       if (c_.take(reason)) return std::string(reason);
     }
     c_.fail_here(
-        phrase("not-leader, stale-command, epoch-not-match, store-not-match or too-large"));
+        phrase("not-leader, stale-command, epoch-not-match, store-not-match, too-large or "
+               "session-expired"));
     return {};
   }
 
