@@ -56,11 +56,9 @@ std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Pos
 
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
                                  float room, const scene::Style& style) {
-  std::vector<std::string> lines = characters::lines_with_blanks(
-      text, room,
-      [&](std::string_view part) { return measure.width_in(characters::printable(part), style); });
-  for (std::string& line : lines) line.erase(line.find_last_not_of(' ') + 1);
-  return lines;
+  return characters::wrapped(text, room, [&](std::string_view part) {
+    return measure.width_in(characters::printable(part), style);
+  });
 }
 
 Picture::Picture(const scene::TextMeasure& measure, const Options& options, const Range& range,

@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "app/export/markup.h"
+#include "app/export/page_shapes.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/support/files/image.h"
 
@@ -18,12 +19,7 @@ std::string number(float value) {
 }
 
 std::string color_attribute(std::string_view name, scene::Color color) {
-  if (!color.visible()) return attribute(name, "none");
-  std::string text = "#";
-  for (const std::uint8_t part : {color.r, color.g, color.b, color.a}) {
-    for (const int digit : {part >> 4, part & 15}) text += "0123456789abcdef"[digit];
-  }
-  return attribute(name, text.substr(0, color.a == 255 ? 7 : 9));
+  return attribute(name, color.visible() ? color_text(color) : "none");
 }
 
 std::string paint_attributes(const scene::Paint& paint) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/simulation/models/models.h"
+#include "app/support/characters/lines.h"
 #include "raft/raft.h"
 
 namespace interact {
@@ -402,12 +403,8 @@ void Environment::duplicate(raft::NodeId id) {
 Status Environment::indented(const std::function<Status()>& work) {
   std::string outer = take_output();
   Status result = work();
-  std::string_view inner = output_;
-  while (!inner.empty()) {
-    const std::size_t end = inner.find('\n');
-    outer.append("  ").append(inner.substr(0, end)).push_back('\n');
-    inner.remove_prefix(end == std::string_view::npos ? inner.size() : end + 1);
-  }
+  for (const std::string_view line : characters::lines_of(output_))
+    outer.append("  ").append(line).push_back('\n');
   output_ = std::move(outer);
   return result;
 }

@@ -6,6 +6,7 @@
 
 #include "app/classroom/room/limits.h"
 #include "app/simulation/scenario/cursor.h"
+#include "app/support/characters/unicode.h"
 #include "app/support/words/tr.h"
 
 namespace network {
@@ -17,9 +18,7 @@ std::vector<std::string> own_names(const std::string& host) {
   const std::string name = os::host_name();
   std::vector<std::string> names = {"localhost", host, name,
                                     name.substr(0, name.find('.')) + ".local"};
-  for (std::string& one : names) {
-    for (char& c : one) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  }
+  for (std::string& one : names) one = characters::in_small_letters(one);
   return names;
 }
 

@@ -4,6 +4,7 @@
 #include <numeric>
 #include <utility>
 
+#include "app/support/characters/unicode.h"
 #include "app/support/files/deflate.h"
 
 namespace room {
@@ -61,11 +62,6 @@ HttpResponse refused(Refusal refusal) {
   return complaint(409, "too late: the lecture has moved on");
 }
 
-std::string lowered(std::string text) {
-  for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return text;
-}
-
 // "https://example.org:8/a/" gives "/a/".
 std::string path_of(const std::string& address) {
   return address.substr(std::min(address.find('/', address.find("//") + 2), address.size()));
@@ -73,7 +69,8 @@ std::string path_of(const std::string& address) {
 
 // "https://example.org:8/a/" gives "https://example.org:8". Browsers leave out the usual port.
 std::string origin_of(const std::string& address) {
-  std::string origin = lowered(address.substr(0, address.size() - path_of(address).size()));
+  std::string origin =
+      characters::in_small_letters(address.substr(0, address.size() - path_of(address).size()));
   if (origin.ends_with(origin.starts_with("https:") ? ":443" : ":80"))
     origin.resize(origin.rfind(':'));
   return origin;
@@ -136,12 +133,12 @@ std::string Routes::own_path(std::string path) const {
 // A page from elsewhere names its origin. If its owner has pointed its name at our IP address, the
 // origin looks right, but the name in Host is not ours.
 bool Routes::is_ours(const HttpRequest& request) const {
-  const std::string host = lowered(request.host), name = without_port(host);
+  const std::string host = characters::in_small_letters(request.host), name = without_port(host);
   // Browsers never ask the DNS for a name below localhost.
   if (!is_ip_address(name) && !name.ends_with(".localhost") &&
       std::find(site_.names.begin(), site_.names.end(), name) == site_.names.end())
     return false;
-  const std::string origin = lowered(request.origin);
+  const std::string origin = characters::in_small_letters(request.origin);
   if (!origin.empty() && origin != "http://" + host && origin != origin_of(room_.address()))
     return false;
   // Any site may link to our pages.

@@ -6,6 +6,7 @@
 #include "app/explaining/explain/causes.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/analysis/messages.h"
+#include "app/simulation/scenario/cursor.h"
 #include "app/simulation/teller/labels.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/words/server_names.h"
@@ -54,12 +55,7 @@ std::uint64_t numbered(const std::string& word, char letter) {
   if (word.size() < 2 || word.size() > 12 ||
       std::tolower(static_cast<unsigned char>(word[0])) != letter)
     return 0;
-  std::uint64_t value = 0;
-  for (std::size_t i = 1; i < word.size(); ++i) {
-    if (word[i] < '0' || word[i] > '9') return 0;
-    value = value * 10 + static_cast<std::uint64_t>(word[i] - '0');
-  }
-  return value;
+  return scenario::to_number(word.substr(1)).value_or(0);
 }
 
 // Returns the node that a word such as "n3" or "S2" names, or 0.

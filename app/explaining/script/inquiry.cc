@@ -13,6 +13,7 @@
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/printed.h"
 #include "app/simulation/teller/labels.h"
+#include "app/support/characters/lines.h"
 
 namespace script {
 namespace {
@@ -169,10 +170,8 @@ void Inquiry::explain_violation(const check::Violation& violation) {
     reason.title = phrase("Your core failed on {1}", node);
     for (const session::Printed& one : replay_->printed()) {
       if (one.node != node || one.at.events != violation.event) continue;
-      for (std::size_t from = 0, to = 0; from < one.lines.size(); from = to + 1) {
-        to = std::min(one.lines.size(), one.lines.find('\n', from));
-        reason.printed.push_back(one.lines.substr(from, to - from));
-      }
+      for (const std::string_view line : characters::lines_of(one.lines))
+        reason.printed.emplace_back(line);
     }
     explanation_.faults.clear();
     return;

@@ -16,7 +16,6 @@
 namespace script {
 namespace {
 
-using words::Phrase;
 using words::phrase;
 
 // A missing word is reported at the last one that is there.

@@ -4,17 +4,11 @@
 #include <array>
 #include <cmath>
 #include <cstdio>
-#include <ctime>
+
+#include "app/support/os/system.h"
 
 namespace bench {
 namespace {
-
-std::uint64_t cpu_now() {
-  timespec now{};
-  clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &now);
-  return static_cast<std::uint64_t>(now.tv_sec) * 1'000'000'000 +
-         static_cast<std::uint64_t>(now.tv_nsec);
-}
 
 // The groups are ordered from the lowest layer to the highest.
 constexpr std::array kGroups = {
@@ -42,7 +36,7 @@ std::string figure(std::string_view name, std::string_view metric, double value,
 }
 
 Stopwatch::Stopwatch(const char* peer)
-    : peer_(peer), cpu_(cpu_now()), wall_(std::chrono::steady_clock::now()) {}
+    : peer_(peer), cpu_(os::cpu_nanoseconds()), wall_(std::chrono::steady_clock::now()) {}
 
 double Stopwatch::emit(const Emit& emit, std::string_view name, std::uint64_t units) const {
   const double count = static_cast<double>(units);
@@ -53,7 +47,7 @@ double Stopwatch::emit(const Emit& emit, std::string_view name, std::uint64_t un
   return cpu;
 }
 
-double Stopwatch::cpu() const { return static_cast<double>(cpu_now() - cpu_); }
+double Stopwatch::cpu() const { return static_cast<double>(os::cpu_nanoseconds() - cpu_); }
 
 double Stopwatch::wall() const {
   const auto passed = std::chrono::steady_clock::now() - wall_;

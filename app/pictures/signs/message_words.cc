@@ -3,6 +3,7 @@
 #include <string>
 #include <string_view>
 
+#include "app/simulation/analysis/entry_history.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/support/characters/line_breaks.h"
 #include "app/support/characters/printable.h"
@@ -155,7 +156,7 @@ bool is_old_news(const sim::ClusterView& view, const Message& message) {
   if (receiver == nullptr) return false;
   if (message.kind == MessageKind::kCommit)
     return receiver->unknown.commit || receiver->commit.value >= message.last;
-  const raft::Progress* known = progress_of(*receiver, message.from);
+  const raft::Progress* known = analysis::progress_of(*receiver, message.from);
   return message.kind == MessageKind::kHas && known != nullptr && receiver->term == message.term &&
          known->match.value >= message.last;
 }
@@ -167,13 +168,6 @@ std::string if_short(std::string text, std::size_t most_columns) {
   if (characters::is_plain(text)) return text.size() <= most_columns ? text : "";
   text = characters::printable(text);
   return characters::columns_of(text) <= most_columns ? text : "";
-}
-
-const raft::Progress* progress_of(const sim::NodeView& leader, raft::NodeId peer) {
-  for (const sim::ProgressView& row : leader.progress) {
-    if (row.node == peer) return &row.progress;
-  }
-  return nullptr;
 }
 
 Message worded_message(const sim::ClusterView& view, const sim::MessageView& message,

@@ -14,8 +14,6 @@ namespace picture {
 inline constexpr std::size_t kShortText = 16;
 // Returns the text if it is short enough for a token, a cell or a laptop, or else "".
 std::string if_short(std::string text, std::size_t most_columns = kShortText);
-// Returns what the leader knows of the peer, or null.
-const raft::Progress* progress_of(const sim::NodeView& leader, raft::NodeId peer);
 
 // Returns the message without its place, and without the command of its entry. It is a dot if it
 // neither asks nor refuses, and tells its receiver nothing new. With `even_routine`, such a message

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/presenting/for_class/content_parts.h"
+#include "app/simulation/analysis/entry_history.h"
 #include "app/simulation/analysis/messages.h"
 
 namespace presenting {
@@ -219,7 +220,7 @@ void add_arrived(const Stage& stage, const picture::Count& count, std::vector<Me
     const auto lists = [&](const std::vector<raft::NodeId>& nodes) {
       return count.index == 0 && std::count(nodes.begin(), nodes.end(), peer.id) > 0;
     };
-    const raft::Progress* known = waits ? picture::progress_of(*asker, peer.id) : nullptr;
+    const raft::Progress* known = waits ? analysis::progress_of(*asker, peer.id) : nullptr;
     if (lists(asker->votes.granted)) {
       answer.kind = MessageKind::kYes;
     } else if (lists(asker->votes.rejected)) {

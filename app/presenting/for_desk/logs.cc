@@ -8,9 +8,9 @@
 #include "app/explaining/explain/row_note.h"
 #include "app/pictures/desk_picture/leadership.h"
 #include "app/pictures/signs/kept_entries.h"
-#include "app/pictures/signs/message_words.h"
 #include "app/presenting/for_class/content_parts.h"
 #include "app/simulation/analysis/entries.h"
+#include "app/simulation/analysis/entry_history.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/teller/labels.h"
@@ -69,7 +69,7 @@ std::optional<picture::Progress> progress_at_desk(const sim::ClusterView& view, 
   using enum picture::Progress::Sending;
   const sim::NodeView* leader = view.node(selected);
   if (leader == nullptr || !analysis::leads(*leader)) leader = view.node(view.leader);
-  const raft::Progress* known = leader == nullptr ? nullptr : picture::progress_of(*leader, peer);
+  const raft::Progress* known = leader == nullptr ? nullptr : analysis::progress_of(*leader, peer);
   if (known == nullptr) return std::nullopt;
   picture::Progress progress{known->match.value, known->next.value, kSnapshot};
   if (known->state == raft::ProgressState::kProbe) progress.sending = kProbes;

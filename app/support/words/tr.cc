@@ -1,7 +1,8 @@
 #include "app/support/words/tr.h"
 
-#include <algorithm>
 #include <unordered_map>
+
+#include "app/support/characters/lines.h"
 
 namespace words {
 
@@ -26,10 +27,7 @@ bool is_place(std::string_view text, std::size_t at) {
 Table read_table(std::string_view file) {
   Table table;
   std::string_view english;
-  for (std::size_t start = 0; start < file.size();) {
-    const std::size_t end = std::min(file.find('\n', start), file.size());
-    const std::string_view line = file.substr(start, end - start);
-    start = end + 1;
+  for (const std::string_view line : characters::lines_of(file)) {
     if (line.empty() || line.front() == '#') continue;
     if (line.front() != '\t') {
       english = line;

@@ -8,6 +8,7 @@
 #include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/window.h"
 #include "app/pictures/scene/theme.h"
+#include "app/support/characters/lines.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/new_file.h"
@@ -121,10 +122,8 @@ Settings parse_settings(std::string_view text, const Settings& before,
   Settings settings = before;
   std::string section;
   int number = 0;
-  for (std::size_t start = 0; start < text.size();) {
-    const std::size_t end = std::min(text.find('\n', start), text.size());
-    const std::string_view line = characters::shown_part(text.substr(start, end - start));
-    start = end + 1;
+  for (const std::string_view written : characters::lines_of(text)) {
+    const std::string_view line = characters::shown_part(written);
     ++number;
     if (line.empty() || line.front() == '#' || line.front() == ';') continue;
     const auto remark = [&](const std::string& what) {

@@ -19,7 +19,6 @@ using scene::Anchor;
 using scene::Box;
 using scene::Color;
 using scene::Face;
-using scene::Paint;
 using scene::Style;
 
 namespace {

@@ -7,7 +7,6 @@ namespace story {
 namespace {
 
 using words::phrase;
-using words::Phrase;
 
 Choice success_choice(const sim::RequestView& request, bool stuck) {
   if (sim::is_read(request.request.operation)) {

@@ -1,6 +1,5 @@
 // The command palette, in which the user finds any action by typing a part of its name.
 #include <algorithm>
-#include <cctype>
 #include <cstdint>
 
 #include "app/front_ends/window/common/dialog_box.h"
@@ -18,6 +17,7 @@
 #include "app/simulation/scenario/other_words.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
+#include "app/support/characters/unicode.h"
 #include "raft/node_name.h"
 
 namespace ui {
@@ -45,11 +45,6 @@ struct Item {
   PaletteMatch match = PaletteMatch::kNone;
 };
 
-std::string lowered(std::string text) {
-  for (char& c : text) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return text;
-}
-
 // True if `hay` contains every word of the query.
 bool fits(const std::string& hay, const std::string& query) {
   for (std::size_t start = 0; start < query.size();) {
@@ -65,10 +60,12 @@ std::string database_name(raft::NodeId node) { return raft::node_name(node) + ".
 
 PaletteMatch palette_match(const Item& item, const std::string& query) {
   using enum PaletteMatch;
-  const std::string names = lowered(item.label + " " + item.line + " " + item.also);
+  const std::string names =
+      characters::in_small_letters(item.label + " " + item.line + " " + item.also);
   if (names.starts_with(query)) return kBeginning;
   if (fits(names, query)) return item.is_lesson ? kLessonTitle : kLabel;
-  if (!fits(names + " " + lowered(item.name + " " + item.tip), query)) return kNone;
+  if (!fits(names + " " + characters::in_small_letters(item.name + " " + item.tip), query))
+    return kNone;
   if (!item.why_off.empty()) return kDisabled;
   return fits(item.name, query) ? kName : kTip;
 }
@@ -109,7 +106,7 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
                    OpenFile{entry.path}});
     all.back().is_lesson = true;
   }
-  const std::string query = lowered(text.substr(0, 200));
+  const std::string query = characters::in_small_letters(text.substr(0, 200));
   // "kill" also finds what "crash" finds.
   const std::string usual = scenario::usual_verb(query).text;
   std::vector<Item> out;

@@ -18,7 +18,6 @@
 namespace ui {
 namespace {
 
-using scene::Anchor;
 using scene::Box;
 
 double ticks_of(sim::Instant at) { return static_cast<double>(at.millis) / 1000; }
