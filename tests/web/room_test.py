@@ -247,12 +247,12 @@ class InChromium(unittest.TestCase):
         ann.picture("at-home")
 
     def test_a_reload_keeps_the_lecturers_slide_and_the_votes(self):
-        for name in ("lecture", "1", "tests/room/two-questions.md"):
+        for name in (STORED_LECTURE, "1", "tests/room/two-questions.md"):
             with self.subTest(name):
                 self.lecture_with_reloads(name)
 
     def lecture_with_reloads(self, name):
-        room, user, own = self.room(), self.user, name.endswith(".md")
+        room, user, own = self.room(), self.user, not name.isdigit()
         lecturer = Tab(user, f"{room.address}program{'' if own else '?lesson=' + name}#room={room.key}", 1280, 720, touch=False)
         user.ready()
         if own:
