@@ -124,6 +124,10 @@ std::vector<Message>& Raft::outbox_of(MessageType type, NodeId to) {
 void Raft::reset_timer() {
   timer_.elapsed = 0;
   timer_.limit = config_.election_tick + config_.rng.below(config_.election_tick);
+  // A node with a slow disk and a short timeout would win and step down for ever. From the second
+  // time on, it doubles its timeout until a faster node wins.
+  constexpr unsigned kMostDoublings = 10;
+  if (stalls_ > 1) timer_.limit <<= std::min(stalls_ - 1, kMostDoublings);
   limit_is_outdated_ = false;
 }
 
@@ -139,6 +143,8 @@ void Raft::set_may_lead(bool may_lead, Reason reason) {
   may_not_lead_because_ = reason;
   if (halted_ != nullptr || may_lead || role_ == Role::kFollower) return;
   does(Rule::kDiskEndsOffice);
+  if (reason == Reason::kDiskStalled) ++stalls_;
+  if (wrong(Mistake::kSlowLeaderStepsDown)) stalls_ = 0;
   become_follower(term_, kNoNode, reason, kNoNode);
 }
 

@@ -303,6 +303,7 @@ class Raft {
   std::vector<ReadState> read_states_;
   const char* halted_ = nullptr;
   bool may_lead_ = true;
+  unsigned stalls_ = 0;  // how often a stalled disk has ended its office since it last followed
   Reason may_not_lead_because_ = Reason::kNone;
 
   std::vector<Message> messages_;             // may be sent at once

@@ -39,6 +39,7 @@ void Raft::handle_leaders_request(const Message& request) {
 
 // A candidate steps down, a follower records the leader, and the election timer is reset.
 void Raft::follow(const Message& message) {
+  stalls_ = 0;
   if (asks(Rule::kCandidateYields, role_ != Role::kFollower, message)) {
     become_follower(term_, message.from, Reason::kLeaderHeard, message.from);
   } else if (leader_ != message.from) {

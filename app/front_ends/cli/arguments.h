@@ -29,6 +29,7 @@ class Arguments {
   bool has(std::string_view option) const { return options_.count(std::string(option)) != 0; }
   std::optional<std::string> value(std::string_view option) const;
   const std::vector<std::string>& rest() const { return rest_; }
+  std::vector<std::string>& rest() { return rest_; }
 
   // These parse an option's value. Errors: kInvalidArgument, naming the option and the value.
   using Number = std::optional<std::uint64_t>;
