@@ -97,6 +97,8 @@ crash n3
 change +n4 +n5 -n1 -n2
 until leader n4 or leader n5 within 200
 until converged
+set n4 election-tick 30
+set n5 election-tick 30
 clock n3 2/1
 restart n3
 partition {n3}

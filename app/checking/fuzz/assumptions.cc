@@ -114,9 +114,6 @@ std::vector<sim::Command> timely_options(const sim::ClusterView& view, std::uint
     set_if(has.apply_latency > sim::ticks(1) && has.max_committed_size > 0, "max-committed-size",
            0);
   }
-  const sim::Duration usual = sim::ClusterConfig{}.client_timeout;
-  if (view.config.client_timeout != usual)
-    out.emplace_back(sim::SetOption{{}, "client-timeout", sim::short_text(usual)});
   return out;
 }
 

@@ -6,6 +6,7 @@
 
 #include "app/checking/experiment/script.h"
 #include "app/checking/fuzz/assumptions.h"
+#include "app/simulation/analysis/majority.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/session/own_program.h"
 #include "raft/node_name.h"
@@ -164,10 +165,11 @@ class Operator {
   std::optional<std::string> heal() {
     try_to(session_, sim::Workload{});
     mend_network_and_traps(session_);
+    try_to(session_, sim::SetOption{{}, "client-timeout", "20"});
     look_after_nodes();
     const auto is_broken = [](const sim::NodeView& node) { return !repairs_of(node).empty(); };
     if (std::any_of(nodes().begin(), nodes().end(), is_broken) ||
-        !timely_options(session_.view(), sim::kAllNodes).empty()) {
+        !timely_options(view(), sim::kAllNodes).empty()) {
       if (auto still = await_service("beside a minority that is not sound")) return still;
     }
     repairs_all_ = true;
@@ -205,10 +207,9 @@ class Operator {
       return !is_repaired(node) &&
              (repairs_all_ ? raft::is_member : raft::is_voter)(members, node.id);
     };
-    while (std::any_of(nodes().begin(), nodes().end(), is_left)) {
-      raft::Votes votes;
-      for (const sim::NodeView& node : nodes()) votes.emplace_back(node.id, works(node));
-      if (!repairs_all_ && raft::vote_result(members, votes) == raft::VoteResult::kWon) return;
+    const auto counts = [this](sim::NodeId id) { return works(*view().node(id)); };
+    while (std::any_of(nodes().begin(), nodes().end(), is_left) &&
+           (repairs_all_ || !analysis::tally(members, counts).is_majority())) {
       const sim::NodeView& next = first_by([&](const sim::NodeView& node) {
         return std::tuple(is_left(node), repairs_of(node).empty(), node.applied);
       });
@@ -238,8 +239,7 @@ class Operator {
       try_to(session_, sim::Crash{node.id});
     }
     if (sound_ == before) return;
-    for (const sim::Command& command : timely_options(session_.view(), sound_))
-      try_to(session_, command);
+    for (const sim::Command& command : timely_options(view(), sound_)) try_to(session_, command);
   }
 
   // Runs until `missing_now` returns nothing, a property is violated, or the time is up.
