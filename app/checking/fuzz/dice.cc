@@ -131,6 +131,7 @@ std::vector<sim::SetOption> Dice::first_options(const sim::ClusterView& view) {
   view_ = &view;
   std::vector<sim::SetOption> out;
   for (const sim::OptionValue& known : options_) {
+    if (known.key == "read-mode") out.push_back({{}, "check-quorum", "on"});  // a lease needs it
     for (std::uint64_t times = rng_.between(1, 2); times > 0; --times) out.push_back(option(known));
   }
   return out;
