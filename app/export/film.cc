@@ -8,7 +8,9 @@
 #include "app/export/picture.h"
 #include "app/export/story_film.h"
 #include "app/export/walk.h"
+#include "app/simulation/session/position_text.h"
 #include "app/support/files/new_file.h"
+#include "app/support/files/old_text.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
 #include "app/support/os/process.h"
@@ -32,10 +34,10 @@ class Camera {
         seen_(fonts) {}
 
   // Returns false if the picture is the one that it has already.
-  bool look_at(const scene::DisplayList& list, double scale) {
+  Result<bool> look_at(const scene::DisplayList& list, double scale, const std::string& place) {
     if (list.looks_as(seen_)) return false;
     seen_ = list;
-    draw(list, canvas_.to, fonts_, scale, true);
+    RAFT_TRY(draw(list, canvas_.to, fonts_, scale, true, place));
     cairo_surface_flush(canvas_.surface);
     return true;
   }
@@ -64,14 +66,13 @@ Status write_story_film(session::Session& session, Options options, FontSet& fon
   const std::vector<Shot>& shots = story.shots();
   film.frames = story.frames();
   film.skips_frames = true;
-  RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
   // This file is never finished, so it leaves no trace.
   RAFT_TRY_ASSIGN(const files::NewFile chapters, files::NewFile::begin(path + ".chapters"));
   if (!gif) {
     film.chapters = chapters.place();
     RAFT_TRY(files::write_file(film.chapters, chapters_text(options, shots)));
   }
-  RAFT_TRY_ASSIGN(Encoder encoder, Encoder::start(film, file.place()));
+  RAFT_TRY_ASSIGN(Encoder encoder, Encoder::start(film, path));
   Camera camera(std::move(encoder), fonts, film.width, film.height);
   scene::DisplayList list(fonts);
   std::uint64_t shot = 0;  // the last frame that went to ffmpeg
@@ -80,7 +81,8 @@ Status write_story_film(session::Session& session, Options options, FontSet& fon
     bool changed = false;
     if (!story.rests()) {
       story.draw(list, session);
-      changed = camera.look_at(list, static_cast<double>(scale));
+      const std::string slide = "slide " + std::to_string(story.page() + 1);
+      RAFT_TRY_ASSIGN(changed, camera.look_at(list, static_cast<double>(scale), slide));
     }
     if (changed || Encoder::needs_frame(film, frame, shot)) {
       RAFT_TRY(camera.shoot(frame));
@@ -90,10 +92,11 @@ Status write_story_film(session::Session& session, Options options, FontSet& fon
       return Error{Code::kUnavailable, "cancelled"};
   }
   RAFT_TRY(camera.finish());
-  RAFT_TRY(file.finish());
   if (gif) return ok();
-  return files::write_file(os::text_of(std::filesystem::path(path).replace_extension(".vtt")),
-                           captions_text(options, shots));
+  const std::string captions = os::text_of(std::filesystem::path(path).replace_extension(".vtt"));
+  RAFT_TRY(files::keeping_old_text(
+      captions, [&] { return files::write_file(captions, captions_text(options, shots)); }));
+  return ok();
 }
 
 }  // namespace
@@ -112,13 +115,15 @@ Status write_film(session::Session& session, const Options& options, const Range
   Picture picture(**fonts, options, range, session.recording());
   const int width = picture.width(), height = picture.height();
 
-  // Open the file first, so that a bad path is reported before anything is drawn.
-  RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
   RAFT_TRY_ASSIGN(Encoder encoder,
                   Encoder::start({width, height, options.fps, options.format == Format::kGif,
                                   film_frames(options, range)},
-                                 file.place()));
+                                 path));
   Camera camera(std::move(encoder), **fonts, width, height);
+  const auto look = [&] {
+    const std::string place = session::position_text(session.position());
+    return camera.look_at(picture.build(session), picture.scale(), place);
+  };
   RAFT_TRY(approach(session, range.from));
   const std::uint64_t moving = moving_frames(options, range), all = film_frames(options, range);
   for (std::uint64_t i = 0; i <= moving; ++i) {
@@ -126,17 +131,16 @@ Status write_film(session::Session& session, const Options& options, const Range
         i == moving ? range.to.at
                     : range.from.at + sim::Duration{i * options.millis_per_second / options.fps};
     if (i > 0 || moving == 0) RAFT_TRY(run_on(session, at, range.to, i == moving));
-    camera.look_at(picture.build(session), picture.scale());
+    RAFT_TRY(look());
     RAFT_TRY(camera.shoot(i));
     if (progress && !progress(i * 1000 / all)) return Error{Code::kUnavailable, "cancelled"};
   }
   for (std::uint64_t i = moving + 1; i < all; ++i) {
     // The class picture still comes to rest.
-    if (options.view == View::kClass) camera.look_at(picture.build(session), picture.scale());
+    if (options.view == View::kClass) RAFT_TRY(look());
     RAFT_TRY(camera.shoot(i));
   }
-  RAFT_TRY(camera.finish());
-  return file.finish();
+  return camera.finish();
 }
 
 }  // namespace exporter

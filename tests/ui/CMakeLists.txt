@@ -56,6 +56,7 @@ raftarium_test(ui_test
   movement_test.cc
   needs_test.cc
   node_page_test.cc
+  older_rules_test.cc
   open_test.cc
   own_core_test.cc
   pages_fit_test.cc
@@ -79,6 +80,7 @@ raftarium_test(ui_test
   frame_clock_test.cc
   mac_test.cc
   manual_test.cc
+  ${PROJECT_SOURCE_DIR}/app/front_ends/web/class_state.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/input.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/description.cc
   LIBS ui_harness pages network GTest::gmock)

@@ -169,7 +169,7 @@ std::string ready_rules_hint(std::string_view printed) {
 
 std::string ready_rules_hint_for_file(const std::string& name) {
   if (files::is_stream(name)) return "";
-  const auto text = files::read_text_file(name, session::kMaxFileBytes);
+  const auto text = files::read_rough_text(name, session::kMaxFileBytes);
   return text ? ready_rules_hint(*text) : "";
 }
 

@@ -10,8 +10,8 @@
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
 #include "app/front_ends/cli/why_output.h"
+#include "app/front_ends/cli/written_files.h"
 #include "app/support/files/text_file.h"
-#include "app/support/files/whole_file.h"
 
 namespace cli {
 namespace {
@@ -82,7 +82,7 @@ void try_for_a_while(script::Trials& trials, script::Trials::Only only, Interrup
 
 Status write_cured(const std::string& out, const std::string& text, const script::Trials* trials) {
   if (trials != nullptr && trials->cure())
-    return or_file_error(files::write_file(out, script::with_cure(text, *trials->cure())));
+    return write_text(out, script::with_cure(text, *trials->cure()));
   message(out + " was not written, because no option is known to change the result");
   return ok();
 }
@@ -177,7 +177,6 @@ Result<Exit> why_failed(const Arguments& arguments, const std::string& out) {
   judge_suspects(explanation, trials);
   if (!as_json) print_explanation(explanation, parts, trials);
   remark(experiment::known_faults_remark(*runner.session(), experiment::RulesFrom::kScenario));
-  if (!interrupt.came()) tell_if_older_rules_pass(arguments, text, options.run.seed);
   try_for_a_while(trials, script::Trials::Only::kSeeds, interrupt);
   interrupt.forget();
   as_json ? print_failure_json(verdict, parts, explanation, &trials) : print_trials(trials);

@@ -1,6 +1,5 @@
 #include "app/front_ends/web/kept_lectures.h"
 
-#include <filesystem>
 #include <map>
 #include <set>
 #include <string>
@@ -8,6 +7,7 @@
 #include <vector>
 
 #include "app/front_ends/web/browser.h"
+#include "app/front_ends/web/class_state.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/features/lectures/editor/lecture_editor.h"
 #include "app/simulation/own_core/base64.h"
@@ -78,10 +78,7 @@ std::string store_lecture_files(const std::vector<std::string>& wanted) {
 
 void restore_lecture_files() {
   for (const auto& [path, bytes] : stored_lecture_files()) {
-    std::error_code ignored;
-    if (std::filesystem::exists(path, ignored)) continue;
-    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
-    if (files::write_file(path, bytes)) note_lecture_file(path, bytes);
+    if (restore_missing_file(path, bytes)) note_lecture_file(path, bytes);
   }
 }
 

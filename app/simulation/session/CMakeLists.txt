@@ -26,14 +26,12 @@ raftarium_library(session
   milestones.cc
   narration.cc
   next_set.cc
-  older_rules.cc
   own_program.cc
   printed.cc
   record_file.cc
   record_log.cc
   recording.cc
   recording_file.cc
-  recording_name.cc
   recording_write.cc
   replace_branch.cc
   replay.cc

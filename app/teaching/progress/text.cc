@@ -107,7 +107,7 @@ void print_lesson(const std::string& name, const LessonLearnt& lesson, std::stri
 Read read_learnt(std::string_view kept) {
   Read out;
   // An editor may have saved the file in another encoding.
-  const auto plain = files::plain_text(std::string(kept));
+  const auto plain = files::rough_text(std::string(kept));
   if (!plain || (plain->empty() && !kept.empty())) return {{}, kVersion, 1};
   for (const std::string_view line : lesson::lines_of(*plain)) {
     if (lesson::trimmed(line).empty()) continue;
@@ -124,8 +124,7 @@ Read read_learnt(std::string_view kept) {
 
 std::string print_learnt(const Learnt& learnt) {
   if (learnt.empty()) return "";
-  const std::uint64_t version = learnt.practice.empty() ? 1 : kVersion;
-  std::string out = json::Object{{"raftarium", kFormat}, {"version", version}}.text() + '\n';
+  std::string out = json::Object{{"raftarium", kFormat}, {"version", kVersion}}.text() + '\n';
   for (const auto& [name, lesson] : learnt.lessons) print_lesson(name, lesson, out);
   for (const auto& [name, puzzle] : learnt.puzzles) {
     out += json::Object{{"puzzle", name}, {"moves", puzzle.moves}, {"at", puzzle.at}}.text() + '\n';

@@ -21,12 +21,6 @@ bool lies_in(const std::string& path, const std::string& folder) {
   return !folder.empty() && os::resolved(path).starts_with(os::resolved(folder) + "/");
 }
 
-Result<std::string> text_of_file(const std::string& path, const std::string& bytes) {
-  Result<std::string> text = files::plain_text(bytes);
-  if (!text) return Error{text.error().code, path + ": " + text.error().message};
-  return text;
-}
-
 }  // namespace
 
 TextWork::TextWork(UiState& state, Leaving& leaving, Writing kind, std::string ending)
@@ -42,8 +36,9 @@ Status TextWork::open(const std::string& path) {
   if (lies_in(whole, folder_) && split_path(whole).rest.starts_with(kSparePrefix))
     return recover(whole);
   RAFT_TRY_ASSIGN(std::string bytes, files::read_file(path, most_bytes()));
-  RAFT_TRY_ASSIGN(const std::string read, text_of_file(path, bytes));
-  RAFT_TRY(take(read, path));
+  const Result<std::string> read = files::plain_text(bytes);
+  if (!read) return Error{read.error().code, path + ": " + read.error().message};
+  RAFT_TRY(take(*read, path));
   remember(whole);
   begin({whole, !lies_in(whole, lesson::lessons_folder()), text(), std::move(bytes)});
   return ok();
@@ -51,7 +46,7 @@ Status TextWork::open(const std::string& path) {
 
 Status TextWork::recover(const std::string& spare) {
   RAFT_TRY_ASSIGN(const std::string bytes, files::read_file(spare, most_bytes()));
-  RAFT_TRY_ASSIGN(const std::string read, text_of_file(spare, bytes));
+  RAFT_TRY_ASSIGN(const std::string read, files::rough_text(bytes));
   const std::string source = note_of(spare).source;
   RAFT_TRY(take(read, source.empty() ? spare : source));
   const bool writable = inherit(spare).writable, own = is_in_use(spare);

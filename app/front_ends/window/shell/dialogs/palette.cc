@@ -1,6 +1,5 @@
 // The command palette, in which the user finds any action by typing a part of its name.
 #include <algorithm>
-#include <cctype>
 #include <cstdint>
 
 #include "app/front_ends/window/common/dialog_box.h"
@@ -18,6 +17,7 @@
 #include "app/simulation/scenario/other_words.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
+#include "app/support/characters/unicode.h"
 #include "raft/node_name.h"
 
 namespace ui {
@@ -38,41 +38,12 @@ struct Item {
   std::string label;
   Request request;
   std::string line{}, key{}, why_off{};
-  std::string also{};         // the English label and a former name; these are searched too
+  std::string also{};         // the English label, which is searched too
   std::string name{}, tip{};  // of its action; these are searched too
   raft::NodeId database{};    // if set, the item saves this node's database instead
   bool is_lesson = false;
   PaletteMatch match = PaletteMatch::kNone;
 };
-
-// What earlier releases called an action. It is never shown, but still finds the action.
-struct FormerName {
-  Action action;
-  const char* name = "";
-};
-constexpr FormerName kFormerNames[] = {
-    {action::kDemo, tr_later("Demo mode")},
-    {action::kProjector, tr_later("Projector")},
-    {action::kEndLecture, tr_later("playlist")},
-    {action::kMakeLesson, tr_later("Make a lesson of this run")},
-    {action::kOwnSheet, tr_later("Put these logs on a sheet")},
-    {action::kCopyLink, tr_later("Copy link")},
-    {action::kCopyLinkSaying, tr_later("Copy link with a sentence…")}};
-
-// Returns the English label, and any former name in English and in the window's language.
-std::string other_names_of(const ActionInfo& row) {
-  std::string names(row.label);
-  for (const FormerName& former : kFormerNames) {
-    if (former.action == row.action)
-      names += " " + std::string(former.name) + " " + tr(former.name);
-  }
-  return names;
-}
-
-std::string lowered(std::string text) {
-  for (char& c : text) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return text;
-}
 
 // True if `hay` contains every word of the query.
 bool fits(const std::string& hay, const std::string& query) {
@@ -89,10 +60,12 @@ std::string database_name(raft::NodeId node) { return raft::node_name(node) + ".
 
 PaletteMatch palette_match(const Item& item, const std::string& query) {
   using enum PaletteMatch;
-  const std::string names = lowered(item.label + " " + item.line + " " + item.also);
+  const std::string names =
+      characters::in_small_letters(item.label + " " + item.line + " " + item.also);
   if (names.starts_with(query)) return kBeginning;
   if (fits(names, query)) return item.is_lesson ? kLessonTitle : kLabel;
-  if (!fits(names + " " + lowered(item.name + " " + item.tip), query)) return kNone;
+  if (!fits(names + " " + characters::in_small_letters(item.name + " " + item.tip), query))
+    return kNone;
   if (!item.why_off.empty()) return kDisabled;
   return fits(item.name, query) ? kName : kTip;
 }
@@ -102,8 +75,8 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
   for (const ActionInfo& row : action_table()) {
     if (row.action == action::kPalette || row.action == action::kEscape) continue;
     all.push_back({tr(row.label), row.action, c.line_of(row.action),
-                   working_key_of(row, c.state.shown), c.why_off(row.action), other_names_of(row),
-                   std::string(row.action.name),
+                   working_key_of(row, c.state.shown), c.why_off(row.action),
+                   std::string(row.label), std::string(row.action.name),
                    tr(row.what) + " " + std::string(row.what) + " " + std::string(row.more)});
   }
   const bool can_act = c.run.why_not(Needs::kActing).empty();
@@ -133,7 +106,7 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
                    OpenFile{entry.path}});
     all.back().is_lesson = true;
   }
-  const std::string query = lowered(text.substr(0, 200));
+  const std::string query = characters::in_small_letters(text.substr(0, 200));
   // "kill" also finds what "crash" finds.
   const std::string usual = scenario::usual_verb(query).text;
   std::vector<Item> out;
