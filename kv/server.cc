@@ -144,8 +144,8 @@ void Server::propose(Answer answer, const Header& header, Command command) {
   if (wrong(Mistake::kSlowLeaderStepsDown)) return;
   // A hanging disk keeps max_uncommitted_size exceeded, and watch_disk() needs a new entry to time
   // the others. An empty one always fits.
-  const bool all_timed =
-      pace_.ticks > election_tick_ && pace_.open.empty() && pace_.seen == node_->last_index();
+  const bool all_timed = ticks_waiting_for_disk_ > election_tick_ && pace_.open.empty() &&
+                         pace_.seen == node_->last_index();
   if (admitted && all_timed) (void)node_->propose({});
 }
 

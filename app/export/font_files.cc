@@ -9,6 +9,7 @@
 #include <optional>
 #include <vector>
 
+#include "app/support/characters/unicode.h"
 #include "app/support/files/program_files.h"
 #include "app/support/os/paths.h"
 #include "app/support/os/system.h"
@@ -61,19 +62,10 @@ std::size_t face_index(scene::Face face, int weight) {
 }
 
 char32_t next_character(std::string_view& text, int& bytes) {
-  const auto byte = [&](std::size_t i) {
-    return i < text.size() ? static_cast<unsigned char>(text[i]) : 0u;
-  };
-  const unsigned head = byte(0);
-  bytes = head < 0x80 ? 1 : head < 0xE0 ? 2 : head < 0xF0 ? 3 : 4;
-  char32_t out = head;
-  if (bytes > 1) {
-    out = head & (0xFFu >> (bytes + 1));
-    for (int i = 1; i < bytes; ++i) out = out << 6 | (byte(static_cast<std::size_t>(i)) & 0x3Fu);
-  }
-  bytes = std::min(bytes, static_cast<int>(text.size()));
+  const characters::Character next = characters::character_at(text, 0);
+  bytes = std::max(1, static_cast<int>(next.bytes));
   text.remove_prefix(static_cast<std::size_t>(bytes));
-  return out;
+  return next.bytes == 0 ? kMissing : next.code;
 }
 
 Result<const FontData*> font_for(const FaceFile& face) {

@@ -23,8 +23,14 @@ struct Glyph {
 };
 
 // The scripts from Hebrew to Sinhala run from right to left, or join their letters. A font that
-// replaces ours may have them, but we only put one glyph after the other.
-bool needs_shaping(char32_t character) { return character >= 0x0590 && character <= 0x0DFF; }
+// replaces ours may have them, but we only put one glyph after the other. Flags and skin tones
+// would have to be joined, too.
+bool needs_shaping(char32_t character) {
+  const auto is_in = [character](char32_t first, char32_t last) {
+    return character >= first && character <= last;
+  };
+  return is_in(0x0590, 0x0DFF) || is_in(0x1F1E6, 0x1F1FF) || is_in(0x1F3FB, 0x1F3FF);
+}
 
 // Cairo's caches can use a face after its FontSet is gone, so Cairo frees it. Each face has a
 // library of its own, and freeing that frees the face.

@@ -1,6 +1,7 @@
 """No output destroys a user's work."""
 import os
 import shutil
+import sqlite3
 import sys
 import unittest
 from pathlib import Path
@@ -85,6 +86,18 @@ class Outputs(CliCase):
                 self.ok(line, name)
                 self.ok(line, name)
         self.assertEqual(list(self.here.glob("*.before*")), [])
+
+    def test_the_database_of_another_program_stays(self):
+        grades = sqlite3.connect(self.here / "grades.sqlite")
+        grades.execute("CREATE TABLE grades(name)")
+        grades.close()
+        before = (self.here / "grades.sqlite").read_bytes()
+        self.assertEqual(self.call("disk extract a.raftrec --node n1 grades.sqlite").exit, 2)
+        self.assertEqual((self.here / "grades.sqlite").read_bytes(), before)
+
+    def test_a_schedule_replaces_its_own_interaction_file(self):
+        for _ in range(2):
+            self.ok("explore --until leader_n1 --out early.txt")
 
     def test_no_writer_replaces_what_its_job_reads(self):
         self.ok("export a.raftrec --png wall.png --size 320x180")

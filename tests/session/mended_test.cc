@@ -61,8 +61,8 @@ TEST(Mended, ARetryAfterAThousandOtherClientsTakesEffectOnce) {
 }
 
 TEST(Mended, MoreNewClientsAtOnceThanSessionsAllSucceed) {
-  const Session run = finished_run("set session-limit 10\ncampaign n1\nuntil converged\n" +
-                                   appends_of(200) + "tick 5\nexpect last n1 = 201\n");
+  Session run = finished_run("set session-limit 10\ncampaign n1\nuntil converged\n" +
+                             appends_of(200) + "tick 5\nexpect last n1 = 201\n");
   for (const sim::RequestView& request : run.view().requests)
     EXPECT_EQ(request.outcome, sim::Outcome::kOk) << request.id;
 }
@@ -71,10 +71,24 @@ TEST(Mended, ACrashAmidMoreClientsThanSessionsRepeatsNoWrite) {
   const std::string text =
       "set session-limit 10\ncampaign n1\nuntil converged\n" + appends_of(40) +
       "until durable n2 = 41 and durable n3 = 41\ncrash n1\ntick 200\nexpect linearizable\n";
-  const Session run = finished_run(text);
+  Session run = finished_run(text);
   ASSERT_EQ(run.view().node({2})->rows->size(), 40U);
   for (const auto& [key, row] : *run.view().node({2})->rows) EXPECT_EQ(row.value, "a") << key;
   EXPECT_NE(run_scenario_text("rules 8\n" + text, "test", {}).exit, Exit::kOk);
+}
+
+// Empty entries that time a slow disk would make the leader compact for ever, and fill the limit.
+TEST(Mended, ASlowishDiskThatDropsWritesGetsNoEmptyEntries) {
+  std::string text =
+      "nodes 3\ncampaign n1\nuntil converged\nset log-gc-bytes 16\nset max-uncommitted-size 3\nset "
+      "n1 sync-latency 8\n";
+  for (int i = 0; i < 300; ++i) text += "put x 1 via n1\ntick 1\n";
+  Session run = finished_run(text + "tick 20\n");
+  std::uint64_t last_done = 0;
+  for (const sim::RequestView& request : run.view().requests) {
+    if (request.outcome == sim::Outcome::kOk) last_done = request.id;
+  }
+  EXPECT_GE(last_done, 240U);
 }
 
 // The value is too long for a file in that folder.

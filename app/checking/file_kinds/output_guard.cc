@@ -12,6 +12,7 @@
 #include "app/support/files/text_file.h"
 #include "app/support/os/paths.h"
 #include "app/support/words/tr.h"
+#include "storage/schema.h"
 
 namespace file_kinds {
 namespace {
@@ -58,6 +59,16 @@ bool is_certain(const RecognisedFile& file) {
   return !file.boots && std::find(kVague.begin(), kVague.end(), file.kind) == kVague.end();
 }
 
+// SQLite keeps the application's id in bytes 68 to 71 of its header.
+bool is_nodes_database(const std::string& path) {
+  constexpr std::size_t kFirst = 68, kEnd = 72;
+  const std::string head = files::first_bytes(path, kEnd);
+  std::uint64_t id = 0;
+  for (std::size_t at = kFirst; at < head.size(); ++at)
+    id = id << 8U | static_cast<unsigned char>(head[at]);
+  return id == storage::kApplicationId;
+}
+
 }  // namespace
 
 bool same_file(const std::string& one, const std::string& other) {
@@ -84,12 +95,15 @@ Status guard_output(const Output& output, const std::vector<std::string>& reads)
   if (stamp.size == 0) return ok();
   const std::string target = os::resolved(path);
   const RecognisedFile old = recognise_file(target);
-  if (old.kind != FileKind::kUnknown && old.kind == kind_of_output(output, ending)) return ok();
+  const bool foreign = old.kind == FileKind::kDatabase && !is_nodes_database(target);
+  if (old.kind != FileKind::kUnknown && old.kind == kind_of_output(output, ending) && !foreign)
+    return ok();
   if (!is_certain(old) && (usual_ending(target) == ending || begins_like(path, ending)))
     return ok();
-  return Error{Code::kIo,
-               tr("{1}: the output would overwrite {2}; choose a new name that ends in {3}", path,
-                  is_certain(old) ? name_of(old.kind) : tr("a file of another kind"), ending)};
+  return Error{
+      Code::kIo,
+      tr("{1}: the output would overwrite {2}; choose a new name that ends in {3}", path,
+         is_certain(old) && !foreign ? name_of(old.kind) : tr("a file of another kind"), ending)};
 }
 
 }  // namespace file_kinds

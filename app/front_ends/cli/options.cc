@@ -270,7 +270,7 @@ constexpr std::array kExploreOptions = {
     OptionSpec{"--memory", "SIZE", "the most memory to use, such as 500M (default 4G)"},
     OptionSpec{"--jobs", "J", "use J threads (default: one for each processor core)"},
     OptionSpec{"--shard", "I/N", "search only part I of N, so that machines can share the work"},
-    OptionSpec{"--out", "OUT.scenario", "save the schedule that is found as a scenario"},
+    OptionSpec{"--out", "OUT.scenario|.txt", "save the schedule that is found as a scenario"},
     OptionSpec{"--json", "", "print one line of JSON instead of text"},
 };
 

@@ -15,6 +15,7 @@
 #include "app/front_ends/window/state/recent.h"
 #include "app/front_ends/window/state/run_text.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/folder_boot.h"
 #include "app/simulation/session/folder_repair.h"
 #include "app/simulation/session/journal.h"
@@ -351,7 +352,7 @@ Status Files::save(const std::string& path) {
 
 Status Files::save_database(raft::NodeId node, const std::string& path) {
   RAFT_TRY_ASSIGN(const std::string bytes, session_.cluster().database(node));
-  RAFT_TRY(files::write_file(path, bytes));
+  RAFT_TRY(session::write_database(path, bytes));
   hand_over(path);
   state_.notice = saved_words(path);
   return ok();

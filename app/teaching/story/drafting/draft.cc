@@ -15,6 +15,7 @@
 #include "app/support/files/named_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/os/paths.h"
+#include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/story/drafting/draft_text.h"
 #include "app/teaching/story/drafting/draft_work.h"
@@ -28,7 +29,6 @@
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/telling.h"
 #include "app/teaching/story/telling/wording.h"
-#include "raft/node_name.h"
 
 namespace story {
 namespace {
@@ -474,15 +474,21 @@ class Drafter {
 
 Status save(const std::string& path, const std::string& text, const session::DiskImages& images) {
   const lesson::Parsed parsed = lesson::parse_lesson(text, path);
-  for (std::size_t i = 0; parsed.lesson && parsed.lesson->disk_images && i < images.size(); ++i) {
-    RAFT_TRY_ASSIGN(const std::filesystem::path folder,
-                    files::named_by(path, *parsed.lesson->disk_images));
-    std::error_code failed;
-    std::filesystem::create_directories(folder, failed);
-    if (failed) return Error{Code::kIo, os::text_of(folder) + ": " + failed.message()};
-    RAFT_TRY(
-        files::write_file(os::text_of(folder / (raft::node_name({i + 1}) + ".sqlite")), images[i]));
-  }
+  if (!parsed.lesson || !parsed.lesson->disk_images || images.empty() ||
+      session::folder_has_images(path, *parsed.lesson->disk_images, images))
+    return files::write_file(path, text);
+  RAFT_TRY_ASSIGN(const std::string folder, files::named_by(path, *parsed.lesson->disk_images));
+  std::error_code failed;
+  std::filesystem::create_directories(folder, failed);
+  if (failed) return Error{Code::kIo, folder + ": " + failed.message()};
+  if (!std::filesystem::is_empty(folder, failed))
+    return Error{
+        Code::kIo,
+        words::tr(
+            "{1} has other files than this lesson's databases; save the lesson in another folder",
+            folder)};
+  for (std::size_t i = 0; i < images.size(); ++i)
+    RAFT_TRY(session::write_database(session::database_path(folder, i + 1), images[i]));
   return files::write_file(path, text);
 }
 
