@@ -6,6 +6,12 @@
 #include "kv/server.h"
 
 namespace kv {
+namespace {
+
+// Rounds are merged once the disk is full, or has finished no write for so long.
+constexpr std::uint64_t kTicksUntilMerging = 10;
+
+}  // namespace
 
 // Searches the rounds that will be finished together with the last write.
 Server::Outstanding* Server::find_waiting(const std::function<bool(Outstanding&)>& fits) {
@@ -20,6 +26,7 @@ Server::Outstanding* Server::find_waiting(const std::function<bool(Outstanding&)
 // round stands for this Ready, too. A user's program is told of each Ready.
 bool Server::joins_last_round(raft::Ready& ready) {
   if (wrong(Mistake::kEveryRoundWaits)) return false;
+  if (!disk_is_full_ && ticks_waiting_for_disk_ < kTicksUntilMerging) return false;
   if (outstanding_.empty() || node_->built_in() == nullptr) return false;
   std::erase_if(ready.messages_after_sync, [this](const raft::Message& message) {
     // The reply to a later heartbeat says all that the earlier reply does.
@@ -45,6 +52,7 @@ bool Server::joins_last_round(raft::Ready& ready) {
 // A leader repeats a chunk until it is answered. Only the newest answer needs to wait.
 bool Server::replaces_waiting_answer(ChunkAnswer& answer) {
   if (wrong(Mistake::kEveryRoundWaits)) return false;
+  if (!disk_is_full_ && ticks_waiting_for_disk_ < kTicksUntilMerging) return false;
   Outstanding* const earlier = find_waiting([&answer](const Outstanding& round) {
     return !round.of_raft && round.chunks.front().reply.to == answer.reply.to &&
            round.chunks.front().reply.number == answer.reply.number;

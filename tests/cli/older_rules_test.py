@@ -90,13 +90,13 @@ class KnownFaults(CliCase):
                 for arguments in (["run", file, "--record", recording], ["run", file, "--seeds", "1..2"], ["why", file, "failed"]):
                     err = self.run_cli(*arguments).err
                     self.assertEqual(err.count(remark), 1, err)
-                    self.assertIn("To play the new rules, change the line “rules” to “rules 8”.", err)
+                    self.assertIn("To play the new rules, change the line “rules” to “rules 9”.", err)
                 replayed = self.run_cli("replay", recording, "--scenario", self.path("b.scenario"))
                 self.assertEqual(replayed.exit, 5)
                 self.assertIn(remark, replayed.err)
                 self.assertIn("replay FILE --scenario OUT", replayed.err)
                 with open(self.path("b.scenario"), encoding="utf-8") as written:
-                    renewed = written.read().replace(f"rules {model}", "rules 8")
+                    renewed = written.read().replace(f"rules {model}", "rules 9")
                 self.assertEqual(self.run_cli("run", self.write("c.scenario", renewed)).exit, 0)
 
     def test_no_remark_if_something_else_explains_the_violation(self):

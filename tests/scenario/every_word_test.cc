@@ -46,6 +46,13 @@ transfer n2
 tick 10
 put u 1 via n2 term=0
 tick 5
+set session-limit 1
+hold c9->n2
+put s 1 as c9 via n2
+put t 1 via n2
+tick 3
+release c9->n2
+tick 2
 cut n2 n3
 transfer n3
 put w 1 via n2
@@ -105,10 +112,10 @@ std::vector<std::string> predicate_of_each_word() {
   }
   for (const sim::Outcome outcome : kOutcomes) {
     if (outcome == sim::Outcome::kRefused) continue;
-    out.push_back(for_some("result r", "= " + std::string(sim::outcome_name(outcome)), 12));
+    out.push_back(for_some("result r", "= " + std::string(sim::outcome_name(outcome)), 14));
   }
   for (const std::string_view reason : kRefusalWords) {
-    out.push_back(for_some("result r", "= refused " + std::string(reason), 12));
+    out.push_back(for_some("result r", "= refused " + std::string(reason), 14));
   }
   return out;
 }
