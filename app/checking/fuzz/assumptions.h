@@ -16,7 +16,8 @@
 // - in the end, messages and heartbeats beat every election timeout, and no wait is endless (paper
 //   section 5.6). Clocks and timeouts may still differ;
 // - a removed node runs for as long as it may be needed (thesis section 4.2.2). Then it is shut
-//   down, unless check-quorum makes the others ignore it (thesis section 4.2.3).
+//   down, unless the others ignore it, as they do with check-quorum and a leader (thesis
+//   section 4.2.3).
 #pragma once
 
 #include <cstdint>

@@ -228,8 +228,9 @@ class Operator {
           return std::tuple(works(node), is_voter(node.config, node.id), node.applied);
         }).config;
     repair(known);
-    const bool ignore_removed = std::all_of(
-        nodes().begin(), nodes().end(), [](const auto& node) { return node.options.check_quorum; });
+    const auto checks_quorum = [](const sim::NodeView& node) { return node.options.check_quorum; };
+    const bool ignore_removed = view().leader != raft::kNoNode &&
+                                std::all_of(nodes().begin(), nodes().end(), checks_quorum);
     for (std::size_t i = 0; i < nodes().size(); ++i) {
       const sim::NodeView& node = nodes()[i];
       if (is_member(newest, node.id) || is_member(known, node.id)) continue;
