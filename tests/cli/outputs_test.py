@@ -80,6 +80,12 @@ class Outputs(CliCase):
         self.refused("link.html: the output would overwrite a file of another kind", "export my.md --html link.html")
         self.refused("cannot have a scenario's name", "run a.scenario --record new.scenario")
 
+    def test_a_campaign_keeps_other_work_in_its_folder(self):
+        (self.here / "found").mkdir()
+        self.write("found/seed-44.raftrec", RUN)
+        self.refused("seed-44.raftrec: the output would overwrite a scenario",
+                     "fuzz --profile network --mistake vote-twice --seeds 44..44 --ticks 300 --out found")
+
     def test_each_writer_replaces_its_own_output(self):
         for number, (line, ending) in enumerate((WRITERS | BY_NAME).items()):
             for name in [f"{number}{ending}"] + [f"{number}.out"] * (line in WRITERS):

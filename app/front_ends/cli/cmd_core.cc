@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/checking/core_check/suite.h"
+#include "app/checking/file_kinds/output_guard.h"
 #include "app/explaining/step/own_lines.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
@@ -149,8 +150,9 @@ class SuitePrinter {
 
   Result<SavedFailure> save(const CheckRow& row, const std::optional<session::Session>& played) {
     if (!row_fails(row) || folder_.empty()) return SavedFailure{};
-    const std::string path =
-        os::text_of(std::filesystem::path(folder_) / (row.name + (played ? ".raftrec" : ".calls")));
+    const std::string ending = played ? ".raftrec" : ".calls";
+    const std::string path = os::text_of(std::filesystem::path(folder_) / (row.name + ending));
+    RAFT_TRY(file_kinds::guard_output({path, ending}));
     RAFT_TRY(played ? played->save(path) : files::write_file(path, row.calls));
     return played ? SavedFailure{.recording = path} : SavedFailure{.calls = path};
   }

@@ -224,7 +224,8 @@ class Findings {
     if (campaign_.folder.empty() || report.recording.empty()) return {};
     const std::string name = "seed-" + std::to_string(campaign_.seed(number)) + ".raftrec";
     const std::string path = os::text_of(std::filesystem::path(campaign_.folder) / name);
-    const Status written = files::write_file(path, report.recording);
+    Status written = file_kinds::guard_output({path, ".raftrec"});
+    if (written) written = files::write_file(path, report.recording);
     if (written) return path;
     problem_ = written.error().message;
     return {};

@@ -74,22 +74,9 @@ Status merge_font(ImFontAtlas& atlas, const exporter::FontData* font, float em,
   return ok();
 }
 
-// Decodes the first character of `text` if it has two or three bytes, as dashes and Chinese do.
-// Returns its length, or 0 for any other character, a stand-in or invalid UTF-8.
-std::size_t read_character(std::string_view text, int& character) {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-  const auto follows = [&](std::size_t i) { return i < text.size() && (byte(i) & 0xC0) == 0x80; };
-  if (byte(0) >= 0xC2 && byte(0) < 0xE0 && follows(1)) {
-    character = (byte(0) & 0x1F) << 6 | (byte(1) & 0x3F);
-    return 2;
-  }
-  // The lead bytes 0xE0 and 0xED need extra validation, so leave them to the slow path.
-  if (byte(0) > 0xE0 && byte(0) < 0xF0 && byte(0) != 0xED && follows(1) && follows(2)) {
-    character = (byte(0) & 0x0F) << 12 | (byte(1) & 0x3F) << 6 | (byte(2) & 0x3F);
-    const auto code = static_cast<std::uint32_t>(character);
-    return code >= kFirstStandIn && code < kEndStandIn ? 0 : 3;
-  }
-  return 0;
+// True if the font has the character under its own code, and not under a stand-in.
+bool is_drawn_as_it_is(char32_t code) {
+  return code >= 0x80 && code <= 0xFFFF && (code < kFirstStandIn || code >= kEndStandIn);
 }
 
 float advance_of(const ImFontBaked& glyphs, int character) {
@@ -257,14 +244,13 @@ float Fonts::width(std::string_view text, float size, scene::Face face, int weig
       ++at;
       continue;
     }
-    int character = 0;
-    const std::size_t length = read_character({at, static_cast<std::size_t>(end - at)}, character);
-    if (length == 0) {
+    const auto [code, length] = characters::character_at({at, end}, 0);
+    if (!is_drawn_as_it_is(code)) {
       const std::string shown = for_drawing(text);
       const char* const first = shown.data();
       return baked.font->CalcTextSizeA(pixels, FLT_MAX, 0, first, first + shown.size()).x / scale_;
     }
-    wide += advance_of(*baked.glyphs, character) * scale;
+    wide += advance_of(*baked.glyphs, static_cast<int>(code)) * scale;
     at += length;
   }
   return wide / scale_;
