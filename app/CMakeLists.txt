@@ -1,7 +1,7 @@
 set(folders
   support/os support/characters support/files support/words
   simulation/models simulation/own_core simulation/cluster simulation/analysis simulation/teller
-  simulation/checks simulation/scenario simulation/session
+  simulation/checks simulation/scenario simulation/decisions simulation/session
   checking/readers checking/interact checking/explore checking/experiment checking/fuzz checking/small_cases checking/core_check checking/drawn
   checking/file_kinds
   teaching/lesson teaching/progress teaching/puzzle teaching/exercises teaching/story teaching/story_cards teaching/own_lecture

@@ -72,7 +72,9 @@ optimise(cold COLD bench/bench.cc session/difference.cc session/disk_images.cc s
   session/link.cc session/link_file.cc session/narration.cc session/run_scenario.cc session/scenario_text.cc session/state_json.cc
   explore/interaction.cc explore/interaction_trace.cc explore/job.cc explore/question.cc explore/schedule.cc)
 optimise(cold COLD files own scenario interact small_cases core_check experiment fuzz lesson progress puzzle file_kinds own_lecture room host pages desk raftarium_cli)
-optimise(simulation HOT characters sim analysis check session explore bench readers/plain_json.cc readers/trace_lines.cc)
+optimise(cold COLD decisions/core_rules.cc decisions/server_rules.cc decisions/world_rules.cc decisions/rule_values.cc decisions/words.cc
+  decisions/follow.cc)
+optimise(simulation HOT characters sim analysis check decisions session explore bench readers/plain_json.cc readers/trace_lines.cc)
 optimise(pictures WARM words teller readers scene signs desk_picture class_picture log_drawings explain trace_run node_page presenting exporter ui/widgets)
 optimise(window COLD ui ui_window wall)
 if(NOT RAFTARIUM_BUNDLES)

@@ -33,6 +33,9 @@ Result<Server> Server::open(Options options, std::unique_ptr<Store> store, raft:
   server.counted_from_ = server.counted_to_ = server.compact_goal_;
   server.watch(options.watcher);
   server.does(Rule::kStarts);
+  if (server.watcher_ == nullptr) return server;
+  if (const auto stored = server.store_->initial_state(); stored && stored->lost_end)
+    server.does(Rule::kFindsDamage, stored->lost_end->index.value);
   return server;
 }
 
@@ -449,7 +452,11 @@ std::vector<std::pair<Ticket, raft::Index>> Server::awaiting_apply() const {
 }
 
 Result<std::optional<Applied>> Server::apply_committed() {
-  if (unwritten_apply_) return write_apply();
+  if (unwritten_apply_) {
+    does(Rule::kAppliesAgain, unwritten_apply_->what.first.value,
+         unwritten_apply_->what.last.value);
+    return write_apply();
+  }
   if (to_apply_.empty() || apply_waits_for_write()) return std::optional<Applied>();
   Applied done;
   done.entries = std::exchange(to_apply_, {});
@@ -497,7 +504,9 @@ Status Server::apply_entry(const raft::Entry& entry, ApplyWrite& write) {
       does(Rule::kRepeatedRequest, entry.index.value, command->client);
     bool skips_repeats = true;
     if (wrong(Mistake::kNoDedupe)) skips_repeats = false;
+    const std::size_t rows = write.rows.size(), sessions = write.sessions.size();
     output = machine_.apply(*command, entry.index, skips_repeats, write);
+    if (watcher_ != nullptr) report_effects(*command, entry.index, write, rows, sessions);
     if (const auto last = logged_.sequences.find(command->client);
         !is_read(command->op) && last != logged_.sequences.end() &&
         last->second <= command->sequence)
@@ -507,6 +516,17 @@ Status Server::apply_entry(const raft::Entry& entry, ApplyWrite& write) {
   }
   answer(entry.index, entry.term, output);
   return ok();
+}
+
+void Server::report_effects(const Command& command, raft::Index index, const ApplyWrite& write,
+                            std::size_t rows, std::size_t sessions) const {
+  // Only a client's write that has run gets a session.
+  if (write.sessions.size() > sessions && write.rows.size() == rows)
+    does(Rule::kChangesNoRow, index.value, command.client);
+  for (; sessions < write.sessions.size(); ++sessions) {
+    const auto& [client, session] = write.sessions[sessions];
+    if (!session) does(Rule::kDropsSession, index.value, client);
+  }
 }
 
 Result<std::optional<Applied>> Server::write_apply() {
@@ -533,6 +553,7 @@ Result<std::optional<Applied>> Server::write_apply() {
                   std::make_move_iterator(done.answers.end()));
   applied_ = done.what.last;
   if (done.what.compacted.value > 0) {
+    does(Rule::kCompacts, done.what.compacted.value);
     log_compacted(done.what.compacted, done.compacted_term);
   }
   node_->applied(applied_);
@@ -558,7 +579,9 @@ void Server::apply_change(const raft::Entry& entry, ApplyWrite& write) {
   const Result<raft::ConfChange> change = raft::decode_conf_change(entry.type, entry.data);
   if (!change) return;
   Result<raft::ConfState> config = node_->apply_conf_change(*change);
-  if (!config) return;
+  const bool out_of_order =
+      !config && change->leaves_joint() == node_->status().config.outgoing.empty();
+  if (asks(Rule::kImpossibleChange, !config, entry.index.value, out_of_order ? 1 : 0)) return;
   sender_.members_changed(*store_, *config);
   write.config = *std::move(config);
   write.conf_version = write.conf_version.value_or(store_->conf_version()) + 1;

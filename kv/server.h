@@ -328,6 +328,10 @@ class Server : private ServerState {
  private:
   Server(ServerState state, std::unique_ptr<Core> node, std::unique_ptr<Store> store);
 
+  // Reports the rules of the state machine for an entry that it has just applied. `rows` and
+  // `sessions` are the sizes of those lists in `write` before the entry.
+  void report_effects(const Command& command, raft::Index index, const ApplyWrite& write,
+                      std::size_t rows, std::size_t sessions) const;
   // These two mark a rule, as in the core. asks() returns `answer`.
   bool asks(Rule rule, bool answer, std::uint64_t first = 0, std::uint64_t second = 0) const {
     if (watcher_ != nullptr) [[unlikely]]

@@ -13,6 +13,7 @@ namespace kv {
 // are.
 enum class Rule : std::uint8_t {
   kStarts,
+  kFindsDamage,  // the index at which the log used to end
   // --- Requests
   kOtherStore,  // the node that the request names
   kNotLeader,
@@ -32,12 +33,17 @@ enum class Rule : std::uint8_t {
   kDefersApply,        // the first and the last index
   kSnapshotOvertakes,  // the first and the last index that waited
   kApplies,            // the first and the last index
+  kAppliesAgain,       // the first and the last index
   kRepeatedRequest,    // the entry's index, and the client
+  kChangesNoRow,       // the entry's index, and the client
+  kDropsSession,       // the entry's index, and the client whose session goes
+  kImpossibleChange,   // the entry's index; 1 if it comes in the wrong order, 0 if no voter is left
   kProposalReplaced,   // the index and the term of the proposal
   // --- Compaction
   kCompactionAtFollower,
   kCompactedAlready,  // the last index to drop
   kLogTooLong,        // how many applied entries the log has, and the last index to drop
+  kCompacts,          // the last index to drop
   kDropsKeptEntries,  // the last index to drop
   kDeletesRows,       // how many rows of compacted entries are left
   kDropsChunks,

@@ -130,6 +130,11 @@ class MistakeSet {
  public:
   bool has(Mistake mistake) const { return (words_[word(mistake)] & bit(mistake)) != 0; }
   bool empty() const { return *this == MistakeSet(); }
+  // True if list() is not empty.
+  bool has_named() const {
+    static_assert(kMistakes < kBits);
+    return words_[0] << (kBits - kMistakes) != 0;
+  }
   void set(Mistake mistake, bool on) {
     std::uint64_t& bits = words_[word(mistake)];
     bits = on ? bits | bit(mistake) : bits & ~bit(mistake);

@@ -82,6 +82,7 @@ enum class Reason : std::uint8_t {
   kDiskStalled,   // stepped down: its disk finished no write for an election timeout
   // `peer` does not lead, but knows of a commit that this member has missed.
   kVoterSaid,
+  kTransferTimeout,  // the target did not take over within an election timeout
 };
 
 // The votes that a candidate has counted, or the copies that a leader has counted for a commit.

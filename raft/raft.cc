@@ -175,7 +175,7 @@ void Raft::tick_as_leader() {
     // Abort a transfer that has taken a whole election timeout, so that proposals are accepted
     // again (thesis section 3.10).
     if (asks(Rule::kTransferTimeout, transferee_ != kNoNode)) {
-      give_up_transfer(Reason::kElectionTimeout);
+      give_up_transfer(Reason::kTransferTimeout);
     }
   }
   if (asks(Rule::kHeartbeatDue, heartbeat_elapsed_ >= config_.heartbeat_tick, heartbeat_elapsed_)) {

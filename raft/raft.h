@@ -89,7 +89,14 @@ class Raft {
   const ProgressMap& progress() const { return progress_; }
   Progress* mutable_progress(NodeId peer) { return find_progress(progress_, peer); }
   NodeId transferee() const { return transferee_; }
+  const Timer& timer() const { return timer_; }
+  // Why set_may_lead() bars this member. kNone if it does not.
+  Reason barred_by() const { return may_lead_ ? Reason::kNone : may_not_lead_because_; }
   bool holds_lease() const;
+  // The ticks since this leader sent the newest heartbeat that a majority has answered.
+  std::optional<std::uint64_t> lease_age() const {
+    return lease_.age(members_, config_.id, ticks_);
+  }
   // True if this member knows of a committed entry that its log lacks. It cannot win an election.
   bool lacks_committed() const;
   const char* halted() const { return halted_; }

@@ -43,6 +43,7 @@ void Raft::follow(const Message& message) {
   if (asks(Rule::kCandidateYields, role_ != Role::kFollower, message)) {
     become_follower(term_, message.from, Reason::kLeaderHeard, message.from);
   } else if (leader_ != message.from) {
+    does(Rule::kNotesLeader, message);
     leader_ = message.from;
     // Draw a new timeout for a new leader, so that followers whose timers fired together do not
     // collide again. With hand_out_own_messages the core imitates etcd, which keeps the old

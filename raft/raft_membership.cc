@@ -195,6 +195,7 @@ void Raft::learn_from_damaged(const Message& reply) {
   const Index before = log_.committed();
   if (role_ != Role::kLeader || reply.term != term_) return;
   if (reply.commit <= before || !log_.matches(reply.commit, reply.commit_term)) return;
+  does(Rule::kLearnsFromFollower, reply);
   if (wrong(Mistake::kLeaderMissesChange))
     become_follower(term_, kNoNode, Reason::kVoterSaid, reply.from);
   log_.commit_to(reply.commit);
@@ -208,8 +209,9 @@ void Raft::learn_of_missed_commit(NodeId from, LogEnd commit) {
   if (wrong(Mistake::kOutdatedMemberCampaigns)) return;
   if (is_voter(members_, from) || commit.index < missed_commit_.index) return;
   if (commit.index > missed_commit_.index || commit.term.value > 0) missed_commit_ = commit;
-  if (lacks_committed() && (role_ == Role::kCandidate || role_ == Role::kPreCandidate))
-    become_follower(term_, kNoNode, Reason::kVoterSaid, from);
+  if (!lacks_committed() || (role_ != Role::kCandidate && role_ != Role::kPreCandidate)) return;
+  does(Rule::kGivesUpElection, missed_commit_.index);
+  become_follower(term_, kNoNode, Reason::kVoterSaid, from);
 }
 
 bool Raft::lacks_committed() const {

@@ -31,6 +31,7 @@ void Raft::handle_transfer(NodeId to) {
   }
   if (asks(Rule::kTargetUnchanged, transferee_ == to, to)) return;
   if (asks(Rule::kTargetIsLeader, to == config_.id)) return give_up_transfer(Reason::kTransferring);
+  does(Rule::kStartsTransfer, to);
   abort_transfer(Reason::kTransferring);
   // The transfer must finish within one election timeout.
   timer_.elapsed = 0;

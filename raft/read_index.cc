@@ -71,6 +71,16 @@ bool Lease::holds(const ConfState& config, NodeId self, std::uint64_t now,
   return vote_result(config, fresh) == VoteResult::kWon;
 }
 
+std::optional<std::uint64_t> Lease::age(const ConfState& config, NodeId self,
+                                        std::uint64_t now) const {
+  std::optional<std::uint64_t> least;
+  for (const auto& [member, tick] : answers_) {
+    const std::uint64_t since = now - tick;
+    if (holds(config, self, now, since + 1)) least = std::min(least.value_or(since), since);
+  }
+  return least;
+}
+
 void Lease::clear() {
   rounds_.clear();
   answers_.clear();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -58,6 +59,8 @@ class Lease {
   void renewed(NodeId from, std::uint64_t tick);
   bool holds(const ConfState& config, NodeId self, std::uint64_t now,
              std::uint64_t election_tick) const;
+  // Returns nullopt unless a majority has answered.
+  std::optional<std::uint64_t> age(const ConfState& config, NodeId self, std::uint64_t now) const;
   void clear();
 
  private:

@@ -1,5 +1,5 @@
-// The core can report each rule that it checks, at the moment when it checks it. `raftarium
-// explain` and the window's Step mode show these reports (docs/step.md).
+// The core can report each rule that it checks, at the moment when it checks it. Raftarium makes
+// its record of decisions from these reports, and Step shows them (docs/step.md).
 #pragma once
 
 #include <cstdint>
@@ -42,10 +42,12 @@ enum class Rule : std::uint8_t {
   kMajorityGranted,
   kMajorityRefused,
   kTakesOffice,
+  kGivesUpElection,
   kDiskEndsOffice,
   // --- A follower
   kLeadsItself,
   kCandidateYields,
+  kNotesLeader,
   kBelowCommit,
   kPreviousDiffers,
   kConflict,
@@ -84,6 +86,7 @@ enum class Rule : std::uint8_t {
   kLeaderRemoved,
   kLeavesJoint,
   kLearnsOfChange,
+  kLearnsFromFollower,
   // --- Transfers
   kForwardsTransfer,
   kTransferWithoutLeader,
@@ -91,6 +94,7 @@ enum class Rule : std::uint8_t {
   kTransferDuringLease,
   kTargetUnchanged,
   kTargetIsLeader,
+  kStartsTransfer,
   kTargetCaughtUp,
   kTargetHasCaughtUp,
   kTimeoutNow,

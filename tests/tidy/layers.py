@@ -8,7 +8,7 @@ from sources import Problem, code_only, files, read
 # The folders of `app` by group. A folder is known by its last name.
 GROUPS = {
     "support": ("os", "characters", "files", "words"),
-    "simulation": ("models", "own_core", "cluster", "analysis", "teller", "checks", "scenario", "session"),
+    "simulation": ("models", "own_core", "cluster", "analysis", "teller", "checks", "scenario", "decisions", "session"),
     "checking": ("readers", "interact", "explore", "experiment", "fuzz", "small_cases", "core_check", "drawn", "file_kinds"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story", "story_cards", "own_lecture"),
     "pictures": ("scene", "signs", "desk_picture", "class_picture", "log_drawings"),
@@ -23,7 +23,7 @@ PATH |= {name: f"app/{name}" for name in ("presenting", "export")}
 
 CLUSTER = (*CORE, "characters", "models", "own_core", "cluster")
 TELLER = (*CLUSTER, "analysis", "words", "teller")
-SIMULATION = (*TELLER, "files", "checks", "scenario", "session")
+SIMULATION = (*TELLER, "files", "checks", "scenario", "decisions", "session")
 SESSION = (*SIMULATION, "readers", "experiment")
 EXPLAIN = (*SESSION, "explain", "trace_run", "node_page")
 DESK_PICTURE = ("scene", "signs", "desk_picture")
@@ -49,6 +49,7 @@ SEES = {
     "checks": (*CLUSTER, "words", "teller"),
     "readers": (*TELLER, "checks"),
     "scenario": (*TELLER, "checks"),
+    "decisions": (*TELLER, "scenario"),
     "session": SIMULATION,
     "experiment": SIMULATION,
     "bench": (*SIMULATION, "experiment"),

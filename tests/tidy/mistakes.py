@@ -6,7 +6,8 @@ from pathlib import Path
 from sources import Problem, code_only, files, read
 
 LIBRARIES = ("raft", "kv", "storage")
-MODEL = re.compile(r"\b[Mm]odels? (?:version )?\d|\bk\w*(?:Model|Rules)(?:Version)?\b|(?<![\w/])(?:rules|model)_?\s*(?:[<>=!]=?|\(\))|\.(?:rules|model)\b")
+MODEL = re.compile(r"\b[Mm]odels? (?:version )?\d|\bk\w*(?:Model|Rules)(?:Version)?\b"
+                   r"|(?<![\w/])(?:rules|model)_?\s*(?:[<>=!]=?|\(\))|\.(?:rules|model)\b")
 SHOWN = "app/explaining/step/CMakeLists.txt"
 # The mistake comes first, and nothing but `&&` may follow it. So the whole statement does nothing while the mistake is off.
 FOLDABLE = re.compile(r"^( +)if \(wrong\((?:node, )?Mistake::k\w+\)(?P<rest>\)| &&)(?P<statement>.*\n(?:\1[ }].*\n)*)(?P<next>.*)", re.M)
@@ -41,6 +42,7 @@ def check(root: Path) -> list[Problem]:
         problems += [Problem(path, number, "the libraries know no models. Make the old behaviour a mistake, and list it in app/simulation/models")
                      for number, line in enumerate(text.splitlines(), 1) if MODEL.search(line)]
         if path.endswith(".cc") and (path in shown or path + ")" in shown):
-            problems += [Problem(path, number, "Step cannot fold this mistake. Begin a statement of its own with `if (wrong(`, without `||` or `else`")
+            problems += [Problem(path, number, "Step cannot fold this mistake. "
+                                               "Begin a statement of its own with `if (wrong(`, without `||` or `else`")
                          for number in unfoldable_lines(code_only(text))]
     return problems

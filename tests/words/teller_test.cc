@@ -57,7 +57,8 @@ TEST(Teller, HasWordsForEachEventOfTheCore) {
 
 TEST(Teller, HasAnotherSentenceForEachReasonOfTheCore) {
   std::set<std::string> said;
-  for (const auto reason : values_from(raft::Reason::kElectionTimeout, raft::Reason::kVoterSaid)) {
+  for (const auto reason :
+       values_from(raft::Reason::kElectionTimeout, raft::Reason::kTransferTimeout)) {
     const std::string text = describe({.reason = reason, .peer = {2}}).english();
     EXPECT_TRUE(!text.empty() && said.insert(text).second) << static_cast<int>(reason) << text;
   }

@@ -2,12 +2,7 @@
 
 namespace fuzz {
 
-std::string counted_name(raft::Rule rule) {
-  return "core " + std::to_string(static_cast<int>(rule));
-}
-std::string counted_name(kv::Rule rule) {
-  return "server " + std::to_string(static_cast<int>(rule));
-}
+std::string counted_name(decisions::AnyRule rule) { return "rule " + decisions::rule_name(rule); }
 
 Reached ReachCounter::reached(const session::Session& session) const {
   Reached out;

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "app/simulation/cluster/watchers.h"
+#include "app/simulation/decisions/rules.h"
 #include "app/simulation/session/session.h"
 
 namespace fuzz {
@@ -15,8 +16,7 @@ namespace fuzz {
 // Counts by name, such as "option pre-vote", "command crash" or that of counted_name().
 using Reached = std::map<std::string, std::uint64_t>;
 
-std::string counted_name(raft::Rule rule);
-std::string counted_name(kv::Rule rule);
+std::string counted_name(decisions::AnyRule rule);
 
 class ReachCounter : public sim::Watchers, private sim::NodeWatcher {
  public:

@@ -1,11 +1,6 @@
 raftarium_library(script COLD
   branch_text.cc
   branch_texts.cc
-  chain.cc
-  chain_elections.cc
-  chain_entries.cc
-  chain_members.cc
-  chain_requests.cc
   checkpoints.cc
   completion.cc
   completion_predicate.cc
@@ -14,8 +9,6 @@ raftarium_library(script COLD
   edits.cc
   expectations.cc
   explanation.cc
-  false_part.cc
-  fault_lines.cc
   growing_text.cc
   inks.cc
   inquiry.cc
@@ -24,8 +17,6 @@ raftarium_library(script COLD
   line_watch.cc
   live_text.cc
   mark_lines.cc
-  missing_value.cc
-  part_reasons.cc
   option_words.cc
   played.cc
   reason.cc
@@ -35,7 +26,6 @@ raftarium_library(script COLD
   shown_results.cc
   split.cc
   spot.cc
-  surprise.cc
   text_check.cc
   traced_lines.cc
   trial_words.cc

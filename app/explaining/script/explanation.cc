@@ -4,13 +4,12 @@
 #include <functional>
 #include <set>
 #include <string>
-#include <variant>
 
-#include "app/explaining/explain/obstacle_words.h"
+#include "app/checking/experiment/script.h"
 #include "app/explaining/script/trial_words.h"
 #include "app/explaining/script/trials.h"
-#include "app/explaining/why/moment.h"
-#include "app/simulation/analysis/facts.h"
+#include "app/explaining/why/past.h"
+#include "app/simulation/decisions/words.h"
 #include "app/support/words/lists.h"
 
 namespace script {
@@ -32,32 +31,16 @@ bool has_clause(const Phrase& whole, const Phrase& clause) {
   return find_clause(whole, [&](const Phrase& part) { return part == clause; }) != nullptr;
 }
 
-// Returns the clause in which the text names a fault that is still in force. It may be empty.
-Phrase present_words(const Phrase& text, const analysis::Obstacle& obstacle) {
-  using enum analysis::Obstacle::Kind;
-  const bool is_of_disk = obstacle.kind == kDiskStalled || obstacle.kind == kDiskFull;
-  const Phrase plain = explain::obstacle_words(obstacle);
-  const Phrase* found = find_clause(text, [&](const Phrase& clause) {
-    return clause == plain || (is_of_disk && why::blames_disk(clause, obstacle.node));
+// True if nothing has mended or replaced one of the values that the fault has broken.
+bool is_in_force(const decisions::Decision& fault, const why::Past& past) {
+  return std::any_of(fault.writes.begin(), fault.writes.end(), [&](const decisions::Write& write) {
+    const why::ValueKind kind = write.value.kind;
+    const bool lasts = kind == why::ValueKind::kRunning || kind == why::ValueKind::kClock ||
+                       kind == why::ValueKind::kDisk ||
+                       (kind >= why::ValueKind::kCut && kind <= why::ValueKind::kQuality);
+    return lasts && (write.now != 0 || kind == why::ValueKind::kDisk) &&
+           past.last_write(write.value).by->id == fault.id;
   });
-  return found != nullptr ? *found : Phrase();
-}
-
-// Returns the fault by which the line's message was lost, or null.
-const FaultLines::Fault* fault_behind_loss(const why::NodeLine& line, const FaultLines& faults,
-                                           const std::deque<sim::Fact>& facts) {
-  using enum analysis::Obstacle::Kind;
-  const sim::Fact* drop = line.cause ? analysis::find_fact(facts, line.cause->fact) : nullptr;
-  const auto* loss = drop != nullptr ? std::get_if<sim::Loss>(&drop->detail) : nullptr;
-  if (loss == nullptr) return nullptr;
-  const FaultLines::Fault* fault =
-      faults.between(drop->from.node, drop->to.node, drop->event, drop->event);
-  if (fault == nullptr) return nullptr;
-  const bool was_cut = *loss == sim::Loss::kCut || *loss == sim::Loss::kCutMeanwhile;
-  const bool was_down = *loss == sim::Loss::kReceiverDown || *loss == sim::Loss::kReceiverCrashed;
-  return (was_cut && fault->obstacle.kind == kCut) || (was_down && fault->obstacle.kind == kDown)
-             ? fault
-             : nullptr;
 }
 
 std::vector<std::size_t> suspect_lines(const Explanation& explanation) {
@@ -111,36 +94,71 @@ std::vector<Phrase> proof_about(const std::vector<std::size_t>& suspects, const 
   return proof;
 }
 
+// Takes a fault that the replays have cleared out of an answer.
+void acquit(const Suspect& suspect, why::Answer& answer) {
+  const auto names_it = [&suspect](const Phrase& clause) {
+    const std::vector<Phrase>& names = suspect.fault.obstacles;
+    return std::any_of(names.begin(), names.end(),
+                       [&](const Phrase& name) { return has_clause(clause, name); });
+  };
+  std::erase_if(answer.more, names_it);
+  if (names_it(answer.reason))
+    answer.more.push_back(
+        phrase("but line {1} is not the cause: without it, the scenario fails in the same way",
+               suspect.line));
+  why::Chain& chain = answer.chain;
+  std::erase_if(chain.links, [&](const why::Link& link) {
+    return link.at == suspect.fault.at || (link.is_loss && link.root == suspect.fault.at);
+  });
+  chain.because = why::because_of(chain.links);
+}
+
 }  // namespace
 
-void find_suspects(Explanation& explanation, const FaultLines& faults,
-                   const std::deque<sim::Fact>& facts) {
-  std::set<std::size_t> lines;
-  for (const FaultLines::Fault& fault : faults.all()) lines.insert(fault.line);
-  lines.erase(0);
-  explanation.fault_lines.assign(lines.begin(), lines.end());
-  for (const Reason& reason : explanation.reasons) {
-    const Phrase text = text_of(reason);
-    for (const FaultLines::Fault& fault : faults.all()) {
-      if (fault.line == 0) continue;
-      // `why` names only the faults that are in force, and a chain names any.
-      const Phrase now = fault.end == UINT64_MAX ? present_words(text, fault.obstacle) : Phrase();
-      for (const Phrase& words : {now, past_words(fault)}) {
-        if (!words.empty() && has_clause(text, words))
-          explanation.suspects.push_back({fault.line, fault.cause.at, words});
+void find_faults(Explanation& explanation, session::Session& session,
+                 const std::vector<Line>& lines) {
+  decisions::Reader reader = session.decisions();
+  reader.end_at(session.position().events);
+  const why::Past past(reader, decisions::after_event(reader.end()));
+  const auto line_at = [&](std::uint64_t event) {
+    return session.command_at(event) != nullptr ? line_of_event(lines, event) : 0;
+  };
+  std::set<std::size_t> fault_lines;
+  std::vector<why::Cause> against_rules;
+  const auto note = [&](const decisions::Decision& fault) {
+    const std::size_t line = line_at(fault.id.event);
+    const why::Cause cause{
+        fault.position(), 0,
+        line != 0 ? phrase("line {1}: {2}", line, session.command_at(fault.id.event)->line)
+                  : decisions::clause_of(fault)};
+    if (line != 0) fault_lines.insert(line);
+    if (fault.command && experiment::breaks_assumptions(*fault.command))
+      against_rules.push_back(cause);
+    std::vector<why::Cause>& in_force = explanation.faults;
+    if ((in_force.empty() || in_force.back().at != cause.at) && is_in_force(fault, past))
+      in_force.push_back(cause);
+  };
+  reader.each({0, reader.end()}, {.rank = decisions::Rank::kFault},
+              [&](const decisions::Decision& one) {
+                if (one.rank() == decisions::Rank::kFault) note(one);
+              });
+  explanation.faults_title = phrase("faults and link settings still in force");
+  if (explanation.is_violation && !against_rules.empty()) {
+    explanation.faults_title = phrase("commands that break Raft's assumptions");
+    explanation.faults = std::move(against_rules);
+  }
+  for (Reason& reason : explanation.reasons) {
+    for (why::Link& link : reason.answer.chain.links)
+      link.line = link.command.empty() ? 0 : line_at(link.at.events);
+    for (const why::Suspect& fault : reason.answer.chain.suspects) {
+      if (const std::size_t line = line_at(fault.at.events);
+          line != 0 && !explanation.is_violation) {
+        explanation.suspects.push_back({line, fault});
+        fault_lines.insert(line);
       }
     }
-    if (!reason.answer) continue;
-    for (const why::NodeLine& line : reason.answer->nodes) {
-      const FaultLines::Fault* fault = fault_behind_loss(line, faults, facts);
-      const auto is_known = [&](const Suspect& known) {
-        return has_clause(line.text, known.words);
-      };
-      if (fault != nullptr && has_clause(text, line.text) &&
-          std::none_of(explanation.suspects.begin(), explanation.suspects.end(), is_known))
-        explanation.suspects.push_back({fault->line, fault->cause.at, line.text});
-    }
   }
+  explanation.fault_lines.assign(fault_lines.begin(), fault_lines.end());
   if (explanation.suspects.empty()) return;
   explanation.reasons.front().proof = {phrase("no replay has shown yet whether {1} is a cause",
                                               line_choice_words(suspect_lines(explanation)))};
@@ -148,8 +166,10 @@ void find_suspects(Explanation& explanation, const FaultLines& faults,
 
 void put_to_trial(const Explanation& explanation, Trials& trials) {
   std::set<Cure> cures;
-  for (const Reason& reason : explanation.reasons)
-    cures.insert(reason.cures.begin(), reason.cures.end());
+  for (const Reason& reason : explanation.reasons) {
+    for (const std::string& option : reason.answer.chain.remedies)
+      cures.insert({option == "pre-vote" ? Cure::kPreVote : Cure::kCheckQuorum, Cure::kBoth});
+  }
   trials.examine(explanation.fault_lines, suspect_lines(explanation), {cures.begin(), cures.end()});
 }
 
@@ -158,17 +178,7 @@ void judge_suspects(Explanation& explanation, const Trials& trials) {
   const std::vector<std::size_t>& cleared = trials.cleared();
   std::erase_if(explanation.suspects, [&](const Suspect& suspect) {
     if (std::count(cleared.begin(), cleared.end(), suspect.line) == 0) return false;
-    const auto names_it = [&](const Phrase& clause) { return has_clause(clause, suspect.words); };
-    for (Reason& reason : explanation.reasons) {
-      std::erase_if(reason.clauses, names_it);
-      std::erase_if(reason.events, [&](const why::Cause& event) { return event.at == suspect.at; });
-      if (!reason.answer) continue;
-      std::erase_if(reason.answer->more, names_it);
-      if (names_it(reason.answer->reason))
-        reason.answer->more.push_back(
-            phrase("but line {1} is not the cause: without it, the scenario fails in the same way",
-                   suspect.line));
-    }
+    for (Reason& reason : explanation.reasons) acquit(suspect, reason.answer);
     return true;
   });
   explanation.reasons.front().proof = proof_about(suspect_lines(explanation), trials);

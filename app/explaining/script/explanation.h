@@ -3,24 +3,24 @@
 #pragma once
 
 #include <cstddef>
-#include <deque>
 #include <vector>
 
-#include "app/explaining/script/fault_lines.h"
+#include "app/explaining/script/reason.h"
+#include "app/explaining/script/run.h"
 
 namespace script {
 
 class Trials;
 
-// A fault that a reason names, in these words.
+// A fault that a reason rests on.
 struct Suspect {
   std::size_t line = 0;
-  sim::Position at{};
-  words::Phrase words{};
+  why::Suspect fault{};
 };
 
 struct Explanation {
-  sim::Position at{};             // of the failure
+  sim::Position at{};  // of the failure
+  bool is_violation = false;
   std::vector<Reason> reasons{};  // at least one; a condition has one for each false part
   // A clause that says when the condition would have come true with a longer wait. May be empty.
   words::Phrase later{};
@@ -32,10 +32,10 @@ struct Explanation {
   std::vector<std::size_t> fault_lines{};  // of all faults so far, ascending
 };
 
-// Fills in Explanation::suspects and Explanation::fault_lines. The first reason's proof then says
-// that the suspects are not checked yet. `facts` are the latest ones of the run.
-void find_suspects(Explanation& explanation, const FaultLines& faults,
-                   const std::deque<sim::Fact>& facts);
+// Fills in the explanation's faults and suspects, from the decisions up to the session's moment.
+// The first reason's proof then says that the suspects are not checked yet.
+void find_faults(Explanation& explanation, session::Session& session,
+                 const std::vector<Line>& lines);
 // Asks the trials to test the explanation's suspects and cures.
 void put_to_trial(const Explanation& explanation, Trials& trials);
 // Removes the clauses and events about the faults that the trials have cleared. If a clause cannot

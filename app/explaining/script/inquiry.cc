@@ -6,13 +6,13 @@
 #include <variant>
 
 #include "app/explaining/explain/answers.h"
-#include "app/explaining/script/chain_requests.h"
 #include "app/explaining/why/breaches.h"
+#include "app/explaining/why/expected.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/simulation/decisions/record.h"
 #include "app/simulation/session/halts.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/session/printed.h"
-#include "app/simulation/teller/labels.h"
 #include "app/support/characters/lines.h"
 
 namespace script {
@@ -28,6 +28,24 @@ Phrase property_title(check::Property property) {
   return Phrase::of_key(std::string(check::words_of(property).title));
 }
 
+Phrase false_part_title(const explain::LinePart& part, const scenario::Statement& failed) {
+  const std::uint64_t line = failed.place.line;
+  const bool waits = std::holds_alternative<scenario::Until>(failed.what);
+  // A key keeps its case.
+  const Phrase found = std::holds_alternative<scenario::ValueIs>(part.predicate.what)
+                           ? part.found
+                           : part.found.capitalised();
+  if (!part.wanted) {
+    return waits ? phrase("{1}, but line {2} waits for that to end", found, line)
+                 : phrase("{1}, but line {2} rules that out", found, line);
+  }
+  const Phrase expected = std::holds_alternative<scenario::Converged>(part.predicate.what)
+                              ? phrase("the nodes to converge")
+                              : part.expected;
+  return waits ? phrase("{1}, but line {2} waits for {3}", found, line, expected)
+               : phrase("{1}, but line {2} expects {3}", found, line, expected);
+}
+
 }  // namespace
 
 raft::NodeId node_of_failed_core(const session::Session& session,
@@ -36,29 +54,13 @@ raft::NodeId node_of_failed_core(const session::Session& session,
 }
 
 Inquiry::Inquiry(const session::Recording& recording, const Run& run)
-    : lines_(run.lines), verdict_(*run.verdict), lives_(words::entry_label) {
+    : lines_(run.lines), verdict_(*run.verdict) {
   const std::optional<check::Violation>& violation = verdict_.violation;
   explanation_.at = violation ? sim::Position{violation->at, violation->event} : verdict_.end;
   explanation_.reasons = {
       {violation ? explain::failure_of(*violation).brief : verdict_.failure.headline.first}};
   auto booted = session::Session::replay(recording, session::AtEvent{0});
-  if (!booted) return;
-  replay_ = *std::move(booted);
-  replay_->set_listener(this);
-  lives_.begin(replay_->view());
-  past_.begin(replay_->view());
-  for (const explain::LinePart& part : verdict_.parts) {
-    if (part.to_blame && !violation && parts_.size() < kMostPartsExplained)
-      parts_.emplace_back(part, seen());
-  }
-}
-
-void Inquiry::on_fact(const sim::Fact& fact) {
-  lives_.on_fact(fact);
-  past_.on_fact(fact);
-  for (FalsePart& part : parts_) part.on_fact(fact);
-  if (verdict_.violation && fact.id == verdict_.violation->earlier.id)
-    earlier_ = {{fact.at, fact.event}, fact.id, verdict_.violation->earlier.text};
+  if (booted) replay_ = *std::move(booted);
 }
 
 bool Inquiry::work(const std::function<bool()>& more) {
@@ -67,10 +69,11 @@ bool Inquiry::work(const std::function<bool()>& more) {
     if (!replay_) {
       look_one_event_ahead();
     } else if (replay_->position().events < explanation_.at.events) {
-      replay_one_event();
+      if (!replay_->in_past() || !replay_->step_event()) replay_.reset();
     } else if (replay_->follow_history(kHistorySteps)) {
       conclude();
-      find_suspects(explanation_, faults_, replay_->facts());
+      find_faults(explanation_, *replay_, lines_);
+      if (!explanation_.reasons.front().printed.empty()) explanation_.faults.clear();
       replay_.reset();
     }
     if (more && !more()) break;
@@ -78,16 +81,8 @@ bool Inquiry::work(const std::function<bool()>& more) {
   return !replay_ && !ahead_;
 }
 
-void Inquiry::replay_one_event() {
-  if (!replay_->in_past() || !replay_->step_event()) return replay_.reset();
-  faults_.look(*replay_);
-  for (FalsePart& part : parts_) part.look(seen());
-}
-
 void Inquiry::conclude() {
   replay_->run_until(explanation_.at.at);
-  explanation_.faults_title = phrase("faults and link settings still in force");
-  explanation_.faults = faults_.in_force();
   if (verdict_.violation) return explain_violation(*verdict_.violation);
   if (!verdict_.failed) return;
   const scenario::Statement& failed = *verdict_.failed;
@@ -95,36 +90,33 @@ void Inquiry::conclude() {
       std::holds_alternative<scenario::ExpectNoViolations>(failed.what) ||
       std::holds_alternative<scenario::ExpectLinearizable>(failed.what))
     return explain_expected_violations();
-  if (parts_.empty()) return explain_refusal();
-  explanation_.reasons.clear();
-  Phrase last_gist;
-  for (const FalsePart& part : parts_) {
-    Reason reason = part.explain(seen(), failed);
-    // The list of faults has these events, with their lines.
-    std::erase_if(reason.events, [&](const why::Cause& event) {
-      const auto is_it = [&](const why::Cause& other) {
-        return other.at == event.at && other.text == event.text;
-      };
-      const auto is_its_fault = [&](const why::Cause& fault) { return fault.at == event.at; };
-      const std::vector<why::Cause>& faults = explanation_.faults;
-      return std::any_of(faults.begin(), faults.end(), is_it) ||
-             (reason.answer &&
-              std::any_of(reason.answer->events.begin(), reason.answer->events.end(), is_it) &&
-              std::any_of(faults.begin(), faults.end(), is_its_fault));
-    });
-    // What became of a write is the same for all nodes that have applied it.
-    const Phrase gist = part.is_about_value() && !reason.answer && !reason.clauses.empty()
-                            ? phrase("{1}; {2}", reason.clauses.front(), reason.wrong)
-                            : text_of(reason);
-    if (std::exchange(last_gist, gist) == gist && !gist.empty())
-      reason = {reason.title, reason.wrong, {phrase("the reason is the same as above")}};
-    explanation_.reasons.push_back(std::move(reason));
-  }
+  if (explain::first_to_blame(verdict_.parts) == nullptr) return explain_refusal();
+  explain_parts(failed);
   const auto* until = std::get_if<scenario::Until>(&failed.what);
   const auto* expect = std::get_if<scenario::Expect>(&failed.what);
   if ((until == nullptr && expect == nullptr) || session::program_of(*replay_)) return;
   awaited_ = until != nullptr ? until->predicate : expect->predicate;
   ahead_ = replay_->cluster().clone();
+}
+
+void Inquiry::explain_parts(const scenario::Statement& failed) {
+  std::vector<Reason>& reasons = explanation_.reasons;
+  reasons.clear();
+  Phrase last_text;
+  for (const explain::LinePart& part : verdict_.parts) {
+    if (!part.to_blame || reasons.size() == kMostPartsExplained) continue;
+    Reason reason{false_part_title(part, failed), part.actual};
+    why::Answer answer = with_short_refusals(why::answer_about_part(*replay_, part));
+    const Phrase text = why::text_of(answer);
+    if (text.empty()) {
+      reason.clauses = {phrase("Raftarium does not know the reason")};
+    } else if (std::exchange(last_text, text) == text) {
+      reason.clauses = {phrase("the reason is the same as above")};
+      answer = {};
+    }
+    reason.answer = std::move(answer);
+    reasons.push_back(std::move(reason));
+  }
 }
 
 void Inquiry::look_one_event_ahead() {
@@ -145,6 +137,7 @@ void Inquiry::look_one_event_ahead() {
 }
 
 void Inquiry::explain_violation(const check::Violation& violation) {
+  explanation_.is_violation = true;
   Reason& reason = explanation_.reasons.front();
   const check::Violation told =
       violation.property == check::Property::kLinearizability
@@ -156,13 +149,16 @@ void Inquiry::explain_violation(const check::Violation& violation) {
         phrase("{1} is violated during line {2}", property_title(violation.property), line);
   reason.clauses = {told.text};
   // An own core may have broken a rule before.
-  if (const auto answer = ask_why(*replay_, {why::Asks::kViolated}); answer && answer->difference) {
-    reason.clauses.push_back(answer->difference->text);
-    reason.events.push_back(answer->difference->cause);
+  if (const auto difference = ask_why(*replay_, {why::Asks::kViolated}).difference) {
+    reason.clauses.push_back(difference->text);
+    reason.events.push_back(difference->cause);
   }
   if (const sim::Fact* fact = analysis::find_fact(replay_->facts(), told.earlier.id))
-    earlier_ = {{fact->at, fact->event}, fact->id, told.earlier.text};
-  if (earlier_) reason.events.push_back(*earlier_);
+    reason.events.push_back({{fact->at, fact->event}, fact->id, told.earlier.text});
+  else if (decisions::Reader reader = replay_->decisions();
+           const auto* old =
+               reader.of_fact(told.earlier.id, decisions::after_event(violation.event)))
+    reason.events.push_back({old->position(), told.earlier.id, told.earlier.text});
   reason.events.push_back(why::violation_event(told, {violation.at, violation.event}));
   if (!told.later.text.empty()) reason.events.back().text = told.later.text;
   sort_by_time(reason.events);
@@ -173,41 +169,14 @@ void Inquiry::explain_violation(const check::Violation& violation) {
       for (const std::string_view line : characters::lines_of(one.lines))
         reason.printed.emplace_back(line);
     }
-    explanation_.faults.clear();
     return;
   }
   const sim::ClusterView& view = replay_->view();
-  if (violation.event == view.position.events) {
-    if (violation.property == check::Property::kLiveness && view.leader == raft::kNoNode)
-      reason.answer = ask_why(*replay_, {why::Asks::kNoLeader});
-    if (violation.property == check::Property::kLinearizability) explain_wrong_answer(reason);
-  }
-  if (faults_.against_rules().empty()) return;
-  explanation_.faults_title = phrase("commands that break Raft's assumptions");
-  explanation_.faults = faults_.against_rules();
-}
-
-void Inquiry::explain_wrong_answer(Reason& reason) {
-  for (const sim::RequestView& asked : replay_->view().requests) {
-    if (asked.return_event != replay_->position().events) continue;
-    const Witnessed witnessed = seen();
-    Chain chain(witnessed, reason);
-    if (sim::is_write(asked.request.operation)) return tell_write(chain, asked, {});
-    if (asked.request.read == sim::ReadMode::kLocal)
-      reason.clauses.push_back(phrase(
-          "r{1} has read=local, so {2} answered from its own store without asking a majority",
-          asked.id, asked.answered));
-    if (asked.request.read == sim::ReadMode::kLease)
-      reason.clauses.push_back(phrase(
-          "r{1} has read=lease, which is safe only if the clocks run at about the same speed",
-          asked.id));
-    if (tell_missed_write(chain, asked)) return;
-    auto behind = ask_why(*replay_, {why::Asks::kBehind, asked.answered});
-    if (!behind || !behind->holds) return;
-    // The clauses above have named the violation.
-    behind->breaches.clear();
-    reason.answer = std::move(behind);
-    return;
+  if (violation.event == view.position.events && violation.property == check::Property::kLiveness &&
+      view.leader == raft::kNoNode) {
+    reason.answer = ask_why(*replay_, {why::Asks::kNoLeader});
+  } else {
+    reason.answer.chain = why::chain_to_violation(*replay_, violation);
   }
 }
 
@@ -246,7 +215,6 @@ void Inquiry::explain_refusal() {
       (command != nullptr && sim::is_one_of<sim::Transfer, sim::Change, sim::Compact>(*command));
   if (!may_need_leader || replay_->view().leader != raft::kNoNode) return;
   reason.answer = ask_why(*replay_, {why::Asks::kNoLeader});
-  if (reason.answer) reason.events = reason.answer->events;
 }
 
 }  // namespace script

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "app/explaining/script/explanation.h"
-#include "app/explaining/script/false_part.h"
 
 namespace script {
 
@@ -17,7 +16,7 @@ namespace script {
 raft::NodeId node_of_failed_core(const session::Session& session,
                                  const check::Violation& violation);
 
-class Inquiry : private session::Listener {
+class Inquiry {
  public:
   // The recording's active branch must begin with the run. REQUIRES: the run began, and failed.
   Inquiry(const session::Recording& recording, const Run& run);
@@ -30,15 +29,9 @@ class Inquiry : private session::Listener {
   const Explanation& explanation() const { return explanation_; }
 
  private:
-  void on_fact(const sim::Fact& fact) override;
-  void on_begin(const scenario::Statement&, const sim::Position&) override {}
-  void on_done(const scenario::Statement&, const sim::Position&, bool) override {}
-
-  Witnessed seen() { return {*replay_, lines_, lives_, past_, faults_}; }
-  void replay_one_event();
   void conclude();
   void explain_violation(const check::Violation& violation);
-  void explain_wrong_answer(Reason& reason);
+  void explain_parts(const scenario::Statement& failed);
   void explain_expected_violations();
   void explain_refusal();
   void look_one_event_ahead();
@@ -46,12 +39,7 @@ class Inquiry : private session::Listener {
   std::vector<Line> lines_;
   Verdict verdict_;
   std::optional<session::Session> replay_;  // until it has reached the failure
-  analysis::EntryLives lives_;
-  analysis::Past past_;
-  FaultLines faults_{lines_};
-  std::vector<FalsePart> parts_;
-  std::optional<why::Cause> earlier_;  // the fact that the violation contradicts
-  std::optional<sim::Cluster> ahead_;  // goes on after the failure, until `awaited_` holds
+  std::optional<sim::Cluster> ahead_;       // goes on after the failure, until `awaited_` holds
   scenario::Predicate awaited_;
   Explanation explanation_;
 };

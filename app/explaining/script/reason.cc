@@ -6,10 +6,8 @@
 #include "app/support/words/lists.h"
 
 namespace script {
-namespace {
 
-// Keeps the reason of the first node that has refused, and only names the others.
-void shorten_refusals(why::Answer& answer) {
+why::Answer with_short_refusals(why::Answer answer) {
   std::vector<raft::NodeId> others;
   const why::NodeLine* first = nullptr;
   std::vector<words::Phrase>& more = answer.more;
@@ -25,16 +23,13 @@ void shorten_refusals(why::Answer& answer) {
   const auto kept = others.empty() ? more.end() : std::find(more.begin(), more.end(), first->text);
   if (kept != more.end())
     more.insert(kept + 1, words::phrase("{1} refused, too", words::named_nodes(others)));
+  return answer;
 }
 
-}  // namespace
-
-std::optional<why::Answer> ask_why(session::Session& session, const why::Question& question) {
+why::Answer ask_why(session::Session& session, const why::Question& question) {
   // The answer blames no mistake, because only the replays without lines show which ones matter.
   Result<why::Answer> answer = why::answer(session, question, raft::MistakeSet{});
-  if (!answer) return std::nullopt;
-  shorten_refusals(*answer);
-  return *std::move(answer);
+  return answer ? with_short_refusals(*std::move(answer)) : why::Answer{};
 }
 
 void sort_by_time(std::vector<why::Cause>& events) {
@@ -46,20 +41,11 @@ void sort_by_time(std::vector<why::Cause>& events) {
 
 words::Phrase text_of(const Reason& reason) {
   words::Phrase text;
-  const auto add = [&text](const words::Phrase& next) {
-    text = text.empty() ? next : words::phrase("{1} {2}", text, next);
-  };
-  for (const words::Phrase& clause : reason.clauses) add(why::sentence(clause));
-  if (reason.answer) add(why::text_of(*reason.answer));
-  for (const words::Phrase& clause : reason.proof) add(why::sentence(clause));
+  for (const words::Phrase& next : {why::sentences(reason.clauses), why::text_of(reason.answer),
+                                    why::sentences(reason.proof)}) {
+    if (!next.empty()) text = text.empty() ? next : words::phrase("{1} {2}", text, next);
+  }
   return text;
-}
-
-words::Phrase rules_text(const Reason& reason) {
-  if (reason.rules.empty()) return {};
-  std::vector<words::Phrase> clauses = reason.rules;
-  clauses.front() = words::phrase("remember: {1}", clauses.front());
-  return text_of(Reason{.clauses = clauses});
 }
 
 }  // namespace script

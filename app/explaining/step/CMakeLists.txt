@@ -18,8 +18,6 @@ raftarium_library(step COLD
   recorder.cc
   reference.cc
   rerun.cc
-  rule_table.cc
-  rule_values.cc
   rules.cc
   source.cc
   source_folder.cc

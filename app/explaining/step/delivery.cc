@@ -9,7 +9,7 @@ namespace step {
 
 Delivery::Delivery(const sim::Cluster& before, const sim::MessageView& message)
     : Trial(before, message), id_(message.id), from_(message.from.node), to_(message.to.node) {
-  copy().watch(*this);
+  copy().watch(this);
 }
 
 void Delivery::await_reply() {

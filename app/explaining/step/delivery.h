@@ -30,7 +30,7 @@ struct SeenRule {
   raft::Index next{};       // the sender's nextIndex
   analysis::Tally votes{};
 
-  Effect effect() const { return answer ? info->yes : info->no; }
+  decisions::Effect effect() const { return answer ? info->yes : info->no; }
 };
 
 class Delivery final : public explain::Trial, private sim::Watchers, private sim::NodeWatcher {

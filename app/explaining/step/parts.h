@@ -67,6 +67,7 @@ class Recorder final : public sim::Watchers, public sim::FactSink {
   Recorder(sim::Cluster& cluster, std::uint64_t end);
 
   sim::NodeWatcher& of(raft::NodeId node) override;
+  bool watches_sql() const override { return true; }
   void on_fact(const sim::Fact& fact) override;
 
   // Call this after the event.

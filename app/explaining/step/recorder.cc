@@ -29,7 +29,7 @@ auto parts_of(Taken& taken) {
 }  // namespace
 
 Recorder::Recorder(sim::Cluster& cluster, std::uint64_t end) : cluster_(cluster), end_(end) {
-  cluster.watch(*this);
+  cluster.watch(this);
   cluster.set_fact_sink(this);
 }
 

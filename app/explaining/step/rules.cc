@@ -24,18 +24,12 @@ std::vector<raft::Rule> receiver_rules(const raft::Message& message) {
   return {};
 }
 
-Effect effect_of(const CheckedRule& rule) {
+decisions::Effect effect_of(const CheckedRule& rule) {
   if (!rule.answer) return {};
   return *rule.answer ? rule.info->yes : rule.info->no;
 }
 
 }  // namespace
-
-std::string_view outcome_name(Outcome outcome) {
-  constexpr std::string_view kNames[] = {"goes-on", "waits", "ignores", "refuses",
-                                         "accepts", "acts",  "halts"};
-  return kNames[static_cast<std::size_t>(outcome)];
-}
 
 words::Phrase CheckedRule::answer_words() const {
   if (!answer) return words::phrase("not reached");
@@ -77,12 +71,12 @@ CheckedRule* RuleList::listed(AnyRule rule, bool answer, const raft::MistakeSet&
 
 void RuleList::add(const raft::RuleCheck& check) {
   if (CheckedRule* rule = listed(check.rule, check.answer, check.core.config().mistakes))
-    rule->values = values_of(check);
+    rule->values = decisions::values_of(check.rule, decisions::seen_by(check));
 }
 
 void RuleList::add(const kv::RuleCheck& check) {
   if (CheckedRule* rule = listed(check.rule, check.answer, check.server.raft().mistakes()))
-    rule->values = values_of(check);
+    rule->values = decisions::values_of(check.rule, decisions::seen_by(check));
 }
 
 std::vector<CheckedRule> RuleList::finished(const raft::Message* input) const {
@@ -90,7 +84,7 @@ std::vector<CheckedRule> RuleList::finished(const raft::Message* input) const {
   if (rules.empty()) return rules;
   // max_element finds the first of equals, so search from the end.
   std::max_element(rules.rbegin(), rules.rend(), [](const CheckedRule& a, const CheckedRule& b) {
-    return effect_of(a).rank < effect_of(b).rank;
+    return effect_of(a).precedence < effect_of(b).precedence;
   })->decides = true;
   if (input == nullptr) return rules;
   for (const raft::Rule rule : receiver_rules(*input)) {

@@ -1,62 +1,21 @@
 // The rules that a node has checked in one event, in words and with their values.
 #pragma once
 
-#include <cstdint>
 #include <optional>
-#include <span>
-#include <string>
-#include <string_view>
-#include <variant>
 #include <vector>
 
 #include "app/explaining/step/source.h"
-#include "app/support/words/phrase.h"
-#include "kv/watcher.h"
+#include "app/simulation/decisions/rules.h"
 
 namespace step {
 
-using AnyRule = std::variant<raft::Rule, kv::Rule>;
-
-// What an answer means for the input.
-enum class Outcome : std::uint8_t { kGoesOn, kWaits, kIgnores, kRefuses, kAccepts, kActs, kHalts };
-std::string_view outcome_name(Outcome outcome);
-
-struct Effect {
-  Outcome outcome = Outcome::kGoesOn;
-  int rank = 0;  // of the rules in one event, the last with the highest rank decides
-};
-
-// How a rule is listed.
-enum class RuleListing : std::uint8_t {
-  kAlways,
-  kIfYes,  // most inputs pass it, so it is left out unless it applies or a mistake changes it
-  kDeed,   // it is no question, and its answer is always yes
-  kIfMistaken,
-};
-
-// All that is the same for each check of a rule.
-struct RuleInfo {
-  AnyRule rule;
-  std::string_view name;  // as in the code
-  RuleListing listing;
-  const char* text;  // in English
-  Effect yes, no = {};
-  std::string_view cite = {};     // "figure 2", "§7" or "thesis 6.4"; empty: the rule is our own
-  std::string_view number = {};   // its number in figure 2
-  const char* differs = nullptr;  // how it differs from the paper, in English
-};
-std::span<const RuleInfo> rule_table();
-const RuleInfo& info_of(AnyRule rule);
-// Returns the rule that the mistake breaks, or nullopt for a mistake without a name.
-std::optional<AnyRule> rule_broken_by(raft::Mistake mistake);
-
-struct Values {
-  words::Phrase sentence;         // may be empty
-  words::Phrase comparison = {};  // for JSON, such as "term 3 > own term 1"; may be empty
-  words::Phrase brief = {};       // the same for people: "n1 was in term 1"
-};
-Values values_of(const raft::RuleCheck& check);
-Values values_of(const kv::RuleCheck& check);
+using decisions::AnyRule;
+using decisions::info_of;
+using decisions::Outcome;
+using decisions::rule_broken_by;
+using decisions::RuleInfo;
+using decisions::RuleListing;
+using decisions::Values;
 
 struct CheckedRule {
   const RuleInfo* info = nullptr;

@@ -168,7 +168,7 @@ void add_what_happened(TickBuilder& builder, const sim::Cluster& after, const Ti
   for (const sim::GivenAnswer& answer : heard.answers) {
     const sim::RequestView& request = *after.request(answer.request);
     const std::size_t line = options.line_of_event ? options.line_of_event(request.call_event) : 0;
-    builder.add(answer_deed(answer.node, request, answer.refuses, line));
+    builder.add(answer_deed(answer.node, request, answer.refusal != kv::ErrorKind{}, line));
   }
   for (const sim::Fact& fact : heard.facts) {
     if (auto deed = deed_beside_aspects(fact)) builder.add(*std::move(deed));
@@ -235,7 +235,7 @@ Result<TickAccount> latest_tick(const session::Session& session, Rerun& rerun,
   RAFT_TRY(check_tick_size(from, to, options));
   TickListener heard;  // it must outlive the copy
   sim::Cluster copy = rerun.cluster().clone();
-  copy.watch(heard);
+  copy.watch(&heard);
   copy.set_fact_sink(&heard);
   TickBuilder builder(copy.nodes_view(), from, to);
   for (std::uint64_t event = from.events + 1; event <= to.events; ++event) {

@@ -9,6 +9,7 @@
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/checks/trace_differences.h"
+#include "app/simulation/decisions/recorder.h"
 #include "app/simulation/session/milestones.h"
 #include "app/support/files/text_file.h"
 
@@ -58,6 +59,7 @@ struct TraceRun::State {
   std::map<std::uint64_t, std::size_t> sends;     // message id -> its send record
   std::map<std::size_t, const check::TraceCuts*> cuts;  // by the record that states them
   std::optional<std::uint64_t> first_server;
+  decisions::Record decided;     // filled when it is first read
   std::vector<LineLinks> links;  // found when they are first needed
 
   std::size_t done = 0;
@@ -74,6 +76,7 @@ struct TraceRun::State {
   std::optional<std::pair<std::uint64_t, MessageKnowledge>> knowledge;  // cached, with its message
 
   sim::Fact fact_of(std::size_t place) const { return fact_of_line(records, place, causes[place]); }
+  decisions::Segment decisions_of(decisions::Span lines) const;
   void find_links();
   void find_milestones();
   void add_actions_of_tester();
@@ -115,6 +118,26 @@ void TraceRun::State::find_links() {
     }
     causes.push_back(cause);
   }
+}
+
+decisions::Segment TraceRun::State::decisions_of(decisions::Span lines) const {
+  decisions::Segment all;
+  decisions::Recorder recorder;
+  for (std::uint64_t line = std::max<std::uint64_t>(lines.low, 1); line <= lines.high; ++line) {
+    const auto place = static_cast<std::size_t>(line - 1);
+    const TraceRecord& record = records[place];
+    if (!record.known || (record.known == FactKind::kRole && !record.role)) continue;
+    const sim::Fact fact = fact_of(place);
+    recorder.begin();
+    // A message and its effect are lines of their own.
+    if (const auto cause = static_cast<std::size_t>(fact.cause);
+        cause != 0 && records[cause - 1].known == FactKind::kReceive)
+      recorder.note_arrival(fact_of(cause - 1));
+    recorder.on_fact(fact);
+    recorder.end({fact.at, line}, nullptr);
+    all.append(recorder.event());
+  }
+  return all;
 }
 
 void TraceRun::State::find_milestones() {
@@ -470,6 +493,12 @@ const MessageKnowledge* TraceRun::knowledge(std::uint64_t message) const {
   MessageKnowledge known{sent.source, s.known_before(send->second, sent.node),
                          s.known_before(arrived ? end->second : send->second, to), arrived};
   return &s.knowledge.emplace(message, std::move(known)).second;
+}
+
+decisions::Reader TraceRun::decisions() const {
+  State* const state = state_.get();
+  return {state->decided, lines(),
+          [state](decisions::Span lines) { return state->decisions_of(lines); }};
 }
 
 const std::vector<session::Milestone>& TraceRun::milestones() const {

@@ -65,6 +65,8 @@ class TraceRun {
   // See words::ServerNumbers.
   std::optional<std::uint64_t> first_server() const;
   const std::vector<session::Milestone>& milestones() const;
+  // Reads the decisions that the lines show. Their events count like position().
+  decisions::Reader decisions() const;
   const sim::ClusterView& view() const;
   // Predicts what the receiver will do with a message from the view, if the trace has enough data.
   const Forecast& forecast(const sim::MessageView& message) const;

@@ -5,22 +5,27 @@ raftarium_library(why COLD
   bearing.cc
   breaches.cc
   catching_up.cc
+  chain_words.cc
   copies.cc
   elections.cc
   entries.cc
-  last_leader.cc
+  expected.cc
   logs.cc
   members.cc
+  missing.cc
   moment.cc
   needs.cc
-  origins.cc
   own_search.cc
+  past.cc
   question.cc
+  ranking.cc
   repairs.cc
   requests.cc
   run_file.cc
   trace_moment.cc
   unreported.cc
+  values.cc
+  walk.cc
   way_on.cc
 )
 target_link_libraries(why PUBLIC drawn experiment explain trace_run words session scenario sim)

@@ -8,14 +8,16 @@
 #include "app/explaining/why/bearing.h"
 #include "app/explaining/why/breaches.h"
 #include "app/explaining/why/catching_up.h"
+#include "app/explaining/why/chain_words.h"
 #include "app/explaining/why/elections.h"
 #include "app/explaining/why/entries.h"
 #include "app/explaining/why/needs.h"
-#include "app/explaining/why/origins.h"
 #include "app/explaining/why/requests.h"
 #include "app/explaining/why/trace_moment.h"
 #include "app/explaining/why/unreported.h"
+#include "app/explaining/why/values.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/simulation/decisions/words.h"
 #include "app/simulation/session/own_program.h"
 #include "app/simulation/teller/narrate.h"
 #include "app/support/words/error.h"
@@ -28,16 +30,15 @@ Status check_names(const Moment& moment, const Question& question) {
   const sim::ClusterView& view = moment.view;
   if (view.nodes.empty())
     return words::error_of(Code::kNotFound, phrase("the trace names no node"));
-  if (question.node != raft::kNoNode && view.node(question.node) == nullptr) {
+  for (const NodeId asked : {question.node, question.peer}) {
+    if (asked == raft::kNoNode || view.node(asked) != nullptr) continue;
     std::vector<NodeId> nodes;
     for (const NodeView& node : view.nodes) nodes.push_back(node.id);
-    return words::error_of(Code::kNotFound,
-                           phrase("there is no node {1}; the nodes are {2}",
-                                  words::short_name(question.node), words::names(nodes)));
+    return words::error_of(Code::kNotFound, phrase("there is no node {1}; the nodes are {2}",
+                                                   words::short_name(asked), words::names(nodes)));
   }
   const std::size_t requests = view.requests.size();
-  if (question.asks != Asks::kNotAnswered || moment.is_trace() || question.request <= requests)
-    return ok();
+  if (moment.is_trace() || question.request <= requests) return ok();
   const Phrase exist = requests == 0   ? phrase("no client has sent one yet")
                        : requests == 1 ? phrase("the only one is r1")
                                        : phrase("the requests are r1 to r{1}", requests);
@@ -61,19 +62,37 @@ Answer answer_to(const Moment& moment, const Question& question) {
       return not_answered(moment, moment.view.requests[question.request - 1]);
     case Asks::kBehind:
       return behind(moment, *node);
-    case Asks::kTerm:
-      return origin_of_term(moment, *node);
-    case Asks::kVote:
-      return origin_of_vote(moment, *node);
-    case Asks::kCommit:
-      return origin_of_commit(moment, *node);
-    case Asks::kValue:
-      if (moment.is_trace()) return value_in_trace(moment, *node, question.key);
-      return origin_of_value(moment, *node, question.key);
-    case Asks::kViolated:
-      break;
+    default:
+      return state_of_value(moment, question);
   }
-  return {};
+}
+
+// Errors: kNotFound if the question is about a decision that does not exist.
+Status add_chain(decisions::Reader reader, std::uint64_t event, const sim::ClusterView& view,
+                 bool has_principles, Answer& answer) {
+  reader.end_at(event);
+  const Question& question = answer.question;
+  if (question.asks == Asks::kDecision) {
+    const decisions::Decision* asked = reader.at({question.event, question.number});
+    if (asked == nullptr || question.event > event) {
+      return words::error_of(
+          Code::kNotFound,
+          phrase("there is no such decision up to event {1}; explain --decisions lists them",
+                 event));
+    }
+    answer.reason = phrase("at tick {1}, {2}", tick_text(asked->at), decisions::clause_of(*asked));
+  }
+  Walk walk(reader, view);
+  start_walk(answer, walk);
+  answer.chain = chain_of(walk, has_principles);
+  // The reason says already what is missing.
+  answer.chain.lacks.clear();
+  if (reader.has_skipped())
+    answer.more.push_back(phrase("older causes lie far back; go to the oldest link and ask again"));
+  if (!asks_for_missing_thing(question) && answer.holds && answer.reported &&
+      answer.chain.links.empty())
+    answer.more.push_back(phrase("the run does not report where that comes from"));
+  return ok();
 }
 
 // An entry that no log is known to have may be in one that the trace does not report.
@@ -135,6 +154,16 @@ std::string_view standing_name(Standing standing) {
 
 Result<Answer> answer(session::Session& session, const Question& question,
                       const std::optional<raft::MistakeSet>& acting) {
+  RAFT_TRY_ASSIGN(Answer found, answer_without_chain(session, question, acting));
+  if (question.asks == Asks::kViolated) return found;
+  const sim::ClusterView& view = session.view();
+  RAFT_TRY(
+      add_chain(session.decisions(), view.position.events, view, has_principles(session), found));
+  return found;
+}
+
+Result<Answer> answer_without_chain(session::Session& session, const Question& question,
+                                    const std::optional<raft::MistakeSet>& acting) {
   // A replay or a seek does not check the clients' answers.
   session.follow_history(check::kLinearizabilitySteps);
   if (question.asks == Asks::kViolated) return answer_about_violation(session);
@@ -174,18 +203,52 @@ Result<Answer> answer(const explain::TraceRun& trace, const Question& question) 
   });
   add_difference(moment, trace.differences(), found);
   name_second_vote_once(trace, found);
+  RAFT_TRY(add_chain(trace.decisions(), trace.position(), moment.view, false, found));
   return found;
 }
 
 Phrase sentence(const Phrase& clause) { return phrase("{1}.", clause).capitalised(); }
 
-Phrase text_of(const Answer& answer) {
-  Phrase text = sentence(answer.reason);
-  for (auto clause = answer.breaches.rbegin(); clause != answer.breaches.rend(); ++clause)
-    text = phrase("{1} {2}", sentence(*clause), text);
-  if (answer.difference) text = phrase("{1} {2}", sentence(answer.difference->text), text);
-  for (const Phrase& clause : answer.more) text = phrase("{1} {2}", text, sentence(clause));
+Phrase sentences(const std::vector<Phrase>& clauses) {
+  Phrase text;
+  for (const Phrase& clause : clauses) {
+    if (!clause.empty())
+      text = text.empty() ? sentence(clause) : phrase("{1} {2}", text, sentence(clause));
+  }
   return text;
+}
+
+Phrase text_of(const Answer& answer) {
+  std::vector<Phrase> clauses = answer.breaches;
+  if (answer.difference) clauses.insert(clauses.begin(), answer.difference->text);
+  clauses.insert(clauses.end(), answer.chain.lacks.begin(), answer.chain.lacks.end());
+  clauses.push_back(answer.reason);
+  clauses.insert(clauses.end(), answer.more.begin(), answer.more.end());
+  clauses.push_back(answer.chain.because);
+  return sentences(clauses);
+}
+
+Phrase principles_text(const Chain& chain) {
+  std::vector<Phrase> clauses = chain.principles;
+  if (clauses.empty()) return chain.difference;
+  clauses.front() = phrase("remember: {1}", clauses.front());
+  return chain.difference.empty() ? sentences(clauses)
+                                  : phrase("{1} {2}", sentences(clauses), chain.difference);
+}
+
+std::vector<Cause> all_events(const Answer& answer) {
+  std::vector<Cause> events = answer.events;
+  for (const Link& link : answer.chain.links) {
+    const auto is_it = [&link](const Cause& cause) {
+      return cause.fact != 0 && cause.fact == link.fact;
+    };
+    if (std::none_of(events.begin(), events.end(), is_it))
+      events.push_back({link.at, link.fact, link.text});
+  }
+  // An own core's difference comes first.
+  std::stable_sort(events.begin() + (answer.difference && !events.empty() ? 1 : 0), events.end(),
+                   [](const Cause& a, const Cause& b) { return a.at.events < b.at.events; });
+  return events;
 }
 
 }  // namespace why

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/explaining/why/chain.h"
 #include "app/explaining/why/question.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/session/session.h"
@@ -87,17 +88,27 @@ struct Answer {
   std::optional<Difference> difference{};  // it comes before `breaches`
   bool reported = true;          // false: a trace does not report enough, and `reason` says what
   bool counts_majority = false;  // the reason rests on who the voters are
+  Chain chain{};
 };
 
 // Errors: kNotFound if the node, entry or request does not exist. The message names those that do.
 // `acting` comes from experiment::acting_mistakes(). If it is known, no other mistake is mentioned.
 Result<Answer> answer(session::Session& session, const Question& question,
                       const std::optional<raft::MistakeSet>& acting = {});
+// The same for a caller that has a chain of its own.
+Result<Answer> answer_without_chain(session::Session& session, const Question& question,
+                                    const std::optional<raft::MistakeSet>& acting);
 // The same for the current line of a trace. The answer has no goal.
 Result<Answer> answer(const explain::TraceRun& trace, const Question& question);
 
 words::Phrase sentence(const words::Phrase& clause);
-// Returns `difference`, `breaches`, `reason` and `more` as sentences.
+// Joins clauses as sentences. Empty ones are left out.
+words::Phrase sentences(const std::vector<words::Phrase>& clauses);
+// Returns `difference`, `breaches`, `reason` and `more` as sentences, and then what the chain says.
 words::Phrase text_of(const Answer& answer);
+// Returns the chain's principles, and how they differ from the paper. It may be empty.
+words::Phrase principles_text(const Chain& chain);
+// Returns the answer's events and the links of its chain, each once.
+std::vector<Cause> all_events(const Answer& answer);
 
 }  // namespace why

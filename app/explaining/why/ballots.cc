@@ -26,6 +26,10 @@ Phrase refusal(const Moment& moment, const Fact& fact) {
   };
   switch (event.reason) {
     case raft::Reason::kLogOlder:
+      if (const NodeView* voter = moment.view.node(fact.node); voter != nullptr && voter->damage) {
+        return because(phrase("its log went up to entry {1} before it was damaged",
+                              print({event.other_index, event.other_term})));
+      }
       return because(phrase("its own last entry {1} is newer than {2}'s {3}",
                             print({event.other_index, event.other_term}), event.peer,
                             print({event.index, event.term})));

@@ -87,6 +87,7 @@ class Bearing {
         return moment_.view.node(asked_)->vote == asked_ && one.node == asked_ &&
                on_elections(one, matter);
       case Asks::kTerm:
+      case Asks::kRole:
         return on_elections(one, matter);
       case Asks::kNoLeader:
       case Asks::kNotLeader:
@@ -94,6 +95,13 @@ class Bearing {
                (leader_ == raft::kNoNode || is_about(one, leader_) || is_about(one, asked_));
       case Asks::kCommit:
       case Asks::kValue:
+      case Asks::kApplied:
+      case Asks::kFirst:
+      case Asks::kMatch:
+      case Asks::kCell:
+      case Asks::kMembers:
+      case Asks::kAnswer:
+      case Asks::kDecision:
       case Asks::kViolated:
         return on_commits(one, matter) || on_log_of(asked_, one, matter);
       case Asks::kBehind:

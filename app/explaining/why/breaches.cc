@@ -55,6 +55,15 @@ bool keeps_rules(const session::Session& session) {
          std::none_of(commands.begin(), commands.end(), experiment::voids_guarantees);
 }
 
+bool has_principles(const session::Session& session) {
+  const auto is_mistake = [](const session::RecordedCommand& one) {
+    return one.as<sim::SetMistake>() != nullptr;
+  };
+  const auto commands = session.commands();
+  return !session::program_of(session) &&
+         std::none_of(commands.begin(), commands.end(), is_mistake);
+}
+
 void add_breaches(const session::Session& session, const std::optional<raft::MistakeSet>& acting,
                   Answer& answer) {
   const check::Violation* first = first_violation(session);

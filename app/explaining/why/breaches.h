@@ -9,6 +9,8 @@ namespace why {
 
 // False if Raft's guarantees do not hold for the run up to its current moment.
 bool keeps_rules(const session::Session& session);
+// False if the nodes need not follow the principles of the built-in core.
+bool has_principles(const session::Session& session);
 
 words::Phrase violation_words(const check::Violation& violation);
 Cause violation_event(const check::Violation& violation, sim::Position at);

@@ -6,7 +6,6 @@
 
 #include "app/explaining/why/ballots.h"
 #include "app/explaining/why/copies.h"
-#include "app/explaining/why/last_leader.h"
 #include "app/explaining/why/logs.h"
 #include "app/explaining/why/members.h"
 #include "app/explaining/why/unreported.h"
@@ -446,7 +445,6 @@ Answer no_leader(const Moment& moment) {
   } else {
     explain_no_leader(moment, answer);
   }
-  tell_end_of_last_leader(moment, answer);
   return answer;
 }
 

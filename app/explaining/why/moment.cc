@@ -111,11 +111,6 @@ Phrase message_name(const Fact* fact) {
   return message_name(fact->from, fact->message_type, fact->message);
 }
 
-const Fact* timeout_now_behind(const Moment& moment, const Fact& start) {
-  const Fact* arrival = arrival_behind(moment, start);
-  return arrival != nullptr && arrival->message_type == "timeout-now" ? arrival : nullptr;
-}
-
 std::optional<NodeLine> not_running(const Moment& moment, const NodeView& node) {
   const auto line = [&](Standing standing, const Phrase& text, FactKind kind) {
     const Fact* fact = moment.latest(node.id, kind);

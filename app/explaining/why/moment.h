@@ -41,9 +41,6 @@ using sim::NodeView;
 using words::phrase;
 using words::Phrase;
 
-// Enough causes to reach the sender of a message, and what made it send.
-inline constexpr std::size_t kLongestChain = 6;
-
 // Returns the commands `campaign` up to the current position.
 std::vector<analysis::Order> orders_in(const session::Session& session);
 
@@ -63,8 +60,6 @@ Phrase name_of(sim::Endpoint end);
 Phrase message_name(sim::Endpoint from, std::string_view type, std::uint64_t id);
 // Names the message of the fact, or says "a message" if there is no fact.
 Phrase message_name(const Fact* fact);
-// Returns the arrival of the leader's order that started this election, or null.
-const Fact* timeout_now_behind(const Moment& moment, const Fact& start);
 
 // The lines that entries, votes and requests have in common. Those that return an optional give
 // nullopt if the node runs, or the links are open.

@@ -33,6 +33,14 @@ constexpr std::array kForms = {
     Form{Asks::kVote, "vote", "", true},
     Form{Asks::kCommit, "commit", "", true},
     Form{Asks::kValue, "value", "", true},
+    Form{Asks::kRole, "role", "", true},
+    Form{Asks::kApplied, "applied", "", true},
+    Form{Asks::kFirst, "first", "", true},
+    Form{Asks::kMatch, "match", "", true},
+    Form{Asks::kCell, "log", "", true, true},
+    Form{Asks::kMembers, "members", "", true},
+    Form{Asks::kAnswer, "answer", ""},
+    Form{Asks::kDecision, "decision", ""},
     Form{Asks::kViolated, "violated", ""},
 };
 
@@ -61,6 +69,22 @@ raft::NodeId read_asked_node(scenario::Cursor& c) {
                   phrase("a server"));
 }
 
+// Reads "171.2", the second decision of event 171.
+void read_decision(scenario::Cursor& c, Question& question) {
+  const std::string_view word = c.next_word();
+  const std::size_t dot = word.find('.');
+  const auto event = word.starts_with("0.") ? std::optional<std::uint64_t>(0)
+                                            : scenario::to_positive(word.substr(0, dot));
+  const auto number =
+      dot == std::string_view::npos ? std::nullopt : scenario::to_positive(word.substr(dot + 1));
+  const bool fits = event && number && *number <= UINT32_MAX;
+  question.event =
+      c.accept(fits ? event : std::nullopt, phrase("a decision, such as 171.2 (event and number)"));
+  question.number = fits ? static_cast<std::uint32_t>(*number - 1) : 0;
+}
+
+bool names_request(Asks asks) { return asks == Asks::kNotAnswered || asks == Asks::kAnswer; }
+
 Question read_question(scenario::Cursor& c) {
   c.take("why");
   for (const Form& form : kForms) {
@@ -71,7 +95,9 @@ Question read_question(scenario::Cursor& c) {
       question.entry =
           c.accept(to_entry(c.next_word()), phrase("an entry, such as 4 or 4:2 (index and term)"));
     }
-    if (form.asks == Asks::kNotAnswered) {
+    if (form.asks == Asks::kMatch) question.peer = read_asked_node(c);
+    if (form.asks == Asks::kDecision) read_decision(c, question);
+    if (names_request(form.asks)) {
       question.request =
           c.accept(scenario::to_numbered('r', c.next_word()), phrase("a request, such as r3"));
     }
@@ -81,7 +107,9 @@ Question read_question(scenario::Cursor& c) {
   if (c.take("not")) c.fail_here(phrase("committed, applied, leader or answered"));
   c.fail_here(phrase(
       "a question (not committed 4, not applied n2 4, no leader, not leader n2, not answered r3, "
-      "behind n3, term n1, vote n1, commit n1, value n1 x, violated, failed)"));
+      "behind n3, role n1, term n1, vote n1, commit n1, applied n1, first n1, match n1 n2, log n1 "
+      "4, "
+      "members n1, value n1 x, answer r3, violated, failed)"));
   return {};
 }
 
@@ -97,9 +125,9 @@ std::string usual_question(const scenario::LineWords& typed, raft::NodeId leader
       question += " leader";
     } else if (word == "answer" && question == "why no") {
       question = "why not answered";
-    } else if (is_listed(
-                   word,
-                   "no not committed applied answered behind term vote commit value violated")) {
+    } else if (is_listed(word,
+                         "no not committed applied answered behind term vote commit value violated "
+                         "role first match members")) {
       question += " " + word;
     } else {
       rest.push_back(word);
@@ -176,7 +204,10 @@ std::string print(const Question& question) {
     if (form.node) text += " " + raft::node_name(question.node);
     if (form.entry) text += " " + print(question.entry);
   }
-  if (question.asks == Asks::kNotAnswered) text += " r" + std::to_string(question.request);
+  if (question.asks == Asks::kMatch) text += " " + raft::node_name(question.peer);
+  if (question.asks == Asks::kDecision)
+    text += " " + std::to_string(question.event) + "." + std::to_string(question.number + 1);
+  if (names_request(question.asks)) text += " r" + std::to_string(question.request);
   if (question.asks == Asks::kValue) text += " " + scenario::printed_value(question.key);
   return text;
 }
@@ -204,6 +235,23 @@ words::Phrase title(const Question& question) {
     case Asks::kValue:
       return phrase("Where does {1}'s value of {2} come from?", question.node,
                     scenario::printed_value(question.key));
+    case Asks::kRole:
+      return phrase("Where does {1}'s role come from?", question.node);
+    case Asks::kApplied:
+      return phrase("Where does {1}'s applied index come from?", question.node);
+    case Asks::kFirst:
+      return phrase("Why does {1}'s log begin there?", question.node);
+    case Asks::kMatch:
+      return phrase("Where does {1}'s match index for {2} come from?", question.node,
+                    question.peer);
+    case Asks::kCell:
+      return phrase("Where does {1}'s entry {2} come from?", question.node, question.entry.index);
+    case Asks::kMembers:
+      return phrase("Where do {1}'s members come from?", question.node);
+    case Asks::kAnswer:
+      return phrase("Where does the answer to r{1} come from?", question.request);
+    case Asks::kDecision:
+      return phrase("What led to this?");
     case Asks::kViolated:
       return phrase("Why is a check violated?");
   }

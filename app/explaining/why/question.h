@@ -29,6 +29,14 @@ enum class Asks : std::uint8_t {
   kVote,         // node
   kCommit,       // node
   kValue,        // node, key
+  kRole,         // node
+  kApplied,      // node
+  kFirst,        // node
+  kMatch,        // node, peer
+  kCell,         // node, entry
+  kMembers,      // node
+  kAnswer,       // request
+  kDecision,     // event, number
   kViolated,
 };
 
@@ -38,6 +46,9 @@ struct Question {
   EntryId entry{};
   std::uint64_t request = 0;
   std::string key{};
+  raft::NodeId peer{};
+  std::uint64_t event = 0;
+  std::uint32_t number = 0;  // of the decision in its event, from 0
   bool operator==(const Question&) const = default;
 };
 

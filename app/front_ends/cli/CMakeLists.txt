@@ -35,6 +35,7 @@ raftarium_library(raftarium_cli COLD
   cmd_view.cc
   cmd_why.cc
   explain_source.cc
+  decisions_output.cc
   failed_run.cc
   generate.cc
   inputs.cc

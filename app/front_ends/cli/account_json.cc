@@ -70,7 +70,7 @@ json::Object checked_rule_json(const step::CheckedRule& rule) {
           {"values", json::text_or_null(rule.values.sentence.english())},
           {"comparison", json::text_or_null(rule.values.comparison.english())},
           {"decides", rule.decides},
-          {"outcome", rule.answer ? json::Value(step::outcome_name(rule.outcome())) : nullptr},
+          {"outcome", rule.answer ? json::Value(decisions::outcome_name(rule.outcome())) : nullptr},
           {"source", source.text()},
           {"function", source.function},
           {"paper", json::text_or_null(rule.info->cite)},

@@ -1,5 +1,5 @@
 // raftarium explain: shows how a node has handled one event, or what one tick has changed, or lists
-// the events that a stop hits.
+// the decisions of a run or the events that a stop hits.
 #include <algorithm>
 #include <iterator>
 
@@ -9,6 +9,7 @@
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/arguments.h"
+#include "app/front_ends/cli/decisions_output.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/tick_output.h"
@@ -128,6 +129,8 @@ Result<Exit> explain_trace(const Arguments& arguments, const std::string& file,
   RAFT_TRY_ASSIGN(explain::TraceRun trace, or_file_error(explain::TraceRun::open(file)));
   const words::ServerNumbers numbers(trace.first_server());
   if (const Status there = trace.go_to(target); !there) return usage_error(there.error().message);
+  if (lists_decisions(arguments))
+    return list_decisions(arguments, trace.decisions(), trace.position(), trace.view().requests);
   step::HitFinder finder;
   finder.follow(trace, [] { return true; });
   if (named) {
@@ -142,6 +145,10 @@ Result<Exit> explain_trace(const Arguments& arguments, const std::string& file,
 }
 
 Result<Exit> explain_run(const Arguments& arguments, session::Session& session) {
+  if (lists_decisions(arguments)) {
+    const sim::ClusterView& view = session.view();
+    return list_decisions(arguments, session.decisions(), view.position.events, view.requests);
+  }
   if (const auto stop = arguments.value("--hits"))
     return list_hits_of_run(arguments, session, *stop);
   if (arguments.has("--tick")) {
@@ -170,7 +177,8 @@ Result<Exit> explain_lesson(const Arguments& arguments, const std::string& file,
   if (loaded.error) return fail(Exit::kFile, *loaded.error);
   if (!loaded.parsed.lesson) return fail(Exit::kUsage, loaded.parsed.errors.front());
   const lesson::Lesson& lesson = *loaded.parsed.lesson;
-  if (lesson.way_in && !arguments.has("--at") && !arguments.has("--hits")) {
+  if (lesson.way_in && !arguments.has("--at") && !arguments.has("--hits") &&
+      !lists_decisions(arguments)) {
     Result<presenting::Inside> inside = presenting::look_inside(lesson);
     return inside ? explain_run(arguments, inside->session) : fail(Exit::kUsage, inside.error());
   }
@@ -187,6 +195,11 @@ Result<Exit> explain_command(const Arguments& arguments) {
   for (const std::string other : {"--hits", "--source"}) {
     if (arguments.has("--tick") && arguments.has(other))
       return usage_error("--tick does not go with " + other + "; leave one of them out");
+  }
+  for (const std::string other : {"--tick", "--hits", "--source"}) {
+    if (lists_decisions(arguments) && arguments.has(other))
+      return usage_error("a list of decisions does not go with " + other +
+                         "; leave one of them out");
   }
   if (files::ending_of(file) == ".jsonl") return explain_trace(arguments, file, target);
   if (files::names_lesson(file)) return explain_lesson(arguments, file, target);

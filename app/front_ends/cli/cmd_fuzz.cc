@@ -7,13 +7,13 @@
 #include "app/checking/fuzz/pool.h"
 #include "app/checking/fuzz/report.h"
 #include "app/checking/fuzz/shrink.h"
-#include "app/explaining/step/rules.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/step_command.h"
 #include "app/front_ends/cli/system.h"
 #include "app/front_ends/cli/written_files.h"
+#include "app/simulation/decisions/rules.h"
 #include "app/simulation/own_core/answer.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/cursor.h"
@@ -155,9 +155,8 @@ json::List tell_reached(fuzz::Reached reached, const Campaign& campaign) {
     tell("option", option.key, "option " + option.key);
   for (const scenario::CommandRow* row : fuzz::cluster_commands())
     tell("command", row->help.word, "command " + std::string(row->help.word));
-  for (const step::RuleInfo& info : step::rule_table())
-    tell("rule", info.name,
-         std::visit([](auto rule) { return fuzz::counted_name(rule); }, info.rule));
+  for (const decisions::RuleInfo& info : decisions::rule_table())
+    tell("rule", info.name, fuzz::counted_name(info.rule));
   return all;
 }
 

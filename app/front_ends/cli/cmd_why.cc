@@ -35,6 +35,9 @@ void print_answer_json(const why::Answer& answer, const why::WayOn& way) {
 void print_answer(const why::Answer& answer, const why::WayOn& way) {
   print_one_line(why::text_of(answer).english());
   if (!way.text.empty()) print_one_line(way.text.english());
+  if (const words::Phrase rules = why::principles_text(answer.chain); !rules.empty())
+    print_one_line(rules.english());
+  print_chain(answer.chain);
   if (!answer.conditions.empty()) print_line("\nconditions");
   for (const why::Condition& condition : answer.conditions)
     print_one_line((condition.holds ? "  yes  " : "  NO   ") + condition.text.english());

@@ -3,9 +3,10 @@
 #include <filesystem>
 #include <system_error>
 
-#include "app/explaining/script/part_reasons.h"
+#include "app/explaining/script/reason.h"
 #include "app/explaining/script/trials.h"
 #include "app/explaining/step/own_lines.h"
+#include "app/explaining/why/expected.h"
 #include "app/front_ends/cli/output.h"
 
 namespace cli {
@@ -31,7 +32,8 @@ void tell_cause(session::RunOutcome& outcome) {
       outcome.session->view().requests.size() <= kMostRequests) {
     const auto parts = explain::parts_of(*outcome.failed, outcome.session->view());
     if (const explain::LinePart* part = explain::first_to_blame(parts)) {
-      const words::Phrase reason = text_of(script::reason_at_failure(*outcome.session, *part));
+      const words::Phrase reason = why::text_of(
+          script::with_short_refusals(why::answer_about_part(*outcome.session, *part)));
       if (!reason.empty()) print_one_line(reason.english());
     }
   }

@@ -75,6 +75,8 @@ constexpr std::array kExplainOptions = {
     OptionSpec{"--json", "", "print the result as JSON (docs/formats.md)"},
     OptionSpec{"--tick", "", "instead, show what the tick that ends there has changed"},
     OptionSpec{"--hits", "STOP", "instead, list all events that this stop hits"},
+    OptionSpec{"--decisions", "", "instead, list the decisions of the run, one in a line"},
+    OptionSpec{"--follow", "WHAT", "list only those of 4:2, r1, 'election 3' or 'snapshot n3'"},
     OptionSpec{"--core", "CMD", "your own Raft: it runs a scenario, and reports its lines"},
     OptionSpec{"--source", "DIR", "also print the lines of your source in this folder that ran"},
 };

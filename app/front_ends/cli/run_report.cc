@@ -84,7 +84,11 @@ void RunReport::tell_rest(session::Session& session) {
 void RunReport::on_fact(const sim::Fact& fact) {
   if (arguments_->has("--trace")) trace_ += check::write_trace(fact) + "\n";
   // Event 0 is the boot. Leave out its facts, unless a node has halted.
-  if (narrator_ && (fact.event > 0 || fact.kind == sim::FactKind::kHalt)) narrator_->on_fact(fact);
+  if (narrator_) narrator_->on_fact(fact);
+}
+
+void RunReport::on_decisions(const decisions::Segment& of_event) {
+  if (narrator_) narrator_->on_decisions(of_event);
 }
 
 void RunReport::on_request(const sim::Fact& fact, const sim::RequestView& request) {

@@ -37,6 +37,7 @@ class RunReport : public session::Listener {
 
  private:
   void on_fact(const sim::Fact& fact) override;
+  void on_decisions(const decisions::Segment& of_event) override;
   void on_request(const sim::Fact& fact, const sim::RequestView& request) override;
   void on_begin(const scenario::Statement& statement, const sim::Position& at) override;
   void on_done(const scenario::Statement& statement, const sim::Position& at, bool done) override;

@@ -34,10 +34,10 @@ void print_explanation(const script::Explanation& explanation,
     }
     for (const std::string& line : reason.printed) print_one_line("  " + line);
     print_unless_empty(text_of(reason));
-    print_unless_empty(rules_text(reason));
+    print_unless_empty(why::principles_text(reason.answer.chain));
     if (&reason == &explanation.reasons.front()) print_unless_empty(cure_remark(trials));
-    print_causes(reason.events_title.empty() ? "events" : reason.events_title.english(),
-                 reason.events);
+    print_chain(reason.answer.chain);
+    print_causes("events", reason.events);
   }
   if (!explanation.later.empty()) print_line("\n" + why::sentence(explanation.later).english());
   print_causes(explanation.faults_title.english(), explanation.faults);
@@ -111,7 +111,8 @@ void print_failure_json(const script::Verdict& verdict, const std::vector<explai
     sentences.push_back(reason.title.english() + ".");
     if (const words::Phrase text = text_of(reason); !text.empty())
       sentences.push_back(text.english());
-    if (!reason.rules.empty()) sentences.push_back(rules_text(reason).english());
+    if (const words::Phrase rules = why::principles_text(reason.answer.chain); !rules.empty())
+      sentences.push_back(rules.english());
     events.insert(events.end(), reason.events.begin(), reason.events.end());
   }
   if (!explanation.later.empty()) sentences.push_back(why::sentence(explanation.later).english());
@@ -119,10 +120,10 @@ void print_failure_json(const script::Verdict& verdict, const std::vector<explai
   script::sort_by_time(events);
   why::Answer answer{.holds = trials != nullptr, .events = events};
   for (const explain::LinePart& part : parts) answer.conditions.push_back({part.found, part.holds});
-  if (const auto& asked = explanation.reasons.front().answer) {
-    answer.nodes = asked->nodes;
-    answer.difference = asked->difference;
-  }
+  const why::Answer& asked = explanation.reasons.front().answer;
+  answer.nodes = asked.nodes;
+  answer.difference = asked.difference;
+  answer.chain = asked.chain;
   print_line(why_answer_json("failed", joined(sentences, " "), answer, {})
                  .add("line", line_json(verdict.line))
                  .add("parts", json::list_of(parts, line_part_json))

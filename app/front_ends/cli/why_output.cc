@@ -13,6 +13,18 @@ json::Object cause_json(const why::Cause& cause) {
           {"text", cause.text.english()}};
 }
 
+json::Object chain_link_json(const why::Link& link) {
+  return {{"event", link.at.events},
+          {"tick", json::thousandths(link.at.at.millis)},
+          {"node", link.node == raft::kNoNode ? nullptr : json::Value(link.node.value)},
+          {"rule", link.rule},
+          {"text", link.text.english()},
+          {"values", json::text_or_null(link.values.english())},
+          {"command", json::text_or_null(link.command)},
+          {"decides", link.decides},
+          {"question", why::print(link.question)}};
+}
+
 json::Object node_line_json(const why::NodeLine& line) {
   return {{"node", line.node.value},
           {"state", why::standing_name(line.standing)},
@@ -36,16 +48,30 @@ json::Value why_difference_json(const std::optional<why::Difference>& difference
 
 json::Object why_answer_json(const std::string& question, const std::string& text,
                              const why::Answer& answer, const why::WayOn& way) {
-  return json::Object{{"question", question},
-                      {"answer", text},
-                      {"holds", answer.holds},
-                      {"conditions", json::list_of(answer.conditions, condition_json)},
-                      {"nodes", json::list_of(answer.nodes, node_line_json)},
-                      {"events", json::list_of(answer.events, cause_json)},
-                      {"can_happen", way.can_happen},
-                      {"how", json::text_or_null(way.text.english())},
-                      {"difference", why_difference_json(answer.difference)},
-                      {"reported", answer.reported}};
+  return json::Object{
+      {"question", question},
+      {"answer", text},
+      {"holds", answer.holds},
+      {"conditions", json::list_of(answer.conditions, condition_json)},
+      {"nodes", json::list_of(answer.nodes, node_line_json)},
+      {"events", json::list_of(why::all_events(answer), cause_json)},
+      {"chain", json::list_of(answer.chain.links, chain_link_json)},
+      {"principles", json::text_or_null(why::principles_text(answer.chain).english())},
+      {"can_happen", way.can_happen},
+      {"how", json::text_or_null(way.text.english())},
+      {"difference", why_difference_json(answer.difference)},
+      {"reported", answer.reported}};
+}
+
+void print_chain(const why::Chain& chain) {
+  if (!chain.links.empty()) print_line("\nchain");
+  for (const why::Link& link : chain.links) {
+    const std::string line = link.line != 0 ? "line " + std::to_string(link.line) + ": " : "";
+    print_one_line("  " + why::print(link.question) + "  tick " + sim::screen_text(link.at.at) +
+                   "  " + link.text.english() +
+                   (link.command.empty() ? "" : "  [" + line + link.command + "]"));
+    if (!link.values.empty()) print_one_line("      " + link.values.english());
+  }
 }
 
 void print_causes(const std::string& title, const std::vector<why::Cause>& causes) {

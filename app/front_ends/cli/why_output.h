@@ -12,7 +12,8 @@ namespace cli {
 // `text` is the answer in whole sentences.
 json::Object why_answer_json(const std::string& question, const std::string& text,
                              const why::Answer& answer, const why::WayOn& way);
-// Prints nothing if there are no causes.
+// Each of these prints nothing if its list is empty.
+void print_chain(const why::Chain& chain);
 void print_causes(const std::string& title, const std::vector<why::Cause>& causes);
 
 }  // namespace cli

@@ -34,7 +34,7 @@ constexpr ReceiverDeed
     kGivesPreVote{tr_later("{1} will grant {2} a pre-vote"), tr_later("{1} grants {2} a pre-vote")},
     kNeedsVotes{tr_later("{1} will still lack a majority"), tr_later("{1} still lacks a majority")},
     kWinsElection{tr_later("{1} will win the election"), tr_later("{1} wins the election")},
-    kGivesUpElection{tr_later("{1} will become a follower again"), tr_later("{1} becomes a follower again")},
+    kFollowsAgain{tr_later("{1} will become a follower again"), tr_later("{1} becomes a follower again")},
     kBeginsElection{tr_later("{1} will start an election"), tr_later("{1} starts an election")},
     kAddsNothing{tr_later("{1} will accept, and add nothing"), tr_later("{1} accepts, and adds nothing")},
     kAddsEntries{tr_later("{1} will add {2} to its log"), tr_later("{1} adds {2} to its log")},
@@ -130,8 +130,8 @@ class VerdictWriter {
   // The rule with the highest rank gives the headline. Returns false if an earlier one keeps it.
   bool decide(const ReceiverDeed& deed, const words::TrArgument& object = "") {
     if (rule_.info != nullptr) {
-      if (rule_.effect().rank < rank_) return false;
-      rank_ = rule_.effect().rank;
+      if (rule_.effect().precedence < rank_) return false;
+      rank_ = rule_.effect().precedence;
     }
     headline_ = tr(setting_.done ? deed.does : deed.will, to_, object);
     return true;
@@ -279,7 +279,7 @@ class VerdictWriter {
         return count_votes();
       case kMajorityRefused:
         fail(tr("Too many voters have refused, so {1} cannot win.", to_));
-        return (void)decide(kGivesUpElection);
+        return (void)decide(kFollowsAgain);
       case kTakesOffice:
         return (void)decide(kWinsElection);
       case kStartsElection:
@@ -426,8 +426,8 @@ class VerdictWriter {
   // A rare rule keeps the words of Step.
   void in_steps_words() {
     constexpr int kLeastRank = 3;
-    const step::Effect effect = rule_.effect();
-    if (effect.rank < kLeastRank) return;
+    const decisions::Effect effect = rule_.effect();
+    if (effect.precedence < kLeastRank) return;
     const bool refuses = effect.outcome == step::Outcome::kRefuses,
                ignores = effect.outcome == step::Outcome::kIgnores;
     std::string text = tr(rule_.info->text);

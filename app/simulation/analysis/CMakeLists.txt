@@ -20,7 +20,6 @@ raftarium_library(analysis
   moment.cc
   node_change.cc
   outlook.cc
-  past.cc
   reach.cc
   repeats.cc
   request_state.cc

@@ -106,13 +106,14 @@ Cluster Cluster::clone() const { return Cluster(state_->clone()); }
 
 void Cluster::set_fact_sink(FactSink* sink) { state_->sink = sink; }
 
-void Cluster::watch(Watchers& watchers) {
-  state_->watchers = &watchers;
+void Cluster::watch(Watchers* watchers) {
+  state_->watchers = watchers;
   for (const auto& slot : state_->nodes) {
     if (!slot->server) continue;
-    NodeWatcher& watcher = watchers.of(slot->id);
-    slot->server->watch(&watcher);
-    static_cast<storage::NodeStore&>(slot->server->store()).watch(&watcher);
+    NodeWatcher* watcher = watchers != nullptr ? &watchers->of(slot->id) : nullptr;
+    slot->server->watch(watcher);
+    static_cast<storage::NodeStore&>(slot->server->store())
+        .watch(watcher != nullptr && watchers->watches_sql() ? watcher : nullptr);
   }
 }
 

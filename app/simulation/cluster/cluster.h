@@ -69,8 +69,9 @@ class Cluster {
 
   // Sets the receiver of facts, or null for none. The cluster does not own it. Copies have no sink.
   void set_fact_sink(FactSink* sink);
-  // Lets the watchers look inside the nodes. They must outlive the cluster. Copies have none.
-  void watch(Watchers& watchers);
+  // Lets the watchers look inside the nodes, or nobody. The cluster does not own them. Copies have
+  // none.
+  void watch(Watchers* watchers);
 
   // Runs one command at the current instant, as one event. Errors: kInvalidArgument or kNotFound if
   // that is impossible (no such node, node already down, message not in flight). After an error the

@@ -294,7 +294,7 @@ void Cluster::State::send_answers(NodeSlot& slot) {
       done = std::max(done, {traffic->request, traffic->attempt});
     }
     if (watchers != nullptr)
-      watchers->answered({slot.id, traffic->request, answer.error != kv::ErrorKind::kNone});
+      watchers->answered({slot.id, traffic->request, answer.error, answer.index});
     traffic->answer = std::move(answer);
     InFlight flight;
     flight.type = "reply";

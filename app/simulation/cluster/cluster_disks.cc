@@ -42,7 +42,7 @@ Result<std::unique_ptr<storage::NodeStore>> Cluster::State::open_store(NodeSlot&
   NodeStore::Options options;
   options.rot_truncates = slot.mistakes.has(raft::Mistake::kRotTruncates);
   options.mistakes = with_bugs_of(config.rules);
-  if (watchers != nullptr) options.watcher = &watchers->of(slot.id);
+  if (watchers != nullptr && watchers->watches_sql()) options.watcher = &watchers->of(slot.id);
   auto store = on_file ? NodeStore::open(slot.file, options) : NodeStore::open(slot.disk, options);
   if (!store && store.error().code == Code::kNotFound) {
     options.rot_truncates = false;

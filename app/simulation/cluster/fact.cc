@@ -104,6 +104,8 @@ void Cluster::State::tell_node(FactKind kind, const NodeSlot& slot, std::string 
   fact.cause = cause;
   fact.text = std::move(text);
   fact.detail = std::move(detail);
+  if (slot.server && kind == FactKind::kCrash)
+    fact.base = raft::previous_index(slot.server->raft().first_index());
   if (slot.server && (kind == FactKind::kStart || kind == FactKind::kRestart)) {
     const kv::Core& core = slot.server->raft();
     fact.entries = entries_of(slot, core.first_index(), core.last_index());
@@ -131,6 +133,7 @@ std::uint64_t Cluster::State::tell_message(FactKind kind, const InFlight& messag
   fact.node = kind == FactKind::kDrop ? raft::kNoNode : where.node;
   fact.client = kind == FactKind::kDrop ? 0 : where.client;
   fact.message = message.id;
+  fact.request = message.traffic ? message.traffic->request : 0;
   fact.message_type = message.type;
   fact.content = message.message;
   fact.chunk = fact.chunks = 0;

@@ -113,6 +113,7 @@ struct Fact {
   // kRestart, the whole log as read from the disk.
   std::vector<raft::EntryPtr> entries;
   std::uint64_t message = 0;      // the id of the message, or of the request for a kRequest
+  std::uint64_t request = 0;      // the request that a client's message or its answer is about
   std::string_view message_type;  // the message's type name (static storage)
   std::shared_ptr<const raft::Message> content;  // the message; null for client traffic
   Endpoint from, to;                             // the message's sender and receiver

@@ -1,5 +1,4 @@
-// Looks inside the nodes of a cluster: at their rules, their Readies and their SQL. That is slow,
-// so only a copy is watched, for one event or tick (docs/step.md).
+// Looks inside the nodes of a cluster: at their rules, their Readies and their SQL.
 #pragma once
 
 #include <cstdint>
@@ -12,11 +11,12 @@ namespace sim {
 
 class NodeWatcher : public kv::Watcher, public storage::SqlWatcher {};
 
-// A node's answer to a client. Its kSend fact does not name the request.
+// A node's answer to a client, just before its kSend fact.
 struct GivenAnswer {
   raft::NodeId node;
   std::uint64_t request = 0;
-  bool refuses = false;
+  kv::ErrorKind refusal{};
+  raft::Index index{};  // the entry of a write, or how far a read's store had to be
 };
 
 class Watchers {
@@ -24,6 +24,8 @@ class Watchers {
   virtual ~Watchers() = default;
   // The result must stay valid while the cluster runs.
   virtual NodeWatcher& of(raft::NodeId node) = 0;
+  // Watching the SQL is slow, so only Step does that, for one event on a copy.
+  virtual bool watches_sql() const { return false; }
   virtual void answered(const GivenAnswer& /*answer*/) {}
 };
 

@@ -42,6 +42,7 @@ raftarium_library(session
   scenario_text.cc
   session.cc
   session_branches.cc
+  session_decisions.cc
   session_marks.cc
   session_seek.cc
   set_aside.cc
@@ -58,5 +59,5 @@ raftarium_library(session
 raftarium_messages(recording_generated recording.proto .)
 
 target_link_libraries(session
-  PUBLIC characters check files scenario sim
+  PUBLIC characters check decisions files scenario sim
   PRIVATE os recording_generated ZLIB::ZLIB nlohmann_json::nlohmann_json)

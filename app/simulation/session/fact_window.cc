@@ -46,6 +46,7 @@ FactWindow::Compact::Compact(const sim::Fact& fact) : id(fact.id), event(fact.ev
   cause = fact.cause;
   at = fact.at;
   message = fact.message;
+  request = fact.request;
   message_type = fact.message_type;
   content = fact.content;
   client = fact.client;
@@ -87,6 +88,7 @@ sim::Fact FactWindow::Compact::fact() const {
   fact.client = client;
   fact.kind = kind;
   fact.message = message;
+  fact.request = request;
   fact.message_type = message_type;
   fact.content = content;
   fact.from = {{from_node}, from_client};

@@ -59,7 +59,7 @@ class FactWindow {
     std::unique_ptr<More> more;
     std::uint64_t cause = 0;
     sim::Instant at;
-    std::uint64_t message = 0;
+    std::uint64_t message = 0, request = 0;
     std::string_view message_type;
     std::shared_ptr<const raft::Message> content;
     std::uint64_t client = 0, from_client = 0, to_client = 0;

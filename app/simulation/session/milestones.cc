@@ -125,6 +125,7 @@ MilestoneFinder MilestoneFinder::up_to(const sim::Position& at) const {
   MilestoneFinder out;
   out.seen_ = std::min(seen_, at.events);
   out.printed_ = printed_.up_to(at);
+  out.record_ = record_.up_to(at.events);
   for (const Milestone& milestone : list_) {
     // A command's milestone holds the position just before the command. So a command whose
     // milestone is at `at` runs after the fork, and is left out.

@@ -7,6 +7,7 @@
 
 #include "app/simulation/analysis/changes.h"
 #include "app/simulation/cluster/command.h"
+#include "app/simulation/decisions/record.h"
 #include "app/simulation/session/printed.h"
 #include "app/simulation/session/session.h"
 
@@ -34,6 +35,7 @@ class MilestoneFinder {
 
   const std::vector<Milestone>& list() const { return list_; }
   const std::vector<Printed>& printed() const { return printed_.list(); }
+  decisions::Record& record() { return record_; }
 
  private:
   void add(MilestoneKind kind, const sim::Fact& fact);
@@ -43,6 +45,7 @@ class MilestoneFinder {
 
   std::vector<Milestone> list_;  // in the order of time
   PrintedFinder printed_;
+  decisions::Record record_;
   analysis::Turns turns_;
   std::uint64_t seen_ = 0;
 };

@@ -1,6 +1,8 @@
 #include "app/simulation/session/narration.h"
 
-#include "app/simulation/analysis/changes.h"
+#include <algorithm>
+
+#include "app/simulation/decisions/words.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/teller/narrate.h"
@@ -8,19 +10,26 @@
 namespace session {
 namespace {
 
-// The narration has the major changes and the answers, but not single messages. It also has each
-// node that is told to follow, and each fault of the user's program.
-bool is_narrated(const sim::Fact& fact) {
-  if (const auto* note = std::get_if<kv::Note>(&fact.detail);
-      note != nullptr &&
-      (note->kind == kv::NoteKind::kNotRepeated || note->kind == kv::NoteKind::kAppliesAgain))
-    return true;
-  const analysis::Change change = analysis::change_of(fact);
-  if (change == analysis::Change::kFollows)
-    return fact.core.reason == raft::Reason::kHigherTermSeen ||
-           fact.core.reason == raft::Reason::kVoterSaid;
-  if (fact.kind == sim::FactKind::kCommand) return fact.node != raft::kNoNode;  // a disk fault
-  return is_major(change) || fact.kind == sim::FactKind::kRequest;
+using decisions::Decision;
+using decisions::Rank;
+
+constexpr sim::Duration kWaitForEquals = sim::ticks(3);
+
+bool is_narrated(const Decision& decision, const decisions::Segment& of_event) {
+  // A command has its own line. Only a fault of a disk has more to say.
+  if (decision.command) return decision.fact != 0;
+  if (decision.rank() != Rank::kRefusal) {
+    const bool is_call = decision.rule == decisions::AnyRule(decisions::WorldRule::kCalls);
+    return decision.rank() >= Rank::kTurn || is_call ||
+           decision.write_of(decisions::ValueKind::kAnswer) != nullptr;
+  }
+  // One refusal may pass through several rules. Those with a fact say the most, or else the first.
+  const auto says_more = [&decision](const Decision& other) {
+    return other.who == decision.who && other.rank() == Rank::kRefusal &&
+           (other.fact != 0 || other.id < decision.id);
+  };
+  return decision.fact != 0 ||
+         std::none_of(of_event.decisions.begin(), of_event.decisions.end(), says_more);
 }
 
 std::string padded_time(sim::Instant at) {
@@ -36,15 +45,61 @@ void Narrator::line(sim::Instant at, std::string_view mark, std::string_view tex
 }
 
 void Narrator::on_fact(const sim::Fact& fact) {
-  if (!is_narrated(fact)) return;
-  line(fact.at, "  ", words::sentence_of(fact).english());
+  if (!facts_.empty() && facts_.back().event != fact.event) {
+    facts_.clear();
+    requests_.clear();
+  }
+  while (!waiting_.empty() && waiting_.front().merged.first.at + kWaitForEquals < fact.at)
+    print_oldest();
+  // No decision is told by a message that simply leaves or arrives.
+  if (fact.message_type.empty() || fact.detail.index() != 0) facts_.push_back(fact);
 }
 
 void Narrator::on_request(const sim::Fact& fact, const sim::RequestView& request) {
-  line(fact.at, "  ", words::sentence_of(fact, &request).english());
+  on_fact(fact);
+  requests_[fact.id] = request;
+}
+
+void Narrator::on_decisions(const decisions::Segment& of_event) {
+  for (const Decision& decision : of_event.decisions) {
+    if (is_narrated(decision, of_event)) add(decision);
+  }
+  while (!waiting_.empty() && waiting_.front().merged.first.rank() != Rank::kRefusal)
+    print_oldest();
+}
+
+void Narrator::add(const Decision& decision) {
+  for (Waiting& earlier : waiting_) {
+    const Decision& first = earlier.merged.first;
+    if (decision.rank() == Rank::kRefusal && first.letter.id != 0 &&
+        first.letter.head.term == decision.letter.head.term && is_equal(first, decision))
+      return earlier.merged.add(decision);
+  }
+  const auto fact = std::find_if(facts_.begin(), facts_.end(),
+                                 [&](const sim::Fact& one) { return one.id == decision.fact; });
+  const auto request = requests_.find(decision.fact);
+  waiting_.push_back(
+      {decisions::Merged(decision),
+       fact == facts_.end()
+           ? words::Phrase()
+           : words::sentence_of(*fact, request != requests_.end() ? &request->second : nullptr)});
+}
+
+void Narrator::print_oldest() {
+  const auto& [merged, alone] = waiting_.front();
+  const words::Phrase text = merged.count == 1 && !alone.empty()
+                                 ? alone
+                                 : decisions::with_source(merged.clause(), merged.first);
+  line(merged.first.at, "  ", text.english());
+  waiting_.pop_front();
+}
+
+void Narrator::flush() {
+  while (!waiting_.empty()) print_oldest();
 }
 
 void Narrator::on_begin(const scenario::Statement& statement, const sim::Position& at) {
+  flush();
   if (const auto* say = std::get_if<scenario::Say>(&statement.what)) {
     out_("");
     out_(scenario::printable(say->text));
@@ -56,10 +111,12 @@ void Narrator::on_begin(const scenario::Statement& statement, const sim::Positio
 }
 
 void Narrator::on_violation(const check::Violation& violation) {
+  flush();
   line(violation.at, "!! ", "violated: " + violation_text(violation));
 }
 
 void Narrator::on_done(const scenario::Statement& statement, const sim::Position& at, bool done) {
+  flush();
   const bool expectation = scenario::is_expectation(statement) ||
                            scenario::is_statement_of<scenario::Until, scenario::Never>(statement);
   if (done && expectation) line(at.at, "ok ", scenario::print(statement));

@@ -62,7 +62,6 @@ Result<Session> Session::replay(const Recording& recording, const Target& target
   if (const auto* bookmark = std::get_if<AtBookmark>(&target)) {
     log.active = branch_with(recording, bookmark->text);
   }
-  state.finders.clear();
   state.walk->change_line(state.line(log.active));
   state.finder_of(state.walk->line());
   const Status played = session.seek(target, progress);

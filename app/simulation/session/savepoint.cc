@@ -14,7 +14,7 @@ Session::State::State(Recording recording, const World& world) {
 void Session::State::stand_at(const World& world) {
   view.reset();
   walk.emplace(log, line(log.get().active), world.clone());
-  walk->world().set_observer(this);
+  listen_to_world();
   violations_reported = world.checkers().violations().size();
   asked_for_checkpoint = 0;
 }

@@ -32,9 +32,9 @@ Session::State::State(DiskImages images, sim::Cluster booted) {
   }
   log.edit().config = booted.config();
   log.edit().disk_images = std::move(images);
-  finders.try_emplace(0);
+  finders[0].record().add(0, decisions_at_boot(booted));
   walk.emplace(log, line(0), std::make_unique<World>(std::move(booted)));
-  walk->world().set_observer(this);
+  listen_to_world();
   if (can_go_back()) timeline.add(walk->line(), walk->world().clone(), false);
 }
 
@@ -49,6 +49,10 @@ void Session::State::on_fact(const sim::Fact& fact) {
 }
 
 void Session::State::after_event() {
+  if (const decisions::Segment* decided = walk->world().decided()) {
+    finder().record().add(walk->position().events, *decided);
+    if (listener != nullptr && !decided->decisions.empty()) listener->on_decisions(*decided);
+  }
   const auto& repeated = walk->repeated();
   if (repeated) finder().see(*repeated->parsed(), *repeated, walk->world().last_repair());
   const std::vector<check::Violation>& found = walk->world().checkers().violations();
@@ -284,6 +288,7 @@ const sim::ClusterView& Session::view() {
 
 void Session::keep_no_facts() {
   state_->keeps_facts = false;
+  state_->listen_to_world();
   state_->facts.clear();
 }
 
@@ -314,6 +319,7 @@ void Session::set_listener(Listener* listener) {
   state_->listener = listener;
   if (listener == nullptr || position().events > 0) return;
   for (const sim::Fact& fact : start_facts(cluster())) listener->on_fact(fact);
+  listener->on_decisions(decisions_at_boot(cluster()));
 }
 
 void Session::watch(sim::Watchers& watchers) { state_->walk->world().watch(watchers); }

@@ -22,6 +22,11 @@ namespace analysis {
 enum class Repair : std::uint8_t;
 }
 
+namespace decisions {
+class Reader;
+struct Segment;
+}  // namespace decisions
+
 namespace session {
 
 // A session keeps this many of the latest facts before its current position.
@@ -84,6 +89,8 @@ class Listener {
   virtual void on_begin(const scenario::Statement& statement, const sim::Position& at) = 0;
   virtual void on_done(const scenario::Statement& statement, const sim::Position& at,
                        bool done) = 0;
+  // Called after each event that has decisions, and after on_fact() for its facts.
+  virtual void on_decisions(const decisions::Segment& /*of_event*/) {}
   // Called when a violation is found. A linearizability violation may be reported late.
   virtual void on_violation(const check::Violation&) {}
 };
@@ -271,8 +278,12 @@ class Session {
   // The view is built once per event, and is valid until the next non-const call.
   const sim::ClusterView& view();
   const std::deque<sim::Fact>& facts() const;  // the latest facts, oldest first
-  // From now on facts() stays empty. The checks, the milestones and a listener still get each fact.
+  // From now on facts() stays empty, and decisions() has to replay the run. The checks, the
+  // milestones and a listener still get each fact.
   void keep_no_facts();
+  // Reads the decisions of the active branch, also those after the current position. The reader is
+  // valid until the next non-const call.
+  decisions::Reader decisions() const;
   // The milestones of the active branch, including those after the current position.
   const std::vector<Milestone>& milestones() const;
   // What the user's program printed on the active branch, including lines after the current
@@ -295,7 +306,7 @@ class Session {
   void set_listener(Listener* listener);
 
   // Lets the watchers look inside the nodes until the session moves back in time. They must outlive
-  // the session.
+  // the session. REQUIRES: keep_no_facts() was called.
   void watch(sim::Watchers& watchers);
 
   // Writes the recording atomically.

@@ -126,7 +126,10 @@ bool Seek::go_on() {
     walk.move_clock(goal.at.at);
     return walk.difference().empty();
   }
+  const bool is_new = records && walk.position().events >= finder->seen();
+  if (is_new) walk.world().record_decisions(true);
   if (!walk.step()) return false;
+  if (is_new) finder->record().add(walk.position().events, *walk.world().decided());
   const auto& repeated = walk.repeated();
   if (repeated) finder->see(*repeated->parsed(), *repeated, walk.world().last_repair());
   const std::vector<check::Violation>& found = walk.world().checkers().violations();
@@ -189,6 +192,7 @@ Status Session::State::begin_seek(const Line& to, const Target& target) {
   seek = std::make_unique<Seek>(walk_from(to, *from), goal, found);
   seek->facts_join = seek->begun <= std::min(now.events, to.shared_with(walk->line()).events) &&
                      !facts.empty() && facts.first_event() <= seek->begun;
+  seek->records = keeps_facts;
   seek->back = goal.kind != Goal::Kind::kTick && goal.at.events < now.events;
   return ok();
 }
@@ -268,7 +272,7 @@ void Session::State::finish_seek() {
   const bool extends =
       is_step_back(walk->position().events, arrived) && arrived - done->begun < Trail::kStride / 2;
   walk.emplace(std::move(done->walk));
-  walk->world().set_observer(this);
+  listen_to_world();
   if (!done->facts_join) facts.clear();
   facts.cut_after(done->begun);
   if (keeps_facts) facts.add_all(std::move(done->facts));

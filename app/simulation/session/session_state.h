@@ -17,6 +17,9 @@
 
 namespace session {
 
+// Returns the decisions of event 0.
+decisions::Segment decisions_at_boot(const sim::Cluster& booted);
+
 // The destination of a seek. The seek stops as soon as Seek::arrived() is true.
 struct Goal {
   enum class Kind : std::uint8_t { kPosition, kEvent, kTick };
@@ -40,6 +43,7 @@ struct Seek : sim::FactSink {
   bool facts_join = false;   // these facts continue the session's facts without a gap
   std::uint64_t begun = 0;   // the checkpoint's event count
   std::size_t reported = 0;  // how many violations `finder` has seen
+  bool records = false;      // `finder` gets the decisions of the events that it has not seen
   bool back = false;         // the seek goes backwards, so it saves extra checkpoints
 };
 
@@ -91,6 +95,12 @@ struct Session::State : sim::FactSink {
   void extend_trail();
   // Stores the position and digest as the branch's end, before the session moves away from it.
   void leave_tip();
+
+  // --- Decisions (session_decisions.cc)
+  // Plays these events of the active branch again on a copy, and returns their decisions.
+  decisions::Segment replay_decisions(decisions::Span events);
+  // Lets the session's own world report its facts and decisions.
+  void listen_to_world();
 
   // --- Branches (session_branches.cc)
   // Checks that a recording can hold one more branch.

@@ -1,8 +1,10 @@
 #include "app/simulation/session/world.h"
 
+#include <optional>
 #include <utility>
 
 #include "app/simulation/analysis/changes.h"
+#include "app/simulation/decisions/recorder.h"
 #include "app/simulation/session/halts.h"
 
 namespace session {
@@ -51,6 +53,20 @@ World::World(sim::Cluster cluster, check::CheckerSet checkers, check::Difference
   cluster_.set_fact_sink(this);
 }
 
+World::~World() = default;
+
+void World::record_decisions(bool on) {
+  if (on == (recorder_ != nullptr)) return;
+  std::unique_ptr<decisions::Recorder> next =
+      on ? std::make_unique<decisions::Recorder>() : nullptr;
+  cluster_.watch(next.get());
+  recorder_ = std::move(next);
+}
+
+const decisions::Segment* World::decided() const {
+  return recorder_ ? &recorder_->event() : nullptr;
+}
+
 std::unique_ptr<World> World::clone() const {
   return std::unique_ptr<World>(new World(cluster_.clone(), checkers_, differences_));
 }
@@ -59,6 +75,7 @@ void World::on_fact(const sim::Fact& fact) {
   checkers_.on_fact(fact);
   if (has_program_) differences_.on_fact(fact);
   if (fact.kind == sim::FactKind::kHalt) halts_.push_back(fact);
+  if (recorder_) recorder_->on_fact(fact);
   if (observer_) observer_->on_fact(fact);
 }
 
@@ -72,23 +89,30 @@ void World::check_halts() {
 
 void World::check_event() {
   const sim::ClusterView& view = cluster_.nodes_view();
+  if (recorder_) recorder_->end(position(), &view);
   checkers_.after_event(view);
   if (has_program_) differences_.after_event(view);
   check_halts();
 }
 
 Status World::execute(const sim::Command& command) {
-  const bool repairs = analysis::intent_of(command) == analysis::Intent::kRepair;
-  std::vector<sim::LinkView> links;
-  if (repairs) links = cluster_.view().links;
+  const std::optional<sim::ClusterView> before =
+      decisions::changes_network(command) ? std::optional(cluster_.view()) : std::nullopt;
+  if (recorder_) recorder_->begin(command);
   RAFT_TRY(cluster_.execute(command));
+  if (before) {
+    const sim::ClusterView after = cluster_.view();
+    if (recorder_) recorder_->compare(*before, after);
+    if (analysis::intent_of(command) == analysis::Intent::kRepair)
+      last_repair_ = analysis::repair_between(before->links, after.links);
+  }
   checkers_.after_command(command, cluster_.config());
   check_event();
-  if (repairs) last_repair_ = analysis::repair_between(links, cluster_.view().links);
   return ok();
 }
 
 void World::step() {
+  if (recorder_) recorder_->begin();
   cluster_.step();
   check_event();
 }

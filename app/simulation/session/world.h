@@ -10,6 +10,11 @@
 #include "app/simulation/checks/differences.h"
 #include "app/simulation/cluster/cluster.h"
 
+namespace decisions {
+class Recorder;
+struct Segment;
+}  // namespace decisions
+
 namespace session {
 
 // Returns the kStart facts of a newly booted cluster, which hold each node's log and members. The
@@ -21,7 +26,8 @@ class World : private sim::FactSink {
   explicit World(sim::Cluster booted);
   World(const World&) = delete;
   World& operator=(const World&) = delete;
-  // The copy behaves like this world from here on, but has no observer.
+  ~World() override;
+  // The copy behaves like this world from here on, but has no observer and records no decisions.
   std::unique_ptr<World> clone() const;
 
   // The observer gets each fact after the checkers. It may be null and is not owned.
@@ -30,7 +36,10 @@ class World : private sim::FactSink {
   // Each of these runs one world event and its checks. After an error nothing has changed.
   Status execute(const sim::Command& command);
   void step();  // REQUIRES: cluster().has_next()
-  void watch(sim::Watchers& watchers) { cluster_.watch(watchers); }
+  void watch(sim::Watchers& watchers) { cluster_.watch(&watchers); }
+  // From now on, each event leaves its decisions in decided(), or no longer does.
+  void record_decisions(bool on);
+  const decisions::Segment* decided() const;  // null unless it records
   void advance_clock(sim::Instant at) { cluster_.advance_clock(at); }
 
   const sim::Cluster& cluster() const { return cluster_; }
@@ -51,6 +60,8 @@ class World : private sim::FactSink {
   void check_halts();
   void check_event();
 
+  // The cluster points to the recorder, so the recorder must be destroyed after it.
+  std::unique_ptr<decisions::Recorder> recorder_;
   sim::Cluster cluster_;
   check::CheckerSet checkers_;
   check::DifferenceFinder differences_;

@@ -32,20 +32,8 @@ Phrase name(const Endpoint& end, Voice voice) {
   return end.node == raft::kNoNode ? phrase("nobody") : phrase("{1}", end.node);
 }
 
-Phrase kind_of_message(const Fact& fact) {
-  const std::string_view type = fact.message_type;
-  if (type.ends_with("reply")) return phrase("an answer");
-  if (type == "request") return phrase("a request");
-  if (type == "vote") return phrase("a vote request");
-  if (type == "pre-vote") return phrase("a pre-vote request");
-  if (type == "append") return phrase("an append");
-  if (type == "heartbeat") return phrase("a heartbeat");
-  if (fact.chunks > 1) return phrase("a part of a snapshot");
-  return type.starts_with("snapshot") ? phrase("a snapshot") : phrase("a message");
-}
-
 Phrase message(const Fact& fact, Voice voice) {
-  if (voice == Voice::kHeadline) return kind_of_message(fact);
+  if (voice == Voice::kHeadline) return kind_of_message(fact.message_type, fact.chunks > 1);
   if (fact.chunks > 0) {
     return phrase("chunk {1} of {2} of a snapshot (m{3})", fact.chunk, fact.chunks, fact.message);
   }
@@ -134,7 +122,7 @@ Phrase decided(const raft::Event& event) {
     case EventKind::kTransferAborted:
       // The core gives this reason whenever the leader steps down, also if the handover has worked.
       return event.reason == raft::Reason::kHigherTermSeen ? phrase("stops handing over")
-                                                           : phrase("keeps leadership");
+                                                           : phrase("gives up the transfer");
     case EventKind::kReadConfirmed:
       return phrase("may answer reads at {1}", event.index);
     case EventKind::kHalted:
@@ -309,6 +297,17 @@ Narration words_of(const Fact& fact, const sim::RequestView* request, Voice voic
 }
 
 }  // namespace
+
+Phrase kind_of_message(std::string_view type, bool is_part) {
+  if (type.ends_with("reply")) return phrase("an answer");
+  if (type == "request") return phrase("a request");
+  if (type == "vote") return phrase("a vote request");
+  if (type == "pre-vote") return phrase("a pre-vote request");
+  if (type == "append") return phrase("an append");
+  if (type == "heartbeat") return phrase("a heartbeat");
+  if (is_part) return phrase("a part of a snapshot");
+  return type.starts_with("snapshot") ? phrase("a snapshot") : phrase("a message");
+}
 
 Narration subject_and_deed(const Phrase& who, Phrase did) {
   Phrase what = phrase("{1} {2}", who, did);

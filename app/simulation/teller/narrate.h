@@ -29,6 +29,8 @@ Phrase sentence_of(const sim::Fact& fact, const sim::RequestView* request = null
 // Returns the request that the fact begins or ends. Null for any other fact, and for a trace.
 const sim::RequestView* request_of(const sim::Fact& fact, const sim::Requests& requests);
 
+// "a vote request", or "a heartbeat". `is_part` is for one of several chunks of a snapshot.
+Phrase kind_of_message(std::string_view type, bool is_part = false);
 // Joins a subject ("n4") and the rest of the sentence ("grants n3 its vote").
 Narration subject_and_deed(const Phrase& who, Phrase did);
 // Tells a fact of this kind about a message: it is sent, received, lost or copied.

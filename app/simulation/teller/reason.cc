@@ -204,6 +204,8 @@ Phrase describe(const Event& event) {
       return without_reason(event);
     case Reason::kElectionTimeout:
       return phrase("no leader was heard for an election timeout");
+    case Reason::kTransferTimeout:
+      return phrase("{1} did not take over within an election timeout", event.peer);
     case Reason::kAskedToCampaign:
       return phrase("it was told to campaign");
     case Reason::kHigherTermSeen:
@@ -376,6 +378,7 @@ std::string_view rule(const Event& event) {
     case Reason::kForwardingDisabled:
       return "§8";
     case Reason::kTransferring:
+    case Reason::kTransferTimeout:
       return "thesis §3.10";
     case Reason::kLogCompacted:
       return "§7";

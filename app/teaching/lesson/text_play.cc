@@ -84,7 +84,7 @@ class Teller : public session::Narrator {
     if (!hidden) Narrator::on_begin(statement, at);
   }
   void on_done(const scenario::Statement& statement, const sim::Position& at, bool done) override {
-    if (!hidden) Narrator::on_done(statement, at, done);
+    hidden ? flush() : Narrator::on_done(statement, at, done);
   }
 
   bool hidden = false;

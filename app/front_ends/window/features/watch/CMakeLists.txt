@@ -14,6 +14,7 @@ target_sources(ui PRIVATE
   drawings/matrices.cc
   drawings/node_grids.cc
   pages/answer.cc
+  pages/chain.cc
   pages/checks.cc
   pages/differences.cc
   pages/fact_page.cc

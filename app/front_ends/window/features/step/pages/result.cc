@@ -15,6 +15,7 @@
 #include "app/front_ends/window/features/step/scenario/diagnosing.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/step/verdict.h"
+#include "app/front_ends/window/features/watch/pages/chain.h"
 #include "app/front_ends/window/features/watch/pages/needs.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
 
@@ -61,17 +62,10 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
     if (!reason.printed.empty())
       page.card({.fill = page.theme().sunken},
                 [&](Column& card) { draw_failed_output(card, reason.printed); });
-    page.paragraph(text_of(script::Reason{.clauses = reason.clauses}).text(),
-                   result_marks::lead_style(page));
-    if (reason.answer)
-      page.paragraph(why::text_of(*reason.answer).text(), result_marks::lead_style(page));
-    if (!reason.proof.empty())
-      page.paragraph(text_of(script::Reason{.proof = reason.proof}).text(),
-                     result_marks::lead_style(page));
-    if (!reason.rules.empty()) {
-      page.gap(Gap::kMedium);
-      page.accented([&](Column& hint) { hint.text(rules_text(reason).text(), page.type().body); });
-    }
+    for (const words::Phrase& text : {why::sentences(reason.clauses), why::text_of(reason.answer),
+                                      why::sentences(reason.proof)})
+      page.paragraph(text.text(), result_marks::lead_style(page));
+    draw_principles(page, reason.answer.chain);
     if (i == 0 && !c.part<Scripting>().trial()) draw_cure(c, page);
     if (i == 0 && !explanation.later.empty()) {
       page.gap(Gap::kMedium);
@@ -79,8 +73,8 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
         hint.text(why::sentence(explanation.later).text(), page.type().body);
       });
     }
-    draw_timed_events(c, page, "result.event:" + std::to_string(i) + ":", reason.events_title,
-                      reason.events, true);
+    draw_chain(c, page, "result.link:" + std::to_string(i) + ":", reason.answer.chain);
+    draw_timed_events(c, page, "result.event:" + std::to_string(i) + ":", {}, reason.events, true);
   }
   draw_timed_events(c, page, "result.fault:", explanation.faults_title, explanation.faults, false);
   if (c.part<Diagnosing>().is_explaining())

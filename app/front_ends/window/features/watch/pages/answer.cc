@@ -4,6 +4,7 @@
 #include "app/explaining/why/needs.h"
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/pages/chain.h"
 #include "app/front_ends/window/features/watch/pages/needs.h"
 #include "app/front_ends/window/features/watch/pages/pages.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
@@ -144,27 +145,6 @@ void draw_standings(const PanelContext& c, Column& page, const why::Answer& answ
   }
 }
 
-// Lists the events that neither the difference nor a node's line has.
-void draw_causes(const PanelContext& c, Column& page, const why::Answer& answer) {
-  std::size_t listed = 0;
-  for (const why::Cause& cause : answer.events) {
-    if (answer.difference && &cause == &answer.events.front()) continue;
-    const auto has_it = [&](const why::NodeLine& line) {
-      return line.cause && line.cause->fact == cause.fact;
-    };
-    if (std::any_of(answer.nodes.begin(), answer.nodes.end(), has_it)) continue;
-    if (listed == 0) {
-      page.rule();
-      page.heading(tr("How it came to this"));
-    }
-    page.gap(Gap::kSmall);
-    page.between({piece::label(sim::screen_text(cause.at.at), page.type().small_code,
-                               sim::screen_text(c.view.position.at))},
-                 [&](Column& middle) { middle.text(cause.text.text(), page.type().body); },
-                 {go_there(c, "answer.event:" + std::to_string(listed++), cause)});
-  }
-}
-
 }  // namespace
 
 void draw_open_question(PanelContext& c, Column& page) {
@@ -188,7 +168,11 @@ void draw_open_question(PanelContext& c, Column& page) {
   page.paragraph(why::sentence(answer.reason).text(), bold(type.body));
   for (const words::Phrase& clause : answer.more)
     page.text(why::sentence(clause).text(), type.body);
+  page.text(why::sentences(answer.chain.lacks).text(), type.body);
+  page.text(why::sentences({answer.chain.because}).text(), type.body);
   draw_ways_on(c, page, open);
+  draw_chain(c, page, "answer.link:", answer.chain);
+  draw_principles(page, answer.chain);
   if (open.question.asks == why::Asks::kViolated && can_find_needs(c)) {
     // The list stays while the user visits its commands.
     const check::Violation* violation = c.part<Asking>().experiments().searched();
@@ -198,7 +182,6 @@ void draw_open_question(PanelContext& c, Column& page) {
   }
   draw_conditions(page, answer);
   draw_standings(c, page, answer);
-  draw_causes(c, page, answer);
 }
 
 void draw_node_questions(PanelContext& c, Column& page, const sim::NodeView& node) {

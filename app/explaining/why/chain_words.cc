@@ -1,0 +1,249 @@
+#include "app/explaining/why/chain_words.h"
+
+#include <algorithm>
+
+#include "app/explaining/explain/obstacle_words.h"
+#include "app/explaining/why/ranking.h"
+#include "app/simulation/decisions/words.h"
+#include "app/simulation/scenario/print.h"
+#include "app/simulation/teller/labels.h"
+
+namespace why {
+namespace {
+
+using words::phrase;
+using words::Phrase;
+
+template <class Item>
+void add_once(std::vector<Item>& list, const Item& item) {
+  if (!item.empty() && std::count(list.begin(), list.end(), item) == 0) list.push_back(item);
+}
+
+Phrase clause_of(const Chosen& link) {
+  if (link.before == nullptr)
+    return decisions::with_repeats(decisions::clause_of(*link.main), link.others, 0);
+  const auto [first, second] = link.before->id < link.main->id ? std::pair(link.before, link.main)
+                                                               : std::pair(link.main, link.before);
+  return phrase("{1}, and {2}", decisions::clause_of(*first), decisions::deed_of(*second));
+}
+
+// Returns the moment of the fault that has made the network lose a message.
+std::optional<sim::Position> fault_behind(const Decision& loss, const Past& past) {
+  for (const Value& value : loss.reads()) {
+    if (const Written fault = past.before(loss).last_write(value)) return fault.by->position();
+  }
+  return std::nullopt;
+}
+
+Link link_of(const Chosen& chosen, const Ranking& ranking, const Past& past) {
+  const Decision& main = *chosen.main;
+  Phrase values = decisions::values_of(main);
+  if (chosen.before != nullptr && chosen.before->id < main.id) {
+    const Phrase earlier = decisions::values_of(*chosen.before);
+    if (!earlier.empty()) values = values.empty() ? earlier : phrase("{1} {2}", earlier, values);
+  }
+  return {main.position(),
+          {.asks = Asks::kDecision, .event = main.id.event, .number = main.id.number},
+          decisions::rule_name(main.rule),
+          main.who.node,
+          main.fact,
+          clause_of(chosen),
+          values,
+          chosen.command != nullptr ? scenario::print(*chosen.command->command) : "",
+          0,
+          &main == ranking.root && (chosen.command->rank() == decisions::Rank::kFault ||
+                                    chosen.command->write_of(ValueKind::kOption) != nullptr),
+          &main == ranking.deciding,
+          &main == ranking.second,
+          &main == ranking.head,
+          is_loss(main),
+          is_loss(main) ? fault_behind(main, past) : std::nullopt};
+}
+
+Phrase entry_name(const raft::Entry& entry) {
+  return phrase("entry {1}:{2} ({3})", entry.index, entry.term, words::entry_label(entry));
+}
+
+Phrase unasked_words(const Lack& lack) {
+  if (lack.of == ValueKind::kKey) return phrase("no request so far would give the key that value");
+  if (lack.of == ValueKind::kMembers)
+    return phrase("nobody has asked for such a change of members");
+  if (lack.of == ValueKind::kFirst) return phrase("no leader has proposed such a compaction");
+  return lack.of == ValueKind::kLog ? phrase("no leader has appended such an entry") : Phrase();
+}
+
+Phrase lack_words(const Lack& lack) {
+  using enum ValueKind;
+  if (lack.kind == Lack::Kind::kUnasked) return unasked_words(lack);
+  if (lack.kind == Lack::Kind::kOnItsWay) {
+    return lack.node == raft::kNoNode || lack.peer == raft::kNoNode
+               ? Phrase()
+               : phrase("a message from {1} to {2} is still on its way", lack.node, lack.peer);
+  }
+  if (!lack.entry) return {};
+  const Phrase entry = entry_name(*lack.entry);
+  if (lack.of == kLog) return phrase("{1} lacks {2}", lack.node, entry);
+  if (lack.of == kCommit)
+    return phrase("{1} has not learned yet that {2} is committed", lack.node, entry);
+  if (lack.of == kApplied || lack.of == kMatch) return {};
+  return phrase("{1} has not applied {2}", lack.node, entry);
+}
+
+// What a value comes from, in general.
+Phrase principle_behind(const Lack& lack) {
+  using enum ValueKind;
+  if (lack.kind == Lack::Kind::kOnItsWay) return {};
+  if (lack.of == kMatch || lack.of == kVote) {
+    return phrase(
+        "a commit and an election each need more than half of all voters, and not only of those "
+        "that can be reached (§5.2)");
+  }
+  if (lack.of == kMembers) {
+    return phrase(
+        "the members change only by an entry that someone has asked for, and each node uses it "
+        "once it has applied it");
+  }
+  if (lack.of == kRole && lack.kind == Lack::Kind::kValue) {
+    return phrase(
+        "a leader leads until it hears of a higher term, even if another node already leads that "
+        "term (§5.1)");
+  }
+  if (lack.of == kTerm)
+    return phrase("a node learns of a newer term only from a message that reaches it (§5.1)");
+  if (lack.of == kLog && lack.kind == Lack::Kind::kUnasked)
+    return phrase("a heartbeat adds no entry to the log, and nor does a read without read=log");
+  if (lack.of == kTimer) return decisions::principle_of(decisions::usual_source(kTimer));
+  const bool has_row =
+      lack.of == kFirst || lack.of == kCommit || lack.of == kStored || lack.of == kSnapshot;
+  return has_row ? decisions::principle_of(decisions::usual_source(lack.of)) : Phrase();
+}
+
+// Returns what the writes of a fault are called for as long as they last.
+std::vector<Phrase> obstacles_of(const Decision& decision, const sim::ClusterView& view) {
+  std::vector<Phrase> clauses;
+  for (const decisions::Write& write : decision.writes) {
+    const auto [kind, owner, which] = write.value;
+    const sim::NodeView* node = view.node({owner});
+    if (node == nullptr) continue;
+    const bool is_link =
+        kind >= ValueKind::kCut && kind <= ValueKind::kQuality && view.node({which}) != nullptr;
+    const analysis::Obstacle obstacle = is_link ? analysis::on_link(view, node->id, {which})
+                                        : kind == ValueKind::kRunning ? analysis::at_node(*node)
+                                                                      : analysis::Obstacle();
+    if (obstacle.kind != analysis::Obstacle::Kind::kNone)
+      add_once(clauses, explain::obstacle_words(obstacle));
+  }
+  return clauses;
+}
+
+std::vector<Suspect> suspects_in(const std::vector<Found>& found, const Ranking& ranking,
+                                 const sim::ClusterView& view) {
+  constexpr int kNear = 3;
+  std::vector<Suspect> suspects;
+  for (const Found& one : found) {
+    const Decision& decision = *one.decision;
+    const auto shows_it = [&](const Chosen& link) {
+      return link.main->id.event == decision.id.event;
+    };
+    const bool is_fault =
+        decision.rank() == decisions::Rank::kFault ||
+        (decision.write_of(ValueKind::kOption) != nullptr && one.effect == nullptr);
+    if (!is_fault || decision.id.event == 0 ||
+        (one.distance > kNear &&
+         std::none_of(ranking.links.begin(), ranking.links.end(), shows_it)))
+      continue;
+    if (suspects.empty() || suspects.back().at != decision.position())
+      suspects.push_back({decision.position()});
+    for (const Phrase& clause : obstacles_of(decision, view))
+      add_once(suspects.back().obstacles, clause);
+  }
+  return suspects;
+}
+
+std::vector<std::string> remedies_of(const Ranking& ranking, const Walk& walk) {
+  std::vector<std::string> names;
+  const bool is_disturbed =
+      std::any_of(ranking.links.begin(), ranking.links.end(),
+                  [](const Chosen& link) { return link.main->rank() == decisions::Rank::kFault; });
+  if (!is_disturbed) return names;
+  for (const Chosen& link : ranking.links) {
+    for (const Decision* one : {link.main, link.before}) {
+      if (one != nullptr) add_once(names, std::string(one->effect().prevented_by));
+    }
+  }
+  for (const Lack& lack : walk.lacks()) {
+    if (lack.of == ValueKind::kRole && lack.kind == Lack::Kind::kValue)
+      add_once(names, std::string(decisions::usual_source(lack.of).options));
+  }
+  const sim::NodeOptions& options = walk.view().nodes.front().options;
+  std::erase_if(names, [&](const std::string& name) {
+    return name == "pre-vote" ? options.pre_vote : options.check_quorum;
+  });
+  return names;
+}
+
+}  // namespace
+
+Phrase because_of(const std::vector<Link>& links) {
+  const auto link_that = [&links](bool Link::*part) {
+    const auto found =
+        std::find_if(links.begin(), links.end(), [part](const Link& link) { return link.*part; });
+    return found != links.end() ? &*found : nullptr;
+  };
+  const Link *root = link_that(&Link::is_root), *deciding = link_that(&Link::decides),
+             *head = link_that(&Link::is_head);
+  if (deciding == nullptr) return {};
+  Phrase text = deciding->text;
+  if (root != nullptr && root != deciding) text = phrase("after “{1}”, {2}", root->command, text);
+  if (head != nullptr && head != deciding) text = phrase("{1}; then {2}", text, head->text);
+  const Link* second = link_that(&Link::is_second);
+  return second != nullptr && second != head && second != root
+             ? phrase("{1}; also, {2}", text, second->text)
+             : text;
+}
+
+Chain chain_of(Walk& walk, bool keeps_rules) {
+  constexpr std::size_t kMostLacks = 2, kMostPrinciples = 2;
+  const std::vector<Found> found = walk.finish();
+  const Ranking ranking = rank(found, walk.past());
+  Chain chain{.suspects = suspects_in(found, ranking, walk.view())};
+  for (const Chosen& chosen : ranking.links)
+    chain.links.push_back(link_of(chosen, ranking, walk.past()));
+  const raft::Entry* named = nullptr;
+  for (const Lack& lack : walk.lacks()) {
+    const Phrase clause = lack_words(lack);
+    // The first entry that is named stands for the stages that it has not passed.
+    if (clause.empty() || chain.lacks.size() == kMostLacks || (lack.entry && named != nullptr))
+      continue;
+    if (lack.entry) named = lack.entry.get();
+    add_once(chain.lacks, clause);
+  }
+  const bool only_starts =
+      std::all_of(ranking.by_weight.begin(), ranking.by_weight.end(), [](const Decision* one) {
+        return one->id.event == 0 && one->entries.empty() && !one->command;
+      });
+  if (ranking.deciding != nullptr && !(only_starts && !walk.lacks().empty()))
+    chain.because = because_of(chain.links);
+
+  if (!keeps_rules) return chain;
+  chain.remedies = remedies_of(ranking, walk);
+  const auto recall = [&](const Decision* decision) {
+    if (decision != nullptr)
+      add_once(chain.principles, decisions::principle_of(decision->effect()));
+  };
+  // If nothing has refused or undone what is missing, then its source explains the most.
+  const bool decides =
+      ranking.deciding != nullptr && (walk.lacks().empty() || ranking.head != nullptr);
+  if (decides) recall(ranking.deciding);
+  if (decides) recall(ranking.head);
+  for (const Lack& lack : walk.lacks()) add_once(chain.principles, principle_behind(lack));
+  recall(ranking.second);
+  for (const Decision* decision : ranking.by_weight) {
+    if (chain.principles.empty()) recall(decision);
+  }
+  chain.principles.resize(std::min(chain.principles.size(), kMostPrinciples));
+  if (ranking.deciding != nullptr) chain.difference = decisions::difference_of(*ranking.deciding);
+  return chain;
+}
+
+}  // namespace why

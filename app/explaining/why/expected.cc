@@ -1,0 +1,342 @@
+#include "app/explaining/why/expected.h"
+
+#include <algorithm>
+#include <variant>
+
+#include "app/explaining/why/breaches.h"
+#include "app/explaining/why/chain_words.h"
+#include "app/explaining/why/values.h"
+#include "app/simulation/analysis/convergence.h"
+#include "app/simulation/analysis/entries.h"
+#include "app/simulation/scenario/node_number.h"
+
+namespace why {
+namespace {
+
+using enum ValueKind;
+
+// Starts the walk for each kind of predicate. Returns the question that says what is missing now,
+// if there is one.
+class PartWalk {
+ public:
+  using Choice = std::optional<Question>;
+
+  PartWalk(Walk& walk, bool wanted) : walk_(walk), view_(walk.view()), wanted_(wanted) {}
+
+  Choice operator()(const scenario::LeaderIs& p) const { return leadership(p.node, wanted_); }
+  Choice operator()(const scenario::NoLeader&) const { return leadership({}, !wanted_); }
+  Choice operator()(const scenario::RoleIs& p) const {
+    using enum sim::RoleName;
+    const NodeView* node = view_.node(p.node);
+    if (node == nullptr) return members(view_.leader);
+    if (p.role == kLeader) return leadership(p.node, wanted_);
+    if (wanted_ && is_up(*node) &&
+        (p.role == kLearner || p.role == kNone || node->role == kLearner || node->role == kNone))
+      return members(p.node);
+    if (!is_up(*node)) return origin({Asks::kRole, p.node});
+    walk_.lacks_other_role(p.node);
+    return is_candidate(*node) ? Choice({Asks::kNotLeader, p.node}) : std::nullopt;
+  }
+  Choice operator()(const scenario::IsUp& p) const { return running(p.node); }
+  Choice operator()(const scenario::IsHalted& p) const { return running(p.node); }
+  Choice operator()(const scenario::NumberIs& p) const {
+    const NodeView* node = view_.node(p.node);
+    if (node == nullptr) return members(view_.leader);
+    const std::uint64_t actual = scenario::number_of(*node, p.number);
+    const std::optional<std::uint64_t> goal = higher_goal(actual, p.comparison, p.value);
+    return goal ? too_low(*node, p.number, *goal) : too_high(*node, p.number, p.value);
+  }
+  Choice operator()(const scenario::VoteIs& p) const {
+    if (view_.node(p.node) == nullptr) return members(view_.leader);
+    if (!wanted_ || p.vote == raft::kNoNode) return origin({Asks::kVote, p.node});
+    walk_.lacks_vote(p.node, p.vote);
+    return {};
+  }
+  Choice operator()(const scenario::LogIs& p) const {
+    const NodeView* node = view_.node(p.node);
+    if (node == nullptr) return members(view_.leader);
+    if (!p.entries.empty() && p.entries.front().first < node->first)
+      return origin({Asks::kFirst, p.node});
+    if (!p.entries.empty() && p.entries.front().first > node->first)
+      return too_low(*node, scenario::Number::kFirst, 0);
+    for (const auto& [index, term] : p.entries) {
+      if (analysis::term_in_log(*node, index) == term) continue;
+      if (index <= node->last) walk_.from_cell(p.node, index.value);
+      return lacks(kLog, *node, {index, term});
+    }
+    return too_high(*node, scenario::Number::kLast,
+                    p.entries.empty() ? 0 : p.entries.back().first.value);
+  }
+  Choice operator()(const scenario::ValueIs& p) const {
+    if (view_.node(p.node) == nullptr) return members(view_.leader);
+    if (!wanted_) return origin({.asks = Asks::kValue, .node = p.node, .key = p.key});
+    walk_.lacks_key(p.node, p.key, p.value);
+    return awaited_entry();
+  }
+  Choice operator()(const scenario::ResultIs& p) const {
+    if (p.request == 0 || p.request > view_.requests.size()) return {};
+    const sim::RequestView& request = view_.requests[p.request - 1];
+    std::optional<std::optional<std::string>> expected;
+    if (wanted_ && request.request.operation == sim::Operation::kGet) {
+      if (const auto* text = std::get_if<std::string>(&p.output)) expected.emplace(*text);
+      if (std::holds_alternative<scenario::AbsentOutput>(p.output)) expected.emplace();
+    }
+    start_at_answer(request, expected, walk_);
+    if (request.outcome == sim::Outcome::kOk) return {};
+    // A write that waits for its commit is better explained by its entry than by the client's
+    // tries.
+    for (const Lack& lack : walk_.lacks()) {
+      if (lack.of == kMatch && lack.entry)
+        return Question{Asks::kNotCommitted, {}, {lack.entry->index, lack.entry->term}};
+    }
+    return Question{.asks = Asks::kNotAnswered, .request = p.request};
+  }
+  Choice operator()(const scenario::InFlightIs& p) const {
+    const auto fits = [](sim::Endpoint wanted, sim::Endpoint end) {
+      return wanted == sim::Endpoint{} || wanted == end;
+    };
+    const bool is_low =
+        higher_goal(scenario::count_in_flight(view_, p), p.comparison, p.value).has_value();
+    if (is_low) walk_.lacks_message(p.from, p.to);
+    for (const sim::MessageView& message : view_.messages) {
+      if (is_low || message.type != p.type || !fits(p.from, message.from) ||
+          !fits(p.to, message.to))
+        continue;
+      walk_.from_decision(walk_.past().reader().sender_of(message.id, walk_.past().now()));
+      walk_.lacks_message(message.from, message.to);
+    }
+    return {};
+  }
+  Choice operator()(const scenario::ProgressIs& p) const {
+    walk_.from_value({kNext, p.leader.value, p.follower.value}, 1);
+    walk_.from_value({kMatch, p.leader.value, p.follower.value}, 1);
+    const NodeView* leader = view_.node(p.leader);
+    return match(p.leader, p.follower, leader != nullptr ? leader->last.value : 0);
+  }
+  Choice operator()(const scenario::MatchIs& p) const {
+    const std::uint64_t actual =
+        walk_.past().last_write({kMatch, p.leader.value, p.follower.value}).now();
+    const NodeView* leader = view_.node(p.leader);
+    const std::optional<std::uint64_t> goal = higher_goal(actual, p.comparison, p.value);
+    if (goal || leader == nullptr || !leads(*leader))
+      return match(p.leader, p.follower, goal.value_or(0));
+    return origin({.asks = Asks::kMatch, .node = p.leader, .peer = p.follower});
+  }
+  Choice operator()(const scenario::SnapshotsAre& p) const {
+    if (higher_goal(scenario::snapshots_begun(view_, p.from, p.to), p.comparison, p.value)) {
+      walk_.lacks_snapshot(p.from, p.to);
+      return {};
+    }
+    for (const sim::ClusterView::SnapshotsBegun& begun : view_.snapshots) {
+      if ((p.from == raft::kNoNode || p.from == begun.from) &&
+          (p.to == raft::kNoNode || p.to == begun.to))
+        walk_.from_snapshot(begun.from, begun.to);
+    }
+    return {};
+  }
+  Choice operator()(const scenario::DisksAre& p) const {
+    const bool is_low =
+        higher_goal(scenario::count_disks(view_, p.index, p.term), p.comparison, p.value)
+            .has_value();
+    for (const NodeView& node : view_.nodes) {
+      if (is_low) walk_.lacks_entry(kStored, node.id, {p.index, p.term});
+      if (!is_low) walk_.from_decision(walk_.past().reaching(kStored, node.id, p.index.value).by);
+    }
+    return {};
+  }
+  Choice operator()(const scenario::IsCommitted& p) const {
+    if (wanted_) return missing({Asks::kNotCommitted, {}, {p.index, p.term}});
+    for (const NodeView& node : view_.nodes) {
+      const Written commit = walk_.past().reaching(kCommit, node.id, p.index.value);
+      if (commit && commit.by->seen.role == raft::Role::kLeader) walk_.from_decision(commit.by);
+    }
+    return {};
+  }
+  Choice operator()(const scenario::PeersAre& p) const {
+    for (const NodeView& other : view_.nodes) {
+      walk_.from_value({kCut, p.node.value, other.id.value});
+      walk_.from_value({kCut, other.id.value, p.node.value});
+    }
+    return {};
+  }
+  Choice operator()(const scenario::VotersAre&) const {
+    const auto has_them = [this](const NodeView& node) { return &node.config == view_.members(); };
+    const NodeId node = std::find_if(view_.nodes.begin(), view_.nodes.end(), has_them)->id;
+    return wanted_ ? members(node) : origin({Asks::kMembers, node});
+  }
+  Choice operator()(const scenario::Converged&) const {
+    using enum analysis::Divergence::Kind;
+    const analysis::Divergence found = analysis::divergence_of(view_);
+    if (found.kind == kNone || found.kind == kOtherRows)
+      return origin({Asks::kCommit, view_.leader});
+    if (found.kind == kOpenRequest)
+      return missing({.asks = Asks::kNotAnswered, .request = view_.open_requests.front()});
+    if (found.kind == kNoLeader) return leadership({}, true);
+    if (found.kind == kOtherLeader) return leadership(found.node->id, false);
+    return missing({Asks::kBehind, found.node->id});
+  }
+  // A part has no `and`, `or` or `not`.
+  template <class Other>
+  Choice operator()(const Other&) const {
+    return {};
+  }
+
+ private:
+  // Returns the nearest higher number that would be as wanted, unless a lower one is nearer.
+  std::optional<std::uint64_t> higher_goal(std::uint64_t actual, scenario::Comparison comparison,
+                                           std::uint64_t value) const {
+    const auto fits = [&](std::uint64_t number) {
+      return scenario::compare(number, comparison, value) == wanted_;
+    };
+    if (actual < value) return fits(value) ? value : value + 1;
+    const bool lower_fits = value > 0 && fits(value - 1);
+    return actual == value && fits(value + 1) && !lower_fits ? std::optional(value + 1)
+                                                             : std::nullopt;
+  }
+  Choice missing(const Question& question) const {
+    start_walk({.question = question}, walk_);
+    return question;
+  }
+  Choice origin(const Question& question) const {
+    if (view_.node(question.node) != nullptr) start_walk({.question = question}, walk_);
+    return {};
+  }
+  Choice running(NodeId node) const {
+    walk_.from_value({kRunning, node.value});
+    return {};
+  }
+  Choice members(NodeId node) const {
+    walk_.lacks_members(node != raft::kNoNode ? node : view_.nodes.front().id);
+    return awaited_entry();
+  }
+  Choice leadership(NodeId node, bool wants_leader) const {
+    if (node != raft::kNoNode && view_.node(node) == nullptr) return members(view_.leader);
+    if (wants_leader)
+      return missing({node == raft::kNoNode ? Asks::kNoLeader : Asks::kNotLeader, node});
+    walk_.lacks_other_role(node != raft::kNoNode ? node : view_.leader);
+    return {};
+  }
+  Choice match(NodeId leader, NodeId follower, std::uint64_t index) const {
+    if (view_.node(leader) == nullptr || view_.node(follower) == nullptr)
+      return members(view_.leader);
+    if (!leads(*view_.node(leader))) return leadership(leader, true);
+    walk_.lacks_match(leader, follower, index);
+    return {};
+  }
+  Choice lacks(ValueKind stage, const NodeView& node, EntryId entry) const {
+    walk_.lacks_entry(stage, node.id, entry);
+    const auto has_it = [&](const NodeView& other) {
+      return entry.term.value != 0 ? entry_in_log(other, entry) != nullptr
+                                   : other.last >= entry.index;
+    };
+    if (std::none_of(view_.nodes.begin(), view_.nodes.end(), has_it)) return {};
+    return stage == kLog || stage == kStored ? Question{Asks::kBehind, node.id}
+                                             : Question{Asks::kNotApplied, node.id, entry};
+  }
+  // Asks about the entry that the walk has found to be the source of a missing value.
+  Choice awaited_entry() const {
+    for (const Lack& lack : walk_.lacks()) {
+      if (lack.entry && lack.kind == Lack::Kind::kValue)
+        return Question{Asks::kNotApplied, lack.node, {lack.entry->index, lack.entry->term}};
+    }
+    return {};
+  }
+  Choice too_low(const NodeView& node, scenario::Number number, std::uint64_t goal) const {
+    using enum scenario::Number;
+    if (number == kTerm) {
+      walk_.lacks_term(node.id);
+      return {};
+    }
+    if (number == kFirst) {
+      walk_.lacks_compaction(node.id);
+      return awaited_entry();
+    }
+    if (number == kLength && node.first.value > 1) return origin({Asks::kFirst, node.id});
+    const ValueKind stage = number == kCommit    ? ValueKind::kCommit
+                            : number == kApplied ? ValueKind::kApplied
+                            : number == kDurable ? kStored
+                                                 : kLog;
+    return lacks(stage, node, {{goal}, {}});
+  }
+  // `expected` is about the highest number that would have been right.
+  Choice too_high(const NodeView& node, scenario::Number number, std::uint64_t expected) const {
+    using enum scenario::Number;
+    if (number == kTerm) return origin({Asks::kTerm, node.id});
+    if (number == kFirst) return origin({Asks::kFirst, node.id});
+    if (number == kLength) expected += node.first.value - 1;
+    if (number == kLength) walk_.lacks_compaction(node.id);
+    const std::uint64_t actual = number == kCommit    ? node.commit.value
+                                 : number == kApplied ? node.applied.value
+                                                      : node.last.value;
+    walk_.from_surplus(number == kCommit    ? ValueKind::kCommit
+                       : number == kApplied ? ValueKind::kApplied
+                                            : kLog,
+                       node.id, {std::min(expected + 1, actual), actual});
+    return {};
+  }
+
+  Walk& walk_;
+  const sim::ClusterView& view_;
+  bool wanted_;
+};
+
+// Returns the latest write to the key that was answered before the read began.
+const sim::RequestView* write_before(const sim::Requests& requests, const sim::RequestView& read) {
+  const sim::RequestView* latest = nullptr;
+  for (const sim::RequestView& one : requests) {
+    const sim::Operation operation = one.request.operation;
+    if ((operation == sim::Operation::kPut || operation == sim::Operation::kDelete) &&
+        one.request.key == read.request.key && one.outcome == sim::Outcome::kOk &&
+        one.return_event < read.call_event &&
+        (latest == nullptr || one.return_event > latest->return_event))
+      latest = &one;
+  }
+  return latest;
+}
+
+}  // namespace
+
+Answer answer_about_part(session::Session& session, const explain::LinePart& part) {
+  decisions::Reader reader = session.decisions();
+  reader.end_at(session.position().events);
+  const sim::ClusterView view = session.view();
+  Walk walk(reader, view);
+  const std::optional<Question> question =
+      std::visit(PartWalk(walk, part.wanted), part.predicate.what);
+  Chain chain = chain_of(walk, has_principles(session));
+  Result<Answer> present = question ? answer_without_chain(session, *question, raft::MistakeSet{})
+                                    : Result<Answer>(Answer{});
+  Answer found = present && present->holds ? *std::move(present) : Answer{};
+  found.chain = std::move(chain);
+  // The reason says how far the entry has come. Only its part in the expected value is news.
+  const bool names_source =
+      !walk.lacks().empty() && walk.lacks().front().entry &&
+      decisions::kinds(kKey, kMembers, kFirst).has_any(walk.lacks().front().of);
+  if (!found.reason.empty()) found.chain.lacks.resize(names_source ? 1 : 0);
+  return found;
+}
+
+Chain chain_to_violation(session::Session& session, const check::Violation& violation) {
+  decisions::Reader reader = session.decisions();
+  reader.end_at(violation.event);
+  const sim::ClusterView& view = session.view();
+  Walk walk(reader, view);
+  for (const std::uint64_t fact : {violation.later.id, violation.earlier.id})
+    walk.from_decision(reader.of_fact(fact, walk.past().now()), fact == violation.later.id ? 0 : 2);
+  for (const sim::RequestView& request : view.requests) {
+    if (violation.property != check::Property::kLinearizability ||
+        request.return_event != violation.event)
+      continue;
+    std::optional<std::optional<std::string>> expected;
+    const sim::RequestView* write = request.request.operation == sim::Operation::kGet
+                                        ? write_before(view.requests, request)
+                                        : nullptr;
+    if (write != nullptr && write->request.operation == sim::Operation::kPut)
+      expected.emplace(write->request.value);
+    if (write != nullptr && write->request.operation == sim::Operation::kDelete) expected.emplace();
+    start_at_answer(request, expected, walk);
+  }
+  return chain_of(walk, has_principles(session));
+}
+
+}  // namespace why

@@ -1,0 +1,231 @@
+#include "app/explaining/why/ranking.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "app/explaining/why/chain.h"
+#include "app/simulation/decisions/follow.h"
+
+namespace why {
+namespace {
+
+using decisions::Rank;
+
+// By Rank. One step of distance costs one point.
+constexpr std::array<int, 7> kPoints = {0, 0, 3, 5, 6, 6, 8};
+constexpr int kInTheWay = 10;  // in place of those, for what blocks or has undone a missing value
+constexpr int kLeastPoints = -3;
+constexpr int kForSameRule = 3;  // a link loses these for each chosen link of the same rule
+constexpr int kForCalmTime = 4;  // and these if it comes before the first fault
+
+struct Candidate {
+  Chosen link;
+  int points = 0;
+  int distance = 0;
+  std::vector<const Decision*> members{};
+};
+
+// A loss says little beside the fault behind it.
+int points_of(const Found& found, std::uint64_t first_fault) {
+  const Decision& decision = *found.decision;
+  const Rank rank = decision.rank();
+  const bool is_calm = decision.id.event < first_fault && rank <= Rank::kTurn && found.distance > 2;
+  const bool blocks = found.is_in_the_way && rank >= Rank::kSetback;
+  return (blocks ? kInTheWay : kPoints.at(static_cast<std::size_t>(rank))) - found.distance -
+         (is_calm ? kForCalmTime : 0) - (is_loss(decision) ? 1 : 0);
+}
+
+// A command and its first effect are one link, and so are a node's decisions in one event.
+bool shares_link(const Candidate& link, const Decision& decision) {
+  const Decision& last = *link.members.back();
+  if (last.id.event != decision.id.event || decision.id.event == 0 || is_loss(last)) return false;
+  if (last.command) return decision.after == last.id.number;
+  // A node that resumes handles several messages in one event.
+  return last.who == decision.who &&
+         (last.letter.id == decision.letter.id || !link.members.front()->command);
+}
+
+std::vector<Candidate> candidates_of(const std::vector<Found>& all) {
+  std::uint64_t first_fault = 0;
+  for (auto one = all.rbegin(); one != all.rend(); ++one) {
+    if (one->decision->rank() == Rank::kFault) first_fault = one->decision->id.event;
+  }
+  std::vector<Candidate> links;
+  std::map<const Decision*, int> points;
+  for (const Found& found : all) {
+    const Decision* decision = found.decision;
+    points[decision] = points_of(found, first_fault);
+    if (links.empty() || !shares_link(links.back(), *decision))
+      links.push_back({{}, points[decision], found.distance});
+    Candidate& link = links.back();
+    link.members.push_back(decision);
+    link.points = std::max(link.points, points[decision]);
+    link.distance = std::min(link.distance, found.distance);
+  }
+  for (Candidate& link : links) {
+    std::vector<const Decision*> told = link.members;
+    if (told.front()->command) link.link.command = told.front();
+    if (told.front()->command && told.size() > 1) told.erase(told.begin());
+    std::stable_sort(told.begin(), told.end(), [&](const Decision* a, const Decision* b) {
+      return std::pair(points[a], a->id) > std::pair(points[b], b->id);
+    });
+    told.resize(std::min<std::size_t>(told.size(), 2));
+    link.link.main = told.front();
+    if (told.size() > 1) link.link.before = told.back();
+  }
+  return links;
+}
+
+// Joins the links in which other nodes decide the same.
+void merge_equals(std::vector<Candidate>& links) {
+  for (std::size_t i = 0; i < links.size(); ++i) {
+    for (std::size_t j = links.size(); j-- > i + 1;) {
+      Chosen &first = links[i].link, &other = links[j].link;
+      if (first.main->who == other.main->who || first.command != nullptr ||
+          other.command != nullptr ||
+          first.main->letter.head.term != other.main->letter.head.term ||
+          !decisions::is_equal(*first.main, *other.main))
+        continue;
+      if (std::count(first.others.begin(), first.others.end(), other.main->who) == 0)
+        first.others.push_back(other.main->who);
+      std::sort(first.others.begin(), first.others.end());
+      first.before = nullptr;
+      links[i].points = std::max(links[i].points, links[j].points);
+      links[i].distance = std::min(links[i].distance, links[j].distance);
+      links[i].members.insert(links[i].members.end(), links[j].members.begin(),
+                              links[j].members.end());
+      links.erase(links.begin() + static_cast<std::ptrdiff_t>(j));
+    }
+  }
+}
+
+using Effects = std::map<const Decision*, std::vector<const Decision*>>;
+
+// True if a decision of `link` is among the causes of `effect`, or belongs to it.
+bool leads_to(const Candidate& link, const Candidate& effect, const Effects& effects) {
+  std::vector<const Decision*> reached = link.members;
+  for (std::size_t i = 0; i < reached.size(); ++i) {
+    if (std::count(effect.members.begin(), effect.members.end(), reached[i]) > 0) return true;
+    const auto further = effects.find(reached[i]);
+    if (further == effects.end()) continue;
+    for (const Decision* next : further->second) {
+      if (std::count(reached.begin(), reached.end(), next) == 0) reached.push_back(next);
+    }
+  }
+  return false;
+}
+
+template <class Fits>
+const Candidate* best_of(const std::vector<Candidate>& links, const Fits& fits) {
+  const Candidate* best = nullptr;
+  for (const Candidate& link : links) {
+    if (fits(link) && (best == nullptr || link.points >= best->points)) best = &link;
+  }
+  return best;
+}
+
+// Returns the command that has ended the fault of this link before `end`, or null.
+const Decision* repair_of(const Chosen& link, const Past& past, decisions::Id end) {
+  if (link.main->rank() != Rank::kFault || link.main->writes.empty()) return nullptr;
+  const Value broken = link.main->writes.front().value;
+  return past.reader().first(decisions::after_event(link.main->id.event), end,
+                             {.written = broken.kind}, [&](const Decision& one) {
+                               const auto mends = [&](const decisions::Write& write) {
+                                 return sets(write, broken) && write.now == 0;
+                               };
+                               return one.rank() == Rank::kTurn &&
+                                      std::any_of(one.writes.begin(), one.writes.end(), mends);
+                             });
+}
+
+}  // namespace
+
+Ranking rank(const std::vector<Found>& found, const Past& past) {
+  std::vector<Candidate> links = candidates_of(found);
+  merge_equals(links);
+  Effects effects;
+  for (const Found& one : found) effects[one.decision] = one.effects;
+
+  const auto is_rule = [](const Candidate& link) {
+    return !link.link.main->command && !is_loss(*link.link.main);
+  };
+  const Candidate* deciding = best_of(links, [&](const Candidate& link) {
+    return is_rule(link) && (link.link.command == nullptr || link.distance == 0 ||
+                             link.link.main->rank() == Rank::kRefusal);
+  });
+  const Candidate* loss =
+      best_of(links, [](const Candidate& link) { return is_loss(*link.link.main); });
+  if (deciding == nullptr ||
+      (loss != nullptr && loss->distance <= 1 && loss->points + 2 > deciding->points))
+    deciding = loss;
+  if (deciding == nullptr) deciding = best_of(links, [](const Candidate&) { return true; });
+  if (deciding == nullptr) return {};
+  const auto is_root = [&](const Candidate& link) {
+    return link.link.command != nullptr && leads_to(link, *deciding, effects);
+  };
+  const Candidate* root = best_of(links, [&](const Candidate& link) {
+    return is_root(link) && link.link.command->rank() == Rank::kFault && link.points >= 0;
+  });
+  if (root == nullptr) root = best_of(links, is_root);
+  const Candidate* second = best_of(links, [&](const Candidate& link) {
+    return is_rule(link) && link.points > kPoints.back() && link.points + 1 >= deciding->points &&
+           link.link.main->rule != deciding->link.main->rule;
+  });
+  const Candidate* head = best_of(links, [&](const Candidate& link) {
+    return link.distance == 0 && leads_to(*deciding, link, effects) && is_rule(link);
+  });
+
+  std::vector<const Candidate*> chosen;
+  const auto take = [&chosen](const Candidate* link) {
+    if (link != nullptr && std::count(chosen.begin(), chosen.end(), link) == 0)
+      chosen.push_back(link);
+  };
+  for (const Candidate* reserved : {deciding, head, root, second}) take(reserved);
+  Ranking ranking{{},
+                  head ? head->link.main : nullptr,
+                  deciding->link.main,
+                  second ? second->link.main : nullptr,
+                  root ? root->link.main : nullptr,
+                  {}};
+  const Decision* repair =
+      root != nullptr ? repair_of(root->link, past, (head ? head : deciding)->link.main->id)
+                      : nullptr;
+  const auto has_event = [](const Decision* decision) {
+    return [decision](const Candidate* link) {
+      return link->link.main->id.event == decision->id.event;
+    };
+  };
+  const auto points_now = [&chosen](const Candidate& link) {
+    const auto same_rule = [&](const Candidate* other) {
+      return other->link.main->rule == link.link.main->rule && !link.link.command;
+    };
+    return link.points -
+           kForSameRule * static_cast<int>(std::count_if(chosen.begin(), chosen.end(), same_rule)) *
+               (is_loss(*link.link.main) ? 3 : 1);
+  };
+  while (chosen.size() + (repair != nullptr) < kMostLinks) {
+    const Candidate* next = nullptr;
+    for (const Candidate& link : links) {
+      if (std::count(chosen.begin(), chosen.end(), &link) == 0 &&
+          points_now(link) >= kLeastPoints &&
+          (next == nullptr || points_now(link) >= points_now(*next)))
+        next = &link;
+    }
+    if (next == nullptr) break;
+    take(next);
+  }
+  for (const Candidate* link : chosen) {
+    ranking.links.push_back(link->link);
+    ranking.by_weight.push_back(link->link.main);
+  }
+  if (repair != nullptr && std::none_of(chosen.begin(), chosen.end(), has_event(repair))) {
+    const Decision* command = past.reader().at({repair->id.event, 0});
+    ranking.links.push_back({repair, nullptr, command->command ? command : nullptr});
+  }
+  std::sort(ranking.links.begin(), ranking.links.end(),
+            [](const Chosen& a, const Chosen& b) { return a.main->id < b.main->id; });
+  return ranking;
+}
+
+}  // namespace why

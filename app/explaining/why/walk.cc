@@ -1,0 +1,311 @@
+#include "app/explaining/why/walk.h"
+
+#include <algorithm>
+
+#include "kv/command.h"
+
+namespace why {
+namespace {
+
+using decisions::end_number;
+using enum ValueKind;
+
+constexpr std::size_t kMostFollowed = 150;
+constexpr int kFurthest = 12;
+// A dropped segment costs one jump to get back, and an answer must come within a second.
+constexpr std::size_t kMostReplays = 10;
+
+// What a value at the receiver of a message comes from at its sender.
+ValueKind source_of(ValueKind kind) {
+  if (kind == kMatch) return kStored;
+  if (kind == kRole || kind == kVote || kind == kLeader) return kTerm;
+  return kind;
+}
+
+// Commands write the values of the world. They are closer to a cause than a node's other values.
+int distance_of(ValueKind kind) {
+  return kind >= kCut || kind == kRunning || kind == kDamage || kind == kTransfer ||
+                 kind == kSession
+             ? 1
+             : 3;
+}
+
+// Returns the first event of the last so many ticks, as far as the decisions show it.
+std::uint64_t event_ago(const Past& past, const Decision& from, std::uint64_t ticks) {
+  const Decision* older = past.reader().latest(from.id, {}, [&](const Decision& one) {
+    return one.at + sim::ticks(ticks) < from.at ||
+           one.id.event + decisions::kSegmentEvents < from.id.event;
+  });
+  return older != nullptr ? older->id.event + 1 : 0;
+}
+
+}  // namespace
+
+Walk::Walk(decisions::Reader& reader, const sim::ClusterView& view)
+    : view_(view), past_(reader, decisions::after_event(reader.end())) {
+  reader.limit_replays(kMostReplays);
+}
+
+void Walk::reach(const Found& step) {
+  if (step.decision == nullptr || step.distance > kFurthest) return;
+  if (step.effect != nullptr) effects_.emplace(step.decision->id, step.effect);
+  const auto [known, is_new] = found_.try_emplace(step.decision->id, step);
+  if (!is_new && known->second.distance <= step.distance) return;
+  open_.erase({known->second.distance, known->first});
+  known->second = step;
+  open_.emplace(step.distance, step.decision->id);
+}
+
+void Walk::reach_value(const Past& past, const Value& value, Found step) {
+  const bool is_of_node = value.kind < kRequest && value.kind != kRunning;
+  const Written last = past.last_write(value);
+  const Written change = is_of_node ? past.last_change(value) : last;
+  step.kind = value.kind;
+  if (change && !change.write->indexes.empty() && step.index == 0)
+    step.index = std::min(change.write->indexes.high, change.now());
+  // Keeping a value over a restart is a decision, too.
+  if (last.by != change.by && last.by->write_of(kRunning) != nullptr) {
+    step.decision = last.by;
+    reach(step);
+    step.effect = last.by;
+    ++step.distance;
+  }
+  step.decision = change.by;
+  reach(step);
+}
+
+void Walk::from_value(const Value& value, int distance) {
+  reach_value(past_, value, {.distance = distance});
+}
+
+void Walk::from_cell(raft::NodeId node, std::uint64_t index) {
+  const Cell cell = past_.cell(node, index);
+  const Written start = past_.last_write({kRunning, node.value});
+  const bool is_kept = cell.by != nullptr && cell.is_filled && start &&
+                       cell.by->id < start.by->id && start.by->write_of(kLog) != nullptr;
+  if (is_kept) reach({start.by, 0, nullptr, kLog, index});
+  reach({cell.by, is_kept, is_kept ? start.by : nullptr, kLog, index});
+}
+
+void Walk::reach_key(const Past& past, raft::NodeId node, const std::string& key,
+                     const Found& step) {
+  const Written set = past.last_write({kKey, node.value, decisions::key_number(key)});
+  const Written applied = past.last_change({kApplied, node.value});
+  // A snapshot and a start bring keys without their entries.
+  const bool came_whole = !set && applied && applied.by->entries.empty();
+  const sim::NodeView* now = view_.node(node);
+  const auto row =
+      now != nullptr && now->rows != nullptr ? now->rows->find(key) : kv::Rows::const_iterator();
+  const bool has_row = now != nullptr && now->rows != nullptr && row != now->rows->end();
+  if (set) return reach({set.by, step.distance, step.effect, kApplied, set.write->indexes.low});
+  if (!has_row && !came_whole) return;
+  const std::uint64_t index = has_row ? row->second.index.value : 0;
+  const Decision* source = has_row ? past.reaching(kApplied, node, index).by : nullptr;
+  reach({source, step.distance, step.effect, kApplied, index});
+}
+
+void Walk::from_key(raft::NodeId node, const std::string& key, int distance) {
+  reach_key(past_, node, key, {.distance = distance});
+}
+
+void Walk::from_surplus(ValueKind kind, raft::NodeId node, decisions::Span surplus) {
+  constexpr std::uint64_t kMostEntries = 4;
+  const Written start = past_.last_write({kRunning, node.value});
+  const Written change = past_.last_change({kind, node.value});
+  if (kind != kLog || start.event() > change.event()) from_value({kind, node.value});
+  // A user who has counted too few entries needs to know where each one comes from.
+  for (std::uint64_t index = surplus.high; index > 0 && index + kMostEntries > surplus.high;
+       --index) {
+    const Cell cell = past_.cell(node, index);
+    const bool is_unasked =
+        cell.entry && (cell.entry->data.empty() || cell.entry->type != raft::EntryType::kNormal);
+    if (surplus.has(index) || is_unasked)
+      reach({cell.by, kind == kLog && surplus.has(index) ? 0 : 1, nullptr, kLog, index});
+  }
+}
+
+void Walk::from_snapshot(raft::NodeId from, raft::NodeId to) {
+  const Written sent = past_.last_write({kSnapshot, from.value, to.value});
+  if (!sent) return;
+  from_decision(sent.by);
+  // The receiver has missed entries before they were compacted.
+  const Past then = past_.before(*sent.by);
+  reach_obstacles(then, {from}, {to}, then.last_change({kLog, to.value}).event(),
+                  {nullptr, 1, sent.by});
+}
+
+void Walk::from_decision(const Decision* decision, int distance) {
+  if (decision == nullptr) return;
+  const ValueKind kind = decision->writes.empty() ? kSilence : decision->writes.front().value.kind;
+  reach({decision, distance, nullptr, kind, decision->indexes.empty() ? 0 : decision->indexes.low});
+}
+
+bool Walk::reach_stop(const Past& past, raft::NodeId node, Found step) {
+  if (node == raft::kNoNode || past.runs(node)) return false;
+  reach_value(past, {kRunning, node.value}, step);
+  return true;
+}
+
+bool Walk::reach_obstacles(const Past& past, sim::Endpoint from, sim::Endpoint to,
+                           std::uint64_t since, Found step) {
+  const Decision* loss = past.last_loss(from, to, since);
+  bool is_blocked = reach_stop(past, from.node, step);
+  is_blocked = reach_stop(past, to.node, step) || is_blocked || loss != nullptr;
+  reach({loss, step.distance, step.effect});
+  // A link or a pause that has ended in this time was in the way, too.
+  const auto reach_fault = [&](const Value& value, bool is_fault(std::uint64_t)) {
+    Written fault = past.last_write(value);
+    if (fault && !is_fault(fault.now()) && fault.event() >= since)
+      fault = past.before(*fault.by).last_write(value);
+    if (!fault || !is_fault(fault.now())) return;
+    reach({fault.by, step.distance + 1, step.effect, value.kind});
+    is_blocked = true;
+  };
+  const auto is_set = [](std::uint64_t now) { return now != 0; };
+  for (const ValueKind kind : {kCut, kHeld, kQuality}) {
+    const Value link{kind, end_number(from), end_number(to)};
+    // A preset such as `network lan` is no fault by itself.
+    const Written set = past.last_write(link);
+    if (set && set.by->rank() != decisions::Rank::kStep) reach_fault(link, is_set);
+  }
+  for (const raft::NodeId end : {from.node, to.node}) {
+    if (end != raft::kNoNode) reach_fault({kRunning, end.value}, is_set);
+  }
+  return is_blocked;
+}
+
+void Walk::follow_silence(const Found& found) {
+  const Decision& decision = *found.decision;
+  const decisions::Seen& seen = decision.seen;
+  const Past past = past_.before(decision);
+  const Written asked = past.last_write({kRequest, 0, decision.request});
+  const std::uint64_t since =
+      decision.who.client != 0 ? asked.event()
+                               : event_ago(past, decision, std::max(seen.waited, seen.limit) + 1);
+  raft::NodeId awaited = decision.effect().reads.has_any(kTransfer) ? seen.transferee : seen.leader;
+  if (decision.who.client != 0)
+    awaited =
+        decision.peer != raft::kNoNode ? decision.peer : view_.requests[decision.request - 1].asked;
+  const bool awaits_all = awaited == raft::kNoNode || awaited == decision.who.node;
+  const Found step{.distance = found.distance + (awaits_all ? 2 : 1), .effect = &decision};
+  for (const sim::NodeView& other : view_.nodes) {
+    if (other.id == decision.who.node || (!awaits_all && other.id != awaited)) continue;
+    reach_obstacles(past, {other.id}, decision.who, since, step);
+    // A follower only listens. All others wait for an answer.
+    if (seen.role != raft::Role::kFollower || decision.who.client != 0)
+      reach_obstacles(past, decision.who, {other.id}, since, step);
+    if (awaits_all) continue;
+    reach({past.last_write({kClock, other.id.value}).by, step.distance, &decision, kClock});
+    if (seen.leader == awaited && !past.leads(awaited))
+      reach_value(past, {kRole, awaited.value}, step);
+  }
+  if (seen.role == raft::Role::kFollower || seen.role == raft::Role::kLeader) return;
+  for (const Decision* refusal : past.blockers(kRole, decision.who.node, since))
+    reach({refusal, step.distance, &decision});
+}
+
+void Walk::follow_letter(const Found& found) {
+  const Decision& decision = *found.decision;
+  const decisions::Letter& letter = decision.letter;
+  const Past past = past_.before(decision);
+  const bool is_lost = is_loss(decision);
+  const int distance = found.distance + (is_lost ? 3 : 1);
+  const Decision* sender = past.reader().sender_of(letter.id, decision.id);
+  const ValueKind source = source_of(found.kind);
+  reach({sender, distance, &decision, source, found.index});
+  if (is_lost) return;
+  const Found next{nullptr, distance, &decision, source, found.index};
+  const raft::NodeId from = letter.from.node;
+  if (from != raft::kNoNode && found.index != 0 && source == kLog) {
+    reach({past.cell(from, found.index).by, distance, &decision, kLog, found.index});
+  } else if (from != raft::kNoNode && found.index != 0 &&
+             (source == kCommit || source == kStored)) {
+    reach({past.reaching(source, from, found.index).by, distance, &decision, source, found.index});
+  } else if (from != raft::kNoNode && source == kTerm) {
+    // The sender may have gone on to a later term since.
+    const Decision* entered = past.reader().latest(
+        decision.id, {.written = kTerm, .owner = from.value}, [&](const Decision& one) {
+          const decisions::Write* term = one.who.node == from ? one.write_of(kTerm) : nullptr;
+          return term != nullptr && term->now == letter.head.term.value && !one.write_of(kRunning);
+        });
+    reach({entered, distance, &decision, kTerm});
+  }
+  reach({past.last_write({kMessage, 0, letter.id}).by, distance, &decision, kMessage});
+  if (sender == nullptr || decision.at <= sender->at + sim::kHealthyDelay) return;
+  for (const ValueKind kind : {kHeld, kQuality}) {
+    const Written link = past.last_write({kind, end_number(letter.from), end_number(letter.to)});
+    if (link && (link.now() != 0 || link.event() > sender->id.event))
+      reach({link.by, next.distance, &decision, kind});
+  }
+}
+
+void Walk::follow_read(const Found& found, const Value& value) {
+  const Decision& decision = *found.decision;
+  const Past past = past_.before(decision);
+  const raft::NodeId node = decision.who.node;
+  Found step{nullptr, found.distance + distance_of(value.kind), &decision, value.kind, found.index};
+  const std::uint64_t index = decision.indexes.has(found.index) ? found.index
+                              : decision.indexes.empty()        ? 0
+                                                                : decision.indexes.low;
+  if (value.kind == kSilence) return follow_silence(found);
+  if (value.kind == kLog && index != 0 && past.cell(node, index).by != nullptr)
+    return reach({past.cell(node, index).by, found.distance + 1, &decision, kLog, index});
+  if (value.kind == kCommit && index != 0)
+    return reach(
+        {past.reaching(kCommit, node, index).by, found.distance + 1, &decision, kCommit, index});
+  if (value.kind == kKey) {
+    const sim::Request* request =
+        decision.request != 0 ? &view_.requests[decision.request - 1].request : nullptr;
+    if (request != nullptr && sim::is_read(request->operation))
+      return reach_key(past, node, request->key, step);
+    const raft::EntryPtr entry = request == nullptr ? past.cell(node, index).entry : nullptr;
+    const auto command = entry ? kv::decode(entry->data) : Result<kv::Command>(kv::Command{});
+    step.distance = found.distance + 1;
+    if (entry && command) reach_key(past, node, command->key, step);
+    return;
+  }
+  // A fault that was mended, and the usual start of a node, explain nothing.
+  const Written last = past.last_write(value);
+  const bool is_usual =
+      last && ((value.kind == kRunning && last.event() == 0) ||
+               (value.kind == kMistake && last.now() == 0) ||
+               (value.kind == kDisk && last.by->rank() != decisions::Rank::kFault));
+  step.index = 0;
+  if (!is_usual) reach_value(past, value, step);
+}
+
+void Walk::follow_causes(const Found& found) {
+  const Decision& decision = *found.decision;
+  decisions::Reader& reader = past_.reader();
+  const Decision* before =
+      decision.after ? reader.at({decision.id.event, *decision.after}) : nullptr;
+  reach({before, found.distance, &decision, found.kind, found.index});
+  reach({reader.of_fact(decision.cause, decision.id), found.distance + 1, &decision, found.kind,
+         found.index});
+  // The first decision about a message follows it. A heartbeat's effects may differ in their
+  // source.
+  if (decision.letter.id != 0 && (before == nullptr || before->letter.id != decision.letter.id ||
+                                  decision.write_of(found.kind)))
+    follow_letter(found);
+  for (const Value& value : decision.reads()) follow_read(found, value);
+  for (const Decision* set :
+       past_.before(decision).settings(decision.who.node, decision.effect().options))
+    reach({set, found.distance + 1, &decision, kOption});
+}
+
+std::vector<Found> Walk::finish() {
+  for (std::size_t followed = 0; !open_.empty() && followed < kMostFollowed; ++followed) {
+    const Found nearest = found_.at(open_.begin()->second);
+    open_.erase(open_.begin());
+    follow_causes(nearest);
+  }
+  std::vector<Found> all;
+  for (const auto& [id, found] : found_) {
+    all.push_back(found);
+    for (auto [one, end] = effects_.equal_range(id); one != end; ++one)
+      all.back().effects.push_back(one->second);
+  }
+  return all;
+}
+
+}  // namespace why

@@ -1,0 +1,16 @@
+// raftarium explain --decisions: lists a run's decisions, as text or as JSON (docs/formats.md).
+#pragma once
+
+#include <cstdint>
+
+#include "app/front_ends/cli/arguments.h"
+#include "app/simulation/decisions/record.h"
+
+namespace cli {
+
+bool lists_decisions(const Arguments& arguments);
+// Lists those up to the event `end`. Errors: --follow names nothing that the run has.
+Result<Exit> list_decisions(const Arguments& arguments, decisions::Reader reader, std::uint64_t end,
+                            const sim::Requests& requests);
+
+}  // namespace cli

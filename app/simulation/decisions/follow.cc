@@ -1,0 +1,271 @@
+#include "app/simulation/decisions/follow.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include "app/simulation/decisions/words.h"
+#include "app/simulation/scenario/cursor.h"
+#include "app/support/words/error.h"
+#include "kv/command.h"
+
+namespace decisions {
+namespace {
+
+using words::phrase;
+
+constexpr Span kAllEvents{0, UINT64_MAX};
+
+bool leads(const Decision& decision) { return decision.seen.role == raft::Role::kLeader; }
+
+// Followers interleave, so a thread merges its decisions by stage: the same rule in the same role.
+// Losses, refusals and clients differ in whom they are about, and merge only with their equals.
+void merge_into(std::vector<Merged>& steps, const Decision& decision) {
+  const bool is_stage =
+      decision.rank() <= Rank::kStep && decision.who.node != raft::kNoNode && decision.request == 0;
+  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
+    const Decision& first = step->first;
+    const bool same_stage =
+        is_stage && first.rule == decision.rule && first.answer == decision.answer &&
+        first.seen.term == decision.seen.term && leads(first) == leads(decision);
+    if (same_stage || is_equal(first, decision)) return step->add(decision);
+  }
+  steps.emplace_back(decision);
+}
+
+// Tracks which nodes hold one entry, because a decision names only its index.
+class EntryTrack {
+ public:
+  EntryTrack(std::uint64_t index, raft::Term term) : index_(index), term_(term) {}
+
+  // Takes each decision in order. Returns true if it is about the entry.
+  bool see(const Decision& decision) {
+    const sim::Endpoint who = decision.who != sim::Endpoint{} ? decision.who : decision.letter.from;
+    bool& holds = holds_[who.node];
+    const Write* log = decision.write_of(ValueKind::kLog);
+    if (log != nullptr && log->indexes.has(index_)) return sees_log(decision, *log, holds);
+    if (const Write* match = decision.write_of(ValueKind::kMatch); match && match->now > 0)
+      return holds && match->now >= index_ && decision.seen.match_of(decision.peer).value < index_;
+    const bool is_refused = holds_[decision.letter.from.node] && decision.rank() == Rank::kRefusal;
+    // A routine wait adds no step to the one that has led to it.
+    if (decision.writes.empty() && decision.rank() == Rank::kRoutine) return false;
+    return (holds || is_refused) && decision.indexes.has(index_) && decision.request == 0;
+  }
+
+ private:
+  bool sees_log(const Decision& decision, const Write& log, bool& holds) const {
+    if (!decision.entries.empty()) {
+      // A trace may not say which entries it has appended.
+      holds = std::any_of(decision.entries.begin(), decision.entries.end(), [&](const auto& entry) {
+        return !entry || (entry->index.value == index_ && entry->term == term_);
+      });
+      return holds;
+    }
+    const bool is_start = decision.write_of(ValueKind::kRunning) != nullptr;
+    if (is_start && log.now >= index_) {
+      holds = holds || decision.id.event == 0;
+      return false;
+    }
+    return std::exchange(holds, false);
+  }
+
+  std::uint64_t index_;
+  raft::Term term_;
+  std::map<raft::NodeId, bool> holds_;
+};
+
+// Returns the entries that leaders have appended, oldest first.
+template <class Fits>
+std::vector<raft::EntryPtr> appended_entries(Reader& reader, std::uint64_t index,
+                                             const Fits& fits) {
+  std::vector<raft::EntryPtr> found;
+  reader.each(kAllEvents, {.written = ValueKind::kLog, .index = index}, [&](const Decision& one) {
+    if (!one.write_of(ValueKind::kLog)) return;
+    for (const raft::EntryPtr& entry : one.entries) {
+      const auto is_it = [&](const raft::EntryPtr& known) { return *known == *entry; };
+      if (entry && fits(*entry) && std::none_of(found.begin(), found.end(), is_it))
+        found.push_back(entry);
+    }
+  });
+  return found;
+}
+
+Result<std::vector<EntryTrack>> tracks_of_entry(Reader& reader, const Thread& thread) {
+  const auto all = appended_entries(reader, thread.number, [&](const raft::Entry& entry) {
+    return entry.index.value == thread.number;
+  });
+  const auto has_term = [&](const raft::EntryPtr& entry) { return entry->term == thread.term; };
+  if (all.empty()) {
+    const Decision* last = reader.latest(
+        after_event(reader.end()), {.written = ValueKind::kLog},
+        [](const Decision& one) { return !one.entries.empty() && one.write_of(ValueKind::kLog); });
+    return words::error_of(
+        Code::kNotFound, last == nullptr
+                             ? phrase("no node has appended an entry in this run")
+                             : phrase("no node has appended entry {1}; the latest one is entry {2}",
+                                      thread.number, last->indexes.high));
+  }
+  if (thread.term.value != 0 && std::none_of(all.begin(), all.end(), has_term)) {
+    return words::error_of(Code::kNotFound, phrase("there is no entry {1}:{2}; there is {1}:{3}",
+                                                   thread.number, thread.term, all.back()->term));
+  }
+  return std::vector{
+      EntryTrack(thread.number, thread.term.value != 0 ? thread.term : all.back()->term)};
+}
+
+Result<std::vector<EntryTrack>> tracks_of_request(Reader& reader, std::uint64_t request,
+                                                  const sim::Requests& requests) {
+  if (request > requests.size()) {
+    return words::error_of(
+        Code::kNotFound,
+        phrase("there is no request r{1}; {2}", request,
+               requests.empty()       ? phrase("no client has sent one yet")
+               : requests.size() == 1 ? phrase("the only one is r1")
+                                      : phrase("the requests are r1 to r{1}", requests.size())));
+  }
+  std::vector<EntryTrack> tracks;
+  const sim::RequestView& asked = requests[static_cast<std::size_t>(request - 1)];
+  for (const raft::EntryPtr& entry : appended_entries(
+           reader, 0, [&asked](const raft::Entry& one) { return is_entry_of(one, asked); }))
+    tracks.emplace_back(entry->index.value, entry->term);
+  return tracks;
+}
+
+bool is_of_election(const Decision& decision, raft::Term term) {
+  using enum raft::MessageType;
+  const MessageHead& head =
+      decision.seen.message.from != raft::kNoNode ? decision.seen.message : decision.letter.head;
+  if (head.type == kVote || head.type == kVoteReply || head.type == kPreVote ||
+      head.type == kPreVoteReply)
+    return head.term == term;
+  const Write *role = decision.write_of(ValueKind::kRole),
+              *own = decision.write_of(ValueKind::kTerm);
+  if (role == nullptr || role->now == static_cast<std::uint64_t>(raft::Role::kFollower))
+    return false;
+  const bool is_early = role->now == static_cast<std::uint64_t>(raft::Role::kPreCandidate);
+  return (own != nullptr ? own->now : decision.seen.term.value + is_early) == term.value;
+}
+
+bool is_of_snapshot(const Decision& decision, raft::NodeId receiver) {
+  const bool is_chunk = decision.letter.type.starts_with("snapshot") &&
+                        (decision.letter.to.node == receiver || decision.peer == receiver);
+  const Write* sent = decision.write_of(ValueKind::kSnapshot);
+  const Effect& effect = decision.effect();
+  const bool needs_one = effect.reads.has_any(ValueKind::kFirst) && decision.peer == receiver;
+  const bool takes_one =
+      decision.who.node == receiver && decision.write_of(ValueKind::kRunning) == nullptr &&
+      ((effect.writes.has_any(ValueKind::kFirst) && effect.writes.has_any(ValueKind::kLog)) ||
+       decision.rule == AnyRule(WorldRule::kPlacesSnapshot));
+  return is_chunk || needs_one || takes_one || (sent != nullptr && decision.peer == receiver);
+}
+
+}  // namespace
+
+const Decision* next_decision(Reader& reader, std::uint64_t event, Rank least) {
+  return reader.first(after_event(event), after_event(reader.end()), {.rank = least},
+                      [least](const Decision& one) { return one.rank() >= least; });
+}
+
+const Decision* previous_decision(Reader& reader, std::uint64_t event, Rank least) {
+  return reader.latest({event, 0}, {.rank = least},
+                       [least](const Decision& one) { return one.rank() >= least; });
+}
+
+Merged::Merged(Decision decision) : first(std::move(decision)), last(first.position()) {}
+
+void Merged::add(const Decision& decision) {
+  ++count;
+  last = decision.position();
+  are_equal = are_equal && is_equal(first, decision);
+  if (decision.who != first.who && std::count(others.begin(), others.end(), decision.who) == 0)
+    others.insert(std::upper_bound(others.begin(), others.end(), decision.who), decision.who);
+}
+
+words::Phrase Merged::clause() const {
+  if (are_equal) return with_repeats(clause_of(first), others, count);
+  return phrase("{1} (and {2} more like this)", clause_of(first), count - 1);
+}
+
+// The words decide, so that one clause is true of all that it stands for.
+bool is_equal(const Decision& one, const Decision& other) {
+  return one.rule == other.rule && one.answer == other.answer && !one.command &&
+         leads(one) == leads(other) && deed_of(one) == deed_of(other);
+}
+
+bool is_repeat(const Decision& earlier, const Decision& later) {
+  return earlier.writes.empty() && earlier.who == later.who &&
+         earlier.letter.from == later.letter.from && earlier.letter.to == later.letter.to &&
+         earlier.letter.type == later.letter.type && is_equal(earlier, later);
+}
+
+void list_all(Reader& reader, const std::function<void(const Merged&)>& show) {
+  constexpr std::size_t kMostHeldBack = 200;
+  std::vector<Merged> held_back;
+  const auto flush = [&] {
+    std::for_each(held_back.begin(), held_back.end(), show);
+    held_back.clear();
+  };
+  reader.each(kAllEvents, {}, [&](const Decision& decision) {
+    for (Merged& earlier : held_back) {
+      if (is_repeat(earlier.first, decision)) return earlier.add(decision);
+    }
+    const bool turns = decision.rank() >= Rank::kTurn && !decision.writes.empty();
+    if (turns || decision.command || held_back.size() == kMostHeldBack) flush();
+    held_back.emplace_back(decision);
+  });
+  flush();
+}
+
+Result<Thread> parse_thread(std::string_view text) {
+  using enum Thread::Kind;
+  const auto rest_of = [text](std::string_view word) {
+    return text.starts_with(word) ? text.substr(word.size()) : std::string_view();
+  };
+  if (const auto request = scenario::to_numbered('r', text)) return Thread{kRequest, *request};
+  if (const auto term = scenario::to_positive(rest_of("election ")))
+    return Thread{kElection, *term};
+  if (const auto node = scenario::to_numbered('n', rest_of("snapshot ")))
+    return Thread{kSnapshot, *node};
+  const std::size_t colon = text.find(':');
+  const auto index = scenario::to_positive(text.substr(0, colon));
+  const auto term = colon == std::string_view::npos ? std::optional<std::uint64_t>(0)
+                                                    : scenario::to_positive(text.substr(colon + 1));
+  if (index && term) return Thread{kEntry, *index, {*term}};
+  return words::invalid(phrase(
+      "expected an entry (4 or 4:2), a request (r1), 'election 3' or 'snapshot n3', not '{1}'",
+      text));
+}
+
+Result<std::vector<Merged>> follow(Reader& reader, const Thread& thread,
+                                   const sim::Requests& requests) {
+  using enum Thread::Kind;
+  std::vector<EntryTrack> tracks;
+  if (thread.kind == kEntry) {
+    RAFT_TRY_ASSIGN(tracks, tracks_of_entry(reader, thread));
+  } else if (thread.kind == kRequest) {
+    RAFT_TRY_ASSIGN(tracks, tracks_of_request(reader, thread.number, requests));
+  }
+  std::vector<Merged> steps;
+  reader.each(kAllEvents, {}, [&](const Decision& decision) {
+    bool belongs = (thread.kind == kRequest && decision.request == thread.number) ||
+                   (thread.kind == kElection && is_of_election(decision, {thread.number})) ||
+                   (thread.kind == kSnapshot && is_of_snapshot(decision, {thread.number}));
+    for (EntryTrack& track : tracks) belongs = track.see(decision) || belongs;
+    if (belongs) merge_into(steps, decision);
+  });
+  if (!steps.empty() || !tracks.empty()) return steps;
+  return words::error_of(Code::kNotFound,
+                         thread.kind == kElection
+                             ? phrase("no node has asked for votes in term {1}", thread.number)
+                             : phrase("no leader has had to send n{1} a snapshot", thread.number));
+}
+
+bool is_entry_of(const raft::Entry& entry, const sim::RequestView& request) {
+  if (entry.type != raft::EntryType::kNormal || entry.data.empty()) return false;
+  const Result<kv::Command> command = kv::decode(entry.data);
+  return command && command->client == request.client && command->sequence == request.sequence;
+}
+
+}  // namespace decisions

@@ -1,0 +1,57 @@
+// Two ways through a record: to the next decision that matters enough, and along one entry,
+// request, election or snapshot.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string_view>
+#include <vector>
+
+#include "app/simulation/cluster/view.h"
+#include "app/simulation/decisions/record.h"
+#include "raft/result.h"
+
+namespace decisions {
+
+// These return the nearest decision of at least this rank after or before the event, or null.
+const Decision* next_decision(Reader& reader, std::uint64_t event, Rank least);
+const Decision* previous_decision(Reader& reader, std::uint64_t event, Rank least);
+
+// Equal decisions as one: the same rule about the same thing, at several nodes or several times.
+struct Merged {
+  Decision first;
+  std::vector<sim::Endpoint> others{};  // the deciders besides that of `first`
+  std::uint64_t count = 1;
+  sim::Position last{};
+  bool are_equal = true;  // false: they are of one stage, but differ in their numbers
+
+  explicit Merged(Decision decision);
+  void add(const Decision& decision);
+  words::Phrase clause() const;
+};
+bool is_equal(const Decision& one, const Decision& other);
+// True for a wait or a loss that the same decider repeats.
+bool is_repeat(const Decision& earlier, const Decision& later);
+
+// Shows all decisions in order. A wait or a loss stands for its repeats, up to the next command or
+// turning point.
+void list_all(Reader& reader, const std::function<void(const Merged&)>& show);
+
+struct Thread {
+  enum class Kind : std::uint8_t { kEntry, kRequest, kElection, kSnapshot };
+  Kind kind = Kind::kEntry;
+  // The entry's index, the request's number, the election's term, or the snapshot's receiver.
+  std::uint64_t number = 0;
+  raft::Term term{};  // of an entry; 0: the last one that a leader has appended there
+};
+// Reads "4:2", "4", "r1", "election 3" or "snapshot n3". Errors: kInvalidArgument.
+Result<Thread> parse_thread(std::string_view text);
+// Returns the thread's decisions, in the order in which each first happens. `requests` are those of
+// the whole run. Errors: kNotFound, with what exists.
+Result<std::vector<Merged>> follow(Reader& reader, const Thread& thread,
+                                   const sim::Requests& requests);
+
+// True if the entry is an attempt of this request.
+bool is_entry_of(const raft::Entry& entry, const sim::RequestView& request);
+
+}  // namespace decisions
