@@ -4,4 +4,4 @@ raftarium_test(why_tests
   campaigns_test.cc
   needs_test.cc
   own_cores_test.cc
-  LIBS why fuzz claims)
+  LIBS why fuzz claims chain_claims)

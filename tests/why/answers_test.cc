@@ -44,6 +44,7 @@ TEST(WhyNotCommitted, ALostAppend) {
                                         Standing::kDown, Standing::kLost, Standing::kHasIt}));
   EXPECT_EQ(asked.found.nodes[3].text.english(),
             "m114 from n5 to n4 was lost at tick 23.51, because you dropped it");
+  EXPECT_TRUE(links_have(asked.found, {"drop m114", "rule previous-differs"}));
   EXPECT_EQ(asked.how, "It happens at tick 24.207 if you only wait.");
   EXPECT_TRUE(asked.written().ends_with("\nexpect committed 4:2\n"));
 }
@@ -116,7 +117,7 @@ TEST(WhyNoLeader, TheFirstConditionThatFails) {
             "No node that may lead can reach a majority.");
   const Asked crashed(kLed + "crash n1\n", "no leader");
   EXPECT_TRUE(crashed.first.starts_with("No election is running"));
-  EXPECT_TRUE(crashed.text.ends_with("The last leader, n1, crashed at tick 2.8."));
+  EXPECT_TRUE(links_have(crashed.found, {"rule crashes\ncrash n1"}));
   EXPECT_EQ(Asked(kLed, "no leader").first, "n1 leads term 1, since tick 1.2.");
 }
 
@@ -158,19 +159,26 @@ TEST(WhyNotAnswered, FollowsTheRequest) {
 }
 
 TEST(WhyThisValue, NamesTheMessageOrTheEntry) {
-  EXPECT_EQ(Asked(kLostAppend, "term n1").first,
-            "n1 is in term 2: at tick 21.336 it saw that term in n5's vote request m89.");
-  EXPECT_TRUE(has(Asked(kLostAppend, "vote n5").first, "its election timer fired"));
-  EXPECT_TRUE(has(Asked(kLostAppend, "commit n5").first, "knew that n1 n2 n5 have that entry"));
+  const Asked term(kLostAppend, "term n1");
+  EXPECT_EQ(term.first, "n1 is in term 2.");
+  EXPECT_TRUE(links_have(term.found, {"crash n3", "n5 ", "rule higher-term\nn1 ", "n5"}));
+  EXPECT_EQ(term.found.chain.links.back().at.at, sim::Instant{21336});
+  EXPECT_TRUE(links_have(Asked(kLostAppend, "vote n5").found,
+                         {"rule starts-election\nn5 hears from no leader"}));
+  EXPECT_TRUE(links_have(Asked(kLostAppend, "commit n5").found,
+                         {"rule own-term\nn5 ", "n1", "n2", "n5"}));
   const Asked value(kLostAppend, "value n1 color");
-  EXPECT_TRUE(value.first.starts_with("n1 has color = blue from entry 2: at tick 12.623"));
+  EXPECT_EQ(value.first, "n1 has color = blue from entry 2.");
+  EXPECT_TRUE(links_have(value.found, {"put color blue", "rule leader-commit\nn1 ", "entry 2 (color=blue)"}));
+  EXPECT_EQ(value.found.chain.links.back().at.at, sim::Instant{12623});
   EXPECT_EQ(value.way.can_happen, std::nullopt);
   EXPECT_EQ(Asked(kLostAppend, "value n1 x").text, "n1 has no value for x. Its keys are color.");
 }
 
-TEST(WhyThisValue, SaysWhenTheFactsEndTooEarly) {
-  EXPECT_TRUE(Asked(kLed + "tick 2000\n", "term n2")
-                  .first.starts_with("n2 is in term 1, since before tick"));
+TEST(WhyThisValue, ReachesFurtherBackThanTheFacts) {
+  const Asked asked(kLed + "tick 2000\n", "term n2");
+  EXPECT_GT(asked.session.facts().front().event, asked.found.chain.links.back().at.events);
+  EXPECT_TRUE(links_have(asked.found, {"campaign n1", "rule higher-term"}));
 }
 
 TEST(WhyWayOn, NamesOnlyTheRepairsThatAreNeeded) {

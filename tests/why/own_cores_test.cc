@@ -99,18 +99,17 @@ TEST(WhyWithOwnCores, AWrongVoteComesBeforeTheViolation) {
 }
 
 TEST(WhyWithOwnCores, ATimerThatFiresAlthoughHeartbeatsArrive) {
-  const std::string text =
-      told(answer_about(planted_run("keeps-timer", kStarted + "\ntick 25\n"), "term n1"));
+  const Answer found = answer_about(planted_run("keeps-timer", kStarted + "\ntick 25\n"), "term n1");
+  const std::string text = told(found);
   EXPECT_TRUE(text.starts_with("This may be a mistake: the election timer of n")) << text;
-  EXPECT_TRUE(has(text, "kept arriving") && has(text, "had last heard from n")) << text;
-  EXPECT_FALSE(has(text, "moved to that term")) << text;
+  EXPECT_TRUE(has(text, "kept arriving")) << text;
+  EXPECT_TRUE(links_have(found, {"n1 asks for votes", "term 3"}));
 }
 
 TEST(WhyWithOwnCores, ACorrectCoreHasNoDifferenceAndItsReasonsAreDerived) {
   session::Session run =
       planted_run("none", kLongerLog.substr(0, kLongerLog.rfind("tick")) + "tick 1.2\n");
-  EXPECT_EQ(told(answer_about(run, "term n1")),
-            "n1 is in term 3: at tick 0 it was told to start an election.");
+  EXPECT_TRUE(links_have(answer_about(run, "term n1"), {"campaign n1", "term 3"}));
   const std::string text = told(answer_about(run, "not leader n1"));
   EXPECT_TRUE(
       has(text, "n2 refused n1, as Raft demands: its own last entry 2:2 is newer than n1's 3:1"))
@@ -121,7 +120,7 @@ TEST(WhyWithOwnCores, AcknowledgementsCountIfTheLeaderReportsNoProgress) {
   const std::string scenario = "nodes 5" + kStarted.substr(7) +
                                "\ntick 3\npartition {n1 n2} {n3 n4 n5}\nput x 1 via n1\ntick 4\n";
   session::Session run = planted_run("quiet", scenario);
-  EXPECT_EQ(told(answer_about(run, "not committed 2")),
+  EXPECT_EQ(present_of(answer_about(run, "not committed 2")),
             "n1 knows of 2 copies and needs 3. The link from n1 to n3 is cut. The link from n1 to "
             "n4 is cut. The link from n1 to n5 is cut.");
   const std::string text = told(answer_about(trace_from(run), "not committed 2"));

@@ -70,12 +70,10 @@ TEST(WhyVotes, ANodeBehindACutLinkHasRefusedNothing) {
 }
 
 TEST(WhyNoLeader, SaysWhatDeposedTheLastOne) {
-  const std::string deaf = ask("deaf_node_deposes", "no leader").text;
-  EXPECT_TRUE(has(deaf, "n3 can send, but hears nothing"));
-  EXPECT_TRUE(deaf.ends_with("its higher terms depose each leader."));
-  EXPECT_TRUE(
-      ask("check_quorum_deposes", "no leader")
-          .text.ends_with("it had heard from no majority for an election timeout (check-quorum)."));
+  const Asked deaf = ask("deaf_node_deposes", "no leader");
+  EXPECT_TRUE(links_have(deaf.found, {"cut n", "->n3", "rule starts-election\nn3 ", "rule higher-term", "steps down"}));
+  EXPECT_EQ(deaf.found.chain.remedies, std::vector<std::string>{"pre-vote"});
+  EXPECT_TRUE(links_have(ask("check_quorum_deposes", "no leader").found, {"rule quorum-lost"}));
 }
 
 TEST(WhyMembers, LearnersDoNotCount) {

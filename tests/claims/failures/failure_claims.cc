@@ -41,35 +41,6 @@ bool FailureScene::holds(const std::string& predicate) const {
   return scenario::evaluate(*parsed, run->view_at(now));
 }
 
-const sim::RequestView& FailureScene::request_of(const Said& writer) const {
-  if (writer.key() == "r{1}") return run->record.requests().at(writer.number(1) - 1);
-  for (const sim::RequestView& request : run->record.requests()) {
-    if (run->line_of(request.call_event) == writer.number(1)) return request;
-  }
-  throw std::logic_error("that line makes no request");
-}
-
-std::uint64_t FailureScene::index_of_effect(const sim::RequestView& request) const {
-  for (const EntryName entry : run->record.entries_of(request)) {
-    if (run->record.commit(entry, now)) return entry.index;
-  }
-  return 0;
-}
-
-bool FailureScene::keeps_rules() const {
-  const auto& all = run->record.commands();
-  return std::none_of(all.begin(), all.end(), [this](const session::RecordedCommand& one) {
-    using enum sim::DiskFaultKind;
-    const auto* mistake = one.as<sim::SetMistake>();
-    const auto* crash = one.as<sim::Crash>();
-    const auto* disk = one.as<sim::DiskFault>();
-    return one.at.events < now &&
-           ((mistake != nullptr && mistake->on) ||
-            (crash != nullptr && crash->lose == sim::Lose::kDisk) ||
-            (disk != nullptr && disk->kind >= kMisdirect && disk->kind != kOk));
-  });
-}
-
 namespace {
 
 using FailureBook = Book<FailureScene>;
@@ -125,8 +96,6 @@ void claim_predicates(FailureBook& book) {
       {"the voters are {1}", "voters = { {1} }"},
       {"there is no node {1}", "not term {1} >= 0"},
       {"{1} reports no progress of {2}", "not match {1} {2} >= 0"},
-      {"{1}'s snapshot has replaced the entries before {2}", "first {1} = {2}"},
-      {"{1}'s log is not compacted", "first {1} = 1"},
       {"{1} on {2} is absent", "value {2} {1} = absent"},
       {"Your core failed on {1}", "halted {1}"},
       {"{1} is up", "up {1} and not halted {1}"},
@@ -176,186 +145,11 @@ void claim_states(FailureBook& book) {
     const sim::ClusterView& view = a.run->view_at(a.now);
     return *view.node(s.node(1))->rows != *view.node(view.leader)->rows;
   });
-  book.claim("no log reaches index {1}", [](const Said& s, At& a) {
-    return count_nodes(a, a.run->record.nodes(a.now),
-                       [&](const NodeState& n) { return n.last >= s.number(1); }) == 0;
-  });
-  book.claim("{1}'s log ends with {2}", [](const Said& s, At& a) {
-    const EntryName last = a.run->record.node(s.node(1), a.now).last_entry();
-    const std::string item = is_list(s.phrase(2)) ? s.clause(2).text(1) : s.text(2);
-    return item.starts_with(std::to_string(last.index) + ":" + std::to_string(last.term) + " ");
-  });
   book.claim("{1} is already running",
              [](const Said& s, At& a) { return a.run->record.node(s.node(1), a.now).runs(); });
   book.claim("{1} is paused", [](const Said& s, At& a) {
     return a.run->record.node(s.node(1), a.now).state == sim::NodeState::kPaused;
   });
-  book.claim("now {1}", [](const Said&, At& a) {
-    return At{a.run, a.now - 1}.holds(a.part) && !a.holds(a.part);
-  });
-}
-
-// Returns the index of the entry that has written the node's row, or 0.
-std::uint64_t index_of_row(const At& a, NodeId node, const std::string& key) {
-  const kv::Rows& rows = *a.run->view_at(a.now).node(node)->rows;
-  return rows.contains(key) ? rows.at(key).index.value : 0;
-}
-
-// "x=2", or "x" for a delete.
-std::string written_by(const sim::Request& write) {
-  return write.key + (write.operation == sim::Operation::kDelete ? "" : "=" + write.value);
-}
-
-std::size_t count_writes(const At& a, const std::string& written) {
-  const auto& all = a.run->record.requests();
-  return static_cast<std::size_t>(
-      std::count_if(all.begin(), all.end(), [&](const sim::RequestView& one) {
-        return one.call_event <= a.now && sim::is_write(one.request.operation) &&
-               (written.empty() || written_by(one.request) == written);
-      }));
-}
-
-void claim_writes(FailureBook& book) {
-  for (const char* key : {"only {1}, and {2}", "{1}, and {2}"}) {
-    book.claim(key, [](const Said& s, At& a) {
-      a.write = &a.request_of(s.clause(1).clause(1));
-      return !s.key().starts_with("only") || count_writes(a, written_by(a.write->request)) == 1;
-    });
-  }
-  for (const char* key : {"{1} writes {2}", "{1} deletes the key {2}"})
-    book.claim(key,
-               [](const Said& s, At& a) { return shows(s.text(2), written_by(a.write->request)); });
-  book.claim("{1} appends {2} to the key {3}", [](const Said& s, At& a) {
-    return shows(s.text(3) + "=" + s.text(2), written_by(a.write->request));
-  });
-  book.claim("no request so far writes {1}",
-             [](const Said& s, At& a) { return count_writes(a, s.text(1)) == 0; });
-  book.claim("{1} requests could have made it, and these are the latest",
-             [](const Said& s, At& a) { return count_writes(a, "") >= s.number(1); });
-  for (const char* key : {"that write is not committed", "that write was never committed"})
-    book.claim(key, [](const Said&, At& a) { return a.index_of_effect(*a.write) == 0; });
-  book.claim("that write has reached no log", [](const Said&, At& a) {
-    return a.run->record.first(0, a.now, [&](const Fact& fact) {
-      return std::any_of(
-          fact.entries.begin(), fact.entries.end(), [&](const raft::EntryPtr& entry) {
-            return a.run->record.request_in({entry->index.value, entry->term.value}) == a.write;
-          });
-    }) == nullptr;
-  });
-  book.claim("that cas changed nothing, because {1} was not {2}", [](const Said& s, At& a) {
-    return a.write->output == "false" && a.write->request.expect.value_or("absent") == s.text(2);
-  });
-  book.claim("that write is committed, but is not applied on {1}", [](const Said& s, At& a) {
-    const Record& r = a.run->record;
-    const std::uint64_t index = a.index_of_effect(*a.write);
-    return index != 0 && (index > r.node(s.node(1), a.now).applied ||
-                          r.request_in({index, r.term_at(s.node(1), index, a.now)}) != a.write);
-  });
-  book.claim("that write is committed, but has left no value on {1}", [](const Said& s, At& a) {
-    const std::uint64_t index = a.index_of_effect(*a.write);
-    return index != 0 && index != index_of_row(a, s.node(1), a.write->request.key);
-  });
-  book.claim("that write left another value", [](const Said&, At& a) {
-    return a.index_of_effect(*a.write) == index_of_row(a, a.node, a.write->request.key);
-  });
-  book.claim("that write took effect only once", [](const Said&, At& a) {
-    return a.run->record.entries_of(*a.write).size() > 1 &&
-           a.index_of_effect(*a.write) == index_of_row(a, a.node, a.write->request.key);
-  });
-  book.claim("that write took effect twice", [](const Said&, At& a) {
-    const Record& r = a.run->record;
-    const std::uint64_t index = index_of_row(a, a.node, a.write->request.key);
-    return index > a.index_of_effect(*a.write) &&
-           r.request_in({index, r.term_at(a.node, index, a.now)}) == a.write;
-  });
-  book.claim("{1} changed the key after that write", [](const Said& s, At& a) {
-    const sim::RequestView& later = a.request_of(s.clause(1));
-    const std::uint64_t index = a.index_of_effect(*a.write);
-    return later.request.key == a.write->request.key && later.output != "false" && index != 0 &&
-           a.index_of_effect(later) > index;
-  });
-  book.claim("{1} has {2} from {3}", [](const Said& s, At& a) {
-    const sim::RequestView& write = a.request_of(s.clause(3));
-    const kv::Row row = a.run->view_at(a.now).node(s.node(1))->rows->at(write.request.key);
-    const Record& r = a.run->record;
-    return r.request_in({row.index.value, r.term_at(s.node(1), row.index.value, a.now)}) ==
-               &write &&
-           shows(s.text(2), write.request.key + "=" + row.value);
-  });
-  book.claim("{1} has applied the delete of {2}", [](const Said& s, At& a) {
-    const sim::RequestView& write = a.request_of(s.clause(2));
-    const std::uint64_t index = a.index_of_effect(write);
-    return write.request.operation == sim::Operation::kDelete && index != 0 &&
-           index <= a.run->record.node(s.node(1), a.now).applied;
-  });
-}
-
-void claim_copies_and_reads(FailureBook& book) {
-  book.claim("entry {1} is stored on {2}", [](const Said& s, At& a) {
-    const Record& r = a.run->record;
-    auto holders = r.nodes(a.now);
-    std::erase_if(holders, [&](NodeId id) {
-      return !r.holds(id, s.entry(1), a.now) || r.node(id, a.now).durable < s.entry(1).index;
-    });
-    return holders == s.nodes(2);
-  });
-  book.claim("{1} answers r{2}", [](const Said& s, At& a) {
-    const sim::RequestView& read = a.run->record.requests().at(s.number(2) - 1);
-    return read.answered == s.node(1) && a.run->record.first(a.now, a.now, [&](const Fact& fact) {
-      return fact.kind == FactKind::kSend && fact.to.client == read.client;
-    }) != nullptr;
-  });
-  book.claim("here is how things stand at tick {1}, when {2} answers r{3}",
-             [](const Said& s, At& a) { return a.run->record.time_of(a.now) == s.tick(1); });
-}
-
-void claim_terms_and_races(FailureBook& book) {
-  const auto entered = [](const Said& s, const At& a) {
-    return a.run->record.last(0, a.now, [&](const Fact& fact) {
-      return fact.kind == FactKind::kTerm && fact.at == s.tick(1) && fact.node == s.node(2) &&
-             fact.term.value == s.number(3);
-    });
-  };
-  book.claim("at tick {1}, {2} started an election for term {3}", [entered](const Said& s, At& a) {
-    const Fact* change = entered(s, a);
-    return change != nullptr && change->vote == s.node(2);
-  });
-  book.claim("at tick {1}, {2} learned of term {3} from {4}", [entered](const Said& s, At& a) {
-    const Fact* change = entered(s, a);
-    return change != nullptr &&
-           a.run->record.last(change->event, change->event, [&](const Fact& fact) {
-             return fact.kind == FactKind::kReceive && fact.from.node == s.node(4);
-           }) != nullptr;
-  });
-  const auto is_cut = [](const At& a, NodeId one, NodeId other) {
-    const auto& links = a.run->view_at(a.now).links;
-    return std::any_of(links.begin(), links.end(), [&](const sim::LinkView& link) {
-      return (link.cut || link.quality.loss == sim::Ratio{1, 1}) &&
-             std::minmax(link.from.node, link.to.node) == std::minmax(one, other);
-    });
-  };
-  book.claim("{1} reaches no majority, but has heard of no newer term, so it still leads",
-             [is_cut](const Said& s, At& a) {
-               const NodeState& leader = a.run->record.node(s.node(1), a.now);
-               return leader.leads() && !is_majority(leader.members, [&](NodeId id) {
-                        return a.run->record.node(id, a.now).runs() && !is_cut(a, s.node(1), id);
-                      });
-             });
-  const auto checks_quorum = [](const Said& s, At& a) {
-    return a.run->view_at(a.now).node(s.node(1))->options.check_quorum;
-  };
-  book.claim("check-quorum makes {1} step down only after an election timeout without a majority",
-             checks_quorum);
-  book.claim("{1} has check-quorum off, so it does not step down for lack of answers",
-             std::not_fn(checks_quorum));
-  book.claim(
-      "{1} was sent earlier but overwrote it: a line does not wait for its answer, so the two "
-      "writes raced",
-      [](const Said& s, At& a) {
-        const sim::RequestView& other = a.request_of(s.clause(1));
-        return other.call_event < a.write->call_event &&
-               a.index_of_effect(other) > a.index_of_effect(*a.write);
-      });
 }
 
 // Plays the scenario without the fault of this line, and without its repair.
@@ -437,17 +231,6 @@ void claim_lines(FailureBook& book) {
              (again.session->position().at - began).millis == s.tick(1).millis;
     });
   }
-  book.claim("r{1} has read=local, so {2} answered from its own store without asking a majority",
-             [](const Said& s, At& a) {
-               const sim::RequestView& read = a.run->record.requests().at(s.number(1) - 1);
-               return read.return_event == a.now && read.request.read == sim::ReadMode::kLocal &&
-                      read.answered == s.node(2);
-             });
-  book.claim("r{1} has read=lease, which is safe only if the clocks run at about the same speed",
-             [](const Said& s, At& a) {
-               const sim::RequestView& read = a.run->record.requests().at(s.number(1) - 1);
-               return read.return_event == a.now && read.request.read == sim::ReadMode::kLease;
-             });
   book.claim("{1} is violated during line {2}", [](const Said& s, At& a) {
     const auto& all = a.run->record.violations();
     return std::any_of(all.begin(), all.end(), [&](const check::Violation& one) {
@@ -476,10 +259,9 @@ Book<FailureScene> failure_book() {
       {"{1}",
        "{1}; {2}",
        "the reason is the same as above",
-       "Raftarium does not know the reason; these are the latest events",
+       "Raftarium does not know the reason",
        "{1} and {2}",
        "line {1}",
-       "log-gc-count or log-gc-bytes",
        "r{1}",
        "not {1}",
        "one",
@@ -494,18 +276,10 @@ Book<FailureScene> failure_book() {
        "committed entry {1}",
        "state of {1}",
        "the nodes to converge",
-       "what happened to the write of {1}",
        "faults and link settings still in force",
-       "a node that hears from no leader keeps starting elections",
-       "commands that break Raft's assumptions",
-       "a change of members takes effect when it is applied",
-       "a leader sends a snapshot only to a node that needs entries which it has compacted"});
+       "commands that break Raft's assumptions"});
   claim_predicates(book);
   claim_states(book);
-  claim_writes(book);
-  claim_copies_and_reads(book);
-  add_chain_claims(book);
-  claim_terms_and_races(book);
   claim_lines(book);
   claim_proofs(book);
   return book;

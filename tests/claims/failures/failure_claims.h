@@ -5,8 +5,6 @@
 #include <cstddef>
 #include <map>
 #include <string>
-#include <utility>
-#include <vector>
 
 #include "app/simulation/session/run_scenario.h"
 #include "tests/claims/book.h"
@@ -42,20 +40,10 @@ struct FailureScene {
   FailedRun* run = nullptr;
   Event now = 0;
   std::string part{};                       // the part as the line wants it, with its `not`
-  NodeId node{};                            // whose store the part is about
-  const sim::RequestView* write = nullptr;  // "that write"
-  std::vector<std::pair<sim::Instant, words::Phrase>> events{};  // those of facts that are listed
 
   bool holds(const std::string& predicate) const;
-  // Returns the request of "line 8" or "r7".
-  const sim::RequestView& request_of(const Said& writer) const;
-  // Returns the index at which the write has taken effect, or 0.
-  std::uint64_t index_of_effect(const sim::RequestView& request) const;
-  // False once a mistake was on, or a disk has lost or damaged data.
-  bool keeps_rules() const;
 };
 
-void add_chain_claims(Book<FailureScene>& book);
 Book<FailureScene> failure_book();
 
 }  // namespace claims

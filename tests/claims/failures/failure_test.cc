@@ -1,6 +1,7 @@
 // Explains scenarios that fail, and checks each sentence and each trial against plain runs.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <optional>
 #include <sstream>
@@ -11,12 +12,13 @@
 #include "app/explaining/script/inquiry.h"
 #include "app/explaining/script/trial_words.h"
 #include "app/simulation/scenario/parser.h"
-#include "app/simulation/scenario/text.h"
 #include "app/support/characters/lines.h"
 #include "app/support/files/text_file.h"
 #include "raft/rng.h"
 #include "tests/claims/failures/failure_claims.h"
 #include "tests/claims/untidy.h"
+#include "tests/claims/why/beliefs.h"
+#include "tests/claims/why/chains.h"
 #include "tests/source_tree.h"
 
 namespace claims {
@@ -52,6 +54,7 @@ class FailureClaims : public testing::Test {
     check_said(explanation.later, {&run});
     for (const why::Cause& fault : explanation.faults)
       check_said(fault.text, {&run, fault.at.events});
+    for (std::string& claim : chains_.take_false_claims()) book_.refute(std::move(claim));
     for (const std::string& claim : book_.take_false_claims())
       ADD_FAILURE() << claim << "\n" << text;
     if (tries) add_trials(trials);
@@ -81,57 +84,40 @@ class FailureClaims : public testing::Test {
     if (part != nullptr)
       scene.part = (part->wanted ? "" : "not ") + scenario::print(part->predicate);
     check_said(reason.title, scene);
-    said_ += text_of(reason).english() + "\n" + rules_text(reason).english() + "\n";
-    if (reason.answer && !reason.answer->more.empty() &&
-        reason.answer->more.back().key().starts_with("but line {1}"))
-      book_.check(reason.answer->more.back(), scene);
+    const why::Answer& answer = reason.answer;
+    said_ += text_of(reason).english() + "\n" + why::principles_text(answer.chain).english() +
+             "\n" + lines_of(answer.chain);
+    chains_.check_chain({scene.run->record, answer.chain, scene.now});
+    for (const why::Link& link : answer.chain.links) {
+      if (link.line != 0 && link.line != scene.run->line_of(link.at.events))
+        book_.refute("another line has the command " + link.command);
+    }
+    if (!answer.more.empty() && answer.more.back().key().starts_with("but line {1}"))
+      book_.check(answer.more.back(), scene);
     for (const words::Phrase& clause : reason.proof) book_.check(clause, scene);
-    if (part == nullptr) {
-      // The first clause about a violation quotes its check.
-      const bool is_refusal = reason.title.key() == "Line {1} cannot be carried out";
-      for (std::size_t i = is_refusal ? 0 : 1; i < reason.clauses.size(); ++i)
-        book_.check(reason.clauses[i], scene);
-      return;
-    }
-    if (const auto* value = std::get_if<scenario::ValueIs>(&part->predicate.what))
-      scene.node = value->node;
-    if (!reason.events_title.empty())
-      scene.write = &scene.request_of(Said(reason.events_title).clause(1));
-    FailureScene of_clauses = scene;
-    std::optional<Event> reply;
-    for (const why::Cause& event : reason.events) {
-      scene.now = event.at.events;
-      if (event.fact != 0) {
-        const auto is_it = [&](const Fact& fact) { return fact.id == event.fact; };
-        if (scene.run->record.first(scene.now, scene.now, is_it) == nullptr)
-          book_.refute("no such event: " + event.text.english());
-        of_clauses.events.emplace_back(event.at.at, event.text);
-        continue;
-      }
-      const auto is_this = [&](const why::Cause& other) { return other.text == event.text; };
-      if (reason.answer &&
-          std::any_of(reason.answer->events.begin(), reason.answer->events.end(), is_this))
-        continue;
-      check_said(event.text, scene);
-      if (event.text.key() != "{1} answers r{2}") continue;
-      reply = event.at.events;
-      of_clauses.node = Said(event.text).node(1);
-    }
-    // The clauses about a read begin with the moment of its reply, and end with the read itself.
-    for (const words::Phrase& clause : reason.clauses) {
-      const bool is_about_read = clause.key().starts_with("c{1}") ||
-                                 clause.key().ends_with("was lost") ||
-                                 clause.key().ends_with("answer in time");
-      FailureScene then = of_clauses;
-      if (reply && !is_about_read) then.now = *reply;
-      book_.check(clause, then);
-    }
-    for (const words::Phrase& rule : reason.rules) {
-      of_clauses.now = reply.value_or(of_clauses.now);
-      book_.check(rule, of_clauses);
+    // The first clause about a violation quotes its check.
+    const bool quotes = part == nullptr && reason.title.key() != "Line {1} cannot be carried out";
+    for (std::size_t i = quotes ? 1 : 0; i < reason.clauses.size(); ++i)
+      book_.check(reason.clauses[i], scene);
+    if (part != nullptr) check_unasked(answer.chain, *part, scene);
+  }
+
+  // "No request so far would give the key that value."
+  void check_unasked(const why::Chain& chain, const explain::LinePart& part,
+                     const FailureScene& scene) {
+    const auto* wanted = std::get_if<scenario::ValueIs>(&part.predicate.what);
+    const auto denies_request = [](const words::Phrase& lack) {
+      return lack.key().starts_with("no request so far");
+    };
+    if (wanted == nullptr || std::ranges::none_of(chain.lacks, denies_request)) return;
+    for (const sim::RequestView& one : scene.run->record.requests()) {
+      if (one.call_event <= scene.now && one.request.operation == sim::Operation::kPut &&
+          one.request.key == wanted->key && one.request.value == wanted->value)
+        book_.refute("r" + std::to_string(one.id) + " would give the key that value");
     }
   }
 
+  ChainBook chains_;
   std::string said_;
 };
 
@@ -139,12 +125,7 @@ TEST_F(FailureClaims, EachTemplateHasAClaim) {
   EXPECT_EQ(
       book_.unclaimed(templates_in(
           {"app/explaining/explain/part_words.cc", "app/simulation/scenario/convergence_words.cc",
-           "app/explaining/script/false_part.cc", "app/explaining/script/fault_lines.cc",
-           "app/explaining/script/inquiry.cc", "app/explaining/script/missing_value.cc",
-           "app/explaining/script/part_reasons.cc", "app/explaining/script/surprise.cc",
-           "app/explaining/script/chain.cc", "app/explaining/script/chain_elections.cc",
-           "app/explaining/script/chain_entries.cc", "app/explaining/script/chain_members.cc",
-           "app/explaining/script/chain_requests.cc", "app/explaining/script/explanation.cc"})),
+"app/explaining/script/inquiry.cc", "app/explaining/script/explanation.cc"})),
       "");
   // The brief forms of the cluster's refusals.
   EXPECT_EQ(book_.unclaimed(
@@ -153,69 +134,70 @@ TEST_F(FailureClaims, EachTemplateHasAClaim) {
 }
 
 TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
-  // The first of these lines is line 5.
+  // The first of these lines is line 5. The explanation has the parts between the bars in order.
   const std::pair<const char*, const char*> cases[] = {
-      {"expect value n3 x = 2", "No request so far writes x=2. n3 has x=1 from line 3."},
-      {"expect value n3 x = absent", "n3 has x=1 from line 3. n1 appended entry 2:1 (x=1)."},
+      {"expect value n3 x = 2", "No request so far|put x 1|entry 2 (x=1)"},
+      {"expect value n3 x = absent", "put x 1|rule appends-own\nn1 |entry 2 (x=1)"},
       {"put x 2\nexpect value n3 x = 2", "“until” waits for that"},
       {"put x 2\nuntil value n3 x = 2 within 0.5", "a larger “within”"},
-      {"put x 2\ntick 5\nexpect value n3 x = 1", "line 5 changed the key after that write"},
+      {"put x 2\ntick 5\nexpect value n3 x = 1", "put x 2|rule leader-commit\nn3 |entry 3 (x=2)"},
       {"delete x\ntick 5\ndelete x\ntick 5\nexpect value n3 x = 1",
-       "n3 has applied the delete of line 5"},
-      {"cas x 7 2\ntick 5\nexpect value n3 x = 2", "because x was not 7"},
-      {"append x 2\ntick 5\nexpect value n3 x = 2", "that write left another value"},
+       "delete x\n|r2|rule leader-commit\nn3 |entry 3 (del x)"},
+      {"cas x 7 2\ntick 5\nexpect value n3 x = 2", "cas x 7 2|rule changes-no-row\nn3 |entry 3"},
+      {"append x 2\ntick 5\nexpect value n3 x = 2", "append x 2|rule leader-commit\nn3 |entry 3 (x+=2)"},
       {"put x 2 via n2\nput x 2 via n3\ntick 5\nexpect value n3 x = 2",
-       "n3 did not lead when it answered"},
-      {"crash n1\nput x 2 via n1\ntick 5\nexpect value n3 x = 2", "c1's request to n1 was lost"},
-      {"pause n3\nput x 2\ntick 5\nexpect value n3 x = 2", "is not applied on n3"},
+       "put x 2 via n3|rule refuses-request\nn3 does not lead"},
+      {"crash n1\nput x 2 via n1\ntick 5\nexpect value n3 x = 2", "crash n1|put x 2 via n1|rule loses-message|c1 to n1"},
+      {"pause n3\nput x 2\ntick 5\nexpect value n3 x = 2", "n3 has not applied entry 3:1|rule pauses\npause n3"},
       {"partition {n1 n2}\nput x 2\ntick 5\nexpect value n1 x = 2",
        "The link from n1 to n3 is cut"},
       {"partition {n1}\nput x 2 via n1\ntick 30\nheal\ntick 9\nexpect result r2 = ok",
-       "without entry 3:1, so n1 removed it"},
-      {"get x\ntick 5\nput x 2\ntick 5\nexpect result r2 = ok 2", "No request so far writes x=2"},
-      {"expect commit n2 = 1", "1:1 (no-op)"},
-      {"expect commit n2 >= 3", "No log reaches index 3"},
-      {"crash n1 n2 n3\nuntil leader any within 30", "3 of 5 nodes are down"},
+       "partition {n1}|rule conflict\nn1 |3|rule refuses-request|r2"},
+      {"get x\ntick 5\nput x 2\ntick 5\nexpect result r2 = ok 2", "No request so far|put x 1|rule answers"},
+      {"expect commit n2 = 1", "entry 1 (no-op)|rule leader-commit\nn2 |entry 2"},
+      {"expect commit n2 >= 3", "No leader has appended"},
+      {"crash n1 n2 n3\nuntil leader any within 30", "only 2 of the 5 voters|crash n1|crash n2|crash n3"},
       {"pause n2 n3 n4\nput x 2\nuntil converged within 9", "are running: 2 of 5"},
       {"partition {n5}\nput x 2\nuntil converged within 5", "from n1 to n5 is cut"},
       {"put x 2\nnever value n2 x = 2 for 9", "x on n2 is 2, but line 6 rules that out"},
       {"partition {n5}\ntick 40\nheal\ntick 25\nexpect term n1 = 1",
-       "n5 started 3 elections in a row"},
+       "partition {n5}|rule starts-election\nn5 |term 4|rule higher-term\nn1 "},
       {"pause n4\ncut n1 n4\nput x 2\ntick 5\ncrash n1\nresume n4\ncampaign n4\nuntil leader n4 "
        "within 5",
        "n3 and n5 refused, too"},
       {"transfer n3\nuntil commit leader = 99 within 9", "The commit of n1 is"},
       {"transfer n3\nnever role leader = follower for 9", "The role of n1 is follower"},
       {"crash n1\nexpect role n1 = leader", "n1 is down, but line 6"},
-      {"pause n2\nput x 2\ntick 4\nexpect commit n2 >= 5", "No log reaches index 5"},
+      {"pause n2\nput x 2\ntick 4\nexpect commit n2 >= 5", "No leader has appended"},
       {"campaign n2\ntick 4\ncrash n2\nexpect role n2 = follower",
-       "expects follower\nAt tick 8.974, n2 crashes"},
-      {"partition {n1}\ntick 30\nexpect role n1 = follower", "n1 has check-quorum off"},
+       "expects follower|rule crashes\ncrash n2"},
+      {"partition {n1}\ntick 30\nexpect role n1 = follower", "leads until it hears of a higher term|partition {n1}|rule loses-message|to n1"},
       {"set check-quorum on\npartition {n1}\ntick 50\nexpect role n1 = follower",
-       "keeps starting elections"},
-      {"link n1->n4 delay=25\nnever term n1 > 1 for 70", "n4 had last heard from n1"},
+       "partition {n1}|rule quorum-lost|rule starts-election\nn1 "},
+      {"link n1->n4 delay=25\nnever term n1 > 1 for 70", "link n1->n4 delay=25|rule starts-election\nn4 hears from no leader"},
       {"link c1->n1 delay=3\nput x 2\nput x 3 via n1\ntick 9\nexpect value n1 x = 3",
-       "the two writes raced"},
+       "link c1->n1 delay=3|put x 2|entry 3 (x=3)|entry 4 (x=2)"},
       {"link n1->n2 delay=1\nput x 2\ntick 9\nexpect value n1 x = 1 and value n2 x = 1",
-       "same as above.\n\n\nline 5: link"},
+       "x on n2 is 2|put x 2|line 5: link"},
+{"crash n1 n2 n3\nexpect leader any or converged", "same as above"},
       {"set sync-latency 3\nput x 2\nuntil last n1 = 3\ncrash n1\nexpect value n2 x = 2",
-       "n1 lost entry 3:1 when it crashed"},
-      {"compact\ntick 5\nexpect first n2 = 1", "Line 5 told n1 to compact the log. At tick"},
+       "rule crashes\ncrash n1|loses entry 3"},
+      {"compact\ntick 5\nexpect first n2 = 1", "\ncompact\nn1 |rule compacts\nn2 "},
       {"crash n3\nput x 2\nput y 2\ntick 5\ncompact\ntick 5\nrestart n3\nuntil snapshots n1->n3 = "
        "1\n"
        "expect last n3 = 5",
-       "Line 9 told n1 to compact the log."},
+       "crash n3|\ncompact\nn1 |rule needs-snapshot"},
       {"set log-gc-count 3\nput x 2\ntick 9\nexpect first n2 = 1",
-       "n1's log had reached the limit log-gc-count 3, so n1 started a compaction."},
-      {"set log-gc-bytes 9\ntick 9\nexpect first n2 = 1", "the limit log-gc-bytes 9, so"},
+       "\nset log-gc-count 3|log too long|rule compacts\nn2 "},
+      {"set log-gc-bytes 9\ntick 9\nexpect first n2 = 1", "\nset log-gc-bytes 9|log too long|rule compacts\nn2 "},
       {"set log-gc-count 3\nput x 2\ntick 9\nset log-gc-count 50\nexpect first n2 = 1",
-       "the limit log-gc-count or log-gc-bytes, so"},
+       "\nset log-gc-count 3|log too long|rule compacts\nn2 "},
       {"restart n2", "n2 is already running"},
       {"crash n2\ncrash n2", "line 5: crash n2"},
       {"crash n1\ntransfer n2", "Line 6 cannot be carried out"},
       {"crash n2 at=mid-apply\nuntil not up n2", "was not sprung"},
       {"expect violation election-safety", "but there is none"},
-      {"partition {n3}\nput x 2\ntick 5\nget x read=local via n3\ntick 3", "r3 has read=local"},
+      {"partition {n3}\nput x 2\ntick 5\nget x read=local via n3\ntick 3", "partition {n3}|get x read=local via n3|reads its own store"},
       {"partition {n3}\nput x 2\ntick 5\nget x read=local via n3\ntick 3\nexpect violation "
        "linearizability\nexpect linearizable",
        "during line 9, but line 11 rules that out"},
@@ -223,7 +205,10 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
   for (const auto& [lines, wanted] : cases) {
     const std::string said = explained(
         std::string("campaign n1\nuntil converged\nput x 1\nuntil converged\n") + lines + "\n");
-    EXPECT_NE(said.find(wanted), std::string::npos) << lines << "\n\n" << said;
+    std::istringstream parts(wanted);
+    std::size_t at = 0;
+    for (std::string part; std::getline(parts, part, '|');) at = said.find(part, at);
+    EXPECT_NE(at, std::string::npos) << lines << "\nwanted: " << wanted << "\n\n" << said;
   }
 }
 
@@ -293,46 +278,6 @@ TEST(LineParts, NameTheirTextAndWhetherTheyAreToBlame) {
             "![value n1 键 = \"a or b\"|\"a or b\"|absent][no leader|none|none]");
   EXPECT_EQ(table("  until voters = {n1} or up n9 within 3"),
             "![voters = {n1}|n1|n1 n2 n3 n4 n5]![up n9|up|none]");
-}
-
-// Returns conditions of every kind, and some about each request of the run.
-std::vector<std::string> beliefs_about(const sim::ClusterView& view, raft::Rng& dice) {
-  std::vector<std::string> beliefs = {"leader n2",
-                                      "no leader",
-                                      "role n3 = candidate",
-                                      "up n1",
-                                      "halted n2",
-                                      "term n1 = 1",
-                                      "commit n3 >= 4",
-                                      "applied n2 = 2",
-                                      "first n1 > 1",
-                                      "last n3 < 3",
-                                      "durable n1 > 5",
-                                      "length n2 = 3",
-                                      "vote n3 = n1",
-                                      "log n1 = 1:1",
-                                      "in-flight append n1->n2 > 0",
-                                      "progress n1 n2 = probe",
-                                      "match n1 n3 >= 4",
-                                      "snapshots *->n3 = 1",
-                                      "disks 3 >= 5",
-                                      "committed 3:1",
-                                      "peers n1 = 4",
-                                      "voters = {n1 n2}",
-                                      "converged"};
-  for (const sim::RequestView& one : view.requests) {
-    const std::string result = "result r" + std::to_string(one.id) + " = ok";
-    if (!sim::is_write(one.request.operation)) {
-      beliefs.push_back(result + " 2");
-      continue;
-    }
-    beliefs.push_back(result);
-    beliefs.insert(beliefs.end(), 3,
-                   "value n" + std::to_string(1 + dice.below(3)) + " " +
-                       scenario::printed_value(one.request.key) + " = " +
-                       scenario::printed_value(one.request.value));
-  }
-  return beliefs;
 }
 
 // Returns an untidy run that ends with a line of so many false parts.

@@ -9,10 +9,11 @@ raftarium_test_library(why_claims
   elections.cc
   entries.cc
   obstacles.cc
-  origins.cc
   reading.cc
   requests.cc
   unreported.cc
+  values.cc
   votes.cc
   ways.cc
-  LIBS claims)
+  LIBS chain_claims claims)
+raftarium_test_library(chain_claims beliefs.cc chains.cc LIBS claims)

@@ -67,8 +67,6 @@ const Fact* last_carrying(const Reading& r, NodeId to, std::uint64_t index, Fact
 }
 
 void add_deliveries(WhyBook& book) {
-  book.claim("{1} has entry {2}",
-             [](const Said& s, Reading& r) { return r.holds(s.node(1), r.meant(s.entry(2))); });
   book.claim("{1} has not sent entry {2} to {3} again since m{4} was lost at tick {5}",
              [](const Said& s, Reading& r) {
                const Fact* drop = last_carrying(r, s.node(3), s.number(2), FactKind::kDrop);
@@ -151,43 +149,9 @@ void add_commit_news(WhyBook& book) {
       "{1}'s messages have not brought {2} that commit index", [](const Said& s, Reading& r) {
         return r.leader() == s.node(1) && news_of_commit(r, s.node(2), r.entry.index) == nullptr;
       });
-  book.claim("it raised its commit index", [](const Said&, Reading& r) {
-    return r.at(r.record.time_of(r.then), [&](const Fact& fact) {
-      return fact.node == r.it && fact.kind == FactKind::kCommit &&
-             fact.commit.value == r.node(r.it).commit;
-    }) != nullptr;
-  });
-}
-
-const Fact* candidacy(const Reading& r, NodeId id, std::uint64_t term, sim::Instant tick) {
-  return r.at(tick, [&](const Fact& fact) {
-    return fact.node == id && fact.term.value == term && fact.vote == id &&
-           (fact.kind == FactKind::kRole || fact.kind == FactKind::kTerm);
-  });
 }
 
 void add_derived_elections(WhyBook& book) {
-  const auto started = [](const Said&, Reading& r) {
-    r.act = candidacy(r, r.it, r.node(r.it).term, r.record.time_of(r.then));
-    return r.act != nullptr;
-  };
-  book.claim("it started an election", started);
-  book.claim("it started an election when it received {1}", [=](const Said& s, Reading& r) {
-    return started(s, r) && r.record.last(r.act->event, r.act->event, [&](const Fact& fact) {
-      return fact.kind == FactKind::kReceive &&
-             s.text(1).ends_with(" m" + std::to_string(fact.message));
-    }) != nullptr;
-  });
-  book.claim("{1} had started term {2} at tick {3}", [](const Said& s, Reading& r) {
-    r.act = candidacy(r, s.node(1), s.number(2), s.tick(3));
-    return r.act != nullptr;
-  });
-  book.claim("it granted that vote", [](const Said&, Reading& r) {
-    return r.at(r.record.time_of(r.then), [&](const Fact& fact) {
-      return fact.node == r.it && fact.kind == FactKind::kVote && fact.core.granted &&
-             fact.core.peer == r.node(r.it).vote;
-    }) != nullptr;
-  });
   book.claim("{1} leads term {2}, and {3} has started no later election",
              [](const Said& s, Reading& r) {
                return r.node(s.node(1)).leads() && r.node(s.node(1)).term == s.number(2) &&
@@ -205,14 +169,6 @@ void add_derived_elections(WhyBook& book) {
              return fact.kind == FactKind::kReceive && ballot.is_reply(fact, s.node(2)) &&
                     !fact.content->reject;
            }) != nullptr;
-  });
-  book.claim("the last leader, {1}, restarted at tick {2}", [](const Said& s, Reading& r) {
-    return r.at(s.tick(2), [&](const Fact& fact) {
-      return fact.node == s.node(1) && fact.kind == FactKind::kRestart;
-    }) != nullptr;
-  });
-  book.claim("{1}; the run first shows that at tick {2}", [](const Said& s, Reading& r) {
-    return r.at(s.tick(2), [&](const Fact& fact) { return fact.node == r.it; }) != nullptr;
   });
   book.claim("{1} is halted", [](const Said& s, Reading& r) {
     return r.node(s.node(1)).state == sim::NodeState::kHalted;

@@ -1,4 +1,4 @@
-// Claims of the sentences about who leads, who could, and what deposed the last leader.
+// Claims of the sentences about who leads, and who could.
 #include <algorithm>
 
 #include "tests/claims/why/reading.h"
@@ -210,135 +210,12 @@ void add_vacancy(WhyBook& book) {
   book.states_nothing({"a new election begins when a timer fires"});
 }
 
-// Tests that {1} led last, until tick {2}, and that its state was then as given.
-bool ended_as(const Said& s, Reading& r, sim::NodeState state) {
-  const Fact* won = r.last([&](const Fact& fact) {
-    return fact.node == s.node(1) && fact.kind == FactKind::kRole &&
-           fact.role == raft::Role::kLeader;
-  });
-  if (won == nullptr) return false;
-  r.it = r.deposed = s.node(1);
-  r.act = r.record.first(won->event, r.now, [&](const Fact& fact) {
-    const bool stops = fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt ||
-                       fact.kind == FactKind::kRole;
-    return fact.node == r.it && fact.id >= won->id && stops &&
-           (fact.kind != FactKind::kRole || fact.role != raft::Role::kLeader);
-  });
-  if (r.act == nullptr) return false;
-  r.then = r.act->event;
-  const bool newest = r.last([&](const Fact& fact) {
-    return fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader &&
-           fact.term > won->term;
-  }) == nullptr;
-  const bool is_so = state == sim::NodeState::kUp ? r.act->kind == FactKind::kRole
-                                                  : r.record.node(r.it, r.then).state == state;
-  return newest && is_so && r.act->at == s.tick(2);
-}
-
-// Makes {1} the subject, and finds the start of the election with which it began that term.
-bool started_that_term(const Said& s, Reading& r) {
-  r.it = s.node(1);
-  const auto stands = [&](raft::Role role, std::uint64_t term) {
-    return r.record.last(0, r.then, [&](const Fact& fact) {
-      return fact.kind == FactKind::kRole && fact.node == r.it && fact.role == role &&
-             fact.term.value == term;
-    });
-  };
-  r.act = stands(raft::Role::kCandidate, r.that_term);
-  if (r.act != nullptr && r.act->core.reason == raft::Reason::kWonElection)
-    r.act = stands(raft::Role::kPreCandidate, r.that_term - 1);
-  return r.act != nullptr;
-}
-
-void add_last_leader(WhyBook& book) {
-  const auto ended = [](sim::NodeState state) {
-    return [state](const Said& s, Reading& r) { return ended_as(s, r, state); };
-  };
-  book.claim("the last leader, {1}, crashed at tick {2}", ended(sim::NodeState::kDown));
-  book.claim("the last leader, {1}, halted at tick {2}", ended(sim::NodeState::kHalted));
-  book.claim("the last leader, {1}, stepped down at tick {2}", ended(sim::NodeState::kUp));
-  book.claim("the last leader, {1}, stepped down at tick {2}, because {3}",
-             ended(sim::NodeState::kUp));
-  book.claim("it saw term {1} in {2}", [](const Said& s, Reading& r) {
-    r.that_term = s.number(1);
-    return r.record.last(r.then, r.then, [&](const Fact& fact) {
-      return fact.kind == FactKind::kReceive && fact.node == r.it &&
-             fact.role == raft::Role::kLeader &&
-             (s.text(2).ends_with(" m" + std::to_string(fact.message)) ||
-              (r.source->is_trace && s.text(2) == "a message")) &&
-             (fact.content == nullptr || fact.content->term.value == r.that_term);
-    }) != nullptr;
-  });
-  book.claim("it had heard from no majority for an election timeout (check-quorum)",
-             [](const Said&, Reading& r) {
-               // The leader counts its own ticks, of which the first may be short.
-               const sim::NodeView& leader = *r.view.node(r.it);
-               const sim::Duration timeout{1000 * (leader.options.election_tick - 1) /
-                                           leader.clock.numerator};
-               const auto was_heard = [&](NodeId id) {
-                 return id == r.it || r.record.last(0, r.then, [&](const Fact& fact) {
-                   return goes(fact, FactKind::kReceive, id, r.it) &&
-                          fact.at + timeout > r.record.time_of(r.then) &&
-                          (fact.message_type == "heartbeat-reply" ||
-                           fact.message_type == "append-reply") &&
-                          fact.content->term == fact.term;
-                 }) != nullptr;
-               };
-               return r.view.node(r.it)->options.check_quorum &&
-                      !is_majority(r.record.node(r.it, r.then).members, was_heard);
-             });
-  book.claim("it was no longer a voter", [](const Said&, Reading& r) {
-    return !votes_in(r.record.node(r.it, r.then).members, r.it);
-  });
-  const auto after_command = [](const std::string& verb, const std::string& rest) {
-    return [=](const Said&, Reading& r) {
-      return std::any_of(
-          r.record.commands().begin(), r.record.commands().end(), [&](const auto& command) {
-            return command.at.events < r.then &&
-                   command.line.starts_with(verb + " n" + std::to_string(r.it.value) + " " + rest);
-          });
-    };
-  };
-  book.claim("its disk was full", after_command("disk", "full"));
-  book.claim("its disk was stalled", after_command("set", "sync-latency"));
-  book.claim(
-      "{1} had started that term, because its election timer fired", [](const Said& s, Reading& r) {
-        return started_that_term(s, r) && command_of(r, *r.act).empty() && !order_of(r, *r.act);
-      });
-  book.claim("{1} had started that term, because it was told to", [](const Said& s, Reading& r) {
-    return started_that_term(s, r) && command_of(r, *r.act) == "campaign " + s.text(1);
-  });
-  book.claim("{1} had started that term, because {2} handed over to it",
-             [](const Said& s, Reading& r) {
-               return started_that_term(s, r) && order_of(r, *r.act) == s.node(2);
-             });
-  book.claim("{1} had last heard from {2} at tick {3}", [](const Said& s, Reading& r) {
-    if (r.act == nullptr) return false;
-    const Fact* heard = r.record.last(0, r.act->event, [&](const Fact& fact) {
-      return goes(fact, FactKind::kReceive, s.node(2), s.node(1));
-    });
-    return heard != nullptr && heard->at == s.tick(3);
-  });
-  book.claim("{1} can send, but hears nothing: no link to it delivers messages", [](const Said& s,
-                                                                                    Reading& r) {
-    const auto is_reached = [&](NodeId id) { return id != s.node(1) && r.is_open(s.node(1), id); };
-    return (r.deposed == raft::kNoNode ? r.any_node(is_reached) : is_reached(r.deposed)) &&
-           !r.any_node([&](NodeId id) { return id != s.node(1) && r.is_open(id, s.node(1)); });
-  });
-  book.claim("so {1} keeps starting elections, and its higher terms depose each leader",
-             [](const Said& s, Reading& r) {
-               const sim::NodeOptions& options = r.view.node(s.node(1))->options;
-               return r.may_lead(s.node(1)) && !options.pre_vote && !options.check_quorum;
-             });
-}
-
 }  // namespace
 
 void add_election_claims(WhyBook& book) {
   add_election_conditions(book);
   add_standing(book);
   add_vacancy(book);
-  add_last_leader(book);
 }
 
 }  // namespace claims

@@ -29,37 +29,6 @@ const Fact* reaction(const Reading& r, const Ballot& ballot, NodeId voter,
   });
 }
 
-std::string command_of(const Reading& r, const Fact& fact) {
-  for (const session::RecordedCommand& command : r.record.commands()) {
-    if (command.at.events + 1 == fact.event) return command.line;
-  }
-  // An own core that waits for its disk gets the call `campaign` later, before any message.
-  const auto at_node = [&](FactKind kind) {
-    return [&fact, kind](const Fact& one) {
-      return one.node == fact.node && one.kind == kind && one.id < fact.id;
-    };
-  };
-  if (!r.source->own_core ||
-      r.record.last(fact.event, fact.event, at_node(FactKind::kDurable)) == nullptr)
-    return "";
-  for (const session::RecordedCommand& command : r.record.commands()) {
-    const Event event = command.at.events + 1;
-    if (event < fact.event && command.line == "campaign n" + std::to_string(fact.node.value) &&
-        r.record.last(event, fact.event - 1, at_node(FactKind::kReceive)) == nullptr &&
-        r.record.last(event, fact.event - 1, at_node(FactKind::kTerm)) == nullptr)
-      return command.line;
-  }
-  return "";
-}
-
-std::optional<NodeId> order_of(const Reading& r, const Fact& fact) {
-  const Fact* order = r.record.last(fact.event, fact.event, [&](const Fact& one) {
-    return one.kind == FactKind::kReceive && one.node == fact.node &&
-           one.message_type == "timeout-now";
-  });
-  return order != nullptr ? std::optional(order->from.node) : std::nullopt;
-}
-
 bool describes(const std::string& words, const raft::EntryPtr& entry) {
   const auto has = [&words](const std::string& part) {
     return words.find(part) != std::string::npos;

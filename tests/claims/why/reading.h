@@ -60,7 +60,6 @@ struct Reading {
   Event then = now;                           // the moment that a clause in the past tense is about
   const Fact* act = nullptr;  // what the last clause told: a refusal, a loss, a step down
   std::optional<Ballot> ballot{}, ballot_of_lines{};
-  NodeId deposed{};  // the last leader
   std::uint64_t that_term = 0;
   bool condition_holds = true;  // what the answer says of the condition that is being read
   PlayedWay* way = nullptr;
@@ -117,10 +116,6 @@ const Fact* in_election(const Reading& r, const Ballot& ballot,
 // The same among the things that the voter did on a request of this election.
 const Fact* reaction(const Reading& r, const Ballot& ballot, NodeId voter,
                      const std::function<bool(const Fact&)>& fits);
-// Returns the command that was this fact's event, or "".
-std::string command_of(const Reading& r, const Fact& fact);
-// Returns the leader whose timeout-now led to the fact.
-std::optional<NodeId> order_of(const Reading& r, const Fact& fact);
 // True if the words fit the entry: they name its key, or say that it is empty or changes the
 // members.
 bool describes(const std::string& words, const raft::EntryPtr& entry);
@@ -139,7 +134,7 @@ void add_unreported_claims(WhyBook& book);
 void add_election_claims(WhyBook& book);
 void add_vote_claims(WhyBook& book);
 void add_obstacle_claims(WhyBook& book);
-void add_origin_claims(WhyBook& book);
+void add_value_claims(WhyBook& book);
 void add_request_claims(WhyBook& book);
 void add_way_claims(WhyBook& book);
 

@@ -143,6 +143,11 @@ void add_reasons(WhyBook& book) {
     book.claim(key,
                [is](const Said& s, Reading& r) { return r.act != nullptr && is(s, r, *r.act); });
   };
+  reason("its log went up to entry {1} before it was damaged",
+         [](const Said& s, const Reading& r, const Fact&) {
+           const auto& damage = r.view.node(r.it)->damage;
+           return damage && EntryName{damage->end.value, damage->end_term.value} == s.entry(1);
+         });
   reason("its own last entry {1} is newer than {2}'s {3}",
          [](const Said& s, const Reading& r, const Fact& no) {
            // A node that resumes handles several messages in one event.

@@ -19,6 +19,7 @@
 #include "tests/claims/traces.h"
 #include "tests/claims/untidy.h"
 #include "tests/claims/why/causes.h"
+#include "tests/claims/why/chains.h"
 #include "tests/claims/why/reading.h"
 #include "tests/source_tree.h"
 
@@ -41,7 +42,7 @@ WhyBook built_in_book() {
   WhyBook book;
   for (const auto add :
        {add_entry_claims, add_copy_claims, add_election_claims, add_vote_claims,
-        add_obstacle_claims, add_origin_claims, add_request_claims, add_way_claims})
+        add_obstacle_claims, add_value_claims, add_request_claims, add_way_claims})
     add(book);
   return book;
 }
@@ -86,6 +87,15 @@ std::vector<why::Question> questions_at(const Record& record, const sim::Cluster
     if (request.outcome != sim::Outcome::kOk || request.id == view.requests.size())
       questions.push_back({Asks::kNotAnswered, {}, {}, request.id});
   }
+  // These draw nothing, so the seeds that are kept for a rare case still reach it.
+  const sim::NodeView& one = view.nodes[now % view.nodes.size()];
+  for (const Asks asks : {Asks::kRole, Asks::kApplied, Asks::kFirst, Asks::kMembers})
+    questions.push_back({asks, one.id});
+  questions.push_back({Asks::kCell, one.id, {{1 + now % (one.last.value + 1)}, {}}});
+  const NodeId leader = view.leader != raft::kNoNode ? view.leader : view.nodes.front().id;
+  questions.push_back({.asks = Asks::kMatch, .node = leader, .peer = one.id});
+  if (view.requests.size() > 0)
+    questions.push_back({Asks::kAnswer, {}, {}, 1 + now % view.requests.size()});
   return questions;
 }
 
@@ -112,6 +122,27 @@ bool mentions(const std::string& text, std::initializer_list<const char*> words)
                      [&](const char* word) { return text.find(word) != std::string::npos; });
 }
 
+// True if a link is at the event since which no node leads, or if none has led.
+bool shows_end_of_last_leader(const why::Chain& chain, const Reading& r) {
+  Event end = r.now;
+  while (end > 0 && r.record.leader(end - 1) == raft::kNoNode) --end;
+  const auto ends_an_office = [&](const why::Link& link) {
+    return link.at.events == end || (link.node != raft::kNoNode && link.at.events > 0 &&
+                                     link.node == r.record.leader(link.at.events - 1) &&
+                                     !r.record.node(link.node, link.at.events).leads());
+  };
+  return end == 0 || std::ranges::any_of(chain.links, ends_an_office);
+}
+
+// The teller words the members, so this only compares the names after the node's own.
+bool names_members(const std::string& text, const raft::ConfState& members) {
+  for (std::uint64_t id = 1; id <= sim::kMaxNodes; ++id) {
+    const bool is_member = votes_in(members, {id}) || lists(members.learners, {id});
+    if (is_member != (text.find("n" + std::to_string(id), 2) != std::string::npos)) return false;
+  }
+  return true;
+}
+
 // Returns what the answer should have said and has not, or "".
 std::string omission(const why::Answer& answer, const Reading& r) {
   const std::string text = why::text_of(answer).english();
@@ -121,7 +152,8 @@ std::string omission(const why::Answer& answer, const Reading& r) {
     const std::size_t loss = text.find("because the link was cut");
     if (loss != std::string::npos && r.question.asks == Asks::kBehind)
       return "a link is blamed that has healed";
-    return mentions(text, {"it moved to that term"}) && !r.source->is_trace
+    return r.question.asks == Asks::kTerm && answer.holds && answer.chain.links.empty() &&
+                   !r.source->is_trace
                ? "the term has no cause"
                : "";
   }
@@ -130,11 +162,8 @@ std::string omission(const why::Answer& answer, const Reading& r) {
         violation.event <= r.now && violation.property <= check::Property::kLinearizability;
     if (known && !text.starts_with("This run violated")) return "the violation does not come first";
   }
-  const bool has_led =
-      r.last([](const Fact& fact) { return fact.role == raft::Role::kLeader; }) != nullptr;
   const bool whole_run = r.record.facts().size() < session::kFactWindow;
-  if (r.question.asks == Asks::kNoLeader && answer.holds && has_led && whole_run &&
-      !mentions(text, {"crashed at", "halted at", ", because"}))
+  if (r.question.asks == Asks::kNoLeader && answer.holds && !shows_end_of_last_leader(answer.chain, r))
     return "nothing deposed the last leader";
   if (r.question.asks == Asks::kNotAnswered && whole_run && mentions(text, {": dropped"}) &&
       !mentions(text, {"because"}))
@@ -225,6 +254,7 @@ class Examiner {
         ASSERT_TRUE(answer) << answer.error().message;
         read(*answer, {record, session->view(), answer->question, event, source_});
         report(seed, event, question);
+        if (question.asks == Asks::kCommit) open_links(*session, record, *answer, seed);
         if (answer->holds && answer->goal) missing.push_back(*answer);
       }
       // A search costs a hundred answers, so each moment has one. Most lead to "not leader".
@@ -297,6 +327,19 @@ class Examiner {
     return std::min(record.end(), command + rng.below(rng.chance(1, 2) ? 20 : 120));
   }
 
+  void open_links(session::Session& session, const TriedRun& record, const why::Answer& answer,
+                  std::uint64_t seed) {
+    const Event now = session.position().events;
+    for (const why::Link& link : answer.chain.links) {
+      const Result<why::Answer> causes = why::answer(session, link.question, raft::MistakeSet{});
+      ASSERT_TRUE(causes) << causes.error().message;
+      Reading reading{record, session.view(), link.question, now, source_};
+      book_.check(causes->reason, reading);
+      chains_.check_chain({record, causes->chain, now});
+      report(seed, now, link.question);
+    }
+  }
+
   // The words of a difference are not why's own, so they only have to be those of the list.
   void read_difference(why::Answer& answer, Reading reading) {
     const why::Difference said = *std::exchange(answer.difference, std::nullopt);
@@ -324,7 +367,15 @@ class Examiner {
     Reading reading = fresh;
     book_.check(why::title(answer.question), reading);
     if (const std::string omitted = omission(answer, reading); !omitted.empty())
-      book_.refute(omitted + ": " + why::text_of(answer).english());
+      book_.refute(omitted + ": " + why::text_of(answer).english() + "\n" + lines_of(answer.chain));
+    // The events of a trace are its lines, and the run has other numbers for them.
+    const why::Chain chain = std::exchange(answer.chain, {});
+    if (!fresh.source->is_trace) chains_.check_chain({fresh.record, chain, fresh.now});
+    if (answer.question.asks == Asks::kMembers && answer.holds && answer.reported) {
+      const std::string members = std::exchange(answer.reason, {}).english();
+      if (!names_members(members, fresh.node(fresh.it).members))
+        book_.refute("other members: " + members);
+    }
     Reading of_text = fresh;
     book_.check(why::text_of(answer), of_text);
     Reading of_conditions = fresh;
@@ -383,6 +434,7 @@ class Examiner {
 
   void report(std::uint64_t seed, Event event, const why::Question& question,
               const std::string& where = "") {
+    for (std::string& text : chains_.take_false_claims()) book_.refute(std::move(text));
     for (const std::string& text : book_.take_false_claims())
       ADD_FAILURE() << "seed " << seed << " --at event:" << event << " \"" << why::print(question)
                     << "\"" << where << "\n"
@@ -390,6 +442,7 @@ class Examiner {
   }
 
   WhyBook book_ = whole_book();
+  ChainBook chains_;
   Counts counts_;
   const Source* source_ = &kBuiltInCore;  // of the moment that is being examined
 };
@@ -400,15 +453,20 @@ TEST(WhyClaims, EveryTemplateHasOne) {
   for (const char* error :
        {"a node", "a server", "a key", "a request, such as r3",
         "an entry, such as 4 or 4:2 (index and term)", "committed, applied, leader or answered",
-        "a question (not committed 4, not applied n2 4, no leader, not leader n2, not answered r3, "
-        "behind n3, term n1, vote n1, commit n1, value n1 x, violated, failed)",
+        "a decision, such as 171.2 (event and number)",
+        "there is no such decision up to event {1}; explain --decisions lists them",
         "the trace names no node", "there is no node {1}; the nodes are {2}",
         "there is no request r{1}; {2}", "no client has sent one yet", "the only one is r1",
         "the requests are r1 to r{1}"})
     EXPECT_EQ(templates.erase(error), 1U) << error;
+  EXPECT_EQ(std::erase_if(templates,
+                          [](const std::string& key) { return key.starts_with("a question ("); }),
+            1U);
   const CauseBook causes = cause_book();
+  const ChainBook chains;
+  EXPECT_EQ(chains.outdated(templates), "");
   EXPECT_EQ(causes.outdated(templates), "");
-  std::erase_if(templates, [&](const std::string& key) { return causes.unclaimed({key}).empty(); });
+  std::erase_if(templates, [&](const std::string& key) { return causes.unclaimed({key}).empty() || chains.unclaimed({key}).empty(); });
   EXPECT_EQ(whole_book().unclaimed(templates), "");
   // Answers quote only some obstacles. One without a claim fails when it is met.
   EXPECT_EQ(whole_book().outdated(

@@ -1,0 +1,301 @@
+#include "tests/claims/why/chains.h"
+
+#include <algorithm>
+#include <cctype>
+#include <map>
+#include <string>
+
+#include "raft/node_name.h"
+
+namespace claims {
+namespace {
+
+using why::Link;
+
+// A link, and its event as the replay has it.
+struct Replayed {
+  const Record& record;
+  const Link& link;
+  Event event = link.at.events;
+  std::string text = link.text.english() + " " + link.values.english();
+
+  const NodeState& after() const { return record.node(link.node, event); }
+  const NodeState& before() const { return record.node(link.node, event - 1); }
+  // True if the text has this word or number as a whole.
+  bool names(const std::string& word) const {
+    const auto is_part = [this](std::size_t at) {
+      return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0;
+    };
+    for (auto at = text.find(word); at != std::string::npos; at = text.find(word, at + 1)) {
+      if (!is_part(at - 1) && !is_part(at + word.size())) return true;
+    }
+    return false;
+  }
+  bool names(std::uint64_t number) const { return names(std::to_string(number)); }
+  bool names(NodeId node) const { return names(raft::node_name(node)); }
+  bool names(sim::Endpoint end) const {
+    return end.client != 0 ? names("c" + std::to_string(end.client)) : names(end.node);
+  }
+  // True if a fact of this kind fits, in the link's event and at its node.
+  bool has(FactKind kind, const std::function<bool(const Fact&)>& fits) const {
+    return record.first(event, event, [&](const Fact& fact) {
+      return fact.kind == kind && (link.node == raft::kNoNode || fact.node == link.node) &&
+             fits(fact);
+    }) != nullptr;
+  }
+  bool has(FactKind kind) const {
+    return has(kind, [](const Fact&) { return true; });
+  }
+  bool takes_role(raft::Role role) const {
+    return has(FactKind::kRole, [role](const Fact& fact) { return fact.role == role; });
+  }
+  // True if the text names the sender of a message that arrives in this event.
+  bool names_sender() const {
+    return has(FactKind::kReceive, [this](const Fact& fact) { return names(fact.from); });
+  }
+};
+
+using LinkClaim = bool (*)(const Replayed&);
+
+bool is_command(const Replayed& r) { return !r.link.command.empty(); }
+bool appends(const Replayed& r) {
+  return r.has(FactKind::kAppend,
+               [&](const Fact& fact) { return r.names(fact.core.other_index.value); });
+}
+bool commits(const Replayed& r) {
+  return r.has(FactKind::kCommit, [&](const Fact& fact) { return r.names(fact.core.index.value); });
+}
+bool applies(const Replayed& r) {
+  return r.has(FactKind::kApply,
+               [&](const Fact& fact) { return r.names(fact.core.other_index.value); });
+}
+bool votes(const Replayed& r, bool granted) {
+  return r.has(FactKind::kVote, [&](const Fact& fact) {
+    return fact.core.granted == granted && r.names(fact.core.peer);
+  });
+}
+bool steps_down(const Replayed& r) { return r.takes_role(raft::Role::kFollower); }
+bool compacts(const Replayed& r) {
+  return r.after().first > r.before().first && r.names(r.after().first - 1);
+}
+bool sends_request(const Replayed& r) {
+  return r.has(FactKind::kSend, [&](const Fact& fact) {
+    return fact.from.client != 0 && r.names(fact.from) && r.names(fact.to) &&
+           r.names("r" + std::to_string(fact.request));
+  });
+}
+bool ends_request(const Replayed& r, sim::Outcome outcome) {
+  return std::ranges::any_of(r.record.requests(), [&](const sim::RequestView& one) {
+    return one.return_event == r.event && one.outcome == outcome &&
+           r.names("r" + std::to_string(one.id));
+  });
+}
+
+// What a link says by its rule. A rule that changes nothing and sends nothing leaves no fact, so
+// tests/decisions compares its numbers with the writes before it.
+const std::map<std::string_view, LinkClaim>& link_claims() {
+  using enum FactKind;
+  using R = const Replayed&;
+  static const std::map<std::string_view, LinkClaim> kClaims = {
+      {"breaks", is_command},
+      {"repairs", is_command},
+      {"orders", is_command},
+      {"sets-option", is_command},
+      {"boots", [](R r) { return r.event == 0 || r.has(kStart); }},
+      {"starts", [](R r) { return r.has(kRestart); }},
+      {"crashes", [](R r) { return r.has(kCrash); }},
+      {"pauses", [](R r) { return r.after().state == sim::NodeState::kPaused; }},
+      {"resumes", [](R r) { return r.before().state == sim::NodeState::kPaused; }},
+      {"halts", [](R r) { return r.has(kHalt); }},
+      {"stores", [](R r) { return r.has(kDurable); }},
+      {"higher-term",
+       [](R r) {
+         return r.has(kTerm, [&](const Fact& fact) { return r.names(fact.term.value); });
+       }},
+      {"starts-election",
+       [](R r) {
+         return r.has(kRole, [&](const Fact& fact) {
+           return fact.role == raft::Role::kCandidate && r.names(fact.term.value);
+         });
+       }},
+      {"grants-vote", [](R r) { return votes(r, true); }},
+      {"vote-taken", [](R r) { return votes(r, false); }},
+      {"log-older", [](R r) { return votes(r, false); }},
+      {"leader-recently-heard", [](R r) { return r.names_sender(); }},
+      {"answers-older-term", [](R r) { return r.names_sender(); }},
+      {"ignores-older-term", [](R r) { return r.names_sender(); }},
+      {"previous-differs", [](R r) { return r.names_sender(); }},
+      {"match-rises", [](R r) { return r.names_sender(); }},
+      {"quorum-lost", steps_down},
+      {"majority-refused", steps_down},
+      {"candidate-yields", steps_down},
+      {"disk-ends-office", steps_down},
+      {"leader-removed", steps_down},
+      {"appends-own", appends},
+      {"new-entries", appends},
+      {"conflict",
+       [](R r) {
+         return r.has(kTruncate, [&](const Fact& fact) { return r.names(fact.core.index.value); });
+       }},
+      {"leader-commit", commits},
+      {"own-term", [](R r) { return commits(r) || r.after().commit == r.before().commit; }},
+      {"applies", applies},
+      {"applies-again", applies},
+      {"installs-snapshot",
+       [](R r) {
+         return r.has(kSnapshot, [&](const Fact& fact) { return r.names(fact.core.index.value); });
+       }},
+      {"switches-members",
+       [](R r) {
+         return r.has(kConfig, [&](const Fact& fact) {
+           return std::ranges::all_of(fact.config.voters, [&](NodeId id) { return r.names(id); });
+         });
+       }},
+      {"compacts", compacts},
+      {"drops-kept-entries", compacts},
+      {"loses-message",
+       [](R r) {
+         return r.has(kDrop,
+                      [&](const Fact& fact) { return r.names(fact.from) && r.names(fact.to); });
+       }},
+      {"copies-message", [](R r) { return r.has(kDuplicate); }},
+      {"calls",
+       [](R r) {
+         return r.has(kRequest, [&](const Fact& fact) {
+           return r.names("r" + std::to_string(fact.message));
+         });
+       }},
+      {"asks-next", sends_request},
+      {"tries-again", sends_request},
+      {"gets-answer", [](R r) { return ends_request(r, sim::Outcome::kOk); }},
+      {"gets-refusal", [](R r) { return ends_request(r, sim::Outcome::kRefused); }},
+      {"gives-up", [](R r) { return ends_request(r, sim::Outcome::kUnknown); }}};
+  return kClaims;
+}
+
+// Returns what is wrong with the link, or "".
+std::string fault_of(const Link& link, const ChainScene& c) {
+  const Event event = link.at.events;
+  if (event > c.now || c.record.time_of(event) != link.at.at) return "no such event";
+  const auto is_command_of_link = [&](const session::RecordedCommand& one) {
+    return one.at.events + 1 == event && one.line == link.command;
+  };
+  if (!link.command.empty() && event > 0 &&
+      std::ranges::none_of(c.record.commands(), is_command_of_link))
+    return "no such command";
+  const auto is_fact_of_link = [&](const Fact& fact) {
+    return fact.id == link.fact && (link.node == raft::kNoNode || fact.node == link.node);
+  };
+  if (link.fact != 0 && event > 0 && c.record.first(event, event, is_fact_of_link) == nullptr)
+    return "no such fact";
+  if (link.node != raft::kNoNode &&
+      !link.text.english().starts_with(raft::node_name(link.node) + " "))
+    return "another node acts";
+  const auto claim = link_claims().find(link.rule);
+  return claim == link_claims().end() || claim->second({c.record, link}) ? "" : "false link";
+}
+
+// Returns the last link that the clause quotes, or null.
+const Link* last_quoted(const words::Phrase& clause, const ChainScene& c) {
+  const auto link = std::ranges::find(c.chain.links.rbegin(), c.chain.links.rend(), clause, &Link::text);
+  return link != c.chain.links.rend() ? &*link : nullptr;
+}
+
+// True if a link that fits comes before the one that the clause quotes.
+bool comes_after(const words::Phrase& clause, const ChainScene& c,
+                 const std::function<bool(const Link&)>& fits) {
+  const Link* later = last_quoted(clause, c);
+  return later != nullptr && std::any_of(c.chain.links.data(), later, fits);
+}
+
+// "entry 4:2 (x=1)".
+EntryName entry_named(const Said& name) { return {name.number(1), name.number(2)}; }
+
+}  // namespace
+
+ChainBook::ChainBook() {
+  using C = const ChainScene&;
+  // The other words are those of a link.
+  leave_others_to([](const words::Phrase& clause, C c) {
+    return last_quoted(clause, c) != nullptr
+               ? std::vector<std::string>()
+               : std::vector<std::string>{"no link says: " + clause.english()};
+  });
+  quotation("after “{1}”, {2}", [](const Said& s, C c) {
+    return comes_after(s.phrase(2), c, [&](const Link& link) { return link.command == s.text(1); });
+  });
+  claim("{1}; then {2}", [](const Said& s, C c) {
+    return comes_after(s.phrase(2), c, [&](const Link& link) {
+      return s.text(1).ends_with(link.text.english());
+    });
+  });
+  // A link with two decisions.
+  quotation("{1}, and {2}", [](const Said& s, C c) {
+    return std::ranges::any_of(c.chain.links, [&](const Link& link) {
+      return link.text.english() == s.text(1) + ", and " + s.text(2);
+    });
+  });
+  quotation("entry {1}:{2} ({3})",
+            [](const Said& s, C c) { return c.record.entry(entry_named(s)) != nullptr; });
+  claim("{1} lacks {2}", [](const Said& s, C c) {
+    return !c.record.holds(s.node(1), entry_named(s.clause(2)), c.now);
+  });
+  claim("{1} has not learned yet that {2} is committed", [](const Said& s, C c) {
+    const EntryName entry = entry_named(s.clause(2));
+    return c.record.commit(entry, c.now) && c.record.node(s.node(1), c.now).commit < entry.index;
+  });
+  claim("{1} has not applied {2}", [](const Said& s, C c) {
+    const EntryName entry = entry_named(s.clause(2));
+    return c.record.node(s.node(1), c.now).applied < entry.index ||
+           !c.record.holds(s.node(1), entry, c.now);
+  });
+  claim("a message from {1} to {2} is still on its way", [](const Said& s, C c) {
+    std::int64_t open = 0;
+    for (const Fact& fact : c.record.facts()) {
+      if (fact.event > c.now || fact.from.node != s.node(1) || fact.to.node != s.node(2)) continue;
+      if (fact.kind == FactKind::kSend || fact.kind == FactKind::kDuplicate) ++open;
+      if (fact.kind == FactKind::kReceive || fact.kind == FactKind::kDrop) --open;
+    }
+    return open > 0;
+  });
+  // The title above these says what "such" means, so tests/claims/failures has their claims.
+  states_nothing({"no request so far would give the key that value",
+                  "nobody has asked for such a change of members",
+                  "no leader has proposed such a compaction",
+                  "no leader has appended such an entry"});
+  states_nothing(
+      {"{1}; also, {2}",
+       "a commit and an election each need more than half of all voters, and not only of those "
+       "that can be reached (§5.2)",
+       "the members change only by an entry that someone has asked for, and each node uses it "
+       "once it has applied it",
+       "a leader leads until it hears of a higher term, even if another node already leads that "
+       "term (§5.1)",
+       "a node learns of a newer term only from a message that reaches it (§5.1)",
+       "a heartbeat adds no entry to the log, and nor does a read without read=log"});
+}
+
+void ChainBook::check_chain(const ChainScene& scene) {
+  const std::vector<Link>& links = scene.chain.links;
+  if (links.size() > why::kMostLinks ||
+      !std::ranges::is_sorted(links, {}, [](const Link& link) { return link.at.events; }))
+    refute("too many links, or out of order:\n" + lines_of(scene.chain));
+  for (const Link& link : links) {
+    if (const std::string fault = fault_of(link, scene); !fault.empty())
+      refute(fault + ": event " + std::to_string(link.at.events) + "\n" + lines_of({{link}}));
+  }
+  check(scene.chain.because, scene);
+  for (const words::Phrase& lack : scene.chain.lacks) check(lack, scene);
+}
+
+std::string lines_of(const why::Chain& chain) {
+  std::string lines;
+  for (const Link& link : chain.links) {
+    for (const std::string& line :
+         {"rule " + link.rule, link.command, link.text.english(), link.values.english()})
+      lines += line.empty() ? "" : line + "\n";
+  }
+  return lines;
+}
+
+}  // namespace claims
