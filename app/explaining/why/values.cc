@@ -23,6 +23,7 @@ Answer role_state(const NodeView& node) {
                           ? phrase("{1} is no member of its own configuration", node.id)
                           : phrase("{1} is {2}", node.id, words::role_words(node))};
   }
+  if (node.unknown.role) return not_reported(phrase("{1} does not report its role", node.id));
   if (leads(node)) return {.reason = phrase("{1} leads term {2}", node.id, node.term)};
   return {.reason = phrase("{1} is a {2}", node.id, words::role_words(node))};
 }
@@ -105,6 +106,8 @@ Answer state_at_node(const Moment& moment, const NodeView& node, const Question&
             ? nothing(phrase("{1} has applied no entry", node.id))
             : Answer{.reason = phrase("{1} has applied its log up to {2}", node.id, node.applied)});
   }
+  if (asks == Asks::kFirst && moment.is_trace())
+    return not_reported(phrase("a trace does not report where a log begins"));
   if (asks == Asks::kFirst)
     return {.reason = phrase("{1}'s log begins at {2}", node.id, node.first)};
   if (asks == Asks::kCell) return cell_state(moment, node, question.entry.index);
