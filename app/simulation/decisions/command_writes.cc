@@ -11,16 +11,12 @@ Write link_write(ValueKind kind, sim::Endpoint from, sim::Endpoint to, bool now)
   return {{kind, end_number(from), end_number(to)}, now};
 }
 
-// A view has only the links between nodes, so those of clients are taken from the command.
+// Cuts and holds are taken from the views instead, because one command can change many links.
 class CommandWrites {
  public:
   using Writes = std::vector<Write>;
   using enum ValueKind;
 
-  Writes operator()(const sim::Cut& cut) const { return link(kCut, cut, true, cut.both); }
-  Writes operator()(const sim::Mend& mend) const { return link(kCut, mend, false, mend.both); }
-  Writes operator()(const sim::Hold& hold) const { return link(kHeld, hold, true); }
-  Writes operator()(const sim::Release& release) const { return link(kHeld, release, false); }
   Writes operator()(const sim::SetLink& set) const {
     return {link_write(kQuality, set.from, set.to, true)};
   }
@@ -41,16 +37,15 @@ class CommandWrites {
   Writes operator()(const Other&) const {
     return {};
   }
-
- private:
-  template <class Ends>
-  static Writes link(ValueKind kind, const Ends& ends, bool now, bool both = false) {
-    if (ends.from.client == 0 && ends.to.client == 0) return {};
-    Writes writes{link_write(kind, ends.from, ends.to, now)};
-    if (both) writes.push_back(link_write(kind, ends.to, ends.from, now));
-    return writes;
-  }
 };
+
+// A view leaves out a client's link that is neither cut nor held.
+sim::LinkView link_in(const sim::ClusterView& view, const sim::LinkView& ends) {
+  const auto found = std::find_if(view.links.begin(), view.links.end(), [&ends](const auto& one) {
+    return one.from == ends.from && one.to == ends.to;
+  });
+  return found != view.links.end() ? *found : sim::LinkView{};
+}
 
 }  // namespace
 
@@ -77,14 +72,17 @@ std::vector<Write> writes_of(const sim::Command& command) {
 
 std::vector<Write> network_writes(const sim::ClusterView& before, const sim::ClusterView& after) {
   std::vector<Write> writes;
-  // These commands add no node, so both views have the same links.
-  for (std::size_t i = 0; i < std::min(before.links.size(), after.links.size()); ++i) {
-    const sim::LinkView &old = before.links[i], &link = after.links[i];
-    if (old.cut != link.cut)
-      writes.push_back(link_write(ValueKind::kCut, link.from, link.to, link.cut));
-    if (old.held != link.held)
-      writes.push_back(link_write(ValueKind::kHeld, link.from, link.to, link.held));
-  }
+  const auto add_if_set = [&writes](const sim::ClusterView& with, const sim::ClusterView& without,
+                                    bool now) {
+    for (const sim::LinkView& link : with.links) {
+      if (link.cut && !link_in(without, link).cut)
+        writes.push_back(link_write(ValueKind::kCut, link.from, link.to, now));
+      if (link.held && !link_in(without, link).held)
+        writes.push_back(link_write(ValueKind::kHeld, link.from, link.to, now));
+    }
+  };
+  add_if_set(after, before, true);
+  add_if_set(before, after, false);
   auto old = before.messages.begin();
   for (const sim::MessageView& message : after.messages) {
     while (old != before.messages.end() && old->id < message.id) ++old;

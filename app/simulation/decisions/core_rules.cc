@@ -191,7 +191,7 @@ constexpr auto kCoreRules = [] {
      kGoesOn, kFigure2, "2"},
     {OF_CORE(kConflict), kAlways, tr_later("Do entries conflict? Then remove them."),
      accepts(5).deciding(kTurn, DOES(deed::removes_from(d.seen.fresh).one))
-       .reading(kLog).writing(kLog)
+       .reading(kLog).writing(kLog, kStored)
        .because(tr_later("only a committed entry is safe: a follower removes any entry that conflicts with its leader's log (§5.3)")),
      kGoesOn, kFigure2, "3"},
     {OF_CORE(kNewEntries), kAlways, tr_later("Are entries new? Then add them."),

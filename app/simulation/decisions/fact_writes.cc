@@ -185,7 +185,8 @@ Span stored_span(const sim::Fact& fact) {
   return {fact.entries.front()->index.value, fact.core.index.value};
 }
 
-void add_keys(const sim::NodeView& node, Decision& decision) {
+void add_keys(const sim::NodeView& node, const std::vector<Decision>& of_event,
+              Decision& decision) {
   for (const raft::EntryPtr& entry : decision.entries) {
     if (!entry || entry->type != raft::EntryType::kNormal || entry->data.empty()) continue;
     const Result<kv::Command> command = kv::decode(entry->data);
@@ -193,9 +194,23 @@ void add_keys(const sim::NodeView& node, Decision& decision) {
     const auto row = node.rows->find(command->key);
     const bool is_absent = row == node.rows->end();
     if (is_absent ? command->op != kv::Op::kDelete : row->second.index != entry->index) continue;
+    // A delete changes nothing if it is a repeat, or if the key is absent already.
+    const auto blocks_it = [&](const Decision& one) {
+      return one.who == decision.who && one.effect().blocks.has_any(kKey) &&
+             one.indexes.has(entry->index.value);
+    };
+    if (is_absent && std::any_of(of_event.begin(), of_event.end(), blocks_it)) continue;
     decision.writes.push_back({{kKey, node.id.value, key_number(command->key)},
                                is_absent ? 0 : entry->index.value,
                                only(entry->index.value)});
+  }
+}
+
+// A leader knows nothing of a new member's log, even if that node was a member before.
+void add_new_matches(const sim::NodeView& node, Decision& decision) {
+  for (const sim::ProgressView& peer : node.progress) {
+    if (peer.progress.match.value == 0)
+      decision.writes.push_back({{kMatch, node.id.value, peer.node.value}});
   }
 }
 
@@ -271,15 +286,25 @@ Shown shown_by(const sim::Fact& fact) {
   return {};
 }
 
-void add_writes_from(const sim::NodeView& node, Decision& decision) {
+void add_writes_from(const sim::NodeView& node, const std::vector<Decision>& of_event,
+                     Decision& decision) {
   const Effect& effect = decision.effect();
   const std::uint64_t owner = node.id.value;
-  if (effect.writes.has_any(kKey) && node.rows != nullptr) add_keys(node, decision);
+  if (effect.writes.has_any(kKey) && node.rows != nullptr) add_keys(node, of_event, decision);
   if (effect.writes.has_any(kSession) && effect.subject == Subject::kEntry)
     decision.writes.push_back({{kSession, owner, decision.seen.second}});
   if (effect.writes.has_any(kDamage))
     decision.writes.push_back(write_at(node.id, kDamage, decision.seen.number));
-  if (decision.rule == AnyRule(WorldRule::kCrashes) && node.state == sim::NodeState::kDown) {
+  if (effect.writes.has_any(kMatch) && decision.write_of(kMembers) != nullptr)
+    add_new_matches(node, decision);
+  // Removed entries no longer count as stored.
+  if (effect.writes.has_any(kStored) && decision.write_of(kStored) == nullptr &&
+      decision.write_of(kLog) != nullptr)
+    decision.writes.push_back(write_at(node.id, kStored, node.durable.value));
+  // The restart of a halted node begins with a crash, and may end with another halt.
+  const bool has_stopped =
+      node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted;
+  if (decision.rule == AnyRule(WorldRule::kCrashes) && has_stopped) {
     add_stored_values(node.id, node, node.first, decision.writes);
     decision.seen.last_term = node.last >= node.first && node.log->entry(node.last)
                                   ? node.log->entry(node.last)->term

@@ -161,7 +161,7 @@ Decision& Recorder::add_for(WorldRule rule, const sim::Fact& fact) {
   seen.applied = fact.applied;
   seen.last = fact.last;
   seen.first = raft::next_index(fact.base);
-  if (fact.has_core) decision.peer = fact.core.peer;
+  if (fact.has_core || fact.kind == FactKind::kVote) decision.peer = fact.core.peer;
   if (const auto* note = std::get_if<kv::Note>(&fact.detail)) decision.peer = note->peer;
   if (fact.kind == FactKind::kRequest) decision.request = fact.message;
   if (fact.request != 0) decision.request = fact.request;
@@ -212,6 +212,14 @@ void Recorder::note_effects(const sim::Fact& fact) {
     return (shown.kind && one.effect().writes.has_any(*shown.kind) && is_reported(one.rule)) ||
            (shown.refuses && stops_input(one));
   });
+  // An own core shows its new term first, and then the election that has raised it.
+  if (decision == nullptr && shown.rule == WorldRule::kShowsElection &&
+      fact.role == raft::Role::kCandidate) {
+    decision = latest_of(who, [&fact](const Decision& one) {
+      return one.rule == AnyRule(WorldRule::kShowsTerm) && one.seen.term == fact.term;
+    });
+    if (decision != nullptr) decision->rule = WorldRule::kShowsElection;
+  }
   if (decision == nullptr && shown.rule) decision = &add_for(*shown.rule, fact);
   if (decision == nullptr) {
     // The fact can still be the cause of a later decision.
@@ -271,7 +279,7 @@ void Recorder::end(const sim::Position& at, const sim::ClusterView* nodes) {
     decision.id.event = at.events;
     decision.at = at.at;
     if (const sim::NodeView* node = nodes != nullptr ? nodes->node(decision.who.node) : nullptr)
-      add_writes_from(*node, decision);
+      add_writes_from(*node, event_.decisions, decision);
   }
 }
 

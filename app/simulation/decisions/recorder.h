@@ -68,7 +68,7 @@ Segment boot_decisions(const sim::ClusterView& booted, const std::vector<sim::Fa
 // --- command_writes.cc
 bool changes_network(const sim::Command& command);
 WorldRule rule_of(const sim::Command& command);
-// Returns the writes that the command itself shows, without those of links between nodes.
+// Returns the writes that the command itself shows, without cuts and holds.
 std::vector<Write> writes_of(const sim::Command& command);
 std::vector<Write> network_writes(const sim::ClusterView& before, const sim::ClusterView& after);
 
@@ -81,7 +81,9 @@ struct Shown {
   std::vector<Write> writes{};
 };
 Shown shown_by(const sim::Fact& fact);
-// Adds the writes that only the node's state after the event shows: keys, and what a crash leaves.
-void add_writes_from(const sim::NodeView& node, Decision& decision);
+// Adds the writes that only the node's state after the event shows: such as keys, and what a crash
+// leaves. `of_event` are all decisions of its event.
+void add_writes_from(const sim::NodeView& node, const std::vector<Decision>& of_event,
+                     Decision& decision);
 
 }  // namespace decisions

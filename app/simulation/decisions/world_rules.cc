@@ -65,14 +65,14 @@ constexpr auto kWorldRules = [] {
     {OF_WORLD(kPauses), does(kFault, DOES(deed::is_paused().one)).writing(kRunning)
        .because(tr_later("a paused node keeps its state, but its clock stands still and it handles no message"))},
     {OF_WORLD(kResumes), does(kTurn, DOES(deed::resumes().one)).reading(kRunning).writing(kRunning)},
-    {OF_WORLD(kHalts), Effect{Outcome::kHalts}.deciding(kFault, DOES(deed::halts().one)).reading(kDisk).writing(kRunning)},
+    {OF_WORLD(kHalts), Effect{Outcome::kHalts}.deciding(kFault, DOES(deed::halts().one)).reading(kDisk).writing(kRunning, kKey)},
     {OF_WORLD(kStores), does(kRoutine, stores).writing(kStored).source_of(kStored).set_by("sync-latency").because(kStoresBeforeAnswer)},
     {OF_WORLD(kSendsSnapshot), does(kTurn, DOES(deed::sends_snapshot(d.peer).one)).reading(kFirst).writing(kSnapshot).source_of(kSnapshot)
        .because(tr_later("a leader sends a snapshot only to a node that needs entries which it has compacted"))},
     {OF_WORLD(kPlacesSnapshot), does(kStep, note_words).reading(kFirst).writing(kApplied, kKey)},
     {OF_WORLD(kRefusesCommand), refuses(note_words)},
     {OF_WORLD(kRemarks), does(kTurn, note_words)},
-    {OF_WORLD(kAnswers), does(kStep, DOES(deed::answers(request_name(d), false).one)).reading(kKey).writing(kReply)},
+    {OF_WORLD(kAnswers), does(kStep, DOES(deed::answers(request_name(d), false).one)).reading(kKey, kRequest).writing(kReply)},
     {OF_WORLD(kRefusesRequest), refuses(DOES(deed::answers(request_name(d), true).one)).writing(kReply)},
 
     {OF_WORLD(kLosesMessage), ignores(0).deciding(kSetback, DOES(passage(d, true))).blocking(kMessage)},
@@ -97,7 +97,7 @@ constexpr auto kWorldRules = [] {
     {OF_WORLD(kShowsDifference), does(kFault, note_words)},
     {OF_WORLD(kShowsRestart), does(kTurn, DOES(deed::restarts().one)).writing(kRunning, kStoredValues)},
     {OF_WORLD(kShowsTerm), does(kStep, DOES(deed::enters_term({now_of(d, kTerm)}).one)).writing(kTerm, kVote)},
-    {OF_WORLD(kShowsElection), does(kTurn, DOES(deed::asks_for_votes(d.seen.role == raft::Role::kPreCandidate, d.seen.term).one)).writing(kOffice)},
+    {OF_WORLD(kShowsElection), does(kTurn, DOES(deed::asks_for_votes(d.seen.role == raft::Role::kPreCandidate, d.seen.term).one)).writing(kTerm, kVote, kOffice)},
     {OF_WORLD(kShowsLeader), does(kTurn, DOES(deed::leads(d.seen.term).one)).writing(kOffice)},
     {OF_WORLD(kShowsFollower), does(kStep, DOES(deed::follows({now_of(d, kLeader)}).one)).writing(kOffice)},
     {OF_WORLD(kShowsVote), does(kStep, DOES(deed::votes(phrase("{1}", d.peer), true, d.write_of(kPreVote) != nullptr).one)).writing(kVote, kPreVote)},
