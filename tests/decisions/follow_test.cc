@@ -11,7 +11,8 @@ namespace {
 bool is_refusal(const sim::Fact& fact) {
   using enum raft::EventKind;
   const raft::EventKind kind = fact.core.kind;
-  return fact.has_core && (kind == kVoteRefused || kind == kAppendRefused || kind == kProposalDropped);
+  return fact.has_core &&
+         (kind == kVoteRefused || kind == kAppendRefused || kind == kProposalDropped);
 }
 
 TEST(NextDecision, StopsAtEveryRefusal) {
@@ -48,7 +49,8 @@ TEST(FollowEntry, AHealthyWriteTakesAtMostTwelveSteps) {
     const std::uint64_t index = run->view().commit.value + 1;
     ASSERT_TRUE(play_line(*run, "put x 1"));
     // With some options, even a calm cluster changes its leader.
-    if (!play_line(*run, "until result r1 = ok and converged within 200") || run->view().term != term)
+    if (!play_line(*run, "until result r1 = ok and converged within 200") ||
+        run->view().term != term)
       return;
     Reader reader = run->decisions();
     const auto steps = follow(reader, {Thread::Kind::kEntry, index}, run->view().requests);

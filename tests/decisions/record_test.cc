@@ -44,7 +44,8 @@ TEST(DecisionRecord, WatchingChangesNoDigest) {
   for_each_seed(3, [](std::uint64_t seed) {
     const fuzz::Played unwatched = swarm_of(seed);
     // A replay compares all recorded digests.
-    const Result<session::Session> watched = session::Session::replay(unwatched.session.recording());
+    const Result<session::Session> watched =
+        session::Session::replay(unwatched.session.recording());
     ASSERT_TRUE(watched) << watched.error().message;
     EXPECT_EQ(watched->cluster().digest(), unwatched.session.cluster().digest());
     EXPECT_TRUE(are_same(all_in(unwatched.session.decisions()), all_in(watched->decisions())));
@@ -64,7 +65,8 @@ TEST(DecisionRecord, IsEqualAfterSeeksAndBranches) {
     const std::uint64_t fork = run.position().events;
     ASSERT_TRUE(play_line(run, "partition {n1}") && play_line(run, "tick 30"));
     const std::vector<Decision> branch = all_in(run.decisions());
-    EXPECT_TRUE(are_same(all_in(run.decisions(), {0, fork}), all_in(straight.decisions(), {0, fork})));
+    EXPECT_TRUE(
+        are_same(all_in(run.decisions(), {0, fork}), all_in(straight.decisions(), {0, fork})));
     EXPECT_TRUE(are_same(branch, all_in(session::Session::replay(run.recording())->decisions())));
     ASSERT_TRUE(run.open_branch(0, anywhere()));
     EXPECT_TRUE(are_same(all_in(run.decisions()), whole));

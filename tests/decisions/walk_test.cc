@@ -20,12 +20,13 @@ why::Answer why_not_otherwise(session::Session& session, const std::string& pred
   return why::answer_about_part(session, explain::parts_of(*line, session.view()).at(0));
 }
 
-// A command, the start, or a rule that has acted because no message came.
+// A command, the start, a request of the workload, or a rule that has acted because no message
+// came.
 bool is_an_end(const why::Link& link, session::Session& session) {
   Reader reader = session.decisions();
   const Decision& decision = *reader.at({link.question.event, link.question.number});
   return session.command_at(link.at.events) != nullptr || link.at.events == 0 ||
-         decision.effect().reads.has_any(ValueKind::kSilence);
+         link.rule == "calls" || decision.effect().reads.has_any(ValueKind::kSilence);
 }
 
 // Opens the oldest link again and again, as a user can. Returns the chain at which that gets stuck.

@@ -22,7 +22,8 @@ void take_writes(const Decision& decision, Numbers& written) {
   for (const Write& write : decision.writes) {
     const auto [kind, owner, which] = write.value;
     if (kind == kMatch && which == 0)
-      written.erase(written.lower_bound({kind, owner, 0}), written.lower_bound({kind, owner + 1, 0}));
+      written.erase(written.lower_bound({kind, owner, 0}),
+                    written.lower_bound({kind, owner + 1, 0}));
     written[{kind, owner, which}] = write.now;
   }
 }
@@ -59,8 +60,8 @@ class WriteAudit {
     session.decisions().each(only(event_), {}, [this](const Decision& one) { take(one); });
     for (const sim::NodeView& node : view.nodes) compare(node);
     for (const sim::LinkView& link : view.links) {
-      compare({kCut, link.from.node.value, link.to.node.value}, link.cut);
-      compare({kHeld, link.from.node.value, link.to.node.value}, link.held);
+      compare({kCut, end_number(link.from), end_number(link.to)}, link.cut);
+      compare({kHeld, end_number(link.from), end_number(link.to)}, link.held);
     }
     for (const std::uint64_t id : std::exchange(open_, view.open_requests)) {
       const sim::Outcome outcome = view.requests[id - 1].outcome;
@@ -153,6 +154,11 @@ TEST(DecisionWrites, EveryChangeHasADecisionWhoseRuleDeclaresIt) {
 // Returns nullopt for a value that the rule has not noted as a number.
 std::optional<std::uint64_t> number_seen(const Decision& decision, const Value& value) {
   const Seen& seen = decision.seen;
+  if (std::holds_alternative<WorldRule>(decision.rule)) {
+    const auto* loss = std::get_if<sim::Loss>(&decision.detail);
+    if (value.kind == kCut && loss != nullptr && *loss == sim::Loss::kCut) return 1;
+    return std::nullopt;
+  }
   const bool of_core = std::holds_alternative<raft::Rule>(decision.rule);
   const std::map<ValueKind, std::optional<std::uint64_t>> numbers = {
       {kRole, static_cast<std::uint64_t>(seen.role)},
@@ -178,7 +184,7 @@ TEST(DecisionReads, EqualTheLastWrite) {
     swarm_of(seed).session.decisions().each(kWholeRun, {}, [&](const Decision& one) {
       for (const Value& value : one.reads()) {
         const std::optional<std::uint64_t> seen = number_seen(one, value);
-        if (!seen || std::holds_alternative<WorldRule>(one.rule)) continue;
+        if (!seen) continue;
         ++reads;
         const Place place{value.kind, value.owner, value.which};
         std::uint64_t last = number_at(written, place);

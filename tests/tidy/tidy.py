@@ -20,10 +20,11 @@ import pasted
 import places
 import portable
 import steps
+import walk
 import words
 
 CHECKS = {module.__name__: module.check for module in (layers, listed, determinism, portable, places, length, literals, words,
-                                                      steps, cited, links, literature, manual, pasted, contents, names, mistakes)}
+                                                      steps, cited, links, literature, manual, pasted, contents, names, mistakes, walk)}
 ROOT = Path(__file__).resolve().parent.parent.parent
 
 

@@ -21,6 +21,7 @@ import pasted
 import places
 import portable
 import steps
+import walk
 import words
 from sources import code_only
 
@@ -449,6 +450,21 @@ class Steps(TreeTest):
         folded = "```hint\n" + "x\n" * 60 + "```\n\n```raft\n" + "tick\n" * 60 + "```\n"
         self.assert_good(steps, "lessons/01-x.md", self.HEAD + folded + "\n\n".join(["x" * 47] * 15))
         self.assert_good(steps, "lessons/README.md", "x\n" * 100)
+
+
+class Walk(TreeTest):
+    def problems(self, line):
+        table = {f"{walk.TABLES}/core_rules.cc": "{OF_CORE(kLogOlder), kAlways},\n"}
+        return self.messages(walk, {**table, **dict.fromkeys(walk.WALK, "\n"), walk.WALK[0]: line + "\n"})
+
+    def test_a_rule_or_a_sentence(self):
+        for line in ("if (one.rule == AnyRule(raft::Rule::kLogOlder)) go();", "using enum decisions::WorldRule;",
+                     'return name == "log-older";', 'return phrase("it is late");'):
+            self.assertEqual(len(self.problems(line)), 1, line)
+
+    def test_what_it_may_do(self):
+        for line in ("return one.rule == other.rule;", "reach(kLog);  // no phrase() and no Rule here"):
+            self.assertEqual(self.problems(line), [], line)
 
 
 class Mistakes(TreeTest):

@@ -165,11 +165,12 @@ TEST(WhyThisValue, NamesTheMessageOrTheEntry) {
   EXPECT_EQ(term.found.chain.links.back().at.at, sim::Instant{21336});
   EXPECT_TRUE(links_have(Asked(kLostAppend, "vote n5").found,
                          {"rule starts-election\nn5 hears from no leader"}));
-  EXPECT_TRUE(links_have(Asked(kLostAppend, "commit n5").found,
-                         {"rule own-term\nn5 ", "n1", "n2", "n5"}));
+  EXPECT_TRUE(
+      links_have(Asked(kLostAppend, "commit n5").found, {"rule own-term\nn5 ", "n1", "n2", "n5"}));
   const Asked value(kLostAppend, "value n1 color");
   EXPECT_EQ(value.first, "n1 has color = blue from entry 2.");
-  EXPECT_TRUE(links_have(value.found, {"put color blue", "rule leader-commit\nn1 ", "entry 2 (color=blue)"}));
+  EXPECT_TRUE(links_have(value.found,
+                         {"put color blue", "rule leader-commit\nn1 ", "entry 2 (color=blue)"}));
   EXPECT_EQ(value.found.chain.links.back().at.at, sim::Instant{12623});
   EXPECT_EQ(value.way.can_happen, std::nullopt);
   EXPECT_EQ(Asked(kLostAppend, "value n1 x").text, "n1 has no value for x. Its keys are color.");

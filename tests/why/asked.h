@@ -30,7 +30,8 @@ inline testing::AssertionResult links_have(const Answer& answer,
   std::size_t at = 0;
   for (const std::string_view part : parts) {
     at = lines.find(part, at);
-    if (at == std::string::npos) return testing::AssertionFailure() << part << " is not in:\n" << lines;
+    if (at == std::string::npos)
+      return testing::AssertionFailure() << part << " is not in:\n" << lines;
   }
   return testing::AssertionSuccess();
 }

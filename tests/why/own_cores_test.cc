@@ -99,7 +99,8 @@ TEST(WhyWithOwnCores, AWrongVoteComesBeforeTheViolation) {
 }
 
 TEST(WhyWithOwnCores, ATimerThatFiresAlthoughHeartbeatsArrive) {
-  const Answer found = answer_about(planted_run("keeps-timer", kStarted + "\ntick 25\n"), "term n1");
+  const Answer found =
+      answer_about(planted_run("keeps-timer", kStarted + "\ntick 25\n"), "term n1");
   const std::string text = told(found);
   EXPECT_TRUE(text.starts_with("This may be a mistake: the election timer of n")) << text;
   EXPECT_TRUE(has(text, "kept arriving")) << text;

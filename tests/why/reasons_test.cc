@@ -71,7 +71,8 @@ TEST(WhyVotes, ANodeBehindACutLinkHasRefusedNothing) {
 
 TEST(WhyNoLeader, SaysWhatDeposedTheLastOne) {
   const Asked deaf = ask("deaf_node_deposes", "no leader");
-  EXPECT_TRUE(links_have(deaf.found, {"cut n", "->n3", "rule starts-election\nn3 ", "rule higher-term", "steps down"}));
+  EXPECT_TRUE(links_have(deaf.found, {"cut n", "->n3", "rule starts-election\nn3 ",
+                                      "rule higher-term", "steps down"}));
   EXPECT_EQ(deaf.found.chain.remedies, std::vector<std::string>{"pre-vote"});
   EXPECT_TRUE(links_have(ask("check_quorum_deposes", "no leader").found, {"rule quorum-lost"}));
 }

@@ -255,29 +255,28 @@ void claim_lines(FailureBook& book) {
 
 Book<FailureScene> failure_book() {
   FailureBook book;
-  book.states_nothing(
-      {"{1}",
-       "{1}; {2}",
-       "the reason is the same as above",
-       "Raftarium does not know the reason",
-       "{1} and {2}",
-       "line {1}",
-       "r{1}",
-       "not {1}",
-       "one",
-       "none",
-       "absent",
-       "empty",
-       "yes",
-       "no",
-       "leader",
-       "voters",
-       "converged",
-       "committed entry {1}",
-       "state of {1}",
-       "the nodes to converge",
-       "faults and link settings still in force",
-       "commands that break Raft's assumptions"});
+  book.states_nothing({"{1}",
+                       "{1}; {2}",
+                       "the reason is the same as above",
+                       "Raftarium does not know the reason",
+                       "{1} and {2}",
+                       "line {1}",
+                       "r{1}",
+                       "not {1}",
+                       "one",
+                       "none",
+                       "absent",
+                       "empty",
+                       "yes",
+                       "no",
+                       "leader",
+                       "voters",
+                       "converged",
+                       "committed entry {1}",
+                       "state of {1}",
+                       "the nodes to converge",
+                       "faults and link settings still in force",
+                       "commands that break Raft's assumptions"});
   claim_predicates(book);
   claim_states(book);
   claim_lines(book);

@@ -39,7 +39,7 @@ class FailedRun : private session::Listener {
 struct FailureScene {
   FailedRun* run = nullptr;
   Event now = 0;
-  std::string part{};                       // the part as the line wants it, with its `not`
+  std::string part{};  // the part as the line wants it, with its `not`
 
   bool holds(const std::string& predicate) const;
 };

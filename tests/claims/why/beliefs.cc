@@ -4,7 +4,8 @@
 
 namespace claims {
 
-std::vector<std::string> beliefs_about(const sim::ClusterView& view, raft::Rng& dice, std::size_t most_requests) {
+std::vector<std::string> beliefs_about(const sim::ClusterView& view, raft::Rng& dice,
+                                       std::size_t most_requests) {
   std::vector<std::string> beliefs = {"leader n2",
                                       "no leader",
                                       "role n3 = candidate",

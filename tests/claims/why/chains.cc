@@ -85,10 +85,12 @@ bool sends_request(const Replayed& r) {
   });
 }
 bool ends_request(const Replayed& r, sim::Outcome outcome) {
-  return std::ranges::any_of(r.record.requests(), [&](const sim::RequestView& one) {
-    return one.return_event == r.event && one.outcome == outcome &&
-           r.names("r" + std::to_string(one.id));
-  });
+  return r.record.first(r.event, r.event, [&](const Fact& fact) {
+    const auto* ending = std::get_if<sim::Ending>(&fact.detail);
+    const std::uint64_t request = fact.kind == FactKind::kRequest ? fact.message : fact.request;
+    return ending != nullptr && ending->outcome == outcome &&
+           r.names("r" + std::to_string(request));
+  }) != nullptr;
 }
 
 // What a link says by its rule. A rule that changes nothing and sends nothing leaves no fact, so
@@ -168,7 +170,10 @@ const std::map<std::string_view, LinkClaim>& link_claims() {
       {"asks-next", sends_request},
       {"tries-again", sends_request},
       {"gets-answer", [](R r) { return ends_request(r, sim::Outcome::kOk); }},
-      {"gets-refusal", [](R r) { return ends_request(r, sim::Outcome::kRefused); }},
+      {"gets-refusal",
+       [](R r) {
+         return ends_request(r, sim::Outcome::kRefused) || ends_request(r, sim::Outcome::kDropped);
+       }},
       {"gives-up", [](R r) { return ends_request(r, sim::Outcome::kUnknown); }}};
   return kClaims;
 }
@@ -197,7 +202,8 @@ std::string fault_of(const Link& link, const ChainScene& c) {
 
 // Returns the last link that the clause quotes, or null.
 const Link* last_quoted(const words::Phrase& clause, const ChainScene& c) {
-  const auto link = std::ranges::find(c.chain.links.rbegin(), c.chain.links.rend(), clause, &Link::text);
+  const auto link =
+      std::ranges::find(c.chain.links.rbegin(), c.chain.links.rend(), clause, &Link::text);
   return link != c.chain.links.rend() ? &*link : nullptr;
 }
 
@@ -225,9 +231,8 @@ ChainBook::ChainBook() {
     return comes_after(s.phrase(2), c, [&](const Link& link) { return link.command == s.text(1); });
   });
   claim("{1}; then {2}", [](const Said& s, C c) {
-    return comes_after(s.phrase(2), c, [&](const Link& link) {
-      return s.text(1).ends_with(link.text.english());
-    });
+    return comes_after(s.phrase(2), c,
+                       [&](const Link& link) { return s.text(1).ends_with(link.text.english()); });
   });
   // A link with two decisions.
   quotation("{1}, and {2}", [](const Said& s, C c) {
@@ -238,7 +243,8 @@ ChainBook::ChainBook() {
   quotation("entry {1}:{2} ({3})",
             [](const Said& s, C c) { return c.record.entry(entry_named(s)) != nullptr; });
   claim("{1} lacks {2}", [](const Said& s, C c) {
-    return !c.record.holds(s.node(1), entry_named(s.clause(2)), c.now);
+    return !lists(c.record.nodes(c.now), s.node(1)) ||
+           !c.record.holds(s.node(1), entry_named(s.clause(2)), c.now);
   });
   claim("{1} has not learned yet that {2} is committed", [](const Said& s, C c) {
     const EntryName entry = entry_named(s.clause(2));

@@ -134,6 +134,10 @@ void add_values(WhyBook& book) {
   });
   const auto is_trace = [](const Said&, Reading& r) { return r.source->is_trace; };
   book.claim("a trace does not report what became of a client's request", is_trace);
+  book.claim("a trace does not report where a log begins", is_trace);
+  book.claim("{1} does not report its role", [](const Said& s, Reading& r) -> bool {
+    return r.view.node(s.node(1))->unknown.role;
+  });
   book.claim("a trace does not report the values in a store", is_trace);
 }
 

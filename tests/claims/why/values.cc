@@ -103,8 +103,8 @@ void add_answers_and_decisions(WhyBook& book) {
   });
   book.claim("the run does not report where that comes from",
              [](const Said&, Reading& r) { return r.source != &kBuiltInCore; });
-  book.states_nothing({"older causes lie far back; go to the oldest link and ask again",
-                       "remember: {1}"});
+  book.states_nothing(
+      {"older causes lie far back; go to the oldest link and ask again", "remember: {1}"});
 }
 
 }  // namespace

@@ -40,9 +40,8 @@ WhyBook users_book(WhyBook book = {}) {
 
 WhyBook built_in_book() {
   WhyBook book;
-  for (const auto add :
-       {add_entry_claims, add_copy_claims, add_election_claims, add_vote_claims,
-        add_obstacle_claims, add_value_claims, add_request_claims, add_way_claims})
+  for (const auto add : {add_entry_claims, add_copy_claims, add_election_claims, add_vote_claims,
+                         add_obstacle_claims, add_value_claims, add_request_claims, add_way_claims})
     add(book);
   return book;
 }
@@ -163,7 +162,8 @@ std::string omission(const why::Answer& answer, const Reading& r) {
     if (known && !text.starts_with("This run violated")) return "the violation does not come first";
   }
   const bool whole_run = r.record.facts().size() < session::kFactWindow;
-  if (r.question.asks == Asks::kNoLeader && answer.holds && !shows_end_of_last_leader(answer.chain, r))
+  if (r.question.asks == Asks::kNoLeader && answer.holds &&
+      !shows_end_of_last_leader(answer.chain, r))
     return "nothing deposed the last leader";
   if (r.question.asks == Asks::kNotAnswered && whole_run && mentions(text, {": dropped"}) &&
       !mentions(text, {"because"}))
@@ -466,7 +466,9 @@ TEST(WhyClaims, EveryTemplateHasOne) {
   const ChainBook chains;
   EXPECT_EQ(chains.outdated(templates), "");
   EXPECT_EQ(causes.outdated(templates), "");
-  std::erase_if(templates, [&](const std::string& key) { return causes.unclaimed({key}).empty() || chains.unclaimed({key}).empty(); });
+  std::erase_if(templates, [&](const std::string& key) {
+    return causes.unclaimed({key}).empty() || chains.unclaimed({key}).empty();
+  });
   EXPECT_EQ(whole_book().unclaimed(templates), "");
   // Answers quote only some obstacles. One without a claim fails when it is met.
   EXPECT_EQ(whole_book().outdated(
