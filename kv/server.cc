@@ -114,9 +114,9 @@ void Server::request(Ticket ticket, const Header& header, const Command& command
   // Mistake: the leader reads its own rows, although it may have been deposed.
   if (wrong(Mistake::kLocalRead) && is_read(command.op) && node_->role() == raft::Role::kLeader)
     local = true;
-  answer.error = check(header);
-  if (asks(Rule::kReadsLocally, local && answer.error != ErrorKind::kStoreNotMatch)) {
-    answer.error = ErrorKind::kNone;
+  // Any node answers a local read, unless the request names another store.
+  if (!local || (header.store && *header.store != node_->id())) answer.error = check(header);
+  if (asks(Rule::kReadsLocally, local && answer.error == ErrorKind::kNone)) {
     answer.output = machine_.read(command);
     answer.index = applied_;
   } else if (answer.error == ErrorKind::kNotLeader) {

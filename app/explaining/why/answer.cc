@@ -87,6 +87,7 @@ Status add_chain(decisions::Reader reader, std::uint64_t event, const sim::Clust
   answer.chain = chain_of(walk, has_principles);
   // The reason says already what is missing.
   answer.chain.lacks.clear();
+  if (asks_for_missing_thing(question) && answer.holds) leave_out_repeats(answer);
   if (reader.has_skipped())
     answer.more.push_back(phrase("older causes lie far back; go to the oldest link and ask again"));
   if (!asks_for_missing_thing(question) && answer.holds && answer.reported &&
@@ -208,6 +209,27 @@ Result<Answer> answer(const explain::TraceRun& trace, const Question& question) 
 }
 
 Phrase sentence(const Phrase& clause) { return phrase("{1}.", clause).capitalised(); }
+
+void leave_out_repeats(Answer& answer) {
+  Chain& chain = answer.chain;
+  const auto has_root = std::any_of(chain.links.begin(), chain.links.end(),
+                                    [](const Link& link) { return link.is_root; });
+  for (Link& link : chain.links) {
+    const auto is_it = [&link](const Cause& cause) {
+      return cause.fact != 0 && cause.fact == link.fact;
+    };
+    const auto still_lasts = [&link](const Suspect& one) {
+      return one.at == link.root && !one.obstacles.empty();
+    };
+    const bool is_told =
+        link.is_loss
+            ? std::any_of(chain.suspects.begin(), chain.suspects.end(), still_lasts)
+            : link.is_usual ||
+                  (!has_root && std::any_of(answer.events.begin(), answer.events.end(), is_it));
+    link.is_told = !answer.reason.empty() && is_told;
+  }
+  if (!chain.because.empty()) chain.because = because_of(chain.links);
+}
 
 Phrase sentences(const std::vector<Phrase>& clauses) {
   Phrase text;

@@ -102,6 +102,8 @@ Result<Answer> answer_without_chain(session::Session& session, const Question& q
 Result<Answer> answer(const explain::TraceRun& trace, const Question& question);
 
 words::Phrase sentence(const words::Phrase& clause);
+// Takes the chain's sentence out of an answer whose reason has said the same.
+void leave_out_repeats(Answer& answer);
 // Joins clauses as sentences. Empty ones are left out.
 words::Phrase sentences(const std::vector<words::Phrase>& clauses);
 // Returns `difference`, `breaches`, `reason` and `more` as sentences, and then what the chain says.

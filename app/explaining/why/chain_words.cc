@@ -35,6 +35,15 @@ std::optional<sim::Position> fault_behind(const Decision& loss, const Past& past
   return std::nullopt;
 }
 
+std::vector<Phrase> principles_of(const Chosen& chosen) {
+  std::vector<Phrase> all;
+  add_once(all, decisions::principle_of(*chosen.main));
+  if (chosen.before != nullptr && !chosen.before->is_usual() &&
+      chosen.before->effect().rank == chosen.before->rank())
+    add_once(all, decisions::principle_of(*chosen.before));
+  return all;
+}
+
 Link link_of(const Chosen& chosen, const Ranking& ranking, const Past& past) {
   const Decision& main = *chosen.main;
   Phrase values = decisions::values_of(main);
@@ -57,6 +66,9 @@ Link link_of(const Chosen& chosen, const Ranking& ranking, const Past& past) {
           &main == ranking.second,
           &main == ranking.head,
           is_loss(main),
+          main.is_usual() || main.rank() <= decisions::Rank::kStep,
+          false,
+          principles_of(chosen),
           is_loss(main) ? fault_behind(main, past) : std::nullopt};
 }
 
@@ -72,13 +84,20 @@ Phrase unasked_words(const Lack& lack) {
   return lack.of == ValueKind::kLog ? phrase("no leader has appended such an entry") : Phrase();
 }
 
-Phrase lack_words(const Lack& lack) {
+Phrase lack_words(const Lack& lack, const sim::ClusterView& view) {
   using enum ValueKind;
   if (lack.kind == Lack::Kind::kUnasked) return unasked_words(lack);
   if (lack.kind == Lack::Kind::kOnItsWay) {
     return lack.node == raft::kNoNode || lack.peer == raft::kNoNode
                ? Phrase()
                : phrase("a message from {1} to {2} is still on its way", lack.node, lack.peer);
+  }
+  const sim::NodeView* node = view.node(lack.node);
+  if (lack.of == kRole) return phrase("{1} has heard of no term above {2}", lack.node, node->term);
+  if (const sim::NodeView* receiver = view.node(lack.peer);
+      lack.of == kSnapshot && receiver != nullptr) {
+    return phrase("{1}'s log begins at {2}, and {3}'s ends at {4}", lack.node, node->first,
+                  lack.peer, receiver->last);
   }
   if (!lack.entry) return {};
   const Phrase entry = entry_name(*lack.entry);
@@ -112,6 +131,9 @@ Phrase principle_behind(const Lack& lack) {
     return phrase("a node learns of a newer term only from a message that reaches it (§5.1)");
   if (lack.of == kLog && lack.kind == Lack::Kind::kUnasked)
     return phrase("a heartbeat adds no entry to the log, and nor does a read without read=log");
+  if (lack.of == kAnswer)
+    return phrase(
+        "a timeout cancels nothing: a write without an answer may still take effect (§8)");
   if (lack.of == kTimer) return decisions::principle_of(decisions::usual_source(kTimer));
   const bool has_row =
       lack.of == kFirst || lack.of == kCommit || lack.of == kStored || lack.of == kSnapshot;
@@ -192,14 +214,13 @@ Phrase because_of(const std::vector<Link>& links) {
   };
   const Link *root = link_that(&Link::is_root), *deciding = link_that(&Link::decides),
              *head = link_that(&Link::is_head);
-  if (deciding == nullptr) return {};
+  const Link* second = link_that(&Link::is_second);
+  if (second != nullptr && (second->is_told || second == head || second == root)) second = nullptr;
+  if (deciding == nullptr || deciding->is_told) return second != nullptr ? second->text : Phrase();
   Phrase text = deciding->text;
   if (root != nullptr && root != deciding) text = phrase("after “{1}”, {2}", root->command, text);
   if (head != nullptr && head != deciding) text = phrase("{1}; then {2}", text, head->text);
-  const Link* second = link_that(&Link::is_second);
-  return second != nullptr && second != head && second != root
-             ? phrase("{1}; also, {2}", text, second->text)
-             : text;
+  return second != nullptr ? phrase("{1}; also, {2}", text, second->text) : text;
 }
 
 Chain chain_of(Walk& walk, bool keeps_rules) {
@@ -211,7 +232,7 @@ Chain chain_of(Walk& walk, bool keeps_rules) {
     chain.links.push_back(link_of(chosen, ranking, walk.past()));
   const raft::Entry* named = nullptr;
   for (const Lack& lack : walk.lacks()) {
-    const Phrase clause = lack_words(lack);
+    const Phrase clause = lack_words(lack, walk.view());
     // The first entry that is named stands for the stages that it has not passed.
     if (clause.empty() || chain.lacks.size() == kMostLacks || (lack.entry && named != nullptr))
       continue;
@@ -228,21 +249,29 @@ Chain chain_of(Walk& walk, bool keeps_rules) {
   if (!keeps_rules) return chain;
   chain.remedies = remedies_of(ranking, walk);
   const auto recall = [&](const Decision* decision) {
-    if (decision != nullptr)
-      add_once(chain.principles, decisions::principle_of(decision->effect()));
+    for (std::size_t i = 0; i < chain.links.size(); ++i) {
+      if (ranking.links[i].main != decision) continue;
+      for (const Phrase& principle : chain.links[i].principles)
+        add_once(chain.principles, principle);
+    }
   };
-  // If nothing has refused or undone what is missing, then its source explains the most.
-  const bool decides =
-      ranking.deciding != nullptr && (walk.lacks().empty() || ranking.head != nullptr);
-  if (decides) recall(ranking.deciding);
-  if (decides) recall(ranking.head);
-  for (const Lack& lack : walk.lacks()) add_once(chain.principles, principle_behind(lack));
+  // If nothing unusual has refused or undone what is missing, then its source explains the most.
+  const Decision* deciding = ranking.deciding;
+  if (deciding != nullptr && (walk.lacks().empty() || ranking.is_notable)) recall(deciding);
   recall(ranking.second);
+  if (!walk.lacks().empty()) add_once(chain.principles, principle_behind(walk.lacks().front()));
   for (const Decision* decision : ranking.by_weight) {
-    if (chain.principles.empty()) recall(decision);
+    if (decision->nuance() != nullptr && decision->rank() != decisions::Rank::kFault)
+      recall(decision);
+  }
+  for (const Lack& lack : walk.lacks()) add_once(chain.principles, principle_behind(lack));
+  if (ranking.head != nullptr && !ranking.head->is_usual()) recall(ranking.head);
+  for (const Decision* decision : ranking.by_weight) {
+    if (chain.principles.empty() && decision->rank() != decisions::Rank::kFault) recall(decision);
   }
   chain.principles.resize(std::min(chain.principles.size(), kMostPrinciples));
-  if (ranking.deciding != nullptr) chain.difference = decisions::difference_of(*ranking.deciding);
+  if (deciding != nullptr && ranking.is_notable)
+    chain.difference = decisions::difference_of(*ranking.deciding);
   return chain;
 }
 

@@ -35,7 +35,7 @@ class PartWalk {
       return members(p.node);
     if (!is_up(*node)) return origin({Asks::kRole, p.node});
     walk_.lacks_other_role(p.node);
-    return is_candidate(*node) ? Choice({Asks::kNotLeader, p.node}) : std::nullopt;
+    return leads(*node) || !wanted_ ? std::nullopt : Choice({Asks::kNotLeader, p.node});
   }
   Choice operator()(const scenario::IsUp& p) const { return running(p.node); }
   Choice operator()(const scenario::IsHalted& p) const { return running(p.node); }
@@ -264,7 +264,7 @@ class PartWalk {
     if (number == kTerm) return origin({Asks::kTerm, node.id});
     if (number == kFirst) return origin({Asks::kFirst, node.id});
     if (number == kLength) expected += node.first.value - 1;
-    if (number == kLength) walk_.lacks_compaction(node.id);
+
     const std::uint64_t actual = number == kCommit    ? node.commit.value
                                  : number == kApplied ? node.applied.value
                                                       : node.last.value;
@@ -313,6 +313,7 @@ Answer answer_about_part(session::Session& session, const explain::LinePart& par
       !walk.lacks().empty() && walk.lacks().front().entry &&
       decisions::kinds(kKey, kMembers, kFirst).has_any(walk.lacks().front().of);
   if (!found.reason.empty()) found.chain.lacks.resize(names_source ? 1 : 0);
+  leave_out_repeats(found);
   return found;
 }
 

@@ -108,7 +108,9 @@ void Walk::awaits(sim::Endpoint from, sim::Endpoint to, std::uint64_t since) {
   }
 }
 
-void Walk::lacks_message(sim::Endpoint from, sim::Endpoint to) { awaits(from, to, 0); }
+void Walk::lacks_message(sim::Endpoint from, sim::Endpoint to) {
+  reach_obstacles(past_, from, to, 0, here(nullptr));
+}
 
 void Walk::lacks_disk(raft::NodeId node, std::uint64_t since) {
   lacks_.push_back({Lack::Kind::kValue, kStored, node});
@@ -302,8 +304,20 @@ void Walk::lacks_key(raft::NodeId node, const std::string& key,
                    asked.request.value))
       return lacks_answer(asked);
   }
-  lacks_.push_back({Lack::Kind::kUnasked, kKey, node});
+  if (value) lacks_.push_back({Lack::Kind::kUnasked, kKey, node});
   from_key(node, key);
+  // The user may believe that the write has failed, because its client has had trouble.
+  const Written set = past_.last_write({kKey, node.value, decisions::key_number(key)});
+  const raft::EntryPtr entry = set && set.now() != 0 ? past_.cell(node, set.now()).entry : nullptr;
+  for (const sim::RequestView& asked : view_.requests) {
+    if (entry && asked.request.key == key && asked.outcome != sim::Outcome::kOk &&
+        decisions::is_entry_of(*entry, asked)) {
+      const Written answer = past_.last_write({kAnswer, 0, asked.id});
+      reach({answer ? answer.by : past_.last_write({kRequest, 0, asked.id}).by, 0, nullptr,
+             kRequest});
+      lacks_.push_back({Lack::Kind::kValue, kAnswer});
+    }
+  }
 }
 
 void Walk::lacks_members(raft::NodeId node) {
@@ -383,10 +397,15 @@ void Walk::lacks_office(raft::NodeId node) {
       tried != nullptr && !is_role({tried, tried->write_of(kRole)}, raft::Role::kLeader);
   reach_blockers(kRole, node, tried != nullptr ? tried->id.event : 0,
                  has_tried || tried == nullptr ? 0 : 6);
+  // The refusals of its latest election are the reason, whatever its role has become since.
+  for (const Decision* refusal :
+       past_.blockers(kRole, node, has_tried ? tried->id.event : past_.now().event)) {
+    if (refusal->rank() == decisions::Rank::kRefusal) reach_in_the_way(refusal, kSilence);
+  }
   if (has_tried) {
     lacks_.push_back({Lack::Kind::kValue, kVote, node});
     reach({tried, here(nullptr, 1).distance, nullptr, kRole});
-    if (role.by != tried) reach({role.by, here(nullptr).distance, nullptr, kRole});
+    if (role.by != tried) reach({role.by, here(nullptr, 1).distance, nullptr, kRole});
     for (const raft::NodeId voter : voters_of(node)) {
       if (voter == node || role.by != tried) continue;
       awaits({node}, {voter}, tried->id.event);
@@ -477,7 +496,8 @@ void Walk::lacks_answer(const sim::RequestView& request) {
       past_.now(), {.request = request.id},
       [&request](const Decision& one) { return one.request == request.id && one.who.client == 0; });
   const sim::Endpoint client{{}, request.client};
-  if (latest != nullptr && latest->rank() > decisions::Rank::kStep) reach(here(latest));
+  if (latest != nullptr && latest->rank() > decisions::Rank::kStep)
+    reach_in_the_way(latest, kSilence, 0, answer ? -1 : 4);
   const raft::NodeId asked = request.asked;
   if (source.entry) {
     const EntryId entry{source.entry->index, source.entry->term};

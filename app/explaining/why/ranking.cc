@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 
 #include "app/explaining/why/chain.h"
 #include "app/simulation/decisions/follow.h"
@@ -15,7 +16,9 @@ using decisions::Rank;
 // By Rank. One step of distance costs one point.
 constexpr std::array<int, 7> kPoints = {0, 0, 3, 5, 6, 6, 8};
 constexpr int kInTheWay = 10;  // in place of those, for what blocks or has undone a missing value
-constexpr int kLeastPoints = -3;
+constexpr int kLeastPoints = -1;
+constexpr int kForSource =
+    5;  // the least for the rule that the value in question usually comes from
 constexpr int kForSameRule = 3;  // a link loses these for each chosen link of the same rule
 constexpr int kForCalmTime = 4;  // and these if it comes before the first fault
 
@@ -29,11 +32,17 @@ struct Candidate {
 // A loss says little beside the fault behind it.
 int points_of(const Found& found, std::uint64_t first_fault) {
   const Decision& decision = *found.decision;
-  const Rank rank = decision.rank();
+  const Rank rank = decision.is_usual() && !found.is_in_the_way
+                        ? std::min(decision.rank(), Rank::kStep)
+                        : decision.rank();
+  const bool is_source =
+      found.distance <= 1 && decision.effect().usual_source_of.has_any(found.kind);
   const bool is_calm = decision.id.event < first_fault && rank <= Rank::kTurn && found.distance > 2;
   const bool blocks = found.is_in_the_way && rank >= Rank::kSetback;
-  return (blocks ? kInTheWay : kPoints.at(static_cast<std::size_t>(rank))) - found.distance -
-         (is_calm ? kForCalmTime : 0) - (is_loss(decision) ? 1 : 0);
+  const int points =
+      blocks ? kInTheWay
+             : std::max(kPoints.at(static_cast<std::size_t>(rank)), is_source ? kForSource : 0);
+  return points - found.distance - (is_calm ? kForCalmTime : 0) - (is_loss(decision) ? 1 : 0);
 }
 
 // A command and its first effect are one link, and so are a node's decisions in one event.
@@ -53,8 +62,14 @@ std::vector<Candidate> candidates_of(const std::vector<Found>& all) {
   }
   std::vector<Candidate> links;
   std::map<const Decision*, int> points;
+  std::set<const Decision*> starts;
   for (const Found& found : all) {
     const Decision* decision = found.decision;
+    // That a node starts with an empty disk explains nothing.
+    if (decision->id.event == 0 && !decision->command && decision->seen.term.value == 0 &&
+        found.effect != nullptr)
+      continue;
+    if (found.effect == nullptr) starts.insert(decision);
     points[decision] = points_of(found, first_fault);
     if (links.empty() || !shares_link(links.back(), *decision))
       links.push_back({{}, points[decision], found.distance});
@@ -68,7 +83,16 @@ std::vector<Candidate> candidates_of(const std::vector<Found>& all) {
     if (told.front()->command) link.link.command = told.front();
     if (told.front()->command && told.size() > 1) told.erase(told.begin());
     std::stable_sort(told.begin(), told.end(), [&](const Decision* a, const Decision* b) {
-      return std::pair(points[a], a->id) > std::pair(points[b], b->id);
+      return std::pair(points[a], !a->is_usual()) > std::pair(points[b], !b->is_usual());
+    });
+    // A second decision must add something: what has led to the first, or the value in question.
+    const Decision* main = told.front();
+    std::erase_if(told, [&](const Decision* one) {
+      const bool adds =
+          one->id < main->id
+              ? one->rank() >= Rank::kStep && (!one->is_usual() || one->writes.empty())
+              : !one->is_usual() && (one->rank() > Rank::kStep || starts.contains(one));
+      return one != main && !adds;
     });
     told.resize(std::min<std::size_t>(told.size(), 2));
     link.link.main = told.front();
@@ -187,7 +211,10 @@ Ranking rank(const std::vector<Found>& found, const Past& past) {
                   deciding->link.main,
                   second ? second->link.main : nullptr,
                   root ? root->link.main : nullptr,
+                  false,
                   {}};
+  ranking.is_notable = !is_loss(*ranking.deciding) &&
+                       deciding->points >= kPoints.at(static_cast<std::size_t>(Rank::kStep)) + 1;
   const Decision* repair =
       root != nullptr ? repair_of(root->link, past, (head ? head : deciding)->link.main->id)
                       : nullptr;
@@ -209,6 +236,7 @@ Ranking rank(const std::vector<Found>& found, const Past& past) {
     for (const Candidate& link : links) {
       if (std::count(chosen.begin(), chosen.end(), &link) == 0 &&
           points_now(link) >= kLeastPoints &&
+          (link.link.main->rank() > Rank::kRoutine || link.points >= 0) &&
           (next == nullptr || points_now(link) >= points_now(*next)))
         next = &link;
     }

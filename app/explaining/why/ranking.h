@@ -22,6 +22,7 @@ struct Ranking {
   const Decision* deciding = nullptr;      // the rule that matters most
   const Decision* second = nullptr;        // another rule that is in the way just as much
   const Decision* root = nullptr;          // the command behind the deciding rule
+  bool is_notable = false;                 // the deciding rule is more than a usual step
   std::vector<const Decision*> by_weight;  // those of all links, the weightiest first
 };
 

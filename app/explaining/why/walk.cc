@@ -27,7 +27,7 @@ int distance_of(ValueKind kind) {
   return kind >= kCut || kind == kRunning || kind == kDamage || kind == kTransfer ||
                  kind == kSession
              ? 1
-             : 3;
+             : 4;
 }
 
 // Returns the first event of the last so many ticks, as far as the decisions show it.
@@ -50,9 +50,12 @@ void Walk::reach(const Found& step) {
   if (step.decision == nullptr || step.distance > kFurthest) return;
   if (step.effect != nullptr) effects_.emplace(step.decision->id, step.effect);
   const auto [known, is_new] = found_.try_emplace(step.decision->id, step);
+  const bool is_in_the_way = known->second.is_in_the_way || step.is_in_the_way;
+  known->second.is_in_the_way = is_in_the_way;
   if (!is_new && known->second.distance <= step.distance) return;
   open_.erase({known->second.distance, known->first});
   known->second = step;
+  known->second.is_in_the_way = is_in_the_way;
   open_.emplace(step.distance, step.decision->id);
 }
 
@@ -97,6 +100,11 @@ void Walk::reach_key(const Past& past, raft::NodeId node, const std::string& key
   const auto row =
       now != nullptr && now->rows != nullptr ? now->rows->find(key) : kv::Rows::const_iterator();
   const bool has_row = now != nullptr && now->rows != nullptr && row != now->rows->end();
+  // Keeping a key over a restart is a decision, too.
+  const Written start = past.last_write({kRunning, node.value});
+  if (set && set.now() != 0 && start.event() > set.event() &&
+      start.by->write_of(kApplied) != nullptr)
+    reach({start.by, step.distance, step.effect, kKey});
   if (set) return reach({set.by, step.distance, step.effect, kApplied, set.write->indexes.low});
   if (!has_row && !came_whole) return;
   const std::uint64_t index = has_row ? row->second.index.value : 0;
@@ -119,8 +127,9 @@ void Walk::from_surplus(ValueKind kind, raft::NodeId node, decisions::Span surpl
     const Cell cell = past_.cell(node, index);
     const bool is_unasked =
         cell.entry && (cell.entry->data.empty() || cell.entry->type != raft::EntryType::kNormal);
-    if (surplus.has(index) || is_unasked)
-      reach({cell.by, kind == kLog && surplus.has(index) ? 0 : 1, nullptr, kLog, index});
+    if (is_unasked)
+      reach({origin_of(past_, cell).by, surplus.has(index) ? 0 : 1, nullptr, kLog, index});
+    if (surplus.has(index)) reach({cell.by, kind == kLog ? 0 : 1, nullptr, kLog, index});
   }
 }
 
@@ -204,6 +213,66 @@ void Walk::follow_silence(const Found& found) {
     reach({refusal, step.distance, &decision});
 }
 
+Cell Walk::origin_of(const Past& past, const Cell& cell) const {
+  if (!cell.entry) return cell;
+  const raft::Entry& entry = *cell.entry;
+  const Decision* author = past.reader().latest(
+      {cell.by->id.event, cell.by->id.number + 1}, {.written = kLog, .index = entry.index.value},
+      [&](const Decision& one) {
+        return one.seen.role == raft::Role::kLeader && one.seen.term == entry.term &&
+               one.write_of(kLog) != nullptr && one.indexes.has(entry.index.value);
+      });
+  return author != nullptr ? Cell{author, cell.entry, true} : cell;
+}
+
+void Walk::reach_missed(const Past& past, raft::NodeId holder, std::uint64_t index,
+                        raft::NodeId other, Found step) {
+  const Cell own = past.cell(holder, index), theirs = past.cell(other, index);
+  if (!own.entry || (theirs.is_filled && (!theirs.entry || theirs.entry->term == own.entry->term)))
+    return;
+  const Decision& origin = *origin_of(past, own).by;
+  const raft::NodeId author = origin.who.node;
+  reach({&origin, step.distance + 1, step.effect, kLog, index});
+  if (origin.id.event == 0 || author == other) return;
+  // The entry could travel until its author's office ended.
+  const Decision* end =
+      past.reader().first(decisions::after_event(origin.id.event), past.now(),
+                          {.written = kRole, .owner = author.value}, [author](const Decision& one) {
+                            return one.who.node == author && one.write_of(kRole) != nullptr;
+                          });
+  const Past then = end != nullptr ? past.before(*end) : past;
+  if (!reach_obstacles(then, {author}, {other}, origin.id.event, step))
+    reach({end, step.distance, step.effect, kRole});
+}
+
+void Walk::follow_difference(const Found& found) {
+  const Decision& decision = *found.decision;
+  const Past past = past_.before(decision);
+  const raft::NodeId node = decision.who.node, peer = decision.peer;
+  if (peer == raft::kNoNode || peer == node || decision.seen.role == raft::Role::kLeader) return;
+  const Found step{.distance = found.distance + 1, .effect = &decision};
+  const decisions::Seen& seen = decision.seen;
+  reach_missed(past, node, (seen.fresh.value != 0 ? seen.fresh : seen.last).value, peer, step);
+  if (seen.message.index > seen.last) reach_missed(past, peer, seen.last.value + 1, node, step);
+}
+
+// A request may have gone from node to node for long. Its start and its setbacks matter.
+void Walk::follow_request(const Found& found) {
+  const Decision& decision = *found.decision;
+  const decisions::Needs needs{.request = decision.request};
+  const auto is_of_client = [&](const Decision& one) {
+    return one.request == decision.request && one.who.client != 0;
+  };
+  decisions::Reader& reader = past_.reader();
+  reach({reader.at({view_.requests[decision.request - 1].call_event, 1}), found.distance + 1,
+         &decision, kRequest});
+  reach({reader.latest(decision.id, needs,
+                       [&](const Decision& one) {
+                         return is_of_client(one) && one.rank() >= decisions::Rank::kTurn;
+                       }),
+         found.distance, &decision, kRequest});
+}
+
 void Walk::follow_letter(const Found& found) {
   const Decision& decision = *found.decision;
   const decisions::Letter& letter = decision.letter;
@@ -248,6 +317,7 @@ void Walk::follow_read(const Found& found, const Value& value) {
                               : decision.indexes.empty()        ? 0
                                                                 : decision.indexes.low;
   if (value.kind == kSilence) return follow_silence(found);
+  if (value.kind == kLog) follow_difference(found);
   if (value.kind == kLog && index != 0 && past.cell(node, index).by != nullptr)
     return reach({past.cell(node, index).by, found.distance + 1, &decision, kLog, index});
   if (value.kind == kCommit && index != 0)
@@ -261,7 +331,8 @@ void Walk::follow_read(const Found& found, const Value& value) {
     const raft::EntryPtr entry = request == nullptr ? past.cell(node, index).entry : nullptr;
     const auto command = entry ? kv::decode(entry->data) : Result<kv::Command>(kv::Command{});
     step.distance = found.distance + 1;
-    if (entry && command) reach_key(past, node, command->key, step);
+    // A put does not depend on the old value.
+    if (entry && command && command->op != kv::Op::kPut) reach_key(past, node, command->key, step);
     return;
   }
   // A fault that was mended, and the usual start of a node, explain nothing.
@@ -279,7 +350,10 @@ void Walk::follow_causes(const Found& found) {
   decisions::Reader& reader = past_.reader();
   const Decision* before =
       decision.after ? reader.at({decision.id.event, *decision.after}) : nullptr;
-  reach({before, found.distance, &decision, found.kind, found.index});
+  const bool also_blocks = found.is_in_the_way && before != nullptr && !before->command &&
+                           before->effect().blocks.has_any(decisions::kinds(kReply, kLog));
+  reach({before, found.distance, &decision, found.kind, found.index, also_blocks});
+  if (decision.who.client != 0 && decision.request <= view_.requests.size()) follow_request(found);
   reach({reader.of_fact(decision.cause, decision.id), found.distance + 1, &decision, found.kind,
          found.index});
   // The first decision about a message follows it. A heartbeat's effects may differ in their

@@ -90,6 +90,12 @@ class Walk {
   void follow_causes(const Found& found);
   void follow_letter(const Found& found);
   void follow_read(const Found& found, const Value& value);
+  // A rule has compared two logs, so this asks why each lacks the other's entry.
+  void follow_difference(const Found& found);
+  // Reaches what has kept an entry of `holder` from getting to `other`.
+  void reach_missed(const Past& past, raft::NodeId holder, std::uint64_t index, raft::NodeId other,
+                    Found step);
+  void follow_request(const Found& found);
   void follow_silence(const Found& found);
   void reach_key(const Past& past, raft::NodeId node, const std::string& key, const Found& step);
   // Reaches what has been in the way of messages since that event. Returns false if nothing has.
@@ -106,6 +112,8 @@ class Walk {
   bool lacks_effect(ValueKind of, raft::NodeId node, const Cell& source);
   void awaits(sim::Endpoint from, sim::Endpoint to, std::uint64_t since);
   bool reach_blockers(ValueKind kind, raft::NodeId node, std::uint64_t since, int further = 0);
+  // Returns the decision by which a leader has appended the entry, or `cell` itself.
+  Cell origin_of(const Past& past, const Cell& cell) const;
   void reach_in_the_way(const Decision* decision, ValueKind kind, std::uint64_t index = 0,
                         int further = 0);
   bool reach_removal(raft::NodeId node, analysis::EntryId entry);

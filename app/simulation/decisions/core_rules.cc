@@ -2,6 +2,7 @@
 #include <bit>
 
 #include "app/simulation/decisions/rows.h"
+#include "app/support/words/lists.h"
 
 namespace decisions::rows {
 namespace {
@@ -12,6 +13,7 @@ constexpr const char* kHigherTermWins = tr_later("a node takes any higher term t
 constexpr const char* kOlderTermLoses = tr_later("a node acts on no message of an older term (§5.1)");
 constexpr const char* kVoteNeedsLog = tr_later("a node votes only for a log that is at least as up to date as its own: the last term decides, and then the length (§5.4.1)");
 constexpr const char* kMajorityOfAll = tr_later("a commit and an election each need more than half of all voters, and not only of those that can be reached (§5.2)");
+constexpr const char* kTransferIsElection = tr_later("a transfer is an election, too, so it begins a new term (thesis §3.10)");
 constexpr const char* kWhoMayLead = tr_later("only a voter with a sound log and a working disk may lead");
 constexpr const char* kLearnerHasNoSay = tr_later("a learner gets the log, but it does not vote or campaign, and its copies do not count (thesis §4.2.1)");
 constexpr const char* kOneChangeAtATime = tr_later("a leader accepts only one change of members at a time, and does not keep the others for later (thesis §4.1)");
@@ -49,6 +51,40 @@ Phrase counts_vote(const Decision& d) {
                         : phrase("counts its votes: {1} so far, which is no majority", votes);
 }
 
+Phrase starts_election(const Decision& d) {
+  const raft::Term term{d.seen.term.value + 1};
+  return d.seen.role == raft::Role::kCandidate ? phrase("asks for votes again, in term {1}", term)
+                                               : deed::asks_for_votes(false, term).one;
+}
+
+Phrase commits(const Decision& d) {
+  std::vector<raft::NodeId> holders = nodes_in(d.seen.voters | d.seen.outgoing);
+  std::erase_if(holders,
+                [&d](raft::NodeId node) { return d.seen.match_of(node).value < d.seen.number; });
+  if (d.seen.fresh_term < d.seen.term) {
+    return phrase("commits its own entry {1}, and with it the older entries from {2} on",
+                  d.seen.number, d.seen.fresh);
+  }
+  return phrase("commits {1} with the copies of {2}", entries_of(d), words::named_nodes(holders));
+}
+
+// clang-format off
+const char* if_candidate_again(const Decision& d) {
+  return d.seen.role != raft::Role::kCandidate ? nullptr : tr_later("a candidate that has not won starts another election in a new term, so without pre-vote its term rises at each timeout (§5.2, thesis §9.6)");
+}
+
+const char* if_older_entries(const Decision& d) {
+  return d.seen.fresh_term >= d.seen.term ? nullptr : tr_later("an entry that is not committed can still survive: a new leader keeps its whole log, and commits older entries together with one of its own term (§5.4.2)");
+}
+
+const char* if_not_only_voters(const Decision& d) {
+  if (d.seen.outgoing != 0) return tr_later("a joint configuration needs a majority of the old voters, and one of the new voters (§6)");
+  return d.seen.learners != 0 ? kLearnerHasNoSay : nullptr;
+}
+
+const char* if_learner(const Decision& d) { return (d.seen.learners & set_of({d.seen.node})) != 0 ? kLearnerHasNoSay : nullptr; }
+// clang-format on
+
 // A rule's first two members. The name lets Step find its line.
 #define OF_CORE(name) raft::Rule::name, #name
 
@@ -71,7 +107,7 @@ constexpr auto kCoreRules = [] {
      tr_later("Figure 2 would take the higher term. Check-quorum protects a working leader.")},
     {OF_CORE(kTermNotStarted), kIfYes, tr_later("A pre-vote for a later term? Then keep the term."), kGoesOn, kGoesOn, "thesis 9.6"},
     {OF_CORE(kHigherTerm), kAlways, tr_later("A higher term? Then take it and follow."),
-     acts(2).deciding(kTurn, DOES(takes_term(d)))
+     acts(2).deciding(kTurn, takes_term)
        .reading(kTerm).writing(kTerm, kVote, kOffice).minor_without(kRole).because(kHigherTermWins),
      kGoesOn, kFigure2},
     {OF_CORE(kOlderTerm), kAlways, tr_later("An older term? Then do not act on it."), kGoesOn, kGoesOn, kFigure2, "1"},
@@ -87,12 +123,12 @@ constexpr auto kCoreRules = [] {
 
     {OF_CORE(kElectionTimeout), kAlways, tr_later("Has the election timer run out?"),
      acts(6).deciding(kStep, DOES(phrase("hears from no leader in time")))
-       .reading(kSilence, kTimer, kClock).set_by("election-tick").source_of(kTimer)
+       .reading(kSilence, kTimer, kClock).set_by("election-tick").source_of(kTimer).usual()
        .because(tr_later("a follower starts an election only when its election timer fires, and each message from its leader resets that timer (§5.2)")),
      waits(1), kFigure2},
     {OF_CORE(kTimeoutWithoutRight), kIfYes, tr_later("May this node not lead? Then keep waiting."),
-     waits(7).deciding(kSetback, DOES(may_not_lead(d)))
-       .reading(kMembers, kDamage, kDisk).blocking(kRole, kTerm).because(kWhoMayLead)},
+     waits(7).deciding(kSetback, may_not_lead)
+       .reading(kMembers, kDamage, kDisk).blocking(kRole, kTerm).because(kWhoMayLead).notably(if_learner)},
     {OF_CORE(kTermNotStored), kIfYes, tr_later("Is its term not on the disk yet? Then keep waiting."),
      waits(7).deciding(kSetback, DOES(phrase("starts no new election while its disk has not stored its term")))
        .reading(kTerm, kDisk).blocking(kRole, kTerm).set_by("sync-latency")},
@@ -117,8 +153,8 @@ constexpr auto kCoreRules = [] {
      ignores(7).deciding(kSetback, DOES(phrase("leads already, and starts no election")))
        .reading(kRole).blocking(kTerm)},
     {OF_CORE(kMayNotLead), kIfYes, tr_later("May this node not lead? Then start no election."),
-     refuses(DOES(may_not_lead(d)))
-       .reading(kMembers, kDamage, kDisk).blocking(kRole, kTerm).because(kWhoMayLead)},
+     refuses(may_not_lead)
+       .reading(kMembers, kDamage, kDisk).blocking(kRole, kTerm).because(kWhoMayLead).notably(if_learner)},
     {OF_CORE(kChangeUnapplied), kIfYes, tr_later("A membership change to apply? Then start no election."),
      refuses(DOES(phrase("starts no election before it has applied a change of members")))
        .reading(kCommit, kApplied).blocking(kRole, kTerm).set_by("apply-latency")},
@@ -128,12 +164,12 @@ constexpr auto kCoreRules = [] {
        .because(tr_later("with pre-vote, a node starts an election only after a majority has agreed (thesis §9.6)")),
      kGoesOn, "thesis 9.6"},
     {OF_CORE(kStartsElection), kDeed, tr_later("Raise the term, vote for itself, and ask for votes."),
-     acts(5).deciding(kTurn, DOES(deed::asks_for_votes(false, {d.seen.term.value + 1}).one))
-       .reading(kTerm).writing(kTerm, kVote, kOffice).unless("pre-vote")
+     acts(5).deciding(kTurn, starts_election)
+       .reading(kTerm).writing(kTerm, kVote, kOffice).unless("pre-vote").notably(if_candidate_again)
        .because(tr_later("each election begins a new term, even if nobody wins it (§5.2)")),
      kGoesOn, kFigure2},
     {OF_CORE(kVoteTaken), kAlways, tr_later("Voted for another, or knows a leader? Then refuse."),
-     refuses(DOES(refuses_taken_vote(d)))
+     refuses(refuses_taken_vote)
        .reading(kVote).blocking(kVote).blocking_at_peer(kRole)
        .because(tr_later("a node votes only once in a term, and its disk keeps that vote through a crash (§5.2)")),
      kGoesOn, kFigure2, "2"},
@@ -151,9 +187,9 @@ constexpr auto kCoreRules = [] {
     {OF_CORE(kOtherElection), kIfYes, tr_later("An answer from an earlier election? Then ignore it."), ignores(7)},
     {OF_CORE(kMajorityGranted), kAlways, tr_later("Has a majority granted its vote?"),
      acts(7).deciding(kTurn, DOES(is_pre_vote(d) ? phrase("has a majority of the pre-votes") : deed::leads(d.seen.term).one))
-       .reading(kRole, kMembers).writing(kOffice)
+       .reading(kRole, kMembers).writing(kOffice).usual()
        .because(tr_later("Raft prefers no node: the first candidate that gets a majority leads, and the others follow it (§5.2)")),
-     waits(3).deciding(kRoutine, DOES(counts_vote(d)))
+     waits(3).deciding(kRoutine, counts_vote)
        .reading(kMembers).blocking(kRole).because(kMajorityOfAll), kFigure2},
     {OF_CORE(kMajorityRefused), kIfYes, tr_later("Can it no longer win? Then follow again."),
      acts(7).deciding(kTurn, DOES(phrase("can no longer win, and follows again")))
@@ -161,7 +197,7 @@ constexpr auto kCoreRules = [] {
      kGoesOn, "", "",
      tr_later("In figure 2 the candidate waits for its timer instead.")},
     {OF_CORE(kTakesOffice), kDeed, tr_later("Lead, and begin with a no-op."),
-     acts(5).deciding(kRoutine, DOES(phrase("begins its term with a no-op")))
+     acts(5).deciding(kRoutine, DOES(phrase("begins its term with a no-op"))).source_of(kLog)
        .because(tr_later("each new leader first appends a no-op, and that entry takes an index (§8)")),
      kGoesOn, "§8"},
     {OF_CORE(kGivesUpElection), kDeed, tr_later("Its log lacks a committed entry, so give up the election."),
@@ -186,7 +222,7 @@ constexpr auto kCoreRules = [] {
      tr_later("Figure 2 compares the entries. Committed ones always match, and may be compacted.")},
     {OF_CORE(kPreviousDiffers), kAlways, tr_later("Previous entry missing or different? Then refuse."),
      refuses(DOES(phrase("refuses {1}'s append, because their logs do not match before it", d.peer)))
-       .reading(kLog).blocking(kLog, kCommit).blocking_at_peer(kMatch)
+       .reading(kLog).blocking(kLog, kCommit).blocking_at_peer(kMatch).usual()
        .because(tr_later("a follower takes new entries only if it has the entry before them, with the same term (§5.3)")),
      kGoesOn, kFigure2, "2"},
     {OF_CORE(kConflict), kAlways, tr_later("Do entries conflict? Then remove them."),
@@ -275,8 +311,8 @@ constexpr auto kCoreRules = [] {
      kGoesOn, "thesis 6.4.1", "",
      tr_later("Figure 2 would commit now. It has no lease reads.")},
     {OF_CORE(kOwnTerm), kAlways, tr_later("Is it of the current term? Then commit it."),
-     acts(5).deciding(kTurn, DOES(deed::commits(entries_of(d)).one))
-       .reading(kLog, kMembers).writing(kCommit).about(kEntry)
+     acts(5).deciding(kTurn, commits)
+       .reading(kLog, kMembers).writing(kCommit).about(kEntry).usual().notably(if_older_entries)
        .because(tr_later("a leader needs only a majority, and does not wait for the rest (§5.3)")),
      waits(5).deciding(kRefusal, DOES(phrase("does not commit entry {1} by counting its copies, because it is of an older term", d.seen.number)))
        .reading(kLog, kRole).blocking(kCommit).about(kEntry)
@@ -300,8 +336,8 @@ constexpr auto kCoreRules = [] {
        .reading(kMembers).blocking(kMembers),
      kGoesOn, "§6"},
     {OF_CORE(kSwitchesMembers), kDeed, tr_later("Use the new members from now on."),
-     acts(2).deciding(kTurn, DOES(members_words(d)))
-       .writing(kMembers, kOffice),
+     acts(2).deciding(kTurn, members_words)
+       .writing(kMembers, kOffice).because(kMajorityOfAll).notably(if_not_only_voters),
      kGoesOn, "§6", "",
      tr_later("In the paper a change counts once it is in the log. Here it counts once it is applied.")},
     {OF_CORE(kLeaderRemoved), kIfYes, tr_later("No voter any more? Then stop counting itself."),
@@ -336,8 +372,7 @@ constexpr auto kCoreRules = [] {
        .writing(kTransfer)},
     {OF_CORE(kStartsTransfer), kDeed, tr_later("Take no more proposals, and hand over."),
      acts(4).deciding(kTurn, DOES(deed::hands_over(d.peer).one))
-       .writing(kTransfer).about(kPeer)
-       .because(tr_later("a transfer is an election, too, so it begins a new term (thesis §3.10)")),
+       .writing(kTransfer).about(kPeer).because(kTransferIsElection),
      kGoesOn, "thesis 3.10"},
     {OF_CORE(kTargetCaughtUp), kAlways, tr_later("Has the target all entries? Then send TimeoutNow."),
      acts(6).deciding(kStep, DOES(phrase("tells {1} to start an election", d.peer)))
@@ -349,7 +384,7 @@ constexpr auto kCoreRules = [] {
        .reading(kTransfer).about(kPeer),
      kGoesOn, "thesis 3.10"},
     {OF_CORE(kTimeoutNow), kAlways, tr_later("A follower? Then start an election at once."),
-     acts(6).deciding(kStep, DOES(phrase("is told by {1} to take over", d.peer))),
+     acts(6).deciding(kStep, DOES(phrase("is told by {1} to take over", d.peer))).because(kTransferIsElection),
      ignores(7), "thesis 3.10"},
     {OF_CORE(kLeaseReadsForbidForgetting), kIfYes, tr_later("May the leader rely on a lease? Then do not forget the leader."),
      refuses(DOES(phrase("does not forget its leader, which may rely on a lease")))

@@ -62,6 +62,11 @@ struct Decision {
   const RuleInfo& info() const { return info_of(rule); }
   const Effect& effect() const { return answer ? info().yes : info().no; }
   Rank rank() const;
+  // Returns null unless this is a notable case of its rule.
+  const char* nuance() const {
+    return effect().nuance != nullptr ? effect().nuance(*this) : nullptr;
+  }
+  bool is_usual() const { return effect().is_usual && nuance() == nullptr; }
   sim::Position position() const { return {at, id.event}; }
   // Returns its last write of this kind, or null.
   const Write* write_of(ValueKind kind) const;

@@ -265,7 +265,6 @@ void Recorder::drop_idle_decisions() {
 
 void Recorder::end(const sim::Position& at, const sim::ClusterView* nodes) {
   if (event_.empty()) return;
-  drop_idle_decisions();
   for (Sent& sent : event_.sent) sent.event = at.events;
   for (Decision& decision : event_.decisions) {
     decision.id.event = at.events;
@@ -273,6 +272,7 @@ void Recorder::end(const sim::Position& at, const sim::ClusterView* nodes) {
     if (const sim::NodeView* node = nodes != nullptr ? nodes->node(decision.who.node) : nullptr)
       add_writes_from(*node, decision);
   }
+  drop_idle_decisions();
 }
 
 Segment boot_decisions(const sim::ClusterView& booted, const std::vector<sim::Fact>& starts) {

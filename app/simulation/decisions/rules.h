@@ -93,6 +93,9 @@ struct Decision;
 // Says what the decider does, without naming it: "refuses n2 its vote".
 using Deed = words::Phrase (*)(const Decision&);
 
+// Returns the principle for a notable case of a rule, or null for the plain case.
+using Nuance = const char* (*)(const Decision&);
+
 // What Seen::number stands for.
 enum class Subject : std::uint8_t { kOther, kEntry, kPeer };
 
@@ -109,7 +112,9 @@ struct Effect {
   Subject subject = Subject::kOther;
   Kinds usual_source_of{};          // its principle explains where these values come from
   std::string_view prevented_by{};  // an option with which it may not have happened
-  Kinds ranked_by{};                // if it writes none of these, the decision is only a step
+  Nuance nuance = nullptr;
+  bool is_usual = false;  // a healthy cluster decides this often, so it seldom explains a surprise
+  Kinds ranked_by{};      // if it writes none of these, the decision is only a step
 
   constexpr Effect deciding(Rank how_much, Deed what) const {
     return with(&Effect::rank, how_much).with(&Effect::deed, what);
@@ -125,6 +130,8 @@ struct Effect {
   constexpr Effect minor_without(Kinds what) const { return with(&Effect::ranked_by, what); }
   constexpr Effect source_of(Kinds what) const { return with(&Effect::usual_source_of, what); }
   constexpr Effect unless(std::string_view name) const { return with(&Effect::prevented_by, name); }
+  constexpr Effect notably(Nuance cases) const { return with(&Effect::nuance, cases); }
+  constexpr Effect usual() const { return with(&Effect::is_usual, true); }
   constexpr Effect about(Subject what) const { return with(&Effect::subject, what); }
 
  private:

@@ -49,7 +49,11 @@ void see_operands(const raft::RuleCheck& check, Seen& seen) {
   if (rule == kConflict || rule == kNewEntries) see_fresh_entry(log, *check.subject.message, seen);
   if (rule == kPreviousDiffers && seen.message.index <= seen.last)
     seen.term_there = log.term_or_zero(seen.message.index);
-  if (rule == kOwnTerm) seen.term_there = log.term_or_zero({seen.number});
+  if (rule == kOwnTerm) {
+    seen.term_there = log.term_or_zero({seen.number});
+    seen.fresh = raft::next_index(seen.commit);
+    seen.fresh_term = log.term_or_zero(seen.fresh);
+  }
   if (rule == kNoCommitInTerm) seen.term_there = log.term_or_zero(seen.commit);
   if (rule == kLeaseHolds) seen.lease_age = check.core.lease_age();
 }

@@ -42,7 +42,7 @@ struct Seen {
   // --- Only for a rule of the core.
   MessageHead message;  // that the rule is about
   raft::Term last_term;
-  raft::Index fresh;      // the message's first entry that the log lacks; 0: none
+  raft::Index fresh;      // the first entry that is new to the log, or to the commit index; 0: none
   raft::Term fresh_term;  // its term
   raft::Term term_there;  // of the log's entry that the rule compares
   std::uint64_t waited = 0, timeout = 0;

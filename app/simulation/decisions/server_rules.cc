@@ -41,7 +41,7 @@ constexpr auto kServerRules = [] {
        .blocking(kReply)},
     {OF_SERVER(kNotLeader), kAlways, tr_later("Not the leader? Then refuse, and name the leader."),
      refuses(DOES(phrase("does not lead, so it does not serve {1}", request_name(d))))
-       .reading(kRole).blocking(kReply).because(kOnlyLeaderServes),
+       .reading(kRole).blocking(kReply).usual().because(kOnlyLeaderServes),
      kGoesOn, "§8"},
     {OF_SERVER(kStaleHeader), kAlways, tr_later("Is the request's term long over? Then refuse."),
      refuses(DOES(phrase("refuses a request from the old term {1}", d.seen.number)))
@@ -85,7 +85,7 @@ constexpr auto kServerRules = [] {
     {OF_SERVER(kSnapshotOvertakes), kDeed, tr_later("The snapshot covers the queued entries, so do not apply them."), acts(0), kGoesOn, "§7"},
     {OF_SERVER(kApplies), kDeed, tr_later("Apply the committed entries."),
      acts(0).deciding(kRoutine, DOES(deed::applies(entries_of(d)).one))
-       .reading(kCommit, kSession).writing(kApplied, kKey),
+       .reading(kCommit, kKey, kSession).writing(kApplied, kKey),
      kGoesOn, kFigure2},
     {OF_SERVER(kAppliesAgain), kIfMistaken, tr_later("Apply the entries that found no room."),
      kGoesOn.deciding(kRoutine, DOES(deed::applies(entries_of(d)).one))
@@ -104,7 +104,7 @@ constexpr auto kServerRules = [] {
        .writing(kSession).about(kEntry).set_by("session-limit").because(kSessionsAreFinite),
      kGoesOn, "thesis 6.3"},
     {OF_SERVER(kImpossibleChange), kIfYes, tr_later("Is the change impossible? Then keep the members."),
-     refuses(DOES(impossible_change(d)))
+     refuses(impossible_change)
        .reading(kMembers).blocking(kMembers).about(kEntry)},
     {OF_SERVER(kProposalReplaced), kAlways, tr_later("Did a waiting request have no effect? Then refuse it."),
      kGoesOn.deciding(kSetback, DOES(phrase("learns that another entry has replaced its entry {1}", d.seen.number)))

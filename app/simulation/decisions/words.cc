@@ -76,6 +76,11 @@ Phrase principle_of(const Effect& effect) {
   return effect.principle != nullptr ? Phrase::of_key(effect.principle) : Phrase();
 }
 
+Phrase principle_of(const Decision& decision) {
+  const char* nuance = decision.nuance();
+  return nuance != nullptr ? Phrase::of_key(nuance) : principle_of(decision.effect());
+}
+
 Phrase difference_of(const Decision& decision) {
   const char* differs = decision.answer ? decision.info().differs : nullptr;
   return differs != nullptr ? Phrase::of_key(differs) : Phrase();

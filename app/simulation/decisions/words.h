@@ -17,6 +17,7 @@ words::Phrase clause_of(const Decision& decision);
 words::Phrase values_of(const Decision& decision);
 // The general rule as a clause, and how it differs from the paper as sentences. Each may be empty.
 words::Phrase principle_of(const Effect& effect);
+words::Phrase principle_of(const Decision& decision);
 words::Phrase difference_of(const Decision& decision);
 
 // Adds where the rule stands in the paper or the thesis, if it does.

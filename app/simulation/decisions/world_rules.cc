@@ -37,6 +37,31 @@ Phrase crashes(const Decision& d) {
                 words::entry_span({log->now + 1}, d.seen.last));
 }
 
+const char* what_a_crash_takes(const Decision& d) {
+  const auto has_lost = [&d](ValueKind kind, std::uint64_t before) {
+    return d.write_of(kind) != nullptr && now_of(d, kind) < before;
+  };
+  if (std::holds_alternative<sim::DiskLost>(d.detail))
+    return tr_later(
+        "Raft assumes that a disk keeps what it has stored, so a node without its disk has broken "
+        "its promises (figure 2)");
+  if (has_lost(ValueKind::kLog, d.seen.last.value) ||
+      has_lost(ValueKind::kTerm, d.seen.term.value) ||
+      has_lost(ValueKind::kApplied, d.seen.applied.value) ||
+      has_lost(ValueKind::kVote, d.seen.vote.value) ||
+      has_lost(ValueKind::kFirst, d.seen.first.value))
+    return tr_later("a crash loses all that the disk has not stored");
+  if (has_lost(ValueKind::kCommit, d.seen.commit.value))
+    return tr_later(
+        "a crash can set the commit index back, and the node learns it again from a leader (figure "
+        "2)");
+  return d.seen.role != raft::Role::kLeader
+             ? nullptr
+             : tr_later(
+                   "every node restarts as a follower, and a former leader leads again only if it "
+                   "wins a new election (§5.2)");
+}
+
 Phrase stores(const Decision& d) {
   return d.indexes.empty() ? phrase("has written its state to its disk")
                            : phrase("has written {1} to its disk", entries_of(d));
@@ -61,7 +86,7 @@ constexpr auto kWorldRules = [] {
 
     {OF_WORLD(kBoots), does(kRoutine, boots).writing(kRunning, kStoredValues)},
     {OF_WORLD(kCrashes), does(kFault, crashes).reading(kTrap).writing(kRunning, kStoredValues)
-       .because(tr_later("a crash loses all that the disk has not stored"))},
+       .notably(what_a_crash_takes)},
     {OF_WORLD(kPauses), does(kFault, DOES(deed::is_paused().one)).writing(kRunning)
        .because(tr_later("a paused node keeps its state, but its clock stands still and it handles no message"))},
     {OF_WORLD(kResumes), does(kTurn, DOES(deed::resumes().one)).reading(kRunning).writing(kRunning)},
@@ -73,7 +98,7 @@ constexpr auto kWorldRules = [] {
     {OF_WORLD(kRefusesCommand), refuses(note_words)},
     {OF_WORLD(kRemarks), does(kTurn, note_words)},
     {OF_WORLD(kAnswers), does(kStep, DOES(deed::answers(request_name(d), false).one)).reading(kKey).writing(kReply)},
-    {OF_WORLD(kRefusesRequest), refuses(DOES(deed::answers(request_name(d), true).one)).writing(kReply)},
+    {OF_WORLD(kRefusesRequest), refuses(DOES(deed::answers(request_name(d), true).one)).writing(kReply).usual()},
 
     {OF_WORLD(kLosesMessage), ignores(0).deciding(kSetback, DOES(passage(d, true))).blocking(kMessage)},
     {OF_WORLD(kCopiesMessage), does(kSetback, DOES(passage(d, false))).reading(kQuality).writing(kMessage)},
