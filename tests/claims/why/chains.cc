@@ -255,6 +255,13 @@ ChainBook::ChainBook() {
     return c.record.node(s.node(1), c.now).applied < entry.index ||
            !c.record.holds(s.node(1), entry, c.now);
   });
+  claim("{1} has heard of no term above {2}", [](const Said& s, C c) {
+    return c.record.node(s.node(1), c.now).term == s.number(2);
+  });
+  claim("{1}'s log begins at {2}, and {3}'s ends at {4}", [](const Said& s, C c) {
+    return c.record.node(s.node(1), c.now).first == s.number(2) &&
+           c.record.node(s.node(3), c.now).last == s.number(4);
+  });
   claim("a message from {1} to {2} is still on its way", [](const Said& s, C c) {
     std::int64_t open = 0;
     for (const Fact& fact : c.record.facts()) {
@@ -271,6 +278,7 @@ ChainBook::ChainBook() {
                   "no leader has appended such an entry"});
   states_nothing(
       {"{1}; also, {2}",
+       "a timeout cancels nothing: a write without an answer may still take effect (§8)",
        "a commit and an election each need more than half of all voters, and not only of those "
        "that can be reached (§5.2)",
        "the members change only by an entry that someone has asked for, and each node uses it "
