@@ -64,6 +64,7 @@ bool Raft::holds_lease() const {
   // Nodes tick at different times, so a follower's timeout may end up to one tick earlier.
   std::uint64_t now = ticks_ + 1;
   if (wrong(Mistake::kLeaseOneTickLong)) now = ticks_;
+  // Without `lease_from_answers`, a leader trusts its lease for as long as it leads, as in etcd.
   return !config_.lease_from_answers ||
          (!given_up && lease_.holds(members_, config_.id, now, config_.election_tick));
 }

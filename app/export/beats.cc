@@ -9,7 +9,7 @@
 namespace exporter {
 namespace {
 
-using analysis::Change;
+using decisions::Weight;
 
 // The seconds of a tick at the usual speed. Routine passes more quickly.
 constexpr double kTravelTick = 0.7, kRoutineTick = 0.4;
@@ -27,7 +27,7 @@ constexpr double kPromptSeconds = 1.6;
 // A position at which a beat ends.
 struct BeatEnd {
   sim::Position at{};
-  Change change = Change::kNothing;
+  Weight change = Weight::kNothing;
 };
 
 // The session must have the facts of the span.
@@ -35,21 +35,21 @@ std::vector<BeatEnd> events_to_see(const session::Session& session, const story:
                                    const std::vector<story::Span>& trimmed) {
   constexpr std::size_t kMostEvents = 120;
   std::vector<BeatEnd> ends;
-  const auto add = [&](const sim::Position& at, Change change) {
+  const auto add = [&](const sim::Position& at, Weight change) {
     const auto hides = [&at](const story::Span& trim) { return trim.has(at); };
-    if (change != Change::kNothing && span.has(at) &&
+    if (change != Weight::kNothing && span.has(at) &&
         std::none_of(trimmed.begin(), trimmed.end(), hides))
       ends.push_back({at, change});
   };
   std::uint64_t event = 0;
   for (const sim::Fact& fact : session.facts()) {
     if (std::exchange(event, fact.event) != fact.event)
-      add({fact.at, event}, analysis::change_in(session.facts(), event));
+      add({fact.at, event}, decisions::weight_in(session.facts(), event));
   }
   // A change of the network has no fact. Its milestone stands just before it.
   for (const session::Milestone& one : session.milestones()) {
     if (one.kind == session::MilestoneKind::kCut || one.kind == session::MilestoneKind::kHeal)
-      add({one.at.at, one.at.events + 1}, Change::kCrash);
+      add({one.at.at, one.at.events + 1}, Weight::kCrash);
   }
   std::stable_sort(ends.begin(), ends.end(),
                    [](const BeatEnd& a, const BeatEnd& b) { return a.change > b.change; });
@@ -163,7 +163,7 @@ Result<std::vector<Beat>> beats_of(session::Session& session, const story::Span&
       const Stir stir = stir_between(std::move(before), seen);
       if (stir > most) return beats;
       beats.push_back(
-          {{from, session.position()}, stir, last ? end.change : Change::kNothing, is_trimmed});
+          {{from, session.position()}, stir, last ? end.change : Weight::kNothing, is_trimmed});
     }
   }
   return beats;
@@ -171,11 +171,11 @@ Result<std::vector<Beat>> beats_of(session::Session& session, const story::Span&
 
 std::size_t main_beat(const std::vector<Beat>& beats) {
   std::size_t found = 0;
-  Change greatest = Change::kNothing;
+  Weight greatest = Weight::kNothing;
   for (std::size_t i = 0; i < beats.size(); ++i) {
-    const Change change = beats[i].stir == Stir::kState ? beats[i].change : Change::kNothing;
+    const Weight change = beats[i].stir == Stir::kState ? beats[i].change : Weight::kNothing;
     // The answer to a read matters more than its beginning.
-    if (change > greatest || (change == greatest && change == Change::kRequest)) found = i;
+    if (change > greatest || (change == greatest && change == Weight::kRequest)) found = i;
     greatest = std::max(greatest, change);
   }
   return found;

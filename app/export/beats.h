@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/pictures/signs/content.h"
-#include "app/simulation/analysis/changes.h"
+#include "app/simulation/decisions/weight.h"
 #include "app/simulation/session/session.h"
 #include "app/teaching/lesson/outline/span.h"
 
@@ -26,7 +26,7 @@ Stir stir_between(picture::Content before, picture::Content after);
 struct Beat {
   story::Span span{};
   Stir stir = Stir::kNone;
-  analysis::Change change = analysis::Change::kNothing;  // of the event that ends it
+  decisions::Weight change = decisions::Weight::kNothing;  // of the event that ends it
   bool trimmed = false;
   double seconds = 0;  // in the film
 

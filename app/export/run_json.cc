@@ -76,6 +76,7 @@ std::string_view milestone_word(session::MilestoneKind kind) {
     case MilestoneKind::kSnapshotInstalled:
     case MilestoneKind::kRetry:
     case MilestoneKind::kMembers:
+    case MilestoneKind::kRefusal:
       break;  // these kinds are not exported
   }
   return "";

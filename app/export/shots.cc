@@ -160,7 +160,7 @@ class ShotPlanner {
     if (!beats.empty() && beats.back().span.to == next.to) beats.resize(beats.size() / 2);
     // The words may also speak of what the picture leaves out.
     beats.erase(std::find_if(beats.begin(), beats.end(),
-                             [](const Beat& beat) { return analysis::is_notable(beat.change); }),
+                             [](const Beat& beat) { return decisions::is_notable(beat.change); }),
                 beats.end());
     return beats;
   }

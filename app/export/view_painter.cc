@@ -4,6 +4,7 @@
 
 #include "app/pictures/desk_picture/sequence.h"
 #include "app/presenting/pictures.h"
+#include "app/simulation/decisions/weight.h"
 
 namespace exporter {
 namespace {
@@ -57,8 +58,8 @@ void ViewPainter::draw_ring_and_logs(const scene::Pen& pen, const ViewLook& look
 void ViewPainter::draw_sequence(const scene::Pen& pen, session::Session& session,
                                 const ViewLook& look) {
   scene::SequenceDiagram& diagram = sequence_.read(session, {});
-  const scene::SequenceInput input{session.view(), session.facts(), look.box.inset(6),
-                                   look.all_messages};
+  scene::SequenceInput input{session.view(), session.facts(), look.box.inset(6), look.all_messages};
+  input.is_notable = decisions::is_notable;
   scene::SequenceFrame frame = diagram.lay_out(input, pen.list.measure());
   if (look.from) diagram.show_since(*look.from, frame);
   std::vector<scene::HitRegion> hits;

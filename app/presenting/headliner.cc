@@ -6,7 +6,7 @@
 #include "app/explaining/explain/request_situation.h"
 #include "app/explaining/explain/surprises.h"
 #include "app/presenting/nearby_commands.h"
-#include "app/simulation/analysis/changes.h"
+#include "app/simulation/decisions/weight.h"
 #include "app/simulation/session/bookmark_name.h"
 
 namespace presenting {
@@ -59,12 +59,12 @@ Headline progress_of_action(const session::RecordedCommand& action, bool is_fres
 // its rule, and then the trouble of the cluster.
 Headline news_as_headline(const News& news, const Headline& usual) {
   Headline out{news.told.what, {news.told.why}, usual.topic, usual.request};
-  const bool is_fault = news.change >= analysis::Change::kDiskFault;
+  const bool is_fault = news.change >= decisions::Weight::kDiskFault;
   if (is_fault && !usual.first.empty()) out.next.clear();
   const bool has_rule = !out.next.empty() && !out.next.front().empty();
   // The situation may be about another candidate than the one that has just started.
   const bool starts_election =
-      news.change == analysis::Change::kElection || news.change == analysis::Change::kPreVote;
+      news.change == decisions::Weight::kElection || news.change == decisions::Weight::kPreVote;
   if (!has_rule || (usual.topic < HeadlineTopic::kRequest && !starts_election))
     out.next.push_back(usual.first);
   if (!has_rule && usual.topic < HeadlineTopic::kFault)
@@ -137,7 +137,7 @@ Headline Headliner::if_still_true(const Now& now) const {
   if (news_.told.event != 0) {
     // At a low speed, a viewer compares the headline with the commit index beside it.
     const sim::NodeView* node = view.node(news_.node);
-    const bool commits = news_.change == analysis::Change::kLeaderCommits;
+    const bool commits = news_.change == decisions::Weight::kLeaderCommits;
     const bool is_passed = node != nullptr && news_.entry.value > 0 && now.ticks_per_second <= 1 &&
                            (commits ? node->commit > news_.entry : node->commit >= news_.entry);
     if (is_overtaken(now.run, news_)) return {};
@@ -227,12 +227,12 @@ Headline Headliner::choose(const Now& now) {
   if (is_action_told) progress_told_to_ = run.view.position.events;
   if (has_acted || !(is_action_told || (now.runs() && !surprise.first.empty()))) {
     const News news = look_for_news(now, action, has_acted);
-    if (!is_action_told || news.change == analysis::Change::kRefusal) news_ = news;
+    if (!is_action_told || news.change == decisions::Weight::kRefusal) news_ = news;
   }
   if (news_.told.event != 0) {
     out = news_as_headline(news_, usual);
     const bool is_about_entries =
-        news_.entry.value > 0 || news_.change == analysis::Change::kRequest;
+        news_.entry.value > 0 || news_.change == decisions::Weight::kRequest;
     if (!surprise.first.empty() && is_about_entries)
       out.next = {surprise.first, surprise.next.front()};
     return out;

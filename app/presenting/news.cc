@@ -19,7 +19,7 @@
 namespace presenting {
 namespace {
 
-using analysis::Change;
+using decisions::Weight;
 using sim::FactKind;
 
 raft::Index entry_in_news(const sim::Fact& fact) {
@@ -41,11 +41,11 @@ bool ends_leadership(const sim::Fact& fact, const std::vector<session::Milestone
 
 // A client's answer matters more than the commit that has led to it. An overwrite matters as much
 // as the step down before it.
-Change weight_as_news(const sim::Fact& fact, const ToldRun& run) {
+Weight weight_as_news(const sim::Fact& fact, const ToldRun& run) {
   if (fact.kind == FactKind::kTruncate || ends_leadership(fact, run.milestones))
-    return Change::kResigns;
-  return std::holds_alternative<sim::Ending>(fact.detail) ? Change::kCompaction
-                                                          : analysis::change_of(fact);
+    return Weight::kResigns;
+  return std::holds_alternative<sim::Ending>(fact.detail) ? Weight::kCompaction
+                                                          : decisions::weight_of(fact);
 }
 
 // A drag that must keep older cuts makes its partition link by link. The parts are the news then,
@@ -71,12 +71,12 @@ bool is_contradicted(const sim::Fact& fact, const sim::ClusterView& view) {
       node->state == sim::NodeState::kDown || node->state == sim::NodeState::kHalted;
   if (fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt) return !has_stopped;
   if (fact.kind == FactKind::kPause) return node->state != sim::NodeState::kPaused;
-  const Change change = analysis::change_of(fact);
-  if (change == Change::kDiskFault) return false;
+  const Weight change = decisions::weight_of(fact);
+  if (change == Weight::kDiskFault) return false;
   if (has_stopped) return true;
-  if (change == Change::kLeader || change == Change::kLeaderCommits)
+  if (change == Weight::kLeader || change == Weight::kLeaderCommits)
     return node->role != sim::RoleName::kLeader || node->term != fact.term;
-  return change == Change::kElection &&
+  return change == Weight::kElection &&
          (node->role != sim::RoleName::kCandidate || node->term != fact.term);
 }
 
@@ -85,9 +85,9 @@ bool is_contradicted(const sim::Fact& fact, const sim::ClusterView& view) {
 bool only_leads_up(const sim::Fact& fact, double ticks_per_second) {
   constexpr double kHighSpeed = 4;
   if (fact.kind == FactKind::kAppend || fact.kind == FactKind::kVote) return true;
-  const Change change = analysis::change_of(fact);
+  const Weight change = decisions::weight_of(fact);
   return ticks_per_second > kHighSpeed &&
-         (change == Change::kElection || change == Change::kPreVote || change == Change::kRetry);
+         (change == Weight::kElection || change == Weight::kPreVote || change == Weight::kRetry);
 }
 
 // Returns the first fact of the event that fits, or null.
@@ -132,7 +132,7 @@ analysis::Nodes nodes_doing_alike(const sim::Fact& fact, const ToldRun& run) {
 
 News news_of(const sim::Fact& fact, const ToldRun& run) {
   const words::Narration told = headline_of(fact, run.view.requests, run.secrets);
-  const Change change = analysis::change_of(fact);
+  const Weight change = decisions::weight_of(fact);
   News news{{fact.event, told.what, {}}, change, fact.node, entry_in_news(fact)};
   if (in_hidden_block(fact.event, run.secrets)) return news;
   if (!run.only_events && is_left_to_situation(fact, run)) return {};
@@ -145,8 +145,8 @@ News news_of(const sim::Fact& fact, const ToldRun& run) {
   }
   // A class gets the general rule. Where there is none, the reason of this very event has to do.
   news.told.why = words::rule_behind(fact, run.view, run.only_events);
-  const bool has_own_reason = change == Change::kRefusal || change == Change::kSnapshotSent ||
-                              change == Change::kRetry || change == Change::kRequest;
+  const bool has_own_reason = change == Weight::kRefusal || change == Weight::kSnapshotSent ||
+                              change == Weight::kRetry || change == Weight::kRequest;
   if (has_own_reason && !run.only_events) news.told.why = told.reason;
   if (fact.kind == FactKind::kRequest && run.session != nullptr && !run.only_events)
     add_verdict_on_read(*run.session, fact, news.told);
@@ -180,8 +180,8 @@ const sim::Fact* greatest_change(const ToldRun& run, const NewsWanted& wanted) {
 }  // namespace
 
 bool is_news(const sim::Fact& fact) {
-  const Change change = analysis::change_of(fact);
-  return is_notable(change) && change != Change::kLoss;
+  const Weight change = decisions::weight_of(fact);
+  return is_notable(change) && change != Weight::kLoss;
 }
 
 bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view,
@@ -195,12 +195,12 @@ bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view,
   };
   const bool leads = words::is_by_leader(fact, view);
   if (fact.kind == FactKind::kCommit) return leads;
-  const Change change = analysis::change_of(fact);
+  const Weight change = decisions::weight_of(fact);
   if (fact.kind == FactKind::kAppend)
     return leads || (view.leader == raft::kNoNode && none_is_due("append"));
   if (fact.kind == FactKind::kRequest) return fact.client < sim::kFirstWorkloadClient;
-  if (change == Change::kVote) return none_is_due("vote") && none_is_due("pre-vote");
-  if (change == Change::kMembers || change == Change::kCompaction) return leads;
+  if (change == Weight::kVote) return none_is_due("vote") && none_is_due("pre-vote");
+  if (change == Weight::kMembers || change == Weight::kCompaction) return leads;
   return is_major(change) || ends_leadership(fact, milestones);
 }
 
@@ -242,7 +242,7 @@ News news_of_action(const ToldRun& run, const session::RecordedCommand& action) 
 
 bool is_overtaken(const ToldRun& run, const News& news) {
   const sim::Fact* fact = fact_of_event(run, news.told.event, [&news](const sim::Fact& one) {
-    return is_news(one) && analysis::change_of(one) == news.change && one.node == news.node;
+    return is_news(one) && decisions::weight_of(one) == news.change && one.node == news.node;
   });
   return fact != nullptr && is_contradicted(*fact, run.view);
 }

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/presenting/caption.h"
-#include "app/simulation/analysis/changes.h"
+#include "app/simulation/decisions/weight.h"
 
 namespace presenting {
 
@@ -23,7 +23,7 @@ bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view,
 
 struct News {
   scene::Told told{};  // its event is 0 if there is no news
-  analysis::Change change{};
+  decisions::Weight change{};
   raft::NodeId node{};
   raft::Index entry{};  // the one that the node appends or commits; 0: none
 };

@@ -17,9 +17,9 @@ constexpr double kRush = 0.5;
 constexpr double kFirstLook = 0.3;
 
 // Returns the seconds for which playback rests at such a change.
-double rest_at(analysis::Change change) {
-  if (change >= analysis::Change::kAsksAgain) return 0.8;
-  return change >= analysis::Change::kLoss ? 0.45 : 0.2;
+double rest_at(decisions::Weight change) {
+  if (change >= decisions::Weight::kAsksAgain) return 0.8;
+  return change >= decisions::Weight::kLoss ? 0.45 : 0.2;
 }
 
 bool is_earlier(const sim::Position& a, const sim::Position& b) {
@@ -34,8 +34,8 @@ Pace::Pace(const std::deque<sim::Fact>& facts, const sim::Position& from, const 
   // If playback is too long, pause for fewer events. If needed, speed it up to fit in kMost
   // seconds.
   bool much = false;
-  for (const analysis::Change least :
-       {analysis::Change::kArrival, analysis::Change::kLoss, analysis::Change::kVote}) {
+  for (const decisions::Weight least :
+       {decisions::Weight::kArrival, decisions::Weight::kLoss, decisions::Weight::kVote}) {
     lay(facts, from, to, least);
     if (seconds() <= kMost) break;
     much = true;
@@ -62,14 +62,14 @@ Pace::Pace(const std::deque<sim::Fact>& facts, const std::vector<sim::Position>&
 }
 
 void Pace::lay(const std::deque<sim::Fact>& facts, const sim::Position& from,
-               const sim::Position& to, analysis::Change least) {
+               const sim::Position& to, decisions::Weight least) {
   keys_ = {{0, from}};
   stay(kFirstLook);
   std::uint64_t event = from.events;
   for (const sim::Fact& fact : facts) {
     if (fact.event <= event || fact.event > to.events) continue;
     event = fact.event;
-    const analysis::Change change = analysis::change_in(facts, event);
+    const decisions::Weight change = decisions::weight_in(facts, event);
     if (change < least) continue;
     pass({fact.at, event});
     stay(rest_at(change));

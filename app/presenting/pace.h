@@ -5,10 +5,10 @@
 #include <deque>
 #include <vector>
 
-#include "app/simulation/analysis/changes.h"
 #include "app/simulation/cluster/fact.h"
 #include "app/simulation/cluster/time.h"
 #include "app/simulation/cluster/view.h"
+#include "app/simulation/decisions/weight.h"
 
 namespace explain {
 
@@ -40,7 +40,7 @@ class Pace {
     sim::Position at;
   };
   void lay(const std::deque<sim::Fact>& facts, const sim::Position& from, const sim::Position& to,
-           analysis::Change least);
+           decisions::Weight least);
   // Returns when the playback first reaches the position.
   double second_of(const sim::Position& at) const;
   void stay(double seconds);

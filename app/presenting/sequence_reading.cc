@@ -8,7 +8,7 @@
 #include "app/explaining/explain/causes.h"
 #include "app/explaining/trace_run/trace_facts.h"
 #include "app/pictures/desk_picture/sequence.h"
-#include "app/simulation/analysis/changes.h"
+#include "app/simulation/analysis/idle_commands.h"
 #include "app/simulation/session/session.h"
 #include "app/teaching/lesson/cover.h"
 

@@ -3,10 +3,10 @@
 
 #include <set>
 
-#include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/timers.h"
+#include "app/simulation/decisions/weight.h"
 #include "app/simulation/session/session.h"
 #include "tests/claims/untidy.h"
 
@@ -126,7 +126,8 @@ TEST(AnalysisForecasts, AnEventThatChangesANodeIsNotable) {
       const auto before = states(played.view());
       played.step_event();
       const std::uint64_t event = played.position().events;
-      if (is_notable(change_in(played.facts(), event)) || played.command_at(event) != nullptr)
+      if (is_notable(decisions::weight_in(played.facts(), event)) ||
+          played.command_at(event) != nullptr)
         continue;
       ++quiet;
       ASSERT_EQ(states(played.view()), before) << "seed " << seed << ", event " << event;

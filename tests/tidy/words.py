@@ -14,7 +14,8 @@ FOLDERS = ("app/explaining/explain", "app/explaining/trace_run", "app/explaining
            "app/explaining/step", "app/front_ends/window",
            "app/front_ends/web", "app/front_ends/pages",
            "app/teaching/puzzle", "app/teaching/exercises", "app/export/exercise_files.cc", "app/teaching/lesson",
-           "app/classroom", "app/front_ends/desk", "app/simulation/cluster", "app/simulation/scenario")
+           "app/classroom", "app/front_ends/desk", "app/simulation/cluster", "app/simulation/scenario",
+           "app/simulation/decisions")
 CALL = re.compile(r"\b(?:tr|tr_later|phrase)\(")
 # Sentences are made wherever somebody knows what to say. Why a node halts is kept as it is, and is a key.
 SENTENCES = re.compile(r"\bphrase\(")

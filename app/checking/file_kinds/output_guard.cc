@@ -98,8 +98,11 @@ Status guard_output(const Output& output, const std::vector<std::string>& reads)
   const bool foreign = old.kind == FileKind::kDatabase && !is_nodes_database(target);
   if (old.kind != FileKind::kUnknown && old.kind == kind_of_output(output, ending) && !foreign)
     return ok();
-  if (!is_certain(old) && (usual_ending(target) == ending || begins_like(path, ending)))
-    return ok();
+  // A picture can pass only for a format that the program never reads.
+  const bool fits_name =
+      usual_ending(target) == ending &&
+      (old.kind != FileKind::kPicture || kind_by_name(path) == FileKind::kUnknown);
+  if (!is_certain(old) && (fits_name || begins_like(path, ending))) return ok();
   return Error{
       Code::kIo,
       tr("{1}: the output would overwrite {2}; choose a new name that ends in {3}", path,

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "app/simulation/decisions/words.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/teller/commands.h"
 #include "app/simulation/teller/difference.h"
@@ -76,6 +77,7 @@ words::Deed deed_of(const session::Milestone& milestone) {
     case MilestoneKind::kBookmark:
     case MilestoneKind::kViolation:
     case MilestoneKind::kDifference:
+    case MilestoneKind::kRefusal:
       break;
   }
   return {};
@@ -88,6 +90,10 @@ MomentWords moment_words(const session::Milestone& moment) {
     return what.empty() ? MomentWords{moment.text, ""} : MomentWords{what.text(), moment.text};
   }
   if (moment.kind == kViolation) return {words::phrase("A check is violated").text(), moment.text};
+  if (moment.decision) {
+    return {decisions::clause_of(*moment.decision).text(),
+            decisions::values_of(*moment.decision).text()};
+  }
   if (moment.kind == kDifference) {
     const words::Narration told = words::difference_words(moment.node, *moment.difference);
     return {told.what.capitalised().text(), told.reason.text()};

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "app/explaining/explain/moments.h"
-#include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/simulation/decisions/weight.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/teller/commands.h"
 #include "app/simulation/teller/narrate.h"
@@ -23,8 +23,8 @@ scene::Told narration(const std::deque<sim::Fact>& facts, const Words& words_of,
     if (best != nullptr && fact->event != best->event) break;
     if (hides && looked++ > kLooked) break;
     if (hides && hides(*fact)) continue;
-    const analysis::Change change = analysis::change_of(*fact);
-    if (is_notable(change) && (best == nullptr || change > analysis::change_of(*best)))
+    const decisions::Weight change = decisions::weight_of(*fact);
+    if (is_notable(change) && (best == nullptr || change > decisions::weight_of(*best)))
       best = &*fact;
   }
   if (best == nullptr) return {};
@@ -105,7 +105,8 @@ bool lacks_violation(const std::vector<session::Milestone>& milestones, std::siz
 }  // namespace
 
 bool has_tape_mark(session::MilestoneKind kind) {
-  return std::any_of(std::begin(kTapeMarks), std::end(kTapeMarks),
+  return kind == session::MilestoneKind::kRefusal ||
+         std::any_of(std::begin(kTapeMarks), std::end(kTapeMarks),
                      [kind](const auto& mark) { return mark.first == kind; });
 }
 
@@ -132,6 +133,7 @@ void TapeBuilder::update(const std::vector<session::Milestone>& milestones, sim:
       input.bands.push_back({at, at, milestone.term, milestone.node});
       open_ = true;
     }
+    if (milestone.kind == MilestoneKind::kRefusal) input.refusals.push_back(at);
     for (const auto& [kind, mark] : kTapeMarks) {
       if (kind != milestone.kind) continue;
       input.events.push_back(tape_event(milestone, mark));

@@ -107,12 +107,15 @@ void acquit(const Suspect& suspect, why::Answer& answer) {
         phrase("but line {1} is not the cause: without it, the scenario fails in the same way",
                suspect.line));
   why::Chain& chain = answer.chain;
-  for (const why::Link& link : chain.links) {
+  for (why::Link& link : chain.links) {
     if (link.at != suspect.fault.at) continue;
+    link.is_root = false;
     for (const Phrase& principle : link.principles) std::erase(chain.principles, principle);
   }
   std::erase_if(chain.links, [&](const why::Link& link) {
-    return link.at == suspect.fault.at || (link.is_loss && link.root == suspect.fault.at);
+    // The fault may still have led to the other links, although the line would fail without it.
+    return link.is_loss ? link.root == suspect.fault.at
+                        : link.at == suspect.fault.at && !link.has_effect;
   });
   if (!chain.because.empty()) chain.because = why::because_of(chain.links);
 }

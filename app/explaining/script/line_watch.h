@@ -2,11 +2,12 @@
 #pragma once
 
 #include <cstddef>
-#include <string_view>
+#include <map>
+#include <set>
 #include <vector>
 
 #include "app/explaining/script/run.h"
-#include "app/simulation/analysis/biggest_change.h"
+#include "app/simulation/decisions/decision.h"
 
 namespace script {
 
@@ -21,7 +22,7 @@ class LineWatch {
  public:
   // If the coming statement is known, the watch skips what only other statements need.
   explicit LineWatch(const sim::Cluster& cluster, const scenario::Statement* coming = nullptr);
-  void see(const sim::Fact& fact) { changes_.see(fact); }
+  void see(const decisions::Segment& of_event);
   // Returns the result of a line that has just ended well. OpenRequests gives that of a request.
   words::Phrase result(const Line& line, const scenario::Statement& statement,
                        const sim::Cluster& cluster, const Violations& violations) const;
@@ -29,7 +30,17 @@ class LineWatch {
  private:
   words::Phrase result_of_command(const sim::Command& command, const sim::Cluster& cluster) const;
 
-  analysis::ChangeWatch changes_;
+  // Returns the biggest change that is still so: a leader that came and went is not named.
+  words::Phrase change(const sim::Cluster& cluster) const;
+  words::Phrase lost_write(const sim::Cluster& cluster) const;
+
+  std::map<std::pair<raft::NodeId, decisions::ValueKind>, std::uint64_t> before_;
+  raft::Term term_;
+  raft::Index committed_;
+  std::vector<raft::EntryPtr> open_;  // users' writes that were in a log, and were not committed
+  std::set<raft::NodeId> replaced_logs_;  // by a snapshot
+  std::uint64_t answered_ = 0;
+  bool saw_refusal_ = false;
   bool leader_was_cut_off_ = false;
 };
 

@@ -12,10 +12,7 @@
 
 namespace script {
 
-struct LiveText::Parts final : sim::FactSink {
-  void on_fact(const sim::Fact& fact) override {
-    for (Begun& one : begun) one.watch.see(fact);
-  }
+struct LiveText::Parts {
   // Reads the branch's header, commands and marks again. Returns false if they contradict the text.
   bool reread(const session::Recording& recording, const session::Line& branch);
   void start_over(const session::Session& session);
@@ -119,7 +116,9 @@ Result<bool> LiveText::Parts::replay(const session::Line& branch, const sim::Pos
                         [this](std::size_t number, const scenario::Statement& statement) {
                           write(number, statement);
                         });
-    transcriber->world().set_observer(this);
+    transcriber->world().tell_decisions([this](const decisions::Segment& of_event) {
+      for (Begun& one : begun) one.watch.see(of_event);
+    });
     begin_statement(0);
   }
   Result<bool> arrived = transcriber->follow(branch, marks, end, more);

@@ -31,8 +31,11 @@ struct Runner::Parts final : session::Listener {
     return own;
   }
   void on_fact(const sim::Fact& fact) override {
-    if (watch) watch->see(fact);
     if (options.run.listener) options.run.listener->on_fact(fact);
+  }
+  void on_decisions(const decisions::Segment& of_event) override {
+    if (watch) watch->see(of_event);
+    if (options.run.listener) options.run.listener->on_decisions(of_event);
   }
   void on_begin(const scenario::Statement& statement, const sim::Position& at) override {
     if (options.run.listener) options.run.listener->on_begin(statement, at);

@@ -49,6 +49,12 @@ Phrase lines_summary(const Trials& trials) {
   const std::size_t all = trials.without_lines().size();
   const std::size_t tried = all - count_of(trials.without_lines(), TrialEnd::kNotTried);
   if (all == 0) return phrase("There is no command or wait to leave out.");
+  if (tried < all && trials.done(Trials::Only::kLines)) {
+    return phrase(
+        "The scenario is too long to try all {1} lines. The suspects and the last lines were "
+        "tried, and {2} earlier ones were not.",
+        all, all - tried);
+  }
   if (tried < all) return phrase("Lines tried so far: {1} of {2}.", tried, all);
   if (all == 1) return phrase("The scenario ran once more, without one line.");
   return phrase("The scenario ran {1} more times, each without one line.", all);

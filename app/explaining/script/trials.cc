@@ -1,6 +1,7 @@
 #include "app/explaining/script/trials.h"
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -115,6 +116,9 @@ Trials::Trials(std::string text, Options options, Run run, session::Recording re
     if (one.ends_with('\r')) one.remove_suffix(1);
     if (is_worth_leaving_out(one, run_.lines[line - 1])) lines_.push_back({line, std::string(one)});
   }
+  // The last lines come first, because their trials share the most with the run.
+  untried_.resize(lines_.size());
+  std::iota(untried_.begin(), untried_.end(), 0);
   for (std::uint64_t other = 1; seeds_.size() < kOtherSeeds; ++other) {
     if (other != recording_.config.seed) seeds_.push_back({other});
   }
@@ -125,14 +129,24 @@ void Trials::examine(std::vector<std::size_t> faults, std::vector<std::size_t> s
   if (std::exchange(examined_, true)) return;
   faults_ = std::move(faults);
   suspects_ = std::move(suspects);
+  if (!runner_) {
+    std::stable_partition(untried_.begin(), untried_.end(), [this](std::size_t place) {
+      return std::count(suspects_.begin(), suspects_.end(), lines_[place].number) == 0;
+    });
+  }
   if (faults_.size() > 1) follow_ups_.push_back({FollowUp::Kind::kAllFaults});
   if (!suspects_.empty()) follow_ups_.push_back({FollowUp::Kind::kFaultsTogether});
   for (const Cure cure : cures)
     follow_ups_.push_back({.kind = FollowUp::Kind::kCure, .cure = cure});
 }
 
+void Trials::limit_lines() {
+  constexpr std::uint64_t kLeast = 400'000, kWholeRuns = 16;
+  effort_for_lines_ = std::max(kLeast, kWholeRuns * verdict().end.events);
+}
+
 bool Trials::done(Only only) const {
-  const bool has_lines_left = lines_tried_ < lines_.size() || !follow_ups_.empty();
+  const bool has_lines_left = !untried_.empty() || !follow_ups_.empty();
   return core_differs_ || ((only == Only::kSeeds || !has_lines_left) &&
                            (only == Only::kLines || seeds_tried_ == seeds_.size()));
 }
@@ -175,9 +189,8 @@ void Trials::begin_next(Only only) {
     checked_calls_ = 0;
     running_ = Only::kAll;
     runner_.emplace(text_, options_);
-  } else if (only != Only::kSeeds && lines_tried_ < lines_.size()) {
-    // The last lines come first, because their trials share the most with the run.
-    Trial& trial = lines_[lines_.size() - 1 - lines_tried_];
+  } else if (only != Only::kSeeds && !untried_.empty()) {
+    Trial& trial = lines_[untried_.back()];
     LeftOut shorter = without(text_, static_cast<std::size_t>(trial.number));
     orphan_ = shorter.orphan;
     trial.repairs = std::move(shorter.repairs);
@@ -258,13 +271,15 @@ void Trials::conclude() {
     joint_causes_.clear();
   }
   if (core_differs_ || running_ == Only::kAll) return;
-  if (running_ == Only::kLines && lines_tried_ == lines_.size()) return conclude_follow_up(tried);
-  Trial& trial =
-      running_ == Only::kLines ? lines_[lines_.size() - ++lines_tried_] : seeds_[seeds_tried_++];
+  if (running_ == Only::kLines && untried_.empty()) return conclude_follow_up(tried);
+  const std::size_t place = running_ == Only::kLines ? untried_.back() : seeds_tried_++;
+  if (running_ == Only::kLines) untried_.pop_back();
+  if (effort_ > effort_for_lines_) untried_.clear();
+  Trial& trial = (running_ == Only::kLines ? lines_ : seeds_)[place];
   judge_trial(verdict(), tried, trial);
   if (running_ == Only::kLines && trial.end == TrialEnd::kPasses && checks_later_ &&
       can_come_too_early(verdict()))
-    follow_ups_.push_back({FollowUp::Kind::kLaterCheck, lines_.size() - lines_tried_});
+    follow_ups_.push_back({FollowUp::Kind::kLaterCheck, place});
   if (orphan_ == 0 || trial.line != orphan_ || tried.violation) return;
   trial.end = TrialEnd::kFailsOtherwise;
   trial.result = phrase("line {1} needs its request", orphan_);
@@ -296,7 +311,8 @@ void Trials::conclude_follow_up(const Verdict& tried) {
 }
 
 std::optional<std::vector<std::uint64_t>> Trials::passes_without() const {
-  if (core_differs_ || !done(Only::kLines)) return std::nullopt;
+  if (core_differs_ || !done(Only::kLines) || count_of(lines_, TrialEnd::kNotTried) > 0)
+    return std::nullopt;
   std::vector<std::uint64_t> numbers;
   for (const Trial& trial : lines_) {
     const bool passes = trial.end == TrialEnd::kPasses || trial.end == TrialEnd::kTooEarly;

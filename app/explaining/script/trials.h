@@ -56,6 +56,9 @@ class Trials {
                const std::vector<Cure>& cures);
   // For a caller that reads only passes_without(): no trial ends as TrialEnd::kTooEarly.
   void skip_later_checks() { checks_later_ = false; }
+  // Lets the replays without single lines take only a fixed multiple of the run's own effort. The
+  // suspects come first, and the lines beyond that budget are not tried.
+  void limit_lines();
   // Works until `more` returns false. An empty `more` never stops it. Returns done(only).
   bool work(const std::function<bool()>& more = {}, Only only = Only::kAll);
   bool done(Only only = Only::kAll) const;
@@ -103,7 +106,8 @@ class Trials {
   std::function<bool()> patience_;
   std::vector<Trial> lines_, seeds_;
   std::vector<std::size_t> faults_, joint_causes_;
-  std::size_t lines_tried_ = 0, seeds_tried_ = 0;
+  std::vector<std::size_t> untried_;  // places in lines_; the last one is next
+  std::size_t seeds_tried_ = 0;
   std::deque<FollowUp> follow_ups_;
   bool examined_ = false, checks_later_ = true;
   std::vector<std::size_t> suspects_, cleared_;
@@ -113,7 +117,7 @@ class Trials {
   std::size_t orphan_ = 0;     // see LeftOut::orphan
   bool core_repeated_ = false, core_differs_ = false, impatient_ = false;
   std::size_t checked_calls_ = 0;
-  std::uint64_t effort_ = 0;
+  std::uint64_t effort_ = 0, effort_for_lines_ = UINT64_MAX;
 };
 
 }  // namespace script

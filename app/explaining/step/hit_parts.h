@@ -28,7 +28,8 @@ enum StopPlace : std::uint8_t {
 };
 // Appends the hit, unless the last event has it already.
 void add_hit(const Hit& hit, std::vector<Hit>& hits);
-void add_hits(const sim::Fact& fact, std::vector<Hit>& hits);
+// Appends the hits of the event that has ended at `at`.
+void add_hits(const decisions::Segment& of_event, const sim::Position& at, std::vector<Hit>& hits);
 Hit hit_of(const check::Violation& violation);
 // Sorts the hits by their events, and leaves at most one for each event, stop and node.
 std::vector<Hit> in_order(std::vector<Hit> hits);

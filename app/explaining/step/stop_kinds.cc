@@ -1,75 +1,83 @@
-// The kinds of stops, and the facts that hit them.
+// The kinds of stops, and the decisions that hit them.
 #include <algorithm>
 #include <array>
 
 #include "app/explaining/step/hit_parts.h"
 #include "app/simulation/analysis/messages.h"
+#include "app/simulation/decisions/decision.h"
 #include "app/support/words/tr.h"
 
 namespace step {
 namespace {
 
-using sim::Fact;
-using sim::FactKind;
+using decisions::Decision;
+using decisions::ValueKind;
 using words::tr_later;
 
-bool is_core(const Fact& fact, raft::EventKind kind) {
-  return fact.has_core && fact.core.kind == kind;
+// A start and a crash write all values, but change none by a rule of Raft.
+const decisions::Write* change_of(const Decision& d, ValueKind kind) {
+  return d.write_of(ValueKind::kRunning) == nullptr ? d.write_of(kind) : nullptr;
 }
 
-bool becomes(const Fact& fact, raft::Role role) {
-  return fact.kind == FactKind::kRole && fact.role == role;
+template <class Value>
+bool sets(const decisions::Write* write, Value value) {
+  return write != nullptr && write->now == static_cast<std::uint64_t>(value);
 }
 
-bool is_note(const Fact& fact, kv::NoteKind kind) {
-  const auto* const note = std::get_if<kv::Note>(&fact.detail);
-  return note != nullptr && note->kind == kind;
+bool refuses(const Decision& d, ValueKind kind, std::string_view type) {
+  return d.effect().outcome == decisions::Outcome::kRefuses && d.effect().blocks.has_any(kind) &&
+         d.letter.type.ends_with(type);
 }
 
-bool sends_refusal(const Fact& fact, raft::MessageType type) {
-  return fact.kind == FactKind::kSend && fact.content && fact.content->type == type &&
-         fact.content->reject;
+bool removes_entries(const Decision& d) {
+  const auto removes = [](const decisions::Write& write) {
+    return write.value.kind == ValueKind::kLog && write.now < write.indexes.low;
+  };
+  return change_of(d, ValueKind::kLog) != nullptr &&
+         std::any_of(d.writes.begin(), d.writes.end(), removes);
 }
+
+bool places_snapshot(const Decision& d) {
+  return d.rule == decisions::AnyRule(decisions::WorldRule::kPlacesSnapshot);
+}
+
+bool leads(const Decision& d) { return d.seen.role == raft::Role::kLeader; }
 
 // clang-format off
 constexpr std::array<StopKind, kStopKinds> kKinds = {{
     {"append-refused", tr_later("an append is refused"), tr_later("{1} refuses"),
-     [](const Fact& fact) { return is_core(fact, raft::EventKind::kAppendRefused); }},
-    {"entries-removed", tr_later("entries are removed"), tr_later("{1} removes entries"),
-     [](const Fact& fact) { return fact.kind == FactKind::kTruncate; }},
+     [](const Decision& d) { return refuses(d, ValueKind::kLog, "append"); }},
+    {"entries-removed", tr_later("entries are removed"), tr_later("{1} removes entries"), removes_entries},
     {"election", tr_later("an election starts"), tr_later("{1} campaigns"),
-     [](const Fact& fact) { return becomes(fact, raft::Role::kCandidate); }},
+     [](const Decision& d) { return sets(change_of(d, ValueKind::kRole), raft::Role::kCandidate); }},
     {"leader", tr_later("a leader is elected"), tr_later("{1} wins"),
-     [](const Fact& fact) { return becomes(fact, raft::Role::kLeader); }},
-    {"snapshot", tr_later("a snapshot arrives"), tr_later("{1} installs"),
-     [](const Fact& fact) { return is_note(fact, kv::NoteKind::kPlacedSnapshot); }},
+     [](const Decision& d) { return sets(change_of(d, ValueKind::kRole), raft::Role::kLeader); }},
+    {"snapshot", tr_later("a snapshot arrives"), tr_later("{1} installs"), places_snapshot},
     {"vote-refused", tr_later("a vote is refused"), tr_later("{1} refuses a vote"),
-     [](const Fact& fact) { return is_core(fact, raft::EventKind::kVoteRefused); }},
-    {"refusal-sent", tr_later("a refusal is sent"), tr_later("{1} sends a refusal"),
-     [](const Fact& fact) { return sends_refusal(fact, raft::MessageType::kAppendReply) || sends_refusal(fact, raft::MessageType::kVoteReply); }},
+     [](const Decision& d) { return refuses(d, ValueKind::kVote, "vote"); }},
+    {"refusal-sent", tr_later("a refusal is sent"), tr_later("{1} sends a refusal"), nullptr},
     {"term", tr_later("a term rises"), tr_later("{1}'s term rises"),
-     [](const Fact& fact) { return fact.kind == FactKind::kTerm; }},
+     [](const Decision& d) { return change_of(d, ValueKind::kTerm) != nullptr; }},
     {"commit", tr_later("a leader commits"), tr_later("{1} commits"),
-     [](const Fact& fact) { return fact.kind == FactKind::kCommit && fact.role == raft::Role::kLeader; }},
+     [](const Decision& d) { return leads(d) && change_of(d, ValueKind::kCommit) != nullptr; }},
     {"commit-held", tr_later("a leader may not commit"), tr_later("{1} holds back"),
-     [](const Fact& fact) { return is_core(fact, raft::EventKind::kCommitHeld); }},
+     [](const Decision& d) { return leads(d) && d.effect().outcome == decisions::Outcome::kWaits && d.effect().blocks.has_any(ValueKind::kCommit); }},
     {"message-lost", tr_later("a message is lost"), tr_later("lost on the way to {1}"),
-     [](const Fact& fact) { return fact.kind == FactKind::kDrop && !analysis::is_heartbeat_type(fact.message_type); }},
+     [](const Decision& d) { return is_loss(d) && !analysis::is_heartbeat_type(d.letter.type); }},
     {"node-stops", tr_later("a node crashes or halts"), tr_later("{1} stops"),
-     [](const Fact& fact) { return fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt; }},
+     [](const Decision& d) { return sets(d.write_of(ValueKind::kRunning), sim::NodeState::kDown) || sets(d.write_of(ValueKind::kRunning), sim::NodeState::kHalted); }},
     {"apply", tr_later("entries are applied"), tr_later("{1} applies"),
-     [](const Fact& fact) { return fact.kind == FactKind::kApply; }},
-    {"violation", tr_later("a check is violated"), tr_later("a check is violated"),
-     [](const Fact&) { return false; }},
-    {"difference", tr_later("a core differs from Raft's rules"), tr_later("{1} differs"),
-     [](const Fact&) { return false; }},
+     [](const Decision& d) { return change_of(d, ValueKind::kApplied) != nullptr && !places_snapshot(d); }},
+    {"violation", tr_later("a check is violated"), tr_later("a check is violated"), nullptr},
+    {"difference", tr_later("a core differs from Raft's rules"), tr_later("{1} differs"), nullptr},
 }};
 // clang-format on
 
 // A lost message belongs to its receiver, or to its sender if it was meant for a client.
-raft::NodeId node_of(const Fact& fact) {
-  if (fact.kind != FactKind::kDrop) return fact.node;
-  return fact.to.node != raft::kNoNode ? fact.to.node : fact.from.node;
+raft::NodeId node_of(const Decision& decision) {
+  if (!is_loss(decision)) return decision.who.node;
+  return decision.letter.to.node != raft::kNoNode ? decision.letter.to.node
+                                                  : decision.letter.from.node;
 }
 
 static_assert(kKinds[kAppendRefusedStop].name == "append-refused" &&
@@ -87,9 +95,15 @@ void add_hit(const Hit& hit, std::vector<Hit>& hits) {
   hits.push_back(hit);
 }
 
-void add_hits(const Fact& fact, std::vector<Hit>& hits) {
-  for (std::size_t stop = 0; stop < kStopKinds; ++stop) {
-    if (kKinds[stop].matches(fact)) add_hit({{fact.at, fact.event}, stop, node_of(fact)}, hits);
+void add_hits(const decisions::Segment& of_event, const sim::Position& at, std::vector<Hit>& hits) {
+  for (const Decision& decision : of_event.decisions) {
+    for (std::size_t stop = 0; stop < kStopKinds; ++stop) {
+      if (kKinds[stop].matches != nullptr && kKinds[stop].matches(decision))
+        add_hit({at, stop, node_of(decision)}, hits);
+    }
+  }
+  for (const decisions::Sent& sent : of_event.sent) {
+    if (sent.refuser != raft::kNoNode) add_hit({at, kRefusalSentStop, sent.refuser}, hits);
   }
 }
 

@@ -9,8 +9,8 @@
 #include "app/simulation/cluster/time.h"
 #include "raft/types.h"
 
-namespace sim {
-struct Fact;
+namespace decisions {
+struct Decision;
 }
 
 namespace step {
@@ -19,10 +19,9 @@ struct StopKind {
   std::string_view name;  // for the command line
   const char* text;       // in English: "an append is refused"
   const char* mark;       // in English, with the node as {1}: "{1} refuses"
-  bool (*matches)(const sim::Fact& fact);
+  bool (*matches)(const decisions::Decision& decision);  // null if no decision shows it
 };
 inline constexpr std::size_t kStopKinds = 15;
-// No single fact shows these two, so their `matches` is always false.
 inline constexpr std::size_t kViolationStop = 13, kDifferenceStop = 14;
 std::span<const StopKind, kStopKinds> stop_kinds();
 

@@ -83,15 +83,13 @@ bool Hit::counts_for(const Stops& stops) const {
 }
 
 // A copy of the run, with its checks.
-struct HitFinder::Search final : sim::FactSink {
-  void on_fact(const Fact& fact) override { add_hits(fact, *hits); }
-
-  // Runs one event, and adds the hits of its facts and of the predicates.
+struct HitFinder::Search {
+  // Runs one event, and adds the hits of its decisions and of the predicates.
   bool play(const session::Session& session, const std::vector<scenario::Predicate>& predicates,
             std::vector<Hit>& into) {
-    hits = &into;
-    world->set_observer(this);
+    world->record_decisions(true);
     if (!play_next(session, *world)) return false;
+    add_hits(*world->decided(), world->position(), into);
     if (predicates.empty()) return true;
     const sim::ClusterView view = world->cluster().view();
     for (std::size_t i = 0; i < predicates.size(); ++i) {
@@ -104,7 +102,6 @@ struct HitFinder::Search final : sim::FactSink {
 
   std::unique_ptr<session::World> world;
   std::vector<bool> held;  // the predicates that held after the last event
-  std::vector<Hit>* hits = nullptr;
 };
 
 HitFinder::HitFinder() = default;
@@ -289,10 +286,7 @@ std::optional<words::Phrase> run_to_stop(session::Session& session, const Stops&
     for (const Hit& hit : unexplained) {
       if (hit.at.events == event) hits.push_back(hit);
     }
-    any_fact(session, event, [&](const Fact& fact) {
-      add_hits(fact, hits);
-      return false;
-    });
+    if (session.decided() != nullptr) add_hits(*session.decided(), session.position(), hits);
     for (const Hit& hit : hits) {
       if (!hit.counts_for(stops)) continue;
       if (hit.at.events < event && session.seek(session::AtEvent{hit.at.events}))

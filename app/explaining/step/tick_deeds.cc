@@ -52,7 +52,7 @@ class DeedFinder {
       add_stored_and_applied();
     } else if (fell(Aspect::kLast)) {
       const Phrase lost = entry_span_words(now(Aspect::kLast) + 1, was(Aspect::kLast));
-      add(Aspect::kLast, analysis::Change::kOverwrite, deed::loses(lost));
+      add(Aspect::kLast, decisions::Weight::kOverwrite, deed::loses(lost));
     }
     if (runs) add_setbacks();
     return std::move(deeds_);
@@ -68,13 +68,13 @@ class DeedFinder {
   bool fell(Aspect aspect) const { return change_.changed(aspect) && !change_.rose(aspect); }
   bool has_role(sim::RoleName role) const { return change_.after.is(Aspect::kRole, role); }
   Phrase gained(Aspect index) const { return entry_span_words(was(index) + 1, now(index)); }
-  void add(Aspect aspect, analysis::Change weight, words::Deed said) {
+  void add(Aspect aspect, decisions::Weight weight, words::Deed said) {
     deeds_.push_back({weight, std::move(said), {}, change_.node, aspect});
   }
 
   void add_state() {
     // These all weigh the same, so that the latest one is the headline.
-    constexpr analysis::Change kWeight = analysis::Change::kCrash;
+    constexpr decisions::Weight kWeight = decisions::Weight::kCrash;
     if (change_.is_new) return add(Aspect::kState, kWeight, deed::starts());
     if (!change_.changed(Aspect::kState)) return;
     switch (static_cast<sim::NodeState>(now(Aspect::kState))) {
@@ -97,17 +97,17 @@ class DeedFinder {
     if (!change_.changed(Aspect::kRole) && !campaigns_again) return;
     const bool led = change_.before.is(Aspect::kRole, RoleName::kLeader);
     if (has_role(RoleName::kLeader)) {
-      add(Aspect::kRole, analysis::Change::kLeader, deed::leads({now(Aspect::kTerm)}));
+      add(Aspect::kRole, decisions::Weight::kLeader, deed::leads({now(Aspect::kTerm)}));
     } else if (has_role(RoleName::kCandidate)) {
-      add(Aspect::kRole, analysis::Change::kElection, deed::starts_election(false));
+      add(Aspect::kRole, decisions::Weight::kElection, deed::starts_election(false));
     } else if (has_role(RoleName::kPreCandidate)) {
-      add(Aspect::kRole, analysis::Change::kPreVote, deed::starts_election(true));
+      add(Aspect::kRole, decisions::Weight::kPreVote, deed::starts_election(true));
     } else if (led) {
-      add(Aspect::kRole, analysis::Change::kResigns, deed::steps_down());
+      add(Aspect::kRole, decisions::Weight::kResigns, deed::steps_down());
     } else if (has_role(RoleName::kFollower)) {
-      add(Aspect::kRole, analysis::Change::kFollows, deed::follows({}));
+      add(Aspect::kRole, decisions::Weight::kFollows, deed::follows({}));
     } else if (has_role(RoleName::kLearner)) {
-      add(Aspect::kRole, analysis::Change::kFollows, deed::becomes_learner());
+      add(Aspect::kRole, decisions::Weight::kFollows, deed::becomes_learner());
     }
   }
 
@@ -115,10 +115,10 @@ class DeedFinder {
     const std::uint64_t term = now(Aspect::kTerm);
     const raft::NodeId vote{now(Aspect::kVote)};
     const bool is_new_term = change_.rose(Aspect::kTerm);
-    if (is_new_term) add(Aspect::kTerm, analysis::Change::kTerm, deed::enters_term({term}));
+    if (is_new_term) add(Aspect::kTerm, decisions::Weight::kTerm, deed::enters_term({term}));
     if (vote != raft::kNoNode && vote != change_.node &&
         (is_new_term || change_.changed(Aspect::kVote)))
-      add(Aspect::kVote, analysis::Change::kVote,
+      add(Aspect::kVote, decisions::Weight::kVote,
           deed::votes(words::named_nodes({vote}), true, false));
   }
 
@@ -126,9 +126,9 @@ class DeedFinder {
     if (!change_.rose(Aspect::kSnapshot)) return;
     const std::uint64_t index = now(Aspect::kSnapshot);
     if (index <= was(Aspect::kCommit)) {
-      return add(Aspect::kSnapshot, analysis::Change::kCompaction, deed::compacts({index}));
+      return add(Aspect::kSnapshot, decisions::Weight::kCompaction, deed::compacts({index}));
     }
-    add(Aspect::kSnapshot, analysis::Change::kSnapshotInstalled, deed::installs_snapshot({index}));
+    add(Aspect::kSnapshot, decisions::Weight::kSnapshotInstalled, deed::installs_snapshot({index}));
   }
 
   void add_log() {
@@ -141,13 +141,13 @@ class DeedFinder {
     const std::string put = all.size() == 1 ? short_put_label(*added->after) : "";
     const Phrase what = put.empty() ? entry_span_words(all.front().index, all.back().index)
                                     : phrase("{1} as entry {2}", put, added->index);
-    add(Aspect::kLast, analysis::Change::kLog, deed::appends(what));
+    add(Aspect::kLast, decisions::Weight::kLog, deed::appends(what));
   }
 
   void add_removal(const analysis::EntryChange& first, std::uint64_t last) {
     const std::string put = first.index == last ? short_put_label(*first.before) : "";
     const Phrase what = put.empty() ? entry_span_words(first.index, last) : Phrase::as_is(put);
-    add(Aspect::kLast, analysis::Change::kOverwrite, deed::removes(what));
+    add(Aspect::kLast, decisions::Weight::kOverwrite, deed::removes(what));
     // A trace may leave out the terms of entries.
     if (first.after == nullptr || first.before->term.value == 0 || first.after->term.value == 0)
       return;
@@ -159,12 +159,12 @@ class DeedFinder {
     if (!change_.rose(Aspect::kCommit)) return;
     const Phrase what = gained(Aspect::kCommit);
     if (has_role(sim::RoleName::kLeader))
-      return add(Aspect::kCommit, analysis::Change::kLeaderCommits, deed::commits(what));
+      return add(Aspect::kCommit, decisions::Weight::kLeaderCommits, deed::commits(what));
     // The other deeds imply it, or say more.
     if (!change_.entries.empty() || change_.rose(Aspect::kApplied) ||
         change_.rose(Aspect::kSnapshot))
       return;
-    add(Aspect::kCommit, analysis::Change::kApply, deed::learns_commit(what));
+    add(Aspect::kCommit, decisions::Weight::kApply, deed::learns_commit(what));
   }
 
   void add_stored_and_applied() {
@@ -174,19 +174,19 @@ class DeedFinder {
                                                  : gained(index);
     };
     if (change_.rose(Aspect::kStored))
-      add(Aspect::kStored, analysis::Change::kArrival,
+      add(Aspect::kStored, decisions::Weight::kArrival,
           deed::stores(covered(Aspect::kStored), change_.disk_lies));
     if (change_.rose(Aspect::kApplied))
-      add(Aspect::kApplied, analysis::Change::kApply, deed::applies(covered(Aspect::kApplied)));
+      add(Aspect::kApplied, decisions::Weight::kApply, deed::applies(covered(Aspect::kApplied)));
   }
 
   // Only a faulty core does this.
   void add_setbacks() {
     if (fell(Aspect::kTerm)) {
-      add(Aspect::kTerm, analysis::Change::kDifference, deed::lowers_term({now(Aspect::kTerm)}));
+      add(Aspect::kTerm, decisions::Weight::kDifference, deed::lowers_term({now(Aspect::kTerm)}));
     }
     if (fell(Aspect::kCommit)) {
-      add(Aspect::kCommit, analysis::Change::kDifference,
+      add(Aspect::kCommit, decisions::Weight::kDifference,
           deed::lowers_commit({now(Aspect::kCommit)}));
     }
   }
@@ -206,7 +206,7 @@ Phrase answered_request_words(const sim::RequestView& request, std::size_t line)
 std::vector<Deed> deeds_of(const analysis::NodeChange& change) { return DeedFinder(change).find(); }
 
 Deed deed_of(const SentEntries& sent) {
-  return {analysis::Change::kNothing,
+  return {decisions::Weight::kNothing,
           deed::sends(entry_span_words(sent.first, sent.last), words::named_nodes(sent.to)),
           {},
           sent.from};
@@ -214,11 +214,11 @@ Deed deed_of(const SentEntries& sent) {
 
 std::optional<Deed> deed_beside_aspects(const sim::Fact& fact) {
   const raft::Event& event = fact.core;
-  const analysis::Change change = analysis::change_of(fact);
+  const decisions::Weight change = decisions::weight_of(fact);
   if (fact.kind == sim::FactKind::kSend && fact.message_type.starts_with("snapshot") &&
       !analysis::is_reply_type(fact.message_type) && fact.chunk <= 1 &&
       fact.to.node != raft::kNoNode)
-    return Deed{analysis::Change::kSnapshotSent, deed::sends_snapshot(fact.to.node),
+    return Deed{decisions::Weight::kSnapshotSent, deed::sends_snapshot(fact.to.node),
                 words::snapshot_reason(), fact.from.node};
   if (fact.kind == sim::FactKind::kConfig)
     return Deed{change, deed::has_members(fact.config), {}, fact.node};
@@ -233,7 +233,7 @@ std::optional<Deed> deed_beside_aspects(const sim::Fact& fact) {
 
 Deed answer_deed(raft::NodeId node, const sim::RequestView& request, bool refuses,
                  std::size_t line) {
-  return {analysis::Change::kRequest,
+  return {decisions::Weight::kRequest,
           deed::answers(answered_request_words(request, line), refuses),
           {},
           node};

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/explaining/step/tick.h"
-#include "app/simulation/analysis/changes.h"
+#include "app/simulation/decisions/weight.h"
 #include "app/simulation/teller/deeds.h"
 
 namespace step {
@@ -14,7 +14,7 @@ namespace step {
 // One thing that a node does in an event.
 struct Deed {
   // The headline names the deed of the greatest change.
-  analysis::Change weight{};
+  decisions::Weight weight{};
   words::Deed said{};
   words::Phrase why{};  // a whole sentence; may be empty
   raft::NodeId node{};

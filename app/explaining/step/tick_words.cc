@@ -91,7 +91,7 @@ bool is_wholly_reported(const TickAccount& tick) {
 
 bool interrupts_spans(const Deed& deed) {
   return deed.aspect == Aspect::kVote ||
-         (deed.aspect && deed.weight > analysis::Change::kLeaderCommits);
+         (deed.aspect && deed.weight > decisions::Weight::kLeaderCommits);
 }
 
 // A node that commits entry 2 and then entry 3 "commits entries 2 to 3" in the tick. That holds

@@ -161,6 +161,8 @@ void TraceRun::State::find_milestones() {
     if (records[i].role) role = fact.role;
     fact.role = role;
     finder.see(fact);
+    if (decisions::shown_by(fact).refuses)
+      finder.see_refusals(decisions_of(decisions::only(i + 1)));
   }
   for (const check::Violation& violation : report.violations) finder.see(violation);
   milestones = finder.list();

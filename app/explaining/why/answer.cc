@@ -219,12 +219,14 @@ void leave_out_repeats(Answer& answer) {
       return cause.fact != 0 && cause.fact == link.fact;
     };
     const auto still_lasts = [&link](const Suspect& one) {
-      return one.at == link.root && !one.obstacles.empty();
+      return one.at == link.root.value_or(link.at) && !one.obstacles.empty();
     };
+    const bool names_obstacle =
+        std::any_of(chain.suspects.begin(), chain.suspects.end(), still_lasts);
     const bool is_told =
         link.is_loss
-            ? std::any_of(chain.suspects.begin(), chain.suspects.end(), still_lasts)
-            : link.is_usual ||
+            ? names_obstacle || answer.difference
+            : link.is_usual || (names_obstacle && answer.counts_majority) ||
                   (!has_root && std::any_of(answer.events.begin(), answer.events.end(), is_it));
     link.is_told = !answer.reason.empty() && is_told;
   }

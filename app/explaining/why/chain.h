@@ -27,8 +27,9 @@ struct Link {
   std::size_t line = 0;    // of that command in a scenario; 0: not known
   // Its part in the chain's sentence.
   bool is_root = false, decides = false, is_second = false, is_head = false;
-  bool is_loss = false, is_usual = false;
-  bool is_told = false;  // the answer's reason says the same
+  bool is_loss = false, is_refusal = false, is_usual = false;
+  bool has_effect = false;  // it has led to another link that is no loss
+  bool is_told = false;     // the answer's reason says the same
   std::vector<words::Phrase> principles{};
   std::optional<sim::Position> root{};  // of a loss: the command behind it
 };

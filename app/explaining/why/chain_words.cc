@@ -66,7 +66,9 @@ Link link_of(const Chosen& chosen, const Ranking& ranking, const Past& past) {
           &main == ranking.second,
           &main == ranking.head,
           is_loss(main),
+          main.rank() == decisions::Rank::kRefusal,
           main.is_usual() || main.rank() <= decisions::Rank::kStep,
+          chosen.has_effect,
           false,
           principles_of(chosen),
           is_loss(main) ? fault_behind(main, past) : std::nullopt};
@@ -78,8 +80,16 @@ Phrase entry_name(const raft::Entry& entry) {
 
 Phrase unasked_words(const Lack& lack) {
   if (lack.of == ValueKind::kKey) return phrase("no request so far would give the key that value");
-  if (lack.of == ValueKind::kMembers)
-    return phrase("nobody has asked for such a change of members");
+  if (lack.of == ValueKind::kMembers) {
+    return lack.entry ? phrase("nobody has asked for a change of members after {1}",
+                               entry_name(*lack.entry))
+                      : phrase("nobody has asked for a change of members");
+  }
+  if (lack.of == ValueKind::kCut) return phrase("no command has cut a link of {1}", lack.node);
+  if (lack.of == ValueKind::kRunning)
+    return phrase("nothing has stopped {1} since it started", lack.node);
+  if (lack.of == ValueKind::kMessage)
+    return phrase("nothing is in the way of such a message, and no more of them are under way");
   if (lack.of == ValueKind::kFirst) return phrase("no leader has proposed such a compaction");
   return lack.of == ValueKind::kLog ? phrase("no leader has appended such an entry") : Phrase();
 }
@@ -99,6 +109,7 @@ Phrase lack_words(const Lack& lack, const sim::ClusterView& view) {
     return phrase("{1}'s log begins at {2}, and {3}'s ends at {4}", lack.node, node->first,
                   lack.peer, receiver->last);
   }
+  if (lack.of == kStored) return phrase("{1}'s disk has not finished its write", lack.node);
   if (!lack.entry) return {};
   const Phrase entry = entry_name(*lack.entry);
   if (lack.of == kLog) return phrase("{1} lacks {2}", lack.node, entry);
@@ -108,14 +119,31 @@ Phrase lack_words(const Lack& lack, const sim::ClusterView& view) {
   return phrase("{1} has not applied {2}", lack.node, entry);
 }
 
+Phrase majority_principle() {
+  return phrase(
+      "a commit and an election each need more than half of all voters, and not only of those "
+      "that can be reached (§5.2)");
+}
+
 // What a value comes from, in general.
 Phrase principle_behind(const Lack& lack) {
   using enum ValueKind;
   if (lack.kind == Lack::Kind::kOnItsWay) return {};
-  if (lack.of == kMatch || lack.of == kVote) {
+  if (lack.of == kMatch || lack.of == kVote) return majority_principle();
+  if (lack.of == kLog && lack.kind == Lack::Kind::kValue) {
     return phrase(
-        "a commit and an election each need more than half of all voters, and not only of those "
-        "that can be reached (§5.2)");
+        "only a leader sends entries; it commits and answers once a majority has them, and does "
+        "not wait for the rest (§5.3)");
+  }
+  if (lack.of == kMessage) {
+    return phrase(
+        "only a leader sends appends and heartbeats, only a candidate asks for votes, and a "
+        "follower only answers (figure 2)");
+  }
+  if (lack.of == kRunning) {
+    return phrase(
+        "a node halts only if its disk fails, or if it would otherwise contradict what is "
+        "committed");
   }
   if (lack.of == kMembers) {
     return phrase(
@@ -204,6 +232,11 @@ std::vector<std::string> remedies_of(const Ranking& ranking, const Walk& walk) {
   return names;
 }
 
+bool refusal_decides(const Chain& chain) {
+  return std::any_of(chain.links.begin(), chain.links.end(),
+                     [](const Link& link) { return link.decides && link.is_refusal; });
+}
+
 }  // namespace
 
 Phrase because_of(const std::vector<Link>& links) {
@@ -218,8 +251,9 @@ Phrase because_of(const std::vector<Link>& links) {
   if (second != nullptr && (second->is_told || second == head || second == root)) second = nullptr;
   if (deciding == nullptr || deciding->is_told) return second != nullptr ? second->text : Phrase();
   Phrase text = deciding->text;
-  if (root != nullptr && root != deciding) text = phrase("after “{1}”, {2}", root->command, text);
-  if (head != nullptr && head != deciding) text = phrase("{1}; then {2}", text, head->text);
+  // A link that stands for several decisions has the place of the first, so the order may differ.
+  if (root != nullptr && root < deciding) text = phrase("after “{1}”, {2}", root->command, text);
+  if (head != nullptr && deciding < head) text = phrase("{1}; then {2}", text, head->text);
   return second != nullptr ? phrase("{1}; also, {2}", text, second->text) : text;
 }
 
@@ -259,12 +293,19 @@ Chain chain_of(Walk& walk, bool keeps_rules) {
   const Decision* deciding = ranking.deciding;
   if (deciding != nullptr && (walk.lacks().empty() || ranking.is_notable)) recall(deciding);
   recall(ranking.second);
-  if (!walk.lacks().empty()) add_once(chain.principles, principle_behind(walk.lacks().front()));
+  if (!walk.lacks().empty() &&
+      (walk.lacks().front().of != ValueKind::kTimer || chain.principles.empty()))
+    add_once(chain.principles, principle_behind(walk.lacks().front()));
   for (const Decision* decision : ranking.by_weight) {
-    if (decision->nuance() != nullptr && decision->rank() != decisions::Rank::kFault)
+    if (decision->nuance() != nullptr && !decision->command &&
+        decision->rank() != decisions::Rank::kFault)
       recall(decision);
   }
-  for (const Lack& lack : walk.lacks()) add_once(chain.principles, principle_behind(lack));
+  for (const Lack& lack : walk.lacks()) {
+    // That a timer has not fired matters only if nothing else is in the way.
+    if (lack.of != ValueKind::kTimer || chain.principles.empty())
+      add_once(chain.principles, principle_behind(lack));
+  }
   if (ranking.head != nullptr && !ranking.head->is_usual()) recall(ranking.head);
   for (const Decision* decision : ranking.by_weight) {
     if (chain.principles.empty() && decision->rank() != decisions::Rank::kFault) recall(decision);
@@ -273,6 +314,22 @@ Chain chain_of(Walk& walk, bool keeps_rules) {
   if (deciding != nullptr && ranking.is_notable)
     chain.difference = decisions::difference_of(*ranking.deciding);
   return chain;
+}
+
+void recall_last_command(const Past& past, Chain& chain) {
+  if (refusal_decides(chain)) return;
+  const Decision* last = past.reader().latest(
+      past.now(), {.rank = decisions::Rank::kStep},
+      [](const Decision& one) { return one.command && one.nuance() != nullptr; });
+  if (last != nullptr) add_once(chain.principles, decisions::principle_of(*last));
+}
+
+void recall_majority(Chain& chain) {
+  std::vector<Phrase>& all = chain.principles;
+  if (refusal_decides(chain) || std::count(all.begin(), all.end(), majority_principle()) > 0)
+    return;
+  all.insert(all.begin(), majority_principle());
+  if (all.size() > 3) all.erase(all.begin() + 2);
 }
 
 }  // namespace why

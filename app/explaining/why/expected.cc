@@ -153,10 +153,7 @@ class PartWalk {
     return {};
   }
   Choice operator()(const scenario::PeersAre& p) const {
-    for (const NodeView& other : view_.nodes) {
-      walk_.from_value({kCut, p.node.value, other.id.value});
-      walk_.from_value({kCut, other.id.value, p.node.value});
-    }
+    walk_.lacks_cut(p.node);
     return {};
   }
   Choice operator()(const scenario::VotersAre&) const {
@@ -202,7 +199,8 @@ class PartWalk {
     return {};
   }
   Choice running(NodeId node) const {
-    walk_.from_value({kRunning, node.value});
+    if (view_.node(node) == nullptr) return members(view_.leader);
+    walk_.lacks_stop(node);
     return {};
   }
   Choice members(NodeId node) const {
@@ -304,13 +302,16 @@ Answer answer_about_part(session::Session& session, const explain::LinePart& par
   const std::optional<Question> question =
       std::visit(PartWalk(walk, part.wanted), part.predicate.what);
   Chain chain = chain_of(walk, has_principles(session));
+  if (has_principles(session)) recall_last_command(walk.past(), chain);
   Result<Answer> present = question ? answer_without_chain(session, *question, raft::MistakeSet{})
                                     : Result<Answer>(Answer{});
   Answer found = present && present->holds ? *std::move(present) : Answer{};
   found.chain = std::move(chain);
+  if (found.counts_majority && has_principles(session)) recall_majority(found.chain);
   // The reason says how far the entry has come. Only its part in the expected value is news.
   const bool names_source =
       !walk.lacks().empty() && walk.lacks().front().entry &&
+      walk.lacks().front().kind == Lack::Kind::kValue &&
       decisions::kinds(kKey, kMembers, kFirst).has_any(walk.lacks().front().of);
   if (!found.reason.empty()) found.chain.lacks.resize(names_source ? 1 : 0);
   leave_out_repeats(found);

@@ -102,14 +102,32 @@ void Walk::awaits(sim::Endpoint from, sim::Endpoint to, std::uint64_t since) {
     if (!is_now || message.from != from || message.to != to) continue;
     const Written delay = past_.last_write({kMessage, 0, message.id});
     reach(here(delay.by));
-    if (is_blocked || delay) continue;
+    if (is_blocked || delay || message.unwritten) continue;
     lacks_.push_back({Lack::Kind::kOnItsWay, kMessage, from.node, to.node});
     return;
   }
 }
 
 void Walk::lacks_message(sim::Endpoint from, sim::Endpoint to) {
-  reach_obstacles(past_, from, to, 0, here(nullptr));
+  if (!reach_obstacles(past_, from, to, 0, here(nullptr)))
+    lacks_.push_back({Lack::Kind::kUnasked, kMessage});
+}
+
+void Walk::lacks_cut(raft::NodeId node) {
+  const std::size_t known = found_.size();
+  for (const sim::NodeView& other : view_.nodes) {
+    from_value({kCut, node.value, other.id.value});
+    from_value({kCut, other.id.value, node.value});
+  }
+  if (found_.size() == known) lacks_.push_back({Lack::Kind::kUnasked, kCut, node});
+}
+
+void Walk::lacks_stop(raft::NodeId node) {
+  const Written start = past_.last_write({kRunning, node.value});
+  if (start.event() > 0 || !past_.runs(node)) from_value({kRunning, node.value});
+  if (!past_.runs(node)) return;
+  lacks_.push_back({Lack::Kind::kUnasked, kRunning, node});
+  reach_blockers(kStored, node, start.event());
 }
 
 void Walk::lacks_disk(raft::NodeId node, std::uint64_t since) {
@@ -157,6 +175,9 @@ void Walk::lacks_in_log(raft::NodeId node, EntryId entry) {
     lacks_.push_back({Lack::Kind::kValue, kLog, node, source, at_leader.entry});
     const std::uint64_t since = at_leader.by->id.event;
     reach({at_leader.by, here(nullptr, 2).distance, nullptr, kLog, index});
+    // The leader may have gone on without this node.
+    reach({past_.reaching(kCommit, source, index).by, here(nullptr, 2).distance, nullptr, kCommit,
+           index});
     if (!raft::is_member(decisions::members_in(past_.number(kMembers, source)), node))
       reach_value(past_, {kMembers, source.value}, here(nullptr));
     reach_blockers(kLog, node, since);
@@ -325,7 +346,7 @@ void Walk::lacks_members(raft::NodeId node) {
       kLog, {}, [](const raft::Entry& entry) { return entry.type != raft::EntryType::kNormal; });
   const bool is_refused = reach_blockers(kMembers, {}, 0);
   if (lacks_effect(kMembers, node, source)) return;
-  if (!is_refused) lacks_.push_back({Lack::Kind::kUnasked, kMembers, node});
+  if (!is_refused) lacks_.push_back({Lack::Kind::kUnasked, kMembers, node, {}, source.entry});
   if (source.entry) from_value({kMembers, node.value}, 1);
 }
 

@@ -20,7 +20,8 @@ constexpr int kLeastPoints = -1;
 constexpr int kForSource =
     5;  // the least for the rule that the value in question usually comes from
 constexpr int kForSameRule = 3;  // a link loses these for each chosen link of the same rule
-constexpr int kForCalmTime = 4;  // and these if it comes before the first fault
+constexpr int kForCalmTime =
+    4;  // and these if it is of the first election, or before the first fault
 
 struct Candidate {
   Chosen link;
@@ -28,6 +29,14 @@ struct Candidate {
   int distance = 0;
   std::vector<const Decision*> members{};
 };
+
+bool is_of_first_election(const Decision& decision) {
+  if (decision.command) return decision.id.event == 1 && decision.rank() == Rank::kStep;
+  return decision.write_of(ValueKind::kRole) != nullptr
+             ? decision.seen.term.value <= 1 && decision.seen.role != raft::Role::kLeader &&
+                   decision.seen.last.value == 0
+             : decision.write_of(ValueKind::kTerm) != nullptr && decision.seen.term.value == 0;
+}
 
 // A loss says little beside the fault behind it.
 int points_of(const Found& found, std::uint64_t first_fault) {
@@ -37,7 +46,8 @@ int points_of(const Found& found, std::uint64_t first_fault) {
                         : decision.rank();
   const bool is_source =
       found.distance <= 1 && decision.effect().usual_source_of.has_any(found.kind);
-  const bool is_calm = decision.id.event < first_fault && rank <= Rank::kTurn && found.distance > 2;
+  const bool is_calm = (decision.id.event < first_fault || is_of_first_election(decision)) &&
+                       rank <= Rank::kTurn && found.distance > 2;
   const bool blocks = found.is_in_the_way && rank >= Rank::kSetback;
   const int points =
       blocks ? kInTheWay
@@ -216,8 +226,10 @@ Ranking rank(const std::vector<Found>& found, const Past& past) {
   ranking.is_notable = !is_loss(*ranking.deciding) &&
                        deciding->points >= kPoints.at(static_cast<std::size_t>(Rank::kStep)) + 1;
   const Decision* repair =
-      root != nullptr ? repair_of(root->link, past, (head ? head : deciding)->link.main->id)
-                      : nullptr;
+      root == nullptr
+          ? nullptr
+          : repair_of(root->link, past,
+                      root == deciding ? past.now() : (head ? head : deciding)->link.main->id);
   const auto has_event = [](const Decision* decision) {
     return [decision](const Candidate* link) {
       return link->link.main->id.event == decision->id.event;
@@ -245,11 +257,16 @@ Ranking rank(const std::vector<Found>& found, const Past& past) {
   }
   for (const Candidate* link : chosen) {
     ranking.links.push_back(link->link);
+    ranking.links.back().has_effect =
+        std::any_of(chosen.begin(), chosen.end(), [&](const Candidate* other) {
+          return other != link && is_rule(*other) && leads_to(*link, *other, effects);
+        });
     ranking.by_weight.push_back(link->link.main);
   }
   if (repair != nullptr && std::none_of(chosen.begin(), chosen.end(), has_event(repair))) {
     const Decision* command = past.reader().at({repair->id.event, 0});
     ranking.links.push_back({repair, nullptr, command->command ? command : nullptr});
+    if (root == deciding) ranking.head = repair;
   }
   std::sort(ranking.links.begin(), ranking.links.end(),
             [](const Chosen& a, const Chosen& b) { return a.main->id < b.main->id; });

@@ -13,6 +13,7 @@ struct Chosen {
   const Decision* before = nullptr;     // of the same node and event, if that adds something
   const Decision* command = nullptr;    // of the same event; may be `main` itself
   std::vector<sim::Endpoint> others{};  // have decided the same as `main`
+  bool has_effect = false;              // it has led to another link that is no loss
 };
 
 struct Ranking {

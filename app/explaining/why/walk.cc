@@ -133,14 +133,18 @@ void Walk::from_surplus(ValueKind kind, raft::NodeId node, decisions::Span surpl
   }
 }
 
-void Walk::from_snapshot(raft::NodeId from, raft::NodeId to) {
-  const Written sent = past_.last_write({kSnapshot, from.value, to.value});
-  if (!sent) return;
-  from_decision(sent.by);
+void Walk::reach_snapshot(const Past& past, raft::NodeId from, raft::NodeId to, Found step) {
+  step.decision = past.last_write({kSnapshot, from.value, to.value}).by;
+  if (step.decision == nullptr) return;
+  reach(step);
   // The receiver has missed entries before they were compacted.
-  const Past then = past_.before(*sent.by);
+  const Past then = past.before(*step.decision);
   reach_obstacles(then, {from}, {to}, then.last_change({kLog, to.value}).event(),
-                  {nullptr, 1, sent.by});
+                  {nullptr, step.distance + 1, step.decision});
+}
+
+void Walk::from_snapshot(raft::NodeId from, raft::NodeId to) {
+  reach_snapshot(past_, from, to, {.kind = kSnapshot});
 }
 
 void Walk::from_decision(const Decision* decision, int distance) {
@@ -175,7 +179,12 @@ bool Walk::reach_obstacles(const Past& past, sim::Endpoint from, sim::Endpoint t
     const Value link{kind, end_number(from), end_number(to)};
     // A preset such as `network lan` is no fault by itself.
     const Written set = past.last_write(link);
-    if (set && set.by->rank() != decisions::Rank::kStep) reach_fault(link, is_set);
+    if (kind == kQuality && set && set.by->rank() == decisions::Rank::kTurn) {
+      if (set.event() >= since)
+        reach({past.before(*set.by).last_write(link).by, step.distance + 1, step.effect, kind});
+    } else if (set && set.by->rank() != decisions::Rank::kStep) {
+      reach_fault(link, is_set);
+    }
   }
   for (const raft::NodeId end : {from.node, to.node}) {
     if (end != raft::kNoNode) reach_fault({kRunning, end.value}, is_set);
@@ -362,6 +371,11 @@ void Walk::follow_causes(const Found& found) {
                                   decision.write_of(found.kind)))
     follow_letter(found);
   for (const Value& value : decision.reads()) follow_read(found, value);
+  // A snapshot comes in many messages, and only the first has a decision behind it.
+  if (decision.effect().writes.has_any(kFirst) && decision.peer != raft::kNoNode &&
+      decision.write_of(kLog) != nullptr)
+    reach_snapshot(past_.before(decision), decision.peer, decision.who.node,
+                   {nullptr, found.distance + 1, &decision, kSnapshot});
   for (const Decision* set :
        past_.before(decision).settings(decision.who.node, decision.effect().options))
     reach({set, found.distance + 1, &decision, kOption});

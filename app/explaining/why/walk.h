@@ -70,6 +70,8 @@ class Walk {
   void lacks_term(raft::NodeId node);
   void lacks_vote(raft::NodeId node, raft::NodeId candidate);
   void lacks_answer(const sim::RequestView& request);
+  void lacks_cut(raft::NodeId node);
+  void lacks_stop(raft::NodeId node);
   void lacks_message(sim::Endpoint from, sim::Endpoint to);
   // From now on, the questions are about the moment just before this decision.
   void go_before(const Decision& decision) {
@@ -101,6 +103,7 @@ class Walk {
   // Reaches what has been in the way of messages since that event. Returns false if nothing has.
   bool reach_obstacles(const Past& past, sim::Endpoint from, sim::Endpoint to, std::uint64_t since,
                        Found step);
+  void reach_snapshot(const Past& past, raft::NodeId from, raft::NodeId to, Found step);
   bool reach_stop(const Past& past, raft::NodeId node, Found step);
 
   // --- missing.cc

@@ -173,6 +173,7 @@ Result<Exit> why_failed(const Arguments& arguments, const std::string& out) {
   Interrupt interrupt;
   script::Trials trials(text, options, runner.run(), runner.session()->recording(),
                         [&interrupt] { return !interrupt.came(); });
+  trials.limit_lines();
   put_to_trial(explanation, trials);
   try_for_a_while(trials, script::Trials::Only::kLines, interrupt);
   judge_suspects(explanation, trials);

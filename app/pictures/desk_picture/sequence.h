@@ -27,6 +27,7 @@ struct SequenceInput {
   const std::vector<std::uint64_t>* lit = nullptr;
   std::function<words::Phrase(const sim::Fact&)> words{};  // optional; for the selected fact
   std::function<bool(const sim::Fact&)> hides{};           // as in SequenceSource
+  bool (*is_notable)(const sim::Fact&) = nullptr;          // of the notes, `all` marks only these
 };
 
 // For each picture: update the model, call lay_out(), move the frame if needed, and call draw().

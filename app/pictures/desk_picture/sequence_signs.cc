@@ -6,7 +6,6 @@
 
 #include "app/pictures/desk_picture/fact_sign.h"
 #include "app/pictures/desk_picture/sequence_parts.h"
-#include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/support/words/tr.h"
 
@@ -90,10 +89,10 @@ void draw_stop_caption(const SequenceCanvas& c, const SequencePlan::Caption& cap
   c.pen.list.text(caption.box.x + caption.box.w / 2, caption.box.y + 12, caption.text, style);
 }
 
-bool is_minor_event(const sim::Fact& fact) {
+bool is_minor_event(const sim::Fact& fact, const SequenceInput& in) {
   using sim::FactKind;
   if (fact.kind == FactKind::kDurable) return fact.core.index.value != 0;
-  if (fact.kind == FactKind::kNote) return analysis::is_notable(analysis::change_of(fact));
+  if (fact.kind == FactKind::kNote) return in.is_notable != nullptr && in.is_notable(fact);
   return fact.kind == FactKind::kConfig || fact.kind == FactKind::kCommit;
 }
 
@@ -108,7 +107,7 @@ void draw_minor_events(const SequenceCanvas& c) {
   c.pen.list.push_alpha(0.55F);
   for (; fact != facts.end() && fact->at <= c.to; ++fact) {
     const std::optional<float> y = c.plan.y_of({fact->node, 0});
-    if (!y || !is_minor_event(*fact) || (c.in.hides && c.in.hides(*fact))) continue;
+    if (!y || !is_minor_event(*fact, c.in) || (c.in.hides && c.in.hides(*fact))) continue;
     const Point at{c.x_of(key_of_fact(fact->id), fact->at),
                    *y + (fact->kind == sim::FactKind::kDurable ? 11.0F : -11.0F)};
     const Box box{at.x - 5, at.y - 4, 10, 8};

@@ -208,6 +208,17 @@ void draw_axis(const Pen& pen, const TapeInput& input, const TapeScale& scale, f
   }
 }
 
+// Draws a small wedge on top of the band for each refusal, but none over another.
+void draw_refusals(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y) {
+  float last = scale.x0 - 6.5F;
+  for (const sim::Instant at : input.refusals) {
+    const float x = scale.x_of(at);
+    if (x - last < 6 || x > scale.x1) continue;
+    pen.list.path({{x - 3, y}, {x + 3, y}, {x, y + 4.5F}}, true, {.fill = pen.t.danger});
+    last = x;
+  }
+}
+
 // Draws a notch in the band for each write, but at most one in each scene unit, and none in a
 // label.
 void draw_writes(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
@@ -275,6 +286,7 @@ void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list) {
   if (input.form != TapeForm::kBare) draw_axis(pen, input, scale, y);
   if (looks_ahead(input)) draw_awaited(pen, input, scale, y);
   draw_writes(pen, input, scale, y, labels);
+  draw_refusals(pen, input, scale, y);
   draw_tape_marks(pen, input, scale, y);
   for (std::size_t i = lanes; i-- > 0;) draw_kept(pen, input, i, y + band_height(input));
   if (input.kept.size() > lanes) {

@@ -82,6 +82,7 @@ struct TapeInput {
   std::string name;             // the branch's name; empty if there is only one branch
   std::vector<TapeBand> bands;  // in the gaps between them there is no leader
   std::vector<TapeEvent> events;
+  std::vector<sim::Instant> refusals;
   std::vector<TapeEvent> stops;  // in Step: the hits of the chosen stops, and the line that fails
   std::optional<sim::Instant> tick_end{};  // in Step: the tick that ends here has a frame
   std::vector<TapeEvent> captions;

@@ -88,7 +88,7 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   Subject subject{.names = setting.names,
                   .numbers = !drawn,
                   .counts_oldest = !setting.proves_drawing,
-                  .counts_winner = news.change == analysis::Change::kLeader && !only_events,
+                  .counts_winner = news.change == decisions::Weight::kLeader && !only_events,
                   .hides_mistakes = setting.hides_mistakes,
                   .of_drawn_logs = drawn,
                   .only_terms = setting.proves_drawing,

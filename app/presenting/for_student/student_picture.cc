@@ -120,7 +120,7 @@ std::string StudentPicture::headline(session::Session& session, const Setting& s
     return of_slide;
   // What has happened before the step or the puzzle began is no news.
   const News& news = headliner_.news();
-  if (news.told.event > setting.news_after && (!is_at_rest || analysis::is_major(news.change)))
+  if (news.told.event > setting.news_after && (!is_at_rest || decisions::is_major(news.change)))
     return headliner_.first_line();
   // A message that is delivered by hand matters, however little it changes.
   const session::RecordedCommand* last = session.command_at(session.position().events);

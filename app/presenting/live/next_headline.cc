@@ -8,8 +8,8 @@
 
 #include "app/presenting/nearby_commands.h"
 #include "app/presenting/news.h"
-#include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/long_timers.h"
+#include "app/simulation/decisions/weight.h"
 
 namespace presenting {
 namespace {
@@ -98,7 +98,7 @@ bool NextHeadline::has_news(Venue& venue) {
       venue.session() != nullptr ? venue.session()->milestones() : venue.trace()->milestones();
   bool has_changed = false;
   for (auto fact = facts.rbegin(); fact != facts.rend() && fact->id > seen; ++fact) {
-    if (analysis::change_of(*fact) == analysis::Change::kNothing &&
+    if (decisions::weight_of(*fact) == decisions::Weight::kNothing &&
         fact->kind != sim::FactKind::kDurable)
       continue;
     if (is_turning_point(*fact, view_in(venue), milestones)) return true;

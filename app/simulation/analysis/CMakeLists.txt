@@ -1,7 +1,5 @@
 raftarium_library(analysis
   applying.cc
-  biggest_change.cc
-  changes.cc
   clients.cc
   convergence.cc
   crash.cc

@@ -70,4 +70,11 @@ bool IdleCommands::see(const sim::Command& command, const sim::ClusterView& view
   return sim::is_one_of<sim::SetMistake>(command);
 }
 
+Intent intent_of(const sim::Command& command) {
+  if (const auto* request = std::get_if<sim::Request>(&command))
+    return sim::is_write(request->operation) ? Intent::kWrite : Intent::kRead;
+  if (sim::is_one_of<sim::Partition, sim::LinksOnly, sim::Cut>(command)) return Intent::kCut;
+  return sim::is_one_of<sim::Heal, sim::Mend>(command) ? Intent::kRepair : Intent::kOther;
+}
+
 }  // namespace analysis

@@ -1,4 +1,5 @@
-// Finds the commands that set something to what it is already, such as a cut that is drawn twice.
+// What a command is meant to do, and which commands only set something to what it is already, such
+// as a cut that is drawn twice.
 #pragma once
 
 #include <string>
@@ -8,6 +9,9 @@
 #include "app/simulation/cluster/view.h"
 
 namespace analysis {
+
+enum class Intent : std::uint8_t { kOther, kRead, kWrite, kCut, kRepair };
+Intent intent_of(const sim::Command& command);
 
 class IdleCommands {
  public:

@@ -1,4 +1,5 @@
 raftarium_library(decisions
+  command_principles.cc
   command_writes.cc
   core_rules.cc
   decision.cc
@@ -10,6 +11,7 @@ raftarium_library(decisions
   rules.cc
   seen.cc
   server_rules.cc
+  weight.cc
   words.cc
   world_rules.cc)
 target_link_libraries(decisions PUBLIC scenario teller analysis words sim)

@@ -39,6 +39,18 @@ class CommandWrites {
   }
 };
 
+// True if a command that usually breaks something sets it back to normal.
+bool takes_fault_back(const sim::Command& command) {
+  if (const auto* fault = std::get_if<sim::DiskFault>(&command))
+    return fault->kind == sim::DiskFaultKind::kOk;
+  if (const auto* clock = std::get_if<sim::SetClock>(&command))
+    return clock->rate.numerator == clock->rate.denominator;
+  if (const auto* mistake = std::get_if<sim::SetMistake>(&command)) return !mistake->on;
+  const auto* link = std::get_if<sim::SetLink>(&command);
+  return link != nullptr && !link->delay && (!link->loss || link->loss->numerator == 0) &&
+         (!link->duplicate || link->duplicate->numerator == 0);
+}
+
 // A view leaves out a client's link that is neither cut nor held.
 sim::LinkView link_in(const sim::ClusterView& view, const sim::LinkView& ends) {
   const auto found = std::find_if(view.links.begin(), view.links.end(), [&ends](const auto& one) {
@@ -56,9 +68,7 @@ bool changes_network(const sim::Command& command) {
 
 WorldRule rule_of(const sim::Command& command) {
   using namespace sim;  // NOLINT(google-build-using-namespace): for the names of the commands
-  const auto* fault = std::get_if<DiskFault>(&command);
-  if (is_one_of<Heal, Mend, Release, Restart, Resume>(command) ||
-      (fault != nullptr && fault->kind == DiskFaultKind::kOk))
+  if (is_one_of<Heal, Mend, Release, Restart, Resume>(command) || takes_fault_back(command))
     return WorldRule::kRepairs;
   if (is_one_of<SetOption, SetNetwork>(command)) return WorldRule::kSetsOption;
   const bool orders = is_one_of<Request, Campaign, Transfer, ForgetLeader, Change, Compact, Sync,

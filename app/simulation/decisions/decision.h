@@ -86,6 +86,7 @@ struct Sent {
   std::uint64_t event = 0;
   std::optional<std::uint32_t> by{};  // the sender's latest decision in that event
   std::uint64_t cause = 0;            // the fact behind it, if that is of an earlier event
+  raft::NodeId refuser{};             // its sender, if it refuses a vote or an append
   bool operator==(const Sent&) const = default;
 };
 

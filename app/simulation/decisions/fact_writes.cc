@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <variant>
 
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/decisions/recorder.h"
 #include "kv/command.h"
 
@@ -50,9 +51,11 @@ Shown start_of(const sim::Fact& fact) {
 
 Shown role_of(const sim::Fact& fact) {
   const bool leads = fact.role == raft::Role::kLeader;
-  Shown shown{leads                                ? WorldRule::kShowsLeader
-              : fact.role == raft::Role::kFollower ? WorldRule::kShowsFollower
-                                                   : WorldRule::kShowsElection,
+  Shown shown{leads                                    ? WorldRule::kShowsLeader
+              : fact.role == raft::Role::kCandidate    ? WorldRule::kShowsElection
+              : fact.role == raft::Role::kPreCandidate ? WorldRule::kShowsPreVote
+              : analysis::resigns(fact)                ? WorldRule::kShowsResignation
+                                                       : WorldRule::kShowsFollower,
               kRole};
   shown.writes = {write_at(fact.node, kRole, static_cast<std::uint64_t>(fact.role)),
                   write_at(fact.node, kLeader, fact.core.leader.value)};
@@ -148,13 +151,20 @@ Shown of_core_note(const sim::Fact& fact) {
     return {{}, kNext, false, {of_peer(kNext, raft::next_index(event.index))}};
   if (kind == EventKind::kTransferStarted)
     return sets(WorldRule::kShowsTransfer, kTransfer, event.peer.value);
-  if (kind == EventKind::kTransferAborted) return sets(WorldRule::kShowsTransfer, kTransfer, 0);
+  if (kind == EventKind::kTransferAborted) {
+    const bool steps_down = event.reason == raft::Reason::kHigherTermSeen;
+    return sets(steps_down ? WorldRule::kShowsEndOfTransfer : WorldRule::kShowsTransfer, kTransfer,
+                0);
+  }
   if (kind == EventKind::kReadConfirmed)
     return {{}, kReadIndex, false, {write_at(fact.node, kReadIndex, event.index.value)}};
   if (kind == EventKind::kAppendRefused) return {WorldRule::kShowsRefusedAppend, {}, true};
-  const bool stops = kind == EventKind::kCommitHeld || kind == EventKind::kMessageIgnored ||
-                     kind == EventKind::kProposalDropped;
-  return {{}, {}, stops};
+  if (analysis::refuses_change(event.reason) || event.reason == raft::Reason::kNotPromotable ||
+      event.reason == raft::Reason::kFormerLease)
+    return {WorldRule::kShowsRefusedOrder, {}, true};
+  if (kind == EventKind::kCommitHeld || kind == EventKind::kProposalDropped)
+    return {WorldRule::kShowsHoldingBack, {}, true};
+  return {{}, {}, kind == EventKind::kMessageIgnored};
 }
 
 Shown of_client(const sim::Fact& fact) {

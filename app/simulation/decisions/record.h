@@ -15,6 +15,7 @@
 namespace decisions {
 
 inline constexpr std::uint64_t kSegmentEvents = 8192;
+inline constexpr std::uint64_t kRecordBudget = std::uint64_t{32} << 20U;
 
 // What a search needs a segment to have. The parts that are set must all be there.
 struct Needs {
@@ -62,7 +63,7 @@ class Record {
 
   std::vector<Part> parts_;
   std::uint64_t bytes_ = 0;
-  std::uint64_t budget_ = std::uint64_t{32} << 20U;
+  std::uint64_t budget_ = kRecordBudget;
 };
 
 // Searches a record. The pointers that it returns are valid for as long as it lives.

@@ -193,6 +193,9 @@ void Recorder::note_send(const sim::Fact& fact) {
   }
   Sent sent{.message = fact.message, .cause = fact.cause < first_fact_ ? fact.cause : 0};
   if (by != nullptr) sent.by = by->id.number;
+  if (fact.content && fact.content->reject &&
+      fact.content->type != raft::MessageType::kPreVoteReply)
+    sent.refuser = fact.node;
   // An answer waits for nothing once it is decided.
   if (fact.request != 0) sent.cause = 0;
   event_.sent.push_back(sent);

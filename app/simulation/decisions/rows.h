@@ -40,6 +40,8 @@ inline constexpr Kinds kStoredValues =
 // clang-format off
 inline constexpr const char* kReadNeedsMajority = tr_later("a leader answers a read only after a majority has confirmed that it still leads, and only with what is committed (§8)");
 inline constexpr const char* kStoresBeforeAnswer = tr_later("a copy counts only once it is on the disk, and a write to the disk takes time (figure 2)");
+inline constexpr const char* kPauseKeepsState = tr_later("a paused node keeps its state, but its clock stands still and it handles no message");
+inline constexpr const char* kFailedWriteHalts = tr_later("a node halts after a failed write, because it cannot know what its disk holds");
 // clang-format on
 
 inline constexpr std::string_view kFigure2 = "figure 2";
@@ -55,6 +57,9 @@ constexpr bool is_complete(const std::array<RuleInfo, Count>& table, Rule last) 
   }
   return static_cast<std::size_t>(last) + 1 == Count;
 }
+
+// --- command_principles.cc
+const char* principle_of_command(const Decision& decision);
 
 // --- words.cc: parts of sentences
 // Returns what the decision has written, or 0.

@@ -12,6 +12,7 @@
 
 #include "app/simulation/decisions/seen.h"
 #include "app/simulation/decisions/value.h"
+#include "app/simulation/decisions/weight.h"
 #include "app/support/words/phrase.h"
 
 namespace decisions {
@@ -53,9 +54,11 @@ enum class WorldRule : std::uint8_t {
   kShowsDifference,
   kShowsRestart,
   kShowsTerm,
+  kShowsPreVote,
   kShowsElection,
   kShowsLeader,
   kShowsFollower,
+  kShowsResignation,
   kShowsVote,
   kShowsRefusedVote,
   kShowsAppend,
@@ -69,6 +72,9 @@ enum class WorldRule : std::uint8_t {
   kShowsCompaction,
   kShowsMembers,
   kShowsTransfer,
+  kShowsEndOfTransfer,  // because the leader steps down
+  kShowsHoldingBack,
+  kShowsRefusedOrder,
 };
 
 using AnyRule = std::variant<raft::Rule, kv::Rule, WorldRule>;
@@ -115,6 +121,7 @@ struct Effect {
   Nuance nuance = nullptr;
   bool is_usual = false;  // a healthy cluster decides this often, so it seldom explains a surprise
   Kinds ranked_by{};      // if it writes none of these, the decision is only a step
+  Weight weight = Weight::kNothing;  // only for a rule that a single fact shows
 
   constexpr Effect deciding(Rank how_much, Deed what) const {
     return with(&Effect::rank, how_much).with(&Effect::deed, what);
@@ -131,6 +138,7 @@ struct Effect {
   constexpr Effect source_of(Kinds what) const { return with(&Effect::usual_source_of, what); }
   constexpr Effect unless(std::string_view name) const { return with(&Effect::prevented_by, name); }
   constexpr Effect notably(Nuance cases) const { return with(&Effect::nuance, cases); }
+  constexpr Effect weighing(Weight how_much) const { return with(&Effect::weight, how_much); }
   constexpr Effect usual() const { return with(&Effect::is_usual, true); }
   constexpr Effect about(Subject what) const { return with(&Effect::subject, what); }
 

@@ -75,7 +75,7 @@ constexpr auto kServerRules = [] {
     {OF_SERVER(kDiskFails), kIfYes, tr_later("Has the disk failed? Then halt."),
      Effect{Outcome::kHalts, 9}.deciding(kFault, DOES(phrase("gets an error from its disk")))
        .reading(kDisk).blocking(kStored, kApplied)
-       .because(tr_later("a node halts after a failed write, because it cannot know what its disk holds"))},
+       .because(kFailedWriteHalts)},
     {OF_SERVER(kWriteDurable), kDeed, tr_later("The disk has confirmed the write, so send what waited for it."), acts(2), kGoesOn, kFigure2},
     {OF_SERVER(kDefersApply), kDeed, tr_later("Queue the committed entries for the state machine."),
      acts(0).deciding(kRoutine, DOES(phrase("queues {1} for its store", words::entry_span({d.seen.number}, {d.seen.second}))))

@@ -44,6 +44,7 @@ raftarium_library(session
   session_branches.cc
   session_decisions.cc
   session_marks.cc
+  session_memory.cc
   session_seek.cc
   set_aside.cc
   state_json.cc

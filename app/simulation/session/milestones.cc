@@ -1,5 +1,10 @@
 #include "app/simulation/session/milestones.h"
 
+#include <utility>
+
+#include "app/simulation/analysis/idle_commands.h"
+#include "app/simulation/decisions/recorder.h"
+
 namespace session {
 
 bool is_moment(MilestoneKind kind) {
@@ -12,24 +17,21 @@ bool is_moment(MilestoneKind kind) {
 
 namespace {
 
-constexpr std::pair<analysis::Change, MilestoneKind> kMilestoneOfTurn[] = {
-    {analysis::Change::kTerm, MilestoneKind::kTerm},
-    {analysis::Change::kElection, MilestoneKind::kElection},
-    {analysis::Change::kLeader, MilestoneKind::kLeader},
-    {analysis::Change::kFollows, MilestoneKind::kStepDown},
-    {analysis::Change::kCrash, MilestoneKind::kCrash},
-    {analysis::Change::kRestart, MilestoneKind::kRestart},
-    {analysis::Change::kPause, MilestoneKind::kPause},
-    {analysis::Change::kResume, MilestoneKind::kResume},
-    {analysis::Change::kHalt, MilestoneKind::kHalt},
-    {analysis::Change::kDifference, MilestoneKind::kDifference},
-    {analysis::Change::kOverwrite, MilestoneKind::kOverwrite},
-    {analysis::Change::kLeaderCommits, MilestoneKind::kFirstCommit},
-    {analysis::Change::kCompaction, MilestoneKind::kCompaction},
-    {analysis::Change::kSnapshotSent, MilestoneKind::kSnapshotSent},
-    {analysis::Change::kSnapshotInstalled, MilestoneKind::kSnapshotInstalled},
-    {analysis::Change::kRetry, MilestoneKind::kRetry},
-    {analysis::Change::kMembers, MilestoneKind::kMembers},
+using decisions::WorldRule;
+
+// These rules are a milestone each time that a fact shows them. The core accepts a snapshot first,
+// but the turning point is that the store has it.
+constexpr std::pair<WorldRule, MilestoneKind> kMilestoneOfRule[] = {
+    {WorldRule::kShowsElection, MilestoneKind::kElection},
+    {WorldRule::kShowsLeader, MilestoneKind::kLeader},
+    {WorldRule::kCrashes, MilestoneKind::kCrash},
+    {WorldRule::kShowsRestart, MilestoneKind::kRestart},
+    {WorldRule::kPauses, MilestoneKind::kPause},
+    {WorldRule::kResumes, MilestoneKind::kResume},
+    {WorldRule::kHalts, MilestoneKind::kHalt},
+    {WorldRule::kShowsRemoval, MilestoneKind::kOverwrite},
+    {WorldRule::kSendsSnapshot, MilestoneKind::kSnapshotSent},
+    {WorldRule::kPlacesSnapshot, MilestoneKind::kSnapshotInstalled},
 };
 constexpr std::pair<analysis::Intent, MilestoneKind> kMilestoneOfIntent[] = {
     {analysis::Intent::kWrite, MilestoneKind::kWrite},
@@ -42,7 +44,50 @@ bool stands_for(const Milestone& milestone, const check::Violation& violation) {
          milestone.text == check::property_name(violation.property);
 }
 
+// Raises `highest` to `value`. Returns false if it was that high already.
+template <class Value>
+bool raises(Value& highest, Value value) {
+  return std::exchange(highest, std::max(highest, value)) < value;
+}
+
+// Several nodes refuse one request, and one node may refuse the same thing again and again.
+bool repeats(const Milestone& earlier, const decisions::Decision& refusal) {
+  const decisions::Decision* first = earlier.decision.get();
+  return first != nullptr && first->rule == refusal.rule && first->peer == refusal.peer &&
+         first->letter.head.term == refusal.letter.head.term &&
+         (refusal.letter.id != 0 || refusal.after != 0U) &&
+         (first->who == refusal.who || refusal.at < first->at + sim::ticks(3));
+}
+
 }  // namespace
+
+std::optional<MilestoneKind> Turns::see(const sim::Fact& fact) {
+  using enum MilestoneKind;
+  const auto only_if = [](bool is_news, MilestoneKind kind) {
+    return is_news ? std::optional(kind) : std::nullopt;
+  };
+  if (fact.kind == sim::FactKind::kSend)
+    return only_if(decisions::weight_of(fact) == decisions::Weight::kRetry, kRetry);
+  const std::optional<WorldRule> rule =
+      fact.kind != sim::FactKind::kReceive ? decisions::shown_by(fact).rule : std::nullopt;
+  if (!rule) return std::nullopt;
+  if (rule == WorldRule::kShowsTerm) return only_if(raises(highest_term, fact.term), kTerm);
+  if (rule == WorldRule::kShowsLeadersCommit)
+    return only_if(raises(committed_term, fact.term), kFirstCommit);
+  if (rule == WorldRule::kShowsCompaction)
+    return only_if(raises(compacted, std::get<kv::Note>(fact.detail).entry), kCompaction);
+  // The members in a snapshot are those of an earlier change, and its fact has no term.
+  if (rule == WorldRule::kShowsMembers)
+    return only_if(fact.core.term.value != 0 && raises(members_changed, fact.core.index), kMembers);
+  if (rule == WorldRule::kShowsDifference)
+    return only_if(!std::exchange(differs, true), kDifference);
+  if (rule == WorldRule::kShowsLeader) leaders.insert(fact.node);
+  if (rule == WorldRule::kCrashes || rule == WorldRule::kHalts) leaders.erase(fact.node);
+  for (const auto& [shown, kind] : kMilestoneOfRule) {
+    if (shown == rule) return kind;
+  }
+  return only_if(fact.kind == sim::FactKind::kRole && leaders.erase(fact.node) > 0, kStepDown);
+}
 
 void MilestoneFinder::insert(Milestone milestone) {
   auto place = list_.end();
@@ -73,10 +118,26 @@ void MilestoneFinder::add(MilestoneKind kind, const sim::Fact& fact) {
 void MilestoneFinder::see(const sim::Fact& fact) {
   if (fact.event <= seen_) return;
   printed_.see(fact);
-  const analysis::Change turn = turns_.see(fact);
-  if (turn == analysis::Change::kNothing) return;
-  for (const auto& [change, kind] : kMilestoneOfTurn) {
-    if (change == turn) add(kind, fact);
+  if (const std::optional<MilestoneKind> turn = turns_.see(fact)) add(*turn, fact);
+}
+
+void MilestoneFinder::see(std::uint64_t event, const decisions::Segment& decided) {
+  record_.add(event, decided);
+  if (event > seen_) see_refusals(decided);
+}
+
+void MilestoneFinder::see_refusals(const decisions::Segment& decided) {
+  constexpr std::size_t kMostCompared = 32;
+  for (const decisions::Decision& one : decided.decisions) {
+    if (one.rank() != decisions::Rank::kRefusal || one.is_usual()) continue;
+    const auto recent = static_cast<std::ptrdiff_t>(std::min(list_.size(), kMostCompared));
+    if (std::any_of(list_.end() - recent, list_.end(),
+                    [&one](const Milestone& earlier) { return repeats(earlier, one); }))
+      continue;
+    Milestone refusal{MilestoneKind::kRefusal, one.position(), one.who.node, one.seen.term, {}};
+    refusal.peer = one.peer;
+    refusal.decision = std::make_shared<const decisions::Decision>(one);
+    insert(std::move(refusal));
   }
 }
 

@@ -1,11 +1,13 @@
-// Keeps a run's milestones: the turning points that the analysis finds, commands and bookmarks.
+// Keeps a run's milestones: turning points, refusals, commands and bookmarks. It also keeps the
+// record of decisions, which forks with them.
 #pragma once
 
 #include <algorithm>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
-#include "app/simulation/analysis/changes.h"
 #include "app/simulation/cluster/command.h"
 #include "app/simulation/decisions/record.h"
 #include "app/simulation/session/printed.h"
@@ -13,11 +15,26 @@
 
 namespace session {
 
+// Finds the turning points of a run. All nodes repeat some changes, and only the first is news.
+struct Turns {
+  // Takes each fact in order.
+  std::optional<MilestoneKind> see(const sim::Fact& fact);
+
+  raft::Term highest_term;
+  raft::Term committed_term;  // the latest term in which a leader has committed
+  raft::Index compacted, members_changed;
+  bool differs = false;            // later differences mostly follow from the first
+  std::set<raft::NodeId> leaders;  // those that have not stepped down, crashed or halted
+};
+
 // Follows one branch from the boot on. It ignores events that it has already seen, so a replay adds
 // nothing.
 class MilestoneFinder {
  public:
   void see(const sim::Fact& fact);
+  // Adds the decisions of one event to the record, and its refusals to the milestones.
+  void see(std::uint64_t event, const decisions::Segment& decided);
+  void see_refusals(const decisions::Segment& decided);
   // `repair` counts only for a `heal` or `mend`.
   void see(const sim::Command& command, const RecordedCommand& recorded, analysis::Repair repair);
   void see(const check::Violation& violation);
@@ -46,7 +63,7 @@ class MilestoneFinder {
   std::vector<Milestone> list_;  // in the order of time
   PrintedFinder printed_;
   decisions::Record record_;
-  analysis::Turns turns_;
+  Turns turns_;
   std::uint64_t seen_ = 0;
 };
 

@@ -50,7 +50,7 @@ void Session::State::on_fact(const sim::Fact& fact) {
 
 void Session::State::after_event() {
   if (const decisions::Segment* decided = walk->world().decided()) {
-    finder().record().add(walk->position().events, *decided);
+    finder().see(walk->position().events, *decided);
     if (listener != nullptr && !decided->decisions.empty()) listener->on_decisions(*decided);
   }
   const auto& repeated = walk->repeated();

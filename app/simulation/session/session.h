@@ -24,6 +24,7 @@ enum class Repair : std::uint8_t;
 
 namespace decisions {
 class Reader;
+struct Decision;
 struct Segment;
 }  // namespace decisions
 
@@ -31,6 +32,9 @@ namespace session {
 
 // A session keeps this many of the latest facts before its current position.
 inline constexpr std::size_t kFactWindow = 20000;
+
+// The window and the browser keep a run within this much memory.
+inline constexpr std::uint64_t kMemoryBudget = std::uint64_t{1} << 30U;
 
 enum class MilestoneKind : std::uint8_t {
   kTerm,      // `term` is higher than all earlier terms
@@ -55,6 +59,7 @@ enum class MilestoneKind : std::uint8_t {
   kSnapshotInstalled,  // `node` replaced its log with a snapshot through `index`
   kRetry,    // a client repeated a request that `node` had not answered; `text` names the client
   kMembers,  // `node` was the first to apply the change at `index`, and has these `members`
+  kRefusal,  // `node` was the first to make this `decision`
 };
 
 // True for the turning points of a run. previous() and next() look for these when they are given
@@ -73,6 +78,7 @@ struct Milestone {
   raft::Index index{};
   analysis::Repair repair{};  // what a kHeal has done
   std::shared_ptr<const raft::ConfState> members{};
+  std::shared_ptr<const decisions::Decision> decision{};
 };
 
 // Observes a run, for narration and progress. It must not call back into the session.
@@ -246,6 +252,9 @@ class Session {
   std::uint64_t checkpoint_bytes() const;
   // Limits the memory of the checkpoints. A lower limit makes seeking slower.
   void set_checkpoint_budget(std::uint64_t bytes);
+  // Thins out the checkpoints and the decisions, which a replay can bring back, so that the whole
+  // run stays within about so many bytes. Returns false if the rest alone needs more.
+  bool fit_into(std::uint64_t bytes);
 
   // The violations found so far, earliest first. Linearizability is included only after
   // check_linearizability() or follow_history().
@@ -279,11 +288,14 @@ class Session {
   const sim::ClusterView& view();
   const std::deque<sim::Fact>& facts() const;  // the latest facts, oldest first
   // From now on facts() stays empty, and decisions() has to replay the run. The checks, the
-  // milestones and a listener still get each fact.
+  // milestones and a listener still get each fact, but no refusal becomes a milestone.
   void keep_no_facts();
   // Reads the decisions of the active branch, also those after the current position. The reader is
   // valid until the next non-const call.
   decisions::Reader decisions() const;
+  // Returns the decisions of the event that step_event() or act() has just run. Null after
+  // keep_no_facts().
+  const decisions::Segment* decided() const;
   // The milestones of the active branch, including those after the current position.
   const std::vector<Milestone>& milestones() const;
   // What the user's program printed on the active branch, including lines after the current

@@ -31,6 +31,8 @@ decisions::Segment Session::State::replay_decisions(decisions::Span events) {
   return all;
 }
 
+const decisions::Segment* Session::decided() const { return state_->walk->world().decided(); }
+
 decisions::Reader Session::decisions() const {
   State* const state = state_.get();
   return {state->finder().record(), tip().events,

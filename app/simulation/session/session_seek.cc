@@ -129,7 +129,7 @@ bool Seek::go_on() {
   const bool is_new = records && walk.position().events >= finder->seen();
   if (is_new) walk.world().record_decisions(true);
   if (!walk.step()) return false;
-  if (is_new) finder->record().add(walk.position().events, *walk.world().decided());
+  if (is_new) finder->see(walk.position().events, *walk.world().decided());
   const auto& repeated = walk.repeated();
   if (repeated) finder->see(*repeated->parsed(), *repeated, walk.world().last_repair());
   const std::vector<check::Violation>& found = walk.world().checkers().violations();

@@ -137,6 +137,7 @@ struct Session::State : sim::FactSink {
   std::optional<Walk> walk;                        // always set
   std::unique_ptr<Seek> seek;
   std::uint64_t asked_for_checkpoint = 0;  // the event count when a checkpoint was last considered
+  std::uint64_t weighed_at = 0, lasting_bytes = 0;  // the event and result of the last estimate
   std::size_t violations_reported = 0;
   std::optional<sim::ClusterView> view;  // the cached view of the current state
   FactWindow facts;

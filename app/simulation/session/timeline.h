@@ -16,6 +16,8 @@ namespace session {
 // Returns the later of two checkpoints. Either may be null.
 const World* later_of(const World* one, const World* other);
 
+inline constexpr std::uint64_t kCheckpointBudget = std::uint64_t{232} << 20U;
+
 class Timeline {
  public:
   using Fits = std::function<bool(const sim::Position&)>;
@@ -61,8 +63,8 @@ class Timeline {
   // `newest` is the event of the checkpoint that was just added.
   void limit_dense(std::uint64_t newest);
 
-  std::uint64_t budget_ = 232ull << 20;  // bytes for the sparse checkpoints
-  std::uint64_t bytes_ = 0;              // the memory of all sparse checkpoints
+  std::uint64_t budget_ = kCheckpointBudget;  // bytes for the sparse checkpoints
+  std::uint64_t bytes_ = 0;                   // the memory of all sparse checkpoints
   // Replaying this many events takes tens of milliseconds. Closer checkpoints would slow down every
   // run, because each takes memory and forces the run to copy shared data before changing it.
   std::uint64_t spacing_ = 10000;

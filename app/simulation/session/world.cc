@@ -3,7 +3,7 @@
 #include <optional>
 #include <utility>
 
-#include "app/simulation/analysis/changes.h"
+#include "app/simulation/analysis/idle_commands.h"
 #include "app/simulation/decisions/recorder.h"
 #include "app/simulation/session/halts.h"
 
@@ -63,6 +63,11 @@ void World::record_decisions(bool on) {
   recorder_ = std::move(next);
 }
 
+void World::tell_decisions(std::function<void(const decisions::Segment&)> tell) {
+  record_decisions(true);
+  tell_decisions_ = std::move(tell);
+}
+
 const decisions::Segment* World::decided() const {
   return recorder_ ? &recorder_->event() : nullptr;
 }
@@ -90,6 +95,7 @@ void World::check_halts() {
 void World::check_event() {
   const sim::ClusterView& view = cluster_.nodes_view();
   if (recorder_) recorder_->end(position(), &view);
+  if (recorder_ && tell_decisions_) tell_decisions_(recorder_->event());
   checkers_.after_event(view);
   if (has_program_) differences_.after_event(view);
   check_halts();

@@ -2,6 +2,7 @@
 // is a copy of a World. The clients' history is part of the cluster.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -40,6 +41,8 @@ class World : private sim::FactSink {
   // From now on, each event leaves its decisions in decided(), or no longer does.
   void record_decisions(bool on);
   const decisions::Segment* decided() const;  // null unless it records
+  // From now on it records decisions, and passes those of each event to `tell`.
+  void tell_decisions(std::function<void(const decisions::Segment&)> tell);
   void advance_clock(sim::Instant at) { cluster_.advance_clock(at); }
 
   const sim::Cluster& cluster() const { return cluster_; }
@@ -69,6 +72,7 @@ class World : private sim::FactSink {
   analysis::Repair last_repair_{};
   std::vector<sim::Fact> halts_;  // those of the current event
   sim::FactSink* observer_ = nullptr;
+  std::function<void(const decisions::Segment&)> tell_decisions_;
 };
 
 }  // namespace session

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "app/simulation/analysis/changes.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/teller/commands.h"
 #include "app/simulation/teller/deeds.h"
@@ -59,8 +59,7 @@ Deed changed_role(const Fact& fact) {
   if (fact.core.role == raft::Role::kLeader) return deed::leads(fact.term);
   if (fact.core.role != raft::Role::kFollower)
     return deed::asks_for_votes(fact.core.role == raft::Role::kPreCandidate, fact.term);
-  return analysis::change_of(fact) == analysis::Change::kResigns ? deed::steps_down()
-                                                                 : deed::follows(fact.core.leader);
+  return analysis::resigns(fact) ? deed::steps_down() : deed::follows(fact.core.leader);
 }
 
 // A trace may only say up to which index the node has come.

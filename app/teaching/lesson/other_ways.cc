@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "app/simulation/analysis/changes.h"
+#include "app/simulation/analysis/idle_commands.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/walkthrough.h"

@@ -2,7 +2,9 @@
 // opened message did when it arrived.
 #include <algorithm>
 #include <map>
+#include <set>
 
+#include "kv/command.h"
 #include "tests/claims/story/outcomes.h"
 #include "tests/claims/story/reading.h"
 
@@ -338,6 +340,34 @@ void add_node_close_ups(StoryBook& book) {
                                           [&](const RunOutcome& one) {
                                             return one.index <= r.node(r.memory->node).applied;
                                           });
+             });
+  book.claim("It had dropped that client's session, so it has applied the repeat, too.",
+             [](const Said&, Reading& r) {
+               const sim::NodeView& node = r.node(r.memory->node);
+               std::set<std::pair<std::uint64_t, std::uint64_t>> requests;
+               for (raft::Index i = node.first; i <= node.applied; i = raft::next_index(i)) {
+                 const auto write = kv::decode(node.log->entry(i)->data);
+                 if (write && !requests.emplace(write->client, write->sequence).second &&
+                     node.rows->contains(write->key) && node.rows->at(write->key).index == i)
+                   return true;
+               }
+               return false;
+             });
+  const auto has_used_lease = [](const Reading& r) {
+    return r.run->last(0, r.now(), [&](const Fact& fact) {
+      return fact.node == r.memory->node && fact.core.on_lease;
+    }) != nullptr;
+  };
+  book.claim("It has answered on its lease, which still held on its own, slow clock.",
+             [=](const Said&, Reading& r) {
+               const sim::Ratio rate = r.node(r.memory->node).clock;
+               return has_used_lease(r) && rate.numerator < rate.denominator;
+             });
+  book.claim("It has answered on its lease, because its clock stood still during the pause.",
+             [=](const Said&, Reading& r) {
+               return has_used_lease(r) && r.run->last(0, r.now(), [&](const Fact& fact) {
+                 return fact.node == r.memory->node && fact.kind == FactKind::kPause;
+               }) != nullptr;
              });
   book.claim("It does not know that the cluster has committed up to entry {1}.",
              [](const Said& said, Reading& r) {

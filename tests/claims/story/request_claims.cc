@@ -229,7 +229,7 @@ void add_read_claims(StoryBook& book) {
   answer("{1} answers from its own store, without asking a majority.", reads_locally);
   answer("{1} asks no other node, so it cannot know that its value is old.", reads_locally);
   answer("{1} answers with a value that is out of date.", stale);
-  answer("That is the newest value, but {1} has not applied it.", stale);
+  answer("That is the newest value, but the store of {1} does not hold it.", stale);
   answer("{1} answers it.", is_done);
   answer("{1} puts the read into its log, and answers when that entry is applied.",
          [](const Reading& r, const RequestView& read) {

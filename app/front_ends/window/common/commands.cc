@@ -8,7 +8,7 @@
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/presenting/live/wall_names.h"
-#include "app/simulation/analysis/changes.h"
+#include "app/simulation/decisions/weight.h"
 #include "app/simulation/scenario/advice.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
@@ -67,7 +67,10 @@ std::string Commands::refusal_since(std::uint64_t before) const {
   const ShownRun& run = playback_.run();
   for (auto fact = run.facts().rbegin(); fact != run.facts().rend(); ++fact) {
     if (fact->id <= before) break;
-    if (!analysis::is_refusal(*fact)) continue;
+    const auto* note = std::get_if<kv::Note>(&fact->detail);
+    if (decisions::weight_of(*fact) != decisions::Weight::kRefusal &&
+        (note == nullptr || !note->repeated))
+      continue;
     const words::Narration words = run.words(*fact);
     return words.reason.empty() ? words.what.text()
                                 : words.what.text() + ": " + words.reason.text();

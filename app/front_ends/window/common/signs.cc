@@ -73,6 +73,9 @@ void draw_moment_sign(const Pen& pen, const session::Milestone& moment, float x,
       return draw_blank_cell(pen, {x, y}, moment.term, picture::EntryState::kCommitted);
     case MilestoneKind::kViolation:
       return scene::draw_warning(pen, x, y, 0.9f, t.danger, true);
+    case MilestoneKind::kRefusal:
+      pen.list.circle(x, y, 7, {.fill = t.danger});
+      return pen.list.rect({x - 4, y - 1.2F, 8, 2.4F}, 1, {.fill = t.canvas});
     case MilestoneKind::kDifference:
       return scene::draw_not_equal(pen, x, y, 9, true);
     default:

@@ -201,6 +201,11 @@ Run::Passed SessionRun::pass(std::uint64_t millis) {
   const auto start = std::chrono::steady_clock::now();
   if (puzzle != nullptr) return {true, false, tr(kStandsStill)};
   if (ends_here(&session_)) return {true, false, tr(kEndsHere)};
+  if (!session_.fit_into(session::kMemoryBudget)) {
+    return {true, false,
+            tr("stopped: this run has used up its {1} MiB of memory. Save it, and start a new run",
+               session::kMemoryBudget >> 20U)};
+  }
   while (millis > 0) {
     const std::uint64_t piece = std::min<std::uint64_t>(millis, 500);
     if (const auto stop =

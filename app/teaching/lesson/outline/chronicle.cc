@@ -2,8 +2,9 @@
 
 #include <algorithm>
 
-#include "app/simulation/analysis/changes.h"
+#include "app/simulation/analysis/idle_commands.h"
 #include "app/simulation/checks/history_watch.h"
+#include "app/simulation/decisions/weight.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/teller/labels.h"
 #include "app/teaching/lesson/outline/bursts.h"
@@ -112,16 +113,16 @@ void Chronicle::stir(const sim::Fact& fact) {
   if (stirs_.empty() || stirs_.back() != at) stirs_.push_back(at);
 }
 
-void Chronicle::note_election(const sim::Fact& fact, analysis::Change turn) {
+void Chronicle::note_election(const sim::Fact& fact, std::optional<session::MilestoneKind> turn) {
   if (fact.kind == sim::FactKind::kVote || fact.kind == sim::FactKind::kRole)
     ballots_.push_back(fact);
   if (fact.kind == sim::FactKind::kRole) {
     if (fact.core.reason == raft::Reason::kAskedToCampaign) ordered_.insert(fact.node);
     if (fact.core.reason == raft::Reason::kElectionTimeout) ordered_.erase(fact.node);
     stir(fact);
-    if (turn == analysis::Change::kLeader) {
+    if (turn == session::MilestoneKind::kLeader) {
       add(News::kLeader, fact);
-    } else if (turn == analysis::Change::kFollows) {
+    } else if (turn == session::MilestoneKind::kStepDown) {
       // No picture shows a leader that gives up in the event of its win.
       const Headline& last = headlines_.back();
       if (last.news == News::kLeader && last.fact.node == fact.node &&
@@ -141,8 +142,8 @@ void Chronicle::note_election(const sim::Fact& fact, analysis::Change turn) {
     terms[fact.content->term] = fact.event;
 }
 
-void Chronicle::note_machine(const sim::Fact& fact, analysis::Change turn) {
-  using enum analysis::Change;
+void Chronicle::note_machine(const sim::Fact& fact, std::optional<session::MilestoneKind> turn) {
+  using enum session::MilestoneKind;
   if (turn == kHalt) halted_.insert(fact.node);
   // A restart first ends the node's process. That is no news if the node has stopped already.
   if (turn == kCrash && halted_.erase(fact.node) > 0) return;
@@ -160,12 +161,12 @@ void Chronicle::note_machine(const sim::Fact& fact, analysis::Change turn) {
   add(News::kCrash, fact);
 }
 
-void Chronicle::note_log(const sim::Fact& fact, analysis::Change turn) {
+void Chronicle::note_log(const sim::Fact& fact, std::optional<session::MilestoneKind> turn) {
   using enum sim::FactKind;
   const bool leads = fact.role == raft::Role::kLeader;
-  if (turn == analysis::Change::kOverwrite) add(News::kOverwrite, fact);
-  if (turn == analysis::Change::kSnapshotInstalled) add(News::kSnapshot, fact);
-  if (turn == analysis::Change::kCompaction) add(News::kCompacted, fact);
+  if (turn == session::MilestoneKind::kOverwrite) add(News::kOverwrite, fact);
+  if (turn == session::MilestoneKind::kSnapshotInstalled) add(News::kSnapshot, fact);
+  if (turn == session::MilestoneKind::kCompaction) add(News::kCompacted, fact);
   if (fact.kind == kConfig && was_leader_ && fact.commit > changed_) {
     changed_ = fact.commit;
     add(News::kMembers, fact);
@@ -207,10 +208,10 @@ void Chronicle::note_message(const sim::Fact& fact) {
     orders_.push_back({News::kSnapshotSent, position_of(fact), fact});
 }
 
-void Chronicle::note_client(const sim::Fact& fact, analysis::Change turn) {
+void Chronicle::note_client(const sim::Fact& fact, std::optional<session::MilestoneKind> turn) {
   if (fact.client >= sim::kFirstWorkloadClient) return;
   if (std::holds_alternative<sim::Ending>(fact.detail)) add(News::kAnswer, fact);
-  if (turn == analysis::Change::kRetry) {
+  if (turn == session::MilestoneKind::kRetry) {
     retries_.emplace(std::get<sim::TriesAgain>(fact.detail).request, fact.event);
     stir(fact);
     effects_.push_back({position_of(fact), Effect::Kind::kRetry});
@@ -225,8 +226,8 @@ void Chronicle::on_fact(const sim::Fact& fact) {
   }
   lives_.on_fact(fact);
   was_leader_ = turns_.leaders.contains(fact.node);
-  const analysis::Change turn = turns_.see(fact);
-  if (analysis::is_refusal(fact) && !headlines_.empty() &&
+  const std::optional<session::MilestoneKind> turn = turns_.see(fact);
+  if (decisions::weight_of(fact) == decisions::Weight::kRefusal && !headlines_.empty() &&
       headlines_.back().at.events == fact.event) {
     headlines_.back().refuser = fact.node;
     // A refused change of members may still have made a new node.

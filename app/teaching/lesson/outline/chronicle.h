@@ -12,9 +12,8 @@
 #include <vector>
 
 #include <memory>
-#include "app/simulation/analysis/changes.h"
 #include "app/simulation/analysis/entry_lives.h"
-#include "app/simulation/session/session.h"
+#include "app/simulation/session/milestones.h"
 #include "app/teaching/lesson/outline/span.h"
 
 namespace story {
@@ -135,11 +134,11 @@ class Chronicle : public session::Listener {
  private:
   void add(News news, const sim::Fact& fact);
   void stir(const sim::Fact& fact);
-  void note_machine(const sim::Fact& fact, analysis::Change turn);
-  void note_log(const sim::Fact& fact, analysis::Change turn);
+  void note_machine(const sim::Fact& fact, std::optional<session::MilestoneKind> turn);
+  void note_log(const sim::Fact& fact, std::optional<session::MilestoneKind> turn);
   void note_message(const sim::Fact& fact);
-  void note_client(const sim::Fact& fact, analysis::Change turn);
-  void note_election(const sim::Fact& fact, analysis::Change turn);
+  void note_client(const sim::Fact& fact, std::optional<session::MilestoneKind> turn);
+  void note_election(const sim::Fact& fact, std::optional<session::MilestoneKind> turn);
   void add_violations(session::Session& session);
 
   std::vector<Headline> headlines_;
@@ -154,7 +153,7 @@ class Chronicle : public session::Listener {
   std::map<raft::NodeId, std::uint64_t> returns_;   // the event of each node's last start
   std::uint64_t last_heal_ = 0;
   raft::Index changed_{};  // the newest change of members
-  analysis::Turns turns_;
+  session::Turns turns_;
   bool was_leader_ = false;  // the node of the current fact, before it
   sim::Position end_{};
   std::set<raft::NodeId> halted_, ordered_;

@@ -71,7 +71,8 @@ bool ask_about_stale_read(Asker& asker, const Headline& violation, int worth) {
   const bool local = local_reader(passage, read) != raft::kNoNode;
   std::vector<Choice> choices = {
       value_choice(read, *newer,
-                   phrase("That is the newest value, but {1} has not applied it.", read.answered)),
+                   phrase("That is the newest value, but the store of {1} does not hold it.",
+                          read.answered)),
       value_choice(read, read.output,
                    local
                        ? phrase("{1} asks no other node, so it cannot know that its value is old.",

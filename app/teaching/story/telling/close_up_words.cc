@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "app/explaining/why/past.h"
 #include "app/teaching/story/played/moving.h"
 #include "app/teaching/story/telling/step_words.h"
 #include "app/teaching/story/telling/wording.h"
@@ -239,14 +240,53 @@ StepWords arrival_close_up(const MessageArrival& arrival) {
                  "it includes.")};
 }
 
-bool has_applied_a_repeat(const Played& played, const sim::NodeView& node, std::uint64_t now) {
+// Returns the index of the first applied entry that repeats a committed request, or 0.
+std::uint64_t applied_repeat(const Played& played, const sim::NodeView& node, std::uint64_t now) {
   for (std::uint64_t index = node.first.value;
        index <= node.applied.value && index <= node.last.value; ++index) {
     for (const Life* life : played.chronicle.lives().tries(*node.log->entry({index}), now)) {
-      if (life->entry->index.value < index && life->is_committed(now)) return true;
+      if (life->entry->index.value < index && life->is_committed(now)) return index;
     }
   }
-  return false;
+  return 0;
+}
+
+const why::Decision* latest_at(const why::Past& past, raft::NodeId node, decisions::AnyRule rule) {
+  return past.reader().latest(past.now(), {}, [&](const why::Decision& one) {
+    return one.rule == rule && one.answer && one.who.node == node;
+  });
+}
+
+// Says what the node has done with the repeat at this index. May be empty.
+Phrase repeat_words(const why::Past& past, raft::NodeId node, std::uint64_t index) {
+  const why::Decision* applied = past.reaching(why::ValueKind::kApplied, node, index).by;
+  if (applied == nullptr) return {};
+  const auto has_set_key = [index](const decisions::Write& write) {
+    return write.value.kind == why::ValueKind::kKey && write.indexes.has(index);
+  };
+  const why::Past then(past.reader(), decisions::after_event(applied->id.event));
+  const why::Decision* skip = latest_at(then, node, kv::Rule::kRepeatedRequest);
+  if (skip != nullptr && skip->id.event == applied->id.event)
+    return phrase(
+        "It also remembers each client's last request, and so it has skipped the repeat.");
+  return latest_at(then, node, kv::Rule::kDropsSession) != nullptr &&
+                 std::any_of(applied->writes.begin(), applied->writes.end(), has_set_key)
+             ? phrase("It had dropped that client's session, so it has applied the repeat, too.")
+             : Phrase();
+}
+
+// Says why a leader that is out of date has still trusted its lease. May be empty.
+Phrase lease_words(const why::Past& past, const sim::NodeView& node) {
+  const why::Decision* trust = latest_at(past, node.id, raft::Rule::kLeaseHolds);
+  if (trust == nullptr || trust->seen.term != node.term || trust->mistake) return {};
+  if (node.clock.numerator < node.clock.denominator)
+    return phrase("It has answered on its lease, which still held on its own, slow clock.");
+  const why::Decision* pause =
+      latest_at(past.before(*trust), node.id, decisions::WorldRule::kPauses);
+  return pause != nullptr && pause->seen.term == node.term
+             ? phrase(
+                   "It has answered on its lease, because its clock stood still during the pause.")
+             : Phrase();
 }
 
 StepWords inside_close_up(Played& played, raft::NodeId id) {
@@ -266,11 +306,16 @@ StepWords inside_close_up(Played& played, raft::NodeId id) {
   if (node->applied.value == 0) return {};
   Phrase more;
   if (node->first.value > 1) more = phrase("So its log needs no entry before {1}.", node->first);
-  if (node->mistakes.empty() && has_applied_a_repeat(played, *node, view.position.events))
-    more =
-        phrase("It also remembers each client's last request, and so it has skipped the repeat.");
-  if (node->commit < view.commit)
-    more = phrase("It does not know that the cluster has committed up to entry {1}.", view.commit);
+  decisions::Reader reader = played.session.decisions();
+  const why::Past past(reader, decisions::after_event(view.position.events));
+  if (const std::uint64_t repeat = applied_repeat(played, *node, view.position.events);
+      repeat != 0 && node->mistakes.empty())
+    more = repeat_words(past, id, repeat);
+  if (node->commit < view.commit) {
+    more = then(
+        phrase("It does not know that the cluster has committed up to entry {1}.", view.commit),
+        lease_words(past, *node));
+  }
   if (more.empty() && node->leader != raft::kNoNode && node->leader != id)
     return {phrase("What {1} knows", id),
             phrase("{1} follows {2} in term {3}. It takes new entries only from a leader.", id,

@@ -140,7 +140,8 @@ class WordedMoments {
       return false;
     if (!filter.has_words()) return true;
     const auto parts = [](const session::Milestone& m) {
-      return std::tie(m.kind, m.node, m.term, m.text, m.difference, m.peer, m.index, m.repair);
+      return std::tie(m.kind, m.node, m.term, m.text, m.difference, m.peer, m.index, m.repair,
+                      m.decision);
     };
     if (known_.size() <= place) known_.resize(place + 1);
     auto& [worded, passed] = known_[place];
@@ -168,7 +169,8 @@ void draw_turning_points(PanelContext& c, Column& page) {
   std::vector<const session::Milestone*> moments;
   const session::Milestone* current = nullptr;  // the last one that the run has reached
   for (const session::Milestone& milestone : c.run.milestones()) {
-    if (!session::is_moment(milestone.kind) || !worded.passes(filter, place++, milestone)) continue;
+    const bool is_listed = session::is_moment(milestone.kind) || milestone.decision != nullptr;
+    if (!is_listed || !worded.passes(filter, place++, milestone)) continue;
     moments.push_back(&milestone);
     if (!session::is_before(c.view.position, milestone.at)) current = &milestone;
   }

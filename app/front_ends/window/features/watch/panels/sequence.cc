@@ -14,6 +14,7 @@
 #include "app/pictures/scene/target.h"
 #include "app/presenting/sequence_reading.h"
 #include "app/simulation/analysis/facts.h"
+#include "app/simulation/decisions/weight.h"
 #include "app/simulation/teller/labels.h"
 
 namespace ui {
@@ -144,6 +145,7 @@ void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
   Surface controls(c.gui);
   if (!c.gui.picture) input.controls_w = draw_sequence_controls(controls, box, state);
   input.all = state.all;
+  input.is_notable = decisions::is_notable;
   input.folds = state.fold;
   input.selected = c.state.selected;
   input.hovered = c.state.hovered;
