@@ -223,7 +223,8 @@ void leave_out_repeats(Answer& answer) {
     };
     const bool is_told =
         link.is_loss
-            ? std::any_of(chain.suspects.begin(), chain.suspects.end(), still_lasts)
+            ? answer.difference ||
+                  std::any_of(chain.suspects.begin(), chain.suspects.end(), still_lasts)
             : link.is_usual ||
                   (!has_root && std::any_of(answer.events.begin(), answer.events.end(), is_it));
     link.is_told = !answer.reason.empty() && is_told;

@@ -218,8 +218,9 @@ Phrase because_of(const std::vector<Link>& links) {
   if (second != nullptr && (second->is_told || second == head || second == root)) second = nullptr;
   if (deciding == nullptr || deciding->is_told) return second != nullptr ? second->text : Phrase();
   Phrase text = deciding->text;
-  if (root != nullptr && root != deciding) text = phrase("after “{1}”, {2}", root->command, text);
-  if (head != nullptr && head != deciding) text = phrase("{1}; then {2}", text, head->text);
+  // A link that several nodes share stands at its first decision, which may be before its root.
+  if (root != nullptr && root < deciding) text = phrase("after “{1}”, {2}", root->command, text);
+  if (head != nullptr && head > deciding) text = phrase("{1}; then {2}", text, head->text);
   return second != nullptr ? phrase("{1}; also, {2}", text, second->text) : text;
 }
 

@@ -202,6 +202,7 @@ class PartWalk {
     return {};
   }
   Choice running(NodeId node) const {
+    if (view_.node(node) == nullptr) return members(view_.leader);
     walk_.from_value({kRunning, node.value});
     return {};
   }
@@ -280,6 +281,18 @@ class PartWalk {
   bool wanted_;
 };
 
+// Says what the walk has looked for, if it has found nothing.
+Phrase absence_words(const scenario::Predicate& predicate, const sim::ClusterView& view) {
+  if (const auto* peers = std::get_if<scenario::PeersAre>(&predicate.what))
+    return phrase("no link of {1} has ever been cut", peers->node);
+  if (std::holds_alternative<scenario::InFlightIs>(predicate.what))
+    return phrase("no fault has kept such a message from its receiver");
+  const auto* disks = std::get_if<scenario::DisksAre>(&predicate.what);
+  return disks != nullptr && disks->value > view.nodes.size()
+             ? phrase("the number of nodes is only {1}", view.nodes.size())
+             : Phrase();
+}
+
 // Returns the latest write to the key that was answered before the read began.
 const sim::RequestView* write_before(const sim::Requests& requests, const sim::RequestView& read) {
   const sim::RequestView* latest = nullptr;
@@ -314,6 +327,7 @@ Answer answer_about_part(session::Session& session, const explain::LinePart& par
       decisions::kinds(kKey, kMembers, kFirst).has_any(walk.lacks().front().of);
   if (!found.reason.empty()) found.chain.lacks.resize(names_source ? 1 : 0);
   leave_out_repeats(found);
+  if (text_of(found).empty()) found.chain.lacks = {absence_words(part.predicate, view)};
   return found;
 }
 

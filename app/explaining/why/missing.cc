@@ -103,6 +103,7 @@ void Walk::awaits(sim::Endpoint from, sim::Endpoint to, std::uint64_t since) {
     const Written delay = past_.last_write({kMessage, 0, message.id});
     reach(here(delay.by));
     if (is_blocked || delay) continue;
+    if (message.unwritten) return lacks_disk(from.node, since);
     lacks_.push_back({Lack::Kind::kOnItsWay, kMessage, from.node, to.node});
     return;
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/simulation/analysis/messages.h"
 #include "kv/command.h"
 
 namespace why {
@@ -298,6 +299,13 @@ void Walk::follow_letter(const Found& found) {
           return term != nullptr && term->now == letter.head.term.value && !one.write_of(kRunning);
         });
     reach({entered, distance, &decision, kTerm});
+  }
+  // No decision sends a later chunk, or acknowledges a repeated append.
+  if (sender == nullptr && from != raft::kNoNode && !analysis::is_heartbeat_type(letter.type)) {
+    const Value carried = letter.type.starts_with("snapshot")
+                              ? Value{kSnapshot, from.value, letter.to.node.value}
+                              : Value{kLog, from.value};
+    reach_value(past, carried, next);
   }
   reach({past.last_write({kMessage, 0, letter.id}).by, distance, &decision, kMessage});
   if (sender == nullptr || decision.at <= sender->at + sim::kHealthyDelay) return;

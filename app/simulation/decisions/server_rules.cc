@@ -85,11 +85,11 @@ constexpr auto kServerRules = [] {
     {OF_SERVER(kSnapshotOvertakes), kDeed, tr_later("The snapshot covers the queued entries, so do not apply them."), acts(0), kGoesOn, "§7"},
     {OF_SERVER(kApplies), kDeed, tr_later("Apply the committed entries."),
      acts(0).deciding(kRoutine, DOES(deed::applies(entries_of(d)).one))
-       .reading(kCommit, kKey, kSession).writing(kApplied, kKey),
+       .reading(kLog, kCommit, kKey, kSession).writing(kApplied, kKey),
      kGoesOn, kFigure2},
     {OF_SERVER(kAppliesAgain), kIfMistaken, tr_later("Apply the entries that found no room."),
      kGoesOn.deciding(kRoutine, DOES(deed::applies(entries_of(d)).one))
-       .reading(kCommit, kDisk).writing(kApplied, kKey)},
+       .reading(kLog, kCommit, kDisk).writing(kApplied, kKey)},
     {OF_SERVER(kRepeatedRequest), kDeed, tr_later("The request was applied before, so skip it."),
      acts(2).deciding(kSetback, DOES(phrase("finds that entry {1} repeats a request of c{2}", d.seen.number, d.seen.second)))
        .blocking(kKey).about(kEntry)
@@ -97,7 +97,7 @@ constexpr auto kServerRules = [] {
      kGoesOn, "§8"},
     {OF_SERVER(kChangesNoRow), kIfMistaken, tr_later("The command changes no key."),
      kGoesOn.deciding(kSetback, DOES(phrase("changes no key with entry {1}", d.seen.number)))
-       .reading(kKey).blocking(kKey).about(kEntry)
+       .reading(kLog, kKey).blocking(kKey).about(kEntry)
        .because(tr_later("a command is judged when its entry is applied: a cas needs the given old value then, and a delete needs the key"))},
     {OF_SERVER(kDropsSession), kDeed, tr_later("There are too many sessions, so drop the oldest."),
      acts(1).deciding(kSetback, DOES(phrase("drops c{1}'s session", d.seen.second)))
