@@ -23,10 +23,12 @@ why::Answer why_not_otherwise(session::Session& session, const std::string& pred
 // A command, the start, a request of the workload, or a rule that has acted because no message
 // came.
 bool is_an_end(const why::Link& link, session::Session& session) {
-  Reader reader = session.decisions();
-  const Decision& decision = *reader.at({link.question.event, link.question.number});
+  bool has_waited = false;
+  session.decisions().each(only(link.at.events), {}, [&has_waited](const Decision& one) {
+    has_waited = has_waited || one.effect().reads.has_any(ValueKind::kSilence);
+  });
   return session.command_at(link.at.events) != nullptr || link.at.events == 0 ||
-         link.rule == "calls" || decision.effect().reads.has_any(ValueKind::kSilence);
+         link.rule == "calls" || has_waited;
 }
 
 // Opens the oldest link again and again, as a user can. Returns the chain at which that gets stuck.
@@ -96,7 +98,7 @@ std::vector<std::string> truths_of(const sim::ClusterView& view) {
 
 TEST(DecisionWalk, NamesTheOnlyFault) {
   // Raise this when the walk gets better. Never lower it.
-  constexpr std::uint64_t kLeastPercent = 50, kUsualSeeds = 30;
+  constexpr std::uint64_t kLeastPercent = 95, kUsualSeeds = 30;
   std::uint64_t failed = 0, named = 0;
   for_each_seed(kUsualSeeds, [&](std::uint64_t seed) {
     std::optional<session::Session> healthy = calm_cluster(seed);

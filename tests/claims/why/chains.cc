@@ -255,9 +255,8 @@ ChainBook::ChainBook() {
     return c.record.node(s.node(1), c.now).applied < entry.index ||
            !c.record.holds(s.node(1), entry, c.now);
   });
-  claim("{1} has heard of no term above {2}", [](const Said& s, C c) {
-    return c.record.node(s.node(1), c.now).term == s.number(2);
-  });
+  claim("{1} has heard of no term above {2}",
+        [](const Said& s, C c) { return c.record.node(s.node(1), c.now).term == s.number(2); });
   claim("{1}'s log begins at {2}, and {3}'s ends at {4}", [](const Said& s, C c) {
     return c.record.node(s.node(1), c.now).first == s.number(2) &&
            c.record.node(s.node(3), c.now).last == s.number(4);
@@ -271,8 +270,18 @@ ChainBook::ChainBook() {
     }
     return open > 0;
   });
-  // The title above these says what "such" means, so tests/claims/failures has their claims.
-  states_nothing({"no request so far would give the key that value",
+  claim("no link of {1} has ever been cut", [](const Said& s, C c) {
+    return c.record.last(0, c.now, [&](const Fact& fact) {
+      const auto* loss = std::get_if<sim::Loss>(&fact.detail);
+      return loss != nullptr && *loss == sim::Loss::kCut && fact.content != nullptr &&
+             (fact.from.node == s.node(1) || fact.to.node == s.node(1));
+    }) == nullptr;
+  });
+  claim("the number of nodes is only {1}",
+        [](const Said& s, C c) { return c.record.nodes(c.now).size() == s.number(1); });
+  // The title above these says what "such" means, so only tests/claims/failures can check them.
+  states_nothing({"no fault has kept such a message from its receiver",
+                  "no request so far would give the key that value",
                   "nobody has asked for such a change of members",
                   "no leader has proposed such a compaction",
                   "no leader has appended such an entry"});
