@@ -115,10 +115,12 @@ class WriteAudit {
       compare_keys(node);
   }
 
-  // A start, a crash and a snapshot replace the whole store, and do not list its keys.
+  // A start, a stop, damage and a snapshot replace the whole store, and do not list its keys.
   void compare_keys(const sim::NodeView& node) {
     const bool is_replaced = std::ranges::any_of(decided_, [&](const Decision& one) {
-      return one.who.node == node.id && one.effect().writes.has_any(kKey) &&
+      const bool writes_there = std::ranges::any_of(
+          one.writes, [&](const Write& write) { return write.value.owner == node.id.value; });
+      return writes_there && one.effect().writes.has_any(kKey) &&
              (one.entries.empty() || one.write_of(kRunning) != nullptr);
     });
     std::map<std::string, std::uint64_t>& rows = rows_[node.id.value];

@@ -23,20 +23,24 @@ Write state_write(raft::NodeId node, sim::NodeState state) {
   return write_at(node, kRunning, static_cast<std::uint64_t>(state));
 }
 
-// What a node has after a start, or what its disk holds after a crash.
+// What a node has after a start, or what its disk holds after it has stopped.
 template <class State>
-void add_stored_values(raft::NodeId node, const State& state, raft::Index first,
+void add_stored_values(raft::NodeId node, const State& state, raft::Index first, raft::Index stored,
                        std::vector<Write>& writes) {
-  writes.insert(
-      writes.end(),
-      {write_at(node, kRole, static_cast<std::uint64_t>(raft::Role::kFollower)),
-       write_at(node, kLeader, 0), write_at(node, kTerm, state.term.value),
-       write_at(node, kVote, state.vote.value), write_at(node, kLog, state.last.value, {1, kNoEnd}),
-       write_at(node, kStored, state.last.value, {1, state.last.value}),
-       write_at(node, kCommit, state.commit.value, {1, state.commit.value}),
-       write_at(node, kApplied, state.applied.value, {1, state.applied.value}),
-       write_at(node, kFirst, first.value, {1, first.value - 1}),
-       write_at(node, kMembers, members_number(state.config))});
+  writes.insert(writes.end(),
+                {write_at(node, kTerm, state.term.value), write_at(node, kVote, state.vote.value),
+                 write_at(node, kLog, state.last.value, {1, kNoEnd}),
+                 write_at(node, kStored, stored.value, {1, stored.value}),
+                 write_at(node, kCommit, state.commit.value, {1, state.commit.value}),
+                 write_at(node, kApplied, state.applied.value, {1, state.applied.value}),
+                 write_at(node, kFirst, first.value, {1, first.value - 1}),
+                 write_at(node, kMembers, members_number(state.config))});
+}
+
+void add_end_of_office(raft::NodeId node, std::vector<Write>& writes) {
+  writes.insert(writes.end(),
+                {write_at(node, kRole, static_cast<std::uint64_t>(raft::Role::kFollower)),
+                 write_at(node, kLeader, 0)});
 }
 
 Shown start_of(const sim::Fact& fact) {
@@ -44,7 +48,8 @@ Shown start_of(const sim::Fact& fact) {
   // The server's rule for a start is the only one that declares this write.
   if (fact.kind == FactKind::kRestart) shown.kind = kRunning;
   shown.writes = {state_write(fact.node, sim::NodeState::kUp)};
-  add_stored_values(fact.node, fact, raft::next_index(fact.base), shown.writes);
+  add_end_of_office(fact.node, shown.writes);
+  add_stored_values(fact.node, fact, raft::next_index(fact.base), fact.last, shown.writes);
   return shown;
 }
 
@@ -304,8 +309,12 @@ void add_writes_from(const sim::NodeView& node, const std::vector<Decision>& of_
   // The restart of a halted node begins with a crash, and may end with another halt.
   const bool has_stopped =
       node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted;
-  if (decision.rule == AnyRule(WorldRule::kCrashes) && has_stopped) {
-    add_stored_values(node.id, node, node.first, decision.writes);
+  const bool crashes = decision.rule == AnyRule(WorldRule::kCrashes);
+  const bool damages =
+      decision.rule == AnyRule(WorldRule::kBreaks) && node.state == sim::NodeState::kDown;
+  if (has_stopped && (crashes || damages || decision.rule == AnyRule(WorldRule::kHalts))) {
+    if (crashes) add_end_of_office(node.id, decision.writes);
+    add_stored_values(node.id, node, node.first, node.durable, decision.writes);
     decision.seen.last_term = node.last >= node.first && node.log->entry(node.last)
                                   ? node.log->entry(node.last)->term
                                   : node.snapshot_term;

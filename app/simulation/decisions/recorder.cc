@@ -277,7 +277,11 @@ void Recorder::end(const sim::Position& at, const sim::ClusterView* nodes) {
   for (Decision& decision : event_.decisions) {
     decision.id.event = at.events;
     decision.at = at.at;
-    if (const sim::NodeView* node = nodes != nullptr ? nodes->node(decision.who.node) : nullptr)
+    // A command can damage the disk of a node that is down.
+    const Write* disk = decision.write_of(ValueKind::kDisk);
+    const raft::NodeId subject =
+        disk != nullptr ? raft::NodeId{disk->value.owner} : decision.who.node;
+    if (const sim::NodeView* node = nodes != nullptr ? nodes->node(subject) : nullptr)
       add_writes_from(*node, event_.decisions, decision);
   }
   drop_idle_decisions();

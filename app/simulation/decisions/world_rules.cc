@@ -79,7 +79,7 @@ constexpr auto kWorldRules = [] {
   using enum ValueKind;
   constexpr Kinds kOfWorld = kinds(kCut, kHeld, kQuality, kMessage, kClock, kTimer, kTrap, kDisk, kOption, kMistake);
   return std::to_array<RuleInfo>({
-    {OF_WORLD(kBreaks), does(kFault, command_deed).writing(kOfWorld)},
+    {OF_WORLD(kBreaks), does(kFault, command_deed).writing(kOfWorld, kStoredValues)},
     {OF_WORLD(kRepairs), does(kTurn, command_deed).writing(kOfWorld)},
     {OF_WORLD(kOrders), does(kStep, command_deed).writing(kOfWorld)},
     {OF_WORLD(kSetsOption), does(kStep, command_deed).writing(kOfWorld)},
@@ -90,7 +90,7 @@ constexpr auto kWorldRules = [] {
     {OF_WORLD(kPauses), does(kFault, DOES(deed::is_paused().one)).writing(kRunning)
        .because(tr_later("a paused node keeps its state, but its clock stands still and it handles no message"))},
     {OF_WORLD(kResumes), does(kTurn, DOES(deed::resumes().one)).reading(kRunning).writing(kRunning)},
-    {OF_WORLD(kHalts), Effect{Outcome::kHalts}.deciding(kFault, DOES(deed::halts().one)).reading(kDisk).writing(kRunning, kKey)},
+    {OF_WORLD(kHalts), Effect{Outcome::kHalts}.deciding(kFault, DOES(deed::halts().one)).reading(kDisk).writing(kRunning, kStoredValues)},
     {OF_WORLD(kStores), does(kRoutine, stores).writing(kStored).source_of(kStored).set_by("sync-latency").because(kStoresBeforeAnswer)},
     {OF_WORLD(kSendsSnapshot), does(kTurn, DOES(deed::sends_snapshot(d.peer).one)).reading(kFirst).writing(kSnapshot).source_of(kSnapshot)
        .because(tr_later("a leader sends a snapshot only to a node that needs entries which it has compacted"))},
