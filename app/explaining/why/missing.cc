@@ -369,12 +369,13 @@ void Walk::reach_end_of_office(raft::NodeId node) {
       });
   if (won == nullptr) return;
   const raft::NodeId former = won->who.node;
-  const Decision* end =
-      past_.reader().first(decisions::after_event(won->id.event), past_.now(),
-                           {.written = decisions::kinds(kRole, kRunning), .owner = former.value},
-                           [former](const Decision& one) {
-                             return one.who.node == former && one.write_of(kRole) != nullptr;
-                           });
+  const Decision* end = past_.reader().first(
+      decisions::after_event(won->id.event), past_.now(),
+      {.written = decisions::kinds(kRole, kRunning), .owner = former.value},
+      [former](const Decision& one) {
+        const bool halts = one.effect().outcome == decisions::Outcome::kHalts;
+        return one.who.node == former && (halts || one.write_of(kRole) != nullptr);
+      });
   reach_in_the_way(end, kRole);
 }
 
