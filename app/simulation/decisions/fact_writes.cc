@@ -40,7 +40,7 @@ void add_stored_values(raft::NodeId node, const State& state, raft::Index first,
 void add_end_of_office(raft::NodeId node, std::vector<Write>& writes) {
   writes.insert(writes.end(),
                 {write_at(node, kRole, static_cast<std::uint64_t>(raft::Role::kFollower)),
-                 write_at(node, kLeader, 0)});
+                 write_at(node, kLeader, 0), write_at(node, kTransfer, 0)});
 }
 
 Shown start_of(const sim::Fact& fact) {

@@ -34,7 +34,7 @@ inline constexpr Kinds kOffice =
 inline constexpr Kinds kStoredValues =
     kinds(ValueKind::kRole, ValueKind::kLeader, ValueKind::kTerm, ValueKind::kVote, ValueKind::kLog,
           ValueKind::kStored, ValueKind::kCommit, ValueKind::kApplied, ValueKind::kFirst,
-          ValueKind::kMembers, ValueKind::kKey);
+          ValueKind::kMembers, ValueKind::kKey, ValueKind::kTransfer);
 
 // The principles that rules of several tables share.
 // clang-format off
