@@ -102,7 +102,8 @@ void Walk::awaits(sim::Endpoint from, sim::Endpoint to, std::uint64_t since) {
     if (!is_now || message.from != from || message.to != to) continue;
     const Written delay = past_.last_write({kMessage, 0, message.id});
     reach(here(delay.by));
-    if (is_blocked || delay || message.unwritten) continue;
+    if (is_blocked || delay) continue;
+    if (message.unwritten) return lacks_disk(from.node, since);
     lacks_.push_back({Lack::Kind::kOnItsWay, kMessage, from.node, to.node});
     return;
   }
@@ -389,12 +390,13 @@ void Walk::reach_end_of_office(raft::NodeId node) {
       });
   if (won == nullptr) return;
   const raft::NodeId former = won->who.node;
-  const Decision* end =
-      past_.reader().first(decisions::after_event(won->id.event), past_.now(),
-                           {.written = decisions::kinds(kRole, kRunning), .owner = former.value},
-                           [former](const Decision& one) {
-                             return one.who.node == former && one.write_of(kRole) != nullptr;
-                           });
+  const Decision* end = past_.reader().first(
+      decisions::after_event(won->id.event), past_.now(),
+      {.written = decisions::kinds(kRole, kRunning), .owner = former.value},
+      [former](const Decision& one) {
+        const bool halts = one.effect().outcome == decisions::Outcome::kHalts;
+        return one.who.node == former && (halts || one.write_of(kRole) != nullptr);
+      });
   reach_in_the_way(end, kRole);
 }
 
