@@ -151,10 +151,12 @@ class Shrinker {
     }
   }
 
+  // Tries every smaller size, because a run that passes with four nodes may fail with three.
   void drop_nodes() {
-    while (best_.config.nodes > 1 && best_.disk_images->empty() && best_.config.boots.empty()) {
+    if (!best_.disk_images->empty() || !best_.config.boots.empty()) return;
+    for (auto nodes = best_.config.nodes - 1; nodes > 0; --nodes) {
       Script smaller = best_;
-      --smaller.config.nodes;
+      smaller.config.nodes = nodes;
       smaller.steps.clear();
       for (const Step& step : best_.steps) {
         if (auto command = with_fewer_nodes(step.command, smaller.config.nodes)) {
@@ -162,7 +164,7 @@ class Shrinker {
           smaller.steps.back().command = *std::move(command);
         }
       }
-      if (!accept(smaller)) return;
+      accept(smaller);
     }
   }
 
