@@ -130,6 +130,24 @@ Fact fact_of_line(const std::vector<TraceRecord>& lines, std::size_t place, std:
   return fact;
 }
 
+Fact fact_for_record(const std::vector<TraceRecord>& lines, std::size_t place, std::uint64_t cause,
+                     std::size_t send, const TraceNode& node) {
+  Fact fact = fact_of_line(lines, place, cause);
+  if (is_about_message(fact.kind)) {
+    if (auto message = message_in_line(lines[send], fact_of_line(lines, send, 0)))
+      fact.content = std::make_shared<const raft::Message>(*std::move(message));
+    return fact;
+  }
+  if (node.role) fact.role = core_role(sim::role_name(*node.role));
+  if (fact.kind == FactKind::kCommit) fact.core.other_index = {node.commit_before};
+  fact.core.pre_vote = lines[place].pre_vote == true;
+  for (check::TraceEntry entry : lines[place].entries) {
+    if (entry.text.empty()) entry.text = "?";  // or it would be called a no-op
+    fact.entries.push_back(entry_of(entry));
+  }
+  return fact;
+}
+
 std::optional<raft::Message> whole_request(const TraceRecord& line, const Fact& fact) {
   const bool beats = line.type == "heartbeat", leads = beats || line.type == "append";
   if (leads ? !line.leader_commit : line.type != "vote" && line.type != "pre-vote")

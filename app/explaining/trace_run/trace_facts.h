@@ -18,6 +18,12 @@ namespace explain {
 sim::Fact fact_of_line(const std::vector<check::TraceRecord>& lines, std::size_t place,
                        std::uint64_t cause);
 
+// The same for the record of decisions, which also needs the line's entries, its message and the
+// state of its node. `send` is the place of the line that has sent the message, and `node` has
+// taken the line.
+sim::Fact fact_for_record(const std::vector<check::TraceRecord>& lines, std::size_t place,
+                          std::uint64_t cause, std::size_t send, const TraceNode& node);
+
 // Rebuilds the request that a line sends, if the line has all its fields (docs/traces.md). `fact`
 // gives the sender and the receiver.
 std::optional<raft::Message> whole_request(const check::TraceRecord& line, const sim::Fact& fact);

@@ -76,6 +76,7 @@ struct TraceRun::State {
   std::optional<std::pair<std::uint64_t, MessageKnowledge>> knowledge;  // cached, with its message
 
   sim::Fact fact_of(std::size_t place) const { return fact_of_line(records, place, causes[place]); }
+  TraceNodes nodes_after(std::size_t lines) const;
   decisions::Segment decisions_of(decisions::Span lines) const;
   void find_links();
   void find_milestones();
@@ -120,19 +121,49 @@ void TraceRun::State::find_links() {
   }
 }
 
+TraceNodes TraceRun::State::nodes_after(std::size_t lines) const {
+  const Checkpoint& from = checkpoints.at(lines / every);
+  TraceNodes known = from.nodes;
+  for (std::size_t i = from.done; i < lines; ++i) {
+    if (records[i].node != raft::kNoNode) known[records[i].node].take(records[i]);
+  }
+  return known;
+}
+
 decisions::Segment TraceRun::State::decisions_of(decisions::Span lines) const {
   decisions::Segment all;
   decisions::Recorder recorder;
-  for (std::uint64_t line = std::max<std::uint64_t>(lines.low, 1); line <= lines.high; ++line) {
+  const std::uint64_t first = std::max<std::uint64_t>(lines.low, 1);
+  TraceNodes known = nodes_after(static_cast<std::size_t>(first - 1));
+  const auto whole_fact = [&](std::size_t place) {
+    const auto& message = records[place].message;
+    const auto send = message ? sends.find(*message) : sends.end();
+    return fact_for_record(records, place, causes[place],
+                           send != sends.end() ? send->second : place, known[records[place].node]);
+  };
+  for (std::uint64_t line = first; line <= lines.high; ++line) {
     const auto place = static_cast<std::size_t>(line - 1);
     const TraceRecord& record = records[place];
+    TraceNode& node = known[record.node];
+    const raft::Term term_before = node.term;
+    if (record.node != raft::kNoNode) node.take(record);
     if (!record.known || (record.known == FactKind::kRole && !record.role)) continue;
-    const sim::Fact fact = fact_of(place);
+    const sim::Fact fact = whole_fact(place);
+    // A trace does not say which request a client sends.
+    if (fact.kind == FactKind::kSend && fact.from.client != 0) continue;
     recorder.begin();
     // A message and its effect are lines of their own.
     if (const auto cause = static_cast<std::size_t>(fact.cause);
         cause != 0 && records[cause - 1].known == FactKind::kReceive)
-      recorder.note_arrival(fact_of(cause - 1));
+      recorder.note_arrival(whole_fact(cause - 1));
+    // A trace may have no lines of kind "term".
+    if (node.term > term_before && fact.kind != FactKind::kTerm && fact.kind != FactKind::kStart &&
+        fact.kind != FactKind::kRestart) {
+      sim::Fact risen = fact;
+      risen.kind = FactKind::kTerm;
+      risen.entries.clear();
+      recorder.on_fact(risen);
+    }
     recorder.on_fact(fact);
     recorder.end({fact.at, line}, nullptr);
     all.append(recorder.event());
@@ -461,15 +492,7 @@ const TraceRecord& TraceRun::line(std::size_t number) const {
   return state_->records.at(number - 1);
 }
 
-TraceNodes TraceRun::nodes_after(std::size_t lines) const {
-  const Checkpoint& from = state_->checkpoints.at(lines / state_->every);
-  TraceNodes nodes = from.nodes;
-  for (std::size_t i = from.done; i < lines; ++i) {
-    const TraceRecord& record = state_->records[i];
-    if (record.node != raft::kNoNode) nodes[record.node].take(record);
-  }
-  return nodes;
-}
+TraceNodes TraceRun::nodes_after(std::size_t lines) const { return state_->nodes_after(lines); }
 
 const LineLinks& TraceRun::links(std::size_t number) const {
   State& s = *state_;

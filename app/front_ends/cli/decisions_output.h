@@ -9,8 +9,9 @@
 namespace cli {
 
 bool lists_decisions(const Arguments& arguments);
-// Lists those up to the event `end`. Errors: --follow names nothing that the run has.
+// Lists those up to the event `end`. `requests` is null for a trace. Errors: --follow names nothing
+// that the run has.
 Result<Exit> list_decisions(const Arguments& arguments, decisions::Reader reader, std::uint64_t end,
-                            const sim::Requests& requests);
+                            const sim::Requests* requests);
 
 }  // namespace cli
