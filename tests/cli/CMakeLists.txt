@@ -1,5 +1,5 @@
-foreach(name analysis class cli core disk exercises explain explore failed faults files fuzz halts hostile lesson lines logs older_rules other_logs outputs package printed
-        says story swarm texts view why wrong_files)
+foreach(name analysis class cli core decisions disk exercises explain explore failed faults files fuzz halts hostile lesson lines logs older_rules other_logs outputs package
+        printed says story swarm texts view why wrong_files)
   add_test(NAME cli.${name}
     COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py
             $<TARGET_FILE:raftarium> ${PROJECT_SOURCE_DIR}/tests/scenarios
