@@ -103,7 +103,8 @@ class Outputs(CliCase):
 
     def test_a_schedule_replaces_its_own_interaction_file(self):
         for _ in range(2):
-            self.ok("explore --until leader_n1 --out early.txt")
+            result = self.call("explore --mistake stable-without-term --campaigns 2 --entries 1 --reads 1 --out early.txt")
+            self.assertEqual((result.exit, result.out.splitlines()[:1]), (4, ["interaction file: early.txt"]), result.err)
 
     def test_no_writer_replaces_what_its_job_reads(self):
         self.ok("export a.raftrec --png wall.png --size 320x180")

@@ -12,6 +12,10 @@ def story(name):
     return os.path.join(TESTS, "story", "scenarios", name + ".scenario")
 
 
+def fault(name):
+    return os.path.join(TESTS, "faults", "says", name + ".scenario")
+
+
 class Says(CliCase):
     def draft(self, file, *choice):
         out = self.path(os.path.basename(file) + ".md")
@@ -48,6 +52,21 @@ class Says(CliCase):
         self.assertIn("n2 leads term 2: it has the votes of both majorities, 3 of 5 old voters and 2 of 3 new ones",
                       self.run_cli("run", story("election-in-a-joint-phase")).out)
 
+    def test_run_says_why_a_transfer_is_given_up(self):
+        out = self.run_cli("run", fault("handover_to_a_dead_node")).out
+        self.assertIn("n1 gives up the transfer: n2 did not take over", out)
+        self.assertNotIn("no leader was heard", out)
+
+    def test_run_says_why_a_change_does_nothing(self):
+        self.assertRegex(self.run_cli("run", fault("last_voter_removes_itself")).out, "n1 keeps its members.*entry 2 would remove the last voter")
+
+    def test_run_prints_the_refused_votes_of_each_election_in_one_line(self):
+        lines = [line for line in self.run_cli("run", fault("refused-candidate")).out.splitlines() if "n5 asks for votes" in line or "its vote" in line]
+        self.assertEqual(len(lines), 4, lines)
+        for asked, refused in zip(lines[::2], lines[1::2]):
+            self.assertIn("n5 asks for votes", asked)
+            self.assertRegex(refused, "n1 refuses n5 its vote.*log is older.*n2, n3, n4")
+
     def test_run_prints_what_a_request_has_returned(self):
         lines = ["put city Lisbon", "get city", "cas city Porto Faro", "put a 1 via n2", ""]
         out = self.run_cli("run", self.scenario("\ntick 5\n".join(lines))).out
@@ -65,15 +84,15 @@ class Says(CliCase):
                 ("cut n1 n3\npause n3\nput x 1\ntick 5\nexpect value n3 x = 1", "lines 4, 5 stand in for each other", "is not the cause"),
                 ("cut n1 n2\ncut n1 n3\ncrash n2\ncrash n3\nput x 1\ntick 5\nexpect result r1 = ok",
                  "lines 4, 5, 6, 7 stand in", "is not the cause"),
-                ("clock n1 1/30\ntick 70\nexpect term n3 = 1", "The clock of n1 ran slowly (line 4)", "is not the cause"),
+                ("clock n1 1/30\ntick 70\nexpect term n3 = 1", "[line 4: clock n1 1/30]", "is not the cause"),
                 ("set pre-vote on\ncut n1->n3\ntick 60\nexpect not leader n3", "passes with check-quorum switched on", "is not the cause"),
                 ("add learner n4\ntick 9\ncrash n4\ncrash n2\nput k 2\ntick 9\nexpect result r1 = pending",
                  "a learner gets the log", "is not the cause"),
-                ("append c a\ntick 5\nappend c a\ntick 5\nexpect value n1 c = a", "are two requests, and both are committed", "skipped it"),
+                ("append c a\ntick 5\nappend c a\ntick 5\nexpect value n1 c = a", "request r1  [line 4: append c a]", "skipped it"),
                 ("put x 1\ntick 5\npause n1\ncampaign n2\ntick 5\nput x 2 via n2\ntick 9\ncut n1 *\nresume n1\nget x via n1 read=local\ntick 6",
-                 "n1 was paused (line 6)", "is not the cause"),
-                ("set session-limit 1\nlink n1->c1 loss=1/1\nappend s a as c1\ntick 5\nput y 7 as c2\ntick 5\nlink n1->c1 loss=0/1\ntick 70",
-                 "applied it a second time", "skipped it"),
+                 "[line 6: pause n1]", "is not the cause"),
+                ("mistake expired-session-is-new on\nset session-limit 1\nlink n1->c1 loss=1/1\nappend s a as c1\ntick 5\nput y 7 as c2\ntick 5\n"
+                 "link n1->c1 loss=0/1\ntick 70", "c1's session may have expired", "skipped it"),
                 ("pause n2\nresume n2\ntick 2\nexpect halted n2", "n2 resumes", ", n2 is paused."),
                 ("set step-down-on-removal off\nchange -n1\ntick 40\nexpect no leader",
                  "step-down-on-removal is off", "majority of the votes is enough")]:

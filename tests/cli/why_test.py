@@ -66,7 +66,7 @@ class Why(CliCase):
         os.mkdir(self.path("disks"))
         self.run_cli("disk", "extract", recording, "--node", "n1", self.path("disks/n1.sqlite"))
         booted = self.write("b.scenario", "disk-images disks\ntick 1\n")
-        self.assertIn("it read that from its disk", self.ask(booted, "value n1 x")["answer"])
+        self.assertEqual([(link["rule"], link["node"]) for link in self.ask(booted, "value n1 x")["chain"]], [("boots", 1)])
         self.assertFalse(self.ask(booted, "not committed 1")["holds"])
         self.assertFalse(self.ask(booted, "not applied n1 1")["holds"])
         self.ask(booted, "no leader", "--out", self.path("way.scenario"))
@@ -97,7 +97,8 @@ class Why(CliCase):
                            '{"tick":5,"node":1,"kind":"role","term":1,"role":"candidate"}\n')
         for name in ("S1", "server 1", "n2"):
             answer = self.ask(trace, "term " + name)
-            self.assertEqual(answer["answer"], "Server 1 has last reported term 1: at tick 5 it started an election.")
+            self.assertRegex(answer["answer"], r"^Server 1 has last reported term 1\. .*(S1|[Ss]erver 1) ")
+            self.assertEqual([(link["event"], link["rule"]) for link in answer["chain"]], [(3, "not-reported")])
             self.assertEqual([event["event"] for event in answer["events"]], [3])
         self.assertIn("last reported term 0", self.ask(trace, "term S1", "--at", "event:2")["answer"])
         answer = self.ask(trace, "commit S0")

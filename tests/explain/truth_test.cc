@@ -132,7 +132,7 @@ TEST(Truth, ANoteCountsAllEntriesAndKnowsOfASecondTry) {
   EXPECT_EQ(note(cut_off + "crash n1 lose=disk\n"), "lost its whole log in its crash");
 }
 
-TEST(Truth, ALeaderThatHasHandedOverIsNotSaidToKeepLeadership) {
+TEST(Truth, ALeaderThatHasHandedOverIsNotSaidToGiveUpTheTransfer) {
   const auto told = [](const std::string& commands) {
     session::Session session = run_of("campaign n1\nuntil converged within 30\n" + commands);
     std::string all;
@@ -140,9 +140,9 @@ TEST(Truth, ALeaderThatHasHandedOverIsNotSaidToKeepLeadership) {
     return all;
   };
   const std::string worked = told("transfer n2\nuntil leader n2 and converged within 30\n");
-  EXPECT_EQ(worked.find("keeps leadership"), std::string::npos);
+  EXPECT_EQ(worked.find("gives up the transfer"), std::string::npos);
   EXPECT_NE(worked.find("n1 stops handing over"), std::string::npos);
-  EXPECT_NE(told("crash n2\ntransfer n2\ntick 30\n").find("n1 keeps leadership"),
+  EXPECT_NE(told("crash n2\ntransfer n2\ntick 30\n").find("n1 gives up the transfer"),
             std::string::npos);
 }
 

@@ -23,12 +23,12 @@ auto fields(const raft::Event& event) {
 // All of a fact: one that has got another field does not compile here, so that the window is not
 // forgotten.
 auto fields(const sim::Fact& fact) {
-  const auto& [id, cause, event, at, node, client, kind, core, has_core, entries, message,
+  const auto& [id, cause, event, at, node, client, kind, core, has_core, entries, message, request,
                message_type, content, from, to, chunk, chunks, detail, text, durable_term,
                durable_vote, durable_commit, durable_applied, read_index, base, base_term, config,
                term, role, vote, commit, applied, last, disk_lied] = fact;
   return std::make_tuple(
-      std::make_tuple(id, cause, event, at, node, client, kind, has_core, entries, message,
+      std::make_tuple(id, cause, event, at, node, client, kind, has_core, entries, message, request,
                       message_type, content, from, to, chunk, chunks, detail, text),
       std::make_tuple(durable_term, durable_vote, durable_commit, durable_applied, read_index, base,
                       base_term, config, term, role, vote, commit, applied, last, disk_lied),

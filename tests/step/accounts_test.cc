@@ -39,7 +39,7 @@ std::string deciding_words(const std::optional<Account>& account) {
 }
 
 TEST(Rules, EachNamesTheOneLineOfTheTreeThatChecksIt) {
-  for (const RuleInfo& info : rule_table()) {
+  for (const RuleInfo& info : decisions::rule_table()) {
     const Source source = CheckedRule{&info, true}.source();
     ASSERT_GT(source.line, 0U) << info.name;
     std::ifstream file(in_source_tree(source.file));
@@ -83,7 +83,7 @@ Source code_of(AnyRule rule, const raft::MistakeSet& mistakes = {}) {
 }
 
 TEST(Rules, TheirCodeShowsNoMistakeThatIsOff) {
-  for (const RuleInfo& info : rule_table()) {
+  for (const RuleInfo& info : decisions::rule_table()) {
     const Source source = code_of(info.rule);
     const std::string code =
         unfolded_code(source) + unfolded_code(source.answering().value_or(source));

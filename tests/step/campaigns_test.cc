@@ -322,8 +322,8 @@ TEST(StepInCampaigns, EveryEventHasAnAccountThatTheRunConfirms) {
     while (session->position().events < session->tip().events && !HasFailure()) audit.check_event();
   }
   std::cout << counts.events << " events with " << counts.rules.size() << " of "
-            << rule_table().size() << " rules. Compared: " << counts.replies << " replies, "
-            << counts.sends << " sends, " << counts.databases
+            << decisions::rule_table().size() << " rules. Compared: " << counts.replies
+            << " replies, " << counts.sends << " sends, " << counts.databases
             << " databases. Not compared: " << counts.unchecked << " databases.\n";
   EXPECT_GT(counts.replies, 0U);
   EXPECT_GT(counts.sends, 0U);

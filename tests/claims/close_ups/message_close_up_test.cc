@@ -64,7 +64,8 @@ class RealArrival final : public sim::FactSink {
       };
       if (one.sign == MessageCheck::Sign::kMistake) {
         EXPECT_FALSE(was().mistakes.list().empty());
-      } else if (std::none_of(step::rule_table().begin(), step::rule_table().end(), quotes)) {
+      } else if (std::none_of(decisions::rule_table().begin(), decisions::rule_table().end(),
+                              quotes)) {
         std::vector<Claim> all = checks();
         for (const Claim& claim : log_checks()) all.push_back(claim);
         expect_claim(all, one.text);
