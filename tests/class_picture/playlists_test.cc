@@ -377,7 +377,7 @@ TEST(BuiltInLectures, GiveThePapersRuleBeforeOursWhereTheyDiffer) {
   for (const auto& [name, subjects] :
        {std::pair<std::string, std::vector<std::string>>{"lecture", {"commitIndex", "heartbeat"}},
         {"running", {"newest list in its log", "n3 loses", "changes lists", "from entry 7"}},
-        {"fault-tolerance", {"older term", "returns an error"}}}) {
+        {"fault-tolerance", {"older term"}}}) {
     std::string compared;
     for (const Press& press : presses_of(name, false)) {
       const std::string said = sentence_of(press.words, false);

@@ -39,6 +39,8 @@ std::string why_out_of_reach(std::string_view name) {
     return "it is rare, and may take several thousand seeds";
   if (is_one_of(Core::kSnapshotForOthers, Server::kChunkOvertaken, Server::kChunksBeingDropped))
     return "it needs a rare order of events, which the first 30,000 seeds do not have";
+  if (is_one_of(Core::kLearnsFromFollower))
+    return "it needs a leader that has missed a commit, and the first 5,000 seeds do not reach it";
   return {};
 }
 

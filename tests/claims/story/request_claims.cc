@@ -161,6 +161,9 @@ void add_outcome_claims(StoryBook& book) {
             return waits(r, one) && r.run->any_committed(r.run->entries_of(one), r.now());
           });
   outcome("“{1}” gets no answer", 1, is_given_up);
+  outcome("“{1}” ends without a result", 1, [=](const Reading& r, const RequestView& one) {
+    return is_given_up(r, one) && one.refusal == kv::ErrorKind::kSessionExpired;
+  });
   outcome("“{1}” finds no value", 1,
           [](const Reading& r, const RequestView& one) { return is_done(r, one) && !one.output; });
   book.claim("“{1}” returns {2}", [](const Said& said, Reading& r) {
