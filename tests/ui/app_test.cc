@@ -47,7 +47,6 @@ TEST(Window, OneEventAndOneTick) {
   h.key('T');
   ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   EXPECT_EQ(h.session().position().at.millis, at.millis + 1000);
-  ASSERT_TRUE(h.click("event"));
   ASSERT_TRUE(h.click("tick"));
   ASSERT_TRUE(h.frames_until(100, [&] { return !h.state().playing; }));
   EXPECT_EQ(h.session().position().at.millis / 1000, (at.millis + 2000) / 1000);
@@ -81,7 +80,7 @@ TEST(Window, TimeGoesBackByKeyAndOnTheTape) {
   ASSERT_TRUE(h.click("tape"));
   settle(h);
   EXPECT_LT(h.session().position().at, tip.at);
-  ASSERT_TRUE(h.click("event_back"));
+  h.key(key::kLeft);
   settle(h);
   EXPECT_EQ(h.session().branches(), 1u);
 }
@@ -583,7 +582,7 @@ TEST(Window, TabReachesWhatCanBePressedAndEnterPressesIt) {
     h.key(key::kTab);
     reached.insert(h.app().gui().focus);
   }
-  for (const char* name : {"menu:File", "play", "event", "tick", "speed", "view:Sequence",
+  for (const char* name : {"menu:File", "play", "decision", "tick", "speed", "view:Sequence",
                            "view:Class", "tab:Checks", "mode:Step", "console"})
     EXPECT_EQ(reached.count(name), 1u) << name;
   EXPECT_EQ(reached.count("stage"), 0u);

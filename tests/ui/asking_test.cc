@@ -1,6 +1,10 @@
 // Questions in the window: a click asks, the answer follows the run, and a branch shows the way on.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <set>
+
+#include "app/front_ends/window/features/watch/actions.h"
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/session/own_program.h"
@@ -100,8 +104,8 @@ TEST(AskingWhy, EveryKindOfQuestionHasAClick) {
     h.click("answer.close");
     return question;
   };
-  for (const std::string question :
-       {"no leader", "not leader n3", "behind n3", "term n3", "vote n3", "commit n3"})
+  for (const std::string question : {"no leader", "not leader n3", "behind n3", "term n3",
+                                     "vote n3", "commit n3", "role n3", "applied n3", "members n3"})
     EXPECT_EQ(asks("ask:" + question), question);
   h.state().selected = scene::Target::of_node({1});
   EXPECT_EQ(asks("node.kv:0"), "value n1 x");
@@ -127,6 +131,8 @@ TEST(AskingWhy, LessonsAndPuzzlesGiveNoAnswer) {
     h.app().commands().run({"why no leader"});
     EXPECT_EQ(open_question(h), "") << file;
     EXPECT_FALSE(h.has("ask:no leader")) << file;
+    EXPECT_FALSE(h.has("header.ask:term n1") || h.has("decision")) << file;
+    EXPECT_NE(h.app().why_off(action::kNextDecision), "") << file;
   }
 }
 
@@ -143,8 +149,10 @@ TEST(AskingWhy, ATraceAnswersAndTheAnswerFollowsItsLines) {
   const std::string said = why::text_of(*open.answer).english();
   EXPECT_NE(said.find("n3 has voted for n"), std::string::npos) << said;
   EXPECT_FALSE(h.has("answer.show"));
-  const sim::Position first = open.answer->events[open.answer->difference ? 1 : 0].at;
-  ASSERT_TRUE(h.click("answer.event:0"));
+  ASSERT_FALSE(open.answer->chain.links.empty());
+  const sim::Position first = open.answer->chain.links.front().at;
+  EXPECT_FALSE(h.has("answer.link:1.without"));
+  ASSERT_TRUE(h.click("answer.link:1.tick"));
   h.frame(2);
   EXPECT_EQ(h.app().playback().run().view().position, first);
   ASSERT_TRUE(h.click("answer.back"));
@@ -167,6 +175,189 @@ TEST(AskingWhy, OneClickLeadsFromTheAnswerToTheEventWithTheMistake) {
   ASSERT_TRUE(h.click("answer.difference"));
   ASSERT_TRUE(h.frames_until(60, [&] { return h.session().position() == mistake; }));
   EXPECT_EQ(open_question(h), "behind n3");
+}
+
+// n5 returns with a higher term, and n1 steps down.
+session::Session rejoined_run(const std::string& more = "") {
+  return *session::run_scenario_text(
+              "campaign n1\nuntil converged\nput x 1\ntick 3\npartition {n5}\ntick 60\nheal\n"
+              "until not leader n1\n" +
+                  more,
+              "test", {})
+              .session;
+}
+
+// Returns the name of the widget of the link with this command.
+std::string link_of_command(Harness& h, const std::string& start) {
+  const std::vector<why::Link>& links = h.app().part<Asking>().open()->shown()->chain.links;
+  for (std::size_t i = 0; i < links.size(); ++i) {
+    if (links[i].command.starts_with(start)) return "answer.link:" + std::to_string(i + 1);
+  }
+  return "no link has " + start;
+}
+
+TEST(AskingWhy, TheChainStaysWhileItsMomentsAreVisited) {
+  Harness h(rejoined_run("tick 1\n"));
+  const sim::Position asked = h.session().position();
+  h.app().commands().run({"why role n1"});
+  h.frame(2);
+  const std::vector<why::Link> links = h.app().part<Asking>().open()->answer->chain.links;
+  ASSERT_GE(links.size(), 3U);
+  const auto top = [&](std::size_t number) {
+    return h.app().gui().widgets.find("answer.link:" + std::to_string(number) + ".tick")->min.y;
+  };
+  EXPECT_LT(top(links.size()), top(1));
+  for (std::size_t i = 0; i < links.size(); ++i) {
+    ASSERT_TRUE(h.click("answer.link:" + std::to_string(i + 1) + ".tick"));
+    h.settle();
+    EXPECT_EQ(h.session().position(), links[i].at);
+    EXPECT_TRUE(h.draws("n1 is a follower."));
+  }
+  ASSERT_TRUE(h.click("answer.back"));
+  h.settle();
+  EXPECT_EQ(h.session().position(), asked);
+
+  ASSERT_TRUE(h.click(link_of_command(h, "partition") + ".tick"));
+  h.settle();
+  h.key(key::kRight);
+  EXPECT_TRUE(h.draws("n1 leads term 1."));
+}
+
+TEST(AskingWhy, ALinkIsAskedInTurnEvenFromAnEarlierMoment) {
+  Harness h(rejoined_run("tick 1\n"));
+  const sim::Position asked = h.session().position();
+  h.app().commands().run({"why role n1"});
+  h.frame(2);
+  const std::vector<why::Link> links = h.app().part<Asking>().open()->answer->chain.links;
+  ASSERT_TRUE(h.click("answer.link:1.tick"));
+  h.settle();
+  ASSERT_TRUE(h.click("answer.link:" + std::to_string(links.size())));
+  EXPECT_EQ(open_question(h), why::print(links.back().question));
+  h.frame(2);
+  ASSERT_TRUE(h.click("answer.earlier"));
+  EXPECT_EQ(open_question(h), "role n1");
+  EXPECT_EQ(h.session().position(), asked);
+}
+
+TEST(AskingWhy, TryWithoutSaysTheValueOfTheOtherRun) {
+  Harness h(rejoined_run("tick 1\n"));
+  const sim::Position asked = h.session().position();
+  h.app().commands().run({"why role n1"});
+  h.frame(2);
+  ASSERT_TRUE(h.click(link_of_command(h, "partition") + ".without"));
+  EXPECT_TRUE(h.draws("Without it, n1 leads term 1."));
+  EXPECT_EQ(h.session().position(), asked);
+  EXPECT_EQ(h.session().branches(), 1U);
+  h.key(key::kRight);
+  EXPECT_FALSE(h.draws("Without it, n1 leads term 1."));
+}
+
+TEST(AskingWhy, TryWithoutKnowsARequestUnderAnotherNumber) {
+  session::Session run = *session::run_scenario_text(
+                              "campaign n1\nuntil converged\nput x 1\ntick 3\nput x 2\n"
+                              "tick 3\nget x\ntick 3\n",
+                              "test", {})
+                              .session;
+  const auto without = [&](std::size_t command) {
+    return answer_without(run, run.position(), run.commands().at(command).at.events + 1,
+                          {.asks = why::Asks::kAnswer, .request = 3},
+                          [](std::uint64_t) { return true; });
+  };
+  const Result<why::Answer> older = without(2);
+  ASSERT_TRUE(older);
+  EXPECT_EQ(older->question.request, 2U);
+  EXPECT_EQ(without(3).error().code, Code::kNotFound);
+}
+
+// Clicks the middle of each text of the pane, and returns the questions that open.
+std::set<std::string> questions_in(Harness& h, const std::string& pane) {
+  std::set<std::string> questions;
+  h.frame(2);
+  for (const Fonts::Drawn& text : h.drawn()) {
+    if (text.pane != pane) continue;
+    const ImVec2 middle{(text.left + text.right) / 2, (text.top + text.bottom) / 2};
+    imgui::add_pointer(middle);
+    h.frame(2);
+    const std::optional<Tip> tip = h.app().gui().tip;
+    if (!tip || (tip->question.empty() && !tip->more.starts_with("Click to ask"))) continue;
+    h.click_at(middle);
+    const Asking::Open* open = h.app().part<Asking>().open();
+    if (open == nullptr) return {"nothing opens at " + text.text};
+    EXPECT_EQ(why::title(open->question).text(), tip->question.empty() ? tip->what : tip->question);
+    questions.insert(open_question(h));
+    h.click("answer.close");
+  }
+  return questions;
+}
+
+session::Session written_run() {
+  return *session::run_scenario_text(
+              "nodes 3\ncampaign n1\nuntil converged\nput x 1\ntick 3\ncompact n1\ncompact n3\n"
+              "put y 2\ntick 3\n",
+              "test", {})
+              .session;
+}
+
+TEST(AskingWhy, AClickOnAValueOfWatchAsksWhatItsTooltipSays) {
+  using testing::IsSupersetOf;
+  Harness h(written_run());
+  h.state().selected = scene::Target::of_node({1});
+  h.state().pane_open = true;
+  EXPECT_THAT(questions_in(h, "###node"),
+              IsSupersetOf({"role n1", "term n1", "vote n1", "commit n1", "applied n1", "first n1",
+                            "match n1 n2", "match n1 n3", "log n1 3"}));
+  EXPECT_THAT(questions_in(h, "###logs"),
+              IsSupersetOf({"term n2", "commit n2", "applied n3", "log n2 2", "first n3",
+                            "value n2 x", "value n3 y"}));
+  EXPECT_THAT(questions_in(h, "###stage"), IsSupersetOf({"role n1", "role n2", "answer r2"}));
+  EXPECT_THAT(questions_in(h, "###header"), IsSupersetOf({"term n1", "role n1", "commit n1"}));
+  ASSERT_TRUE(h.click("view:Class"));
+  EXPECT_THAT(questions_in(h, "###stage"),
+              IsSupersetOf({"role n1", "commit n2", "applied n3", "log n2 3", "first n3",
+                            "value n2 x", "value n3 y", "answer r2"}));
+}
+
+TEST(AskingWhy, AClickOnAValueOfStepAsks) {
+  Harness h(rejoined_run());
+  h.app().perform(action::kStepMode);
+  h.settle();
+  h.app().perform(action::kPreviousDecision);
+  h.app().perform(action::kNextDecision);
+  h.settle();
+  ASSERT_TRUE(h.click("step.term:term n1"));
+  EXPECT_EQ(open_question(h), "term n1");
+}
+
+TEST(DecisionButton, GoesFromTurnToTurnAndRunsOnAtTheEnd) {
+  Harness h(rejoined_run());
+  const sim::Position tip = h.session().position();
+  ASSERT_TRUE(h.click("decision"));
+  const sim::Position next = h.session().position();
+  EXPECT_GT(next.events, tip.events);
+  EXPECT_FALSE(h.session().in_past());
+  const std::string said = h.state().notice;
+  ASSERT_TRUE(h.click("decision_back"));
+  h.settle();
+  EXPECT_EQ(h.session().position().events, tip.events);
+  EXPECT_THAT(h.state().notice, testing::StartsWith("n1 "));
+  ASSERT_TRUE(h.click("decision"));
+  h.settle();
+  EXPECT_EQ(h.session().position(), next);
+  EXPECT_EQ(h.state().notice, said);
+}
+
+TEST(DecisionButton, GivesUpInAQuietCluster) {
+  Harness h(written_run());
+  ASSERT_TRUE(h.click("decision"));
+  EXPECT_EQ(h.state().notice, "100 ticks have passed without a decision");
+}
+
+TEST(AnswerFits, AChain) {
+  expect_fits_everywhere([] { return rejoined_run(); },
+                         [](Harness& h) {
+                           h.app().commands().run({"why role n1"});
+                           return std::string("###answer");
+                         });
 }
 
 TEST(AnswerFits, AnEntryThatIsNotCommitted) {

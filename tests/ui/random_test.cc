@@ -133,7 +133,8 @@ class RandomUser {
         action::kUndo,         action::kGremlins,         action::kCrashOrRestart,
         action::kStepMode,     action::kNextStop,         action::kPreviousStop,
         action::kSetUpMode,    action::kWatchMode,        action::kStoryMode,
-        action::kTickBack,     action::kNextLine,         action::kPreviousLine};
+        action::kTickBack,     action::kNextLine,         action::kPreviousLine,
+        action::kNextDecision, action::kPreviousDecision};
     std::vector<Action> enabled;
     const bool moves = rng_.below(2) == 0;
     for (const ActionInfo& row : action_table()) {
@@ -364,6 +365,12 @@ class RandomUser {
   void ask() {
     const Asking::Open* open = h_.app().part<Asking>().open();
     if (open != nullptr && rng_.below(2) == 0) {
+      const std::string widget = rng_.below(4) == 0
+                                     ? "answer.earlier"
+                                     : "answer.link:" + std::to_string(1 + rng_.below(3)) +
+                                           one_of<std::string>({"", ".tick", ".without"});
+      done_ += "click " + widget + ", ";
+      if (h_.click(widget)) return h_.settle();
       done_ += "show a run, ";
       return h_.app().part<Asking>().show_way_on();
     }
@@ -373,7 +380,9 @@ class RandomUser {
     const std::string line =
         "why " + one_of<std::string>({"not committed " + last, "not applied " + name + " " + last,
                                       "no leader", "not leader " + name, "not answered r1",
-                                      "behind " + name, "term " + name, "violated"});
+                                      "behind " + name, "term " + name, "violated", "role " + name,
+                                      "applied " + name, "first " + name, "match n1 " + name,
+                                      "log " + name + " " + last, "members " + name, "answer r1"});
     done_ += "'" + line + "', ";
     h_.app().commands().run({line});
   }

@@ -30,6 +30,27 @@ void open_in_result(Harness& h, const std::string& text) {
   finish_diagnosis(h);
 }
 
+std::vector<why::Link> chain_in_result(Harness& h) {
+  return h.app().part<Diagnosing>().explanation()->reasons.at(0).answer.chain.links;
+}
+
+TEST(ResultTab, ALinkIsAskedAndItsCommandIsLeftOut) {
+  Harness h(started(), 1920, 1400);
+  open_in_result(h, wrong_belief());
+  const std::vector<why::Link> links = chain_in_result(h);
+  ASSERT_TRUE(h.click("result.link:0:" + std::to_string(links.size())));
+  EXPECT_EQ(h.app().part<Asking>().open()->question, links.back().question);
+  h.frame(2);
+  ASSERT_TRUE(h.click("answer.close"));
+  const auto cut =
+      std::find_if(links.begin(), links.end(), [](const why::Link& one) { return one.line == 7; });
+  ASSERT_NE(cut, links.end());
+  EXPECT_TRUE(h.draws("line 7: " + cut->command));
+  ASSERT_TRUE(h.click("result.link:0:" + std::to_string(cut - links.begin() + 1) + ".without"));
+  finish_diagnosis(h);
+  EXPECT_TRUE(h.draws("Passes without line 7"));
+}
+
 TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
   Harness h(started(), 1440, 900);
   const std::string text = wrong_belief();
@@ -37,9 +58,10 @@ TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
   EXPECT_TRUE(h.draws("Line 12 fails"));
   EXPECT_TRUE(h.draws(", but line 12 expects 2"));
   EXPECT_TRUE(h.draws("Lines tried so far: 0 of 10."));
-  ASSERT_TRUE(h.click("result.event:0:1"));
+  const why::Link oldest = chain_in_result(h).front();
+  ASSERT_TRUE(h.click("result.link:0:1.tick"));
   h.settle();
-  EXPECT_EQ(h.view().position.at.millis, 5969U);
+  EXPECT_EQ(h.view().position, oldest.at);
   ASSERT_TRUE(h.click("result.continue"));
   finish_diagnosis(h);
   EXPECT_TRUE(h.draws("It passes if you leave out one of these lines"));

@@ -37,7 +37,9 @@ void draw_store(const Stage& stage, const Grid& grid, const Row& row, float x) {
                          : Point{0, std::min(28.0F, box.h / 2 - 1.5F)};
   for (std::size_t i = 0; i < values.size(); ++i) {
     const float place = real(i) - real(values.size() - 1) / 2;
-    brush.text({x - further / 2 + place * step.x, row.y - 2 + place * step.y}, values[i], type);
+    const Point at{x - further / 2 + place * step.x, row.y - 2 + place * step.y};
+    brush.text(at, values[i], type);
+    brush.take({MarkKind::kKey, brush.box_of(at, values[i], type), false, row.node->id, {}, i});
   }
   if (row.node->further_keys == 0) return;
   brush.text({box.right() - 6, row.y}, "+" + std::to_string(row.node->further_keys),
@@ -74,6 +76,9 @@ void draw_side(const Stage& stage, const Grid& grid) {
       stage.brush.label({x, row.y}, value ? std::to_string(*value) : "?",
                         {grid.pitch < 60 ? 26.0F : 32.0F, down ? c.second_ink : c.ink,
                          down ? Font::kPlain : Font::kStrong, Anchor::kMiddle});
+      stage.brush.take({applied ? MarkKind::kApplied : MarkKind::kCommit,
+                        box_around({x, row.y}, grid.number / 2, std::min(36.0F, grid.pitch)), false,
+                        row.node->id});
     }
   }
   if (grid.store == 0) return;

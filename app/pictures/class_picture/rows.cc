@@ -115,6 +115,7 @@ Box write_role(const Brush& brush, const Node& node, const std::string& role, Po
     brush.text(at, role, strong);
     brush.text({at.x + first, at.y}, rest, plain);
     brush.take({.box = box});
+    brush.take({MarkKind::kRole, box, false, node.id});
     return box;
   }
   return {};

@@ -48,6 +48,7 @@ void draw_members(const Brush& brush, const DeskRoom& room, const scene::Seats& 
     scene::draw_seats(brush.pen(), seats, brush.placed(Point{box.x, box.y}),
                       {.r = real(r) * brush.scale()});
     brush.take({.kind = MarkKind::kCount, .box = box});
+    brush.take({.kind = MarkKind::kMembers, .box = box});
     return ring.lines().avoid(box);
   }
 }

@@ -28,6 +28,13 @@ enum class MarkKind : std::uint8_t {
   kRow,        // the whole width of a node's row
   kLogs,       // the room of all logs
   kPartition,  // the zigzag between the island at the place `number` and the next one
+  // These show a value of `node`.
+  kRole,
+  kTerm,
+  kCommit,
+  kApplied,
+  kKey,      // the line of its store at the place `number`
+  kMembers,  // the seats of the cluster; it has no `node`
 };
 
 struct Mark {

@@ -49,6 +49,7 @@ void draw_badge(const Brush& brush, const Node& node, const NodeLook& look) {
     brush.disc(at, kBadge, fill);
   }
   brush.take({MarkKind::kBadge, box, !left, node.id});
+  brush.take({of_term ? MarkKind::kTerm : MarkKind::kRole, box, !left, node.id});
   if (of_term)
     return brush.text(at, term_figure(node), {.color = c.on_ink, .anchor = Anchor::kMiddle});
   for (const float side : {-1.0F, 1.0F}) {

@@ -214,7 +214,9 @@ void Ring::draw_lines_of_text(const Box& box, float towards, const std::vector<L
     const float high = kLabelLine * line.type.size;
     const Point at{box.x + lean * (box.w - brush_.width(line.text, line.type)), y + high / 2};
     brush_.label(at, line.text, line.type);
-    lines_.avoid(brush_.box_of(at, line.text, line.type));
+    const Box written = brush_.box_of(at, line.text, line.type);
+    lines_.avoid(written);
+    if (line.role_of != raft::kNoNode) brush_.take({MarkKind::kRole, written, false, line.role_of});
     y += high;
   }
 }
@@ -281,11 +283,12 @@ void Ring::draw_labels(const Node& node) {
   if (!node.title.empty()) {
     const bool calm = !node.steps_forward() && node.health == Health::kUp && node.word.empty();
     lines.push_back({node.title.text(),
-                     calm ? Type{kRemarkText, c.second_ink, Font::kPlain} : Type{.color = c.ink}});
+                     calm ? Type{kRemarkText, c.second_ink, Font::kPlain} : Type{.color = c.ink},
+                     node.id});
   } else if (!on_desk_) {
     // A scene about the stores does not speak of roles.
     if (node.steps_forward() && node.value.empty())
-      lines.push_back({role_word(node.role), {28, c.ink}});
+      lines.push_back({role_word(node.role), {28, c.ink}, node.id});
     lines.push_back({node.word.text(), plain});
   }
   lines.push_back({node.note.text.text(), {.color = node.note.danger ? c.danger : c.ink}});

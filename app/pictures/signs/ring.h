@@ -54,6 +54,7 @@ class Ring {
   struct Line {
     std::string text;
     Type type;
+    NodeId role_of{};  // the line says this node's role
   };
   struct WordRoom {
     float most_aside = 0;

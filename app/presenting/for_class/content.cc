@@ -183,10 +183,23 @@ std::string line_of_store(const std::string& key, const kv::Row* row) {
   return row == nullptr ? words::tr("no {1}", name) : words::tr("has {1}", name);
 }
 
-void add_stores(const sim::ClusterView& view, Content& content) {
+std::vector<std::string> keys_of_all_stores(const sim::ClusterView& view) {
   constexpr std::size_t kShownKeys = 2;
   std::vector<std::string> keys = analysis::last_written_keys(view, kShownKeys);
   std::sort(keys.begin(), keys.end());
+  return keys;
+}
+
+std::vector<std::string> keys_with_line(std::vector<std::string> keys, const sim::NodeView& node) {
+  if (!analysis::has_known_store(node) || node.rows->empty()) return {};
+  std::erase_if(keys, [&node](const std::string& key) {
+    return line_of_store(key, analysis::stored_row(node, key)).empty();
+  });
+  return keys;
+}
+
+void add_stores(const sim::ClusterView& view, Content& content) {
+  const std::vector<std::string> keys = keys_of_all_stores(view);
   for (Node& out : content.nodes) {
     const sim::NodeView& node = *view.node(out.id);
     if (!analysis::has_known_store(node)) {
@@ -195,10 +208,9 @@ void add_stores(const sim::ClusterView& view, Content& content) {
     }
     content.stores = true;
     out.further_keys = node.rows->size();
-    for (const std::string& key : keys) {
+    for (const std::string& key : keys_with_line(keys, node)) {
       const kv::Row* row = analysis::stored_row(node, key);
-      std::string line = line_of_store(key, row);
-      if (!line.empty() && !node.rows->empty()) out.store.push_back(std::move(line));
+      out.store.push_back(line_of_store(key, row));
       if (row != nullptr) --out.further_keys;
     }
   }
@@ -425,6 +437,10 @@ Content content_of(const Stage& stage, const Subject& subject) {
 words::Phrase violation_title(const check::Violation& violation) {
   return phrase("{1} is violated",
                 words::Phrase::of_key(std::string(check::words_of(violation.property).title)));
+}
+
+std::vector<std::string> keys_in_store(const sim::ClusterView& view, const sim::NodeView& node) {
+  return keys_with_line(keys_of_all_stores(view), node);
 }
 
 }  // namespace presenting

@@ -37,6 +37,9 @@ picture::Stretch entry_look(const sim::NodeView& node, std::uint64_t index,
                             const sim::NodeView* leader);
 picture::Disk disk_of(const sim::NodeView& node);
 
+// Returns the keys of the lines that the class picture shows of the node's store, in their order.
+std::vector<std::string> keys_in_store(const sim::ClusterView& view, const sim::NodeView& node);
+
 // Returns the entry at this index in the leader's log, or else in the first log that has one.
 EntryId entry_at(const sim::ClusterView& view, std::uint64_t index);
 

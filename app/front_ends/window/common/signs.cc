@@ -241,6 +241,19 @@ Piece framed(Piece piece, bool shown) {
   return out;
 }
 
+Piece at_right(Piece sample, Piece piece) {
+  return {.measure =
+              [sample = std::move(sample), piece](Surface& s, float room) {
+                const scene::Point own = piece.size(s, room);
+                return scene::Point{std::max(own.x, sample.size(s, room).x), own.y};
+              },
+          .paint =
+              [piece](Surface& s, const scene::Box& box) {
+                const float wide = piece.size(s, box.w).x;
+                piece.draw(s, {box.right() - wide, box.y, wide, box.h});
+              }};
+}
+
 Piece chip(std::string name, ButtonOptions options, Callback on_click) {
   std::string label = options.label;
   Piece out = piece::button(std::move(name), std::move(options), std::move(on_click));

@@ -43,6 +43,8 @@ Piece link(Piece text);
 Piece dash_underlined(Piece text);
 // Puts a frame around the piece. The frame takes up room even if it is not `shown`.
 Piece framed(Piece piece, bool shown);
+// Puts the piece at the right end of the room that `sample` takes.
+Piece at_right(Piece sample, Piece piece);
 // A button that is hardly wider than its label.
 Piece chip(std::string name, ButtonOptions options, Callback on_click);
 // A line along the right edge of a pane that scrolls.

@@ -5,8 +5,8 @@
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/step/verdict.h"
 #include "app/front_ends/window/features/story/actions.h"
-#include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
+#include "app/front_ends/window/features/watch/questions.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/shell/menu_bar.h"
 #include "app/front_ends/window/shell/panels.h"
@@ -29,8 +29,8 @@ struct HeaderFigure {
   std::string label, value;
   std::string about;  // for the tooltip
   bool term = false;
-  bool lacks_leader = false;  // a click asks why
-  bool wordy = false;         // the value has words, and so gets smaller letters
+  ValueQuestion question{};
+  bool wordy = false;  // the value has words, and so gets smaller letters
 };
 std::vector<HeaderFigure> status_of(const PanelContext& c) {
   const bool several = scene::leadership_of(c.view) == scene::Leadership::kSeveral;
@@ -42,19 +42,29 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
   const bool termless = leader != nullptr
                             ? lacks_term(*leader)
                             : std::all_of(c.view.nodes.begin(), c.view.nodes.end(), lacks_term);
+  // The header's term and commit index are those of the node that is furthest ahead.
+  const auto of_highest = [&](why::Asks asks, auto value) -> ValueQuestion {
+    const sim::NodeView* best = leader;
+    for (const sim::NodeView& node : c.view.nodes) {
+      if (best == nullptr || node.*value > best->*value) best = &node;
+    }
+    return best != nullptr ? ValueQuestion(why::Question{asks, best->id}) : std::nullopt;
+  };
+  const why::Question of_leader{leader != nullptr ? why::Asks::kRole : why::Asks::kNoLeader,
+                                c.view.leader};
   std::vector<HeaderFigure> facts = {
       {tr("term"), words::figure_text(c.view.term.value, termless),
-       tr("The highest term of any node. Each election begins a new term."), !termless},
+       tr("The highest term of any node. Each election begins a new term."), !termless,
+       of_highest(why::Asks::kTerm, &sim::NodeView::term)},
       {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text(),
-       tr("The leader takes the writes, and copies its log to the followers"), false,
-       c.view.leader == raft::kNoNode && c.part<Asking>().why_not().empty()}};
+       tr("The leader takes the writes, and copies its log to the followers"), false, of_leader}};
   if (leader != nullptr && leader->unknown.running) facts.back().label = words::role_label(*leader);
   const scene::Leadership leadership = scene::leadership_of(c.view);
   facts.back().wordy =
       leadership == scene::Leadership::kOlderTerm || leadership == scene::Leadership::kNoMajority;
   if (leadership == scene::Leadership::kOlderTerm && presenting::leader_is_old(c.view)) {
     facts.back() = {tr("old leader"), words::node_label(c.view.leader),
-                    tr("It is cut off, and has not heard of the newer term")};
+                    tr("It is cut off, and has not heard of the newer term"), false, of_leader};
   }
   const std::uint64_t commit = analysis::committed_index(c.view).value;
   const bool commit_told =
@@ -69,7 +79,8 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
   facts.push_back(
       {leader_lags ? tr("highest commit") : tr("commit"),
        words::figure_text(commit, covered ? sim::Untold::covered() : sim::Untold(!commit_told)),
-       tr("The log is committed up to this index. Some nodes may not know that yet.")});
+       tr("The log is committed up to this index. Some nodes may not know that yet."), false,
+       of_highest(why::Asks::kCommit, &sim::NodeView::commit)});
   // A commit index may be only in memory, so a crash can take it out of every row.
   const auto has_it = [commit](const sim::NodeView& node) {
     return node.unknown.commit || std::max(node.commit, node.snapshot_index).value >= commit;
@@ -86,13 +97,15 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
   return facts;
 }
 
-void offer_no_leader(PanelContext& c, Surface& s, const scene::Box& box) {
-  const why::Question question{why::Asks::kNoLeader};
-  const std::string name = "ask:" + why::print(question);
-  const Touch touch = s.touch(name, box);
-  s.tip(name, touch, {why::title(question).text()});
+void offer_figure(PanelContext& c, Surface& s, const scene::Box& box, const HeaderFigure& figure) {
+  // Tab stops only at a missing leader. The page Node has the other questions, too.
+  const bool lacks_leader = figure.question->asks == why::Asks::kNoLeader;
+  const std::string name = (lacks_leader ? "ask:" : "header.ask:") + why::print(*figure.question);
+  const Touch touch = s.touch(name, box, true, lacks_leader);
+  Tip tip{lacks_leader ? "" : figure.about};
+  offer_question(c, touch, figure.question, tip);
+  s.tip(name, touch, tip);
   if (touch.hovered) s.list().rect(box, 6, {.fill = s.t().select});
-  if (touch.clicked) c.out.emplace_back(question);
 }
 
 bool shows_modes(const PanelContext& c) {
@@ -233,8 +246,8 @@ void draw_header(PanelContext& c) {
     const float words_w =
         s.list().width(fact.label, label) + s.list().width(fact.value, style_of(fact));
     const scene::Box box{at - 6, 8, words_w + 20, 28};
-    if (fact.lacks_leader) {
-      offer_no_leader(c, s, box);
+    if (fact.question && can_ask(c)) {
+      offer_figure(c, s, box, fact);
     } else {
       explain_in_header(s, box, {fact.about});
     }

@@ -16,9 +16,12 @@
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/front_ends/window/widgets/key_names.h"
 #include "app/presenting/live/class_skip.h"
+#include "app/simulation/decisions/follow.h"
+#include "app/simulation/decisions/words.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/bookmark_name.h"
 #include "app/support/words/error.h"
+#include "app/support/words/server_names.h"
 
 namespace ui {
 using words::tr;
@@ -343,6 +346,37 @@ void Playback::tick_back() {
   const std::uint64_t millis = run().view().position.at.millis;
   if (millis > 0) return go_to(session::AtTick{{(millis - 1) / 1000 * 1000}});
   state_.notice = tr("This is the beginning");
+}
+
+void Playback::go_to_decision(bool ahead) {
+  constexpr std::uint64_t kMostTicks = 100;
+  const auto nearest = [&](std::uint64_t event) -> std::optional<decisions::Decision> {
+    decisions::Reader reader = trace_ ? trace_->trace()->decisions() : session_.decisions();
+    const decisions::Decision* found =
+        ahead ? decisions::next_decision(reader, event, decisions::Rank::kTurn)
+              : decisions::previous_decision(reader, event, decisions::Rank::kTurn);
+    return found != nullptr ? std::optional(*found) : std::nullopt;
+  };
+  halt();
+  std::optional<decisions::Decision> found =
+      nearest(trace_ ? trace_->trace()->position() : session_.position().events);
+  if (found) {
+    go_to(session::AtEvent{found->id.event});
+  } else if (!ahead || trace_) {
+    state_.notice = tr(ahead ? "No later decision" : "No earlier decision");
+    return;
+  } else {
+    run_to_event(0);
+    const sim::Instant end = session_.position().at + sim::ticks(kMostTicks);
+    while (!found && session_.position().at < end) {
+      if (!session_.step_event()) return one_event();  // which says why there is none
+      found = nearest(session_.position().events - 1);
+    }
+    arrive();
+  }
+  const words::ServerNumbers numbers(run().first_server());
+  state_.notice = found ? tr("{1}.", decisions::clause_of(*found).capitalised().text())
+                        : tr("{1} ticks have passed without a decision", kMostTicks);
 }
 
 void Playback::go_to(const session::Target& target) {

@@ -96,6 +96,9 @@ class Playback {
   void play_tick();
   void event_back();
   void tick_back();
+  // Goes to the next or previous turning point, refusal or fault, and names it in the notice. At
+  // the end of the branch, time runs on until one comes, for a limited number of ticks.
+  void go_to_decision(bool ahead);
   void go_to(const session::Target& target);
   // Goes to the end of the branch, and runs on from there up to this event.
   void run_to_event(std::uint64_t event);

@@ -8,6 +8,7 @@
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/widgets/pictures.h"
 #include "app/front_ends/window/widgets/widgets.h"
+#include "app/support/words/tr.h"
 
 namespace ui {
 namespace {
@@ -210,7 +211,15 @@ void draw_tooltip(Gui& gui) {
   for (const std::string& line : more) wide = std::max(wide, list.width(line, second) + rule);
   if (more.empty()) wide = std::max(wide, rule);
   const float lines = static_cast<float>(more.empty() && rule > 0 ? 1 : more.size());
-  const float w = wide + 28, h = 18 + 20 * static_cast<float>(what.size()) + 18 * lines;
+  const float told = 18 + 20 * static_cast<float>(what.size()) + 18 * lines;
+  const auto question = gui.tip->question.empty()
+                            ? std::vector<std::string>{}
+                            : wrapped(*gui.fonts, gui.tip->question, room, first);
+  const std::string click = question.empty() ? "" : words::tr("Click to ask");
+  for (const std::string& line : question)
+    wide = std::max({wide, list.width(line, first), list.width(click, second)});
+  const float w = wide + 28;
+  const float h = told + (question.empty() ? 0 : 32 + 20 * static_cast<float>(question.size()));
   const ImVec2 mouse = ImGui::GetIO().MousePos, display = gui.display;
   const float sw = display.x / gui.k, sh = display.y / gui.k;
   const bool low = mouse.y / gui.k > sh - 150;  // a tooltip below would cover the timeline
@@ -225,7 +234,16 @@ void draw_tooltip(Gui& gui) {
   if (x + w > sw - 6) x = std::max(6.0f, sw - w - 6);
   if (y + h > sh - 6) y = std::max(6.0f, mouse.y / gui.k - h - 12);
   draw_floating(pen, {x, y, w, h}, 6);
-  float base = y + 23;
+  float base = y + told + 19;
+  for (const std::string& line : question) {
+    list.text(x + 14, base, line, first);
+    base += 20;
+  }
+  if (!question.empty()) {
+    list.rect({x + 14, y + told - 2, wide, 1}, 0, {.fill = gui.theme->divider});
+    list.text(x + 14, base - 1, click, second);
+  }
+  base = y + 23;
   for (const std::string& line : what) {
     list.text(x + 14, base, line, first);
     base += 20;

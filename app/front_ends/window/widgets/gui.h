@@ -58,6 +58,7 @@ struct Tip {
   std::string what{};
   std::string more{};
   std::string rule{};
+  std::string question{};  // the one that a click asks; it stands below the rest
 };
 
 class Pictures;

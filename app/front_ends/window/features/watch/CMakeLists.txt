@@ -5,6 +5,7 @@ target_sources(ui PRIVATE
   experimenting.cc
   feature.cc
   node_actions.cc
+  questions.cc
   requests.cc
   searching.cc
   violations.cc

@@ -77,6 +77,14 @@ std::string why_not_in_trial(Common& app) {
   return app.commands().script().in_trial() ? tr("Apply this trial first, or press Esc") : "";
 }
 
+// A lesson or a puzzle may ask what is decided next.
+std::string why_no_decisions(Common& app) {
+  const SessionRun& run = app.playback().own_run();
+  return run.lesson != nullptr || run.puzzle != nullptr
+             ? tr("That would give answers away. Close the lesson or puzzle first")
+             : "";
+}
+
 std::string why_one_branch(Common& app) {
   return app.session().branches() > 1
              ? ""
@@ -122,6 +130,10 @@ constexpr auto kWatchActions = std::to_array<ActionInfo>({
      OnWindow{.act = [](Common& app) { app.playback().event_back(); }, .use = Use::kRun}},
     {action::kTickBack, Menu::kGoTo, 300, "One tick back", "Down", key::kDown, false, "Back to the previous tick", "",
      OnWindow{.act = [](Common& app) { app.playback().tick_back(); }, .use = Use::kRun}},
+    {action::kNextDecision, Menu::kGoTo, 303, "Next decision", "", 0, false, "To the next decision that matters: a turning point, a refusal or a fault", "Right and Left move by one event.",
+     OnWindow{.act = [](Common& app) { app.playback().go_to_decision(true); }, .why_off = why_no_decisions, .use = Use::kRun, .needs_run = true}},
+    {action::kPreviousDecision, Menu::kGoTo, 306, "Previous decision", "", 0, false, "To the previous decision that matters", "",
+     OnWindow{.act = [](Common& app) { app.playback().go_to_decision(false); }, .why_off = why_no_decisions, .use = Use::kRun}},
     {action::kToStart, Menu::kGoTo, 310, "To the beginning", "Home", key::kHome, false, "Back to tick 0", "",
      OnWindow{.act = [](Common& app) { app.playback().go_to(session::AtEvent{0}); }, .use = Use::kRun}, kAfterLine},
     {action::kToTip, Menu::kGoTo, 320, "To the tip", "End", key::kEnd, false, "To the end of this branch, where time goes on", "",

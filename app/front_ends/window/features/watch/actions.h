@@ -10,6 +10,8 @@ namespace ui {
 namespace action {
 inline constexpr Action kPlayPause{"session.play"};
 inline constexpr Action kGoTo{"session.go_to"};
+inline constexpr Action kNextDecision{"session.decision"};
+inline constexpr Action kPreviousDecision{"session.decision_back"};
 inline constexpr Action kToStart{"session.start"};
 inline constexpr Action kToTip{"session.tip"};
 inline constexpr Action kPreviousElection{"session.election_before"};

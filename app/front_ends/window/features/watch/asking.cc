@@ -61,7 +61,70 @@ Status Asking::ask(const why::Question& question) {
   mistakes_tested_ = false;
   run_ = playback_.runs();
   moment_ = session_.cluster().moment();
+  branch_ = branch_name(session_);
   return ok();
+}
+
+Status Asking::ask_at(const Asked& asked, std::vector<Asked> earlier) {
+  if (playback_.run().view().position != asked.at) {
+    playback_.go_to(session::AtPosition{asked.at});
+    while (session_.seeking()) playback_.follow();
+  }
+  RAFT_TRY(ask(asked.question));
+  open_->earlier = std::move(earlier);
+  return ok();
+}
+
+Status Asking::ask_in_turn(const why::Link& link) {
+  std::vector<Asked> earlier;
+  if (open_) {
+    earlier = open_->earlier;
+    earlier.push_back({open_->question, shown_moment()});
+  }
+  // A decision can be asked only once it has been made.
+  const sim::Position now = playback_.run().view().position;
+  return ask_at({link.question, now.events < link.at.events ? link.at : now}, std::move(earlier));
+}
+
+Status Asking::go_back() {
+  if (!open_ || open_->earlier.empty()) return ok();
+  std::vector<Asked> earlier = open_->earlier;
+  const Asked last = earlier.back();
+  earlier.pop_back();
+  return ask_at(last, std::move(earlier));
+}
+
+void Asking::visit(const sim::Position& at) {
+  if (open_ && open_->shown() != nullptr && at != shown_moment())
+    open_->visit = Visit{*open_->shown(), shown_moment(), at};
+  playback_.go_to(session::AtPosition{at});
+}
+
+bool Asking::can_try_without() const {
+  return open_ && open_->shown() != nullptr && open_->question.asks != why::Asks::kDecision &&
+         playback_.run().trace() == nullptr && playback_.run().view().config.program == nullptr;
+}
+
+void Asking::try_without(std::uint64_t event) {
+  if (!can_try_without()) return;
+  playback_.stand();
+  state_.playing = false;
+  const Result<why::Answer> other =
+      answer_without(session_, shown_moment(), event, open_->question, patience());
+  if (!other && other.error().code != Code::kNotFound) return show_error(state_, other.error());
+  const bool is_same = other && other->reason == open_->shown()->reason;
+  open_->without[event] = !other    ? words::phrase("Without it, that does not exist.")
+                          : is_same ? words::phrase("Even without it, {1}.", other->reason)
+                                    : words::phrase("Without it, {1}.", other->reason);
+}
+
+session::Progress Asking::patience() const {
+  constexpr std::chrono::milliseconds kUnnoticed{300};
+  const auto shown_from = std::chrono::steady_clock::now() + kUnnoticed;
+  return [this, shown_from](std::uint64_t permille) {
+    return std::chrono::steady_clock::now() < shown_from ||
+           wait_({tr("Searching for a run"), tr("Press Esc to cancel"), "", permille});
+  };
 }
 
 void Asking::follow() {
@@ -78,7 +141,11 @@ void Asking::follow() {
   if (!moved && open_->acting == experiments_.acting_mistakes()) return;
   open_->acting = experiments_.acting_mistakes();
   moment_ = session_.cluster().moment();
+  const sim::Position subject = shown_moment();
+  const bool has_left = std::exchange(branch_, branch_name(session_)) != branch_name(session_);
+  if (open_->visit && (has_left || (moved && now != open_->visit->to))) open_->visit.reset();
   position_ = now;
+  if (has_left || shown_moment() != subject) open_->without.clear();
   if (branch_name(session_) != way_branch_ || session::is_before(position_, open_->asked_at) ||
       session::is_before(way_end_, position_))
     open_->searched = {};
@@ -106,12 +173,7 @@ void Asking::show_way_on() {
   if (lacks_program(&session_)) state_.needs_program = true;
   playback_.stand();
   state_.playing = false;
-  constexpr std::chrono::milliseconds kUnnoticed{300};
-  const auto shown_from = std::chrono::steady_clock::now() + kUnnoticed;
-  const why::WayOn way = why::find_way_on(session_, *open_->answer, [&](std::uint64_t permille) {
-    return std::chrono::steady_clock::now() < shown_from ||
-           wait_({tr("Searching for a run"), tr("Press Esc to cancel"), "", permille});
-  });
+  const why::WayOn way = why::find_way_on(session_, *open_->answer, patience());
   const sim::Position from = session_.position();
   open_->asked_at = from;
   open_->searched = way.text;

@@ -1,8 +1,11 @@
 // The question that is open in the right pane. Its answer follows the run, also back in time.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/explaining/why/answer.h"
 #include "app/front_ends/window/features/watch/experimenting.h"
@@ -22,6 +25,14 @@ class Asking {
   std::string why_not() const;
   // Pauses the run and opens the answer. Errors: why_not(), or those of why::answer().
   Status ask(const why::Question& question);
+  // Asks for the link's own causes. go_back() returns to the question that was open, at its moment.
+  Status ask_in_turn(const why::Link& link);
+  Status go_back();
+  // Goes to a moment that the answer names. The answer stays as it is until the run moves on.
+  void visit(const sim::Position& at);
+  bool can_try_without() const;
+  // Replays the run without the command of this event, and notes the answer in Open::without.
+  void try_without(std::uint64_t event);
   void close() { open_.reset(); }
   // Call it each frame, before the panels are drawn.
   void follow();
@@ -33,6 +44,14 @@ class Asking {
   Experimenting& experiments() { return experiments_; }
   const Experimenting& experiments() const { return experiments_; }
 
+  struct Asked {
+    why::Question question;
+    sim::Position at;
+  };
+  struct Visit {
+    why::Answer answer;
+    sim::Position from, to;
+  };
   struct Open {
     why::Question question;
     sim::Position asked_at;
@@ -40,11 +59,25 @@ class Asking {
     std::optional<why::Answer> answer;
     words::Phrase searched{};  // the result of the search, while the run that it found is shown
     std::optional<raft::MistakeSet> acting{};  // as it was given to why::answer()
+    std::optional<Visit> visit{};
+    std::vector<Asked> earlier{};  // the questions that have led to this one, oldest first
+    std::map<std::uint64_t, words::Phrase> without{};  // by the event of the command
+
+    // Returns the answer that the pane shows, or null.
+    const why::Answer* shown() const {
+      return visit ? &visit->answer : answer ? &*answer : nullptr;
+    }
   };
   // Null if no question is open.
   const Open* open() const { return open_ ? &*open_ : nullptr; }
 
  private:
+  // Returns the moment that the shown answer is about.
+  sim::Position shown_moment() const { return open_->visit ? open_->visit->from : position_; }
+  Status ask_at(const Asked& asked, std::vector<Asked> earlier);
+  // Shows the waiting screen if the search has taken long. Returns false if the user cancels it.
+  session::Progress patience() const;
+
   session::Session& session_;
   UiState& state_;
   Playback& playback_;
@@ -56,6 +89,7 @@ class Asking {
   // The moment that the answer is about. Time may pass without an event.
   sim::Cluster::Moment moment_;
   sim::Position position_;
+  std::string branch_;
   // The branch that the search has left the run on, and the end of its way there.
   std::string way_branch_;
   sim::Position way_end_;

@@ -52,6 +52,18 @@ void carry_out(const CloseQuestion& /*ask*/, Common& app) { app.part<Asking>().c
 
 void carry_out(const ShowWayOn& /*ask*/, Common& app) { app.part<Asking>().show_way_on(); }
 
+void carry_out(const AskInTurn& ask, Common& app) {
+  show_error(app.state(), app.part<Asking>().ask_in_turn(ask.link));
+}
+
+void carry_out(const GoBackToQuestion& /*ask*/, Common& app) {
+  show_error(app.state(), app.part<Asking>().go_back());
+}
+
+void carry_out(const VisitMoment& ask, Common& app) { app.part<Asking>().visit(ask.at); }
+
+void carry_out(const TryWithout& ask, Common& app) { app.part<Asking>().try_without(ask.event); }
+
 void carry_out(const FindNeeds& ask, Common& app) {
   if (ask.cancel) return app.part<Asking>().experiments().cancel();
   app.part<Asking>().find_needs();

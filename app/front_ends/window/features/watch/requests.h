@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "app/explaining/why/question.h"
+#include "app/explaining/why/chain.h"
 #include "app/front_ends/window/common/requests.h"
 #include "app/simulation/session/recording.h"
 
@@ -40,6 +40,17 @@ struct ChangeMark {
 struct CheckHistory {};
 struct CloseQuestion {};
 struct ShowWayOn {};
+// These four are about the chain of an answer. See Asking.
+struct AskInTurn {
+  why::Link link;
+};
+struct GoBackToQuestion {};
+struct VisitMoment {
+  sim::Position at;
+};
+struct TryWithout {
+  std::uint64_t event = 0;
+};
 // Starts or cancels the search for the commands that a violation needs.
 struct FindNeeds {
   bool cancel = false;
@@ -57,6 +68,10 @@ void carry_out(const ChangeMark& ask, Common& app);
 void carry_out(const CheckHistory& ask, Common& app);
 void carry_out(const CloseQuestion& ask, Common& app);
 void carry_out(const ShowWayOn& ask, Common& app);
+void carry_out(const AskInTurn& ask, Common& app);
+void carry_out(const GoBackToQuestion& ask, Common& app);
+void carry_out(const VisitMoment& ask, Common& app);
+void carry_out(const TryWithout& ask, Common& app);
 void carry_out(const FindNeeds& ask, Common& app);
 void carry_out(const StartSearch& ask, Common& app);
 void carry_out(const why::Question& ask, Common& app);

@@ -63,19 +63,6 @@ void draw_title(Column& page, const std::string& title, const std::string& start
 
 scene::Style lead_style(const Column& page) { return {.size = 15, .color = page.theme().ink}; }
 
-Piece at_right(Piece sample, Piece piece) {
-  return {.measure =
-              [sample = std::move(sample), piece](Surface& s, float room) {
-                const scene::Point own = piece.size(s, room);
-                return scene::Point{std::max(own.x, sample.size(s, room).x), own.y};
-              },
-          .paint =
-              [piece](Surface& s, const scene::Box& box) {
-                const float wide = piece.size(s, box.w).x;
-                piece.draw(s, {box.right() - wide, box.y, wide, box.h});
-              }};
-}
-
 std::uint64_t draw_seed_tiles(Column& page, const std::vector<script::Trial>& seeds,
                               std::uint64_t shown) {
   constexpr float kLeastStep = 35, kHeight = 26, kApart = 4;

@@ -20,9 +20,6 @@ void draw_title(Column& page, const std::string& title, const std::string& start
 // The style of the sentences below a title.
 scene::Style lead_style(const Column& page);
 
-// Puts the piece at the right end of the room that `sample` takes.
-Piece at_right(Piece sample, Piece piece);
-
 // Draws a tile for each seed, and frames that of `shown`. The tile of seed 0 stays empty. Returns
 // the seed that was clicked, or 0.
 std::uint64_t draw_seed_tiles(Column& page, const std::vector<script::Trial>& seeds,

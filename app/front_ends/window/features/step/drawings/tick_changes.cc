@@ -7,7 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "app/front_ends/window/features/step/stepping.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
+#include "app/front_ends/window/features/watch/questions.h"
 #include "app/pictures/desk_picture/log_cells.h"
 #include "app/pictures/desk_picture/tape_marks.h"
 #include "app/pictures/scene/fitted_label.h"
@@ -30,6 +32,7 @@ struct ChangeColumn {
   std::string head{};
   std::map<raft::NodeId, Piece> cells{};
   float width = 0;
+  ValueQuestion question{};  // without its node
 };
 
 // A picture does not draw its text. The table compares cells by it.
@@ -87,6 +90,7 @@ void add_value_columns(const Column& page, const step::TickAccount& tick, Aspect
       if (value.aspect < first || value.aspect > last || entries_show_it) continue;
       ChangeColumn& column = columns[{value.aspect, value.name}];
       column.head = tr(value.name);
+      column.question = question_of_name({}, value.name);
       column.cells[node.node] = changed_text(page, step::side_words(value.before).text(),
                                              step::side_words(value.after).text());
     }
@@ -117,6 +121,7 @@ void add_entry_columns(const Column& page, const step::TickAccount& tick,
       ChangeColumn& column = columns[entry.index];
       if (columns.size() > kMostCards) break;
       column.head = tr("entry {1}", entry.index);
+      column.question = why::Question{why::Asks::kCell, {}, {{entry.index}, {}}};
       column.cells[node.node] = change_arrow(page, changed_card(page, entry.before, node.before),
                                              changed_card(page, entry.after, node.after));
     }
@@ -148,6 +153,7 @@ void add_key_columns(const Column& page, const step::TickAccount& tick,
       }
       ChangeColumn& column = columns[key.key];
       column.head = tr("{1} in store", shown(key.key));
+      column.question = why::Question{.asks = why::Asks::kValue, .key = key.key};
       column.cells[node.node] = changed_text(page, shown(key.before), shown(key.after));
     }
     if (left_out > 0)
@@ -179,6 +185,19 @@ std::map<raft::NodeId, std::vector<raft::NodeId>> merged_change_rows(
   return rows;
 }
 
+// Returns the question of the node's cell, so far from the left edge of the first column.
+ValueQuestion question_of_cell(std::span<const ChangeColumn> columns, raft::NodeId node, float x) {
+  for (const ChangeColumn& column : columns) {
+    if (x >= 0 && x < column.width && column.question && column.cells.contains(node)) {
+      why::Question question = *column.question;
+      question.node = node;
+      return question;
+    }
+    x -= column.width + kChangeGap;
+  }
+  return std::nullopt;
+}
+
 void draw_change_table(PanelContext& c, Column& page, std::span<const ChangeColumn> columns,
                        std::size_t number) {
   Surface& s = page.surface();
@@ -198,6 +217,14 @@ void draw_change_table(PanelContext& c, Column& page, std::span<const ChangeColu
         s.touch("tick.row" + std::to_string(number) + ":" + name, reach, true, false);
     if (touch.hovered) s.list().rect(reach, 5, {.fill = s.t().select});
     piece::label(name, bold(page.type().body)).draw(s, {row.x, row.y, kChangeName, row.h});
+    // Within the tick, the node may not have its new values yet.
+    if (Tip tip;
+        touch.hovered && c.part<Stepping>().tick_on_stage() != nullptr &&
+        offer_question(c, touch, question_of_cell(columns, node, s.mouse().x - row.x - kChangeName),
+                       tip)) {
+      s.tip("tick.value", touch, tip);
+      continue;
+    }
     if (!touch.clicked) continue;
     c.state.selected = scene::Target::of_node(node);
     show_selection(c.state);

@@ -22,36 +22,6 @@
 namespace ui {
 namespace {
 
-void draw_timed_events(const PanelContext& c, Column& page, const std::string& name,
-                       const words::Phrase& title, const std::vector<why::Cause>& events,
-                       bool as_sentences) {
-  constexpr std::size_t kMostRows = 12;
-  if (events.empty()) return;
-  const scene::Style time = colored(page.type().small_code, page.theme().ink2);
-  const Piece widest = piece::label(sim::screen_text(events.back().at.at), time);
-  page.gap(Gap::kMedium);
-  page.between({result_marks::at_right(widest, piece::label(tr("tick"), page.type().faint))},
-               [&](Column& head) {
-                 head.text(title.empty() ? tr("what led to it") : title.text(), page.type().faint);
-               });
-  const std::size_t first = events.size() - std::min(events.size(), kMostRows);
-  if (first > 0) page.text("…", page.type().faint);
-  for (std::size_t i = first; i < events.size(); ++i) {
-    const why::Cause& event = events[i];
-    const Touch touch =
-        page.item(name + std::to_string(i), {.padding = Gap::kTight}, [&](Column& item) {
-          item.between(
-              {result_marks::at_right(
-                  widest, drawing::link(piece::label(sim::screen_text(event.at.at), time)))},
-              [&](Column& text) {
-                text.text((as_sentences ? why::sentence(event.text) : event.text).text(),
-                          event.at == c.view.position ? page.type().body : page.type().soft);
-              });
-        });
-    if (touch.clicked) c.out.emplace_back(GoToPosition{event.at});
-  }
-}
-
 void draw_explanation(const PanelContext& c, Column& page, const script::Explanation& explanation) {
   for (std::size_t i = 0; i < explanation.reasons.size(); ++i) {
     const script::Reason& reason = explanation.reasons[i];
@@ -73,7 +43,10 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
         hint.text(why::sentence(explanation.later).text(), page.type().body);
       });
     }
-    draw_chain(c, page, "result.link:" + std::to_string(i) + ":", reason.answer.chain);
+    draw_chain(c, page, "result.link:" + std::to_string(i) + ":", reason.answer.chain,
+               [&c](Column& below, const std::string& name, const why::Link& link) {
+                 draw_trial_of_line(c, below, name, link.line);
+               });
     draw_timed_events(c, page, "result.event:" + std::to_string(i) + ":", {}, reason.events, true);
   }
   draw_timed_events(c, page, "result.fault:", explanation.faults_title, explanation.faults, false);

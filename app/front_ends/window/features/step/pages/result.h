@@ -11,6 +11,9 @@ namespace ui {
 void draw_result(PanelContext& c, Column& page);
 // Offers the options with which a replay has passed, if there are any.
 void draw_cure(const PanelContext& c, Column& page);
+// Offers Try without for this line of the scenario, if it can be left out.
+void draw_trial_of_line(const PanelContext& c, Column& page, const std::string& name,
+                        std::size_t line);
 // The lower part of that tab: What it depends on.
 void draw_dependence(const PanelContext& c, Column& page);
 

@@ -144,6 +144,18 @@ void draw_cure(const PanelContext& c, Column& page) {
   });
 }
 
+void draw_trial_of_line(const PanelContext& c, Column& page, const std::string& name,
+                        std::size_t line) {
+  const script::Trials* trials = trials_of_text(c);
+  if (trials == nullptr || c.part<Scripting>().trial()) return;
+  for (const script::Trial& trial : trials->without_lines()) {
+    if (trial.number != line) continue;
+    page.flow({drawing::chip(name, {.label = tr("Try without"), .tip = {trial.text}},
+                             c.sends(InScript{InScript::What::kTryWithout, trial.number}))},
+              Gap::kSmall);
+  }
+}
+
 void draw_dependence(const PanelContext& c, Column& page) {
   const script::Trials* trials = trials_of_text(c);
   if (trials == nullptr || (trials->without_lines().empty() && !trials->core_differs())) return;

@@ -6,6 +6,7 @@
 
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/step/pages/step.h"
+#include "app/front_ends/window/features/watch/questions.h"
 
 namespace ui {
 namespace {
@@ -81,7 +82,11 @@ void draw_peer_table(const PanelContext& c, Column& page, const step::NodeAccoun
                                     ? colored(bold(style), page.theme().danger)
                                     : style);
     };
-    draw_row(piece::label(name, type.code), cell("match", peer.match), cell("next", peer.next));
+    draw_row(
+        piece::label(name, type.code),
+        askable(c, "step.ask:", cell("match", peer.match),
+                why::Question{.asks = why::Asks::kMatch, .node = node.node, .peer = peer.node}),
+        cell("next", peer.next));
   }
 }
 
@@ -111,9 +116,10 @@ void draw_step_state(const PanelContext& c, Column& page, const step::NodeAccoun
   StateWords state(node);
   Pieces values;
   const auto add = [&](const std::string& name, const std::string& text, bool changed) {
-    values.push_back(
+    const Piece value =
         piece::stacked(piece::label(short_value(name), page.type().faint),
-                       piece::label(short_value(text), state_style(page, changed, text))));
+                       piece::label(short_value(text), state_style(page, changed, text)));
+    values.push_back(askable(c, "step." + name + ":", value, question_of_name(node.node, name)));
     values.push_back(piece::space(Gap::kNone));
   };
   for (const step::Field& field : node.state)

@@ -8,6 +8,7 @@
 #include "app/front_ends/window/features/watch/pages/needs.h"
 #include "app/front_ends/window/features/watch/pages/pages.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
+#include "app/front_ends/window/features/watch/questions.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/analysis/entries.h"
@@ -74,9 +75,9 @@ void draw_bearing_difference(const PanelContext& c, Column& page,
 
 // The buttons stand right below the answer, so that no window is too low to show them.
 void draw_ways_on(PanelContext& c, Column& page, const Asking::Open& open) {
-  const why::Answer* answer = open.answer ? &*open.answer : nullptr;
+  const why::Answer* answer = open.answer && !open.visit ? &*open.answer : nullptr;
   const why::EntryId entry = open.question.entry;
-  const bool here = open.asked_at == c.view.position;
+  const sim::Position start = open.visit ? open.visit->from : open.asked_at;
   const bool missing = answer != nullptr && answer->holds && answer->goal;
 
   page.paragraph(open.searched.text(), page.type().soft);
@@ -103,12 +104,48 @@ void draw_ways_on(PanelContext& c, Column& page, const Asking::Open& open) {
       c.state.own<WatchState>().menu_entry = {entry.index, entry.term};
     }));
   }
-  if (!here) {
-    buttons.push_back(piece::button(
-        "answer.back", {.label = tr("Back to tick {1}", sim::screen_text(open.asked_at.at))},
-        c.sends(GoToPosition{open.asked_at})));
+  if (start != c.view.position) {
+    buttons.push_back(piece::button("answer.back",
+                                    {.label = tr("Back to tick {1}", sim::screen_text(start.at))},
+                                    c.sends(GoToPosition{start})));
+  }
+  if (!open.earlier.empty()) {
+    buttons.push_back(piece::button("answer.earlier",
+                                    {.label = tr("Previous question"),
+                                     .tip = {why::title(open.earlier.back().question).text()}},
+                                    c.sends(GoBackToQuestion{})));
   }
   if (!buttons.empty()) page.flow(buttons);
+}
+
+void draw_trial_without(const PanelContext& c, Column& page, const std::string& name,
+                        const why::Link& link) {
+  const Asking& asking = c.part<Asking>();
+  if (!asking.can_try_without()) return;
+  const auto tried = asking.open()->without.find(link.at.events);
+  if (tried != asking.open()->without.end()) {
+    page.gap(Gap::kSmall);
+    return page.accented([&](Column& end) { end.text(tried->second.text(), page.type().body); });
+  }
+  const ButtonOptions options{
+      .label = tr("Try without"),
+      .kind = link.is_root ? ButtonKind::kPrimary : ButtonKind::kPlain,
+      .tip = {tr("Play the run again without this command"), tr("Your run stays as it is")}};
+  page.flow({drawing::chip(name, options, c.sends(TryWithout{link.at.events}))}, Gap::kSmall);
+}
+
+// Returns the answer's events to which no other button leads.
+std::vector<why::Cause> further_events(const why::Answer& answer) {
+  std::vector<why::Cause> events = answer.events;
+  const auto drop = [&events](const sim::Position& at) {
+    std::erase_if(events, [&at](const why::Cause& one) { return one.at == at; });
+  };
+  for (const why::Link& link : answer.chain.links) drop(link.at);
+  for (const why::NodeLine& line : answer.nodes) {
+    if (line.cause) drop(line.cause->at);
+  }
+  if (answer.difference) drop(answer.difference->cause.at);
+  return events;
 }
 
 void draw_conditions(Column& page, const why::Answer& answer) {
@@ -157,21 +194,27 @@ void draw_open_question(PanelContext& c, Column& page) {
                              c.layout.tabbed ? type.subtitle : type.title);
                },
                {close});
-  if (!open.answer) {
+  if (open.shown() == nullptr) {
     page.paragraph(tr("At this moment, that does not exist."), type.body);
     return draw_ways_on(c, page, open);
   }
-  const why::Answer& answer = *open.answer;
+  const why::Answer& answer = *open.shown();
+  if (open.visit)
+    page.text(tr("The answer for tick {1}:", sim::screen_text(open.visit->from.at)),
+              colored(type.small, page.theme().warn));
   if (answer.difference) draw_bearing_difference(c, page, *answer.difference);
   for (const words::Phrase& clause : answer.breaches)
     page.paragraph(why::sentence(clause).text(), colored(type.body, page.theme().danger));
-  page.paragraph(why::sentence(answer.reason).text(), bold(type.body));
+  page.paragraph(why::sentences({answer.reason}).text(), bold(type.body));
   for (const words::Phrase& clause : answer.more)
     page.text(why::sentence(clause).text(), type.body);
-  page.text(why::sentences(answer.chain.lacks).text(), type.body);
   page.text(why::sentences({answer.chain.because}).text(), type.body);
+  page.text(why::sentences(answer.chain.lacks).text(), type.soft);
   draw_ways_on(c, page, open);
-  draw_chain(c, page, "answer.link:", answer.chain);
+  draw_chain(c, page, "answer.link:", answer.chain,
+             [&c](Column& below, const std::string& name, const why::Link& link) {
+               draw_trial_without(c, below, name, link);
+             });
   draw_principles(page, answer.chain);
   if (open.question.asks == why::Asks::kViolated && can_find_needs(c)) {
     // The list stays while the user visits its commands.
@@ -182,10 +225,14 @@ void draw_open_question(PanelContext& c, Column& page) {
   }
   draw_conditions(page, answer);
   draw_standings(c, page, answer);
+  draw_timed_events(c, page, "answer.event:", {}, further_events(answer), true);
+  page.rule();
+  page.text(tr("Click any value to ask why: a role, a term, a commit index, a log cell or a key."),
+            type.faint);
 }
 
 void draw_node_questions(PanelContext& c, Column& page, const sim::NodeView& node) {
-  if (!c.part<Asking>().why_not().empty()) return;
+  if (!can_ask(c)) return;
   Pieces chips{piece::label(tr("Ask why"), page.type().faint)};
   const auto offer = [&](const std::string& label, const why::Question& question) {
     chips.push_back(drawing::chip("ask:" + why::print(question),
@@ -195,9 +242,13 @@ void draw_node_questions(PanelContext& c, Column& page, const sim::NodeView& nod
   if (node.role != sim::RoleName::kLeader)
     offer(tr("not leader"), {why::Asks::kNotLeader, node.id});
   if (node.id != c.view.leader) offer(tr("behind"), {why::Asks::kBehind, node.id});
+  offer(tr("role"), {why::Asks::kRole, node.id});
   offer(tr("term"), {why::Asks::kTerm, node.id});
   offer(tr("vote"), {why::Asks::kVote, node.id});
   offer(tr("commit"), {why::Asks::kCommit, node.id});
+  offer(tr("applied"), {why::Asks::kApplied, node.id});
+  if (node.first.value > 1) offer(tr("snapshot"), {why::Asks::kFirst, node.id});
+  offer(tr("members"), {why::Asks::kMembers, node.id});
   page.flow(chips);
 }
 

@@ -1,10 +1,61 @@
 #include "app/front_ends/window/features/watch/pages/chain.h"
 
-#include "app/explaining/why/answer.h"
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+
 #include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/questions.h"
 #include "app/front_ends/window/features/watch/requests.h"
 
 namespace ui {
+namespace {
+
+void draw_link_words(Column& words, const why::Link& link) {
+  const Type& type = words.type();
+  words.text(why::sentence(link.text).text(), bold(type.body));
+  words.text(link.values.text(), type.small);
+  if (link.command.empty()) return;
+  const std::string command = short_value(link.command);
+  const std::string shown = link.line == 0 ? command : tr("line {1}: {2}", link.line, command);
+  words.gap(Gap::kTight);
+  words.text(shown, with_face(colored(type.small_code, type.body.color), shown));
+}
+
+// Nothing in the run has led to a command.
+bool can_ask_in_turn(const PanelContext& c, const why::Link& link) {
+  const Asking::Open* open = c.part<Asking>().open();
+  return can_ask(c) && (link.command.empty() || link.node != raft::kNoNode) &&
+         (open == nullptr || open->question != link.question);
+}
+
+// Returns the box of the link's number.
+scene::Box draw_chain_link(const PanelContext& c, Column& page, const std::string& name,
+                           const why::Link& link, std::size_t number, const DrawTrial& draw_trial) {
+  const std::string tick = sim::screen_text(link.at.at);
+  const Piece time = piece::touchable(
+      name + ".tick",
+      drawing::link(piece::label(tick, colored(page.type().small_code, page.theme().ink2))),
+      {tr("Go there"), tr("tick {1}", tick)}, c.sends(VisitMoment{link.at}));
+  const ItemOptions look{.chosen = link.at == c.view.position,
+                         .paint = {.fill = link.is_root ? page.theme().raised : scene::Color{}}};
+  const auto draw_words = [&](Column& words) {
+    draw_link_words(words, link);
+    if (!link.command.empty()) draw_trial(words, name + ".without", link);
+  };
+  scene::Box circle;
+  const bool asks = can_ask_in_turn(c, link);
+  const Touch touch = page.item(asks ? name : "", look, [&](Column& item) {
+    item.between({piece::located(circle, drawing::step_number(number))}, draw_words, {time});
+  });
+  if (touch.hovered || touch.focused)
+    page.surface().tip(name, touch, {why::title(link.question).text(), tr("Click to ask")});
+  if (touch.clicked) c.out.emplace_back(AskInTurn{link});
+  return circle;
+}
+
+}  // namespace
 
 void draw_principles(Column& page, const why::Chain& chain) {
   const words::Phrase text = why::principles_text(chain);
@@ -14,17 +65,52 @@ void draw_principles(Column& page, const why::Chain& chain) {
 }
 
 void draw_chain(const PanelContext& c, Column& page, const std::string& name,
-                const why::Chain& chain) {
+                const why::Chain& chain, const DrawTrial& draw_trial) {
   if (chain.links.empty()) return;
   page.rule();
-  page.heading(tr("How it came to this"));
-  for (std::size_t i = chain.links.size(); i-- > 0;) {
-    const why::Link& link = chain.links[i];
-    page.gap(Gap::kSmall);
-    page.text(why::sentence(link.text).text(), bold(page.type().body));
+  page.caption(
+      tr(chain.links.front().command.empty() ? "How it came to this" : "Back to your command"),
+      page.type().faint, tr("go to tick"), page.type().faint);
+  std::optional<scene::Box> above;
+  for (std::size_t number = chain.links.size(); number > 0; --number) {
+    page.gap(Gap::kTight);
+    const scene::Box circle = draw_chain_link(c, page, name + std::to_string(number),
+                                              chain.links[number - 1], number, draw_trial);
+    const float x = circle.x + circle.w / 2;
+    if (above)
+      page.surface().list().line({x, above->bottom() + 1}, {x, circle.y - 1},
+                                 {.stroke = page.theme().control.faded(0.6F), .width = 1.2F});
+    above = circle;
   }
-  (void)c;
-  (void)name;
+}
+
+void draw_timed_events(const PanelContext& c, Column& page, const std::string& name,
+                       const words::Phrase& title, const std::vector<why::Cause>& events,
+                       bool as_sentences) {
+  constexpr std::size_t kMostRows = 12;
+  if (events.empty()) return;
+  const scene::Style time = colored(page.type().small_code, page.theme().ink2);
+  const Piece widest = piece::label(sim::screen_text(events.back().at.at), time);
+  const auto in_column = [&widest](Piece one) { return drawing::at_right(widest, std::move(one)); };
+  page.gap(Gap::kMedium);
+  page.between({in_column(piece::label(tr("tick"), page.type().faint))}, [&](Column& head) {
+    head.text(title.empty() ? tr("what led to it") : title.text(), page.type().faint);
+  });
+  const std::size_t first = events.size() - std::min(events.size(), kMostRows);
+  if (first > 0) page.text("…", page.type().faint);
+  for (std::size_t i = first; i < events.size(); ++i) {
+    const why::Cause& event = events[i];
+    const Touch touch =
+        page.item(name + std::to_string(i), {.padding = Gap::kTight}, [&](Column& item) {
+          item.between(
+              {in_column(drawing::link(piece::label(sim::screen_text(event.at.at), time)))},
+              [&](Column& text) {
+                text.text((as_sentences ? why::sentence(event.text) : event.text).text(),
+                          event.at == c.view.position ? page.type().body : page.type().soft);
+              });
+        });
+    if (touch.clicked) c.out.emplace_back(VisitMoment{event.at});
+  }
 }
 
 }  // namespace ui

@@ -1,17 +1,26 @@
 // The chain of an answer, as Why and Result show it.
 #pragma once
 
+#include <functional>
 #include <string>
+#include <vector>
 
-#include "app/explaining/why/chain.h"
+#include "app/explaining/why/answer.h"
 #include "app/front_ends/window/common/panels.h"
 
 namespace ui {
 
-// Each of these draws nothing if the chain has nothing to show.
+// Draws Try without, below a link's command. It gets the name for its button.
+using DrawTrial = std::function<void(Column&, const std::string&, const why::Link&)>;
+
+// Each of these draws nothing if it has nothing to show. `name` begins the names of the widgets.
 void draw_principles(Column& page, const why::Chain& chain);
-// The newest link comes first. `name` begins the names of the links' buttons.
+// The newest link comes first. A click on a link asks it, and one on its tick goes there.
 void draw_chain(const PanelContext& c, Column& page, const std::string& name,
-                const why::Chain& chain);
+                const why::Chain& chain, const DrawTrial& draw_trial);
+// Lists the latest of these events, oldest first. A click on one goes there.
+void draw_timed_events(const PanelContext& c, Column& page, const std::string& name,
+                       const words::Phrase& title, const std::vector<why::Cause>& events,
+                       bool as_sentences);
 
 }  // namespace ui

@@ -4,6 +4,7 @@
 
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
+#include "app/front_ends/window/features/watch/questions.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/majority.h"
 #include "app/simulation/teller/labels.h"
@@ -50,11 +51,14 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
     const raft::Progress& progress = row.progress;
     // A leader counts its appends only while it replicates.
     const bool counts = !own && progress.state == raft::ProgressState::kReplicate;
-    rows.push_back({piece::label(words::node_label(row.node), type.heading),
-                    number(progress.match.value), number(progress.next.value),
-                    own ? piece::label("–", type.soft) : progress_cell(progress.state, page),
-                    counts ? number(progress.inflights.count()) : piece::label("–", type.code),
-                    answered_cell(c, page, node, row)});
+    rows.push_back(
+        {piece::label(words::node_label(row.node), type.heading),
+         askable(c, "node.ask:", number(progress.match.value),
+                 why::Question{.asks = why::Asks::kMatch, .node = node.id, .peer = row.node}),
+         number(progress.next.value),
+         own ? piece::label("–", type.soft) : progress_cell(progress.state, page),
+         counts ? number(progress.inflights.count()) : piece::label("–", type.code),
+         answered_cell(c, page, node, row)});
   }
   constexpr scene::Anchor kRight = scene::Anchor::kEnd;
   const std::vector<scene::Box> boxes = page.table({{""},
@@ -67,6 +71,8 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
   auto box = boxes.begin();
   for (const sim::ProgressView& row : node.progress) {
     const std::string follower = words::node_label(row.node);
+    // The match index has a tooltip of its own.
+    if (c.gui.tip && c.gui.tip_owner.starts_with("node.ask:")) return;
     page.surface().tip(
         "node.progress." + follower, *box++,
         {tr("Match {1}: what {3} has acknowledged to {2}", row.progress.match.value,

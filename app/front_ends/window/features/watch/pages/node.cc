@@ -6,11 +6,11 @@
 
 #include "app/explaining/explain/event_log.h"
 #include "app/front_ends/window/common/signs.h"
-#include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/drawings/node_grids.h"
 #include "app/front_ends/window/features/watch/pages/pages.h"
 #include "app/front_ends/window/features/watch/panels/databases_foot.h"
 #include "app/front_ends/window/features/watch/panels/expect_this.h"
+#include "app/front_ends/window/features/watch/questions.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/changes.h"
@@ -28,7 +28,7 @@ using explain::NodeField;
 
 // The question that the node's state raises, if it raises one.
 Piece pressing_question(PanelContext& c, const sim::NodeView& node) {
-  if (!c.part<Asking>().why_not().empty() || c.run.covers().any()) return piece::none();
+  if (!can_ask(c)) return piece::none();
   const auto offer = [&](std::string label, why::Asks asks) {
     return drawing::title_button("node.why", std::move(label),
                                  c.sends(why::Question{asks, node.id}));
@@ -55,8 +55,9 @@ void draw_node_title(PanelContext& c, Column& page, const sim::NodeView& node) {
     if (node.state == sim::NodeState::kUp && !node.unknown.role)
       tip.what =
           tr("{1} since tick {2}", words::role_label(node), sim::screen_text(node.role_since));
-    if (tip.what.empty() && !offers_expectations(c)) return;
+    if (tip.what.empty() && !offers_expectations(c) && !can_ask(c)) return;
     const Touch touch = s.touch("node.role", box, true, false);
+    offer_question(c, touch, why::Question{why::Asks::kRole, node.id}, tip);
     offer_expectation(c, touch, node.id, script::role_predicate(node), tip);
     s.tip("node.role", touch, tip);
   };
@@ -94,6 +95,7 @@ void draw_node_values(PanelContext& c, Column& page, const sim::NodeView& node,
     if (!rows[i].contains(page.surface().mouse())) continue;
     Tip tip = value_tip(values[i], node);
     const Touch touch = page.surface().touch("node.value", rows[i], true, false);
+    offer_question(c, touch, question_of_field(node, values[i].field), tip);
     offer_expectation(c, touch, node.id, script::field_predicate(node, values[i].field), tip);
     if (!tip.what.empty()) page.surface().tip("node.value", touch, tip);
   }

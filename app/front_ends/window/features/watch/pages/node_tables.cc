@@ -3,12 +3,11 @@
 #include <utility>
 
 #include "app/front_ends/window/common/signs.h"
-#include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/drawings/drawings.h"
 #include "app/front_ends/window/features/watch/drawings/node_grids.h"
 #include "app/front_ends/window/features/watch/pages/node.h"
 #include "app/front_ends/window/features/watch/panels/expect_this.h"
-#include "app/front_ends/window/features/watch/requests.h"
+#include "app/front_ends/window/features/watch/questions.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/simulation/teller/labels.h"
 
@@ -88,16 +87,15 @@ class TableView {
                  bool stored) const {
     const scene::Box box = drawing::draw_table_line(row, table_, line.cells, row.type().body.color);
     Surface& s = row.surface();
-    const bool asks = line.key && c_.part<Asking>().why_not().empty();
+    const bool asks = line.key && can_ask(c_);
     if (!asks && !box.contains(s.mouse())) return;
     const std::string name = "node." + table_.name + ":" + std::to_string(place);
     const Touch touch = s.touch(name, box, true, asks);
-    if (asks && touch.clicked)
-      c_.out.emplace_back(why::Question{why::Asks::kValue, node_.id, {}, 0, *line.key});
     if (!touch.hovered && !touch.focused) return;
     Tip tip{.rule = line.bytes ? bytes_text(*line.bytes) : ""};
     for (const std::string& cell : line.cells) tip.what += (tip.what.empty() ? "" : ", ") + cell;
-    if (asks) tip.more = tr("Where does this value come from?");
+    if (asks)
+      offer_question(c_, touch, why::Question{why::Asks::kValue, node_.id, {}, 0, *line.key}, tip);
     if (!stored) tip.more = tr("Only in memory");
     if (line.key)
       offer_expectation(c_, touch, node_.id, script::value_predicate(node_, *line.key), tip);

@@ -5,8 +5,8 @@
 #include "app/explaining/explain/answers.h"
 #include "app/front_ends/window/common/answer_look.h"
 #include "app/front_ends/window/common/signs.h"
-#include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/pages/pane.h"
+#include "app/front_ends/window/features/watch/questions.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/widgets/wheel_rows.h"
@@ -36,7 +36,8 @@ std::string asked_words(const sim::RequestView& request, const Answer& answer) {
   return words;
 }
 
-void draw_answer(Column& item, const sim::RequestView& request, const Answer& answer) {
+void draw_answer(const PanelContext& c, Column& item, const sim::RequestView& request,
+                 const Answer& answer) {
   const Type& type = item.type();
   const scene::Color color = color_of(item.theme(), answer.verdict);
   const std::string verdict = tr(explain::verdict_name(answer.verdict));
@@ -45,7 +46,9 @@ void draw_answer(Column& item, const sim::RequestView& request, const Answer& an
   style.strike = answer.verdict == AnswerVerdict::kRefused;
   Piece value = piece::text(answer.key + " = " + answer.value, style);
   if (answer.verdict == AnswerVerdict::kUnknown) value = drawing::dash_underlined(value);
-  item.line({sign, piece::at_least(Share::kFifth, value),
+  item.line({sign,
+             piece::at_least(Share::kFifth,
+                             askable(c, "request.ask:", value, question_of_request(request))),
              piece::label("c" + std::to_string(request.client), type.heading),
              piece::text(asked_words(request, answer), type.soft), piece::fill(),
              piece::label("r" + std::to_string(request.id), type.small_code)});
@@ -66,12 +69,11 @@ void draw_request(PanelContext& c, Column& row, const sim::RequestView& request)
                 ""};
   const Touch touch =
       row.item("answer:r" + std::to_string(request.id), {.chosen = chosen, .tip = tip},
-               [&](Column& item) { draw_answer(item, request, answer); });
+               [&](Column& item) { draw_answer(c, item, request, answer); });
   if (!touch.clicked) return;
   c.state.own<WatchState>().history.selected = chosen ? 0 : request.id;
   c.state.own<WatchState>().history.key = request.request.key;
-  if (!request.returned && c.part<Asking>().why_not().empty())
-    c.out.emplace_back(why::Question{why::Asks::kNotAnswered, {}, {}, request.id});
+  if (!request.returned && can_ask(c)) c.out.emplace_back(question_of_request(request));
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/questions.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/presenting/for_class/content.h"
 #include "app/presenting/for_class/step_picture.h"
@@ -102,7 +103,8 @@ void touch_class_marks(PanelContext& c, Surface& s, const picture::Marks& marks)
       if (c.layout.class_stage && state.selected == target) show_selection(state);
     }
   }
-  if (s.touch("stage", {0, 0, s.w(), s.h()}, true, false).clicked) state.selected = {};
+  const Touch touch = s.touch("stage", {0, 0, s.w(), s.h()}, true, false);
+  if (!offer_marked_question(c, s, touch, marks) && touch.clicked) state.selected = {};
 }
 
 }  // namespace ui

@@ -10,10 +10,10 @@
 #include "app/explaining/step/tick.h"
 #include "app/front_ends/window/common/panels.h"
 #include "app/front_ends/window/features/watch/additions.h"
-#include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/pages/pages.h"
 #include "app/front_ends/window/features/watch/panels/expect_this.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
+#include "app/front_ends/window/features/watch/questions.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/changes.h"
@@ -107,14 +107,14 @@ std::string stored_value_words(const sim::NodeView& node, const std::string& key
 }
 
 Tip tip_of_store(const sim::ClusterView& view, const sim::NodeView* node,
-                 const scene::KeyColumn* column) {
+                 const scene::KeyColumn* column, bool asks) {
   if (node == nullptr)
     return {tr("The values that each node has applied"),
             tr("An old value is grey. On a running node, it turns amber after two ticks"), ""};
   if (node->unknown.store.is_covered() || node->unknown.applied.is_covered())
     return {tr("Hidden until you answer"), "", ""};
   if (!analysis::has_known_store(*node)) return {tr("Its store cannot be read"), "", ""};
-  const std::string click = tr("Click to see all its keys");
+  const std::string click = asks ? "" : tr("Click to see all its keys");
   if (column == nullptr) return {click, "", ""};
   const bool old = analysis::value_age(view, *node, column->key, {}) == analysis::ValueAge::kOld;
   return {
@@ -147,15 +147,6 @@ std::string safety_of(const sim::NodeView& node, const scene::CellView& cell) {
       break;
   }
   return "";
-}
-
-// Asks about the first thing that has not happened to the node's entry yet.
-void ask_about_entry(PanelContext& c, const sim::NodeView& node, why::EntryId entry) {
-  if (analysis::committed_term(c.view, entry.index) != entry.term) {
-    c.out.emplace_back(why::Question{why::Asks::kNotCommitted, {}, entry});
-  } else if (node.applied < entry.index) {
-    c.out.emplace_back(why::Question{why::Asks::kNotApplied, node.id, entry});
-  }
 }
 
 std::vector<scene::ChangedIndexes> changed_rows(const PanelContext& c) {
@@ -192,9 +183,7 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
   const bool open = shown && c.run.why_not(Needs::kActing).empty();
   const bool waits = open && analysis::committed_term(c.view, {index}).value == 0;
   const bool clicked = shown && touch.clicked;
-  if (clicked && c.part<Asking>().why_not().empty()) {
-    ask_about_entry(c, *node, {{index}, cell.term});
-  } else if ((open && touch.right_clicked) || (waits && clicked)) {
+  if ((open && touch.right_clicked) || (waits && clicked && !can_ask(c))) {
     open_menu_on(c.state, scene::Target::of_node(holder));
     c.state.own<WatchState>().menu_entry = {{index}, cell.term};
   }
@@ -221,6 +210,7 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
     tip.what += ": " + explain::entry_words(*entry).text();
     tip.more += "; " + explain::holders_words(c.view, *entry).text();
   }
+  offer_question(c, touch, question_of_entry(c.view, *node, index), tip);
   s.tip("logs:" + std::to_string(node->id.value) + ":" + std::to_string(index), touch, tip);
 }
 
@@ -228,6 +218,9 @@ void touch_log(PanelContext& c, Surface& s, const Touch& touch, const presenting
                const scene::SimpleLogsLayout& g, const scene::SimpleHit& hit) {
   const sim::NodeView& node = *c.view.node(*hit.node);
   const picture::Column* const column = hit.column;
+  if (Tip tip; s.mouse().x >= g.term && s.mouse().x < g.cards && column == nullptr &&
+               offer_question(c, touch, why::Question{why::Asks::kTerm, node.id}, tip))
+    return s.tip("logs.term", touch, tip);
   const bool in_snapshot =
       column != nullptr && node.first.value > column->first &&
       s.mouse().x < g.columns.span(1, node.first.value - 1).second + g.columns.gap;
@@ -285,17 +278,22 @@ void draw_logs(PanelContext& c, const scene::Box& box) {
   const raft::NodeId id = hit.node.value_or(raft::kNoNode);
   const sim::NodeView* const node = c.view.node(id);
   if (hit.part == scene::RowPart::kStore) {
-    Tip tip = tip_of_store(c.view, node, hit.key);
-    if (node != nullptr && hit.key != nullptr)
+    const bool has_key = node != nullptr && hit.key != nullptr, asks = has_key && can_ask(c);
+    Tip tip = tip_of_store(c.view, node, hit.key, asks);
+    if (has_key) {
+      offer_question(c, touch, why::Question{why::Asks::kValue, id, {}, 0, hit.key->key}, tip);
       offer_expectation(c, touch, id, script::value_predicate(*node, hit.key->key), tip);
+    }
     s.tip("logs.store", touch, tip);
-    if (touch.clicked && hit.node) open_table(c.state, id, "kv");
+    if (touch.clicked && hit.node && !asks) open_table(c.state, id, "kv");
   } else if (hit.part == scene::RowPart::kCommit || hit.part == scene::RowPart::kApplied) {
     Tip tip = tip_of_index(node, hit.part);
     const auto field = hit.part == scene::RowPart::kCommit ? explain::NodeField::kCommit
                                                            : explain::NodeField::kApplied;
-    if (node != nullptr)
+    if (node != nullptr) {
+      offer_question(c, touch, question_of_field(*node, field), tip);
       offer_expectation(c, touch, id, script::field_predicate(*node, field), tip);
+    }
     s.tip("logs.index", touch, tip);
     if (touch.clicked && hit.node) choose_in_logs(c, id);
   } else if (hit.node) {

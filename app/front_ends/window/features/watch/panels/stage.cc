@@ -8,6 +8,7 @@
 #include "app/front_ends/window/features/watch/pages/pane.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
+#include "app/front_ends/window/features/watch/questions.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/lesson_run.h"
 #include "app/pictures/desk_picture/log_cells.h"
@@ -133,7 +134,8 @@ presenting::RingLook ring_look(PanelContext& c, scene::Box box, const scene::Box
 // The stage shortens a long request or answer, and the tooltip adds the verdict of the checks.
 Tip client_tip(const PanelContext& c, const sim::RequestView* request) {
   const session::HistoryKnown* history = c.stage.marks().history;
-  if (request == nullptr || history == nullptr) return {tr("Click to see all requests"), "", ""};
+  if (request == nullptr || history == nullptr)
+    return {request != nullptr && can_ask(c) ? "" : tr("Click to see all requests")};
   const explain::Answer answer = explain::answer_of(c.view.requests, *request, *history);
   std::string what = sim::describe(request->request);
   if (request->outcome == sim::Outcome::kOk && sim::is_read(request->request.operation))
@@ -157,8 +159,12 @@ void touch_clients(PanelContext& c, Surface& s, const picture::Marks& marks) {
     const std::string name =
         request == nullptr ? "stage.clients" : "client:c" + std::to_string(request->client);
     const Touch touch = s.touch(name, mark.box, true, false);
-    if (touch.hovered) s.tip(name, touch, client_tip(c, request));
-    if (touch.clicked && !c.state.shown.has(Show::kDemo) && c.puzzle == nullptr)
+    if (!touch.hovered) continue;
+    Tip tip = client_tip(c, request);
+    const bool asks =
+        request != nullptr && offer_question(c, touch, question_of_request(*request), tip);
+    s.tip(name, touch, tip);
+    if (touch.clicked && !asks && !c.state.shown.has(Show::kDemo) && c.puzzle == nullptr)
       open_requests(c.state);
   }
 }
@@ -176,6 +182,12 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box,
   const Touch touch = s.touch("stage", look.box, true, false);
   const scene::Target over = touch.hovered ? scene::hit(hits, s.mouse()) : scene::Target{};
   if (cut_with_mouse(c, s, touch, ring, over)) return;
+  const bool is_free =
+      over.kind == scene::Target::Kind::kNone || over.kind == scene::Target::Kind::kLink;
+  if (is_free && !touch.right_clicked && offer_marked_question(c, s, touch, ring.marks)) {
+    state.hovered = {};
+    return;
+  }
   if (touch.hovered || state.stage_view == StageView::kRing) state.hovered = over;
   if (over.kind != scene::Target::Kind::kNone) s.tip(tip_name(over), touch, tip_of(c.view, over));
   if (touch.clicked) {

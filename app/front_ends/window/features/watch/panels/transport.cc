@@ -59,7 +59,8 @@ void draw_rules(PanelContext& c, Surface& s, float pad) {
          tr("A new run is played by today's rules, those of model {1}.", sim::kModelVersion), ""});
 }
 
-// The buttons for play, one tick, and one event back or forward. Returns their right edge.
+// The buttons for play, one tick, and one decision back or forward. Lessons and puzzles move by
+// events instead. Returns their right edge.
 float draw_steps(PanelContext& c, Surface& s, float x, float cy) {
   constexpr float kArrow = 23;
   const scene::Box play = draw_play(c, s, x, cy);
@@ -69,19 +70,23 @@ float draw_steps(PanelContext& c, Surface& s, float x, float cy) {
   if (bar_part(s, "tick", tick, {.label = tr("Tick"), .tip = bar_tip(action::kOneTick)}))
     c.out.emplace_back(action::kOneTick);
 
+  const bool by_event = !c.why_off(action::kPreviousDecision).empty();
+  const Action backward = by_event ? action::kEventBack : action::kPreviousDecision;
+  const Action forward = by_event ? action::kOneEvent : action::kNextDecision;
+  const std::string name = by_event ? "event" : "decision";
+  const std::string label = tr(by_event ? "Event" : "Decision");
   const scene::Box back{tick.right() + 6, play.y, kArrow, 30};
-  const scene::Box event{back.right(), play.y,
-                         std::round(bar_label_width(s, tr("Event"))) + kArrow + 6, 30};
-  draw_bar_frame(s, {back.x, back.y, back.w + event.w, back.h});
-  if (bar_part(s, "event_back", back, {.tip = bar_tip(action::kEventBack)}))
-    c.out.emplace_back(action::kEventBack);
-  Tip tip = bar_tip(action::kOneEvent);
+  const scene::Box ahead{back.right(), play.y, std::round(bar_label_width(s, label)) + kArrow + 6,
+                         30};
+  draw_bar_frame(s, {back.x, back.y, back.w + ahead.w, back.h});
+  if (bar_part(s, name + "_back", back, {.tip = bar_tip(backward)})) c.out.emplace_back(backward);
+  Tip tip = bar_tip(forward);
   tip.rule = event_words(c);
-  if (bar_part(s, "event", event, {.tip = tip})) c.out.emplace_back(action::kOneEvent);
-  s.list().text(event.x + 3, cy + 5, tr("Event"), {.size = 14, .color = s.t().ink});
+  if (bar_part(s, name, ahead, {.tip = tip})) c.out.emplace_back(forward);
+  s.list().text(ahead.x + 3, cy + 5, label, {.size = 14, .color = s.t().ink});
   draw_bar_arrow(s, {back.x + 13, cy}, BarArrow::kLeft);
-  draw_bar_arrow(s, {event.right() - 13, cy}, BarArrow::kRight);
-  return event.right();
+  draw_bar_arrow(s, {ahead.right() - 13, cy}, BarArrow::kRight);
+  return ahead.right();
 }
 
 std::string speed_words(int speed) {
