@@ -155,7 +155,7 @@ TEST(AskingWhy, ATraceAnswersAndTheAnswerFollowsItsLines) {
   ASSERT_TRUE(h.click("answer.link:1.tick"));
   h.frame(2);
   EXPECT_EQ(h.app().playback().run().view().position, first);
-  ASSERT_TRUE(h.click("answer.back"));
+  ASSERT_TRUE(h.click("answer.return"));
   h.frame(2);
   EXPECT_EQ(h.app().playback().run().view().position, asked);
   EXPECT_EQ(why::text_of(*open.answer).english(), said);
@@ -213,7 +213,7 @@ TEST(AskingWhy, TheChainStaysWhileItsMomentsAreVisited) {
     EXPECT_EQ(h.session().position(), links[i].at);
     EXPECT_TRUE(h.draws("n1 is a follower."));
   }
-  ASSERT_TRUE(h.click("answer.back"));
+  ASSERT_TRUE(h.click("answer.return"));
   h.settle();
   EXPECT_EQ(h.session().position(), asked);
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/script/explanation.h"
 #include "app/front_ends/window/features/own_core/core_state.h"
 #include "app/front_ends/window/features/step/scenario/diagnosing.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"

@@ -1,9 +1,11 @@
 // The answer to a question. It takes the place of the whole right pane.
 #include <algorithm>
+#include <utility>
 
 #include "app/explaining/why/needs.h"
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/features/watch/asking.h"
+#include "app/front_ends/window/features/watch/drawings/node_grids.h"
 #include "app/front_ends/window/features/watch/pages/chain.h"
 #include "app/front_ends/window/features/watch/pages/needs.h"
 #include "app/front_ends/window/features/watch/pages/pages.h"
@@ -18,6 +20,11 @@ namespace ui {
 namespace {
 
 using why::Standing;
+
+// Another question is shown from its top.
+struct DrawnQuestion {
+  why::Question question;
+};
 
 const char* standing_title(Standing standing) {
   switch (standing) {
@@ -75,39 +82,44 @@ void draw_bearing_difference(const PanelContext& c, Column& page,
 
 // The buttons stand right below the answer, so that no window is too low to show them.
 void draw_ways_on(PanelContext& c, Column& page, const Asking::Open& open) {
-  const why::Answer* answer = open.answer && !open.visit ? &*open.answer : nullptr;
+  const why::Answer* answer = open.shown();
   const why::EntryId entry = open.question.entry;
-  const sim::Position start = open.visit ? open.visit->from : open.asked_at;
+  // During a visit, the buttons keep their room, so that the chain stays under the pointer.
+  const bool enabled = !open.visit;
   const bool missing = answer != nullptr && answer->holds && answer->goal;
 
   page.paragraph(open.searched.text(), page.type().soft);
   Pieces buttons;
   if (missing && !answer->never) {
-    buttons.push_back(
-        piece::button("answer.show",
-                      {.label = tr("Show a run in which it happens"), .kind = ButtonKind::kPrimary},
-                      c.sends(ShowWayOn{})));
+    buttons.push_back(piece::button("answer.show",
+                                    {.label = tr("Show a run in which it happens"),
+                                     .kind = ButtonKind::kPrimary,
+                                     .enabled = enabled},
+                                    c.sends(ShowWayOn{})));
   } else if (missing && analysis::committed_term(c.view, entry.index).value != 0) {
     buttons.push_back(piece::button(
-        "answer.winner", {.label = tr("Show the committed entry"), .kind = ButtonKind::kPrimary},
+        "answer.winner",
+        {.label = tr("Show the committed entry"), .kind = ButtonKind::kPrimary, .enabled = enabled},
         [&c, entry] {
           c.state.own<WatchState>().logs.show = entry.index.value;
           c.out.emplace_back(why::Question{why::Asks::kNotCommitted, {}, {entry.index, {}}});
         }));
   }
   if (missing && !answer->never && open.question.asks == why::Asks::kNotCommitted) {
-    buttons.push_back(piece::button("answer.stops", {.label = tr("Stop when…")}, [&c, entry] {
-      // The menu of an entry belongs to a node, but is the same for all.
-      const scene::Target selected = c.state.selected;
-      open_menu_on(c.state, scene::Target::of_node(c.view.nodes.front().id));
-      c.state.selected = selected;
-      c.state.own<WatchState>().menu_entry = {entry.index, entry.term};
-    }));
+    buttons.push_back(
+        piece::button("answer.stops", {.label = tr("Stop when…"), .enabled = enabled}, [&c, entry] {
+          // The menu of an entry belongs to a node, but is the same for all.
+          const scene::Target selected = c.state.selected;
+          open_menu_on(c.state, scene::Target::of_node(c.view.nodes.front().id));
+          c.state.selected = selected;
+          c.state.own<WatchState>().menu_entry = {entry.index, entry.term};
+        }));
   }
-  if (start != c.view.position) {
-    buttons.push_back(piece::button("answer.back",
-                                    {.label = tr("Back to tick {1}", sim::screen_text(start.at))},
-                                    c.sends(GoToPosition{start})));
+  if (open.asked_at != (open.visit ? open.visit->from : c.view.position)) {
+    buttons.push_back(piece::button(
+        "answer.back",
+        {.label = tr("Back to tick {1}", sim::screen_text(open.asked_at.at)), .enabled = enabled},
+        c.sends(GoToPosition{open.asked_at})));
   }
   if (!open.earlier.empty()) {
     buttons.push_back(piece::button("answer.earlier",
@@ -188,10 +200,14 @@ void draw_open_question(PanelContext& c, Column& page) {
   const Asking::Open& open = *c.part<Asking>().open();
   const Type& type = page.type();
   const Piece close = close_button(page.theme(), "answer.close", c.sends(CloseQuestion{}));
+  if (std::exchange(c.state.own<DrawnQuestion>().question, open.question) != open.question)
+    drawing::scroll_here(page);
+  const std::string title = why::title(open.question).text();
   page.between({},
                [&](Column& middle) {
-                 middle.text(why::title(open.question).text(),
-                             c.layout.tabbed ? type.subtitle : type.title);
+                 const bool fits =
+                     middle.surface().list().width(title, type.title) <= middle.width();
+                 middle.text(title, fits && !c.layout.tabbed ? type.title : type.subtitle);
                },
                {close});
   if (open.shown() == nullptr) {
@@ -199,9 +215,6 @@ void draw_open_question(PanelContext& c, Column& page) {
     return draw_ways_on(c, page, open);
   }
   const why::Answer& answer = *open.shown();
-  if (open.visit)
-    page.text(tr("The answer for tick {1}:", sim::screen_text(open.visit->from.at)),
-              colored(type.small, page.theme().warn));
   if (answer.difference) draw_bearing_difference(c, page, *answer.difference);
   for (const words::Phrase& clause : answer.breaches)
     page.paragraph(why::sentence(clause).text(), colored(type.body, page.theme().danger));

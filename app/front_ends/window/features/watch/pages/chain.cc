@@ -12,9 +12,8 @@
 namespace ui {
 namespace {
 
-void draw_link_words(Column& words, const why::Link& link) {
+void draw_link_details(Column& words, const why::Link& link) {
   const Type& type = words.type();
-  words.text(why::sentence(link.text).text(), bold(type.body));
   words.text(link.values.text(), type.small);
   if (link.command.empty()) return;
   const std::string command = short_value(link.command);
@@ -40,14 +39,20 @@ scene::Box draw_chain_link(const PanelContext& c, Column& page, const std::strin
       {tr("Go there"), tr("tick {1}", tick)}, c.sends(VisitMoment{link.at}));
   const ItemOptions look{.chosen = link.at == c.view.position,
                          .paint = {.fill = link.is_root ? page.theme().raised : scene::Color{}}};
-  const auto draw_words = [&](Column& words) {
-    draw_link_words(words, link);
+  const auto draw_sentence = [&link](Column& words) {
+    words.text(why::sentence(link.text).text(), bold(words.type().body));
+  };
+  const auto draw_details = [&](Column& words) {
+    draw_link_details(words, link);
     if (!link.command.empty()) draw_trial(words, name + ".without", link);
   };
   scene::Box circle;
   const bool asks = can_ask_in_turn(c, link);
   const Touch touch = page.item(asks ? name : "", look, [&](Column& item) {
-    item.between({piece::located(circle, drawing::step_number(number))}, draw_words, {time});
+    item.between({piece::located(circle, drawing::step_number(number))}, [&](Column& beside) {
+      beside.between({}, draw_sentence, {time});
+      draw_details(beside);
+    });
   });
   if (touch.hovered || touch.focused)
     page.surface().tip(name, touch, {why::title(link.question).text(), tr("Click to ask")});

@@ -1,4 +1,5 @@
 // The right pane: a row of tabs, and the chosen page below it.
+#include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/common/tab_bar.h"
 #include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/asking.h"
@@ -41,6 +42,21 @@ void draw_tabbed_pages(PanelContext& c, scene::Box rest) {
   draw_page(c, c.state.page, rest);
 }
 
+// Says which moment the answer is about, while the user visits a link of its chain.
+void draw_visit_foot(PanelContext& c, scene::Box& rest) {
+  const std::optional<Asking::Visit>& visit = c.part<Asking>().open()->visit;
+  if (!visit) return;
+  const std::string tick = sim::screen_text(visit->from.at);
+  draw_foot(c, "###answer_foot", rest, [&](Column& foot) {
+    drawing::draw_top_border(foot.surface());
+    foot.line({piece::text(tr("The answer is for tick {1}", tick),
+                           colored(foot.type().small, foot.theme().warn)),
+               piece::fill(),
+               drawing::chip("answer.return", {.label = tr("Go there")},
+                             c.sends(GoToPosition{visit->from}))});
+  });
+}
+
 }  // namespace
 
 void draw_page(PanelContext& c, Page page, const scene::Box& box) {
@@ -77,6 +93,7 @@ void draw_right_pane(PanelContext& c) {
   scene::Box rest{pane.x + kBorder, pane.y, pane.w - kBorder, pane.h};
   draw_notice_in_pane(c, rest);
   if (c.part<Asking>().open() != nullptr) {
+    draw_visit_foot(c, rest);
     draw_scrolling(c, "answer", rest, draw_open_question);
   } else if (c.state.shown.has(Show::kStep) && !(c.layout.tabbed && c.state.faults_open)) {
     c.part<StepInWatch>().draw_pane(c, rest);
