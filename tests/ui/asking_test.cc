@@ -76,7 +76,7 @@ TEST(AskingWhy, TheRunThatShowsItIsABranch) {
 }
 
 TEST(AskingWhy, GoThereKeepsTheQuestionOpen) {
-  Harness h(asked_run());
+  Harness h(asked_run(), 1920, 1600);
   const sim::Position asked = h.session().position();
   click_card(h, "x=77");
   ASSERT_TRUE(h.click("answer.node:n5"));  // the crash, before the entry was written
@@ -305,7 +305,7 @@ TEST(AskingWhy, AClickOnAValueOfWatchAsksWhatItsTooltipSays) {
   h.state().pane_open = true;
   EXPECT_THAT(questions_in(h, "###node"),
               IsSupersetOf({"role n1", "term n1", "vote n1", "commit n1", "applied n1", "first n1",
-                            "match n1 n2", "match n1 n3", "log n1 3"}));
+                            "match n1 n2", "match n1 n3", "log n1 4"}));
   EXPECT_THAT(questions_in(h, "###logs"),
               IsSupersetOf({"term n2", "commit n2", "applied n3", "log n2 2", "first n3",
                             "value n2 x", "value n3 y"}));

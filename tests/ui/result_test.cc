@@ -14,6 +14,9 @@
 namespace ui {
 namespace {
 
+// At this height of the window, nothing in Result has to be scrolled into sight.
+constexpr float kWholePage = 2000;
+
 void finish_diagnosis(Harness& h) {
   h.frame();
   h.app().part<Scripting>().finish();
@@ -36,7 +39,7 @@ std::vector<why::Link> chain_in_result(Harness& h) {
 }
 
 TEST(ResultTab, ALinkIsAskedAndItsCommandIsLeftOut) {
-  Harness h(started(), 1920, 1400);
+  Harness h(started(), 1440, kWholePage);
   open_in_result(h, wrong_belief());
   const std::vector<why::Link> links = chain_in_result(h);
   ASSERT_TRUE(h.click("result.link:0:" + std::to_string(links.size())));
@@ -53,7 +56,7 @@ TEST(ResultTab, ALinkIsAskedAndItsCommandIsLeftOut) {
 }
 
 TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   const std::string text = wrong_belief();
   open_in_result(h, text);
   EXPECT_TRUE(h.draws("Line 12 fails"));
@@ -96,7 +99,7 @@ std::string belief(const std::string& name) {
 }
 
 TEST(ResultTab, CallsAFaultACauseOnlyAfterTheReplays) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   open_in_result(h, wrong_belief());
   EXPECT_TRUE(draws_line_with(h, "No replay has shown yet"));
   EXPECT_FALSE(draws_line_with(h, "Line 7 is a cause"));
@@ -107,7 +110,7 @@ TEST(ResultTab, CallsAFaultACauseOnlyAfterTheReplays) {
 }
 
 TEST(ResultTab, OffersAnOptionOnceAReplayHasPassedWithIt) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   const std::string text = belief("rejoining-node");
   open_in_result(h, text);
   EXPECT_TRUE(draws_line_with(h, "Remember: without pre-vote"));
@@ -126,7 +129,7 @@ TEST(ResultTab, OffersAnOptionOnceAReplayHasPassedWithIt) {
 }
 
 TEST(ResultTab, TriesItWithoutAFaultAndItsRepair) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   open_in_result(h, belief("restarted-leader"));
   h.app().part<Diagnosing>().allow(Diagnosing::Only::kLines, true);
   finish_diagnosis(h);
@@ -137,7 +140,7 @@ TEST(ResultTab, TriesItWithoutAFaultAndItsRepair) {
 }
 
 TEST(ResultTab, SaysThatOlderRulesHaveKnownFaults) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   open_in_result(h,
                  "rules 7\nnodes 1\nset sync-latency 3\nput x 1\nuntil result r1 = ok\ncrash n1\n"
                  "restart n1\nuntil leader n1\nget x via n1\nuntil not result r2 = pending\n");
@@ -145,14 +148,14 @@ TEST(ResultTab, SaysThatOlderRulesHaveKnownFaults) {
 }
 
 TEST(ResultTab, AnEmptyScenarioIsNotSaidToPass) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   open_in_result(h, "# nothing yet\n");
   EXPECT_TRUE(h.draws("The scenario has no command yet."));
   EXPECT_FALSE(h.draws("Passes") || h.has("script.seeds"));
 }
 
 TEST(ResultTab, TheVerdictIsOldWhileAnOwnCoreDoesNotBuild) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   const std::string core = "python3 " + in_source_tree("assets/cores/raft.py");
   ASSERT_TRUE(h.app().part<Scripting>().open({.text = "nodes 1\ntick 1\n", .core = core}));
   finish_diagnosis(h);
@@ -162,7 +165,7 @@ TEST(ResultTab, TheVerdictIsOldWhileAnOwnCoreDoesNotBuild) {
 }
 
 TEST(ResultTab, AScenarioThatPassesByLuckShowsItsOtherSeeds) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   open_in_result(h, "until leader any\nexpect leader n2\n");
   EXPECT_TRUE(h.draws("The scenario passes"));
   EXPECT_TRUE(h.draws("0 of 20 tried"));

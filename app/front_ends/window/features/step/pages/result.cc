@@ -22,6 +22,16 @@
 namespace ui {
 namespace {
 
+void draw_known_faults(const PanelContext& c, Column& page) {
+  const session::Session* session = c.run.session();
+  if (session == nullptr) return;
+  const words::Phrase remark =
+      experiment::known_faults_remark(*session, experiment::RulesFrom::kScenario);
+  if (remark.empty()) return;
+  page.gap(Gap::kMedium);
+  page.accented([&](Column& hint) { hint.text(remark.text(), page.type().body); });
+}
+
 void draw_explanation(const PanelContext& c, Column& page, const script::Explanation& explanation) {
   for (std::size_t i = 0; i < explanation.reasons.size(); ++i) {
     const script::Reason& reason = explanation.reasons[i];
@@ -43,6 +53,7 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
         hint.text(why::sentence(explanation.later).text(), page.type().body);
       });
     }
+    if (i == 0) draw_known_faults(c, page);
     draw_chain(c, page, "result.link:" + std::to_string(i) + ":", reason.answer.chain,
                [&c](Column& below, const std::string& name, const why::Link& link) {
                  draw_trial_of_line(c, below, name, link.line);
@@ -52,16 +63,6 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
   draw_timed_events(c, page, "result.fault:", explanation.faults_title, explanation.faults, false);
   if (c.part<Diagnosing>().is_explaining())
     page.paragraph(tr("Playing the run again …"), page.type().faint);
-}
-
-void draw_known_faults(const PanelContext& c, Column& page) {
-  const session::Session* session = c.run.session();
-  if (session == nullptr) return;
-  const words::Phrase remark =
-      experiment::known_faults_remark(*session, experiment::RulesFrom::kScenario);
-  if (remark.empty()) return;
-  page.gap(Gap::kMedium);
-  page.accented([&](Column& hint) { hint.text(remark.text(), page.type().body); });
 }
 
 void draw_passed(const PanelContext& c, Column& page, const script::Outcome& outcome) {
@@ -179,7 +180,6 @@ void draw_result(PanelContext& c, Column& page) {
     draw_passed(c, page, *outcome);
   } else if (const script::Explanation* explanation = c.part<Diagnosing>().explanation()) {
     draw_explanation(c, page, *explanation);
-    draw_known_faults(c, page);
   }
   draw_dependence(c, page);
 }
