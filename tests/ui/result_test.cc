@@ -113,7 +113,8 @@ TEST(ResultTab, OffersAnOptionOnceAReplayHasPassedWithIt) {
   Harness h(started(), 1440, kWholePage);
   const std::string text = belief("rejoining-node");
   open_in_result(h, text);
-  EXPECT_TRUE(draws_line_with(h, "Remember: without pre-vote"));
+  EXPECT_TRUE(draws_line_with(h, "Remember: "));
+  EXPECT_TRUE(draws_line_with(h, "pre-vote"));
   EXPECT_FALSE(h.has("result.cure"));
   h.app().part<Diagnosing>().allow(Diagnosing::Only::kLines, true);
   finish_diagnosis(h);

@@ -362,6 +362,7 @@ void Playback::go_to_decision(bool ahead) {
       nearest(trace_ ? trace_->trace()->position() : session_.position().events);
   if (found) {
     go_to(session::AtEvent{found->id.event});
+    while (session_.seeking()) go_on_seeking();  // its end would clear the notice
   } else if (!ahead || trace_) {
     state_.notice = tr(ahead ? "No later decision" : "No earlier decision");
     return;
