@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "app/explaining/script/explanation.h"
 #include "app/front_ends/window/features/own_core/core_state.h"
 #include "app/front_ends/window/features/step/scenario/diagnosing.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
@@ -12,6 +13,9 @@
 
 namespace ui {
 namespace {
+
+// At this height of the window, nothing in Result has to be scrolled into sight.
+constexpr float kWholePage = 2000;
 
 void finish_diagnosis(Harness& h) {
   h.frame();
@@ -30,16 +34,38 @@ void open_in_result(Harness& h, const std::string& text) {
   finish_diagnosis(h);
 }
 
+std::vector<why::Link> chain_in_result(Harness& h) {
+  return h.app().part<Diagnosing>().explanation()->reasons.at(0).answer.chain.links;
+}
+
+TEST(ResultTab, ALinkIsAskedAndItsCommandIsLeftOut) {
+  Harness h(started(), 1440, kWholePage);
+  open_in_result(h, wrong_belief());
+  const std::vector<why::Link> links = chain_in_result(h);
+  ASSERT_TRUE(h.click("result.link:0:" + std::to_string(links.size())));
+  EXPECT_EQ(h.app().part<Asking>().open()->question, links.back().question);
+  h.frame(2);
+  ASSERT_TRUE(h.click("answer.close"));
+  const auto cut =
+      std::find_if(links.begin(), links.end(), [](const why::Link& one) { return one.line == 7; });
+  ASSERT_NE(cut, links.end());
+  EXPECT_TRUE(h.draws("line 7: " + cut->command));
+  ASSERT_TRUE(h.click("result.link:0:" + std::to_string(cut - links.begin() + 1) + ".without"));
+  finish_diagnosis(h);
+  EXPECT_TRUE(h.draws("Passes without line 7"));
+}
+
 TEST(ResultTab, FollowsALostWriteAndTriesItWithoutALine) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   const std::string text = wrong_belief();
   open_in_result(h, text);
   EXPECT_TRUE(h.draws("Line 12 fails"));
   EXPECT_TRUE(h.draws(", but line 12 expects 2"));
   EXPECT_TRUE(h.draws("Lines tried so far: 0 of 10."));
-  ASSERT_TRUE(h.click("result.event:0:1"));
+  const why::Link oldest = chain_in_result(h).front();
+  ASSERT_TRUE(h.click("result.link:0:1.tick"));
   h.settle();
-  EXPECT_EQ(h.view().position.at.millis, 5969U);
+  EXPECT_EQ(h.view().position, oldest.at);
   ASSERT_TRUE(h.click("result.continue"));
   finish_diagnosis(h);
   EXPECT_TRUE(h.draws("It passes if you leave out one of these lines"));
@@ -73,7 +99,7 @@ std::string belief(const std::string& name) {
 }
 
 TEST(ResultTab, CallsAFaultACauseOnlyAfterTheReplays) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   open_in_result(h, wrong_belief());
   EXPECT_TRUE(draws_line_with(h, "No replay has shown yet"));
   EXPECT_FALSE(draws_line_with(h, "Line 7 is a cause"));
@@ -84,10 +110,11 @@ TEST(ResultTab, CallsAFaultACauseOnlyAfterTheReplays) {
 }
 
 TEST(ResultTab, OffersAnOptionOnceAReplayHasPassedWithIt) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   const std::string text = belief("rejoining-node");
   open_in_result(h, text);
-  EXPECT_TRUE(draws_line_with(h, "Remember: without pre-vote"));
+  EXPECT_TRUE(draws_line_with(h, "Remember: "));
+  EXPECT_TRUE(draws_line_with(h, "pre-vote"));
   EXPECT_FALSE(h.has("result.cure"));
   h.app().part<Diagnosing>().allow(Diagnosing::Only::kLines, true);
   finish_diagnosis(h);
@@ -103,7 +130,7 @@ TEST(ResultTab, OffersAnOptionOnceAReplayHasPassedWithIt) {
 }
 
 TEST(ResultTab, TriesItWithoutAFaultAndItsRepair) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   open_in_result(h, belief("restarted-leader"));
   h.app().part<Diagnosing>().allow(Diagnosing::Only::kLines, true);
   finish_diagnosis(h);
@@ -114,7 +141,7 @@ TEST(ResultTab, TriesItWithoutAFaultAndItsRepair) {
 }
 
 TEST(ResultTab, SaysThatOlderRulesHaveKnownFaults) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   open_in_result(h,
                  "rules 7\nnodes 1\nset sync-latency 3\nput x 1\nuntil result r1 = ok\ncrash n1\n"
                  "restart n1\nuntil leader n1\nget x via n1\nuntil not result r2 = pending\n");
@@ -122,14 +149,14 @@ TEST(ResultTab, SaysThatOlderRulesHaveKnownFaults) {
 }
 
 TEST(ResultTab, AnEmptyScenarioIsNotSaidToPass) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   open_in_result(h, "# nothing yet\n");
   EXPECT_TRUE(h.draws("The scenario has no command yet."));
   EXPECT_FALSE(h.draws("Passes") || h.has("script.seeds"));
 }
 
 TEST(ResultTab, TheVerdictIsOldWhileAnOwnCoreDoesNotBuild) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   const std::string core = "python3 " + in_source_tree("assets/cores/raft.py");
   ASSERT_TRUE(h.app().part<Scripting>().open({.text = "nodes 1\ntick 1\n", .core = core}));
   finish_diagnosis(h);
@@ -139,7 +166,7 @@ TEST(ResultTab, TheVerdictIsOldWhileAnOwnCoreDoesNotBuild) {
 }
 
 TEST(ResultTab, AScenarioThatPassesByLuckShowsItsOtherSeeds) {
-  Harness h(started(), 1440, 900);
+  Harness h(started(), 1440, kWholePage);
   open_in_result(h, "until leader any\nexpect leader n2\n");
   EXPECT_TRUE(h.draws("The scenario passes"));
   EXPECT_TRUE(h.draws("0 of 20 tried"));

@@ -22,34 +22,14 @@
 namespace ui {
 namespace {
 
-void draw_timed_events(const PanelContext& c, Column& page, const std::string& name,
-                       const words::Phrase& title, const std::vector<why::Cause>& events,
-                       bool as_sentences) {
-  constexpr std::size_t kMostRows = 12;
-  if (events.empty()) return;
-  const scene::Style time = colored(page.type().small_code, page.theme().ink2);
-  const Piece widest = piece::label(sim::screen_text(events.back().at.at), time);
+void draw_known_faults(const PanelContext& c, Column& page) {
+  const session::Session* session = c.run.session();
+  if (session == nullptr) return;
+  const words::Phrase remark =
+      experiment::known_faults_remark(*session, experiment::RulesFrom::kScenario);
+  if (remark.empty()) return;
   page.gap(Gap::kMedium);
-  page.between({result_marks::at_right(widest, piece::label(tr("tick"), page.type().faint))},
-               [&](Column& head) {
-                 head.text(title.empty() ? tr("what led to it") : title.text(), page.type().faint);
-               });
-  const std::size_t first = events.size() - std::min(events.size(), kMostRows);
-  if (first > 0) page.text("…", page.type().faint);
-  for (std::size_t i = first; i < events.size(); ++i) {
-    const why::Cause& event = events[i];
-    const Touch touch =
-        page.item(name + std::to_string(i), {.padding = Gap::kTight}, [&](Column& item) {
-          item.between(
-              {result_marks::at_right(
-                  widest, drawing::link(piece::label(sim::screen_text(event.at.at), time)))},
-              [&](Column& text) {
-                text.text((as_sentences ? why::sentence(event.text) : event.text).text(),
-                          event.at == c.view.position ? page.type().body : page.type().soft);
-              });
-        });
-    if (touch.clicked) c.out.emplace_back(GoToPosition{event.at});
-  }
+  page.accented([&](Column& hint) { hint.text(remark.text(), page.type().body); });
 }
 
 void draw_explanation(const PanelContext& c, Column& page, const script::Explanation& explanation) {
@@ -73,22 +53,16 @@ void draw_explanation(const PanelContext& c, Column& page, const script::Explana
         hint.text(why::sentence(explanation.later).text(), page.type().body);
       });
     }
-    draw_chain(c, page, "result.link:" + std::to_string(i) + ":", reason.answer.chain);
+    if (i == 0) draw_known_faults(c, page);
+    draw_chain(c, page, "result.link:" + std::to_string(i) + ":", reason.answer.chain,
+               [&c](Column& below, const std::string& name, const why::Link& link) {
+                 draw_trial_of_line(c, below, name, link.line);
+               });
     draw_timed_events(c, page, "result.event:" + std::to_string(i) + ":", {}, reason.events, true);
   }
   draw_timed_events(c, page, "result.fault:", explanation.faults_title, explanation.faults, false);
   if (c.part<Diagnosing>().is_explaining())
     page.paragraph(tr("Playing the run again …"), page.type().faint);
-}
-
-void draw_known_faults(const PanelContext& c, Column& page) {
-  const session::Session* session = c.run.session();
-  if (session == nullptr) return;
-  const words::Phrase remark =
-      experiment::known_faults_remark(*session, experiment::RulesFrom::kScenario);
-  if (remark.empty()) return;
-  page.gap(Gap::kMedium);
-  page.accented([&](Column& hint) { hint.text(remark.text(), page.type().body); });
 }
 
 void draw_passed(const PanelContext& c, Column& page, const script::Outcome& outcome) {
@@ -206,7 +180,6 @@ void draw_result(PanelContext& c, Column& page) {
     draw_passed(c, page, *outcome);
   } else if (const script::Explanation* explanation = c.part<Diagnosing>().explanation()) {
     draw_explanation(c, page, *explanation);
-    draw_known_faults(c, page);
   }
   draw_dependence(c, page);
 }
