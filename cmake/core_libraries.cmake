@@ -15,7 +15,7 @@ function(raftarium_core_library name)
   endif()
   add_library(Raftarium::${name} ALIAS ${library})
   set_target_properties(${library} PROPERTIES EXPORT_NAME ${name} OUTPUT_NAME raftarium_${name})
-  target_compile_features(${library} PUBLIC cxx_std_20)
+  target_compile_features(${library} PUBLIC cxx_std_23)
   if(RAFTARIUM_INSTALL)
     install(TARGETS ${library} EXPORT Raftarium ARCHIVE COMPONENT library INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/raftarium)
     # wire.h needs protobuf, and the other two serve only the program.

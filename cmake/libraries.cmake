@@ -16,12 +16,14 @@ macro(need_module name apt_package prefix)
   endif()
 endmacro()
 
-if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 12) OR
-   (CMAKE_CXX_COMPILER_ID MATCHES "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 14))
+if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16) OR
+   (CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 20) OR
+   (CMAKE_CXX_COMPILER_ID STREQUAL "AppleClang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 17))
   # CMake remembers the compiler, and reads CXX only without its cache.
-  message(FATAL_ERROR "Raftarium needs g++ 12 or clang++ 14, or a later one, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
+  message(FATAL_ERROR "Raftarium needs g++ 16, clang++ 20 or Apple's clang 17, or a later one, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
     "Install a newer compiler, and name it in CXX. For example:\n"
-    "  rm \"${CMAKE_BINARY_DIR}/CMakeCache.txt\" && CXX=g++-12 scripts/run\n"
+    "  rm \"${CMAKE_BINARY_DIR}/CMakeCache.txt\" && CXX=g++-16 scripts/run\n"
+    "With micromamba on the PATH, set-up fetches g++ 16 by itself. "
     "Or use Raftarium's download, which needs no build: see docs/downloads.md.")
 endif()
 

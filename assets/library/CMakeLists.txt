@@ -1,5 +1,5 @@
 # A project that uses Raftarium's libraries. Copy this folder anywhere; docs/library.md explains it.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(three_nodes LANGUAGES CXX)
 
 set(RAFTARIUM_GIT "" CACHE STRING "Raftarium's repository; if empty, an installed Raftarium is used")

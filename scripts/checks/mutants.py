@@ -21,7 +21,7 @@ SCRATCH = ROOT / "build/mutants"
 LIST = ROOT / "tests/raft/mutants.txt"
 CLAIMS_LIST = ROOT / "tests/claims/mutants.txt"
 UNITY = ROOT / "build/dev"
-FLAGS = ["-O0", "-std=c++20", "-fPIC", f"-I{ROOT}"]
+FLAGS = ["-O0", "-std=c++23", "-fPIC", f"-I{ROOT}"]
 SECONDS = 120  # a bug may make a test run for ever
 
 

@@ -20,6 +20,8 @@ skip() { die 77 "$@"; }
 source "$root/scripts/common/packages.sh"
 # shellcheck source=sources.sh
 source "$root/scripts/common/sources.sh"
+# shellcheck source=toolchain.sh
+source "$root/scripts/common/toolchain.sh"
 
 # with_display COMMAND...: without -noreset, Xvfb restarts when one browser leaves, and may refuse the next.
 with_display() { xvfb-run --auto-servernum --server-args='-screen 0 1280x1024x24 -noreset' "$@"; }
@@ -46,17 +48,6 @@ job_count() {
   fi
   ((fit < 1)) && fit=1
   echo $((cores < fit ? cores : fit))
-}
-
-# An old CMake cannot read our presets, so it would stop before the build's own checks. A missing one is left to set-up.
-refuse_old_cmake() {
-  local found needed
-  command -v cmake >/dev/null || return 0
-  found=$(cmake --version | sed -n 's/^cmake[0-9]* version //p')
-  needed=$(sed -n 's/^cmake_minimum_required(VERSION \(.*\))/\1/p' "$root/CMakeLists.txt")
-  [[ $(printf '%s\n' "$needed" "$found" | sort -t. -k1,1n -k2,2n | sed -n 1p) == "$needed" ]] ||
-    die 2 "Raftarium needs CMake $needed or later, but $(command -v cmake) is $found. Put a newer one from cmake.org/download on the PATH." \
-      "Or use Raftarium's download, which needs no build: see docs/downloads.md."
 }
 
 # configure PRESET: only where it is due; ninja itself notices changed CMakeLists.txt.

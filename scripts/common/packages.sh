@@ -156,6 +156,7 @@ ensure_packages() {
     # shellcheck disable=SC2086  # one word for each package
     [[ ! $fonts ]] || install_fonts $fonts
   fi
+  ensure_toolchain
   if [[ $manager != apt ]] && ! pkg-config --atleast-version=1.86 imgui 2>/dev/null; then ensure_download imgui; fi
   if [[ $manager == brew ]]; then ensure_download stb; fi
   if [[ $manager != apt ]]; then ensure_download qr-code-generator; fi
@@ -192,20 +193,17 @@ ensure_download() {
   rm -rf "$folder.new"
 }
 
-# Unpacks what the npm package and its type check need to build/node_modules. npm checks each archive against the registry's hash.
+# Installs what the npm package and the type checks need in build/node_modules. npm checks each archive against the registry's hash.
 # Ends with 2 if they cannot be had.
 ensure_npm_packages() {
-  local wanted folder archive
-  command -v npm >/dev/null || install_packages npm
-  for wanted in ws@8.23.4 @types/node@18.11.9 @types/ws@8.5.3; do
-    folder=$root/build/node_modules/${wanted%@*}
-    [[ -f $folder/.version && $(<"$folder/.version") == "$wanted" ]] && continue
-    rm -rf "$folder"
-    mkdir -p "$folder"
-    archive=$(cd "$folder" && npm pack --silent "$wanted") || die 2 "npm could not fetch $wanted; is there a network?"
-    tar -xzf "$folder/$archive" -C "$folder" --strip-components 1
-    echo "$wanted" >"$folder/.version"
-  done
+  local wanted='ws@8.23.4 typescript@7.1.2 @types/node@26.6.13 @types/ws@8.18.2' mark=$root/build/node_modules/.wanted
+  ensure_node
+  [[ -f $mark && $(<"$mark") == "$wanted" ]] && return 0
+  rm -rf "$root/build/node_modules"
+  mkdir -p "$root/build"
+  # shellcheck disable=SC2086  # one word for each package
+  npm install --silent --no-save --ignore-scripts --prefix "$root/build" $wanted || die 2 "npm could not fetch $wanted; is there a network?"
+  echo "$wanted" >"$mark"
 }
 
 # apt-get, but it waits while another program holds one of apt's locks, as a fresh Debian's own updates do in its

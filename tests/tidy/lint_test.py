@@ -102,7 +102,7 @@ class Linters(Tree):
 
     def test_cxx(self):
         # The semicolon ends the condition, so that the block always runs.
-        self.check("clang-tidy", ".cc", lambda name: f"int {name}(int number_of_nodes) {{\n"
+        self.check("clang-tidy-22", ".cc", lambda name: f"int {name}(int number_of_nodes) {{\n"
                                                      f"  if (number_of_nodes == sizeof(\"{name}\"));\n"
                                                      "  {\n    return 2;\n  }\n}\n")
 
@@ -118,7 +118,7 @@ class Linters(Tree):
                                                  f"  return number === '{name}' || nowhere_defined;\n}};\n")
 
     def test_a_file_that_cannot_be_read_is_no_success(self):
-        for tool, path, text in (("clang-tidy", "a.cc", "int a = ;\n"), ("flake8", "a.py", "a = \n"), ("eslint", "a.js", "a = ;\n")):
+        for tool, path, text in (("clang-tidy-22", "a.cc", "int a = ;\n"), ("flake8", "a.py", "a = \n"), ("eslint", "a.js", "a = ;\n")):
             with self.subTest(tool):
                 if not shutil.which(tool):
                     self.skipTest(f"{tool} is not installed")

@@ -203,8 +203,8 @@ class Packages(unittest.TestCase):
         self.assertIn("libimgui-dev", run)
         self.assertNotIn("libgtest-dev", run)
         self.assertIn("libgtest-dev", test)
-        self.assertNotIn("clang", test)
-        self.assertIn("clang", everything)
+        self.assertNotIn("clang-22", test)
+        self.assertIn("clang-22", everything)
         self.assertTrue(set(run) < set(self.packages("quick")) < set(test) < set(everything))
 
 
@@ -292,19 +292,19 @@ class SetUp(unittest.TestCase):
         return done.stderr
 
     def test_run_refuses_an_old_cmake_and_names_the_download(self):
-        old = ("2.8.12", "3.9.6", "3.22.1", "3.24.4")
-        for version in (*old, "3.25.0", "3.31.6", "4.0.0-rc1"):
+        old = ("2.8.12", "3.9.6", "3.31.6", "4.3.9")
+        for version in (*old, "4.4.0", "4.10.1", "5.0.0-rc1"):
             self.program("cmake", f'[ "$1" != --version ] || exec echo cmake version {version}; echo configuring; exit 1')
-            refusal = rf"Raftarium needs CMake 3.25 or later, but .* is {version}\. .*docs/downloads.md\."
+            refusal = rf"Raftarium needs CMake 4.4 or later, but .* is {version}\. .*docs/downloads.md\."
             self.assertRegex(self.refusal_of_run(), f"^{refusal if version in old else 'configuring'}$")
 
     def test_run_refuses_an_old_compiler_and_its_advice_leads_to_another(self):
-        for name, version in (("old", 11), ("g++-12", 10)):
+        for name, version in (("old", 15), ("g++-16", 14)):
             self.program(name, f'exec c++ -U__GNUC__ -D__GNUC__={version} -U__clang_major__ -D__clang_major__={version} "$@"')
         said = self.refusal_of_run(CXX="old")
-        self.assertRegex(" ".join(said.split()), r"needs g\+\+ 12 .*/old is 11\..*docs/downloads.md")
+        self.assertRegex(" ".join(said.split()), r"needs g\+\+ 16,.*/old is 15\..*docs/downloads.md")
         advice = next(line for line in said.splitlines() if "CXX=" in line)
-        self.assertIn("/g++-12 is 10.", " ".join(self.refusal_of_run(advice).split()))
+        self.assertIn("/g++-16 is 14.", " ".join(self.refusal_of_run(advice).split()))
 
     def configure(self, manager, *options):
         """What CMake says, on one line."""

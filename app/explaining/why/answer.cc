@@ -226,7 +226,7 @@ void leave_out_repeats(Answer& answer) {
     const bool is_told =
         link.is_loss
             ? names_obstacle || answer.difference
-            : link.is_usual || (names_obstacle && answer.counts_majority) ||
+            : link.is_usual || (names_obstacle && link.only_breaks) ||
                   (!has_root && std::any_of(answer.events.begin(), answer.events.end(), is_it));
     link.is_told = !answer.reason.empty() && is_told;
   }

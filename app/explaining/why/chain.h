@@ -28,8 +28,9 @@ struct Link {
   // Its part in the chain's sentence.
   bool is_root = false, decides = false, is_second = false, is_head = false;
   bool is_loss = false, is_refusal = false, is_usual = false;
-  bool has_effect = false;  // it has led to another link that is no loss
-  bool is_told = false;     // the answer's reason says the same
+  bool only_breaks = false;  // a fault that has taken nothing from a log
+  bool has_effect = false;   // it has led to another link that is no loss
+  bool is_told = false;      // the answer's reason says the same
   std::vector<words::Phrase> principles{};
   std::optional<sim::Position> root{};  // of a loss: the command behind it
 };

@@ -46,6 +46,7 @@ std::vector<Phrase> principles_of(const Chosen& chosen) {
 
 Link link_of(const Chosen& chosen, const Ranking& ranking, const Past& past) {
   const Decision& main = *chosen.main;
+  const decisions::Write* log = main.write_of(ValueKind::kLog);
   Phrase values = decisions::values_of(main);
   if (chosen.before != nullptr && chosen.before->id < main.id) {
     const Phrase earlier = decisions::values_of(*chosen.before);
@@ -68,6 +69,8 @@ Link link_of(const Chosen& chosen, const Ranking& ranking, const Past& past) {
           is_loss(main),
           main.rank() == decisions::Rank::kRefusal,
           main.is_usual() || main.rank() <= decisions::Rank::kStep,
+          main.rank() == decisions::Rank::kFault && chosen.before == nullptr &&
+              (log == nullptr || log->now >= main.seen.last.value),
           chosen.has_effect,
           false,
           principles_of(chosen),
@@ -85,11 +88,11 @@ Phrase unasked_words(const Lack& lack) {
                                entry_name(*lack.entry))
                       : phrase("nobody has asked for a change of members");
   }
-  if (lack.of == ValueKind::kCut) return phrase("no command has cut a link of {1}", lack.node);
+  if (lack.of == ValueKind::kCut) return phrase("no link of {1} has ever been cut", lack.node);
   if (lack.of == ValueKind::kRunning)
     return phrase("nothing has stopped {1} since it started", lack.node);
   if (lack.of == ValueKind::kMessage)
-    return phrase("nothing is in the way of such a message, and no more of them are under way");
+    return phrase("no fault has kept such a message from its receiver");
   if (lack.of == ValueKind::kFirst) return phrase("no leader has proposed such a compaction");
   return lack.of == ValueKind::kLog ? phrase("no leader has appended such an entry") : Phrase();
 }

@@ -280,10 +280,6 @@ class PartWalk {
 
 // Says what the walk has looked for, if it has found nothing.
 Phrase absence_words(const scenario::Predicate& predicate, const sim::ClusterView& view) {
-  if (const auto* peers = std::get_if<scenario::PeersAre>(&predicate.what))
-    return phrase("no link of {1} has ever been cut", peers->node);
-  if (std::holds_alternative<scenario::InFlightIs>(predicate.what))
-    return phrase("no fault has kept such a message from its receiver");
   const auto* disks = std::get_if<scenario::DisksAre>(&predicate.what);
   return disks != nullptr && disks->value > view.nodes.size()
              ? phrase("the number of nodes is only {1}", view.nodes.size())

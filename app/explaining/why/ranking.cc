@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <optional>
 #include <set>
+#include <tuple>
 
 #include "app/explaining/why/chain.h"
 #include "app/simulation/decisions/follow.h"
@@ -136,18 +138,26 @@ void merge_equals(std::vector<Candidate>& links) {
 
 using Effects = std::map<const Decision*, std::vector<const Decision*>>;
 
-// True if a decision of `link` is among the causes of `effect`, or belongs to it.
-bool leads_to(const Candidate& link, const Candidate& effect, const Effects& effects) {
-  std::vector<const Decision*> reached = link.members;
+// Returns over how many steps a decision of `link` is a cause of `effect`, or nullopt if none is.
+std::optional<int> steps_to(const Candidate& link, const Candidate& effect,
+                            const Effects& effects) {
+  std::vector<std::pair<const Decision*, int>> reached;
+  std::set<const Decision*> known(link.members.begin(), link.members.end());
+  for (const Decision* member : link.members) reached.emplace_back(member, 0);
   for (std::size_t i = 0; i < reached.size(); ++i) {
-    if (std::count(effect.members.begin(), effect.members.end(), reached[i]) > 0) return true;
-    const auto further = effects.find(reached[i]);
+    const auto [decision, steps] = reached[i];
+    if (std::count(effect.members.begin(), effect.members.end(), decision) > 0) return steps;
+    const auto further = effects.find(decision);
     if (further == effects.end()) continue;
     for (const Decision* next : further->second) {
-      if (std::count(reached.begin(), reached.end(), next) == 0) reached.push_back(next);
+      if (known.insert(next).second) reached.emplace_back(next, steps + 1);
     }
   }
-  return false;
+  return std::nullopt;
+}
+
+bool leads_to(const Candidate& link, const Candidate& effect, const Effects& effects) {
+  return steps_to(link, effect, effects).has_value();
 }
 
 template <class Fits>
@@ -173,6 +183,49 @@ const Decision* repair_of(const Chosen& link, const Past& past, decisions::Id en
                              });
 }
 
+// Of several faults, the root is the one that has led to the deciding rule most directly. Without
+// a fault it is any command.
+const Candidate* root_of(const Candidate& deciding, const std::vector<Candidate>& links,
+                         const Effects& effects) {
+  const auto key_of = [&](const Candidate& link) {
+    const bool is_fault = link.link.command->rank() == Rank::kFault && link.points >= 0;
+    return std::tuple(is_fault, is_fault ? -steps_to(link, deciding, effects).value_or(0) : 0,
+                      link.points);
+  };
+  const Candidate* root = nullptr;
+  for (const Candidate& link : links) {
+    if (link.link.command != nullptr && leads_to(link, deciding, effects) &&
+        (root == nullptr || key_of(link) >= key_of(*root)))
+      root = &link;
+  }
+  return root;
+}
+
+// Adds the weightiest links until so many places are taken.
+void fill(std::vector<const Candidate*>& chosen, const std::vector<Candidate>& links,
+          std::size_t places) {
+  const auto points_now = [&chosen](const Candidate& link) {
+    const auto same_rule = [&](const Candidate* other) {
+      return other->link.main->rule == link.link.main->rule && !link.link.command;
+    };
+    return link.points -
+           kForSameRule * static_cast<int>(std::count_if(chosen.begin(), chosen.end(), same_rule)) *
+               (is_loss(*link.link.main) ? 3 : 1);
+  };
+  while (chosen.size() < places) {
+    const Candidate* next = nullptr;
+    for (const Candidate& link : links) {
+      if (std::count(chosen.begin(), chosen.end(), &link) == 0 &&
+          points_now(link) >= kLeastPoints &&
+          (link.link.main->rank() > Rank::kRoutine || link.points >= 0) &&
+          (next == nullptr || points_now(link) >= points_now(*next)))
+        next = &link;
+    }
+    if (next == nullptr) break;
+    chosen.push_back(next);
+  }
+}
+
 }  // namespace
 
 Ranking rank(const std::vector<Found>& found, const Past& past) {
@@ -195,13 +248,7 @@ Ranking rank(const std::vector<Found>& found, const Past& past) {
     deciding = loss;
   if (deciding == nullptr) deciding = best_of(links, [](const Candidate&) { return true; });
   if (deciding == nullptr) return {};
-  const auto is_root = [&](const Candidate& link) {
-    return link.link.command != nullptr && leads_to(link, *deciding, effects);
-  };
-  const Candidate* root = best_of(links, [&](const Candidate& link) {
-    return is_root(link) && link.link.command->rank() == Rank::kFault && link.points >= 0;
-  });
-  if (root == nullptr) root = best_of(links, is_root);
+  const Candidate* root = root_of(*deciding, links, effects);
   const Candidate* second = best_of(links, [&](const Candidate& link) {
     return is_rule(link) && link.points > kPoints.back() && link.points + 1 >= deciding->points &&
            link.link.main->rule != deciding->link.main->rule;
@@ -235,26 +282,7 @@ Ranking rank(const std::vector<Found>& found, const Past& past) {
       return link->link.main->id.event == decision->id.event;
     };
   };
-  const auto points_now = [&chosen](const Candidate& link) {
-    const auto same_rule = [&](const Candidate* other) {
-      return other->link.main->rule == link.link.main->rule && !link.link.command;
-    };
-    return link.points -
-           kForSameRule * static_cast<int>(std::count_if(chosen.begin(), chosen.end(), same_rule)) *
-               (is_loss(*link.link.main) ? 3 : 1);
-  };
-  while (chosen.size() + (repair != nullptr) < kMostLinks) {
-    const Candidate* next = nullptr;
-    for (const Candidate& link : links) {
-      if (std::count(chosen.begin(), chosen.end(), &link) == 0 &&
-          points_now(link) >= kLeastPoints &&
-          (link.link.main->rank() > Rank::kRoutine || link.points >= 0) &&
-          (next == nullptr || points_now(link) >= points_now(*next)))
-        next = &link;
-    }
-    if (next == nullptr) break;
-    take(next);
-  }
+  fill(chosen, links, kMostLinks - (repair != nullptr ? 1 : 0));
   for (const Candidate* link : chosen) {
     ranking.links.push_back(link->link);
     ranking.links.back().has_effect =

@@ -74,6 +74,10 @@ endif()
 
 add_executable(raftarium main.cc)
 target_link_libraries(raftarium PRIVATE raftarium_cli os raftarium_warnings)
+# The compiler's standard library may be newer than that of the system on which the package is installed.
+if(LINUX AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  target_link_options(raftarium PRIVATE -static-libstdc++ -static-libgcc)
+endif()
 if(MIMALLOC_LIBRARY)
   target_sources(raftarium PRIVATE allocation.cc)
   target_link_libraries(raftarium PRIVATE ${MIMALLOC_LIBRARY})

@@ -30,7 +30,7 @@ def version() -> str:
 
 def contents(built: Path) -> dict[str, bytes]:
     manifest = {"name": "raftarium", "version": version(), "description": ABOUT, "license": "MIT",
-                "bin": {"raftarium": "lib/raftarium.js"}, "engines": {"node": ">=18"}}
+                "bin": {"raftarium": "lib/raftarium.js"}, "engines": {"node": ">=26"}}
     texts = {"package.json": json.dumps(manifest, indent=2) + "\n", "README.md": README, "LICENSE": licences.of_page()}
     copies = {"CHANGELOG.md": ROOT / "CHANGELOG.md", "share/raftarium/raftarium.html": built / "raftarium.html"}
     for source, patterns, to in (

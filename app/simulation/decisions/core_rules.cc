@@ -341,9 +341,9 @@ constexpr auto kCoreRules = [] {
      kGoesOn, "§6", "",
      tr_later("In the paper a change counts once it is in the log. Here it counts once it is applied.")},
     {OF_CORE(kLeaderRemoved), kIfYes, tr_later("No voter any more? Then stop counting itself."),
-     acts(6).deciding(kTurn, DOES(phrase("steps down, because it is no longer a voter")))
-       .writing(kOffice).set_by("step-down-on-removal")
-       .because(tr_later("a leader that removes itself steps down once it has applied that change (thesis §4.2.2)")),
+     acts(6).deciding(kTurn, DOES(d.writes.empty() ? phrase("is no longer a voter, but goes on leading") : phrase("steps down, because it is no longer a voter")))
+       .writing(kOffice).blocking(kRole).set_by("step-down-on-removal")
+       .because(tr_later("a leader that removes itself steps down once it has applied that change, unless step-down-on-removal is off (thesis §4.2.2)")),
      kGoesOn, "thesis 4.2.2"},
     {OF_CORE(kLeavesJoint), kDeed, tr_later("Propose to leave the joint configuration."),
      acts(2).deciding(kStep, DOES(phrase("proposes to leave the joint configuration")))

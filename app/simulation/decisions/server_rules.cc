@@ -65,7 +65,8 @@ constexpr auto kServerRules = [] {
      refuses(DOES(phrase("refuses the change of members, because it does not lead")))
        .reading(kRole).blocking(kMembers)},
     {OF_SERVER(kSessionMayHaveExpired), kDeed, tr_later("The client's session may have expired, so do not run the request."),
-     refuses(DOES(phrase("finds that c{1}'s session may have expired", d.seen.number)))
+     refuses(DOES(d.mistake ? phrase("finds that c{1}'s session may have expired, but runs the request as if it were new", d.seen.number)
+                            : phrase("finds that c{1}'s session may have expired", d.seen.number)))
        .reading(kSession).blocking(kLog, kReply).set_by("session-limit").because(kSessionsAreFinite),
      kGoesOn, "thesis 6.3"},
     {OF_SERVER(kWrites), kIfMistaken, tr_later("Write term, vote and entries in one transaction."), kGoesOn, kGoesOn, kFigure2},

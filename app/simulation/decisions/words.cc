@@ -95,8 +95,7 @@ Phrase with_repeats(Phrase clause, const std::vector<sim::Endpoint>& others, std
   Phrase names;
   for (const sim::Endpoint& other : others)
     names = words::with_item(names, Phrase::as_is(words::endpoint_name(other)));
-  if (others.size() == 1) clause = phrase("{1}; so does {2}", clause, names);
-  if (others.size() > 1) clause = phrase("{1}; so do {2}", clause, names);
+  if (!others.empty()) clause = phrase("{1}; likewise {2}", clause, names);
   return times > others.size() + 1 ? phrase("{1} ({2} times in all)", clause, times) : clause;
 }
 

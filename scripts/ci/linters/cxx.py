@@ -43,10 +43,10 @@ def _run_together(root: Path, options: Sequence[str], files: Sequence[str], only
     with tempfile.TemporaryDirectory() as folder:
         together = Path(folder) / "together.cc"
         together.write_text("".join(f'#include "{root / file}"\n' for file in files), encoding="utf-8")
-        compiler = ["-std=c++20", "-ferror-limit=0", *options]
+        compiler = ["-std=c++23", "-ferror-limit=0", *options]
         if only_compile:
-            return run_linter(["clang++", "-fsyntax-only", "-fno-caret-diagnostics", *compiler, str(together)], root)
-        return run_linter(["clang-tidy", "--quiet", f"--config-file={root}/.clang-tidy", "--header-filter=.*",
+            return run_linter(["clang++-22", "-fsyntax-only", "-fno-caret-diagnostics", *compiler, str(together)], root)
+        return run_linter(["clang-tidy-22", "--quiet", f"--config-file={root}/.clang-tidy", "--header-filter=.*",
                            "--checks=-bugprone-suspicious-include", "--warnings-as-errors=-*", str(together), "--",
                            *compiler], root)
 

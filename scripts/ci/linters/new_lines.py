@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Iterator
 
 # A commit of main that the linters have passed, so its lines need no second look. Move it forward when linting gets slow.
-BASE = "5448ea8f214c80b57c17341bd548213ed4ef485a"
+BASE = "5123bd8d94e9f2542623cb087388aaf209c86d8f"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20
 

@@ -7,6 +7,7 @@ from finding import CannotLint, Finding, run_linter
 
 HERE = Path(__file__).resolve().parent
 NODE = "app/front_ends/node/"  # modules for Node.js
+TSC = str(HERE.parents[2] / "build/node_modules/.bin/tsc")
 
 
 def _read_whole(found: list[Finding], syntax_error: str) -> list[Finding]:
@@ -38,12 +39,12 @@ def lint_javascript(root: Path, files: Sequence[str]) -> list[Finding]:
     found = run_linter([*eslint, *alone], root) if alone else []
     if modules:
         found += run_linter([*eslint, "--env=node", *modules], root)
-        found += run_linter(["tsc", "--project", NODE + "lib"], root)
+        found += run_linter([TSC, "--project", NODE + "lib"], root)
     if typed:
         # These see each other's names, which the type checker follows.
         found += run_linter([*eslint, "--rule=no-undef: 0", "--rule=no-unused-vars: [2, {vars: local}]", *typed], root)
     for folder in sorted(folders):
         sources = sorted(str(path.relative_to(root)) for path in (root / folder).glob("*.js"))
-        found += run_linter(["tsc", "--noEmit", "--allowJs", "--checkJs", "--strict", "--target", "es2021",
+        found += run_linter([TSC, "--noEmit", "--allowJs", "--checkJs", "--strict", "--target", "es2021",
                              "--lib", "dom,dom.iterable,es2021", *sources, f"{folder}/types.d.ts"], root)
     return _read_whole(found, "Parsing error")

@@ -69,9 +69,6 @@ toProgram.on('message', (message) => {
   else process.exit(message.status);
 });
 
-// Compile each function at its first call. Node.js 18 would compile all of them before it starts.
-if (process.versions.node.startsWith('18.')) require('v8').setFlagsFromString('--wasm-lazy-compilation');
-
 const words = process.argv.slice(2);
 new Worker(path.join(__dirname, 'program.js'), {
   workerData: { words: process.platform === 'win32' ? require('./windows.js').withSlashes(words) : words, shared, port: programsEnd },
@@ -80,7 +77,7 @@ new Worker(path.join(__dirname, 'program.js'), {
   // Without these, Node.js would make the terminal's streams non-blocking. The program writes to them itself.
   stdout: true,
   stderr: true,
-}).on('error', (problem) => {
+}).on('error', (/** @type {Error} */ problem) => {
   console.error(`raftarium: the program has failed, which is a bug; please report it with this text:\n${problem.stack}`);
   process.exit(70);
 });

@@ -57,7 +57,7 @@ class Server {
     this.consent = new Consent(wish.words);
     this.secret = Buffer.from(`/${randomBytes(24).toString('hex')}/`);
     this.host = '';
-    /** @type {Map<string, Children>} The programs of each open page, by the name that the page has chosen. */
+    /** @type {Map<string, InstanceType<typeof Children>>} The programs of each open page, by the name that the page has chosen. */
     this.pages = new Map();
     this.sockets = new WebSocketServer({ noServer: true, maxPayload: MOST_LINE_BYTES });
     this.timer = setTimeout(() => end('Raftarium ends, because no browser has opened its page.'), FIRST_PAGE_WITHIN_MS);
@@ -78,7 +78,7 @@ class Server {
   }
 
   /**
-   * @param {Children} children
+   * @param {InstanceType<typeof Children>} children
    * @param {Buffer} request
    * @returns {Promise<[number, Buffer | string]>} a status of HTTP, and the reply
    */

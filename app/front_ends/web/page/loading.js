@@ -71,7 +71,7 @@ const wholePage = async () => {
 /**
  * Files one after the other: length of the name, name, length, bytes; lengths in four bytes.
  * @param {string} name
- * @returns {Promise<[string, Uint8Array][]>}
+ * @returns {Promise<[string, Uint8Array<ArrayBuffer>][]>}
  */
 const filesIn = async (name) => {
   const packed = await (await part(name)).arrayBuffer();
@@ -82,7 +82,7 @@ const filesIn = async (name) => {
     at += 4 + bytes.length;
     return bytes;
   };
-  /** @type {[string, Uint8Array][]} */
+  /** @type {[string, Uint8Array<ArrayBuffer>][]} */
   const found = [];
   while (at < packed.byteLength) found.push([new TextDecoder().decode(next()), next()]);
   return found;

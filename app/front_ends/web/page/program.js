@@ -4,7 +4,7 @@
 
 /**
  * @typedef {{
- *   FS: {writeFile(path: string, bytes: Uint8Array | string): void, readFile(path: string): Uint8Array,
+ *   FS: {writeFile(path: string, bytes: Uint8Array | string): void, readFile(path: string): Uint8Array<ArrayBuffer>,
  *        mkdirTree(path: string): void},
  *   allocateUTF8(text: string): number,
  *   UTF8ToString(address: number): string,

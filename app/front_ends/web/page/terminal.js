@@ -35,8 +35,8 @@ const whenIdle = (act) => {
 
 /**
  * @param {string} route
- * @param {Uint8Array | string} body
- * @returns {Uint8Array | null} null if the server is gone or refuses
+ * @param {Uint8Array<ArrayBuffer> | string} body
+ * @returns {Uint8Array<ArrayBuffer> | null} null if the server is gone or refuses
  */
 const askTerminal = (route, body) => {
   const request = new XMLHttpRequest();
@@ -54,7 +54,7 @@ const programs = {
   windows: terminal?.windows,
   reply: GONE,
   /**
-   * @param {Uint8Array} request
+   * @param {Uint8Array<ArrayBuffer>} request
    * @returns {boolean} whether the reply is there
    */
   send(request) {

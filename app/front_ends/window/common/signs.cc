@@ -174,6 +174,12 @@ Piece tick_box(bool ticked) {
   });
 }
 
+void join_step_numbers(const Pen& pen, const scene::Box& upper, const scene::Box& lower) {
+  const float x = lower.x + lower.w / 2;
+  pen.list.line({x, upper.bottom() + 1}, {x, lower.y - 1},
+                {.stroke = pen.t.control.faded(0.6F), .width = 1.2F});
+}
+
 Piece step_number(std::size_t number) {
   return centred({20, 20}, [number](const Pen& pen, float x, float y) {
     pen.list.circle(x, y, 10, pen.stroked(pen.t.control, 1.4f));

@@ -30,6 +30,8 @@ Piece undecided();
 Piece tick_box(bool ticked);
 Piece radio_button(bool chosen);
 Piece step_number(std::size_t number);
+// Draws the line between two such numbers, one above the other.
+void join_step_numbers(const scene::Pen& pen, const scene::Box& upper, const scene::Box& lower);
 Piece seats(const picture::Count& count);
 Piece folded_arrow();
 // A placeholder for something that a lesson hides.

@@ -130,7 +130,7 @@ constexpr auto kWatchActions = std::to_array<ActionInfo>({
      OnWindow{.act = [](Common& app) { app.playback().event_back(); }, .use = Use::kRun}},
     {action::kTickBack, Menu::kGoTo, 300, "One tick back", "Down", key::kDown, false, "Back to the previous tick", "",
      OnWindow{.act = [](Common& app) { app.playback().tick_back(); }, .use = Use::kRun}},
-    {action::kNextDecision, Menu::kGoTo, 303, "Next decision", "", 0, false, "To the next decision that matters: a turning point, a refusal or a fault", "Right and Left move by one event.",
+    {action::kNextDecision, Menu::kGoTo, 303, "Next decision", "", 0, false, "To the next decision that matters: a key moment, a refusal or a fault", "Right and Left move by one event.",
      OnWindow{.act = [](Common& app) { app.playback().go_to_decision(true); }, .why_off = why_no_decisions, .use = Use::kRun, .needs_run = true}},
     {action::kPreviousDecision, Menu::kGoTo, 306, "Previous decision", "", 0, false, "To the previous decision that matters", "",
      OnWindow{.act = [](Common& app) { app.playback().go_to_decision(false); }, .why_off = why_no_decisions, .use = Use::kRun}},

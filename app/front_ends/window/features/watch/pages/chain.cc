@@ -81,10 +81,7 @@ void draw_chain(const PanelContext& c, Column& page, const std::string& name,
     page.gap(Gap::kTight);
     const scene::Box circle = draw_chain_link(c, page, name + std::to_string(number),
                                               chain.links[number - 1], number, draw_trial);
-    const float x = circle.x + circle.w / 2;
-    if (above)
-      page.surface().list().line({x, above->bottom() + 1}, {x, circle.y - 1},
-                                 {.stroke = page.theme().control.faded(0.6F), .width = 1.2F});
+    if (above) drawing::join_step_numbers(page.surface().pen(), *above, circle);
     above = circle;
   }
 }
