@@ -24,13 +24,14 @@ put_first() {
 
 # Without micromamba it does nothing, and the build names what is too old.
 ensure_toolchain() {
-  local name tools=$root/build/tools
+  local name needed=16 tools=$root/build/tools
   can_fetch_tools || return 0
   if ! is_at_least "$(needed_cmake)" "$(found_cmake)"; then
     ensure_conda cmake "cmake=$(needed_cmake)"
     for name in cmake ctest cpack; do put_first "$name" "$tools/cmake/bin/$name"; done
   fi
-  if [[ ! ${CXX:-} ]] && ! is_at_least 16 "$(c++ -dumpversion 2>/dev/null || true)"; then
+  if c++ --version 2>/dev/null | grep -q clang; then needed=20; fi
+  if [[ ! ${CXX:-} ]] && ! is_at_least $needed "$(c++ -dumpversion 2>/dev/null || true)"; then
     ensure_conda gcc gxx_impl_linux-64=16
     # It takes the system's libraries, and brings only its own standard library.
     for name in c++ g++; do put_first "$name" "$tools/gcc/bin/x86_64-conda-linux-gnu-g++" --sysroot=/ -static-libstdc++ -static-libgcc; done

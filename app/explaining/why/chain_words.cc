@@ -268,8 +268,17 @@ Chain chain_of(Walk& walk, bool keeps_rules) {
   for (const Chosen& chosen : ranking.links)
     chain.links.push_back(link_of(chosen, ranking, walk.past()));
   const raft::Entry* named = nullptr;
+  const bool has_skipped = walk.past().reader().has_skipped();
+  // A question about an answer is about the moment at which it was given.
+  const decisions::Id now = walk.past().now();
+  const Decision* then =
+      now.event <= walk.past().reader().end() ? walk.past().reader().at(now) : nullptr;
   for (const Lack& lack : walk.lacks()) {
-    const Phrase clause = lack_words(lack, walk.view());
+    // Nothing is known to be absent if the walk has passed over a part of the run.
+    if (has_skipped && lack.kind == Lack::Kind::kUnasked) continue;
+    Phrase clause = lack_words(lack, walk.view());
+    if (then != nullptr && !clause.empty())
+      clause = phrase("at tick {1}, {2}", sim::screen_text(then->at), clause);
     // The first entry that is named stands for the stages that it has not passed.
     if (clause.empty() || chain.lacks.size() == kMostLacks || (lack.entry && named != nullptr))
       continue;

@@ -323,6 +323,8 @@ Answer answer_about_part(session::Session& session, const explain::LinePart& par
       decisions::kinds(kKey, kMembers, kFirst).has_any(walk.lacks().front().of);
   if (!found.reason.empty()) found.chain.lacks.resize(names_source ? 1 : 0);
   leave_out_repeats(found);
+  if (reader.has_skipped())
+    found.more.push_back(phrase("older causes lie far back; go to the oldest link and ask again"));
   if (text_of(found).empty()) found.chain.lacks = {absence_words(part.predicate, view)};
   return found;
 }

@@ -45,6 +45,21 @@ auto is_entry(EntryId id) {
   };
 }
 
+// Returns the refusal of the latest such command after the event, or null.
+template <class Command>
+const Decision* refusal_of(const Past& past, std::uint64_t since) {
+  const Decision* order = past.reader().latest(
+      past.now(), {},
+      [](const Decision& one) {
+        return one.command && std::holds_alternative<Command>(*one.command);
+      },
+      since);
+  if (order == nullptr) return nullptr;
+  return past.reader().first(
+      order->id, decisions::after_event(order->id.event), {},
+      [](const Decision& one) { return one.rank() == decisions::Rank::kRefusal; });
+}
+
 bool is_role(const Written& role, raft::Role wanted) {
   return role.now() == static_cast<std::uint64_t>(wanted);
 }
@@ -127,7 +142,9 @@ void Walk::lacks_stop(raft::NodeId node) {
   const Written start = past_.last_write({kRunning, node.value});
   if (start.event() > 0 || !past_.runs(node)) from_value({kRunning, node.value});
   if (!past_.runs(node)) return;
-  lacks_.push_back({Lack::Kind::kUnasked, kRunning, node});
+  // A node that resumes reads nothing from its disk.
+  if (start && start.by->write_of(kLog) != nullptr)
+    lacks_.push_back({Lack::Kind::kUnasked, kRunning, node});
   reach_blockers(kStored, node, start.event());
 }
 
@@ -345,7 +362,10 @@ void Walk::lacks_key(raft::NodeId node, const std::string& key,
 void Walk::lacks_members(raft::NodeId node) {
   const Cell source = past_.last_entry(
       kLog, {}, [](const raft::Entry& entry) { return entry.type != raft::EntryType::kNormal; });
-  const bool is_refused = reach_blockers(kMembers, {}, 0);
+  // A rule that drops any proposal has blocked only the log.
+  const Decision* dropped = refusal_of<sim::Change>(past_, 0);
+  reach_in_the_way(dropped, kSilence);
+  const bool is_refused = reach_blockers(kMembers, {}, 0) || dropped != nullptr;
   if (lacks_effect(kMembers, node, source)) return;
   if (!is_refused) lacks_.push_back({Lack::Kind::kUnasked, kMembers, node, {}, source.entry});
   if (source.entry) from_value({kMembers, node.value}, 1);
@@ -354,7 +374,9 @@ void Walk::lacks_members(raft::NodeId node) {
 void Walk::lacks_compaction(raft::NodeId node) {
   const Written first = past_.last_change({kFirst, node.value});
   const bool is_set_back = first && first.by->write_of(kRunning) != nullptr && first.event() > 0;
-  const bool is_refused = reach_blockers(kFirst, {}, first.event());
+  const Decision* dropped = refusal_of<sim::Compact>(past_, first.event());
+  reach_in_the_way(dropped, kSilence);
+  const bool is_refused = reach_blockers(kFirst, {}, first.event()) || dropped != nullptr;
   if (is_set_back) {
     from_value({kFirst, node.value});
     return reach(
@@ -459,7 +481,9 @@ void Walk::lacks_other_role(raft::NodeId node) {
     reach_value(past_, {kRole, node.value}, here(nullptr));
     return lacks_office(node);
   }
-  const bool is_blocked = reach_blockers(kRole, node, role.event() + 1);
+  // A leader may also have ignored a higher term.
+  const bool keeps_term = reach_blockers(kTerm, node, role.event() + 1);
+  const bool is_blocked = reach_blockers(kRole, node, role.event() + 1) || keeps_term;
   if (!is_blocked) lacks_.push_back({Lack::Kind::kValue, kRole, node});
   reach_stop(past_, node, here(nullptr));
   for (const sim::NodeView& other : view_.nodes) {

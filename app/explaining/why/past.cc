@@ -82,20 +82,19 @@ Written Past::reaching(ValueKind kind, raft::NodeId node, std::uint64_t index) c
 
 Cell Past::cell(raft::NodeId node, std::uint64_t index) const {
   Cell found;
-  const Decision* crash = nullptr;
+  raft::Term kept;  // the last term that a later crash has left; 0: there was none
   found.by = reader_->latest(
       now_, needs_write(ValueKind::kLog, node.value, index), [&](const Decision& one) {
         const Write* log = one.who.node == node ? one.write_of(ValueKind::kLog) : nullptr;
         if (log == nullptr || !log->indexes.has(index)) return false;
         found.is_filled = log->now >= index;
         if (only_keeps(one) && found.is_filled) {
-          if (one.seen.last_term.value != 0) crash = &one;
+          if (one.seen.last_term.value != 0) kept = one.seen.last_term;
           return false;
         }
         found.entry = entry_in(one, index);
         // A crash brings back an older entry if the disk had not stored its replacement.
-        return crash == nullptr ||
-               (found.entry ? found.entry->term <= crash->seen.last_term : found.is_filled);
+        return kept.value == 0 || (found.entry ? found.entry->term <= kept : found.is_filled);
       });
   if (found.by == nullptr) return {};
   // A restart only finds that the crash has lost the entry.

@@ -57,11 +57,16 @@ Phrase starts_election(const Decision& d) {
                                                : deed::asks_for_votes(false, term).one;
 }
 
+// With a mistake, the entry that the leader counts may itself be of an older term.
+bool commits_older_entries(const Decision& d) {
+  return d.seen.fresh_term < d.seen.term && d.seen.term_there == d.seen.term;
+}
+
 Phrase commits(const Decision& d) {
   std::vector<raft::NodeId> holders = nodes_in(d.seen.voters | d.seen.outgoing);
   std::erase_if(holders,
                 [&d](raft::NodeId node) { return d.seen.match_of(node).value < d.seen.number; });
-  if (d.seen.fresh_term < d.seen.term) {
+  if (commits_older_entries(d)) {
     return phrase("commits its own entry {1}, and with it the older entries from {2} on",
                   d.seen.number, d.seen.fresh);
   }
@@ -74,7 +79,7 @@ const char* if_candidate_again(const Decision& d) {
 }
 
 const char* if_older_entries(const Decision& d) {
-  return d.seen.fresh_term >= d.seen.term ? nullptr : tr_later("an entry that is not committed can still survive: a new leader keeps its whole log, and commits older entries together with one of its own term (§5.4.2)");
+  return !commits_older_entries(d) ? nullptr : tr_later("an entry that is not committed can still survive: a new leader keeps its whole log, and commits older entries together with one of its own term (§5.4.2)");
 }
 
 const char* if_not_only_voters(const Decision& d) {

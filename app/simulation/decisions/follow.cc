@@ -161,6 +161,31 @@ bool is_of_snapshot(const Decision& decision, raft::NodeId receiver) {
   return is_chunk || needs_one || takes_one || (sent != nullptr && decision.peer == receiver);
 }
 
+// Says that the run has no such election or snapshot, and names its latest one.
+words::Phrase absence_of(Reader& reader, const Thread& thread) {
+  const ValueKind kind =
+      thread.kind == Thread::Kind::kElection ? ValueKind::kRole : ValueKind::kSnapshot;
+  const Decision* last =
+      reader.latest(after_event(reader.end()), {.written = kind}, [kind](const Decision& one) {
+        const Write* write = one.write_of(kind);
+        return write != nullptr &&
+               (kind == ValueKind::kRole
+                    ? write->now == static_cast<std::uint64_t>(raft::Role::kCandidate) &&
+                          one.write_of(ValueKind::kTerm) != nullptr
+                    : write->value.which != 0);
+      });
+  if (kind == ValueKind::kRole) {
+    const words::Phrase none = phrase("no node has asked for votes in term {1}", thread.number);
+    return last == nullptr ? none
+                           : phrase("{1}; the latest election is for term {2}", none,
+                                    last->write_of(ValueKind::kTerm)->now);
+  }
+  const words::Phrase none = phrase("no leader has had to send n{1} a snapshot", thread.number);
+  return last == nullptr
+             ? none
+             : phrase("{1}; the latest one was for n{2}", none, last->write_of(kind)->value.which);
+}
+
 }  // namespace
 
 const Decision* next_decision(Reader& reader, std::uint64_t event, Rank least) {
@@ -256,10 +281,7 @@ Result<std::vector<Merged>> follow(Reader& reader, const Thread& thread,
     if (belongs) merge_into(steps, decision);
   });
   if (!steps.empty() || !tracks.empty()) return steps;
-  return words::error_of(Code::kNotFound,
-                         thread.kind == kElection
-                             ? phrase("no node has asked for votes in term {1}", thread.number)
-                             : phrase("no leader has had to send n{1} a snapshot", thread.number));
+  return words::error_of(Code::kNotFound, absence_of(reader, thread));
 }
 
 bool is_entry_of(const raft::Entry& entry, const sim::RequestView& request) {

@@ -139,7 +139,8 @@ Reader::Reader(Record& record, std::uint64_t end, Replay replay)
 std::shared_ptr<const Segment> Reader::fetch(std::size_t number, const Needs& needs) {
   const std::uint64_t start = number * kSegmentEvents;
   const std::uint64_t events = std::min(kSegmentEvents, end_ + 1 - start);
-  if (number < record_->parts_.size() && record_->parts_[number].events >= events) {
+  const bool is_known = number < record_->parts_.size() && record_->parts_[number].events >= events;
+  if (is_known) {
     const Record::Part& part = record_->parts_[number];
     if (!part.summary.may_have(needs)) return nullptr;
     if (const auto kept = kept_.find(number); kept != kept_.end()) return kept->second;
@@ -149,6 +150,12 @@ std::shared_ptr<const Segment> Reader::fetch(std::size_t number, const Needs& ne
     --replays_left_;
   }
   auto segment = std::make_shared<Segment>(replay_({start, start + events - 1}));
+  // The replay has failed. The summary of what the segment had is all that is left.
+  if (is_known && segment->empty()) {
+    has_skipped_ =
+        has_skipped_ || record_->parts_[number].summary.may_have({.rank = Rank::kRoutine});
+    return nullptr;
+  }
   record_->put(number, segment, events);
   return segment;
 }

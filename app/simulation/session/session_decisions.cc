@@ -25,7 +25,7 @@ decisions::Segment Session::State::replay_decisions(decisions::Span events) {
   Walk way = walk_from(on, *from);
   while (way.position().events < events.high) {
     way.world().record_decisions(way.position().events + 1 >= events.low);
-    if (!way.step()) break;  // a seek to this position reports the difference
+    if (!way.step()) return {};  // a seek to this position reports the difference
     if (const decisions::Segment* decided = way.world().decided()) all.append(*decided);
   }
   return all;

@@ -23,7 +23,10 @@ bool Session::fit_into(std::uint64_t bytes) {
   const std::uint64_t least = bytes / kLeastShare;
   const std::uint64_t left = std::max(least, bytes - std::min(bytes, state.lasting_bytes));
   const std::uint64_t for_decisions = std::min(decisions::kRecordBudget, left / 8);
-  state.finder().record().set_budget(for_decisions);
+  // Another branch gets its decisions back by a replay, once it is active again.
+  for (auto& [branch, finder] : state.finders)
+    finder.record().set_budget(
+        &finder == &state.finder() ? for_decisions : for_decisions / 8 / state.finders.size());
   state.timeline.set_budget(std::min(kCheckpointBudget, left - for_decisions));
   return state.lasting_bytes + least <= bytes;
 }

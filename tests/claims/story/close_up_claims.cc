@@ -343,7 +343,7 @@ void add_node_close_ups(StoryBook& book) {
              });
   book.claim("It had dropped that client's session, so it has applied the repeat, too.",
              [](const Said&, Reading& r) {
-               const sim::NodeView& node = r.node(r.memory->node);
+               const sim::NodeView node = *r.run->cluster(r.now()).view().node(r.memory->node);
                std::set<std::pair<std::uint64_t, std::uint64_t>> requests;
                for (raft::Index i = node.first; i <= node.applied; i = raft::next_index(i)) {
                  const auto write = kv::decode(node.log->entry(i)->data);
@@ -360,7 +360,7 @@ void add_node_close_ups(StoryBook& book) {
   };
   book.claim("It has answered on its lease, which still held on its own, slow clock.",
              [=](const Said&, Reading& r) {
-               const sim::Ratio rate = r.node(r.memory->node).clock;
+               const sim::Ratio rate = r.run->cluster(r.now()).view().node(r.memory->node)->clock;
                return has_used_lease(r) && rate.numerator < rate.denominator;
              });
   book.claim("It has answered on its lease, because its clock stood still during the pause.",

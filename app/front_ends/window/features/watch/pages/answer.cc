@@ -133,7 +133,8 @@ void draw_ways_on(PanelContext& c, Column& page, const Asking::Open& open) {
 void draw_trial_without(const PanelContext& c, Column& page, const std::string& name,
                         const why::Link& link) {
   const Asking& asking = c.part<Asking>();
-  if (!asking.can_try_without()) return;
+  // An option with which the run has begun is no command that a replay could leave out.
+  if (!asking.can_try_without() || link.at.events == 0) return;
   const auto tried = asking.open()->without.find(link.at.events);
   if (tried != asking.open()->without.end()) {
     page.gap(Gap::kSmall);
