@@ -161,6 +161,7 @@ std::uint32_t Atlas::find_out(MemberNumber number, std::optional<MoveKind> kind,
   Reaction reaction;
   reaction.defended = watch.seen();
   reaction.refused = !done;
+  reaction.has_won = effects.has_won;
   reaction.next = number_of(std::move(member), ahead);
   reaction.broken = effects.broken ? small(static_cast<std::uint64_t>(*effects.broken) + 1) : 0;
   for (const raft::ReadState& read : effects.reads) {

@@ -49,7 +49,7 @@ struct MessageFacts {
   std::uint8_t term = 0;
   std::uint8_t index = 0;
   bool reject = false;
-  bool tells_commit = false;  // a vote request or refusal that names a committed entry
+  bool tells_commit = false;  // it names a committed entry
 };
 
 // What a move does to one member.
@@ -61,6 +61,7 @@ struct Reaction {
   std::uint8_t broken = 0;  // 1 + the check::Property that was violated; 0: none
   bool defended = false;    // the core applied the safety rule that Bounds::refused names
   bool refused = false;     // the core refused the move
+  bool has_won = false;     // see Effects
 };
 
 // A list whose elements never move, so one thread may read an element while another adds more.

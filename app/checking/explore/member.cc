@@ -173,6 +173,7 @@ bool Member::holds(Index index, Term term) const {
 bool Member::checked(const std::function<Status()>& call, Effects& out) {
   const Before before = this->before();
   const bool done = call().has_value();
+  if (core_.role() == raft::Role::kLeader && before.role != raft::Role::kLeader) out.has_won = true;
   drain(out);
   compare(before, out);
   return done;

@@ -24,6 +24,7 @@ struct Effects {
   Properties heeded = kEveryProperty;
   std::vector<raft::Message> sent;
   std::vector<raft::ReadState> reads;  // reads that were answered
+  bool has_won = false;  // an election, even if a change of members has ended its office at once
   // A violation that can be detected from this member alone. The class Rules checks the properties
   // that involve several members.
   std::optional<check::Property> broken;

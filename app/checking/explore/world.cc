@@ -67,7 +67,8 @@ World Rules::begin(session::Session& from) {
   for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
     world.members[node] = atlas_.going_on(from.cluster(), {node + 1u});
   }
-  for (std::uint8_t node = 0; node < bounds_.nodes; ++node) look_at(world, node, {}, ignored);
+  for (std::uint8_t node = 0; node < bounds_.nodes; ++node)
+    look_at(world, node, {}, false, ignored);
   for (const sim::MessageView& message : from.view().messages) {
     if (message.message == nullptr || message.unwritten) continue;
     world.in_flight[world.messages++] = atlas_.number_of(*message.message);
@@ -164,7 +165,7 @@ void Rules::take_over(World& world, std::uint8_t node, const Reaction& reaction,
     const bool again = bounds_.pre_vote && std::find(world.in_flight.begin(), end, sent[i]) != end;
     if (!again) world.in_flight[world.messages++] = sent[i];
   }
-  look_at(world, node, before, out);
+  look_at(world, node, before, reaction.has_won, out);
   if (reaction.reads != 0) look_at_reads(world, reaction, out);
 }
 
@@ -180,7 +181,8 @@ void Rules::look_at_reads(const World& world, const Reaction& reaction, Next& ou
 
 // Checks the properties that involve several members, after `node` has changed. This is a compact
 // form of app/simulation/checks; tests/explore/verdicts_test.cc compares the two.
-void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, Next& out) const {
+void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, bool has_won,
+                    Next& out) const {
   const MemberFacts& now = atlas_.facts(world.members[node]);
   if (now.last > most_entries_) out.outside = true;
   // A correct core never halts. A core with deliberate mistakes may halt, so report that only if
@@ -188,7 +190,8 @@ void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, 
   const bool counts = bounds_.mistakes.empty() || bounds_.ends == only(Property::kLiveness);
   if (now.halted && !before.halted && counts) found(out, Property::kLiveness);
   const std::uint64_t term = now.term;
-  if (now.role == Role::kLeader && (before.role != Role::kLeader || before.term != now.term)) {
+  if (has_won ||
+      (now.role == Role::kLeader && (before.role != Role::kLeader || before.term != now.term))) {
     const std::uint64_t known = nibble(world.leaders, term);
     if (known != 0 && known != node + 1u) found(out, Property::kElectionSafety);
     world.leaders = static_cast<std::uint32_t>((world.leaders & ~(0xFull << (4 * term))) |

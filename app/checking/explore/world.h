@@ -157,7 +157,8 @@ class Rules {
     if (!out.broken && (bounds_.ends & only(property)) != 0) out.broken = property;
   }
   void take_over(World& world, std::uint8_t node, const Reaction& reaction, Next& out);
-  void look_at(World& world, std::uint8_t node, const MemberFacts& before, Next& out) const;
+  void look_at(World& world, std::uint8_t node, const MemberFacts& before, bool has_won,
+               Next& out) const;
   void look_at_reads(const World& world, const Reaction& reaction, Next& out) const;
   void drop_spent(World& world) const;
 

@@ -192,8 +192,11 @@ void TraceRun::State::find_milestones() {
     if (records[i].role) role = fact.role;
     fact.role = role;
     finder.see(fact);
-    if (decisions::shown_by(fact).refuses)
-      finder.see_refusals(decisions_of(decisions::only(i + 1)));
+    if (!decisions::shown_by(fact).refuses) continue;
+    decisions::Recorder recorder;
+    recorder.on_fact(fact);
+    recorder.end({fact.at, i + 1}, nullptr);
+    finder.see_refusals(recorder.event());
   }
   for (const check::Violation& violation : report.violations) finder.see(violation);
   milestones = finder.list();

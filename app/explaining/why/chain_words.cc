@@ -19,6 +19,14 @@ void add_once(std::vector<Item>& list, const Item& item) {
   if (!item.empty() && std::count(list.begin(), list.end(), item) == 0) list.push_back(item);
 }
 
+// A row and this file may have the same principle.
+void add_principle(std::vector<Phrase>& all, const Phrase& principle) {
+  const auto is_it = [&principle](const Phrase& one) {
+    return one.english() == principle.english();
+  };
+  if (!principle.empty() && std::none_of(all.begin(), all.end(), is_it)) all.push_back(principle);
+}
+
 Phrase clause_of(const Chosen& link) {
   if (link.before == nullptr)
     return decisions::with_repeats(decisions::clause_of(*link.main), link.others, 0);
@@ -100,6 +108,9 @@ Phrase unasked_words(const Lack& lack) {
 Phrase lack_words(const Lack& lack, const sim::ClusterView& view) {
   using enum ValueKind;
   if (lack.kind == Lack::Kind::kUnasked) return unasked_words(lack);
+  if (lack.kind == Lack::Kind::kUncommitted)
+    return phrase("a majority has had {1}, but that alone commits nothing",
+                  entry_name(*lack.entry));
   if (lack.kind == Lack::Kind::kOnItsWay) {
     return lack.node == raft::kNoNode || lack.peer == raft::kNoNode
                ? Phrase()
@@ -132,6 +143,8 @@ Phrase majority_principle() {
 Phrase principle_behind(const Lack& lack) {
   using enum ValueKind;
   if (lack.kind == Lack::Kind::kOnItsWay) return {};
+  if (lack.kind == Lack::Kind::kUncommitted)
+    return decisions::principle_of(decisions::info_of(raft::Rule::kOwnTerm).no);
   if (lack.of == kMatch || lack.of == kVote) return majority_principle();
   if (lack.of == kLog && lack.kind == Lack::Kind::kValue) {
     return phrase(
@@ -298,7 +311,7 @@ Chain chain_of(Walk& walk, bool keeps_rules) {
     for (std::size_t i = 0; i < chain.links.size(); ++i) {
       if (ranking.links[i].main != decision) continue;
       for (const Phrase& principle : chain.links[i].principles)
-        add_once(chain.principles, principle);
+        add_principle(chain.principles, principle);
     }
   };
   // If nothing unusual has refused or undone what is missing, then its source explains the most.
@@ -307,7 +320,7 @@ Chain chain_of(Walk& walk, bool keeps_rules) {
   recall(ranking.second);
   if (!walk.lacks().empty() &&
       (walk.lacks().front().of != ValueKind::kTimer || chain.principles.empty()))
-    add_once(chain.principles, principle_behind(walk.lacks().front()));
+    add_principle(chain.principles, principle_behind(walk.lacks().front()));
   for (const Decision* decision : ranking.by_weight) {
     if (decision->nuance() != nullptr && !decision->command &&
         decision->rank() != decisions::Rank::kFault)
@@ -316,7 +329,9 @@ Chain chain_of(Walk& walk, bool keeps_rules) {
   for (const Lack& lack : walk.lacks()) {
     // That a timer has not fired matters only if nothing else is in the way.
     if (lack.of != ValueKind::kTimer || chain.principles.empty())
-      add_once(chain.principles, principle_behind(lack));
+      add_principle(chain.principles, principle_behind(lack));
+    // What each follower lacks adds nothing to the rule of the majority.
+    if (lack.of == ValueKind::kMatch) break;
   }
   if (ranking.head != nullptr && !ranking.head->is_usual()) recall(ranking.head);
   for (const Decision* decision : ranking.by_weight) {
@@ -333,13 +348,15 @@ void recall_last_command(const Past& past, Chain& chain) {
   const Decision* last = past.reader().latest(
       past.now(), {.rank = decisions::Rank::kStep},
       [](const Decision& one) { return one.command && one.nuance() != nullptr; });
-  if (last != nullptr) add_once(chain.principles, decisions::principle_of(*last));
+  if (last != nullptr) add_principle(chain.principles, decisions::principle_of(*last));
 }
 
 void recall_majority(Chain& chain) {
   std::vector<Phrase>& all = chain.principles;
-  if (refusal_decides(chain) || std::count(all.begin(), all.end(), majority_principle()) > 0)
-    return;
+  const auto is_it = [](const Phrase& one) {
+    return one.english() == majority_principle().english();
+  };
+  if (refusal_decides(chain) || std::any_of(all.begin(), all.end(), is_it)) return;
   all.insert(all.begin(), majority_principle());
   if (all.size() > 3) all.erase(all.begin() + 2);
 }

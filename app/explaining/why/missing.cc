@@ -155,6 +155,27 @@ void Walk::lacks_disk(raft::NodeId node, std::uint64_t since) {
     reach(here(set));
 }
 
+// An entry is removed only if it has missed some voters, or if their copies did not commit it.
+void Walk::follow_copies(const Decision& removal, const raft::EntryPtr& entry) {
+  const Past then = past_.before(removal);
+  const std::uint64_t index = entry->index.value;
+  const std::vector<raft::NodeId> voters = voters_of(removal.who.node);
+  std::size_t holders = 0;
+  for (const raft::NodeId voter : voters) {
+    if (then.number(kCommit, voter) >= index &&
+        holds(then.cell(voter, index), {entry->index, entry->term}))
+      return;
+    if (then.last_entry(kLog, voter, is_entry({entry->index, entry->term}), index).by != nullptr) {
+      ++holders;
+    } else if (removal.write_of(kRunning) == nullptr) {
+      reach_missed(then, removal.who.node, index, voter,
+                   {nullptr, here(nullptr, 2).distance, &removal});
+    }
+  }
+  if (2 * holders > voters.size() && removal.write_of(kRunning) == nullptr)
+    lacks_.push_back({Lack::Kind::kUncommitted, kCommit, {}, {}, entry});
+}
+
 bool Walk::reach_removal(raft::NodeId node, EntryId entry) {
   const Cell had = past_.last_entry(kLog, node, is_entry(entry), entry.index.value);
   if (had.by == nullptr) {
@@ -181,6 +202,9 @@ bool Walk::reach_removal(raft::NodeId node, EntryId entry) {
   if (removal == nullptr) return false;
   reach_in_the_way(removal, kLog, entry.index.value);
   reach({had.by, here(nullptr, 1).distance, removal, kLog, entry.index.value});
+  // The question is about this entry, so its start is nearer than any other cause.
+  reach({origin_of(past_, had).by, here(nullptr, -2).distance, removal, kLog, entry.index.value});
+  follow_copies(*removal, had.entry);
   return true;
 }
 

@@ -32,9 +32,10 @@ struct Found {
 // Something that is missing, although no decision has refused it.
 struct Lack {
   enum class Kind : std::uint8_t {
-    kValue,     // `node` lacks the value `of`, which comes from `entry` if that is set
-    kUnasked,   // no entry would change the value `of`
-    kOnItsWay,  // a message from `node` to `peer`
+    kValue,        // `node` lacks the value `of`, which comes from `entry` if that is set
+    kUnasked,      // no entry would change the value `of`
+    kUncommitted,  // a majority has had `entry`, and a leader has replaced it
+    kOnItsWay,     // a message from `node` to `peer`
   };
   Kind kind = Kind::kValue;
   ValueKind of = ValueKind::kLog;
@@ -119,6 +120,7 @@ class Walk {
   Cell origin_of(const Past& past, const Cell& cell) const;
   void reach_in_the_way(const Decision* decision, ValueKind kind, std::uint64_t index = 0,
                         int further = 0);
+  void follow_copies(const Decision& removal, const raft::EntryPtr& entry);
   bool reach_removal(raft::NodeId node, analysis::EntryId entry);
   void reach_end_of_office(raft::NodeId node);
   raft::NodeId leader() const;

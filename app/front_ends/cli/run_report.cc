@@ -76,6 +76,7 @@ void RunReport::tell(const std::string& problem) {
 }
 
 void RunReport::tell_rest(session::Session& session) {
+  if (narrator_) narrator_->flush();
   if (!recording_) return;
   session.pulse();
   recording_->tell();

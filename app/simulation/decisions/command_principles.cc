@@ -9,7 +9,7 @@ namespace {
 
 // clang-format off
 constexpr const char* kCutLinks = tr_later("a cut link loses the messages of its direction, and no other node passes them on");
-constexpr const char* kLossIsRepaired = tr_later("a leader sends lost entries again, but a lost vote request is made up for only by the next election (§5.5)");
+constexpr const char* kLossIsRepaired = tr_later("Raft expects messages to get lost: a leader sends its entries again, a candidate starts another election, and a client repeats its request (§5.5)");
 constexpr const char* kOrderIsFree = tr_later("a message may arrive late or out of order, and is judged by the term and the log that its receiver has then (§5.1)");
 constexpr const char* kCopiesCountOnce = tr_later("a copy of a message adds nothing, because each node's vote and each node's entry counts only once (§5.5)");
 

@@ -326,6 +326,11 @@ Values of_leader(raft::Rule rule, const Seen& seen) {
               compared({phrase("entry"), seen.number}, last_applied(seen.applied)),
               beside_applied(seen.number, seen.applied)};
     case kSwitchesMembers:
+      if (seen.outgoing == 0) {
+        return {phrase("The voters are {1}. A majority is {2}.",
+                       words::node_list(nodes_in(seen.voters)),
+                       analysis::majority_of(nodes_in(seen.voters).size()))};
+      }
       return {phrase("The voters are {1}.", words::node_list(nodes_in(all_voters(seen))))};
     case kTargetNoVoter:
     case kTargetUnchanged:

@@ -123,6 +123,12 @@ struct Effect {
   Kinds ranked_by{};      // if it writes none of these, the decision is only a step
   Weight weight = Weight::kNothing;  // only for a rule that a single fact shows
 
+  template <class Column>
+  constexpr Effect with(Column Effect::*column, Column value) const {
+    Effect changed = *this;
+    changed.*column = value;
+    return changed;
+  }
   constexpr Effect deciding(Rank how_much, Deed what) const {
     return with(&Effect::rank, how_much).with(&Effect::deed, what);
   }
@@ -141,14 +147,6 @@ struct Effect {
   constexpr Effect weighing(Weight how_much) const { return with(&Effect::weight, how_much); }
   constexpr Effect usual() const { return with(&Effect::is_usual, true); }
   constexpr Effect about(Subject what) const { return with(&Effect::subject, what); }
-
- private:
-  template <class Column>
-  constexpr Effect with(Column Effect::*column, Column value) const {
-    Effect changed = *this;
-    changed.*column = value;
-    return changed;
-  }
 };
 
 // How Step lists a rule.

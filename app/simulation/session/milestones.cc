@@ -54,7 +54,8 @@ bool raises(Value& highest, Value value) {
 bool repeats(const Milestone& earlier, const decisions::Decision& refusal) {
   const decisions::Decision* first = earlier.decision.get();
   return first != nullptr && first->rule == refusal.rule && first->peer == refusal.peer &&
-         first->letter.head.term == refusal.letter.head.term &&
+         std::max(first->letter.head.term, first->seen.term) ==
+             std::max(refusal.letter.head.term, refusal.seen.term) &&
          (refusal.letter.id != 0 || refusal.after != 0U) &&
          (first->who == refusal.who || refusal.at < first->at + sim::ticks(3));
 }

@@ -32,6 +32,11 @@ bool is_narrated(const Decision& decision, const decisions::Segment& of_event) {
          std::none_of(of_event.decisions.begin(), of_event.decisions.end(), says_more);
 }
 
+// The narration is the same, however a wait is split into lines.
+bool only_waits(const scenario::Statement& statement) {
+  return scenario::is_statement_of<scenario::Tick, scenario::Step>(statement);
+}
+
 std::string padded_time(sim::Instant at) {
   constexpr std::size_t kWidth = 10;
   const std::string text = sim::screen_text(at);
@@ -99,7 +104,7 @@ void Narrator::flush() {
 }
 
 void Narrator::on_begin(const scenario::Statement& statement, const sim::Position& at) {
-  flush();
+  if (!only_waits(statement)) flush();
   if (const auto* say = std::get_if<scenario::Say>(&statement.what)) {
     out_("");
     out_(scenario::printable(say->text));
@@ -116,7 +121,7 @@ void Narrator::on_violation(const check::Violation& violation) {
 }
 
 void Narrator::on_done(const scenario::Statement& statement, const sim::Position& at, bool done) {
-  flush();
+  if (!done || !only_waits(statement)) flush();
   const bool expectation = scenario::is_expectation(statement) ||
                            scenario::is_statement_of<scenario::Until, scenario::Never>(statement);
   if (done && expectation) line(at.at, "ok ", scenario::print(statement));

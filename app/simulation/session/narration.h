@@ -27,7 +27,7 @@ class Narrator : public Listener {
   void on_begin(const scenario::Statement& statement, const sim::Position& at) override;
   void on_violation(const check::Violation& violation) override;
   void on_done(const scenario::Statement& statement, const sim::Position& at, bool done) override;
-  // Prints the lines that still wait. The end of a statement does that, too.
+  // Prints the lines that still wait. Each statement but `tick` and `step` does that, too.
   void flush();
 
  private:

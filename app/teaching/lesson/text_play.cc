@@ -84,7 +84,8 @@ class Teller : public session::Narrator {
     if (!hidden) Narrator::on_begin(statement, at);
   }
   void on_done(const scenario::Statement& statement, const sim::Position& at, bool done) override {
-    hidden ? flush() : Narrator::on_done(statement, at, done);
+    if (!hidden) Narrator::on_done(statement, at, done);
+    flush();
   }
 
   bool hidden = false;

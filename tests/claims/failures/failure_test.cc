@@ -157,7 +157,7 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
       {"partition {n1}\nput x 2 via n1\ntick 30\nheal\ntick 9\nexpect result r2 = ok",
        "partition {n1}|rule conflict\nn1 |3|rule proposal-replaced"},
       {"get x\ntick 5\nput x 2\ntick 5\nexpect result r2 = ok 2",
-       "No request so far|put x 1|rule answers"},
+       "At tick 6.468, no request so far|put x 1|rule answers"},
       {"expect commit n2 = 1", "entry 1 (no-op)|rule leader-commit\nn2 |entry 2"},
       {"expect commit n2 >= 3", "No leader has appended"},
       {"crash n1 n2 n3\nuntil leader any within 30",

@@ -270,6 +270,11 @@ ChainBook::ChainBook() {
     }
     return open > 0;
   });
+  add_absences();
+}
+
+void ChainBook::add_absences() {
+  using C = const ChainScene&;
   claim("no link of {1} has ever been cut", [](const Said& s, C c) {
     return c.record.last(0, c.now, [&](const Fact& fact) {
       const auto* loss = std::get_if<sim::Loss>(&fact.detail);
@@ -277,14 +282,61 @@ ChainBook::ChainBook() {
              (fact.from.node == s.node(1) || fact.to.node == s.node(1));
     }) == nullptr;
   });
+  claim("nothing has stopped {1} since it started", [](const Said& s, C c) {
+    const Fact* last = c.record.last(0, c.now, [&](const Fact& fact) {
+      return fact.node == s.node(1) &&
+             (fact.kind == FactKind::kPause || fact.kind == FactKind::kRestart);
+    });
+    return c.record.node(s.node(1), c.now).runs() &&
+           (last == nullptr || last->kind == FactKind::kRestart);
+  });
+  // The last change of members that any node has appended.
+  const auto last_change = [](C c) {
+    std::optional<EntryName> found;
+    for (const Fact& fact : c.record.facts()) {
+      for (const raft::EntryPtr& entry : fact.entries) {
+        if (fact.event <= c.now && fact.kind == FactKind::kAppend && entry &&
+            entry->type != raft::EntryType::kNormal)
+          found = EntryName{entry->index.value, entry->term.value};
+      }
+    }
+    return found;
+  };
+  claim("nobody has asked for a change of members",
+        [=](const Said&, C c) { return !last_change(c); });
+  claim("nobody has asked for a change of members after {1}", [=](const Said& s, C c) {
+    return !last_change(c) || last_change(c) == entry_named(s.clause(1));
+  });
+  claim("a majority has had {1}, but that alone commits nothing", [](const Said& s, C c) {
+    const EntryName entry = entry_named(s.clause(1));
+    std::set<NodeId> holders;
+    for (const Fact& fact : c.record.facts()) {
+      if (fact.event <= c.now && fact.node != raft::kNoNode &&
+          c.record.holds(fact.node, entry, fact.event))
+        holders.insert(fact.node);
+    }
+    const auto is_majority = [&](NodeId node) {
+      return 2 * holders.size() > c.record.node(node, c.now).members.voters.size();
+    };
+    return std::ranges::any_of(holders, is_majority);
+  });
+  // What was missing when an answer was given is checked just before that event.
+  quotation("at tick {1}, {2}", [this](const Said& s, C c) {
+    const auto answer = std::ranges::find_if(c.chain.links, [&](const Link& link) {
+      return link.at.at == s.tick(1) && link.node != raft::kNoNode;
+    });
+    if (answer == c.chain.links.end()) return false;
+    const ChainScene then{c.record, c.chain, answer->at.events - 1};
+    check(s.phrase(2), then);
+    return true;
+  });
   claim("the number of nodes is only {1}",
         [](const Said& s, C c) { return c.record.nodes(c.now).size() == s.number(1); });
   // The title above these says what "such" means, so only tests/claims/failures can check them.
-  states_nothing({"no fault has kept such a message from its receiver",
-                  "no request so far would give the key that value",
-                  "nobody has asked for such a change of members",
-                  "no leader has proposed such a compaction",
-                  "no leader has appended such an entry"});
+  states_nothing(
+      {"no fault has kept such a message from its receiver",
+       "no request so far would give the key that value", "{1}'s disk has not finished its write",
+       "no leader has proposed such a compaction", "no leader has appended such an entry"});
   states_nothing(
       {"{1}; also, {2}",
        "a timeout cancels nothing: a write without an answer may still take effect (§8)",
@@ -294,6 +346,11 @@ ChainBook::ChainBook() {
        "once it has applied it",
        "a leader leads until it hears of a higher term, even if another node already leads that "
        "term (§5.1)",
+       "a node halts only if its disk fails, or if it would otherwise contradict what is committed",
+       "only a leader sends appends and heartbeats, only a candidate asks for votes, and a "
+       "follower only answers (figure 2)",
+       "only a leader sends entries; it commits and answers once a majority has them, and does not "
+       "wait for the rest (§5.3)",
        "a node learns of a newer term only from a message that reaches it (§5.1)",
        "a heartbeat adds no entry to the log, and nor does a read without read=log"});
 }

@@ -20,6 +20,9 @@ class ChainBook : public Book<std::reference_wrapper<const ChainScene>> {
  public:
   ChainBook();
   void check_chain(const ChainScene& scene);
+
+ private:
+  void add_absences();
 };
 
 // Returns each link as lines: "rule NAME", its command, its text and its values.

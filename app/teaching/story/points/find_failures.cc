@@ -101,6 +101,11 @@ class ViolationFinder {
                                            .request = request.id});
     if (request.answered != raft::kNoNode) wrong.shows_disk(request.answered);
     Point& point = wrong.point;
+    // A local read may be wrong by itself. A mistake has then only changed the timing.
+    if (sim::is_read(request.request.operation) && request.request.read == sim::ReadMode::kLocal) {
+      point.mistakes = {};
+      point.lost_disk = false;
+    }
     // A workload draws other requests in each replay, so its answers are all alike.
     if (!by_user) return;
     point.key = answer.key;
