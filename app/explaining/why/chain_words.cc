@@ -85,7 +85,7 @@ Link link_of(const Chosen& chosen, const Ranking& ranking, const Past& past) {
           is_loss(main) ? fault_behind(main, past) : std::nullopt};
 }
 
-Phrase entry_name(const raft::Entry& entry) {
+Phrase lacking_entry_name(const raft::Entry& entry) {
   return phrase("entry {1}:{2} ({3})", entry.index, entry.term, words::entry_label(entry));
 }
 
@@ -93,7 +93,7 @@ Phrase unasked_words(const Lack& lack) {
   if (lack.of == ValueKind::kKey) return phrase("no request so far would give the key that value");
   if (lack.of == ValueKind::kMembers) {
     return lack.entry ? phrase("nobody has asked for a change of members after {1}",
-                               entry_name(*lack.entry))
+                               lacking_entry_name(*lack.entry))
                       : phrase("nobody has asked for a change of members");
   }
   if (lack.of == ValueKind::kCut) return phrase("no link of {1} has ever been cut", lack.node);
@@ -110,7 +110,7 @@ Phrase lack_words(const Lack& lack, const sim::ClusterView& view) {
   if (lack.kind == Lack::Kind::kUnasked) return unasked_words(lack);
   if (lack.kind == Lack::Kind::kUncommitted)
     return phrase("a majority has had {1}, but that alone commits nothing",
-                  entry_name(*lack.entry));
+                  lacking_entry_name(*lack.entry));
   if (lack.kind == Lack::Kind::kOnItsWay) {
     return lack.node == raft::kNoNode || lack.peer == raft::kNoNode
                ? Phrase()
@@ -125,7 +125,7 @@ Phrase lack_words(const Lack& lack, const sim::ClusterView& view) {
   }
   if (lack.of == kStored) return phrase("{1}'s disk has not finished its write", lack.node);
   if (!lack.entry) return {};
-  const Phrase entry = entry_name(*lack.entry);
+  const Phrase entry = lacking_entry_name(*lack.entry);
   if (lack.of == kLog) return phrase("{1} lacks {2}", lack.node, entry);
   if (lack.of == kCommit)
     return phrase("{1} has not learned yet that {2} is committed", lack.node, entry);

@@ -265,7 +265,7 @@ void Recorder::drop_idle_decisions() {
     const auto renumber = [&](std::optional<std::uint32_t>& number) {
       if (number >= gone) number = *number == gone ? instead : *number - 1;
     };
-    all.erase(all.begin() + gone);
+    all.erase(all.begin() + static_cast<std::ptrdiff_t>(gone));
     for (std::size_t i = gone; i < all.size(); ++i) {
       --all[i].id.number;
       renumber(all[i].after);

@@ -244,7 +244,8 @@ float Fonts::width(std::string_view text, float size, scene::Face face, int weig
       ++at;
       continue;
     }
-    const auto [code, length] = characters::character_at({at, end}, 0);
+    const auto [code, length] =
+        characters::character_at(text, static_cast<std::size_t>(at - text.data()));
     if (!is_drawn_as_it_is(code)) {
       const std::string shown = for_drawing(text);
       const char* const first = shown.data();
