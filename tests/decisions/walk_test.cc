@@ -5,6 +5,7 @@
 
 #include "app/explaining/why/expected.h"
 #include "app/simulation/scenario/print.h"
+#include "app/simulation/session/scenario_text.h"
 #include "raft/node_name.h"
 #include "tests/claims/why/beliefs.h"
 #include "tests/claims/why/chains.h"
@@ -54,7 +55,8 @@ TEST(DecisionWalk, EveryKindOfPredicateGetsATrueChain) {
       SCOPED_TRACE("--at event:" + std::to_string(now) + " " + belief);
       const why::Answer answer = why_not_otherwise(session, belief);
       const why::Chain& chain = answer.chain;
-      EXPECT_FALSE(why::text_of(answer).empty()) << "no answer";
+      EXPECT_FALSE(why::text_of(answer).empty()) << "no answer in this run:\n"
+                                                 << *session::scenario_text(recording, "");
       book.check_chain({run, chain, now});
       for (const std::string& claim : book.take_false_claims()) ADD_FAILURE() << claim;
       if (chain.links.empty()) continue;

@@ -96,6 +96,8 @@ Phrase unasked_words(const Lack& lack) {
                                lacking_entry_name(*lack.entry))
                       : phrase("nobody has asked for a change of members");
   }
+  if (lack.of == ValueKind::kRole) return phrase("no node leads");
+  if (lack.of == ValueKind::kTerm) return phrase("no node is in a later term than {1}", lack.node);
   if (lack.of == ValueKind::kCut) return phrase("no link of {1} has ever been cut", lack.node);
   if (lack.of == ValueKind::kRunning)
     return phrase("nothing has stopped {1} since it started", lack.node);
@@ -171,7 +173,7 @@ Phrase principle_behind(const Lack& lack) {
         "a leader leads until it hears of a higher term, even if another node already leads that "
         "term (§5.1)");
   }
-  if (lack.of == kTerm)
+  if (lack.of == kTerm && lack.kind == Lack::Kind::kValue)
     return phrase("a node learns of a newer term only from a message that reaches it (§5.1)");
   if (lack.of == kLog && lack.kind == Lack::Kind::kUnasked)
     return phrase("a heartbeat adds no entry to the log, and nor does a read without read=log");
@@ -302,7 +304,7 @@ Chain chain_of(Walk& walk, bool keeps_rules) {
       std::all_of(ranking.by_weight.begin(), ranking.by_weight.end(), [](const Decision* one) {
         return one->id.event == 0 && one->entries.empty() && !one->command;
       });
-  if (ranking.deciding != nullptr && !(only_starts && !walk.lacks().empty()))
+  if (ranking.deciding != nullptr && !(only_starts && !chain.lacks.empty()))
     chain.because = because_of(chain.links);
 
   if (!keeps_rules) return chain;

@@ -138,18 +138,26 @@ class PartWalk {
     const bool is_low =
         higher_goal(scenario::count_disks(view_, p.index, p.term), p.comparison, p.value)
             .has_value();
+    // Only disks with the same entry count together.
+    const raft::Term term = p.term.value != 0 ? p.term : analysis::committed_term(view_, p.index);
     for (const NodeView& node : view_.nodes) {
-      if (is_low) walk_.lacks_entry(kStored, node.id, {p.index, p.term});
-      if (!is_low) walk_.from_decision(walk_.past().reaching(kStored, node.id, p.index.value).by);
+      if (is_low) walk_.lacks_entry(kStored, node.id, {p.index, term});
+      if (is_low) walk_.from_value({kDisk, node.id.value}, 2);
+      if (is_low) continue;
+      const Decision* stored = walk_.past().reaching(kStored, node.id, p.index.value).by;
+      stored != nullptr ? walk_.from_decision(stored) : walk_.from_cell(node.id, p.index.value);
     }
     return {};
   }
   Choice operator()(const scenario::IsCommitted& p) const {
     if (wanted_) return missing({Asks::kNotCommitted, {}, {p.index, p.term}});
+    // The nodes may have started with that entry committed.
+    const Decision* first = nullptr;
     for (const NodeView& node : view_.nodes) {
-      const Written commit = walk_.past().reaching(kCommit, node.id, p.index.value);
-      if (commit && commit.by->seen.role == raft::Role::kLeader) walk_.from_decision(commit.by);
+      const Decision* commit = walk_.past().reaching(kCommit, node.id, p.index.value).by;
+      if (commit != nullptr && (first == nullptr || commit->id < first->id)) first = commit;
     }
+    walk_.from_decision(first);
     return {};
   }
   Choice operator()(const scenario::PeersAre& p) const {

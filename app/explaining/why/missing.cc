@@ -256,11 +256,14 @@ void Walk::lacks_in_log(raft::NodeId node, EntryId entry) {
 void Walk::lacks_match(raft::NodeId leader_id, raft::NodeId follower, std::uint64_t index) {
   const Deeper deeper(depth_);
   if (!past_.leads(leader_id)) return lacks_office(leader_id);
+  if (!raft::is_member(decisions::members_in(past_.number(kMembers, leader_id)), follower))
+    reach_value(past_, {kMembers, leader_id.value}, here(nullptr));
   const Cell own = past_.cell(leader_id, index), copy = past_.cell(follower, index);
   const EntryId entry{{index}, own.entry ? own.entry->term : raft::Term{}};
   if (!holds(copy, entry) || past_.number(kStored, follower) < index)
     return lacks_entry(kStored, follower, entry);
   reach_blockers(kMatch, leader_id, copy.by->id.event);
+  reach_value(past_, {kMatch, leader_id.value, follower.value}, here(nullptr, 3));
   awaits({follower}, {leader_id}, copy.by->id.event);
   reach_obstacles(past_, {leader_id}, {follower},
                   past_.last_change({kRole, leader_id.value}).event(), here(nullptr, 2));
@@ -308,6 +311,8 @@ void Walk::lacks_entry(ValueKind stage, raft::NodeId node, EntryId entry) {
   reach_stop(past_, node, here(nullptr));
   if (!holds(cell, entry)) return lacks_in_log(node, entry);
   if (cell.entry) entry.term = cell.entry->term;
+  // A snapshot does not say which entry it has at that index.
+  if (!cell.entry) reach({cell.by, here(nullptr, 1).distance, nullptr, kLog, index});
   if (stage == kStored && past_.number(kStored, node) < index) {
     reach({cell.by, here(nullptr, 1).distance, nullptr, kLog, index});
     return lacks_disk(node, cell.by->id.event);
@@ -537,6 +542,7 @@ void Walk::lacks_term(raft::NodeId node) {
   }
   lacks_.push_back(
       {Lack::Kind::kValue, is_behind ? kTerm : kTimer, node, is_behind ? raft::kNoNode : leader()});
+  if (!is_behind) lacks_.push_back({Lack::Kind::kUnasked, kTerm, node});
   from_value({kTerm, node.value},
              is_behind || term.by == nullptr || !term.by->write_of(kRunning) ? 2 : 0);
 }

@@ -224,6 +224,11 @@ void fill(std::vector<const Candidate*>& chosen, const std::vector<Candidate>& l
     if (next == nullptr) break;
     chosen.push_back(next);
   }
+  // A chain leads further back than its question, even if only routine lies there.
+  const Candidate* oldest = *std::min_element(chosen.begin(), chosen.end());
+  const Candidate* older =
+      best_of(links, [oldest](const Candidate& link) { return &link < oldest; });
+  if (oldest->distance == 0 && older != nullptr && chosen.size() < places) chosen.push_back(older);
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include "app/simulation/teller/labels.h"
 #include "app/simulation/teller/requests.h"
 #include "app/support/characters/shortened.h"
+#include "raft/quorum.h"
 
 namespace why {
 namespace {
@@ -156,6 +157,7 @@ void start_at_value(const Question& question, const NodeView& node, Walk& walk) 
     walk.from_cell(node.id, question.entry.index.value);
   if (asks != Asks::kMatch) return;
   if (!leads(node)) return start_at_role(node, walk);
+  if (!raft::is_member(node.config, question.peer)) walk.from_value({kMembers, node.id.value});
   for (const sim::ProgressView& peer : node.progress) {
     if (peer.node == question.peer)
       start_at_number(kMatch, node.id, peer.progress.match.value, walk, peer.node.value);

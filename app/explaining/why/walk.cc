@@ -110,6 +110,8 @@ void Walk::reach_key(const Past& past, raft::NodeId node, const std::string& key
   if (!has_row && !came_whole) return;
   const std::uint64_t index = has_row ? row->second.index.value : 0;
   const Decision* source = has_row ? past.reaching(kApplied, node, index).by : nullptr;
+  // A crash may come after a store has written an entry, and before it has reported that.
+  if (source == nullptr && has_row) source = past.last_write({kApplied, node.value}).by;
   reach({source, step.distance, step.effect, kApplied, index});
 }
 
@@ -274,8 +276,9 @@ void Walk::follow_request(const Found& found) {
     return one.request == decision.request && one.who.client != 0;
   };
   decisions::Reader& reader = past_.reader();
-  reach({reader.at({view_.requests[decision.request - 1].call_event, 1}), found.distance + 1,
-         &decision, kRequest});
+  const std::uint64_t called = view_.requests[decision.request - 1].call_event;
+  reach({reader.first({called, 0}, decisions::after_event(called), needs, is_of_client),
+         found.distance + 1, &decision, kRequest});
   reach({reader.latest(decision.id, needs,
                        [&](const Decision& one) {
                          return is_of_client(one) && one.rank() >= decisions::Rank::kTurn;
@@ -370,7 +373,9 @@ void Walk::follow_causes(const Found& found) {
   const bool also_blocks = found.is_in_the_way && before != nullptr && !before->command &&
                            before->effect().blocks.has_any(decisions::kinds(kReply, kLog));
   reach({before, found.distance, &decision, found.kind, found.index, also_blocks});
-  if (decision.who.client != 0 && decision.request <= view_.requests.size()) follow_request(found);
+  if (decision.who.client != 0 && decision.request != 0 &&
+      decision.request <= view_.requests.size())
+    follow_request(found);
   reach({reader.of_fact(decision.cause, decision.id), found.distance + 1, &decision, found.kind,
          found.index});
   // The first decision about a message follows it. A heartbeat's effects may differ in their

@@ -419,7 +419,7 @@ constexpr auto kCoreRules = [] {
      kGoesOn, "§8"},
     {OF_CORE(kConfirmsRead), kDeed, tr_later("It still leads, so the read index is safe."),
      accepts(4).deciding(kRoutine, DOES(phrase("may answer reads at {1}", d.seen.number)))
-       .writing(kReadIndex),
+       .reading(kRole).writing(kReadIndex),
      kGoesOn, "thesis 6.4"},
 
     {OF_CORE(kWriteOfOlderTerm), kIfYes, tr_later("Written in an older term? Then do not count it."), ignores(2)},

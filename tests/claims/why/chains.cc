@@ -76,7 +76,12 @@ bool votes(const Replayed& r, bool granted) {
 }
 bool steps_down(const Replayed& r) { return r.takes_role(raft::Role::kFollower); }
 bool compacts(const Replayed& r) {
-  return r.after().first > r.before().first && r.names(r.after().first - 1);
+  // One event may apply several compactions.
+  return r.after().first > r.before().first && r.has(FactKind::kNote, [&](const Fact& fact) {
+    const auto* note = std::get_if<kv::Note>(&fact.detail);
+    return note != nullptr && note->kind == kv::NoteKind::kCompacted &&
+           note->entry.value < r.after().first && r.names(note->entry.value);
+  });
 }
 bool sends_request(const Replayed& r) {
   return r.has(FactKind::kSend, [&](const Fact& fact) {
@@ -132,7 +137,7 @@ const std::map<std::string_view, LinkClaim>& link_claims() {
       {"majority-refused", steps_down},
       {"candidate-yields", steps_down},
       {"disk-ends-office", steps_down},
-      {"leader-removed", steps_down},
+      {"leader-removed", [](R r) { return steps_down(r) != r.names("goes on leading"); }},
       {"appends-own", appends},
       {"new-entries", appends},
       {"conflict",
@@ -322,13 +327,21 @@ void ChainBook::add_absences() {
   });
   // What was missing when an answer was given is checked just before that event.
   quotation("at tick {1}, {2}", [this](const Said& s, C c) {
-    const auto answer = std::ranges::find_if(c.chain.links, [&](const Link& link) {
-      return link.at.at == s.tick(1) && link.node != raft::kNoNode;
-    });
-    if (answer == c.chain.links.end()) return false;
-    const ChainScene then{c.record, c.chain, answer->at.events - 1};
+    const Fact* answer =
+        c.record.first(0, c.now, [&](const Fact& fact) { return fact.at == s.tick(1); });
+    if (answer == nullptr) return false;
+    const ChainScene then{c.record, c.chain, answer->event - 1};
     check(s.phrase(2), then);
     return true;
+  });
+  claim("no node leads", [](const Said&, C c) {
+    return std::ranges::none_of(c.record.nodes(c.now),
+                                [&](NodeId node) { return c.record.node(node, c.now).leads(); });
+  });
+  claim("no node is in a later term than {1}", [](const Said& s, C c) {
+    return std::ranges::none_of(c.record.nodes(c.now), [&](NodeId node) {
+      return c.record.node(node, c.now).term > c.record.node(s.node(1), c.now).term;
+    });
   });
   claim("the number of nodes is only {1}",
         [](const Said& s, C c) { return c.record.nodes(c.now).size() == s.number(1); });
