@@ -100,7 +100,7 @@ std::vector<std::string> truths_of(const sim::ClusterView& view) {
 
 TEST(DecisionWalk, NamesTheOnlyFault) {
   // Raise this when the walk gets better. Never lower it.
-  constexpr std::uint64_t kLeastPercent = 95, kUsualSeeds = 30;
+  constexpr std::uint64_t kLeastPercent = 99, kUsualSeeds = 30;
   std::uint64_t failed = 0, named = 0;
   for_each_seed(kUsualSeeds, [&](std::uint64_t seed) {
     std::optional<session::Session> healthy = calm_cluster(seed);

@@ -267,8 +267,9 @@ sim::Change Dice::change() {
   const std::uint64_t highest = std::min(view_->nodes.back().id.value + 2, sim::kMaxNodes);
   auto& changes = out.change.changes;
   // A new node replaces the leader, so that the next leader may be a stranger to the victim.
-  if (outdates_ && rng_.chance(2, 3)) {
-    changes = {{Type::kRemoveNode, view_->leader}, {Type::kAddNode, {view_->nodes.size() + 1}}};
+  const NodeId newcomer{view_->nodes.size() + 1};
+  if (outdates_ && rng_.chance(2, 3) && newcomer != view_->leader) {
+    changes = {{Type::kRemoveNode, view_->leader}, {Type::kAddNode, newcomer}};
     return out;
   }
   for (std::uint64_t count = 1 + form(5, 4); count > 0; --count) {

@@ -225,8 +225,9 @@ void Walk::lacks_in_log(raft::NodeId node, EntryId entry) {
     reach_blockers(kLog, node, since);
     awaits({source}, {node}, since);
     // A leader that searches for the last shared entry waits for each answer.
-    if (past_.last_loss({source}, {node}, since) == nullptr)
-      reach_obstacles(past_, {node}, {source}, since, here(nullptr, 1));
+    if (past_.last_loss({source}, {node}, since) != nullptr) return;
+    reach_obstacles(past_, {node}, {source}, since, here(nullptr, 1));
+    reach_slowness(past_, node, since, here(nullptr, 1));
     return;
   }
   const Cell latest = past_.last_entry(kLog, {}, is_entry(entry), index);
@@ -323,6 +324,7 @@ void Walk::lacks_entry(ValueKind stage, raft::NodeId node, EntryId entry) {
   lacks_.push_back({Lack::Kind::kValue, kApplied, node, {}, cell.entry});
   const Written committed = past_.reaching(kCommit, node, index);
   reach_blockers(kApplied, node, committed.event());
+  reach_slowness(past_, node, committed.event(), here(nullptr));
   reach({committed.by, here(nullptr, 1).distance, nullptr, kCommit, index});
   // A crash can set the store back.
   if (past_.reaching(kApplied, node, index))

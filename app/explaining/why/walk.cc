@@ -195,6 +195,19 @@ bool Walk::reach_obstacles(const Past& past, sim::Endpoint from, sim::Endpoint t
   return is_blocked;
 }
 
+void Walk::reach_slowness(const Past& past, raft::NodeId node, std::uint64_t since, Found step) {
+  const auto reach_settings = [&](const decisions::Effect& effect) {
+    for (const Decision* set : past.settings(node, effect.options))
+      reach({set, step.distance, step.effect, kOption});
+  };
+  reach_settings(decisions::usual_source(kStored));
+  for (const Decision* blocker : past.blockers(kApplied, node, since))
+    reach_settings(blocker->effect());
+  const Written disk = past.last_write({kDisk, node.value});
+  if (disk && disk.by->rank() == decisions::Rank::kFault)
+    reach({disk.by, step.distance, step.effect, kDisk});
+}
+
 void Walk::follow_silence(const Found& found) {
   const Decision& decision = *found.decision;
   const decisions::Seen& seen = decision.seen;
@@ -216,6 +229,12 @@ void Walk::follow_silence(const Found& found) {
     if (seen.role != raft::Role::kFollower || decision.who.client != 0)
       reach_obstacles(past, decision.who, {other.id}, since, step);
     if (awaits_all) continue;
+    reach_slowness(past, other.id, since, step);
+    // A node that has the request answers only when the others have answered it.
+    for (const sim::NodeView& third : view_.nodes) {
+      if (decision.who.client == 0 || third.id == other.id) continue;
+      reach_obstacles(past, {other.id}, {third.id}, since, step);
+    }
     reach({past.last_write({kClock, other.id.value}).by, step.distance, &decision, kClock});
     if (seen.leader == awaited && !past.leads(awaited))
       reach_value(past, {kRole, awaited.value}, step);

@@ -104,6 +104,8 @@ class Walk {
   // Reaches what has been in the way of messages since that event. Returns false if nothing has.
   bool reach_obstacles(const Past& past, sim::Endpoint from, sim::Endpoint to, std::uint64_t since,
                        Found step);
+  // Reaches the commands that make a node slow to store or to apply.
+  void reach_slowness(const Past& past, raft::NodeId node, std::uint64_t since, Found step);
   void reach_snapshot(const Past& past, raft::NodeId from, raft::NodeId to, Found step);
   bool reach_stop(const Past& past, raft::NodeId node, Found step);
 
