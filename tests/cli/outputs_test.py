@@ -79,6 +79,8 @@ class Outputs(CliCase):
         os.symlink(self.write("mine.py", "print(1)\n"), self.here / "link.html")
         self.refused("link.html: the output would overwrite a file of another kind", "export my.md --html link.html")
         self.refused("cannot have a scenario's name", "run a.scenario --record new.scenario")
+        (self.here / "picture.scenario").write_bytes(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR")
+        self.refused("picture.scenario: the output would overwrite", "replay a.raftrec --scenario picture.scenario")
 
     def test_a_campaign_keeps_other_work_in_its_folder(self):
         (self.here / "found").mkdir()

@@ -44,6 +44,22 @@ class Says(CliCase):
                 self.assertIn(true, text)
                 self.assertNotIn(false, text)
 
+    def test_a_draft_names_the_cause_of_a_stale_read(self):
+        for name, true, false in [
+                ("late_copy_after_session_is_dropped", "had dropped that client's session", "skipped the repeat"),
+                ("lease_of_a_frozen_leader", "its clock stood still during the pause", "slow clock"),
+                ("lease_with_a_slow_clock", "its own, slow clock", "pause")]:
+            with self.subTest(name):
+                text = self.draft(fault(name))
+                self.assertIn(true, text)
+                self.assertNotIn(false, text)
+
+    def test_the_replays_of_a_long_scenario_say_what_they_left_out(self):
+        writes = "".join(f"put k {number}\ntick 25\n" for number in range(200))
+        out = self.run_cli("why", self.scenario(writes + "expect value n1 k = 0\n"), "failed").out
+        self.assertRegex(out, r"too long to try all \d+ lines.*and \d+ earlier ones were not")
+        self.assertIn("put k 199", out)
+
     def test_a_draft_tells_the_try_that_has_waited_at_a_paused_leader(self):
         text = self.draft(os.path.join(TESTS, "faults", "story", "sleeping-leader.scenario"), "--point", "2")
         self.assertIn("The first try of “put door=shut” has waited for it", text)

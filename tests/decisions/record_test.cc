@@ -75,6 +75,16 @@ TEST(DecisionRecord, IsEqualAfterSeeksAndBranches) {
   });
 }
 
+TEST(DecisionRecord, ARefusedVoteIsAMilestone) {
+  session::Session run = *session::Session::start({});
+  for (const char* line : {"campaign n1", "until converged", "partition {n5}", "put x 1", "tick 5",
+                           "heal", "campaign n5", "tick 2"})
+    ASSERT_TRUE(play_line(run, line)) << line;
+  EXPECT_TRUE(std::ranges::any_of(run.milestones(), [](const session::Milestone& one) {
+    return one.decision && one.decision->rank() == Rank::kRefusal && one.decision->peer.value == 5;
+  }));
+}
+
 TEST(DecisionRecord, RefillsWhatItsBudgetHasDropped) {
   for_each_seed(2, [](std::uint64_t seed) {
     const session::Session run = long_run(seed);

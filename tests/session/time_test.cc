@@ -360,6 +360,19 @@ TEST(Time, ASeekInPiecesCanBeGivenUp) {
   EXPECT_EQ(compare_with_straight_run(session), "");
 }
 
+TEST(Time, ALongRunThinsWhatItCanReplayAndThenGivesUp) {
+  auto session = Session::start({});
+  ASSERT_TRUE(session->execute(statement("clients 3")).has_value());
+  session->tick(sim::ticks(3000));
+  const std::uint64_t unlimited = session->checkpoint_bytes();
+  const std::uint64_t for_requests = session->cluster().request_count() * 2000;
+  EXPECT_TRUE(session->fit_into(for_requests + unlimited / 4));
+  EXPECT_LT(session->checkpoint_bytes(), unlimited);
+  EXPECT_FALSE(session->fit_into(for_requests / 10));
+  ASSERT_TRUE(session->seek(AtTick{{1234567}}).has_value());
+  EXPECT_EQ(compare_with_straight_run(*session), "");
+}
+
 // However little memory there is, every place is reached; more is not used.
 TEST(Time, CheckpointsKeepToTheirBudget) {
   auto session = Session::start({});
