@@ -75,8 +75,16 @@ std::vector<Phrase> proof_about(const std::vector<std::size_t>& suspects, const 
     }
   }
   std::vector<Phrase> proof;
-  if (causes.size() == 1)
-    proof.push_back(phrase("line {1} is a cause: the scenario passes without it", causes.front()));
+  const auto goes_with_repairs = [&](const Trial& trial) {
+    return trial.number == causes.front() && !trial.repairs.empty();
+  };
+  if (causes.size() == 1) {
+    proof.push_back(
+        std::ranges::any_of(trials.without_lines(), goes_with_repairs)
+            ? phrase("line {1} is a cause: the scenario passes without it and its repair",
+                     causes.front())
+            : phrase("line {1} is a cause: the scenario passes without it", causes.front()));
+  }
   if (causes.size() > 1)
     proof.push_back(phrase("lines {1} are causes: the scenario passes if you leave out one of them",
                            listed_lines(causes)));

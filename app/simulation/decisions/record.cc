@@ -18,6 +18,15 @@ std::uint64_t bytes_of(const Segment& segment) {
   return bytes;
 }
 
+// A segment is mostly as long as the one before it. Growing it would copy all its decisions.
+std::shared_ptr<Segment> segment_after(const Segment* before) {
+  auto segment = std::make_shared<Segment>();
+  if (before == nullptr) return segment;
+  segment->decisions.reserve(before->decisions.size() + before->decisions.size() / 8);
+  segment->sent.reserve(before->sent.size() + before->sent.size() / 8);
+  return segment;
+}
+
 std::size_t segment_of(std::uint64_t event) {
   return static_cast<std::size_t>(event / kSegmentEvents);
 }
@@ -75,7 +84,8 @@ void Record::add(std::uint64_t event, const Segment& of_event) {
   if (number >= parts_.size()) parts_.resize(number + 1);
   Part& part = parts_[number];
   if (part.events != event % kSegmentEvents) return;
-  if (part.events++ == 0) part.segment = std::make_shared<Segment>();
+  if (part.events++ == 0)
+    part.segment = segment_after(number > 0 ? parts_[number - 1].segment.get() : nullptr);
   if (of_event.empty()) return;
   part.summary.add(of_event);
   if (!part.segment) return;

@@ -172,6 +172,7 @@ std::vector<std::uint64_t> numbers_in(std::string text) {
 void claim_proofs(FailureBook& book) {
   for (const auto& [key, passes] :
        {std::pair("line {1} is a cause: the scenario passes without it", true),
+        std::pair("line {1} is a cause: the scenario passes without it and its repair", true),
         std::pair("lines {1} are causes: the scenario passes if you leave out one of them", true),
         std::pair("without {1}, the scenario fails in another way", false)}) {
     book.quotation(key, [passes = passes](const Said& s, At& a) {

@@ -226,7 +226,8 @@ TEST_F(FailureClaims, AFaultIsCalledACauseOnlyAfterAReplay) {
   const std::tuple<const char*, const char*, const char*> cases[] = {
       {"pause n3\nput x 1\ntick 5\nexpect value n3 x = 1", "line 3",
        "Line 3 is a cause: the scenario passes without it."},
-      {"cut n1 n3\nput x 1\ntick 5\nheal\nexpect value n3 x = 1", "line 3", "Line 3 is a cause"},
+      {"cut n1 n3\nput x 1\ntick 5\nheal\nexpect value n3 x = 1", "line 3",
+       "Line 3 is a cause: the scenario passes without it and its repair."},
       {"set n3 sync-latency 30\nput x 1\ntick 5\nexpect durable n3 = 2", "line 3",
        "Line 3 is a cause"},
       {"crash n3\ncrash n4\ncut n1 n5\nput x 1\ntick 5\nexpect result r1 = ok", "line 3, 4 or 5",
