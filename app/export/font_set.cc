@@ -120,15 +120,15 @@ float FontSet::width(std::string_view text, float size, scene::Face face, int we
 Status FontSet::check(std::string_view text, const scene::Style& style) const {
   int bytes = 0;
   for (std::string_view rest = text; !rest.empty();) {
-    const char* const begin = rest.data();
+    const std::string_view from = rest;
     const char32_t character = next_character(rest, bytes);
     if (!faces_->glyph(face_index(style.face, style.weight), character).missing) continue;
     std::array<char, 16> code{};
     std::snprintf(code.data(), code.size(), "U+%04X", static_cast<unsigned>(character));
     return Error{Code::kIo,
                  std::string("cannot draw ") + code.data() + " '" +
-                     std::string(begin, rest.data()) + "' in the text '" + std::string(text) +
-                     "'; " + faces_->not_installed +
+                     std::string(from.substr(0, from.size() - rest.size())) + "' in the text '" +
+                     std::string(text) + "'; " + faces_->not_installed +
                      "replace that character, or export a page (--html) or a PowerPoint deck"};
   }
   return ok();

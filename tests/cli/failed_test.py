@@ -23,7 +23,8 @@ class Failed(CliCase):
         result = self.run_cli("why", WRONG, "failed")
         self.assertEqual(result.exit, 0)
         for words in ("x on n3 is 1, but line 12 expects 2.\n", "Entry 3:1 is not committed",
-                      "[line 7: partition {n1 n2} {n3 n4 n5}]", "(x on n3 is absent)", "without line 2, 4, 6, 8 or 11", "All 20 fail at line 12, too."):
+                      "[line 7: partition {n1 n2} {n3 n4 n5}]", "(x on n3 is absent)", "without line 2, 4, 6, 8 or 11",
+                      "All 20 fail at line 12, too."):
             self.assertIn(words, result.out)
         for answer in (self.json_of("why", WRONG, "failed"), self.json_of("run", WRONG)):
             self.assertEqual((answer["line"], answer["passes_without"]), (12, [7, 9]))
@@ -54,7 +55,8 @@ class Failed(CliCase):
 
     def test_a_wait_that_runs_out_names_what_is_in_the_way(self):
         self.assertIn("3 of 5 nodes are down", self.run_cli("run", STUCK).err.splitlines()[0])
-        for lines, words in (("crash n1 n2 n3\nuntil leader any", "only 2 of the 5 voters can vote"), ("pause n2\nput x 1\nuntil converged", "n2 is paused"),
+        for lines, words in (("crash n1 n2 n3\nuntil leader any", "only 2 of the 5 voters can vote"),
+                             ("pause n2\nput x 1\nuntil converged", "n2 is paused"),
                              ("cut n1 n2\nput x 1\nuntil value n2 x = 1", "from n1 to n2 is cut")):
             self.write("a.scenario", f"campaign n1\nuntil converged\n{lines} within 8\n")
             self.assertIn(words, self.run_cli("run", self.path("a.scenario")).out.splitlines()[-3])

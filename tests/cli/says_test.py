@@ -77,7 +77,8 @@ class Says(CliCase):
         self.assertRegex(self.run_cli("run", fault("last_voter_removes_itself")).out, "n1 keeps its members.*entry 2 would remove the last voter")
 
     def test_run_prints_the_refused_votes_of_each_election_in_one_line(self):
-        lines = [line for line in self.run_cli("run", fault("refused-candidate")).out.splitlines() if "n5 asks for votes" in line or "its vote" in line]
+        out = self.run_cli("run", fault("refused-candidate")).out
+        lines = [line for line in out.splitlines() if "n5 asks for votes" in line or "its vote" in line]
         self.assertEqual(len(lines), 4, lines)
         for asked, refused in zip(lines[::2], lines[1::2]):
             self.assertIn("n5 asks for votes", asked)

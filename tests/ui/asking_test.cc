@@ -252,6 +252,20 @@ TEST(AskingWhy, TryWithoutSaysTheValueOfTheOtherRun) {
   EXPECT_FALSE(h.draws("Without it, n1 leads term 1."));
 }
 
+TEST(AskingWhy, TryWithoutKnowsAnEntryAtAnotherIndex) {
+  session::Session run = *session::run_scenario_text(
+                              "nodes 3\ncampaign n1\nuntil converged\ncrash n2\ncrash n3\n"
+                              "put x 1 via n1\ntick 2\nput y 2 via n1\ntick 2\n",
+                              "test", {})
+                              .session;
+  const auto without = [&](std::size_t command, const char* question) {
+    return answer_without(run, run.position(), run.commands().at(command).at.events + 1,
+                          *why::parse_question(question), [](std::uint64_t) { return true; });
+  };
+  EXPECT_EQ(without(3, "not committed 3")->question.entry.index.value, 2U);
+  EXPECT_EQ(without(3, "not committed 2").error().code, Code::kNotFound);
+}
+
 TEST(AskingWhy, TryWithoutKnowsARequestUnderAnotherNumber) {
   session::Session run = *session::run_scenario_text(
                               "campaign n1\nuntil converged\nput x 1\ntick 3\nput x 2\n"

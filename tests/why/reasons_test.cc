@@ -46,6 +46,33 @@ TEST(WhyRequests, AClientAvoidsALeaderThatHasTimedOut) {
                   "n2 names n1 as the leader, but the client avoids n1 for a while"));
 }
 
+TEST(WhyValues, AKeyFromASnapshotLeadsToItsOwnWrite) {
+  const Asked asked(
+      "nodes 3\ncampaign n1\nuntil converged\nput a 1\ntick 5\ncrash n3\nput a 3\ntick 5\n"
+      "compact n1 to 3\ntick 5\nrestart n3\ntick 15\n",
+      "value n3 a");
+  EXPECT_TRUE(links_have(asked.found, {"(a=3)", "snapshot"}));
+  EXPECT_FALSE(links_have(asked.found, {"(a=1)"}));
+}
+
+TEST(WhyValues, ADelayThatHasPassedIsNoCause) {
+  const Asked asked("set apply-latency 0.5\ncampaign n2\nuntil converged\nput x 1\ntick 8\n",
+                    "value n1 x");
+  EXPECT_TRUE(links_have(asked.found, {"put x 1", "applies entry 2"}));
+  EXPECT_FALSE(links_have(asked.found, {"apply-latency"}));
+}
+
+TEST(WhyValues, AReadLeadsToTheWriteThatItReturns) {
+  const Asked asked("campaign n1\nuntil converged\nput x 1\ntick 5\nget x\ntick 5\n", "answer r2");
+  EXPECT_TRUE(links_have(asked.found, {"(x=1)", "r2"}));
+}
+
+TEST(WhyValues, AnOldLeaderHasACause) {
+  const Asked asked("campaign n1\nuntil converged\npartition {n1}\ncampaign n2\ntick 5\n",
+                    "role n1");
+  EXPECT_TRUE(links_have(asked.found, {"partition"}));
+}
+
 TEST(WhyVotes, ALateVoteWasGiven) {
   const Asked asked = ask("late-vote", "not leader n3");
   EXPECT_TRUE(asked.text.ends_with("n7 voted for n3, but n3 had given up when the vote arrived."));

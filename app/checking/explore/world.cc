@@ -67,8 +67,8 @@ World Rules::begin(session::Session& from) {
   for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
     world.members[node] = atlas_.going_on(from.cluster(), {node + 1u});
   }
-  for (std::uint8_t node = 0; node < bounds_.nodes; ++node)
-    look_at(world, node, {}, false, ignored);
+  for (std::uint64_t node = 0; node < bounds_.nodes; ++node)
+    look_at(world, static_cast<std::uint8_t>(node), {}, false, ignored);
   for (const sim::MessageView& message : from.view().messages) {
     if (message.message == nullptr || message.unwritten) continue;
     world.in_flight[world.messages++] = atlas_.number_of(*message.message);

@@ -80,7 +80,7 @@ std::vector<Phrase> proof_about(const std::vector<std::size_t>& suspects, const 
   };
   if (causes.size() == 1) {
     proof.push_back(
-        std::ranges::any_of(trials.without_lines(), goes_with_repairs)
+        std::any_of(trials.without_lines().begin(), trials.without_lines().end(), goes_with_repairs)
             ? phrase("line {1} is a cause: the scenario passes without it and its repair",
                      causes.front())
             : phrase("line {1} is a cause: the scenario passes without it", causes.front()));

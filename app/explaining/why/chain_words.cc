@@ -304,7 +304,7 @@ Chain chain_of(Walk& walk, bool keeps_rules) {
       std::all_of(ranking.by_weight.begin(), ranking.by_weight.end(), [](const Decision* one) {
         return one->id.event == 0 && one->entries.empty() && !one->command;
       });
-  if (ranking.deciding != nullptr && !(only_starts && !chain.lacks.empty()))
+  if (ranking.deciding != nullptr && (!only_starts || chain.lacks.empty()))
     chain.because = because_of(chain.links);
 
   if (!keeps_rules) return chain;

@@ -138,6 +138,8 @@ void start_at_role(const NodeView& node, Walk& walk) {
                           : node.role == kFollower  ? raft::Role::kFollower
                                                     : raft::Role::kPreCandidate;
   start_at_number(ValueKind::kRole, node.id, static_cast<std::uint64_t>(role), walk);
+  // That a node still leads an old term needs a reason, too.
+  if (node.role == kLeader && node.term < walk.view().term) walk.lacks_other_role(node.id);
 }
 
 void start_at_value(const Question& question, const NodeView& node, Walk& walk) {
@@ -194,7 +196,8 @@ Answer state_of_value(const Moment& moment, const Question& question) {
     if (moment.is_trace()) return request_in_trace();
     const sim::RequestView& request = moment.view.requests[question.request - 1];
     return {.holds = request.outcome != sim::Outcome::kPending,
-            .reason = phrase("c{1} has {2}", request.client, words::result_label(request))};
+            .reason = phrase("the outcome for c{1} is “{2}”", request.client,
+                             words::result_label(request))};
   }
   const NodeView& node = *moment.view.node(question.node);
   Answer answer = state_at_node(moment, node, question);
@@ -214,9 +217,10 @@ void start_at_answer(const sim::RequestView& request,
   const Written reply =
       walk.past().last_write({ValueKind::kReply, request.answered.value, request.id});
   walk.from_decision(reply.by);
-  if (!expected || !reply) return;
+  if (!reply || (!expected && !sim::is_read(request.request.operation))) return;
   walk.go_before(*reply.by);
-  walk.lacks_key(request.answered, request.request.key, *expected);
+  expected ? walk.lacks_key(request.answered, request.request.key, *expected)
+           : walk.from_key(request.answered, request.request.key, 1);
 }
 
 void start_walk(const Answer& answer, Walk& walk) {

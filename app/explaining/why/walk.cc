@@ -94,25 +94,34 @@ void Walk::from_cell(raft::NodeId node, std::uint64_t index) {
 void Walk::reach_key(const Past& past, raft::NodeId node, const std::string& key,
                      const Found& step) {
   const Written set = past.last_write({kKey, node.value, decisions::key_number(key)});
-  const Written applied = past.last_change({kApplied, node.value});
-  // A snapshot and a start bring keys without their entries.
-  const bool came_whole = !set && applied && applied.by->entries.empty();
   const sim::NodeView* now = view_.node(node);
   const auto row =
       now != nullptr && now->rows != nullptr ? now->rows->find(key) : kv::Rows::const_iterator();
   const bool has_row = now != nullptr && now->rows != nullptr && row != now->rows->end();
-  // Keeping a key over a restart is a decision, too.
-  const Written start = past.last_write({kRunning, node.value});
-  if (set && set.now() != 0 && start.event() > set.event() &&
-      start.by->write_of(kApplied) != nullptr)
-    reach({start.by, step.distance, step.effect, kKey});
-  if (set) return reach({set.by, step.distance, step.effect, kApplied, set.write->indexes.low});
-  if (!has_row && !came_whole) return;
+  // The row shows the moment of the question, which may be later than `past`.
   const std::uint64_t index = has_row ? row->second.index.value : 0;
   const Decision* source = has_row ? past.reaching(kApplied, node, index).by : nullptr;
-  // A crash may come after a store has written an entry, and before it has reported that.
-  if (source == nullptr && has_row) source = past.last_write({kApplied, node.value}).by;
+  const bool is_replaced = set && source != nullptr && set.by->id < source->id &&
+                           source->entries.empty() && source->write_of(kRunning) == nullptr;
+  if (set && !is_replaced) {
+    source = set.by;
+  } else if (source == nullptr && has_row) {
+    // A crash may come after a store has written an entry, and before it has reported that.
+    source = past.last_write({kApplied, node.value}).by;
+  }
+  if (source == nullptr) return;
+  // Keeping a key over a restart is a decision, too.
+  const Written start = past.last_write({kRunning, node.value});
+  if (set && set.now() != 0 && start.event() > source->id.event &&
+      start.by->write_of(kApplied) != nullptr)
+    reach({start.by, step.distance, step.effect, kKey});
+  if (source == set.by)
+    return reach({source, step.distance, step.effect, kApplied, set.write->indexes.low});
   reach({source, step.distance, step.effect, kApplied, index});
+  // A snapshot and a start bring keys without their entries.
+  const Cell entry = past.last_entry(
+      kLog, {}, [index](const raft::Entry& one) { return one.index.value == index; }, index);
+  reach({origin_of(past, entry).by, step.distance, source, kLog, index});
 }
 
 void Walk::from_key(raft::NodeId node, const std::string& key, int distance) {
@@ -224,17 +233,17 @@ void Walk::follow_silence(const Found& found) {
   const Found step{.distance = found.distance + (awaits_all ? 2 : 1), .effect = &decision};
   for (const sim::NodeView& other : view_.nodes) {
     if (other.id == decision.who.node || (!awaits_all && other.id != awaited)) continue;
-    reach_obstacles(past, {other.id}, decision.who, since, step);
+    bool is_explained = reach_obstacles(past, {other.id}, decision.who, since, step);
     // A follower only listens. All others wait for an answer.
     if (seen.role != raft::Role::kFollower || decision.who.client != 0)
-      reach_obstacles(past, decision.who, {other.id}, since, step);
+      is_explained |= reach_obstacles(past, decision.who, {other.id}, since, step);
     if (awaits_all) continue;
-    reach_slowness(past, other.id, since, step);
     // A node that has the request answers only when the others have answered it.
     for (const sim::NodeView& third : view_.nodes) {
       if (decision.who.client == 0 || third.id == other.id) continue;
-      reach_obstacles(past, {other.id}, {third.id}, since, step);
+      is_explained |= reach_obstacles(past, {other.id}, {third.id}, since, step);
     }
+    if (!is_explained) reach_slowness(past, other.id, since, step);
     reach({past.last_write({kClock, other.id.value}).by, step.distance, &decision, kClock});
     if (seen.leader == awaited && !past.leads(awaited))
       reach_value(past, {kRole, awaited.value}, step);
@@ -408,6 +417,8 @@ void Walk::follow_causes(const Found& found) {
       decision.write_of(kLog) != nullptr)
     reach_snapshot(past_.before(decision), decision.peer, decision.who.node,
                    {nullptr, found.distance + 1, &decision, kSnapshot});
+  // An option that only delays a step explains nothing once that step is done.
+  if (decision.rank() == decisions::Rank::kRoutine && !found.is_in_the_way) return;
   for (const Decision* set :
        past_.before(decision).settings(decision.who.node, decision.effect().options))
     reach({set, found.distance + 1, &decision, kOption});

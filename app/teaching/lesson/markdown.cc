@@ -246,6 +246,7 @@ class MarkdownReader {
 
   int text(MD_TEXTTYPE type, std::string_view read) {
     begin_implied();
+    // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): only the address is compared.
     const bool in_source = found_at(read.data());
     std::string text;
     for (std::size_t i = 0; i < read.size(); ++i) {

@@ -91,7 +91,7 @@ void add_indexes(WhyBook& book) {
 }
 
 void add_answers_and_decisions(WhyBook& book) {
-  book.quotation("c{1} has {2}", [](const Said& s, Reading& r) {
+  book.quotation("the outcome for c{1} is “{2}”", [](const Said& s, Reading& r) {
     const sim::RequestView& request = r.view.requests[r.question.request - 1];
     const std::string name = "r" + std::to_string(request.id);
     return request.client == s.number(1) && s.text(2).starts_with(name) &&

@@ -93,7 +93,7 @@ std::vector<why::Question> questions_at(const Record& record, const sim::Cluster
   questions.push_back({Asks::kCell, one.id, {{1 + now % (one.last.value + 1)}, {}}});
   const NodeId leader = view.leader != raft::kNoNode ? view.leader : view.nodes.front().id;
   questions.push_back({.asks = Asks::kMatch, .node = leader, .peer = one.id});
-  if (view.requests.size() > 0)
+  if (!view.requests.empty())
     questions.push_back({Asks::kAnswer, {}, {}, 1 + now % view.requests.size()});
   return questions;
 }

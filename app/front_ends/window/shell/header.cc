@@ -5,6 +5,7 @@
 #include "app/front_ends/window/features/step/scenario/scripting.h"
 #include "app/front_ends/window/features/step/verdict.h"
 #include "app/front_ends/window/features/story/actions.h"
+#include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/features/watch/questions.h"
 #include "app/front_ends/window/features/watch/requests.h"
@@ -91,9 +92,13 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
         tr("The log stays committed up to this index. But the nodes that knew it have crashed.");
   }
   const std::string also = scene::leader_names(c.view, c.view.leader);
+  const auto other = std::find_if(c.view.nodes.begin(), c.view.nodes.end(), [&](const auto& node) {
+    return node.id != c.view.leader && analysis::leads(node);
+  });
   if (!several && !also.empty())
-    facts.push_back(
-        {tr("other leader"), also, tr("Another node still believes that it is the leader")});
+    facts.push_back({tr("other leader"), also,
+                     tr("Another node still believes that it is the leader"), false,
+                     why::Question{why::Asks::kRole, other->id}});
   return facts;
 }
 
@@ -104,7 +109,9 @@ void offer_figure(PanelContext& c, Surface& s, const scene::Box& box, const Head
   const Touch touch = s.touch(name, box, true, lacks_leader);
   Tip tip{lacks_leader ? "" : figure.about};
   offer_question(c, touch, figure.question, tip);
-  s.tip(name, touch, tip);
+  // The tooltip would lie over its own answer.
+  const Asking::Open* open = c.part<Asking>().open();
+  if (open == nullptr || open->question != *figure.question) s.tip(name, touch, tip);
   if (touch.hovered) s.list().rect(box, 6, {.fill = s.t().select});
 }
 

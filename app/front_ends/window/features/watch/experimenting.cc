@@ -7,6 +7,8 @@
 #include "app/checking/experiment/same_course.h"
 #include "app/explaining/why/needs.h"
 #include "app/front_ends/window/state/playback.h"
+#include "app/simulation/analysis/entries.h"
+#include "app/simulation/decisions/follow.h"
 #include "app/support/words/tr.h"
 
 namespace ui {
@@ -27,6 +29,33 @@ std::uint64_t same_request(const Replay& before, Replay& after, std::uint64_t re
     if (step != nullptr && step->given == sent->given) return id;
   }
   return 0;
+}
+
+// Returns where the other run has the entry of the same request, or nullopt if it has none. An
+// entry without a request keeps its place.
+std::optional<analysis::EntryId> same_entry(Replay& before, Replay& after, analysis::EntryId id) {
+  const sim::ClusterView view = before.session().view();
+  raft::EntryPtr entry;
+  for (const sim::NodeView& node : view.nodes) {
+    if (!entry || node.id == view.leader) {
+      const raft::EntryPtr there = analysis::entry_at(node, id.index);
+      if (there && (id.term.value == 0 || there->term == id.term)) entry = there;
+    }
+  }
+  std::uint64_t request = entry ? view.requests.size() : 0;
+  while (request > 0 && !decisions::is_entry_of(*entry, view.requests[request - 1])) --request;
+  if (request == 0) return id;
+  request = same_request(before, after, request);
+  const sim::ClusterView& other = after.session().view();
+  if (request == 0 || request > other.requests.size()) return std::nullopt;
+  for (const sim::NodeView& node : other.nodes) {
+    for (std::uint64_t index = node.last.value; index >= node.first.value && index > 0; --index) {
+      const raft::EntryPtr there = analysis::entry_at(node, {index});
+      if (there && decisions::is_entry_of(*there, other.requests[request - 1]))
+        return analysis::EntryId{there->index, there->term};
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -55,6 +84,11 @@ Result<why::Answer> answer_without(const session::Session& session, const sim::P
   if (question.request != 0) {
     question.request = same_request(*original, *changed, question.request);
     if (question.request == 0) return Error{Code::kNotFound, "the request is not sent"};
+  }
+  if (why::asks_for_missing_thing(question) && question.entry.index.value != 0) {
+    const auto entry = same_entry(*original, *changed, question.entry);
+    if (!entry) return Error{Code::kNotFound, "the entry is not appended"};
+    question.entry = *entry;
   }
   // An experiment keeps no facts, and an answer needs them.
   RAFT_TRY_ASSIGN(session::Session other,
