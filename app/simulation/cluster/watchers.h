@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "app/simulation/cluster/event_queue.h"
+#include "kv/server.h"
 #include "kv/watcher.h"
 #include "storage/sql_watcher.h"
 
