@@ -24,5 +24,9 @@ raftarium_test(raft_tests
 # Properties: a few files, since rapidcheck's headers take their time.
 if(TARGET rapidcheck)
   raftarium_test(raft_properties properties_test.cc random_cluster_test.cc LIBS raft raft_wire rapidcheck)
+  # rapidcheck uses std::aligned_storage, which C++23 deprecates. clang++ says so even in a system header.
+  if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+    target_compile_options(rapidcheck INTERFACE -Wno-deprecated-declarations)
+  endif()
 endif()
 quick(raft_tests raft_properties)
