@@ -194,12 +194,12 @@ class Explain(CliCase):
             self.assertEqual(result.exit, 7, lines)
             self.assertRegex(result.out + result.err, r"01-inside.md:\d+: .*" + words)
 
-    def test_a_snapshot_moves_stabled(self):
+    def test_a_snapshot_is_not_stabled_before_it_is_saved(self):
         lesson = os.path.join(ROOT, "lessons", "15-compaction-and-catch-up.md")
         event = self.account(lesson, "--hits", "snapshot")["hits"][-1]["event"]
         log = self.account(lesson, "--at", f"event:{event}")["log"]
         self.assertGreater(log["snapshot"], 0)
-        self.assertEqual(log["stabled"], log["snapshot"])
+        self.assertLess(log["stabled"], log["snapshot"])
 
     def test_bad_input_says_what_to_do(self):
         for options, words in ((("--at", "event:0"), "nothing has happened yet"), (("--at", "event:9999"), "past the end"),

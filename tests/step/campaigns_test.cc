@@ -72,8 +72,7 @@ Values state_of(const sim::NodeView& node) {
       {"vote", name(node.vote)},
       {"leader", name(node.leader)},
       {"last", std::to_string(node.last.value)},
-      {"stabled",
-       std::to_string(std::max(std::min(node.durable, node.last), node.snapshot_index).value)},
+      {"stabled", std::to_string(std::min(node.durable, node.last).value)},
       {"commit", std::to_string(node.commit.value)},
       {"applied", std::to_string(node.applied.value)},
       {"snapshot", std::to_string(node.snapshot_index.value)}};

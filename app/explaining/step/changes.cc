@@ -65,11 +65,9 @@ void compare_keys(const kv::Rows& before, const kv::Rows& after, std::vector<Cha
   }
 }
 
-// RaftLog moves this marker to a snapshot at once, before the snapshot is on the disk. A node whose
-// disk is lost still has its old `durable`.
+// A node whose disk is lost still has its old `durable`.
 raft::Index stabled_of(const sim::NodeView& node) {
-  const raft::Index stored = node.unknown.last ? node.durable : std::min(node.durable, node.last);
-  return std::max(stored, node.snapshot_index);
+  return node.unknown.last ? node.durable : std::min(node.durable, node.last);
 }
 
 LogState log_of(const sim::NodeView& node, const std::vector<Change>& changes) {
