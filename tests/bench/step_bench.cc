@@ -7,6 +7,7 @@
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/stops.h"
 #include "app/explaining/trace_run/trace_run.h"
+#include "app/simulation/decisions/follow.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/characters/json_writer.h"
 #include "tests/bench/cpu_time.h"
@@ -56,15 +57,16 @@ bool measure_trace(const session::Session& session) {
       json::Object{{"trace_read_cpu_us", read}, {"trace_stops_cpu_us", cpu_microseconds() - start}}
           .text()
           .c_str());
-  const auto go_to = [&](std::optional<std::size_t> line) {
-    if (line) trace->seek(*line);
-    return line && step::latest_line(*trace);
+  const auto go = [&](auto nearest) {
+    decisions::Reader reader = trace->decisions();
+    const decisions::Decision* found =
+        nearest(reader, trace->position(), decisions::Rank::kRoutine);
+    if (found != nullptr) trace->seek(found->id.event);
+    return found != nullptr && step::latest_line(*trace);
   };
   trace->seek(kLines - 1000);
-  return measure("back in a trace",
-                 [&] { return go_to(step::previous_change(*trace, trace->position())); }) &&
-         measure("forward in a trace",
-                 [&] { return go_to(step::next_change(*trace, trace->position())); });
+  return measure("back in a trace", [&] { return go(decisions::previous_decision); }) &&
+         measure("forward in a trace", [&] { return go(decisions::next_decision); });
 }
 
 }  // namespace

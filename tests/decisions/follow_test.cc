@@ -53,7 +53,7 @@ TEST(FollowEntry, AHealthyWriteTakesAtMostTwelveSteps) {
         run->view().term != term)
       return;
     Reader reader = run->decisions();
-    const auto steps = follow(reader, {Thread::Kind::kEntry, index}, run->view().requests);
+    const auto steps = follow(reader, {Thread::Kind::kEntry, index});
     ASSERT_TRUE(steps) << steps.error().message;
     std::string rules;
     for (const Merged& step : *steps) rules += rule_name(step.first.rule) + " ";

@@ -329,10 +329,6 @@ TEST(Sources, ALabsTraceSaysWhatItDoesNotReport) {
   EXPECT_EQ(told.input.sent.value().at.events, 4U);
   EXPECT_EQ(values_text(told.nodes.at(0).state), "term=1");
   EXPECT_EQ(account_at(trace, 8).input.title.english(), "line 9 of the file lab.jsonl");
-  EXPECT_EQ(next_change(trace, 5), 8U);
-  EXPECT_EQ(previous_change(trace, 8), 5U);
-  EXPECT_EQ(next_change_at(trace, 0, {2}), 3U);
-  EXPECT_FALSE(next_change_at(trace, 5, {1}) || next_change(trace, 8) || previous_change(trace, 1));
 }
 
 TEST(Sources, AStepBackInALongTraceShowsWhatPlayingShowed) {

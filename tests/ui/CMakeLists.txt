@@ -6,6 +6,7 @@ raftarium_test(ui_test_of_modes
   PRECOMPILED tests/ui/harness.h
   app_test.cc
   calm_watch_test.cc
+  following_test.cc
   quick_row_test.cc
   stage_test.cc
   stepping_test.cc

@@ -134,7 +134,8 @@ class RandomUser {
         action::kStepMode,     action::kNextStop,         action::kPreviousStop,
         action::kSetUpMode,    action::kWatchMode,        action::kStoryMode,
         action::kTickBack,     action::kNextLine,         action::kPreviousLine,
-        action::kNextDecision, action::kPreviousDecision};
+        action::kNextDecision, action::kPreviousDecision, action::kStepAhead,
+        action::kStepBack};
     std::vector<Action> enabled;
     const bool moves = rng_.below(2) == 0;
     for (const ActionInfo& row : action_table()) {

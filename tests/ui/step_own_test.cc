@@ -182,8 +182,7 @@ TEST_F(StepOwn, RandomClicksLeaveTheRunAsItIs) {
                                  "stop:append-refused",
                                  "tick_back",
                                  "line_back",
-                                 "view:Ring",
-                                 "view:Class",
+                                 "view.menu",
                                  "node:n2",
                                  "verdict",
                                  "mode:Step"};

@@ -28,6 +28,7 @@ void step_lost_write(Harness& h, std::uint64_t line) {
   h.app().perform(action::kStepMode);
   h.settle();
   ask_of_line(h, InScript::What::kGoToLine, line);
+  h.state().own<StepState>().tab = StepTab::kTick;
 }
 
 void press_in_step(Harness& h, int code, bool shift = false) {
@@ -79,8 +80,6 @@ TEST(StepTick, AnEventOpensAndTheTabKeepsItsTick) {
   EXPECT_EQ(last, "n1 stores entry 3, applies entry 3, and refuses the write of line 8");
   click_in_step(h, "tick.end");
   EXPECT_EQ(h.session().position(), tick.to);
-  press_in_step(h, key::kLeft);
-  EXPECT_EQ(h.state().own<StepState>().tab, StepTab::kEvent);
 }
 
 TEST(StepTick, ATickLeavesOutWhatRanBeforeTheKeyAndMergesEqualRows) {
@@ -98,6 +97,8 @@ TEST(StepTick, AClickOnANodeOpensItsPage) {
   for (const char* view : {"view:Ring", "view:Class"}) {
     press_in_step(h, key::kEscape);
     press_in_step(h, 'T');
+    click_in_step(h, "step.tab:Tick");
+    click_in_step(h, "view.menu");
     click_in_step(h, view);
     EXPECT_FALSE(h.has("node.fold:log"));
     click_in_step(h, "node:n2");

@@ -65,23 +65,6 @@ TEST(Step, StopsLeadToARefusalAndItsCode) {
   EXPECT_EQ(h.view().requests.size(), 0U);
 }
 
-TEST(Step, RightAndLeftSkipTheSameQuietEvents) {
-  Harness h(started(), 1440, 900);
-  step_example(h, "first-election");
-  go_to_event(h, 0);
-  std::vector<std::uint64_t> visited;
-  for (int i = 0; i < 12; ++i) {
-    h.key(key::kRight);
-    visited.push_back(h.session().position().events);
-    EXPECT_EQ(h.session().facts().back().event, visited.back());
-  }
-  EXPECT_GT(visited.front(), 20U) << "the timers run first";
-  for (visited.pop_back(); !visited.empty(); visited.pop_back()) {
-    h.key(key::kLeft);
-    EXPECT_EQ(h.session().position().events, visited.back());
-  }
-}
-
 TEST(Step, NextStopRunsOnAfterTheEndButOnlyToAHit) {
   Harness h(started(), 1440, 900);
   h.frame();

@@ -13,19 +13,6 @@
 namespace step {
 namespace {
 
-using sim::Fact;
-using sim::FactKind;
-
-// True if `test` holds for a fact of this event.
-template <class Test>
-bool any_fact(const session::Session& session, std::uint64_t event, const Test& test) {
-  const std::deque<Fact>& facts = session.facts();
-  for (auto fact = facts.rbegin(); fact != facts.rend() && fact->event >= event; ++fact) {
-    if (fact->event == event && test(*fact)) return true;
-  }
-  return false;
-}
-
 // The checks of a run do not find these. The session knows them once somebody has asked for them.
 std::vector<Hit> linearizability_hits(const session::Session& session) {
   std::vector<Hit> hits;
@@ -236,6 +223,19 @@ std::optional<Hit> HitFinder::after_end(const session::Session& session, const S
   return std::nullopt;
 }
 
+bool HitFinder::stays_quiet(const session::Session& session, sim::Duration span) const {
+  if (failed_ || !search_ || search_->world->position().events != session.tip().events)
+    return false;
+  const std::unique_ptr<session::World> world = search_->world->clone();
+  world->record_decisions(true);
+  while (world->position().at < session.tip().at + span) {
+    if (!may_play_next(session, world->cluster()) || !play_next(session, *world) ||
+        !world->decided()->decisions.empty())
+      return false;
+  }
+  return true;
+}
+
 const LineStop* nearest_line_stop(const Stops& stops, const sim::Position& from, bool ahead) {
   const LineStop* found = nullptr;
   for (const LineStop& stop : stops.lines) {
@@ -303,18 +303,6 @@ std::optional<words::Phrase> run_to_stop(session::Session& session, const Stops&
   if (line == nullptr) return std::nullopt;
   if (line->line == 0) return words::phrase("a line fails");
   return words::phrase("before line {1}", line->line);
-}
-
-bool changes_something(const session::Session& session, std::uint64_t event) {
-  return session.command_at(event) != nullptr || any_fact(session, event, [](const Fact& fact) {
-           return fact.kind != FactKind::kReceive || fact.message_type != "heartbeat-reply";
-         });
-}
-
-bool happens_at(const session::Session& session, raft::NodeId node) {
-  const std::uint64_t event = session.position().events;
-  return changes_something(session, event) &&
-         any_fact(session, event, [node](const Fact& fact) { return fact.node == node; });
 }
 
 }  // namespace step

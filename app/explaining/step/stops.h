@@ -73,6 +73,8 @@ class HitFinder {
   std::optional<Hit> next(const Stops& stops, std::uint64_t event) const;
   // Looks for a hit after the end of the branch, up to kLookedAhead later. REQUIRES: done().
   std::optional<Hit> after_end(const session::Session& session, const Stops& stops) const;
+  // True if it knows that nothing is decided for so long after the end of the branch.
+  bool stays_quiet(const session::Session& session, sim::Duration span) const;
   static constexpr sim::Duration kLookedAhead = sim::ticks(500);
 
  private:
@@ -100,18 +102,5 @@ const LineStop* nearest_line_stop(const Stops& stops, const sim::Position& from,
 // or else each call searches an own core's run from its start.
 std::optional<words::Phrase> run_to_stop(session::Session& session, const Stops& stops,
                                          sim::Instant at, HitFinder* finder = nullptr);
-
-// False for an event that only moves a timer or a disk on, and for a heartbeat's reply that has no
-// effect. `event` must not lie after the session's position.
-bool changes_something(const session::Session& session, std::uint64_t event);
-// True if the session's latest event has a fact at the node.
-bool happens_at(const session::Session& session, raft::NodeId node);
-
-// The same for a trace. These return the nearest such event after or before `event`, if there is
-// one.
-std::optional<std::size_t> next_change(const explain::TraceRun& trace, std::size_t event);
-std::optional<std::size_t> previous_change(const explain::TraceRun& trace, std::size_t event);
-std::optional<std::size_t> next_change_at(const explain::TraceRun& trace, std::size_t event,
-                                          raft::NodeId node);
 
 }  // namespace step

@@ -177,38 +177,8 @@ class TraceSearch {
   bool tells_commits_ = false;
 };
 
-// As in a simulated run, a step skips a heartbeat's reply that has no effect.
-bool is_change(const explain::TraceRun& trace, std::size_t line) {
-  const TraceRecord& record = trace.line(line);
-  if (record.type != "heartbeat-reply") return true;
-  if (record.known == FactKind::kSend) return false;
-  return record.known != FactKind::kReceive ||
-         (line < trace.lines() && trace.links(line + 1).input == line);
-}
-
 }  // namespace
 
 TraceHits hits_in(const explain::TraceRun& trace) { return TraceSearch(trace).search(); }
-
-std::optional<std::size_t> next_change(const explain::TraceRun& trace, std::size_t event) {
-  while (++event <= trace.lines()) {
-    if (is_change(trace, event)) return event;
-  }
-  return std::nullopt;
-}
-
-std::optional<std::size_t> previous_change(const explain::TraceRun& trace, std::size_t event) {
-  for (event = std::min(event, trace.lines() + 1); event > 1;) {
-    if (is_change(trace, --event)) return event;
-  }
-  return std::nullopt;
-}
-
-std::optional<std::size_t> next_change_at(const explain::TraceRun& trace, std::size_t event,
-                                          raft::NodeId node) {
-  std::optional<std::size_t> next = next_change(trace, event);
-  while (next && trace.line(*next).node != node) next = next_change(trace, *next);
-  return next;
-}
 
 }  // namespace step

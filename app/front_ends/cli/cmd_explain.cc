@@ -130,7 +130,7 @@ Result<Exit> explain_trace(const Arguments& arguments, const std::string& file,
   const words::ServerNumbers numbers(trace.first_server());
   if (const Status there = trace.go_to(target); !there) return usage_error(there.error().message);
   if (lists_decisions(arguments))
-    return list_decisions(arguments, trace.decisions(), trace.position(), nullptr);
+    return list_decisions(arguments, trace.decisions(), trace.position(), false);
   step::HitFinder finder;
   finder.follow(trace, [] { return true; });
   if (named) {
@@ -147,7 +147,7 @@ Result<Exit> explain_trace(const Arguments& arguments, const std::string& file,
 Result<Exit> explain_run(const Arguments& arguments, session::Session& session) {
   if (lists_decisions(arguments)) {
     const sim::ClusterView& view = session.view();
-    return list_decisions(arguments, session.decisions(), view.position.events, &view.requests);
+    return list_decisions(arguments, session.decisions(), view.position.events, true);
   }
   if (const auto stop = arguments.value("--hits"))
     return list_hits_of_run(arguments, session, *stop);

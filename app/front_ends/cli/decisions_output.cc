@@ -48,7 +48,7 @@ bool lists_decisions(const Arguments& arguments) {
 }
 
 Result<Exit> list_decisions(const Arguments& arguments, decisions::Reader reader, std::uint64_t end,
-                            const sim::Requests* requests) {
+                            bool has_requests) {
   reader.end_at(end);
   json::List all;
   const auto show = [&](const decisions::Merged& merged) {
@@ -57,13 +57,10 @@ Result<Exit> list_decisions(const Arguments& arguments, decisions::Reader reader
   if (const auto what = arguments.value("--follow")) {
     RAFT_TRY_ASSIGN(const decisions::Thread thread,
                     or_usage_error(decisions::parse_thread(*what), "--follow: "));
-    if (requests == nullptr && thread.kind == decisions::Thread::Kind::kRequest)
+    if (!has_requests && thread.kind == decisions::Thread::Kind::kRequest)
       return usage_error("--follow: a trace does not report requests; follow an entry instead");
-    const sim::Requests none;
-    RAFT_TRY_ASSIGN(
-        const std::vector<decisions::Merged> steps,
-        or_usage_error(decisions::follow(reader, thread, requests != nullptr ? *requests : none),
-                       "--follow: "));
+    RAFT_TRY_ASSIGN(const std::vector<decisions::Merged> steps,
+                    or_usage_error(decisions::follow(reader, thread), "--follow: "));
     for (const decisions::Merged& step : steps) show(step);
   } else {
     decisions::list_all(reader, show);

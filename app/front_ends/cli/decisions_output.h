@@ -9,9 +9,9 @@
 namespace cli {
 
 bool lists_decisions(const Arguments& arguments);
-// Lists those up to the event `end`. `requests` is null for a trace. Errors: --follow names nothing
+// Lists those up to the event `end`. A trace has no requests. Errors: --follow names nothing
 // that the run has.
 Result<Exit> list_decisions(const Arguments& arguments, decisions::Reader reader, std::uint64_t end,
-                            const sim::Requests* requests);
+                            bool has_requests);
 
 }  // namespace cli

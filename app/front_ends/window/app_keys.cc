@@ -72,9 +72,10 @@ void App::handle_keys() {
     if (welcomes && !row.control && row.code < key::kF1) continue;
     // While a menu is open, the arrow and page keys must not step or rewind the run.
     if (gui().menu_open && row.code >= key::kRight && row.code <= key::kEnd) continue;
-    const bool repeats = row.action == action::kOneEvent || row.action == action::kOneTick ||
-                         row.action == action::kEventBack || row.action == action::kTickBack ||
-                         row.scope == KeyScope::kInbox;
+    const bool repeats =
+        ((row.code == key::kRight || row.code == key::kLeft) && row.scope <= KeyScope::kStepping) ||
+        row.action == action::kOneTick || row.action == action::kTickBack ||
+        row.scope == KeyScope::kInbox;
     if (!key_pressed(row.code, repeats) || is_kept(row.code, row.control)) continue;
     const KeyScopes scopes{
         state().shown.has(Show::kStep),    state().selected.kind == scene::Target::Kind::kMessage,

@@ -60,6 +60,14 @@ struct TapeAwaited {
   std::string words;  // such as "c1 tries n3"
 };
 
+// Moments that belong together, such as the steps of an entry or the links of an answer. They get
+// the numbers from 1 on, in any order of time, and other marks give way to them.
+struct TapeNumbers {
+  std::string name{};  // such as "entry 4"; it may be empty
+  std::vector<sim::Instant> moments{};
+  std::size_t current = 0;  // the number that is lit; 0: none
+};
+
 // A branch other than the current one. It is drawn as a thin lane from its fork to its end.
 struct KeptBranch {
   std::string name;
@@ -86,6 +94,7 @@ struct TapeInput {
   std::vector<TapeEvent> stops;  // in Step: the hits of the chosen stops, and the line that fails
   std::optional<sim::Instant> tick_end{};  // in Step: the tick that ends here has a frame
   std::vector<TapeEvent> captions;
+  TapeNumbers numbers{};
   bool playhead = true;  // false if the caller draws its own
   sim::Instant start;    // at the left end
   sim::Duration least_span = sim::ticks(40);

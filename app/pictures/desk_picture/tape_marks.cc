@@ -1,6 +1,8 @@
 #include "app/pictures/desk_picture/tape_marks.h"
 
 #include <algorithm>
+#include <cmath>
+#include <string>
 #include <utility>
 
 #include "app/pictures/signs/signs.h"
@@ -53,14 +55,14 @@ TakenStretches draw_mark_words(const Pen& pen, const TapeInput& input,
   float taken = scale.x0 - kBeside;
   for (std::size_t i = 0; i < marks.size(); ++i) {
     const float x = marks[i].x;
-    const bool fails = marks[i].event->mark == TapeMark::kFailure;
+    const bool fails = marks[i].event != nullptr && marks[i].event->mark == TapeMark::kFailure;
     const Style style{
         .size = 13, .color = fails ? pen.t.danger : pen.t.ink2, .weight = fails ? 600 : 400};
     const float end = i + 1 < marks.size() ? marks[i + 1].x - kBeside - kApart : scale.x1;
     const float right = end - x - kBeside, left = x - kBeside - taken;
     taken = x + kBeside + kApart;
     stretches.emplace_back(x - kSignWidth / 2, x + kSignWidth / 2);
-    if (std::max(left, right) < kLeastRoom) continue;
+    if (marks[i].event == nullptr || std::max(left, right) < kLeastRoom) continue;
     const std::string text =
         shortened(pen.list.measure(), shared_mark_words(input, marks[i].event), kWidest, style);
     const float wide = pen.list.width(text, style);
@@ -129,6 +131,47 @@ void draw_write_marks(const Pen& pen, const TapeInput& input, const TapeScale& s
   }
 }
 
+constexpr float kNumberWidth = 2 * kNumberRadius + 2;
+
+bool is_left_of(const PlacedMark& one, const PlacedMark& other) { return one.x < other.x; }
+
+// Close numbers stand side by side. If the tape is too short for all, the earliest are left out.
+std::vector<PlacedMark> place_numbers(const TapeInput& input, const TapeScale& scale) {
+  std::vector<PlacedMark> placed;
+  for (const sim::Instant at : input.numbers.moments)
+    placed.push_back({nullptr, scale.x_of(at), scale.x_of(at), placed.size() + 1});
+  std::stable_sort(placed.begin(), placed.end(), is_left_of);
+  float edge = scale.x0 - kNumberWidth;
+  for (PlacedMark& mark : placed) edge = mark.x = std::max(mark.x, edge + kNumberWidth);
+  edge = scale.x1 + kNumberWidth;
+  for (auto mark = placed.rbegin(); mark != placed.rend(); ++mark)
+    edge = mark->x = std::min(mark->x, edge - kNumberWidth);
+  std::erase_if(placed, [&scale](const PlacedMark& mark) { return mark.x < scale.x0 - 1; });
+  return placed;
+}
+
+// Draws the numbers, with their name before them if it has room. Adds their places to `marks`.
+void draw_numbers(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
+                  std::vector<PlacedMark>& marks) {
+  std::vector<PlacedMark> numbers = place_numbers(input, scale);
+  if (numbers.empty()) return;
+  for (const PlacedMark& mark : numbers) {
+    pen.list.line({mark.x, y + 8}, {mark.moment, y + 13}, {.stroke = pen.t.ink3, .width = 1});
+    draw_number_sign(pen, {mark.x, y}, mark.number, input.numbers.current);
+  }
+  const Style style{.size = 13, .color = pen.t.ink2};
+  const float first = numbers.front().x,
+              from = first - kNumberRadius - 6 - pen.list.width(input.numbers.name, style);
+  if (from > scale.x0 && std::none_of(marks.begin(), marks.end(), [&](const PlacedMark& mark) {
+        return from - kSignWidth < mark.x && mark.x < first;
+      })) {
+    pen.list.text(from, y + 4.5F, input.numbers.name, style);
+    numbers.push_back({.x = from + kSignWidth / 2});
+  }
+  marks.insert(marks.end(), numbers.begin(), numbers.end());
+  std::stable_sort(marks.begin(), marks.end(), is_left_of);
+}
+
 }  // namespace
 
 std::vector<PlacedMark> place_marks(const TapeInput& input, const TapeScale& scale) {
@@ -152,7 +195,27 @@ std::vector<PlacedMark> place_marks(const TapeInput& input, const TapeScale& sca
       placed.back() = {event, moment, placed.back().x};  // it is never crowded out
     }
   }
+  for (const PlacedMark& number : place_numbers(input, scale)) {
+    std::erase_if(placed, [&number](const PlacedMark& mark) {
+      return std::abs(mark.x - number.x) < (kSignWidth + kNumberWidth) / 2;
+    });
+  }
   return placed;
+}
+
+void draw_number_sign(const Pen& pen, Point centre, std::size_t number, std::size_t current) {
+  const Theme& t = pen.t;
+  const bool is_ahead = number > current;
+  Paint paint{
+      .fill = is_ahead ? t.panel : t.select, .stroke = is_ahead ? t.control : t.ink2, .width = 1};
+  Style style{
+      .size = 12, .color = is_ahead ? t.ink2 : t.ink, .weight = 600, .anchor = Anchor::kMiddle};
+  if (number == current) {
+    paint = {.fill = t.accent};
+    style.color = t.on_accent;
+  }
+  pen.list.circle(centre.x, centre.y, kNumberRadius, paint);
+  pen.list.text(centre.x, centre.y + 4.3F, std::to_string(number), style);
 }
 
 void draw_tape_sign(const Pen& pen, float x, float y, TapeMark mark) {
@@ -207,14 +270,16 @@ void draw_tape_sign(const Pen& pen, float x, float y, TapeMark mark) {
 
 void draw_tape_marks(const Pen& pen, const TapeInput& input, const TapeScale& scale, float band) {
   const float y = band - (input.form == TapeForm::kFull ? 14.0F : 12.0F);
-  const std::vector<PlacedMark> marks = place_marks(input, scale);
+  std::vector<PlacedMark> marks = place_marks(input, scale);
   for (const PlacedMark& mark : marks) {
     pen.list.line({mark.x, y + 8}, {mark.moment, band}, {.stroke = pen.t.ink3, .width = 1});
     draw_tape_sign(pen, mark.x, y, mark.event->mark);
   }
+  draw_numbers(pen, input, scale, y, marks);
   const TakenStretches taken = draw_mark_words(pen, input, marks, scale, y + 4.5F);
   // Step's stops have nearly the same sign.
-  if (input.stops.empty()) draw_write_marks(pen, input, scale, y, taken);
+  if (input.stops.empty() && input.numbers.moments.empty())
+    draw_write_marks(pen, input, scale, y, taken);
 }
 
 }  // namespace scene

@@ -11,6 +11,7 @@ raftarium_library(decisions
   rules.cc
   seen.cc
   server_rules.cc
+  way.cc
   weight.cc
   words.cc
   world_rules.cc)

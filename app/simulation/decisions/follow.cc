@@ -40,6 +40,7 @@ class EntryTrack {
  public:
   EntryTrack(std::uint64_t index, raft::Term term) : index_(index), term_(term) {}
 
+  std::uint64_t index() const { return index_; }
   // Takes each decision in order. Returns true if it is about the entry.
   bool see(const Decision& decision) {
     const sim::Endpoint who = decision.who != sim::Endpoint{} ? decision.who : decision.letter.from;
@@ -78,14 +79,14 @@ class EntryTrack {
 
 // Returns the entries that leaders have appended, oldest first.
 template <class Fits>
-std::vector<raft::EntryPtr> appended_entries(Reader& reader, std::uint64_t index,
-                                             const Fits& fits) {
+std::vector<raft::EntryPtr> appended_entries(Reader& reader, Needs needs, const Fits& fits) {
   std::vector<raft::EntryPtr> found;
-  reader.each(kAllEvents, {.written = ValueKind::kLog, .index = index}, [&](const Decision& one) {
+  needs.written = ValueKind::kLog;
+  reader.each(kAllEvents, needs, [&](const Decision& one) {
     if (!one.write_of(ValueKind::kLog)) return;
     for (const raft::EntryPtr& entry : one.entries) {
       const auto is_it = [&](const raft::EntryPtr& known) { return *known == *entry; };
-      if (entry && fits(*entry) && std::none_of(found.begin(), found.end(), is_it))
+      if (entry && fits(one, *entry) && std::none_of(found.begin(), found.end(), is_it))
         found.push_back(entry);
     }
   });
@@ -93,9 +94,10 @@ std::vector<raft::EntryPtr> appended_entries(Reader& reader, std::uint64_t index
 }
 
 Result<std::vector<EntryTrack>> tracks_of_entry(Reader& reader, const Thread& thread) {
-  const auto all = appended_entries(reader, thread.number, [&](const raft::Entry& entry) {
-    return entry.index.value == thread.number;
-  });
+  const auto all = appended_entries(reader, {.index = thread.number},
+                                    [&](const Decision&, const raft::Entry& entry) {
+                                      return entry.index.value == thread.number;
+                                    });
   const auto has_term = [&](const raft::EntryPtr& entry) { return entry->term == thread.term; };
   if (all.empty()) {
     const Decision* last = reader.latest(
@@ -115,37 +117,30 @@ Result<std::vector<EntryTrack>> tracks_of_entry(Reader& reader, const Thread& th
       EntryTrack(thread.number, thread.term.value != 0 ? thread.term : all.back()->term)};
 }
 
-Result<std::vector<EntryTrack>> tracks_of_request(Reader& reader, std::uint64_t request,
-                                                  const sim::Requests& requests) {
-  if (request > requests.size()) {
-    return words::error_of(
-        Code::kNotFound,
-        phrase("there is no request r{1}; {2}", request,
-               requests.empty()       ? phrase("no client has sent one yet")
-               : requests.size() == 1 ? phrase("the only one is r1")
-                                      : phrase("the requests are r1 to r{1}", requests.size())));
-  }
+// A leader appends a request's entry in the event in which the request arrives.
+std::vector<EntryTrack> tracks_of_request(Reader& reader, std::uint64_t request) {
   std::vector<EntryTrack> tracks;
-  const sim::RequestView& asked = requests[static_cast<std::size_t>(request - 1)];
-  for (const raft::EntryPtr& entry : appended_entries(
-           reader, 0, [&asked](const raft::Entry& one) { return is_entry_of(one, asked); }))
+  const auto is_attempt = [request](const Decision& one, const raft::Entry&) {
+    return one.request == request;
+  };
+  for (const raft::EntryPtr& entry : appended_entries(reader, {.request = request}, is_attempt))
     tracks.emplace_back(entry->index.value, entry->term);
   return tracks;
 }
 
-bool is_of_election(const Decision& decision, raft::Term term) {
+// Returns the term of the election that the decision belongs to, or 0.
+std::uint64_t election_of(const Decision& decision) {
   using enum raft::MessageType;
   const MessageHead& head =
       decision.seen.message.from != raft::kNoNode ? decision.seen.message : decision.letter.head;
   if (head.type == kVote || head.type == kVoteReply || head.type == kPreVote ||
       head.type == kPreVoteReply)
-    return head.term == term;
+    return head.term.value;
   const Write *role = decision.write_of(ValueKind::kRole),
               *own = decision.write_of(ValueKind::kTerm);
-  if (role == nullptr || role->now == static_cast<std::uint64_t>(raft::Role::kFollower))
-    return false;
+  if (role == nullptr || role->now == static_cast<std::uint64_t>(raft::Role::kFollower)) return 0;
   const bool is_early = role->now == static_cast<std::uint64_t>(raft::Role::kPreCandidate);
-  return (own != nullptr ? own->now : decision.seen.term.value + is_early) == term.value;
+  return own != nullptr ? own->now : decision.seen.term.value + (is_early ? 1 : 0);
 }
 
 bool is_of_snapshot(const Decision& decision, raft::NodeId receiver) {
@@ -161,8 +156,17 @@ bool is_of_snapshot(const Decision& decision, raft::NodeId receiver) {
   return is_chunk || needs_one || takes_one || (sent != nullptr && decision.peer == receiver);
 }
 
-// Says that the run has no such election or snapshot, and names its latest one.
+// Says that the run has no such request, election or snapshot, and names its latest one.
 words::Phrase absence_of(Reader& reader, const Thread& thread) {
+  if (thread.kind == Thread::Kind::kRequest) {
+    const Decision* call =
+        reader.latest(after_event(reader.end()), {.written = ValueKind::kRequest},
+                      [](const Decision& one) { return one.rule == AnyRule(WorldRule::kCalls); });
+    return phrase("there is no request r{1}; {2}", thread.number,
+                  call == nullptr      ? phrase("no client has sent one yet")
+                  : call->request == 1 ? phrase("the only one is r1")
+                                       : phrase("the requests are r1 to r{1}", call->request));
+  }
   const ValueKind kind =
       thread.kind == Thread::Kind::kElection ? ValueKind::kRole : ValueKind::kSnapshot;
   const Decision* last =
@@ -184,6 +188,23 @@ words::Phrase absence_of(Reader& reader, const Thread& thread) {
   return last == nullptr
              ? none
              : phrase("{1}; the latest one was for n{2}", none, last->write_of(kind)->value.which);
+}
+
+std::optional<Thread> thread_of(const Decision& decision, const sim::ClusterView& view) {
+  using enum Thread::Kind;
+  const raft::NodeId receiver = leads(decision) ? decision.peer : decision.who.node;
+  if (receiver != raft::kNoNode && is_of_snapshot(decision, receiver))
+    return Thread{kSnapshot, receiver.value};
+  if (const std::uint64_t term = election_of(decision); term != 0) return Thread{kElection, term};
+  const Write* match = decision.write_of(ValueKind::kMatch);
+  const raft::Index index{match != nullptr ? match->now : decision.indexes.high};
+  const sim::NodeView* node = view.node(decision.who.node);
+  const bool is_start = decision.write_of(ValueKind::kRunning) != nullptr;
+  if (node != nullptr && !is_start && node->first <= index && index <= node->last) {
+    const raft::EntryPtr entry = node->log->entry(index);
+    return Thread{kEntry, index.value, entry ? entry->term : raft::Term{}};
+  }
+  return decision.request != 0 ? std::optional(Thread{kRequest, decision.request}) : std::nullopt;
 }
 
 }  // namespace
@@ -263,25 +284,74 @@ Result<Thread> parse_thread(std::string_view text) {
       text));
 }
 
-Result<std::vector<Merged>> follow(Reader& reader, const Thread& thread,
-                                   const sim::Requests& requests) {
-  using enum Thread::Kind;
-  std::vector<EntryTrack> tracks;
-  if (thread.kind == kEntry) {
-    RAFT_TRY_ASSIGN(tracks, tracks_of_entry(reader, thread));
-  } else if (thread.kind == kRequest) {
-    RAFT_TRY_ASSIGN(tracks, tracks_of_request(reader, thread.number, requests));
-  }
-  std::vector<Merged> steps;
-  reader.each(kAllEvents, {}, [&](const Decision& decision) {
-    bool belongs = (thread.kind == kRequest && decision.request == thread.number) ||
-                   (thread.kind == kElection && is_of_election(decision, {thread.number})) ||
-                   (thread.kind == kSnapshot && is_of_snapshot(decision, {thread.number}));
-    for (EntryTrack& track : tracks) belongs = track.see(decision) || belongs;
-    if (belongs) merge_into(steps, decision);
+words::Phrase name_of(const Thread& thread) {
+  if (thread.kind == Thread::Kind::kEntry) return phrase("entry {1}", thread.number);
+  if (thread.kind == Thread::Kind::kRequest) return phrase("request r{1}", thread.number);
+  return thread.kind == Thread::Kind::kElection ? phrase("the election") : phrase("the snapshot");
+}
+
+std::optional<Thread> thread_at(Reader& reader, std::uint64_t event, const sim::ClusterView& view) {
+  std::optional<Thread> found;
+  // An election or a snapshot says more than the entries that it brings.
+  reader.each(only(event), {}, [&](const Decision& decision) {
+    const std::optional<Thread> thread = thread_of(decision, view);
+    if (thread && (!found || thread->kind > std::max(found->kind, Thread::Kind::kRequest)))
+      found = thread;
   });
-  if (!steps.empty() || !tracks.empty()) return steps;
-  return words::error_of(Code::kNotFound, absence_of(reader, thread));
+  return found;
+}
+
+Result<std::vector<Decision>> decisions_of(Reader& reader, const Thread& thread) {
+  using enum ValueKind;
+  using Kind = Thread::Kind;
+  std::vector<Decision> all;
+  const auto take = [&](Span events, const Needs& needs, const Reader::Fits& fits) {
+    reader.each(events, needs, [&](const Decision& one) {
+      if (fits(one)) all.push_back(one);
+    });
+  };
+  std::vector<EntryTrack> tracks;
+  if (thread.kind == Kind::kEntry) {
+    RAFT_TRY_ASSIGN(tracks, tracks_of_entry(reader, thread));
+  } else if (thread.kind == Kind::kRequest) {
+    tracks = tracks_of_request(reader, thread.number);
+    take(kAllEvents, {.request = thread.number},
+         [&](const Decision& one) { return one.request == thread.number; });
+  } else if (thread.kind == Kind::kElection) {
+    take(
+        kAllEvents,
+        {.written = kinds(kRole, kTerm, kVote, kPreVote), .blocked = kinds(kRole, kVote, kMessage)},
+        [&](const Decision& one) { return election_of(one) == thread.number; });
+  } else {
+    // A snapshot may arrive in the segment after the one in which it is sent.
+    std::uint64_t from = 0;
+    while (const Decision* sent = reader.first(
+               {from, 0}, after_event(reader.end()), {.written = kSnapshot},
+               [](const Decision& one) { return one.write_of(kSnapshot) != nullptr; })) {
+      const std::uint64_t start = sent->id.event / kSegmentEvents * kSegmentEvents;
+      from = start + kSegmentEvents;
+      take({start, from + kSegmentEvents - 1}, {},
+           [&](const Decision& one) { return is_of_snapshot(one, {thread.number}); });
+    }
+  }
+  for (EntryTrack& track : tracks)
+    take(kAllEvents, {.index = track.index()},
+         [&track](const Decision& one) { return track.see(one); });
+  if (all.empty() && tracks.empty())
+    return words::error_of(Code::kNotFound, absence_of(reader, thread));
+  std::sort(all.begin(), all.end(),
+            [](const Decision& a, const Decision& b) { return a.id < b.id; });
+  all.erase(std::unique(all.begin(), all.end(),
+                        [](const Decision& a, const Decision& b) { return a.id == b.id; }),
+            all.end());
+  return all;
+}
+
+Result<std::vector<Merged>> follow(Reader& reader, const Thread& thread) {
+  RAFT_TRY_ASSIGN(const std::vector<Decision> all, decisions_of(reader, thread));
+  std::vector<Merged> steps;
+  for (const Decision& decision : all) merge_into(steps, decision);
+  return steps;
 }
 
 bool is_entry_of(const raft::Entry& entry, const sim::RequestView& request) {

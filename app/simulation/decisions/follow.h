@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -44,12 +45,16 @@ struct Thread {
   std::uint64_t number = 0;
   raft::Term term{};  // of an entry; 0: the last one that a leader has appended there
 };
+// Such as "entry 4" or "the election".
+words::Phrase name_of(const Thread& thread);
+// Returns the thread that an event's decisions are mainly about. `view` is that after the event.
+std::optional<Thread> thread_at(Reader& reader, std::uint64_t event, const sim::ClusterView& view);
 // Reads "4:2", "4", "r1", "election 3" or "snapshot n3". Errors: kInvalidArgument.
 Result<Thread> parse_thread(std::string_view text);
-// Returns the thread's decisions, in the order in which each first happens. `requests` are those of
-// the whole run. Errors: kNotFound, with what exists.
-Result<std::vector<Merged>> follow(Reader& reader, const Thread& thread,
-                                   const sim::Requests& requests);
+// Returns each decision of the thread, oldest first. Errors: kNotFound, with what exists.
+Result<std::vector<Decision>> decisions_of(Reader& reader, const Thread& thread);
+// The same, but merged by stage, in the order in which each first happens.
+Result<std::vector<Merged>> follow(Reader& reader, const Thread& thread);
 
 // True if the entry is an attempt of this request.
 bool is_entry_of(const raft::Entry& entry, const sim::RequestView& request);

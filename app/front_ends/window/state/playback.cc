@@ -253,6 +253,7 @@ void Playback::lay_tape() {
     tape.update(run().milestones(), now, futures.tip, futures.known);
   }
   tape.input.awaited.reset();
+  tape.input.numbers = {};
   // A class may be asked what comes next.
   if (plays_freely() && !session_.in_past() && !has_audience(state_) && !run().covers().any()) {
     // The short waits of a healthy cluster would only flicker.
@@ -289,16 +290,32 @@ void Playback::lay_tape() {
   }
 }
 
+decisions::Reader Playback::decisions() {
+  return trace_ ? trace_->trace()->decisions() : session_.decisions();
+}
+
+std::uint64_t Playback::event() {
+  return trace_ ? trace_->trace()->position() : session_.position().events;
+}
+
 void Playback::one_event() {
+  step_until([] { return true; });
+}
+
+bool Playback::step_until(const std::function<bool()>& arrived) {
   if (tick_end_) play_tick_on(kTickSeconds);
   halt();
   readings_.changes.remember(run().view());
-  if (const Status done = run().step(); !done) {
-    state_.notice = words::text_of(done.error());
-    return ask_for_program();
-  }
+  do {
+    if (const Status done = run().step(); !done) {
+      state_.notice = words::text_of(done.error());
+      ask_for_program();
+      return false;
+    }
+  } while (!arrived());
   readings_.changes.note(run().view());
   state_.stepped = run().view().position;
+  return true;
 }
 
 void Playback::one_tick() {
@@ -336,9 +353,7 @@ void Playback::play_tick_on(double seconds) {
 }
 
 void Playback::event_back() {
-  const auto lines = run().lines();
-  const std::uint64_t events = lines ? lines->now : run().view().position.events;
-  if (events > 0) return go_to(session::AtEvent{events - 1});
+  if (event() > 0) return go_to(session::AtEvent{event() - 1});
   state_.notice = tr("This is the beginning");
 }
 
@@ -351,15 +366,14 @@ void Playback::tick_back() {
 void Playback::go_to_decision(bool ahead) {
   constexpr std::uint64_t kMostTicks = 100;
   const auto nearest = [&](std::uint64_t event) -> std::optional<decisions::Decision> {
-    decisions::Reader reader = trace_ ? trace_->trace()->decisions() : session_.decisions();
+    decisions::Reader reader = decisions();
     const decisions::Decision* found =
         ahead ? decisions::next_decision(reader, event, decisions::Rank::kTurn)
               : decisions::previous_decision(reader, event, decisions::Rank::kTurn);
     return found != nullptr ? std::optional(*found) : std::nullopt;
   };
   halt();
-  std::optional<decisions::Decision> found =
-      nearest(trace_ ? trace_->trace()->position() : session_.position().events);
+  std::optional<decisions::Decision> found = nearest(event());
   if (found) {
     go_to(session::AtEvent{found->id.event});
     while (session_.seeking()) go_on_seeking();  // its end would clear the notice

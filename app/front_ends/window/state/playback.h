@@ -56,6 +56,9 @@ class Playback {
   SessionRun& own_run() { return own_run_; }
   Readings& readings() { return readings_; }
   RunScript& script() { return script_; }
+  // The record of the shown run, and the run's position in it.
+  decisions::Reader decisions();
+  std::uint64_t event();
   // Starts showing a new run: the session's run, or a trace. A lesson or puzzle closes.
   void begin();
   void begin(explain::TraceRun trace);
@@ -91,6 +94,8 @@ class Playback {
 
   // --- Steps. Errors appear as a notice.
   void one_event();
+  // Runs at least one event, and then more until `arrived`. Returns false if the run ends first.
+  bool step_until(const std::function<bool()>& arrived);
   void one_tick();
   // Plays one tick slowly enough to follow. A tick that is still playing is finished first.
   void play_tick();

@@ -3,6 +3,7 @@ target_sources(ui PRIVATE
   debug_dialog.cc
   debugging.cc
   feature.cc
+  following.cc
   requests.cc
   shown_tick.cc
   source_dialog.cc

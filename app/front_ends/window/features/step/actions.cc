@@ -89,6 +89,20 @@ std::string why_no_node_to_follow(Common& app) {
              : "";
 }
 
+template <bool ahead>
+void step_by_key(Common& app) {
+  Stepping& stepping = app.part<Stepping>();
+  ImGui::GetIO().KeyShift ? stepping.go_by_event(ahead) : stepping.go_by_decision(ahead);
+}
+
+void follow_or_stop(Common& app) {
+  Following& following = app.part<Following>();
+  if (following.stop()) return;
+  if (const auto thread = following.offer())
+    return show_error(app.state(), following.begin(*thread));
+  app.state().notice = tr("This event is about nothing to follow. Right-click an entry instead");
+}
+
 // Each row has two lines: first the key and the texts, then the effect and `why_off`.
 // clang-format off
 constexpr auto kStepActions = std::to_array<ActionInfo>({
@@ -102,6 +116,12 @@ constexpr auto kStepActions = std::to_array<ActionInfo>({
      OnWindow{.act = open_find_bar<true>, .why_off = [](Common& app) { return app.part<Scripting>().why_read_only(); }, .within = Show::kStep}, false, KeyScope::kStepping},
     {action::kStops, Menu::kSession, 200, "Stop when…", "U", 'U', false, "Choose the events at which stepping and playing stop", "From a list, or as predicates of the scenario language.",
      OnWindow{.act = ask_when_to_stop, .use = Use::kRun}},
+    {action::kStepAhead, Menu::kNone, 202, "Step forward", "Right", key::kRight, false, "In Step: to the next decision, or the next step of what you follow", "With Shift, it moves by one event.",
+     OnWindow{.act = step_by_key<true>, .use = Use::kRun, .within = Show::kStep, .needs_run = true}, false, KeyScope::kStepping},
+    {action::kStepBack, Menu::kNone, 204, "Step back", "Left", key::kLeft, false, "In Step: to the previous decision, or the previous step of what you follow", "With Shift, it moves by one event.",
+     OnWindow{.act = step_by_key<false>, .use = Use::kRun, .within = Show::kStep}, false, KeyScope::kStepping},
+    {action::kFollow, Menu::kNone, 206, "Follow, or stop following", "", 0, false, "In Step: follow the entry, request, election or snapshot of this event", "",
+     OnWindow{.act = follow_or_stop, .use = Use::kRun, .within = Show::kStep}},
     {action::kNextStop, Menu::kNone, 210, "Next stop", "F5", key::kF5, false, "In Step: run to the next stop, or to the line that fails", "With the built-in core, it looks up to 500 ticks past the end.",
      OnWindow{.act = [](Common& app) { app.part<Stepping>().go_to_stop(!ImGui::GetIO().KeyShift); }, .use = Use::kRun, .within = Show::kStep, .needs_run = true}, false, KeyScope::kStepping},
     {action::kPreviousStop, Menu::kNone, 220, "Previous stop", "", 0, false, "In Step: go to the last event that a stop has hit", "",
@@ -112,7 +132,7 @@ constexpr auto kStepActions = std::to_array<ActionInfo>({
      OnWindow{.act = [](Common& app) { app.part<Stepping>().go_by_line(!ImGui::GetIO().KeyShift); }, .use = Use::kRun, .within = Show::kStep, .needs_run = true}, false, KeyScope::kStepping},
     {action::kPreviousLine, Menu::kNone, 240, "Previous line", "", 0, false, "In Step: go back by one line of the scenario", "",
      OnWindow{.act = [](Common& app) { app.part<Stepping>().go_by_line(false); }, .use = Use::kRun, .within = Show::kStep}},
-    {action::kNextAtNode, Menu::kNone, 250, "Next event at this node", "", 0, false, "In Step: go to the next event at the chosen node", "If none is chosen, it is the node of this step.",
+    {action::kNextAtNode, Menu::kNone, 250, "Next decision at this node", "", 0, false, "In Step: go to the next decision at the chosen node", "If none is chosen, it is the node of this step.",
      OnWindow{.act = [](Common& app) { app.part<Stepping>().go_to_next_event_at_node(); }, .why_off = why_no_node_to_follow, .use = Use::kRun, .within = Show::kStep, .needs_run = true}},
     {action::kDebugEvent, Menu::kNone, 260, "Debug this event…", "", 0, false, "In Step: take this event of your own core or lab to a debugger", "Gives you the command, and starts nothing. For your own core, it writes the node's calls into a file.",
      OnWindow{.act = debug_shown_event, .why_off = why_nothing_to_debug, .use = Use::kRun, .within = Show::kStep}},

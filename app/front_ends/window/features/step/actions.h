@@ -11,6 +11,9 @@ namespace action {
 inline constexpr Action kNewScenario{"file.new_scenario"};
 inline constexpr Action kSaveScenario{"file.save_scenario"};
 inline constexpr Action kStops{"session.stops"};
+inline constexpr Action kStepAhead{"session.step"};
+inline constexpr Action kStepBack{"session.step_back"};
+inline constexpr Action kFollow{"session.follow"};
 inline constexpr Action kNextStop{"session.next_stop"};
 inline constexpr Action kPreviousStop{"session.previous_stop"};
 inline constexpr Action kToggleStop{"session.toggle_stop"};

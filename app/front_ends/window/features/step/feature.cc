@@ -39,12 +39,14 @@ class StepFeature final : public Feature, public StepInWatch {
         scripting_(app.session(), state_, app.playback(), app.files()),
         file_(state_, app.files(), scripting_),
         diagnosing_(app.session(), state_, scripting_, app.waiter()) {
-    app.offer(stepping_, scripting_, file_, diagnosing_, static_cast<StepInWatch&>(*this));
+    app.offer(stepping_, stepping_.following(), scripting_, file_, diagnosing_,
+              static_cast<StepInWatch&>(*this));
     stepping_.read_lines_from(scripting_);
     app.commands().write_into(scripting_);
     state_.signals.new_run.listen([this] {
       own_.stops.node = {};
       own_.pane_open = true;
+      stepping_.following().stop();
     });
     state_.signals.rerun.listen([this] {
       own_.event_of_tick.reset();
@@ -116,6 +118,7 @@ class StepFeature final : public Feature, public StepInWatch {
       return true;
     }
     if (depth == Depth::kWork) return stepping_.cancel();
+    if (depth == Depth::kView) return state_.shown.has(Show::kStep) && stepping_.following().stop();
     if (depth != Depth::kConsole || !scripting_.cancel()) return false;
     state_.notice.clear();
     return true;
@@ -134,8 +137,13 @@ class StepFeature final : public Feature, public StepInWatch {
       effect.on = [](const UiState& state) { return state.own<StepState>().pane_open; };
     }
     if (action == action::kOneEvent)
-      effect.act = [](Common& app) { app.part<Stepping>().forward(); };
-    if (action == action::kEventBack) effect.act = [](Common& app) { app.part<Stepping>().back(); };
+      effect.act = [](Common& app) { app.part<Stepping>().go_by_event(true); };
+    if (action == action::kEventBack)
+      effect.act = [](Common& app) { app.part<Stepping>().go_by_event(false); };
+    if (action == action::kNextDecision)
+      effect.act = [](Common& app) { app.part<Stepping>().go_by_decision(true); };
+    if (action == action::kPreviousDecision)
+      effect.act = [](Common& app) { app.part<Stepping>().go_by_decision(false); };
     if (action == action::kOneTick)
       effect.act = [](Common& app) { app.part<Stepping>().go_by_tick(true); };
     if (action == action::kTickBack)
@@ -147,14 +155,27 @@ class StepFeature final : public Feature, public StepInWatch {
   }
 
   bool shows_one_event() const override {
-    return state_.shown.has(Show::kStep) && own_.tab != StepTab::kResult &&
-           own_.tab != StepTab::kTick && own_.tab != StepTab::kNode;
+    const StepTab subject = stepping_.subject();
+    return state_.shown.has(Show::kStep) && subject != StepTab::kResult &&
+           subject != StepTab::kTick && subject != StepTab::kNode;
   }
   raft::NodeId node() const override { return stepping_.node(); }
   std::optional<scene::Told> told() const override { return stepping_.told(); }
   const step::TickAccount* tick_on_stage() const override { return stepping_.tick_on_stage(); }
   std::string next_at_node_label(const PanelContext& c) const override {
     return next_at_node_words(c);
+  }
+  void follow(const decisions::Thread& thread) override {
+    if (!may_show(state_, Show::kStep)) return;
+    const Status begun = stepping_.following().begin(thread);
+    begun ? begin_stepping(app_) : show_error(state_, begun);
+  }
+  std::uint64_t followed_index() const override {
+    return state_.shown.has(Show::kStep) ? app_.part<Following>().index() : 0;
+  }
+  scene::Box draw_following(PanelContext& c, Surface& s, const scene::Box& first,
+                            const scene::Box& second) const override {
+    return draw_following_head(c, s, first, second);
   }
   void draw_bar(PanelContext& c, Surface& s, float pad, float cy) const override {
     draw_step_bar(c, s, pad, cy);

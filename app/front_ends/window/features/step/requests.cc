@@ -5,6 +5,7 @@
 #include "app/front_ends/window/features/step/editor/script_pane.h"
 #include "app/front_ends/window/features/step/scenario/scenario_file.h"
 #include "app/front_ends/window/features/step/scenario/scripting.h"
+#include "app/front_ends/window/features/step/stepping.h"
 
 namespace ui {
 
@@ -34,6 +35,10 @@ void carry_out(const AnswerShiftedRequests& ask, Common& app) {
 
 void carry_out(const ChooseSource& ask, Common& app) {
   close_dialog_if(app.state(), choose_source(ask.folder, app.state()));
+}
+
+void carry_out(const GoToFollowed& ask, Common& app) {
+  app.part<Stepping>().go_to_event(ask.event);
 }
 
 void carry_out(const InScript& ask, Common& app) { app.part<Scripting>().carry_out(ask); }

@@ -25,11 +25,16 @@ struct AnswerShiftedRequests {
 struct ChooseSource {
   std::string folder;
 };
+// Goes to a step of what is followed.
+struct GoToFollowed {
+  std::uint64_t event = 0;
+};
 
 void carry_out(const AnswerChangedFile& ask, Common& app);
 void carry_out(const AnswerUnsavedText& ask, Common& app);
 void carry_out(const AnswerShiftedRequests& ask, Common& app);
 void carry_out(const ChooseSource& ask, Common& app);
+void carry_out(const GoToFollowed& ask, Common& app);
 void carry_out(const InScript& ask, Common& app);
 
 }  // namespace ui

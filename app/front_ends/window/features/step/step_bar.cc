@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cmath>
+#include <span>
 #include <string>
 
 #include "app/front_ends/window/features/step/actions.h"
@@ -20,73 +21,68 @@ struct StepPair {
   Action back, ahead;
   const char *back_name, *ahead_name;  // of their widgets
   const char *label, *short_label;
-  const char* key;  // null: that of the action
+  const char* keys;  // before those of the actions
 };
 constexpr std::array<StepPair, 4> kStepPairs = {{
     {action::kEventBack, action::kOneEvent, "event_back", "event", tr_later("Event"),
-     tr_later("Event"), "→"},
+     tr_later("Event"), "Shift+"},
     {action::kTickBack, action::kOneTick, "tick_back", "tick", tr_later("Tick"), tr_later("Tick"),
-     nullptr},
+     ""},
     {action::kPreviousLine, action::kNextLine, "line_back", "line", tr_later("Line"),
-     tr_later("Line"), nullptr},
+     tr_later("Line"), ""},
     {action::kPreviousStop, action::kNextStop, "quick.session.previous_stop",
-     "quick.session.next_stop", tr_later("Next stop"), tr_later("Stops"), nullptr},
+     "quick.session.next_stop", tr_later("Next stop"), tr_later("Stops"), ""},
 }};
 
-// A phone has no room for the arrows at the right.
-struct StepPairLook {
-  bool tight = false, keys = false;
+// Draws Next decision with its way back. Returns its right edge.
+float draw_decision_pair(PanelContext& c, Surface& s, float x, float cy, bool tight) {
+  const scene::Box back{x, cy - 15, tight ? 24.0F : 32.0F, 30};
+  draw_bar_frame(s, back);
+  if (bar_part(s, "decision_back", back, {.tip = bar_tip(action::kStepBack)}))
+    c.out.emplace_back(action::kStepBack);
+  draw_bar_arrow(s, {back.x + back.w / 2, cy}, BarArrow::kLeft);
+  const std::string label = tr(tight ? "Decision" : "Next decision"), key = tight ? "" : "→";
+  const scene::Box ahead{back.right() + 4, back.y,
+                         std::round(button_width(s, label, key)) - (tight ? 14.0F : 4.0F), 30};
+  if (button(s, "decision", ahead,
+             {.label = label,
+              .key = key,
+              .kind = ButtonKind::kPrimary,
+              .tip = bar_tip(action::kStepAhead)}))
+    c.out.emplace_back(action::kStepAhead);
+  return ahead.right();
+}
 
-  float back() const { return tight ? 22 : 26; }
-  float padding() const { return tight ? 5 : 9; }
-  float gap() const { return tight ? 3 : 6; }
-  std::string label(const StepPair& pair) const {
+// Draws Event, Tick, Line and Next stop, each between its arrows. A phone has no room for the
+// arrows at the right, and may have none for Event. Returns their right edge.
+float draw_step_pairs(PanelContext& c, Surface& s, const scene::Box& room, bool tight) {
+  const float arrow = tight ? 14 : 20, gap = tight ? 2 : 6, cy = room.y + room.h / 2;
+  const auto label = [tight](const StepPair& pair) {
     return tr(tight ? pair.short_label : pair.label);
-  }
-  static std::string key(const StepPair& pair) {
-    return pair.key != nullptr ? pair.key : key_of(info(pair.ahead));
-  }
-  float ahead(Surface& s, const StepPair& pair) const {
-    const float cap = keys ? keycap_width(s, key(pair)) + 5 : 0;
-    return std::round(bar_label_width(s, label(pair)) + cap + 2 * padding() +
-                      (tight ? 0.0F : 13.0F));
-  }
-  float width(Surface& s) const {
-    float sum = -gap();
-    for (const StepPair& pair : kStepPairs) sum += back() + ahead(s, pair) + gap();
-    return sum;
-  }
-};
-
-// Draws Event, Tick, Line and Next stop, each with its way back. Returns their right edge.
-float draw_step_pairs(PanelContext& c, Surface& s, const scene::Box& room) {
-  constexpr float kKeysFrom = 1420;
-  const scene::Theme& t = s.t();
-  const StepPairLook look{StepPairLook{}.width(s) > room.w, c.layout.w >= kKeysFrom};
-  const float cy = room.y + room.h / 2;
-  float x = std::round(room.x);
-  for (const StepPair& pair : kStepPairs) {
-    const scene::Box back{x, room.y, look.back(), room.h},
-        ahead{back.right(), room.y, look.ahead(s, pair), room.h},
-        whole{x, room.y, back.w + ahead.w, room.h};
-    const bool lit =
-        pair.ahead == action::kOneTick && c.part<Stepping>().tick_on_stage() != nullptr;
-    draw_bar_frame(s, whole);
-    if (lit) s.list().rect(whole, 6, {.fill = t.select, .stroke = t.accent, .width = t.line});
-    if (bar_part(s, pair.back_name, back, {.tip = bar_tip(pair.back)}))
-      c.out.emplace_back(pair.back);
-    if (bar_part(s, pair.ahead_name, ahead, {.tip = bar_tip(pair.ahead)}))
-      c.out.emplace_back(pair.ahead);
-    s.list().line({ahead.x, ahead.y}, {ahead.x, ahead.bottom()},
-                  {.stroke = t.control.faded(0.45F), .width = 1});
+  };
+  const auto width = [&](const StepPair& pair) {
+    return std::round(bar_label_width(s, label(pair))) + (tight ? 3 : arrow);
+  };
+  float x = std::round(room.x), needed = 0;
+  for (const StepPair& pair : kStepPairs) needed += arrow + width(pair) + gap;
+  for (const StepPair& pair : std::span(kStepPairs).subspan(needed > room.w ? 1 : 0)) {
+    const scene::Box back{x, room.y, arrow, room.h},
+        ahead{back.right(), room.y, width(pair), room.h};
+    for (const bool forward : {false, true}) {
+      const Action action = forward ? pair.ahead : pair.back;
+      Tip tip = bar_tip(action);
+      if (*pair.keys != '\0')
+        tip = {tr(info(action).what) + " [" + pair.keys + key_of(info(action)) + "]"};
+      if (bar_part(s, forward ? pair.ahead_name : pair.back_name, forward ? ahead : back,
+                   {.tip = tip}))
+        c.out.emplace_back(action);
+    }
     draw_bar_arrow(s, {back.x + back.w / 2, cy}, BarArrow::kLeft);
-    const float end = s.list().text(ahead.x + look.padding(), cy + 5, look.label(pair),
-                                    {.size = 14, .color = t.ink});
-    if (look.keys) keycap(s, end + 5, cy, StepPairLook::key(pair), t.ink2);
-    if (!look.tight) draw_bar_arrow(s, {ahead.right() - 12, cy}, BarArrow::kRight);
-    x = whole.right() + look.gap();
+    s.list().text(ahead.x + 1, cy + 5, label(pair), {.size = 14, .color = s.t().ink2});
+    if (!tight) draw_bar_arrow(s, {ahead.right() - 9, cy}, BarArrow::kRight);
+    x = ahead.right() + gap;
   }
-  return x - look.gap();
+  return x - gap;
 }
 
 // Says where an action would insert its line. Empty if the text cannot be edited.
@@ -123,7 +119,7 @@ float draw_step_place(const PanelContext& c, Surface& s, const scene::Box& room)
 }  // namespace
 
 void draw_step_bar(PanelContext& c, Surface& s, float pad, float cy) {
-  constexpr float kSpeedFrom = 640, kConsole = 280, kConsoleFrom = 1880;
+  constexpr float kRoomyFrom = 680, kSpeedFrom = 1420, kConsole = 280, kConsoleFrom = 1880;
   const auto rest = [&](float x) { return scene::Box{x, cy - 15, s.w() - pad - x, 30}; };
   // In a narrower window, the console takes the place of the actions while the user types.
   const bool has_console =
@@ -131,8 +127,11 @@ void draw_step_bar(PanelContext& c, Surface& s, float pad, float cy) {
   const bool has_actions = c.layout.quick_beside || c.layout.quick_above > 0;
   float x = draw_play(c, s, pad, cy).right() + 4;
   if (has_console && !has_actions) return draw_console(c, s, rest(x));
-  if (s.w() >= kSpeedFrom) x = draw_speed(c, s, x, cy) + 4;
-  x = draw_step_place(c, s, rest(draw_step_pairs(c, s, rest(x)) + 12)) + 8;
+  const bool tight = s.w() < kRoomyFrom;
+  x = draw_decision_pair(c, s, x + (tight ? 0.0F : 4.0F), cy, tight) + (tight ? 2.0F : 12.0F);
+  x = draw_step_place(c, s, rest(draw_step_pairs(c, s, rest(x), tight) + 16)) + 8;
+  if (s.w() >= kSpeedFrom || (!c.layout.quick_beside && rest(x).w > 120))
+    x = draw_speed(c, s, x, cy) + 8;
   if (!has_actions) return;
   scene::Box room = c.layout.quick_beside ? rest(x) : scene::Box{pad, 9, s.w() - 2 * pad, 30};
   if (const auto lines = c.run.lines()) return draw_line_slider(c, s, *lines, room.inset(8));
@@ -146,8 +145,8 @@ void draw_step_bar(PanelContext& c, Surface& s, float pad, float cy) {
 
 std::string next_at_node_words(const PanelContext& c) {
   const raft::NodeId node = c.part<Stepping>().node();
-  return node == raft::kNoNode ? tr("Next event at a node")
-                               : tr("Next event at {1}", words::node_label(node));
+  return node == raft::kNoNode ? tr("Next decision at a node")
+                               : tr("Next decision at {1}", words::node_label(node));
 }
 
 }  // namespace ui

@@ -14,8 +14,8 @@
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/scene/target.h"
+#include "app/simulation/scenario/predicate.h"
 #include "app/simulation/session/own_program.h"
-#include "app/simulation/teller/labels.h"
 
 namespace ui {
 
@@ -23,11 +23,9 @@ using words::tr;
 
 namespace {
 
-// The tab follows the kind of step, unless it stands for a pane that a small window lacks.
-void turn_to_step_tab(StepState& step, StepTab tab) {
-  step.event_of_tick.reset();
-  if (step.tab <= StepTab::kNode || step.tab == StepTab::kStops) step.tab = tab;
-}
+// A step looks this far for the next decision after the end of the run.
+constexpr std::uint64_t kMostEventsAhead = 5000;
+constexpr std::uint64_t kMostTicksAhead = 100;
 
 // Returns where the run of the text has failed, or null.
 const script::Verdict* failing_verdict(const Scripting& scripting) {
@@ -56,16 +54,18 @@ bool has_scenario_ended(const Scripting& scripting, const sim::Position& here) {
 }  // namespace
 
 Stepping::Stepping(session::Session& session, UiState& state, Playback& playback)
-    : session_(session), state_(state), playback_(playback), tick_(std::make_shared<ShownTick>()) {}
+    : session_(session),
+      state_(state),
+      playback_(playback),
+      following_(playback),
+      tick_(std::make_shared<ShownTick>()) {}
 
 bool Stepping::is_shown() const { return state_.shown.has(Show::kStep); }
 
 bool Stepping::is_traced() const { return playback_.run().trace() != nullptr; }
 
 Stepping::Basis Stepping::basis() const {
-  const auto lines = playback_.run().lines();
-  return {run_, session_.work(), lines ? lines->now : session_.position().events,
-          step::active_branch(session_)};
+  return {run_, session_.work(), playback_.event(), step::active_branch(session_)};
 }
 
 void Stepping::follow() {
@@ -95,6 +95,8 @@ void Stepping::follow() {
     if (arrival_->at == playback_.run().view().position) state_.notice = arrival_->notice;
     arrival_.reset();
   }
+  if (std::exchange(tab_, state_.own<StepState>().tab) != tab_) stepped_by_.reset();
+  if (is_shown()) following_.update();
   follow_account();
   follow_tick();
   follow_source();
@@ -102,21 +104,42 @@ void Stepping::follow() {
 
 const step::Stops& Stepping::stops() const { return playback_.own_run().stops; }
 
+StepTab Stepping::subject() const { return stepped_by_.value_or(state_.own<StepState>().tab); }
+
+bool Stepping::needs_tick() const {
+  return is_shown() &&
+         (state_.own<StepState>().tab == StepTab::kTick || subject() == StepTab::kTick);
+}
+
+// Only a failure turns the pane to another tab, and not away from one that stands for a pane which
+// a small window lacks.
+void Stepping::note_step(StepTab by) {
+  StepState& step = state_.own<StepState>();
+  step.event_of_tick.reset();
+  if (by == StepTab::kResult && (step.tab <= StepTab::kNode || step.tab == StepTab::kStops))
+    step.tab = by;
+  tab_ = step.tab;
+  stepped_by_ = by;
+}
+
 void Stepping::follow_tick() {
-  if (!is_shown() || state_.own<StepState>().tab != StepTab::kTick) return;
+  if (!needs_tick()) return;
   if (state_.playing) return tick_->drop(tr("Press Space to stop time, and see the latest tick."));
   tick_->follow(playback_.run(), state_.own<StepState>().event_of_tick,
                 {[this](std::uint64_t event) { return line_of_event(event); }});
 }
 
 const step::TickAccount* Stepping::tick() const {
-  return is_shown() && state_.own<StepState>().tab == StepTab::kTick ? tick_->account() : nullptr;
+  return needs_tick() ? tick_->account() : nullptr;
 }
 
 const std::string& Stepping::why_no_tick() const { return tick_->why_none(); }
 
 const step::TickAccount* Stepping::tick_on_stage() const {
-  return tick() != nullptr && tick()->to == playback_.run().view().position ? tick() : nullptr;
+  return subject() == StepTab::kTick && tick() != nullptr &&
+                 tick()->to == playback_.run().view().position
+             ? tick()
+             : nullptr;
 }
 
 std::size_t Stepping::line_of_event(std::uint64_t event) const {
@@ -268,6 +291,12 @@ void Stepping::mark_tape(scene::TapeInput& tape) const {
   tape.tick_end = tick() != nullptr ? std::optional(tick()->to.at) : std::nullopt;
   tape.stops = marks();
   if (!is_shown()) return;
+  // The numbers of an open question come first.
+  if (following_.thread() && tape.numbers.moments.empty()) {
+    tape.numbers = {decisions::name_of(*following_.thread()).text(), {}, following_.reached()};
+    for (const decisions::Way::Step& step : following_.way().steps)
+      tape.numbers.moments.push_back(step.at.at);
+  }
   for (const step::LineStop& stop : stops().lines) {
     if (stop.line == 0) continue;
     const bool is_named = std::any_of(tape.events.begin(), tape.events.end(),
@@ -287,46 +316,86 @@ void Stepping::mark_tape(scene::TapeInput& tape) const {
                    [](const auto& a, const auto& b) { return a.at < b.at; });
 }
 
-bool Stepping::step_until(const std::function<bool()>& arrived) {
-  constexpr int kMostEvents = 5000;
-  for (int i = 0; i < kMostEvents; ++i) {
-    const std::uint64_t before = session_.position().events;
-    playback_.one_event();
-    if (session_.position().events == before) return false;
-    if (arrived()) return true;
-  }
-  return false;
+// A few events are played and not jumped over, because a jump drops all that the panels have read.
+void Stepping::go_to_event(std::uint64_t event) {
+  note_step(StepTab::kEvent);
+  if (is_traced() || event <= playback_.event() || event > playback_.event() + kMostEventsAhead)
+    return playback_.go_to(session::AtEvent{event});
+  playback_.step_until([&] { return playback_.event() >= event; });
 }
 
-void Stepping::forward() {
-  turn_to_step_tab(state_.own<StepState>(), StepTab::kEvent);
-  if (is_traced()) {
-    const std::optional<std::size_t> next =
-        step::next_change(*playback_.run().trace(), traced_line());
-    return next ? playback_.go_to(session::AtEvent{*next}) : playback_.one_event();
+void Stepping::go_ahead(
+    const std::function<std::optional<std::uint64_t>(std::uint64_t)>& goal_after) {
+  const sim::Position from = session_.position();
+  std::optional<std::uint64_t> goal = goal_after(playback_.event());
+  if (goal) return go_to_event(*goal);
+  const std::string none = tr("No further step comes in the next {1} ticks", kMostTicksAhead);
+  const sim::Duration span = sim::ticks(kMostTicksAhead);
+  // Running on in vain would only squeeze the tape.
+  if (is_traced() ||
+      (session_.holds({scenario::Converged{}}) && hits_.stays_quiet(session_, span))) {
+    state_.playing = false;
+    state_.notice = is_traced() ? tr("No later decision") : none;
+    return;
   }
-  step_until([this] { return step::changes_something(session_, session_.position().events); });
+  const sim::Position end = session_.tip();
+  if (session_.in_past()) playback_.run_to_event(0);
+  const bool has_run = playback_.step_until([&] {
+    goal = goal_after(playback_.event() - 1);
+    return goal || session_.position().at > end.at + span ||
+           playback_.event() > end.events + kMostEventsAhead;
+  });
+  if (goal) return;
+  const std::string why = has_run ? none : state_.notice;
+  if (session_.position() != from) playback_.go_to(session::AtPosition{from});
+  arrival_ = {from, why};
 }
 
-void Stepping::back() {
-  turn_to_step_tab(state_.own<StepState>(), StepTab::kEvent);
-  if (is_traced()) {
-    const auto previous = step::previous_change(*playback_.run().trace(), traced_line());
-    return playback_.go_to(session::AtEvent{previous.value_or(0)});
-  }
-  std::uint64_t event = session_.position().events;
-  if (event == 0) return playback_.event_back();
-  const std::deque<sim::Fact>& facts = session_.facts();
-  // Nothing is known about the events before the oldest fact.
-  const std::uint64_t oldest = facts.empty() ? 0 : facts.front().event;
-  do {
-    --event;
-  } while (event > oldest && !step::changes_something(session_, event));
-  playback_.go_to(session::AtEvent{event});
+void Stepping::go_to_decision(const decisions::Reader::Fits& fits) {
+  go_ahead([&](std::uint64_t event) -> std::optional<std::uint64_t> {
+    decisions::Reader reader = playback_.decisions();
+    const decisions::Decision* next =
+        reader.first(decisions::after_event(event), decisions::after_event(reader.end()),
+                     {.rank = decisions::Rank::kRoutine}, fits);
+    return next != nullptr ? std::optional(next->id.event) : std::nullopt;
+  });
+}
+
+void Stepping::go_along_way(bool ahead) {
+  const auto nearest = [&](std::uint64_t event) {
+    following_.update();
+    std::optional<std::uint64_t> found;
+    for (const decisions::Way::Step& step : following_.way().steps) {
+      if (ahead ? !found && step.at.events > event : step.at.events < event) found = step.at.events;
+    }
+    return found;
+  };
+  if (const auto event = nearest(playback_.event())) return go_to_event(*event);
+  if (ahead && !following_.way().has_ended) return go_ahead(nearest);
+  const std::string name = decisions::name_of(*following_.thread()).text();
+  state_.playing = false;
+  state_.notice = ahead ? tr("No later step of {1}. Esc stops following", name)
+                        : tr("No earlier step of {1}. Esc stops following", name);
+}
+
+void Stepping::go_by_decision(bool ahead) {
+  note_step(StepTab::kEvent);
+  if (!following_.way().steps.empty()) return go_along_way(ahead);
+  if (ahead) return go_to_decision([](const decisions::Decision&) { return true; });
+  decisions::Reader reader = playback_.decisions();
+  const decisions::Decision* previous =
+      decisions::previous_decision(reader, playback_.event(), decisions::Rank::kRoutine);
+  if (playback_.event() == 0) return playback_.event_back();
+  go_to_event(previous != nullptr ? previous->id.event : 0);
+}
+
+void Stepping::go_by_event(bool ahead) {
+  note_step(StepTab::kEvent);
+  ahead ? playback_.one_event() : playback_.event_back();
 }
 
 void Stepping::go_by_tick(bool ahead) {
-  turn_to_step_tab(state_.own<StepState>(), StepTab::kTick);
+  note_step(StepTab::kTick);
   const sim::Position here = playback_.run().view().position;
   if (ahead) {
     tick_->step_from(here);
@@ -359,7 +428,7 @@ void Stepping::go_by_line(bool ahead) {
   const script::Verdict* const failure = failing_verdict(*scripting_);
   StepTab tab = from.at == goal.at ? StepTab::kEvent : StepTab::kTick;
   if (failure != nullptr && failure->end == goal) tab = StepTab::kResult;
-  turn_to_step_tab(state_.own<StepState>(), tab);
+  note_step(tab);
   playback_.go_to(session::AtPosition{goal});
 }
 
@@ -378,11 +447,11 @@ void Stepping::go_to_stop(bool ahead) {
 void Stepping::go_to_line_stop(const step::LineStop& stop, bool starts_again) {
   const std::size_t failed = failed_line(*scripting_);
   if (failed != 0 && stop.at == failing_verdict(*scripting_)->end) {
-    turn_to_step_tab(state_.own<StepState>(), StepTab::kResult);
+    note_step(StepTab::kResult);
     arrival_ = {stop.at, tr("stopped: {1}", tr("line {1} fails", failed))};
     return scripting_->carry_out({InScript::What::kGoToLine, failed});
   }
-  turn_to_step_tab(state_.own<StepState>(), StepTab::kTick);
+  note_step(StepTab::kTick);
   // The user may just have deleted the line that fails.
   const std::string where = stop.line == 0 ? tr("a line fails") : tr("before line {1}", stop.line);
   arrival_ = {stop.at, starts_again
@@ -419,7 +488,7 @@ void Stepping::finish_going_to_stop() {
     return go_to_line_stop(*line, starts_again);
   }
   if (hit) {
-    turn_to_step_tab(state_.own<StepState>(), StepTab::kEvent);
+    note_step(StepTab::kEvent);
     return playback_.go_to(session::AtEvent{hit->at.events});
   }
   if (ahead && is_foreign() && !is_traced()) {
@@ -432,7 +501,7 @@ void Stepping::finish_going_to_stop() {
     state_.notice = ahead ? tr("No later stop was found") : tr("No earlier stop");
     return;
   }
-  turn_to_step_tab(state_.own<StepState>(), StepTab::kEvent);
+  note_step(StepTab::kEvent);
   playback_.run_to_event(hit->at.events);
 }
 
@@ -442,17 +511,8 @@ raft::NodeId Stepping::node() const {
 }
 
 void Stepping::go_to_next_event_at_node() {
-  turn_to_step_tab(state_.own<StepState>(), StepTab::kEvent);
-  const raft::NodeId at = node();
-  if (is_traced()) {
-    const auto next = step::next_change_at(*playback_.run().trace(), traced_line(), at);
-    if (next) return playback_.go_to(session::AtEvent{*next});
-  } else {
-    const sim::Position from = session_.position();
-    if (step_until([&] { return step::happens_at(session_, at); })) return;
-    playback_.go_to(session::AtPosition{from});
-  }
-  state_.notice = tr("Nothing happens at {1} soon", words::node_label(at));
+  note_step(StepTab::kEvent);
+  go_to_decision([at = node()](const decisions::Decision& one) { return one.who.node == at; });
 }
 
 bool Stepping::cancel() {

@@ -1,6 +1,7 @@
 // The mode Step: the account of the latest event and tick, the steps, and the stops.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -9,6 +10,8 @@
 #include "app/explaining/step/account.h"
 #include "app/explaining/step/own_lines.h"
 #include "app/explaining/step/stops.h"
+#include "app/front_ends/window/features/step/following.h"
+#include "app/front_ends/window/features/step/step_state.h"
 #include "app/pictures/desk_picture/tape.h"
 #include "app/pictures/scene/target.h"
 
@@ -36,9 +39,10 @@ class Stepping {
   void follow();
   bool busy() const;
 
-  // Both skip the events that change nothing.
-  void forward();
-  void back();
+  // Goes to the nearest event that holds a decision, or to the nearest step of what is followed.
+  void go_by_decision(bool ahead);
+  void go_by_event(bool ahead);
+  void go_to_event(std::uint64_t event);
   // Goes one whole tick, even past stops.
   void go_by_tick(bool ahead);
   void go_by_line(bool ahead);
@@ -48,6 +52,9 @@ class Stepping {
   // Returns the selected node, or else the node of the latest event. May be kNoNode.
   raft::NodeId node() const;
   void go_to_next_event_at_node();
+  Following& following() { return following_; }
+  // What the stage is about: the kind of the latest step, or else the tab that was chosen since.
+  StepTab subject() const;
 
   // Null while there is none; why_no_account() then says why.
   const step::Account* account() const { return account_ ? &*account_ : nullptr; }
@@ -88,9 +95,13 @@ class Stepping {
   std::size_t traced_line() const;
   void finish_going_to_stop();
   void go_to_line_stop(const step::LineStop& stop, bool starts_again);
-  // Steps on until `arrived` returns true. Returns false if the run ends first, or after many
-  // events.
-  bool step_until(const std::function<bool()>& arrived);
+  bool needs_tick() const;
+  void note_step(StepTab by);
+  // Goes to the event that `goal_after` names for the current one. If it names none, the run goes
+  // on after its end for a while.
+  void go_ahead(const std::function<std::optional<std::uint64_t>(std::uint64_t)>& goal_after);
+  void go_to_decision(const decisions::Reader::Fits& fits);
+  void go_along_way(bool ahead);
 
   // What the account and the lines were made from.
   struct Basis {
@@ -104,6 +115,9 @@ class Stepping {
   UiState& state_;
   Playback& playback_;
   Scripting* scripting_ = nullptr;
+  Following following_;
+  std::optional<StepTab> stepped_by_;
+  StepTab tab_ = StepTab::kEvent;  // of the last frame
   std::shared_ptr<ShownTick> tick_;
   std::uint64_t run_ = 0;  // Playback::runs() of the run that the copies below belong to
   step::Accountant accountant_;

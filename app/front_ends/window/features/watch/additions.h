@@ -2,12 +2,14 @@
 // as a part.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
 #include "app/explaining/step/tick.h"
 #include "app/front_ends/window/common/panels.h"
 #include "app/pictures/desk_picture/simple_logs.h"
+#include "app/simulation/decisions/follow.h"
 
 namespace ui {
 
@@ -25,6 +27,15 @@ class StepInWatch {
   virtual const step::TickAccount* tick_on_stage() const = 0;
   // The label of the action that goes to the next event at a node.
   virtual std::string next_at_node_label(const PanelContext& c) const = 0;
+
+  // Opens Step, where Right and Left then visit only the steps of this thread.
+  virtual void follow(const decisions::Thread& thread) = 0;
+  // The index of the entry that Step follows, or 0.
+  virtual std::uint64_t followed_index() const = 0;
+  // Draws the button to follow, or else what is followed, into the two rows of the stage's head.
+  // Returns the box that is left for the headline.
+  virtual scene::Box draw_following(PanelContext& c, Surface& s, const scene::Box& first,
+                                    const scene::Box& second) const = 0;
 
   // These replace Watch's bar and its tabs.
   virtual void draw_bar(PanelContext& c, Surface& s, float pad, float cy) const = 0;

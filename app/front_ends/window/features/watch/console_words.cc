@@ -7,6 +7,7 @@
 #include "app/front_ends/window/common/actions.h"
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/playback.h"
@@ -87,6 +88,19 @@ bool typed_ask(Common& app, const std::string& line, const LineWords& typed) {
   } else {
     app.state().console.error = words::sentence_of(asked.error()).text();
     app.state().console.offer = example;
+  }
+  return true;
+}
+
+bool typed_follow(Common& app, const LineWords& typed) {
+  if (typed[0] != "follow") return false;
+  const std::string what =
+      scenario::line_of_words(typed, typed.size() > 2 && typed[1] == "entry" ? 2 : 1);
+  if (const Result<decisions::Thread> thread = decisions::parse_thread(what)) {
+    app.part<StepInWatch>().follow(*thread);
+    app.state().console.echo = "follow " + what;
+  } else {
+    app.state().console.error = words::sentence_of(thread.error()).text();
   }
   return true;
 }
@@ -179,8 +193,8 @@ bool run_console_words(Common& app, const std::string& line) {
   plain.erase(plain.find_last_not_of("? \t") + 1);
   const LineWords typed = scenario::words_of_line(plain);
   return !typed.empty() &&
-         (typed_go_back(app, typed) || typed_ask(app, line, typed) || typed_help(app, typed) ||
-          typed_press(app, typed) || typed_show(app, typed));
+         (typed_go_back(app, typed) || typed_ask(app, line, typed) || typed_follow(app, typed) ||
+          typed_help(app, typed) || typed_press(app, typed) || typed_show(app, typed));
 }
 
 }  // namespace ui

@@ -3,6 +3,7 @@
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/common/scripted_run.h"
 #include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/searching.h"
 #include "app/front_ends/window/features/watch/violations.h"
@@ -43,6 +44,8 @@ void carry_out(const ChangeMark& ask, Common& app) {
     return close_dialog_if(app.state(), Error{Code::kUnavailable, app.why_off(action::kBookmark)});
   close_dialog_if(app.state(), app.playback().change_mark(ask.mark, ask.text, ask.to));
 }
+
+void carry_out(const Follow& ask, Common& app) { app.part<StepInWatch>().follow(ask.thread); }
 
 void carry_out(const CheckHistory& /*ask*/, Common& app) {
   check_history(app.session(), app.state());

@@ -7,6 +7,7 @@
 
 #include "app/explaining/why/chain.h"
 #include "app/front_ends/window/common/requests.h"
+#include "app/simulation/decisions/follow.h"
 #include "app/simulation/session/recording.h"
 
 namespace ui {
@@ -37,6 +38,9 @@ struct ChangeMark {
   std::optional<std::string> text{};
   std::optional<sim::Instant> to{};
 };
+struct Follow {
+  decisions::Thread thread;
+};
 struct CheckHistory {};
 struct CloseQuestion {};
 struct ShowWayOn {};
@@ -65,6 +69,7 @@ void carry_out(const EndComparison& ask, Common& app);
 void carry_out(const StopWhen& ask, Common& app);
 void carry_out(const ForgetStop& ask, Common& app);
 void carry_out(const ChangeMark& ask, Common& app);
+void carry_out(const Follow& ask, Common& app);
 void carry_out(const CheckHistory& ask, Common& app);
 void carry_out(const CloseQuestion& ask, Common& app);
 void carry_out(const ShowWayOn& ask, Common& app);

@@ -22,6 +22,11 @@ void open_menu_on(UiState& state, const scene::Target& target) {
   state.own<WatchState>().context_asked = true;
 }
 
+void open_menu_on_request(UiState& state, std::uint64_t request) {
+  open_menu_on(state, {});
+  state.own<WatchState>().menu_request = request;
+}
+
 void open_table(UiState& state, raft::NodeId node, const std::string& table) {
   state.selected = scene::Target::of_node(node);
   open_page(state, Page::kNode);

@@ -120,6 +120,7 @@ struct WatchState {
     raft::Term term;
   };
   std::optional<LogEntry> menu_entry;  // if set, the menu is about this entry
+  std::uint64_t menu_request = 0;      // a menu without a target is about this request
   std::string menu_predicate;          // if not empty, the menu only offers to expect this
 
   // --- The right pane
@@ -147,6 +148,7 @@ struct WatchState {
 
 // Selects the target, and opens its context menu at the mouse.
 void open_menu_on(UiState& state, const scene::Target& target);
+void open_menu_on_request(UiState& state, std::uint64_t request);
 // Selects the node, and shows all rows of this table of its database, such as "kv".
 void open_table(UiState& state, raft::NodeId node, const std::string& table);
 // False in lessons and puzzles, whose texts point at the ring and the logs.

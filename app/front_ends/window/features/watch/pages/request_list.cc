@@ -70,6 +70,7 @@ void draw_request(PanelContext& c, Column& row, const sim::RequestView& request)
   const Touch touch =
       row.item("answer:r" + std::to_string(request.id), {.chosen = chosen, .tip = tip},
                [&](Column& item) { draw_answer(c, item, request, answer); });
+  if (touch.right_clicked) open_menu_on_request(c.state, request.id);
   if (!touch.clicked) return;
   c.state.own<WatchState>().history.selected = chosen ? 0 : request.id;
   c.state.own<WatchState>().history.key = request.request.key;

@@ -64,13 +64,8 @@ presenting::MarkedMessage marked_message(const PanelContext& c) {
   return shows_one_event(c) ? presenting::message_of_step(c.stage) : presenting::MarkedMessage{};
 }
 
-void draw_step_stage(PanelContext& c, Surface& s, scene::Box box, float margin) {
+void draw_step_stage(PanelContext& c, Surface& s, scene::Box box, float /*margin*/) {
   if (!c.state.shown.has(Show::kStep)) return draw_free_play_stage(c, s, box);
-  constexpr float kHeadline = 34;
-  const scene::Box head = cut_top(box, kHeadline);
-  Column title(s, {margin, head.y}, std::max(1.0F, head.w - 2 * margin));
-  const scene::Style& style = c.layout.small ? title.type().subtitle : title.type().title;
-  title.line({piece::text(c.state.headliner.first_line(), style)});
   picture::Content content = presenting::step_content(
       c.stage, shows_one_event(c) ? c.part<StepInWatch>().node() : c.state.selected_node(),
       marked_message(c));

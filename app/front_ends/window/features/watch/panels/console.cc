@@ -244,6 +244,8 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
     options.flags |= ImGuiInputTextFlags_NoUndoRedo;
   const bool entered = input(s, "console", field, console.text, options);
   if (!wrong) console.offer.clear();
+  // The key / opens the console, and people also press it when the console is open already.
+  if (entered) console.text.erase(0, console.text.find_first_not_of('/'));
   if (entered) c.out.emplace_back(RunLines{{console.text}});
   // Keep the focus for the next line, except before a class, where the keys belong to the lecture.
   console.focus = entered && !c.state.shown.has(Show::kDemo) && !c.layout.notes;

@@ -25,7 +25,8 @@ struct Typed {
 
 // What choosing an entry does. A separator or a disabled entry holds monostate. A NodePage opens
 // that page of the node's menu.
-using Chosen = std::variant<std::monostate, sim::Command, NodePage, Typed, StopWhen, RunLines>;
+using Chosen =
+    std::variant<std::monostate, sim::Command, NodePage, Typed, StopWhen, RunLines, Follow>;
 struct Entry {
   MenuItem item;
   Chosen does;
@@ -172,6 +173,13 @@ void stop_entries(Builder& b, const WatchState::LogEntry& entry, const sim::Clus
       {scenario::IsCommitted{entry.index, entry.term}});
 }
 
+void follow_entry(Builder& b, const decisions::Thread& thread, const PanelContext& c) {
+  const std::string why_off = c.why_off(action::kStepMode);
+  const std::string label = tr("Follow {1}", decisions::name_of(thread).text());
+  b.entries.push_back(
+      {{"menu.follow", label, "", why_off.empty(), false, why_off, ""}, Follow{thread}});
+}
+
 void expect_entry(Builder& b, const std::string& label, const std::string& text,
                   const sim::ClusterView& view) {
   const auto predicate = scenario::parse_predicate(text);
@@ -202,6 +210,8 @@ void draw_context_menu(PanelContext& c) {
         expect_entry(b, tr("Expect this"), c.state.own<WatchState>().menu_predicate, c.view);
       } else if (const auto& entry = c.state.own<WatchState>().menu_entry) {
         title = tr("Entry {1}, term {2}", entry->index.value, entry->term.value);
+        follow_entry(b, {decisions::Thread::Kind::kEntry, entry->index.value, entry->term}, c);
+        b.separator();
         stop_entries(b, *entry, c.view);
       } else if (const sim::NodeView* node = c.view.node(target.node)) {
         title = words::node_label(node->id) + ", " + words::role_label(*node);
@@ -225,8 +235,11 @@ void draw_context_menu(PanelContext& c) {
       if (const sim::LinkView* link = link_between(c.view, target.from, target.to))
         link_entries(b, *link, c.view);
       break;
-    case scene::Target::Kind::kFact:
     case scene::Target::Kind::kNone:
+      if (const std::uint64_t request = c.state.own<WatchState>().menu_request; request != 0)
+        follow_entry(b, {decisions::Thread::Kind::kRequest, request}, c);
+      break;
+    case scene::Target::Kind::kFact:
       break;
   }
   if (b.entries.empty()) {
@@ -248,6 +261,8 @@ void draw_context_menu(PanelContext& c) {
     c.state.console.caret_to = typed->caret;
   } else if (const auto* stop = std::get_if<StopWhen>(&does)) {
     c.out.emplace_back(*stop);
+  } else if (const auto* follow = std::get_if<Follow>(&does)) {
+    c.out.emplace_back(*follow);
   } else if (const auto* lines = std::get_if<RunLines>(&does)) {
     c.state.playing = false;
     c.out.emplace_back(*lines);

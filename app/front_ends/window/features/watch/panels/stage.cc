@@ -160,6 +160,7 @@ void touch_clients(PanelContext& c, Surface& s, const picture::Marks& marks) {
         request == nullptr ? "stage.clients" : "client:c" + std::to_string(request->client);
     const Touch touch = s.touch(name, mark.box, true, false);
     if (!touch.hovered) continue;
+    if (touch.right_clicked && request != nullptr) open_menu_on_request(c.state, request->id);
     Tip tip = client_tip(c, request);
     const bool asks =
         request != nullptr && offer_question(c, touch, question_of_request(*request), tip);
@@ -281,6 +282,7 @@ void draw_stage(PanelContext& c) {
   const float x = small ? 12.0f : 24.0f;
   const float top = c.layout.class_stage ? 0 : draw_own_sentence(c, controls, x, 8);
   const scene::Box head = draw_stage_head(c, controls, top);
+  if (state.shown.has(Show::kStep)) draw_view_menu(c, controls, {s.w() - 17, head.bottom() + 9});
   const auto from = [&s](float y) { return scene::Box{0, y, s.w(), std::max(1.0F, s.h() - y)}; };
   if (c.layout.class_stage) {
     draw_step_stage(c, s, from(head.bottom() + length(Gap::kSmall)), x);

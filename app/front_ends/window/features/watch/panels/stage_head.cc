@@ -7,6 +7,8 @@
 #include "app/explaining/explain/checks.h"
 #include "app/front_ends/window/common/panels.h"
 #include "app/front_ends/window/features/watch/actions.h"
+#include "app/front_ends/window/features/watch/additions.h"
+#include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/requests.h"
@@ -124,7 +126,8 @@ void draw_mistakes(PanelContext& c, Surface& s, LabelPlaces& places) {
   std::string words = tr("mistake: {1}", raft::mistake_name(*on.begin()));
   if (on.size() > 1) words = tr("{1} mistakes are on", on.size());
   const scene::Style style{.size = 13, .color = t.danger, .weight = 500};
-  if (c.layout.small) words = on.size() > 1 ? tr("{1} mistakes", on.size()) : tr("mistake");
+  if (c.layout.small || places.right < 800)
+    words = on.size() > 1 ? tr("{1} mistakes", on.size()) : tr("mistake");
   const scene::Box box = places.take(s.list().width(words, style) + 46);
   const float top = box.y;
   const Touch touch = s.touch("mistakes", box, true, false);
@@ -230,48 +233,94 @@ float draw_pane_opener(PanelContext& c, Surface& s, const scene::Box& row) {
   return w + 8;
 }
 
+// The views that the stage offers. The class picture comes after those of `which`.
+struct ViewChoice {
+  explicit ViewChoice(const PanelContext& c) {
+    // The key B and the menu View lead to Both.
+    if (c.state.stage_view != StageView::kBoth) {
+      names.erase(names.begin() + 2);
+      which.erase(which.begin() + 2);
+    }
+    if (offers_class_view(c.state)) names.emplace_back(tr_later("Class"));
+    shown = static_cast<int>(c.layout.class_stage
+                                 ? std::ssize(which)
+                                 : std::find(which.begin(), which.end(), c.state.stage_view) -
+                                       which.begin());
+  }
+  void choose(UiState& state, int view) const {
+    if (view < 0 || view == shown) return;
+    if (view < std::ssize(which)) return show_view(state, which[static_cast<std::size_t>(view)]);
+    state.own<WatchState>().class_stage = true;
+  }
+
+  std::vector<std::string> names = {tr_later("Ring"), tr_later("Sequence"), tr_later("Both"),
+                                    tr_later("History")};
+  std::vector<StageView> which = {StageView::kRing, StageView::kSequence, StageView::kBoth,
+                                  StageView::kHistory};
+  int shown = 0;
+};
+
 // Draws the tabs at one end of `row`, and returns their width.
 float draw_view_tabs(PanelContext& c, Surface& s, const scene::Box& row, bool at_right) {
-  UiState& state = c.state;
-  std::vector<std::string> views = {tr_later("Ring"), tr_later("Sequence")};
-  std::vector<StageView> which = {StageView::kRing, StageView::kSequence};
-  // The key B and the menu View lead to Both.
-  if (state.stage_view == StageView::kBoth) {
-    views.emplace_back(tr_later("Both"));
-    which.push_back(StageView::kBoth);
-  }
-  views.emplace_back(tr_later("History"));
-  which.push_back(StageView::kHistory);
-  if (offers_class_view(state)) views.emplace_back(tr_later("Class"));
-  const auto at = static_cast<std::size_t>(
-      c.layout.class_stage
-          ? std::ssize(which)
-          : std::find(which.begin(), which.end(), state.stage_view) - which.begin());
-  const float w = segmented_width(s, views);
-  const auto view = static_cast<std::size_t>(segmented(
-      s, "view", at_right ? row.right() - w : row.x, row.y, views, static_cast<int>(at), row.h));
-  if (view != at && view < which.size()) show_view(state, which[view]);
-  if (view != at && view == which.size()) state.own<WatchState>().class_stage = true;
+  const ViewChoice views(c);
+  const float w = segmented_width(s, views.names);
+  views.choose(c.state, segmented(s, "view", at_right ? row.right() - w : row.x, row.y, views.names,
+                                  views.shown, row.h));
   return w;
 }
 
+// Step's head has two rows, and always the same height, so that the table below it never moves.
+scene::Box draw_head_of_step(PanelContext& c, Surface& s, float top) {
+  constexpr float kHeight = 78, kMargin = 17;
+  scene::Box first{kMargin, top + 10, s.w() - 2 * kMargin, 28};
+  LabelPlaces places{first.right(), first.bottom() + 6};
+  if (!c.layout.has_pane) first.w -= draw_pane_opener(c, s, first);
+  if (has_verdict_to_show(c)) draw_verdict(c, s, places, first.w / 3);
+  draw_mistakes(c, s, places);
+  draw_inbox_banner(c, s, places);
+  draw_past(c, s, places);
+  if (c.state.skipping) draw_skip_sign(c, s, {places.take(skip_sign_width(s)).x, places.y});
+  const scene::Box second{kMargin, places.y, std::max(1.0F, places.right - kMargin), 28};
+  const scene::Box text = c.part<StepInWatch>().draw_following(c, s, first, second);
+  // An upright phone has a caption instead.
+  if (!c.layout.has_caption) draw_stage_headline(c, s, text, second.w);
+  s.list().line({0, top + kHeight - 0.5F}, {s.w(), top + kHeight - 0.5F},
+                {.stroke = s.t().divider, .width = 1});
+  return {0, top, s.w(), kHeight};
+}
+
 }  // namespace
+
+void draw_view_menu(PanelContext& c, Surface& s, scene::Point top_right) {
+  constexpr const char* kMenu = "menu.stage_view";
+  const ViewChoice views(c);
+  std::vector<MenuItem> items;
+  for (const std::string& name : views.names)
+    items.push_back(
+        {.name = "view:" + name, .label = tr(name), .checked = std::ssize(items) == views.shown});
+  const std::string& label = items[static_cast<std::size_t>(views.shown)].label;
+  const float w = std::round(bar_label_width(s, label)) + 38;
+  const scene::Box box{top_right.x - w, top_right.y, w, 26};
+  draw_bar_frame(s, box);
+  if (bar_part(s, "view.menu", box, {.tip = {tr("Choose the picture")}})) ImGui::OpenPopup(kMenu);
+  s.list().text(box.x + 10, box.y + 18, label, {.size = 14, .color = s.t().ink});
+  draw_bar_arrow(s, {box.right() - 14, box.y + 13}, BarArrow::kDown);
+  if (ImGui::IsPopupOpen(kMenu))
+    views.choose(c.state, menu(c.gui, kMenu, s.at(box.x, box.bottom() + 2), "", items));
+}
 
 scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
   const bool small = c.layout.small;
   const bool over_ring = c.state.stage_view == StageView::kRing && !c.layout.class_stage;
   follow_headline(c);
-  // In Step the class picture has its own line for the headline. An upright phone has a caption.
+  if (c.state.shown.has(Show::kStep)) return draw_head_of_step(c, s, top);
+  // An upright phone has a caption.
   constexpr float kBesideFrom = 560, kLowestStage = 120, kWidestText = 596;
-  const bool steps = c.state.shown.has(Show::kStep);
-  const bool has_headline =
-      !(steps && c.layout.class_stage) && !c.layout.has_caption && s.h() - top >= kLowestStage;
-  // The sentences of Step's events are longer.
-  const bool beside = has_headline && s.w() >= kBesideFrom + (steps ? 240.0F : 0.0F);
+  const bool has_headline = !c.layout.has_caption && s.h() - top >= kLowestStage;
+  const bool beside = has_headline && s.w() >= kBesideFrom;
   const float margin = small && !beside ? 12 : 24;
   scene::Box row{margin, top + (small ? 8.0F : 18.0F), s.w() - 2 * margin, small ? 26.0F : 28.0F};
   if (beside) row.y = top + 14;
-  if (steps && !c.layout.has_pane) row.w -= draw_pane_opener(c, s, row);
   const float tabs = draw_view_tabs(c, s, row, beside);
   LabelPlaces places{row.right(), beside ? row.y + 30 : row.y,
                      (over_ring && beside) || (!beside && small)};
@@ -300,9 +349,7 @@ scene::Box draw_stage_head(PanelContext& c, Surface& s, float top) {
     draw_stage_headline(c, s, {row.x, row.bottom() + (small ? 4.0F : 8.0F), room, 60}, room);
     head.h += small ? 64.0F : 68.0F;
   }
-  if (c.state.skipping)
-    draw_skip_sign(c, s,
-                   steps && c.layout.class_stage ? scene::Point{margin, head.bottom() + 6} : sign);
+  if (c.state.skipping) draw_skip_sign(c, s, sign);
   return head;
 }
 

@@ -94,8 +94,7 @@ void draw_stage_headline(PanelContext& c, Surface& s, const scene::Box& box, flo
   const bool fails = headliner.headline().topic == explain::HeadlineTopic::kFailure;
   scene::Style title{.size = 22, .color = fails ? s.t().danger : s.t().ink, .weight = 600};
   for (const float size : {22.0F, 20.0F, 18.0F, 16.0F}) {
-    // Beside the editor, the headline stands right below the tabs.
-    title.size = c.layout.has_script && c.layout.small ? std::min(size, 18.0F) : size;
+    title.size = c.state.shown.has(Show::kStep) ? std::min(size, 20.0F) : size;
     if (s.list().width(first, title) <= box.w) break;
   }
   float y = box.y + 22;
@@ -116,7 +115,7 @@ void draw_stage_headline(PanelContext& c, Surface& s, const scene::Box& box, flo
   const std::vector<std::string> sentences = headliner.sentences();
   std::string whole;
   for (const std::string& one : sentences) whole += (whole.empty() ? "" : " ") + one;
-  scene::Style second{.size = 16, .color = s.t().ink2};
+  scene::Style second{.size = c.state.shown.has(Show::kStep) ? 15.0F : 16.0F, .color = s.t().ink2};
   const std::size_t most = y + 22 <= box.bottom() ? 2 : 1;
   std::vector<std::string> rows = headline_rows(s, sentences, whole, second_room, most, second);
   if (rows.size() > most) {
@@ -124,7 +123,7 @@ void draw_stage_headline(PanelContext& c, Surface& s, const scene::Box& box, flo
     y -= 6;
     rows = headline_rows(s, sentences, whole, second_room, 2, second);
   }
-  if (!whole.empty()) draw_rows(rows, second_room, second.size < 16 ? 16 : 22, second);
+  if (!whole.empty()) draw_rows(rows, second_room, second.size < 15 ? 16 : 22, second);
   if (is_cut) s.tip("headline", s.touch("headline", box, true, false), {first, whole, ""});
 }
 

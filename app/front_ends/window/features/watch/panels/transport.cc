@@ -293,7 +293,9 @@ scene::Box draw_play(PanelContext& c, Surface& s, float x, float cy) {
   const scene::Icon icon = c.state.playing ? scene::Icon::kPause : scene::Icon::kPlay;
   const scene::Box play{x, cy - 15, 44, 30};
   if (button(s, "play", play,
-             {.kind = ButtonKind::kPrimary, .icon = &icon, .tip = bar_tip(action::kPlayPause)}))
+             {.kind = c.state.shown.has(Show::kStep) ? ButtonKind::kPlain : ButtonKind::kPrimary,
+              .icon = &icon,
+              .tip = bar_tip(action::kPlayPause)}))
     c.out.emplace_back(action::kPlayPause);
   return play;
 }

@@ -19,7 +19,10 @@ namespace ui {
 void draw_stage(PanelContext& c);
 // Draws the headline, the tabs of the views and the verdict, from `top` down. Returns the box that
 // the picture keeps clear. It does not depend on the words, and may be as wide as the stage.
+// In Step it is a band of a fixed height, without the tabs.
 scene::Box draw_stage_head(PanelContext& c, Surface& s, float top);
+// The button that stands for those tabs in Step. It is 26 high.
+void draw_view_menu(PanelContext& c, Surface& s, scene::Point top_right);
 // A sentence about the user's own core, if there is one. Returns the height used.
 float draw_own_sentence(PanelContext& c, Surface& s, float x, float y);
 // Returns the first event at which the user's core differs from Raft's rules. Returns null if
