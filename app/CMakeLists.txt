@@ -5,7 +5,7 @@ set(folders
   checking/readers checking/interact checking/explore checking/experiment checking/fuzz checking/small_cases checking/core_check checking/drawn
   checking/file_kinds
   teaching/lesson teaching/progress teaching/puzzle teaching/exercises teaching/story teaching/story_cards teaching/own_lecture
-  pictures/scene pictures/signs pictures/desk_picture pictures/class_picture pictures/log_drawings
+  pictures/scene pictures/signs pictures/log_table pictures/desk_picture pictures/class_picture pictures/log_drawings
   explaining/explain explaining/trace_run explaining/node_page explaining/why explaining/step explaining/script
   presenting export
   classroom/room classroom/host classroom/wall classroom/network

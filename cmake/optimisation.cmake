@@ -75,7 +75,7 @@ optimise(cold COLD files own scenario interact small_cases core_check experiment
 optimise(cold COLD decisions/core_rules.cc decisions/server_rules.cc decisions/world_rules.cc decisions/rule_values.cc decisions/words.cc
   decisions/follow.cc)
 optimise(simulation HOT characters sim analysis check decisions session explore bench readers/plain_json.cc readers/trace_lines.cc)
-optimise(pictures WARM words teller readers scene signs desk_picture class_picture log_drawings explain trace_run node_page presenting exporter ui/widgets)
+optimise(pictures WARM words teller readers scene signs log_table desk_picture class_picture log_drawings explain trace_run node_page presenting exporter ui/widgets)
 optimise(window COLD ui ui_window wall)
 if(NOT RAFTARIUM_BUNDLES)
   # With the options of a group, these can use its precompiled header.

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "app/export/format.h"
+#include "app/pictures/scene/glyphs.h"
 #include "app/presenting/sequence_reading.h"
 #include "app/presenting/stage.h"
 

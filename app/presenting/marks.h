@@ -7,7 +7,8 @@
 #include <vector>
 
 #include "app/explaining/explain/repeated_entries.h"
-#include "app/pictures/desk_picture/simple_logs.h"
+#include "app/pictures/desk_picture/gone_entry.h"
+#include "app/simulation/cluster/view.h"
 
 namespace session {
 struct HistoryKnown;

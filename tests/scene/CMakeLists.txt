@@ -9,7 +9,8 @@ raftarium_test(scene_test
 
 raftarium_test(logs_test
   logs_test.cc
-  LIBS presenting claims class_flaws GTest::gmock)
+  step_table_test.cc
+  LIBS presenting claims fuzz class_flaws GTest::gmock)
 
 raftarium_test(sequence_test
   sequence_test.cc

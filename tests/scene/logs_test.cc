@@ -51,7 +51,7 @@ struct ShownRows {
     layout = presenting::draw_logs({list, dark_theme()}, view, marks, look);
   }
 
-  const SimpleRow& row(std::uint64_t node) const {
+  const picture::TableRow& row(std::uint64_t node) const {
     return *std::find_if(layout.rows.begin(), layout.rows.end(),
                          [node](const auto& one) { return one.node.value == node; });
   }
@@ -87,7 +87,7 @@ struct ShownRows {
 
   Parts parts;
   DisplayList list{flaws::real_fonts()};
-  SimpleLogsLayout layout;
+  picture::Table layout;
 };
 
 TEST(Cells, TellHowSafeAnEntryIs) {
@@ -154,10 +154,10 @@ TEST(Logs, ManyTermsCostNoMoreThanAFew) {
     Sample sample;
     const SampleLog big(1, all);
     hand_to_leader(sample, big, all.size());
-    const std::string newest = "|term " + std::to_string(all.back()) + "|";
+    const std::string newest = "|" + std::to_string(all.back()) + "|no-op|";
     EXPECT_THAT(ShownRows(sample.view).texts(2), HasSubstr(newest));
     const std::uint64_t reads = big.reads;
-    const std::string oldest = "|term " + std::to_string(all[40]) + "|";
+    const std::string oldest = "|" + std::to_string(all[40]) + "|no-op|";
     EXPECT_THAT(ShownRows(sample.view, {.box = kPanel, .first = 41}).texts(2), HasSubstr(oldest));
     return reads;
   };
@@ -194,8 +194,8 @@ TEST(Logs, PointAndColumnAreInverse) {
   const Sample sample;
   const ShownRows rows(sample.view);
   for (const picture::Column& column : rows.layout.columns.all) {
-    const SimpleHit hit =
-        hit_simple_logs(rows.layout, {column.x + column.w / 2, rows.row(3).y + 4});
+    const picture::TableHit hit =
+        picture::hit_table(rows.layout, {column.x + column.w / 2, rows.row(3).y + 4});
     EXPECT_EQ(hit.column, &column);
     EXPECT_EQ(hit.node, raft::NodeId{3});
   }
@@ -205,11 +205,11 @@ TEST(Logs, EachEntryCanBeScrolledToInAnyPanel) {
   const Sample sample;
   for (const Box panel : {Box{0, 0, 340, 370}, {0, 0, 340, 170}, {0, 0, 720, 170}, kPanel}) {
     for (std::uint64_t first = 1; first <= 20; ++first) {
-      const SimpleLogsLayout layout = ShownRows(sample.view, {.box = panel, .first = first}).layout;
+      const picture::Table layout = ShownRows(sample.view, {.box = panel, .first = first}).layout;
       EXPECT_LE(layout.scroll.first, first);
       EXPECT_GT(layout.scroll.first + layout.scroll.count, first);
       EXPECT_EQ(layout.columns.all.back().last, 20U);
-      EXPECT_LE(layout.columns.width(), layout.cards_end + 1);
+      EXPECT_LE(layout.columns.width(), layout.logs_end + 1);
     }
   }
 }
@@ -220,9 +220,9 @@ TEST(Logs, ShowEveryEntryOnceAndTheNewestAlone) {
     for (std::uint64_t i = 0; i < writes; ++i) text += "put k" + std::to_string(i % 9) + " 1\n";
     session::Session run = run_of(text + "until converged within 200\n");
     for (const float width : {340.0F, 900.0F, 1900.0F}) {
-      const SimpleLogsLayout layout = ShownRows(run, {.box = {0, 0, width, 200}}).layout;
+      const picture::Table layout = ShownRows(run, {.box = {0, 0, width, 200}}).layout;
       std::uint64_t next = 1;
-      float x = layout.cards;
+      float x = layout.logs;
       for (const picture::Column& column : layout.columns.all) {
         EXPECT_EQ(column.first, next);
         EXPECT_NEAR(column.x, x, 0.01F);
@@ -230,7 +230,7 @@ TEST(Logs, ShowEveryEntryOnceAndTheNewestAlone) {
         x += column.w + layout.columns.gap;
       }
       ASSERT_EQ(next, run.view().nodes[0].last.value + 1);
-      EXPECT_LE(layout.columns.width(), layout.cards_end) << writes << " writes";
+      EXPECT_LE(layout.columns.width(), layout.logs_end) << writes << " writes";
       EXPECT_FALSE(layout.columns.all.back().is_fold());
     }
   }
@@ -341,12 +341,12 @@ TEST(Logs, SayWhatWasWrittenAndExplainOnlyWhatIsThere) {
   session::Session run = run_of(cut);
   const ShownRows rows(run, look);
   EXPECT_THAT(rows.texts(1), HasSubstr("|n1|term 1|"));
-  EXPECT_THAT(rows.texts(1), HasSubstr("|term 1|1|x=1|1|x=mine|"));
-  EXPECT_THAT(rows.texts(2), HasSubstr("|term 1|1|x=1|term 2|2|x=new|"));
+  EXPECT_THAT(rows.texts(1), HasSubstr("|1|no-op|1|x=1|1|x=mine|"));
+  EXPECT_THAT(rows.texts(2), HasSubstr("|1|no-op|1|x=1|2|no-op|2|x=new|"));
   EXPECT_THAT(rows.texts(), HasSubstr("|committed: stays for ever|will be overwritten: another"));
   EXPECT_THAT(rows.texts(), Not(HasSubstr("a crash may take it")));
   EXPECT_THAT(rows.texts(), Not(HasSubstr("replaced by")));
-  EXPECT_EQ(rows.layout.partitions.size(), 1U);
+  EXPECT_EQ(rows.layout.groups.size(), 2U);
 
   run = run_of(cut + "heal\nuntil converged\n");
   const std::string whole = ShownRows(run, look).texts();

@@ -11,7 +11,7 @@ GROUPS = {
     "simulation": ("models", "own_core", "cluster", "analysis", "teller", "checks", "scenario", "decisions", "session"),
     "checking": ("readers", "interact", "explore", "experiment", "fuzz", "small_cases", "core_check", "drawn", "file_kinds"),
     "teaching": ("lesson", "progress", "puzzle", "exercises", "story", "story_cards", "own_lecture"),
-    "pictures": ("scene", "signs", "desk_picture", "class_picture", "log_drawings"),
+    "pictures": ("scene", "signs", "log_table", "desk_picture", "class_picture", "log_drawings"),
     "explaining": ("explain", "trace_run", "node_page", "why", "step", "script"),
     "classroom": ("room", "host", "wall", "network"),
     "front_ends": ("window", "pages", "desk", "bench", "cli", "web", "node"),
@@ -26,7 +26,7 @@ TELLER = (*CLUSTER, "analysis", "words", "teller")
 SIMULATION = (*TELLER, "files", "checks", "scenario", "decisions", "session")
 SESSION = (*SIMULATION, "readers", "experiment")
 EXPLAIN = (*SESSION, "explain", "trace_run", "node_page")
-DESK_PICTURE = ("scene", "signs", "desk_picture")
+DESK_PICTURE = ("scene", "signs", "log_table", "desk_picture")
 PRESENTING = (*EXPLAIN, "drawn", "lesson", *DESK_PICTURE, "class_picture", "log_drawings", "why", "step", "exercises", "story", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
 WINDOW = (*HOST, "core_check", "explore", "script", "progress", "puzzle", "wall", "network", "file_kinds", "story_cards", "own_lecture", "window")
@@ -64,7 +64,8 @@ SEES = {
     "scene": TELLER,
     "signs": (*TELLER, "scene"),
     "desk_picture": (*TELLER, "scene", "signs"),
-    "class_picture": (*TELLER, "scene", "signs"),
+    "log_table": (*TELLER, "scene", "signs"),
+    "class_picture": (*TELLER, "scene", "signs", "log_table"),
     # It makes the inputs of pictures, such as the marks on the tape.
     "explain": (*SESSION, *DESK_PICTURE),
     "trace_run": (*SESSION, "explain"),
@@ -141,7 +142,7 @@ LIBRARIES = [
 ]
 
 # A front end that filled these itself could forget a mark.
-SCENE_INPUT = re.compile(r"\bscene::(Logs|SimpleLogs)Input\b(?!::)")
+SCENE_INPUT = re.compile(r"\bpicture::DeskPanel\b(?!::)")
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 

@@ -263,8 +263,8 @@ class Layers(TreeTest):
                 self.assert_bad(layers, path, f"return {code};\n", f"{path}:1", advice)
 
     def test_only_the_presenter_fills_the_input_of_a_scene(self):
-        self.assert_bad(layers, "app/front_ends/pages/a.cc", "scene::SimpleLogsInput input;\n", "app/front_ends/pages/a.cc:1", "pictures.h")
-        self.assert_good(layers, "app/presenting/for_desk/logs.cc", "scene::SimpleLogsInput input;\n")
+        self.assert_bad(layers, "app/front_ends/pages/a.cc", "picture::DeskPanel panel;\n", "app/front_ends/pages/a.cc:1", "pictures.h")
+        self.assert_good(layers, "app/presenting/for_desk/logs.cc", "picture::DeskPanel panel;\n")
 
     def test_the_windows_folders_have_an_order(self):
         for low, high in (("widgets/a.h", "state/a.h"), ("common/a.h", "features/watch/a.h"),

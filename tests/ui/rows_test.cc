@@ -36,7 +36,7 @@ struct DrawnRows {
     stage.show(session, covers);
     layout = presenting::draw_logs({list, t}, stage.view(), stage.marks(), look);
   }
-  const scene::SimpleRow& row(std::uint64_t node) const {
+  const picture::TableRow& row(std::uint64_t node) const {
     return *std::find_if(layout.rows.begin(), layout.rows.end(),
                          [node](const auto& one) { return one.node.value == node; });
   }
@@ -59,12 +59,12 @@ struct DrawnRows {
                        [index](const picture::Column& column) { return column.last == index; });
   }
   std::string store(std::uint64_t node) const { return texts(node, layout.store, layout.right); }
-  std::string log(std::uint64_t node) const { return texts(node, layout.cards, layout.cards_end); }
+  std::string log(std::uint64_t node) const { return texts(node, layout.logs, layout.logs_end); }
 
   const scene::Theme& t = scene::dark_theme();
   scene::RoughMeasure measure;
   scene::DisplayList list{measure};
-  scene::SimpleLogsLayout layout;
+  picture::Table layout;
 };
 
 // Returns the middle of the first text in the rows that starts so.
@@ -101,7 +101,7 @@ TEST(Rows, OfManyKeysTheRequestedAndTheDifferingAreShown) {
   EXPECT_EQ(DrawnRows(run).store(1), "k7=1 k8=2 – +37");
   EXPECT_EQ(DrawnRows(run).store(5), "k7=1 [k8=1] [k9=1] +37 [2 behind]");
   session::Session fresh = led_by_n1("");
-  EXPECT_EQ(DrawnRows(run).layout.commit, DrawnRows(fresh).layout.commit);
+  EXPECT_EQ(DrawnRows(run).layout.fields, DrawnRows(fresh).layout.fields);
   EXPECT_EQ(DrawnRows(run).layout.store, DrawnRows(fresh).layout.store);
 }
 
@@ -139,7 +139,7 @@ TEST(Rows, AStoreGivesNoHiddenAnswerAway) {
   }
 }
 
-TEST(Rows, EachNodeShowsItsOwnSnapshot) {
+TEST(Rows, EachNodeShowsWhatItHasCompacted) {
   for (const int later : {0, 5, 30}) {
     session::Session run = led_by_n1(
         "crash n2\nput x 1\nput x 2\ntick 5\ncompact\ntick 5\nrestart n2\nuntil converged\n" +
@@ -149,8 +149,7 @@ TEST(Rows, EachNodeShowsItsOwnSnapshot) {
       const DrawnRows rows(run, {.box = {0, 0, width, 186}});
       for (const sim::NodeView& node : run.view().nodes) {
         const std::string log = rows.log(node.id.value);
-        EXPECT_TRUE(log.starts_with("1 snapshot 1–" + std::to_string(node.first.value - 1)) ||
-                    (log.starts_with("1 snapshot") && rows.ends_a_column(node.first.value - 1)))
+        EXPECT_TRUE(log.starts_with("compacted") && rows.ends_a_column(node.first.value - 1))
             << width << ": " << log;
       }
     }

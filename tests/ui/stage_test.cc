@@ -317,7 +317,7 @@ TEST(Logs, HoverTellsTheEntryInFull) {
   ASSERT_TRUE(place);
   const float k = h.app().gui().k;
   scene::Box panel{0, 0, (place->max.x - place->min.x) / k, (place->max.y - place->min.y) / k};
-  const scene::SimpleLogsLayout g =
+  const picture::Table g =
       presenting::layout_logs(scene::RoughMeasure(), h.view(), {}, {.box = panel});
   imgui::add_pointer(
       {place->min.x + (g.columns.all[1].x + 30) * k, place->min.y + (g.rows[0].y + 5) * k});

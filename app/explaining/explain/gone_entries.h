@@ -7,7 +7,7 @@
 #include <set>
 #include <vector>
 
-#include "app/pictures/desk_picture/simple_logs.h"
+#include "app/pictures/desk_picture/gone_entry.h"
 #include "app/simulation/session/session.h"
 
 namespace explain {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "app/pictures/desk_picture/simple_logs.h"
+#include "app/pictures/desk_picture/gone_entry.h"
 #include "app/simulation/cluster/view.h"
 #include "app/support/words/phrase.h"
 

@@ -165,6 +165,8 @@ class Accountant {
   // Accounts for the session's latest event. Errors: kNotFound before the first event, and those of
   // Rerun::go_to().
   Result<Account> latest(const session::Session& session);
+  // Others may move the copy, too. latest() brings it to the moment before the event.
+  Rerun& copy() { return before_; }
 
  private:
   Rerun before_;

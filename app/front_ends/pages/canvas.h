@@ -56,7 +56,7 @@ class Canvas {
   const sim::ClusterView& view() const { return stage_.view(); }
   const presenting::Marks& marks() const { return stage_.marks(); }
   const picture::DrawnRing& ring() const { return ring_; }
-  const scene::SimpleLogsLayout& logs() const { return logs_; }
+  const picture::Table& logs() const { return logs_; }
   const std::vector<scene::HitRegion>& hits() const { return ring_.hits; }
   // A line of HTML about a violated property, or else about a client's latest answer. May be empty.
   const std::string& note() const { return note_; }
@@ -69,7 +69,7 @@ class Canvas {
   presenting::Stage stage_;
   presenting::Motion motion_;
   picture::DrawnRing ring_;
-  scene::SimpleLogsLayout logs_;
+  picture::Table logs_;
   std::string note_;
 };
 

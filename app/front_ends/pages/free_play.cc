@@ -159,7 +159,7 @@ void FreePlay::tap(scene::Point point) {
   if (!logs_ && chosen_ == raft::kNoNode) close_up_ = {.message = target.message};
   chosen_ = raft::kNoNode;
   tapped_.reset();
-  const scene::SimpleHit hit = scene::hit_simple_logs(canvas_.logs(), point);
+  const picture::TableHit hit = picture::hit_table(canvas_.logs(), point);
   if (logs_ && hit.node && hit.column != nullptr) tapped_ = Entry{*hit.node, hit.column->last};
 }
 

@@ -19,12 +19,11 @@ raftarium_library(class_picture
   picture.cc
   ring.cc
   row_cuts.cc
-  row_logs.cc
-  row_side.cc
+  row_notes.cc
   rows.cc
   small_cluster.cc
   stray_words.cc
   text_block.cc
   traffic.cc
 )
-target_link_libraries(class_picture PUBLIC signs PRIVATE characters)
+target_link_libraries(class_picture PUBLIC log_table PRIVATE characters)

@@ -68,7 +68,7 @@ class Gridder {
     // The columns must not depend on the rows and gaps that are kept for later moments.
     set_pitch((box_.h - kIndexes) / real(stage_.content.nodes.size()));
     if (is_free_play()) lay_down(stage_.narrow);
-    const ColumnChoice choice(stage_.brush, stage_.content, {grid_.text_size, is_free_play()});
+    const ColumnChoice choice(stage_.brush, stage_.content, {table_.text_size, is_free_play()});
     if (stage_.narrow) {
       choose_for_phone(choice);
     } else if (stage_.slide != nullptr) {
@@ -128,7 +128,7 @@ class Gridder {
     const Needs& needs = stage_.needs;
     widths_ = widths_for(needs);
     if (stage_.content.stores && needs.numbers)
-      widths_.store = stores_width(stage_.brush, stage_.content, grid_.pitch);
+      widths_.store = wall_stores_width(stage_.brush, stage_.content, grid_.pitch);
     widths_.lane = kBeforeLogs - widths_.nodes + (needs.two_in_front ? kSecondInFreePlay : 0);
     if (needs.wide_lane) {
       const float spare =
@@ -150,7 +150,7 @@ class Gridder {
     widths_ = widths_for(needs_of(stage_.content, Form::kRows));
     widths_.aside = slide.aside;
     widths_.lane = slide.lane;
-    widths_.nodes = slide.logs - box_.x - slide.aside - slide.lane;
+    widths_.nodes = slide.table.logs - box_.x - slide.aside - slide.lane;
     for (float* part : {&widths_.notes, &widths_.number}) {
       if (room_beside(widths_) < std::max(kLeastBesideNotes, choice.spoken_width())) *part = 0;
     }
@@ -200,13 +200,14 @@ class Gridder {
     const bool small = pitch < kSmallPitch;
     const bool tall = small || stage_.narrow || stage_.needs.shows_only_terms();
     grid_.pitch = pitch;
-    grid_.cell_height = std::min(76.0F, std::round(pitch * (tall ? 0.82F : 0.74F)));
-    grid_.text_size = small ? kSmallestText + 2 : command_size();
+    table_.cell_h = std::min(76.0F, std::round(pitch * (tall ? 0.82F : 0.74F)));
+    table_.text_size = small ? kSmallestText + 2 : command_size();
     float largest = stage_.needs.shows_only_terms() ? kUsualRadius : 42;
     if (has_short_lane()) {
       largest = kFreePlayRadius;
-      grid_.cell_height = std::min(grid_.cell_height, pitch < 100 ? 56.0F : 64.0F);
+      table_.cell_h = std::min(table_.cell_h, pitch < 100 ? 56.0F : 64.0F);
     }
+    table_.gap = pitch - table_.cell_h;
     grid_.r =
         std::min(stage_.narrow ? 32.0F : largest, std::round(pitch * (small ? 0.46F : 0.435F)));
   }
@@ -230,20 +231,21 @@ class Gridder {
     if (room() < kRoomyPitch * count_) grid_.caption = 0;
     set_pitch(room() / count_);
     const float pitch = grid_.pitch;
-    float y = box_.y + std::floor((room() - pitch * count_) / 2) + kIndexes + shore;
-    const float spare = apart || captioned ? 0 : (pitch - grid_.cell_height) / 2 - 12;
-    grid_.index_y = y - shore - kIndexes / 2 - 1 + std::max(0.0F, spare);
+    const float y = box_.y + std::floor((room() - pitch * count_) / 2) + kIndexes + shore;
+    const float spare = apart || captioned ? 0 : (pitch - table_.cell_h) / 2 - 12;
+    table_.head = y - shore - kIndexes / 2 - 1 + std::max(0.0F, spare);
+    RowGroups rows;
     for (const std::vector<NodeId>& group : groups_) {
-      const float top = y - shore;
-      y += grid_.caption;
-      for (const NodeId id : group) {
-        if (const Node* node = stage_.content.node(id))
-          grid_.rows.push_back({.node = node, .y = y + pitch / 2});
-        y += pitch;
-      }
-      grid_.plates.push_back({top, y + shore});
-      y += gap;
+      rows.emplace_back();
+      for (const NodeId id : group) rows.back().push_back({id});
     }
+    const float above_cells = table_.gap / 2;
+    stack_rows(stage_.content, rows,
+               {.top = y + above_cells, .caption = grid_.caption, .between = gap}, table_);
+    for (const TableRow& row : table_.rows)
+      grid_.rows.push_back({.node = stage_.content.node(row.node), .y = row.y + table_.cell_h / 2});
+    for (const Table::Group& group : table_.groups)
+      grid_.plates.push_back({group.top - above_cells - shore, group.bottom - above_cells + shore});
   }
 
   float front_radius() const {
@@ -271,33 +273,42 @@ class Gridder {
     if (!kept_) widths_.nodes = before_heads + heads;
     const float room = room_beside(widths_);
     grid_.fitted = std::min({room, has_lane ? chosen_room : room, most_for_logs_});
-    grid_.columns = choice.fit(grid_.fitted);
+    Columns columns = choice.fit(grid_.fitted);
     grid_.aside = widths_.aside;
     grid_.lane = widths_.lane;
     grid_.short_lane = has_short_lane();
     if (has_lane && !is_free_play() && !kept_) {
       const float logs =
-          std::max(grid_.columns.width(), wanted_logs_width(stage_.brush, stage_.needs, room));
+          std::max(columns.width(), wanted_logs_width(stage_.brush, stage_.needs, room));
       grid_.lane = std::min(kWidestLane, widths_.lane + std::max(0.0F, room - logs));
     }
     grid_.front = box_.x + grid_.aside + front_radius();
-    grid_.logs = box_.x + grid_.aside + grid_.lane + widths_.nodes;
-    grid_.side = box_.right() - widths_.side();
-    grid_.number = widths_.number;
-    grid_.store = widths_.store;
-    resting_head_ = grid_.logs - heads + grid_.r;
-    if (stage_.glide != nullptr) glide_logs(*stage_.glide);
-    grid_.head = grid_.logs - heads + grid_.r;
-    for (Column& column : grid_.columns.all) column.x += grid_.logs;
+    table_.logs = box_.x + grid_.aside + grid_.lane + widths_.nodes;
+    table_.logs_end = box_.right() - widths_.side();
+    place_side();
+    resting_head_ = table_.logs - heads + grid_.r;
+    if (stage_.glide != nullptr) glide_logs(*stage_.glide, columns);
+    grid_.head = table_.logs - heads + grid_.r;
+    set_columns(std::move(columns), table_);
+  }
+
+  // The stores are shown only beside the numbers.
+  void place_side() {
+    table_.panel = box_;
+    table_.store = table_.right = box_.right();
+    if (!stage_.content.numbers || widths_.number == 0) return;
+    table_.store -= widths_.store;
+    add_fields(table_.store + 2 - 2 * widths_.number,
+               {{Field::kCommit, widths_.number}, {Field::kApplied, widths_.number}}, table_);
   }
 
   // Only the ends of the columns glide, so no cell can cover another. A new column opens as the
   // others make room. If more than one had to do that, all stand at once.
-  void glide_logs(Glide& glide) {
+  void glide_logs(Glide& glide, Columns& columns) {
     grid_.arriving = glide.follow(Glide::What::kRows, 0, 1) < 1;
-    const float latest = std::max(grid_.logs, grid_.side - grid_.columns.width());
-    grid_.logs = std::min(latest, glide.follow(Glide::What::kLogsX, 0, grid_.logs));
-    std::vector<Column> moved = grid_.columns.all;
+    const float latest = std::max(table_.logs, table_.logs_end - columns.width());
+    table_.logs = std::min(latest, glide.follow(Glide::What::kLogsX, 0, table_.logs));
+    std::vector<Column> moved = columns.all;
     float x = 0;
     int opening = 0;
     bool fits = true;
@@ -310,11 +321,11 @@ class Gridder {
         column.w = std::max(1.0F, end - x);
       }
       opening += column.opening && !column.is_fold() ? 1 : 0;
-      fits = fits && grid_.logs + column.x + column.w <= grid_.side + 0.1F;
-      x = column.x + column.w + grid_.columns.gap;
+      fits = fits && table_.logs + column.x + column.w <= table_.logs_end + 0.1F;
+      x = column.x + column.w + columns.gap;
     }
-    if (fits && opening <= 1) return grid_.columns.all.swap(moved);
-    for (const Column& column : grid_.columns.all)
+    if (fits && opening <= 1) return columns.all.swap(moved);
+    for (const Column& column : columns.all)
       glide.settle(Glide::What::kColumnEnd, column.last, column.x + column.w);
   }
 
@@ -362,7 +373,7 @@ class Gridder {
 
   // Rows that glided past each other would cover their cells. So a node glides only along its row,
   // and a row fades in at a new place.
-  void place(Row& row) const {
+  void place(Row& row) {
     Point& at = row.look.at;
     at = {row.in_front() ? grid_.front + real(row.rank) * second_in_front() : resting_head_, row.y};
     if (stage_.glide == nullptr) return;
@@ -375,7 +386,8 @@ class Gridder {
       at.x = std::min(at.x, grid_.head);
       glide.settle(Glide::What::kNodeY, id.value, at.y);
     }
-    row.shown = glide.appear(id, static_cast<std::size_t>(&row - grid_.rows.data()));
+    const auto number = static_cast<std::size_t>(&row - grid_.rows.data());
+    table_.rows[number].shown = glide.appear(id, number);
   }
 
   // The red line of a cut needs the upper half of the lane, too.
@@ -438,6 +450,7 @@ class Gridder {
   Widths widths_;
   std::optional<Grid> kept_;  // that of Stage::slide
   Grid grid_;
+  Table& table_ = grid_.table;
 };
 
 }  // namespace

@@ -1,11 +1,11 @@
-// Where the parts of the rows stand. From left to right: the aside for clients and islands, the
-// front for leaders and candidates, the lane for messages, the other nodes, the logs, and the side.
+// How the rows share the stage. From left to right: the aside for clients and islands, the front
+// for leaders and candidates, the lane for messages, the other nodes, and the table of logs.
 #pragma once
 
 #include <vector>
 
 #include "app/pictures/class_picture/stage.h"
-#include "app/pictures/signs/columns.h"
+#include "app/pictures/log_table/table.h"
 #include "app/pictures/signs/signs.h"
 
 namespace picture {
@@ -19,7 +19,6 @@ struct Row {
   float y = 0;      // where it comes to rest
   // 0: it stands furthest to the front; 1: it is the second there; 2: it stands back.
   std::size_t rank = 2;
-  float shown = 1;  // how far it has faded in
   // Its word and its marks stand in the upper half of its lane, so that messages pass below them.
   bool remarks_above = false;
   bool in_front() const { return rank < 2; }
@@ -31,34 +30,23 @@ struct Grid {
     float top = 0, bottom = 0;
   };
   std::vector<Plate> plates;  // one for each group of rows, with its caption
-  float pitch = 0, cell_height = 0, text_size = 0, r = 0;
-  float index_y = 0;
+  float pitch = 0, r = 0;
   float caption = 0;          // the height of the line above each group; 0: there is none
   float aside = 0;            // its width; 0: there is none
   float lane = 0;             // likewise
   float front = 0, head = 0;  // the middles of the nodes in front, and of the others
-  float logs = 0;             // where they begin
-  float number = 0;           // the width of the columns for commit and applied; 0: there are none
-  float store = 0;            // likewise, for the stores
-  float side = 0;             // where the room of the logs ends
   float fitted = 0;           // the width into which the columns were fitted
   bool short_lane = false;    // messages keep less room around them
   bool arriving = false;      // the nodes are still gliding in from a ring
-  Columns columns;            // from `logs` on
+  Table table{.density = Density::kWall};  // it has the same rows
 
   const Row* row_of(NodeId node) const;
 };
 
 Grid grid_for(const Stage& stage);
 
-// The parts of draw_rows().
-void draw_highlights(const Stage& stage, const Grid& grid);
-void draw_logs(const Stage& stage, const Grid& grid);
-void draw_side(const Stage& stage, const Grid& grid);
 void draw_notes(const Stage& stage, const Grid& grid);
 
-// The width of the column for the stores, in rows of this height.
-float stores_width(const Ruler& ruler, const Content& content, float pitch);
 // The width of a note, with its lost entry.
 float note_width(const Ruler& ruler, const Note& note);
 

@@ -218,9 +218,9 @@ class RowCuts {
   bool write_rest(const std::string& text) const {
     const Box room{stage_.box.x, stage_.box.y, stage_.box.w, stage_.box.h + 16};
     const float below = std::min(grid_.plates.back().bottom + 20, room.bottom() - 14);
-    for (const float y : {grid_.index_y, below}) {
+    for (const float y : {grid_.table.head, below}) {
       // In free play, the foot begins right below the rows.
-      if (stage_.live && y != grid_.index_y) break;
+      if (stage_.live && y != grid_.table.head) break;
       for (int step = 0; step < 16; ++step) {
         if (try_label_between(lines_, brush_, {room.x + real(step) * 40, y}, text,
                               {.color = red_.color}, room))

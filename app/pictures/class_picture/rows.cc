@@ -74,24 +74,25 @@ void mark_areas(const Stage& stage, const Grid& grid) {
                       .node = row.node->id});
   }
   const float top = grid.plates.front().top;
-  stage.brush.take(
-      {.kind = MarkKind::kLogs,
-       .box = {grid.logs, top, grid.side - grid.logs, grid.plates.back().bottom - top}});
+  stage.brush.take({.kind = MarkKind::kLogs,
+                    .box = {grid.table.logs, top, grid.table.logs_end - grid.table.logs,
+                            grid.plates.back().bottom - top}});
 }
 
 // A pale tray ties a node in front to its log.
 void draw_tray(const Stage& stage, const Grid& grid, const Row& row) {
   const Palette& c = stage.brush.colours();
-  const float high = std::min(grid.cell_height + (grid.store > 0 ? 22.0F : 14.0F), grid.pitch - 2);
+  const bool has_stores = grid.table.store < grid.table.right;
+  const float high = std::min(grid.table.cell_h + (has_stores ? 22.0F : 14.0F), grid.pitch - 2);
   const std::uint64_t last = row.node->log ? row.node->log->last : 0;
-  float end = last == 0 ? grid.logs - 18 : grid.columns.span(last, last).second;
-  if (!row.node->log) end = std::max(grid.logs + 48, grid.columns.width());
-  if (stage.content.numbers && grid.number > 0 && !is_parted(stage))
-    end = stage.box.right() - (grid.store > 0 ? 7.0F : 0);
+  float end = last == 0 ? grid.table.logs - 18 : grid.table.columns.span(last, last).second;
+  if (!row.node->log) end = std::max(grid.table.logs + 48, grid.table.columns.width());
+  if (!grid.table.fields.empty() && !is_parted(stage))
+    end = stage.box.right() - (has_stores ? 7.0F : 0);
   const Point at = row.look.at;
   stage.brush.box(
-      {at.x, at.y - high / 2, end + std::min(9.0F, (high - grid.cell_height) / 2) - at.x, high},
-      0.17F * grid.cell_height + 6, is_parted(stage) ? c.paper : c.plate);
+      {at.x, at.y - high / 2, end + std::min(9.0F, (high - grid.table.cell_h) / 2) - at.x, high},
+      0.17F * grid.table.cell_h + 6, is_parted(stage) ? c.paper : c.plate);
 }
 
 std::string term_after_role(const Node& node) {
@@ -152,10 +153,11 @@ void draw_caption(const Stage& stage, const Grid& grid, std::size_t place) {
   if (named != nullptr) {
     const float end = stage.box.right() - stage.brush.width(right, type) - 20;
     write_role(stage.brush, *named, tr("{1}: {2}", named->name, role_word(named->role)),
-               {grid.logs, y}, std::max(end, grid.logs + 270));
+               {grid.table.logs, y}, std::max(end, grid.table.logs + 270));
   }
   // Above the lane, it keeps clear of the highlights.
-  if (grid.lane > 0 && stage.brush.try_label({grid.logs - 12, y}, right, type, stage.box)) return;
+  if (grid.lane > 0 && stage.brush.try_label({grid.table.logs - 12, y}, right, type, stage.box))
+    return;
   stage.brush.try_label({stage.box.right() - 4, y}, right, type, stage.box);
 }
 
@@ -221,9 +223,9 @@ void draw_sizes_after_logs(const Stage& stage, const Grid& grid) {
     const Island& island = *shores[i].island;
     const auto [top, bottom] = shores[i].plate;
     const std::string size = size_of(island), verdict = verdict_words(island);
-    const Box room{grid.side - kWide - 20, (top + bottom) / 2 - 36, kWide, 72};
+    const Box room{grid.table.logs_end - kWide - 20, (top + bottom) / 2 - 36, kWide, 72};
     if (size.empty()) continue;
-    if (room.y >= top && room.x > grid.logs &&
+    if (room.y >= top && room.x > grid.table.logs &&
         brush.is_free({room.x - 12, top, kWide + 12, bottom - top})) {
       // A highlight may run through the whole row.
       brush.box({room.x - 10, room.y, kWide + 10, room.h}, 14, brush.colours().plate);
@@ -231,7 +233,7 @@ void draw_sizes_after_logs(const Stage& stage, const Grid& grid) {
       brush.try_label({room.x, room.y + 56}, verdict, plain, room);
     } else if (!verdict.empty() && stage.content.planned.empty()) {
       const std::size_t below = std::max<std::size_t>(i, 1);
-      const Point at{i == 0 ? grid.logs : grid.logs + 380,
+      const Point at{i == 0 ? grid.table.logs : grid.table.logs + 380,
                      (grid.plates[below - 1].bottom + grid.plates[below].top) / 2};
       brush.try_label(
           at, i == 0 ? tr("above: {1}, {2}", size, verdict) : tr("below: {1}, {2}", size, verdict),
@@ -251,7 +253,8 @@ void draw_role(const Stage& stage, const Grid& grid, const Row& row, Lines& line
     draw_marks_in_line(stage.brush, node, marks);
     x = marks.right() + 4;
   }
-  lines.avoid(write_role(stage.brush, node, role_word(node.role), {x, look.at.y}, grid.logs - 8));
+  lines.avoid(
+      write_role(stage.brush, node, role_word(node.role), {x, look.at.y}, grid.table.logs - 8));
 }
 
 // Any other node has its marks and its word at its left.
@@ -276,10 +279,20 @@ void draw_remarks(const Stage& stage, const Grid& grid, const Row& row, Lines& l
   }
 }
 
+TableLook table_look(const Stage& stage) {
+  const Content& content = stage.content;
+  // Where terms are compared, a fold shows its term, and not how many entries it has.
+  return {
+      .posts = content.numbers || stage.needs.form == Form::kFreePlay,
+      .counts_folds = content.commands && !content.with_terms && !stage.needs.shows_only_terms(),
+      .names_entries = stage.needs.form == Form::kRows,
+      .glide = stage.glide};
+}
+
 }  // namespace
 
 void draw_rows(const Stage& stage) {
-  const Grid grid = grid_for(stage);
+  Grid grid = grid_for(stage);
   // Nodes that glide in from a ring cross the whole stage, so the rest waits for them.
   if (grid.arriving) {
     for (const Row& row : grid.rows) draw_node(stage.brush, *row.node, row.look);
@@ -291,7 +304,8 @@ void draw_rows(const Stage& stage) {
   for (const Row& row : grid.rows) {
     if (row.in_front() && stage.content.planned.empty()) draw_tray(stage, grid, row);
   }
-  draw_highlights(stage, grid);
+  const TableLook look = table_look(stage);
+  draw_table_ground(stage.brush, stage.content, grid.table, look);
   for (const NodeId id : stage.content.highlighted_nodes) {
     const Row* row = grid.row_of(id);
     if (row == nullptr) continue;
@@ -300,8 +314,7 @@ void draw_rows(const Stage& stage) {
   }
   // A badge lies on the node above, so the upper node comes first.
   for (const Row& row : grid.rows) draw_node(stage.brush, *row.node, row.look);
-  draw_side(stage, grid);
-  draw_logs(stage, grid);
+  draw_table(stage.brush, stage.content, grid.table, look);
   for (const Row& row : grid.rows)
     (row.in_front() ? draw_role : draw_remarks)(stage, grid, row, lines);
   if (grid.aside > 0) {

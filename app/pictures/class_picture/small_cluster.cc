@@ -21,7 +21,7 @@ void draw_small_log(const Brush& brush, const Log& log, std::uint64_t first, Poi
   };
   std::uint64_t next = first;
   if (log.compacted >= first) {
-    draw_sheets(brush, places(first, log.compacted), log.snapshot_term, "", "");
+    draw_compacted(brush, places(first, log.compacted));
     next = log.compacted + 1;
   } else if (first > 1 && log.last > first) {
     brush.line({{left.x + 1, left.y}, {left.x + 12, left.y}},

@@ -24,7 +24,7 @@ std::vector<float> heights_for_stray(const Stage& stage, const Grid& grid, const
     for (const Row& row : grid.rows) heights.push_back(row.y + aside);
   }
   // A small cluster has few rows, but leaves room above them.
-  const float above = grid.index_y - 1.5F * kStrayHeight;
+  const float above = grid.table.head - 1.5F * kStrayHeight;
   if (above - kStrayHeight / 2 >= stage.box.y) heights.push_back(above);
   return heights;
 }
@@ -55,7 +55,7 @@ bool draw_stray_word(const Stage& stage, const Grid& grid, const Message& messag
       if (!box) continue;
       // After the cells of a log, the mark of a loss would read as an entry that is lost.
       if (message.passage == Passage::kLost && y > grid.plates.front().top &&
-          box->right() > grid.logs)
+          box->right() > grid.table.logs)
         continue;
       brush.box(*box, kStrayHeight / 2, brush.colours().paper, {brush.colours().line, 2});
       brush.text({box->x + kAroundRoute, y}, route, type);

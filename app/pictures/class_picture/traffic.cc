@@ -143,7 +143,7 @@ class RowTraffic {
     if (meets_cut(*trip.message) && trip.trunk != nullptr && lane_.one_way[trip.trunk->rank] > 0)
       return {{lane_.one_way[trip.trunk->rank], 27}};
     if (lane_.cuts > 0) return {{y(), 32}};
-    const Track only{y(), std::min(grid_.short_lane ? 38.0F : 50.0F, grid_.cell_height)};
+    const Track only{y(), std::min(grid_.short_lane ? 38.0F : 50.0F, grid_.table.cell_h)};
     if (!may_split()) return {only};
     const float high = std::min(38.0F, std::floor(grid_.pitch / 2) - 3), apart = high / 2 + 1.5F;
     Track first{row_.y - apart, high, 0}, second{row_.y + apart, high, 1};
@@ -192,7 +192,7 @@ class RowTraffic {
   // Tries the sizes of its word from `first` up to `end`. Size 0 is the largest.
   void draw_word(Trip& trip, int first, int end) {
     if (trip.drawn || !trip.has_word()) return;
-    Token token = token_of(trip, {y(), grid_.cell_height});
+    Token token = token_of(trip, {y(), grid_.table.cell_h});
     for (int size = 0; size < end && !token.is_dot() && !trip.drawn; ++size) {
       trip.drawn = size >= first && try_to_draw(trip, size);
       token = token.smaller(brush_);

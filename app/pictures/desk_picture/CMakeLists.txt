@@ -21,11 +21,6 @@ raftarium_library(desk_picture
   sequence_plan.cc
   sequence_signs.cc
   sequence_stops.cc
-  simple_cells.cc
-  simple_layout.cc
-  simple_legend.cc
-  simple_logs.cc
-  simple_stores.cc
   tape.cc
   tape_marks.cc
   tick_shares.cc

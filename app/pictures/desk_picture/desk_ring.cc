@@ -58,6 +58,9 @@ void mark_chosen_nodes(const Brush& brush, const DeskLook& look, const RingPlace
   const Color accent = brush.pen().t.accent;
   for (const auto& [node, at] : places.at) {
     const bool selected = look.selected.is_at(node);
+    // It has the colour of the node's row in the table.
+    if (node == look.acting)
+      brush.disc(at, around - 5, brush.pen().t.select, {accent.faded(0.5F), 2});
     if (selected) {
       const Point centre = brush.placed(at);
       scene::draw_selection(brush.pen(), centre.x, centre.y, around * brush.scale(), 2.6F);

@@ -32,6 +32,7 @@ struct DeskRoom {
 
 struct DeskLook {
   scene::Target selected{}, hovered{};
+  NodeId acting{};              // the node of Step's event
   bool keyboard_focus = false;  // the selection was made with the keyboard
   bool inbox = false;           // messages wait in lists beside their receivers instead of flying
   bool all_held = false;        // every link is held, so no tick will bring a message

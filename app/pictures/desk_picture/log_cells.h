@@ -31,9 +31,5 @@ CellView cell_view(const sim::NodeView& node, std::uint64_t index, const sim::No
 // Draws a cell with the term, and with the command if that is not null.
 void draw_lone_entry(const Pen& pen, const Box& box, raft::Term term, picture::EntryState state,
                      float text_size, const std::string* command = nullptr);
-// Abbreviates a number, such as 10k or 1M. Below a billion, it needs at most four characters.
-std::string short_count(std::uint64_t value);
-// Draws a hatched box in place of something that a lesson hides.
-void draw_covered(const Pen& pen, Box box);
 
 }  // namespace scene

@@ -1,23 +1,36 @@
 #include "app/pictures/scene/glyphs.h"
 
 #include <algorithm>
+#include <string>
 #include <vector>
 
 namespace scene {
-void draw_match_mark(const Pen& pen, float x, float y, float r) {
-  pen.list.circle(x, y, r, {.fill = pen.t.ink});
+namespace {
+
+void draw_hatching(const Pen& pen, Box box, Color color) {
+  pen.list.push_clip(box);
+  for (float x = box.x; x < box.right() + box.h; x += 9)
+    pen.list.line({x - box.h, box.bottom()}, {x, box.y}, pen.stroked(color, 1.1f));
+  pen.list.pop_clip();
 }
 
-void draw_next_mark(const Pen& pen, float x, float y, NextKind kind, float r) {
-  if (kind == NextKind::kSnapshot) {
-    pen.list.rect({x - r + 0.6f, y - r + 0.6f, 2 * r - 1.2f, 2 * r - 1.2f}, 1,
-                  pen.stroked(pen.t.ink, 1.8f));
-    return;
-  }
-  Paint paint = pen.stroked(pen.t.ink, 1.7f);
-  if (kind == NextKind::kReplicate) paint.fill = pen.t.ink;
-  pen.list.path({{x, y - r}, {x + r * 1.05f, y + r * 0.8f}, {x - r * 1.05f, y + r * 0.8f}}, true,
-                paint);
+}  // namespace
+
+std::string short_count(std::uint64_t value) {
+  if (value < 10000) return std::to_string(value);
+  if (value < 1000000) return std::to_string(value / 1000) + "k";
+  return std::to_string(value / 1000000) + "M";
+}
+
+void draw_covered(const Pen& pen, Box box) {
+  const Box inner = box.inset(1);
+  pen.list.rect(inner, 4, {.fill = pen.t.sunken});
+  draw_hatching(pen, inner, pen.t.control.faded(0.35f));
+  const float size = std::clamp(box.h * 0.6f, 10.0f, 17.0f), mid = box.x + box.w / 2;
+  const float half = size * 0.7f;
+  pen.list.rect({mid - half, box.y + 1, 2 * half, box.h - 2}, 0, {.fill = pen.t.sunken});
+  pen.list.text(mid, box.y + box.h / 2 + size * 0.36f, "?",
+                {.size = size, .color = pen.t.ink2, .weight = 600, .anchor = Anchor::kMiddle});
 }
 
 void draw_warning(const Pen& pen, float x, float y, float k, Color color, bool solid) {

@@ -39,12 +39,10 @@ struct Pen {
   }
 };
 
-// These draw a leader's match and next index for a follower. The match index is a disc. The next
-// index is a filled triangle in replicate state, a hollow one in probe state, and a hollow square
-// in snapshot state.
-enum class NextKind : std::uint8_t { kProbe, kReplicate, kSnapshot };
-void draw_match_mark(const Pen& pen, float x, float y, float r);
-void draw_next_mark(const Pen& pen, float x, float y, NextKind kind, float r);
+// Abbreviates a number, such as 10k or 1M. Below a billion, it needs at most four characters.
+std::string short_count(std::uint64_t value);
+// Draws a hatched box in place of something that a lesson hides.
+void draw_covered(const Pen& pen, Box box);
 void draw_warning(const Pen& pen, float x, float y, float scale, Color color, bool solid);
 // Four short arcs around something that is selected.
 void draw_selection(const Pen& pen, float x, float y, float r, float width);

@@ -146,8 +146,10 @@ ColumnChoice::ColumnChoice(const Ruler& ruler, const Content& content, Look look
   narrow_ = std::max(kNarrow, figure + 10);
   term_ = ruler.width(words::tr("term {1}", ""), kSmallestText, Font::kPlain) + figure;
   if (look.desk || content.with_terms) before_command_ = term_part_width(highest);
+  if (before_command_ > 0)
+    term_ = before_command_ + ruler.width(words::tr("no-op"), kSmallestText, Font::kPlain);
   if (compacted_ > 0)
-    snapshot_ = before_command_ + ruler.width(words::tr("snapshot"), kSmallestText) + 20;
+    snapshot_ = ruler.width(words::tr("compacted"), kSmallestText, Font::kPlain) + 20;
 }
 
 ColumnChoice::Texts ColumnChoice::texts_at(std::uint64_t index) const {
@@ -262,7 +264,7 @@ bool ColumnChoice::add_needed(Plan& plan, const Spacing& spacing, float room) co
     }
     for (const std::uint64_t index : spoken_) add({index, index, true});
   }
-  // A snapshot needs a fold of its own, or it would have no room for its word.
+  // The compacted part needs a fold of its own, or it would have no room for its word.
   if (compacted_ > 0) add({1, compacted_});
   for (const std::uint64_t index : helpful_entries(content_)) {
     if (index > gone_) add({index, index, true});
@@ -319,6 +321,35 @@ ColumnChoice::Plan ColumnChoice::newest_at_desk(const Spacing& spacing, float ro
   return plan;
 }
 
+ColumnChoice::Plan ColumnChoice::newest_with_terms_first(const Spacing& spacing, float room) const {
+  Plan plan = all_folded(spacing);
+  const auto unfold_newest = [&](std::uint64_t most, bool wide) {
+    std::uint64_t index = newest_held(content_, last_);
+    for (; index > 0 && most > 0 && unfold(plan, {index, index, wide}, spacing, room); --most)
+      index = newest_held(content_, index - 1);
+  };
+  unfold_newest(1, false);
+  for (const std::uint64_t index : spoken_) {
+    for (const bool wide : {false, true}) unfold(plan, {index, index, wide}, spacing, room);
+  }
+  for (const Node& node : content_.nodes) {
+    if (node.log && node.log->compacted > 0) unfold(plan, {1, node.log->compacted}, spacing, room);
+  }
+  for (const std::uint64_t index : helpful_entries(content_)) {
+    if (newest_held(content_, index) == index) unfold(plan, {index, index}, spacing, room);
+  }
+  unfold_newest(1, true);
+  // The last fold may be wider than all the entries in it.
+  Plan whole = plan;
+  for (std::uint64_t index = newest_held(content_, last_); index > 0 && last_ <= kMostSingle;
+       index = newest_held(content_, index - 1))
+    unfold(whole, {index, index}, spacing, kEndlessRoom);
+  if (total_width(whole, spacing.gap) <= room) plan = std::move(whole);
+  unfold_newest(kMostSingle, false);
+  unfold_newest(kEnoughAtDesk, true);
+  return plan;
+}
+
 ColumnChoice::Plan ColumnChoice::scrolled_at_desk(const Spacing& spacing, float room) const {
   const std::uint64_t first = std::min(look_.first, last_);
   Plan plan = all_folded(spacing);
@@ -334,7 +365,9 @@ ColumnChoice::Plan ColumnChoice::scrolled_at_desk(const Spacing& spacing, float 
 Columns ColumnChoice::fit_at_desk(float room) const {
   constexpr float kWidestCommand = 200, kRoomForNote = 280, kRim = 36;
   const Spacing tight{.gap = kRoomyGap, .widest_command = std::min(kWidestCommand, 0.4F * room)};
-  Plan plan = look_.first == 0 ? newest_at_desk(tight, room) : scrolled_at_desk(tight, room);
+  Plan plan = look_.first != 0    ? scrolled_at_desk(tight, room)
+              : look_.terms_first ? newest_with_terms_first(tight, room)
+                                  : newest_at_desk(tight, room);
   // A few cells get wider, in steps, so that they do not move with each new entry.
   for (const Spacing& roomy : {Spacing{124, 20, kRoomyGap, false, 2 * kWidestCommand},
                                Spacing{100, 16, kRoomyGap, false, kWidestCommand}}) {

@@ -53,7 +53,8 @@ class ColumnChoice {
     bool compact = false;  // a cell is never wider than its text needs, so it keeps its width
     // At a desk, a cell has its term beside its command, and the user can scroll.
     bool desk = false;
-    std::uint64_t first = 0;  // the single columns begin here; 0: they end with the newest entry
+    bool terms_first = false;  // old entries give up their commands before any of them folds
+    std::uint64_t first = 0;   // the single columns begin here; 0: they end with the newest entry
   };
   // Further columns of entries on which all logs agree would only cost time to draw.
   static constexpr std::uint64_t kEnoughAtDesk = 10;
@@ -90,6 +91,7 @@ class ColumnChoice {
   void add_others(Plan& plan, const Spacing& spacing, float room) const;
   void widen_mixed_folds(Plan& plan, float spare) const;
   Plan newest_at_desk(const Spacing& spacing, float room) const;
+  Plan newest_with_terms_first(const Spacing& spacing, float room) const;
   Plan scrolled_at_desk(const Spacing& spacing, float room) const;
   Columns fit_at_desk(float room) const;
 

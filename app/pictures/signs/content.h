@@ -48,7 +48,7 @@ struct Stretch {
 struct FormerEntry {
   std::uint64_t index = 0;
   Term term{};
-  std::string command{};  // empty: it has none, or that is not known
+  std::string command{};  // empty: it is not known
   bool crash = false;     // true: lost in a crash; false: replaced
   bool operator==(const FormerEntry&) const = default;
 };
@@ -62,7 +62,7 @@ struct ComingSnapshot {
 };
 
 struct Log {
-  std::uint64_t compacted = 0;  // a snapshot stands for the entries up to here
+  std::uint64_t compacted = 0;  // the entries up to here are dropped
   Term snapshot_term{};
   std::string snapshot_values{};  // such as "x=1 y=2"; empty: not shown
   std::uint64_t last = 0;
@@ -75,7 +75,7 @@ struct Log {
   ComingSnapshot coming{};
   bool operator==(const Log&) const = default;
 
-  // Returns null if the log has no such entry, or only in its snapshot.
+  // Returns null if the log has no such entry, or has compacted it.
   const Stretch* stretch_at(std::uint64_t index) const;
   // Returns null if the command is left out.
   const std::string* command_at(std::uint64_t index) const;
@@ -89,6 +89,7 @@ struct StoredValue {
   std::string key{};
   std::string label{};  // such as "x=1"; empty: the store lacks the key
   ValueAge age = ValueAge::kCurrent;
+  bool is_new = false;  // the latest step has written it
   bool operator==(const StoredValue&) const = default;
 };
 
@@ -102,8 +103,8 @@ struct StoreTable {
 
 // What a leader knows of a follower's log.
 struct Progress {
-  enum class Sending : std::uint8_t { kProbes, kEntries, kSnapshot };
-  std::uint64_t match = 0, next = 0;
+  enum class Sending : std::uint8_t { kProbes, kEntries, kSnapshot, kUntold };
+  std::uint64_t match = 0, next = 0;  // next is 0 if an own core does not report it
   Sending sending = Sending::kProbes;
   bool operator==(const Progress&) const = default;
 };
@@ -147,6 +148,8 @@ struct Node {
   // The rows of a desk also show these.
   std::optional<StoreTable> table{};  // nullopt: it is hidden, or cannot be read
   std::optional<Progress> progress{};
+  std::optional<std::string> vote{};  // the name of a node; empty: it has not voted in its term
+  std::optional<std::uint64_t> first{}, stabled{}, last{};
   bool covered = false;  // a lesson hides the values that it lacks
   bool operator==(const Node&) const = default;
 

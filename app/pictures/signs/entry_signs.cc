@@ -51,6 +51,7 @@ CellWords wanted_words(const Stretch& entries, const CellLook& look) {
   if (look.counted && entries.first < entries.last)
     return {"", words::tr("{1} entries", entries.last - entries.first + 1), plain};
   if (look.command == nullptr) return {};
+  if (look.command->empty() && look.with_term) return {"", words::tr("no-op"), plain};
   if (look.command->empty()) return {"", words::tr("term {1}", entries.term.value), plain};
   if (look.skipped)
     return {"", "(" + *look.command + ")", {.size = look.size, .font = Font::kPlainCode}};
@@ -79,7 +80,7 @@ CellWords words_within(const Brush& brush, const Stretch& entries, const CellLoo
   CellWords words = wanted_words(entries, look);
   if (words.text.empty()) return term_alone(brush, entries, look, room);
   const bool is_command = words.type.font != Font::kPlain;
-  if (look.with_term && (is_command || entries.first < entries.last)) {
+  if (look.with_term) {
     const float rest = room - term_part_width(entries.term) - 4;
     words.term = figure_of(entries);
     if (is_command && rest >= kLeastCommand) {
@@ -232,18 +233,21 @@ void draw_sheets(const Brush& brush, const Box& box, Term term, const std::strin
   if (brush.width(word, type) + 8 <= box.w) brush.text(middle, word, type);
 }
 
-void draw_sheets_with_term(const Brush& brush, const Box& box, Term term, std::uint64_t last) {
+void draw_compacted(const Brush& brush, const Box& box, const std::string& values) {
   const scene::PartScope part(brush.list(), scene::PartKind::kSnapshot);
-  const TermColours own = solid_colours(brush.colours(), term);
-  const Box top = draw_stack(brush, box, own.fill);
-  const Stretch newest{last, last, term};
-  CellWords words{figure_of(newest), words::tr("snapshot 1–{1}", last), {.font = Font::kPlain}};
-  const auto fits = [&] {
-    return term_part_width(term) + brush.width(words.text, words.type) + 8 <= top.w;
-  };
-  if (!fits()) words.text = words::tr("snapshot");
-  if (!fits()) words = term_alone(brush, newest, {.with_term = true}, top.w - 4);
-  write_on_cell(brush, top, words, term, own.on_fill, {});
+  const Palette& c = brush.colours();
+  brush.box(box, kCorner * box.h, {}, dotted(c.slot, 2.5F, 7));
+  const Type word{kSmallestText, c.second_ink, Font::kPlain},
+      code{kSmallestText, c.ink, Font::kCode};
+  const Point middle = centre_of(box);
+  const std::string into = words::tr("compacted into") + " ", alone = words::tr("compacted");
+  const float lead = brush.width(into, word), whole = lead + brush.width(values, code);
+  if (!values.empty() && whole + 24 <= box.w) {
+    brush.text({middle.x - whole / 2, middle.y}, into, word);
+    brush.text({middle.x - whole / 2 + lead, middle.y}, values, code);
+  } else if (const float wide = brush.width(alone, word); wide + 10 <= box.w) {
+    brush.text({middle.x - wide / 2, middle.y}, alone, word);
+  }
 }
 
 }  // namespace picture

@@ -10,18 +10,6 @@ namespace {
 // The room that a slide has for its logs when all else has given way.
 constexpr float kWidestLogs = 780;
 
-// Returns the first index at which both logs have entries of different terms, or `none`.
-std::uint64_t first_conflict(const Log& one, const Log& other, std::uint64_t none) {
-  auto a = one.stretches.begin(), b = other.stretches.begin();
-  while (a != one.stretches.end() && b != other.stretches.end()) {
-    const std::uint64_t first = std::max(a->first, b->first);
-    const bool known = a->term.value != 0 && b->term.value != 0;
-    if (known && a->term != b->term && first <= std::min(a->last, b->last)) return first;
-    ++(a->last < b->last ? a : b);
-  }
-  return none;
-}
-
 // Returns the first spoken entry of each slide after the first.
 std::vector<std::uint64_t> slide_starts(const Content& content) {
   const scene::RoughMeasure measure;
@@ -87,6 +75,17 @@ std::vector<std::uint64_t> spoken_entries(const Content& content) {
   std::sort(entries.begin(), entries.end());
   entries.erase(std::unique(entries.begin(), entries.end()), entries.end());
   return entries;
+}
+
+std::uint64_t first_conflict(const Log& one, const Log& other, std::uint64_t none) {
+  auto a = one.stretches.begin(), b = other.stretches.begin();
+  while (a != one.stretches.end() && b != other.stretches.end()) {
+    const std::uint64_t first = std::max(a->first, b->first);
+    const bool known = a->term.value != 0 && b->term.value != 0;
+    if (known && a->term != b->term && first <= std::min(a->last, b->last)) return first;
+    ++(a->last < b->last ? a : b);
+  }
+  return none;
 }
 
 std::uint64_t first_conflict_of(const Content& content) {

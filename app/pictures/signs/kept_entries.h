@@ -20,6 +20,8 @@ std::uint64_t newest_held(const Content& content, std::uint64_t up_to);
 void add_range(std::uint64_t first, std::uint64_t last, std::vector<std::uint64_t>& entries);
 // Returns the entries that are named or highlighted, ascending.
 std::vector<std::uint64_t> spoken_entries(const Content& content);
+// Returns the first index at which both logs have entries of different terms, or `none`.
+std::uint64_t first_conflict(const Log& one, const Log& other, std::uint64_t none);
 // Returns the first index at which two logs have entries of different terms, or 0.
 std::uint64_t first_conflict_of(const Content& content);
 // Returns the entries that get a column next, in this order: the first at which the logs differ,

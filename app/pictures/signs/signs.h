@@ -71,11 +71,12 @@ void draw_commit_post(const Brush& brush, Point at, float cell_height);
 void draw_applied_line(const Brush& brush, const Box& cells);
 // The place of an entry that the words speak of, but that a log lacks.
 void draw_missing_entry(const Brush& brush, const Box& box);
-// A stack of sheets. `values` follow the word if they fit. It leaves no mark.
+// A snapshot is a stack of sheets. `values` follow the word if they fit. It leaves no mark.
 void draw_sheets(const Brush& brush, const Box& box, Term term, const std::string& word,
                  const std::string& values);
-// The same stack with its term and, if that fits, its last index.
-void draw_sheets_with_term(const Brush& brush, const Box& box, Term term, std::uint64_t last);
+// The dropped part of a log. `values` are those of the store that stands for it, and are shown if
+// they fit. It leaves no mark.
+void draw_compacted(const Brush& brush, const Box& box, const std::string& values = "");
 
 // The word for its hearing. A client without a request is shown only for its cut link.
 std::string client_word(const Client& client);

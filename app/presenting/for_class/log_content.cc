@@ -176,7 +176,6 @@ std::string cell_command(const raft::Entry& entry) {
   const Result<kv::Command> command = kv::decode(entry.data);
   if (!command) return words::entry_label(entry);
   if (command->op == kv::Op::kPut) return words::value_label(command->key, command->value);
-  if (command->op == kv::Op::kCompact) return words::tr("compact");
   if (command->op != kv::Op::kAppend && command->op != kv::Op::kCas)
     return words::entry_label(entry);
   // The clients in the background make up values that tell a reader nothing.
@@ -191,6 +190,7 @@ std::optional<std::string> short_cell_command(const raft::Entry& entry, std::siz
   const std::string whole = cell_command(entry);
   if (whole.empty()) return "";
   if (is_drawn(entry, whole)) return std::nullopt;
+  if (is_compaction(entry)) return words::tr("compact");
   std::string text = if_short(whole, most_columns);
   if (text.empty() && entry.type == raft::EntryType::kNormal) {
     const Result<kv::Command> command = kv::decode(entry.data);

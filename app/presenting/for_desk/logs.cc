@@ -7,14 +7,18 @@
 #include "app/explaining/explain/compare.h"
 #include "app/explaining/explain/row_note.h"
 #include "app/pictures/desk_picture/leadership.h"
+#include "app/pictures/log_table/desk_sizes.h"
 #include "app/pictures/signs/kept_entries.h"
 #include "app/presenting/for_class/content_parts.h"
+#include "app/presenting/for_desk/earlier_rows.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/entry_history.h"
+#include "app/simulation/analysis/nodes.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/stores.h"
 #include "app/simulation/teller/labels.h"
 #include "app/support/words/server_names.h"
+#include "app/support/words/tr.h"
 
 namespace presenting {
 namespace {
@@ -47,11 +51,13 @@ void add_former_entries(const Marks& marks, raft::NodeId node, picture::Log& log
   }
 }
 
+constexpr std::size_t kStretchesInRow = 24;
+
 picture::Log desk_log_of(const sim::ClusterView& view, const sim::NodeView& node,
                          const Marks& marks, const LogsLook& look) {
   // Only the scroll bar has room for many terms.
   const bool has_bar = look.mouse || look.first != 0;
-  picture::Log log = read_log(view, node, {.most_stretches = has_bar ? 200U : 24U});
+  picture::Log log = read_log(view, node, {.most_stretches = has_bar ? 200U : kStretchesInRow});
   // What a lying disk has confirmed may not be stored.
   for (picture::Stretch& stretch : log.stretches) {
     if (node.disk_lies && stretch.state == picture::EntryState::kStored)
@@ -63,18 +69,33 @@ picture::Log desk_log_of(const sim::ClusterView& view, const sim::NodeView& node
   return log;
 }
 
-// The selected leader tells its match and next index, or else the newest.
-std::optional<picture::Progress> progress_at_desk(const sim::ClusterView& view, raft::NodeId peer,
-                                                  raft::NodeId selected) {
+// An own core reports match and next only if it likes, and never how it sends.
+std::optional<picture::Progress> progress_at_desk(const sim::ClusterView& view,
+                                                  const sim::NodeView* leader, raft::NodeId peer) {
   using enum picture::Progress::Sending;
-  const sim::NodeView* leader = view.node(selected);
-  if (leader == nullptr || !analysis::leads(*leader)) leader = view.node(view.leader);
   const raft::Progress* known = leader == nullptr ? nullptr : analysis::progress_of(*leader, peer);
-  if (known == nullptr) return std::nullopt;
+  if (known == nullptr || leader->unknown.match) return std::nullopt;
   picture::Progress progress{known->match.value, known->next.value, kSnapshot};
   if (known->state == raft::ProgressState::kProbe) progress.sending = kProbes;
   if (known->state == raft::ProgressState::kReplicate) progress.sending = kEntries;
-  return progress;
+  if (view.config.program == nullptr) return progress;
+  progress.sending = kUntold;
+  return known->recently_active ? std::optional(progress) : std::nullopt;
+}
+
+std::string marks_sentence(const sim::NodeView* leader, const picture::Content& content) {
+  using words::tr;
+  if (leader == nullptr) return tr("Only a leader keeps match and next, and no node leads.");
+  const std::string name = words::node_label(leader->id);
+  for (const picture::Node& node : content.nodes) {
+    if (!node.progress) continue;
+    if (node.progress->sending == picture::Progress::Sending::kUntold)
+      return tr("What the leader {1} believes: match and next.", name);
+    return tr("What the leader {1} believes: match, next, and the word under each role.", name);
+  }
+  if (leader->unknown.disk || content.nodes.front().own_core)
+    return tr("The leader {1} does not report match and next.", name);
+  return "";
 }
 
 picture::ValueAge shown_age(analysis::ValueAge age) {
@@ -97,7 +118,8 @@ words::Phrase store_remark(const sim::ClusterView& view, const sim::NodeView& no
   return phrase("{1} to apply", node.commit.value - node.applied.value);
 }
 
-void add_store_tables(const sim::ClusterView& view, const Marks& marks, picture::Content& content) {
+void add_store_tables(const sim::ClusterView& view, const Marks& marks, const EarlierRows* before,
+                      picture::Content& content) {
   constexpr std::size_t kShownKeys = 3;
   const std::vector<std::string> keys = analysis::keys_to_show(view, kShownKeys);
   for (picture::Node& out : content.nodes) {
@@ -105,13 +127,17 @@ void add_store_tables(const sim::ClusterView& view, const Marks& marks, picture:
     // A trace reports no stores.
     content.stores = content.stores || !node.unknown.disk;
     if (!analysis::has_known_store(node)) continue;
+    const picture::Node* const earlier = before == nullptr ? nullptr : before->rows.node(out.id);
+    const std::uint64_t applied =
+        earlier == nullptr ? UINT64_MAX : earlier->applied.value_or(UINT64_MAX);
     picture::StoreTable table{.keys = node.rows->size()};
     table.values.reserve(keys.size());
     picture::ValueAge worst = picture::ValueAge::kCurrent;
     for (const std::string& key : keys) {
       const kv::Row* row = analysis::stored_row(node, key);
       table.values.push_back({key, row == nullptr ? "" : words::value_label(key, row->value),
-                              shown_age(analysis::value_age(view, node, key, marks.overdue))});
+                              shown_age(analysis::value_age(view, node, key, marks.overdue)),
+                              row != nullptr && row->index.value > applied});
       worst = std::max(worst, table.values.back().age);
     }
     table.remark = store_remark(view, node, worst);
@@ -119,19 +145,36 @@ void add_store_tables(const sim::ClusterView& view, const Marks& marks, picture:
   }
 }
 
+// Returns a node with its single values.
+picture::Node values_of(const sim::ClusterView& view, const sim::NodeView& node) {
+  const sim::Unknown& unknown = node.unknown;
+  picture::Node out = circle_of(view, node);
+  out.own_core = view.config.program != nullptr;
+  if (!unknown.role || node.state != sim::NodeState::kUp) out.title = words::role_words(node);
+  if (!unknown.vote) out.vote = node.vote == raft::kNoNode ? "" : words::short_name(node.vote);
+  if (!unknown.commit) out.commit = node.commit.value;
+  if (!unknown.applied) out.applied = node.applied.value;
+  if (unknown.last) return out;
+  out.last = node.last.value;
+  // A trace need not report compactions.
+  if (!unknown.disk || node.snapshot_index.value > 0) out.first = node.first.value;
+  // A lying disk may lack what it has confirmed, and a lost disk keeps its old figure.
+  if (!unknown.durable && !node.disk_lies) out.stabled = std::min(node.durable, node.last).value;
+  return out;
+}
+
 picture::Node row_node_of(const sim::ClusterView& view, const sim::NodeView& node,
                           const Marks& marks, const LogsLook& look) {
   const sim::Unknown& unknown = node.unknown;
-  picture::Node out = circle_of(view, node);
+  picture::Node out = values_of(view, node);
   out.name = words::short_name(node.id);
   out.without_majority = out.role == picture::Role::kLeader && scene::leads_in_vain(view, node);
   out.covered = unknown.term.is_covered() || unknown.last.is_covered() ||
                 unknown.commit.is_covered() || unknown.applied.is_covered() ||
                 unknown.store.is_covered();
-  if (!unknown.commit) out.commit = node.commit.value;
-  if (!unknown.applied) out.applied = node.applied.value;
   if (!unknown.last.is_covered()) out.log = desk_log_of(view, node, marks, look);
-  if (look.progress) out.progress = progress_at_desk(view, node.id, look.selected);
+  if (look.progress || look.density == picture::Density::kStep)
+    out.progress = progress_at_desk(view, marking_leader(view, look.selected), node.id);
   if (look.notes && marks.foretells) out.note.text = explain::row_note(view, node, marks.gone);
   return out;
 }
@@ -143,8 +186,8 @@ picture::Content rows_content(const sim::ClusterView& view, const Marks& marks,
   content.nodes.reserve(view.nodes.size());
   for (const sim::NodeView& node : view.nodes)
     content.nodes.push_back(row_node_of(view, node, marks, look));
-  if (look.stores) add_store_tables(view, marks, content);
-  if (look.islands) {
+  if (look.stores) add_store_tables(view, marks, look.before, content);
+  if (look.islands && look.density == picture::Density::kWatch) {
     for (std::vector<raft::NodeId>& nodes : analysis::islands_of(view))
       content.islands.push_back({std::move(nodes)});
   }
@@ -152,7 +195,9 @@ picture::Content rows_content(const sim::ClusterView& view, const Marks& marks,
   for (const std::uint64_t index : marks.pointed.entries) {
     if (index > 0 && index <= last) content.highlights.push_back({index, index});
   }
-  if (look.kept != 0) content.named = {look.kept};
+  for (const std::uint64_t index : {look.kept, look.followed}) {
+    if (index != 0) content.named.push_back(index);
+  }
   return content;
 }
 
@@ -184,72 +229,104 @@ picture::Content joined(picture::Content one, const picture::Content& other) {
   return one;
 }
 
-// All that one picture of the rows is made from.
+// All that one picture of the table is made from.
 class DeskRows {
  public:
-  DeskRows(const sim::ClusterView& view, const Marks& marks, const LogsLook& look)
-      : content(rows_content(view, marks, look)) {
-    input.panel = look.box;
-    input.legend = look.legend;
-    input.upright = look.upright;
-    input.stores = look.stores;
-    input.progress = look.progress;
-    input.merges = look.merges;
-    input.overview = look.mouse.has_value();
-    input.first = look.first;
-    input.selected = look.selected;
-    input.changed = look.changed;
-    if (look.differences != nullptr) mark(*look.differences);
-    if (look.other == nullptr) {
-      add_whole_commands(view, entries_in_sight(content, look.first), content);
+  DeskRows(const sim::ClusterView& view, const Marks& marks, const LogsLook& wish)
+      : content(rows_content(view, marks, wish)),
+        look{.selected = wish.selected,
+             .acting = wish.acting,
+             .marked_index = wish.followed,
+             .legend = wish.legend,
+             .upright = wish.upright,
+             .overview = wish.mouse.has_value()},
+        panel_{wish.box, wish.density, wish.stores, wish.progress, wish.merges, wish.first} {
+    const sim::NodeView* const leader = marking_leader(view, wish.selected);
+    if (wish.density == picture::Density::kStep) look.foot = marks_sentence(leader, content);
+    if (wish.before != nullptr) compare_with(*wish.before, leader);
+    if (wish.other == nullptr) {
+      add_whole_commands(view, entries_in_sight(content, wish.first), content);
       return;
     }
     const Marks none;
-    picture::Content other =
-        rows_content(*look.other, look.other_marks == nullptr ? none : *look.other_marks, look);
-    const std::vector<std::uint64_t> entries = entries_in_sight(joined(content, other), look.first);
+    other_ =
+        rows_content(*wish.other, wish.other_marks == nullptr ? none : *wish.other_marks, wish);
+    const std::vector<std::uint64_t> entries =
+        entries_in_sight(joined(content, other_), wish.first);
     add_whole_commands(view, entries, content);
-    add_whole_commands(*look.other, entries, other);
-    both_ = joined(content, other);
-    input.both = &both_;
+    add_whole_commands(*wish.other, entries, other_);
+    both_ = joined(content, other_);
+    panel_.both = &both_;
+    if (wish.differences != nullptr) mark(*wish.differences);
   }
   DeskRows(const DeskRows&) = delete;
   DeskRows& operator=(const DeskRows&) = delete;
 
-  picture::Content content;
-  scene::SimpleLogsInput input;
-
- private:
-  void mark(const explain::Differences& differences) {
-    for (const explain::Differing& one : differences.fields) {
-      if (one.commit || one.applied) input.changed.push_back({one.node, one.commit, one.applied});
-    }
-    for (const explain::LogDifference& entry : differences.entries)
-      input.boxed.emplace_back(entry.node, entry.index);
+  picture::Table lay_out(const scene::TextMeasure& measure) const {
+    return picture::desk_table(measure, content, panel_, look);
   }
 
-  picture::Content both_;
+  picture::Content content;
+  picture::TableLook look;
+
+ private:
+  void compare_with(const EarlierRows& before, const sim::NodeView* leader) {
+    other_ = before.rows;
+    look.before = &other_;
+    const auto kept = before.progress.find(leader == nullptr ? raft::kNoNode : leader->id);
+    for (picture::Node& node : other_.nodes) {
+      if (kept != before.progress.end() && kept->second.contains(node.id))
+        node.progress = kept->second.at(node.id);
+    }
+  }
+
+  void mark(const explain::Differences& differences) {
+    look.before = &other_;
+    for (const explain::LogDifference& entry : differences.entries)
+      look.boxed.emplace_back(entry.node, entry.index);
+  }
+
+  picture::DeskPanel panel_;
+  picture::Content other_, both_;
 };
 
 }  // namespace
 
-scene::SimpleLogsLayout layout_logs(const scene::TextMeasure& measure, const sim::ClusterView& view,
-                                    const Marks& marks, const LogsLook& look) {
-  const DeskRows rows(view, marks, look);
-  return scene::layout_simple_logs(measure, rows.content, rows.input);
+EarlierRows::EarlierRows(const sim::ClusterView& view) {
+  for (const sim::NodeView& node : view.nodes) {
+    picture::Node& row = rows.nodes.emplace_back(values_of(view, node));
+    if (!node.unknown.last) row.log = read_log(view, node, {.most_stretches = kStretchesInRow});
+    for (const sim::ProgressView& peer : node.progress) {
+      if (const auto known = progress_at_desk(view, &node, peer.node))
+        progress[node.id][peer.node] = *known;
+    }
+  }
 }
 
-scene::SimpleLogsLayout draw_logs(const scene::Pen& pen, const sim::ClusterView& view,
-                                  const Marks& marks, const LogsLook& look) {
+const sim::NodeView* marking_leader(const sim::ClusterView& view, raft::NodeId selected) {
+  const sim::NodeView* const node = view.node(selected);
+  return node != nullptr && analysis::leads(*node) ? node : view.node(view.leader);
+}
+
+picture::Table layout_logs(const scene::TextMeasure& measure, const sim::ClusterView& view,
+                           const Marks& marks, const LogsLook& look) {
+  return DeskRows(view, marks, look).lay_out(measure);
+}
+
+picture::Table draw_logs(const scene::Pen& pen, const sim::ClusterView& view, const Marks& marks,
+                         const LogsLook& look) {
   DeskRows rows(view, marks, look);
-  scene::SimpleLogsLayout layout =
-      scene::layout_simple_logs(pen.list.measure(), rows.content, rows.input);
+  picture::Table table = rows.lay_out(pen.list.measure());
   if (look.mouse) {
-    const scene::SimpleHit hit = scene::hit_simple_logs(layout, *look.mouse);
-    if (hit.column != nullptr) rows.input.hovered_index = hit.column->first;
+    const picture::TableHit hit = picture::hit_table(table, *look.mouse);
+    if (hit.column != nullptr) rows.look.marked_index = hit.column->first;
   }
-  scene::build_simple_logs(rows.content, rows.input, layout, pen);
-  return layout;
+  const picture::Brush brush(pen);
+  pen.list.push_clip(look.box);
+  picture::draw_table_ground(brush, rows.content, table, rows.look);
+  picture::draw_table(brush, rows.content, table, rows.look);
+  pen.list.pop_clip();
+  return table;
 }
 
 }  // namespace presenting

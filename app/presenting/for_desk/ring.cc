@@ -27,6 +27,7 @@ picture::DrawnRing draw_ring(const scene::Pen& pen, const Stage& stage, const Ri
   picture::Content content = desk_content(stage, look, room.most_clients);
   picture::DeskLook desk{.selected = look.selected,
                          .hovered = look.hovered,
+                         .acting = look.acting,
                          .keyboard_focus = look.keyboard_focus,
                          .inbox = look.inbox,
                          .all_held = look.inbox && are_all_links_held(view),

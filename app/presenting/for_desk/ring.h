@@ -37,6 +37,7 @@ struct RingLook {
   bool for_each_event = false;
   double ticks_per_second = 0;  // 0: time stands still
   scene::Target selected{}, hovered{};
+  raft::NodeId acting{};
   bool keyboard_focus = false;
   Motion* motion = nullptr;                           // null: a still picture
   const explain::Differences* differences = nullptr;  // from another branch

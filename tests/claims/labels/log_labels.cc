@@ -102,8 +102,13 @@ bool no_logs_differ(const Said& s, Glance& g) {
 void add_tooltip_labels(LabelBook& book) {
   book.claim("tooltip", "Entry # · term # on @: *", names_pointed_entry);
   book.claim("tooltip", "Entries # to #, on which all agree", no_logs_differ);
-  book.claim("tooltip", "Up to # the log of @ is a snapshot",
-             [](const Said& s, Glance& g) { return g.node(s.node(2)).first == s.number(1) + 1; });
+  book.claim("tooltip", "@ has compacted its log up to entry #, of term #",
+             [](const Said& s, Glance& g) {
+               const NodeState& node = g.node(s.node(1));
+               return node.first == s.number(2) + 1 && node.snapshot_term == s.number(3);
+             });
+  book.claim("tooltip", "These entries are gone. Its key-value store has their effect",
+             [](const Said&, Glance& g) { return g.own().applied + 1 >= g.own().first; });
   book.claim("tooltip", "*; on *, # of #", [&book](const Said& s, Glance& g) {
     return book.check("tooltip", s.text(1), g) && lists_holders(s, g, {});
   });

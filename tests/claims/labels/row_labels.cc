@@ -71,8 +71,8 @@ bool has_only_term(const Said& s, Glance& g) {
 
 void add_cell_claims(LabelBook& book) {
   book.claim("cell", "# to #: #", has_only_term);
-  book.claim("cell", "# to #: term #", [](const Said& s, Glance& g) {
-    return has_only_term(s, g) && g.own().entry(s.number(1))->data.empty();
+  book.claim("cell", "# to #: no-op", [](const Said& s, Glance& g) {
+    return s.number(1) == s.number(2) && g.own().entry(s.number(1))->data.empty();
   });
   book.claim("cell", "# to #: # entries",
              [](const Said& s, Glance&) { return s.number(2) + 1 - s.number(1) == s.number(3); });
@@ -85,7 +85,7 @@ void read_cell_text(LabelBook& book, Glance& g, const scene::Part& part, const s
                     bool is_code) {
   if (text == "…") return;
   if (part.kind == scene::PartKind::kSnapshot) {
-    book.check("snapshot", text, g);
+    book.check("compacted part", text, g);
     return;
   }
   const std::string range =
@@ -138,11 +138,12 @@ void add_store_claims(LabelBook& book) {
 }
 
 void add_store_tooltip_claims(LabelBook& book) {
-  book.claim("store's tooltip", "@: stored up to @, committed up to #, applied up to #",
+  book.claim("store's tooltip", "@: applied #, commit #, stabled @, last #",
              [](const Said& s, Glance& g) {
                const NodeState& node = g.node(s.node(1));
-               return (s.text(2) == "–" || node.durable == s.number(2)) &&
-                      node.commit == s.number(3) && node.applied == s.number(4);
+               return node.applied == s.number(2) && node.commit == s.number(3) &&
+                      (s.text(4) == "–" || std::min(node.durable, node.last) == s.number(4)) &&
+                      node.last == s.number(5);
              });
   book.claim("store's tooltip", "That is old: @ *", [&book](const Said& s, Glance& g) {
     return g.node(s.node(1)).applied > g.own().applied &&
@@ -193,11 +194,8 @@ void add_row_labels(LabelBook& book) {
   book.claim("row", "applied #",
              [](const Said& s, Glance& g) { return g.own().applied == s.number(1); });
   book.claim("row", "term #", [](const Said& s, Glance& g) { return g.own().term == s.number(1); });
-  book.claim("snapshot", "#",
-             [](const Said& s, Glance& g) { return g.own().snapshot_term == s.number(1); });
-  book.claim("snapshot", "snapshot", [](const Said&, Glance& g) { return g.own().first > 1; });
-  book.claim("snapshot", "snapshot 1–#",
-             [](const Said& s, Glance& g) { return g.own().first == s.number(1) + 1; });
+  book.claim("compacted part", "compacted",
+             [](const Said&, Glance& g) { return g.own().first > 1; });
   book.claim("row", "snapshot", [](const Said&, Glance& g) { return is_sent_a_snapshot(g); });
   book.claim("row", "snapshot to # · # of # chunks", [](const Said& s, Glance& g) {
     const sim::NodeView& node = *g.cluster.nodes_view().node(g.about.node);
@@ -217,10 +215,10 @@ void read_row_labels(LabelBook& book, Glance& g, const presenting::Stage& stage)
   // At every other event the panel is so low that equal nodes share a row.
   const float height =
       g.now % 2 == 0 ? 400 : 36 + 18 * static_cast<float>(stage.view().nodes.size());
-  const scene::SimpleLogsLayout layout =
+  const picture::Table layout =
       presenting::draw_logs({list, scene::dark_theme()}, stage.view(), stage.marks(),
                             {.box = {0, 0, 1440, height}, .notes = false, .merges = true});
-  for (const scene::SimpleRow& row : layout.rows) {
+  for (const picture::TableRow& row : layout.rows) {
     std::vector<NodeId> nodes = row.equals;
     nodes.push_back(row.node);
     for (const NodeId id : nodes) {
@@ -231,22 +229,23 @@ void read_row_labels(LabelBook& book, Glance& g, const presenting::Stage& stage)
             shape.box.y > row.y + layout.cell_h)
           continue;
         const std::string text(list.text_of(shape));
-        const scene::SimpleHit hit = scene::hit_simple_logs(layout, {shape.box.x + 2, row.y});
+        const picture::TableHit hit = picture::hit_table(layout, {shape.box.x + 2, row.y});
         if (text == "?") continue;
         if (hit.key != nullptr) {
           keys += text == "–" || text == "no " + hit.key->key ? 0U : 1U;
           book.check("store", hit.key->key + " shows " + text, g);
           book.check("value", name_of_color(shape.style.color) + " " + hit.key->key, g);
-        } else if (hit.part == scene::RowPart::kStore) {
+        } else if (hit.part == picture::TablePart::kStore) {
           book.check("store", text.starts_with('+') ? std::to_string(keys) + " keys " + text : text,
                      g);
-        } else if (hit.part != scene::RowPart::kLog) {
-          book.check("row", (hit.part == scene::RowPart::kCommit ? "commit " : "applied ") + text,
+        } else if (hit.part == picture::TablePart::kField && hit.field != picture::Field::kTerm) {
+          book.check("row", (hit.field == picture::Field::kCommit ? "commit " : "applied ") + text,
                      g);
         } else if (shape.part != 0 && hit.column != nullptr) {
           read_cell_text(book, g, parts.all[shape.part - 1U], text,
                          shape.style.face == scene::Face::kMono);
-        } else if (shape.box.x >= layout.term - 1 && shape.style.face == scene::Face::kSans) {
+        } else if (shape.box.x >= layout.fields.front().x - 1 &&
+                   shape.style.face == scene::Face::kSans) {
           book.check("row", text, g);
         }
       }

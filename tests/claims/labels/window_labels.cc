@@ -258,7 +258,7 @@ void read_window_labels(LabelBook& book, Glance& g, ui::Harness& window) {
     read_pane(book, g, texts_of_pane(window.drawn(), "###node"));
     const ui::Gui& gui = window.app().gui();
     if (!gui.tip || gui.tip_owner.starts_with("logs.note")) continue;
-    const bool of_store = gui.tip_owner == "logs.store" || gui.tip_owner == "logs.index";
+    const bool of_store = gui.tip_owner == "logs.store" || gui.tip_owner.starts_with("logs.value");
     book.check(of_store ? "store's tooltip" : "tooltip", gui.tip->what, g);
     book.check(of_store ? "store's tooltip" : "tooltip", gui.tip->more, g);
   }

@@ -107,7 +107,7 @@ void Commands::act(const sim::Command& command) {
     return;
   }
   if (state_.notice.empty()) state_.notice = refusal_since(before);
-  changes.note(run.view());
+  changes.note();
   state_.welcome_open = false;
 }
 
@@ -199,7 +199,7 @@ void Commands::run_statements(const std::string& line) {
     if (state_.notice.empty()) state_.notice = refusal_since(before);
     if (state_.notice.empty()) state_.notice = odd_key_remark(*command);
   }
-  changes.note(run.view());
+  changes.note();
   state_.welcome_open = false;
 }
 

@@ -143,16 +143,6 @@ Piece answer_sign(explain::AnswerVerdict verdict) {
   });
 }
 
-Piece progress_sign(raft::ProgressState state) {
-  const scene::NextKind kind = state == raft::ProgressState::kReplicate
-                                   ? scene::NextKind::kReplicate
-                               : state == raft::ProgressState::kProbe ? scene::NextKind::kProbe
-                                                                      : scene::NextKind::kSnapshot;
-  return centred({9, 18}, [kind](const Pen& pen, float x, float y) {
-    scene::draw_next_mark(pen, x, y, kind, 4.6f);
-  });
-}
-
 Piece warning(scene::Color color, bool filled) {
   return centred({16, 16}, [=](const Pen& pen, float x, float y) {
     scene::draw_warning(pen, x, y, 0.85f, color, filled);

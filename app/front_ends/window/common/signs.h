@@ -24,7 +24,6 @@ Piece fact_sign(const PanelContext& c, const sim::Fact* fact, bool large = false
 Piece linked(Piece sign);
 Piece moment_sign(const session::Milestone& moment);
 Piece answer_sign(explain::AnswerVerdict verdict);
-Piece progress_sign(raft::ProgressState state);
 Piece warning(scene::Color color, bool filled);
 Piece undecided();
 Piece tick_box(bool ticked);

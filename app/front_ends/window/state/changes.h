@@ -1,11 +1,13 @@
-// Tracks what the last step changed, so that panels can highlight it.
+// Keeps the nodes as they were before the last step, so that panels can light what it changed.
 #pragma once
 
-#include <map>
-#include <vector>
+#include <memory>
 
-#include "app/pictures/desk_picture/simple_logs.h"
 #include "app/simulation/cluster/view.h"
+
+namespace presenting {
+struct EarlierRows;
+}
 
 namespace ui {
 
@@ -13,20 +15,17 @@ class Changes {
  public:
   // Call remember() before a step and note() after it.
   void remember(const sim::ClusterView& view);
-  void note(const sim::ClusterView& view);
+  void note() { shown_ = remembered_; }
   // Removes the highlights. Call it when time runs.
-  void unmark() { changed_.clear(); }
+  void unmark() { shown_.reset(); }
   // Drops all remembered state. Call it after a jump in time.
-  void forget();
+  void forget() { *this = {}; }
 
-  const std::vector<scene::ChangedIndexes>& changed() const { return changed_; }
+  // Null if nothing is to be lit.
+  const presenting::EarlierRows* before() const { return shown_.get(); }
 
  private:
-  struct Figures {
-    std::uint64_t durable = 0, commit = 0, applied = 0;
-  };
-  std::map<raft::NodeId, Figures> before_;
-  std::vector<scene::ChangedIndexes> changed_;
+  std::shared_ptr<const presenting::EarlierRows> remembered_, shown_;
 };
 
 }  // namespace ui

@@ -8,6 +8,8 @@ namespace ui {
 
 namespace {
 
+constexpr float kStacked = 470;  // the height for ring and sequence one above the other
+
 // The layout of demo mode: ring, logs and caption, with the timeline below.
 Layout demo_layout(Layout l, const LayoutWishes& wishes) {
   const float w = l.w, h = l.h;
@@ -103,6 +105,25 @@ Layout with_step_stage(Layout l, const LayoutWishes& wishes) {
   return l;
 }
 
+// In Step, the table stands between the stage's head and its picture. Where it has no room, the
+// rows of Watch stay below the stage.
+Layout with_step_table(Layout l, const LayoutWishes& wishes) {
+  const float whole = l.time.y - l.stage.y, room = whole - kStepHead;
+  if (wishes.table.least == 0 || l.narrow || wishes.compare || l.class_stage ||
+      l.stage.w < picture::kLeastStepTableWidth || room < wishes.table.least)
+    return l;
+  const float height = std::clamp(room - kLeastRingHeight, wishes.table.least, wishes.table.roomy);
+  l.table_gives_way = room - height < wishes.below_table;
+  if (l.table_gives_way) return l;
+  l.has_logs = l.logs_aside = false;
+  l.logs = {};
+  l.stage.h = whole;
+  const bool has_ring = room - height >= kLeastRingHeight;
+  l.table = {0, kStepHead, l.stage.w, has_ring ? height : std::min(room, wishes.table.roomy)};
+  l.stacked = !l.beside && whole - l.table.bottom() >= kStacked;
+  return l;
+}
+
 // On a phone, the caption and the pages get the height that the ring does not need.
 void add_caption(Layout& l, float height) {
   constexpr float kCaption = 100, kBelow = 176, kTabs = 36;
@@ -131,19 +152,19 @@ float rows_height(const Layout& l, const LayoutWishes& wishes, float body_h) {
   return std::max(wishes.rows.least, std::min(wanted, body_h - kFairStage));
 }
 
-// Step's side panes grow with the window. At 1280 they are 444 and 384 wide.
+// Step's side panes grow with the window. At 1280 they are 208 and 320 wide, so that the table has
+// its room between them.
 float step_pane_width(const Layout& l) {
-  if (l.tabbed) return std::round(std::clamp(l.w - 520, 340.0F, 444.0F));
-  return std::round(std::min(456.0F, 384 + (l.w - 1280) / 5));
+  if (l.tabbed) return std::round(std::clamp(l.w - 680, 320.0F, 400.0F));
+  return std::round(std::clamp(320 + 0.4F * (l.w - 1280), 320.0F, 520.0F));
 }
 
 float script_width(const Layout& l, const LayoutWishes& wishes) {
-  constexpr float kLeast = 300, kStage = 420, kStageWithSource = 560;
+  constexpr float kLeast = 208, kStage = 420;
   const float shared = l.w - step_pane_width(l);
   if (wishes.script_width > 0)
     return std::clamp(wishes.script_width, kLeast, std::max(kLeast, shared - kStage));
-  const float wanted = std::round(std::min(620.0F, 444 + (l.w - 1280) / 5));
-  return std::max(kLeast, std::min(wanted, shared - (wishes.source ? kStageWithSource : kStage)));
+  return std::round(std::clamp(kLeast + 0.35F * (l.w - 1280), kLeast, 620.0F));
 }
 
 }  // namespace
@@ -173,7 +194,6 @@ Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
   constexpr float kHead = 44, kBanner = 52, kEm = 16;
   constexpr float kLeastStage = 270;  // in a shorter stage, the nodes' cards overlap
   constexpr float kBeside = 1080;     // width for ring and sequence side by side
-  constexpr float kStacked = 470;     // height for ring and sequence one above the other
   Layout l;
   l.w = w;
   l.h = h;
@@ -259,7 +279,7 @@ Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
     std::swap(l.has_pane, l.has_lesson);
     std::swap(l.pane, l.lesson);
   }
-  return with_step_stage(l, wishes);
+  return with_step_table(with_step_stage(l, wishes), wishes);
 }
 
 }  // namespace

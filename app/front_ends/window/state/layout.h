@@ -5,8 +5,8 @@
 
 #include <cstddef>
 
-#include "app/pictures/desk_picture/simple_logs.h"
 #include "app/pictures/desk_picture/tape.h"
+#include "app/pictures/log_table/heights.h"
 
 namespace ui {
 
@@ -24,11 +24,14 @@ struct Layout {
   bool quick_beside = false;
   float quick_above = 0;  // height of their own row; 0 if there is none
   scene::Box source;  // in Step: the student's source, below the stage. Empty if it is not there
-  bool class_stage = false;  // the stage is the class picture
-  scene::Box banner;         // below the header, while a run proves an answer of Draw logs
-  scene::Box console;        // used in demo mode and on the lesson screen, while the user types
-  scene::Box alarm;          // used in demo mode, while a property is broken
-  scene::Box caption;        // the latest event in large type, in demo mode and on an upright phone
+  // In Step, the table of logs stands on the stage, below its head. Empty if it has no room there.
+  scene::Box table;              // in the units of the stage
+  bool table_gives_way = false;  // it would fit, but the picture needs its room
+  bool class_stage = false;      // the stage is the class picture
+  scene::Box banner;             // below the header, while a run proves an answer of Draw logs
+  scene::Box console;            // used in demo mode and on the lesson screen, while the user types
+  scene::Box alarm;              // used in demo mode, while a property is broken
+  scene::Box caption;  // the latest event in large type, in demo mode and on an upright phone
   // The class picture, or else the lecturer's screen, fills the window. Most boxes are empty then.
   bool class_picture = false, notes = false;
   bool guide = false;  // the lesson screen: header, stage, lesson, and what the step asks for
@@ -47,12 +50,14 @@ float prose_size(const Layout& l);
 struct LayoutWishes {
   bool pane = true;
   bool logs = true;
-  scene::RowsHeights rows = scene::rows_heights(5, false);
-  bool step = false;           // the mode Step, whose right pane has a width of its own
-  bool script = false;         // in that mode: the run has commands and stops
-  bool source = false;         // in that mode: it shows the student's source
-  std::size_t class_rows = 0;  // the rows of the class picture on the stage; 0: another stage
-  bool footnote = false;       // a remark stands below the tape
+  picture::RowsHeights rows = picture::watch_rows_heights(5, false);
+  bool step = false;             // the mode Step, whose right pane has a width of its own
+  bool script = false;           // in that mode: the run has commands and stops
+  bool source = false;           // in that mode: it shows the student's source
+  std::size_t class_rows = 0;    // the rows of the class picture on the stage; 0: another stage
+  picture::RowsHeights table{};  // in that mode: for the table on the stage; 0: it is not wanted
+  float below_table = 0;         // the table is there only if the stage has this much room left
+  bool footnote = false;         // a remark stands below the tape
   bool banner = false;
   bool faults = false;
   bool lesson = false;  // the list of lessons or of puzzles
@@ -84,10 +89,17 @@ inline constexpr float kLeastWidth = 800, kLeastHeight = 540;
 inline constexpr float kLeastUpright = 360;
 inline bool is_upright(float w, float h) { return h > 1.2f * w; }
 
+// The height of the stage's head in Step, and the least one of a ring below the table.
+inline constexpr float kStepHead = 78, kLeastRingHeight = 150;
 // The height of the row of buttons above the tape.
 inline constexpr float kAboveTape = 42;
 inline scene::TapeForm tape_form(float window_height) {
   return window_height < 720 ? scene::TapeForm::kBare : scene::TapeForm::kSlim;
+}
+
+// True if Step's table leaves the ring no room, so that a button stands for the ring.
+inline bool has_ring_button(const Layout& l) {
+  return l.table.h > 0 && l.stage.h - l.table.bottom() < kLeastRingHeight;
 }
 
 Layout layout_window(float w, float h, const LayoutWishes& wishes);

@@ -153,7 +153,7 @@ void Playback::move_on(double seconds) {
 void Playback::move_by(double seconds) {
   Changes& changes = readings_.changes;
   if (movement_->pass(session_, seconds, [&] { changes.remember(session_.view()); }))
-    changes.note(session_.view());
+    changes.note();
   if (!movement_->over()) return;
   stand();
   state_.playing = false;
@@ -313,7 +313,7 @@ bool Playback::step_until(const std::function<bool()>& arrived) {
       return false;
     }
   } while (!arrived());
-  readings_.changes.note(run().view());
+  readings_.changes.note();
   state_.stepped = run().view().position;
   return true;
 }
@@ -322,7 +322,7 @@ void Playback::one_tick() {
   halt();
   readings_.changes.remember(run().view());
   run().tick();
-  readings_.changes.note(run().view());
+  readings_.changes.note();
   ask_for_program();
 }
 
@@ -348,7 +348,7 @@ void Playback::play_tick_on(double seconds) {
   // A trace or the recording of an own core may end sooner.
   if (to < *tick_end_ && run().view().position.at == to) return;
   stand();
-  readings_.changes.note(run().view());
+  readings_.changes.note();
   ask_for_program();
 }
 

@@ -88,6 +88,10 @@ class StepFeature final : public Feature, public StepInWatch {
     wishes.pane = own_.pane_open || app_.part<Asking>().open() != nullptr ||
                   (state_.tabbed && state_.faults_open);
     wishes.quick = !wishes.compare;
+    if (wishes.logs) wishes.table = picture::step_rows_heights(app_.view().nodes.size());
+    constexpr float kForOtherViews = 300;
+    if (state_.own<WatchState>().ring_first) wishes.below_table = kLeastRingHeight;
+    if (state_.stage_view != StageView::kRing) wishes.below_table = kForOtherViews;
     wishes.source = stepping_.shows_source();
     if (state_.own<WatchState>().class_stage.value_or(wishes.source))
       wishes.class_rows = std::max<std::size_t>(app_.view().nodes.size(), 1);
@@ -160,6 +164,8 @@ class StepFeature final : public Feature, public StepInWatch {
            subject != StepTab::kTick && subject != StepTab::kNode;
   }
   raft::NodeId node() const override { return stepping_.node(); }
+  raft::NodeId acting_node() const override { return stepping_.acting_node(); }
+  const presenting::EarlierRows* rows_before() const override { return stepping_.rows_before(); }
   std::optional<scene::Told> told() const override { return stepping_.told(); }
   const step::TickAccount* tick_on_stage() const override { return stepping_.tick_on_stage(); }
   std::string next_at_node_label(const PanelContext& c) const override {
@@ -182,9 +188,12 @@ class StepFeature final : public Feature, public StepInWatch {
   }
   void draw_pane(PanelContext& c, const scene::Box& box) const override { draw_step_pane(c, box); }
   void close_pane() override { own_.pane_open = false; }
-  void mark_rows(const PanelContext& c, Surface& s,
-                 const scene::SimpleLogsLayout& rows) const override {
+  void mark_rows(const PanelContext& c, Surface& s, const picture::Table& rows) const override {
     frame_wrong_values(c, s, rows);
+  }
+  float draw_below_table(PanelContext& /*c*/, Surface& /*s*/, const scene::Box& /*room*/,
+                         const picture::Columns& /*columns*/) const override {
+    return 0;
   }
 
  private:

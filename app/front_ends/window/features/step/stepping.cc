@@ -14,6 +14,7 @@
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/scene/target.h"
+#include "app/presenting/for_desk/earlier_rows.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/session/own_program.h"
 
@@ -97,8 +98,10 @@ void Stepping::follow() {
   }
   if (std::exchange(tab_, state_.own<StepState>().tab) != tab_) stepped_by_.reset();
   if (is_shown()) following_.update();
-  follow_account();
   follow_tick();
+  // The account's copy of the cluster then only has to play forwards.
+  follow_rows_before();
+  follow_account();
   follow_source();
 }
 
@@ -127,6 +130,33 @@ void Stepping::follow_tick() {
   if (state_.playing) return tick_->drop(tr("Press Space to stop time, and see the latest tick."));
   tick_->follow(playback_.run(), state_.own<StepState>().event_of_tick,
                 {[this](std::uint64_t event) { return line_of_event(event); }});
+}
+
+void Stepping::follow_rows_before() {
+  Run& run = playback_.run();
+  const std::uint64_t event = playback_.event();
+  if (!is_shown() || state_.playing || event == 0) {
+    rows_before_.reset();
+    rows_basis_.reset();
+    return;
+  }
+  std::uint64_t since = tick_on_stage() != nullptr ? tick()->from.events : event - 1;
+  if (stepped_by_ && stepped_by_ != StepTab::kEvent && line_step_.second == run.view().position)
+    since = line_step_.first;
+  const std::pair now(basis(), since);
+  if (std::exchange(rows_basis_, now) == now) return;
+  rows_before_.reset();
+  const auto keep = [this](const sim::ClusterView& view) {
+    rows_before_ = std::make_shared<const presenting::EarlierRows>(view);
+  };
+  if (explain::TraceRun* const trace = run.trace()) {
+    const sim::Position here{trace->now(), event};
+    trace->seek(static_cast<std::size_t>(since));
+    keep(trace->view());
+    (void)trace->go_to(session::AtPosition{here});  // it has just been there
+  } else if (step::Rerun& copy = accountant_.copy(); copy.go_to(session_, since)) {
+    keep(copy.cluster().view());
+  }
 }
 
 const step::TickAccount* Stepping::tick() const {
@@ -396,6 +426,7 @@ void Stepping::go_by_event(bool ahead) {
 
 void Stepping::go_by_tick(bool ahead) {
   note_step(StepTab::kTick);
+  line_step_ = {};
   const sim::Position here = playback_.run().view().position;
   if (ahead) {
     tick_->step_from(here);
@@ -429,6 +460,7 @@ void Stepping::go_by_line(bool ahead) {
   StepTab tab = from.at == goal.at ? StepTab::kEvent : StepTab::kTick;
   if (failure != nullptr && failure->end == goal) tab = StepTab::kResult;
   note_step(tab);
+  line_step_ = {from.events, goal};
   playback_.go_to(session::AtPosition{goal});
 }
 
@@ -508,6 +540,12 @@ void Stepping::finish_going_to_stop() {
 raft::NodeId Stepping::node() const {
   if (state_.selected_node() != raft::kNoNode) return state_.selected_node();
   return account_ && !account_->nodes.empty() ? account_->nodes.front().node : raft::kNoNode;
+}
+
+raft::NodeId Stepping::acting_node() const {
+  const bool acts =
+      is_shown() && tick_on_stage() == nullptr && account_ && !account_->nodes.empty();
+  return acts ? account_->nodes.front().node : raft::kNoNode;
 }
 
 void Stepping::go_to_next_event_at_node() {

@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/explaining/step/account.h"
@@ -17,6 +18,10 @@
 
 namespace step {
 struct TickAccount;
+}
+
+namespace presenting {
+struct EarlierRows;
 }
 
 namespace ui {
@@ -52,6 +57,10 @@ class Stepping {
   // Returns the selected node, or else the node of the latest event. May be kNoNode.
   raft::NodeId node() const;
   void go_to_next_event_at_node();
+  // The node that has got the input of the latest event, or kNoNode.
+  raft::NodeId acting_node() const;
+  // The rows before the latest event, tick or line. Null while there is no account.
+  const presenting::EarlierRows* rows_before() const { return rows_before_.get(); }
   Following& following() { return following_; }
   // What the stage is about: the kind of the latest step, or else the tab that was chosen since.
   StepTab subject() const;
@@ -89,6 +98,7 @@ class Stepping {
   bool is_traced() const;
   void follow_account();
   void follow_tick();
+  void follow_rows_before();
   void follow_source();
   void halt_trace_at_stop();
   void choose_first_stops();
@@ -124,6 +134,10 @@ class Stepping {
   std::optional<step::Account> account_;
   std::string why_no_account_;
   std::optional<Basis> account_basis_;
+  // The latest step by a line: the event before it, and its end.
+  std::pair<std::uint64_t, sim::Position> line_step_;
+  std::shared_ptr<const presenting::EarlierRows> rows_before_;
+  std::optional<std::pair<Basis, std::uint64_t>> rows_basis_;
   step::HitFinder hits_;
   step::LineFinder finder_;
   std::optional<step::OwnLines> own_lines_;

@@ -12,7 +12,7 @@
 #include "app/front_ends/window/features/step/stepping.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
 #include "app/front_ends/window/features/watch/requests.h"
-#include "app/pictures/desk_picture/simple_logs.h"
+#include "app/pictures/log_table/table.h"
 #include "app/simulation/analysis/nodes.h"
 
 namespace ui {
@@ -157,17 +157,16 @@ void draw_verdict(PanelContext& c, Surface& s, const ShownVerdict& verdict, floa
   if (verdict.go_there) c.out.push_back(*verdict.go_there);
 }
 
-void frame_wrong_values(const PanelContext& c, Surface& s, const scene::SimpleLogsLayout& rows) {
+void frame_wrong_values(const PanelContext& c, Surface& s, const picture::Table& rows) {
   const script::Outcome* outcome = c.part<Scripting>().outcome();
-  if (outcome == nullptr || !outcome->run.verdict || outcome->run.verdict->end != c.view.position ||
-      rows.place == scene::StorePlace::kNowhere)
+  if (outcome == nullptr || !outcome->run.verdict || outcome->run.verdict->end != c.view.position)
     return;
   for (const explain::LinePart& part : outcome->run.verdict->parts) {
     const auto* value = std::get_if<scenario::ValueIs>(&part.predicate.what);
     if (value == nullptr || !part.to_blame) continue;
-    for (const scene::SimpleRow& row : rows.rows) {
+    for (const picture::TableRow& row : rows.rows) {
       if (row.node != value->node && !analysis::lists(row.equals, value->node)) continue;
-      for (const scene::KeyColumn& column : rows.keys) {
+      for (const picture::KeyColumn& column : rows.keys) {
         if (column.key != value->key) continue;
         s.list().rect({column.x, row.store, column.w, rows.store_h}, 4,
                       {.stroke = s.t().danger, .width = 2 * s.t().line});

@@ -7,8 +7,8 @@
 
 #include "app/front_ends/window/common/panels.h"
 
-namespace scene {
-struct SimpleLogsLayout;
+namespace picture {
+struct Table;
 }
 
 namespace ui {
@@ -34,6 +34,6 @@ void draw_verdict(PanelContext& c, Surface& s, const ShownVerdict& verdict, floa
                   float room);
 
 // At the failed line, frames each value in the rows that is not as the line expects.
-void frame_wrong_values(const PanelContext& c, Surface& s, const scene::SimpleLogsLayout& rows);
+void frame_wrong_values(const PanelContext& c, Surface& s, const picture::Table& rows);
 
 }  // namespace ui

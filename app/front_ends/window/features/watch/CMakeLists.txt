@@ -55,6 +55,7 @@ target_sources(ui PRIVATE
   panels/stage.cc
   panels/stage_head.cc
   panels/stage_headline.cc
+  panels/table_values.cc
   panels/tape_marks.cc
   panels/time_dialogs.cc
   panels/transport.cc)

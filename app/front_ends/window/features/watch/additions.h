@@ -8,7 +8,7 @@
 
 #include "app/explaining/step/tick.h"
 #include "app/front_ends/window/common/panels.h"
-#include "app/pictures/desk_picture/simple_logs.h"
+#include "app/pictures/log_table/table.h"
 #include "app/simulation/decisions/follow.h"
 
 namespace ui {
@@ -21,6 +21,10 @@ class StepInWatch {
   virtual bool shows_one_event() const = 0;
   // The node whose account Step shows, or kNoNode.
   virtual raft::NodeId node() const = 0;
+  // The node that has got the input of the latest event, or kNoNode.
+  virtual raft::NodeId acting_node() const = 0;
+  // The rows before the latest step. Null while time runs, and at the start.
+  virtual const presenting::EarlierRows* rows_before() const = 0;
   // The sentence for Step's latest event, if it has one.
   virtual std::optional<scene::Told> told() const = 0;
   // Null unless the stage shows what a whole tick has changed.
@@ -42,8 +46,11 @@ class StepInWatch {
   virtual void draw_pane(PanelContext& c, const scene::Box& box) const = 0;
   virtual void close_pane() = 0;
   // Marks the values in the logs' rows that are not as the failed line expects.
-  virtual void mark_rows(const PanelContext& c, Surface& s,
-                         const scene::SimpleLogsLayout& rows) const = 0;
+  virtual void mark_rows(const PanelContext& c, Surface& s, const picture::Table& rows) const = 0;
+  // Draws into the room below Step's table, whose columns these are. Returns the height that it
+  // has used.
+  virtual float draw_below_table(PanelContext& c, Surface& s, const scene::Box& room,
+                                 const picture::Columns& columns) const = 0;
 };
 
 // The page "Your program", about the user's own core.

@@ -115,7 +115,7 @@ class WatchFeature final : public Feature {
     wishes.logs_height = state_.logs_height;
     wishes.pane = state_.pane_open;
     wishes.page = has_chosen_page(state_) || asking_.open() != nullptr;
-    wishes.rows = scene::rows_heights(app_.view().nodes.size(), state_.details);
+    wishes.rows = picture::watch_rows_heights(app_.view().nodes.size(), state_.details);
     wishes.footnote =
         run.session() != nullptr && (session::rules_of(app_.session()) != sim::kModelVersion ||
                                      !state_.impossible_start.empty());

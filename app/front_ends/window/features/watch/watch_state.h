@@ -101,6 +101,7 @@ struct WatchState {
   // The stage is the class picture. Until the user chooses, it is that only where Step shows
   // source.
   std::optional<bool> class_stage;
+  bool ring_first = false;  // in Step, the table gives way if it leaves the ring no room
   bool heartbeat_replies = false;
   bool keyboard_focus = false;
   std::optional<scene::Point> cut_from;  // the start of a line being dragged across the ring

@@ -85,9 +85,8 @@ void draw_raft_log(Surface& s, const scene::Box& box, const step::LogState& log)
   const LogPlaces places = places_of(s, log, box.w);
   const scene::Style faint{.size = 13, .color = s.t().ink2};
   if (log.snapshot.value > 0)
-    picture::draw_sheets_with_term(picture::Brush(s.pen(), {box.x, box.y}, kLogScale),
-                                   {0, 0, (kLogSnapshot - 3) / kLogScale, kLogHeight / kLogScale},
-                                   log.snapshot_term, log.snapshot.value);
+    picture::draw_compacted(picture::Brush(s.pen(), {box.x, box.y}, kLogScale),
+                            {0, 0, (kLogSnapshot - 3) / kLogScale, kLogHeight / kLogScale});
   if (places.gap) s.list().text(box.x + places.cards - kLogGap + 6, box.y + 17, "…", faint);
   if (log.entries.empty() && log.snapshot.value == 0 && log.last == raft::Index{})
     s.list().text(box.x + 6, box.y + 17, tr("Its log is empty."), faint);

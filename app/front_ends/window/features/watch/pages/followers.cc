@@ -35,10 +35,7 @@ Piece progress_cell(raft::ProgressState state, const Column& page) {
                            : state == raft::ProgressState::kProbe   ? tr("probe")
                                                                     : tr("snapshot");
   // Reserve the width of "replicate", so that the columns do not move when the state changes.
-  Piece label = piece::label(word, page.type().small, tr("replicate"));
-  constexpr float kLeastForSign = 340;
-  if (page.width() < kLeastForSign) return label;
-  return piece::joined({drawing::progress_sign(state), label});
+  return piece::label(word, page.type().small, tr("replicate"));
 }
 
 void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& node) {

@@ -13,9 +13,9 @@
 #include "app/front_ends/window/features/watch/questions.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
-#include "app/front_ends/window/state/changes.h"
 #include "app/pictures/scene/target.h"
 #include "app/presenting/for_desk/content.h"
+#include "app/presenting/for_desk/earlier_rows.h"
 #include "app/presenting/offers.h"
 #include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/majority.h"
@@ -84,11 +84,11 @@ void draw_node_values(PanelContext& c, Column& page, const sim::NodeView& node,
                       const explain::NodeDatabase* database) {
   const std::vector<explain::NodeValue> values = explain::node_values(c.view, node, database);
   drawing::ValueGrid grid{.has_disk = database != nullptr};
-  for (const auto& change : c.readings.changes.changed()) {
-    if (change.node != node.id) continue;
-    grid.new_commit = change.commit;
-    grid.new_applied = change.applied;
-    grid.newly_stored = change.durable && !node.disk_lies;
+  const presenting::EarlierRows* const before = rows_before_step(c);
+  if (const picture::Node* was = before == nullptr ? nullptr : before->rows.node(node.id)) {
+    grid.new_commit = was->commit && was->commit != node.commit.value;
+    grid.new_applied = was->applied && was->applied != node.applied.value;
+    grid.newly_stored = was->stabled && was->stabled != node.durable.value && !node.disk_lies;
   }
   const std::vector<scene::Box> rows = drawing::draw_value_grid(page, values, grid);
   for (std::size_t i = 0; i < rows.size(); ++i) {

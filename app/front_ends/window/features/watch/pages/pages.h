@@ -14,6 +14,8 @@ void draw_checks(PanelContext& c, Column& page);
 void draw_faults(PanelContext& c, Column& page);
 // REQUIRES: a question is open.
 void draw_open_question(PanelContext& c, Column& page);
+// Null if there is no step whose changes are to be lit.
+const presenting::EarlierRows* rows_before_step(const PanelContext& c);
 // These open their own panes inside the box.
 void draw_logs(PanelContext& c, const scene::Box& box);
 void draw_selected(PanelContext& c, const scene::Box& box);

@@ -101,15 +101,15 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
 void draw_side_logs(PanelContext& c, Surface& s, const scene::Box& box, const Side& side,
                     const Side& other, const explain::Differences& all) {
   // Both sides have the same columns, and their nodes in the same order.
-  const scene::SimpleLogsLayout rows = presenting::draw_logs(s.pen(), side.view, side.marks,
-                                                             {.box = box,
-                                                              .islands = false,
-                                                              .progress = c.state.details,
-                                                              .selected = c.state.selected_node(),
-                                                              .other = &other.view,
-                                                              .other_marks = &other.marks,
-                                                              .differences = &all});
-  draw_branch_letter(s, {rows.left + 36, rows.head - 15, 20, 20}, side);
+  const picture::Table rows = presenting::draw_logs(s.pen(), side.view, side.marks,
+                                                    {.box = box,
+                                                     .islands = false,
+                                                     .progress = c.state.details,
+                                                     .selected = c.state.selected_node(),
+                                                     .other = &other.view,
+                                                     .other_marks = &other.marks,
+                                                     .differences = &all});
+  draw_branch_letter(s, {rows.left + 36, rows.head - 10, 20, 20}, side);
 }
 
 }  // namespace

@@ -1,4 +1,5 @@
-// The rows below the stage: their scrolling, tooltips and clicks.
+// The table of logs in the window: its scrolling, and the tooltips and clicks of its logs and
+// stores.
 #include <algorithm>
 #include <cmath>
 #include <string>
@@ -6,13 +7,12 @@
 
 #include "app/explaining/explain/entry_words.h"
 #include "app/explaining/explain/row_note.h"
-#include "app/explaining/node_page/node_page.h"
-#include "app/explaining/step/tick.h"
 #include "app/front_ends/window/common/panels.h"
 #include "app/front_ends/window/features/watch/additions.h"
 #include "app/front_ends/window/features/watch/pages/pages.h"
 #include "app/front_ends/window/features/watch/panels/expect_this.h"
 #include "app/front_ends/window/features/watch/panels/stage_headline.h"
+#include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/features/watch/questions.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
@@ -32,7 +32,7 @@ namespace ui {
 
 namespace {
 
-void scroll_logs_to(LogsState& state, const scene::SimpleLogsLayout& g, double first) {
+void scroll_logs_to(LogsState& state, const picture::Table& g, double first) {
   const auto newest = static_cast<double>(g.scroll.newest);
   state.first = std::clamp(first, static_cast<double>(g.scroll.oldest), newest);
   state.follow = state.first >= newest;
@@ -49,7 +49,7 @@ void bring_into_sight(PanelContext& c, Surface& s, presenting::LogsLook look, st
   // The cells differ in width, so an attempt to centre the entry may miss it.
   for (const double share : {0.5, 0.0}) {
     look.first = leftmost_cell(state);
-    const scene::SimpleLogsLayout g =
+    const picture::Table g =
         presenting::layout_logs(s.list().measure(), c.view, c.stage.marks(), look);
     if (index < g.scroll.oldest || index >= g.scroll.newest)
       return scroll_logs_to(state, g, static_cast<double>(g.scroll.newest));
@@ -60,8 +60,8 @@ void bring_into_sight(PanelContext& c, Surface& s, presenting::LogsLook look, st
   }
 }
 
-void scroll_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
-                       const scene::SimpleLogsLayout& g, bool in_bar) {
+void scroll_with_mouse(PanelContext& c, Surface& s, const Touch& touch, const picture::Table& g,
+                       bool in_bar) {
   constexpr float kUsualCell = 64;
   LogsState& state = c.state.own<WatchState>().logs;
   const ImGuiIO& io = ImGui::GetIO();
@@ -83,21 +83,6 @@ void scroll_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
     scroll_logs_to(state, g, (state.follow ? newest : std::min(state.first, newest)) - back);
 }
 
-Tip tip_of_index(const sim::NodeView* node, scene::RowPart part) {
-  Tip tip{part == scene::RowPart::kCommit
-              ? tr("Commit: up to here entries never change, as far as this node knows")
-              : tr("Applied: up to here entries are in its key-value store"),
-          "", "§5.3"};
-  if (node != nullptr)
-    tip.more = tr("{1}: stored up to {2}, committed up to {3}, applied up to {4}",
-                  words::node_label(node->id),
-                  words::figure_text(node->durable.value,
-                                     node->disk_lies ? sim::Untold(true) : node->unknown.durable),
-                  words::figure_text(node->commit.value, node->unknown.commit),
-                  words::figure_text(node->applied.value, node->unknown.applied));
-  return tip;
-}
-
 std::string stored_value_words(const sim::NodeView& node, const std::string& key) {
   const kv::Row* row = analysis::stored_row(node, key);
   if (row == nullptr)
@@ -107,7 +92,7 @@ std::string stored_value_words(const sim::NodeView& node, const std::string& key
 }
 
 Tip tip_of_store(const sim::ClusterView& view, const sim::NodeView* node,
-                 const scene::KeyColumn* column, bool asks) {
+                 const picture::KeyColumn* column, bool asks) {
   if (node == nullptr)
     return {tr("The values that each node has applied"),
             tr("An old value is grey. On a running node, it turns amber after two ticks"), ""};
@@ -149,19 +134,6 @@ std::string safety_of(const sim::NodeView& node, const scene::CellView& cell) {
   return "";
 }
 
-std::vector<scene::ChangedIndexes> changed_rows(const PanelContext& c) {
-  using analysis::Aspect;
-  const step::TickAccount* const tick = c.part<StepInWatch>().tick_on_stage();
-  if (tick == nullptr) return c.readings.changes.changed();
-  std::vector<scene::ChangedIndexes> rows;
-  for (const analysis::NodeChange& node : tick->nodes) {
-    if (!node.any()) continue;
-    rows.push_back({node.node, node.changed(Aspect::kCommit), node.changed(Aspect::kApplied),
-                    node.changed(Aspect::kStored), true});
-  }
-  return rows;
-}
-
 void choose_in_logs(PanelContext& c, raft::NodeId node) {
   c.state.selected = scene::Target::of_node(node);
   c.state.own<WatchState>().keyboard_focus = false;
@@ -200,9 +172,9 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
       tip.more = tr("It repeats a request, so the store has skipped it");
   }
   if (cell.state == scene::CellState::kCompacted) {
-    tip = {tr("Up to {1} the log of {2} is a snapshot", node->snapshot_index.value,
-              words::node_label(node->id)),
-           "", "§7"};
+    tip = {tr("{1} has compacted its log up to entry {2}, of term {3}", words::node_label(node->id),
+              node->snapshot_index.value, words::term_text(node->snapshot_term)),
+           tr("These entries are gone. Its key-value store has their effect"), "§7"};
   }
   const raft::EntryPtr entry =
       node->log != nullptr && index >= node->first.value ? node->log->entry({index}) : nullptr;
@@ -215,17 +187,14 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
 }
 
 void touch_log(PanelContext& c, Surface& s, const Touch& touch, const presenting::LogsLook& look,
-               const scene::SimpleLogsLayout& g, const scene::SimpleHit& hit) {
+               const picture::Table& g, const picture::TableHit& hit) {
   const sim::NodeView& node = *c.view.node(*hit.node);
   const picture::Column* const column = hit.column;
-  if (Tip tip; s.mouse().x >= g.term && s.mouse().x < g.cards && column == nullptr &&
-               offer_question(c, touch, why::Question{why::Asks::kTerm, node.id}, tip))
-    return s.tip("logs.term", touch, tip);
-  const bool in_snapshot =
+  const bool is_compacted =
       column != nullptr && node.first.value > column->first &&
       s.mouse().x < g.columns.span(1, node.first.value - 1).second + g.columns.gap;
   const bool in_log = column != nullptr && column->first <= node.last.value;
-  if (in_log && column->is_fold() && !in_snapshot) {
+  if (in_log && column->is_fold() && !is_compacted) {
     s.tip("logs.folded", touch,
           {scene::logs_agree_on(c.view, column->first, column->last)
                ? tr("Entries {1} to {2}, on which all agree", column->first, column->last)
@@ -243,21 +212,42 @@ void touch_log(PanelContext& c, Surface& s, const Touch& touch, const presenting
   if (!note.empty()) s.tip("logs.note:" + std::to_string(node.id.value), touch, {note, "", ""});
 }
 
+void touch_store(PanelContext& c, Surface& s, const Touch& touch, const picture::TableHit& hit) {
+  const sim::NodeView* const node = c.view.node(hit.node.value_or(raft::kNoNode));
+  const bool has_key = node != nullptr && hit.key != nullptr, asks = has_key && can_ask(c);
+  Tip tip = tip_of_store(c.view, node, hit.key, asks);
+  if (has_key) {
+    offer_question(c, touch, why::Question{why::Asks::kValue, node->id, {}, 0, hit.key->key}, tip);
+    offer_expectation(c, touch, node->id, script::value_predicate(*node, hit.key->key), tip);
+  }
+  s.tip("logs.store", touch, tip);
+  if (touch.clicked && node != nullptr && !asks) open_table(c.state, node->id, "kv");
+}
+
 }  // namespace
 
-void draw_logs(PanelContext& c, const scene::Box& box) {
-  Pane s(c.gui, "###logs", box, c.gui.theme->panel);
+const presenting::EarlierRows* rows_before_step(const PanelContext& c) {
+  return c.state.shown.has(Show::kStep) ? c.part<StepInWatch>().rows_before()
+                                        : c.readings.changes.before();
+}
+
+picture::Table draw_table(PanelContext& c, Surface& s, const scene::Box& box,
+                          picture::Density density) {
   LogsState& state = c.state.own<WatchState>().logs;
+  const StepInWatch& step = c.part<StepInWatch>();
   // A proof keeps the rows as they were drawn.
   const bool regroups = !c.state.shown.has(Show::kProof);
-  presenting::LogsLook look{
-      .box = {0, 0, s.w(), s.h()},
-      .legend = c.state.legend && !c.state.shown.has(Show::kDemo) && !c.gui.picture,
-      .islands = regroups,
-      .progress = c.state.details,
-      .merges = regroups,
-      .selected = c.state.selected_node(),
-      .changed = changed_rows(c)};
+  presenting::LogsLook look{.box = box,
+                            .density = density,
+                            .legend = c.state.legend && !c.state.shown.has(Show::kDemo) &&
+                                      !c.gui.picture && !has_ring_button(c.layout),
+                            .islands = regroups,
+                            .progress = c.state.details,
+                            .merges = regroups,
+                            .selected = c.state.selected_node(),
+                            .acting = step.acting_node(),
+                            .followed = step.followed_index(),
+                            .before = rows_before_step(c)};
   const std::uint64_t last = scene::last_index(c.view);
   if (state.shown_at != 0 && state.shown_at != last) state.follow = true;
   if (const auto index = std::exchange(state.show, std::nullopt)) {
@@ -265,40 +255,31 @@ void draw_logs(PanelContext& c, const scene::Box& box) {
     state.shown_at = last;
   }
   look.first = leftmost_cell(state);
-  if (shows_one_event(c)) look.kept = presenting::entries_of_step(c.stage).first;
+  if (c.state.shown.has(Show::kStep)) look.kept = presenting::entries_of_step(c.stage).first;
   Touch touch = s.touch("logs", look.box, true, false);
   touch.clicked = touch.clicked && ImGui::GetMouseDragDelta().x == 0;
   if (touch.hovered) look.mouse = s.mouse();
-  const scene::SimpleLogsLayout g = presenting::draw_logs(s.pen(), c.view, c.stage.marks(), look);
-  c.part<StepInWatch>().mark_rows(c, s, g);
-  s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = s.t().divider, .width = 1});
-  const scene::SimpleHit hit =
-      look.mouse ? scene::hit_simple_logs(g, *look.mouse) : scene::SimpleHit{};
-  scroll_with_mouse(c, s, touch, g, hit.part == scene::RowPart::kBar);
-  const raft::NodeId id = hit.node.value_or(raft::kNoNode);
-  const sim::NodeView* const node = c.view.node(id);
-  if (hit.part == scene::RowPart::kStore) {
-    const bool has_key = node != nullptr && hit.key != nullptr, asks = has_key && can_ask(c);
-    Tip tip = tip_of_store(c.view, node, hit.key, asks);
-    if (has_key) {
-      offer_question(c, touch, why::Question{why::Asks::kValue, id, {}, 0, hit.key->key}, tip);
-      offer_expectation(c, touch, id, script::value_predicate(*node, hit.key->key), tip);
-    }
-    s.tip("logs.store", touch, tip);
-    if (touch.clicked && hit.node && !asks) open_table(c.state, id, "kv");
-  } else if (hit.part == scene::RowPart::kCommit || hit.part == scene::RowPart::kApplied) {
-    Tip tip = tip_of_index(node, hit.part);
-    const auto field = hit.part == scene::RowPart::kCommit ? explain::NodeField::kCommit
-                                                           : explain::NodeField::kApplied;
-    if (node != nullptr) {
-      offer_question(c, touch, question_of_field(*node, field), tip);
-      offer_expectation(c, touch, id, script::field_predicate(*node, field), tip);
-    }
-    s.tip("logs.index", touch, tip);
-    if (touch.clicked && hit.node) choose_in_logs(c, id);
-  } else if (hit.node) {
-    touch_log(c, s, touch, look, g, hit);
+  picture::Table table = presenting::draw_logs(s.pen(), c.view, c.stage.marks(), look);
+  step.mark_rows(c, s, table);
+  const picture::TableHit hit =
+      look.mouse ? picture::hit_table(table, *look.mouse) : picture::TableHit{};
+  scroll_with_mouse(c, s, touch, table, hit.part == picture::TablePart::kBar);
+  if (hit.part == picture::TablePart::kStore) {
+    touch_store(c, s, touch, hit);
+  } else if (hit.part == picture::TablePart::kLog) {
+    if (hit.node) touch_log(c, s, touch, look, table, hit);
+  } else if (hit.part != picture::TablePart::kBar) {
+    touch_table_value(c, s, touch, hit);
+    if (touch.clicked && hit.part == picture::TablePart::kField && hit.node)
+      choose_in_logs(c, *hit.node);
   }
+  return table;
+}
+
+void draw_logs(PanelContext& c, const scene::Box& box) {
+  Pane s(c.gui, "###logs", box, c.gui.theme->panel);
+  draw_table(c, s, {0, 0, s.w(), s.h()}, picture::Density::kWatch);
+  s.list().line({0, 0.5F}, {s.w(), 0.5F}, {.stroke = s.t().divider, .width = 1});
 }
 
 }  // namespace ui

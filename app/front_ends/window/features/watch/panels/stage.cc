@@ -118,14 +118,12 @@ presenting::RingLook ring_look(PanelContext& c, scene::Box box, const scene::Box
                             .skipping = state.skipping,
                             .selected = state.selected,
                             .hovered = state.hovered,
+                            .acting = c.part<StepInWatch>().acting_node(),
                             .keyboard_focus = state.own<WatchState>().keyboard_focus,
                             .motion = &c.motion};
   if (state.playing)
     look.ticks_per_second = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state.speed)].factor;
   if (head.w > 0) look.request = state.headliner.headline().request;
-  if (state.selected.kind == scene::Target::Kind::kNone && shows_one_event(c) &&
-      c.part<StepInWatch>().node() != raft::kNoNode)
-    look.selected = scene::Target::of_node(c.part<StepInWatch>().node());
   if (look.hovered.kind == scene::Target::Kind::kNone && !c.gui.picture)
     look.hovered = target_of_marked(c);
   return look;
@@ -244,6 +242,47 @@ void name_places(PanelContext& c, Surface& s, std::vector<scene::HitRegion> hits
   });
 }
 
+// The menu of the views stands in the corner of the picture. Where the ring and the table do not
+// both fit, a button shows the other one.
+void draw_step_views(PanelContext& c, Surface& s, float picture_top) {
+  constexpr float kMargin = 17, kBesideMenu = 120;
+  const Layout& l = c.layout;
+  bool& ring_first = c.state.own<WatchState>().ring_first;
+  const auto swaps = [&](const char* name, const std::string& label, float right, float y,
+                         float h) {
+    const float w = s.list().width(label, {.size = 14}) + 24;
+    return button(s, name, {right - w, y, w, h}, {.label = label});
+  };
+  if (has_ring_button(l)) {
+    const float y = std::min(l.table.bottom() + 2, s.h() - 24);
+    ring_first = swaps("view.ring", tr("Show the ring"), s.w() - kMargin, y, 22) || ring_first;
+    return;
+  }
+  if (s.h() - picture_top >= kLeastRingHeight || l.table.h == 0)
+    draw_view_menu(c, s, {s.w() - kMargin, picture_top + 9});
+  if (l.table_gives_way && swaps("view.table", tr("Show the table"), s.w() - kMargin - kBesideMenu,
+                                 picture_top + 9, 26)) {
+    ring_first = false;
+    show_view(c.state, StageView::kRing);
+  }
+}
+
+// Draws Step's table and what belongs below it. Returns where the picture begins.
+float draw_step_table(PanelContext& c, Surface& s, Surface& controls) {
+  const picture::Table table = draw_table(c, s, c.layout.table, picture::Density::kStep);
+  const auto rule = [&s](float y) {
+    s.list().line({0, y + 0.5F}, {s.w(), y + 0.5F}, {.stroke = s.t().divider, .width = 1});
+  };
+  float y = c.layout.table.bottom();
+  if (!has_ring_button(c.layout)) rule(y);
+  const float used = has_ring_button(c.layout)
+                         ? 0
+                         : c.part<StepInWatch>().draw_below_table(
+                               c, controls, {0, y, s.w(), s.h() - y}, table.columns);
+  if (used > 0 && s.h() - y - used >= kLeastRingHeight) rule(y + used);
+  return y + used;
+}
+
 }  // namespace
 
 void draw_stage(PanelContext& c) {
@@ -280,9 +319,20 @@ void draw_stage(PanelContext& c) {
   // they have their own surface.
   Surface controls(c.gui);
   const float x = small ? 12.0f : 24.0f;
-  const float top = c.layout.class_stage ? 0 : draw_own_sentence(c, controls, x, 8);
-  const scene::Box head = draw_stage_head(c, controls, top);
-  if (state.shown.has(Show::kStep)) draw_view_menu(c, controls, {s.w() - 17, head.bottom() + 9});
+  const bool has_table = c.layout.table.h > 0;
+  float top = c.layout.class_stage || has_table ? 0 : draw_own_sentence(c, controls, x, 8);
+  scene::Box head = draw_stage_head(c, controls, top);
+  if (has_table) {
+    // The table keeps its place, so a sentence about an own core takes the picture's room.
+    const float below = draw_step_table(c, s, controls);
+    top = std::max(below, draw_own_sentence(c, controls, x, std::min(below + 8, s.h() - 64)));
+    head.h = top;
+  }
+  if (state.shown.has(Show::kStep)) draw_step_views(c, controls, head.bottom());
+  if (has_table && s.h() - top < kLeastRingHeight) {
+    s.flush();
+    return controls.flush();
+  }
   const auto from = [&s](float y) { return scene::Box{0, y, s.w(), std::max(1.0F, s.h() - y)}; };
   if (c.layout.class_stage) {
     draw_step_stage(c, s, from(head.bottom() + length(Gap::kSmall)), x);

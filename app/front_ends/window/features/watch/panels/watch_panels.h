@@ -11,6 +11,7 @@
 #include "app/pictures/class_picture/picture.h"
 #include "app/pictures/desk_picture/desk_ring.h"
 #include "app/pictures/desk_picture/tape.h"
+#include "app/pictures/log_table/table.h"
 #include "app/pictures/scene/target.h"
 #include "app/presenting/for_class/step_picture.h"
 
@@ -42,6 +43,13 @@ void draw_context_menu(PanelContext& c);
 // release as a click. `over` is the target under the mouse.
 bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch, const picture::DrawnRing& ring,
                     const scene::Target& over);
+
+// Draws the table of logs, and takes the mouse for it.
+picture::Table draw_table(PanelContext& c, Surface& s, const scene::Box& box,
+                          picture::Density density);
+// Gives a field, a leader's mark or a lost entry of that table its tooltip and its question.
+void touch_table_value(PanelContext& c, Surface& s, const Touch& touch,
+                       const picture::TableHit& hit);
 
 // Draws the sequence view, and adds its clickable regions to `hits`.
 void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,

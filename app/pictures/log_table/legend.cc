@@ -1,13 +1,13 @@
-// The legend of the rows. It explains the marks that are in sight.
+// The foot of the table: a sentence about the leader's marks, and the legend of the marks in sight.
 #include <algorithm>
 #include <array>
 #include <string>
 
-#include "app/pictures/desk_picture/simple_parts.h"
+#include "app/pictures/log_table/table_parts.h"
 #include "app/pictures/signs/signs.h"
 #include "app/support/words/tr.h"
 
-namespace scene {
+namespace picture {
 namespace {
 
 using words::tr;
@@ -32,22 +32,21 @@ constexpr std::array<std::array<const char*, 2>, kLogMarks> kLogMarkWords = {{
 }};
 
 // The samples stand for any term, and have the colour of the highest.
-raft::Term sample_term(const picture::Content& content) {
-  raft::Term highest{1};
-  for (const picture::Node& node : content.nodes) {
+Term sample_term(const Content& content) {
+  Term highest{1};
+  for (const Node& node : content.nodes) {
     if (node.log && !node.log->stretches.empty())
       highest = std::max(highest, node.log->stretches.back().term);
   }
   return highest;
 }
 
-void draw_sample(const RowsCanvas& c, LogMark mark, const Box& box) {
-  using picture::EntryState;
-  const Point mid = picture::centre_of(box);
-  const raft::Term term = sample_term(c.content);
-  const Box sign = c.for_brush(box);
+void draw_sample(const TableCanvas& c, LogMark mark, const Box& box) {
+  const Point mid = centre_of(box);
+  const Term term = sample_term(c.content);
+  const Box sign = c.for_signs(box);
   const auto cell = [&](EntryState state) {
-    picture::draw_entries(c.brush, sign, {0, 0, term, state}, {.blank = true});
+    draw_entries(c.signs, sign, {0, 0, term, state}, {.blank = true});
   };
   switch (mark) {
     case LogMark::kCommitted:
@@ -61,30 +60,29 @@ void draw_sample(const RowsCanvas& c, LogMark mark, const Box& box) {
     case LogMark::kUntold:
       return cell(EntryState::kUntold);
     case LogMark::kCommitPost:
-      return picture::draw_commit_post(c.brush, {sign.right(), picture::centre_of(sign).y}, sign.h);
+      return draw_commit_post(c.signs, {sign.right(), centre_of(sign).y}, sign.h);
     case LogMark::kAppliedLine:
-      return picture::draw_applied_line(c.brush, {sign.x, sign.y, sign.w, 0.7F * sign.h});
+      return draw_applied_line(c.signs, {sign.x, sign.y, sign.w, 0.7F * sign.h});
     case LogMark::kSkipped:
-      c.pen.list.text(box.right(), mid.y + 4, "( )",
-                      {.size = 13, .color = c.pen.t.ink, .anchor = Anchor::kEnd});
+      c.list.text(box.right(), mid.y + 4, "( )",
+                  {.size = 13, .color = c.theme.ink, .anchor = Anchor::kEnd});
       return;
     case LogMark::kReplaced:
     case LogMark::kCrashed:
       return draw_former_frame(c, box, term, mark == LogMark::kCrashed);
     case LogMark::kMatch:
-      return draw_match_mark(c.pen, mid.x + 5, mid.y, 3.2F);
     case LogMark::kNext:
-      return draw_next_mark(c.pen, mid.x + 5, mid.y, NextKind::kReplicate, 4);
+      return draw_progress_sign(c, {mid.x + 5, mid.y}, mark, c.theme.ink);
   }
 }
 
 // Returns "" for a mark that needs no explanation.
-std::string legend_words(const RowsCanvas& c, LogMark mark, bool brief) {
+std::string legend_words(const TableCanvas& c, LogMark mark, bool brief) {
   const auto place = static_cast<std::size_t>(mark);
-  const bool in_headings = c.layout.place == StorePlace::kBeside &&
+  const bool in_headings = (c.table.place == StorePlace::kBeside || c.is(Density::kStep)) &&
                            (mark == LogMark::kCommitPost || mark == LogMark::kAppliedLine);
   if (!c.seen[place] || in_headings) return "";
-  const auto hides_commit = [](const picture::Node& node) { return node.covered && !node.commit; };
+  const auto hides_commit = [](const Node& node) { return node.covered && !node.commit; };
   if (mark == LogMark::kUntold && !brief &&
       std::any_of(c.content.nodes.begin(), c.content.nodes.end(), hides_commit))
     return tr("in its log; whether it is committed is covered");
@@ -93,17 +91,23 @@ std::string legend_words(const RowsCanvas& c, LogMark mark, bool brief) {
 
 }  // namespace
 
-void draw_log_legend(const RowsCanvas& c) {
-  const SimpleLogsLayout& g = c.layout;
-  Box box = g.legend;
+void draw_foot(const TableCanvas& c) {
+  const Table& table = c.table;
+  Box box = table.foot;
+  const scene::Style style{.size = c.is(Density::kStep) ? kDeskText : 13, .color = c.theme.ink3};
+  if (!c.look.foot.empty()) {
+    const float end =
+        c.list.text_within(box.x, box.y + box.h / 2 + 4.5F, c.look.foot, box.w, style) + kLegendGap;
+    box = {end, box.y, box.right() - end, box.h};
+  }
+  if (!c.look.legend) return;
   const bool among_heads = box.h <= 0;
   if (among_heads) {
-    const float free = std::max(g.cards, g.columns.width()) + 12;
-    box = {free, g.head - 14.5F, g.cards_end - 12 - free, 20};
+    const float free = std::max(table.logs, table.columns.width()) + 12;
+    box = {free, table.head - 10, table.logs_end - 12 - free, 20};
   }
-  const Style style{.size = 13, .color = c.pen.t.ink3};
   const auto room_for = [&](const std::string& text) {
-    return text.empty() ? 0 : kLegendSample + c.pen.list.width(text, style) + kLegendGap;
+    return text.empty() ? 0 : kLegendSample + c.list.width(text, style) + kLegendGap;
   };
   std::array<std::string, kLogMarks> texts;
   float wide = 0;
@@ -121,13 +125,13 @@ void draw_log_legend(const RowsCanvas& c) {
     wide -= room_for(text);
     text.clear();
   }
-  float x = among_heads ? std::max(box.x, box.right() - wide) : box.x;
+  float x = among_heads || !c.look.foot.empty() ? std::max(box.x, box.right() - wide) : box.x;
   const float mid = box.y + box.h / 2;
   for (std::size_t i = 0; i < kLogMarks; ++i) {
     if (texts[i].empty()) continue;
     draw_sample(c, static_cast<LogMark>(i), {x, mid - 7, 20, 14});
-    x = c.pen.list.text(x + kLegendSample, mid + 4.5F, texts[i], style) + kLegendGap;
+    x = c.list.text(x + kLegendSample, mid + 4.5F, texts[i], style) + kLegendGap;
   }
 }
 
-}  // namespace scene
+}  // namespace picture
