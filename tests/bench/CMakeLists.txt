@@ -12,6 +12,7 @@ raftarium_tool(why_bench EXCLUDE_FROM_ALL why_bench.cc LIBS why)
 if(TARGET ui)
   raftarium_tool(editor_bench EXCLUDE_FROM_ALL editor_bench.cc LIBS ui_harness)
   raftarium_tool(room_frames EXCLUDE_FROM_ALL room_frames.cc LIBS ui_harness source_tree)
+  raftarium_tool(step_frames EXCLUDE_FROM_ALL step_frames.cc LIBS ui_harness)
 endif()
 
 find_package(simdjson QUIET)

@@ -60,7 +60,8 @@ TEST(Hall, StoresShowTheTwoKeysWrittenLast) {
       "put y 1\ntick 4\nput a 2\ntick 4\ncrash n1\nput z 3\ntick 4\nput y 4\ntick 4\n");
   EXPECT_THAT(content.nodes[0].store, ElementsAre("y=1", "no z"));
   EXPECT_THAT(content.nodes[1].store, ElementsAre("y=4", "z=3"));
-  EXPECT_THAT(on_wall(content).text(), HasSubstr("store\ny=1\nno z\n+1\ny=4\nz=3\n+1\n"));
+  EXPECT_THAT(on_wall(content).text(),
+              testing::ContainsRegex("\ny=1\nno z\n\\+1\n.*\ny=4\nz=3\n\\+1\n.*\nstore\n"));
   EXPECT_THAT(hall_content("put x a-very-long-value\ntick 4\n").nodes[1].store,
               ElementsAre("has x"));
   const Content deleted = hall_content(

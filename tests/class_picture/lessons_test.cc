@@ -167,7 +167,9 @@ TEST(ClassPresses, AFocusShowsValuesBesideTheLogs) {
   };
   EXPECT_THAT(last_press("panel store"), HasSubstr("store: x=1\nstore: empty\nstore: empty\n"));
   EXPECT_THAT(last_press("show match"), HasSubstr("match 2, next 3\nmatch 1, next 3\n"));
-  EXPECT_THAT(last_press("show commit"), HasSubstr("commit\n2\n1\n1\napplied\n2\n1\n1\n"));
+  EXPECT_THAT(
+      last_press("show commit"),
+      HasSubstr("\n2\n2\nterm 1\nx=1\n1\n1\nterm 1\nx=1\n1\n1\nterm 1\nx=1\ncommit\napplied\n"));
   EXPECT_THAT(last_press("show held"), HasSubstr("held"));
   EXPECT_THAT(last_press("node n1"), Not(testing::ContainsRegex("store|match|applied|held")));
 }

@@ -192,7 +192,7 @@ TEST_F(WholeSystem, CellsShowTheirTermsIfTheTextComparesTerms) {
   play("put x 1\ntick 3\nput y 2\ntick 3\ncampaign n2\ntick 5\nput z 3 via n2\ntick 5\n");
   EXPECT_THAT(slide_with(kOnly, "Entry 2 is committed."), HasSubstr("\nx=1\ny=2\n"));
   EXPECT_THAT(slide_with(kOnly, "Entry 2 has an older term than the last one."),
-              HasSubstr("\n1\nx=1\n1\ny=2\nterm 2\n2\nz=3\n"));
+              HasSubstr("\n1\nx=1\n1\ny=2\n2\nno-op\n2\nz=3\n"));
 }
 
 // Returns the flaws of moments that have few nodes and messages, and counts those moments.

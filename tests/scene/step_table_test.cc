@@ -145,7 +145,9 @@ class Shown {
   std::optional<float> end_of_mark(const TableRow& row, bool post) const {
     for (const Shape& shape : list.shapes()) {
       const scene::Box& mark = shape.box;
-      if (shape.kind == ShapeKind::kRect && shape.paint.fill == scene::dark_theme().ink &&
+      scene::Color fill = shape.paint.fill;
+      if (fill.a > 128) fill.a = 255;  // the row of a node that is down is faded
+      if (shape.kind == ShapeKind::kRect && fill == scene::dark_theme().ink &&
           std::min(mark.w, mark.h) < 3 && (mark.y < row.y + 2) == post && mark.bottom() > row.y &&
           mark.y < row.marks)
         return mark.right();
@@ -375,7 +377,7 @@ TEST(StepTable, NineNodesWithFourDigitIndexesAndLongKeysStayReadable) {
       "clients 0\nput a-key-that-is-far-too-long-for-any-cell and-a-long-value-too\n");
   int stacked = 0;
   for (int event = 0; event < 300; ++event) {
-    run.step();
+    ASSERT_TRUE(run.step_event());
     const Shown shown(run);
     ASSERT_EQ(scene::unreadable(shown.list, shown.box), "") << run.position().events;
     for (const TableRow& row : shown.table.rows) {

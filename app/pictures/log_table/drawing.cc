@@ -105,7 +105,7 @@ void draw_note(const TableCanvas& c, const Node& node, const TableRow& row, floa
     } else if (log_end + 12 + c.list.width(text, style) <= table.logs_end) {
       log_end = c.list.text(log_end + 12, mid + drop, text, style);
     } else if (const std::string named = words::tr("log: {1}", text);
-               store_end + 8 + c.list.width(named, style) <= table.right) {
+               c.is(Density::kWatch) && store_end + 8 + c.list.width(named, style) <= table.right) {
       c.list.text(store_end + 14, row.store + table.store_h / 2 + drop, named, style);
     }
   }

@@ -87,6 +87,9 @@ void draw_stored_value(const TableCanvas& c, const StoredValue& value, const Box
                      .face = scene::Face::kMono,
                      .weight = 600,
                      .anchor = Anchor::kMiddle};
+  // In Step, the store must not be taken for the indexes above it.
+  if (c.is(Density::kStep)) style.weight = 400;
+  if (c.is(Density::kStep) && style.color == t.ink && !value.is_new) style.color = t.ink2;
   std::string text = "–";
   if (!value.label.empty()) {
     // Below a log, boxes would seem to belong to its cells.
@@ -192,15 +195,17 @@ float draw_store(const TableCanvas& c, const Node& node, const TableRow& row) {
   scene::DisplayList& list = c.list;
   const float mid = row.store + table.store_h / 2;
   if (table.place == StorePlace::kBelow && !table.keys.empty())
-    list.text(table.store - 1, mid + 4.2F, tr("store:"),
-              {.size = 12, .color = t.ink2, .anchor = Anchor::kEnd});
+    list.text(
+        table.store - 1, mid + 4.2F, tr("store:"),
+        {.size = 12, .color = c.is(Density::kStep) ? t.ink3 : t.ink2, .anchor = Anchor::kEnd});
   float end = table.keys.empty() ? table.store : table.keys.back().x + table.keys.back().w;
   if (!node.table) {
     end = std::max(end, table.store + 48);
     scene::draw_covered(c.brush.pen(), {table.store, row.store, end - table.store, table.store_h});
     return end;
   }
-  scene::Style words{.size = std::min(13.0F, table.store_h + 1), .color = t.ink3};
+  scene::Style words{.size = std::min(c.is(Density::kStep) ? kDeskText : 13, table.store_h + 1),
+                     .color = t.ink3};
   const float base = mid + 0.35F * words.size;
   if (table.keys.empty())
     return table.place == StorePlace::kBeside ? list.text(end, base, tr("no keys"), words) : end;
@@ -218,6 +223,8 @@ float draw_store(const TableCanvas& c, const Node& node, const TableRow& row) {
   for (const StoredValue& value : node.table->values) worst = std::max(worst, value.age);
   const std::string remark = node.table->remark.text();
   words.color = color_of_age(t, worst, true);
+  // Step has the indexes that the remark is made from.
+  if (c.is(Density::kStep) && worst != ValueAge::kDiverged) return end;
   if (remark.empty() || end + list.width(remark, words) > table.right) return end;
   end = list.text(end + 9, base, remark, words);
   // The log's note would mostly repeat that the node is behind.

@@ -72,30 +72,27 @@ std::string within(const TableCanvas& c, std::string text, const Type& type, flo
   return "…" + text;
 }
 
-// Shows "2→3". If that is too wide, the old value stands above the new one, and is struck out.
+// Shows "2→3". If that is too wide, the old value stands above the new one.
 void draw_both_values(const TableCanvas& c, const Box& place, const std::string& before,
-                      const std::string& now, Type type) {
+                      const std::string& now, bool is_code) {
   constexpr float kArrow = 12, kPadding = 3, kLine = 13;
-  const Point middle = centre_of(place);
-  const bool is_code = type.font == Font::kPlainCode;
-  type = {kDeskText, c.brush.colours().ink, is_code ? Font::kCode : Font::kStrong, Anchor::kMiddle};
-  const Type old{kDeskText, c.theme.ink2, is_code ? Font::kPlainCode : Font::kPlain,
-                 Anchor::kMiddle};
-  const float old_w = c.brush.width(before, old), new_w = c.brush.width(now, type);
-  if (const float wide = old_w + kArrow + new_w; wide + 2 * kPadding <= place.w - 1) {
-    c.light(box_around(middle, std::min(wide + 4 * kPadding, place.w - 1), place.h));
-    c.brush.text({middle.x - (wide - old_w) / 2, middle.y}, before, old);
-    c.brush.text({middle.x + (old_w - new_w) / 2, middle.y}, "→",
-                 {kDeskText, old.color, Font::kPlainCode, Anchor::kMiddle});
-    return c.brush.text({middle.x + (wide - new_w) / 2, middle.y}, now, type);
-  }
+  const Type type{kDeskText, c.theme.ink, is_code ? Font::kCode : Font::kStrong};
+  const Type old{kDeskText, c.theme.ink2, is_code ? Font::kPlainCode : Font::kPlain};
   const float room = place.w - 1 - kPadding;
-  c.light(box_around(middle, std::min(std::max(old_w, new_w) + 4 * kPadding, place.w - 1),
-                     2 * kLine + 2));
-  scene::Style struck = c.brush.style(old);
-  struck.strike = true;
-  c.list.text(middle.x, middle.y - kLine / 2 + 4.3F, within(c, before, old, room), struck);
-  c.brush.text({middle.x, middle.y + kLine / 2}, within(c, now, type, room), type);
+  const std::string old_text = within(c, before, old, room), new_text = within(c, now, type, room);
+  const float old_w = c.brush.width(old_text, old), new_w = c.brush.width(new_text, type);
+  const bool in_line = old_w + kArrow + new_w + kPadding <= room;
+  const float arrow = in_line || kArrow + new_w <= room ? kArrow : 0;
+  const float wide = in_line ? old_w + arrow + new_w : std::max(old_w, arrow + new_w);
+  const Point middle = centre_of(place);
+  c.light(box_around(middle, std::min(wide + 4 * kPadding, place.w - 1),
+                     in_line ? place.h : 2 * kLine + 2));
+  const float right = middle.x + wide / 2, drop = in_line ? 0 : kLine / 2;
+  c.brush.text({in_line ? right - wide : right - old_w, middle.y - drop}, old_text, old);
+  if (arrow > 0)
+    c.brush.text({right - new_w - arrow / 2, middle.y + drop}, "→",
+                 {kDeskText, old.color, Font::kPlainCode, Anchor::kMiddle});
+  c.brush.text({right - new_w, middle.y + drop}, new_text, type);
 }
 
 void draw_value(const TableCanvas& c, const Node& node, const FieldColumn& column, float y) {
@@ -106,7 +103,8 @@ void draw_value(const TableCanvas& c, const Node& node, const FieldColumn& colum
   const bool changed = now && before && now != before;
   Type type = type_of(c, node, field);
   const Box place{column.x, y - c.table.cell_h / 2, column.w, c.table.cell_h};
-  if (changed && c.is(Density::kStep)) return draw_both_values(c, place, *before, *now, type);
+  if (changed && c.is(Density::kStep))
+    return draw_both_values(c, place, *before, *now, type.font == Font::kPlainCode);
   std::string text = now.value_or(node.covered || c.is(Density::kWall) ? "?" : "–");
   if (c.is(Density::kWatch) && field == Field::kTerm) {
     const std::string worded = tr("term {1}", text);

@@ -244,6 +244,7 @@ class DeskRows {
     const sim::NodeView* const leader = marking_leader(view, wish.selected);
     if (wish.density == picture::Density::kStep) look.foot = marks_sentence(leader, content);
     if (wish.before != nullptr) compare_with(*wish.before, leader);
+    if (wish.differences != nullptr) mark(*wish.differences);
     if (wish.other == nullptr) {
       add_whole_commands(view, entries_in_sight(content, wish.first), content);
       return;
@@ -257,7 +258,7 @@ class DeskRows {
     add_whole_commands(*wish.other, entries, other_);
     both_ = joined(content, other_);
     panel_.both = &both_;
-    if (wish.differences != nullptr) mark(*wish.differences);
+    look.before = &other_;
   }
   DeskRows(const DeskRows&) = delete;
   DeskRows& operator=(const DeskRows&) = delete;
@@ -281,7 +282,6 @@ class DeskRows {
   }
 
   void mark(const explain::Differences& differences) {
-    look.before = &other_;
     for (const explain::LogDifference& entry : differences.entries)
       look.boxed.emplace_back(entry.node, entry.index);
   }

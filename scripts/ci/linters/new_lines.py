@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Iterator
 
 # A commit of main that the linters have passed, so its lines need no second look. Move it forward when linting gets slow.
-BASE = "5123bd8d94e9f2542623cb087388aaf209c86d8f"
+BASE = "bcab16b1946028dec7e5afd0e21f918b22e597c0"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20
 
