@@ -22,9 +22,15 @@ Result<ErrorKind> Server::compact(raft::Index last) {
                                              std::to_string(last.value) + ": only entries up to " +
                                              std::to_string(applied_.value) + " are applied"};
   }
-  if (last.value == 0 && applied_.value > 0) last = raft::previous_index(applied_);
+  const bool names_none = last.value == 0;
+  if (names_none && applied_.value > 0) last = raft::previous_index(applied_);
   const bool gone = last < store_->first_index();
   if (asks(Rule::kCompactedAlready, gone, last.value)) return ErrorKind::kNone;
+  does(Rule::kCompactsOnOrder, names_none ? 1 : 0, last.value);
+  return propose_compaction(last);
+}
+
+ErrorKind Server::propose_compaction(raft::Index last) {
   Command command;
   command.op = Op::kCompact;
   command.compact_index = last;
@@ -83,7 +89,7 @@ void Server::collect_log() {
   // Each compaction is an entry itself. To compact only those would go on for ever.
   if (only_compactions(start, through)) return;
   does(Rule::kLogTooLong, count, through.value);
-  (void)compact(through);
+  propose_compaction(through);
 }
 
 bool Server::only_compactions(raft::Index after, raft::Index through) const {
@@ -132,7 +138,7 @@ Result<bool> Server::maintain() {
   // Drop the entries that were kept for a snapshot transfer, once it no longer needs them.
   if (const raft::Index through = compactable(compact_goal_, applied_);
       through >= store_->first_index() && !disk_is_full_) {
-    does(Rule::kDropsKeptEntries, through.value);
+    does(Rule::kDropsKeptEntries, through.value, compact_goal_.value);
     ApplyWrite write;
     write.applied = applied_;
     RAFT_TRY_ASSIGN(write.applied_term, node_->term_at(applied_));

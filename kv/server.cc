@@ -553,7 +553,7 @@ Result<std::optional<Applied>> Server::write_apply() {
                   std::make_move_iterator(done.answers.end()));
   applied_ = done.what.last;
   if (done.what.compacted.value > 0) {
-    does(Rule::kCompacts, done.what.compacted.value);
+    does(Rule::kCompacts, done.what.compacted.value, compact_goal_.value);
     log_compacted(done.what.compacted, done.compacted_term);
   }
   node_->applied(applied_);

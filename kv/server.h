@@ -252,6 +252,7 @@ class Server : private ServerState {
   void tick();
   // Changes the settings of a running server (see RawNode::reconfigure).
   void reconfigure(const Options& options);
+  const ServerOptions& options() const { return options_; }
 
   // True if there is anything to write, send or apply.
   bool has_work() const;
@@ -390,6 +391,7 @@ class Server : private ServerState {
   // Log GC (kv/log_gc.cc).
   void forget_dropped_compaction();
   void collect_log();
+  ErrorKind propose_compaction(raft::Index last);
   // True if every entry in (after, through] only asks for a compaction.
   bool only_compactions(raft::Index after, raft::Index through) const;
   raft::Index compactable(raft::Index wanted, raft::Index applied) const;

@@ -42,9 +42,10 @@ enum class Rule : std::uint8_t {
   // --- Compaction
   kCompactionAtFollower,
   kCompactedAlready,  // the last index to drop
+  kCompactsOnOrder,   // 1 if the caller has named no index, and the last index to drop
   kLogTooLong,        // how many applied entries the log has, and the last index to drop
-  kCompacts,          // the last index to drop
-  kDropsKeptEntries,  // the last index to drop
+  kCompacts,          // the last index to drop, and the one that the compaction names
+  kDropsKeptEntries,  // the same two
   kDeletesRows,       // how many rows of compacted entries are left
   kDropsChunks,
   // --- Snapshots

@@ -28,12 +28,12 @@ constexpr scene::Box kTape{0, 0, 760, 64};
 
 std::string node_word(raft::NodeId id) { return id.value == 0 ? "none" : raft::node_name(id); }
 
-// Lists the snapshot and the newest entries, each as index:term, such as "snapshot 3:2 | 4:2 5:2".
+// Lists the last compacted entry and the newest ones as index:term: "compacted 3:2 | 4:2 5:2".
 std::string log_words(const sim::NodeView& node) {
   constexpr std::uint64_t kMost = 16;
   std::string out;
   if (node.snapshot_index.value != 0)
-    out = "snapshot " + std::to_string(node.snapshot_index.value) + ":" +
+    out = "compacted " + std::to_string(node.snapshot_index.value) + ":" +
           std::to_string(node.snapshot_term.value) + " |";
   const std::uint64_t first = std::max<std::uint64_t>(1, node.first.value);
   std::uint64_t from = first;

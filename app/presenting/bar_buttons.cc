@@ -53,8 +53,7 @@ Choice compact_button(const sim::ClusterView& view) {
     return {"compact", offer.label, tr("The log has no old entries. Write something first")};
   return {"compact",
           offer.label,
-          tr("{1} proposes to replace all applied entries but the last by a snapshot",
-             node_label(leader.id)),
+          tr("{1} proposes to drop all applied entries but the last", node_label(leader.id)),
           {offer.command}};
 }
 

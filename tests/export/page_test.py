@@ -126,7 +126,7 @@ class PageTest(unittest.TestCase):
             for row, node in zip(rows, wanted["nodes"]):
                 log = " ".join(f"{e['index']}:{e['term']}" for e in node["log"])
                 if node["snapshot"]["index"]:
-                    log = f"snapshot {node['snapshot']['index']}:{node['snapshot']['term']} | {log}".strip()
+                    log = f"compacted {node['snapshot']['index']}:{node['snapshot']['term']} | {log}".strip()
                 name = lambda n: f"n{n}" if n else "none"
                 self.assertEqual(
                     row,

@@ -194,8 +194,8 @@ TEST(Sources, ATraceHasTheHitsOfItsRun) {
     const HitFinder of_run = all_hits(session), of_trace = all_hits(trace_of(session));
     for (std::size_t stop = 0; stop < kViolationStop; ++stop) {
       const std::string_view name = stop_kinds()[stop].name;
-      EXPECT_EQ(of_trace.is_reported(stop), name != "commit-held") << name;
-      if (name == "commit-held") continue;
+      EXPECT_EQ(of_trace.is_reported(stop), name != "commit-held" && name != "compaction") << name;
+      if (!of_trace.is_reported(stop)) continue;
       seen[stop] += of_run.count(stop, {});
       for (std::uint64_t node = 1; node <= 5; ++node)
         EXPECT_EQ(of_trace.count(stop, {node}), of_run.count(stop, {node}))
@@ -320,7 +320,8 @@ TEST(Sources, ALabsTraceSaysWhatItDoesNotReport) {
   for (const StopKind& kind : stop_kinds().first(kViolationStop))
     all += events_of(finder, kind.name) + "; ";
   EXPECT_EQ(all,
-            "3; not reported; 1; 2; not reported; not reported; 4; 8; not reported; not reported; "
+            "3; not reported; 1; 2; not reported; not reported; not reported; not reported; 4; 8; "
+            "not reported; not reported; "
             "not reported; not reported; not reported; ");
   const Account told = account_at(trace, 5);
   EXPECT_EQ(values_text(told.input.written),

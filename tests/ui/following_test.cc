@@ -189,8 +189,8 @@ TEST(Following, AnElectionAndASnapshotAreOfferedAtTheirDecisions) {
   step_text(h, kSnapshotRun, session::AtEvent{254});
   EXPECT_TRUE(h.draws("Follow the snapshot"));
   ASSERT_TRUE(h.click("follow"));
-  EXPECT_EQ(labels_of_way(h),
-            (Labels{"n1 makes it", "n1 sends it", "n3 receives it", "n3 installs", "n3 saves"}));
+  EXPECT_EQ(labels_of_way(h), (Labels{"n1 makes it", "made", "n1 sends it", "n3 receives it",
+                                      "n3 installs", "n3 saves"}));
 }
 
 TEST(Following, WhatDoesNotExistIsNamed) {

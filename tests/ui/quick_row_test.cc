@@ -152,8 +152,7 @@ TEST_F(QuickRow, TheTipOfCompactSaysThatTheLastEntryStays) {
   press("quick.write");
   pass(8);
   ASSERT_TRUE(h.hover("quick.compact"));
-  EXPECT_EQ(h.app().gui().tip.value().what,
-            "n2 proposes to replace all applied entries but the last by a snapshot");
+  EXPECT_EQ(h.app().gui().tip.value().what, "n2 proposes to drop all applied entries but the last");
   const raft::Index applied = h.view().node({2})->applied;
   press("quick.compact");
   pass(8);

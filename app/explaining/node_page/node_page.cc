@@ -85,7 +85,7 @@ std::vector<NodeValue> node_values(const sim::ClusterView& view, const sim::Node
   list.add_stored(NodeField::kVote, tr("vote"), words::node_label(node.vote),
                   words::node_label(disk.hard_state.vote), unknown.vote);
   if (node.first.value > 1 && !unknown.last)
-    list.add_stored(NodeField::kFirst, tr("snapshot to"), text(raft::previous_index(node.first)),
+    list.add_stored(NodeField::kFirst, tr("compacted to"), text(raft::previous_index(node.first)),
                     text(raft::previous_index(disk.first)), {});
   // The index alone would not show that the node has replaced its last entry in memory.
   const raft::Term last_term = analysis::term_in_log(node, node.last);

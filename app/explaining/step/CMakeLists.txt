@@ -19,6 +19,7 @@ raftarium_library(step COLD
   reference.cc
   rerun.cc
   rules.cc
+  snapshot_rows.cc
   source.cc
   source_folder.cc
   stop_kinds.cc

@@ -5,6 +5,7 @@
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/step/parts.h"
+#include "app/simulation/decisions/record.h"
 #include "app/support/words/tr.h"
 #include "kv/difference.h"
 
@@ -197,6 +198,7 @@ Result<Account> Accountant::latest(const session::Session& session) {
   std::vector<Input> flying;
   {
     const sim::ClusterView after = copy.view();
+    account.snapshot_rows = snapshot_rows(session.decisions(), after, event);
     for (const sim::NodeView& node : after.nodes)
       nodes.push_back(state_of(node, changes_between(before.node(node.id), node)));
     for (const sim::MessageView& one : after.messages) {

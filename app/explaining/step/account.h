@@ -9,6 +9,7 @@
 
 #include "app/explaining/step/rerun.h"
 #include "app/explaining/step/rules.h"
+#include "app/explaining/step/snapshot_rows.h"
 #include "app/simulation/teller/narrate.h"
 #include "storage/sql_watcher.h"
 
@@ -157,6 +158,7 @@ struct Account {
   // Only for an own core or a trace, which report no rules.
   std::vector<words::Narration> reported;
   std::optional<Reference> reference;
+  SnapshotRows snapshot_rows = {};
 };
 
 // Keeps a copy of the cluster between calls, so that a step forward runs few events again.

@@ -16,6 +16,8 @@ enum StopPlace : std::uint8_t {
   kEntriesRemovedStop,
   kElectionStop,
   kLeaderStop,
+  kCompactionStop,
+  kSnapshotSentStop,
   kSnapshotStop,
   kVoteRefusedStop,
   kRefusalSentStop,

@@ -21,8 +21,8 @@ struct StopKind {
   const char* mark;       // in English, with the node as {1}: "{1} refuses"
   bool (*matches)(const decisions::Decision& decision);  // null if no decision shows it
 };
-inline constexpr std::size_t kStopKinds = 15;
-inline constexpr std::size_t kViolationStop = 13, kDifferenceStop = 14;
+inline constexpr std::size_t kStopKinds = 17;
+inline constexpr std::size_t kViolationStop = 15, kDifferenceStop = 16;
 std::span<const StopKind, kStopKinds> stop_kinds();
 
 // A stop before a line of the scenario, or at its failure.

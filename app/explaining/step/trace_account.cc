@@ -5,6 +5,7 @@
 #include "app/explaining/step/parts.h"
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/simulation/analysis/messages.h"
+#include "app/simulation/decisions/record.h"
 #include "app/support/words/tr.h"
 
 namespace step {
@@ -115,6 +116,7 @@ Result<Account> latest_line(explain::TraceRun& trace) {
     part.log.tells_snapshot = node->snapshot_index.value > 0;
     part.outgoing = outgoing_at(trace, line);
   }
+  account.snapshot_rows = snapshot_rows(trace.decisions(), trace.view(), line);
   return account;
 }
 

@@ -36,6 +36,7 @@ class TraceSearch {
       if (record.node == raft::kNoNode) continue;
       Node& node = nodes_[record.node];
       if (record.known) see_log(record, node.told);
+      see_snapshot(record, node);
       see_term(record, node);
       node.told.take(record);
       if (!record.known) continue;
@@ -48,11 +49,12 @@ class TraceSearch {
     reported_[kCommitStop] = tells_commits_ && reported_[kLeaderStop];
     if (doubts.any()) reported_[kDifferenceStop] = false;
     reported_[kViolationStop] = !report.checked.empty();
-    // Raftarium's own traces leave nothing out, so a line that they lack has not happened.
+    // Raftarium's own traces lack only two kinds, so any other line that they lack has not
+    // happened.
     const TraceRecord& first = trace_.line(1);
     if (first.known == FactKind::kStart && first.event == 0U && first.config && first.applied) {
       for (std::size_t stop = 0; stop < kViolationStop; ++stop)
-        reported_[stop] = stop != kCommitHeldStop;
+        reported_[stop] = stop != kCommitHeldStop && stop != kCompactionStop;
     }
     return {in_order(std::move(hits_)), reported_};
   }
@@ -65,6 +67,7 @@ class TraceSearch {
     bool announced = false;          // it has become a candidate, and has not asked for votes yet
     raft::Index commit;              // of its last `commit` line
     std::set<raft::NodeId> refused;  // candidates whose refusal is not sent yet
+    bool gets_chunks = false;        // a snapshot is on its way to it
   };
 
   void hit(std::size_t stop, raft::NodeId node, std::size_t line) {
@@ -98,6 +101,16 @@ class TraceSearch {
     if (std::any_of(record.entries.begin(), record.entries.end(), replaces) ||
         before.log.entry(raft::next_index(record.entries.back().index)) != nullptr)
       hit(kEntriesRemovedStop, record.node);
+  }
+
+  // Only the first of a snapshot's chunks is a hit.
+  void see_snapshot(const TraceRecord& record, Node& node) {
+    if (record.kind == "compact") hit(kCompactionStop, record.node);
+    if (record.known == FactKind::kSnapshot) node.gets_chunks = false;
+    if (record.known != FactKind::kSend || !record.to) return;
+    if (record.type == "snapshot" || (record.type == "snapshot-chunk" &&
+                                      !std::exchange(nodes_[record.to->node].gets_chunks, true)))
+      hit(kSnapshotSentStop, record.node);
   }
 
   void see_term(const TraceRecord& record, Node& node) {

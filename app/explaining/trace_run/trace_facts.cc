@@ -139,6 +139,8 @@ Fact fact_for_record(const std::vector<TraceRecord>& lines, std::size_t place, s
     return fact;
   }
   if (node.role) fact.role = core_role(sim::role_name(*node.role));
+  if (lines[place].kind == "compact" && lines[place].index)
+    fact.detail = kv::Note{.kind = kv::NoteKind::kCompacted, .entry = *lines[place].index};
   if (fact.kind == FactKind::kCommit) fact.core.other_index = {node.commit_before};
   fact.core.pre_vote = lines[place].pre_vote == true;
   for (check::TraceEntry entry : lines[place].entries) {

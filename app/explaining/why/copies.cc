@@ -315,10 +315,11 @@ NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
   if (has && (node.unknown.durable || may_be_compacted || (stored && doubts_disk(moment, node))))
     return {node.id, Standing::kHasIt, phrase("{1} has entry {2}", node.id, print(entry))};
   if (stored) {
-    return {node.id, Standing::kHasIt,
-            entry.index < node.first
-                ? phrase("{1} has entry {2} in its snapshot", node.id, print(entry))
-                : phrase("{1} has entry {2} on its disk", node.id, print(entry))};
+    return {
+        node.id, Standing::kHasIt,
+        entry.index < node.first
+            ? phrase("{1} has entry {2} in the compacted part of its log", node.id, print(entry))
+            : phrase("{1} has entry {2} on its disk", node.id, print(entry))};
   }
   if (has) return writing_entry(moment, node, entry.index);
   const raft::Term other = term_at(moment, node, entry.index);

@@ -64,7 +64,7 @@ std::string owner_name(const scene::Parts& parts, std::span<const Figure> figure
     case PartKind::kEntries:
       return with_detail(node, entries_name(owner.subject));
     case PartKind::kSnapshot:
-      return with_detail(node, tr("Snapshot"));
+      return with_detail(node, tr("Compacted entries"));
     case PartKind::kStore:
       return with_detail(node, tr("State machine"));
     case PartKind::kMessage:

@@ -186,6 +186,23 @@ json::Object broken_property_json(const check::Violation& violation) {
           {"nodes", json::ids(violation.nodes)}};
 }
 
+json::Value event_json(const std::optional<sim::Position>& at) {
+  return at ? json::Value(at->events) : nullptr;
+}
+
+json::Object log_row_json(const step::LogRow& row) {
+  return {{"title", row.title.english()}, {"last", row.last.value},
+          {"state", row.state.english()}, {"event", event_json(row.at)},
+          {"text", row.what.english()},   {"reason", json::text_or_null(row.why.english())}};
+}
+
+json::Object snapshot_way_json(const step::Way& way) {
+  const auto station_json = [](const step::Station& one) {
+    return json::Object{{"text", one.what.english()}, {"event", event_json(one.at)}};
+  };
+  return {{"title", way.title.english()}, {"stations", json::list_of(way.stations, station_json)}};
+}
+
 }  // namespace
 
 void print_account_json(const Explained& event) {
@@ -214,6 +231,8 @@ void print_account_json(const Explained& event) {
   out.add("differences", event.differences
                              ? json::Value(json::list_of(*event.differences, difference_json))
                              : nullptr);
+  out.add("log_rows", json::list_of(account.snapshot_rows.logs, log_row_json));
+  out.add("snapshot_ways", json::list_of(account.snapshot_rows.ways, snapshot_way_json));
   if (event.line != nullptr) out.add("line", event.line->line).add("line_event", event.line->event);
   if (event.source) out.add("source", source_json(*event.source));
   print_line(out.text());

@@ -126,6 +126,27 @@ void print_node_account(const step::NodeAccount& node) {
   print_log_state(name, node.log);
 }
 
+void print_snapshot_rows(const step::SnapshotRows& rows) {
+  const auto when = [](const std::optional<sim::Position>& at) {
+    return at ? " at tick " + sim::screen_text(at->at) + " (event " + std::to_string(at->events) +
+                    ")"
+              : "";
+  };
+  for (const step::LogRow& row : rows.logs) {
+    print_line("\n" + row.title.english() + ": " + row.state.english() + when(row.at));
+    for (const std::string& line : {row.values, row.what.english(), row.why.english()}) {
+      if (!line.empty()) print_one_line("  " + line);
+    }
+  }
+  for (const step::Way& way : rows.ways) {
+    print_line("\n" + way.title.english());
+    for (const step::Station& station : way.stations) {
+      print_line((station.is_latest ? "> " : "  ") + station.what.english() + when(station.at));
+      if (!station.then.empty()) print_line("      " + station.then.english());
+    }
+  }
+}
+
 }  // namespace
 
 void print_account_text(const Explained& event) {
@@ -156,6 +177,7 @@ void print_account_text(const Explained& event) {
       print_line("\nwhat the reference would check\n  " + reference->unknown.english());
   }
   for (const step::NodeAccount& node : account.nodes) print_node_account(node);
+  print_snapshot_rows(account.snapshot_rows);
   if (event.source) print_source(*event.source);
 }
 

@@ -44,7 +44,7 @@ std::string spoken_memory(const NodeMemory& memory, const Content& content) {
     list.add("matchIndex", figure_or_unknown(one.match));
   }
   if (memory.log.compacted > 0)
-    list.add(tr("snapshot"), "1–" + std::to_string(memory.log.compacted));
+    list.add(tr("compacted"), "1–" + std::to_string(memory.log.compacted));
   for (const Stretch& part : memory.log.stretches) list.add(entries_name(part.first, part.last));
   return list.under(memory.lost ? tr("Memory is lost") : tr("Memory"));
 }

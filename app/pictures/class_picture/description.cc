@@ -78,7 +78,7 @@ std::string log_words(const Node& node) {
   const Log& log = *node.log;
   if (log.last == 0) return tr("Its log is empty.");
   std::string text;
-  if (log.compacted > 0) text = tr("A snapshot stands for the entries 1 to {1}.", log.compacted);
+  if (log.compacted > 0) text = tr("The entries 1 to {1} are compacted.", log.compacted);
   for (Stretch rest : log.stretches) {
     const std::uint64_t from =
         std::max(rest.first, log.last - std::min(log.last, kMostCommands) + 1);

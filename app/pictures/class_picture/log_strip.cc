@@ -80,7 +80,7 @@ float LogStrip::width_of(std::uint64_t first, std::uint64_t last) const {
   float width = brush_.width(span_figures(first, last), kSmallestText, Font::kPlain) - 12;
   for (const Log* log : wish_.logs) {
     if (first == 1 && log->compacted > 0)
-      width = std::max(width, brush_.width(words::tr("snapshot"), kSmallestText));
+      width = std::max(width, brush_.width(words::tr("compacted"), kSmallestText));
     const Stretch* entry = log->stretch_at(last);
     if (first < last || entry == nullptr) continue;
     const float term = brush_.width(cell_term(entry->term), kSmallestText);
@@ -158,19 +158,18 @@ void LogStrip::draw_log(const Log& log, const Box& row, EntryState snapshot) con
 
 void LogStrip::draw_snapshot(const Log& log, const Box& box, EntryState state) const {
   const scene::PartScope part(brush_.list(), scene::PartKind::kSnapshot);
-  const std::string word = words::tr("snapshot"), term = cell_term(log.snapshot_term);
+  const std::string word = words::tr("compacted"), term = cell_term(log.snapshot_term);
   brush_.take({.box = box});
   if (state != EntryState::kCommitted)
     return draw_cell(box, {.term = log.snapshot_term, .state = state}, word, "");
-  Type type{.color = brush_.colours().of(log.snapshot_term).on_fill, .anchor = Anchor::kMiddle};
-  const bool two_lines = box.h >= 66 && log.snapshot_term.value != 0 &&
+  const Type type{kSmallestText, brush_.colours().second_ink, Font::kPlain, Anchor::kMiddle};
+  const bool two_lines = box.h >= 60 && log.snapshot_term.value != 0 &&
                          std::max(brush_.width(word, type), brush_.width(term, type)) + 8 <= box.w;
-  draw_sheets(brush_, box, log.snapshot_term, two_lines ? "" : word, "");
-  if (!two_lines) return;
-  const Point middle{centre_of(box).x, box.y + 0.61F * box.h};
+  if (!two_lines) return draw_compacted(brush_, box);
+  draw_missing_entry(brush_, box);
+  const Point middle = centre_of(box);
   brush_.text({middle.x, middle.y - 13}, word, type);
-  type.font = Font::kPlain;
-  brush_.text({middle.x, middle.y + 12}, term, type);
+  brush_.text({middle.x, middle.y + 13}, term, type);
 }
 
 void LogStrip::draw_cell(const Box& box, const Stretch& look, std::string word,

@@ -33,7 +33,9 @@ std::vector<Phrase> unstored_clauses(const NodeSources& from, const NodeCloseUp&
   }
   const picture::Log& log = inside.memory.log;
   if (!inside.disk.log) return clauses;
-  if (log.compacted > 0) add(phrase("the new snapshot"));
+  if (log.compacted > 0)
+    add(inside.disk.log->last < log.compacted ? phrase("the new snapshot")
+                                              : phrase("the compaction"));
   if (!log.stretches.empty())
     add(Phrase::as_is(picture::entries_name(log.stretches.front().first, log.last)));
   return clauses;

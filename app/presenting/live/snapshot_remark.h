@@ -1,4 +1,4 @@
-// A leader whose log shows "snapshot 1–5" may send "1–7". Free play and slides say why.
+// A leader that has compacted entries 1–5 may send "snapshot 1–7". The class is told why.
 #pragma once
 
 #include "app/pictures/signs/content.h"

@@ -11,6 +11,7 @@ raftarium_library(decisions
   rules.cc
   seen.cc
   server_rules.cc
+  snapshot_track.cc
   way.cc
   weight.cc
   words.cc

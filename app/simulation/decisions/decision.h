@@ -79,6 +79,16 @@ inline bool is_loss(const Decision& decision) {
   return decision.effect().blocks.has_any(ValueKind::kMessage);
 }
 
+// A snapshot, a start and a crash move the first index, too, but they also write the log.
+inline bool compacts(const Decision& decision) {
+  return decision.write_of(ValueKind::kFirst) != nullptr &&
+         decision.write_of(ValueKind::kLog) == nullptr;
+}
+inline bool saves_snapshot(const Decision& decision) {
+  return decision.rule == AnyRule(WorldRule::kStores) && decision.entries.empty() &&
+         !decision.indexes.empty();
+}
+
 // A message that has left. Heartbeats and their replies get no record, because nothing decides
 // them.
 struct Sent {

@@ -103,8 +103,16 @@ Shown of_note(const sim::Fact& fact, const kv::Note& note) {
               {write_at(fact.node, kApplied, entry, {1, entry})}};
     case kMakesSnapshot:
       return {{}, kSnapshot, false, {for_peer}};
+    case kSnapshotReady:
+      return {WorldRule::kHasMadeSnapshot};
     case kSendsSnapshot:
       return {WorldRule::kSendsSnapshot, {}, false, {for_peer}};
+    case kNotNeeded:
+    case kNotAnswered:
+    case kNotReadable:
+    case kStopsSending:
+    case kNoLongerMember:
+      return {WorldRule::kStopsSendingSnapshot};
     case kNotRepeated:
     case kAppliesAgain:
       return {WorldRule::kRemarks};
@@ -122,13 +130,7 @@ Shown of_note(const sim::Fact& fact, const kv::Note& note) {
     case kStoredChunk:
     case kNoRoomForChunk:
     case kCannotMake:
-    case kSnapshotReady:
     case kSnapshotArrived:
-    case kNotNeeded:
-    case kNotAnswered:
-    case kNotReadable:
-    case kStopsSending:
-    case kNoLongerMember:
     case kPrinted:
     case kDiffers:
       break;
@@ -196,6 +198,10 @@ Span span_to(raft::Index first, raft::Index last, raft::Index reached) {
 }
 
 Span stored_span(const sim::Fact& fact) {
+  // A write without entries stores a snapshot, unless it stores only the term and the vote.
+  if (fact.entries.empty() && fact.core.kind != EventKind::kDurable &&
+      fact.durable_applied.value > 0)
+    return {1, fact.core.index.value};
   if (fact.entries.empty() || !fact.entries.front()) return {};
   return {fact.entries.front()->index.value, fact.core.index.value};
 }

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "app/simulation/decisions/snapshot_track.h"
 #include "app/simulation/decisions/words.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/words/error.h"
@@ -143,19 +144,6 @@ std::uint64_t election_of(const Decision& decision) {
   return own != nullptr ? own->now : decision.seen.term.value + (is_early ? 1 : 0);
 }
 
-bool is_of_snapshot(const Decision& decision, raft::NodeId receiver) {
-  const bool is_chunk = decision.letter.type.starts_with("snapshot") &&
-                        (decision.letter.to.node == receiver || decision.peer == receiver);
-  const Write* sent = decision.write_of(ValueKind::kSnapshot);
-  const Effect& effect = decision.effect();
-  const bool needs_one = effect.reads.has_any(ValueKind::kFirst) && decision.peer == receiver;
-  const bool takes_one =
-      decision.who.node == receiver && decision.write_of(ValueKind::kRunning) == nullptr &&
-      ((effect.writes.has_any(ValueKind::kFirst) && effect.writes.has_any(ValueKind::kLog)) ||
-       decision.rule == AnyRule(WorldRule::kPlacesSnapshot));
-  return is_chunk || needs_one || takes_one || (sent != nullptr && decision.peer == receiver);
-}
-
 // Says that the run has no such request, election or snapshot, and names its latest one.
 words::Phrase absence_of(Reader& reader, const Thread& thread) {
   if (thread.kind == Thread::Kind::kRequest) {
@@ -193,7 +181,7 @@ words::Phrase absence_of(Reader& reader, const Thread& thread) {
 std::optional<Thread> thread_of(const Decision& decision, const sim::ClusterView& view) {
   using enum Thread::Kind;
   const raft::NodeId receiver = leads(decision) ? decision.peer : decision.who.node;
-  if (receiver != raft::kNoNode && is_of_snapshot(decision, receiver))
+  if (receiver != raft::kNoNode && SnapshotTrack(receiver).see(decision) != SnapshotStage::kNone)
     return Thread{kSnapshot, receiver.value};
   if (const std::uint64_t term = election_of(decision); term != 0) return Thread{kElection, term};
   const Write* match = decision.write_of(ValueKind::kMatch);
@@ -330,8 +318,9 @@ Result<std::vector<Decision>> decisions_of(Reader& reader, const Thread& thread)
                [](const Decision& one) { return one.write_of(kSnapshot) != nullptr; })) {
       const std::uint64_t start = sent->id.event / kSegmentEvents * kSegmentEvents;
       from = start + kSegmentEvents;
+      SnapshotTrack track({thread.number});
       take({start, from + kSegmentEvents - 1}, {},
-           [&](const Decision& one) { return is_of_snapshot(one, {thread.number}); });
+           [&](const Decision& one) { return track.see(one) != SnapshotStage::kNone; });
     }
   }
   for (EntryTrack& track : tracks)

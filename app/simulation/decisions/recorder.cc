@@ -44,7 +44,8 @@ bool stops_input(const Decision& decision) {
 bool is_idle(const Decision& decision) {
   const Effect& effect = decision.effect();
   return !std::holds_alternative<WorldRule>(decision.rule) && !effect.writes.empty() &&
-         decision.writes.empty() && effect.blocks.empty() && effect.rank < Rank::kRefusal;
+         decision.writes.empty() && effect.blocks.empty() && effect.blocks_at_peer.empty() &&
+         effect.rank < Rank::kRefusal;
 }
 
 void take_fact(const sim::Fact& fact, Decision& decision) {

@@ -356,6 +356,26 @@ Values standing(const Seen& seen) {
   return {phrase("{1} follows {2} in term {3}.", node, seen.leader, seen.term)};
 }
 
+// Says why a leader whose log is too long has chosen this index.
+Values chosen_compaction(const Seen& seen) {
+  const std::uint64_t count = seen.number, through = seen.second;
+  words::Phrase why = phrase("A leader keeps its last applied entry, {1}.", seen.applied);
+  raft::Index least = raft::previous_index(seen.applied);
+  for (const raft::NodeId peer : nodes_in(seen.active)) {
+    if (seen.match_of(peer) >= least) continue;
+    least = seen.match_of(peer);
+    why = least.value == through
+              ? phrase("{1}'s match is {2}, so the later entries stay for it.", peer, least)
+              : phrase("{1}'s match is {2}, but a leader keeps at most half for it: {3} of {4}.",
+                       peer, least, seen.applied.value - through, count);
+  }
+  const words::Phrase length =
+      seen.limit > 0 && count >= seen.limit
+          ? phrase("{1} applied entries have reached log-gc-count {2}.", count, seen.limit)
+          : phrase("{1} applied entries have reached log-gc-bytes.", count);
+  return {phrase("{1} {2} So the entries up to {3} are to go.", length, why, through), {}, why};
+}
+
 Values of_server(kv::Rule rule, const Seen& seen) {
   using enum kv::Rule;
   const std::uint64_t first = seen.number, second = seen.second;
@@ -395,9 +415,21 @@ Values of_server(kv::Rule rule, const Seen& seen) {
     case kProposalReplaced:
       return {phrase("It was entry {1}, of term {2}.", first, second)};
     case kLogTooLong:
-      return {phrase("It has {1} applied entries. Those up to {2} are to go.", first, second)};
-    case kCompactedAlready:
+      return chosen_compaction(seen);
+    case kCompactsOnOrder:
+      if (first == 0) return {phrase("The command names entry {1}.", second)};
+      return {phrase("The command names no entry, so all before applied {1} go: up to {2}.",
+                     seen.applied, second)};
+    case kCompacts:
     case kDropsKeptEntries:
+      if (first < second) {
+        return {
+            phrase("The compaction names entry {1}, but a snapshot needs the entries after {2}.",
+                   second, first)};
+      }
+      return {phrase("An applied entry says “compact to {1}”, so first becomes {2}.", first,
+                     first + 1)};
+    case kCompactedAlready:
       return {phrase("These are the entries up to {1}.", first)};
     case kDeletesRows:
       return {phrase("Rows left: {1}.", first)};

@@ -14,17 +14,22 @@ void add_node(NodeSet& set, raft::NodeId node) {
   if (has_place(node)) set |= sim::node_bit(node);
 }
 
+template <class Peers>
+void see_progress(const Peers& peers, raft::NodeId subject, Seen& seen) {
+  for (const auto& [id, peer] : peers) {
+    if (has_place(id)) seen.matches.at(id.value - 1) = peer.match;
+    if (peer.recently_active && id != seen.node) add_node(seen.active, id);
+    if (id == subject) seen.next = peer.next;
+  }
+}
+
 void see_peers(const raft::Raft& core, raft::NodeId subject, Seen& seen) {
   seen.voters = set_of(core.members().voters);
   seen.outgoing = set_of(core.members().outgoing);
   seen.learners = set_of(core.members().learners);
   for (const auto& [voter, granted] : core.votes())
     add_node(granted ? seen.granted : seen.refused, voter);
-  for (const auto& [id, peer] : core.progress()) {
-    if (has_place(id)) seen.matches.at(id.value - 1) = peer.match;
-    if (peer.recently_active && id != seen.node) add_node(seen.active, id);
-    if (id == subject) seen.next = peer.next;
-  }
+  see_progress(core.progress(), subject, seen);
 }
 
 void see_fresh_entry(const raft::RaftLog& log, const raft::Message& append, Seen& seen) {
@@ -131,6 +136,10 @@ Seen seen_by(const kv::RuleCheck& check) {
   seen.number = check.first;
   seen.second = check.second;
   if (check.rule == kv::Rule::kOtherConfig) seen.limit = check.server.store().conf_version();
+  if (check.rule == kv::Rule::kLogTooLong) {
+    seen.limit = check.server.options().log_gc_count;
+    see_progress(core.status().progress, raft::kNoNode, seen);
+  }
   return seen;
 }
 

@@ -51,10 +51,12 @@ struct Seen {
   raft::Reason barred_by = raft::Reason::kNone;
   bool damaged = false, installing = false;
   NodeSet voters = 0, outgoing = 0, learners = 0;
-  NodeSet granted = 0, refused = 0;                   // the votes of its election
+  NodeSet granted = 0, refused = 0;  // the votes of its election
+  raft::Index next;                  // of the follower that the rule is about
+
+  // --- For a rule of the core, and for the choice of a compaction's index.
   NodeSet active = 0;                                 // have answered since the last check
   std::array<raft::Index, sim::kMaxNodes> matches{};  // by node, from n1 on
-  raft::Index next;                                   // of the follower that the rule is about
 
   raft::Index match_of(raft::NodeId peer) const;
   bool operator==(const Seen&) const = default;

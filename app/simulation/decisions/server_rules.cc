@@ -117,13 +117,17 @@ constexpr auto kServerRules = [] {
     {OF_SERVER(kCompactedAlready), kIfYes, tr_later("Compacted that far already? Then do nothing."),
      ignores(3).deciding(kSetback, DOES(phrase("has nothing to compact")))
        .reading(kFirst).blocking(kFirst)},
+    {OF_SERVER(kCompactsOnOrder), kDeed, tr_later("A command asks for a compaction, so propose one."),
+     acts(5).deciding(kStep, DOES(phrase("proposes to compact the logs through entry {1}", d.seen.second)))
+       .because(kCompactionIsEntry),
+     kGoesOn, "§7"},
     {OF_SERVER(kLogTooLong), kDeed, tr_later("The log is too long, so propose a compaction."),
      acts(5).deciding(kStep, DOES(phrase("finds its log too long")))
        .set_by("log-gc-count log-gc-bytes").because(kCompactionIsEntry),
      kGoesOn, "§7", "",
      tr_later("In the paper each node compacts by itself. Here the leader proposes it, as in TinyKV.")},
-    {OF_SERVER(kCompacts), kDeed, tr_later("Drop the entries that the applied compaction names."),
-     acts(3).deciding(kTurn, DOES(deed::compacts({d.seen.number}).one))
+    {OF_SERVER(kCompacts), kDeed, tr_later("A compaction is applied, so drop the entries that it names."),
+     acts(6).deciding(kTurn, DOES(deed::compacts({d.seen.number}).one))
        .writing(kFirst).source_of(kFirst).because(kCompactionIsEntry),
      kGoesOn, "§7", "",
      tr_later("In the paper each node compacts by itself. Here the leader proposes it, as in TinyKV.")},
@@ -132,8 +136,8 @@ constexpr auto kServerRules = [] {
        .reading(kApplied).writing(kFirst).because(kCompactionIsEntry)},
     {OF_SERVER(kDeletesRows), kDeed, tr_later("Delete some rows of compacted entries."), acts(1)},
     {OF_SERVER(kDropsChunks), kDeed, tr_later("Delete the chunks of a snapshot that it does not need."), acts(1)},
-    {OF_SERVER(kMakesSnapshot), kDeed, tr_later("Make a snapshot of the state."),
-     acts(2).deciding(kStep, DOES(phrase("makes a snapshot of its state at entry {1}", now_of(d, kSnapshot))))
+    {OF_SERVER(kMakesSnapshot), kDeed, tr_later("No snapshot is ready, so make one, and send it later."),
+     acts(2).deciding(kStep, DOES(phrase("starts to make a snapshot of its store at entry {1}", now_of(d, kSnapshot))))
        .writing(kSnapshot),
      kGoesOn, "§7"},
     {OF_SERVER(kChunkDamaged), kIfYes, tr_later("Is the chunk damaged? Then ask for it again."),

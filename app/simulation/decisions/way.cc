@@ -52,6 +52,7 @@ Phrase short_label(const Decision& d) {
   if (is_install(d)) return phrase("{1} installs", who);
   if (const Write* snapshot = d.write_of(kSnapshot))
     return snapshot->value.which == 0 ? phrase("{1} makes it", who) : phrase("{1} sends it", who);
+  if (d.rule == AnyRule(WorldRule::kHasMadeSnapshot)) return phrase("made");
   if (d.rule == AnyRule(kv::Rule::kStoresChunk)) return phrase("{1} receives it", who);
   if (has_written(d, kLog))
     return is_append(d) ? phrase("{1} appends", who) : phrase("{1} removes it", who);

@@ -63,6 +63,7 @@ const char* what_a_crash_takes(const Decision& d) {
 }
 
 Phrase stores(const Decision& d) {
+  if (saves_snapshot(d)) return phrase("has written the snapshot to its disk");
   return d.indexes.empty() ? phrase("has written its state to its disk")
                            : phrase("has written {1} to its disk", entries_of(d));
 }
@@ -91,8 +92,10 @@ constexpr auto kWorldRules = [] {
     {OF_WORLD(kResumes), does(kTurn, DOES(deed::resumes().one)).reading(kRunning).writing(kRunning).weighing(Weight::kResume)},
     {OF_WORLD(kHalts), Effect{Outcome::kHalts}.deciding(kFault, DOES(deed::halts().one)).reading(kDisk).writing(kRunning, kStoredValues).weighing(Weight::kHalt)},
     {OF_WORLD(kStores), does(kRoutine, stores).writing(kStored).source_of(kStored).set_by("sync-latency").because(kStoresBeforeAnswer)},
+    {OF_WORLD(kHasMadeSnapshot), does(kStep, note_words)},
     {OF_WORLD(kSendsSnapshot), does(kTurn, DOES(deed::sends_snapshot(d.peer).one)).reading(kFirst).writing(kSnapshot).source_of(kSnapshot)
        .because(tr_later("a leader sends a snapshot only to a node that needs entries which it has compacted")).weighing(Weight::kSnapshotSent)},
+    {OF_WORLD(kStopsSendingSnapshot), does(kSetback, note_words)},
     {OF_WORLD(kPlacesSnapshot), does(kStep, note_words).reading(kFirst).writing(kApplied, kKey)},
     {OF_WORLD(kRefusesCommand), refuses(note_words).weighing(Weight::kRefusal)},
     {OF_WORLD(kRemarks), does(kTurn, note_words)},

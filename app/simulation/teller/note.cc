@@ -63,7 +63,7 @@ Phrase note_words(const kv::Note& note) {
     case NoteKind::kDoesNotInstall:
       return phrase("does not install the snapshot at entry {1}: {2}", note.entry, note.why);
     case NoteKind::kMakesSnapshot:
-      return phrase("makes a snapshot of its state at entry {1}", note.entry);
+      return phrase("starts to make a snapshot of its store at entry {1}", note.entry);
     case NoteKind::kCannotMake:
       return phrase("cannot make a snapshot: {1}", note.why);
     case NoteKind::kSnapshotReady:

@@ -136,7 +136,7 @@ class RealRestart {
          [=, this](Numbers n) {
            return now().term.value == n[0] && (writes || down().term != now().term);
          }},
-        {lacks("the new snapshot"),
+        {lacks("the new snapshot") + "|" + lacks("the compaction"),
          [=, this](Numbers) { return writes || down().first < now().first; }},
         {"entry # is committed, but not applied",
          [this](Numbers n) { return now().applied.value < n[0] && n[0] <= now().commit.value; }},

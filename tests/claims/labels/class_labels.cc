@@ -211,7 +211,7 @@ void add_spoken_nodes(LabelBook& book) {
   });
   book.claim("spoken", "Its log is empty.",
              [](const Said&, Glance& g) { return g.own().last == 0; });
-  book.claim("spoken", "A snapshot stands for the entries 1 to #.",
+  book.claim("spoken", "The entries 1 to # are compacted.",
              [](const Said& s, Glance& g) { return g.own().first == s.number(1) + 1; });
   book.claim("spoken", "Entries # to # of term #: *.", [&book](const Said& s, Glance& g) {
     return are_spoken_entries(book, g, {s.number(1), s.number(3)}, s.number(2), s.text(4));

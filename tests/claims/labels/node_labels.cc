@@ -21,7 +21,7 @@ PageValues page_values(const raft::HardState& state, std::uint64_t first, EntryN
   using std::to_string;
   return {{"term", to_string(state.term.value)},
           {"vote", name_or_none(state.vote)},
-          {"snapshot to", to_string(first - 1)},
+          {"compacted to", to_string(first - 1)},
           {"last entry", to_string(last.index) + ":" + to_string(last.term)},
           {"commit", to_string(state.commit.value)},
           {"applied", to_string(applied)}};

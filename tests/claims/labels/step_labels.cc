@@ -107,10 +107,8 @@ void add_step_labels(LabelBook& book) {
              [](const Said& s, Glance& g) { return g.own().last == s.number(1); });
   book.claim("step", "snapshot #",
              [](const Said& s, Glance& g) { return g.own().first == s.number(1) + 1; });
-  // The lab's RaftLog moves this marker to a snapshot before the disk has it.
-  book.claim("step", "stabled #", [](const Said& s, Glance& g) {
-    return g.own().first == s.number(1) + 1 || g.kept(g.about.node).last >= s.number(1);
-  });
+  book.claim("step", "stabled #",
+             [](const Said& s, Glance& g) { return g.kept(g.about.node).last >= s.number(1); });
   book.claim("step", "arrives in event #",
              [](const Said& s, Glance& g) { return message_ends(s, g, FactKind::kReceive); });
   book.claim("step", "is lost in event #",

@@ -45,7 +45,7 @@ void add_repair_claims(StoryBook& book) {
        "A leader keeps trying until each follower has its log.",
        "The snapshot replaces the old log and store. Only later entries are sent one by one.",
        "The entry “compact” lets each node drop these older entries. Its store holds their "
-       "result, and serves as a snapshot."});
+       "result."});
 }
 
 void add_catch_up_claims(StoryBook& book) {

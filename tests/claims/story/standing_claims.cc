@@ -127,8 +127,8 @@ void add_lecturer_claims(StoryBook& book) {
   book.states_nothing(
       {"Figure 8 of the paper shows why a leader must not count the copies of an older entry."});
   book.states_nothing(
-      {"A snapshot keeps the index and the term of its last entry, so the next append can still be "
-       "checked (paper, section 7)."});
+      {"A node keeps the index and the term of its last compacted entry, so the next append can "
+       "still be checked (paper, section 7)."});
   book.states_nothing(
       {"Ask why the nodes cannot all switch to the new members at the same moment (paper, section "
        "6)."});

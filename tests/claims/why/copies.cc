@@ -40,7 +40,7 @@ void add_holding(WhyBook& book) {
              return !kept.starts || kept.last >= s.entry(2).index;
            });
   });
-  book.claim("{1} has entry {2} in its snapshot", [](const Said& s, Reading& r) {
+  book.claim("{1} has entry {2} in the compacted part of its log", [](const Said& s, Reading& r) {
     return has(s, r) && r.node(r.it).first > s.entry(2).index;
   });
   book.claim("{1}; its disk has entry {2}", [](const Said& s, Reading& r) {

@@ -263,7 +263,7 @@ StepWords compaction_step(const Passage& passage, const Headline& compaction) {
   const raft::Index through = std::get<kv::Note>(compaction.fact.detail).entry;
   return {phrase("The log is compacted up to entry {1}", through),
           phrase("The entry “compact” lets each node drop these older entries. Its store holds "
-                 "their result, and serves as a snapshot."),
+                 "their result."),
           {},
           plain_focus(),
           settings_like<sim::Compact>(passage)};

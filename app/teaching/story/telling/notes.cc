@@ -51,8 +51,8 @@ words::Phrase notes_on(const Passage& passage, const Headline& headline) {
     case News::kCompacted:
     case News::kSnapshot:
       return phrase(
-          "A snapshot keeps the index and the term of its last entry, so the next append can still "
-          "be checked (paper, section 7).");
+          "A node keeps the index and the term of its last compacted entry, so the next append can "
+          "still be checked (paper, section 7).");
     case News::kMembers:
       return phrase(
           "Ask why the nodes cannot all switch to the new members at the same moment (paper, "

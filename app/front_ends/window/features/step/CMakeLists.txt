@@ -13,6 +13,7 @@ target_sources(ui PRIVATE
   verdict.cc
   drawings/raft_log.cc
   drawings/result_marks.cc
+  drawings/snapshot_rows.cc
   drawings/tick_changes.cc
   editor/completion_list.cc
   editor/find_bar.cc

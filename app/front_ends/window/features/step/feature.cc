@@ -9,6 +9,7 @@
 #include "app/front_ends/window/features/step/actions.h"
 #include "app/front_ends/window/features/step/core_in_step.h"
 #include "app/front_ends/window/features/step/dialogs.h"
+#include "app/front_ends/window/features/step/drawings/snapshot_rows.h"
 #include "app/front_ends/window/features/step/editor/script.h"
 #include "app/front_ends/window/features/step/editor/script_pane.h"
 #include "app/front_ends/window/features/step/pages/step.h"
@@ -191,9 +192,11 @@ class StepFeature final : public Feature, public StepInWatch {
   void mark_rows(const PanelContext& c, Surface& s, const picture::Table& rows) const override {
     frame_wrong_values(c, s, rows);
   }
-  float draw_below_table(PanelContext& /*c*/, Surface& /*s*/, const scene::Box& /*room*/,
-                         const picture::Columns& /*columns*/) const override {
-    return 0;
+  float draw_below_table(PanelContext& c, Surface& s, const scene::Box& room,
+                         const picture::Columns& columns) const override {
+    const step::Account* const account = stepping_.account();
+    if (account == nullptr) return 0;
+    return drawing::draw_snapshot_rows(c, s, room, columns, account->snapshot_rows);
   }
 
  private:

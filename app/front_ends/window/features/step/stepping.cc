@@ -207,7 +207,8 @@ void Stepping::choose_first_stops() {
   kinds.reset();
   for (std::size_t i = 0; i < step::kStopKinds; ++i) {
     const std::string_view name = step::stop_kinds()[i].name;
-    kinds[i] = !is_foreign() && (name == "append-refused" || name == "entries-removed");
+    kinds[i] = !is_foreign() && (name == "append-refused" || name == "entries-removed" ||
+                                 name == "compaction" || name == "snapshot-sent");
   }
   kinds[step::kViolationStop] = kinds[step::kDifferenceStop] = true;
 }

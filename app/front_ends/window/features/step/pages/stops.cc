@@ -113,6 +113,8 @@ void draw_stop_choices(PanelContext& c, Column& page) {
   for (std::size_t i = 0; i < step::kViolationStop; ++i) {
     const std::string_view name = step::stop_kinds()[i].name;
     const bool usual = name == "append-refused" || name == "leader" ||
+                       ((name == "compaction" || name == "snapshot-sent") &&
+                        c.part<Stepping>().hits().count(i, {}) > 0) ||
                        (name == "entries-removed" && !c.part<Stepping>().is_foreign());
     if (usual || c.state.own<StepState>().stops.kinds[i] || session == nullptr)
       draw_stop_kind(c, page, "stop:", i);

@@ -261,7 +261,7 @@ void draw_node_questions(PanelContext& c, Column& page, const sim::NodeView& nod
   offer(tr("vote"), {why::Asks::kVote, node.id});
   offer(tr("commit"), {why::Asks::kCommit, node.id});
   offer(tr("applied"), {why::Asks::kApplied, node.id});
-  if (node.first.value > 1) offer(tr("snapshot"), {why::Asks::kFirst, node.id});
+  if (node.first.value > 1) offer(tr("compacted"), {why::Asks::kFirst, node.id});
   offer(tr("members"), {why::Asks::kMembers, node.id});
   page.flow(chips);
 }
