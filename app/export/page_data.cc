@@ -64,7 +64,7 @@ std::string store_words(const sim::NodeView& node) {
 }
 
 constexpr std::string_view kColumns[] = {"Status",  "Role",    "Term",  "Vote", "Leader", "Commit",
-                                         "Applied", "Durable", "First", "Last", "Log",    "Store"};
+                                         "Applied", "Stabled", "First", "Last", "Log",    "Store"};
 
 std::vector<std::string> cells_of(const sim::NodeView& node) {
   return {std::string(sim::node_state_name(node.state)),

@@ -133,7 +133,7 @@ class PageTest(unittest.TestCase):
                     {"Node": f"n{node['id']}", "Status": node["status"], "Role": node["role"],
                      "Term": str(node["term"]), "Vote": name(node["vote"]), "Leader": name(node["leader"]),
                      "Commit": str(node["commit"]), "Applied": str(node["applied"]),
-                     "Durable": str(node["durable"]), "First": str(node["first"]), "Last": str(node["last"]),
+                     "Stabled": str(node["durable"]), "First": str(node["first"]), "Last": str(node["last"]),
                      "Log": log or "empty",
                      "Store": "  ".join(f"{k}={v if len(v) <= 32 else v[:32] + '…'}"
                                         for k, v in node["kv"].items()) or "empty"},

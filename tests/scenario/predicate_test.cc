@@ -47,6 +47,7 @@ class PredicateTest : public testing::Test {
     sim::ProgressView progress;
     progress.node = {2};
     progress.progress.match = {5};
+    progress.progress.next = {6};
     progress.progress.state = raft::ProgressState::kReplicate;
     view_.nodes[0].progress.push_back(progress);
     view_.leader = {1};
@@ -113,7 +114,12 @@ TEST_F(PredicateTest, Leaves) {
            "commit n1 >= 5",
            "first n1 = 3",
            "last n1 > 4",
-           "durable n1 <= 5",
+           "stabled n1 <= 5",
+           "next n1 n2 = 6",
+           "applied n1 <= commit n1",
+           "match n1 n2 < next n1 n2",
+           "term n1 = term n2",
+           "durable n1 > first n2",
            "length n1 = 3",
            "applied n2 != 4",
            "length n1 < 4",
@@ -172,9 +178,19 @@ TEST_F(PredicateTest, NothingComparesAsFalse) {
   for (const std::string_view no :
        {"term n9 = 0", "term n9 != 0", "up n9", "role n9 = none", "vote n9 = none",
         "value n9 x = absent", "log n9 = empty", "match n2 n1 >= 0", "match n1 n3 != 7",
-        "progress n2 n1 = probe", "result r9 = pending", "match n1 n1 >= 0"}) {
+        "progress n2 n1 = probe", "result r9 = pending", "match n1 n1 >= 0", "next n2 n1 >= 0",
+        "last n1 >= last n9", "last n1 != match n2 n1"}) {
     EXPECT_FALSE(holds(no)) << no;
   }
+}
+
+TEST_F(PredicateTest, AComparisonOfTwoValuesNamesBoth) {
+  view_.nodes[1].applied = {4};
+  const Predicate predicate = *parse_predicate("applied n2 >= next n1 n2");
+  EXPECT_FALSE(evaluate(predicate, view_));
+  EXPECT_EQ(explain(predicate, view_).english(),
+            "applied of n2 is 4, and the next of n2 at n1 is 6");
+  EXPECT_EQ(print(*parse_predicate("durable n1 = durable n2")), "stabled n1 = stabled n2");
 }
 
 TEST_F(PredicateTest, NotBindsTightestThenAndThenOr) {
@@ -226,6 +242,12 @@ TEST(Predicate, ErrorsNameTheColumn) {
   };
   EXPECT_EQ(error("commit n1"), "column 10: expected =, !=, <, <=, > or >= here, the line ends");
   EXPECT_EQ(error("commit n1 >=3"), "column 11: expected =, !=, <, <=, > or >= here, found '>=3'");
+  EXPECT_EQ(error("commit n1 = role n2"),
+            "column 13: expected a number, or a value such as commit n2, here, found 'role'");
+  EXPECT_EQ(error("term n1 < commit n2"),
+            "column 11: a term and an index cannot be compared; write a number, or a value such as "
+            "term n2");
+  EXPECT_EQ(error("applied n1 <= commit"), "column 21: expected a node here, the line ends");
   EXPECT_EQ(error("(up n1"),
             "column 7: expected and, or, or a closing parenthesis here, the line ends");
   EXPECT_EQ(error("up n1 up n2"), "column 7: expected and, or, or the end here, found 'up'");

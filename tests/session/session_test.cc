@@ -72,7 +72,8 @@ TEST(Session, FailuresSayWhatStoodInstead) {
             "test:1:1: until failed: 3 ticks passed, up to tick 3, without commit n1 = 9; commit "
             "of n1 is 0");
   EXPECT_EQ(session->position().at, sim::Instant{3000});
-  EXPECT_EQ(failure(*session, "never up n1 for 3"), "test:1:1: never failed at tick 3: up n1");
+  EXPECT_EQ(failure(*session, "never up n1 for 3"),
+            "test:1:1: never failed at tick 3: up n1; n1 is up");
   EXPECT_EQ(failure(*session, "never leader n1 and leader n2 for 3"), "");
   EXPECT_EQ(session->position().at, sim::Instant{6000});
   EXPECT_NE(failure(*session, "restart n1"), "");

@@ -150,7 +150,7 @@ class WitnessWriter {
   }
 
   void wait_for_disk(std::size_t place) {
-    line("until durable " + name_of(place) + " = " + std::to_string(state_[place].log.size()) +
+    line("until stabled " + name_of(place) + " = " + std::to_string(state_[place].log.size()) +
          kPatience);
   }
 

@@ -50,7 +50,12 @@ class PartDescriber {
   }
   void operator()(const scenario::NumberIs& p) const {
     expect(p.comparison, p.value);
-    if (const auto* node = about(number_name(p), p.node)) is(scenario::number_of(*node, p.number));
+    if (!p.other) return number(p.own());
+    number(*p.other);
+    const LinePart other = part_;
+    number(p.own());
+    part_.expected = phrase("{1}{2} ({3})", sign(p.comparison), other.actual, other.subject);
+    if (!scenario::number_of(view_, *p.other)) part_.found = other.found;
   }
   void operator()(const scenario::VoteIs& p) const {
     expect(node_or_none(p.vote));
@@ -106,12 +111,6 @@ class PartDescriber {
     if (const auto* known =
             progress(phrase("progress of {1} at {2}", p.follower, p.leader), p.leader, p.follower))
       is(progress_name(known->state));
-  }
-  void operator()(const scenario::MatchIs& p) const {
-    expect(p.comparison, p.value);
-    if (const auto* known =
-            progress(phrase("match of {1} at {2}", p.follower, p.leader), p.leader, p.follower))
-      is(known->match.value);
   }
   void operator()(const scenario::SnapshotsAre& p) const {
     expect(p.comparison, p.value);
@@ -195,36 +194,23 @@ class PartDescriber {
       text += (text.empty() ? "" : " ") + entry(one[i].first, one[i].second);
     return Phrase::as_is(first + kMostShown < one.size() ? text + " …" : text);
   }
-  static Phrase number_name(const scenario::NumberIs& p) {
-    switch (p.number) {
-      case scenario::Number::kTerm:
-        return phrase("term of {1}", p.node);
-      case scenario::Number::kCommit:
-        return phrase("commit of {1}", p.node);
-      case scenario::Number::kApplied:
-        return phrase("applied index of {1}", p.node);
-      case scenario::Number::kFirst:
-        return phrase("first index of {1}", p.node);
-      case scenario::Number::kLast:
-        return phrase("last index of {1}", p.node);
-      case scenario::Number::kDurable:
-        return phrase("stored index of {1}", p.node);
-      case scenario::Number::kLength:
-        break;
-    }
-    return phrase("log length of {1}", p.node);
-  }
 
   void expect(const Phrase& wanted) const {
     part_.expected = part_.wanted ? wanted : phrase("not {1}", wanted);
   }
-  void expect(scenario::Comparison comparison, std::uint64_t number) const {
+  std::string sign(scenario::Comparison comparison) const {
     // Each row has a comparison and its opposite, in the order of the enum.
     constexpr const char* kSigns[][2] = {{"", "≠ "},   {"≠ ", ""},   {"< ", "≥ "},
                                          {"≤ ", "> "}, {"> ", "≤ "}, {"≥ ", "< "}};
-    part_.expected =
-        Phrase::as_is(kSigns[static_cast<std::size_t>(comparison)][part_.wanted ? 0 : 1] +
-                      std::to_string(number));
+    return kSigns[static_cast<std::size_t>(comparison)][part_.wanted ? 0 : 1];
+  }
+  void expect(scenario::Comparison comparison, std::uint64_t number) const {
+    part_.expected = Phrase::as_is(sign(comparison) + std::to_string(number));
+  }
+  void number(const scenario::Operand& operand) const {
+    part_.subject = scenario::name_of(operand);
+    if (const auto actual = scenario::number_of(view_, operand)) return is(*actual);
+    progress(part_.subject, operand.node, operand.follower);  // says why there is none
   }
   void is(const Phrase& actual) const {
     part_.actual = actual;

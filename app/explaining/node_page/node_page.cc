@@ -95,7 +95,7 @@ std::vector<NodeValue> node_values(const sim::ClusterView& view, const sim::Node
                   text(node.last) + (replaced ? ":" + text(last_term) : ""),
                   text(disk.last) + (replaced ? ":" + text(disk.last_term) : ""), unknown.last);
   if (database == nullptr && !unknown.durable)
-    list.add_volatile(NodeField::kStoredTo, tr("stored to"), text(node.durable), {});
+    list.add_volatile(NodeField::kStoredTo, tr("stabled"), text(node.durable), {});
   list.add_stored(NodeField::kCommit, tr("commit"), text(node.commit), text(disk.hard_state.commit),
                   unknown.commit);
   list.add_stored(NodeField::kApplied, tr("applied"), text(node.applied), text(disk.applied),

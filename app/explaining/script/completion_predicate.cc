@@ -17,12 +17,12 @@ namespace {
 // What can stand at a place. The last three may have several words.
 // clang-format off
 enum class Blank : std::uint8_t {
-  kEnd, kNode, kNodeOrAny, kNodeOrNone, kLeader, kEquals, kSign, kNumber, kRole, kKey, kValue,
+  kEnd, kNode, kNodeOrAny, kNodeOrNone, kLeader, kEquals, kSign, kNumber, kOperand, kRole, kKey, kValue,
   kRequest, kType, kLink, kProgress, kEntry, kOutcome, kLog, kVoters
 };
 // How a usage line writes each of them.
 constexpr std::string_view kBlankNames[] = {
-  "", "nX", "nX|any", "nY|none", "leader", "=", "=|!=|<|<=|>|>=", "N", "ROLE", "KEY",
+  "", "nX", "nX|any", "nY|none", "leader", "=", "=|!=|<|<=|>|>=", "N", "N|VALUE nY", "ROLE", "KEY",
   "VALUE|absent", "rN", "TYPE", "nX->nY", "STATE", "INDEX[:TERM]", "OUTCOME", "INDEX:TERM …",
   "{nX …}"
 };
@@ -41,14 +41,15 @@ constexpr PredicateForm kPredicateForms[] = {
     {"converged"},
     {"role", {Blank::kNode, Blank::kEquals, Blank::kRole}},
     {"up halted", {Blank::kNode}},
-    {"term commit applied first last durable length peers",
-     {Blank::kNode, Blank::kSign, Blank::kNumber}},
+    {"term commit applied first last stabled length",
+     {Blank::kNode, Blank::kSign, Blank::kOperand}},
+    {"peers", {Blank::kNode, Blank::kSign, Blank::kNumber}},
     {"vote", {Blank::kNode, Blank::kEquals, Blank::kNodeOrNone}},
     {"log", {Blank::kNode, Blank::kEquals, Blank::kLog}},
     {"in-flight", {Blank::kType, Blank::kLink, Blank::kSign, Blank::kNumber}},
     {"snapshots", {Blank::kLink, Blank::kSign, Blank::kNumber}},
     {"progress", {Blank::kNode, Blank::kNode, Blank::kEquals, Blank::kProgress}},
-    {"match", {Blank::kNode, Blank::kNode, Blank::kSign, Blank::kNumber}},
+    {"match next", {Blank::kNode, Blank::kNode, Blank::kSign, Blank::kOperand}},
     {"disks", {Blank::kEntry, Blank::kSign, Blank::kNumber}},
     {"committed", {Blank::kEntry}},
     {"voters", {Blank::kEquals, Blank::kVoters}}};
@@ -72,7 +73,8 @@ class PredicateCompleter {
     for (const PredicateForm& form : kPredicateForms) {
       if (part_.empty()) {
         add(form.first_words);
-      } else if (scenario::is_listed(part_.front(), form.first_words)) {
+      } else if (scenario::is_listed(part_.front() == "durable" ? "stabled" : part_.front(),
+                                     form.first_words)) {
         add_next_of(form);
       }
     }
@@ -131,6 +133,11 @@ class PredicateCompleter {
     while (at + 1 < part_.size() && form.blanks[at] != Blank::kEnd &&
            form.blanks[at] < Blank::kOutcome)
       ++at;
+    if (at > 0 && form.blanks[at - 1] == Blank::kOperand) {
+      const auto other = scenario::value_named(scenario::kNumberWords, part_[at]);
+      if (other && part_.size() - at <= (scenario::needs_follower(*other) ? 2U : 1U))
+        return add_for(Blank::kNode);
+    }
     if (at + 1 < part_.size()) out_.start = offset_of(part_[at + 1]);
     add_for(form.blanks[at]);
     // After a whole predicate, the command's usage says more.
@@ -158,6 +165,12 @@ class PredicateCompleter {
       case Blank::kSign:
         for (const auto& row : scenario::kComparisonWords) add(row.word);
         return;
+      case Blank::kOperand:
+        // Before a letter is typed, Tab takes the actual number.
+        if (!typed_.last.empty())
+          add(part_.front() == "term" ? "term"
+                                      : "commit applied first last stabled length match next");
+        [[fallthrough]];
       case Blank::kNumber:
         return add_actual_number();
       case Blank::kRole:

@@ -10,6 +10,7 @@
 #include "app/simulation/analysis/idle_commands.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/decisions/follow.h"
+#include "app/simulation/scenario/node_number.h"
 #include "app/simulation/teller/deeds.h"
 #include "app/simulation/teller/labels.h"
 #include "app/simulation/teller/requests.h"
@@ -112,6 +113,13 @@ Phrase part_result(const explain::LinePart& part, const sim::ClusterView& view) 
     return analysis::is_up(*view.node(role->node)) ? phrase("{1}: {2}", role->node, part.actual)
                                                    : part.found;
   if (const auto* is = std::get_if<NumberIs>(&what); is && view.node(is->node)) {
+    const auto left = number_of(view, is->own()), right = compared_number(view, *is);
+    if (is->other && left && right)
+      return Phrase::as_is(std::to_string(*left) +
+                           (left < right   ? " < "
+                            : left > right ? " > "
+                                           : " = ") +
+                           std::to_string(*right));
     if (is->number == Number::kTerm) return phrase("{1}: term {2}", is->node, part.actual);
     if (is->number == Number::kCommit) return phrase("{1}: commit {2}", is->node, part.actual);
     if (is->number == Number::kApplied) return phrase("{1}: applied {2}", is->node, part.actual);

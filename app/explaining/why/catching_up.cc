@@ -405,8 +405,8 @@ Answer behind(const Moment& moment, const NodeView& node) {
   if (shared == best.last) return has_all_entries(moment, node, best);
   // Without a majority the last entries cannot be applied. Then the leader's match index shows that
   // they have arrived, if it can be trusted.
-  const Predicate matches{
-      scenario::MatchIs{best.id, node.id, scenario::Comparison::kAtLeast, best.last.value}};
+  const Predicate matches{scenario::NumberIs{
+      scenario::Number::kMatch, best.id, scenario::Comparison::kAtLeast, best.last.value, node.id}};
   const bool trusted = moment.keeps_rules && !scenario::evaluate(matches, moment.view);
   const Predicate applied = both<scenario::And>(
       has_applied(node.id, best.last), reaches(scenario::Number::kDurable, node.id, best.last));

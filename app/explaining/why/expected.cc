@@ -40,11 +40,16 @@ class PartWalk {
   Choice operator()(const scenario::IsUp& p) const { return running(p.node); }
   Choice operator()(const scenario::IsHalted& p) const { return running(p.node); }
   Choice operator()(const scenario::NumberIs& p) const {
-    const NodeView* node = view_.node(p.node);
-    if (node == nullptr) return members(view_.leader);
-    const std::uint64_t actual = scenario::number_of(*node, p.number);
-    const std::optional<std::uint64_t> goal = higher_goal(actual, p.comparison, p.value);
-    return goal ? too_low(*node, p.number, *goal) : too_high(*node, p.number, p.value);
+    const auto actual = scenario::number_of(view_, p.own()),
+               value = scenario::compared_number(view_, p);
+    if (!actual) return match(p.node, p.follower, p.value);
+    if (!value) return match(p.other->node, p.other->follower, 0);
+    // Of two values, the lower one lags.
+    if (p.other && *value < *actual) {
+      const bool equal_fits = scenario::compare(0, p.comparison, 0) == wanted_;
+      return number(*p.other, *actual + (equal_fits ? 0 : 1), *actual);
+    }
+    return number(p.own(), higher_goal(*actual, p.comparison, *value), *value);
   }
   Choice operator()(const scenario::VoteIs& p) const {
     if (view_.node(p.node) == nullptr) return members(view_.leader);
@@ -112,15 +117,6 @@ class PartWalk {
     walk_.from_value({kMatch, p.leader.value, p.follower.value}, 1);
     const NodeView* leader = view_.node(p.leader);
     return match(p.leader, p.follower, leader != nullptr ? leader->last.value : 0);
-  }
-  Choice operator()(const scenario::MatchIs& p) const {
-    const std::uint64_t actual =
-        walk_.past().last_write({kMatch, p.leader.value, p.follower.value}).now();
-    const NodeView* leader = view_.node(p.leader);
-    const std::optional<std::uint64_t> goal = higher_goal(actual, p.comparison, p.value);
-    if (goal || leader == nullptr || !leads(*leader))
-      return match(p.leader, p.follower, goal.value_or(0));
-    return origin({.asks = Asks::kMatch, .node = p.leader, .peer = p.follower});
   }
   Choice operator()(const scenario::SnapshotsAre& p) const {
     if (higher_goal(scenario::snapshots_begun(view_, p.from, p.to), p.comparison, p.value)) {
@@ -246,6 +242,19 @@ class PartWalk {
         return Question{Asks::kNotApplied, lack.node, {lack.entry->index, lack.entry->term}};
     }
     return {};
+  }
+  // The value should reach `goal`. Without one, it is above `value`. REQUIRES: the view has it.
+  Choice number(const scenario::Operand& side, std::optional<std::uint64_t> goal,
+                std::uint64_t value) const {
+    if (side.number == scenario::Number::kNext) {
+      walk_.from_value({kNext, side.node.value, side.follower.value}, 1);
+      return goal ? match(side.node, side.follower, *goal - 1) : Choice();
+    }
+    if (side.number == scenario::Number::kMatch)
+      return goal ? match(side.node, side.follower, *goal)
+                  : origin({.asks = Asks::kMatch, .node = side.node, .peer = side.follower});
+    const NodeView& node = *view_.node(side.node);
+    return goal ? too_low(node, side.number, *goal) : too_high(node, side.number, value);
   }
   Choice too_low(const NodeView& node, scenario::Number number, std::uint64_t goal) const {
     using enum scenario::Number;

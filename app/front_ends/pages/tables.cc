@@ -78,12 +78,12 @@ void keep_needed_columns(Table& table, const Section& section) {
     }
   }
   const auto is_tested = [&tested](std::string_view name) { return has_word(tested, name); };
-  if (!is_tested("commit") && !is_tested("match") && !is_tested("last") && !is_tested("durable"))
+  if (!is_tested("commit") && !is_tested("match") && !is_tested("last") && !is_tested("stabled"))
     return;
   // A leader's commit index follows from its match indexes.
   if (is_tested("commit")) tested += "match ";
   tested += "node role term " + section.focus->source;
-  if (is_tested("durable")) tested += " on disk";
+  if (is_tested("stabled")) tested += " on disk";
   for (const lesson::Part& piece : section.parts) {
     const auto* prose = std::get_if<lesson::Prose>(&piece);
     if (prose == nullptr) continue;

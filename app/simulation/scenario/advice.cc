@@ -166,7 +166,7 @@ void add_condition_guesses(const LineWords& words, LineWords& guesses) {
   // expect x = 1
   if (words.size() > 3 && words[2] == "=" && !to_node(words[1]) &&
       !is_listed(words[1],
-                 "leader role term vote commit applied first last length log value result"))
+                 "leader role term vote commit applied first last stabled length log value result"))
     guesses.push_back(words[0] + (to_numbered('r', words[1]) ? " result " : " value n1 ") +
                       line_of_words(words, 1));
 }

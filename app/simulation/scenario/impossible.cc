@@ -39,7 +39,12 @@ class ConstantFinder {
   MaybeConstant operator()(const IsUp& p) const { return false_if(missing({p.node})); }
   MaybeConstant operator()(const IsHalted& p) const { return false_if(missing({p.node})); }
   MaybeConstant operator()(const NumberIs& p) const {
-    if (auto constant = false_if(missing({p.node}))) return constant;
+    for (const Operand& side : {p.own(), p.other.value_or(p.own())}) {
+      if (auto constant = no_progress(side.node, side.follower)) return constant;
+    }
+    if (p.other)
+      return false_unless(p.other != p.own() || compare(0, p.comparison, 0),
+                          phrase("both sides are the same value"));
     if (p.number != Number::kFirst) return below_zero(p);
     return false_unless(is_possible(p, 1, UINT64_MAX), phrase("a log's first index is at least 1"));
   }
@@ -69,10 +74,6 @@ class ConstantFinder {
     return zero_if(p, why.empty() ? missing({p.from.node, p.to.node}) : why);
   }
   MaybeConstant operator()(const ProgressIs& p) const { return no_progress(p.leader, p.follower); }
-  MaybeConstant operator()(const MatchIs& p) const {
-    if (auto constant = no_progress(p.leader, p.follower)) return constant;
-    return below_zero(p);
-  }
   MaybeConstant operator()(const SnapshotsAre& p) const {
     const bool itself = p.from == p.to && p.from != raft::kNoNode;
     return zero_if(p,

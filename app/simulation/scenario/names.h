@@ -37,10 +37,12 @@ std::optional<Enum> value_named(const Named<Enum> (&table)[N], std::string_view 
 inline constexpr Named<Comparison> kComparisonWords[] = {
     {Comparison::kEqual, "="},   {Comparison::kNotEqual, "!="}, {Comparison::kLess, "<"},
     {Comparison::kAtMost, "<="}, {Comparison::kMore, ">"},      {Comparison::kAtLeast, ">="}};
+// "durable" is an older spelling, which is read but not printed.
 inline constexpr Named<Number> kNumberWords[] = {
-    {Number::kTerm, "term"},    {Number::kCommit, "commit"}, {Number::kApplied, "applied"},
-    {Number::kFirst, "first"},  {Number::kLast, "last"},     {Number::kDurable, "durable"},
-    {Number::kLength, "length"}};
+    {Number::kTerm, "term"},       {Number::kCommit, "commit"}, {Number::kApplied, "applied"},
+    {Number::kFirst, "first"},     {Number::kLast, "last"},     {Number::kDurable, "stabled"},
+    {Number::kDurable, "durable"}, {Number::kLength, "length"}, {Number::kMatch, "match"},
+    {Number::kNext, "next"}};
 // The JSON of `--state` uses these two tables as well.
 inline constexpr Named<sim::Operation> kOperationWords[] = {
     {sim::Operation::kPut, "put"},

@@ -22,9 +22,39 @@ enum class Comparison : std::uint8_t { kEqual, kNotEqual, kLess, kAtMost, kMore,
 bool compare(std::uint64_t left, Comparison comparison, std::uint64_t right);
 std::string_view comparison_text(Comparison comparison);
 
-// The numbers of a node that predicates can compare. kLength counts the entries in its log.
-enum class Number : std::uint8_t { kTerm, kCommit, kApplied, kFirst, kLast, kDurable, kLength };
+// The numbers of a node that predicates can compare. kLength counts the entries in its log. Only a
+// leader has the last two, for each follower.
+enum class Number : std::uint8_t {
+  kTerm,
+  kCommit,
+  kApplied,
+  kFirst,
+  kLast,
+  kDurable,
+  kLength,
+  kMatch,
+  kNext
+};
+constexpr bool needs_follower(Number number) { return number >= Number::kMatch; }
 std::string_view number_text(Number number);
+
+// One side of a comparison, such as `commit n1` or `next n1 n3`.
+struct Operand {
+  Number number = Number::kTerm;
+  NodeId node{}, follower{};
+  bool operator==(const Operand&) const = default;
+};
+// It compares with `other` if that is set, and else with `value`.
+struct NumberIs {
+  Number number = Number::kTerm;
+  NodeId node;
+  Comparison comparison = Comparison::kEqual;
+  std::uint64_t value = 0;
+  NodeId follower{};
+  std::optional<Operand> other{};
+
+  Operand own() const { return {number, node, follower}; }
+};
 
 // What may follow `result rK = ok`: nothing, a text, absent, true or false.
 struct AnyOutput {
@@ -44,14 +74,12 @@ struct NoLeader   {};
 struct RoleIs     { NodeId node; sim::RoleName role = sim::RoleName::kNone; };
 struct IsUp       { NodeId node; };
 struct IsHalted   { NodeId node; };
-struct NumberIs   { Number number = Number::kTerm; NodeId node; Comparison comparison = Comparison::kEqual; std::uint64_t value = 0; };
 struct VoteIs     { NodeId node; NodeId vote; };  // vote 0: none
 struct LogIs      { NodeId node; std::vector<std::pair<raft::Index, raft::Term>> entries; };
 struct ValueIs    { NodeId node; std::string key; std::optional<std::string> value; };  // nullopt: absent
 struct ResultIs   { std::uint64_t request = 0; sim::Outcome outcome = sim::Outcome::kPending; std::string reason; ExpectedOutput output; };
 struct InFlightIs { std::string type; sim::Endpoint from, to; Comparison comparison = Comparison::kEqual; std::uint64_t value = 0; };
 struct ProgressIs { NodeId leader, follower; raft::ProgressState state = raft::ProgressState::kProbe; };
-struct MatchIs    { NodeId leader, follower; Comparison comparison = Comparison::kEqual; std::uint64_t value = 0; };
 struct SnapshotsAre { NodeId from, to; Comparison comparison = Comparison::kEqual; std::uint64_t value = 0; };  // node 0: any
 struct DisksAre   { raft::Index index; raft::Term term; Comparison comparison = Comparison::kEqual; std::uint64_t value = 0; };  // term 0: any
 struct IsCommitted { raft::Index index; raft::Term term; };  // term 0: any
@@ -65,8 +93,8 @@ struct Or         { std::vector<PredicatePtr> operands; };  // two or more
 
 using AnyPredicate =
     std::variant<LeaderIs, NoLeader, RoleIs, IsUp, IsHalted, NumberIs, VoteIs, LogIs, ValueIs,
-                 ResultIs, InFlightIs, ProgressIs, MatchIs, SnapshotsAre, DisksAre, IsCommitted,
-                 PeersAre, VotersAre, Converged, Not, And, Or>;
+                 ResultIs, InFlightIs, ProgressIs, SnapshotsAre, DisksAre, IsCommitted, PeersAre,
+                 VotersAre, Converged, Not, And, Or>;
 
 struct Predicate {
   // A struct instead of an alias, to save compile time (see sim::Command).

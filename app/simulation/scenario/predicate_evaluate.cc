@@ -68,8 +68,8 @@ struct Evaluator {
     return node && node->state == sim::NodeState::kHalted;
   }
   bool operator()(const NumberIs& p) const {
-    const sim::NodeView* node = view.node(p.node);
-    return node && compare(number_of(*node, p.number), p.comparison, p.value);
+    const auto left = number_of(view, p.own()), right = compared_number(view, p);
+    return left && right && compare(*left, p.comparison, *right);
   }
   bool operator()(const VoteIs& p) const {
     const sim::NodeView* node = view.node(p.node);
@@ -107,10 +107,6 @@ struct Evaluator {
   bool operator()(const ProgressIs& p) const {
     const sim::ProgressView* progress = find_progress(view, p.leader, p.follower);
     return progress && progress->progress.state == p.state;
-  }
-  bool operator()(const MatchIs& p) const {
-    const sim::ProgressView* progress = find_progress(view, p.leader, p.follower);
-    return progress && compare(progress->progress.match.value, p.comparison, p.value);
   }
   bool operator()(const SnapshotsAre& p) const {
     return compare(snapshots_begun(view, p.from, p.to), p.comparison, p.value);
@@ -162,8 +158,23 @@ std::uint64_t number_of(const sim::NodeView& node, Number number) {
       return node.durable.value;
     case Number::kLength:
       return node.last < node.first ? 0 : node.last.value - node.first.value + 1;
+    case Number::kMatch:
+    case Number::kNext:
+      break;
   }
   return 0;
+}
+
+std::optional<std::uint64_t> number_of(const sim::ClusterView& view, const Operand& operand) {
+  const sim::NodeView* node = view.node(operand.node);
+  if (node != nullptr && !needs_follower(operand.number)) return number_of(*node, operand.number);
+  const sim::ProgressView* known = find_progress(view, operand.node, operand.follower);
+  if (known == nullptr) return std::nullopt;
+  return (operand.number == Number::kMatch ? known->progress.match : known->progress.next).value;
+}
+
+std::optional<std::uint64_t> compared_number(const sim::ClusterView& view, const NumberIs& is) {
+  return is.other ? number_of(view, *is.other) : is.value;
 }
 
 bool compare(std::uint64_t left, Comparison comparison, std::uint64_t right) {

@@ -8,6 +8,7 @@
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
+#include "app/support/words/tr.h"
 #include "raft/node_name.h"
 
 namespace scenario {
@@ -93,10 +94,7 @@ struct Explainer {
   Phrase operator()(const IsUp& p) const { return of(p.node, node_state); }
   Phrase operator()(const IsHalted& p) const { return of(p.node, node_state); }
   Phrase operator()(const NumberIs& p) const {
-    return of(p.node, [&](const sim::NodeView& node) {
-      return phrase("{1} of {2} is {3}", number_text(p.number), name_or_none(node.id),
-                    number_of(node, p.number));
-    });
+    return p.other ? phrase("{1}, and {2}", side(p.own()), side(*p.other)) : side(p.own());
   }
   Phrase operator()(const VoteIs& p) const {
     return of(p.node, [](const sim::NodeView& node) {
@@ -123,7 +121,6 @@ struct Explainer {
                   print(p.to));
   }
   Phrase operator()(const ProgressIs& p) const { return progress(p.leader, p.follower); }
-  Phrase operator()(const MatchIs& p) const { return progress(p.leader, p.follower); }
   Phrase operator()(const SnapshotsAre& p) const {
     const std::uint64_t begun = snapshots_begun(view, p.from, p.to);
     return begun == 1 ? phrase("1 transfer was begun there")
@@ -161,6 +158,14 @@ struct Explainer {
   Phrase operator()(const Or& p) const { return joined(p.operands); }
 
  private:
+  Phrase side(const Operand& operand) const {
+    const std::optional<std::uint64_t> number = number_of(view, operand);
+    if (!number) return progress(operand.node, operand.follower);
+    if (needs_follower(operand.number)) return phrase("the {1} is {2}", name_of(operand), *number);
+    return phrase("{1} of {2} is {3}", number_text(operand.number), name_or_none(operand.node),
+                  *number);
+  }
+
   Phrase progress(NodeId leader, NodeId follower) const {
     return of(leader, [&](const sim::NodeView& node) {
       for (const sim::ProgressView& known : node.progress) {
@@ -188,6 +193,21 @@ struct Explainer {
 };
 
 }  // namespace
+
+Phrase name_of(const Operand& operand) {
+  using words::tr_later;
+  if (operand.number == Number::kMatch)
+    return phrase("match of {1} at {2}", operand.follower, operand.node);
+  if (operand.number == Number::kNext)
+    return phrase("next of {1} at {2}", operand.follower, operand.node);
+  // In the order of Number.
+  constexpr words::Template<1> kNames[] = {
+      tr_later("term of {1}"),          tr_later("commit of {1}"),
+      tr_later("applied index of {1}"), tr_later("first index of {1}"),
+      tr_later("last index of {1}"),    tr_later("stabled index of {1}"),
+      tr_later("log length of {1}")};
+  return phrase(kNames[static_cast<std::size_t>(operand.number)], operand.node);
+}
 
 Phrase explain(const Predicate& predicate, const sim::ClusterView& view) {
   return std::visit(Explainer{view}, predicate.what);

@@ -70,21 +70,17 @@ class PredicateParser {
     if (c_.take("result")) return parse_result();
     if (c_.take("in-flight")) return parse_in_flight();
     if (c_.take("progress")) return parse_progress();
-    if (c_.take("match"))
-      return compared(MatchIs{c_.node(phrase("a leader")), c_.node(phrase("a follower"))});
     if (c_.take("disks")) return compared(with_entry(DisksAre{}));
     if (c_.take("committed")) return Predicate{with_entry(IsCommitted{})};
     if (c_.take("peers")) return compared(PeersAre{any_node()});
     if (c_.take("voters")) return parse_voters();
     if (c_.take("converged")) return Predicate{Converged{}};
     if (c_.take("snapshots")) return parse_snapshots();
-    for (const auto& [number, word] : kNumberWords) {
-      if (c_.take(word)) return compared(NumberIs{number, any_node()});
-    }
+    if (const std::optional<Operand> own = take_operand()) return parse_number(*own);
     constexpr std::string_view kAll =
-        "leader, no leader, role, up, halted, term, commit, applied, first, last, durable, length, "
-        "vote, log, value, result, in-flight, progress, match, snapshots, disks, committed, peers, "
-        "voters, converged";
+        "leader, no leader, role, up, halted, term, commit, applied, first, last, stabled, length, "
+        "vote, log, value, result, in-flight, progress, match, next, snapshots, disks, committed, "
+        "peers, voters, converged";
     const Phrase a_predicate = phrase("a predicate");
     c_.fail_here(phrase("{1} ({2})", a_predicate, kAll), a_predicate);
     return {};
@@ -103,11 +99,42 @@ class PredicateParser {
     return node;
   }
 
+  Comparison parse_comparison() {
+    return c_.accept(value_named(kComparisonWords, c_.next_word()),
+                     phrase("=, !=, <, <=, > or >="));
+  }
+
+  std::optional<Operand> take_operand() {
+    const std::optional<Number> number = value_named(kNumberWords, c_.next_word());
+    if (!number) return std::nullopt;
+    c_.take_any();
+    if (!needs_follower(*number)) return Operand{*number, any_node()};
+    return Operand{*number, c_.node(phrase("a leader")), c_.node(phrase("a follower"))};
+  }
+
+  // Reads the rest of `commit n1 >= 3` or `applied n1 <= commit n1`.
+  Predicate parse_number(const Operand& own) {
+    NumberIs out{own.number, own.node, parse_comparison(), 0, own.follower};
+    const std::uint64_t column = c_.column();
+    const bool is_term = own.number == Number::kTerm;
+    const std::string example = is_term ? "term n2" : "commit n2";
+    out.other = take_operand();
+    if (!out.other) {
+      out.value =
+          c_.number(with_comma(phrase("a number, or a value such as {1}", example)), 0, UINT64_MAX);
+    } else if (is_term != (out.other->number == Number::kTerm)) {
+      c_.fail_at(
+          column,
+          phrase("a term and an index cannot be compared; write a number, or a value such as {1}",
+                 example));
+    }
+    return Predicate{out};
+  }
+
   // Reads the comparison and the number that end a predicate, such as ">= 3".
   template <class Compared>
   Predicate compared(Compared out) {
-    out.comparison =
-        c_.accept(value_named(kComparisonWords, c_.next_word()), phrase("=, !=, <, <=, > or >="));
+    out.comparison = parse_comparison();
     out.value = c_.number(phrase("a number"), 0, UINT64_MAX);
     return Predicate{std::move(out)};
   }

@@ -51,8 +51,12 @@ struct Printer {
   std::string operator()(const IsUp& p) const { return "up " + raft::node_name(p.node); }
   std::string operator()(const IsHalted& p) const { return "halted " + raft::node_name(p.node); }
   std::string operator()(const NumberIs& p) const {
-    return std::string(number_text(p.number)) + " " + raft::node_name(p.node) +
-           compared(p.comparison, p.value);
+    if (!p.other) return side(p.own()) + compared(p.comparison, p.value);
+    return side(p.own()) + " " + std::string(comparison_text(p.comparison)) + " " + side(*p.other);
+  }
+  static std::string side(const Operand& operand) {
+    return std::string(number_text(operand.number)) + " " + raft::node_name(operand.node) +
+           (needs_follower(operand.number) ? " " + raft::node_name(operand.follower) : "");
   }
   std::string operator()(const VoteIs& p) const {
     return "vote " + raft::node_name(p.node) + " = " +
@@ -84,10 +88,6 @@ struct Printer {
   std::string operator()(const ProgressIs& p) const {
     return "progress " + raft::node_name(p.leader) + " " + raft::node_name(p.follower) + " = " +
            std::string(word_for(kProgressWords, p.state));
-  }
-  std::string operator()(const MatchIs& p) const {
-    return "match " + raft::node_name(p.leader) + " " + raft::node_name(p.follower) +
-           compared(p.comparison, p.value);
   }
   static std::string entry(raft::Index index, raft::Term term) {
     return std::to_string(index.value) + (term.value == 0 ? "" : ":" + std::to_string(term.value));

@@ -281,7 +281,7 @@ class Respeller {
     }
   }
 
-  // `until applied all >= 2` asks this of each node.
+  // `until applied all >= 2` asks this of each node. So does `applied all <= commit all`.
   void read_condition() {
     if (to_node_loosely(word(1)) &&
         is_listed(plain_rest(2, "is becomes").erase(0, 1), "leader leads"))
@@ -292,9 +292,11 @@ class Respeller {
       if (is_listed(word(end), "and or")) return;
     }
     const std::string rest = line_of_words(spliced(words_, end, words_.size(), ""), 3);
+    const bool is_own = end == 6 && word(5) == "all" && !is_listed(word(1), "value match next");
     std::string all;
     for (const std::string& node : nodes_named("all"))
-      all += (all.empty() ? "" : " and ") + word(1) + " " + node + " " + rest;
+      all += (all.empty() ? "" : " and ") + word(1) + " " + node + " " +
+             (is_own ? rest.substr(0, rest.size() - 3) + node : rest);
     splice(1, end - 1, all);
   }
 

@@ -53,7 +53,8 @@ struct Execution::Executor {
     RAFT_TRY_ASSIGN(const bool held, runs_into(never.predicate, end));
     if (!held) return ok();
     execution.condition_failed_ = true;
-    return failed_now("never", Phrase::as_is(scenario::print(never.predicate)));
+    return failed_now("never", phrase("{1}; {2}", scenario::print(never.predicate),
+                                      scenario::explain(never.predicate, session.view())));
   }
 
   Status operator()(const scenario::Until& until) const {

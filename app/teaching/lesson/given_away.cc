@@ -16,9 +16,14 @@ namespace {
 std::vector<CoverItem> places_of(const scenario::Predicate::What& what) {
   using scenario::Number;
   if (const auto* p = std::get_if<scenario::NumberIs>(&what)) {
-    if (p->number == Number::kTerm) return {{Coverable::kTerm, p->node}};
-    const bool commit = p->number == Number::kCommit || p->number == Number::kApplied;
-    return {{commit ? Coverable::kCommit : Coverable::kLog, p->node}};
+    const auto place = [](const scenario::Operand& side) -> CoverItem {
+      if (side.number == Number::kTerm) return {Coverable::kTerm, side.node};
+      if (scenario::needs_follower(side.number)) return {Coverable::kMatch, side.node};
+      const bool commit = side.number == Number::kCommit || side.number == Number::kApplied;
+      return {commit ? Coverable::kCommit : Coverable::kLog, side.node};
+    };
+    if (p->other) return {place(p->own()), place(*p->other)};
+    return {place(p->own())};
   }
   if (const auto* p = std::get_if<scenario::VoteIs>(&what)) return {{Coverable::kVote, p->node}};
   if (const auto* p = std::get_if<scenario::LogIs>(&what)) return {{Coverable::kLog, p->node}};
@@ -29,8 +34,6 @@ std::vector<CoverItem> places_of(const scenario::Predicate::What& what) {
   if (std::holds_alternative<scenario::IsCommitted>(what)) return {{Coverable::kCommit, {}}};
   if (std::holds_alternative<scenario::ResultIs>(what)) return {{Coverable::kClients, {}}};
   if (const auto* p = std::get_if<scenario::ProgressIs>(&what))
-    return {{Coverable::kMatch, p->leader}};
-  if (const auto* p = std::get_if<scenario::MatchIs>(&what))
     return {{Coverable::kMatch, p->leader}};
   return {};
 }

@@ -1,5 +1,8 @@
 #include "app/teaching/lesson/goal_words.h"
 
+#include <type_traits>
+
+#include "app/simulation/scenario/node_number.h"
 #include "app/simulation/teller/labels.h"
 #include "app/simulation/teller/requests.h"
 #include "app/support/words/lists.h"
@@ -13,7 +16,8 @@ using words::phrase;
 using words::Phrase;
 using words::tr_later;
 
-Phrase amount_words(Relation comparison, std::uint64_t value) {
+template <class Amount>
+Phrase amount_words(Relation comparison, const Amount& value) {
   switch (comparison) {
     case Relation::kNotEqual:
       return phrase("not {1}", value);
@@ -28,7 +32,11 @@ Phrase amount_words(Relation comparison, std::uint64_t value) {
     case Relation::kEqual:
       break;
   }
-  return Phrase::as_is(std::to_string(value));
+  if constexpr (std::is_same_v<Amount, Phrase>) {
+    return value;
+  } else {
+    return Phrase::as_is(std::to_string(value));
+  }
 }
 
 Phrase node_or_any(raft::NodeId node) {
@@ -57,6 +65,14 @@ struct GoalTeller {
   Phrase operator()(const scenario::IsUp& p) const { return phrase("{1} is up", p.node); }
   Phrase operator()(const scenario::IsHalted& p) const { return phrase("{1} has halted", p.node); }
   Phrase operator()(const scenario::NumberIs& p) const {
+    const Phrase amount =
+        p.other ? amount_words(p.comparison, phrase("the {1}", scenario::name_of(*p.other)))
+                : amount_words(p.comparison, p.value);
+    if (p.number == scenario::Number::kMatch && !p.other)
+      return phrase("the last entry that {1} knows {2} to have is number {3}", p.node, p.follower,
+                    amount);
+    if (scenario::needs_follower(p.number))
+      return phrase("the {1} is {2}", scenario::name_of(p.own()), amount);
     // In the order of scenario::Number.
     constexpr words::Template<2> kClauses[] = {tr_later("the term of {1} is {2}"),
                                                tr_later("the commit index of {1} is {2}"),
@@ -65,8 +81,7 @@ struct GoalTeller {
                                                tr_later("the last index in the log of {1} is {2}"),
                                                tr_later("the last index on the disk of {1} is {2}"),
                                                tr_later("the length of the log of {1} is {2}")};
-    return phrase(kClauses[static_cast<std::size_t>(p.number)], p.node,
-                  amount_words(p.comparison, p.value));
+    return phrase(kClauses[static_cast<std::size_t>(p.number)], p.node, amount);
   }
   Phrase operator()(const scenario::VoteIs& p) const {
     return p.vote == raft::kNoNode ? phrase("{1} has not voted in its term", p.node)
@@ -114,10 +129,6 @@ struct GoalTeller {
     return p.state == raft::ProgressState::kSnapshot
                ? phrase("{1} is sending {2} a snapshot", p.leader, p.follower)
                : phrase("{1} sends {2} new entries without waiting", p.leader, p.follower);
-  }
-  Phrase operator()(const scenario::MatchIs& p) const {
-    return phrase("the last entry that {1} knows {2} to have is number {3}", p.leader, p.follower,
-                  amount_words(p.comparison, p.value));
   }
   Phrase operator()(const scenario::SnapshotsAre& p) const {
     return phrase("the number of snapshots that {1} has begun to send to {2} is {3}",

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/names.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/lines.h"
@@ -155,9 +156,8 @@ class TrialReader {
   }
 
   static NodeNumber node_number(scenario::Cursor& cursor) {
-    for (int i = 0; i <= static_cast<int>(scenario::Number::kLength); ++i) {
-      const auto number = static_cast<scenario::Number>(i);
-      if (cursor.take(scenario::number_text(number)))
+    for (const auto& [number, word] : scenario::kNumberWords) {
+      if (!scenario::needs_follower(number) && cursor.take(word))
         return {number, cursor.node(Phrase::as_is("a node"))};
     }
     cursor.fail_here(Phrase::as_is("ticks, answers, or a number of a node such as commit n1"));

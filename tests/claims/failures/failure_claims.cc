@@ -64,6 +64,7 @@ void claim_predicates(FailureBook& book) {
       {"{1} messages in flight from {2} to {3}", "in-flight {1} {2}->{3}"},
       {"progress of {1} at {2}", "progress {2} {1}"},
       {"match of {1} at {2}", "match {2} {1}"},
+      {"next of {1} at {2}", "next {2} {1}"},
       {"snapshots from {1} to {2}", "snapshots {1}->{2}"},
       {"disks with entry {1}", "disks {1}"},
       {"peers of {1}", "peers {1}"},
@@ -72,7 +73,7 @@ void claim_predicates(FailureBook& book) {
       {"applied index of {1}", "applied {1}"},
       {"first index of {1}", "first {1}"},
       {"last index of {1}", "last {1}"},
-      {"stored index of {1}", "durable {1}"},
+      {"stabled index of {1}", "stabled {1}"},
       {"log length of {1}", "length {1}"}};
   for (const auto& [subject, form] : kSubjects) book.states_nothing({subject});
   for (const char* key : {"{1} is {2}", "the {1} is {2}", "the number of {1} is {2}"}) {
