@@ -12,6 +12,7 @@
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/nodes.h"
+#include "app/simulation/scenario/names.h"
 #include "app/support/characters/shortened.h"
 #include "app/support/words/tr.h"
 
@@ -21,11 +22,48 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
+// Each has its value in `after`. An own core reports no state of its progress.
+std::vector<TickValue> details_of(const sim::NodeView& node, bool is_built_in) {
+  using words::tr_later;
+  std::vector<TickValue> all;
+  const auto add = [&](const char* name, Value value, raft::NodeId follower = {}) {
+    all.push_back({.name = name, .after = std::move(value), .node = node.id, .follower = follower});
+  };
+  if (!node.unknown.leader) add(tr_later("leader"), Value::of(node.leader));
+  for (const sim::ProgressView& known : node.progress) {
+    add(tr_later("match"), Value::of(known.progress.match), known.node);
+    add(tr_later("next"), Value::of(known.progress.next), known.node);
+    const std::string_view state =
+        scenario::word_for(scenario::kProgressWords, known.progress.state);
+    if (is_built_in) add(tr_later("progress"), Value::as_is(std::string(state)), known.node);
+  }
+  if (!is_built_in) return all;
+  add(tr_later("votes granted"), Value::of(std::uint64_t{node.votes.granted.size()}));
+  add(tr_later("votes refused"), Value::of(std::uint64_t{node.votes.rejected.size()}));
+  add(tr_later("transfer target"), Value::of(node.transferee));
+  add(tr_later("making a snapshot"), Value::flag(node.making_snapshot));
+  add(tr_later("snapshot chunks"), Value::of(node.staged_chunks));
+  return all;
+}
+
+// Progress that comes or goes with the role is no change of its own.
+std::vector<TickValue> changed_details(const std::vector<TickValue>& before,
+                                       std::vector<TickValue> after) {
+  for (TickValue& now : after) {
+    for (const TickValue& was : before) {
+      if (was.follower == now.follower && std::string_view(was.name) == now.name)
+        now.before = was.after;
+    }
+  }
+  std::erase_if(after, [](const TickValue& one) { return !one.before || one.before == one.after; });
+  return after;
+}
+
 // Takes the events of a tick one by one, from a run or from a trace.
 class TickBuilder {
  public:
-  TickBuilder(const sim::ClusterView& start, sim::Position from, sim::Position to)
-      : tick_{from, to} {
+  TickBuilder(const sim::ClusterView& start, sim::Position from, sim::Position to, bool is_built_in)
+      : tick_{from, to}, is_built_in_(is_built_in) {
     // Copying a whole log after each event would be slow, and old committed entries stay.
     constexpr std::uint64_t kCommittedWatched = 200;
     for (const sim::NodeView& node : start.nodes) {
@@ -34,6 +72,7 @@ class TickBuilder {
       watched.from = {settled - std::min(settled, kCommittedWatched)};
       watched.at_start = analysis::copy_of_node(node);
       watched.latest = watched.copy(node);
+      watched.details = watched.details_at_start = details_of(node, is_built_in_);
     }
   }
 
@@ -44,6 +83,12 @@ class TickBuilder {
     const analysis::NodeChange change =
         analysis::change_between(watched.latest ? &*watched.latest : nullptr, now);
     watched.latest = std::move(now);
+    const std::vector<TickValue> before =
+        std::exchange(watched.details, details_of(node, is_built_in_));
+    if (const auto details = changed_details(before, watched.details); !details.empty()) {
+      if (!analysis::lists(with_details_, node.id)) with_details_.push_back(node.id);
+      minor_ = deed_of(details.front());
+    }
     if (!change.any()) return;
     has_changed_ = true;
     for (Deed& deed : deeds_of(change)) add(std::move(deed));
@@ -61,6 +106,8 @@ class TickBuilder {
   // The event keeps its own text only if it has no deeds.
   void end_event(TickEvent event) {
     for (const SentEntries& sent : std::exchange(sent_, {})) add(deed_of(sent));
+    if (auto minor = std::exchange(minor_, std::nullopt); minor && of_event_.empty())
+      add(*std::move(minor));
     std::stable_sort(of_event_.begin(), of_event_.end(),
                      [](const Deed& a, const Deed& b) { return a.node < b.node; });
     event.matters = std::exchange(has_changed_, false) || event.matters || !of_event_.empty();
@@ -78,14 +125,18 @@ class TickBuilder {
       const std::optional<analysis::NodeCopy>& start = nodes_[node.id].at_start;
       tick_.nodes.push_back(
           analysis::change_between(start ? &*start : nullptr, analysis::copy_of_node(node)));
+      for (TickValue& detail :
+           changed_details(nodes_[node.id].details_at_start, details_of(node, is_built_in_)))
+        tick_.details.push_back(std::move(detail));
     }
-    sum_up_tick(tick_, deeds_, end);
+    sum_up_tick(tick_, deeds_, with_details_, end);
     return std::move(tick_);
   }
 
  private:
   struct Watched {
     std::optional<analysis::NodeCopy> at_start, latest;
+    std::vector<TickValue> details_at_start, details;
     raft::Index from;
 
     // The store of a running node changes only together with its applied index.
@@ -95,6 +146,9 @@ class TickBuilder {
   };
 
   TickAccount tick_;
+  bool is_built_in_;
+  std::vector<raft::NodeId> with_details_;
+  std::optional<Deed> minor_;  // the event tells it only if it has no other deed
   std::map<raft::NodeId, Watched> nodes_;
   std::vector<Deed> deeds_, of_event_;
   std::vector<SentEntries> sent_;
@@ -237,7 +291,7 @@ Result<TickAccount> latest_tick(const session::Session& session, Rerun& rerun,
   sim::Cluster copy = rerun.cluster().clone();
   copy.watch(&heard);
   copy.set_fact_sink(&heard);
-  TickBuilder builder(copy.nodes_view(), from, to);
+  TickBuilder builder(copy.nodes_view(), from, to, copy.config().program == nullptr);
   for (std::uint64_t event = from.events + 1; event <= to.events; ++event) {
     const session::RecordedCommand* const command = session.command_at(event);
     const sim::Due due = copy.has_next() ? copy.due() : sim::Due{};
@@ -263,7 +317,7 @@ Result<TickAccount> latest_tick(explain::TraceRun& trace, const TickOptions& opt
   const sim::Position from{start_of_tick(to.at), before};
   RAFT_TRY(check_tick_size(from, to, options));
   trace.seek(before);
-  TickBuilder builder(trace.view(), from, to);
+  TickBuilder builder(trace.view(), from, to, false);
   while (trace.position() < last) {
     trace.seek(trace.position() + 1);
     add_traced_line(builder, trace);

@@ -26,17 +26,28 @@ struct TickEvent {
   };
   sim::Position at{};  // just after it
   Kind kind = Kind::kOther;
-  // It changes a role, term, vote, log, index or store, sends entries or a snapshot, or answers a
+  // It changes an aspect, a detail, a log or a store, sends entries or a snapshot, or answers a
   // client.
   bool matters = false;
   bool in_headline = false;
   words::Phrase text{};
 };
 
+// One value of a node that differs. A side is missing if it is not reported.
+struct TickValue {
+  analysis::Aspect aspect = analysis::Aspect::kApplied;  // a detail is sorted like this one
+  const char* name = "";                                 // as in JSON
+  std::optional<Value> before{}, after{};
+  raft::NodeId node{}, follower{};  // the second is set for a leader's progress
+};
+
 struct TickAccount {
   sim::Position from{}, to{};
   words::Phrase what{}, why{};                // the headline, and its second line if there is one
   std::vector<analysis::NodeChange> nodes{};  // all nodes, also those without a change
+  // The changes of what a node has besides its aspects: its leader, its count of votes, its
+  // progress of each follower, a transfer, and a snapshot on its way. Timers are left out.
+  std::vector<TickValue> details{};
   // Sentences without full stops, about what has stayed the same and what is not reported.
   std::vector<words::Phrase> remarks{};
   std::vector<TickEvent> events{};  // all of them
@@ -63,13 +74,12 @@ Result<TickAccount> latest_tick(explain::TraceRun& trace, const TickOptions& opt
 
 // --- An account in words (tick_words.cc)
 
-// One value of a node that differs. A side is missing if it is not reported.
-struct TickValue {
-  analysis::Aspect aspect = analysis::Aspect::kState;
-  const char* name = "";  // in English, for tr()
-  std::optional<Value> before{}, after{};
-};
-std::vector<TickValue> changed_values(const analysis::NodeChange& node);
+// Returns the node's aspects that differ, and then its details.
+std::vector<TickValue> changed_values(const TickAccount& tick, const analysis::NodeChange& node);
+// Returns the value as the screen has it: with "stabled" for "stored", and "first" for "snapshot".
+TickValue on_screen(TickValue value);
+// Such as "commit", or "n3's next".
+words::Phrase name_words(const TickValue& value);
 words::Phrase side_words(const std::optional<Value>& side);
 // Returns the English names of what one of the two moments does not report.
 std::vector<const char*> unreported_names(const analysis::NodeChange& node);

@@ -212,6 +212,14 @@ Deed deed_of(const SentEntries& sent) {
           sent.from};
 }
 
+Deed deed_of(const TickValue& detail) {
+  const Phrase name = name_words(detail), now = side_words(detail.after);
+  return {decisions::Weight::kNothing,
+          {phrase("sets {1} to {2}", name, now), phrase("set {1} to {2}", name, now)},
+          {},
+          detail.node};
+}
+
 std::optional<Deed> deed_beside_aspects(const sim::Fact& fact) {
   const raft::Event& event = fact.core;
   const decisions::Weight change = decisions::weight_of(fact);

@@ -33,6 +33,7 @@ struct SentEntries {
 // A value that is reported for the first time makes no deed.
 std::vector<Deed> deeds_of(const analysis::NodeChange& change);
 Deed deed_of(const SentEntries& sent);
+Deed deed_of(const TickValue& detail);
 // Returns the deed of a fact that changes none of the node's aspects, such as a refused vote.
 std::optional<Deed> deed_beside_aspects(const sim::Fact& fact);
 // `line` is the scenario's line that made the request, or 0.
@@ -42,7 +43,9 @@ Deed answer_deed(raft::NodeId node, const sim::RequestView& request, bool refuse
 // --- tick_words.cc
 // REQUIRES: there is a deed, and those of one node are next to each other.
 words::Phrase event_sentence(const std::vector<Deed>& deeds);
-// Adds the headline and the remarks. `end` is the cluster at the end of the tick.
-void sum_up_tick(TickAccount& tick, const std::vector<Deed>& deeds, const sim::ClusterView& end);
+// Adds the headline and the remarks. `end` is the cluster at the end of the tick. An event has
+// changed a detail of each node in `with_details`.
+void sum_up_tick(TickAccount& tick, const std::vector<Deed>& deeds,
+                 const std::vector<raft::NodeId>& with_details, const sim::ClusterView& end);
 
 }  // namespace step

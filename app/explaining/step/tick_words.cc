@@ -135,7 +135,8 @@ void add_tick_headline(TickAccount& tick, const std::vector<Deed>& deeds) {
 }
 
 // A node may have changed and changed back, so this also looks at the deeds.
-void remark_on_quiet_nodes(TickAccount& tick, const std::vector<Deed>& deeds) {
+void remark_on_quiet_nodes(TickAccount& tick, const std::vector<Deed>& deeds,
+                           const std::vector<raft::NodeId>& with_details) {
   std::vector<raft::NodeId> same, back, silent;
   std::vector<std::string_view> names;
   Phrase missing;
@@ -144,12 +145,18 @@ void remark_on_quiet_nodes(TickAccount& tick, const std::vector<Deed>& deeds) {
     for (const char* name : unreported) {
       if (std::find(names.begin(), names.end(), name) != names.end()) continue;
       names.emplace_back(name);
-      missing = words::with_item(missing, Phrase::of_key(name));
+      missing = words::with_item(missing, name_words(on_screen({.name = name})));
     }
-    if (node.any()) continue;
-    const bool has_changed = std::any_of(deeds.begin(), deeds.end(), [&](const Deed& deed) {
-      return deed.node == node.node && deed.aspect.has_value();
-    });
+    // A follower's row shows the leader's progress of it.
+    const auto is_shown_here = [&node](const TickValue& one) {
+      return one.node == node.node || one.follower == node.node;
+    };
+    if (node.any() || std::any_of(tick.details.begin(), tick.details.end(), is_shown_here))
+      continue;
+    const bool has_changed = analysis::lists(with_details, node.node) ||
+                             std::any_of(deeds.begin(), deeds.end(), [&](const Deed& deed) {
+                               return deed.node == node.node && deed.aspect.has_value();
+                             });
     auto& quiet = unreported.empty() ? same : silent;
     (has_changed ? back : quiet).push_back(node.node);
   }
@@ -186,7 +193,7 @@ void remark_on_removed_write(TickAccount& tick, const sim::ClusterView& end) {
 
 }  // namespace
 
-std::vector<TickValue> changed_values(const analysis::NodeChange& node) {
+std::vector<TickValue> changed_values(const TickAccount& tick, const analysis::NodeChange& node) {
   std::vector<TickValue> values;
   for (const Aspect aspect : analysis::kAspects) {
     if (!node.differs(aspect)) continue;
@@ -194,7 +201,24 @@ std::vector<TickValue> changed_values(const analysis::NodeChange& node) {
                       aspect_value(node.before, aspect), aspect_value(node.after, aspect)});
     if (node.is_new && aspect == Aspect::kState) values.back().before = Value{};
   }
+  for (const TickValue& detail : tick.details) {
+    if (detail.node == node.node) values.push_back(detail);
+  }
   return values;
+}
+
+TickValue on_screen(TickValue value) {
+  if (std::string_view(value.name) == "stored") value.name = tr_later("stabled");
+  if (std::string_view(value.name) != "snapshot") return value;
+  value.name = tr_later("first");
+  if (value.before) ++value.before->number;
+  if (value.after) ++value.after->number;
+  return value;
+}
+
+Phrase name_words(const TickValue& value) {
+  const Phrase name = Phrase::of_key(value.name);
+  return value.follower == raft::kNoNode ? name : phrase("{1}'s {2}", value.follower, name);
 }
 
 Phrase side_words(const std::optional<Value>& side) {
@@ -261,9 +285,10 @@ Phrase event_sentence(const std::vector<Deed>& deeds) {
   return count < deeds.size() ? phrase("{1}, among other things", all) : all;
 }
 
-void sum_up_tick(TickAccount& tick, const std::vector<Deed>& deeds, const sim::ClusterView& end) {
+void sum_up_tick(TickAccount& tick, const std::vector<Deed>& deeds,
+                 const std::vector<raft::NodeId>& with_details, const sim::ClusterView& end) {
   add_tick_headline(tick, with_joined_spans(deeds, tick));
-  remark_on_quiet_nodes(tick, deeds);
+  remark_on_quiet_nodes(tick, deeds, with_details);
   remark_on_removed_write(tick, end);
 }
 

@@ -29,7 +29,9 @@ std::string changed_entry_text(const raft::EntryPtr& entry) {
          words::entry_label(*entry);
 }
 
-void print_node_change(const analysis::NodeChange& node) {
+void print_node_change(const step::TickAccount& tick, const analysis::NodeChange& node) {
+  const std::vector<step::TickValue> values = step::changed_values(tick, node);
+  if (values.empty() && !node.any()) return;
   const auto print_row = [](const std::string& name, const std::string& before,
                             const std::string& after) {
     constexpr std::size_t kLongest = 80;
@@ -38,9 +40,11 @@ void print_node_change(const analysis::NodeChange& node) {
                    characters::shortened(after, kLongest));
   };
   print_line("\nwhat changed on " + words::names({node.node}));
-  for (const step::TickValue& value : step::changed_values(node))
-    print_row(value.name, step::side_words(value.before).english(),
+  for (const step::TickValue& changed : values) {
+    const step::TickValue value = step::on_screen(changed);
+    print_row(step::name_words(value).english(), step::side_words(value.before).english(),
               step::side_words(value.after).english());
+  }
   for (const analysis::EntryChange& entry : node.entries)
     print_row("entry " + std::to_string(entry.index), changed_entry_text(entry.before),
               changed_entry_text(entry.after));
@@ -68,6 +72,7 @@ json::Object tick_position_json(const sim::Position& at) {
 
 json::Object tick_value_json(const step::TickValue& value) {
   json::Object out{{"name", value.name}};
+  if (value.follower != raft::kNoNode) out.add("follower", value.follower.value);
   if (value.before) out.add("before", value_json(*value.before));
   if (value.after) out.add("after", value_json(*value.after));
   return out;
@@ -87,10 +92,10 @@ json::Object key_change_json(const analysis::KeyChange& change) {
   return {{"key", change.key}, {"before", side(change.before)}, {"after", side(change.after)}};
 }
 
-json::Object node_change_json(const analysis::NodeChange& node) {
+json::Object node_change_json(const step::TickAccount& tick, const analysis::NodeChange& node) {
   const std::vector<const char*> unreported = step::unreported_names(node);
   return {{"node", node.node.value},
-          {"changes", json::list_of(step::changed_values(node), tick_value_json)},
+          {"changes", json::list_of(step::changed_values(tick, node), tick_value_json)},
           {"entries", json::list_of(node.entries, entry_change_json)},
           {"keys", json::list_of(node.keys, key_change_json)},
           {"not_reported", std::vector<std::string>(unreported.begin(), unreported.end())}};
@@ -101,9 +106,7 @@ json::Object node_change_json(const analysis::NodeChange& node) {
 void print_tick_text(const step::TickAccount& tick, const step::HitFinder& finder) {
   print_one_line("tick " + sim::screen_text(tick.from.at) + " to " + sim::screen_text(tick.to.at) +
                  ": " + tick.what.english() + (tick.why.empty() ? "" : "; " + tick.why.english()));
-  for (const analysis::NodeChange& node : tick.nodes) {
-    if (node.any()) print_node_change(node);
-  }
+  for (const analysis::NodeChange& node : tick.nodes) print_node_change(tick, node);
   if (!tick.remarks.empty()) print_line("");
   for (const words::Phrase& remark : tick.remarks) print_one_line(remark.english());
   print_line("\nevents that matter: " + std::to_string(tick.mattering) + " of " +
@@ -127,7 +130,8 @@ void print_tick_json(const step::TickAccount& tick, const step::HitFinder& finde
       {"to", tick_position_json(tick.to)},
       {"text", tick.what.capitalised().english()},
       {"more", json::text_or_null(tick.why.capitalised().english())},
-      {"nodes", json::list_of(tick.nodes, node_change_json)},
+      {"nodes", json::list_of(tick.nodes,
+                              [&tick](const auto& node) { return node_change_json(tick, node); })},
       {"events", events},
       {"other_events",
        others}}.text());

@@ -260,6 +260,12 @@ void add_index_deeds(TickBook& book) {
              [](const Said& s, const Move& m) {
                return m.was.commit > m.now.commit && m.now.commit == s.number(1);
              });
+  claim_deed(book, "sets {1} to {2}", "set {1} to {2}", [](const Said& s, const Move& m) {
+    const std::string name = "+" + s.text(1);
+    const FlatNode &was = m.seen.before.at(m.node), &now = m.seen.after.at(m.node);
+    return now.contains(name) && now.at(name) == s.text(2) && was.at(name) != now.at(name);
+  });
+  book.states_nothing({"{1}'s {2}"});
   claim_deed(book, "stores {1}", "store {1}", stores_span);
   claim_deed(book, "applies {1}", "apply {1}", applies_span);
   claim_deed(book, "has {1} confirmed by a disk that lies", "have {1} confirmed by disks that lie",

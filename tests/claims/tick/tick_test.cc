@@ -10,6 +10,7 @@
 
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/simulation/cluster/watchers.h"
+#include "app/simulation/scenario/names.h"
 #include "app/simulation/teller/reason.h"
 #include "raft/rng.h"
 #include "tests/claims/tick/tick_claims.h"
@@ -23,7 +24,7 @@ std::string flat_entry(const raft::EntryPtr& entry) {
   return entry == nullptr ? "-" : std::to_string(entry->term.value) + " " + entry->data;
 }
 
-FlatNodes flat_nodes(const sim::ClusterView& view) {
+FlatNodes flat_nodes(const sim::ClusterView& view, bool is_built_in) {
   FlatNodes all;
   for (const sim::NodeView& node : view.nodes) {
     FlatNode& flat = all[node.id];
@@ -42,6 +43,24 @@ FlatNodes flat_nodes(const sim::ClusterView& view) {
            unknown.durable);
     number("commit", node.commit, unknown.commit);
     number("applied", node.applied, unknown.applied);
+    // The names of details begin with a plus.
+    const auto name_of = [](NodeId id) { return id.value == 0 ? "none" : words::names({id}); };
+    if (!unknown.leader) flat["+leader"] = name_of(node.leader);
+    for (const sim::ProgressView& known : node.progress) {
+      const std::string whose = "+" + name_of(known.node) + "'s ";
+      flat[whose + "match"] = std::to_string(known.progress.match.value);
+      flat[whose + "next"] = std::to_string(known.progress.next.value);
+      if (is_built_in)
+        flat[whose + "progress"] =
+            scenario::word_for(scenario::kProgressWords, known.progress.state);
+    }
+    if (is_built_in) {
+      flat["+votes granted"] = std::to_string(node.votes.granted.size());
+      flat["+votes refused"] = std::to_string(node.votes.rejected.size());
+      flat["+transfer target"] = name_of(node.transferee);
+      flat["+making a snapshot"] = node.making_snapshot ? "true" : "false";
+      flat["+snapshot chunks"] = std::to_string(node.staged_chunks);
+    }
     for (std::uint64_t i = node.first.value; i <= node.last.value; ++i) {
       if (const raft::EntryPtr entry = node.log->entry({i}))
         flat["entry " + std::to_string(i)] = flat_entry(entry);
@@ -58,6 +77,7 @@ std::string change_line(NodeId node, const std::string& name, const std::string&
 
 // An entry that a snapshot covers, or that is not reported, cannot be compared.
 bool hides_entry(const FlatNode& node, const std::string& name) {
+  if (name.starts_with("+")) return !node.contains(name);  // progress comes with the role
   if (!name.starts_with("entry ") || node.contains(name)) return false;
   return !node.contains("last") || std::stoull(name.substr(6)) <= std::stoull(node.at("last"));
 }
@@ -85,8 +105,9 @@ std::set<std::string> listed_changes(const step::TickAccount& tick) {
   std::set<std::string> lines;
   const auto side = [](const auto& value) { return value ? value->shown().english() : "-"; };
   for (const auto& node : tick.nodes) {
-    for (const step::TickValue& value : step::changed_values(node)) {
-      const std::string name = value.name;
+    for (const step::TickValue& value : step::changed_values(tick, node)) {
+      const bool is_detail = value.node != raft::kNoNode;
+      const std::string name = (is_detail ? "+" : "") + step::name_words(value).english();
       lines.insert(change_line(node.node, name == "confirmed" ? "stored" : name, side(value.before),
                                side(value.after)));
     }
@@ -120,10 +141,12 @@ bool is_refusal_of_core(const Fact& fact) {
 }
 
 SeenEvent see_next_event(session::Session& session, const Record& record) {
-  SeenEvent seen{.before = flat_nodes(session.view()), .kind = kind_of_next_event(session)};
+  SeenEvent seen{
+      .before = flat_nodes(session.view(), session.cluster().config().program == nullptr),
+      .kind = kind_of_next_event(session)};
   session.step_event();
   const Event event = session.position().events;
-  seen.after = flat_nodes(session.view());
+  seen.after = flat_nodes(session.view(), session.cluster().config().program == nullptr);
   seen.matters = seen.before != seen.after || record.first(event, event, [](const Fact& fact) {
     if (is_refusal_of_core(fact) || fact.kind == FactKind::kConfig) return true;
     return fact.kind == FactKind::kSend &&
@@ -186,14 +209,15 @@ void expect_true_ticks(Book<TickScene>& book, const Run& run, std::uint64_t seed
   for (const sim::Instant at : tick_ends(record, seed)) {
     SCOPED_TRACE("seed " + std::to_string(seed) + ", tick " + sim::screen_text(at));
     ASSERT_TRUE(session.seek(one_tick_before(at)));
-    const FlatNodes start = flat_nodes(session.view());
+    const FlatNodes start =
+        flat_nodes(session.view(), session.cluster().config().program == nullptr);
     std::map<Event, SeenEvent> events;
     while (session.next_instant().value_or(at) < at) {
       const SeenEvent seen = see_next_event(session, record);
       events[session.position().events] = seen;
     }
     session.run_until(at);
-    const FlatNodes end = flat_nodes(session.view());
+    const FlatNodes end = flat_nodes(session.view(), session.cluster().config().program == nullptr);
     const auto line_of = [&](Event event) {
       return session.command_at(event) && event % 2 ? event : 0;
     };
@@ -268,6 +292,18 @@ TEST(TickHeadline, SumsUpTheCommitsOfATick) {
             2);
 }
 
+TEST(TickRemarks, ALeaderWhoseNextMovesHasChanged) {
+  const claims::Run run = run_of_text(
+      "nodes 3\nset log-gc-count 4\ncampaign n1\nuntil leader n1 and converged\ncrash n3\nput a 1\n"
+      "put b 2\nput c 3\nput d 4\ntick 6\nrestart n3\nuntil converged\n");
+  session::Session session = *session::Session::replay(run.recording);
+  ASSERT_TRUE(session.seek(session::AtTick{{10993}}));
+  step::Rerun rerun;
+  const step::TickAccount tick = *step::latest_tick(session, rerun);
+  EXPECT_TRUE(listed_changes(tick).contains("n1 +n3's next: 2 -> 8"));
+  EXPECT_EQ(tick.remarks.front().english(), "n2 did not change");
+}
+
 TEST(TickHeadline, TellsARefusedVoteWithItsReason) {
   const claims::Run run = run_of_text(
       "nodes 3\nnetwork perfect\ncampaign n1\ntick 3\ncrash n3\nput x 1\ntick 3\ncrash n1\nrestart "
@@ -315,13 +351,13 @@ TEST(TracedTicks, ListWhatIsReportedAndCallNothingUnchanged) {
       const sim::Instant at = std::min(wanted, trace.end());
       SCOPED_TRACE("seed " + std::to_string(seed) + ", tick " + sim::screen_text(at));
       ASSERT_TRUE(trace.go_to(one_tick_before(at)));
-      const FlatNodes start = flat_nodes(trace.view());
+      const FlatNodes start = flat_nodes(trace.view(), false);
       trace.run_until(at);
       const sim::Position here = trace.view().position;
       const Result<step::TickAccount> tick = step::latest_tick(trace);
       ASSERT_TRUE(tick);
       EXPECT_EQ(trace.view().position, here);
-      EXPECT_EQ(listed_changes(*tick), flat_difference(start, flat_nodes(trace.view())));
+      EXPECT_EQ(listed_changes(*tick), flat_difference(start, flat_nodes(trace.view(), false)));
       EXPECT_NE(tick->what.key(), "no node changes in this tick");
       EXPECT_NE(tick->remarks.front().key(), "{1} did not change");
       EXPECT_NE(tick->remarks.back().english().find("keys"), std::string::npos);

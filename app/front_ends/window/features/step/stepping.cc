@@ -107,6 +107,15 @@ void Stepping::follow() {
 
 const step::Stops& Stepping::stops() const { return playback_.own_run().stops; }
 
+words::Phrase Stepping::words_of(const step::LineStop& stop) const {
+  if (stop.line != 0) return words::phrase("before line {1}", stop.line);
+  const script::Verdict* const verdict = failing_verdict(*scripting_);
+  const std::size_t line =
+      verdict != nullptr && verdict->line != 0 ? scripting_->line_now(verdict->line) : 0;
+  // The user may just have deleted the line that fails.
+  return line != 0 ? words::phrase("line {1} fails", line) : words::phrase("a line fails");
+}
+
 StepTab Stepping::subject() const { return stepped_by_.value_or(state_.own<StepState>().tab); }
 
 bool Stepping::needs_tick() const {
@@ -279,7 +288,7 @@ void Stepping::follow_account() {
   if (account) {
     account_ = *std::move(account);
   } else if (account.error().code == Code::kNotFound) {
-    why_no_account_ = tr("Nothing has happened yet. Press Right for the first event.");
+    why_no_account_ = tr("Nothing has happened yet. Press Right for the first decision.");
   } else {
     why_no_account_ = account.error().message;
   }
@@ -485,11 +494,9 @@ void Stepping::go_to_line_stop(const step::LineStop& stop, bool starts_again) {
     return scripting_->carry_out({InScript::What::kGoToLine, failed});
   }
   note_step(StepTab::kTick);
-  // The user may just have deleted the line that fails.
-  const std::string where = stop.line == 0 ? tr("a line fails") : tr("before line {1}", stop.line);
   arrival_ = {stop.at, starts_again
                            ? tr("Ran again from the start, and stopped before line {1}", stop.line)
-                           : tr("stopped: {1}", where)};
+                           : tr("stopped: {1}", words_of(stop).text())};
   playback_.go_to(session::AtPosition{stop.at});
 }
 

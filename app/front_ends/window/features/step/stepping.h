@@ -75,6 +75,8 @@ class Stepping {
   const step::TickAccount* tick_on_stage() const;
   // The chosen kinds of stops, and the stops in the gutter.
   const step::Stops& stops() const;
+  // Such as "before line 5", or "line 7 fails".
+  words::Phrase words_of(const step::LineStop& stop) const;
   // Returns the scenario's line whose command is this event, or 0.
   std::size_t line_of_event(std::uint64_t event) const;
   // Returns the selected node's part of the account, or else its first part. Null if there is none.

@@ -85,14 +85,20 @@ void add_value_columns(const Column& page, const step::TickAccount& tick, Aspect
                        std::vector<ChangeColumn>& all) {
   std::map<std::pair<Aspect, std::string>, ChangeColumn> columns;
   for (const NodeChange& node : tick.nodes) {
-    for (const step::TickValue& value : step::changed_values(node)) {
+    for (const step::TickValue& changed : step::changed_values(tick, node)) {
+      const step::TickValue value = step::on_screen(changed);
       const bool entries_show_it = value.aspect == Aspect::kLast && !node.entries.empty();
       if (value.aspect < first || value.aspect > last || entries_show_it) continue;
-      ChangeColumn& column = columns[{value.aspect, value.name}];
-      column.head = tr(value.name);
-      column.question = question_of_name({}, value.name);
-      column.cells[node.node] = changed_text(page, step::side_words(value.before).text(),
-                                             step::side_words(value.after).text());
+      // As in the table, a leader's progress stands in the follower's row.
+      const bool is_progress = value.follower != raft::kNoNode;
+      const std::string head = is_progress
+                                   ? tr("{1} at {2}", tr(value.name), words::short_name(node.node))
+                                   : tr(value.name);
+      ChangeColumn& column = columns[{value.aspect, head}];
+      column.head = head;
+      if (!is_progress) column.question = question_of_name({}, changed.name);
+      column.cells[is_progress ? value.follower : node.node] = changed_text(
+          page, step::side_words(value.before).text(), step::side_words(value.after).text());
     }
   }
   for (auto& [name, column] : columns) all.push_back(std::move(column));

@@ -54,7 +54,7 @@ void draw_line_stops_after(PanelContext& c, Column& page, const step::TickAccoun
     if (stop.at.events != event || !session::is_before(tick.from, stop.at) ||
         session::is_before(tick.to, stop.at))
       continue;
-    const step::TickEvent row{.at = stop.at, .text = words::phrase("before line {1}", stop.line)};
+    const step::TickEvent row{.at = stop.at, .text = c.part<Stepping>().words_of(stop)};
     if (draw_tick_row(page, "tick.line:" + std::to_string(stop.line), row, {row.text.text()},
                       false))
       c.out.emplace_back(GoToPosition{stop.at});
