@@ -25,7 +25,7 @@ struct LineNote {
   // Returns the bottom of the wrapped words.
   float add(const Gui& gui, std::string_view words, const scene::Box& at,
             const scene::Style& style) {
-    constexpr std::size_t kMostLines = 5, kMostBytes = 1000;
+    constexpr std::size_t kMostLines = 8, kMostBytes = 1000;
     std::vector<std::string> lines = wrapped(*gui.fonts, words.substr(0, kMostBytes), at.w, style);
     if (lines.size() > kMostLines) {
       lines.resize(kMostLines);
@@ -86,10 +86,13 @@ LineNote parts_note(const Gui& gui, const std::vector<explain::LinePart>& all, f
     }
     return least;
   };
-  const float room = width - kSubject - kNoteSide - 2 * kBetween;
+  // In a narrow note, each subject has its own row above its values.
+  const bool is_stacked = width < kNarrowScript - 80;
+  const float room = width - kSubject - kNoteSide - (is_stacked ? kBetween : 2 * kBetween);
   // The two values share what the subject leaves, and a short one gives its rest to the other.
-  const float values = room - std::min(widest(&explain::LinePart::subject, 0), room / 3);
-  const float whole_actual = widest(&explain::LinePart::actual, 56);
+  const float values =
+      room - (is_stacked ? 0 : std::min(widest(&explain::LinePart::subject, 0), room / 3));
+  const float whole_actual = widest(&explain::LinePart::actual, is_stacked ? 44 : 56);
   const float expected = std::min(widest(&explain::LinePart::expected, 64),
                                   std::max(values / 2, values - whole_actual));
   const float actual = std::min(whole_actual, values - expected);
@@ -103,13 +106,16 @@ LineNote parts_note(const Gui& gui, const std::vector<explain::LinePart>& all, f
     const scene::Color ink = blamed ? t.ink : t.ink2;
     const std::string wanted = part->expected.text(), found = part->actual.text();
     note.signs.emplace_back(y + kNoteLine / 2, part);
-    y = kPartGap +
-        std::max({note.add(gui, part->subject.text(), {kSubject, y, room - expected - actual, 0},
-                           {.size = 13, .color = ink, .weight = blamed ? 600 : 400}),
-                  note.add(gui, wanted, {expected_x, y, expected, 0},
-                           part_value_style(wanted, blamed, ink)),
-                  note.add(gui, found, {actual_x, y, actual, 0},
-                           part_value_style(found, blamed, blamed ? t.danger : ink))});
+    const float below =
+        note.add(gui, part->subject.text(),
+                 {kSubject, y, is_stacked ? room + kBetween : room - expected - actual, 0},
+                 {.size = 13, .color = ink, .weight = blamed && !is_stacked ? 600 : 400});
+    if (is_stacked) y = below;
+    y = kPartGap + std::max({below,
+                             note.add(gui, wanted, {expected_x, y, expected, 0},
+                                      part_value_style(wanted, blamed, ink)),
+                             note.add(gui, found, {actual_x, y, actual, 0},
+                                      part_value_style(found, blamed, blamed ? t.danger : ink))});
   }
   if (parts.size() < all.size())
     y = note.add(gui, tr("and {1} more", all.size() - parts.size()), {kSubject, y, room, 0},
@@ -166,16 +172,17 @@ const script::Verdict* shown_failure(const PanelContext& c, const ScriptPane& pa
 
 float line_note_height(const PanelContext& c, const ScriptPane& pane, const ScriptColumns& columns,
                        std::size_t line) {
-  const float height = note_of_line(c, pane, line, columns.right - columns.text).height;
+  const float height = note_of_line(c, pane, line, columns.right - columns.notes()).height;
   return height > 0 ? kAboveNote + height + kBelowNote : 0;
 }
 
 void draw_line_note(const PanelContext& c, Surface& s, ScriptPane& pane,
                     const ScriptColumns& columns, std::size_t line, float top) {
-  const LineNote note = note_of_line(c, pane, line, columns.right - columns.text);
+  const LineNote note = note_of_line(c, pane, line, columns.right - columns.notes());
   if (note.height == 0) return;
   const scene::Theme& t = s.t();
-  const scene::Box box{columns.text, top + kAboveNote, columns.right - columns.text, note.height};
+  const scene::Box box{columns.notes(), top + kAboveNote, columns.right - columns.notes(),
+                       note.height};
   pane.notes.push_back(box);
   s.list().rect(box, 6,
                 {.fill = note.is_error ? t.raised : script_paper(t),

@@ -14,22 +14,28 @@ constexpr const char* kScriptField = "script.text";
 constexpr std::array kFirstLines = {"until leader", "put x 1", "until converged",
                                     "expect value n1 x = 1"};
 
-// A low pane needs its room for the text.
-float column_heads_height(const Surface& s) { return s.h() < 180 ? 0 : 24; }
+// A low or narrow pane needs its room for the text.
+float column_heads_height(const Surface& s) {
+  return s.h() < 180 || s.w() < kNarrowScript ? 0 : 24;
+}
 
 ScriptColumns script_columns(const PanelContext& c, Surface& s, std::size_t lines) {
   constexpr float kLeastForTimes = 410, kUsualWidth = 476;
   const float number =
       s.list().width(std::to_string(std::max<std::size_t>(lines, 10)), script_style({}));
   const bool is_trace = c.run.shown_trace() != nullptr;
-  const bool has_times = is_trace || s.w() >= kLeastForTimes;
+  const bool is_narrow = s.w() < kNarrowScript;
+  const bool has_times = !is_narrow && (is_trace || s.w() >= kLeastForTimes);
   const float results = has_times ? 164 + std::max(0.0F, s.w() - kUsualWidth) / 2 : 116;
-  return {.text = std::round(number) + 30,
-          .results = std::round(s.w() - (is_trace ? 80 : results)),
+  return {.text = std::round(number) + (is_narrow ? 24.0F : 30.0F),
+          .results = std::round(s.w() - (is_narrow  ? 8
+                                         : is_trace ? 80
+                                                    : results)),
           .right = s.w() - kScrollBar,
           .has_times = has_times,
           .is_trace = is_trace,
-          .air = c.layout.small ? 1.5F : 3};
+          .air = c.layout.small ? 1.5F : 3,
+          .is_narrow = is_narrow};
 }
 
 // Takes over what has changed outside the field. Returns true if that has moved the caret.
@@ -140,6 +146,7 @@ void follow_script_position(const Scripting& scripting, ScriptPane& pane, TextFi
 }
 
 void draw_column_heads(Surface& s, const ScriptColumns& columns) {
+  if (columns.is_narrow) return;
   s.list().rect({columns.results, 0, s.w() - columns.results, s.h()}, 0,
                 {.fill = results_paper(s.t())});
   if (column_heads_height(s) == 0) return;
@@ -193,8 +200,10 @@ void draw_script_editor(PanelContext& c, ScriptPane& pane, scene::Box box) {
   if (has_keys) pane.completions.keep_words_apart(pane.text);
   const ScriptColumns columns = script_columns(c, s, pane.text.paragraphs());
   const scene::Box area{0, column_heads_height(s), s.w(), s.h() - column_heads_height(s)};
-  const scene::Box room{columns.text, area.y + columns.air, columns.results - columns.text - 2,
-                        std::max(1.0F, area.h - 2 * columns.air)};
+  const scene::Box room{
+      columns.text, area.y + columns.air + (columns.is_narrow ? 6.0F : 0.0F),
+      columns.results - columns.text - 2,
+      std::max(1.0F, area.h - 2 * columns.air - (columns.is_narrow ? 6.0F : 0.0F))};
   if (!columns.is_trace) draw_text_menu(c, s, pane, room);
   TextField field(s, kScriptField, pane.text, script_look(c, s, pane, columns), room);
   const bool on_list = pane.completions.take_mouse(s, pane.text);

@@ -46,6 +46,10 @@ float draw_saving(PanelContext& c, Surface& s) {
   const std::string read_only = c.part<Scripting>().why_read_only();
   if (!read_only.empty() ||
       c.state.own<ScenarioFileState>().saved == ScenarioFileState::Saved::kSaved) {
+    // The name matters more than the word "saved".
+    constexpr float kBesideName = 90;
+    if (read_only.empty() && s.list().width(script_title(c), {.weight = 600}) + kBesideName > s.w())
+      return s.w();
     const std::string word = read_only.empty() ? tr("saved") : tr("read-only");
     const scene::Style style{.size = 13, .color = s.t().ink3};
     const float left = end.x - s.list().width(word, style);
@@ -56,7 +60,8 @@ float draw_saving(PanelContext& c, Surface& s) {
   // For a live run, Ctrl+S saves a recording.
   const bool is_text = c.part<Scripting>().is_scenario();
   const ActionInfo& row = info(is_text ? action::kSave : action::kSaveScenario);
-  const ButtonOptions save{.label = is_text ? tr("Save") : tr(row.label), .key = key_of(row)};
+  ButtonOptions save{.label = is_text ? tr("Save") : tr(row.label), .key = key_of(row)};
+  if (s.w() < kNarrowScript) save = {.label = tr("Save"), .tip = bar_tip(row.action)};
   if (script_button(s, "script.save", end, save)) c.out.emplace_back(row.action);
   return end.x - script_button_width(s.gui(), save);
 }
@@ -68,9 +73,12 @@ void draw_script_title(PanelContext& c, const scene::Box& box) {
   const scene::Style name_style{.color = s.t().ink, .weight = 600};
   const scene::Style state_style{.size = 13, .color = s.t().warn};
   const std::string state =
-      c.state.own<ScenarioFileState>().saved == ScenarioFileState::Saved::kEdited ? tr("edited")
-                                                                                  : "";
-  const float room = draw_saving(c, s) - kHeadLeft - 36 - s.list().width(state, state_style);
+      c.state.own<ScenarioFileState>().saved == ScenarioFileState::Saved::kEdited &&
+              s.w() >= kNarrowScript
+          ? tr("edited")
+          : "";
+  const float room = draw_saving(c, s) - kHeadLeft - (state.empty() ? 26.0F : 36.0F) -
+                     s.list().width(state, state_style);
   const std::string whole = script_title(c);
   const std::string name = scene::shortened(*c.gui.fonts, whole, room, name_style);
   const scene::Box button{kHeadLeft - 6, middle - 13, s.list().width(name, name_style) + 28, 26};
@@ -105,29 +113,35 @@ float choices_width(const PanelContext& c, const ScriptBanner& banner) {
   return width;
 }
 
-void draw_script_banner(PanelContext& c, const char* id, const ScriptBanner& banner,
-                        scene::Box& rest, scene::Box (*cut)(scene::Box&, float) = cut_top) {
+void draw_script_banner(PanelContext& c, const char* id, ScriptBanner banner, scene::Box& rest,
+                        scene::Box (*cut)(scene::Box&, float) = cut_top) {
   constexpr float kLine = 17;
-  constexpr std::size_t kMostLines = 4;
+  constexpr std::size_t kMostLines = 5;
   if (banner.words.empty()) return;
+  // In a narrow pane, the buttons stand below the words, without their keys.
+  const float below = rest.w < kNarrowScript ? 32 : 0;
+  for (ScriptBanner::Choice& choice : banner.choices) {
+    if (below > 0) choice.button.key.clear();
+  }
   const scene::Style style{.size = 13, .color = c.gui.theme->ink};
   float x = rest.w - kHeadRight - choices_width(c, banner);
-  std::vector<std::string> lines = wrapped(*c.gui.fonts, banner.words, x - kHeadLeft, style);
+  const float room = (below > 0 ? rest.w - kHeadRight : x) - kHeadLeft;
+  std::vector<std::string> lines = wrapped(*c.gui.fonts, banner.words, room, style);
   if (lines.size() > kMostLines) {
     lines.resize(kMostLines);
     lines.back() += "…";
   }
   const float words = kLine * static_cast<float>(lines.size());
-  Pane s(c.gui, id, cut(rest, std::max(44.0F, words + 10)), c.gui.theme->raised);
+  Pane s(c.gui, id, cut(rest, std::max(44.0F, words + 10 + below)), c.gui.theme->raised);
   draw_head_border(s);
   if (banner.progress > 0)
     s.list().rect({0, s.h() - 2, s.w() * banner.progress, 2}, 0, {.fill = s.t().ink2});
-  float baseline = (s.h() - words) / 2 - 4;
+  float baseline = (s.h() - below - words) / 2 - 4;
   for (const std::string& line : lines)
-    s.list().text_within(kHeadLeft, baseline += kLine, line, x - kHeadLeft, style);
+    s.list().text_within(kHeadLeft, baseline += kLine, line, room, style);
   for (const ScriptBanner::Choice& choice : banner.choices) {
     x += script_button_width(s.gui(), choice.button) + 8;
-    if (script_button(s, choice.name, {x, s.h() / 2}, choice.button))
+    if (script_button(s, choice.name, {x, below > 0 ? s.h() - 20 : s.h() / 2}, choice.button))
       c.out.push_back(choice.request);
   }
 }

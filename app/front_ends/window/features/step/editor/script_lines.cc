@@ -36,7 +36,8 @@ class ShownScriptLine {
   void underline(std::size_t from, std::size_t to, bool wavy) const;
   std::string result_words() const;
   scene::Style result_style() const;
-  void touch_result(const std::string& words, const std::string& time) const;
+  // `column` is the left edge of the result.
+  void touch_result(const std::string& words, const std::string& time, float column) const;
   // Draws when the line ends. `wanted` is where its result would end. Returns where that must end.
   float draw_time(const std::string& time, float wanted) const;
   // Extends the column to the left, as far as the text leaves room. Returns by how much.
@@ -175,7 +176,8 @@ void ShownScriptLine::draw_gutter(bool has_caret, bool covered) const {
       script_style(current_ || has_caret ? t.accent : t.ink3, current_ ? 700 : 400);
   if (failure_ != nullptr) style = script_style(t.danger, 700);
   style.anchor = scene::Anchor::kEnd;
-  s_.list().text(columns_.text - 10, top_ + kScriptBaseline, std::to_string(number_), style);
+  s_.list().text(columns_.text - (columns_.is_narrow ? 8.0F : 10.0F), top_ + kScriptBaseline,
+                 std::to_string(number_), style);
   Touch touch;
   if (!covered && (line_.stop || (has_command() && !is(LineState::kNothing)))) {
     const std::string name = "script.stop:" + std::to_string(number_);
@@ -187,15 +189,15 @@ void ShownScriptLine::draw_gutter(bool has_caret, bool covered) const {
              {line_.stop ? tr("Click to remove this stop") : tr("Click to stop before this line")});
   }
   if (touch.clicked) c_.out.emplace_back(InScript{InScript::What::kToggleStop, number_});
-  const float y = top_ + kScriptRow / 2;
+  const float x = columns_.is_narrow ? 8 : 11, y = top_ + kScriptRow / 2;
   if (current_ && line_.stop) {
-    s_.list().rect({4, y - 7, 14, 14}, 3, {.fill = t.ink});
-    s_.list().path({{8, y - 4}, {15, y}, {8, y + 4}}, true, {.fill = t.sunken});
+    s_.list().rect({x - 7, y - 7, 14, 14}, 3, {.fill = t.ink});
+    s_.list().path({{x - 3, y - 4}, {x + 4, y}, {x - 3, y + 4}}, true, {.fill = t.sunken});
   } else if (current_) {
-    s_.list().path({{7, y - 5}, {16, y}, {7, y + 5}}, true, {.fill = t.accent});
+    s_.list().path({{x - 4, y - 5}, {x + 5, y}, {x - 4, y + 5}}, true, {.fill = t.accent});
   } else if (line_.stop || touch.hovered) {
     s_.list().push_alpha(line_.stop ? 1 : 0.35F);
-    scene::draw_tape_sign(s_.pen(), 11, y, scene::TapeMark::kStop);
+    scene::draw_tape_sign(s_.pen(), x, y, scene::TapeMark::kStop);
     s_.list().pop_alpha();
   }
 }
@@ -216,12 +218,14 @@ scene::Style ShownScriptLine::result_style() const {
   return {.size = 13, .color = line_.changed && !line_.faded ? t.warn : t.ink2};
 }
 
-void ShownScriptLine::touch_result(const std::string& words, const std::string& time) const {
-  const float left = columns_.is_trace ? columns_.text - 5 : columns_.results + 3;
+void ShownScriptLine::touch_result(const std::string& words, const std::string& time,
+                                   float column) const {
+  const float left = columns_.is_trace ? columns_.text - 5 : column - 6;
   const std::string name = "script:" + std::to_string(number_);
   const scene::Box box{left, top_ - columns_.air, columns_.right - left,
                        rows_.back().y + kScriptRow + 2 * columns_.air - top_};
   const Touch touch = s_.touch(name, box, true, false);
+  if (columns_.is_narrow) pane_.notes.push_back(box);  // it covers the text field
   if (touch.hovered) {
     const std::string go = tr("Click to go to tick {1}", time);
     s_.tip(name, touch, words.empty() ? Tip{go} : Tip{words, go});
@@ -263,23 +267,33 @@ void ShownScriptLine::draw_result(bool covered) const {
   const bool ended = line_.run != nullptr && line_.run->to && !is_left_out() &&
                      !is(LineState::kNothing) && !is(LineState::kRunning);
   const std::string time = ended ? sim::screen_text(line_.run->to->at) : "";
-  if (ended && !covered) touch_result(words, time);
-  s_.list().push_alpha(line_.faded && ended ? 0.5F : 1);
-  float left = columns_.results + 9, right = columns_.right + 4;
+  float left = columns_.results + 9, right = columns_.right + (columns_.is_narrow ? 0.0F : 4.0F);
   const scene::Style style = result_style();
-  const float sign = fails_ || is(LineState::kHeld) ? 18 : 0;
-  const float wanted = left + sign + s_.list().width(words, style);
+  float sign = fails_ || is(LineState::kHeld) ? 18 : 0;
+  const float width = s_.list().width(words, style), wanted = left + sign + width;
+  bool has_words = true;
+  if (columns_.is_narrow) {
+    // The words give way first, and then the sign.
+    const float unused = right - rows_.front().row->edges.back().x - 8;
+    has_words = sign + width <= unused;
+    if (sign > unused) sign = 0;
+    left = right - sign - (has_words ? width + 1 : 0);
+  }
+  if (ended && !covered)
+    touch_result(words, time, columns_.is_narrow ? std::min(left, right - 12) : left);
+  s_.list().push_alpha(line_.faded && ended ? 0.5F : 1);
   if (ended && columns_.has_times) right = draw_time(time, wanted);
-  if (wanted > right && !words.empty() && rows_.size() == 1) left -= widen_result(wanted - right);
+  if (wanted > right && !words.empty() && rows_.size() == 1 && !columns_.is_narrow)
+    left -= widen_result(wanted - right);
   if (sign > 0) {
     scene::draw_icon(s_.pen(), fails_ ? scene::Icon::kCross : scene::Icon::kCheck, left + 7,
                      top_ + kScriptRow / 2, fails_ ? t.danger : t.ink2, 0.82F);
     left += sign;
   }
   // A long result goes on in the line's second row, if there is one.
-  std::string_view rest = words;
+  std::string_view rest = has_words ? std::string_view(words) : "";
   float baseline = top_ + kScriptBaseline;
-  if (rows_.size() > 1 && !words.empty() && s_.list().width(words, style) > right - left) {
+  if (rows_.size() > 1 && !rest.empty() && width > right - left) {
     const std::string first = wrapped(*c_.gui.fonts, words, right - left, style).front();
     s_.list().text_within(left, baseline, first, right - left, style);
     rest.remove_prefix(std::min(rest.size(), rest.find_first_not_of(' ', first.size())));

@@ -44,9 +44,13 @@ struct ScriptPane {
 struct ScriptColumns {
   float text = 0, results = 0, right = 0;
   bool has_times = false;
-  bool is_trace = false;  // its lines have no results, and a click on the text goes there
-  float air = 0;          // above and below each line
+  bool is_trace = false;   // its lines have no results, and a click on the text goes there
+  float air = 0;           // above and below each line
+  bool is_narrow = false;  // the text has the whole width, and a result shows where it leaves room
+
+  float notes() const { return is_narrow ? 6 : text; }
 };
+inline constexpr float kNarrowScript = 340;
 inline constexpr float kScriptRow = 20, kScriptBaseline = 14.5F;
 inline bool has_dark_paper(const scene::Theme& t) { return t.ink.g > t.sunken.g; }
 // The colour behind the text: the darkest of a dark theme, or the lightest of a light one.
