@@ -1,7 +1,12 @@
 #include "app/simulation/decisions/follow.h"
 
+#include <map>
 #include <set>
+#include <utility>
 
+#include "app/simulation/decisions/way.h"
+#include "app/simulation/scenario/cursor.h"
+#include "app/simulation/session/run_scenario.h"
 #include "tests/claims/record.h"
 #include "tests/decisions/runs.h"
 
@@ -62,6 +67,67 @@ TEST(FollowEntry, AHealthyWriteTakesAtMostTwelveSteps) {
     for (const char* rule : {"stores ", "own-term ", "applies "})
       EXPECT_NE(rules.find(rule), std::string::npos) << rules;
   });
+}
+
+// Returns the labels of the way's steps. Each step must be true of the cluster at its event.
+std::string checked_way(session::Session& run, const Thread& thread) {
+  Reader reader = run.decisions();
+  const Result<Way> way = way_of(reader, thread);
+  if (!way) return way.error().message;
+  std::string labels;
+  std::uint64_t before = 0;
+  for (const Way::Step& step : way->steps) {
+    const std::string label = step.label.english();
+    labels += label + ", ";
+    EXPECT_LT(std::exchange(before, step.at.events), step.at.events) << labels;
+    const auto id = scenario::to_node(label.substr(0, 2));
+    if (!id || thread.kind != Thread::Kind::kEntry) continue;
+    EXPECT_TRUE(run.seek(session::AtEvent{step.at.events}));
+    const sim::NodeView& node = *run.view().node(*id);
+    const raft::Index index{thread.number};
+    const bool holds =
+        index <= node.last && (index < node.first || node.log->entry(index)->term == thread.term);
+    const std::map<std::string, bool> claims = {{" appends", holds},
+                                                {" removes it", !holds},
+                                                {" saves", node.durable >= index},
+                                                {" commits", holds && node.commit >= index},
+                                                {" applies", holds && node.applied >= index}};
+    const auto claim = claims.find(label.substr(2));
+    EXPECT_TRUE(claim == claims.end() || claim->second)
+        << "entry " << index.value << ": " << labels;
+  }
+  return labels + (way->has_ended ? "end" : "open");
+}
+
+TEST(Way, ItsStepsAreTrueInSwarmRuns) {
+  std::size_t commits = 0;
+  for_each_seed(6, [&commits](std::uint64_t seed) {
+    fuzz::Played played = swarm_of(seed);
+    std::vector<Thread> threads;
+    played.session.decisions().each({0, UINT64_MAX}, {}, [&](const Decision& one) {
+      if (one.rule == AnyRule(raft::Rule::kAppendsOwn) && !one.entries.empty())
+        threads.push_back(
+            {Thread::Kind::kEntry, one.entries[0]->index.value, one.entries[0]->term});
+    });
+    for (std::size_t i = 0; i < threads.size(); i += 1 + threads.size() / 6)
+      commits +=
+          checked_way(played.session, threads[i]).find("commits") != std::string::npos ? 1U : 0U;
+  });
+  EXPECT_GT(commits, 0U);
+}
+
+TEST(Way, OfALostWriteEndsWithItsRemoval) {
+  session::RunOutcome run = session::run_scenario_text(
+      "nodes 3\nnetwork perfect\ncampaign n1\nuntil leader n1 and converged\npartition {n1}\n"
+      "put x 1 via n1\ntick 2\ncampaign n2\nuntil leader n2\ntick 2\nheal\nuntil converged\nget x "
+      "via n2\ntick 5\n",
+      "test", {});
+  ASSERT_TRUE(run.session) << run.message;
+  EXPECT_EQ(
+      checked_way(*run.session, {Thread::Kind::kEntry, 2, {1}}),
+      "c1 asks, n1 appends, lost on the way to n2, lost on the way to n3, n1 removes it, end");
+  EXPECT_TRUE(
+      checked_way(*run.session, {Thread::Kind::kRequest, 2}).ends_with(" is answered, end"));
 }
 
 }  // namespace

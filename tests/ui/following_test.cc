@@ -112,7 +112,7 @@ TEST(Following, AWriteTakesFivePressesFromItsAppendToItsAnswer) {
   h.settle();
   // n3 is the first to append, but n4's copy makes the majority.
   EXPECT_EQ(labels_of_way(h), (Labels{"c1 asks", "n1 appends", "n4 appends", "n4 saves",
-                                      "n1 commits", "n1 applies", "c1 gets the answer"}));
+                                      "n1 commits", "n1 applies", "c1 is answered"}));
   EXPECT_TRUE(h.draws("Following entry 2") && h.draws(", step 2 of 7"));
   EXPECT_EQ(h.app().part<StepInWatch>().followed_index(), 2U);
   EXPECT_EQ(h.app().playback().readings().tape.input.numbers.moments.size(), 7U);

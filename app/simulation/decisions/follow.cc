@@ -289,12 +289,11 @@ std::optional<Thread> thread_at(Reader& reader, std::uint64_t event, const sim::
   return found;
 }
 
-Result<std::vector<Decision>> decisions_of(Reader& reader, const Thread& thread) {
-  using enum ValueKind;
+Result<std::vector<Decision>> decisions_of(Reader& reader, const Thread& thread, Span events) {
   using Kind = Thread::Kind;
   std::vector<Decision> all;
-  const auto take = [&](Span events, const Needs& needs, const Reader::Fits& fits) {
-    reader.each(events, needs, [&](const Decision& one) {
+  const auto take = [&](Span within, const Needs& needs, const Reader::Fits& fits) {
+    reader.each(within, needs, [&](const Decision& one) {
       if (fits(one)) all.push_back(one);
     });
   };
@@ -305,23 +304,12 @@ Result<std::vector<Decision>> decisions_of(Reader& reader, const Thread& thread)
     tracks = tracks_of_request(reader, thread.number);
     take(kAllEvents, {.request = thread.number},
          [&](const Decision& one) { return one.request == thread.number; });
-  } else if (thread.kind == Kind::kElection) {
-    take(
-        kAllEvents,
-        {.written = kinds(kRole, kTerm, kVote, kPreVote), .blocked = kinds(kRole, kVote, kMessage)},
-        [&](const Decision& one) { return election_of(one) == thread.number; });
   } else {
-    // A snapshot may arrive in the segment after the one in which it is sent.
-    std::uint64_t from = 0;
-    while (const Decision* sent = reader.first(
-               {from, 0}, after_event(reader.end()), {.written = kSnapshot},
-               [](const Decision& one) { return one.write_of(kSnapshot) != nullptr; })) {
-      const std::uint64_t start = sent->id.event / kSegmentEvents * kSegmentEvents;
-      from = start + kSegmentEvents;
-      SnapshotTrack track({thread.number});
-      take({start, from + kSegmentEvents - 1}, {},
-           [&](const Decision& one) { return track.see(one) != SnapshotStage::kNone; });
-    }
+    SnapshotTrack snapshot({thread.number});
+    take(events, {}, [&](const Decision& one) {
+      return thread.kind == Kind::kElection ? election_of(one) == thread.number
+                                            : snapshot.see(one) != SnapshotStage::kNone;
+    });
   }
   for (EntryTrack& track : tracks)
     take(kAllEvents, {.index = track.index()},
@@ -337,7 +325,7 @@ Result<std::vector<Decision>> decisions_of(Reader& reader, const Thread& thread)
 }
 
 Result<std::vector<Merged>> follow(Reader& reader, const Thread& thread) {
-  RAFT_TRY_ASSIGN(const std::vector<Decision> all, decisions_of(reader, thread));
+  RAFT_TRY_ASSIGN(const std::vector<Decision> all, decisions_of(reader, thread, kAllEvents));
   std::vector<Merged> steps;
   for (const Decision& decision : all) merge_into(steps, decision);
   return steps;

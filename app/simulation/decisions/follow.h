@@ -51,8 +51,9 @@ words::Phrase name_of(const Thread& thread);
 std::optional<Thread> thread_at(Reader& reader, std::uint64_t event, const sim::ClusterView& view);
 // Reads "4:2", "4", "r1", "election 3" or "snapshot n3". Errors: kInvalidArgument.
 Result<Thread> parse_thread(std::string_view text);
-// Returns each decision of the thread, oldest first. Errors: kNotFound, with what exists.
-Result<std::vector<Decision>> decisions_of(Reader& reader, const Thread& thread);
+// Returns each decision of the thread, oldest first. It looks for an election or a snapshot only in
+// these `events`. Errors: kNotFound, with what exists.
+Result<std::vector<Decision>> decisions_of(Reader& reader, const Thread& thread, Span events);
 // The same, but merged by stage, in the order in which each first happens.
 Result<std::vector<Merged>> follow(Reader& reader, const Thread& thread);
 

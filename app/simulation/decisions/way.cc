@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "app/simulation/decisions/words.h"
@@ -44,7 +45,7 @@ std::optional<Decision> first_of(const Decisions& all, const Reader::Fits& fits)
 Phrase short_label(const Decision& d) {
   const Phrase who = Phrase::as_is(words::endpoint_name(is_loss(d) ? d.letter.to : d.who));
   if (is_loss(d)) return phrase("lost on the way to {1}", who);
-  if (d.rule == AnyRule(WorldRule::kGetsAnswer)) return phrase("{1} gets the answer", who);
+  if (d.rule == AnyRule(WorldRule::kGetsAnswer)) return phrase("{1} is answered", who);
   if (d.rule == AnyRule(WorldRule::kCalls)) return phrase("{1} asks", who);
   if (d.rank() == Rank::kRefusal) return phrase("{1} refuses", who);
   if (d.who.client != 0 || has_written(d, kRunning)) return {};
@@ -78,14 +79,19 @@ void add_client(Reader& reader, std::uint64_t request, Decisions& all) {
 }
 
 // Keeps the client, the leader, and the follower whose copy has made the majority. Until the entry
-// is committed, the first follower stands in.
-EndEvent keep_way_of_entry(Decisions& all) {
+// is committed, the first follower stands in. An entry also ends when no log has it any longer.
+EndEvent keep_way_of_entry(Decisions& all, bool is_request) {
   const auto commit = first_of(all, [](const Decision& one) { return has_written(one, kCommit); });
   const auto copy =
       first_of(all, [](const Decision& one) { return is_append(one) && !is_by_leader(one); });
   const bool own_copy_decides = commit && commit->letter.from.node == raft::kNoNode;
   raft::NodeId follower = copy ? copy->who.node : raft::kNoNode;
   if (commit && !own_copy_decides) follower = commit->letter.from.node;
+  std::set<raft::NodeId> holders;
+  for (const Decision& one : all) {
+    if (is_append(one)) holders.insert(one.who.node);
+    if (has_written(one, kLog) && !is_append(one)) holders.erase(one.who.node);
+  }
   std::erase_if(all, [&](const Decision& one) {
     if (is_setback(one) || (one.request != 0 && one.rank() > Rank::kRoutine)) return false;
     if (has_written(one, kLog) && !is_append(one)) return false;
@@ -99,7 +105,10 @@ EndEvent keep_way_of_entry(Decisions& all) {
   const auto answer = first_of(all, [](const Decision& one) { return has_written(one, kAnswer); });
   const bool is_asked =
       first_of(all, [](const Decision& one) { return one.request != 0; }).has_value();
-  if ((is_asked && !answer) || (!applied && first_of(all, is_append))) return std::nullopt;
+  const bool is_appended = first_of(all, is_append).has_value();
+  const bool is_gone = is_appended && !commit && holders.empty();
+  if (is_gone && (!is_request || answer)) return UINT64_MAX;
+  if ((is_asked && !answer) || (is_appended && !applied)) return std::nullopt;
   return std::max(applied ? applied->id.event : 0, answer ? answer->id.event : 0);
 }
 
@@ -152,13 +161,18 @@ EndEvent keep_way_of_snapshot(Reader& reader, raft::NodeId receiver, std::uint64
 
 Result<Way> way_of(Reader& reader, const Thread& thread, std::uint64_t from) {
   using Kind = Thread::Kind;
-  RAFT_TRY_ASSIGN(Decisions all, decisions_of(reader, thread));
+  // A search of a whole long run would have to replay it.
+  constexpr std::uint64_t kNear = 2 * kSegmentEvents;
+  Result<Decisions> found =
+      decisions_of(reader, thread, {from - std::min(from, kNear), from + kNear});
+  if (!found) found = decisions_of(reader, thread, {0, UINT64_MAX});
+  RAFT_TRY_ASSIGN(Decisions all, std::move(found));
   if (thread.kind == Kind::kEntry && !all.empty() && all.front().request != 0)
     add_client(reader, all.front().request, all);
   const EndEvent end =
       thread.kind == Kind::kElection   ? keep_way_of_election(reader, thread.number, all)
       : thread.kind == Kind::kSnapshot ? keep_way_of_snapshot(reader, {thread.number}, from, all)
-                                       : keep_way_of_entry(all);
+                                       : keep_way_of_entry(all, thread.kind == Kind::kRequest);
   Way way{.steps = {}, .has_ended = end.has_value()};
   std::uint64_t index = 0;
   bool is_short = false;  // the latest step has a short label

@@ -27,7 +27,7 @@ void draw_strip_of_steps(PanelContext& c, Surface& s, const scene::Box& row) {
       steps.size(), static_cast<std::size_t>(std::max(1.0F, row.w / 2 / (kSign + kLeastGap))));
   const std::size_t first = std::min(centre - std::min(centre, count / 2), steps.size() - count);
   // Labels are measured in bold, so that they stay in place while the user steps.
-  scene::Style style{.size = 13, .weight = 600};
+  scene::Style style{.size = 12.5F, .weight = 600};
   std::vector<float> widths(steps.size(), 0);
   float free = row.w + kLeastGap - static_cast<float>(count) * (kSign + kLeastGap);
   for (std::size_t far = 0; far < 2 * count; ++far) {
@@ -47,8 +47,8 @@ void draw_strip_of_steps(PanelContext& c, Surface& s, const scene::Box& row) {
     s.tip(name, touch,
           {steps[i].clause.capitalised().text(), tr("tick {1}", sim::screen_text(steps[i].at.at))});
     if (touch.clicked) c.out.emplace_back(GoToFollowed{steps[i].at.events});
-    if (i > first && gap > 14)
-      s.list().line({x - gap + 4, cy}, {x - 4, cy}, {.stroke = s.t().control, .width = 1});
+    if (i > first && gap >= 12)
+      s.list().line({x - gap + 3, cy}, {x - 3, cy}, {.stroke = s.t().control, .width = 1});
     scene::draw_number_sign(s.pen(), {x + kSign / 2, cy}, i + 1, reached);
     style.weight = i + 1 == reached ? 600 : 400;
     style.color = i + 1 == reached || touch.hovered ? s.t().ink
