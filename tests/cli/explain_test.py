@@ -210,7 +210,7 @@ class Explain(CliCase):
 
     def test_the_help_names_stops_that_exist(self):
         listed = self.run_cli("explain", "--help").out.split("\nstops\n")[1].split(",\n  or a predicate")[0].split()
-        self.assertEqual(len(listed), 15)
+        self.assertEqual(len(listed), 17)
         for name in listed:
             self.assertIn("hits", self.account(OLD_LEADER, "--hits", name))
 

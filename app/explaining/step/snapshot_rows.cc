@@ -78,7 +78,9 @@ struct Journey {
     if (stage == kNone || stage == kOther) stage = visits.empty() ? kNone : ending(decision);
     if (stage == kNone) return;
     // A leader makes a new snapshot if nobody has fetched its last one.
-    const bool is_new = visits.empty() || has_ended || (stage == kStarted && visit(kMade));
+    const Visit* made = visit(kMade);
+    const bool is_new = visits.empty() || has_ended ||
+                        (stage == kStarted && made && made->at.events < decision.id.event);
     if (is_new) {
       const bool opens = stage <= kInstalled || stage == kLost;
       const bool is_shown = !visits.empty() && visits.back().at.events >= event;
@@ -139,7 +141,9 @@ Way way_of(const Journey& journey, const sim::ClusterView& view, std::uint64_t e
     station.at = visit.at;
     if (station.is_setback && visit.times > 1)
       station.what = phrase("{1} ×{2}", station.what, visit.times);
-    if (visit.stage == kLost) station.then = is_traced ? Phrase() : phrase("sent again");
+    // Of several chunks, another one may arrive first.
+    if (visit.stage == kLost && !is_traced && journey.chunks <= 1)
+      station.then = phrase("sent again");
     if (const Journey::Visit* made = journey.visit(kMade); made && visit.stage == kStarted)
       station.then =
           phrase("making takes {1} ticks",

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "app/explaining/explain/violation_lines.h"
+#include "app/explaining/step/value_names.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/teller/labels.h"
@@ -89,7 +90,7 @@ void print_log_state(const std::string& name, const step::LogState& log) {
   constexpr std::size_t kListed = 12;
   std::string markers, entries;
   for (const step::Marker& marker : step::markers_of(log))
-    markers += "  " + std::string(marker.name) + " " + std::to_string(marker.index.value);
+    markers += "  " + step::shown_name(marker.name) + " " + std::to_string(marker.index.value);
   for (std::size_t i = log.entries.size() - std::min(log.entries.size(), kListed);
        i < log.entries.size(); ++i) {
     const raft::Entry& entry = *log.entries[i];
@@ -106,8 +107,8 @@ void print_node_account(const step::NodeAccount& node) {
   print_checked_rules("what " + name + " checks", node.rules);
   if (!node.changes.empty()) print_line("\nwhat changed on " + name);
   for (const step::Change& change : node.changes) {
-    print_one_line("  " + change.name + ": " + change.before.shown().english() + " -> " +
-                   change.after.shown().english());
+    print_one_line("  " + step::shown_name(change.name) + ": " + change.before.shown().english() +
+                   " -> " + change.after.shown().english());
   }
   print_state_after(name, node);
   print_output_of(name, node);

@@ -68,7 +68,8 @@ constexpr std::string_view kStopNames =
     "stops\n"
     "  append-refused  entries-removed  election  leader  compaction  snapshot-sent  snapshot\n"
     "  vote-refused  refusal-sent  term  commit  commit-held  message-lost  node-stops  apply\n"
-    "  violation  difference, or a predicate such as \"commit n1 > 3\"\n";
+    "  violation  difference,\n"
+    "  or a predicate such as \"commit n1 > 3\"\n";
 
 constexpr std::array kExplainOptions = {
     OptionSpec{"--at", "POS", "explain the last event up to a tick, event:N, bookmark:TEXT or end"},

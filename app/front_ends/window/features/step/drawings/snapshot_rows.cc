@@ -123,11 +123,13 @@ struct RowPainter {
       const scene::Paint ahead{.stroke = is_past ? s.t().ink2 : s.t().control};
       s.list().line({x + 7, line}, {x + each - 7, line},
                     station.is_latest ? scene::Paint{{}, s.t().ink, 2, 0.01F, 5, true} : ahead);
-      // A text may reach to the left if the stretch before it has none.
+      // A text may reach into a neighbouring stretch that has none.
       const scene::Style above = station.is_latest ? bold(colored(soft, s.t().ink)) : soft;
-      const float wide = std::min(s.list().width(station.then.text(), above),
-                                  (has_text_before ? each : each * 1.9F) - 6);
-      centred(std::min(x + each / 2, x + each - 3 - wide / 2), line - 9, station.then, above, wide);
+      const float from = x + 4 - (has_text_before ? 0 : each * 0.9F);
+      const float to = x - 4 + each * (i + 2 == way.stations.size() ? 1.5F : 1);
+      const float wide = std::min(s.list().width(station.then.text(), above), to - from);
+      const float start = std::max(from, std::min(x + (each - wide) / 2, to - wide));
+      s.list().text_within(start, line - 9, station.then.text(), wide + 1, above);
       has_text_before = !station.then.empty();
     }
   }
