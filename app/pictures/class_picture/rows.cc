@@ -275,7 +275,10 @@ void draw_remarks(const Stage& stage, const Grid& grid, const Row& row, Lines& l
   const Type type{kSmallestText, brush.colours().ink, Font::kPlain, Anchor::kEnd};
   // The arrow of a client's line may end above it.
   for (const float gap : {row.remarks_above && marks.w == 0 ? 22.0F : 12.0F, 46.0F, 64.0F}) {
-    if (try_label_between(lines, brush, {end - gap, y}, node.word.text(), type, stage.box)) return;
+    const Point at{end - gap, y};
+    if (try_label_between(lines, brush, at, node.word.text(), type, stage.box))
+      return brush.take(
+          {MarkKind::kRole, brush.box_of(at, node.word.text(), type), false, node.id});
   }
 }
 

@@ -208,13 +208,14 @@ void draw_axis(const Pen& pen, const TapeInput& input, const TapeScale& scale, f
   }
 }
 
-// Draws a small wedge on top of the band for each refusal, but none over another.
+// Draws a wedge on top of the band for each refusal, but none over another.
 void draw_refusals(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y) {
-  float last = scale.x0 - 6.5F;
+  float last = scale.x0 - 10.5F;
   for (const sim::Instant at : input.refusals) {
     const float x = scale.x_of(at);
-    if (x - last < 6 || x > scale.x1) continue;
-    pen.list.path({{x - 3, y}, {x + 3, y}, {x, y + 4.5F}}, true, {.fill = pen.t.danger});
+    if (x - last < 10 || x > scale.x1) continue;
+    pen.list.path({{x - 5.5F, y - 3}, {x + 5.5F, y - 3}, {x, y + 6}}, true,
+                  {.fill = pen.t.danger, .stroke = pen.t.sunken, .width = 1});
     last = x;
   }
 }

@@ -289,7 +289,7 @@ void Ring::draw_labels(const Node& node) {
     // A scene about the stores does not speak of roles.
     if (node.steps_forward() && node.value.empty())
       lines.push_back({role_word(node.role), {28, c.ink}, node.id});
-    lines.push_back({node.word.text(), plain});
+    lines.push_back({node.word.text(), plain, node.id});
   }
   lines.push_back({node.note.text.text(), {.color = node.note.danger ? c.danger : c.ink}});
   const Color faint = node.health == Health::kHalted ? c.danger : c.second_ink;
