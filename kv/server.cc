@@ -521,8 +521,11 @@ Status Server::apply_entry(const raft::Entry& entry, ApplyWrite& write) {
 void Server::report_effects(const Command& command, raft::Index index, const ApplyWrite& write,
                             std::size_t rows, std::size_t sessions) const {
   // Only a client's write that has run gets a session.
-  if (write.sessions.size() > sessions && write.rows.size() == rows)
-    does(Rule::kChangesNoRow, index.value, command.client);
+  if (write.sessions.size() > sessions && write.rows.size() == rows) {
+    const auto row = machine_.rows().find(command.key);
+    does(Rule::kChangesNoRow, index.value,
+         row != machine_.rows().end() ? row->second.index.value : 0);
+  }
   for (; sessions < write.sessions.size(); ++sessions) {
     const auto& [client, session] = write.sessions[sessions];
     if (!session) does(Rule::kDropsSession, index.value, client);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <variant>
 
+#include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/facts.h"
 #include "app/simulation/decisions/recorder.h"
 #include "kv/command.h"
@@ -314,6 +315,9 @@ void add_writes_from(const sim::NodeView& node, const std::vector<Decision>& of_
   if (effect.writes.has_any(kKey) && node.rows != nullptr) add_keys(node, of_event, decision);
   if (effect.writes.has_any(kSession) && effect.subject == Subject::kEntry)
     decision.writes.push_back({{kSession, owner, decision.seen.second}});
+  // A command that changes no key names the entry whose value it has found.
+  if (decision.rule == AnyRule(kv::Rule::kChangesNoRow) && decision.seen.second != 0)
+    decision.entries = {analysis::entry_at(node, {decision.seen.second})};
   if (effect.writes.has_any(kDamage))
     decision.writes.push_back(write_at(node.id, kDamage, decision.seen.number));
   if (effect.writes.has_any(kMatch) && decision.write_of(kMembers) != nullptr)

@@ -163,6 +163,9 @@ Decision& Recorder::add_for(WorldRule rule, const sim::Fact& fact) {
   seen.last = fact.last;
   seen.first = raft::next_index(fact.base);
   if (fact.has_core || fact.kind == FactKind::kVote) decision.peer = fact.core.peer;
+  // A trace need not report the request that a vote answers.
+  if (fact.kind == FactKind::kVote && fact.core.pre_vote && decision.letter.id == 0)
+    decision.letter.head.type = raft::MessageType::kPreVote;
   if (const auto* note = std::get_if<kv::Note>(&fact.detail)) decision.peer = note->peer;
   if (fact.kind == FactKind::kRequest) decision.request = fact.message;
   if (fact.request != 0) decision.request = fact.request;

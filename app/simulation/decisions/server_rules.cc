@@ -20,6 +20,15 @@ Phrase impossible_change(const Decision& d) {
                 d.seen.number);
 }
 
+Phrase changes_no_key(const Decision& d) {
+  if (d.seen.second == 0)
+    return phrase("finds no value for the key of entry {1}, so it changes nothing", d.seen.number);
+  Decision found = d;
+  found.indexes = only(d.seen.second);
+  return phrase("finds the value from {1}, so entry {2} changes nothing", entries_of(found),
+                d.seen.number);
+}
+
 #define OF_SERVER(name) kv::Rule::name, #name
 
 // clang-format off
@@ -97,7 +106,7 @@ constexpr auto kServerRules = [] {
        .because(tr_later("a client numbers its requests, and each number takes effect only once, however often it arrives (§8)")),
      kGoesOn, "§8"},
     {OF_SERVER(kChangesNoRow), kIfMistaken, tr_later("The command changes no key."),
-     kGoesOn.deciding(kSetback, DOES(phrase("changes no key with entry {1}", d.seen.number)))
+     kGoesOn.deciding(kSetback, changes_no_key)
        .reading(kLog, kKey).blocking(kKey).about(kEntry)
        .because(tr_later("a command is judged when its entry is applied: a cas needs the given old value then, and a delete needs the key"))},
     {OF_SERVER(kDropsSession), kDeed, tr_later("There are too many sessions, so drop the oldest."),
