@@ -63,7 +63,8 @@ TEST(DecisionRecord, IsEqualAfterSeeksAndBranches) {
     EXPECT_TRUE(are_same(all_in(run.decisions()), whole));
 
     const std::uint64_t fork = run.position().events;
-    ASSERT_TRUE(play_line(run, "put fork 1") && play_line(run, "tick 30"));
+    ASSERT_TRUE(play_line(run, "put fork 1"));
+    run.tick(sim::ticks(30));  // as a line, it fails if a `crash at=` has waited in vain
     const std::vector<Decision> branch = all_in(run.decisions());
     EXPECT_TRUE(
         are_same(all_in(run.decisions(), {0, fork}), all_in(straight.decisions(), {0, fork})));

@@ -29,8 +29,9 @@ inline void for_each_seed(std::uint64_t usual, const std::function<void(std::uin
   }
 }
 
-inline bool play_line(session::Session& session, const std::string& line) {
-  return static_cast<bool>(session.execute(*scenario::parse_statement(line)));
+inline testing::AssertionResult play_line(session::Session& session, const std::string& line) {
+  const Status done = session.execute(*scenario::parse_statement(line));
+  return done ? testing::AssertionSuccess() : testing::AssertionFailure() << done.error().message;
 }
 
 // Returns a cluster with the size and the options that the swarm draws, but without its faults and
