@@ -1,5 +1,5 @@
-// Measures answers and their searches at the end of a run of 100,000 ticks with clients, and
-// answers at the end of a trace of 100,000 lines.
+// Measures answers and their searches at the end of a run with clients, and
+// answers at the end of a trace of 100,000 lines. The argument is the number of ticks (100,000).
 #include <cstdio>
 #include <string>
 
@@ -12,9 +12,7 @@
 
 namespace {
 
-constexpr std::string_view kRun = R"(campaign n1
-clients 2
-tick 100000
+constexpr std::string_view kEnd = R"(
 expect leader n1
 partition {n1 n2} {n3 n4 n5}
 put x 1 via n1
@@ -56,9 +54,11 @@ bool measure_trace() {
 
 }  // namespace
 
-int main() {
-  if (!measure_trace()) return 1;
-  session::RunOutcome run = session::run_scenario_text(kRun, "why_bench", {});
+int main(int count, char** arguments) {
+  if (count == 1 && !measure_trace()) return 1;
+  const std::string ticks = count > 1 ? arguments[1] : "100000";
+  session::RunOutcome run = session::run_scenario_text(
+      "campaign n1\nclients 2\ntick " + ticks + std::string(kEnd), "why_bench", {});
   if (run.exit != session::Exit::kOk) {
     std::puts(run.message.c_str());
     return 1;
@@ -68,7 +68,9 @@ int main() {
   const std::string request = "r" + std::to_string(session.view().requests.size());
   for (const std::string& text :
        {"not committed " + last, "not applied n4 " + last, "not answered " + request,
-        std::string("not leader n2"), std::string("behind n3"), std::string("term n2")}) {
+        std::string("not leader n2"), std::string("behind n3"), std::string("term n2"),
+        std::string("role n1"), std::string("commit n2"), std::string("members n3"),
+        std::string("answer r1")}) {
     const std::int64_t start = cpu_microseconds();
     const Result<why::Answer> answer = why::answer(session, *why::parse_question(text));
     if (!answer) return 1;

@@ -68,11 +68,13 @@ TEST(AskingWhy, TheRunThatShowsItIsABranch) {
   h.frame();
   const Asking::Open& open = *h.app().part<Asking>().open();
   EXPECT_FALSE(open.answer->holds);
+  EXPECT_TRUE(h.draws("A run in which it happens"));
   EXPECT_TRUE(open.searched.english().ends_with("if you heal the network."));
   h.app().playback().open_branch(0);
   h.frame(2);
   EXPECT_EQ(h.session().position(), end);
   EXPECT_TRUE(open.searched.empty());
+  EXPECT_FALSE(h.draws("A run in which it happens"));
 }
 
 TEST(AskingWhy, GoThereKeepsTheQuestionOpen) {
@@ -212,6 +214,9 @@ TEST(AskingWhy, TheChainStaysWhileItsMomentsAreVisited) {
     h.settle();
     EXPECT_EQ(h.session().position(), links[i].at);
     EXPECT_TRUE(h.draws("n1 is a follower."));
+    const scene::TapeNumbers& numbers = h.app().playback().readings().tape.input.numbers;
+    EXPECT_EQ(numbers.current, i + 1);
+    EXPECT_EQ(numbers.moments.at(i), links[i].at.at);
   }
   ASSERT_TRUE(h.click("answer.return"));
   h.settle();
@@ -252,35 +257,57 @@ TEST(AskingWhy, TryWithoutSaysTheValueOfTheOtherRun) {
   EXPECT_FALSE(h.draws("Without it, n1 leads term 1."));
 }
 
-TEST(AskingWhy, TryWithoutKnowsAnEntryAtAnotherIndex) {
-  session::Session run = *session::run_scenario_text(
-                              "nodes 3\ncampaign n1\nuntil converged\ncrash n2\ncrash n3\n"
-                              "put x 1 via n1\ntick 2\nput y 2 via n1\ntick 2\n",
-                              "test", {})
-                              .session;
-  const auto without = [&](std::size_t command, const char* question) {
-    return answer_without(run, run.position(), run.commands().at(command).at.events + 1,
-                          *why::parse_question(question), [](std::uint64_t) { return true; });
-  };
-  EXPECT_EQ(without(3, "not committed 3")->question.entry.index.value, 2U);
-  EXPECT_EQ(without(3, "not committed 2").error().code, Code::kNotFound);
+TEST(AskingWhy, TheRootOffersTheOptionThatPreventsIt) {
+  Harness h(rejoined_run("tick 1\n"));
+  h.app().commands().run({"why role n1"});
+  h.frame(2);
+  ASSERT_TRUE(h.click(link_of_command(h, "partition") + ".without:pre-vote"));
+  EXPECT_TRUE(h.draws("With pre-vote, n1 leads term 1."));
 }
 
-TEST(AskingWhy, TryWithoutKnowsARequestUnderAnotherNumber) {
-  session::Session run = *session::run_scenario_text(
-                              "campaign n1\nuntil converged\nput x 1\ntick 3\nput x 2\n"
-                              "tick 3\nget x\ntick 3\n",
-                              "test", {})
-                              .session;
-  const auto without = [&](std::size_t command) {
-    return answer_without(run, run.position(), run.commands().at(command).at.events + 1,
-                          {.asks = why::Asks::kAnswer, .request = 3},
-                          [](std::uint64_t) { return true; });
-  };
-  const Result<why::Answer> older = without(2);
-  ASSERT_TRUE(older);
-  EXPECT_EQ(older->question.request, 2U);
-  EXPECT_EQ(without(3).error().code, Code::kNotFound);
+TEST(AskingWhy, TheRootOfSixLinksIsInSightInASmallWindow) {
+  Harness h(rejoined_run("tick 1\n"), 1280, 720);
+  h.app().commands().run({"why role n1"});
+  h.frame(2);
+  ASSERT_EQ(h.app().part<Asking>().open()->answer->chain.links.size(), why::kMostLinks);
+  const auto root = h.app().gui().widgets.find(link_of_command(h, "partition") + ".without");
+  ASSERT_TRUE(root);
+  EXPECT_LT(root->max.y, h.app().gui().widgets.find("play")->min.y);
+}
+
+TEST(AskingWhy, WAsksAboutTheValueUnderThePointerAndThenWalksBack) {
+  Harness h(*session::run_scenario_text(
+                 "campaign n2\nuntil converged\ncrash n2\ncampaign n1\ntick 9\n", "test", {})
+                 .session);
+  h.frame(2);
+  const std::string question = "commit n1";
+  const auto value = h.app().gui().widgets.find("header.ask:" + question);
+  ASSERT_TRUE(value);
+  imgui::add_pointer({value->min.x + 4, value->min.y + 4});
+  h.frame(2);
+  h.key('W');
+  ASSERT_EQ(open_question(h), question);
+  std::vector<why::Link> links = h.app().part<Asking>().open()->answer->chain.links;
+  ASSERT_GE(links.size(), 2U);
+  for (; !links.empty(); links.pop_back()) {
+    h.key('W');
+    h.settle();
+    EXPECT_EQ(h.session().position(), links.back().at);
+    EXPECT_EQ(open_question(h), question);
+  }
+  h.key('W');
+  EXPECT_EQ(h.state().notice, "The chain has no earlier link");
+}
+
+TEST(AskingWhy, TheLastCommandDoesNotCoverTheSentenceOfADecision) {
+  Harness h(rejoined_run());
+  h.app().commands().run({"put zebra 1 via n2"});
+  h.state().notice.clear();
+  h.frame(2);
+  ASSERT_TRUE(h.draws("put zebra 1 via n2"));
+  ASSERT_TRUE(h.click("decision"));
+  h.frame(2);
+  EXPECT_FALSE(h.draws("put zebra 1 via n2"));
 }
 
 // Clicks the middle of each text of the pane, and returns the questions that open.
@@ -329,6 +356,21 @@ TEST(AskingWhy, AClickOnAValueOfWatchAsksWhatItsTooltipSays) {
   EXPECT_THAT(questions_in(h, "###stage"),
               IsSupersetOf({"role n1", "commit n2", "applied n3", "log n2 3", "first n3",
                             "value n2 x", "value n3 y", "answer r2"}));
+}
+
+TEST(AskingWhy, PausedInTheClassPictureAsksForTheRole) {
+  Harness h(written_run());
+  h.app().commands().run({"pause n3"});
+  h.frame(2);
+  ASSERT_TRUE(h.click("view:Class"));
+  h.frame(2);
+  const std::vector<Fonts::Drawn> texts = h.drawn();
+  const auto word = std::ranges::find_if(texts, [](const Fonts::Drawn& one) {
+    return one.text == "paused" && one.pane == "###stage";
+  });
+  ASSERT_NE(word, texts.end());
+  h.click_at({(word->left + word->right) / 2, (word->top + word->bottom) / 2});
+  EXPECT_EQ(open_question(h), "role n3");
 }
 
 TEST(AskingWhy, AClickOnAValueOfStepAsks) {

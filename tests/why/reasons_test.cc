@@ -1,4 +1,5 @@
 // Answers that were once false, or true but useless. The runs are in tests/why/runs.
+#include "app/explaining/why/other_run.h"
 #include "tests/source_tree.h"
 #include "tests/why/asked.h"
 
@@ -15,7 +16,7 @@ Asked ask(const std::string& run, const std::string& question) {
 
 TEST(WhyAfterAViolation, TheAnswerBeginsWithItAndLinksItsEvent) {
   const Asked asked = ask("two-commits", "term n2");
-  EXPECT_TRUE(asked.text.starts_with("This run violated leader-completeness at tick 10: n3, "));
+  EXPECT_TRUE(asked.text.starts_with("This run violated leader-completeness at tick 10. The "));
   EXPECT_TRUE(has(asked.text, "The mistake vote-without-log-check was switched on at tick 0."));
   EXPECT_TRUE(std::any_of(asked.found.events.begin(), asked.found.events.end(),
                           [](const Cause& cause) { return cause.at.events == 137; }));
@@ -65,6 +66,103 @@ TEST(WhyValues, ADelayThatHasPassedIsNoCause) {
 TEST(WhyValues, AReadLeadsToTheWriteThatItReturns) {
   const Asked asked("campaign n1\nuntil converged\nput x 1\ntick 5\nget x\ntick 5\n", "answer r2");
   EXPECT_TRUE(links_have(asked.found, {"(x=1)", "r2"}));
+}
+
+const std::string kThreeNodes = "nodes 3\ncampaign n1\nuntil converged\n";
+
+std::string because(const Asked& asked) { return asked.found.chain.because.english(); }
+
+// Swarm seed 80887.
+TEST(WhyValues, AWriteThatHasWaitedForItsDiskLeadsFurtherBack) {
+  session::Session run =
+      run_of(kThreeNodes + "disk n3 full\nput x 1\ntick 5\ndisk n3 ok\ntick 3\n");
+  const std::vector<Link> links = answer(run, *parse_question("match n1 n3"))->chain.links;
+  const auto stores = std::ranges::find(links, "stores", &Link::rule);
+  ASSERT_NE(stores, links.end());
+  const Answer found = *answer(run, stores->question);
+  EXPECT_TRUE(links_have(found, {"disk n3 full", "no room", "rule stores"}));
+  EXPECT_TRUE(links_have(found, {"appends entry 2 (x=1)"}));
+}
+
+TEST(WhyValues, AKeyThatASnapshotHasDeletedDoesNotLeadToItsOldWrite) {
+  const Asked asked(kThreeNodes +
+                        "put a 1\ntick 5\ncrash n3\ndelete a\ntick 5\ncompact n1 to 3\ntick 5\n"
+                        "restart n3\ntick 15\n",
+                    "value n3 a");
+  EXPECT_TRUE(links_have(asked.found, {"snapshot"}));
+  EXPECT_FALSE(links_have(asked.found, {"(a=1)"}));
+}
+
+TEST(WhyValues, AReadOfAnAbsentKeyIgnoresALaterWrite) {
+  const Asked asked(kThreeNodes + "put y 7\ntick 5\nget x\ntick 5\nput x 1\ntick 5\n", "answer r2");
+  EXPECT_FALSE(links_have(asked.found, {"y=7"}));
+  EXPECT_FALSE(links_have(asked.found, {"put y 7"}));
+}
+
+TEST(WhyValues, AFailedCasNamesWhatItFound) {
+  const std::string cas = "cas x 5 6\ntick 5\nput x 9\ntick 5\n";
+  EXPECT_TRUE(has(because({kThreeNodes + "put x 1\ntick 5\n" + cas, "answer r2"}),
+                  "n1 finds the value from entry 2 (x=1), so entry 3 changes nothing"));
+  EXPECT_TRUE(has(because({kThreeNodes + cas, "answer r1"}), "n1 finds no value for the key"));
+}
+
+TEST(WhyValues, AStaleReadNamesTheWriteThatItMissedAndWhy) {
+  const Asked asked = {played("tests/why/runs/stale_local_read.scenario"), "answer r3"};
+  EXPECT_TRUE(has(asked.text, "n5 has not applied entry 3:1 (x=2)")) << asked.text;
+  EXPECT_TRUE(links_have(asked.found, {"partition", "reads its own store"}));
+}
+
+TEST(WhyValues, TheSentenceNamesTheRepairThatCameBetween) {
+  const Asked asked(
+      "campaign n1\nuntil converged\npartition {n1 n2}\nput x 1 via n1\ntick 3\ncampaign n3\n"
+      "tick 10\nheal\ntick 10\n",
+      "log n1 2");
+  EXPECT_TRUE(because(asked).starts_with("after “partition {n1 n2}” and “heal”, n1 removes"))
+      << because(asked);
+}
+
+TEST(WhyValues, TheSentenceDoesNotRepeatTheValue) {
+  const Asked role(kThreeNodes, "role n1");
+  EXPECT_EQ(role.first, "n1 leads term 1.");
+  EXPECT_TRUE(has(because(role), "vote") && !has(because(role), "leads")) << because(role);
+  const Asked link(kThreeNodes, print(role.found.chain.links.back().question));
+  EXPECT_EQ(because(link), because(role));
+}
+
+TEST(WhyValues, AnIndexThatALogHasLostLeadsToThatLoss) {
+  const Asked asked(kThreeNodes + "set n3 sync-latency 20\nput x 1\ntick 3\ncrash n3\n",
+                    "log n3 2");
+  EXPECT_EQ(asked.first, "n3's log ends at 1.");
+  EXPECT_TRUE(has(because(asked), "crashes and loses entry 2")) << because(asked);
+}
+
+// Asks in the run without its command at this place.
+Result<Answer> without(session::Session& run, std::size_t command, const char* question) {
+  return answer_in_other_run(run, run.position(), {run.commands().at(command).at.events + 1},
+                             *parse_question(question), [](std::uint64_t) { return true; });
+}
+
+TEST(WhyInAnotherRun, AnEntryMayHaveAnotherIndex) {
+  session::Session run =
+      run_of(kThreeNodes + "crash n2\ncrash n3\nput x 1 via n1\ntick 2\nput y 2 via n1\ntick 2\n");
+  EXPECT_EQ(without(run, 3, "not committed 3")->question.entry.index.value, 2U);
+  EXPECT_EQ(without(run, 3, "not committed 2").error().code, Code::kNotFound);
+}
+
+TEST(WhyInAnotherRun, AnEntryMayBeCompacted) {
+  session::Session run =
+      run_of(kThreeNodes +
+             "set log-gc-count 2\npartition {n1}\nput x 1 via n1\ntick 1\nput y 2 via n1\n"
+             "tick 1\nput z 3 via n1\ntick 1\nput z 4 via n1\ntick 25\n");
+  const Result<Answer> other = without(run, 2, "not committed 2:1");
+  ASSERT_TRUE(other) << other.error().message;
+  EXPECT_FALSE(other->holds);
+}
+
+TEST(WhyInAnotherRun, ARequestMayHaveAnotherNumber) {
+  session::Session run = run_of(kThreeNodes + "put x 1\ntick 3\nput x 2\ntick 3\nget x\ntick 3\n");
+  EXPECT_EQ(without(run, 2, "answer r3")->question.request, 2U);
+  EXPECT_EQ(without(run, 3, "answer r3").error().code, Code::kNotFound);
 }
 
 TEST(WhyValues, AnOldLeaderHasACause) {

@@ -15,6 +15,7 @@ raftarium_library(why COLD
   missing.cc
   moment.cc
   needs.cc
+  other_run.cc
   own_search.cc
   past.cc
   question.cc

@@ -67,6 +67,28 @@ Answer answer_to(const Moment& moment, const Question& question) {
   }
 }
 
+// The reason states the value. If its write adds little to that, the sentence begins a link
+// earlier.
+void begin_before_write(Answer& answer) {
+  std::vector<Link>& links = answer.chain.links;
+  if (answer.chain.because.empty()) return;
+  Link& write = links.back();
+  const bool repeats = answer.reason.english().find(write.text.english()) != std::string::npos;
+  const auto is_root = [](const Link& link) { return link.is_root; };
+  if (write.decides && std::any_of(links.begin(), links.end(), is_root)) return;
+  Link* before = nullptr;
+  for (Link& link : links) {
+    // A turning point can replace the write, but a usual step only leads up to it.
+    const bool is_weaker = repeats && link.is_usual && before != nullptr && !before->is_usual;
+    if (&link != &write && link.has_effect && !is_weaker) before = &link;
+  }
+  if (write.decides && write.is_head && (repeats || write.is_usual) && before != nullptr)
+    std::swap(before->decides, write.decides);
+  write.is_head = write.is_head && !repeats;
+  write.is_told = repeats;
+  answer.chain.because = because_of(links);
+}
+
 // Errors: kNotFound if the question is about a decision that does not exist.
 Status add_chain(decisions::Reader reader, std::uint64_t event, const sim::ClusterView& view,
                  bool has_principles, Answer& answer) {
@@ -85,9 +107,15 @@ Status add_chain(decisions::Reader reader, std::uint64_t event, const sim::Clust
   Walk walk(reader, view);
   start_walk(answer, walk);
   answer.chain = chain_of(walk, has_principles);
-  // The reason says already what is missing.
-  answer.chain.lacks.clear();
-  if (asks_for_missing_thing(question) && answer.holds) leave_out_repeats(answer);
+  // The reason says already what is missing, except for what a stale read has missed.
+  const bool has_missed = question.asks == Asks::kAnswer && answer.reported &&
+                          view.requests[question.request - 1].has_output;
+  answer.chain.lacks.resize(has_missed && !answer.chain.lacks.empty() ? 1 : 0);
+  if (asks_for_missing_thing(question) && answer.holds) {
+    leave_out_repeats(answer);
+  } else {
+    begin_before_write(answer);
+  }
   if (reader.has_skipped())
     answer.more.push_back(phrase("older causes lie far back; go to the oldest link and ask again"));
   if (!asks_for_missing_thing(question) && answer.holds && answer.reported &&

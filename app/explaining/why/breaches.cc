@@ -33,7 +33,9 @@ const check::Violation* first_violation(const explain::TraceRun& trace) {
 }
 
 void add_violation(const check::Violation& violation, sim::Position at, Answer& answer) {
-  answer.breaches.push_back(violation_words(violation));
+  answer.breaches.push_back(phrase("this run violated {1} at tick {2}",
+                                   check::property_name(violation.property),
+                                   tick_text(violation.at)));
   answer.events.push_back(violation_event(violation, at));
 }
 

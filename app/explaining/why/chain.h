@@ -27,6 +27,7 @@ struct Link {
   std::size_t line = 0;    // of that command in a scenario; 0: not known
   // Its part in the chain's sentence.
   bool is_root = false, decides = false, is_second = false, is_head = false;
+  bool is_repair = false;  // of the root's fault
   bool is_loss = false, is_refusal = false, is_usual = false;
   bool only_breaks = false;  // a fault that has taken nothing from a log
   bool has_effect = false;   // it has led to another link that is no loss

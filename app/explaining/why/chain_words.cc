@@ -74,6 +74,8 @@ Link link_of(const Chosen& chosen, const Ranking& ranking, const Past& past) {
           &main == ranking.deciding,
           &main == ranking.second,
           &main == ranking.head,
+          chosen.command != nullptr && ranking.repair != nullptr &&
+              ranking.repair->id.event == main.id.event,
           is_loss(main),
           main.rank() == decisions::Rank::kRefusal,
           main.is_usual() || main.rank() <= decisions::Rank::kStep,
@@ -270,7 +272,12 @@ Phrase because_of(const std::vector<Link>& links) {
   if (deciding == nullptr || deciding->is_told) return second != nullptr ? second->text : Phrase();
   Phrase text = deciding->text;
   // A link that stands for several decisions has the place of the first, so the order may differ.
-  if (root != nullptr && root < deciding) text = phrase("after “{1}”, {2}", root->command, text);
+  if (root != nullptr && root < deciding) {
+    const Link* repair = link_that(&Link::is_repair);
+    text = repair != nullptr && root < repair && repair < deciding
+               ? phrase("after “{1}” and “{2}”, {3}", root->command, repair->command, text)
+               : phrase("after “{1}”, {2}", root->command, text);
+  }
   if (head != nullptr && deciding < head) text = phrase("{1}; then {2}", text, head->text);
   return second != nullptr ? phrase("{1}; also, {2}", text, second->text) : text;
 }

@@ -303,20 +303,6 @@ Phrase absence_words(const scenario::Predicate& predicate, const sim::ClusterVie
              : Phrase();
 }
 
-// Returns the latest write to the key that was answered before the read began.
-const sim::RequestView* write_before(const sim::Requests& requests, const sim::RequestView& read) {
-  const sim::RequestView* latest = nullptr;
-  for (const sim::RequestView& one : requests) {
-    const sim::Operation operation = one.request.operation;
-    if ((operation == sim::Operation::kPut || operation == sim::Operation::kDelete) &&
-        one.request.key == read.request.key && one.outcome == sim::Outcome::kOk &&
-        one.return_event < read.call_event &&
-        (latest == nullptr || one.return_event > latest->return_event))
-      latest = &one;
-  }
-  return latest;
-}
-
 }  // namespace
 
 Answer answer_about_part(session::Session& session, const explain::LinePart& part) {
@@ -354,17 +340,9 @@ Chain chain_to_violation(session::Session& session, const check::Violation& viol
   for (const std::uint64_t fact : {violation.later.id, violation.earlier.id})
     walk.from_decision(reader.of_fact(fact, walk.past().now()), fact == violation.later.id ? 0 : 2);
   for (const sim::RequestView& request : view.requests) {
-    if (violation.property != check::Property::kLinearizability ||
-        request.return_event != violation.event)
-      continue;
-    std::optional<std::optional<std::string>> expected;
-    const sim::RequestView* write = request.request.operation == sim::Operation::kGet
-                                        ? write_before(view.requests, request)
-                                        : nullptr;
-    if (write != nullptr && write->request.operation == sim::Operation::kPut)
-      expected.emplace(write->request.value);
-    if (write != nullptr && write->request.operation == sim::Operation::kDelete) expected.emplace();
-    start_at_answer(request, expected, walk);
+    if (violation.property == check::Property::kLinearizability &&
+        request.return_event == violation.event)
+      start_at_answer(request, {}, walk);
   }
   return chain_of(walk, has_principles(session));
 }

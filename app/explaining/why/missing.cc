@@ -39,12 +39,6 @@ bool holds(const Cell& cell, EntryId entry) {
   return cell.is_filled && (!cell.entry || entry.term.value == 0 || cell.entry->term == entry.term);
 }
 
-auto is_entry(EntryId id) {
-  return [id](const raft::Entry& entry) {
-    return entry.index == id.index && (id.term.value == 0 || entry.term == id.term);
-  };
-}
-
 // Returns the refusal of the latest such command after the event, or null.
 template <class Command>
 const Decision* refusal_of(const Past& past, std::uint64_t since) {
@@ -165,7 +159,7 @@ void Walk::follow_copies(const Decision& removal, const raft::EntryPtr& entry) {
     if (then.number(kCommit, voter) >= index &&
         holds(then.cell(voter, index), {entry->index, entry->term}))
       return;
-    if (then.last_entry(kLog, voter, is_entry({entry->index, entry->term}), index).by != nullptr) {
+    if (then.last_copy({entry->index, entry->term}, voter).by != nullptr) {
       ++holders;
     } else if (removal.write_of(kRunning) == nullptr) {
       reach_missed(then, removal.who.node, index, voter,
@@ -177,7 +171,7 @@ void Walk::follow_copies(const Decision& removal, const raft::EntryPtr& entry) {
 }
 
 bool Walk::reach_removal(raft::NodeId node, EntryId entry) {
-  const Cell had = past_.last_entry(kLog, node, is_entry(entry), entry.index.value);
+  const Cell had = past_.last_copy(entry, node);
   if (had.by == nullptr) {
     // The node may have had the entry inside a snapshot.
     const Cell gone = past_.cell(node, entry.index.value);
@@ -230,7 +224,7 @@ void Walk::lacks_in_log(raft::NodeId node, EntryId entry) {
     reach_slowness(past_, node, since, here(nullptr, 1));
     return;
   }
-  const Cell latest = past_.last_entry(kLog, {}, is_entry(entry), index);
+  const Cell latest = past_.last_copy(entry);
   if (latest.by == nullptr) {
     lacks_.push_back({Lack::Kind::kUnasked, kLog, node});
     reach_blockers(kLog, source, 0);
@@ -568,9 +562,7 @@ void Walk::lacks_answer(const sim::RequestView& request) {
   const Written attempt = past_.last_write({kRequest, 0, request.id});
   reach(
       {answer ? answer.by : attempt.by, here(nullptr, answer ? 0 : 2).distance, nullptr, kRequest});
-  const Cell source = past_.last_entry(kLog, {}, [&request](const raft::Entry& entry) {
-    return decisions::is_entry_of(entry, request);
-  });
+  const Cell source = past_.last_copy(request);
   const Decision* latest = past_.reader().latest(
       past_.now(), {.request = request.id},
       [&request](const Decision& one) { return one.request == request.id && one.who.client == 0; });

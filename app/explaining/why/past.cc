@@ -4,6 +4,7 @@
 #include <string>
 
 #include "app/simulation/analysis/messages.h"
+#include "app/simulation/decisions/follow.h"
 
 namespace why {
 namespace {
@@ -103,6 +104,18 @@ Cell Past::cell(raft::NodeId node, std::uint64_t index) const {
     if (!earlier.is_filled) return earlier;
   }
   return found;
+}
+
+Cell Past::last_copy(analysis::EntryId entry, raft::NodeId node) const {
+  const auto is_it = [entry](const raft::Entry& one) {
+    return one.index == entry.index && (entry.term.value == 0 || one.term == entry.term);
+  };
+  return last_entry(ValueKind::kLog, node, is_it, entry.index.value);
+}
+
+Cell Past::last_copy(const sim::RequestView& request, std::uint64_t index) const {
+  const auto is_it = [&](const raft::Entry& one) { return decisions::is_entry_of(one, request); };
+  return last_entry(ValueKind::kLog, {}, is_it, index);
 }
 
 Cell Past::source_entry(const EntryFits& fits) const {

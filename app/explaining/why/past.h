@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "app/simulation/analysis/entry_id.h"
+#include "app/simulation/cluster/view.h"
 #include "app/simulation/decisions/record.h"
 
 namespace why {
@@ -53,6 +55,11 @@ class Past {
   // (kApplied) an entry that fits.
   Cell last_entry(ValueKind kind, raft::NodeId node, const EntryFits& fits,
                   std::uint64_t index = 0) const;
+  // Returns the latest decision by which the node, or any node, has appended the entry. Its term
+  // may be 0.
+  Cell last_copy(analysis::EntryId entry, raft::NodeId node = {}) const;
+  // The same for an entry of this request, at any index if `index` is 0.
+  Cell last_copy(const sim::RequestView& request, std::uint64_t index = 0) const;
   // Prefers an entry that some node has applied to a later one.
   Cell source_entry(const EntryFits& fits) const;
   // Returns the latest commands `set` for these options, which are named with spaces between.

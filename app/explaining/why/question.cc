@@ -245,7 +245,7 @@ words::Phrase title(const Question& question) {
       return phrase("Where does {1}'s match index for {2} come from?", question.node,
                     question.peer);
     case Asks::kCell:
-      return phrase("Where does {1}'s entry {2} come from?", question.node, question.entry.index);
+      return phrase("What happened to {1}'s entry {2}?", question.node, question.entry.index);
     case Asks::kMembers:
       return phrase("Where do {1}'s members come from?", question.node);
     case Asks::kAnswer:

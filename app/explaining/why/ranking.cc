@@ -176,7 +176,7 @@ const Decision* repair_of(const Chosen& link, const Past& past, decisions::Id en
   return past.reader().first(decisions::after_event(link.main->id.event), end,
                              {.written = broken.kind}, [&](const Decision& one) {
                                const auto mends = [&](const decisions::Write& write) {
-                                 return sets(write, broken) && write.now == 0;
+                                 return sets(write, broken);
                                };
                                return one.rank() == Rank::kTurn &&
                                       std::any_of(one.writes.begin(), one.writes.end(), mends);
@@ -282,6 +282,7 @@ Ranking rank(const std::vector<Found>& found, const Past& past) {
           ? nullptr
           : repair_of(root->link, past,
                       root == deciding ? past.now() : (head ? head : deciding)->link.main->id);
+  ranking.repair = repair;
   const auto has_event = [](const Decision* decision) {
     return [decision](const Candidate* link) {
       return link->link.main->id.event == decision->id.event;

@@ -25,6 +25,7 @@ struct Ranking {
   const Decision* root = nullptr;          // the command behind the deciding rule
   bool is_notable = false;                 // the deciding rule is more than a usual step
   std::vector<const Decision*> by_weight;  // those of all links, the weightiest first
+  const Decision* repair = nullptr;        // has ended the root's fault; it is in a link's event
 };
 
 // Reserves places for the deciding rule and its root command. It fills the rest by each rule's

@@ -188,6 +188,23 @@ void start_at_lag(const NodeView& node, Walk& walk) {
                      {ahead->last, analysis::term_in_log(*ahead, ahead->last)});
 }
 
+// Returns the entry of the latest write to the key that was answered before the read began.
+Cell write_before(const sim::RequestView& read, const Walk& walk) {
+  const sim::RequestView* latest = nullptr;
+  for (const sim::RequestView& one : walk.view().requests) {
+    if (sim::is_write(one.request.operation) && one.request.key == read.request.key &&
+        one.outcome == sim::Outcome::kOk && one.output != "false" &&
+        one.return_event < read.call_event &&
+        (latest == nullptr || one.return_event > latest->return_event))
+      latest = &one;
+  }
+  if (latest == nullptr) return {};
+  const Written reply =
+      walk.past().last_write({ValueKind::kReply, latest->answered.value, latest->id});
+  return reply && !reply.by->indexes.empty() ? walk.past().last_copy(*latest, reply.by->indexes.low)
+                                             : Cell();
+}
+
 }  // namespace
 
 Answer state_of_value(const Moment& moment, const Question& question) {
@@ -219,8 +236,10 @@ void start_at_answer(const sim::RequestView& request,
   walk.from_decision(reply.by);
   if (!reply || (!expected && !sim::is_read(request.request.operation))) return;
   walk.go_before(*reply.by);
-  expected ? walk.lacks_key(request.answered, request.request.key, *expected)
-           : walk.from_key(request.answered, request.request.key, 1);
+  if (expected) return walk.lacks_key(request.answered, request.request.key, *expected);
+  // A stale read is explained by the write that it has missed.
+  if (!walk.lacks_effect(ValueKind::kKey, request.answered, write_before(request, walk)))
+    walk.from_key(request.answered, request.request.key, 1);
 }
 
 void start_walk(const Answer& answer, Walk& walk) {

@@ -40,6 +40,13 @@ std::uint64_t event_ago(const Past& past, const Decision& from, std::uint64_t ti
   return older != nullptr ? older->id.event + 1 : 0;
 }
 
+// Returns the index of the entry that has set the key, or 0 if the node has no value for it.
+std::uint64_t index_of_key(const sim::NodeView* node, const std::string& key) {
+  if (node == nullptr || node->rows == nullptr) return 0;
+  const auto row = node->rows->find(key);
+  return row != node->rows->end() ? row->second.index.value : 0;
+}
+
 }  // namespace
 
 Walk::Walk(decisions::Reader& reader, const sim::ClusterView& view)
@@ -84,6 +91,8 @@ void Walk::from_value(const Value& value, int distance) {
 
 void Walk::from_cell(raft::NodeId node, std::uint64_t index) {
   const Cell cell = past_.cell(node, index);
+  // That a node has started without an entry explains nothing.
+  if (cell.by != nullptr && cell.by->id.event == 0 && !cell.is_filled) return;
   const Written start = past_.last_write({kRunning, node.value});
   const bool is_kept = cell.by != nullptr && cell.is_filled && start &&
                        cell.by->id < start.by->id && start.by->write_of(kLog) != nullptr;
@@ -94,18 +103,17 @@ void Walk::from_cell(raft::NodeId node, std::uint64_t index) {
 void Walk::reach_key(const Past& past, raft::NodeId node, const std::string& key,
                      const Found& step) {
   const Written set = past.last_write({kKey, node.value, decisions::key_number(key)});
-  const sim::NodeView* now = view_.node(node);
-  const auto row =
-      now != nullptr && now->rows != nullptr ? now->rows->find(key) : kv::Rows::const_iterator();
-  const bool has_row = now != nullptr && now->rows != nullptr && row != now->rows->end();
   // The row shows the moment of the question, which may be later than `past`.
-  const std::uint64_t index = has_row ? row->second.index.value : 0;
-  const Decision* source = has_row ? past.reaching(kApplied, node, index).by : nullptr;
+  std::uint64_t index = index_of_key(view_.node(node), key);
+  if (index > past.number(kApplied, node)) index = 0;
+  // A snapshot may also have taken the key away.
+  const std::uint64_t covered = index != 0 ? index : set.now();
+  const Decision* source = covered != 0 ? past.reaching(kApplied, node, covered).by : nullptr;
   const bool is_replaced = set && source != nullptr && set.by->id < source->id &&
                            source->entries.empty() && source->write_of(kRunning) == nullptr;
   if (set && !is_replaced) {
     source = set.by;
-  } else if (source == nullptr && has_row) {
+  } else if (source == nullptr && index != 0) {
     // A crash may come after a store has written an entry, and before it has reported that.
     source = past.last_write({kApplied, node.value}).by;
   }
@@ -118,9 +126,9 @@ void Walk::reach_key(const Past& past, raft::NodeId node, const std::string& key
   if (source == set.by)
     return reach({source, step.distance, step.effect, kApplied, set.write->indexes.low});
   reach({source, step.distance, step.effect, kApplied, index});
+  if (index == 0) return;
   // A snapshot and a start bring keys without their entries.
-  const Cell entry = past.last_entry(
-      kLog, {}, [index](const raft::Entry& one) { return one.index.value == index; }, index);
+  const Cell entry = past.last_copy(analysis::EntryId{{index}, {}});
   reach({origin_of(past, entry).by, step.distance, source, kLog, index});
 }
 
@@ -393,6 +401,20 @@ void Walk::follow_read(const Found& found, const Value& value) {
   if (!is_usual) reach_value(past, value, step);
 }
 
+// Work that had to wait may go on at a mere tick. So it comes from its entry, and from that wait.
+void Walk::follow_wait(const Found& found) {
+  const Decision& decision = *found.decision;
+  const raft::NodeId node = decision.who.node;
+  if (node == raft::kNoNode || decision.writes.empty()) return;
+  const Past past = past_.before(decision);
+  const Value value = decision.writes.front().value;
+  for (const Decision* wait : past.blockers(value.kind, node, past.last_write(value).event())) {
+    if (wait->effect().outcome != decisions::Outcome::kWaits) continue;
+    reach({wait, found.distance + 1, &decision});
+    if (!decision.indexes.empty()) follow_read(found, {kLog, node.value});
+  }
+}
+
 void Walk::follow_causes(const Found& found) {
   const Decision& decision = *found.decision;
   decisions::Reader& reader = past_.reader();
@@ -404,14 +426,17 @@ void Walk::follow_causes(const Found& found) {
   if (decision.who.client != 0 && decision.request != 0 &&
       decision.request <= view_.requests.size())
     follow_request(found);
-  reach({reader.of_fact(decision.cause, decision.id), found.distance + 1, &decision, found.kind,
-         found.index});
+  const Decision* cause = reader.of_fact(decision.cause, decision.id);
+  reach({cause, found.distance + 1, &decision, found.kind, found.index});
+  const std::vector<Value> reads = decision.reads();
+  if (cause == nullptr && before == nullptr && decision.letter.id == 0 && reads.empty())
+    follow_wait(found);
   // The first decision about a message follows it. A heartbeat's effects may differ in their
   // source.
   if (decision.letter.id != 0 && (before == nullptr || before->letter.id != decision.letter.id ||
                                   decision.write_of(found.kind)))
     follow_letter(found);
-  for (const Value& value : decision.reads()) follow_read(found, value);
+  for (const Value& value : reads) follow_read(found, value);
   // A snapshot comes in many messages, and only the first has a decision behind it.
   if (decision.effect().writes.has_any(kFirst) && decision.peer != raft::kNoNode &&
       decision.write_of(kLog) != nullptr)

@@ -63,6 +63,8 @@ class Walk {
   void lacks_match(raft::NodeId leader, raft::NodeId follower, std::uint64_t index);
   void lacks_key(raft::NodeId node, const std::string& key,
                  const std::optional<std::string>& value);
+  // The value `of` would come from this entry. Returns false unless the node has yet to apply it.
+  bool lacks_effect(ValueKind of, raft::NodeId node, const Cell& source);
   void lacks_members(raft::NodeId node);
   void lacks_compaction(raft::NodeId node);
   void lacks_snapshot(raft::NodeId from, raft::NodeId to);
@@ -100,6 +102,7 @@ class Walk {
                     Found step);
   void follow_request(const Found& found);
   void follow_silence(const Found& found);
+  void follow_wait(const Found& found);
   void reach_key(const Past& past, raft::NodeId node, const std::string& key, const Found& step);
   // Reaches what has been in the way of messages since that event. Returns false if nothing has.
   bool reach_obstacles(const Past& past, sim::Endpoint from, sim::Endpoint to, std::uint64_t since,
@@ -114,8 +117,6 @@ class Walk {
   void lacks_commit(raft::NodeId node, analysis::EntryId entry, const Cell& cell);
   void lacks_majority(raft::NodeId node, const Cell& cell, std::uint64_t index);
   void lacks_disk(raft::NodeId node, std::uint64_t since);
-  // Returns false if no entry fits that the node has yet to apply.
-  bool lacks_effect(ValueKind of, raft::NodeId node, const Cell& source);
   void awaits(sim::Endpoint from, sim::Endpoint to, std::uint64_t since);
   bool reach_blockers(ValueKind kind, raft::NodeId node, std::uint64_t since, int further = 0);
   // Returns the decision by which a leader has appended the entry, or `cell` itself.

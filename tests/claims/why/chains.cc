@@ -235,6 +235,12 @@ ChainBook::ChainBook() {
   quotation("after “{1}”, {2}", [](const Said& s, C c) {
     return comes_after(s.phrase(2), c, [&](const Link& link) { return link.command == s.text(1); });
   });
+  quotation("after “{1}” and “{2}”, {3}", [](const Said& s, C c) {
+    const auto first = std::ranges::find(c.chain.links, s.text(1), &Link::command);
+    return first != c.chain.links.end() && comes_after(s.phrase(3), c, [&](const Link& link) {
+             return link.command == s.text(2) && &link > &*first;
+           });
+  });
   claim("{1}; then {2}", [](const Said& s, C c) {
     return comes_after(s.phrase(2), c,
                        [&](const Link& link) { return s.text(1).ends_with(link.text.english()); });

@@ -137,6 +137,14 @@ void add_way_claims(WhyBook& book) {
              one.at == s.tick(2) && one.text.english() == report;
     });
   });
+  book.claim("this run violated {1} at tick {2}", [](const Said& s, Reading& r) {
+    const auto& all = r.source->is_trace ? r.source->violations : r.record.violations();
+    const Event now = r.source->is_trace ? r.source->lines.size() : r.now;
+    return std::any_of(all.begin(), all.end(), [&](const check::Violation& one) {
+      return one.event <= now && check::property_name(one.property) == s.text(1) &&
+             one.at == s.tick(2);
+    });
+  });
   book.claim("the mistake {1} was switched on at tick {2}", [](const Said& s, Reading& r) {
     return std::any_of(r.record.commands().begin(), r.record.commands().end(),
                        [&](const session::RecordedCommand& one) {
@@ -182,7 +190,7 @@ void add_way_claims(WhyBook& book) {
        "Where do {1}'s members come from?",
        "Where does the answer to r{1} come from?",
        "Where does {1}'s applied index come from?",
-       "Where does {1}'s entry {2} come from?",
+       "What happened to {1}'s entry {2}?",
        "Where does {1}'s match index for {2} come from?",
        "Where does {1}'s role come from?",
        "Why does {1}'s log begin there?",

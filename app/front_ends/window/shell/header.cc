@@ -93,7 +93,7 @@ std::vector<HeaderFigure> status_of(const PanelContext& c) {
   }
   const std::string also = scene::leader_names(c.view, c.view.leader);
   const auto other = std::find_if(c.view.nodes.begin(), c.view.nodes.end(), [&](const auto& node) {
-    return node.id != c.view.leader && analysis::leads(node);
+    return node.id != c.view.leader && analysis::leads(node) && !node.unknown.running;
   });
   if (!several && !also.empty())
     facts.push_back({tr("other leader"), also,

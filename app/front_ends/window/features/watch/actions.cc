@@ -7,6 +7,7 @@
 #include "app/front_ends/window/common/common.h"
 #include "app/front_ends/window/common/message_actions.h"
 #include "app/front_ends/window/common/scripted_run.h"
+#include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/node_actions.h"
 #include "app/front_ends/window/features/watch/watch_state.h"
 #include "app/front_ends/window/state/outside.h"
@@ -40,7 +41,8 @@ void toggle_inbox(Common& app) {
   if (chosen_message(state.selected, app.view()) == nullptr) step_message<1>(app);
 }
 
-void choose_cause(Common& app) {
+void find_cause(Common& app) {
+  if (app.part<Asking>().ask_or_walk_back()) return;
   const auto& facts = app.playback().run().facts();
   const sim::Fact* fact = analysis::find_fact(facts, app.state().selected.fact);
   const sim::Fact* cause = fact == nullptr ? nullptr : analysis::find_fact(facts, fact->cause);
@@ -100,9 +102,10 @@ std::string why_not_faster(Common& app) {
 }
 
 std::string why_no_cause(Common& app) {
-  return app.state().selected.kind == scene::Target::Kind::kFact
+  return app.part<Asking>().has_subject() || app.state().selected.kind == scene::Target::Kind::kFact
              ? ""
-             : tr("Choose a fact first: in the sequence, the events or the checks");
+             : tr("Point at a value first, or choose a fact in the sequence, the events or the "
+                  "checks");
 }
 
 void undo(Common& app) { app.playback().undo(); }
@@ -260,8 +263,8 @@ constexpr auto kWatchActions = std::to_array<ActionInfo>({
      OnWindow{.act = [](Common& app) { app.state().own<WatchState>().sequence.fold = !app.state().own<WatchState>().sequence.fold; app.state().own<WatchState>().sequence.shown = 0; }, .on = [](const UiState& state) { return state.own<WatchState>().sequence.fold; }}},
     {action::kAllMessages, Menu::kMoreViews, 1170, "All messages", "", 0, false, "Show every message in the sequence", "",
      OnWindow{.act = [](Common& app) { app.state().own<WatchState>().sequence.all = !app.state().own<WatchState>().sequence.all; }, .on = [](const UiState& state) { return state.own<WatchState>().sequence.all; }}},
-    {action::kCause, Menu::kMoreViews, 1180, "Choose the cause", "W", 'W', false, "Go from the chosen fact to its cause", "",
-     OnWindow{.act = choose_cause, .why_off = why_no_cause}, kAfterLine},
+    {action::kCause, Menu::kMoreViews, 1180, "Find the cause", "W", 'W', false, "Ask why about the value under the pointer, or go one link back", "It also goes from a chosen fact to its cause.",
+     OnWindow{.act = find_cause, .why_off = why_no_cause}, kAfterLine},
     {action::kInspector, Menu::kView, 1300, "Right pane", "F4", key::kF4, false, "Inspect a node, its store and its disk; moments and checks", "",
      OnWindow{.act = [](Common& app) { app.state().pane_open = !app.state().pane_open; }, .on = [](const UiState& state) { return state.pane_open; }, .use = Use::kRun}, kAfterLine},
     {action::kHeartbeatReplies, Menu::kMoreViews, 1310, "Heartbeat answers", "", 0, false, "Show the answers to heartbeats", "",

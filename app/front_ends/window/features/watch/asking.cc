@@ -1,5 +1,7 @@
 #include "app/front_ends/window/features/watch/asking.h"
 
+#include <imgui.h>
+
 #include <chrono>
 #include <utility>
 
@@ -11,6 +13,7 @@
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/pictures/desk_picture/tape.h"
 #include "app/support/words/server_names.h"
 
 namespace ui {
@@ -58,6 +61,7 @@ Status Asking::ask(const why::Question& question) {
   const why::Question meant = answer.question;
   position_ = playback_.run().view().position;
   open_ = Open{meant, position_, std::move(answer), {}, acting};
+  pointer_at_question_ = pointer_;
   mistakes_tested_ = false;
   run_ = playback_.runs();
   moment_ = session_.cluster().moment();
@@ -105,17 +109,52 @@ bool Asking::can_try_without() const {
          playback_.run().trace() == nullptr && playback_.run().view().config.program == nullptr;
 }
 
-void Asking::try_without(std::uint64_t event) {
+void Asking::try_other_run(const why::OtherRun& change) {
+  using words::phrase;
   if (!can_try_without()) return;
   playback_.stand();
   state_.playing = false;
   const Result<why::Answer> other =
-      answer_without(session_, shown_moment(), event, open_->question, patience());
+      why::answer_in_other_run(session_, shown_moment(), change, open_->question, patience());
   if (!other && other.error().code != Code::kNotFound) return show_error(state_, other.error());
-  const bool is_same = other && other->reason == open_->shown()->reason;
-  open_->without[event] = !other    ? words::phrase("Without it, that does not exist.")
-                          : is_same ? words::phrase("Even without it, {1}.", other->reason)
-                                    : words::phrase("Without it, {1}.", other->reason);
+  const words::Phrase then = other ? other->reason : phrase("that does not exist");
+  const bool is_same = then == open_->shown()->reason;
+  if (change.option.empty()) {
+    open_->tried[change] =
+        is_same ? phrase("Even without it, {1}.", then) : phrase("Without it, {1}.", then);
+  } else {
+    open_->tried[change] = is_same ? phrase("Even with {1}, {2}.", change.option, then)
+                                   : phrase("With {1}, {2}.", change.option, then);
+  }
+}
+
+void Asking::point_at(const why::Question& question) {
+  pointed_ = question;
+  pointer_ = {ImGui::GetMousePos().x, ImGui::GetMousePos().y};
+}
+
+bool Asking::ask_or_walk_back() {
+  if (pointed_ && (!open_ || (*pointed_ != open_->question && pointer_ != pointer_at_question_))) {
+    show_error(state_, ask(*pointed_));
+    return true;
+  }
+  if (!open_ || open_->shown() == nullptr) return false;
+  std::optional<sim::Position> earlier;
+  for (const why::Link& link : open_->shown()->chain.links) {
+    if (session::is_before(link.at, playback_.run().view().position)) earlier = link.at;
+  }
+  if (earlier) visit(*earlier);
+  if (!earlier) state_.notice = tr("The chain has no earlier link");
+  return true;
+}
+
+void Asking::mark_tape(scene::TapeInput& tape) const {
+  if (!open_ || open_->shown() == nullptr) return;
+  tape.numbers = {};
+  for (const why::Link& link : open_->shown()->chain.links) {
+    tape.numbers.moments.push_back(link.at.at);
+    if (!session::is_before(position_, link.at)) ++tape.numbers.current;
+  }
 }
 
 session::Progress Asking::patience() const {
@@ -128,6 +167,7 @@ session::Progress Asking::patience() const {
 }
 
 void Asking::follow() {
+  pointed_.reset();
   if (open_ && (run_ != playback_.runs() || !why_not().empty())) close();
   if (!open_) return;
   const sim::Position now = playback_.run().view().position;
@@ -145,10 +185,12 @@ void Asking::follow() {
   const bool has_left = std::exchange(branch_, branch_name(session_)) != branch_name(session_);
   if (open_->visit && (has_left || (moved && now != open_->visit->to))) open_->visit.reset();
   position_ = now;
-  if (has_left || shown_moment() != subject) open_->without.clear();
+  if (has_left || shown_moment() != subject) open_->tried.clear();
   if (branch_name(session_) != way_branch_ || session::is_before(position_, open_->asked_at) ||
-      session::is_before(way_end_, position_))
+      session::is_before(way_end_, position_)) {
     open_->searched = {};
+    open_->shows_way = false;
+  }
   Result<why::Answer> answer = answer_in(playback_.run(), open_->question, open_->acting);
   open_->answer = answer ? std::optional(*std::move(answer)) : std::nullopt;
 }
@@ -180,6 +222,7 @@ void Asking::show_way_on() {
   if (way.can_happen == true) show_error(state_, why::play(session_, way));
   way_branch_ = branch_name(session_);
   way_end_ = session_.position();
+  open_->shows_way = way_end_ != from;
   if (way_end_ == from) return;
   explain::Pace pace(session_.facts(), from, session_.position());
   const bool replays =

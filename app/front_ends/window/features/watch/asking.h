@@ -5,11 +5,16 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "app/explaining/why/answer.h"
+#include "app/explaining/why/other_run.h"
 #include "app/front_ends/window/features/watch/experimenting.h"
 #include "app/front_ends/window/state/waiting.h"
+
+namespace scene {
+struct TapeInput;
+}
 
 namespace ui {
 
@@ -31,8 +36,16 @@ class Asking {
   // Goes to a moment that the answer names. The answer stays as it is until the run moves on.
   void visit(const sim::Position& at);
   bool can_try_without() const;
-  // Replays the run without the command of this event, and notes the answer in Open::without.
-  void try_without(std::uint64_t event);
+  // Asks again in the other run, and notes the answer in Open::tried.
+  void try_other_run(const why::OtherRun& change);
+  // A panel calls this in each frame in which the pointer is on a value.
+  void point_at(const why::Question& question);
+  // Asks about the value under the pointer. If the pointer has stayed since the last question, goes
+  // one link back in its chain instead. Returns false if there is neither a value nor a question.
+  bool ask_or_walk_back();
+  bool has_subject() const { return pointed_ || open_; }
+  // Numbers the links of the shown chain on the tape.
+  void mark_tape(scene::TapeInput& tape) const;
   void close() { open_.reset(); }
   // Call it each frame, before the panels are drawn.
   void follow();
@@ -61,7 +74,8 @@ class Asking {
     std::optional<raft::MistakeSet> acting{};  // as it was given to why::answer()
     std::optional<Visit> visit{};
     std::vector<Asked> earlier{};  // the questions that have led to this one, oldest first
-    std::map<std::uint64_t, words::Phrase> without{};  // by the event of the command
+    std::map<why::OtherRun, words::Phrase> tried{};
+    bool shows_way = false;  // the search has found a run, and `searched` is about that
 
     // Returns the answer that the pane shows, or null.
     const why::Answer* shown() const {
@@ -85,6 +99,8 @@ class Asking {
   Experimenting experiments_;
   bool mistakes_tested_ = false;  // at the moment that the answer is about
   std::optional<Open> open_;
+  std::optional<why::Question> pointed_;
+  std::pair<float, float> pointer_, pointer_at_question_;
   std::uint64_t run_ = 0;  // Playback::runs() when the question was asked
   // The moment that the answer is about. Time may pass without an event.
   sim::Cluster::Moment moment_;

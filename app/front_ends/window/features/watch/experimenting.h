@@ -8,7 +8,6 @@
 #include <optional>
 #include <string>
 
-#include "app/explaining/why/answer.h"
 #include "app/front_ends/window/state/waiting.h"
 #include "app/simulation/session/session.h"
 
@@ -20,13 +19,6 @@ struct Finding;
 namespace ui {
 
 class Playback;
-
-// Plays the run up to `end` again, without the command of this event and those that are impossible
-// then, and asks there. The answer has no chain. Errors: kNotFound if that run lacks what the
-// question names, kUnavailable if cancelled. REQUIRES: the run has the built-in core.
-Result<why::Answer> answer_without(const session::Session& session, const sim::Position& end,
-                                   std::uint64_t event, why::Question question,
-                                   const session::Progress& progress);
 
 class Experimenting {
  public:

@@ -107,6 +107,7 @@ class WatchFeature final : public Feature {
         checks, lesson != nullptr && !lesson->away && lesson->focused_page().has_value(), state_);
     const Run& run = playback.run();
     const Readings& readings = playback.readings();
+    asking_.mark_tape(playback.readings().tape.input);
     wishes.logs = state_.logs_open;
     wishes.faults = state_.faults_open;
     wishes.both = state_.stage_view == StageView::kBoth;

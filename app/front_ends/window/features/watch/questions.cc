@@ -73,10 +73,10 @@ Tip tip_of_question(const why::Question& question) {
 
 ValueQuestion question_of_entry(const sim::ClusterView& view, const sim::NodeView& node,
                                 std::uint64_t index) {
-  if (index == 0 || index > node.last.value) return std::nullopt;
+  if (index == 0) return std::nullopt;
   if (index < node.first.value) return why::Question{why::Asks::kFirst, node.id};
   const why::EntryId entry{{index}, analysis::term_in_log(node, {index})};
-  if (node.applied >= entry.index)
+  if (node.applied >= entry.index || node.last < entry.index)
     return why::Question{why::Asks::kCell, node.id, {entry.index, {}}};
   if (analysis::committed_term(view, entry.index) != entry.term)
     return why::Question{why::Asks::kNotCommitted, {}, entry};
@@ -113,6 +113,7 @@ bool offer_question(const PanelContext& c, const Touch& touch, const ValueQuesti
   } else {
     tip.question = why::title(*question).text();
   }
+  if (touch.hovered) c.part<Asking>().point_at(*question);
   if (touch.clicked) c.out.emplace_back(*question);
   return true;
 }
@@ -135,8 +136,15 @@ bool offer_marked_question(const PanelContext& c, Surface& s, const Touch& touch
 Piece askable(const PanelContext& c, const std::string& name, Piece value,
               const ValueQuestion& question) {
   if (!question || !can_ask(c)) return value;
-  return piece::touchable(name + why::print(*question), std::move(value),
-                          tip_of_question(*question), c.sends(*question));
+  const std::string widget = name + why::print(*question);
+  Piece out =
+      piece::touchable(widget, std::move(value), tip_of_question(*question), c.sends(*question));
+  out.paint = [&c, widget, question, paint = std::move(out.paint)](Surface& s,
+                                                                   const scene::Box& box) {
+    paint(s, box);
+    if (c.gui.tip && c.gui.tip_owner == widget) c.part<Asking>().point_at(*question);
+  };
+  return out;
 }
 
 }  // namespace ui

@@ -17,6 +17,7 @@ namespace ui {
 using ValueQuestion = std::optional<why::Question>;
 
 // Asks about the first thing that has not happened to the entry yet, or else where it comes from.
+// For an index after the log's end, such as a crossed-out cell, it asks how the log has lost it.
 ValueQuestion question_of_entry(const sim::ClusterView& view, const sim::NodeView& node,
                                 std::uint64_t index);
 ValueQuestion question_of_field(const sim::NodeView& node, explain::NodeField field);

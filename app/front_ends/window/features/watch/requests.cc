@@ -65,7 +65,7 @@ void carry_out(const GoBackToQuestion& /*ask*/, Common& app) {
 
 void carry_out(const VisitMoment& ask, Common& app) { app.part<Asking>().visit(ask.at); }
 
-void carry_out(const TryWithout& ask, Common& app) { app.part<Asking>().try_without(ask.event); }
+void carry_out(const why::OtherRun& ask, Common& app) { app.part<Asking>().try_other_run(ask); }
 
 void carry_out(const FindNeeds& ask, Common& app) {
   if (ask.cancel) return app.part<Asking>().experiments().cancel();

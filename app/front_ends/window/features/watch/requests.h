@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "app/explaining/why/chain.h"
+#include "app/explaining/why/other_run.h"
 #include "app/front_ends/window/common/requests.h"
 #include "app/simulation/decisions/follow.h"
 #include "app/simulation/session/recording.h"
@@ -44,16 +44,13 @@ struct Follow {
 struct CheckHistory {};
 struct CloseQuestion {};
 struct ShowWayOn {};
-// These four are about the chain of an answer. See Asking.
+// These three are about the chain of an answer. See Asking.
 struct AskInTurn {
   why::Link link;
 };
 struct GoBackToQuestion {};
 struct VisitMoment {
   sim::Position at;
-};
-struct TryWithout {
-  std::uint64_t event = 0;
 };
 // Starts or cancels the search for the commands that a violation needs.
 struct FindNeeds {
@@ -76,7 +73,7 @@ void carry_out(const ShowWayOn& ask, Common& app);
 void carry_out(const AskInTurn& ask, Common& app);
 void carry_out(const GoBackToQuestion& ask, Common& app);
 void carry_out(const VisitMoment& ask, Common& app);
-void carry_out(const TryWithout& ask, Common& app);
+void carry_out(const why::OtherRun& ask, Common& app);
 void carry_out(const FindNeeds& ask, Common& app);
 void carry_out(const StartSearch& ask, Common& app);
 void carry_out(const why::Question& ask, Common& app);

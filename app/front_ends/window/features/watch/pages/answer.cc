@@ -130,21 +130,33 @@ void draw_ways_on(PanelContext& c, Column& page, const Asking::Open& open) {
   if (!buttons.empty()) page.flow(buttons);
 }
 
-void draw_trial_without(const PanelContext& c, Column& page, const std::string& name,
-                        const why::Link& link) {
+void draw_other_runs(const PanelContext& c, Column& page, const std::string& name,
+                     const why::Link& link) {
   const Asking& asking = c.part<Asking>();
   // An option with which the run has begun is no command that a replay could leave out.
   if (!asking.can_try_without() || link.at.events == 0) return;
-  const auto tried = asking.open()->without.find(link.at.events);
-  if (tried != asking.open()->without.end()) {
+  Pieces buttons;
+  const auto offer = [&](const std::string& widget, const std::string& option,
+                         ButtonOptions button) {
+    const why::OtherRun change{link.at.events, option};
+    const auto tried = asking.open()->tried.find(change);
+    button.tip.more = tr("Your run stays as it is");
+    if (tried == asking.open()->tried.end())
+      return buttons.push_back(drawing::chip(widget, button, c.sends(change)));
     page.gap(Gap::kSmall);
-    return page.accented([&](Column& end) { end.text(tried->second.text(), page.type().body); });
+    page.accented([&](Column& end) { end.text(tried->second.text(), page.type().body); });
+  };
+  offer(name, "",
+        {.label = tr("Try without"),
+         .kind = link.is_root ? ButtonKind::kPrimary : ButtonKind::kPlain,
+         .tip = {tr("Play the run again without this command")}});
+  for (const std::string& option : asking.open()->shown()->chain.remedies) {
+    if (!link.is_root) break;
+    offer(name + ":" + option, option,
+          {.label = tr("Try with {1}", option),
+           .tip = {tr("Play the run again, with this option on from here")}});
   }
-  const ButtonOptions options{
-      .label = tr("Try without"),
-      .kind = link.is_root ? ButtonKind::kPrimary : ButtonKind::kPlain,
-      .tip = {tr("Play the run again without this command"), tr("Your run stays as it is")}};
-  page.flow({drawing::chip(name, options, c.sends(TryWithout{link.at.events}))}, Gap::kSmall);
+  if (!buttons.empty()) page.flow(buttons, Gap::kSmall);
 }
 
 // Returns the answer's events to which no other button leads.
@@ -203,7 +215,8 @@ void draw_open_question(PanelContext& c, Column& page) {
   const Piece close = close_button(page.theme(), "answer.close", c.sends(CloseQuestion{}));
   if (std::exchange(c.state.own<DrawnQuestion>().question, open.question) != open.question)
     drawing::scroll_here(page);
-  const std::string title = why::title(open.question).text();
+  const std::string title =
+      open.shows_way ? tr("A run in which it happens") : why::title(open.question).text();
   page.between({},
                [&](Column& middle) {
                  const bool fits =
@@ -225,10 +238,12 @@ void draw_open_question(PanelContext& c, Column& page) {
   page.text(why::sentences({answer.chain.because}).text(), type.body);
   page.text(why::sentences(answer.chain.lacks).text(), type.soft);
   draw_ways_on(c, page, open);
-  draw_chain(c, page, "answer.link:", answer.chain,
-             [&c](Column& below, const std::string& name, const why::Link& link) {
-               draw_trial_without(c, below, name, link);
-             });
+  draw_chain(
+      c, page, "answer.link:", answer.chain,
+      [&c](Column& below, const std::string& name, const why::Link& link) {
+        draw_other_runs(c, below, name, link);
+      },
+      c.layout.pane.h - page.used().bottom());
   draw_principles(page, answer.chain);
   if (open.question.asks == why::Asks::kViolated && can_find_needs(c)) {
     // The list stays while the user visits its commands.

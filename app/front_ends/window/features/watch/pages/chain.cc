@@ -1,7 +1,9 @@
 #include "app/front_ends/window/features/watch/pages/chain.h"
 
 #include <algorithm>
+#include <cmath>
 #include <cstddef>
+#include <cstdint>
 #include <utility>
 
 #include "app/front_ends/window/common/signs.h"
@@ -12,10 +14,11 @@
 namespace ui {
 namespace {
 
-void draw_link_details(Column& words, const why::Link& link) {
+// How much the links show. The deciding one and the root always show all.
+enum class LinkForm : std::uint8_t { kWhole, kNoValues, kSentence, kOneLine };
+
+void draw_link_command(Column& words, const why::Link& link) {
   const Type& type = words.type();
-  words.text(link.values.text(), type.small);
-  if (link.command.empty()) return;
   const std::string command = short_value(link.command);
   const std::string shown = link.line == 0 ? command : tr("line {1}: {2}", link.line, command);
   words.gap(Gap::kTight);
@@ -31,7 +34,9 @@ bool can_ask_in_turn(const PanelContext& c, const why::Link& link) {
 
 // Returns the box of the link's number.
 scene::Box draw_chain_link(const PanelContext& c, Column& page, const std::string& name,
-                           const why::Link& link, std::size_t number, const DrawTrial& draw_trial) {
+                           const why::Link& link, std::size_t number, LinkForm form,
+                           const DrawTrial& draw_trial) {
+  if (link.is_root || link.decides) form = LinkForm::kWhole;
   const std::string tick = sim::screen_text(link.at.at);
   const Piece time = piece::touchable(
       name + ".tick",
@@ -39,24 +44,32 @@ scene::Box draw_chain_link(const PanelContext& c, Column& page, const std::strin
       {tr("Go there"), tr("tick {1}", tick)}, c.sends(VisitMoment{link.at}));
   const ItemOptions look{.chosen = link.at == c.view.position,
                          .paint = {.fill = link.is_root ? page.theme().raised : scene::Color{}}};
-  const auto draw_sentence = [&link](Column& words) {
-    words.text(why::sentence(link.text).text(), bold(words.type().body));
+  const std::string sentence = why::sentence(link.text).text();
+  const auto draw_sentence = [&](Column& words) {
+    if (form != LinkForm::kOneLine) return words.text(sentence, bold(words.type().body));
+    words.line({piece::text(sentence, bold(words.type().body))});
   };
   const auto draw_details = [&](Column& words) {
-    draw_link_details(words, link);
-    if (!link.command.empty()) draw_trial(words, name + ".without", link);
+    if (form == LinkForm::kWhole) words.text(link.values.text(), words.type().small);
+    if (link.command.empty() || form >= LinkForm::kSentence) return;
+    draw_link_command(words, link);
+    draw_trial(words, name + ".without", link);
   };
   scene::Box circle;
   const bool asks = can_ask_in_turn(c, link);
-  const Touch touch = page.item(asks ? name : "", look, [&](Column& item) {
-    item.between({piece::located(circle, drawing::step_number(number))}, [&](Column& beside) {
-      beside.between({}, draw_sentence, {time});
-      draw_details(beside);
-    });
-  });
-  if (touch.hovered || touch.focused)
-    page.surface().tip(name, touch, {why::title(link.question).text(), tr("Click to ask")});
-  if (touch.clicked) c.out.emplace_back(AskInTurn{link});
+  const Touch touch =
+      page.item(asks || form != LinkForm::kWhole ? name : "", look, [&](Column& item) {
+        item.between({piece::located(circle, drawing::step_number(number))}, [&](Column& beside) {
+          beside.between({}, draw_sentence, {time});
+          draw_details(beside);
+        });
+      });
+  const std::string question = asks ? why::title(link.question).text() : "";
+  const std::string details = link.command.empty() ? link.values.text() : link.command;
+  page.surface().tip(name, touch,
+                     form == LinkForm::kWhole ? Tip{question, tr("Click to ask")}
+                                              : Tip{sentence, details, "", question});
+  if (touch.clicked && asks) c.out.emplace_back(AskInTurn{link});
   return circle;
 }
 
@@ -70,20 +83,29 @@ void draw_principles(Column& page, const why::Chain& chain) {
 }
 
 void draw_chain(const PanelContext& c, Column& page, const std::string& name,
-                const why::Chain& chain, const DrawTrial& draw_trial) {
+                const why::Chain& chain, const DrawTrial& draw_trial, float room) {
   if (chain.links.empty()) return;
-  page.rule();
-  page.caption(
-      tr(chain.links.front().command.empty() ? "How it came to this" : "Back to your command"),
-      page.type().faint, tr("go to tick"), page.type().faint);
-  std::optional<scene::Box> above;
-  for (std::size_t number = chain.links.size(); number > 0; --number) {
-    page.gap(Gap::kTight);
-    const scene::Box circle = draw_chain_link(c, page, name + std::to_string(number),
-                                              chain.links[number - 1], number, draw_trial);
-    if (above) drawing::join_step_numbers(page.surface().pen(), *above, circle);
-    above = circle;
+  LinkForm form = LinkForm::kWhole;
+  const Column::Content draw = [&](Column& column) {
+    column.rule();
+    column.caption(
+        tr(chain.links.front().command.empty() ? "How it came to this" : "Back to your command"),
+        column.type().faint, tr("go to tick"), column.type().faint);
+    std::optional<scene::Box> above;
+    for (std::size_t number = chain.links.size(); number > 0; --number) {
+      column.gap(Gap::kTight);
+      const scene::Box circle = draw_chain_link(c, column, name + std::to_string(number),
+                                                chain.links[number - 1], number, form, draw_trial);
+      if (above) drawing::join_step_numbers(column.surface().pen(), *above, circle);
+      above = circle;
+    }
+  };
+  for (const LinkForm shorter : {LinkForm::kNoValues, LinkForm::kSentence, LinkForm::kOneLine}) {
+    if (std::isinf(room) || height_of(c.gui, page.width(), draw) + length(Gap::kMedium) <= room)
+      break;
+    form = shorter;
   }
+  draw(page);
 }
 
 void draw_timed_events(const PanelContext& c, Column& page, const std::string& name,

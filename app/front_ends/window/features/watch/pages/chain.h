@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <limits>
 #include <string>
 #include <vector>
 
@@ -15,9 +16,11 @@ using DrawTrial = std::function<void(Column&, const std::string&, const why::Lin
 
 // Each of these draws nothing if it has nothing to show. `name` begins the names of the widgets.
 void draw_principles(Column& page, const why::Chain& chain);
-// The newest link comes first. A click on a link asks it, and one on its tick goes there.
+// The newest link comes first. A click on a link asks it, and one on its tick goes there. If the
+// chain is higher than `room`, its lesser links leave their details to their tooltips.
 void draw_chain(const PanelContext& c, Column& page, const std::string& name,
-                const why::Chain& chain, const DrawTrial& draw_trial);
+                const why::Chain& chain, const DrawTrial& draw_trial,
+                float room = std::numeric_limits<float>::infinity());
 // Lists the latest of these events, oldest first. A click on one goes there.
 void draw_timed_events(const PanelContext& c, Column& page, const std::string& name,
                        const words::Phrase& title, const std::vector<why::Cause>& events,

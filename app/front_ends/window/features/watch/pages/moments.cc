@@ -187,13 +187,22 @@ void draw_turning_points(PanelContext& c, Column& page) {
     const scene::Style when =
         colored(type.small_code, chosen ? type.small.color : type.faint.color);
     const auto texts = [&](Column& beside) {
-      beside.caption(words.what, bold(ahead ? type.soft : type.body),
-                     sim::screen_text(moment.at.at), when);
+      // All rows are equally high, so a long sentence takes the line of its details.
+      const scene::Style style = bold(ahead ? type.soft : type.body);
+      const std::string tick = sim::screen_text(moment.at.at);
+      const scene::DisplayList& list = beside.surface().list();
+      const float room = beside.width() - list.width(tick, when) - length(Gap::kLarge);
+      const std::vector<std::string> lines = wrapped(list.measure(), words.what, room, style);
+      const std::size_t rest = lines.size() > 1 ? words.what.find(lines[1], lines[0].size()) : 0;
+      const bool wraps = lines.size() > 1 && rest != std::string::npos;
+      beside.caption(wraps ? lines[0] : words.what, style, tick, when);
       // The last argument is a sample text for sizing. Even "" keeps an empty label one line tall.
-      beside.line({piece::label(words.more, type.small, "")});
+      beside.line({piece::text(wraps ? words.what.substr(rest) : words.more,
+                               wraps ? colored(bold(type.small), style.color) : type.small),
+                   piece::label("", type.small, "")});
     };
     const Touch touch =
-        row.item("moment." + std::to_string(i), {.chosen = chosen},
+        row.item("moment." + std::to_string(i), {.chosen = chosen, .tip = {words.what, words.more}},
                  [&](Column& item) { item.between({drawing::moment_sign(moment)}, texts); });
     if (touch.clicked) c.out.emplace_back(GoToPosition{moment.at});
   });

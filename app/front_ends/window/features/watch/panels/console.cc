@@ -3,6 +3,7 @@
 
 #include "app/explaining/script/completion.h"
 #include "app/front_ends/window/common/panels.h"
+#include "app/front_ends/window/features/watch/asking.h"
 #include "app/front_ends/window/features/watch/panels/watch_panels.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
@@ -208,8 +209,11 @@ void draw_last_command(PanelContext& c, Surface& s, const scene::Box& box) {
   LastCommand& last = c.state.own<LastCommand>();
   const std::uint64_t work = c.run.session() == nullptr ? 0 : c.run.session()->work();
   if (last.line != line || last.work != work) last = {line, work, ImGui::GetTime()};
+  // The label lies over the foot of the right pane, where a notice or an answer matters more.
+  const bool has_room = c.state.notice.empty() && c.part<Asking>().open() == nullptr;
   const bool wanted =
-      c.state.console.active || box.contains(s.mouse()) || ImGui::GetTime() < last.since + kSeconds;
+      box.contains(s.mouse()) ||
+      (has_room && (c.state.console.active || ImGui::GetTime() < last.since + kSeconds));
   if (line.empty() || !wanted || c.gui.menu_open || c.state.dialog.open != Dialog::kNone) return;
   scene::DisplayList list(*c.gui.fonts);
   const float room = std::min(list.width(line, style) + 1, box_above(box, 0).w - 2 * kPadding);
