@@ -127,6 +127,7 @@ TEST(WhyValues, TheSentenceDoesNotRepeatTheValue) {
   EXPECT_TRUE(has(because(role), "vote") && !has(because(role), "leads")) << because(role);
   const Asked link(kThreeNodes, print(role.found.chain.links.back().question));
   EXPECT_EQ(because(link), because(role));
+  EXPECT_EQ(because({kThreeNodes + "pause n3\n", "role n3"}), "");
 }
 
 TEST(WhyValues, AnIndexThatALogHasLostLeadsToThatLoss) {

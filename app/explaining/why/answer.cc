@@ -67,15 +67,30 @@ Answer answer_to(const Moment& moment, const Question& question) {
   }
 }
 
-// The reason states the value. If its write adds little to that, the sentence begins a link
-// earlier.
-void begin_before_write(Answer& answer) {
+// True if the decision's sentence is that of the answer's reason, such as "n1 leads term 1".
+bool restates(const decisions::Decision& decision, const Question& question) {
+  const auto sets = [&decision](ValueKind kind, auto now) {
+    return Written{&decision, decision.write_of(kind)}.now() == static_cast<std::uint64_t>(now);
+  };
+  if (question.asks == Asks::kDecision)
+    return decision.id == decisions::Id{question.event, question.number};
+  if (question.asks == Asks::kMembers)
+    return decision.write_of(ValueKind::kMembers) && !decision.write_of(ValueKind::kLog);
+  const bool asks_role = question.asks == Asks::kRole || question.asks == Asks::kNoLeader ||
+                         question.asks == Asks::kNotLeader;
+  return asks_role && (sets(ValueKind::kRole, raft::Role::kLeader) ||
+                       sets(ValueKind::kRunning, sim::NodeState::kPaused));
+}
+
+// The reason states the value. If its write adds little, the sentence begins at an earlier link.
+void begin_before_write(decisions::Reader& reader, Answer& answer) {
   std::vector<Link>& links = answer.chain.links;
   if (answer.chain.because.empty()) return;
   Link& write = links.back();
-  const bool repeats = answer.reason.english().find(write.text.english()) != std::string::npos;
+  const bool repeats =
+      restates(*reader.at({write.question.event, write.question.number}), answer.question);
   const auto is_root = [](const Link& link) { return link.is_root; };
-  if (write.decides && std::any_of(links.begin(), links.end(), is_root)) return;
+  if (write.decides && std::any_of(links.begin(), links.end() - 1, is_root)) return;
   Link* before = nullptr;
   for (Link& link : links) {
     // A turning point can replace the write, but a usual step only leads up to it.
@@ -114,7 +129,7 @@ Status add_chain(decisions::Reader reader, std::uint64_t event, const sim::Clust
   if (asks_for_missing_thing(question) && answer.holds) {
     leave_out_repeats(answer);
   } else {
-    begin_before_write(answer);
+    begin_before_write(reader, answer);
   }
   if (reader.has_skipped())
     answer.more.push_back(phrase("older causes lie far back; go to the oldest link and ask again"));

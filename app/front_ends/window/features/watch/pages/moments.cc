@@ -193,12 +193,13 @@ void draw_turning_points(PanelContext& c, Column& page) {
       const scene::DisplayList& list = beside.surface().list();
       const float room = beside.width() - list.width(tick, when) - length(Gap::kLarge);
       const std::vector<std::string> lines = wrapped(list.measure(), words.what, room, style);
-      const std::size_t rest = lines.size() > 1 ? words.what.find(lines[1], lines[0].size()) : 0;
-      const bool wraps = lines.size() > 1 && rest != std::string::npos;
-      beside.caption(wraps ? lines[0] : words.what, style, tick, when);
+      const bool wraps =
+          !lines.empty() && lines.front() != words.what && words.what.starts_with(lines.front());
+      std::string below = wraps ? words.what.substr(lines.front().size()) : words.more;
+      if (below.starts_with(' ')) below.erase(below.begin());
+      beside.caption(wraps ? lines.front() : words.what, style, tick, when);
       // The last argument is a sample text for sizing. Even "" keeps an empty label one line tall.
-      beside.line({piece::text(wraps ? words.what.substr(rest) : words.more,
-                               wraps ? colored(bold(type.small), style.color) : type.small),
+      beside.line({piece::text(below, wraps ? colored(bold(type.small), style.color) : type.small),
                    piece::label("", type.small, "")});
     };
     const Touch touch =
