@@ -168,7 +168,7 @@ TEST(Article, LookInsideHoldsTheTaskAndTheRuleThatDecides) {
       stretch_of(must(page_named("lessons/10", measure)).body, "id=\"inside\"", "</details>");
   EXPECT_NE(stretch_of(inside, "<summary>", "</summary>").find("rule"), std::string::npos);
   const std::string rule = stretch_of(inside, "class=\"decides\"", "</li>");
-  EXPECT_NE(rule.find("Is it of the current term?"), std::string::npos) << rule;
+  EXPECT_NE(rule.find("last entry of this term?"), std::string::npos) << rule;
   EXPECT_NE(rule.find("Entry 2 has term 1. The current term is 3."), std::string::npos) << rule;
 }
 

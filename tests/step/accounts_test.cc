@@ -113,6 +113,16 @@ TEST(Rules, TheirCodeShowsTheMistakesThatAreOnAndTheBugsOfAnOldModel) {
   EXPECT_FALSE(shows(sim::with_bugs_of(8), "kLoneLeaderReadsEarly"));
 }
 
+// Step shows these questions with both answers, and "Is it no voter? no" is a riddle.
+TEST(Rules, NoQuestionThatMayBeDeniedIsNegative) {
+  for (const RuleInfo& info : decisions::rule_table()) {
+    if (info.listing != RuleListing::kAlways) continue;
+    const std::string text = info.text, question = " " + text.substr(0, text.find('?')) + " ";
+    for (const char* word : {" no ", " No ", " not ", " Not ", " Nothing "})
+      EXPECT_EQ(question.find(word), std::string::npos) << text;
+  }
+}
+
 TEST(Rules, EachMistakeWithANameBreaksOne) {
   for (std::uint64_t i = 0; i < raft::kMistakesAndBugs; ++i)
     EXPECT_EQ(rule_broken_by(static_cast<raft::Mistake>(i)).has_value(), i < raft::kMistakes) << i;
@@ -159,9 +169,9 @@ TEST(Accounts, TheTopicsBeyondFigure2HaveTheirRules) {
   EXPECT_EQ(deciding_words(first_with(std::move(installed), Rule::kInstallsSnapshot, true)),
             "Replace log and state with the snapshot. The snapshot ends with index 7, term 2. n4's "
             "log ends at 2.");
-  EXPECT_EQ(
-      deciding_words(first_with(example("old-term"), Rule::kOwnTerm, false)),
-      "Is it of the current term? Then commit it. Entry 2 has term 1. The current term is 2.");
+  EXPECT_EQ(deciding_words(first_with(example("old-term"), Rule::kOwnTerm, false)),
+            "Is the majority's last entry of this term? Then commit it. Entry 2 has term 1. The "
+            "current term is 2.");
   EXPECT_TRUE(first_with(example("pre-vote"), Rule::kTermNotStarted, true));
   EXPECT_TRUE(first_with(example("transfer"), Rule::kTimeoutNow, true));
   EXPECT_TRUE(first_with(example("new-member"), Rule::kSwitchesMembers, true));

@@ -563,7 +563,7 @@ class WithoutSight(Visit):
         student, pictures = self.do_lesson("10-figure-8")
         self.assertIn("n5 is down. Entry 1 of term 1: committed. Entry 2 of term 2: stored.", pictures[0])
         self.assertEqual(pictures[0].count("Entry 2 of term 1, x=1: stored."), 4)
-        self.assertIn("Is it of the current term? Then commit it.", student.text())
+        self.assertIn("Is the majority's last entry of this term? Then commit it.", student.text())
 
     def test_arrows_only_move_and_space_answers(self) -> None:
         student = self.listen("lessons/01-first-election")

@@ -100,11 +100,11 @@ constexpr auto kCoreRules = [] {
   using enum Subject;
   using enum ValueKind;
   return std::to_array<RuleInfo>({
-    {OF_CORE(kImpossibleMessage), kIfYes, tr_later("From a stranger, or contradictory? Then drop it."),
+    {OF_CORE(kImpossibleMessage), kIfYes, tr_later("Is the message from a stranger, or contradictory? Then drop it."),
      ignores(7).deciding(kSetback, DOES(phrase("drops {1} of {2}, which is no member or contradicts itself", letter_words(d), d.peer)))
        .reading(kMembers).blocking(kMatch, kLog)},
     {OF_CORE(kAnyMessageResetsTimer), kDeed, tr_later("Reset the election timer on any message."), kGoesOn},
-    {OF_CORE(kLeaderRecentlyHeard), kAlways, tr_later("Heard from a leader lately? Then ignore it."),
+    {OF_CORE(kLeaderRecentlyHeard), kAlways, tr_later("Heard from a leader lately? Then ignore the request."),
      ignores(7).deciding(kRefusal, DOES(phrase("ignores {1}'s request for a vote", d.peer)))
        .reading(kLeader).blocking(kTerm, kVote).blocking_at_peer(kRole, kTerm).set_by("check-quorum")
        .because(tr_later("with check-quorum, a node ignores requests for its vote while it believes that a leader is alive (thesis §4.2.3)")),
@@ -131,7 +131,7 @@ constexpr auto kCoreRules = [] {
        .reading(kSilence, kTimer, kClock).set_by("election-tick").source_of(kTimer).usual()
        .because(tr_later("a follower starts an election only when its election timer fires, and each message from its leader resets that timer (§5.2)")),
      waits(1), kFigure2},
-    {OF_CORE(kTimeoutWithoutRight), kIfYes, tr_later("May this node not lead? Then keep waiting."),
+    {OF_CORE(kTimeoutWithoutRight), kIfYes, tr_later("Is this node unfit to lead? Then keep waiting."),
      waits(7).deciding(kSetback, may_not_lead)
        .reading(kMembers, kDamage, kDisk).blocking(kRole, kTerm).because(kWhoMayLead).notably(if_learner)},
     {OF_CORE(kTermNotStored), kIfYes, tr_later("Is its term not on the disk yet? Then keep waiting."),
@@ -141,11 +141,12 @@ constexpr auto kCoreRules = [] {
      waits(7).deciding(kSetback, DOES(phrase("starts no election, because its log lacks a committed entry")))
        .reading(kLog).blocking(kRole, kTerm).because(kVoteNeedsLog),
      kGoesOn, "§5.4.1"},
-    {OF_CORE(kQuorumLost), kAlways, tr_later("No word from a majority? Then step down."),
+    {OF_CORE(kQuorumLost), kAlways, tr_later("Has it lost touch with the majority? Then step down."),
      acts(7).deciding(kTurn, DOES(phrase("hears from no majority and steps down")))
        .reading(kSilence, kMembers).writing(kOffice).set_by("check-quorum").source_of(kRole)
        .because(tr_later("with check-quorum, a leader steps down if no majority answers it for an election timeout (thesis §6.2)")),
-     kGoesOn, "thesis 6.2"},
+     kGoesOn, "thesis 6.2", "", nullptr,
+     tr_later("TinyKV has no check-quorum. Its leader stays until it sees a higher term.")},
     {OF_CORE(kTransferTimeout), kIfYes, tr_later("Has a transfer taken too long? Then abort it."),
      acts(5).deciding(kTurn, DOES(phrase("gives up the transfer, because {1} did not take over in time", d.seen.transferee)))
        .reading(kTransfer, kSilence).writing(kTransfer).blocking(kRole)
@@ -157,7 +158,7 @@ constexpr auto kCoreRules = [] {
     {OF_CORE(kLeadsAlready), kIfYes, tr_later("The leader already? Then start no election."),
      ignores(7).deciding(kSetback, DOES(phrase("leads already, and starts no election")))
        .reading(kRole).blocking(kTerm)},
-    {OF_CORE(kMayNotLead), kIfYes, tr_later("May this node not lead? Then start no election."),
+    {OF_CORE(kMayNotLead), kIfYes, tr_later("Is this node unfit to lead? Then start no election."),
      refuses(may_not_lead)
        .reading(kMembers, kDamage, kDisk).blocking(kRole, kTerm).because(kWhoMayLead).notably(if_learner)},
     {OF_CORE(kChangeUnapplied), kIfYes, tr_later("A membership change to apply? Then start no election."),
@@ -167,7 +168,8 @@ constexpr auto kCoreRules = [] {
      acts(5).deciding(kTurn, DOES(deed::asks_for_votes(true, d.seen.term).one))
        .writing(kOffice).blocking(kTerm).set_by("pre-vote").unless("check-quorum")
        .because(tr_later("with pre-vote, a node starts an election only after a majority has agreed (thesis §9.6)")),
-     kGoesOn, "thesis 9.6"},
+     kGoesOn, "thesis 9.6", "", nullptr,
+     tr_later("TinyKV has no pre-vote. Its node raises the term at once.")},
     {OF_CORE(kStartsElection), kDeed, tr_later("Raise the term, vote for itself, and ask for votes."),
      acts(5).deciding(kTurn, starts_election)
        .reading(kTerm).writing(kTerm, kVote, kOffice).unless("pre-vote").notably(if_candidate_again)
@@ -188,7 +190,7 @@ constexpr auto kCoreRules = [] {
        .writing(kVote, kPreVote)
        .because(tr_later("a majority of the votes is enough, and a node votes for any log that is at least as up to date as its own: the last term decides, and then the length (§5.4.1)")),
      kGoesOn, kFigure2},
-    {OF_CORE(kNoLongerCandidate), kIfYes, tr_later("No longer asking for votes? Then ignore it."), ignores(1)},
+    {OF_CORE(kNoLongerCandidate), kIfYes, tr_later("Is its election over? Then ignore the answer."), ignores(1)},
     {OF_CORE(kOtherElection), kIfYes, tr_later("An answer from an earlier election? Then ignore it."), ignores(7)},
     {OF_CORE(kMajorityGranted), kAlways, tr_later("Has a majority granted its vote?"),
      acts(7).deciding(kTurn, DOES(is_pre_vote(d) ? phrase("has a majority of the pre-votes") : deed::leads(d.seen.term).one))
@@ -223,7 +225,7 @@ constexpr auto kCoreRules = [] {
     {OF_CORE(kNotesLeader), kIfMistaken, tr_later("Note who leads."),
      kGoesOn.deciding(kRoutine, DOES(deed::follows(d.peer).one))
        .writing(kOffice)},
-    {OF_CORE(kBelowCommit), kIfYes, tr_later("Starts below the commit index? Then reply with that index."), accepts(7), kGoesOn, "", "",
+    {OF_CORE(kBelowCommit), kIfYes, tr_later("Does the append start below the commit index? Then reply with that index."), accepts(7), kGoesOn, "", "",
      tr_later("Figure 2 compares the entries. Committed ones always match, and may be compacted.")},
     {OF_CORE(kPreviousDiffers), kAlways, tr_later("Previous entry missing or different? Then refuse."),
      refuses(DOES(phrase("refuses {1}'s append, because their logs do not match before it", d.peer)))
@@ -240,7 +242,7 @@ constexpr auto kCoreRules = [] {
        .writing(kLog)
        .because(tr_later("a node appends an entry at once, before it is committed (§5.3)")),
      kGoesOn, kFigure2, "4"},
-    {OF_CORE(kLeaderCommit), kAlways, tr_later("Is more committed? Then commit it."),
+    {OF_CORE(kLeaderCommit), kAlways, tr_later("Does the message allow a higher commit index? Then raise it."),
      accepts(3).deciding(kStep, DOES(deed::learns_commit(entries_of(d)).one))
        .writing(kCommit).source_of(kCommit)
        .because(tr_later("a leader commits and answers once a majority has the entry; a follower applies it only after a later message reports the commit (§5.3)")),
@@ -276,22 +278,22 @@ constexpr auto kCoreRules = [] {
        .reading(kTransfer).blocking(kLog)
        .because(tr_later("a leader takes no new entries while it hands over (thesis §3.10)")),
      kGoesOn, "thesis 3.10"},
-    {OF_CORE(kTooMuchUncommitted), kAlways, tr_later("Too much not yet applied? Then drop the proposal."),
+    {OF_CORE(kTooMuchUncommitted), kAlways, tr_later("Do too many bytes wait to be applied? Then drop the proposal."),
      refuses(DOES(phrase("drops the proposal, because too much is not applied yet")))
        .reading(kLog).blocking(kLog).set_by("max-uncommitted-size")},
     {OF_CORE(kAppendsOwn), kDeed, tr_later("Append the entry, and send it to the followers."),
      accepts(4).deciding(kStep, DOES(deed::appends(entries_of(d)).one))
        .reading(kRole).writing(kLog).about(kEntry),
      kGoesOn, kFigure2},
-    {OF_CORE(kNoLeaderToForwardTo), kAlways, tr_later("No leader known? Then drop the proposal."),
+    {OF_CORE(kNoLeaderToForwardTo), kAlways, tr_later("Is the leader unknown? Then drop the proposal."),
      refuses(DOES(phrase("drops the proposal, because it knows no leader")))
        .reading(kLeader).blocking(kLog)},
-    {OF_CORE(kForwardingOff), kIfYes, tr_later("May it not be passed on? Then drop the proposal."),
+    {OF_CORE(kForwardingOff), kIfYes, tr_later("Is forwarding off, or is the leader the sender? Then drop the proposal."),
      refuses(DOES(phrase("drops the proposal, because it does not lead")))
        .reading(kRole).blocking(kLog)},
     {OF_CORE(kForwardsProposal), kDeed, tr_later("Pass the proposal on to the leader."), acts(4)},
     {OF_CORE(kNoLongerLeader), kIfYes, tr_later("Not the leader? Then ignore the reply."), ignores(1)},
-    {OF_CORE(kMatchRises), kAlways, tr_later("More acknowledged? Then raise matchIndex."),
+    {OF_CORE(kMatchRises), kAlways, tr_later("Does the reply confirm more entries? Then raise matchIndex."),
      acts(2).deciding(kRoutine, DOES(phrase("knows that {1} holds {2}", d.peer, d.seen.message.index)))
        .writing(kMatch)
        .because(tr_later("a match index records what the follower has confirmed to this leader, and not what it has now (figure 2)")),
@@ -306,7 +308,8 @@ constexpr auto kCoreRules = [] {
      acts(5).deciding(kStep, DOES(phrase("goes back with {1}: next is {2}", d.peer, d.seen.next)))
        .writing(kNext)
        .because(tr_later("after a refusal, a leader goes back in its log until it finds the last entry that the follower shares (§5.3)")),
-     kGoesOn, kFigure2},
+     kGoesOn, kFigure2, "", nullptr,
+     tr_later("TinyKV's Progress has only Match and Next, and its Message has no field for a hint.")},
     {OF_CORE(kFollowerLags), kAlways, tr_later("May the follower lack entries? Then send an append."), acts(2), waits(1), kFigure2},
     {OF_CORE(kOnMajority), kAlways, tr_later("Does a majority hold an uncommitted entry?"), kGoesOn, waits(3), kFigure2},
     {OF_CORE(kFormerLease), kIfYes, tr_later("May the old leader's lease still run? Then wait."),
@@ -315,7 +318,7 @@ constexpr auto kCoreRules = [] {
        .because(tr_later("a new leader waits until the old leader's lease has expired before it commits (thesis §6.4.1)")),
      kGoesOn, "thesis 6.4.1", "",
      tr_later("Figure 2 would commit now. It has no lease reads.")},
-    {OF_CORE(kOwnTerm), kAlways, tr_later("Is it of the current term? Then commit it."),
+    {OF_CORE(kOwnTerm), kAlways, tr_later("Is the majority's last entry of this term? Then commit it."),
      acts(5).deciding(kTurn, commits)
        .reading(kLog, kMembers).writing(kCommit).about(kEntry).usual().notably(if_older_entries)
        .because(tr_later("a leader needs only a majority, and does not wait for the rest (§5.3)")),
@@ -328,7 +331,7 @@ constexpr auto kCoreRules = [] {
        .because(tr_later("a leader sends a snapshot only to a node that needs entries which it has compacted")),
      kGoesOn, "§7"},
 
-    {OF_CORE(kChangePending), kAlways, tr_later("Is a change not applied yet? Then refuse this one."),
+    {OF_CORE(kChangePending), kAlways, tr_later("May another change still be under way? Then refuse this one."),
      refuses(DOES(phrase("refuses the change of members, because it has not applied entry {1} yet", d.seen.number)))
        .reading(kLog).blocking(kMembers).about(kEntry).because(kOneChangeAtATime),
      kGoesOn, "thesis 4.1"},
@@ -345,7 +348,7 @@ constexpr auto kCoreRules = [] {
        .writing(kMembers, kOffice).because(kMajorityOfAll).notably(if_not_only_voters),
      kGoesOn, "§6", "",
      tr_later("In the paper a change counts once it is in the log. Here it counts once it is applied.")},
-    {OF_CORE(kLeaderRemoved), kIfYes, tr_later("No voter any more? Then stop counting itself."),
+    {OF_CORE(kLeaderRemoved), kIfYes, tr_later("Was the leader removed as a voter? Then stop counting its copy."),
      acts(6).deciding(kTurn, DOES(d.writes.empty() ? phrase("is no longer a voter, but goes on leading") : phrase("steps down, because it is no longer a voter")))
        .writing(kOffice).blocking(kRole).set_by("step-down-on-removal")
        .because(tr_later("a leader that removes itself steps down once it has applied that change, unless step-down-on-removal is off (thesis §4.2.2)")),
@@ -364,8 +367,8 @@ constexpr auto kCoreRules = [] {
        .writing(kCommit, kOffice)},
 
     {OF_CORE(kForwardsTransfer), kIfYes, tr_later("A follower? Then pass the transfer on to the leader."), acts(5), kGoesOn, "thesis 3.10"},
-    {OF_CORE(kTransferWithoutLeader), kIfYes, tr_later("No leader known? Then ignore the transfer."), ignores(7)},
-    {OF_CORE(kTargetNoVoter), kAlways, tr_later("Is the target no voter? Then refuse the transfer."),
+    {OF_CORE(kTransferWithoutLeader), kIfYes, tr_later("Is the leader unknown? Then ignore the transfer."), ignores(7)},
+    {OF_CORE(kTargetNoVoter), kAlways, tr_later("Is the target a learner or a stranger? Then refuse the transfer."),
      refuses(DOES(phrase("refuses to hand over to {1}, which is no voter", d.peer)))
        .reading(kMembers).blocking(kRole).blocking_at_peer(kRole).about(kPeer).because(kLearnerHasNoSay)},
     {OF_CORE(kTransferDuringLease), kIfYes, tr_later("May the old leader's lease still run? Then refuse."),
@@ -373,19 +376,19 @@ constexpr auto kCoreRules = [] {
        .reading(kRole).blocking(kRole),
      kGoesOn, "thesis 6.4.1"},
     {OF_CORE(kTargetUnchanged), kIfYes, tr_later("Is this transfer under way? Then let it go on."), ignores(7)},
-    {OF_CORE(kTargetIsLeader), kIfYes, tr_later("Is the target the leader itself? Then stay."),
+    {OF_CORE(kTargetIsLeader), kIfYes, tr_later("Is the target the leader itself? Then keep leading."),
      ignores(7).deciding(kTurn, DOES(phrase("gives up the transfer, because it is now the target itself")))
        .writing(kTransfer)},
     {OF_CORE(kStartsTransfer), kDeed, tr_later("Take no more proposals, and hand over."),
      acts(4).deciding(kTurn, DOES(deed::hands_over(d.peer).one))
        .writing(kTransfer).about(kPeer).because(kTransferIsElection),
      kGoesOn, "thesis 3.10"},
-    {OF_CORE(kTargetCaughtUp), kAlways, tr_later("Has the target all entries? Then send TimeoutNow."),
+    {OF_CORE(kTargetCaughtUp), kAlways, tr_later("Does the target have all entries? Then send TimeoutNow."),
      acts(6).deciding(kStep, DOES(phrase("tells {1} to start an election", d.peer)))
        .about(kPeer),
      waits(5).deciding(kSetback, DOES(phrase("waits until {1} has all entries", d.peer)))
        .blocking(kRole).blocking_at_peer(kRole).about(kPeer), "thesis 3.10"},
-    {OF_CORE(kTargetHasCaughtUp), kAlways, tr_later("Has the target all entries? Then send TimeoutNow."),
+    {OF_CORE(kTargetHasCaughtUp), kAlways, tr_later("Does the target have all entries? Then send TimeoutNow."),
      acts(6).deciding(kStep, DOES(phrase("tells {1} to start an election", d.peer)))
        .reading(kTransfer).about(kPeer),
      kGoesOn, "thesis 3.10"},
@@ -402,9 +405,9 @@ constexpr auto kCoreRules = [] {
 
     {OF_CORE(kReadIndexArrives), kAlways, tr_later("Still a follower? Then take the read index."), accepts(3), ignores(3), "thesis 6.4"},
     {OF_CORE(kForwardsRead), kIfYes, tr_later("A follower? Then ask the leader for a read index."), acts(4), kGoesOn, "thesis 6.4"},
-    {OF_CORE(kReadWithoutLeader), kIfYes, tr_later("No leader known? Then drop the read."), ignores(4)},
+    {OF_CORE(kReadWithoutLeader), kIfYes, tr_later("Is the leader unknown? Then drop the read."), ignores(4)},
     {OF_CORE(kOnlyVoter), kIfYes, tr_later("The only voter? Then ask nobody."), accepts(2)},
-    {OF_CORE(kNoCommitInTerm), kAlways, tr_later("Nothing committed in this term? Then hold the read."),
+    {OF_CORE(kNoCommitInTerm), kAlways, tr_later("Is this term's first commit still to come? Then hold the read."),
      waits(4).deciding(kSetback, DOES(phrase("holds a read back until it has committed an entry of its term")))
        .reading(kRole, kCommit).blocking(kReadIndex).because(kReadNeedsMajority),
      kGoesOn, "§8"},
@@ -416,7 +419,8 @@ constexpr auto kCoreRules = [] {
     {OF_CORE(kAsksForConfirmation), kDeed, tr_later("Note the commit index, and ask a majority by heartbeat."),
      acts(4).deciding(kStep, DOES(phrase("asks a majority whether it still leads")))
        .reading(kCommit).because(kReadNeedsMajority),
-     kGoesOn, "§8"},
+     kGoesOn, "§8", "", nullptr,
+     tr_later("TinyKV's Raft comes without a read index. You may put a read into the log, like a write.")},
     {OF_CORE(kConfirmsRead), kDeed, tr_later("It still leads, so the read index is safe."),
      accepts(4).deciding(kRoutine, DOES(phrase("may answer reads at {1}", d.seen.number)))
        .reading(kRole).writing(kReadIndex),

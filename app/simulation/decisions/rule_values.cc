@@ -143,8 +143,9 @@ Values new_entries(const Seen& seen) {
   if (seen.message.entries == 0) return {phrase("The append has no entries.")};
   if (seen.fresh.value == 0) return {phrase("{1} has all of them.", seen.node)};
   const raft::Index last{seen.message.index.value + seen.message.entries};
-  if (seen.fresh == last) return {phrase("Entry {1} is new.", last)};
-  return {phrase("Entries {1} to {2} are new.", seen.fresh, last)};
+  return {seen.fresh == last ? phrase("Entry {1} is new.", last)
+                             : phrase("Entries {1} to {2} are new.", seen.fresh, last),
+          compared({phrase("entry"), last.value}, in_paper("last", seen.last))};
 }
 
 Values acknowledged(const Seen& seen) {
@@ -232,7 +233,7 @@ Values of_timers_and_elections(raft::Rule rule, const Seen& seen) {
     case kLogOlder:
       return last_entries(seen);
     case kGrantsVote:
-      return {phrase("It goes to {1}, for term {2}.", seen.message.from, seen.message.term)};
+      return {phrase("The vote goes to {1}, for term {2}.", seen.message.from, seen.message.term)};
     case kMajorityGranted:
     case kMajorityRefused:
       return tally(seen, rule == kMajorityGranted);
@@ -258,8 +259,8 @@ Values of_follower(raft::Rule rule, const Seen& seen) {
     case kNewEntries:
       return new_entries(seen);
     case kLeaderCommit:
-      return {phrase("The message allows {1}. {2}'s commit index is {3}.", seen.number, seen.node,
-                     commit),
+      return {phrase("The message allows commits up to {1}. {2}'s commit index is {3}.",
+                     seen.number, seen.node, commit),
               compared({phrase("allowed"), seen.number}, commit_index(commit)),
               beside_commit(seen.number, commit)};
     case kAcknowledges:
@@ -314,12 +315,13 @@ Values of_leader(raft::Rule rule, const Seen& seen) {
       return majority(seen);
     case kFormerLease:
     case kTransferDuringLease:
-      return {phrase("Ticks left: {1}.", seen.number)};
+      return {phrase("Ticks until that lease ends: {1}.", seen.number)};
     case kOwnTerm:
       return term_of_entry(seen, {seen.number});
     case kNeedsSnapshot:
       return {phrase("{1} needs entry {2}. The log begins at {3}.", raft::NodeId{seen.number},
-                     seen.next, seen.first)};
+                     seen.next, seen.first),
+              compared(in_paper("next", seen.next), in_paper("first", seen.first))};
     case kChangePending:
       return {phrase("A change must wait for entry {1}. The log is applied up to {2}.", seen.number,
                      seen.applied),

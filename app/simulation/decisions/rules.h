@@ -168,6 +168,7 @@ struct RuleInfo {
   std::string_view cite = {};     // "figure 2", "§7" or "thesis 6.4"; empty: the rule is our own
   std::string_view number = {};   // its number in figure 2
   const char* differs = nullptr;  // how it differs from the paper, in English
+  const char* tinykv = nullptr;   // how TinyKV's lab differs, in English
 };
 
 // Each list is in the order of its enum.

@@ -48,7 +48,7 @@ constexpr auto kServerRules = [] {
     {OF_SERVER(kOtherStore), kAlways, tr_later("Meant for another node? Then refuse."),
      refuses(DOES(phrase("refuses a request that is meant for {1}", raft::NodeId{d.seen.number})))
        .blocking(kReply)},
-    {OF_SERVER(kNotLeader), kAlways, tr_later("Not the leader? Then refuse, and name the leader."),
+    {OF_SERVER(kNotLeader), kAlways, tr_later("Is it a follower or a candidate? Then refuse, and name the leader."),
      refuses(DOES(phrase("does not lead, so it does not serve {1}", request_name(d))))
        .reading(kRole).blocking(kReply).usual().because(kOnlyLeaderServes),
      kGoesOn, "§8"},
@@ -63,7 +63,7 @@ constexpr auto kServerRules = [] {
        .because(tr_later("with read=local, any node answers from its own store, which may be out of date (§8)")),
      kGoesOn, "", "",
      tr_later("The paper allows no such read, because the value may be old.")},
-    {OF_SERVER(kNoLeaderToAsk), kAlways, tr_later("No leader known? Then refuse."),
+    {OF_SERVER(kNoLeaderToAsk), kAlways, tr_later("Is the leader unknown? Then refuse."),
      refuses(DOES(phrase("knows no leader to ask")))
        .reading(kLeader).blocking(kReply)},
     {OF_SERVER(kReadIndexApplied), kAlways, tr_later("Is the read index applied? Then answer the read."), accepts(1), waits(0), "thesis 6.4"},
@@ -116,7 +116,7 @@ constexpr auto kServerRules = [] {
     {OF_SERVER(kImpossibleChange), kIfYes, tr_later("Is the change impossible? Then keep the members."),
      refuses(impossible_change)
        .reading(kMembers).blocking(kMembers).about(kEntry)},
-    {OF_SERVER(kProposalReplaced), kAlways, tr_later("Did a waiting request have no effect? Then refuse it."),
+    {OF_SERVER(kProposalReplaced), kAlways, tr_later("Has another entry replaced a waiting request? Then refuse the request."),
      kGoesOn.deciding(kSetback, DOES(phrase("learns that another entry has replaced its entry {1}", d.seen.number)))
        .reading(kLog).blocking(kReply).about(kEntry)
        .because(tr_later("only a committed entry is safe: a follower removes any entry that conflicts with its leader's log (§5.3)"))},
@@ -148,7 +148,8 @@ constexpr auto kServerRules = [] {
     {OF_SERVER(kMakesSnapshot), kDeed, tr_later("No snapshot is ready, so make one, and send it later."),
      acts(2).deciding(kStep, DOES(phrase("starts to make a snapshot of its store at entry {1}", now_of(d, kSnapshot))))
        .writing(kSnapshot),
-     kGoesOn, "§7"},
+     kGoesOn, "§7", "", nullptr,
+     tr_later("In TinyKV, you get ErrSnapshotTemporarilyUnavailable here. Send nothing, and ask for the snapshot again later.")},
     {OF_SERVER(kChunkDamaged), kIfYes, tr_later("Is the chunk damaged? Then ask for it again."),
      refuses(DOES(phrase("refuses a damaged chunk of a snapshot")))
        .blocking(kLog)},
