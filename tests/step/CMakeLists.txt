@@ -1,6 +1,7 @@
 raftarium_test(step_tests
   accounts_test.cc
   campaigns_test.cc
+  cycles_test.cc
   snapshot_rows_test.cc
   sources_test.cc
   stops_test.cc

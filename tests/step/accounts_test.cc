@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <fstream>
 
-#include "app/explaining/step/account.h"
+#include "app/explaining/step/cycle.h"
 #include "app/explaining/trace_run/trace_run.h"
 #include "app/simulation/models/models.h"
 #include "tests/step/runs.h"
@@ -85,8 +85,10 @@ Source code_of(AnyRule rule, const raft::MistakeSet& mistakes = {}) {
 TEST(Rules, TheirCodeShowsNoMistakeThatIsOff) {
   for (const RuleInfo& info : decisions::rule_table()) {
     const Source source = code_of(info.rule);
-    const std::string code =
-        unfolded_code(source) + unfolded_code(source.answering().value_or(source));
+    std::string code = unfolded_code(source);
+    for (const Source& called :
+         source.called_in(source.lines().at(source.line - source.first_line).text))
+      code += unfolded_code(called);
     EXPECT_EQ(code.find("Mistake"), std::string::npos) << code;
     EXPECT_EQ(std::count(code.begin(), code.end(), '{'), std::count(code.begin(), code.end(), '}'))
         << code;
@@ -95,8 +97,11 @@ TEST(Rules, TheirCodeShowsNoMistakeThatIsOff) {
   EXPECT_NE(read.find("return;\n  bool early = !committed_in_own_term();\n  if (asks("),
             std::string::npos)
       << read;
-  EXPECT_EQ(code_of(raft::Rule::kLeaseHolds).answering().value_or(Source{}).function,
-            "Raft::holds_lease");
+  const std::vector<Source> called =
+      code_of(raft::Rule::kLeaseHolds)
+          .called_in("if (holds_lease() && log_.applied(i)) acknowledge(a, b);");
+  ASSERT_EQ(called.size(), 1U) << "another object's function and an overloaded one are left out";
+  EXPECT_EQ(called[0].function, "Raft::holds_lease");
 }
 
 TEST(Rules, TheirCodeShowsTheMistakesThatAreOnAndTheBugsOfAnOldModel) {
@@ -150,13 +155,12 @@ TEST(Accounts, ARefusedAppendHasAllItsParts) {
             "yes: n1 was in term 1; no: both have term 3; yes; not reached; not reached; not "
             "reached; ");
   ASSERT_EQ(node.readies.size(), 1U);
-  EXPECT_EQ(ready_times(node.readies[0]).at(0).english(), "stored at tick 13.227");
+  EXPECT_EQ(cycles_of(account, node, 1).at(0).stages[0].time.english(), "stored at tick 13.227");
   EXPECT_EQ(stored_sql(node).size(), 4U);
   std::string markers;
   for (const Marker& marker : markers_of(node.log))
     markers += marker.name + std::to_string(marker.index.value) + " ";
   EXPECT_EQ(markers, "snapshot2 applied3 committed3 stabled5 last5 ");
-  EXPECT_FALSE(node.log.changed);
 }
 
 TEST(Accounts, TheTopicsBeyondFigure2HaveTheirRules) {

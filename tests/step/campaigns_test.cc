@@ -3,6 +3,7 @@
 #include <sqlite3.h>
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <cstring>
 #include <iostream>
@@ -10,7 +11,7 @@
 #include <set>
 
 #include "app/checking/fuzz/campaign.h"
-#include "app/explaining/step/account.h"
+#include "app/explaining/step/cycle.h"
 #include "tests/step/runs.h"
 
 namespace step {
@@ -34,6 +35,20 @@ class Shadow {
 
   bool run(const std::string& sql) {
     return sqlite3_exec(db_, sql.c_str(), nullptr, nullptr, nullptr) == SQLITE_OK;
+  }
+
+  // Returns term, vote, commit and last, as the table hard_state has them.
+  std::array<std::int64_t, 4> hard_state() {
+    sqlite3_stmt* query = nullptr;
+    sqlite3_prepare_v2(db_, "SELECT term, vote, committed, last_index FROM hard_state", -1, &query,
+                       nullptr);
+    std::array<std::int64_t, 4> values{};
+    if (sqlite3_step(query) == SQLITE_ROW) {
+      for (int i = 0; i < 4; ++i)
+        values.at(static_cast<std::size_t>(i)) = sqlite3_column_int64(query, i);
+    }
+    sqlite3_finalize(query);
+    return values;
   }
 
   std::vector<std::string> rows() {
@@ -133,6 +148,7 @@ std::optional<raft::Rule> rule_for(const raft::Event& event) {
 
 struct Counts {
   std::uint64_t events = 0, replies = 0, sends = 0, databases = 0, unchecked = 0;
+  std::uint64_t worded_writes = 0, links_back = 0, advances = 0;
   std::set<const RuleInfo*> rules;
 };
 
@@ -169,6 +185,30 @@ void expect_fitting_rule(const Account& account, const std::vector<sim::Fact>& f
   }
 }
 
+// Compares the words of a write with the table hard_state before and after it.
+void expect_words(const StoreWrite& write, const std::array<std::int64_t, 4>& before,
+                  const std::array<std::int64_t, 4>& after) {
+  constexpr std::array<const char*, 4> kNames = {"term", "vote", "commit", "last"};
+  std::map<std::string, std::string> told;
+  for (const StoreWrite::Table& table : write.changes) told[table.name] = table.what.english();
+  if (told["log"].ends_with("written")) return;  // the log is damaged
+  std::string wanted;
+  for (std::size_t i = 0; i < kNames.size(); ++i) {
+    const auto text = [i](std::int64_t value) {
+      return i == 1 && value == 0 ? "none" : (i == 1 ? "n" : "") + std::to_string(value);
+    };
+    if (before.at(i) == after.at(i)) continue;
+    wanted += (wanted.empty() ? "" : ", ") + (kNames.at(i) + (" " + text(before.at(i)))) + " → " +
+              text(after.at(i));
+  }
+  EXPECT_EQ(told["hard_state"], wanted);
+  if (after[3] <= before[3] || told.contains("kv")) return;
+  const std::string first = std::to_string(before[3] + 1), last = std::to_string(after[3]);
+  EXPECT_TRUE(told["log"].ends_with(first == last ? "row " + last + " added"
+                                                  : "rows " + first + "–" + last + " added"))
+      << told["log"];
+}
+
 // Checks one run, event by event.
 class Audit : public session::Listener {
  public:
@@ -197,6 +237,8 @@ class Audit : public session::Listener {
     for (const sim::NodeView& node : view.nodes) {
       const auto part = std::find_if(account->nodes.begin(), account->nodes.end(),
                                      [&](const NodeAccount& one) { return one.node == node.id; });
+      writes_.clear();
+      if (part != account->nodes.end()) check_cycles(*account, *part);
       check_node(node, part == account->nodes.end() ? NodeAccount{node.id} : *part);
     }
     check_promised_sends();
@@ -238,6 +280,39 @@ class Audit : public session::Listener {
     }
     check_database(node, part);
     remember(node);
+  }
+
+  // Each later stage of a Ready must lead back to it, and Advance must move what it says.
+  void check_cycles(const Account& account, const NodeAccount& part) {
+    const std::uint64_t now = account.at.events;
+    std::set<std::uint64_t> linked;
+    for (const EarlierReadies& earlier : part.earlier) linked.insert(earlier.made.events);
+    // A resume can end very many Readies, and the account names only the first ones.
+    const std::set<std::uint64_t>& wanted = made_for_[{now, part.node}];
+    if (wanted.size() <= 2) {
+      EXPECT_EQ(linked, wanted);
+    }
+    counts_.links_back += linked.size();
+    for (const TakenReady& taken : part.readies) {
+      for (const When& when : {taken.reported, taken.applied, taken.sent_after_sync}) {
+        if (when.kind == When::Kind::kAt && when.at.events > now)
+          made_for_[{when.at.events, part.node}].insert(now);
+      }
+    }
+    const std::vector<Cycle> cycles = cycles_of(account, part, SIZE_MAX);
+    for (const Cycle& cycle : cycles) {
+      const StoreWrite* const write = cycle.stages[0].write;
+      if (write != nullptr && write->event == now) writes_.push_back(write);
+    }
+    if (cycles.size() != 1 || cycles[0].stages[3].state != Stage::State::kDone) return;
+    const std::string told = cycles[0].stages[3].what.english();
+    for (const Change& change : part.changes) {
+      if (change.name != "applied" && change.name != "stabled") continue;
+      if (told.find(change.name) == std::string::npos) continue;
+      EXPECT_NE(told.find(change_words(change).english()), std::string::npos)
+          << told << " / " << change_words(change).english();
+      ++counts_.advances;
+    }
   }
 
   void promise(raft::NodeId node, const std::vector<raft::Message>& messages, const When& when) {
@@ -286,8 +361,16 @@ class Audit : public session::Listener {
       counts_.unchecked += part.transactions.empty() ? 0 : 1;
       return;
     }
-    for (const std::string& statement : stored_sql(part))
-      EXPECT_TRUE(known.database->run(statement)) << statement;
+    for (const storage::Transaction& transaction : part.transactions) {
+      const auto before = known.database->hard_state();
+      for (const std::string& statement : transaction.statements)
+        EXPECT_TRUE(known.database->run(statement)) << statement;
+      for (const StoreWrite* write : writes_) {
+        if (write->sql != transaction.statements) continue;
+        expect_words(*write, before, known.database->hard_state());
+        ++counts_.worded_writes;
+      }
+    }
     EXPECT_TRUE(known.database->rows() == Shadow(*bytes).rows()) << "n" << node.id.value;
     ++counts_.databases;
   }
@@ -298,6 +381,9 @@ class Audit : public session::Listener {
   std::vector<sim::Fact> facts_;
   std::map<raft::NodeId, Known> known_;
   std::multimap<std::uint64_t, std::pair<raft::NodeId, raft::Message>> promised_;  // by event
+  // The events of the Readies that an event carries on at a node.
+  std::map<std::pair<std::uint64_t, raft::NodeId>, std::set<std::uint64_t>> made_for_;
+  std::vector<const StoreWrite*> writes_;  // the saves of the node that is being checked
 };
 
 std::uint64_t number_in(const char* variable, std::uint64_t usual) {
@@ -322,10 +408,13 @@ TEST(StepInCampaigns, EveryEventHasAnAccountThatTheRunConfirms) {
   }
   std::cout << counts.events << " events with " << counts.rules.size() << " of "
             << decisions::rule_table().size() << " rules. Compared: " << counts.replies
-            << " replies, " << counts.sends << " sends, " << counts.databases
-            << " databases. Not compared: " << counts.unchecked << " databases.\n";
+            << " replies, " << counts.sends << " sends, " << counts.databases << " databases, "
+            << counts.worded_writes << " writes in words, " << counts.links_back << " links back, "
+            << counts.advances << " advances. Not compared: " << counts.unchecked
+            << " databases.\n";
   EXPECT_GT(counts.replies, 0U);
   EXPECT_GT(counts.sends, 0U);
+  EXPECT_GT(std::min({counts.worded_writes, counts.links_back, counts.advances}), 0U);
   EXPECT_GT(counts.databases, counts.unchecked);
 }
 

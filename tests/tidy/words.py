@@ -119,7 +119,7 @@ def used(root):
 
 # What pictures and panels write past tr(): keys, the program's name, commands.
 BARE = {"Tab", "Enter", "Esc", "Ctrl+O", "Ctrl+Home", "Ctrl+", "Shift+", "Alt+Up", "Alt+Down",
-        "Raftarium", "TinyKV", "CommittedEntries", "links only",
+        "Raftarium", "TinyKV", "Ready", "links only",
         "until leader", "until converged", "expect value n1 x = 1",
         "leader any    applied n3 >= 5    halted n2"}
 BARE_FOLDERS = ("app/pictures/scene/", "app/front_ends/window/")

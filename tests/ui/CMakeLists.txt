@@ -9,6 +9,7 @@ raftarium_test(ui_test_of_modes
   following_test.cc
   quick_row_test.cc
   stage_test.cc
+  step_decision_test.cc
   step_table_test.cc
   stepping_test.cc
   storytelling_test.cc

@@ -377,11 +377,11 @@ TEST(AskingWhy, AClickOnAValueOfStepAsks) {
   Harness h(rejoined_run());
   h.app().perform(action::kStepMode);
   h.settle();
-  h.app().perform(action::kPreviousDecision);
-  h.app().perform(action::kNextDecision);
+  h.app().commands().run({"crash n1"});
   h.settle();
-  ASSERT_TRUE(h.click("step.term:term n1"));
-  EXPECT_EQ(open_question(h), "term n1");
+  h.frame(2);
+  ASSERT_TRUE(h.click("step.state:role n1"));
+  EXPECT_EQ(open_question(h), "role n1");
 }
 
 TEST(DecisionButton, GoesFromTurnToTurnAndRunsOnAtTheEnd) {

@@ -161,7 +161,7 @@ TEST(CalmWatch, StepsPaneClosesAfterTheSelectionAndComesBack) {
     ASSERT_TRUE(h.click("mode:Step"));
     const auto is_open = [&h] {
       h.frame(2);
-      return h.has("step.tab:Event");
+      return h.has("step.tab:Decision");
     };
     h.key(key::k1);
     h.key(key::kEscape);

@@ -60,9 +60,8 @@ TEST_F(StepOwn, FiveClicksLeadFromTheSymptomToTheDebugger) {
   clicks(h, {"mode:Step", "step.first_difference"});
   EXPECT_FALSE(h.draws("    return  # the planted mistake")) << "no folder is chosen yet";
   clicks(h, {"step.this_folder", "script.stops"});
-  for (const char* text :
-       {"Your core differs from Raft's rules", "1 of 28", "msg_type", "3 → 3",
-        "n1 after this event", "my_raft.py", "        return  # the planted mistake", "28×"})
+  for (const char* text : {"Your core differs from Raft's rules", "1 of 28", "msg_type", "3 → 3",
+                           "my_raft.py", "        return  # the planted mistake", "28×"})
     EXPECT_TRUE(h.draws(text)) << text;
   EXPECT_EQ(h.words_over_words(), std::vector<std::string>());
   const std::uint64_t event = h.session().position().events;
@@ -205,21 +204,17 @@ TEST_F(StepOwn, RandomClicksLeaveTheRunAsItIs) {
 
 TEST_F(StepOwn, ThePaneAndTheSourceFitEverywhere) {
   const session::Recording run = lagging().recording();
-  for (const char* pane : {"###step", "###step_source"}) {
-    expect_fits_everywhere([&] { return *session::Session::replay(run); },
-                           [&](Harness& h) {
-                             h.state().own<StepState>().folder = folder;
-                             h.app().perform(action::kStepMode);
-                             h.settle();
-                             h.app().playback().go_to(session::AtEvent{
-                                 h.app().part<Stepping>().hits().differences().at(0).at.events});
-                             h.settle();
-                             h.state().own<StepState>().tab = pane == std::string("###step")
-                                                                  ? StepTab::kEvent
-                                                                  : StepTab::kSource;
-                             return std::string(pane);
-                           });
-  }
+  expect_fits_everywhere([&] { return *session::Session::replay(run); },
+                         [&](Harness& h) {
+                           h.state().own<StepState>().folder = folder;
+                           h.app().perform(action::kStepMode);
+                           h.settle();
+                           h.app().playback().go_to(session::AtEvent{
+                               h.app().part<Stepping>().hits().differences().at(0).at.events});
+                           h.settle();
+                           h.state().own<StepState>().tab = StepTab::kEvent;
+                           return std::string("###step");
+                         });
 }
 
 TEST(StepViolation, TheRedPillLeadsToItsEvent) {

@@ -379,7 +379,7 @@ class Pages(Visit):
         self.use("Open this event in Step")
         self.user.wait("document.documentElement.classList.contains('window')")
         self.user.ready()
-        self.user.wait("'step.tab:Event' in raftarium.places()")
+        self.user.wait("'step.tab:Decision' in raftarium.places()")
         self.show("inside")
         account = json.loads(run_program("explain", "lessons/34-lab-messages-to-oneself.md", "--json"))
         self.assertEqual(self.user.state()["event"], account["event"])

@@ -464,10 +464,10 @@ class Manners(unittest.TestCase):
         for event in (558, 513):
             user.click("quick.session.previous_stop")
             user.wait("raftarium.state().event === arguments[0]", event)
-        # In a lower window, the tab Event scrolls before the SQL.
+        # In a lower window, the tab Decision scrolls before the SQL.
         user.resize(1440, 1100)
         try:
-            user.wait("['step.rule:decides', 'step.sql'].every((name) => name in raftarium.places())")
+            user.wait("['step.rule:decides', 'step.sql:0'].every((name) => name in raftarium.places())")
             user.picture(PICTURES / "step.png")
         finally:
             user.resize(1440, 844)

@@ -2,6 +2,7 @@ raftarium_library(step COLD
   PRECOMPILED app/simulation/session/session.h
   account.cc
   changes.cc
+  cycle.cc
   debugger_way.cc
   delivery.cc
   findings.cc
@@ -14,16 +15,17 @@ raftarium_library(step COLD
   own_lines.cc
   own_listing.cc
   own_ranking.cc
-  ready_words.cc
   recorder.cc
   reference.cc
   rerun.cc
+  rule_listing.cc
   rules.cc
   snapshot_rows.cc
   source.cc
   source_folder.cc
   stop_kinds.cc
   stops.cc
+  store_words.cc
   tick.cc
   tick_deeds.cc
   tick_words.cc

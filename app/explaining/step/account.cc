@@ -1,10 +1,13 @@
 #include "app/explaining/step/account.h"
 
 #include <algorithm>
+#include <set>
+#include <utility>
 
 #include "app/explaining/explain/moments.h"
 #include "app/explaining/explain/run_words.h"
 #include "app/explaining/step/parts.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/decisions/record.h"
 #include "app/support/words/tr.h"
 #include "kv/difference.h"
@@ -15,12 +18,13 @@ namespace {
 using words::phrase;
 using words::Phrase;
 
-// Runs on while `waits` returns true, but not far beyond the event.
+constexpr std::uint64_t kMostEventsAhead = 2000;
+
+// Runs on while `waits` returns true, but not far beyond `event`.
 template <class Waits>
-void look_ahead(const session::Session& session, sim::Cluster& copy, Recorder& recorder,
-                const Waits& waits) {
-  constexpr std::uint64_t kMostEvents = 2000;
-  const std::uint64_t last = session.position().events + kMostEvents;
+void look_ahead(const session::Session& session, std::uint64_t event, sim::Cluster& copy,
+                Recorder& recorder, const Waits& waits) {
+  const std::uint64_t last = event + kMostEventsAhead;
   while (copy.position().events < last && waits() && may_play_next(session, copy)) {
     if (session.command_at(copy.position().events + 1) == nullptr && copy.has_next())
       recorder.expect(copy.due());
@@ -166,6 +170,63 @@ std::vector<words::Narration> reported_by(raft::NodeId node, const std::deque<si
 
 }  // namespace
 
+void Accountant::keep(const session::Session& session, raft::NodeId node, EarlierReadies readies) {
+  constexpr std::size_t kMost = 256;
+  if (kept_.size() == kMost) kept_.pop_front();
+  kept_.push_back(
+      {active_branch(session), session.work(), session.tip().events, node, std::move(readies)});
+}
+
+EarlierReadies Accountant::readies_of(const session::Session& session, raft::NodeId node,
+                                      std::uint64_t event) {
+  for (const Kept& kept : kept_) {
+    if (kept.readies.made.events == event && kept.node == node && kept.work == session.work() &&
+        kept.end == session.tip().events && kept.branch == active_branch(session))
+      return kept.readies;
+  }
+  if (!at_ready_.go_to(session, event - 1)) return {};
+  std::optional<Recorder> recorder;  // it must outlive the copy
+  sim::Cluster copy = at_ready_.cluster().clone();
+  recorder.emplace(copy, session.tip().events);
+  if (!play_next(session, copy)) return {};
+  recorder->close();
+  const sim::Position made = copy.position();
+  look_ahead(session, event, copy, *recorder, [&] { return recorder->waits(); });
+  std::vector<NodeAccount> one{NodeAccount{node}};
+  recorder->complete(one[0], nullptr);
+  one[0].outgoing = outgoing_of(one[0], *recorder, {});
+  look_ahead(session, event, copy, *recorder, [&] { return awaits_ends(*recorder, one); });
+  awaits_ends(*recorder, one);
+  keep(session, node, {made, std::move(one[0].readies), std::move(one[0].outgoing)});
+  return kept_.back().readies;
+}
+
+// A fact of a finished write, a message that has waited or an apply has its cause in the event of
+// its Ready.
+void Accountant::link_readies(const session::Session& session, const std::deque<sim::Fact>& facts,
+                              NodeAccount& node) {
+  constexpr std::size_t kMostEvents = 4;
+  const std::uint64_t now = session.position().events;
+  std::set<std::uint64_t> events;
+  for (const sim::Fact& fact : facts) {
+    const bool from_before = fact.node == node.node && fact.cause != 0 &&
+                             fact.cause < facts.front().id && fact.kind != sim::FactKind::kReceive;
+    const sim::Fact* const cause =
+        from_before ? analysis::find_fact(session.facts(), fact.cause) : nullptr;
+    if (cause != nullptr && cause->event + kMostEventsAhead >= now && events.size() < kMostEvents)
+      events.insert(cause->event);
+  }
+  for (const std::uint64_t event : events) {
+    EarlierReadies earlier = readies_of(session, node.node, event);
+    std::erase_if(earlier.readies, [now](const TakenReady& taken) {
+      const auto times = taken.times();
+      return std::none_of(times.begin(), times.end(),
+                          [now](const When& when) { return when.at.events == now; });
+    });
+    if (!earlier.readies.empty()) node.earlier.push_back(std::move(earlier));
+  }
+}
+
 Result<Account> Accountant::latest(const session::Session& session) {
   const std::uint64_t event = session.position().events;
   if (event == 0)
@@ -206,9 +267,9 @@ Result<Account> Accountant::latest(const session::Session& session) {
         flying.push_back(message_input(one));
     }
   }
-  look_ahead(session, copy, *recorder, [&] { return recorder->waits(); });
+  look_ahead(session, event, copy, *recorder, [&] { return recorder->waits(); });
 
-  const bool own_core = before.config.program != nullptr;
+  const bool own_core = account.own_core = before.config.program != nullptr;
   for (NodeAccount& node : nodes) {
     const bool receives = node.node == receiver;
     recorder->complete(node,
@@ -219,8 +280,16 @@ Result<Account> Accountant::latest(const session::Session& session) {
     const bool first = receives || (receiver == raft::kNoNode && !node.readies.empty());
     account.nodes.insert(first ? account.nodes.begin() : account.nodes.end(), std::move(node));
   }
-  look_ahead(session, copy, *recorder, [&] { return awaits_ends(*recorder, account.nodes); });
+  look_ahead(session, event, copy, *recorder,
+             [&] { return awaits_ends(*recorder, account.nodes); });
   awaits_ends(*recorder, account.nodes);
+  // Only the last sync of a write, an apply, or a command such as `resume` carries a Ready on.
+  const bool carries_on =
+      due ? due->round != 0 || due->phase == sim::Phase::kApply : message == nullptr;
+  for (NodeAccount& node : account.nodes) {
+    if (carries_on) link_readies(session, recorder->facts(), node);
+    if (!node.readies.empty()) keep(session, node.node, {account.at, node.readies, node.outgoing});
+  }
   tell_event(account, session, due, recorder->facts());
   if (own_core && !account.nodes.empty()) {
     account.reported = reported_by(account.nodes.front().node, recorder->facts());

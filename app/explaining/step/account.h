@@ -2,7 +2,10 @@
 // the SQL and the log. It is collected by running that event again on a copy (README.md).
 #pragma once
 
+#include <array>
 #include <cstdint>
+#include <deque>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -75,6 +78,9 @@ struct Change {
   bool minor = false;  // a timer or a count of syncs, which most events change
 };
 
+// "commit 2 → 3"
+words::Phrase change_words(const Change& change);
+
 // When a part of a Ready was carried out.
 struct When {
   enum class Kind : std::uint8_t {
@@ -87,6 +93,20 @@ struct When {
   };
   Kind kind = Kind::kNotNeeded;
   sim::Position at = {};
+
+  bool comes() const { return kind == Kind::kAt || kind == Kind::kExpected; }
+};
+
+// A write that the node's database has taken.
+struct StoreWrite {
+  struct Table {
+    const char* name;    // "hard_state"
+    words::Phrase what;  // "commit 2 → 3"
+  };
+  std::uint64_t event = 0;
+  std::vector<std::string> sql = {};
+  std::vector<Table> changes = {};
+  bool raises_commit = false;
 };
 
 struct TakenReady {
@@ -95,6 +115,14 @@ struct TakenReady {
   When durable = {}, applied = {};
   When sent = {}, sent_after_sync = {};  // for its two lists of messages
   bool disk_lies = false;                // so `durable` is only when the disk confirmed the write
+  When reported = {};                    // the core hears that the write is durable
+  // The rest may happen in later events.
+  std::optional<StoreWrite> save = {}, apply = {};
+  std::optional<Change> new_stabled = {}, new_applied = {};  // an own core reports no `stabled`
+
+  // Returns its parts that have a time.
+  std::array<When*, 5> parts() { return {&durable, &reported, &applied, &sent, &sent_after_sync}; }
+  std::array<When, 5> times() const { return {durable, reported, applied, sent, sent_after_sync}; }
 };
 
 // The node's RaftLog after the event. A marker is empty if a trace does not report it.
@@ -103,8 +131,7 @@ struct LogState {
   raft::Term snapshot_term;
   std::optional<raft::Index> applied, committed, stabled, last;
   std::vector<raft::EntryPtr> entries;  // the newest ones, oldest first
-  bool changed = false;
-  bool tells_snapshot = true;  // a trace need not report compactions
+  bool tells_snapshot = true;           // a trace need not report compactions
 };
 
 struct Marker {      // NOLINT(*-member-init): always built with all its fields
@@ -121,6 +148,15 @@ struct Outgoing {
   std::vector<Field> fields = {};  // as its sender wrote them
   // "arrives in event 160", or its loss. With the built-in core, that may be after the run's end.
   std::optional<Link> end = {};
+  std::uint64_t round = 0;                         // of its Ready; 0: none of this event
+  std::shared_ptr<const raft::Message> content{};  // null unless Raft sends it, and it leaves
+};
+
+// A node's Readies from an earlier event.
+struct EarlierReadies {
+  sim::Position made;
+  std::vector<TakenReady> readies;
+  std::vector<Outgoing> outgoing;
 };
 
 // What a leader notes about another node. A value is missing if it is not reported.
@@ -140,7 +176,8 @@ struct NodeAccount {
   // After the event: role, term, vote and commit, as far as they are reported.
   std::vector<Field> state = {};
   std::vector<PeerState> progress = {};
-  std::vector<std::string> printed = {};  // by an own core
+  std::vector<std::string> printed = {};     // by an own core
+  std::vector<EarlierReadies> earlier = {};  // those of which this event ends a stage
 };
 
 // What the built-in core would do with the input of an own core or a trace.
@@ -159,6 +196,7 @@ struct Account {
   std::vector<words::Narration> reported;
   std::optional<Reference> reference;
   SnapshotRows snapshot_rows = {};
+  bool own_core = false;
 };
 
 // Keeps a copy of the cluster between calls, so that a step forward runs few events again.
@@ -171,25 +209,29 @@ class Accountant {
   Rerun& copy() { return before_; }
 
  private:
+  // The Readies of an event, kept for the later events that carry them on.
+  struct Kept {
+    BranchId branch;
+    std::uint64_t work = 0, end = 0;  // Session::work(), and the branch's last event
+    raft::NodeId node;
+    EarlierReadies readies;
+  };
+  void keep(const session::Session& session, raft::NodeId node, EarlierReadies readies);
+  // Runs the event again unless its Readies are kept.
+  EarlierReadies readies_of(const session::Session& session, raft::NodeId node,
+                            std::uint64_t event);
+  // Finds the Readies that the latest event carries on. `facts` are those of that event.
+  void link_readies(const session::Session& session, const std::deque<sim::Fact>& facts,
+                    NodeAccount& node);
+
   Rerun before_;
-  Rerun at_send_;  // for the event in which a message has left
+  Rerun at_send_;   // for the event in which a message has left
+  Rerun at_ready_;  // for the event of an earlier Ready
+  std::deque<Kept> kept_;
 };
 
 // Accounts for the trace's latest line. The trace moves back by one line and then returns. Errors:
 // kNotFound before the first line.
 Result<Account> latest_line(explain::TraceRun& trace);
-
-// --- A Ready in words
-
-struct ReadyLine {
-  const char* name;     // as in etcd and TinyKV
-  words::Phrase value;  // empty: none
-};
-std::string_view role_name(raft::Role role);
-std::vector<ReadyLine> ready_lines(const TakenReady& taken);
-// Returns texts such as "on the disk at tick 13.227", for those parts that the Ready has.
-std::vector<words::Phrase> ready_times(const TakenReady& taken);
-// Returns the statements of the committed transactions.
-std::vector<std::string> stored_sql(const NodeAccount& node);
 
 }  // namespace step

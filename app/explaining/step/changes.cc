@@ -6,8 +6,6 @@
 namespace step {
 namespace {
 
-// The names of the values that the log's picture shows.
-constexpr std::string_view kLogNames[] = {"snapshot", "applied", "commit", "stabled", "last"};
 constexpr std::string_view kStateNames[] = {"role", "term", "vote", "commit"};
 
 Value nodes_value(const std::vector<raft::NodeId>& nodes) {
@@ -70,7 +68,7 @@ raft::Index stabled_of(const sim::NodeView& node) {
   return node.unknown.last ? node.durable : std::min(node.durable, node.last);
 }
 
-LogState log_of(const sim::NodeView& node, const std::vector<Change>& changes) {
+LogState log_of(const sim::NodeView& node) {
   constexpr std::uint64_t kMostEntries = 100;
   const auto told = [](raft::Index index, bool unknown) {
     return unknown ? std::nullopt : std::optional(index);
@@ -82,8 +80,7 @@ LogState log_of(const sim::NodeView& node, const std::vector<Change>& changes) {
                told(node.commit, unknown.commit),
                told(stabled_of(node), unknown.durable),
                told(node.last, unknown.last),
-               {},
-               false};
+               {}};
   for (raft::Index at = node.last;
        node.log != nullptr && at >= node.first && log.entries.size() < kMostEntries;
        at = raft::previous_index(at)) {
@@ -92,18 +89,15 @@ LogState log_of(const sim::NodeView& node, const std::vector<Change>& changes) {
     log.entries.push_back(std::move(entry));
   }
   std::reverse(log.entries.begin(), log.entries.end());
-  log.changed = std::any_of(changes.begin(), changes.end(), [](const Change& change) {
-    return change.name.starts_with("term of entry") ||
-           std::find(std::begin(kLogNames), std::end(kLogNames), change.name) !=
-               std::end(kLogNames);
-  });
   return log;
 }
 
 }  // namespace
 
 NodeValues values_of(const sim::NodeView& node) {
+  constexpr std::size_t kMostOwn = 17, kOfEachPeer = 3;
   NodeValues values;
+  values.main.reserve(kMostOwn + kOfEachPeer * node.progress.size());
   const auto add = [&](std::string name, Value value, bool unknown = false) {
     if (!unknown) values.main.push_back({std::move(name), std::move(value)});
   };
@@ -175,7 +169,7 @@ std::vector<Marker> markers_of(const LogState& log) {
 
 NodeAccount state_of(const sim::NodeView& node, std::vector<Change> changes) {
   NodeAccount account{node.id};
-  account.log = log_of(node, changes);
+  account.log = log_of(node);
   account.changes = std::move(changes);
   for (Field& field : values_of(node).main) {
     if (std::count(std::begin(kStateNames), std::end(kStateNames), field.name) > 0)

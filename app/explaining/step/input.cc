@@ -83,11 +83,8 @@ Input timer_input(const sim::NodeView& node) {
 }
 
 Input write_input(const sim::NodeView& node, const sim::Due& due) {
-  return {Input::Kind::kWrite,
-          due.round != 0 ? phrase("a finished write on {1}'s disk", node.id)
-                         : phrase("a finished sync on {1}'s disk", node.id),
-          {{"syncsStillPending",
-            Value::of(node.pending_epochs - std::min<std::uint64_t>(node.pending_epochs, 1))}}};
+  return {Input::Kind::kWrite, due.round != 0 ? phrase("a finished write on {1}'s disk", node.id)
+                                              : phrase("a finished sync on {1}'s disk", node.id)};
 }
 
 Input apply_input(const sim::NodeView& node) {

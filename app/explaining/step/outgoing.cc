@@ -14,15 +14,15 @@ class Departures {
   Departures(raft::NodeId node, const Recorder& recorder, const std::vector<Input>& flying)
       : node_(node), recorder_(recorder), flying_(flying) {}
 
-  void add(const std::vector<raft::Message>& messages, const When& when) {
+  void add(const std::vector<raft::Message>& messages, const When& when, std::uint64_t round) {
     for (const raft::Message& message : messages) {
-      const sim::Fact* const send = find(message, when);
-      if (send != nullptr) {
+      if (const sim::Fact* const send = find(message, when)) {
         add(*send);
-        continue;
+      } else {
+        list_.push_back({0, outgoing_title(raft::scenario_name(message.type), 0, {message.to, 0}),
+                         sent_fields(message)});
       }
-      list_.push_back({0, outgoing_title(raft::scenario_name(message.type), 0, {message.to, 0}),
-                       sent_fields(message)});
+      list_.back().round = round;
     }
   }
 
@@ -48,7 +48,7 @@ class Departures {
   }
 
   const sim::Fact* find(const raft::Message& message, const When& when) const {
-    if (when.kind != When::Kind::kAt && when.kind != When::Kind::kExpected) return nullptr;
+    if (!when.comes()) return nullptr;
     for (const auto* facts : {&recorder_.facts(), &recorder_.later_facts()}) {
       for (const sim::Fact& fact : *facts) {
         if (fact.event >= when.at.events && is_free(fact) && carries(fact, message) &&
@@ -66,6 +66,7 @@ class Departures {
                                     [&](const Input& one) { return one.message == send.message; });
     if (send.content) {
       out.fields = sent_fields(*send.content);
+      out.content = send.content;
     } else if (known != flying_.end()) {
       out.fields = known->fields;
     }
@@ -96,8 +97,8 @@ std::vector<Outgoing> outgoing_of(const NodeAccount& node, const Recorder& recor
                                   const std::vector<Input>& flying) {
   Departures departures(node.node, recorder, flying);
   for (const TakenReady& taken : node.readies) {
-    departures.add(taken.ready.messages, taken.sent);
-    departures.add(taken.ready.messages_after_sync, taken.sent_after_sync);
+    departures.add(taken.ready.messages, taken.sent, taken.round);
+    departures.add(taken.ready.messages_after_sync, taken.sent_after_sync, taken.round);
   }
   return std::move(departures).finish();
 }

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -22,15 +23,18 @@ struct ListedLine {
   enum class Kind : std::uint8_t {
     kHead,  // the first line of a function. It begins a new block
     kRan,
-    kIdle,  // it did not run, or that is not known
-    kFold,  // it stands for `folded`, and has only a remark: "11 more lines ran here"
+    kIdle,     // it did not run, or that is not known
+    kFold,     // it stands for `folded`, and has only a remark: "11 more lines ran here"
+    kChecked,  // only in the built-in core: it has checked a rule, and has the `answer`
   };
   Kind kind = Kind::kIdle;
   std::size_t number = 0;
   std::string text{};                // without the indentation of its function
   words::Phrase remark{};            // "step() ended here"
-  std::vector<ListedLine> folded{};  // they have no folds, but may have heads
+  std::vector<ListedLine> folded{};  // they may have heads
   std::string file{};                // for a head: its file, below the chosen folder
+  std::optional<bool> answer{};
+  std::vector<std::string> calls{};  // functions that can be opened, such as "Raft::send_snapshot"
 };
 
 struct RanFunction {

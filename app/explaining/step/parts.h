@@ -59,6 +59,18 @@ bool carries(const sim::Fact& send, const raft::Message& message);
 std::vector<Outgoing> outgoing_of(const NodeAccount& node, const Recorder& recorder,
                                   const std::vector<Input>& flying);
 
+// --- store_words.cc
+// What a node's database holds.
+struct Stored {
+  raft::HardState hard;
+  raft::Index first, last, applied;
+  bool damaged = false;
+};
+Stored stored_by(const kv::Server& server);
+// Puts the write's changes into words. `saved` is the Ready that it saves, or null if it applies.
+void describe(StoreWrite& write, const Stored& before, const Stored& after,
+              const raft::Ready* saved);
+
 // --- recorder.cc
 // Watches one event of a cluster. Afterwards it only follows what becomes of that event's Readies.
 class Recorder final : public sim::Watchers, public sim::FactSink {
@@ -94,12 +106,23 @@ class Recorder final : public sim::Watchers, public sim::FactSink {
     void finished(std::uint64_t round) override;
     void ran(storage::Transaction transaction) override;
 
+    // Gives the write that has just ended to the Readies that it belongs to.
+    void end_write(const kv::Server& server);
+
     const Recorder& recorder;
     raft::NodeId id;
     std::uint64_t finished_round = 0;
     RuleList rules;
     std::vector<TakenReady> readies;
     std::vector<storage::Transaction> transactions;
+    // The write that the server is busy with.
+    struct Writing {
+      Stored before;
+      bool applies = false;
+      std::vector<std::string> sql = {};
+    };
+    std::optional<Writing> writing;
+    raft::Index stabled;  // before the core's latest report of a write
   };
 
   // Records the time, unless the part is done already.

@@ -1,5 +1,5 @@
 #include <algorithm>
-#include <array>
+#include <utility>
 
 #include "app/explaining/step/parts.h"
 #include "storage/sim_disk.h"
@@ -19,11 +19,6 @@ bool sends_one_of(const sim::Fact& fact, const std::vector<raft::Message>& messa
                                           : fact.chunks > 0 && message.snapshot;
            return same && fact.to.node == message.to;
          });
-}
-
-template <class Taken>
-auto parts_of(Taken& taken) {
-  return std::array{&taken.durable, &taken.applied, &taken.sent, &taken.sent_after_sync};
 }
 
 }  // namespace
@@ -74,7 +69,7 @@ void Recorder::on_fact(const sim::Fact& fact) {
         note->entry >= committed.back()->index)
       taken.applied = {When::Kind::kOvertaken, at};
     if (fact.kind != FactKind::kCrash && fact.kind != FactKind::kHalt) continue;
-    for (When* part : parts_of(taken)) {
+    for (When* part : taken.parts()) {
       if (is_open(*part)) *part = {When::Kind::kNever, at};
     }
   }
@@ -93,9 +88,8 @@ void Recorder::expect(const sim::Due& due) {
 bool Recorder::waits() const {
   for (const auto& [id, node] : nodes_) {
     for (const TakenReady& taken : node.readies) {
-      const auto parts = parts_of(taken);
-      if (std::any_of(parts.begin(), parts.end(), [](const When* part) { return is_open(*part); }))
-        return true;
+      const auto times = taken.times();
+      if (std::any_of(times.begin(), times.end(), is_open)) return true;
     }
   }
   return false;
@@ -118,10 +112,40 @@ void Recorder::complete(NodeAccount& node, const raft::Message* input) const {
 
 void Recorder::Node::checked(const raft::RuleCheck& check) {
   if (!recorder.closed_) rules.add(check);
+  // The core checks the first of these rules just before it moves `stabled`.
+  if (check.rule == raft::Rule::kWriteOfOlderTerm) stabled = check.core.log().durable();
+  if (check.rule != raft::Rule::kStable) return;
+  for (TakenReady& taken : readies) {
+    const bool ends_now = taken.reported.at.events == recorder.cluster_.position().events;
+    if (ends_now && !taken.new_stabled && !taken.ready.entries.empty() &&
+        taken.ready.id.last_index.value == check.subject.number)
+      taken.new_stabled = {"stabled", Value::of(stabled), Value::of(check.subject.number)};
+  }
 }
 
 void Recorder::Node::checked(const kv::RuleCheck& check) {
+  using enum kv::Rule;
   if (!recorder.closed_) rules.add(check);
+  if (readies.empty()) return;
+  if (check.rule == kWrites || check.rule == kApplies || check.rule == kAppliesAgain)
+    writing = Writing{stored_by(check.server), check.rule != kWrites};
+  // The server checks this rule after each write.
+  if (check.rule == kDiskFull && writing) end_write(check.server);
+}
+
+void Recorder::Node::end_write(const kv::Server& server) {
+  const Writing ended = *std::exchange(writing, std::nullopt);
+  if (ended.sql.empty()) return;
+  const Stored after = stored_by(server);
+  for (TakenReady& taken : readies) {
+    std::optional<StoreWrite>& write = ended.applies ? taken.apply : taken.save;
+    if (write || !is_open(ended.applies ? taken.applied : taken.durable)) continue;
+    if (ended.applies && after.applied < taken.ready.committed_entries.back()->index) continue;
+    write = StoreWrite{recorder.cluster_.position().events, ended.sql};
+    describe(*write, ended.before, after, ended.applies ? nullptr : &taken.ready);
+    if (ended.applies)
+      taken.new_applied = {"applied", Value::of(ended.before.applied), Value::of(after.applied)};
+  }
 }
 
 void Recorder::Node::took(const raft::Ready& ready, std::uint64_t round) {
@@ -132,17 +156,23 @@ void Recorder::Node::took(const raft::Ready& ready, std::uint64_t round) {
   readies.push_back({ready, round, open_if(ready.must_sync || ready.snapshot),
                      open_if(!ready.committed_entries.empty()), open_if(!ready.messages.empty()),
                      open_if(!ready.messages_after_sync.empty()),
-                     recorder.cluster_.disk(id).faults().lie});
+                     recorder.cluster_.disk(id).faults().lie,
+                     open_if(ready.must_sync || ready.snapshot)});
 }
 
 void Recorder::Node::finished(std::uint64_t round) {
   finished_round = round;
   for (TakenReady& taken : readies) {
-    if (taken.round == round) recorder.settle_write(id, taken, recorder.cluster_.position());
+    if (taken.round != round) continue;
+    recorder.settle_write(id, taken, recorder.cluster_.position());
+    recorder.settle(taken.reported, recorder.cluster_.position());
   }
 }
 
 void Recorder::Node::ran(storage::Transaction transaction) {
+  const std::vector<std::string>& sql = transaction.statements;
+  if (writing && transaction.committed)
+    writing->sql.insert(writing->sql.end(), sql.begin(), sql.end());
   if (!recorder.closed_) transactions.push_back(std::move(transaction));
 }
 

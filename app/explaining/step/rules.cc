@@ -33,7 +33,7 @@ decisions::Effect effect_of(const CheckedRule& rule) {
 
 words::Phrase CheckedRule::answer_words() const {
   if (!answer) return words::phrase("not reached");
-  if (info->listing == RuleListing::kDeed || info->listing == RuleListing::kIfMistaken) return {};
+  if (!is_question()) return {};
   const words::Phrase word = *answer ? words::phrase("yes") : words::phrase("no");
   return values.brief.empty() || decides ? word : words::phrase("{1}: {2}", word, values.brief);
 }
@@ -48,11 +48,25 @@ words::Phrase CheckedRule::differs() const {
   return words::Phrase::of_key(info->differs);
 }
 
+words::Phrase CheckedRule::tinykv() const {
+  if (info->tinykv == nullptr || answer != true) return {};
+  return words::Phrase::of_key(info->tinykv);
+}
+
+bool CheckedRule::is_question() const {
+  return info->listing != RuleListing::kDeed && info->listing != RuleListing::kIfMistaken;
+}
+
+bool CheckedRule::is_decision() const { return effect_of(*this).rank != decisions::Rank::kNone; }
+
 Outcome CheckedRule::outcome() const { return effect_of(*this).outcome; }
 
+std::string_view CheckedRule::folder() const {
+  return std::holds_alternative<raft::Rule>(info->rule) ? "raft" : "kv";
+}
+
 Source CheckedRule::source() const {
-  Source source =
-      source_of(std::holds_alternative<raft::Rule>(info->rule) ? "raft" : "kv", info->name);
+  Source source = source_of(folder(), info->name);
   source.mistakes = all_mistakes;
   return source;
 }

@@ -29,7 +29,14 @@ struct CheckedRule {
   // Returns a text such as "no: both have term 3" or "not reached". It is empty for a deed, and
   // the deciding rule leaves its values to the sentence.
   words::Phrase answer_words() const;
+  // How the rule differs from the paper, and from TinyKV. Each may be empty.
   words::Phrase differs() const;
+  words::Phrase tinykv() const;
+  // False for a deed, whose answer is always yes.
+  bool is_question() const;
+  // True if the answer changes a value or refuses something (app/simulation/decisions).
+  bool is_decision() const;
+  std::string_view folder() const;  // "raft" or "kv"
   Outcome outcome() const;
   Source source() const;
 };

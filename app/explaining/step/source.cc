@@ -20,37 +20,43 @@ std::size_t find_name(std::string_view text, const std::string& name) {
   return at;
 }
 
-std::size_t line_number(std::string_view text, std::size_t at) {
-  const std::string_view before = text.substr(0, at);
-  return 1 + static_cast<std::size_t>(std::count(before.begin(), before.end(), '\n'));
+std::size_t line_breaks(std::string_view text) {
+  return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
+}
+
+// Returns the name that ends at `end`.
+std::string_view name_before(std::string_view text, std::size_t end) {
+  std::size_t begin = end;
+  while (begin > 0 && is_name_letter(text[begin - 1])) --begin;
+  return text.substr(begin, end - begin);
 }
 
 // The formatter begins a function, and its comment, in the first column. It indents all the rest
-// but the closing brace.
-Source function_around(const files::Embedded& file, std::size_t at) {
-  const std::string_view text = file.text;
-  const auto line_start = [&](std::size_t in) { return text.rfind('\n', in - 1) + 1; };
-  std::size_t head = line_start(at);
-  while (text[head] == ' ' || text[head] == '\n') head = line_start(head - 1);
-  std::size_t begin = head;
-  while (text.substr(line_start(begin - 1)).starts_with("//")) begin = line_start(begin - 1);
-  const std::size_t end = text.find("\n}\n", at) + 2;
-
-  const std::size_t name_end = text.find('(', head);
-  std::size_t name = name_end;
-  while (is_name_letter(text[name - 1])) --name;
-  return {file.name, line_number(text, at), text.substr(name, name_end - name),
-          line_number(text, begin), text.substr(begin, end - begin)};
+// but the closing brace. Functions of one line are left out.
+void add_functions(const files::Embedded& file, std::vector<Source>& all) {
+  const std::vector<std::string_view> lines = characters::lines_of(file.text);
+  std::size_t head = 0;
+  for (std::size_t at = 0; at < lines.size(); ++at) {
+    if (lines[at] != "}") {
+      if (!lines[at].empty() && lines[at].front() != ' ') head = at;
+      continue;
+    }
+    std::size_t first = head;
+    while (lines[first - 1].starts_with("//")) --first;
+    all.push_back({file.name, head + 1, name_before(lines[head], lines[head].find('(')), first + 1,
+                   std::string_view(lines[first].data(), lines[at].data() + 1)});
+  }
 }
 
-// Finds the function in which `name` first occurs. `folder` may be empty.
-Source function_with(std::string_view folder, const std::string& name) {
-  for (const files::Embedded& file : source_files()) {
-    if (!file.name.starts_with(folder)) continue;
-    if (const std::size_t at = find_name(file.text, name); at != kNowhere)
-      return function_around(file, at);
-  }
-  return {};
+const std::vector<Source>& functions() {
+  static const std::vector<Source> kAll = [] {
+    std::vector<Source> all;
+    for (const files::Embedded& file : source_files()) {
+      if (file.name.ends_with(".cc")) add_functions(file, all);
+    }
+    return all;
+  }();
+  return kAll;
 }
 
 std::string_view without_indent(std::string_view line) {
@@ -101,20 +107,34 @@ std::vector<SourceLine> Source::lines() const {
   return out;
 }
 
-std::optional<Source> Source::answering() const {
-  const std::string_view rule = characters::lines_of(code).at(line - first_line);
-  const std::size_t answer = rule.find(", ", rule.find("Rule::"));
-  const std::size_t begin = rule.find_first_not_of(", !", answer);
-  if (begin == kNowhere) return std::nullopt;
-  const std::string_view name = rule.substr(begin, rule.find("()", begin) - begin);
+std::vector<Source> Source::called_in(std::string_view statement) const {
   const std::string_view owner = function.substr(0, function.rfind(':') + 1);
-  Source found = function_with("", "bool " + std::string(owner) + std::string(name));
-  found.mistakes = mistakes;
-  return found.line == 0 ? std::nullopt : std::optional(found);
+  std::vector<Source> called;
+  for (std::size_t open = 0; (open = statement.find('(', open + 1)) != kNowhere;) {
+    const std::string_view name = name_before(statement, open);
+    const std::string_view before = statement.substr(0, open - name.size());
+    if (before.ends_with('.') || before.ends_with("->")) continue;  // another object's function
+    const std::string member = std::string(owner) + std::string(name);
+    const auto is_it = [&](const Source& one) {
+      return one.function == member || (one.function == name && one.file == file);
+    };
+    if (std::count_if(functions().begin(), functions().end(), is_it) != 1) continue;
+    called.push_back(*std::find_if(functions().begin(), functions().end(), is_it));
+    called.back().mistakes = mistakes;
+  }
+  return called;
 }
 
 Source source_of(std::string_view folder, std::string_view name) {
-  return function_with(folder, "Rule::" + std::string(name));
+  const std::string check = "Rule::" + std::string(name);
+  for (Source source : functions()) {
+    const std::size_t at =
+        source.file.starts_with(folder) ? find_name(source.code, check) : kNowhere;
+    if (at == kNowhere) continue;
+    source.line = source.first_line + line_breaks(source.code.substr(0, at));
+    return source;
+  }
+  return {};
 }
 
 }  // namespace step

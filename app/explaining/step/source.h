@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstddef>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,8 +30,9 @@ struct Source {
 
   std::string text() const;  // FILE:LINE
   std::vector<SourceLine> lines() const;
-  // If the line takes its rule's answer from a function such as holds_lease(), returns that one.
-  std::optional<Source> answering() const;
+  // Returns the functions of this code that a line of this function calls, each with the line of
+  // its head. Leaves out a function whose name is overloaded.
+  std::vector<Source> called_in(std::string_view statement) const;
 };
 
 // Finds the line that names `Rule::NAME` in a file of this folder, "raft" or "kv". If there is

@@ -1,4 +1,5 @@
 #include "app/explaining/explain/entry_words.h"
+#include "app/explaining/step/cycle.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/teller/labels.h"
@@ -70,11 +71,13 @@ json::Object checked_rule_json(const step::CheckedRule& rule) {
           {"values", json::text_or_null(rule.values.sentence.english())},
           {"comparison", json::text_or_null(rule.values.comparison.english())},
           {"decides", rule.decides},
+          {"decision", rule.is_decision()},
           {"outcome", rule.answer ? json::Value(decisions::outcome_name(rule.outcome())) : nullptr},
           {"source", source.text()},
           {"function", source.function},
           {"paper", json::text_or_null(rule.info->cite)},
           {"differs", json::text_or_null(rule.differs().english())},
+          {"tinykv", json::text_or_null(rule.tinykv().english())},
           {"mistakes", json::list_of(rule.mistakes, raft::mistake_name)}};
 }
 

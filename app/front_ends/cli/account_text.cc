@@ -1,6 +1,8 @@
 #include <algorithm>
+#include <cstdint>
 
 #include "app/explaining/explain/violation_lines.h"
+#include "app/explaining/step/cycle.h"
 #include "app/explaining/step/value_names.h"
 #include "app/front_ends/cli/account_output.h"
 #include "app/front_ends/cli/output.h"
@@ -76,11 +78,10 @@ void print_checked_rules(const std::string& title, const std::vector<step::Check
     const auto detail = [](const std::string& text) {
       if (!text.empty()) print_one_line("      " + text);
     };
-    if (rule.decides) {
-      detail(rule.values.sentence.english());
-      detail(rule.source().text() + "  " + std::string(rule.source().function));
-    }
+    if (rule.decides || rule.is_decision()) detail(rule.values.sentence.english());
+    if (rule.decides) detail(rule.source().text() + "  " + std::string(rule.source().function));
     detail(rule.differs().english());
+    detail(rule.tinykv().english());
     for (const raft::Mistake mistake : rule.mistakes)
       detail(step::mistake_words(mistake).english());
   }
@@ -102,7 +103,29 @@ void print_log_state(const std::string& name, const step::LogState& log) {
   if (!entries.empty()) print_one_line(entries);
 }
 
-void print_node_account(const step::NodeAccount& node) {
+void print_stage(const step::Stage& stage) {
+  const auto detail = [](const std::string& text) {
+    if (!text.empty()) print_one_line("      " + text);
+  };
+  print_one_line("  " + std::string(stage.name) + ": " + stage.standing.english() +
+                 (stage.time.empty() ? "" : "  [" + stage.time.english() + "]"));
+  detail(stage.what.english());
+  for (std::size_t i = 0; stage.write != nullptr && i < stage.write->changes.size(); ++i)
+    detail(stage.write->changes[i].name + (": " + stage.write->changes[i].what.english()));
+  for (const step::Outgoing* message : stage.messages) detail(message->title.english());
+  detail(stage.why.english());
+  detail(stage.tinykv.english());
+}
+
+void print_readies(const step::Account& account, const step::NodeAccount& node) {
+  for (const step::Cycle& cycle : step::cycles_of(account, node, SIZE_MAX)) {
+    print_line(cycle.made == account.at ? "\nReady"
+                                        : "\nReady of event " + std::to_string(cycle.made.events));
+    for (const step::Stage& stage : cycle.stages) print_stage(stage);
+  }
+}
+
+void print_node_account(const step::Account& account, const step::NodeAccount& node) {
   const std::string name = words::node_label(node.node);
   print_checked_rules("what " + name + " checks", node.rules);
   if (!node.changes.empty()) print_line("\nwhat changed on " + name);
@@ -112,13 +135,7 @@ void print_node_account(const step::NodeAccount& node) {
   }
   print_state_after(name, node);
   print_output_of(name, node);
-  for (const step::TakenReady& taken : node.readies) {
-    print_line("\nReady");
-    for (const step::ReadyLine& line : step::ready_lines(taken))
-      print_one_line("  " + std::string(line.name) + ": " +
-                     (line.value.empty() ? "none" : line.value.english()));
-    for (const words::Phrase& time : step::ready_times(taken)) print_line("  " + time.english());
-  }
+  print_readies(account, node);
   for (const storage::Transaction& transaction : node.transactions) {
     print_line(transaction.committed ? "\nSQL" : "\nSQL that failed");
     for (const std::string& statement : transaction.statements)
@@ -177,7 +194,7 @@ void print_account_text(const Explained& event) {
     if (!reference->unknown.empty())
       print_line("\nwhat the reference would check\n  " + reference->unknown.english());
   }
-  for (const step::NodeAccount& node : account.nodes) print_node_account(node);
+  for (const step::NodeAccount& node : account.nodes) print_node_account(account, node);
   print_snapshot_rows(account.snapshot_rows);
   if (event.source) print_source(*event.source);
 }

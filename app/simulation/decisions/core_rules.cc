@@ -242,7 +242,7 @@ constexpr auto kCoreRules = [] {
        .writing(kLog)
        .because(tr_later("a node appends an entry at once, before it is committed (§5.3)")),
      kGoesOn, kFigure2, "4"},
-    {OF_CORE(kLeaderCommit), kAlways, tr_later("Does the message allow a higher commit index? Then raise it."),
+    {OF_CORE(kLeaderCommit), kAlways, tr_later("May the commit index rise? Then raise it."),
      accepts(3).deciding(kStep, DOES(deed::learns_commit(entries_of(d)).one))
        .writing(kCommit).source_of(kCommit)
        .because(tr_later("a leader commits and answers once a majority has the entry; a follower applies it only after a later message reports the commit (§5.3)")),

@@ -145,7 +145,8 @@ Values new_entries(const Seen& seen) {
   const raft::Index last{seen.message.index.value + seen.message.entries};
   return {seen.fresh == last ? phrase("Entry {1} is new.", last)
                              : phrase("Entries {1} to {2} are new.", seen.fresh, last),
-          compared({phrase("entry"), last.value}, in_paper("last", seen.last))};
+          compared({phrase("entry"), last.value}, in_paper("last", seen.last)),
+          phrase("the log ended at {1}", seen.last)};
 }
 
 Values acknowledged(const Seen& seen) {
@@ -321,7 +322,8 @@ Values of_leader(raft::Rule rule, const Seen& seen) {
     case kNeedsSnapshot:
       return {phrase("{1} needs entry {2}. The log begins at {3}.", raft::NodeId{seen.number},
                      seen.next, seen.first),
-              compared(in_paper("next", seen.next), in_paper("first", seen.first))};
+              compared(in_paper("next", seen.next), in_paper("first", seen.first)),
+              phrase("the log begins at {1}", seen.first)};
     case kChangePending:
       return {phrase("A change must wait for entry {1}. The log is applied up to {2}.", seen.number,
                      seen.applied),

@@ -1,7 +1,8 @@
 #include <algorithm>
+#include <cstdint>
 #include <string>
 
-#include "app/explaining/step/account.h"
+#include "app/explaining/step/cycle.h"
 #include "app/explaining/why/answer.h"
 #include "app/front_ends/window/features/watch/requests.h"
 #include "app/presenting/for_class/step_picture.h"
@@ -37,17 +38,21 @@ bool stops_at_tick(const Said& s, Glance& g) {
   });
 }
 
-void read_step_node(LabelBook& book, Glance& g, const step::NodeAccount& node) {
+void read_step_node(LabelBook& book, Glance& g, const step::Account& account,
+                    const step::NodeAccount& node) {
   g.about = {node.node};
   for (const step::Field& field : node.state)
     book.check("step", field.name + " " + field.value.shown().english(), g);
   for (const step::Marker& marker : step::markers_of(node.log))
     book.check("step", std::string(marker.name) + " " + std::to_string(marker.index.value), g);
-  for (const step::TakenReady& taken : node.readies) {
-    const auto& committed = taken.ready.committed_entries;
+  const std::vector<step::Cycle> cycles = step::cycles_of(account, node, SIZE_MAX);
+  // The event's own Readies come last. tests/step checks the states and the tables of the stages.
+  for (std::size_t i = 0; i < node.readies.size(); ++i) {
+    const auto& committed = node.readies[i].ready.committed_entries;
     g.about.entry.index = committed.empty() ? 0 : committed.back()->index.value;
-    for (const words::Phrase& time : step::ready_times(taken))
-      book.check("step", time.english(), g);
+    for (const step::Stage& stage : cycles[cycles.size() - node.readies.size() + i].stages) {
+      if (!stage.time.empty()) book.check("step", stage.time.english(), g);
+    }
   }
   for (const step::Outgoing& message : node.outgoing) {
     g.about.message = message.message;
@@ -124,8 +129,10 @@ void add_step_labels(LabelBook& book) {
   });
   book.claim("step", "sent at tick *",
              [](const Said& s, Glance& g) { return node_does_at(s, g, FactKind::kSend); });
-  book.claim("step", "the rest sent at tick *",
-             [](const Said& s, Glance& g) { return node_does_at(s, g, FactKind::kSend); });
+  book.claim("step", "advanced at tick *", [](const Said& s, Glance& g) {
+    return node_does_at(s, g, FactKind::kDurable) || node_does_at(s, g, FactKind::kApply) ||
+           node_does_at(s, g, FactKind::kResume);
+  });
   book.claim("step", "not * when the node stops at tick *", stops_at_tick);
   book.states_nothing("step", {"not * for now"});
   book.claim("answer", "marks @ @: *", names_marked_link);
@@ -136,7 +143,7 @@ void read_step_labels(LabelBook& book, Glance& g, session::Session& session,
   read_marked_links(book, g, session, stage);
   const Result<step::Account> account = step::Accountant().latest(session);
   if (!account) return book.refute("Step has no account: " + account.error().message);
-  for (const step::NodeAccount& node : account->nodes) read_step_node(book, g, node);
+  for (const step::NodeAccount& node : account->nodes) read_step_node(book, g, *account, node);
 }
 
 }  // namespace claims

@@ -6,14 +6,14 @@ target_sources(ui PRIVATE
   following.cc
   requests.cc
   shown_tick.cc
-  source_dialog.cc
   step_bar.cc
   stepping.cc
   stops_dialog.cc
   verdict.cc
-  drawings/raft_log.cc
+  drawings/code_lines.cc
   drawings/result_marks.cc
   drawings/snapshot_rows.cc
+  drawings/stage_signs.cc
   drawings/tick_changes.cc
   editor/completion_list.cc
   editor/find_bar.cc

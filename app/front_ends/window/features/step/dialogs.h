@@ -7,7 +7,6 @@
 namespace ui {
 
 void draw_stops(PanelContext& c, DialogBox& box);
-void draw_source(PanelContext& c, DialogBox& box);
 void draw_source_folder(PanelContext& c, DialogBox& box);
 void draw_debug_dialog(PanelContext& c, DialogBox& box);
 

@@ -93,8 +93,7 @@ class StepFeature final : public Feature, public StepInWatch {
     constexpr float kForOtherViews = 300;
     if (state_.own<WatchState>().ring_first) wishes.below_table = kLeastRingHeight;
     if (state_.stage_view != StageView::kRing) wishes.below_table = kForOtherViews;
-    wishes.source = stepping_.shows_source();
-    if (state_.own<WatchState>().class_stage.value_or(wishes.source))
+    if (state_.own<WatchState>().class_stage.value_or(false))
       wishes.class_rows = std::max<std::size_t>(app_.view().nodes.size(), 1);
   }
 
@@ -104,8 +103,6 @@ class StepFeature final : public Feature, public StepInWatch {
       own_.tab = StepTab::kScenario;
     if (place == Place::kLaidOut) show_editor_if_needed(c.layout);
     if (place == Place::kLeft && c.layout.has_script) draw_step_side(c);
-    if (place == Place::kSource && c.layout.source.h > 0 && c.compare == nullptr)
-      draw_step_source(c, c.layout.source);
     return false;
   }
 
@@ -236,7 +233,6 @@ class StepFeature final : public Feature, public StepInWatch {
 
 constexpr DialogInfo kStepDialogs[] = {
     {Dialog::kStops, tr_later("Stop when…"), DialogWidth::kWide, draw_stops},
-    {Dialog::kSource, tr_later("The code"), DialogWidth::kCode, draw_source},
     {Dialog::kSourceFolder, tr_later("Your source"), DialogWidth::kUsual, draw_source_folder},
     {Dialog::kDebug, tr_later("Debug this event"), DialogWidth::kCode, draw_debug_dialog},
 };

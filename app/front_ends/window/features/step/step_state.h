@@ -6,7 +6,6 @@
 #include <set>
 #include <string>
 
-#include "app/explaining/step/source.h"
 #include "app/explaining/step/stop_kinds.h"
 
 namespace ui {
@@ -29,15 +28,13 @@ enum class StepTab : std::uint8_t {
   kScenario,
   kChecks,
   kStops,
-  kLogs,
-  kSource
+  kLogs
 };
 
 struct StepState {
   step::Stops stops{};
   bool chose_stops = false;        // until then, each run begins with the stops that suit it
   std::string folder;              // the user lets Step read the source below it; empty: none
-  std::size_t source_rows = 0;     // that the last frame had room for
   std::set<std::string> unfolded;  // the folds of the source that are open in this event
   struct Debugging {
     std::string written{}, debugger{}, command{}, vs_code{}, hint{};
@@ -51,9 +48,9 @@ struct StepState {
   bool other_events = false;  // the tab Tick also lists the events that do not matter
   // The event that the user has opened from the tab Tick. There, the tab keeps its tick.
   std::optional<std::uint64_t> event_of_tick;
-  bool sql_open = false;
-  step::Source source;            // the code that the dialog shows
-  bool unfolds_mistakes = false;  // in that dialog
+  // What the user has unfolded in the tab Decision. It stays so from one event to the next.
+  bool sql_open = false, rules_open = false;
+  std::set<std::string> open_code;  // rules, called functions and folds of the built-in core
 
   // Also opens the pane, which a step from one event to the next must not do.
   void show(StepTab wanted) {

@@ -241,6 +241,7 @@ const step::NodeAccount* Stepping::shown_part() const {
 void Stepping::follow_source() {
   // A frame waits this long for the program. After that, the pane says that it is at work.
   constexpr std::chrono::milliseconds kPatience{60};
+  constexpr std::size_t kRows = 16;  // of a listing; the other lines are folded
   finder_.wait_at_most(kPatience);
   looks_ahead_ = is_shown() && !is_traced() && !state_.playing && finder_.look_ahead(session_);
   if (!is_shown() || !is_foreign() || !account_ || state_.playing) {
@@ -251,13 +252,13 @@ void Stepping::follow_source() {
   StepState& step = state_.own<StepState>();
   const step::NodeAccount* const part = shown_part();
   SourceBasis now{basis(), part == nullptr ? raft::kNoNode : part->node, step.folder,
-                  step.source_rows, !lacks_program(&session_)};
+                  !lacks_program(&session_)};
   if (!is_traced()) now.blame = step::blame_of_latest(session_, hits_.differences());
   if (check_fails_here_ && now.blame == step::Blame::kNone) now.blame = step::Blame::kDecision;
   if (source_basis_ == now && !own_lines_->pending) return;
   step.unfolded.clear();
-  own_lines_ = is_traced() ? finder_.latest(*playback_.run().trace(), now.folder, now.rows)
-                           : finder_.latest(session_, now.node, now.folder, now.rows, now.blame);
+  own_lines_ = is_traced() ? finder_.latest(*playback_.run().trace(), now.folder, kRows)
+                           : finder_.latest(session_, now.node, now.folder, kRows, now.blame);
   trace_names_lines_ = trace_names_lines_ || own_lines_->lack != step::NoLines::kNone;
   source_basis_ = std::move(now);
 }

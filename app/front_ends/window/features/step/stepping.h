@@ -147,7 +147,6 @@ class Stepping {
     Basis event;
     raft::NodeId node;
     std::string folder;
-    std::size_t rows = 0;
     bool may_run = false;
     step::Blame blame = step::Blame::kNone;
     bool operator==(const SourceBasis&) const = default;

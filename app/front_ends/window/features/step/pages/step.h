@@ -1,6 +1,8 @@
 // The panes of the mode Step.
 #pragma once
 
+#include <string>
+
 #include "app/front_ends/window/common/panels.h"
 #include "app/front_ends/window/features/step/stepping.h"
 
@@ -9,9 +11,17 @@ namespace ui {
 // --- step_panes.cc
 // The right pane. In a small window its tabs also hold the scenario and the stops.
 void draw_step_pane(PanelContext& c, scene::Box rest);
-// Begins one of the parts of an account.
-void draw_step_section(const PanelContext& c, Column& page, const std::string& title,
-                       const std::string& aside = "");
+// The parts of the tab Decision share these.
+void draw_step_divider(Column& page);
+void draw_step_section(Column& page, const std::string& title);
+// A yellow remark on how the paper or TinyKV differs. An empty one adds nothing.
+void draw_remark(Column& page, const words::Phrase& remark);
+Piece named_value(const Column& page, const std::string& name, const std::string& value);
+Piece link_to_event(const PanelContext& c, const Column& page, const std::string& name,
+                    const step::Link& link);
+// The same with the event's tick as its text.
+Piece link_to_tick(const PanelContext& c, const std::string& name, const sim::Position& at,
+                   Tip tip);
 
 // --- step_tick.cc
 void draw_step_tick(PanelContext& c, Column& page);
@@ -22,22 +32,20 @@ void draw_step_rules(PanelContext& c, Column& page, const step::Account& account
                      const step::NodeAccount& node);
 // Translates "figure 2" and "thesis 3.10".
 std::string cite_words(std::string_view cite);
-Piece link_to_event(const PanelContext& c, const Column& page, const std::string& name,
-                    const step::Link& link);
 
 // --- step_findings.cc
 void draw_step_findings(PanelContext& c, Column& page);
 
 // --- step_state.cc
 void draw_step_state(const PanelContext& c, Column& page, const step::NodeAccount& node);
-void draw_step_outgoing(PanelContext& c, Column& page, const step::NodeAccount& node);
 
 // --- step_source.cc
-void draw_step_source(PanelContext& c, const scene::Box& box);
+// The lines of an own core or a trace.
+void draw_step_source(PanelContext& c, Column& page);
 
 // --- step_ready.cc
-void draw_step_ready(PanelContext& c, Column& page, const step::NodeAccount& node);
-void draw_step_log(const PanelContext& c, Column& page, const step::NodeAccount& node);
+void draw_step_ready(PanelContext& c, Column& page, const step::Account& account,
+                     const step::NodeAccount& node);
 
 // --- stops.cc
 // The row of step::stop_kinds()[place]. `prefix` begins its widget's name.

@@ -1,3 +1,5 @@
+#include <utility>
+
 #include "app/front_ends/window/common/signs.h"
 #include "app/front_ends/window/common/tab_bar.h"
 #include "app/front_ends/window/features/step/actions.h"
@@ -41,16 +43,22 @@ void draw_account(PanelContext& c, Column& page) {
   if (!fault_first) draw_step_findings(c, page);
   if (node == nullptr)
     return page.paragraph(tr("No node takes part in this event."), page.type().soft);
+  if (c.part<Stepping>().shows_source()) draw_step_source(c, page);
   // The built-in core's rules say what it did. The reference's only say what another would do.
   if (!c.part<Stepping>().is_foreign()) draw_step_rules(c, page, *account, *node);
   draw_step_state(c, page, *node);
-  if (c.part<Stepping>().is_foreign()) {
-    draw_step_outgoing(c, page, *node);
-    draw_step_rules(c, page, *account, *node);
-  }
-  if (c.run.session() != nullptr) draw_step_ready(c, page, *node);
-  draw_step_log(c, page, *node);
-  if (!c.part<Stepping>().is_foreign()) draw_step_outgoing(c, page, *node);
+  draw_step_ready(c, page, *account, *node);
+  if (c.part<Stepping>().is_foreign()) draw_step_rules(c, page, *account, *node);
+}
+
+// ImGui scrolls a pane back when its content gets shorter. So that a step does not scroll, a short
+// account is filled up, unless none of it would be in sight.
+void draw_decision(PanelContext& c, Column& page) {
+  constexpr float kLeastInSight = 120;
+  draw_account(c, page);
+  const float scrolled = ImGui::GetScrollY() / c.gui.k, end = page.used().bottom();
+  const float lacking = scrolled + page.surface().h() - length(Gap::kMedium) - end;
+  if (scrolled > 0 && lacking > 0 && end - scrolled >= kLeastInSight) page.picture(lacking);
 }
 
 std::vector<PageTab> step_tabs(const PanelContext& c) {
@@ -64,10 +72,8 @@ std::vector<PageTab> step_tabs(const PanelContext& c) {
   };
   offer(tr_later("Result"), StepTab::kResult);
   offer(tr_later("Tick"), StepTab::kTick);
-  offer(tr_later("Event"), StepTab::kEvent);
+  offer(tr_later("Decision"), StepTab::kEvent);
   offer(tr_later("Node"), StepTab::kNode);
-  offer(tr_later("Source"), StepTab::kSource,
-        c.part<Stepping>().shows_source() && c.layout.source.h == 0);
   offer(tr_later("Scenario"), StepTab::kScenario, !c.layout.has_script);
   offer(tr_later("Checks"), StepTab::kChecks,
         !c.layout.has_script && c.part<CoreInStep>().has_checks(c));
@@ -106,18 +112,42 @@ void draw_debug_button(PanelContext& c, scene::Box& rest) {
 
 }  // namespace
 
-void draw_step_section(const PanelContext& c, Column& page, const std::string& title,
-                       const std::string& aside) {
-  // The parts should fit without scrolling, so they stand closer than on other pages.
-  const Gap gap = c.layout.small ? Gap::kTight : Gap::kSmall;
-  page.gap(gap);
-  page.line({piece::strip(1, [](Surface& s, const scene::Box& box) {
-    s.list().rect(box, 0, {.fill = s.t().divider});
-  })});
-  page.gap(gap);
-  page.line({piece::label(title, page.type().heading), piece::fill(),
-             piece::text(aside, page.type().faint)});
+// The parts should fit without scrolling, so they stand closer than on other pages.
+void draw_step_divider(Column& page) {
+  page.gap(Gap::kSmall);
+  page.surface().list().rect(page.picture(1), 0, {.fill = page.theme().divider});
+  page.gap(Gap::kSmall);
+}
+
+void draw_step_section(Column& page, const std::string& title) {
+  draw_step_divider(page);
+  page.text(title, page.type().heading);
   page.gap(Gap::kTight);
+}
+
+void draw_remark(Column& page, const words::Phrase& remark) {
+  page.text(remark.text(), colored(page.type().small, page.theme().warn));
+}
+
+Piece named_value(const Column& page, const std::string& name, const std::string& value) {
+  return piece::joined({piece::label(short_value(name), page.type().faint),
+                        piece::label(value, colored(page.type().small, page.theme().ink)),
+                        piece::space(Gap::kNone)});
+}
+
+Piece link_to_event(const PanelContext& c, const Column& page, const std::string& name,
+                    const step::Link& link) {
+  return piece::touchable(name, drawing::link(piece::text(link.text.text(), page.type().small)),
+                          {tr("Click to go to this event")}, c.sends(GoToEvent{link.at.events}));
+}
+
+Piece link_to_tick(const PanelContext& c, const std::string& name, const sim::Position& at,
+                   Tip tip) {
+  const Type type(*c.gui.theme);
+  return piece::touchable(name,
+                          drawing::link(piece::label(sim::screen_text(at.at),
+                                                     colored(type.small_code, type.body.color))),
+                          std::move(tip), c.sends(GoToEvent{at.events}));
 }
 
 void draw_step_pane(PanelContext& c, scene::Box rest) {
@@ -127,14 +157,14 @@ void draw_step_pane(PanelContext& c, scene::Box rest) {
   const Piece aside = next_at_node_link(c);
   bar.draw(cut_top(rest, bar.height()), c.state.own<StepState>().pane_open, &aside);
   if (tab != c.state.own<StepState>().tab) c.out.emplace_back(Unfinished{});
-  if (tab == StepTab::kEvent || tab == StepTab::kSource) draw_debug_button(c, rest);
+  if (tab == StepTab::kEvent) draw_debug_button(c, rest);
   switch (tab) {
     case StepTab::kResult:
       return draw_scrolling(c, "result", rest, draw_result);
     case StepTab::kTick:
       return draw_scrolling(c, "step_tick", rest, draw_step_tick);
     case StepTab::kEvent:
-      return draw_scrolling(c, "step", rest, draw_account);
+      return draw_scrolling(c, "step", rest, draw_decision);
     case StepTab::kNode:
       return draw_selected(c, rest);
     case StepTab::kScenario:
@@ -143,8 +173,6 @@ void draw_step_pane(PanelContext& c, scene::Box rest) {
       return c.part<CoreInStep>().draw_checks(c, rest);
     case StepTab::kStops:
       return draw_scrolling(c, "stops", rest, draw_stop_list);
-    case StepTab::kSource:
-      return draw_step_source(c, rest);
     case StepTab::kLogs:
       return draw_logs(c, rest);
   }

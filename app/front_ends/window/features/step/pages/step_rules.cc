@@ -1,99 +1,142 @@
 // The first two parts of an event's account: the input and the rules.
 #include <algorithm>
+#include <set>
 
+#include "app/explaining/step/rule_listing.h"
 #include "app/front_ends/window/common/signs.h"
+#include "app/front_ends/window/features/step/drawings/code_lines.h"
+#include "app/front_ends/window/features/step/drawings/stage_signs.h"
 #include "app/front_ends/window/features/step/pages/step.h"
 #include "app/front_ends/window/features/step/step_state.h"
-#include "app/support/characters/shortened.h"
 
 namespace ui {
 namespace {
 
-Piece named_value(const Column& page, const std::string& name, const std::string& value) {
-  const std::string shown = short_value(value);
-  return piece::stacked(piece::label(short_value(name), page.type().faint),
-                        piece::label(shown, with_face(page.type().code, shown)));
+using Rules = std::vector<step::CheckedRule>;
+
+// The deciding rule of every event has the same name, so its code stays open during steps.
+std::string name_of_code(const step::CheckedRule& rule) {
+  return rule.decides ? "decides" : std::string(rule.info->name);
 }
 
-scene::Style style_of(const Column& page, const step::CheckedRule& rule) {
-  const scene::Style style = rule.decides ? bold(page.type().body) : page.type().body;
-  if (!rule.mistakes.empty()) return colored(style, page.theme().danger);
-  return rule.answer ? style : colored(style, page.theme().ink3);
-}
-
-bool has_remarks(const step::CheckedRule& rule) {
-  return rule.decides || !rule.mistakes.empty() || !rule.differs().empty();
-}
-
-void draw_remarks(Column& below, const step::CheckedRule& rule) {
-  const Type& type = below.type();
-  if (rule.decides || !rule.mistakes.empty()) below.text(rule.values.sentence.text(), type.body);
+// The Ready should stay in sight. So until the user asks for `details`, only the deciding rule has
+// its whole sentence.
+void draw_question(Column& card, const step::CheckedRule& rule, bool details) {
+  const Type& type = card.type();
+  scene::Style style = rule.decides ? type.heading : colored(type.small, type.body.color);
+  if (!rule.answer) style = type.faint;
+  if (!rule.mistakes.empty()) style.color = card.theme().danger;
+  const std::string answer = !rule.answer          ? tr("not reached")
+                             : !rule.is_question() ? ""
+                             : *rule.answer        ? tr("yes")
+                                                   : tr("no");
+  const std::string number(details && !rule.decides ? rule.info->number : "");
+  card.between({},
+               [&](Column& left) {
+                 left.text((number.empty() ? "" : number + ". ") + rule.text().text(), style);
+               },
+               {piece::label(answer, style)});
+  const bool in_brief = !details && !rule.decides && rule.mistakes.empty();
+  card.text((in_brief ? rule.values.brief : rule.values.sentence).text(),
+            rule.decides ? type.small : type.faint);
   for (const raft::Mistake mistake : rule.mistakes)
-    below.text(step::mistake_words(mistake).text(), type.error);
-  below.text(rule.differs().text(), colored(type.small, below.theme().warn));
-  if (!rule.decides) return;
-  const step::Source source = rule.source();
-  below.line({drawing::link(piece::label(source.text(), colored(type.small_code, type.soft.color))),
-              piece::text(std::string(source.function), type.small_code)});
+    card.text(step::mistake_words(mistake).text(), type.error);
+  draw_remark(card, rule.differs());
+  draw_remark(card, rule.tinykv());
 }
 
+// "figure 2, rule 4"
+std::string place_in_paper(const step::RuleInfo& info) {
+  const std::string cite = cite_words(info.cite);
+  return info.number.empty() ? cite : tr("{1}, rule {2}", cite, info.number);
+}
+
+// A click opens the rule's code below it, and closes it again.
 void draw_rule(PanelContext& c, Column& page, const std::string& name,
-               const step::CheckedRule& rule) {
-  const Type& type = page.type();
-  const std::string answer = rule.answer_words().text();
-  const std::string values = rule.values.sentence.text();
-  const Tip tip{values.empty() ? rule.text().text() : values, tr("Click to see the code"),
-                cite_words(rule.info->cite)};
-  const Piece number = piece::label(std::string(rule.info->number), type.small_code, "0");
-  const scene::Style answer_style = rule.decides  ? bold(type.body)
-                                    : rule.answer ? type.small
-                                                  : type.faint;
-  const auto draw = [&](Column& item) {
-    item.between({number},
-                 [&](Column& middle) { middle.text(rule.text().text(), style_of(page, rule)); },
-                 {piece::label(answer, answer_style)});
-    if (has_remarks(rule))
-      item.between({piece::blank(number)}, [&](Column& below) { draw_remarks(below, rule); });
+               const step::CheckedRule& rule, const Rules& all) {
+  std::set<std::string>& opened = c.state.own<StepState>().open_code;
+  const bool open = opened.contains(name_of_code(rule));
+  const auto draw_card = [&](Column& card) {
+    draw_question(card, rule, c.state.own<StepState>().rules_open);
+    if (!rule.decides) return;
+    const std::string place = rule.source().text();
+    card.gap(Gap::kTight);
+    card.line({drawing::chevron(open),
+               drawing::link(
+                   piece::label(place.substr(place.find('/') + 1), code_style(card.theme().ink2))),
+               piece::fill(), piece::text(place_in_paper(*rule.info), card.type().faint)});
   };
-  const Touch touch = page.item(
-      name,
-      {.chosen = rule.decides, .tip = tip, .padding = rule.decides ? Gap::kTight : Gap::kNone},
-      draw);
-  page.gap(Gap::kTight);
-  if (!touch.clicked) return;
-  c.state.own<StepState>().source = rule.source();
-  show_dialog(c.state, Dialog::kSource);
+  const std::string values = rule.values.sentence.text();
+  const ItemOptions options{.chosen = rule.decides,
+                            .tip = {values.empty() ? rule.text().text() : values,
+                                    open ? tr("Click to fold it") : tr("Click to see the code"),
+                                    place_in_paper(*rule.info)},
+                            .padding = rule.decides ? Gap::kSmall : Gap::kTight};
+  if (rule.decides) page.gap(Gap::kSmall);
+  if (page.item(name, options, draw_card).clicked) toggle_fold(opened, name_of_code(rule));
+  if (open) {
+    page.gap(Gap::kTight);
+    draw_code(page, step::listing_of(rule, all, opened), name + ":", opened);
+  }
+  if (rule.decides || open) page.gap(Gap::kTight);
 }
 
-void draw_rule_list(PanelContext& c, Column& page, const std::string& prefix,
-                    const std::vector<step::CheckedRule>& rules) {
+// Shows the decisions and the broken rules in the order of their checks, and folds the others.
+void draw_rule_list(PanelContext& c, Column& page, const std::string& prefix, const Rules& rules) {
   // A node that resumes may check thousands.
-  constexpr std::size_t kMost = 40;
-  std::size_t unreached = 0, unlisted = 0;
+  constexpr std::size_t kMostDecisions = 12, kMostOthers = 40;
+  const auto draw = [&](std::size_t i) {
+    draw_rule(c, page, prefix + (rules[i].decides ? "decides" : std::to_string(i)), rules[i],
+              rules);
+  };
+  std::vector<std::size_t> others;
   for (std::size_t i = 0; i < rules.size(); ++i) {
-    if (!rules[i].answer && c.layout.small) {
-      ++unreached;
-    } else if (i >= kMost && !rules[i].decides) {
-      ++unlisted;
+    const bool matters = rules[i].is_decision() || !rules[i].mistakes.empty();
+    if (rules[i].decides || (matters && i - others.size() < kMostDecisions)) {
+      draw(i);
     } else {
-      draw_rule(c, page, prefix + (rules[i].decides ? "decides" : std::to_string(i)), rules[i]);
+      others.push_back(i);
     }
   }
-  if (unreached + unlisted > 0) page.gap(Gap::kTight);
-  if (unlisted > 0) page.text(tr("and {1} more", unlisted), page.type().faint);
-  if (unreached > 0) page.text(tr("Rules not reached: {1}", unreached), page.type().faint);
+  if (others.empty()) return;
+  bool& open = c.state.own<StepState>().rules_open;
+  const std::string title =
+      others.size() == 1 ? tr("1 other rule") : tr("{1} other rules", others.size());
+  const auto draw_title = [&](Column& item) {
+    item.line({drawing::chevron(open), piece::text(title, item.type().small)});
+  };
+  if (page.item(prefix + "others", {.padding = Gap::kTight}, draw_title).clicked) open = !open;
+  if (!open) return;
+  for (std::size_t i = 0; i < std::min(others.size(), kMostOthers); ++i) draw(others[i]);
+  if (others.size() > kMostOthers)
+    page.text(tr("and {1} more", others.size() - kMostOthers), page.type().faint);
 }
 
 void draw_reported(PanelContext& c, Column& page, const step::Account& account) {
-  if (!account.reported.empty()) draw_step_section(c, page, tr("What it reports"));
+  if (!account.reported.empty()) draw_step_section(page, tr("What it reports"));
   for (const words::Narration& told : account.reported) {
     page.text(told.what.capitalised().text(), page.type().body);
     page.text(told.reason.capitalised().text(), page.type().small);
   }
   if (!account.reference) return;
-  draw_step_section(c, page, tr("What the reference would check"));
+  draw_step_section(page, tr("What the reference would check"));
   page.text(account.reference->unknown.text(), page.type().soft);
   draw_rule_list(c, page, "step.reference:", account.reference->rules);
+}
+
+void draw_fields(Column& page, const step::Input& input) {
+  Pieces fields;
+  for (const step::Field& field : input.written.empty() ? input.fields : input.written) {
+    // The title names the sender.
+    if (input.written.empty() && (field.name == "leaderId" || field.name == "candidateId"))
+      continue;
+    fields.push_back(named_value(page, field.name, short_value(field.value.shown().text())));
+  }
+  if (fields.empty()) return;
+  // The rules below count this tick, too.
+  if (input.kind == step::Input::Kind::kTimer && input.fields.size() > 1)
+    fields.push_back(piece::label(tr("before this event"), page.type().faint));
+  page.flow(fields, Gap::kTight);
 }
 
 }  // namespace
@@ -105,58 +148,40 @@ std::string cite_words(std::string_view cite) {
   return cite.starts_with("figure") ? tr("figure {1}", number) : tr("thesis {1}", number);
 }
 
-Piece link_to_event(const PanelContext& c, const Column& page, const std::string& name,
-                    const step::Link& link) {
-  return piece::touchable(
-      name,
-      drawing::link(
-          piece::text(link.text.text(), colored(page.type().small, page.type().body.color))),
-      {tr("Click to go to this event")}, c.sends(GoToEvent{link.at.events}));
-}
-
 void draw_step_input(PanelContext& c, Column& page, const step::Account& account) {
   const Type& type = page.type();
-  const std::string title = account.input.title.text();
-  if (c.layout.tabbed) {
-    page.text(account.input.title.capitalised().text(), bold(type.body));
-  } else {
-    page.line({piece::label(tr("This event"), c.layout.small ? type.subtitle : type.title),
-               piece::fill(), piece::text(title, type.body)});
-  }
   const step::Input& input = account.input;
-  Pieces fields;
-  for (const step::Field& field : input.written.empty() ? input.fields : input.written) {
-    // The title names the sender.
-    if (input.written.empty() && (field.name == "leaderId" || field.name == "candidateId"))
-      continue;
-    fields.push_back(named_value(page, field.name, field.value.shown().text()));
-    fields.push_back(piece::space(Gap::kNone));
-  }
-  // The rules below count this tick, too.
-  if (input.kind == step::Input::Kind::kTimer && !fields.empty() && !account.nodes.empty())
-    fields.push_back(piece::label(tr("before this event"), type.faint));
-  if (!fields.empty()) page.flow(fields, Gap::kSmall);
-  const auto draw_link = [&](const char* name, const std::string& label,
-                             const std::optional<step::Link>& link) {
-    if (link)
-      page.line({piece::label(label, type.faint, tr("Answers") + " "),
-                 link_to_event(c, page, name, *link)});
-  };
-  draw_link("step.sent", tr("Sent by"), input.sent);
-  draw_link("step.answers", tr("Answers"), input.answers);
+  const bool between_nodes = input.from.node != raft::kNoNode && input.to.node != raft::kNoNode &&
+                             input.kind == step::Input::Kind::kMessage;
+  const std::string title = between_nodes
+                                ? tr("{1}, from {2}", input.type, words::names({input.from.node}))
+                                : input.title.text();
+  const Piece sent =
+      !input.sent ? piece::none()
+                  : piece::joined({piece::label(tr("sent"), type.faint),
+                                   link_to_tick(c, "step.sent", input.sent->at,
+                                                {input.title.capitalised().text(),
+                                                 tr("Sent by {1}", input.sent->text.text())})});
+  page.between({piece::label(tr("Input"), type.heading)},
+               [&](Column& middle) { middle.text(title, type.body); }, {sent});
+  draw_fields(page, input);
+  if (input.answers)
+    page.line({piece::label(tr("Answers"), type.faint),
+               link_to_event(c, page, "step.answers", *input.answers)});
 }
 
 void draw_step_rules(PanelContext& c, Column& page, const step::Account& account,
                      const step::NodeAccount& node) {
   draw_reported(c, page, account);
-  const step::CheckedRule* const decides = step::deciding(node.rules);
-  if (decides == nullptr && c.view.config.program == nullptr && c.run.session() != nullptr) {
-    draw_step_section(c, page, tr("What {1} checks", words::names({node.node})));
-    return page.text(tr("Nothing. The event does not reach its Raft code."), page.type().soft);
+  const bool foreign = c.part<Stepping>().is_foreign();
+  if (node.rules.empty() && !foreign) {
+    page.paragraph(tr("The event does not reach {1}'s Raft code.", words::names({node.node})),
+                   page.type().soft);
   }
-  if (decides == nullptr) return;
-  draw_step_section(c, page, tr("What {1} checks", words::names({node.node})),
-                    cite_words(decides->info->cite));
+  // Around an own core, these are the rules of the server.
+  if (!node.rules.empty() && foreign)
+    draw_step_section(page, tr("What {1} checks", words::names({node.node})));
+  page.gap(Gap::kSmall);
   draw_rule_list(c, page, "step.rule:", node.rules);
 }
 

@@ -83,7 +83,7 @@ const char* selection_title(const PanelContext& c) {
   if (selected == Kind::kMessage) return tr_later("Message");
   if (selected == Kind::kLink) return tr_later("Link");
   if (selected != Kind::kFact) return info(Page::kNode).title;
-  // Step has a tab Event of its own.
+  // In Step, an event is one step of the run.
   return c.state.shown.has(Show::kStep) ? tr_later("Selected") : tr_later("Event");
 }
 
