@@ -190,7 +190,7 @@ void App::draw_places(PanelContext& c) {
   draw(kHeader, c);
   if (draw(kEditor, c)) return draw_dialogs(c);
   for (const Place place :
-       {kBanner, kLeft, kLesson, kStage, kCaption, kLogs, kSource, kPane, kBorders, kMenus})
+       {kBanner, kLeft, kLesson, kStage, kCaption, kLogs, kPane, kBorders, kMenus})
     draw(place, c);
   draw_dialogs(c);
   draw(kAboveDialogs, c);

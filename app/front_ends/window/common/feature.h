@@ -42,7 +42,6 @@ enum class Place : std::uint8_t {
   kStage,
   kCaption,
   kLogs,
-  kSource,
   kPane,  // the right pane, and the bar with the tape
   kBorders,
   kMenus,

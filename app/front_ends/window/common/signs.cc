@@ -190,12 +190,6 @@ Piece seats(const picture::Count& count) {
                  });
 }
 
-Piece folded_arrow() {
-  return centred({10, 22}, [](const Pen& pen, float x, float y) {
-    pen.list.path({{x - 5, y - 5.5f}, {x + 3, y}, {x - 5, y + 5.5f}}, true, {.fill = pen.t.ink2});
-  });
-}
-
 Piece cover() {
   return centred({34, 25}, [](const Pen& pen, float x, float y) {
     scene::draw_covered(pen, {x - 17, y - 12.5f, 34, 25});

@@ -32,7 +32,6 @@ Piece step_number(std::size_t number);
 // Draws the line between two such numbers, one above the other.
 void join_step_numbers(const scene::Pen& pen, const scene::Box& upper, const scene::Box& lower);
 Piece seats(const picture::Count& count);
-Piece folded_arrow();
 // A placeholder for something that a lesson hides.
 Piece cover();
 // The bar before a line that a program printed.

@@ -55,7 +55,6 @@ enum class Dialog : std::uint8_t {
   kExamples,
   kOptions,
   kCaption,
-  kSource,
   kSourceFolder,
   kDebug,
   kManual,
