@@ -43,7 +43,7 @@ void right_click_drawn(Harness& h, const std::string& pane, const std::string& t
 TEST(ExpectThis, WorksOnTheRowsAndInANodesMenu) {
   Harness h(started());
   step_into_written_run(h);
-  right_click_drawn(h, "###logs", "–");
+  right_click_drawn(h, "###stage", "no a b");
   EXPECT_EQ(line_from_expect_menu(h), "expect value n3 \"a b\" = absent");
   open_menu_on(h.state(), scene::Target::of_node({2}));
   EXPECT_EQ(line_from_expect_menu(h), "expect role n2 = follower");

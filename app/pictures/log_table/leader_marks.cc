@@ -69,7 +69,7 @@ class StepMarks {
   StepMarks(TableCanvas& c, const Node& node, const TableRow& row)
       : c_(c), node_(node), row_(row), y_(row.marks + kMarkHeight / 2) {
     const Table& table = c.table;
-    to_ = table.place == StorePlace::kBelow ? table.store - 44 : table.right;
+    to_ = table.place == StorePlace::kBelow ? table.store - kStoreLabel : table.right;
     for (const TableSpot& spot : c.spots) {
       if (spot.node != node.id || spot.box.y < row.marks) continue;
       const float left = replaced_.w > 0 ? std::min(replaced_.x, spot.box.x) : spot.box.x;

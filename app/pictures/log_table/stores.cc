@@ -96,6 +96,10 @@ void draw_stored_value(const TableCanvas& c, const StoredValue& value, const Box
     if (c.table.place != StorePlace::kBelow)
       c.list.rect(box, 4, {.fill = t.ink2.faded(style.color == t.ink ? 0.17F : 0.07F)});
     text = scene::fitted_label(c.list.measure(), value.label, box.w - kKeyPadding + 4, style);
+  } else if (c.is(Density::kStep)) {
+    // There, a dash stands for a value that is not known.
+    style.face = scene::Face::kSans;
+    text = scene::shortened(c.list.measure(), tr("no {1}", value.key), box.w, style);
   } else if (widest_label(c.content, value.key) == 0) {
     // No other row names this column's key.
     style = {.size = std::min(13.0F, box.h + 1), .color = style.color, .anchor = Anchor::kMiddle};
@@ -194,6 +198,9 @@ float draw_store(const TableCanvas& c, const Node& node, const TableRow& row) {
   const scene::Theme& t = c.theme;
   scene::DisplayList& list = c.list;
   const float mid = row.store + table.store_h / 2;
+  if (c.is(Density::kStep) && table.place == StorePlace::kBelow && !table.keys.empty())
+    list.rect({table.store - kStoreLabel + 4, row.store + 1, table.right - table.store + kStoreLabel - 4, table.store_h - 1}, 4,
+              {.fill = t.ink2.faded(0.08F)});
   if (table.place == StorePlace::kBelow && !table.keys.empty())
     list.text(
         table.store - 1, mid + 4.2F, tr("store:"),

@@ -57,6 +57,8 @@ struct TableCanvas {
 
 // The smallest text at a desk, unless the rows themselves are lower.
 inline constexpr float kDeskText = 12;
+// The room for the word before a store that stands below the indexes.
+inline constexpr float kStoreLabel = 44;
 
 // Returns the height at which a row shows this field.
 float field_middle(const Table& table, const TableRow& row, Field field);
