@@ -35,7 +35,7 @@ enum class Rule : std::uint8_t {
   kApplies,            // the first and the last index
   kAppliesAgain,       // the first and the last index
   kRepeatedRequest,    // the entry's index, and the client
-  kChangesNoRow,       // the entry's index, and the client
+  kChangesNoRow,       // the entry's index, and the index that has set its key, or 0
   kDropsSession,       // the entry's index, and the client whose session goes
   kImpossibleChange,   // the entry's index; 1 if it comes in the wrong order, 0 if no voter is left
   kProposalReplaced,   // the index and the term of the proposal
