@@ -78,7 +78,7 @@ bool Raft::send_append(NodeId to, Progress& peer, bool even_if_empty) {
 bool Raft::send_snapshot(NodeId to, Progress& peer) {
   if (!peer.recently_active) return false;
   Result<SnapshotPtr> snapshot = log_.storage().snapshot();
-  if (!snapshot) {
+  if (asks(Rule::kSnapshotNotMade, !snapshot, to)) {
     // kUnavailable means that the snapshot is not ready; the follower's next reply causes a retry.
     if (snapshot.error().code != Code::kUnavailable) halt("the disk cannot read the snapshot");
     return false;

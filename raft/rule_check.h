@@ -78,6 +78,7 @@ enum class Rule : std::uint8_t {
   kFormerLease,
   kOwnTerm,
   kNeedsSnapshot,
+  kSnapshotNotMade,
   // --- Members
   kChangePending,
   kStillJoint,

@@ -131,7 +131,8 @@ TEST(RuleCode, ASnapshotThatIsNotReadyShowsItsBranchAndNoMore) {
   const std::string opened =
       listing_text(listing_of(*deciding(node.rules), node.rules, {"Raft::send_snapshot"}));
   ASSERT_TRUE(opened.starts_with(folded + "Raft::send_snapshot\n")) << opened;
-  EXPECT_EQ(opened.find("[taken]", folded.size()), std::string::npos) << "nothing reports that";
+  EXPECT_NE(opened.find("yes if (asks(Rule::kSnapshotNotMade", folded.size()), std::string::npos)
+      << opened;
 }
 
 std::size_t count_taken(const std::vector<ListedLine>& lines) {

@@ -2,6 +2,7 @@
 
 #include <vector>
 
+#include "app/explaining/step/value_names.h"
 #include "app/front_ends/pages/html.h"
 #include "app/presenting/way_in.h"
 #include "app/simulation/session/link.h"
@@ -50,7 +51,7 @@ std::string changes_html(const step::NodeAccount& node) {
   for (const step::Change& change : node.changes) {
     if (change.minor || ++count > kMostChanges) continue;
     items += text_in("li", "",
-                     tr("{1}: {2}", change.name,
+                     tr("{1}: {2}", step::shown_name(change.name),
                         change.before.shown().text() + " → " + change.after.shown().text()));
   }
   if (count > kMostChanges) items += text_in("li", "", tr("and {1} more", count - kMostChanges));

@@ -199,8 +199,9 @@ float draw_store(const TableCanvas& c, const Node& node, const TableRow& row) {
   scene::DisplayList& list = c.list;
   const float mid = row.store + table.store_h / 2;
   if (c.is(Density::kStep) && table.place == StorePlace::kBelow && !table.keys.empty())
-    list.rect({table.store - kStoreLabel + 4, row.store + 1, table.right - table.store + kStoreLabel - 4, table.store_h - 1}, 4,
-              {.fill = t.ink2.faded(0.08F)});
+    list.rect({table.store - kStoreLabel + 4, row.store + 1,
+               table.right - table.store + kStoreLabel - 4, table.store_h - 1},
+              4, {.fill = t.ink2.faded(0.08F)});
   if (table.place == StorePlace::kBelow && !table.keys.empty())
     list.text(
         table.store - 1, mid + 4.2F, tr("store:"),

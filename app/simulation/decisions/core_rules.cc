@@ -330,6 +330,8 @@ constexpr auto kCoreRules = [] {
        .reading(kFirst).writing(kNext).blocking_at_peer(kLog).about(kPeer)
        .because(tr_later("a leader sends a snapshot only to a node that needs entries which it has compacted")),
      kGoesOn, "§7"},
+    {OF_CORE(kSnapshotNotMade), kIfYes, tr_later("Does the snapshot still have to be made? Then send nothing now."),
+     waits(2)},
 
     {OF_CORE(kChangePending), kAlways, tr_later("May another change still be under way? Then refuse this one."),
      refuses(DOES(phrase("refuses the change of members, because it has not applied entry {1} yet", d.seen.number)))

@@ -324,6 +324,8 @@ Values of_leader(raft::Rule rule, const Seen& seen) {
                      seen.next, seen.first),
               compared(in_paper("next", seen.next), in_paper("first", seen.first)),
               phrase("the log begins at {1}", seen.first)};
+    case kSnapshotNotMade:
+      return {phrase("A later reply of {1} causes the next try.", raft::NodeId{seen.number})};
     case kChangePending:
       return {phrase("A change must wait for entry {1}. The log is applied up to {2}.", seen.number,
                      seen.applied),

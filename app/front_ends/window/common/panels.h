@@ -16,7 +16,10 @@
 namespace ui {
 
 // Left and right margin of panes.
-inline float pane_margin(const Layout& layout) { return layout.tabbed ? 16.0f : 24.0f; }
+inline float pane_margin(const Layout& layout) {
+  constexpr float kNarrowPane = 360;
+  return layout.tabbed || (layout.has_pane && layout.pane.w < kNarrowPane) ? 16.0F : 24.0F;
+}
 
 using DrawPage = void (*)(PanelContext& c, Column& page);
 // Draws a page into a pane that scrolls. `name` names the pane's ImGui window.

@@ -87,21 +87,13 @@ Layout guide_layout(Layout l, const LayoutWishes& wishes) {
   return l;
 }
 
-// The class picture has the logs in it. In Step, the source takes their place.
-Layout with_step_stage(Layout l, const LayoutWishes& wishes) {
-  constexpr float kAboveRows = 132, kRow = 40, kLeastSource = 170, kRingShare = 0.55F;
+// The class picture has the logs in it.
+Layout with_class_stage(Layout l, const LayoutWishes& wishes) {
   l.class_stage = wishes.class_rows > 0;
-  if (l.narrow || wishes.compare || (!l.class_stage && !wishes.source)) return l;
-  const float whole = l.time.y - l.stage.y;
-  const float wanted = l.class_stage ? kAboveRows + kRow * static_cast<float>(wishes.class_rows)
-                                     : std::round(whole * kRingShare);
-  const float least = std::min(wanted, kAboveRows + 2 * kRow);
-  const bool has_room = wishes.source && whole - least >= kLeastSource;
-  l.has_logs = false;
+  if (l.narrow || wishes.compare || !l.class_stage) return l;
+  l.has_logs = l.logs_aside = false;
   l.logs = {};
-  l.logs_aside = !l.class_stage;
-  l.stage.h = std::max(1.0F, has_room ? std::min(wanted, whole - kLeastSource) : whole);
-  if (has_room) l.source = {l.stage.x, l.stage.bottom(), l.stage.w, whole - l.stage.h};
+  l.stage.h = std::max(1.0F, l.time.y - l.stage.y);
   return l;
 }
 
@@ -279,7 +271,7 @@ Layout layout_parts(float w, float h, const LayoutWishes& wishes) {
     std::swap(l.has_pane, l.has_lesson);
     std::swap(l.pane, l.lesson);
   }
-  return with_step_table(with_step_stage(l, wishes), wishes);
+  return with_step_table(with_class_stage(l, wishes), wishes);
 }
 
 }  // namespace

@@ -23,7 +23,6 @@ struct Layout {
   // The quick actions (Write, Crash, ...) are beside the console, or in their own row above it.
   bool quick_beside = false;
   float quick_above = 0;  // height of their own row; 0 if there is none
-  scene::Box source;  // in Step: the student's source, below the stage. Empty if it is not there
   // In Step, the table of logs stands on the stage, below its head. Empty if it has no room there.
   scene::Box table;              // in the units of the stage
   bool table_gives_way = false;  // it would fit, but the picture needs its room
@@ -53,7 +52,6 @@ struct LayoutWishes {
   picture::RowsHeights rows = picture::watch_rows_heights(5, false);
   bool step = false;             // the mode Step, whose right pane has a width of its own
   bool script = false;           // in that mode: the run has commands and stops
-  bool source = false;           // in that mode: it shows the student's source
   std::size_t class_rows = 0;    // the rows of the class picture on the stage; 0: another stage
   picture::RowsHeights table{};  // in that mode: for the table on the stage; 0: it is not wanted
   float below_table = 0;         // the table is there only if the stage has this much room left
