@@ -123,9 +123,9 @@ TEST(Way, OfALostWriteEndsWithItsRemoval) {
       "via n2\ntick 5\n",
       "test", {});
   ASSERT_TRUE(run.session) << run.message;
-  EXPECT_EQ(
-      checked_way(*run.session, {Thread::Kind::kEntry, 2, {1}}),
-      "c1 asks, n1 appends, lost on the way to n2, lost on the way to n3, n1 removes it, end");
+  // A cut link loses the appends in the event in which they are sent.
+  EXPECT_EQ(checked_way(*run.session, {Thread::Kind::kEntry, 2, {1}}),
+            "c1 asks, n1 appends, n1 removes it, end");
   EXPECT_TRUE(
       checked_way(*run.session, {Thread::Kind::kRequest, 2}).ends_with(" is answered, end"));
 }

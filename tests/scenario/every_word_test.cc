@@ -105,7 +105,9 @@ std::vector<std::string> predicate_of_each_word() {
     if (type != "transfer") out.push_back("in-flight " + std::string(type) + " *->* > 0");
   }
   for (const auto& row : kComparisonWords) out.push_back("term n1 " + std::string(row.word) + " 1");
-  for (const auto& row : kNumberWords) out.push_back(std::string(row.word) + " n1 > 1");
+  for (const auto& row : kNumberWords)
+    out.push_back(std::string(row.word) + (needs_follower(row.value) ? " n1 n2 > 1" : " n1 > 1"));
+  out.emplace_back("applied n1 < last n1");
   for (const auto& row : kProgressWords) out.push_back("progress n1 n3 = " + std::string(row.word));
   for (const sim::RoleName role : kRoles) {
     out.push_back(for_some("role n", "= " + std::string(sim::role_name(role)), 4));

@@ -247,7 +247,8 @@ TEST(Predicate, ErrorsNameTheColumn) {
   EXPECT_EQ(error("term n1 < commit n2"),
             "column 11: a term and an index cannot be compared; write a number, or a value such as "
             "term n2");
-  EXPECT_EQ(error("applied n1 <= commit"), "column 21: expected a node here, the line ends");
+  EXPECT_EQ(error("applied n1 <= commit"),
+            "column 21: expected a node, n1 to n9, here, the line ends");
   EXPECT_EQ(error("(up n1"),
             "column 7: expected and, or, or a closing parenthesis here, the line ends");
   EXPECT_EQ(error("up n1 up n2"), "column 7: expected and, or, or the end here, found 'up'");

@@ -1,4 +1,5 @@
 // Stepping by decision, and following an entry, a request, an election or a snapshot.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <set>
@@ -168,7 +169,8 @@ TEST(Following, ItOutlastsAnEditAndABranchButNoOtherRun) {
   EXPECT_EQ(labels_of_way(h), Labels());
   EXPECT_TRUE(h.draws("No node has appended entry 2; the latest one is entry 1."));
   edit("tick 1", "crash n4\nput x 1");
-  ASSERT_EQ(labels_of_way(h).size(), 7U);
+  ASSERT_EQ(labels_of_way(h).size(), 8U);
+  EXPECT_THAT(labels_of_way(h), testing::Contains("lost on the way to n4"));
   for (const std::string& label : labels_of_way(h)) EXPECT_FALSE(label.starts_with("n4")) << label;
   ASSERT_TRUE(h.click("follow.step:2"));
   h.settle();

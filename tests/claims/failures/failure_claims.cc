@@ -84,6 +84,10 @@ void claim_predicates(FailureBook& book) {
              a.holds(filled_from(kSubjects.at(subject.key()), subject) + " = " + s.text(2));
     });
   }
+  book.claim("{1}{2} ({3})", [](const Said& s, At& a) {
+    const std::string other = filled_from(kSubjects.at(s.clause(3).key()), s.clause(3));
+    return a.holds(s.text(2) == "none" ? "not " + other + " >= 0" : other + " = " + s.text(2));
+  });
   const std::pair<const char*, const char*> clauses[] = {
       {"there is no leader", "no leader"},
       {"the leader is {1}", "leader {1}"},

@@ -221,6 +221,15 @@ TEST_F(FailureClaims, EachKindOfFailureNamesItsReason) {
   }
 }
 
+TEST_F(FailureClaims, OfTwoValuesTheLowerOneIsExplained) {
+  const std::string start = "campaign n1\nuntil converged\npause n3\nput x 1\ntick 5\nexpect ";
+  for (const char* line :
+       {"commit n1 = commit n3", "stabled n3 >= last n1", "match n1 n3 = last n1"})
+    EXPECT_NE(explained(start + line + "\n").find("n3 is paused"), std::string::npos) << line;
+  EXPECT_NE(explained(start + "last n1 = next n2 n3\n").find("n2 reports no progress of n3"),
+            std::string::npos);
+}
+
 TEST_F(FailureClaims, AFaultIsCalledACauseOnlyAfterAReplay) {
   // The first of these lines is line 3. Then come the suspects, and what the replays prove.
   const std::tuple<const char*, const char*, const char*> cases[] = {

@@ -7,6 +7,7 @@
 
 #include "app/front_ends/window/features/step/actions.h"
 #include "app/front_ends/window/features/step/requests.h"
+#include "app/front_ends/window/features/watch/panels/bar.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/pictures/desk_picture/tape_marks.h"
 #include "app/support/words/error.h"
@@ -105,7 +106,7 @@ void Following::update() {
   Result<decisions::Way> way = decisions::way_of(reader, *thread_, begun_at_);
   // After an edit, another leader may have appended the entry.
   if (!way) way = decisions::way_of(reader, {thread_->kind, thread_->number}, begun_at_);
-  why_no_way_ = way ? "" : words::sentence_of(way.error()).text();
+  why_no_way_ = way ? "" : tr("{1}.", words::sentence_of(way.error()).capitalised().text());
   way_ = way ? *std::move(way) : decisions::Way{};
 }
 
@@ -139,8 +140,9 @@ scene::Box draw_following_head(PanelContext& c, Surface& s, scene::Box first,
   const Tip tip =
       follows ? Tip{tr("Stop following") + " [Esc]"}
               : Tip{tr("Follow {1}", name), tr("Right and Left then visit only its steps.")};
-  if (button(s, "follow", {first.right() - w, first.y + 1, w, 26}, {.label = label, .tip = tip}))
-    c.out.emplace_back(action::kFollow);
+  const scene::Box box{first.right() - w, first.y + 1, w, 26};
+  draw_bar_frame(s, box);
+  if (bar_part(s, "follow", box, {.label = label, .tip = tip})) c.out.emplace_back(action::kFollow);
   first.w -= w + 12;
   if (!follows) return first;
   if (is_wide) {

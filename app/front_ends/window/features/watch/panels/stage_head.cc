@@ -298,8 +298,10 @@ void draw_view_menu(PanelContext& c, Surface& s, scene::Point top_right) {
   for (const std::string& name : views.names)
     items.push_back(
         {.name = "view:" + name, .label = tr(name), .checked = std::ssize(items) == views.shown});
-  const std::string& label = items[static_cast<std::size_t>(views.shown)].label;
-  const float w = std::round(bar_label_width(s, label)) + 38;
+  // On a phone, a label would cover the words beside the top node.
+  const std::string label =
+      c.layout.narrow ? "" : items[static_cast<std::size_t>(views.shown)].label;
+  const float w = label.empty() ? 28 : std::round(bar_label_width(s, label)) + 38;
   const scene::Box box{top_right.x - w, top_right.y, w, 26};
   draw_bar_frame(s, box);
   if (bar_part(s, "view.menu", box, {.tip = {tr("Choose the picture")}})) ImGui::OpenPopup(kMenu);
