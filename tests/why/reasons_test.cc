@@ -72,6 +72,52 @@ const std::string kThreeNodes = "nodes 3\ncampaign n1\nuntil converged\n";
 
 std::string because(const Asked& asked) { return asked.found.chain.because.english(); }
 
+std::string root_command(const Asked& asked) {
+  const auto root = std::ranges::find_if(asked.found.chain.links, &Link::is_root);
+  return root != asked.found.chain.links.end() ? root->command : "";
+}
+
+TEST(WhyRoots, ACrashBehindACutIsNoCauseOfAnElection) {
+  const Asked asked(
+      "nodes 5\nseed 3\ncampaign n1\nuntil converged\npartition {n1 n2} {n3 n4 n5}\ntick 6\n"
+      "crash n1\ncampaign n5\nuntil leader n5\ncrash n4\ntick 45\n",
+      "term n2");
+  EXPECT_EQ(root_command(asked), "crash n1");
+  EXPECT_FALSE(links_have(asked.found, {"crash n4"}));
+}
+
+TEST(WhyRoots, TheFaultBehindAnElectionIsNoCauseOfLaterWrites) {
+  const std::string run = kThreeNodes +
+                          "partition {n1} {n2 n3}\ntick 40\nheal\ntick 20\nput x 1\ntick 10\n"
+                          "get x\ntick 10\n";
+  for (const char* question : {"applied n2", "applied n3", "value n3 x", "answer r2"})
+    EXPECT_EQ(root_command({run, question}), "") << question;
+  EXPECT_EQ(root_command({run, "term n2"}), "partition {n1} {n2 n3}");
+}
+
+TEST(WhyRoots, MembersComeFromTheirOwnEntryOfABatch) {
+  const Asked asked(kThreeNodes +
+                        "hold n1->n2\nhold n1->n3\nput z 3\ntick 1\nchange +n4\ntick 1\n"
+                        "release n1->n2\nrelease n1->n3\ntick 10\n",
+                    "members n2");
+  EXPECT_EQ(root_command(asked), "change +n4");
+  EXPECT_FALSE(links_have(asked.found, {"(z=3)"}));
+}
+
+TEST(WhyRoots, OlderMembersAreNotTheAnswer) {
+  const std::string run = kThreeNodes + "change +n4\ntick 30\nchange -n3\ntick 30\n";
+  const Asked asked(run, "members n1");
+  EXPECT_EQ(root_command(asked), "change -n3");
+  EXPECT_FALSE(has(because(asked), "n1 n2 n3 n4"));
+  EXPECT_EQ(root_command({run + "change +n5 +n6\ntick 30\n", "members n1"}), "change +n5 +n6");
+}
+
+TEST(WhyValues, AKeyThatANodeLacksLeadsToTheWriteThatItMissed) {
+  const Asked asked(kThreeNodes + "cut n1 n3\nput x 1 via n1\ntick 5\n", "value n3 x");
+  EXPECT_TRUE(links_have(asked.found, {"cut n1"}));
+  EXPECT_TRUE(has(asked.text, "(x=1)"));
+}
+
 // Swarm seed 80887.
 TEST(WhyValues, AWriteThatHasWaitedForItsDiskLeadsFurtherBack) {
   session::Session run =

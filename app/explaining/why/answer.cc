@@ -87,15 +87,20 @@ void begin_before_write(decisions::Reader& reader, Answer& answer) {
   std::vector<Link>& links = answer.chain.links;
   if (answer.chain.because.empty()) return;
   Link& write = links.back();
-  const bool repeats =
-      restates(*reader.at({write.question.event, write.question.number}), answer.question);
+  const auto states_value = [&](const Link& link) {
+    return restates(*reader.at({link.question.event, link.question.number}), answer.question);
+  };
+  const bool repeats = states_value(write);
   const auto is_root = [](const Link& link) { return link.is_root; };
   if (write.decides && std::any_of(links.begin(), links.end() - 1, is_root)) return;
   Link* before = nullptr;
   for (Link& link : links) {
     // A turning point can replace the write, but a usual step only leads up to it.
     const bool is_weaker = repeats && link.is_usual && before != nullptr && !before->is_usual;
-    if (&link != &write && link.has_effect && !is_weaker) before = &link;
+    // An older write of the value would contradict the reason.
+    const bool is_outdated =
+        repeats && (states_value(link) || (link.rule == write.rule && link.node == write.node));
+    if (&link != &write && link.has_effect && !is_weaker && !is_outdated) before = &link;
   }
   if (write.decides && write.is_head && (repeats || write.is_usual) && before != nullptr)
     std::swap(before->decides, write.decides);
@@ -122,9 +127,10 @@ Status add_chain(decisions::Reader reader, std::uint64_t event, const sim::Clust
   Walk walk(reader, view);
   start_walk(answer, walk);
   answer.chain = chain_of(walk, has_principles);
-  // The reason says already what is missing, except for what a stale read has missed.
-  const bool has_missed = question.asks == Asks::kAnswer && answer.reported &&
-                          view.requests[question.request - 1].has_output;
+  // The reason says already what is missing, except for the write that a read or a key has missed.
+  const bool has_missed = (question.asks == Asks::kAnswer && answer.reported &&
+                           view.requests[question.request - 1].has_output) ||
+                          question.asks == Asks::kValue;
   answer.chain.lacks.resize(has_missed && !answer.chain.lacks.empty() ? 1 : 0);
   if (asks_for_missing_thing(question) && answer.holds) {
     leave_out_repeats(answer);

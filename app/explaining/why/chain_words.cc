@@ -69,8 +69,9 @@ Link link_of(const Chosen& chosen, const Ranking& ranking, const Past& past) {
           values,
           chosen.command != nullptr ? scenario::print(*chosen.command->command) : "",
           0,
-          &main == ranking.root && (chosen.command->rank() == decisions::Rank::kFault ||
-                                    chosen.command->write_of(ValueKind::kOption) != nullptr),
+          &main == ranking.root &&
+              (ranking.is_requested || chosen.command->rank() == decisions::Rank::kFault ||
+               chosen.command->write_of(ValueKind::kOption) != nullptr),
           &main == ranking.deciding,
           &main == ranking.second,
           &main == ranking.head,

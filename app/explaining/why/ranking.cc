@@ -201,6 +201,61 @@ const Candidate* root_of(const Candidate& deciding, const std::vector<Candidate>
   return root;
 }
 
+bool is_plain(const Decision& decision) {
+  return decision.is_usual() || decision.rank() <= Rank::kStep;
+}
+
+bool appends_change(const Decision& decision) {
+  return decision.write_of(ValueKind::kLog) != nullptr &&
+         std::any_of(decision.entries.begin(), decision.entries.end(),
+                     [](const raft::EntryPtr& one) {
+                       return one && one->type != raft::EntryType::kNormal;
+                     });
+}
+
+// Who leads and who votes is only the background of a usual step. So a fault that has led to an
+// election is no cause of all that the new leader does.
+Effects without_background(Effects effects) {
+  using enum ValueKind;
+  const auto writes_any = [](const Decision& decision, decisions::Kinds kinds) {
+    return std::any_of(
+        decision.writes.begin(), decision.writes.end(),
+        [kinds](const decisions::Write& one) { return kinds.has_any(one.value.kind); });
+  };
+  for (auto& one : effects) {
+    const Decision& cause = *one.first;
+    if (!writes_any(cause, decisions::kinds(kRole, kTerm, kMembers)) ||
+        writes_any(cause, decisions::kinds(kRunning, kFirst)))
+      continue;
+    std::erase_if(one.second, [&](const Decision* effect) {
+      return effect->id.event != cause.id.event && is_plain(*effect) &&
+             !effect->effect().reads.has_any(kSilence) &&
+             (effect->is_usual() || effect->effect().blocks.empty()) &&
+             !writes_any(*effect, decisions::kinds(kRole, kTerm, kVote, kPreVote));
+    });
+  }
+  return effects;
+}
+
+// If the question is about members that `deciding` has changed, returns the command for that.
+const Candidate* request_for(const Candidate& deciding, const std::vector<Candidate>& links,
+                             const std::vector<Found>& found, const Effects& effects) {
+  const auto start = std::find_if(found.begin(), found.end(), [&](const Found& one) {
+    return one.effect == nullptr && one.kind == ValueKind::kMembers && !one.is_in_the_way &&
+           one.decision->write_of(ValueKind::kLog) == nullptr &&
+           std::count(deciding.members.begin(), deciding.members.end(), one.decision) > 0;
+  });
+  if (start == found.end()) return nullptr;
+  const auto appends_it = [&](const Decision* one) {
+    const std::vector<const Decision*>& led_to = effects.at(one);
+    return appends_change(*one) && std::count(led_to.begin(), led_to.end(), start->decision) > 0;
+  };
+  return best_of(links, [&](const Candidate& link) {
+    return link.link.command != nullptr &&
+           std::any_of(link.members.begin(), link.members.end(), appends_it);
+  });
+}
+
 // Adds the weightiest links until so many places are taken.
 void fill(std::vector<const Candidate*>& chosen, const std::vector<Candidate>& links,
           std::size_t places) {
@@ -253,7 +308,18 @@ Ranking rank(const std::vector<Found>& found, const Past& past) {
     deciding = loss;
   if (deciding == nullptr) deciding = best_of(links, [](const Candidate&) { return true; });
   if (deciding == nullptr) return {};
-  const Candidate* root = root_of(*deciding, links, effects);
+  const Candidate* request = request_for(*deciding, links, found, effects);
+  const Decision& decided = *deciding->link.main;
+  const bool is_service = is_plain(decided) && decided.effect().blocks.empty();
+  const Candidate* root =
+      request != nullptr
+          ? request
+          : root_of(*deciding, links, is_service ? without_background(effects) : effects);
+  // A fault in the background keeps its link for as long as it lasts.
+  const Candidate* background = root_of(*deciding, links, effects);
+  if (background != nullptr && (background->link.command->rank() != Rank::kFault ||
+                                repair_of(background->link, past, past.now()) != nullptr))
+    background = nullptr;
   const Candidate* second = best_of(links, [&](const Candidate& link) {
     return is_rule(link) && link.points > kPoints.back() && link.points + 1 >= deciding->points &&
            link.link.main->rule != deciding->link.main->rule;
@@ -267,7 +333,7 @@ Ranking rank(const std::vector<Found>& found, const Past& past) {
     if (link != nullptr && std::count(chosen.begin(), chosen.end(), link) == 0)
       chosen.push_back(link);
   };
-  for (const Candidate* reserved : {deciding, head, root, second}) take(reserved);
+  for (const Candidate* reserved : {deciding, head, root, second, background}) take(reserved);
   Ranking ranking{{},
                   head ? head->link.main : nullptr,
                   deciding->link.main,
@@ -275,6 +341,7 @@ Ranking rank(const std::vector<Found>& found, const Past& past) {
                   root ? root->link.main : nullptr,
                   false,
                   {}};
+  ranking.is_requested = request != nullptr;
   ranking.is_notable = !is_loss(*ranking.deciding) &&
                        deciding->points >= kPoints.at(static_cast<std::size_t>(Rank::kStep)) + 1;
   const Decision* repair =

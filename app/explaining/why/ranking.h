@@ -26,6 +26,7 @@ struct Ranking {
   bool is_notable = false;                 // the deciding rule is more than a usual step
   std::vector<const Decision*> by_weight;  // those of all links, the weightiest first
   const Decision* repair = nullptr;        // has ended the root's fault; it is in a link's event
+  bool is_requested = false;               // the root has asked for the value in question
 };
 
 // Reserves places for the deciding rule and its root command. It fills the rest by each rule's

@@ -142,6 +142,19 @@ void start_at_role(const NodeView& node, Walk& walk) {
   if (node.role == kLeader && node.term < walk.view().term) walk.lacks_other_role(node.id);
 }
 
+// A key that the node has never had is explained by the latest write that would have set it.
+void start_at_key(const NodeView& node, const std::string& key, Walk& walk) {
+  const auto& requests = walk.view().requests;
+  const auto write = std::find_if(requests.rbegin(), requests.rend(), [&](const auto& one) {
+    return sim::is_write(one.request.operation) && one.request.key == key;
+  });
+  const bool has_missed =
+      write != requests.rend() && write->request.operation != sim::Operation::kDelete &&
+      node.reason.empty() && node.rows != nullptr && node.rows->find(key) == node.rows->end() &&
+      !walk.past().last_write({ValueKind::kKey, node.id.value, decisions::key_number(key)});
+  has_missed ? walk.lacks_key(node.id, key, write->request.value) : walk.from_key(node.id, key);
+}
+
 void start_at_value(const Question& question, const NodeView& node, Walk& walk) {
   using enum ValueKind;
   const Asks asks = question.asks;
@@ -152,7 +165,7 @@ void start_at_value(const Question& question, const NodeView& node, Walk& walk) 
   if (asks == Asks::kApplied) start_at_number(kApplied, node.id, node.applied.value, walk);
   if (asks == Asks::kFirst) start_at_number(kFirst, node.id, node.first.value, walk);
   if (asks == Asks::kMembers) walk.from_value({kMembers, node.id.value});
-  if (asks == Asks::kValue) walk.from_key(node.id, question.key);
+  if (asks == Asks::kValue) start_at_key(node, question.key, walk);
   if (asks == Asks::kCell && question.entry.index < node.first)
     walk.from_value({kFirst, node.id.value});
   if (asks == Asks::kCell && question.entry.index >= node.first)

@@ -47,6 +47,15 @@ std::uint64_t index_of_key(const sim::NodeView* node, const std::string& key) {
   return row != node->rows->end() ? row->second.index.value : 0;
 }
 
+// Returns the entry by which the decision has changed its node's members, if it comes from one.
+Cell change_behind(const Past& past, const Decision& decision) {
+  if (decision.write_of(kMembers) == nullptr || decision.write_of(kLog) != nullptr) return {};
+  const Cell change = past.last_entry(kApplied, decision.who.node, [](const raft::Entry& entry) {
+    return entry.type != raft::EntryType::kNormal;
+  });
+  return change.entry && change.by->id.event == decision.id.event ? change : Cell();
+}
+
 }  // namespace
 
 Walk::Walk(decisions::Reader& reader, const sim::ClusterView& view)
@@ -182,8 +191,18 @@ bool Walk::reach_stop(const Past& past, raft::NodeId node, Found step) {
 bool Walk::reach_obstacles(const Past& past, sim::Endpoint from, sim::Endpoint to,
                            std::uint64_t since, Found step) {
   const Decision* loss = past.last_loss(from, to, since);
-  bool is_blocked = reach_stop(past, from.node, step);
-  is_blocked = reach_stop(past, to.node, step) || is_blocked || loss != nullptr;
+  // A node that stops behind a cut link changes nothing for what has happened at the other end.
+  const Written cut = past.last_write({kCut, end_number(from), end_number(to)});
+  const auto is_hidden = [&](raft::NodeId end) {
+    return step.effect != nullptr && step.effect->who.node != end && cut.now() != 0 &&
+           cut.event() < past.last_change({kRunning, end.value}).event() && !past.runs(end);
+  };
+  std::vector<raft::NodeId> ends;
+  for (const raft::NodeId end : {from.node, to.node}) {
+    if (end != raft::kNoNode && !is_hidden(end)) ends.push_back(end);
+  }
+  bool is_blocked = loss != nullptr;
+  for (const raft::NodeId end : ends) is_blocked |= reach_stop(past, end, step);
   reach({loss, step.distance, step.effect});
   // A link or a pause that has ended in this time was in the way, too.
   const auto reach_fault = [&](const Value& value, bool is_fault(std::uint64_t)) {
@@ -206,9 +225,7 @@ bool Walk::reach_obstacles(const Past& past, sim::Endpoint from, sim::Endpoint t
       reach_fault(link, is_set);
     }
   }
-  for (const raft::NodeId end : {from.node, to.node}) {
-    if (end != raft::kNoNode) reach_fault({kRunning, end.value}, is_set);
-  }
+  for (const raft::NodeId end : ends) reach_fault({kRunning, end.value}, is_set);
   return is_blocked;
 }
 
@@ -451,8 +468,22 @@ void Walk::follow_causes(const Found& found) {
 
 std::vector<Found> Walk::finish() {
   for (std::size_t followed = 0; !open_.empty() && followed < kMostFollowed; ++followed) {
-    const Found nearest = found_.at(open_.begin()->second);
+    Found nearest = found_.at(open_.begin()->second);
     open_.erase(open_.begin());
+    // Of the entries that are applied together, one has changed the members.
+    const Past past = past_.before(*nearest.decision);
+    if (Cell change = change_behind(past, *nearest.decision); change.entry) {
+      nearest.index = change.entry->index.value;
+      // Nobody asks for the empty entry that ends a joint configuration.
+      if (change.entry->data.empty()) {
+        change = past.last_entry(kLog, {}, [&nearest](const raft::Entry& entry) {
+          return entry.type != raft::EntryType::kNormal && entry.index.value < nearest.index;
+        });
+      }
+      if (change.entry && nearest.kind == kMembers && nearest.effect == nullptr)
+        reach({origin_of(past, change).by, nearest.distance + 1, nearest.decision, kLog,
+               change.entry->index.value});
+    }
     follow_causes(nearest);
   }
   std::vector<Found> all;
