@@ -78,11 +78,12 @@ bool Raft::send_append(NodeId to, Progress& peer, bool even_if_empty) {
 bool Raft::send_snapshot(NodeId to, Progress& peer) {
   if (!peer.recently_active) return false;
   Result<SnapshotPtr> snapshot = log_.storage().snapshot();
-  if (asks(Rule::kSnapshotNotMade, !snapshot, to)) {
-    // kUnavailable means that the snapshot is not ready; the follower's next reply causes a retry.
-    if (snapshot.error().code != Code::kUnavailable) halt("the disk cannot read the snapshot");
+  if (!snapshot && snapshot.error().code != Code::kUnavailable) {
+    halt("the disk cannot read the snapshot");
     return false;
   }
+  // The follower's next reply causes a retry.
+  if (asks(Rule::kSnapshotNotMade, !snapshot, to)) return false;
   const Index index = (*snapshot)->index;
   if (next_index(index) < log_.first_index()) return false;  // too old: wait for a newer one
   report().about_to_send_snapshot(to, peer, **snapshot);

@@ -131,8 +131,8 @@ TEST(Moments, HaveEachChangeOfMembersOnce) {
     if (milestone.kind == session::MilestoneKind::kMembers)
       told.push_back(moment_words(milestone).more);
   }
-  EXPECT_EQ(told, (std::vector<std::string>{"n1 has the voters n1 n2 n3 n4",
-                                            "n1 has the voters n1 n2 n4"}));
+  EXPECT_EQ(told, (std::vector<std::string>{"n1 switches to the voters n1 n2 n3 n4",
+                                            "n1 switches to the voters n1 n2 n4"}));
   EXPECT_TRUE(session::is_moment(session::MilestoneKind::kMembers));
   EXPECT_TRUE(has_tape_mark(session::MilestoneKind::kMembers));
 }

@@ -50,7 +50,7 @@ std::string role_of(const sim::NodeView& node) {
   if (node.state == sim::NodeState::kPaused)
     return node.role == sim::RoleName::kFollower ? "paused" : "paused " + role;
   if (node.state != sim::NodeState::kUp) return std::string(sim::node_state_name(node.state));
-  return node.role == sim::RoleName::kNone ? "not a member" : role;
+  return node.role == sim::RoleName::kNone ? "no member" : role;
 }
 
 std::map<raft::NodeId, Truth> truth_of(const sim::ClusterView& view) {

@@ -166,7 +166,7 @@ TEST(Accounts, ARefusedAppendHasAllItsParts) {
 TEST(Accounts, TheTopicsBeyondFigure2HaveTheirRules) {
   using raft::Rule;
   EXPECT_EQ(deciding_words(first_with(example("snapshot"), Rule::kNeedsSnapshot, true)),
-            "Are the needed entries compacted? Then send a snapshot. n4 needs entry 3. The log "
+            "Are the needed entries compacted? Then send a snapshot. n4's next is 3, but the log "
             "begins at 6.");
   session::Session installed = example("snapshot");
   installed.tick(sim::ticks(2));

@@ -76,8 +76,9 @@ TEST(SnapshotRows, StabledIsWhatTheDiskHas) {
   EXPECT_EQ(installed.nodes.front().log.stabled, raft::Index{1});
   EXPECT_EQ(session.view().node({3})->durable, raft::Index{1});
   for (const Change& change : installed.nodes.front().changes) EXPECT_NE(change.name, "stabled");
-  EXPECT_EQ(installed.snapshot_rows.logs.back().what.english(),
-            "It is pending until n3 has saved it, so stabled is still 1.");
+  EXPECT_EQ(
+      installed.snapshot_rows.logs.back().what.english(),
+      "Until n3 has saved it, it is pending (TinyKV's pendingSnapshot), so stabled is still 1.");
   // The run ends here, so the last station has no time.
   EXPECT_TRUE(way_text(installed.snapshot_rows.ways.at(0)).ends_with("11.211 > n3 saves, "));
 }
@@ -86,7 +87,7 @@ TEST(SnapshotRows, ACompactionSaysWhyItEndsAtItsIndex) {
   session::Session session = run_of(kAbsent);
   const std::string why =
       "5 applied entries have reached log-gc-count 4. n3's match is 1, but a leader keeps at most "
-      "half for it: 3 of 5. So the entries up to 2 are to go.";
+      "half of these entries for it: 3. So it compacts up to 2.";
   const Account proposed = account_after(session, 146);
   EXPECT_EQ(decided(proposed), why);
   ASSERT_EQ(proposed.snapshot_rows.logs.size(), 1U);
@@ -109,11 +110,11 @@ TEST(SnapshotRows, EachWayToAnIndexHasItsReason) {
             "The command names no entry, so all before applied 3 go: up to 2.\n");
   EXPECT_TRUE(reasons_in(led + writes + "set log-gc-bytes 1\ntick 1\n")
                   .starts_with("3 applied entries have reached log-gc-bytes. A leader keeps its "
-                               "last applied entry, 3. So the entries up to 2 are to go.\n"));
+                               "last applied entry, 3. So it compacts up to 2.\n"));
   EXPECT_TRUE(reasons_in(led + writes + "crash n3\n" + "put c 3\nput d 4\nuntil commit n1 = 5\n" +
                          "set log-gc-count 5\ntick 1\n")
                   .starts_with("5 applied entries have reached log-gc-count 5. n3's match is 3, so "
-                               "the later entries stay for it. So the entries up to 3 are"));
+                               "the later entries stay for it. So it compacts up to 3."));
 }
 
 TEST(SnapshotRows, ShowASnapshotFromItsStartUntilItIsSaved) {

@@ -27,6 +27,7 @@ void finish_diagnosis(Harness& h) {
 
 // No trial starts without a click, so the test does not depend on the machine's speed.
 void open_in_result(Harness& h, const std::string& text) {
+  h.state().script_width = 444;  // so that no summary in that pane is shortened
   h.app().part<Diagnosing>().set_allowance(0);
   ASSERT_TRUE(h.app().part<Scripting>().open({.text = text, .file = "wrong.scenario"}));
   finish_diagnosis(h);

@@ -24,6 +24,8 @@ void open_in_editor(Harness& h, const std::string& text) {
 
 class ScriptEditor : public testing::Test {
  protected:
+  // The user has dragged the pane wide enough for the columns of results and times.
+  void SetUp() override { h.state().script_width = 444; }
   // Opens the text, and puts the caret at its start.
   void edit(const std::string& text) {
     open_in_editor(h, text);

@@ -97,8 +97,9 @@ TEST(StepDecision, AStepToAShorterAccountDoesNotScroll) {
 }
 
 TEST(StepDecision, ACommitWithFourDigitIndexesIsReadableInASmallWindow) {
-  Harness h(bookmarked_run("nodes 5\nnetwork perfect\ncampaign n1\nuntil leader n1\nclients 20\n"
-                           "until commit n1 >= 1200"),
+  Harness h(bookmarked_run(
+                "nodes 5\nnetwork perfect\ncampaign n1\nuntil leader n1\nclients 20 think=1..2\n"
+                "until commit n1 >= 1200"),
             1280, 720);
   step_at_bookmark(h);
   click_and_settle(h, "step.rule:others");

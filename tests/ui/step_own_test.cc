@@ -187,7 +187,9 @@ TEST_F(StepOwn, RandomClicksLeaveTheRunAsItIs) {
                                  "mode:Step"};
   Harness h(lagging(), 1280, 720);
   const std::uint64_t end = h.session().tip().events;
-  clicks(h, {"mode:Step", "step.first_difference", "step.this_folder"});
+  clicks(h, {"mode:Step", "step.first_difference"});
+  h.wheel("step.answers", -3);
+  clicks(h, {"step.this_folder"});
   raft::Rng rng(1, 1);
   for (int i = 0; i < 80 && h.session().position().events + 40 < end; ++i) {
     const char* const widget = widgets[rng.below(std::size(widgets))];

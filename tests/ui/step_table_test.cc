@@ -65,7 +65,8 @@ TEST(TableInStep, EachKindOfStepLightsAllThatItHasChanged) {
   EXPECT_EQ(after("line_back"), "1 → 2 1 → 2 1 → 2") << "the line `until converged`";
   EXPECT_EQ(after("line_back"), "1 1 1") << "the line `put x 1`";
   const sim::Position put = h.session().position();
-  EXPECT_EQ(after("tick"), "1 → 2 1 → 2 1 → 2");
+  EXPECT_EQ(after("tick"), "1 → 2 1 1");
+  EXPECT_EQ(after("tick"), "2 1 → 2 1 → 2");
   h.app().playback().go_to(session::AtPosition{put});
   h.settle();
   for (int press = 0; press < 12 && h.view().nodes[0].last.value == 1; ++press) after("decision");

@@ -61,6 +61,26 @@ TEST(StepTick, TwoTicksDeposeTheLeaderAndRemoveItsWrite) {
   expect_step_draws(h, {"n1 steps down", "35.313 → 36.313", "the command heal"});
 }
 
+TEST(StepTick, ATickAcrossAFailingLineNamesThatLine) {
+  Harness h(started(), 1440, 900);
+  ASSERT_TRUE(h.app().part<Scripting>().open(
+      {"nodes 3\ncampaign n1\nuntil leader n1\nexpect leader n2\n", "fails.scenario"}));
+  h.app().part<Scripting>().finish();
+  h.app().perform(action::kStepMode);
+  h.settle();
+  h.app().playback().go_to(session::AtEvent{h.session().tip().events - 1});
+  h.settle();
+  h.state().own<StepState>().tab = StepTab::kTick;
+  press_in_step(h, 'T');
+  EXPECT_TRUE(h.has("tick.line:0"));
+  int named = 0;
+  for (const Fonts::Drawn& one : h.drawn()) {
+    EXPECT_EQ(one.text.find("line 0"), std::string::npos);
+    named += one.pane.find("step_tick") != std::string::npos && one.text == "line 4 fails";
+  }
+  EXPECT_EQ(named, 1);
+}
+
 TEST(StepTick, AnEventOpensAndTheTabKeepsItsTick) {
   Harness h(started(), 1440, 900);
   step_lost_write(h, 10);
@@ -88,14 +108,15 @@ TEST(StepTick, ATickLeavesOutWhatRanBeforeTheKeyAndMergesEqualRows) {
   const sim::Position start = h.session().position();
   press_in_step(h, 'T');
   EXPECT_EQ(h.app().part<Stepping>().tick()->from, start);
-  expect_step_draws(h, {"n1 did not change.", "likewise n3 n4 n5"});
+  expect_step_draws(h, {"likewise n3 n4 n5"});
+  EXPECT_FALSE(h.draws("n1 did not change.")) << "it has got two votes";
 }
 
 TEST(StepTick, AClickOnANodeOpensItsPage) {
   Harness h(started(), 1440, 900);
   step_lost_write(h, 9);
   for (const char* view : {"view:Ring", "view:Class"}) {
-    press_in_step(h, key::kEscape);
+    h.state().selected = {};
     press_in_step(h, 'T');
     click_in_step(h, "step.tab:Tick");
     click_in_step(h, "view.menu");

@@ -45,6 +45,7 @@ def step_to_the_lost_write(window):
     end = window.state()["event"]
     window.tap("Home")
     window.wait_for("the start of the run", lambda dump: dump["state"]["event"] == 0)
+    window.click("step.tab:Decision")
     window.click("quick.session.next_stop")
     dump = window.wait_for("the rule that decides", lambda dump: "step.rule:decides" in dump["widgets"])
     if not 0 < dump["state"]["event"] < end:

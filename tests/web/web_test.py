@@ -461,6 +461,7 @@ class Manners(unittest.TestCase):
     def test_step_finds_a_stop_and_shows_its_rule_and_sql(self) -> None:
         user = self.open_link_to("assets/examples/old-leader.scenario")
         user.click("mode:Step")
+        user.click("step.tab:Decision")
         for event in (558, 513):
             user.click("quick.session.previous_stop")
             user.wait("raftarium.state().event === arguments[0]", event)

@@ -110,6 +110,8 @@ class StageWords {
                            : is_needed(taken_.sent)     ? phrase("some wait for Save")
                                                         : phrase("waits for Save");
     schedule(stage, later_of(taken_.sent, taken_.sent_after_sync), phrase("sent"), waiting);
+    if (is_needed(taken_.sent_after_sync))
+      stage.why = phrase("A crash must not lose what a message promises, so Save comes first.");
     const auto has_unsaved_entry = [this](const raft::Message& message) {
       return message.type == raft::MessageType::kAppend && !message.entries.empty() &&
              message.entries.back()->index >= ready_.entries.front()->index;
@@ -118,8 +120,8 @@ class StageWords {
         std::none_of(ready_.messages.begin(), ready_.messages.end(), has_unsaved_entry))
       return;
     stage.why = phrase(
-        "A leader sends before it saves, so all disks work at once. That is safe, because its own "
-        "copy counts only after Save.");
+        "A leader sends before it saves, so all disks work at once. That is safe as long as it "
+        "counts its own copy only after Save.");
     stage.tinykv = phrase("In TinyKV, the Ready loop saves first, and then sends.");
   }
 

@@ -55,6 +55,7 @@ struct Journey {
   std::uint64_t chunks = 0;
   std::vector<Visit> visits{};
   bool has_ended = false;
+  bool has_no_sender = false;  // it has ended because its sender has stopped or no longer leads
 
   const Visit* visit(SnapshotStage stage) const {
     const auto found = std::find_if(visits.begin(), visits.end(),
@@ -75,7 +76,8 @@ struct Journey {
 
   void take(const Decision& decision, SnapshotStage stage, std::uint64_t event) {
     using enum SnapshotStage;
-    if (stage == kNone || stage == kOther) stage = visits.empty() ? kNone : ending(decision);
+    const bool is_beside = stage == kNone || stage == kOther;
+    if (is_beside) stage = visits.empty() ? kNone : ending(decision);
     if (stage == kNone) return;
     // A leader makes a new snapshot if nobody has fetched its last one.
     const Visit* made = visit(kMade);
@@ -96,6 +98,7 @@ struct Journey {
     if (visits.size() == 1 && visits[0].stage == kNeeded && visits[0].at == decision.position())
       visits.clear();
     has_ended = stage == kSaved || stage >= kSkipped;
+    has_no_sender = is_beside && stage == kGivenUp;
     for (Visit& earlier : visits) {
       if (earlier.stage == stage) return void(++earlier.times);
     }
@@ -120,10 +123,14 @@ Way way_of(const Journey& journey, const sim::ClusterView& view, std::uint64_t e
   using enum SnapshotStage;
   const bool is_traced = view.node(journey.to)->unknown.disk;
   const bool is_built_in = !is_traced && view.config.program == nullptr;
-  Way way{phrase("Its way to {1}", journey.to)};
+  Way way{phrase("Snapshot's way to {1}", journey.to)};
   const auto add = [&](SnapshotStage stage) -> Station& {
     Station& station = way.stations.emplace_back();
     station.what = station_name(stage, journey.from, journey.to);
+    if (stage == kGivenUp && journey.has_no_sender)
+      station.what = phrase("{1} no longer leads", journey.from);
+    if (stage == kSaved && view.node(journey.to)->disk_lies)
+      station.what = phrase("{1}'s disk confirms", journey.to);
     station.is_setback = stage > kSaved;
     if (stage == kStarted) station.then = phrase("making takes time");
     if (stage == kMade && is_built_in) station.then = phrase("waits for a reply");
@@ -135,6 +142,7 @@ Way way_of(const Journey& journey, const sim::ClusterView& view, std::uint64_t e
   };
   SnapshotStage furthest = kNeeded;
   std::size_t latest = 0;
+  const Journey::Visit* const received = journey.visit(kReceived);
   for (const Journey::Visit& visit : journey.visits) {
     if (visit.at.events <= event) latest = way.stations.size();
     Station& station = add(visit.stage);
@@ -142,7 +150,8 @@ Way way_of(const Journey& journey, const sim::ClusterView& view, std::uint64_t e
     if (station.is_setback && visit.times > 1)
       station.what = phrase("{1} ×{2}", station.what, visit.times);
     // Of several chunks, another one may arrive first.
-    if (visit.stage == kLost && !is_traced && journey.chunks <= 1)
+    const bool goes_again = visit.times > 1 || (received != nullptr && received > &visit);
+    if (visit.stage == kLost && !is_traced && journey.chunks <= 1 && goes_again)
       station.then = phrase("sent again");
     if (const Journey::Visit* made = journey.visit(kMade); made && visit.stage == kStarted)
       station.then =
@@ -167,15 +176,18 @@ LogRow snapshot_row(const Journey& journey, const sim::ClusterView& view, std::u
   row.title = sender != nullptr ? phrase("{1}'s snapshot", sender->id) : phrase("Snapshot");
   row.is_done =
       made != nullptr ? made->at.events <= event : !journey.visit(SnapshotStage::kStarted);
-  row.state = row.is_done ? phrase("made") : phrase("being made");
+  // A trace does not report the making.
+  if (!receiver.unknown.disk) row.state = row.is_done ? phrase("made") : phrase("being made");
   if (made != nullptr && row.is_done) row.at = made->at;
   row.what =
       sender != nullptr && sender->first > raft::Index{1} && journey.index >= sender->first
           ? phrase("It holds the store at applied {1}, not only the compacted part.", row.last)
           : phrase("It holds the store at applied {1}.", row.last);
   if (is_pending(receiver))
-    row.what = phrase("It is pending until {1} has saved it, so stabled is still {2}.", receiver.id,
-                      receiver.durable);
+    row.what = phrase(
+        "Until {1} has saved it, it is pending (TinyKV's pendingSnapshot), so stabled is still "
+        "{2}.",
+        receiver.id, receiver.durable);
   for (const sim::NodeView& node : view.nodes) {
     if (node.applied != row.last || node.unknown.store || node.unknown.disk) continue;
     if (&node != sender && &node != &receiver) continue;

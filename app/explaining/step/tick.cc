@@ -32,7 +32,8 @@ std::vector<TickValue> details_of(const sim::NodeView& node, bool is_built_in) {
   if (!node.unknown.leader) add(tr_later("leader"), Value::of(node.leader));
   for (const sim::ProgressView& known : node.progress) {
     add(tr_later("match"), Value::of(known.progress.match), known.node);
-    add(tr_later("next"), Value::of(known.progress.next), known.node);
+    if (known.progress.next.value > 0)
+      add(tr_later("next"), Value::of(known.progress.next), known.node);
     const std::string_view state =
         scenario::word_for(scenario::kProgressWords, known.progress.state);
     if (is_built_in) add(tr_later("progress"), Value::as_is(std::string(state)), known.node);

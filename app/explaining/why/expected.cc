@@ -42,13 +42,11 @@ class PartWalk {
   Choice operator()(const scenario::NumberIs& p) const {
     const auto actual = scenario::number_of(view_, p.own()),
                value = scenario::compared_number(view_, p);
+    // An own core need not report its progress, and then nothing is known to be missing.
+    if ((!actual || !value) && view_.config.program != nullptr) return {};
     if (!actual) return match(p.node, p.follower, p.value);
     if (!value) return match(p.other->node, p.other->follower, 0);
-    // Of two values, the lower one lags.
-    if (p.other && *value < *actual) {
-      const bool equal_fits = scenario::compare(0, p.comparison, 0) == wanted_;
-      return number(*p.other, *actual + (equal_fits ? 0 : 1), *actual);
-    }
+    if (p.other) return two_values(p, *actual, *value);
     return number(p.own(), higher_goal(*actual, p.comparison, *value), *value);
   }
   Choice operator()(const scenario::VoteIs& p) const {
@@ -242,6 +240,22 @@ class PartWalk {
         return Question{Asks::kNotApplied, lack.node, {lack.entry->index, lack.entry->term}};
     }
     return {};
+  }
+  // The lower value lags only if the comparison would hold once it has caught up. A next is no
+  // goal, because it lies beyond the log. In any other case, both values are followed back.
+  Choice two_values(const scenario::NumberIs& p, std::uint64_t own, std::uint64_t other) const {
+    const scenario::Operand lower = own < other ? p.own() : *p.other;
+    const scenario::Operand higher = own < other ? *p.other : p.own();
+    const std::uint64_t goal = std::max(own, other);
+    if (own != other && higher.number != scenario::Number::kNext &&
+        scenario::compare(0, p.comparison, 0) == wanted_)
+      return number(lower, goal, goal);
+    const auto before = [](std::uint64_t value) {
+      return value - std::min<std::uint64_t>(value, 1);
+    };
+    const Choice question = number(higher, std::nullopt, before(goal));
+    const Choice second = number(lower, std::nullopt, before(std::min(own, other)));
+    return question ? question : second;
   }
   // The value should reach `goal`. Without one, it is above `value`. REQUIRES: the view has it.
   Choice number(const scenario::Operand& side, std::optional<std::uint64_t> goal,

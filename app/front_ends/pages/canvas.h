@@ -26,7 +26,7 @@ std::string in_both_themes(Room room, const std::function<std::string(const Room
 
 struct Look {
   bool ring = true, logs = false;
-  bool upright = false;  // see scene::SimpleLogsInput
+  bool upright = false;  // see picture::TableLook
   bool words = true;
   bool islands = true;  // see presenting::LogsLook
   bool puzzle = false;  // all messages are held, and fly to where they wait

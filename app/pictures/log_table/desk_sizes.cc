@@ -243,8 +243,9 @@ void size_for_step(const Ruler& ruler, const Content& content, const Box& box, T
     row.replaced = row.marks + 1;
     if (!beside) row.store = row.marks;
   }
-  table.foot = {table.names, table.groups.back().bottom - table.gap / 2, table.right - table.names,
-                kStepFoot + table.gap / 2};
+  constexpr float kForViewMenu = 112;
+  table.foot = {table.names, table.groups.back().bottom - table.gap / 2,
+                table.right - table.names - kForViewMenu, kStepFoot + table.gap / 2};
 }
 
 // Returns how many entries from `first` on have a column each.

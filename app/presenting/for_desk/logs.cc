@@ -151,6 +151,9 @@ picture::Node values_of(const sim::ClusterView& view, const sim::NodeView& node)
   picture::Node out = circle_of(view, node);
   out.own_core = view.config.program != nullptr;
   if (!unknown.role || node.state != sim::NodeState::kUp) out.title = words::role_words(node);
+  // The usual words for this role are too long for its column.
+  if (!unknown.role && node.state == sim::NodeState::kUp && node.role == sim::RoleName::kNone)
+    out.title = words::phrase("no member");
   if (!unknown.vote) out.vote = node.vote == raft::kNoNode ? "" : words::short_name(node.vote);
   if (!unknown.commit) out.commit = node.commit.value;
   if (!unknown.applied) out.applied = node.applied.value;

@@ -320,7 +320,7 @@ Values of_leader(raft::Rule rule, const Seen& seen) {
     case kOwnTerm:
       return term_of_entry(seen, {seen.number});
     case kNeedsSnapshot:
-      return {phrase("{1} needs entry {2}. The log begins at {3}.", raft::NodeId{seen.number},
+      return {phrase("{1}'s next is {2}, but the log begins at {3}.", raft::NodeId{seen.number},
                      seen.next, seen.first),
               compared(in_paper("next", seen.next), in_paper("first", seen.first)),
               phrase("the log begins at {1}", seen.first)};
@@ -372,14 +372,16 @@ Values chosen_compaction(const Seen& seen) {
     least = seen.match_of(peer);
     why = least.value == through
               ? phrase("{1}'s match is {2}, so the later entries stay for it.", peer, least)
-              : phrase("{1}'s match is {2}, but a leader keeps at most half for it: {3} of {4}.",
-                       peer, least, seen.applied.value - through, count);
+              : phrase(
+                    "{1}'s match is {2}, but a leader keeps at most half of these entries for it: "
+                    "{3}.",
+                    peer, least, seen.applied.value - through);
   }
   const words::Phrase length =
       seen.limit > 0 && count >= seen.limit
           ? phrase("{1} applied entries have reached log-gc-count {2}.", count, seen.limit)
           : phrase("{1} applied entries have reached log-gc-bytes.", count);
-  return {phrase("{1} {2} So the entries up to {3} are to go.", length, why, through), {}, why};
+  return {phrase("{1} {2} So it compacts up to {3}.", length, why, through), {}, why};
 }
 
 Values of_server(kv::Rule rule, const Seen& seen) {

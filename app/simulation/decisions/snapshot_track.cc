@@ -1,5 +1,7 @@
 #include "app/simulation/decisions/snapshot_track.h"
 
+#include "app/simulation/analysis/messages.h"
+
 namespace decisions {
 
 SnapshotStage SnapshotTrack::see(const Decision& decision) {
@@ -19,7 +21,8 @@ SnapshotStage SnapshotTrack::see(const Decision& decision) {
   }
   if (decision.peer == receiver_ && is(WorldRule::kStopsSendingSnapshot)) return kGivenUp;
   const bool is_chunk = decision.letter.type.starts_with("snapshot");
-  const bool arrives = is_chunk && decision.letter.to.node == receiver_;
+  const bool arrives = is_chunk && !analysis::is_reply_type(decision.letter.type) &&
+                       decision.letter.to.node == receiver_;
   if (arrives && is_loss(decision)) return kLost;
   if (node != receiver_) return is_chunk && decision.peer == receiver_ ? kOther : kNone;
   if (is(kv::Rule::kStoresChunk)) return kReceived;

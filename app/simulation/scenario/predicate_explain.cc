@@ -94,7 +94,9 @@ struct Explainer {
   Phrase operator()(const IsUp& p) const { return of(p.node, node_state); }
   Phrase operator()(const IsHalted& p) const { return of(p.node, node_state); }
   Phrase operator()(const NumberIs& p) const {
-    return p.other ? phrase("{1}, and {2}", side(p.own()), side(*p.other)) : side(p.own());
+    Phrase own = side(p.own());
+    const Phrase other = p.other ? side(*p.other) : own;
+    return other == own ? own : phrase("{1}, and {2}", own, other);
   }
   Phrase operator()(const VoteIs& p) const {
     return of(p.node, [](const sim::NodeView& node) {
@@ -160,6 +162,10 @@ struct Explainer {
  private:
   Phrase side(const Operand& operand) const {
     const std::optional<std::uint64_t> number = number_of(view, operand);
+    const sim::NodeView* const node = view.node(operand.node);
+    if (!number && view.config.program != nullptr && node != nullptr &&
+        node->role == sim::RoleName::kLeader)
+      return phrase("the {1} is not reported", name_of(operand));
     if (!number) return progress(operand.node, operand.follower);
     if (needs_follower(operand.number)) return phrase("the {1} is {2}", name_of(operand), *number);
     return phrase("{1} of {2} is {3}", number_text(operand.number), name_or_none(operand.node),

@@ -68,7 +68,8 @@ Deed has_members(const raft::ConfState& config) {
     return {phrase("has a new configuration"), phrase("have a new configuration")};
   const Phrase voters = node_list(config.voters), outgoing = node_list(config.outgoing);
   Deed out = config.outgoing.empty()
-                 ? Deed{phrase("has the voters {1}", voters), phrase("have the voters {1}", voters)}
+                 ? Deed{phrase("switches to the voters {1}", voters),
+                        phrase("switch to the voters {1}", voters)}
                  : Deed{phrase("needs majorities of both {1} and {2}", outgoing, voters),
                         phrase("need majorities of both {1} and {2}", outgoing, voters)};
   for (Phrase* said : {&out.one, &out.many}) {

@@ -1,6 +1,8 @@
 #include "app/teaching/progress/question.h"
 
 #include <map>
+#include <string>
+#include <string_view>
 
 #include "app/simulation/cluster/digest.h"
 #include "app/simulation/scenario/predicate.h"
@@ -8,13 +10,27 @@
 namespace progress {
 namespace {
 
+// Stored progress knows a question by this text, in which `stabled` has always been `durable`.
+std::string stored_spelling(const scenario::Predicate& predicate) {
+  constexpr std::string_view kShown = "stabled n", kStored = "durable n";
+  std::string text = scenario::print(predicate);
+  bool is_quoted = false;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (text[at] == '"') is_quoted = !is_quoted;
+    if (is_quoted && text[at] == '\\') ++at;
+    if (!is_quoted && text.compare(at, kShown.size(), kShown) == 0)
+      text.replace(at, kShown.size(), kStored);
+  }
+  return text;
+}
+
 std::string marks_of(const lesson::Predict& predict) {
   constexpr std::size_t kDigits = 16;
   sim::DigestBuilder digest;
   for (std::uint64_t number = 1; number <= predict.choices.size(); ++number) {
     const lesson::Choice& choice = *stored_choice(predict, number);
     digest.number(choice.marked ? 1 : 0);
-    digest.text(choice.holds ? scenario::print(*choice.holds) : "");
+    digest.text(choice.holds ? stored_spelling(*choice.holds) : "");
   }
   return digest.finish().text().substr(0, kDigits);
 }

@@ -182,7 +182,7 @@ void add_refusals_and_members(TickBook& book) {
           [&](const Fact& one) { return one.kind == FactKind::kConfig && fit(s, one.config); });
     });
   };
-  has_members("has the voters {1}", "have the voters {1}",
+  has_members("switches to the voters {1}", "switch to the voters {1}",
               [](const Said& s, const raft::ConfState& now) {
                 return now.voters == s.nodes(1) && now.outgoing.empty();
               });

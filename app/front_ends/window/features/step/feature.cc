@@ -93,8 +93,6 @@ class StepFeature final : public Feature, public StepInWatch {
     constexpr float kForOtherViews = 300;
     if (state_.own<WatchState>().ring_first) wishes.below_table = kLeastRingHeight;
     if (state_.stage_view != StageView::kRing) wishes.below_table = kForOtherViews;
-    if (state_.own<WatchState>().class_stage.value_or(false))
-      wishes.class_rows = std::max<std::size_t>(app_.view().nodes.size(), 1);
   }
 
   bool draw(Place place, PanelContext& c) override {

@@ -102,10 +102,15 @@ void Following::update() {
       (way_.has_ended ||
        decisions::next_decision(reader, before->end, decisions::Rank::kRoutine) == nullptr))
     return;
+  // A thread that the run has lacked so far can only be among its new decisions.
+  if (before && before->run == now.run && before->branch == now.branch && way_.steps.empty() &&
+      !decisions::decisions_of(reader, {thread_->kind, thread_->number}, {before->end, now.end}))
+    return;
   const words::ServerNumbers numbers(playback_.run().first_server());
   Result<decisions::Way> way = decisions::way_of(reader, *thread_, begun_at_);
   // After an edit, another leader may have appended the entry.
-  if (!way) way = decisions::way_of(reader, {thread_->kind, thread_->number}, begun_at_);
+  if (!way && thread_->term.value != 0)
+    way = decisions::way_of(reader, {thread_->kind, thread_->number}, begun_at_);
   why_no_way_ = way ? "" : tr("{1}.", words::sentence_of(way.error()).capitalised().text());
   way_ = way ? *std::move(way) : decisions::Way{};
 }

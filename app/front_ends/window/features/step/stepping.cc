@@ -132,6 +132,7 @@ void Stepping::note_step(StepTab by) {
     step.tab = by;
   tab_ = step.tab;
   stepped_by_ = by;
+  line_step_ = {};
 }
 
 void Stepping::follow_tick() {
@@ -437,7 +438,6 @@ void Stepping::go_by_event(bool ahead) {
 
 void Stepping::go_by_tick(bool ahead) {
   note_step(StepTab::kTick);
-  line_step_ = {};
   const sim::Position here = playback_.run().view().position;
   if (ahead) {
     tick_->step_from(here);

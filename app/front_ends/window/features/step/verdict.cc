@@ -158,6 +158,16 @@ void draw_verdict(PanelContext& c, Surface& s, const ShownVerdict& verdict, floa
 }
 
 void frame_wrong_values(const PanelContext& c, Surface& s, const picture::Table& rows) {
+  const scene::Paint frame{.stroke = s.t().danger, .width = 2 * s.t().line};
+  for (const check::Difference& one : c.part<Stepping>().hits().differences()) {
+    if (one.at.events != c.view.position.events || !one.value) continue;
+    for (const picture::TableSpot& spot : rows.spots) {
+      const bool is_match = spot.part == picture::TablePart::kMatch;
+      if (spot.node == one.peer && (is_match || spot.part == picture::TablePart::kNext) &&
+          one.value->name == (is_match ? "match" : "next"))
+        s.list().rect(spot.box, 4, frame);
+    }
+  }
   const script::Outcome* outcome = c.part<Scripting>().outcome();
   if (outcome == nullptr || !outcome->run.verdict || outcome->run.verdict->end != c.view.position)
     return;
@@ -168,8 +178,7 @@ void frame_wrong_values(const PanelContext& c, Surface& s, const picture::Table&
       if (row.node != value->node && !analysis::lists(row.equals, value->node)) continue;
       for (const picture::KeyColumn& column : rows.keys) {
         if (column.key != value->key) continue;
-        s.list().rect({column.x, row.store, column.w, rows.store_h}, 4,
-                      {.stroke = s.t().danger, .width = 2 * s.t().line});
+        s.list().rect({column.x, row.store, column.w, rows.store_h}, 4, frame);
       }
     }
   }

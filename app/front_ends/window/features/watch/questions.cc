@@ -65,6 +65,15 @@ ValueQuestion question_of_mark(const sim::ClusterView& view, const picture::Mark
   return why::Question{.asks = why::Asks::kValue, .node = node->id, .key = keys[mark.number]};
 }
 
+// True if another log holds other data at this index and term, which only a bug brings about.
+bool has_twin(const sim::ClusterView& view, const sim::NodeView& node, why::EntryId entry) {
+  const raft::EntryPtr own = analysis::entry_in_log(node, entry);
+  return own && std::ranges::any_of(view.nodes, [&](const sim::NodeView& other) {
+           const raft::EntryPtr theirs = analysis::entry_in_log(other, entry);
+           return theirs && theirs->data != own->data;
+         });
+}
+
 Tip tip_of_question(const why::Question& question) {
   return {why::title(question).text(), tr("Click to ask")};
 }
@@ -76,7 +85,7 @@ ValueQuestion question_of_entry(const sim::ClusterView& view, const sim::NodeVie
   if (index == 0) return std::nullopt;
   if (index < node.first.value) return why::Question{why::Asks::kFirst, node.id};
   const why::EntryId entry{{index}, analysis::term_in_log(node, {index})};
-  if (node.applied >= entry.index || node.last < entry.index)
+  if (node.applied >= entry.index || node.last < entry.index || has_twin(view, node, entry))
     return why::Question{why::Asks::kCell, node.id, {entry.index, {}}};
   if (analysis::committed_term(view, entry.index) != entry.term)
     return why::Question{why::Asks::kNotCommitted, {}, entry};

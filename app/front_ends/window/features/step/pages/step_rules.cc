@@ -156,9 +156,10 @@ void draw_step_input(PanelContext& c, Column& page, const step::Account& account
   const std::string title = between_nodes
                                 ? tr("{1}, from {2}", input.type, words::names({input.from.node}))
                                 : input.title.text();
+  // The message may have left only later, after its sender's write.
   const Piece sent =
       !input.sent ? piece::none()
-                  : piece::joined({piece::label(tr("sent"), type.faint),
+                  : piece::joined({piece::label(tr("made"), type.faint),
                                    link_to_tick(c, "step.sent", input.sent->at,
                                                 {input.title.capitalised().text(),
                                                  tr("Sent by {1}", input.sent->text.text())})});

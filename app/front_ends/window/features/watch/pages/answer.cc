@@ -170,6 +170,11 @@ std::vector<why::Cause> further_events(const why::Answer& answer) {
     if (line.cause) drop(line.cause->at);
   }
   if (answer.difference) drop(answer.difference->cause.at);
+  // What has happened after a value was set is no cause of that value.
+  if (!why::asks_for_missing_thing(answer.question) && !answer.chain.links.empty()) {
+    const auto set_at = answer.chain.links.back().at.events;
+    std::erase_if(events, [set_at](const why::Cause& one) { return one.at.events > set_at; });
+  }
   return events;
 }
 

@@ -64,7 +64,7 @@ presenting::MarkedMessage marked_message(const PanelContext& c) {
   return shows_one_event(c) ? presenting::message_of_step(c.stage) : presenting::MarkedMessage{};
 }
 
-void draw_step_stage(PanelContext& c, Surface& s, scene::Box box, float /*margin*/) {
+void draw_step_stage(PanelContext& c, Surface& s, scene::Box box) {
   if (!c.state.shown.has(Show::kStep)) return draw_free_play_stage(c, s, box);
   picture::Content content = presenting::step_content(
       c.stage, shows_one_event(c) ? c.part<StepInWatch>().node() : c.state.selected_node(),

@@ -237,17 +237,17 @@ picture::Table draw_table(PanelContext& c, Surface& s, const scene::Box& box,
   const StepInWatch& step = c.part<StepInWatch>();
   // A proof keeps the rows as they were drawn.
   const bool regroups = !c.state.shown.has(Show::kProof);
-  presenting::LogsLook look{.box = box,
-                            .density = density,
-                            .legend = c.state.legend && !c.state.shown.has(Show::kDemo) &&
-                                      !c.gui.picture && !has_ring_button(c.layout),
-                            .islands = regroups,
-                            .progress = c.state.details,
-                            .merges = regroups,
-                            .selected = c.state.selected_node(),
-                            .acting = step.acting_node(),
-                            .followed = step.followed_index(),
-                            .before = rows_before_step(c)};
+  presenting::LogsLook look{
+      .box = box,
+      .density = density,
+      .legend = c.state.legend && !c.state.shown.has(Show::kDemo) && !c.gui.picture,
+      .islands = regroups,
+      .progress = c.state.details,
+      .merges = regroups,
+      .selected = c.state.selected_node(),
+      .acting = step.acting_node(),
+      .followed = step.followed_index(),
+      .before = rows_before_step(c)};
   const std::uint64_t last = scene::last_index(c.view);
   if (state.shown_at != 0 && state.shown_at != last) state.follow = true;
   if (const auto index = std::exchange(state.show, std::nullopt)) {

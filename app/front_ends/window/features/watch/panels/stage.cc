@@ -242,26 +242,23 @@ void name_places(PanelContext& c, Surface& s, std::vector<scene::HitRegion> hits
   });
 }
 
-// The menu of the views stands in the corner of the picture. Where the ring and the table do not
-// both fit, a button shows the other one.
-void draw_step_views(PanelContext& c, Surface& s, float picture_top) {
-  constexpr float kMargin = 17, kBesideMenu = 120;
+// The menu of the views stands in the table's foot, or else above the picture. Where the ring and
+// the table do not both fit, a button shows the other one.
+void draw_step_views(PanelContext& c, Surface& s, float top) {
+  constexpr float kBesideMenu = 120;
   const Layout& l = c.layout;
+  const float right = s.w() - 10;
   bool& ring_first = c.state.own<WatchState>().ring_first;
-  const auto swaps = [&](const char* name, const std::string& label, float right, float y,
-                         float h) {
-    const float w = s.list().width(label, {.size = 14}) + 24;
-    return button(s, name, {right - w, y, w, h}, {.label = label});
+  const auto swaps = [&s, top](const char* name, const std::string& label, float end) {
+    const float w = s.list().width(label, {.size = 14}) + 16;
+    return button(s, name, {end - w, top, w, kViewMenuHeight}, {.label = label});
   };
   if (has_ring_button(l)) {
-    const float y = std::min(l.table.bottom() + 2, s.h() - 24);
-    ring_first = swaps("view.ring", tr("Show the ring"), s.w() - kMargin, y, 22) || ring_first;
+    ring_first = swaps("view.ring", tr("Show the ring"), right) || ring_first;
     return;
   }
-  if (s.h() - picture_top >= kLeastRingHeight || l.table.h == 0)
-    draw_view_menu(c, s, {s.w() - kMargin, picture_top + 9});
-  if (l.table_gives_way && swaps("view.table", tr("Show the table"), s.w() - kMargin - kBesideMenu,
-                                 picture_top + 9, 26)) {
+  draw_view_menu(c, s, {right, top});
+  if (l.table_gives_way && swaps("view.table", tr("Show the table"), right - kBesideMenu)) {
     ring_first = false;
     show_view(c.state, StageView::kRing);
   }
@@ -269,6 +266,8 @@ void draw_step_views(PanelContext& c, Surface& s, float picture_top) {
 
 // Draws Step's table and what belongs below it. Returns where the picture begins.
 float draw_step_table(PanelContext& c, Surface& s, Surface& controls) {
+  // The button lies on the table, so it takes the mouse first.
+  draw_step_views(c, controls, c.layout.table.bottom() - kViewMenuHeight - 2);
   const picture::Table table = draw_table(c, s, c.layout.table, picture::Density::kStep);
   const auto rule = [&s](float y) {
     s.list().line({0, y + 0.5F}, {s.w(), y + 0.5F}, {.stroke = s.t().divider, .width = 1});
@@ -327,15 +326,17 @@ void draw_stage(PanelContext& c) {
     const float below = draw_step_table(c, s, controls);
     top = std::max(below, draw_own_sentence(c, controls, x, std::min(below + 8, s.h() - 64)));
     head.h = top;
+  } else if (state.shown.has(Show::kStep)) {
+    draw_step_views(c, controls, head.bottom() + 4);
+    if (!c.layout.narrow) head.h += kViewMenuHeight + 4;
   }
-  if (state.shown.has(Show::kStep)) draw_step_views(c, controls, head.bottom());
   if (has_table && s.h() - top < kLeastRingHeight) {
     s.flush();
     return controls.flush();
   }
   const auto from = [&s](float y) { return scene::Box{0, y, s.w(), std::max(1.0F, s.h() - y)}; };
   if (c.layout.class_stage) {
-    draw_step_stage(c, s, from(head.bottom() + length(Gap::kSmall)), x);
+    draw_step_stage(c, s, from(head.bottom() + length(Gap::kSmall)));
     s.flush();
     return controls.flush();
   }

@@ -302,11 +302,11 @@ void draw_view_menu(PanelContext& c, Surface& s, scene::Point top_right) {
   const std::string label =
       c.layout.narrow ? "" : items[static_cast<std::size_t>(views.shown)].label;
   const float w = label.empty() ? 28 : std::round(bar_label_width(s, label)) + 38;
-  const scene::Box box{top_right.x - w, top_right.y, w, 26};
+  const scene::Box box{top_right.x - w, top_right.y, w, kViewMenuHeight};
   draw_bar_frame(s, box);
   if (bar_part(s, "view.menu", box, {.tip = {tr("Choose the picture")}})) ImGui::OpenPopup(kMenu);
-  s.list().text(box.x + 10, box.y + 18, label, {.size = 14, .color = s.t().ink});
-  draw_bar_arrow(s, {box.right() - 14, box.y + 13}, BarArrow::kDown);
+  s.list().text(box.x + 10, box.y + 16, label, {.size = 14, .color = s.t().ink});
+  draw_bar_arrow(s, {box.right() - 14, box.y + box.h / 2}, BarArrow::kDown);
   if (ImGui::IsPopupOpen(kMenu))
     views.choose(c.state, menu(c.gui, kMenu, s.at(box.x, box.bottom() + 2), "", items));
 }

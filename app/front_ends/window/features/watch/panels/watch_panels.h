@@ -24,6 +24,7 @@ void draw_stage(PanelContext& c);
 scene::Box draw_stage_head(PanelContext& c, Surface& s, float top);
 // The button that stands for those tabs in Step. It is 26 high.
 void draw_view_menu(PanelContext& c, Surface& s, scene::Point top_right);
+inline constexpr float kViewMenuHeight = 22;
 // A sentence about the user's own core, if there is one. Returns the height used.
 float draw_own_sentence(PanelContext& c, Surface& s, float x, float y);
 // Returns the first event at which the user's core differs from Raft's rules. Returns null if
@@ -65,7 +66,7 @@ void draw_notice_in_pane(PanelContext& c, scene::Box& rest);
 void draw_floating_notice(PanelContext& c);
 
 // The class picture as the stage of Watch or Step.
-void draw_step_stage(PanelContext& c, Surface& s, scene::Box box, float margin);
+void draw_step_stage(PanelContext& c, Surface& s, scene::Box box);
 // Returns the message of the open answer, or else that of the step.
 presenting::MarkedMessage marked_message(const PanelContext& c);
 // Takes the clicks on the nodes of a class picture that is drawn on `s`.
