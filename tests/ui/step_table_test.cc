@@ -45,8 +45,12 @@ std::string table_column(Harness& h, const std::string& heading) {
                                  [&heading](const auto& one) { return one.text == heading; });
   if (head == texts.end()) return "no heading " + heading;
   const auto middle = [](const Fonts::Drawn& one) { return (one.left + one.right) / 2; };
+  // The menu of views stands in the table's foot, beside the legend.
+  const auto foot =
+      std::find_if(texts.begin(), texts.end(), [](const auto& one) { return one.text == "Ring"; });
   std::string column;
   for (const Fonts::Drawn& one : texts) {
+    if (foot != texts.end() && one.bottom > foot->top) continue;
     const bool is_value = one.text.find_first_of("=:+ ") == std::string::npos;
     if (one.top > head->bottom && std::abs(middle(one) - middle(*head)) < 20 && is_value)
       column += (column.empty() ? "" : " ") + one.text;

@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "app/explaining/step/parts.h"
+#include "raft/raft.h"
 #include "storage/sim_disk.h"
 
 namespace step {

@@ -123,7 +123,7 @@ Way way_of(const Journey& journey, const sim::ClusterView& view, std::uint64_t e
   using enum SnapshotStage;
   const bool is_traced = view.node(journey.to)->unknown.disk;
   const bool is_built_in = !is_traced && view.config.program == nullptr;
-  Way way{phrase("Snapshot's way to {1}", journey.to)};
+  Way way{phrase("Snapshot to {1}", journey.to)};
   const auto add = [&](SnapshotStage stage) -> Station& {
     Station& station = way.stations.emplace_back();
     station.what = station_name(stage, journey.from, journey.to);

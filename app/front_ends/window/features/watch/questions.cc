@@ -68,7 +68,7 @@ ValueQuestion question_of_mark(const sim::ClusterView& view, const picture::Mark
 // True if another log holds other data at this index and term, which only a bug brings about.
 bool has_twin(const sim::ClusterView& view, const sim::NodeView& node, why::EntryId entry) {
   const raft::EntryPtr own = analysis::entry_in_log(node, entry);
-  return own && std::ranges::any_of(view.nodes, [&](const sim::NodeView& other) {
+  return own && std::any_of(view.nodes.begin(), view.nodes.end(), [&](const sim::NodeView& other) {
            const raft::EntryPtr theirs = analysis::entry_in_log(other, entry);
            return theirs && theirs->data != own->data;
          });
