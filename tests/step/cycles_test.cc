@@ -50,7 +50,8 @@ TEST(Cycles, AFollowersReadyLeadsToItsWriteAndBack) {
                 "Send: waits for Save. Apply: nothing to do. Advance: not yet, stabled 1 → 2. ");
   EXPECT_EQ(cycle_in(appends).stages[0].why.english(),
             "The commit index rose earlier, but that alone causes no write.");
-  EXPECT_TRUE(cycle_in(appends).stages[1].why.empty());
+  EXPECT_EQ(cycle_in(appends).stages[1].why.english(),
+            "A crash must not lose what a message promises, so Save comes first.");
 
   const Account saves = account_after(std::string(kSlowWrite) + "until durable n2 = 2");
   EXPECT_EQ(cycle_in(appends).stages[0].when.at, saves.at);

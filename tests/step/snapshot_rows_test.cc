@@ -83,6 +83,15 @@ TEST(SnapshotRows, StabledIsWhatTheDiskHas) {
   EXPECT_TRUE(way_text(installed.snapshot_rows.ways.at(0)).ends_with("11.211 > n3 saves, "));
 }
 
+TEST(SnapshotRows, ALostRepeatOfAnInstalledSnapshotHasNoWay) {
+  session::Session session = run_of(std::string(kAbsent) + "partition {n1} {n2 n3}\ntick 8\n");
+  const sim::NodeView& leader = *session.view().node({1});
+  ASSERT_TRUE(std::any_of(leader.progress.begin(), leader.progress.end(), [](const auto& peer) {
+    return peer.progress.state == raft::ProgressState::kSnapshot;
+  })) << "n1 has not heard that n3 has the snapshot";
+  EXPECT_TRUE(Accountant().latest(session)->snapshot_rows.ways.empty());
+}
+
 TEST(SnapshotRows, ACompactionSaysWhyItEndsAtItsIndex) {
   session::Session session = run_of(kAbsent);
   const std::string why =

@@ -108,8 +108,12 @@ struct Journey {
   // The record may not show the end, so then the nodes say whether it still goes on.
   bool goes_on(const sim::ClusterView& view, std::uint64_t event) const {
     if (visits.empty()) return false;
-    if (visits.back().at.events >= event || is_pending(*view.node(to))) return true;
     const sim::NodeView* sender = view.node(from);
+    // A sender that has missed the reply repeats a snapshot, which the receiver has already.
+    if (visits.front().stage == SnapshotStage::kLost && sender != nullptr &&
+        visit(SnapshotStage::kReceived) == nullptr && view.node(to)->first >= sender->first)
+      return false;
+    if (visits.back().at.events >= event || is_pending(*view.node(to))) return true;
     if (has_ended || sender == nullptr) return false;
     return sender->making_snapshot ||
            std::any_of(sender->progress.begin(), sender->progress.end(), [&](const auto& peer) {

@@ -5,6 +5,7 @@
 
 #include "app/explaining/step/hit_parts.h"
 #include "app/explaining/trace_run/trace_run.h"
+#include "app/simulation/decisions/decision.h"
 #include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/world.h"
 #include "app/simulation/teller/labels.h"

@@ -1,6 +1,10 @@
 // These draw the pages of the right pane. Each has its own file.
 #pragma once
 
+namespace presenting {
+struct EarlierRows;
+}
+
 namespace scene {
 struct Box;
 }

@@ -77,13 +77,16 @@ void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) 
   if (checks.broken > 0)
     words = tr(checks.broken == 1 ? "{1} expected violation" : "{1} expected violations",
                checks.broken);
+  // A trace is checked as a whole, so some of its violations may still lie ahead.
+  const auto so_far = std::count_if(checks.rows.begin(), checks.rows.end(), [&](const auto& row) {
+    return row.state == explain::CheckState::kViolated &&
+           (c.run.shown_trace() == nullptr ||
+            c.run.event_of(checks.violations->at(row.first)) <= c.view.position.events);
+  });
   if (broken != nullptr)
-    words =
-        tr(checks.broken == 1 ? "{1} check is violated" : "{1} checks are violated", checks.broken);
-  // A trace is checked as a whole, so its first violation may still lie ahead.
-  const bool is_ahead = broken != nullptr && c.run.shown_trace() != nullptr &&
-                        c.run.event_of(checks.violations->front()) > c.view.position.events;
-  if (is_ahead) words = tr("{1} violated later", checks.broken);
+    words = so_far == 0
+                ? tr("{1} violated later", checks.broken)
+                : tr(so_far == 1 ? "{1} check is violated" : "{1} checks are violated", so_far);
   const scene::Style style{.size = 13, .color = broken != nullptr ? t.danger : t.ink2};
   // A phone may have room for the sign only.
   if (s.list().width(words, style) + 32 > room) words.clear();
@@ -101,7 +104,7 @@ void draw_verdict(PanelContext& c, Surface& s, LabelPlaces& places, float room) 
   // The frame pulses twice when the violation is new.
   const auto share =
       static_cast<float>(std::abs(std::cos(c.state.own<WatchState>().alarm / 0.8 * 3.14159265)));
-  if (!is_ahead)
+  if (so_far > 0)
     frame_stage(s, t.danger.faded(c.state.own<WatchState>().alarm > 0 ? 0.25f + 0.75f * share : 1));
   if (touch.clicked) c.state.own<WatchState>().check_chosen = broken->property;
   open(touch, c.state.shown.has(Show::kStep) ? tr("Click to go to this event")
