@@ -54,7 +54,7 @@ bool measure_trace() {
 
 }  // namespace
 
-int main(int count, char** arguments) {
+int main(int count, char** arguments) try {
   if (count == 1 && !measure_trace()) return 1;
   const std::string ticks = count > 1 ? arguments[1] : "100000";
   session::RunOutcome run = session::run_scenario_text(
@@ -83,4 +83,7 @@ int main(int count, char** arguments) {
     std::puts(line.text().c_str());
   }
   return 0;
+} catch (...) {
+  std::fputs("why_bench: an exception ended the measurement\n", stderr);
+  return 1;
 }

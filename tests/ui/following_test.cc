@@ -21,7 +21,7 @@ using Labels = std::vector<std::string>;
 constexpr const char* kUpToWrite =
     "set apply-latency 1\nset sync-latency 1\ncampaign n1\nuntil leader n1 and converged\nput x "
     "1\n";
-const std::string kOneWrite = std::string(kUpToWrite) + "until converged\n";
+std::string one_write() { return std::string(kUpToWrite) + "until converged\n"; }
 constexpr const char* kSnapshotRun =
     "nodes 3\nset log-gc-count 4\ncampaign n1\nuntil leader n1 and converged\ncrash n3\nput a 1\n"
     "put b 2\nput c 3\nput d 4\ntick 6\nrestart n3\nuntil converged\ntick 2\n";
@@ -68,7 +68,7 @@ void expect_keys_visit_all_decisions(Harness& h) {
 
 TEST(StepByDecision, RightAndLeftVisitTheEventsOfTheRecord) {
   Harness h(started(), 1280, 720);
-  step_text(h, kOneWrite, session::AtEnd{});
+  step_text(h, one_write(), session::AtEnd{});
   expect_keys_visit_all_decisions(h);
   ASSERT_TRUE(h.app().open_file(in_source_tree("assets/own-raft.jsonl")));
   h.app().perform(action::kStepMode);
@@ -87,7 +87,7 @@ TEST(StepByDecision, ItRunsOnAfterTheEndButNotInVain) {
 
 TEST(StepByDecision, NoStepChangesTheTab) {
   Harness h(started(), 1280, 720);
-  step_text(h, kOneWrite, session::AtEvent{150});
+  step_text(h, one_write(), session::AtEvent{150});
   for (const StepTab tab : {StepTab::kNode, StepTab::kResult, StepTab::kTick, StepTab::kEvent}) {
     jump_to(h, session::AtEvent{150});
     h.state().own<StepState>().tab = tab;
@@ -108,7 +108,7 @@ TEST(StepByDecision, NoStepChangesTheTab) {
 
 TEST(Following, AWriteTakesFivePressesFromItsAppendToItsAnswer) {
   Harness h(started(), 1280, 720);
-  step_text(h, kOneWrite, session::AtEvent{150});
+  step_text(h, one_write(), session::AtEvent{150});
   ASSERT_TRUE(h.click("follow"));
   h.settle();
   // n3 is the first to append, but n4's copy makes the majority.
@@ -130,7 +130,7 @@ TEST(Following, AWriteTakesFivePressesFromItsAppendToItsAnswer) {
 
 TEST(Following, EscClosesTheQuestionFirst) {
   Harness h(started(), 1280, 720);
-  step_text(h, kOneWrite, session::AtEvent{213});
+  step_text(h, one_write(), session::AtEvent{213});
   h.app().commands().run({"follow r1", "why commit n1"});
   h.settle();
   ASSERT_NE(h.app().part<Asking>().open(), nullptr);
@@ -155,7 +155,7 @@ TEST(Following, AThreadThatHasNotEndedRunsOn) {
 
 TEST(Following, ItOutlastsAnEditAndABranchButNoOtherRun) {
   Harness h(started(), 1280, 720);
-  step_text(h, kOneWrite, session::AtEvent{150});
+  step_text(h, one_write(), session::AtEvent{150});
   h.app().perform(action::kFollow);
   Scripting& scripting = h.app().part<Scripting>();
   const auto edit = [&](const std::string& from, const std::string& to) {
@@ -177,13 +177,13 @@ TEST(Following, ItOutlastsAnEditAndABranchButNoOtherRun) {
   ASSERT_TRUE(h.session().act(sim::Crash{{1}}));
   h.settle();
   EXPECT_FALSE(h.app().part<Following>().way().has_ended);
-  step_text(h, kOneWrite, session::AtEvent{150});
+  step_text(h, one_write(), session::AtEvent{150});
   EXPECT_FALSE(h.app().part<Following>().thread());
 }
 
 TEST(Following, AnElectionAndASnapshotAreOfferedAtTheirDecisions) {
   Harness h(started(), 1280, 720);
-  step_text(h, kOneWrite, session::AtEvent{11});
+  step_text(h, one_write(), session::AtEvent{11});
   EXPECT_TRUE(h.draws("Follow the election"));
   ASSERT_TRUE(h.click("follow"));
   EXPECT_EQ(labels_of_way(h), (Labels{"n1 asks for votes in term 1", "n2 votes yes", "n4 votes yes",
@@ -197,7 +197,7 @@ TEST(Following, AnElectionAndASnapshotAreOfferedAtTheirDecisions) {
 
 TEST(Following, WhatDoesNotExistIsNamed) {
   Harness h(started(), 1280, 720);
-  step_text(h, kOneWrite, session::AtEnd{});
+  step_text(h, one_write(), session::AtEnd{});
   h.app().commands().run({"follow r7"});
   EXPECT_NE(h.state().notice.find("there is no request r7"), std::string::npos) << h.state().notice;
   EXPECT_FALSE(h.app().part<Following>().thread());
@@ -207,7 +207,7 @@ TEST(StepFits, TheHeadAndTheBarWhileFollowing) {
   for (const char* pane : {"###stage", "###time"}) {
     expect_fits_everywhere([] { return started(); },
                            [pane](Harness& h) {
-                             step_text(h, kOneWrite, session::AtEvent{167});
+                             step_text(h, one_write(), session::AtEvent{167});
                              h.app().perform(action::kFollow);
                              return std::string(pane);
                            });

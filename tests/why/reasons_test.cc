@@ -68,7 +68,7 @@ TEST(WhyValues, AReadLeadsToTheWriteThatItReturns) {
   EXPECT_TRUE(links_have(asked.found, {"(x=1)", "r2"}));
 }
 
-const std::string kThreeNodes = "nodes 3\ncampaign n1\nuntil converged\n";
+std::string three_nodes() { return "nodes 3\ncampaign n1\nuntil converged\n"; }
 
 std::string because(const Asked& asked) { return asked.found.chain.because.english(); }
 
@@ -87,7 +87,7 @@ TEST(WhyRoots, ACrashBehindACutIsNoCauseOfAnElection) {
 }
 
 TEST(WhyRoots, TheFaultBehindAnElectionIsNoCauseOfLaterWrites) {
-  const std::string run = kThreeNodes +
+  const std::string run = three_nodes() +
                           "partition {n1} {n2 n3}\ntick 40\nheal\ntick 20\nput x 1\ntick 10\n"
                           "get x\ntick 10\n";
   for (const char* question : {"applied n2", "applied n3", "value n3 x", "answer r2"})
@@ -96,7 +96,7 @@ TEST(WhyRoots, TheFaultBehindAnElectionIsNoCauseOfLaterWrites) {
 }
 
 TEST(WhyRoots, MembersComeFromTheirOwnEntryOfABatch) {
-  const Asked asked(kThreeNodes +
+  const Asked asked(three_nodes() +
                         "hold n1->n2\nhold n1->n3\nput z 3\ntick 1\nchange +n4\ntick 1\n"
                         "release n1->n2\nrelease n1->n3\ntick 10\n",
                     "members n2");
@@ -105,7 +105,7 @@ TEST(WhyRoots, MembersComeFromTheirOwnEntryOfABatch) {
 }
 
 TEST(WhyRoots, OlderMembersAreNotTheAnswer) {
-  const std::string run = kThreeNodes + "change +n4\ntick 30\nchange -n3\ntick 30\n";
+  const std::string run = three_nodes() + "change +n4\ntick 30\nchange -n3\ntick 30\n";
   const Asked asked(run, "members n1");
   EXPECT_EQ(root_command(asked), "change -n3");
   EXPECT_FALSE(has(because(asked), "n1 n2 n3 n4"));
@@ -113,7 +113,7 @@ TEST(WhyRoots, OlderMembersAreNotTheAnswer) {
 }
 
 TEST(WhyValues, AKeyThatANodeLacksLeadsToTheWriteThatItMissed) {
-  const Asked asked(kThreeNodes + "cut n1 n3\nput x 1 via n1\ntick 5\n", "value n3 x");
+  const Asked asked(three_nodes() + "cut n1 n3\nput x 1 via n1\ntick 5\n", "value n3 x");
   EXPECT_TRUE(links_have(asked.found, {"cut n1"}));
   EXPECT_TRUE(has(asked.text, "(x=1)"));
 }
@@ -121,7 +121,7 @@ TEST(WhyValues, AKeyThatANodeLacksLeadsToTheWriteThatItMissed) {
 // Swarm seed 80887.
 TEST(WhyValues, AWriteThatHasWaitedForItsDiskLeadsFurtherBack) {
   session::Session run =
-      run_of(kThreeNodes + "disk n3 full\nput x 1\ntick 5\ndisk n3 ok\ntick 3\n");
+      run_of(three_nodes() + "disk n3 full\nput x 1\ntick 5\ndisk n3 ok\ntick 3\n");
   const std::vector<Link> links = answer(run, *parse_question("match n1 n3"))->chain.links;
   const auto stores = std::ranges::find(links, "stores", &Link::rule);
   ASSERT_NE(stores, links.end());
@@ -131,7 +131,7 @@ TEST(WhyValues, AWriteThatHasWaitedForItsDiskLeadsFurtherBack) {
 }
 
 TEST(WhyValues, AKeyThatASnapshotHasDeletedDoesNotLeadToItsOldWrite) {
-  const Asked asked(kThreeNodes +
+  const Asked asked(three_nodes() +
                         "put a 1\ntick 5\ncrash n3\ndelete a\ntick 5\ncompact n1 to 3\ntick 5\n"
                         "restart n3\ntick 15\n",
                     "value n3 a");
@@ -140,16 +140,17 @@ TEST(WhyValues, AKeyThatASnapshotHasDeletedDoesNotLeadToItsOldWrite) {
 }
 
 TEST(WhyValues, AReadOfAnAbsentKeyIgnoresALaterWrite) {
-  const Asked asked(kThreeNodes + "put y 7\ntick 5\nget x\ntick 5\nput x 1\ntick 5\n", "answer r2");
+  const Asked asked(three_nodes() + "put y 7\ntick 5\nget x\ntick 5\nput x 1\ntick 5\n",
+                    "answer r2");
   EXPECT_FALSE(links_have(asked.found, {"y=7"}));
   EXPECT_FALSE(links_have(asked.found, {"put y 7"}));
 }
 
 TEST(WhyValues, AFailedCasNamesWhatItFound) {
   const std::string cas = "cas x 5 6\ntick 5\nput x 9\ntick 5\n";
-  EXPECT_TRUE(has(because({kThreeNodes + "put x 1\ntick 5\n" + cas, "answer r2"}),
+  EXPECT_TRUE(has(because({three_nodes() + "put x 1\ntick 5\n" + cas, "answer r2"}),
                   "n1 finds the value from entry 2 (x=1), so entry 3 changes nothing"));
-  EXPECT_TRUE(has(because({kThreeNodes + cas, "answer r1"}), "n1 finds no value for the key"));
+  EXPECT_TRUE(has(because({three_nodes() + cas, "answer r1"}), "n1 finds no value for the key"));
 }
 
 TEST(WhyValues, AStaleReadNamesTheWriteThatItMissedAndWhy) {
@@ -168,16 +169,16 @@ TEST(WhyValues, TheSentenceNamesTheRepairThatCameBetween) {
 }
 
 TEST(WhyValues, TheSentenceDoesNotRepeatTheValue) {
-  const Asked role(kThreeNodes, "role n1");
+  const Asked role(three_nodes(), "role n1");
   EXPECT_EQ(role.first, "n1 leads term 1.");
   EXPECT_TRUE(has(because(role), "vote") && !has(because(role), "leads")) << because(role);
-  const Asked link(kThreeNodes, print(role.found.chain.links.back().question));
+  const Asked link(three_nodes(), print(role.found.chain.links.back().question));
   EXPECT_EQ(because(link), because(role));
-  EXPECT_EQ(because({kThreeNodes + "pause n3\n", "role n3"}), "");
+  EXPECT_EQ(because({three_nodes() + "pause n3\n", "role n3"}), "");
 }
 
 TEST(WhyValues, AnIndexThatALogHasLostLeadsToThatLoss) {
-  const Asked asked(kThreeNodes + "set n3 sync-latency 20\nput x 1\ntick 3\ncrash n3\n",
+  const Asked asked(three_nodes() + "set n3 sync-latency 20\nput x 1\ntick 3\ncrash n3\n",
                     "log n3 2");
   EXPECT_EQ(asked.first, "n3's log ends at 1.");
   EXPECT_TRUE(has(because(asked), "crashes and loses entry 2")) << because(asked);
@@ -190,15 +191,15 @@ Result<Answer> without(session::Session& run, std::size_t command, const char* q
 }
 
 TEST(WhyInAnotherRun, AnEntryMayHaveAnotherIndex) {
-  session::Session run =
-      run_of(kThreeNodes + "crash n2\ncrash n3\nput x 1 via n1\ntick 2\nput y 2 via n1\ntick 2\n");
+  session::Session run = run_of(
+      three_nodes() + "crash n2\ncrash n3\nput x 1 via n1\ntick 2\nput y 2 via n1\ntick 2\n");
   EXPECT_EQ(without(run, 3, "not committed 3")->question.entry.index.value, 2U);
   EXPECT_EQ(without(run, 3, "not committed 2").error().code, Code::kNotFound);
 }
 
 TEST(WhyInAnotherRun, AnEntryMayBeCompacted) {
   session::Session run =
-      run_of(kThreeNodes +
+      run_of(three_nodes() +
              "set log-gc-count 2\npartition {n1}\nput x 1 via n1\ntick 1\nput y 2 via n1\n"
              "tick 1\nput z 3 via n1\ntick 1\nput z 4 via n1\ntick 25\n");
   const Result<Answer> other = without(run, 2, "not committed 2:1");
@@ -207,7 +208,8 @@ TEST(WhyInAnotherRun, AnEntryMayBeCompacted) {
 }
 
 TEST(WhyInAnotherRun, ARequestMayHaveAnotherNumber) {
-  session::Session run = run_of(kThreeNodes + "put x 1\ntick 3\nput x 2\ntick 3\nget x\ntick 3\n");
+  session::Session run =
+      run_of(three_nodes() + "put x 1\ntick 3\nput x 2\ntick 3\nget x\ntick 3\n");
   EXPECT_EQ(without(run, 2, "answer r3")->question.request, 2U);
   EXPECT_EQ(without(run, 3, "answer r3").error().code, Code::kNotFound);
 }

@@ -43,9 +43,10 @@ void add_functions(const files::Embedded& file, std::vector<Source>& all) {
     }
     std::size_t first = head;
     while (lines[first - 1].starts_with("//")) --first;
+    const auto begin = static_cast<std::size_t>(lines[first].data() - file.text.data());
     const auto size = static_cast<std::size_t>(lines[at].data() + 1 - lines[first].data());
     all.push_back({file.name, head + 1, name_before(lines[head], lines[head].find('(')), first + 1,
-                   std::string_view(lines[first].data(), size)});
+                   file.text.substr(begin, size)});
   }
 }
 

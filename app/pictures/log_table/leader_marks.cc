@@ -106,11 +106,11 @@ class StepMarks {
 
  private:
   struct Mark {
-    TablePart part;
-    std::uint64_t index;
+    TablePart part = TablePart::kMatch;
+    std::uint64_t index = 0;
     MarkText text;
-    bool text_first;  // its text stands left of its sign
-    float sign = 0;   // where the sign belongs
+    bool text_first = false;  // its text stands left of its sign
+    float sign = 0;           // where the sign belongs
     float x = 0, w = 0;
 
     float sign_as_placed() const { return text_first ? x + w - kSignRadius : x + kSignRadius; }

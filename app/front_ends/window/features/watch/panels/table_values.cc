@@ -19,8 +19,8 @@ using picture::TablePart;
 
 struct FieldMeaning {
   std::optional<NodeField> field;
-  const char* what;
-  const char* cite;
+  const char* what = nullptr;
+  const char* cite = nullptr;
 };
 // In the order of picture::Field.
 constexpr FieldMeaning kFieldMeanings[] = {
