@@ -16,14 +16,15 @@ raftarium_library(presenting
   for_class/free_play.cc
   for_class/log_content.cc
   for_class/message_content.cc
+  for_class/message_verdict.cc
   for_class/named_entries.cc
   for_class/message_inside.cc
   for_class/node_inside.cc
   for_class/node_inside_words.cc
+  for_class/reason_content.cc
   for_class/shown_values.cc
   for_class/step_picture.cc
   for_class/subject.cc
-  for_class/verdict_words.cc
   for_class/violation_content.cc
   for_class/wall_words.cc
   for_desk/clients.cc
@@ -48,12 +49,14 @@ raftarium_library(presenting
   news.cc
   offers.cc
   pace.cc
+  play_pace.cc
   proof.cc
   scene_script.cc
   sequence_reading.cc
   sight.cc
   slide_check.cc
   stage.cc
+  stops.cc
   way_in.cc
 )
 target_link_libraries(presenting PUBLIC class_picture drawn exercises explain lesson log_drawings node_page scene session step story why)

@@ -6,6 +6,8 @@
 #include "app/explaining/explain/request_situation.h"
 #include "app/explaining/explain/surprises.h"
 #include "app/presenting/nearby_commands.h"
+#include "app/presenting/stops.h"
+#include "app/simulation/decisions/follow.h"
 #include "app/simulation/decisions/weight.h"
 #include "app/simulation/session/bookmark_name.h"
 
@@ -96,6 +98,46 @@ Headline with_background(Headline headline, const Headline& usual, const Headlin
   return headline;
 }
 
+bool has_stop_after(std::uint64_t event, const Headliner::Now& now) {
+  if (!now.run.has_decisions() || event >= now.run.view.position.events) return false;
+  decisions::Reader reader = decisions_of(now.run);
+  const auto stops = [&now](const decisions::Decision& one) {
+    return is_stop(one, now.run.view, now.ticks_per_second);
+  };
+  return reader.latest(decisions::after_event(reader.end()), {.rank = decisions::Rank::kStep},
+                       stops, event + 1) != nullptr;
+}
+
+// At a high speed, messages come and go in each frame, and only decisions change the picture.
+bool has_changed_since(std::uint64_t event, const Headliner::Now& now) {
+  if (now.ticks_per_second <= kHighSpeed || !now.run.has_decisions())
+    return event != now.run.view.position.events;
+  decisions::Reader reader = decisions_of(now.run);
+  const decisions::Decision* next = next_decision(reader, event, decisions::Rank::kStep);
+  return next != nullptr && next->id.event <= reader.end();
+}
+
+Headline probe_or_surprise(const ToldRun& run) {
+  const Headline probe = explain::probe_in_vain(run.view);
+  return probe.first.empty() ? explain::recent_surprise(run.facts, run.view) : probe;
+}
+
+// A surprise explains news about entries better than the usual rule does.
+Headline with_surprise(Headline headline, const News& news, const ToldRun& run) {
+  const bool is_about_entries = news.entry.value > 0 || news.change == decisions::Weight::kLog ||
+                                news.change == decisions::Weight::kRequest;
+  if (!is_about_entries || run.session == nullptr) return headline;
+  const Headline surprise = explain::recent_surprise(run.facts, run.view);
+  if (!surprise.first.empty()) headline.next = {surprise.first, surprise.next.front()};
+  return headline;
+}
+
+bool tells_reason(const News& news) {
+  return news.stop && std::any_of(news.stop->begin(), news.stop->end(), [&](const auto& one) {
+           return one.id.event == news.told.event && one.effect().reason != nullptr;
+         });
+}
+
 // Returns the user's own words for this moment. They last until the next notable event.
 words::Phrase note_for_headline(const Headliner::Now& now) {
   words::Phrase note;
@@ -131,16 +173,22 @@ bool Headliner::failure_leads(const Now& now) {
   return failure_age_ < kFailureSeconds;
 }
 
+// Brings the shown news up to date. Once it has been read, it stays only while its messages fly.
+bool Headliner::is_still_news(const Now& now) {
+  if (!news_.stop) return !is_overtaken(now.run, news_);
+  const News again = find_news(now.run, {.after = news_.told.event - 1,
+                                         .since = stays_ > 0 ? news_.at : now.run.view.position.at,
+                                         .ticks_per_second = now.ticks_per_second});
+  if (again.told.event != news_.told.event) return false;
+  news_ = again;
+  return true;
+}
+
 // Returns the shown headline with the numbers of now, or no headline if it has become false.
-Headline Headliner::if_still_true(const Now& now) const {
+Headline Headliner::if_still_true(const Now& now) {
   const sim::ClusterView& view = now.run.view;
   if (news_.told.event != 0) {
-    // At a low speed, a viewer compares the headline with the commit index beside it.
-    const sim::NodeView* node = view.node(news_.node);
-    const bool commits = news_.change == decisions::Weight::kLeaderCommits;
-    const bool is_passed = node != nullptr && news_.entry.value > 0 && now.ticks_per_second <= 1 &&
-                           (commits ? node->commit > news_.entry : node->commit >= news_.entry);
-    if (is_overtaken(now.run, news_)) return {};
+    if (!is_still_news(now)) return {};
     if (now.run.only_events) return news_as_headline(news_, {});
     // The trouble that an action has made is over when an election begins or ends.
     const Headline usual = explain::situation_of(view);
@@ -148,10 +196,14 @@ Headline Headliner::if_still_true(const Now& now) const {
         news_.told.event == action_ && usual.topic != shown_.topic &&
         (usual.topic == HeadlineTopic::kElection || shown_.topic == HeadlineTopic::kElection ||
          shown_.topic == HeadlineTopic::kNoLeader);
-    return is_passed || has_moved_on ? Headline{} : news_as_headline(news_, usual);
+    return has_moved_on ? Headline{}
+                        : with_surprise(news_as_headline(news_, usual), news_, now.run);
   }
   if (now.run.only_events) return {};
-  if (shown_.first == surprise_.first) return surprise_;
+  if (shown_.first == surprise_.first) {
+    const Headline again = probe_or_surprise(now.run);
+    return again.first == surprise_.first ? again : Headline{};
+  }
   Headline again = explain::headline_about(view, shown_.topic, shown_.request);
   const bool is_same = again.first.key() == shown_.first.key() && again.request == shown_.request;
   return is_same ? again : Headline{};
@@ -163,7 +215,7 @@ News Headliner::look_for_news(const Now& now, const session::RecordedCommand* ac
                               bool has_acted) {
   const sim::Position at = now.run.view.position;
   const std::uint64_t looked_to = std::exchange(looked_to_, at.events);
-  NewsWanted wanted{.after = now.untold_until, .commits_after = now.runs() ? progress_told_to_ : 0};
+  NewsWanted wanted{.after = now.untold_until};
   if (now.runs()) wanted.after = std::max(wanted.after, looked_to);
   if (now.run.only_events) {
     wanted.ticks_per_second = now.ticks_per_second;
@@ -199,8 +251,12 @@ Headline Headliner::choose(const Now& now) {
   if (has_acted || !now.runs()) action_stays_ = is_recent ? kActionSeconds : 0;
   if (has_acted) shown_ = {};
   // A viewer who pauses wants to read the headline.
-  const bool holds = stays_ > 0 && !has_acted && (now.runs() || ran_to_ == run.view.position);
+  const bool has_news = has_stop_after(looked_to_, now) ||
+                        (!news_.stop && !explain::probe_in_vain(run.view).first.empty());
+  const bool holds = (stays_ > 0 || news_.stop) && !has_acted && !has_news &&
+                     (now.runs() || ran_to_ == run.view.position);
   Headline out = holds ? if_still_true(now) : Headline{};
+  if (!out.first.empty()) looked_to_ = run.view.position.events;
   if (!out.first.empty() && news_.told.event != 0) return out;
   if (run.only_events) {
     const News fresh = look_for_news(now, action, has_acted);
@@ -212,7 +268,6 @@ Headline Headliner::choose(const Now& now) {
   const Headline surprise =
       run.session == nullptr ? Headline{} : explain::recent_surprise(run.facts, run.view);
   news_ = {};
-  if (out.request != 0) progress_told_to_ = run.view.position.events;
   if (!out.first.empty()) return with_background(out, usual, surprise);
   if (action != nullptr && event > now.untold_until)
     out = progress_of_action(*action, action_stays_ > 0, now);
@@ -220,24 +275,19 @@ Headline Headliner::choose(const Now& now) {
       out.topic != HeadlineTopic::kEvent)
     out.next.clear();
   if (!out.first.empty() && out.next.empty()) out.next = {usual.first};
-  // While time runs, a change waits for the action's progress and for a surprise. While it stands,
-  // the viewer has stopped at that change.
+  // The action's progress tells the steps of its request better than the news does.
+  const News news = look_for_news(now, action, has_acted);
   const bool is_action_told =
       !out.first.empty() && (now.runs() || run.view.position.events == event);
-  if (is_action_told) progress_told_to_ = run.view.position.events;
-  if (has_acted || !(is_action_told || (now.runs() && !surprise.first.empty()))) {
-    const News news = look_for_news(now, action, has_acted);
-    if (!is_action_told || news.change == decisions::Weight::kRefusal) news_ = news;
+  const bool is_step = news.told.event == event || news.change == decisions::Weight::kLog;
+  if (!is_action_told || !is_step || news.change == decisions::Weight::kRefusal ||
+      tells_reason(news))
+    news_ = news;
+  if (news_.told.event != 0) return with_surprise(news_as_headline(news_, usual), news_, run);
+  if (out.first.empty() && run.session != nullptr) {
+    if (Headline found = probe_or_surprise(run); !found.first.empty())
+      return surprise_ = std::move(found);
   }
-  if (news_.told.event != 0) {
-    out = news_as_headline(news_, usual);
-    const bool is_about_entries =
-        news_.entry.value > 0 || news_.change == decisions::Weight::kRequest;
-    if (!surprise.first.empty() && is_about_entries)
-      out.next = {surprise.first, surprise.next.front()};
-    return out;
-  }
-  if (out.first.empty() && !surprise.first.empty()) return surprise_ = surprise;
   return with_background(out.first.empty() ? request_or_situation(run.view, usual) : out, usual,
                          surprise);
 }
@@ -245,7 +295,7 @@ Headline Headliner::choose(const Now& now) {
 // Returns true if nothing has happened that could change the headline.
 bool Headliner::is_up_to_date(const Now& now) {
   constexpr std::uint64_t kCountdownStep = 100;  // thousandths of a tick
-  constexpr double kShortestSeconds = 0.1;       // nobody reads more headlines in a second
+  constexpr double kShortestSeconds = 0.1;       // for a countdown
   Seen seen{.at = now.run.view.position,
             .work = work_ + 1,
             .stepped_to = now.has_stepped ? now.event.what : words::Phrase(),
@@ -254,7 +304,7 @@ bool Headliner::is_up_to_date(const Now& now) {
             .holds = now.runs() && stays_ > 0};
   unchosen_ += now.seconds;
   if (now.ticks_per_second >= 1 && seen_.runs && seen.work == seen_.work &&
-      unchosen_ < kShortestSeconds)
+      unchosen_ < kShortestSeconds && !has_changed_since(seen_.at.events, now))
     return true;
   if (now.runs()) seen.at.at.millis -= seen.at.at.millis % kCountdownStep;
   if (now.run.session != nullptr) seen.moment = now.run.session->cluster().moment();

@@ -1,7 +1,7 @@
-// Chooses the headline from frame to frame, for Watch, the wall and the pages. A headline stays
-// long enough to be read, but goes as soon as it is false. The first of these that applies wins: a
-// failure, what the latest action did, a surprise, a change (news.h), the oldest waiting request,
-// and the lasting situation.
+// Chooses the headline from frame to frame, for Watch, the wall and the pages. A headline describes
+// the picture: it goes as soon as it is false, or as soon as there is news. play_pace.h gives the
+// time to read it. The first of these that applies wins: a failure, what the latest action did,
+// news (news.h), a surprise, the oldest waiting request, and the lasting situation.
 #pragma once
 
 #include <cstdint>
@@ -46,7 +46,8 @@ class Headliner {
  private:
   bool failure_leads(const Now& now);
   bool is_up_to_date(const Now& now);
-  explain::Headline if_still_true(const Now& now) const;
+  bool is_still_news(const Now& now);
+  explain::Headline if_still_true(const Now& now);
   News look_for_news(const Now& now, const session::RecordedCommand* action, bool has_acted);
   explain::Headline choose(const Now& now);
 
@@ -62,7 +63,7 @@ class Headliner {
   explain::Headline shown_;
   News news_;
   explain::Headline surprise_;   // the latest one that was the headline
-  double stays_ = 0;             // the seconds for which the headline still stays
+  double stays_ = 0;             // the seconds for which a true headline still stays
   double unchosen_ = 0;          // the seconds since it was worked out
   std::uint64_t action_ = 0;     // the event of the latest command
   double action_stays_ = 0;      // the seconds for which its consequence still comes first
@@ -70,7 +71,6 @@ class Headliner {
   std::optional<sim::Position> stood_at_;   // where time stood still before it moved here
   std::optional<sim::Position> stands_at_;  // where time stands still, or last did
   std::optional<sim::Position> ran_to_;     // where time has run to, unless it has jumped since
-  std::uint64_t progress_told_to_ = 0;      // a headline has followed a request up to this event
   words::Phrase failure_;
   double failure_age_ = 0;
   sim::Position before_;    // the position at the last call

@@ -40,6 +40,14 @@ void keep_layout(const Sight& slide, Sight& free_play) {
   const bool fits = slide.needs().form != picture::Form::kRing ||
                     free_play.content.nodes.size() <= picture::kMostOnRing;
   if (!fits || slide.content.exhibit || slide.content.nodes.empty()) return;
+  // A ring has no room for a bracket.
+  for (const picture::Reason& reason : free_play.content.reasons) {
+    for (picture::Node& node : free_play.content.nodes) {
+      if (slide.needs().form == picture::Form::kRing &&
+          std::count(reason.nodes.begin(), reason.nodes.end(), node.id) > 0)
+        node.note = {words::Phrase::as_is(reason.words), reason.refuses};
+    }
+  }
   free_play.left_deck = slide.deck;
   free_play.press = slide.press;
 }
@@ -348,7 +356,9 @@ Sight Lecture::show(const Pacing& pacing) {
   }
   sight.content = sight.deck->scene().on_the_way(sight.press, *venue_->session(), stage_);
   sight.fleeting = true;
-  if (scene->kind != SceneKind::kAnswer) return sight;
+  // A question or a claim is about the picture at the end of its run-up.
+  sight.words.to_come = scene->kind != SceneKind::kAnswer;
+  if (sight.words.to_come) return sight;
   // The run gives the answer first.
   const Press& before = script_.presses[place_.press - 1];
   const bool asked_before =

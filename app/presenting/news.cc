@@ -1,17 +1,20 @@
 #include "app/presenting/news.h"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <utility>
 #include <variant>
 
 #include "app/explaining/explain/moments.h"
-#include "app/explaining/explain/situation.h"
+#include "app/presenting/stops.h"
 #include "app/simulation/analysis/clients.h"
 #include "app/simulation/analysis/entries.h"
-#include "app/simulation/analysis/messages.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/analysis/reach.h"
 #include "app/simulation/analysis/situation.h"
+#include "app/simulation/decisions/reasons.h"
+#include "app/simulation/decisions/words.h"
 #include "app/simulation/teller/commands.h"
 #include "app/simulation/teller/deeds.h"
 #include "app/simulation/teller/rule_behind.h"
@@ -19,6 +22,7 @@
 namespace presenting {
 namespace {
 
+using decisions::Decision;
 using decisions::Weight;
 using sim::FactKind;
 
@@ -61,35 +65,6 @@ words::Phrase parting_words(const session::RecordedCommand& action, const sim::C
                                                                     : words::parts_words(islands);
 }
 
-bool is_contradicted(const sim::Fact& fact, const sim::ClusterView& view) {
-  if (const auto* again = std::get_if<sim::TriesAgain>(&fact.detail))
-    return !std::binary_search(view.open_requests.begin(), view.open_requests.end(),
-                               again->request);
-  const sim::NodeView* node = view.node(fact.node);
-  if (node == nullptr) return false;
-  const bool has_stopped =
-      node->state == sim::NodeState::kDown || node->state == sim::NodeState::kHalted;
-  if (fact.kind == FactKind::kCrash || fact.kind == FactKind::kHalt) return !has_stopped;
-  if (fact.kind == FactKind::kPause) return node->state != sim::NodeState::kPaused;
-  const Weight change = decisions::weight_of(fact);
-  if (change == Weight::kDiskFault) return false;
-  if (has_stopped) return true;
-  if (change == Weight::kLeader || change == Weight::kLeaderCommits)
-    return node->role != sim::RoleName::kLeader || node->term != fact.term;
-  return change == Weight::kElection &&
-         (node->role != sim::RoleName::kCandidate || node->term != fact.term);
-}
-
-// While time runs, these would only hold up the commit or the leader that follows. At a high speed,
-// as in a skip, so would elections and retries.
-bool only_leads_up(const sim::Fact& fact, double ticks_per_second) {
-  constexpr double kHighSpeed = 4;
-  if (fact.kind == FactKind::kAppend || fact.kind == FactKind::kVote) return true;
-  const Weight change = decisions::weight_of(fact);
-  return ticks_per_second > kHighSpeed &&
-         (change == Weight::kElection || change == Weight::kPreVote || change == Weight::kRetry);
-}
-
 // Returns the first fact of the event that fits, or null.
 template <class Fits>
 const sim::Fact* fact_of_event(const ToldRun& run, std::uint64_t event, const Fits& fits) {
@@ -102,47 +77,27 @@ const sim::Fact* fact_of_event(const ToldRun& run, std::uint64_t event, const Fi
 }
 
 // True if the situation tells this change better: the entry of a compaction or of a request that
-// waits, or a vote after which no candidate can win any more.
+// waits.
 bool is_left_to_situation(const sim::Fact& fact, const ToldRun& run) {
   const sim::NodeView* node = run.view.node(fact.node);
-  if (fact.kind == FactKind::kAppend) {
-    if (node == nullptr || fact.node != run.view.leader) return false;
-    const auto waits_for_it = [&](std::uint64_t id) {
-      const auto entry = analysis::uncommitted_entry_of(*node, run.view.requests[id - 1]);
-      return entry && entry->index == entry_in_news(fact);
-    };
-    const std::vector<std::uint64_t>& open = run.view.open_requests;
-    return analysis::proposed_compaction(*node) || (open.size() == 1 && waits_for_it(open.front()));
-  }
-  return fact.kind == FactKind::kVote && run.session != nullptr &&
-         analysis::front_runner(run.view) == nullptr &&
-         !explain::headline_about(run.view, explain::HeadlineTopic::kElection).first.empty();
-}
-
-// Returns the nodes that crash, or that restart, at the instant of this fact, and are still so.
-analysis::Nodes nodes_doing_alike(const sim::Fact& fact, const ToldRun& run) {
-  if (fact.kind != FactKind::kCrash && fact.kind != FactKind::kRestart) return {};
-  std::set<raft::NodeId> nodes;
-  for (auto one = run.facts.rbegin(); one != run.facts.rend() && one->at >= fact.at; ++one) {
-    if (one->at == fact.at && one->kind == fact.kind && !is_contradicted(*one, run.view))
-      nodes.insert(one->node);
-  }
-  return {nodes.begin(), nodes.end()};
+  if (fact.kind != FactKind::kAppend || node == nullptr || fact.node != run.view.leader)
+    return false;
+  const auto waits_for_it = [&](std::uint64_t id) {
+    const auto entry = analysis::uncommitted_entry_of(*node, run.view.requests[id - 1]);
+    return entry && entry->index == entry_in_news(fact);
+  };
+  const std::vector<std::uint64_t>& open = run.view.open_requests;
+  return analysis::proposed_compaction(*node) || (open.size() == 1 && waits_for_it(open.front()));
 }
 
 News news_of(const sim::Fact& fact, const ToldRun& run) {
   const words::Narration told = headline_of(fact, run.view.requests, run.secrets);
   const Weight change = decisions::weight_of(fact);
-  News news{{fact.event, told.what, {}}, change, fact.node, entry_in_news(fact)};
+  News news{{fact.event, told.what, {}}, change, fact.node, entry_in_news(fact), fact.id, fact.at};
   if (in_hidden_block(fact.event, run.secrets)) return news;
   if (!run.only_events && is_left_to_situation(fact, run)) return {};
   if (ends_leadership(fact, run.milestones))
     news.told.what = words::done_by(fact.node, words::deed::steps_down());
-  if (const analysis::Nodes all = nodes_doing_alike(fact, run);
-      all.size() > 1 && !run.only_events) {
-    news.told.what = words::done_by(
-        all, fact.kind == FactKind::kCrash ? words::deed::crashes() : words::deed::restarts());
-  }
   // A class gets the general rule. Where there is none, the reason of this very event has to do.
   news.told.why = words::rule_behind(fact, run.view, run.only_events);
   const bool has_own_reason = change == Weight::kRefusal || change == Weight::kSnapshotSent ||
@@ -153,28 +108,93 @@ News news_of(const sim::Fact& fact, const ToldRun& run) {
   return news;
 }
 
-// Returns the greatest change that is wanted, or null.
+// Returns the greatest fact that is wanted, or null. While time stands, only one event counts.
 const sim::Fact* greatest_change(const ToldRun& run, const NewsWanted& wanted) {
   constexpr std::size_t kMostFacts = 6000;
-  const bool runs = wanted.ticks_per_second > 0, hides = run.secrets.covers.any();
-  const bool takes_one_event = wanted.of_newest_event || (run.only_events && !runs);
+  const bool hides = run.secrets.covers.any();
   const sim::Fact* best = nullptr;
   std::size_t looked = 0;
   for (auto fact = run.facts.rbegin(); fact != run.facts.rend() && looked++ < kMostFacts; ++fact) {
     if (fact->event <= wanted.after || fact->at < wanted.since ||
-        (takes_one_event && best != nullptr && fact->event != best->event))
+        (wanted.ticks_per_second <= 0 && best != nullptr && fact->event != best->event))
       break;
-    if (fact->kind == FactKind::kCommit && fact->event <= wanted.commits_after) continue;
     if (!is_news(*fact) || (hides && run.secrets.covers.hides(*fact))) continue;
-    const bool takes_any =
-        run.only_events || (wanted.of_newest_event && fact->event == run.view.position.events);
-    const bool counts = takes_any || (!is_contradicted(*fact, run.view) &&
-                                      !(runs && only_leads_up(*fact, wanted.ticks_per_second)) &&
-                                      is_turning_point(*fact, run.view, run.milestones));
-    if (counts && (best == nullptr || weight_as_news(*fact, run) > weight_as_news(*best, run)))
-      best = &*fact;
+    if (best == nullptr || weight_as_news(*fact, run) > weight_as_news(*best, run)) best = &*fact;
   }
   return best;
+}
+
+// A refusal with its reason gives way only to a fault.
+std::pair<Weight, bool> weight_as_news(const Decision& decision, const ToldRun& run) {
+  const bool has_reason = decision.effect().reason != nullptr;
+  if (decision.rank() == decisions::Rank::kRefusal)
+    return {has_reason ? Weight::kLeader : Weight::kRefusal, has_reason};
+  const sim::Fact* fact = analysis::find_fact(run.facts, decision.fact);
+  const Weight of_fact = fact != nullptr ? weight_as_news(*fact, run) : Weight::kNothing;
+  return {std::max(of_fact, Weight::kLog), false};
+}
+
+// Returns what several nodes can do together, as far as the teller has words for that.
+std::optional<words::Deed> shared_deed(const Decision& decision, const ToldRun& run) {
+  if (decision.effect().reason != nullptr)
+    return decision.effect().reason(decision.seen, false).deed;
+  const sim::Fact* fact = analysis::find_fact(run.facts, decision.fact);
+  if (fact == nullptr) return std::nullopt;
+  if (fact->kind == FactKind::kRestart) return words::deed::restarts();
+  if (fact->kind == FactKind::kCrash) return words::deed::crashes();
+  return std::nullopt;
+}
+
+// The teller words a decision by its fact. A rule with a reason, and one that no major fact shows,
+// get the words of their rows.
+News news_of(const Decision& decision, const ToldRun& run) {
+  const sim::Fact* fact = analysis::find_fact(run.facts, decision.fact);
+  const bool has_reason = decision.effect().reason != nullptr;
+  const bool is_told = fact != nullptr && is_news(*fact);
+  if (decision.command) return is_told ? news_of(*fact, run) : News{};
+  const bool shows_little = decision.who.client == 0 && decisions::is_reported(decision.rule) &&
+                            decision.rank() >= decisions::Rank::kTurn &&
+                            !(is_told && is_major(decisions::weight_of(*fact)));
+  if (is_told && !has_reason && !shows_little) return news_of(*fact, run);
+  News news{{decision.id.event, decisions::clause_of(decision), {}},
+            fact != nullptr ? decisions::weight_of(*fact) : Weight::kNothing,
+            decision.who.node,
+            {},
+            decision.fact,
+            decision.at};
+  if (is_told) news.told.why = words::rule_behind(*fact, run.view, false);
+  if (news.told.why.empty() && words::keeps_rules(run.view, decision.who.node))
+    news.told.why = decisions::principle_of(decision);
+  return news;
+}
+
+News news_of_stop(const ToldRun& run, const NewsWanted& wanted) {
+  const auto stop = std::make_shared<const std::vector<Decision>>(
+      shown_stop(run, wanted.since, wanted.ticks_per_second));
+  const Decision* best = nullptr;
+  for (const Decision& one : *stop) {
+    // A refusal of an earlier stop is still drawn, but it has had its headline.
+    const bool is_new =
+        one.id.event > wanted.after &&
+        (wanted.after > 0 || one.at == stop->back().at || answer_the_same(one, stop->back()));
+    if (is_new && is_shown(one, run, wanted.since) &&
+        (best == nullptr || weight_as_news(one, run) >= weight_as_news(*best, run)))
+      best = &one;
+  }
+  if (best == nullptr) return {};
+  News news = news_of(*best, run);
+  if (news.told.event == 0) return news;
+  news.stop = stop;
+  const std::optional<words::Deed> deed = shared_deed(*best, run);
+  if (!deed) return news;
+  std::set<raft::NodeId> nodes;
+  for (const Decision& one : *stop) {
+    const std::optional<words::Deed> own = shared_deed(one, run);
+    if (own && own->one == deed->one) nodes.insert(one.who.node);
+  }
+  if (nodes.size() > 1 || best->effect().reason != nullptr)
+    news.told.what = words::done_by(analysis::Nodes(nodes.begin(), nodes.end()), *deed);
+  return news;
 }
 
 }  // namespace
@@ -184,37 +204,25 @@ bool is_news(const sim::Fact& fact) {
   return is_notable(change) && change != Weight::kLoss;
 }
 
-bool is_turning_point(const sim::Fact& fact, const sim::ClusterView& view,
-                      const std::vector<session::Milestone>& milestones) {
-  // Of several nodes that do the same, the last one is news.
-  const auto none_is_due = [&view](std::string_view type) {
-    return std::none_of(view.messages.begin(), view.messages.end(), [&](const auto& message) {
-      return message.type == type &&
-             analysis::course_of(view, message) <= analysis::Course::kUnsent;
-    });
-  };
-  const bool leads = words::is_by_leader(fact, view);
-  if (fact.kind == FactKind::kCommit) return leads;
-  const Weight change = decisions::weight_of(fact);
-  if (fact.kind == FactKind::kAppend)
-    return leads || (view.leader == raft::kNoNode && none_is_due("append"));
-  if (fact.kind == FactKind::kRequest) return fact.client < sim::kFirstWorkloadClient;
-  if (change == Weight::kVote) return none_is_due("vote") && none_is_due("pre-vote");
-  if (change == Weight::kMembers || change == Weight::kCompaction) return leads;
-  return is_major(change) || ends_leadership(fact, milestones);
-}
-
 News find_news(const ToldRun& run, const NewsWanted& wanted) {
-  const sim::Fact* best = greatest_change(run, wanted);
+  const std::uint64_t now = run.view.position.events;
+  News news;
+  if (!run.only_events) news = news_of_stop(run, wanted);
+  if (run.only_events || (wanted.of_newest_event && news.told.event != now)) {
+    NewsWanted of_facts = wanted;
+    if (!run.only_events) of_facts.after = std::max(wanted.after, now - (now > 0 ? 1 : 0));
+    if (const sim::Fact* best = greatest_change(run, of_facts)) news = news_of(*best, run);
+  }
   // The commands of a run that has no session, and those of a lesson, are no actions of the user.
   if (run.only_events || run.session == nullptr) {
-    const auto network = explain::network_told(run.milestones, run.view.position,
-                                               best == nullptr ? wanted.after + 1 : best->event);
+    const auto network =
+        explain::network_told(run.milestones, run.view.position,
+                              news.told.event == 0 ? wanted.after + 1 : news.told.event);
     if (network && !in_hidden_block(network->event, run.secrets) &&
-        (run.only_events || network->event == run.view.position.events))
+        (run.only_events || network->event == now))
       return {*network};
   }
-  return best == nullptr ? News{} : news_of(*best, run);
+  return news;
 }
 
 News news_of_action(const ToldRun& run, const session::RecordedCommand& action) {
@@ -241,10 +249,13 @@ News news_of_action(const ToldRun& run, const session::RecordedCommand& action) 
 }
 
 bool is_overtaken(const ToldRun& run, const News& news) {
-  const sim::Fact* fact = fact_of_event(run, news.told.event, [&news](const sim::Fact& one) {
-    return is_news(one) && decisions::weight_of(one) == news.change && one.node == news.node;
-  });
-  return fact != nullptr && is_contradicted(*fact, run.view);
+  if (news.fact == 0 || !run.has_decisions()) return false;
+  decisions::Reader reader = decisions_of(run);
+  const decisions::Id later = decisions::after_event(news.told.event);
+  const Decision* told = reader.of_fact(news.fact, later);
+  const auto overtakes_it = [told](const Decision& one) { return overtakes(one, *told); };
+  return told != nullptr &&
+         reader.first(later, decisions::after_event(reader.end()), {}, overtakes_it) != nullptr;
 }
 
 }  // namespace presenting

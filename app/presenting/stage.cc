@@ -59,9 +59,11 @@ void Stage::show(session::Session& session, const lesson::Covers& covers, Pointe
 void Stage::show(const explain::TraceRun& trace) {
   const std::uint64_t event = trace.position();
   show({trace.view(), trace.facts(), trace.milestones(), trace.report().violations, event}, {}, {});
+  record_.trace = &trace;
 }
 
 void Stage::mark(const RunNow& run, const lesson::Covers& covers, Pointed pointed) {
+  record_ = {run.session};
   facts_ = &run.facts;
   milestones_ = &run.milestones;
   covers_ = covers;

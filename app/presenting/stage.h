@@ -10,13 +10,10 @@
 #include "app/explaining/explain/gone_entries.h"
 #include "app/pictures/desk_picture/tick_shares.h"
 #include "app/presenting/marks.h"
+#include "app/presenting/told_run.h"
 #include "app/simulation/cluster/compiled_once.h"
 #include "app/simulation/session/session.h"
 #include "app/teaching/lesson/cover.h"
-
-namespace explain {
-class TraceRun;
-}
 
 namespace presenting {
 
@@ -52,6 +49,7 @@ class Stage {
   const sim::ClusterView& view() const { return covered_ ? *covered_ : *view_; }
   const std::deque<sim::Fact>& facts() const { return *facts_; }
   const std::vector<session::Milestone>& milestones() const { return *milestones_; }
+  RecordOwner record() const { return record_; }
   const lesson::Covers& covers() const { return covers_; }
   const Marks& marks() const { return marks_; }
   // The first violation so far, expected or not, unless the covers hide the checks.
@@ -60,7 +58,8 @@ class Stage {
  private:
   void mark(const RunNow& run, const lesson::Covers& covers, Pointed pointed);
 
-  // These three belong to the run.
+  // These four belong to the run.
+  RecordOwner record_;
   const sim::ClusterView* view_ = nullptr;
   const std::deque<sim::Fact>* facts_ = nullptr;
   const std::vector<session::Milestone>* milestones_ = nullptr;

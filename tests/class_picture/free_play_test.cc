@@ -200,8 +200,8 @@ TEST(FreePlay, AProofShowsOnlyTerms) {
   EXPECT_THAT(run.picture().text(), Not(HasSubstr("applied")));
 }
 
-TEST(FreePlay, AHeadlineStaysLongEnoughToBeRead) {
-  Played run(std::string(kLed) + "crash n1\ncampaign n2\nuntil leader n2\nput x 1\ntick 9\n");
+TEST(FreePlay, AHeadlineGoesAsSoonAsThePictureHasNews) {
+  Played run(std::string(kLed) + "crash n1\ncampaign n2\nuntil leader n2\ntick 9\n");
   ASSERT_TRUE(run.session.seek(session::AtEvent{0}));
   while (run.session.view().node({1})->state != sim::NodeState::kDown) run.session.step_event();
   run.play.arrive();
@@ -209,9 +209,7 @@ TEST(FreePlay, AHeadlineStaysLongEnoughToBeRead) {
   const std::string crash = run.play.words().headline;
   EXPECT_THAT(crash, HasSubstr("n1 crashes"));
   ASSERT_TRUE(run.session.seek(session::AtEnd{}));
-  run.show({.seconds = 2.9, .ticks_per_second = 10});
-  EXPECT_EQ(run.play.words().headline, crash);
-  run.show({.seconds = 0.2, .ticks_per_second = 10});
+  run.show({.seconds = 0.02, .ticks_per_second = 10});
   EXPECT_THAT(run.play.words().headline, HasSubstr("n2 leads term 2"));
   EXPECT_NE(run.play.words().headline, crash);
 }
@@ -224,6 +222,8 @@ TEST(FreePlay, FastMessagesLoseTheirWordsUntilAPause) {
   };
   EXPECT_EQ(with_words(), 4);
   run.show({.ticks_per_second = 4});
+  EXPECT_EQ(with_words(), 4);
+  run.show({.ticks_per_second = 4.5});
   EXPECT_EQ(with_words(), 0);
   run.show({.ticks_per_second = 100});
   EXPECT_THAT(run.picture().all(MarkKind::kMessage), testing::IsEmpty());

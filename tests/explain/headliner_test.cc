@@ -9,6 +9,7 @@
 #include "app/explaining/explain/timer_words.h"
 #include "app/presenting/caption.h"
 #include "app/presenting/idle_skip.h"
+#include "app/presenting/play_pace.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/run_scenario.h"
 
@@ -32,7 +33,8 @@ class Viewer {
       if (skip.pass(run, kFrame, 0.5)) {
         skipped += kFrame;
       } else {
-        run.tick({25});
+        run.tick(pace.due(run, kFrame, 0.5));
+        for_reading += kFrame * (1 - pace.ticks_per_second(0.5) / 0.5);
       }
       look(kFrame);
     }
@@ -58,9 +60,10 @@ class Viewer {
 
   session::Session run;
   IdleSkip skip;
+  PlayPace pace;
   Headliner headliner;
   explain::Failure failure;
-  double skipped = 0;
+  double skipped = 0, for_reading = 0;  // seconds
   std::string awaited;
 
  private:
@@ -82,7 +85,7 @@ const std::string kWritten = kLedByN2 + "put x 1\nuntil converged\n";
 
 TEST(Headliner, AWriteAfterTheLeadersCrashSaysWhyItWaitsAndTheWaitIsSkipped) {
   Viewer v(kWritten + "crash n2\nuntil leader any and converged\n");
-  EXPECT_EQ(v.first(), "n3 leads term 2");
+  EXPECT_EQ(v.first(), "n3 commits entry 3");
   EXPECT_NEAR(v.watch(9, [&] { return v.first() == "n3 leads, and n2 is down"; }), 3, 0.2);
   v.give("put x 2");
   EXPECT_EQ(v.first(), "The write x=2 waits: c1 asked n2, which is down");
@@ -103,18 +106,19 @@ TEST(Headliner, AfterAHealItSaysWhyANodeStaysBehind) {
   EXPECT_EQ(v.second().at(1), "n5 is in term 2, and accepts nothing from a leader of term 1.");
   v.watch_skip();
   EXPECT_EQ(v.awaited, "n5 times out");
-  EXPECT_LT(v.watch(30, [&] { return v.first().ends_with("all five stores agree"); }), 20);
+  v.for_reading = 0;
+  const double seconds = v.watch(60, [&] { return v.first().ends_with("all five stores agree"); });
+  EXPECT_LT(seconds - v.for_reading, 20);
+  EXPECT_LT(v.for_reading, 30);
 }
 
-TEST(Headliner, AHeadlineStaysUnlessItIsFalse) {
+TEST(Headliner, AHeadlineGivesWayToNewsAtOnce) {
   Viewer v(kLedByN2 + "crash n1\ncut n2->n3\ntick 6\ntimer n3 1\n");
   const std::string before = v.first();
   ASSERT_EQ(before, "n2 leads, and n1 is down");
-  v.watch(2, [&] { return v.run.view().term.value == 2; });
+  v.watch(9, [&] { return v.run.view().term.value == 2; });
   ASSERT_EQ(explain::situation_of(v.run.view()).topic, explain::HeadlineTopic::kElection);
-  EXPECT_EQ(v.first(), before);
-  v.give("crash n2");
-  EXPECT_NE(v.first(), before);
+  EXPECT_EQ(v.first(), "n3 asks for votes in term 2");
 }
 
 TEST(Headliner, AnActionsConsequenceComesFirst) {
@@ -172,22 +176,26 @@ TEST(Headliner, AnActionsConsequenceStaysFiveSeconds) {
 }
 
 TEST(Headliner, SaysWhyAHealthyFollowerRefusesAnAppend) {
-  const std::string start = "set apply-latency 0.5\ntick 16.474\n";
-  const std::string why = "n1 refused an append that overtook entry 2";
-  Viewer looking(start + "put x 1\ntick 3.5\n");
-  Viewer watching(start);
-  watching.give("put x 1");
-  watching.watch(4.5);
-  for (const Viewer* v : {&looking, &watching})
-    EXPECT_TRUE(v->first() == why || v->second().at(0) == why + ".") << v->first();
+  Viewer v("set apply-latency 0.5\ntick 16.474\n");
+  v.give("put x 1");
+  ASSERT_LT(v.watch(9, [&] { return v.first().ends_with("n2's append"); }), 9);
+  const std::string why = "refused an append that overtook entry 2.";
+  EXPECT_TRUE(v.second().at(0).ends_with(why)) << v.second().at(0);
+  // The explanation ends when the entry has arrived.
+  const auto all_have_it = [&] {
+    return std::ranges::all_of(v.run.view().nodes, [](const auto& n) { return n.last.value == 2; });
+  };
+  ASSERT_LT(v.watch(30, all_have_it), 30);
+  EXPECT_FALSE(v.first().contains("overtook") || v.second().at(0).contains("overtook"));
 }
 
-TEST(Headliner, ASkippedRepeatStaysThreeSeconds) {
+TEST(Headliner, ASkippedRepeatIsToldForThreeSeconds) {
   Viewer v(kWritten + "set apply-latency 8\nput y 5\ntick 5\ncrash n2\n");
   const auto tells_it = [&] {
-    return v.first().ends_with("skipped entry 5, which repeats entry 3");
+    const std::string why = "skipped entry 5, which repeats entry 3";
+    return v.first().ends_with(why) || (!v.second().empty() && v.second()[0].contains(why));
   };
-  ASSERT_LT(v.watch(60, tells_it), 60);
+  ASSERT_LT(v.watch(90, tells_it), 90);
   EXPECT_GE(v.watch(9, [&] { return !tells_it(); }), 3);
 }
 

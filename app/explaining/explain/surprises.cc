@@ -8,6 +8,7 @@
 #include <set>
 
 #include "app/explaining/explain/repeated_entries.h"
+#include "app/simulation/analysis/messages.h"
 #include "app/simulation/analysis/repeats.h"
 #include "app/simulation/cluster/view.h"
 
@@ -40,12 +41,14 @@ bool was_overtaken(const FactsBackwards& refusal, const FactsBackwards& end, raf
   return false;
 }
 
-Headline overtaking_headline(const FactsBackwards& fact, const FactsBackwards& end) {
+// It ends when the missing entry arrives.
+Headline overtaking_headline(const FactsBackwards& fact, const FactsBackwards& end,
+                             const sim::ClusterView& view) {
   if (!fact->has_core || fact->core.kind != raft::EventKind::kAppendRefused ||
       fact->core.reason != raft::Reason::kPreviousMissing)
     return {};
   const raft::Index missing = raft::next_index(fact->core.other_index);
-  if (!was_overtaken(fact, end, missing)) return {};
+  if (view.node(fact->node)->last >= missing || !was_overtaken(fact, end, missing)) return {};
   return {phrase("{1} refused an append that overtook entry {2}", fact->node, missing),
           {phrase("messages can arrive out of order, and a log must have no gap")}};
 }
@@ -66,11 +69,25 @@ Headline skipping_headline(const sim::Fact& fact, const sim::ClusterView& view) 
 
 }  // namespace
 
+Headline probe_in_vain(const sim::ClusterView& view) {
+  std::set<raft::NodeId> served;  // an earlier append may still close the gap
+  for (const sim::MessageView& message : view.messages) {
+    if (message.type != "append" || !served.insert(message.to.node).second ||
+        analysis::course_of(view, message) != analysis::Course::kArrives ||
+        !analysis::does_not_fit(view, message))
+      continue;
+    return {phrase("{1} sends {2} an append that follows entry {3}", message.from.node,
+                   message.to.node, message.message->index),
+            {phrase("a leader does not see a follower's log, so it tries where the two match")}};
+  }
+  return {};
+}
+
 Headline recent_surprise(const std::deque<sim::Fact>& facts, const sim::ClusterView& view) {
   const FactsBackwards end = facts.rbegin() + std::min(std::ssize(facts), kMostFactsForSurprise);
   for (auto fact = facts.rbegin(); fact != end && view.position.at < fact->at + sim::ticks(2);
        ++fact) {
-    Headline found = overtaking_headline(fact, end);
+    Headline found = overtaking_headline(fact, end, view);
     if (found.first.empty()) found = skipping_headline(*fact, view);
     if (!found.first.empty()) return found;
   }

@@ -8,8 +8,11 @@
 
 namespace explain {
 
-// Returns the latest surprise of the last two ticks, or no headline. It speaks of the past, so it
-// stays true. `facts` end at the moment of the view.
+// Tells an append in flight that its receiver will have to refuse. Returns no headline without one.
+Headline probe_in_vain(const sim::ClusterView& view);
+
+// Returns the latest surprise of the last two ticks, or no headline.
+// `facts` end at the moment of the view.
 Headline recent_surprise(const std::deque<sim::Fact>& facts, const sim::ClusterView& view);
 
 }  // namespace explain

@@ -1,6 +1,6 @@
 #include "app/explaining/step/delivery.h"
 
-#include <algorithm>
+#include <variant>
 
 #include "kv/server.h"
 #include "raft/raft.h"
@@ -8,7 +8,7 @@
 namespace step {
 
 Delivery::Delivery(const sim::Cluster& before, const sim::MessageView& message)
-    : Trial(before, message), id_(message.id), from_(message.from.node), to_(message.to.node) {
+    : Trial(before, message), id_(message.id), to_(message.to.node) {
   copy().watch(this);
 }
 
@@ -17,52 +17,38 @@ void Delivery::await_reply() {
   Trial::await_reply(stores_chunk_);
 }
 
-const sim::Fact* Delivery::effect(sim::FactKind kind) const {
-  for (const sim::Fact& fact : facts()) {
-    // A node that resumes takes all waiting messages in one event.
-    if (fact.event != end()->event || (fact.kind == sim::FactKind::kReceive && &fact != end()))
-      break;
-    if (fact.kind == kind && fact.node == to_) return &fact;
-  }
-  return nullptr;
+std::vector<decisions::Decision> Delivery::take_decisions() {
+  const sim::ClusterView view = copy().view();
+  recorder_.end(copy().position(), &view);
+  std::vector<decisions::Decision> all = recorder_.event().decisions;
+  std::erase_if(all, [this](const decisions::Decision& one) {
+    return one.who.node != to_ || (std::holds_alternative<decisions::WorldRule>(one.rule) &&
+                                   one.rank() < decisions::Rank::kFault);
+  });
+  return all;
 }
 
 void Delivery::on_fact(const sim::Fact& fact) {
+  // A node that resumes takes all waiting messages in one event.
   if (fact.kind == sim::FactKind::kReceive) handles_ = fact.message == id_;
   Trial::on_fact(fact);
+  if (stores_chunk_ || (end() != nullptr && fact.event == end()->event)) recorder_.on_fact(fact);
 }
 
-SeenRule& Delivery::add(AnyRule rule, bool answer, const raft::MistakeSet& mistakes) {
-  rules_.push_back({&info_of(rule), answer});
+template <class Check>
+void Delivery::add(const Check& check, const raft::MistakeSet& mistakes) {
+  rules_.push_back({&info_of(check.rule), check.answer, decisions::seen_by(check)});
   for (const raft::Mistake mistake : mistakes.list()) {
-    if (rule_broken_by(mistake) == rule) rules_.back().mistake = mistake;
+    if (rule_broken_by(mistake) == AnyRule(check.rule)) rules_.back().mistake = mistake;
   }
-  return rules_.back();
+  recorder_.of(to_).checked(check);
 }
 
 void Delivery::checked(const raft::RuleCheck& check) {
-  const raft::Raft& core = check.core;
   const bool of_snapshot =
       check.rule >= raft::Rule::kSnapshotOld && check.rule <= raft::Rule::kInstallsSnapshot;
-  if (core.config().id != to_ || !(handles_ || (stores_chunk_ && of_snapshot))) return;
-  const raft::RaftLog& log = core.log();
-  SeenRule& seen = add(check.rule, check.answer, core.config().mistakes);
-  seen.number = check.subject.number;
-  seen.term = core.term();
-  seen.commit = log.held_commit();
-  seen.vote = core.vote();
-  seen.leader = core.leader();
-  seen.leads = core.role() == raft::Role::kLeader;
-  seen.damaged = log.damaged();
-  seen.last = log.last_index();
-  seen.last_term = log.last_term();
-  if (const raft::Message* message = check.subject.message)
-    seen.term_there = log.term_or_zero(message->index);
-  if (const raft::Progress* peer = find_progress(core.progress(), from_)) seen.next = peer->next;
-  seen.votes = analysis::tally(core.members(), [&core](raft::NodeId voter) {
-    return std::any_of(core.votes().begin(), core.votes().end(),
-                       [voter](const auto& vote) { return vote.first == voter && vote.second; });
-  });
+  if (check.core.config().id == to_ && (handles_ || (stores_chunk_ && of_snapshot)))
+    add(check, check.core.config().mistakes);
 }
 
 void Delivery::checked(const kv::RuleCheck& check) {
@@ -73,10 +59,7 @@ void Delivery::checked(const kv::RuleCheck& check) {
   const bool of_snapshot = stores_chunk_ && check.rule == kv::Rule::kSnapshotDamaged;
   const bool of_chunk = handles_ && check.rule >= kv::Rule::kChunkDamaged;
   if (!of_chunk && !of_snapshot && !(of_disk && at_once && check.answer)) return;
-  SeenRule& seen = add(check.rule, check.answer, core.mistakes());
-  seen.number = check.first;
-  seen.term = core.term();
-  seen.commit = core.commit();
+  add(check, core.mistakes());
   stores_chunk_ = stores_chunk_ || check.rule == kv::Rule::kStoresChunk;
 }
 

@@ -8,8 +8,8 @@
 
 #include "app/explaining/explain/trial.h"
 #include "app/explaining/step/account.h"
-#include "app/simulation/analysis/majority.h"
 #include "app/simulation/cluster/watchers.h"
+#include "app/simulation/decisions/recorder.h"
 
 namespace step {
 
@@ -17,20 +17,10 @@ namespace step {
 struct SeenRule {
   const RuleInfo* info = nullptr;
   bool answer = false;
-  std::uint64_t number = 0;                // see raft::Subject and kv::Rule
+  decisions::Seen seen{};
   std::optional<raft::Mistake> mistake{};  // it is switched on, and breaks this rule
-  raft::Term term{};
-  raft::Index commit{};
-  // The rest is set only for a rule of the core.
-  raft::NodeId vote{}, leader{};
-  bool leads = false, damaged = false;
-  raft::Index last{};
-  raft::Term last_term{};
-  raft::Term term_there{};  // at the message's index
-  raft::Index next{};       // the sender's nextIndex
-  analysis::Tally votes{};
 
-  decisions::Effect effect() const { return answer ? info->yes : info->no; }
+  const decisions::Effect& effect() const { return answer ? info->yes : info->no; }
 };
 
 class Delivery final : public explain::Trial, private sim::Watchers, private sim::NodeWatcher {
@@ -41,8 +31,8 @@ class Delivery final : public explain::Trial, private sim::Watchers, private sim
   // Also finishes the writes of a snapshot's chunk, because its rules follow them.
   void await_reply();
 
-  // Returns the receiver's first fact of this kind that the arrival has caused at once, or null.
-  const sim::Fact* effect(sim::FactKind kind) const;
+  // Returns what the receiver has decided by those rules, and its crash or halt. Call it once.
+  std::vector<decisions::Decision> take_decisions();
   const std::vector<SeenRule>& rules() const { return rules_; }
 
  private:
@@ -53,13 +43,15 @@ class Delivery final : public explain::Trial, private sim::Watchers, private sim
   void took(const raft::Ready& /*ready*/, std::uint64_t /*round*/) override { handles_ = false; }
   void finished(std::uint64_t /*round*/) override {}
   void ran(storage::Transaction /*transaction*/) override {}
-  SeenRule& add(AnyRule rule, bool answer, const raft::MistakeSet& mistakes);
+  template <class Check>
+  void add(const Check& check, const raft::MistakeSet& mistakes);
 
   std::uint64_t id_;
-  raft::NodeId from_, to_;
+  raft::NodeId to_;
   bool handles_ = false;       // the rules that come now are about this message
   bool stores_chunk_ = false;  // the rules for its snapshot follow once it is on the disk
   std::vector<SeenRule> rules_;
+  decisions::Recorder recorder_;
 };
 
 }  // namespace step

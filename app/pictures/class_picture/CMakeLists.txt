@@ -20,6 +20,7 @@ raftarium_library(class_picture
   ring.cc
   row_cuts.cc
   row_notes.cc
+  row_reasons.cc
   rows.cc
   small_cluster.cc
   stray_words.cc

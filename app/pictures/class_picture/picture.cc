@@ -189,7 +189,7 @@ class Composer {
     const Palette& c = brush_.colours();
     const Box all{0, 0, frame_.box.w / frame_.scale, inner_.h};
     if (picture_.paper) brush_.box(all, 0, c.paper);
-    {
+    if (!picture_.words.to_come) {
       const scene::PartScope part(brush_.list(), scene::PartKind::kHeadline);
       words_.headline.draw(brush_, {inner_.x, words_.top},
                            picture_.words.alarmed ? c.danger : c.ink);
@@ -224,7 +224,7 @@ class Composer {
     const bool has_notes = std::any_of(content.nodes.begin(), content.nodes.end(),
                                        [](const Node& node) { return !node.note.text.empty(); });
     const bool is_free = !has_notes && !content.numbers && content.islands.size() <= 1;
-    return at_side_ && (is_ring() || is_free);
+    return at_side_ && (is_ring() || (is_free && content.reasons.empty()));
   }
 
   // The counts keep the slide's side until longer logs need it.
@@ -346,9 +346,10 @@ class Composer {
     const Color ink = brush_.colours().ink;
     const float counts = lying_counts_width();
     if (counts > 0 && count_row_) draw_lying_counts(*count_row_);
+    if (counts_in_foot_) draw_lying_counts(centre_of(foot_).y - kLyingCountHeight / 2);
+    if (picture_.words.to_come) return;
     if (const float options = words_.options.height(); options > 0)
       words_.options.draw(brush_, {foot_.x, foot_.bottom() - options});
-    if (counts_in_foot_) draw_lying_counts(centre_of(foot_).y - kLyingCountHeight / 2);
     words_.text.draw(brush_, {foot_.x, text_top_}, ink);
   }
 

@@ -1,7 +1,7 @@
 // Draws the notes beside the logs of the rows.
 #include <algorithm>
 
-#include "app/pictures/class_picture/grid.h"
+#include "app/pictures/class_picture/row_reasons.h"
 
 namespace picture {
 namespace {
@@ -11,16 +11,6 @@ constexpr float kNoteSize = 26, kLostCellGap = 14;
 float lost_cell_width(const Ruler& ruler, const Note& note) {
   if (note.lost_term.value == 0) return 0;
   return std::max(107.0F, ruler.width(note.lost_command, 28, Font::kCode) + 28);
-}
-
-// Returns where the row's log and its highlights end.
-float end_of_cells(const Stage& stage, const Grid& grid, const Row& row) {
-  if (!row.node->log) return grid.table.columns.width();
-  std::uint64_t last = row.node->log->last;
-  for (const Highlight& one : stage.content.highlights) {
-    if (one.row == NodeId{} || one.row == row.node->id) last = std::max(last, one.last);
-  }
-  return last == 0 ? grid.table.logs - 22 : grid.table.columns.span(last, last).second;
 }
 
 }  // namespace
@@ -37,11 +27,12 @@ void draw_notes(const Stage& stage, const Grid& grid) {
   for (std::size_t first = 0, last = 0; first < grid.rows.size(); first = ++last) {
     const Node& node = *grid.rows[first].node;
     const Note& note = node.note;
-    if (note.text.empty()) continue;
+    if (note.text.empty() || reason_of(stage.content, node.id) != nullptr) continue;
     const auto shares_note = [&](const Node& other) {
       return other.note == note && note.lost_term.value == 0 &&
              stage.content.island_of(other.id) == stage.content.island_of(node.id) &&
-             other.log == node.log && note.text.arguments().empty();
+             other.log == node.log && reason_of(stage.content, other.id) == nullptr &&
+             note.text.arguments().empty();
     };
     while (last + 1 < grid.rows.size() && shares_note(*grid.rows[last + 1].node)) ++last;
     const Point at{end_of_cells(stage, grid, grid.rows[first]) + 22,

@@ -3,6 +3,7 @@
 
 #include "app/pictures/class_picture/grid.h"
 #include "app/pictures/class_picture/lanes.h"
+#include "app/pictures/class_picture/row_reasons.h"
 #include "app/pictures/signs/tokens.h"
 #include "app/support/words/tr.h"
 
@@ -301,6 +302,10 @@ void draw_rows(const Stage& stage) {
     for (const Row& row : grid.rows) draw_node(stage.brush, *row.node, row.look);
     return;
   }
+  if (!stage.content.reasons.empty()) {
+    grid.table.fields.clear();
+    grid.table.store = grid.table.right;
+  }
   draw_islands(stage, grid);
   const std::size_t ground = stage.brush.list().shapes().size();
   Lines lines(stage.brush);
@@ -326,6 +331,7 @@ void draw_rows(const Stage& stage) {
   }
   for (std::size_t i = 0; grid.caption > 0 && i < stage.content.islands.size(); ++i)
     draw_caption(stage, grid, i);
+  draw_reasons(stage, grid);
   draw_notes(stage, grid);
   if (grid.aside == 0 && (grid.short_lane || stage.live || !stage.content.planned.empty()))
     draw_sizes_after_logs(stage, grid);

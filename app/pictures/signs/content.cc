@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "app/support/words/tr.h"
+
 namespace picture {
 
 const Stretch* Log::stretch_at(std::uint64_t index) const {
@@ -31,6 +33,12 @@ Paragraph Words::with_styles(const std::string& plain) const {
     if (letters == plain) return one;
   }
   return {{plain}};
+}
+
+std::string Reason::text() const {
+  if (own.name.empty()) return words;
+  return words::tr("{1}: {2} {3} {4} {5} {6}", words, own.name, own.number, sign, other.name,
+                   other.number);
 }
 
 const Node* Content::node(NodeId id) const {

@@ -271,6 +271,27 @@ struct Highlight {
   bool operator==(const Highlight&) const = default;
 };
 
+// Why some nodes have answered as they have. It stands beside their logs.
+struct Reason {
+  // One of the two numbers that they have compared.
+  struct Side {
+    std::string name{};  // such as "term"; empty: nothing is compared
+    std::uint64_t number = 0;
+    Term term{};  // it gives the number its colour; 0: the number is an index
+    std::string whose{};
+    bool operator==(const Side&) const = default;
+  };
+  std::vector<NodeId> nodes{};
+  std::string words{};
+  bool refuses = false;
+  Side own{}, other{};
+  std::string sign{};  // between the two sides
+  bool operator==(const Reason&) const = default;
+
+  // The words and the comparison as one sentence.
+  std::string text() const;
+};
+
 // Holds an Exhibit (class_picture/exhibit.h), or none. Copies share it, and two are compared by
 // their values.
 struct Exhibit;
@@ -301,6 +322,7 @@ struct Content {
   std::size_t further_clients = 0;  // how many are left out
   std::vector<Highlight> highlights{};
   std::vector<NodeId> highlighted_nodes{};
+  std::vector<Reason> reasons{};  // they take the place of the numbers and the stores
   // The entries that the words name. Like highlighted ones, they keep their commands.
   std::vector<std::uint64_t> named{};
   // The islands that a drag would make. They lie under the rows, which keep their places.
@@ -358,6 +380,8 @@ struct Words {
   // lower edge stays empty for the bar.
   std::optional<Clock> clock{};
   bool above_bar = false;  // the picture leaves bar_box() empty, also without a clock
+  // The run is on its way to these words. They keep their room, but are not shown yet.
+  bool to_come = false;
   // The headline and the options once more, as far as they have styles.
   std::vector<Paragraph> styled{};
   bool operator==(const Words&) const = default;

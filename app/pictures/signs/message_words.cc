@@ -3,6 +3,7 @@
 #include <string>
 #include <string_view>
 
+#include "app/simulation/analysis/entries.h"
 #include "app/simulation/analysis/entry_history.h"
 #include "app/simulation/analysis/messages.h"
 #include "app/support/characters/line_breaks.h"
@@ -150,12 +151,14 @@ Phrase kind_of_loss(const sim::Fact& drop) {
   return drop.chunks > 1 ? phrase("snapshot chunk") : phrase("snapshot");
 }
 
-// True if the receiver knows what a "commit" or a "has" would tell it.
+// True if the receiver shows already what a "commit", a "has" or some entries would bring it.
 bool is_old_news(const sim::ClusterView& view, const Message& message) {
   const sim::NodeView* receiver = view.node(message.to);
   if (receiver == nullptr) return false;
   if (message.kind == MessageKind::kCommit)
     return receiver->unknown.commit || receiver->commit.value >= message.last;
+  if (message.kind == MessageKind::kEntries)
+    return analysis::term_at(view, *receiver, {message.last}) == message.last_term;
   const raft::Progress* known = analysis::progress_of(*receiver, message.from);
   return message.kind == MessageKind::kHas && known != nullptr && receiver->term == message.term &&
          known->match.value >= message.last;
@@ -173,8 +176,16 @@ std::string if_short(std::string text, std::size_t most_columns) {
 Message worded_message(const sim::ClusterView& view, const sim::MessageView& message,
                        bool even_routine) {
   const bool known = message.request != 0 && message.request <= view.requests.size();
+  const bool changes_office = analysis::changes_office(view, message);
+  even_routine = even_routine || changes_office;
   Message out =
       worded(message, known ? &view.requests[message.request - 1].request : nullptr, even_routine);
+  const bool is_empty = out.kind == MessageKind::kCommit || out.kind == MessageKind::kDot;
+  if (is_empty && analysis::does_not_fit(view, message)) {
+    say(MessageKind::kAsks, phrase("have {1}?", message.message->index), out);
+  } else if (out.kind == MessageKind::kDot && changes_office) {
+    say(MessageKind::kAsks, phrase("term {1}", message.term), out);
+  }
   // An empty append would give away a commit index that a lesson hides.
   const sim::NodeView* sender = view.node(out.from);
   if (out.kind == MessageKind::kCommit && sender != nullptr && sender->unknown.commit.is_covered())

@@ -50,16 +50,15 @@ struct MessageSources {
 // Returns nullopt if the message or one of its nodes is not known.
 std::optional<CloseUp> message_close_up(MessageSources from);
 
-// --- verdict_words.cc
+// --- message_verdict.cc
 struct VerdictSetting {
   bool done = false;  // the receiver has acted already
   bool names_mistakes = true;
-  bool recalled = false;  // the two nodes are shown as the message has found them
+  std::vector<std::string> names{};  // of n1, n2 and so on
 };
 // Sets the checks and the comparison, marks what decides, and returns the headline.
 // REQUIRES: the message has reached its receiver in the delivery.
-std::string add_verdict(const step::Delivery& delivery, const sim::MessageView& message,
-                        const picture::Content& content, VerdictSetting setting,
+std::string add_verdict(step::Delivery& delivery, const VerdictSetting& setting,
                         picture::MessageCloseUp& out);
 
 // --- close_ups.cc

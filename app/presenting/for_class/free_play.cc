@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/presenting/for_class/content_parts.h"
+#include "app/presenting/for_class/reason_content.h"
 #include "app/presenting/for_class/wall_words.h"
 #include "app/presenting/live/snapshot_remark.h"
 #include "app/presenting/live/stale_read.h"
@@ -16,8 +17,6 @@ namespace {
 
 // A violation has the headline for this long, because the events that follow it matter less.
 constexpr sim::Duration kViolationStays = sim::ticks(2);
-// At more ticks in a second, a class no longer sees messages, and is told that time is skipped.
-constexpr double kFastForward = 4;
 
 // The checker's own sentence, unless that quotes the numbers of events.
 words::Phrase violation_rule(const check::Violation& violation) {
@@ -77,7 +76,7 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
                            setting.proves_drawing ||
                            (setting.hides_mistakes && setting.untold_until == 0);
   headliner_.follow({.run = {stage.view(), stage.facts(), stage.milestones(), setting.session,
-                             setting.secrets, only_events},
+                             setting.secrets, only_events, stage.record()},
                      .ticks_per_second = setting.ticks_per_second,
                      .seconds = setting.seconds,
                      .untold_until = setting.untold_until});
@@ -110,6 +109,8 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   const picture::Node* node = content_.node(cell.row);
   if (!broken && node != nullptr && node->log && node->log->stretch_at(cell.last) != nullptr)
     content_.highlights.push_back(cell);
+  // A reason would say which rule a hidden mistake breaks.
+  if (!broken && !setting.hides_mistakes) add_reasons(news, setting.names, content_);
 
   explain::Headline said = headliner_.headline();
   if (broken) said = {violation_title(*stage.alarm()), {violation_rule(*stage.alarm())}};
@@ -119,7 +120,7 @@ void FreePlay::show(const Stage& stage, const Setting& setting) {
   if (words::Phrase remark = snapshot_remark(content_);
       !remark.empty() && said.topic >= explain::HeadlineTopic::kOldLeader)
     said.next = {std::move(remark)};
-  if (setting.ticks_per_second > kFastForward && !broken)
+  if (setting.ticks_per_second > kHighSpeed && !broken)
     said.next.insert(said.next.begin(), words::phrase("fast forward"));
   const bool has_title = !setting.title.empty() && !broken;
   if (has_title) said.next = {said.first};

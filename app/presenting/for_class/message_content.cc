@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/presenting/for_class/content_parts.h"
+#include "app/presenting/told_run.h"
 #include "app/simulation/analysis/entry_history.h"
 #include "app/simulation/analysis/messages.h"
 
@@ -41,11 +42,12 @@ bool has_both_ends(const sim::ClusterView& view, const Subject& subject, const s
   return is_drawn(from) && is_drawn(to);
 }
 
-void set_place(const sim::MessageView& flying, analysis::Course course, sim::Instant now,
-               const Subject& subject, Message& out) {
+void set_place(const sim::ClusterView& view, const sim::MessageView& flying, const Subject& subject,
+               Message& out) {
   constexpr float kWhereHeld = 0.6F, kScriptStart = 0.4F;
+  const analysis::Course course = analysis::course_of(view, flying);
   const bool moves = flying.due && course != analysis::Course::kHeld;
-  out.share = moves ? analysis::share_flown(flying, now) : kWhereHeld;
+  out.share = moves ? analysis::share_flown(flying, view.position.at) : kWhereHeld;
   if (moves && !subject.is_free_play() && subject.ticks_per_second <= 0)
     out.share = kScriptStart + out.share * (1 - kScriptStart);
   if (course == analysis::Course::kLostOnWay || course == analysis::Course::kLostAtCut)
@@ -60,7 +62,11 @@ void set_place(const sim::MessageView& flying, analysis::Course course, sim::Ins
   }
   if (!flying.due || subject.ticks_per_second <= 0) return;
   const double ticks = static_cast<double>((*flying.due - flying.sent).millis) / 1000;
-  if (ticks / subject.ticks_per_second < kWordSeconds) out.kind = MessageKind::kDot;
+  const bool decides =
+      subject.ticks_per_second <= kHighSpeed &&
+      (flying.refusal || out.kind == MessageKind::kEntries || analysis::is_vote_type(flying.type) ||
+       analysis::changes_office(view, flying));
+  if (ticks / subject.ticks_per_second < kWordSeconds && !decides) out.kind = MessageKind::kDot;
   out.streak = ticks / subject.ticks_per_second < kDotSeconds;
 }
 
@@ -84,7 +90,8 @@ void add_flying(const sim::ClusterView& view, const Subject& subject, std::vecto
                          is_pointed(subject, flying.from.node, flying.to.node);
     if (!has_both_ends(view, subject, flying.from, flying.to) ||
         (flying.unwritten && !subject.all_messages) ||
-        (!subject.heartbeat_replies && !pointed && flying.due && flying.type == "heartbeat-reply"))
+        (!subject.heartbeat_replies && !pointed && flying.due && flying.type == "heartbeat-reply" &&
+         !analysis::changes_office(view, flying)))
       continue;
     Message message = picture::worded_message(view, flying, pointed);
     if (!pointed && !subject.is_free_play() && !fit_to_script(view, subject, flying.type, message))
@@ -95,21 +102,22 @@ void add_flying(const sim::ClusterView& view, const Subject& subject, std::vecto
       message.kind = MessageKind::kAsks;
       message.said = words::Phrase::as_is(std::string(flying.type));
     }
-    set_place(flying, analysis::course_of(view, flying), view.position.at, subject, message);
+    set_place(view, flying, subject, message);
     all.push_back(std::move(message));
     if (all.size() == kMostMessages) return;
   }
 }
 
-// Each direction of a link shows one word: that of the message nearest to its receiver. A routine
-// message that a lesson points at leaves it to any other message, and an opened message always
-// keeps its own.
+// Each direction of a link shows one word: that of a refusal, or else of the message nearest to its
+// receiver. A routine message that a lesson points at leaves it to any other message, and an opened
+// message always keeps its own.
 void keep_one_word_each_way(const Subject& subject, std::vector<Message>& all) {
   const auto claim = [&subject](const Message& one) {
     const bool routine =
         one.kind == MessageKind::kHeartbeat ||
         (one.kind == MessageKind::kCommit && is_pointed(subject, one.from, one.to));
-    return std::tuple(one.id == subject.opened_message, !routine, one.share);
+    const bool refuses = one.kind == MessageKind::kNo || one.kind == MessageKind::kDoesNotFit;
+    return std::tuple(one.id == subject.opened_message, !routine, refuses, one.share);
   };
   std::map<decltype(direction_of(Message{})), Message*> nearest;
   for (Message& message : all) {

@@ -303,9 +303,10 @@ class MessageReader {
     const bool arrived = from_.end != nullptr;
     const bool answered = is_answered();
     const bool done = type_ == MessageType::kSnapshot ? answered : arrived;
-    headline_ =
-        add_verdict(*delivery, whole_, from_.content,
-                    {done, !from_.content.warning.empty(), from_.recalled != nullptr}, out_);
+    VerdictSetting setting{done, !from_.content.warning.empty()};
+    for (std::uint64_t id = 1; id <= sim::kMaxNodes; ++id)
+      setting.names.push_back(name_in(from_.content, {id}));
+    headline_ = add_verdict(*delivery, setting, out_);
     const auto crashed_since = [this](const sim::Fact& fact) {
       return fact.id > from_.end->id && fact.node == whole_.to.node &&
              (fact.kind == sim::FactKind::kCrash || fact.kind == sim::FactKind::kHalt);

@@ -3,17 +3,22 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <optional>
 #include <utility>
-#include <variant>
+#include <vector>
 
+#include "app/explaining/explain/surprises.h"
 #include "app/presenting/nearby_commands.h"
-#include "app/presenting/news.h"
+#include "app/presenting/stops.h"
+#include "app/simulation/analysis/facts.h"
 #include "app/simulation/analysis/long_timers.h"
+#include "app/simulation/analysis/messages.h"
 #include "app/simulation/decisions/weight.h"
 
 namespace presenting {
 namespace {
 
+using decisions::Decision;
 using words::phrase;
 
 // The run moves in slices. One slice is this long, or a fixed part of a skip.
@@ -35,6 +40,10 @@ std::uint64_t newest_fact_in(Venue& venue) {
   return facts_in(venue).empty() ? 0 : facts_in(venue).back().id;
 }
 
+bool is_probing(const sim::ClusterView& view) {
+  return !explain::probe_in_vain(view).first.empty();
+}
+
 bool has_workload(const session::Session& session) {
   const std::vector<session::RecordedCommand> all = session.commands();
   for (auto one = all.rbegin(); one != all.rend(); ++one) {
@@ -43,28 +52,109 @@ bool has_workload(const session::Session& session) {
   return false;
 }
 
-// A vote or an answer waits for its sender's disk. The class should see it with its headline.
-void let_messages_leave(session::Session& session) {
-  const sim::ClusterView& view = session.view();
-  const sim::Instant now = view.position.at;
-  sim::Instant until = now;
-  for (const sim::MessageView& message : view.messages) {
-    const sim::NodeView* sender = view.node(message.from.node);
-    if (message.unwritten && sender != nullptr && sender->disk_busy_until <= now + kJustNow)
-      until = std::max(until, sender->disk_busy_until);
+ToldRun told_run_in(Venue& venue) {
+  if (venue.session() != nullptr) return told_run(*venue.session());
+  const explain::TraceRun& trace = *venue.trace();
+  return {.view = trace.view(),
+          .facts = trace.facts(),
+          .milestones = trace.milestones(),
+          .record = {.trace = &trace}};
+}
+
+// Returns a stop of the event that has just run, or null. A skip passes all but refusals.
+const Decision* stop_of_event(session::Session& session, bool skips) {
+  const decisions::Segment* event = session.decided();
+  if (event == nullptr) return nullptr;
+  for (const Decision& one : event->decisions) {
+    if (one.stops_class() && (!skips || one.rank() == decisions::Rank::kRefusal) &&
+        is_stop(one, session.view()))
+      return &one;
   }
-  for (auto at = session.next_instant(); at && *at <= until; at = session.next_instant()) {
-    if (!session.step_event()) return;
+  return nullptr;
+}
+
+// True if the next event adds to the picture of these decisions, and takes nothing from it.
+bool is_incomplete(session::Session& session, const std::vector<Decision>& stop) {
+  // A class does not wait longer for a slow disk.
+  constexpr sim::Duration kLongestWrite = sim::ticks(3);
+  const std::optional<sim::Instant> next = session.next_instant();
+  const session::RecordedCommand* const command = nearby_commands(session).next;
+  if (!next || (command != nullptr && command->at.at <= *next)) return false;
+  const ToldRun run = told_run(session);
+  // Messages that were sent together arrive together.
+  bool waits = *next == stop.back().at;
+  for (const Decision& one : stop) {
+    const sim::NodeView* node = run.view.node(one.who.node);
+    const bool writes_soon = node != nullptr && node->disk_busy_until <= one.at + kLongestWrite;
+    waits = waits || (writes_soon && waits_for_disk(one, run));
+    for (const sim::MessageView& message : run.view.messages) {
+      const bool is_own = is_sent_by(one, message, run);
+      if (is_own && message.due && *message.due <= *next) return false;
+      const bool will_leave = is_own && message.unwritten && writes_soon;
+      const bool will_answer = is_answer(one) && asks_the_same(one, message) &&
+                               analysis::course_of(run.view, message) == analysis::Course::kArrives;
+      waits = waits || will_leave || will_answer;
+    }
   }
+  return waits;
 }
 
 }  // namespace
+
+void complete_stop(session::Session& session) {
+  std::vector<Decision> stop = shown_stop(told_run(session), session.position().at);
+  // Those of earlier stops have had their time.
+  std::erase_if(stop, [newest = stop.empty() ? Decision{} : stop.back()](const Decision& one) {
+    return one.at != newest.at && !answer_the_same(one, newest);
+  });
+  while (!stop.empty() && is_incomplete(session, stop) && session.step_event()) {
+    if (stop_of_event(session, false) == nullptr) continue;
+    const Decision first = stop.back();
+    for (const Decision& one : session.decided()->decisions) {
+      if (!is_stop(one, session.view())) continue;
+      const bool belongs =
+          one.at == first.at || one.who == first.who || answer_the_same(one, first);
+      if (!belongs) return;
+      stop.push_back(one);
+    }
+  }
+}
+
+bool go_to_previous_stop(Venue& venue, std::uint64_t earliest) {
+  const ToldRun run = told_run_in(venue);
+  const sim::Position now = run.view.position;
+  std::uint64_t shown = now.events;
+  const std::vector<Decision> stop = shown_stop(run, now.at);
+  for (const Decision& one : stop) {
+    if (one.at == stop.back().at || answer_the_same(one, stop.back()))
+      shown = std::min(shown, one.id.event);
+  }
+  const auto stops = [&run](const Decision& one) {
+    return one.command != nullptr || is_stop(one, run.view) ||
+           (one.stops_class() && one.effect().reason != nullptr);
+  };
+  decisions::Reader reader = decisions_of(run);
+  const Decision* previous = reader.latest({shown, 0}, {.rank = decisions::Rank::kStep}, stops,
+                                           std::max<std::uint64_t>(earliest, 1));
+  if (previous == nullptr) return false;
+  const std::uint64_t event = previous->id.event;
+  const bool is_command = previous->command != nullptr;
+  if (venue.session() == nullptr) {
+    venue.trace()->seek(event);
+    return true;
+  }
+  session::Session& session = *venue.session();
+  if (!session.seek(session::AtEvent{event})) return false;
+  if (!is_command) complete_stop(session);
+  return session.position().events < shown || session.seek(session::AtEvent{event}).has_value();
+}
 
 NextHeadline::NextHeadline(Venue& venue)
     : situation_(explain::situation_of(view_in(venue))),
       begun_(view_in(venue).position.at),
       patience_(analysis::longest_timer_in(view_in(venue))),
-      fact_(newest_fact_in(venue)) {
+      fact_(newest_fact_in(venue)),
+      is_probing_(is_probing(view_in(venue))) {
   if (const session::Session* session = venue.session()) {
     violations_ = session->violations().size();
     has_workload_ = has_workload(*session);
@@ -90,21 +180,17 @@ void NextHeadline::end_if_hopeless(Venue& venue) {
 }
 
 // A headline in which only a number has changed is no new one.
-bool NextHeadline::has_news(Venue& venue) {
+bool NextHeadline::has_new_situation(Venue& venue) {
   const std::deque<sim::Fact>& facts = facts_in(venue);
   const std::uint64_t seen = std::exchange(fact_, newest_fact_in(venue));
   if (venue.session() != nullptr && venue.session()->violations().size() > violations_) return true;
-  const auto& milestones =
-      venue.session() != nullptr ? venue.session()->milestones() : venue.trace()->milestones();
-  bool has_changed = false;
-  for (auto fact = facts.rbegin(); fact != facts.rend() && fact->id > seen; ++fact) {
-    if (decisions::weight_of(*fact) == decisions::Weight::kNothing &&
-        fact->kind != sim::FactKind::kDurable)
-      continue;
-    if (is_turning_point(*fact, view_in(venue), milestones)) return true;
-    has_changed = true;
-  }
-  if (!has_changed) return false;
+  const bool was_probing = std::exchange(is_probing_, is_probing(view_in(venue)));
+  if (is_probing_ && !was_probing) return true;
+  const auto changes = [](const sim::Fact& fact) {
+    return decisions::weight_of(fact) != decisions::Weight::kNothing ||
+           fact.kind == sim::FactKind::kDurable;
+  };
+  if (std::none_of(analysis::fact_after(facts, seen), facts.end(), changes)) return false;
   const explain::Headline now = explain::situation_of(view_in(venue));
   if (now.topic != situation_.topic) return true;
   // The headlines about an old leader differ only in how sure they are.
@@ -112,42 +198,47 @@ bool NextHeadline::has_news(Venue& venue) {
          now.first.key() != situation_.first.key();
 }
 
-// It stops only after all events of an instant, so that messages which were sent together arrive
-// together.
-void NextHeadline::play_instants(Venue& venue, sim::Instant to) {
-  session::Session* const session = venue.session();
-  if (session == nullptr) {
-    explain::TraceRun& trace = *venue.trace();
-    while (!over_ && !trace.at_end() && trace.now() < to) {
-      trace.run_until(std::min(to, trace.now() + kJustNow));
-      // Time never passes the last lines.
-      if (trace.now() == trace.end()) trace.seek(trace.lines());
-      over_ = has_news(venue);
-    }
-    return;
+void NextHeadline::play_trace(Venue& venue, sim::Instant to) {
+  explain::TraceRun& trace = *venue.trace();
+  while (!over_ && !trace.at_end() && trace.now() < to) {
+    const std::size_t from = trace.position();
+    trace.run_until(std::min(to, trace.now() + kJustNow));
+    // Time never passes the last lines.
+    if (trace.now() == trace.end()) trace.seek(trace.lines());
+    std::optional<sim::Position> stop;
+    trace.decisions().each({from + 1, trace.position()}, {}, [&](const Decision& one) {
+      if (is_stop(one, trace.view()) && (!stop || stop->at == one.at)) stop = one.position();
+    });
+    if (stop) trace.seek(stop->events);
+    over_ = stop || has_new_situation(venue);
   }
-  for (auto at = session->next_instant(); at && *at < to; at = session->next_instant()) {
-    const session::RecordedCommand* const command = nearby_commands(*session).next;
-    const bool has_command = command != nullptr && command->at.at <= *at;
-    while (!over_ && session->next_instant() == at) over_ = !session->step_event();
-    if (!over_ && !has_command && has_news(venue)) {
-      let_messages_leave(*session);
-      over_ = true;
-    }
-    over_ = over_ || has_command;
+}
+
+void NextHeadline::play_events(Venue& venue, sim::Instant to, bool skips) {
+  session::Session& session = *venue.session();
+  for (auto at = session.next_instant(); !over_ && at && *at < to; at = session.next_instant()) {
+    const bool is_command = session.command_at(session.position().events + 1) != nullptr;
+    over_ = !session.step_event();
     if (over_) return;
+    const bool stops = stop_of_event(session, skips) != nullptr;
+    if (stops && !is_command) complete_stop(session);
+    // The commands of one instant are one action.
+    const session::RecordedCommand* const next = nearby_commands(session).next;
+    const bool acts_on = is_command && next != nullptr && next->at == session.position();
+    over_ = is_command
+                ? !acts_on
+                : stops || (!skips && session.next_instant() != at && has_new_situation(venue));
   }
-  session->run_until(to);
+  if (over_) return;
+  session.run_until(to);
   // The recording of an own core may end sooner.
-  over_ = session->position().at < to;
+  over_ = session.position().at < to;
 }
 
 void NextHeadline::play_slice(Venue& venue, const std::function<bool()>& has_time) {
   session::Session* const session = venue.session();
   const auto advance = [&](sim::Duration by) {
-    const sim::Instant to = session->position().at + by;
-    session->run_until(to);
-    over_ = session->position().at < to;
+    play_events(venue, session->position().at + by, true);
     return !over_ && (!has_time || has_time());
   };
   if (session != nullptr && skip_.pass(*session, IdleSkip::kSeconds / kSlicesOfSkip, 0, advance)) {
@@ -163,7 +254,9 @@ void NextHeadline::play_slice(Venue& venue, const std::function<bool()>& has_tim
   }
   const sim::Duration by = std::max(kSlice, {watched_.millis / 128});
   watched_.millis += by.millis;
-  play_instants(venue, view_in(venue).position.at + by);
+  const sim::Instant to = view_in(venue).position.at + by;
+  if (session == nullptr) play_trace(venue, to);
+  if (session != nullptr) play_events(venue, to, false);
   if (!over_) end_if_hopeless(venue);
 }
 

@@ -1,5 +1,6 @@
-// "What happens next": plays a run up to its next headline. That takes at most two seconds, however
-// long the timers are. The first tick passes slowly enough to see its messages.
+// "What happens next": plays a run up to its next stop (stops.h), or until its situation changes.
+// That takes at most two seconds, however long the timers are. The first tick passes slowly enough
+// to see its messages. "Step back" returns to the previous stop.
 #pragma once
 
 #include <cstdint>
@@ -15,6 +16,13 @@ inline const sim::ClusterView& view_in(Venue& venue) {
   return venue.session() != nullptr ? venue.session()->view() : venue.trace()->view();
 }
 
+// Lets the messages of the stop that has just been decided leave, and further nodes give the same
+// answer. None of those messages arrives meanwhile.
+void complete_stop(session::Session& session);
+// Goes to the latest stop or command before the one that is shown, but not before the event
+// `earliest`. Returns false, and leaves the run where it is, if there is none.
+bool go_to_previous_stop(Venue& venue, std::uint64_t earliest = 0);
+
 class NextHeadline {
  public:
   explicit NextHeadline(Venue& venue);
@@ -26,8 +34,9 @@ class NextHeadline {
 
  private:
   void play_slice(Venue& venue, const std::function<bool()>& has_time);
-  void play_instants(Venue& venue, sim::Instant to);
-  bool has_news(Venue& venue);
+  void play_trace(Venue& venue, sim::Instant to);
+  void play_events(Venue& venue, sim::Instant to, bool skips);
+  bool has_new_situation(Venue& venue);
   void end_if_hopeless(Venue& venue);
 
   IdleSkip skip_;
@@ -36,6 +45,7 @@ class NextHeadline {
   sim::Duration watched_, patience_;  // skipped time does not count
   std::uint64_t fact_ = 0;            // the newest one that was looked at
   std::size_t violations_ = 0;
+  bool is_probing_ = false;  // see explain::probe_in_vain()
   double seconds_ = 0, slices_ = 0;
   bool over_ = false, has_workload_ = false;
   words::Phrase why_none_;

@@ -1,5 +1,7 @@
 #include "app/simulation/analysis/messages.h"
 
+#include "app/simulation/analysis/entries.h"
+
 #include <algorithm>
 
 #include "app/simulation/analysis/reach.h"
@@ -28,6 +30,28 @@ std::vector<const sim::MessageView*> in_order_of_arrival(const ClusterView& view
                      return *a->due < *b->due;
                    });
   return order;
+}
+
+bool does_not_fit(const ClusterView& view, const sim::MessageView& message) {
+  const sim::NodeView* receiver = view.node(message.to.node);
+  if (message.type != "append" || message.message == nullptr || receiver == nullptr ||
+      receiver->unknown.last || receiver->unknown.commit || message.term < receiver->term)
+    return false;
+  const raft::Index previous = message.message->index;
+  if (previous > receiver->last) return true;
+  const raft::Term there = term_in_log(*receiver, previous);
+  return previous > receiver->commit && there.value != 0 && there != message.message->log_term;
+}
+
+bool changes_office(const ClusterView& view, const sim::MessageView& message) {
+  const sim::NodeView* receiver = view.node(message.to.node);
+  if (receiver == nullptr || receiver->state != sim::NodeState::kUp || receiver->unknown.term ||
+      receiver->unknown.role || is_vote_type(message.type) || is_lost(course_of(view, message)))
+    return false;
+  const bool campaigns =
+      receiver->role == sim::RoleName::kCandidate || receiver->role == sim::RoleName::kPreCandidate;
+  return message.term > receiver->term ||
+         (campaigns && message.term == receiver->term && !is_reply_type(message.type));
 }
 
 float share_flown(const sim::MessageView& message, sim::Instant now) {

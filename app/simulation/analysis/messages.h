@@ -23,6 +23,11 @@ inline constexpr sim::Duration kUntilDelivered = sim::ticks(1'000'000);
 Course course_of(const ClusterView& view, const sim::MessageView& message);
 constexpr bool is_lost(Course course) { return course >= Course::kLostAtCut; }
 
+// True for an append whose receiver lacks the entry before it, or has another one there.
+bool does_not_fit(const ClusterView& view, const sim::MessageView& message);
+// True if a heartbeat or an append gives its receiver a new term, or ends its election.
+bool changes_office(const ClusterView& view, const sim::MessageView& message);
+
 // How far a message has flown, from 0 to 1.
 float share_flown(const sim::MessageView& message, sim::Instant now);
 // The messages in the order in which they are due. Held messages come last.

@@ -5,6 +5,7 @@ raftarium_library(decisions
   decision.cc
   fact_writes.cc
   follow.cc
+  reasons.cc
   record.cc
   recorder.cc
   rule_values.cc

@@ -73,6 +73,17 @@ Phrase commits(const Decision& d) {
   return phrase("commits {1} with the copies of {2}", entries_of(d), words::named_nodes(holders));
 }
 
+// An append may begin with entries that the follower has already.
+Phrase appends_new_entries(const Decision& d) {
+  const bool has_some = d.indexes.low < d.seen.fresh.value;
+  return deed::appends(has_some ? words::entry_span(d.seen.fresh, {d.indexes.high}) : entries_of(d))
+      .one;
+}
+
+bool had_stepped_forward(const Decision& d) { return d.seen.role != raft::Role::kFollower; }
+// The others have committed these entries without it.
+bool catches_up(const Decision& d) { return d.seen.message.commit >= d.seen.fresh; }
+
 // clang-format off
 const char* if_candidate_again(const Decision& d) {
   return d.seen.role != raft::Role::kCandidate ? nullptr : tr_later("a candidate that has not won starts another election in a new term, so without pre-vote its term rises at each timeout (§5.2, thesis §9.6)");
@@ -105,23 +116,23 @@ constexpr auto kCoreRules = [] {
        .reading(kMembers).blocking(kMatch, kLog)},
     {OF_CORE(kAnyMessageResetsTimer), kDeed, tr_later("Reset the election timer on any message."), kGoesOn},
     {OF_CORE(kLeaderRecentlyHeard), kAlways, tr_later("Heard from a leader lately? Then ignore the request."),
-     ignores(7).deciding(kRefusal, DOES(phrase("ignores {1}'s request for a vote", d.peer)))
+     ignores(7).deciding(kRefusal, DOES(phrase("ignores {1}'s request for a vote", d.peer))).arguing(protects_leader)
        .reading(kLeader).blocking(kTerm, kVote).blocking_at_peer(kRole, kTerm).set_by("check-quorum")
        .because(tr_later("with check-quorum, a node ignores requests for its vote while it believes that a leader is alive (thesis §4.2.3)")),
      kGoesOn, "thesis 4.2.3", "",
      tr_later("Figure 2 would take the higher term. Check-quorum protects a working leader.")},
     {OF_CORE(kTermNotStarted), kIfYes, tr_later("A pre-vote for a later term? Then keep the term."), kGoesOn, kGoesOn, "thesis 9.6"},
     {OF_CORE(kHigherTerm), kAlways, tr_later("A higher term? Then take it and follow."),
-     acts(2).deciding(kTurn, takes_term)
+     acts(2).deciding(kTurn, takes_term).arguing(compares_terms).stopping(had_stepped_forward)
        .reading(kTerm).writing(kTerm, kVote, kOffice).minor_without(kRole).because(kHigherTermWins),
      kGoesOn, kFigure2},
     {OF_CORE(kOlderTerm), kAlways, tr_later("An older term? Then do not act on it."), kGoesOn, kGoesOn, kFigure2, "1"},
     {OF_CORE(kAnswersOlderTerm), kDeed, tr_later("Answer with the newer term."),
-     refuses(DOES(phrase("refuses {1} of {2} from an older term", letter_words(d), d.peer)))
+     refuses(DOES(phrase("refuses {1} of {2} from an older term", letter_words(d), d.peer))).arguing(compares_terms)
        .reading(kTerm).blocking(kLog, kCommit, kVote, kLeader).blocking_at_peer(kRole, kMatch).because(kOlderTermLoses),
      kGoesOn, kFigure2},
     {OF_CORE(kIgnoresOlderTerm), kDeed, tr_later("Ignore the message."),
-     ignores(7).deciding(kSetback, DOES(phrase("ignores {1} of {2} from an older term", letter_words(d), d.peer)))
+     ignores(7).deciding(kSetback, DOES(phrase("ignores {1} of {2} from an older term", letter_words(d), d.peer))).arguing(compares_terms)
        .reading(kTerm).blocking(kLog, kCommit, kVote, kLeader).blocking_at_peer(kRole, kMatch).because(kOlderTermLoses),
      kGoesOn, "§5.1", "",
      tr_later("Figure 2 refuses such a request. This core does so only with answer-old-terms.")},
@@ -176,18 +187,18 @@ constexpr auto kCoreRules = [] {
        .because(tr_later("each election begins a new term, even if nobody wins it (§5.2)")),
      kGoesOn, kFigure2},
     {OF_CORE(kVoteTaken), kAlways, tr_later("Voted for another, or knows a leader? Then refuse."),
-     refuses(refuses_taken_vote)
+     refuses(refuses_taken_vote).arguing(has_voted)
        .reading(kVote).blocking(kVote).blocking_at_peer(kRole)
        .because(tr_later("a node votes only once in a term, and its disk keeps that vote through a crash (§5.2)")),
      kGoesOn, kFigure2, "2"},
     {OF_CORE(kLogOlder), kAlways, tr_later("Is the candidate's log older? Then refuse."),
      refuses(DOES(is_pre_vote(d) ? phrase("refuses {1} its pre-vote, because {1}'s log is older", d.peer)
                                : phrase("refuses {1} its vote, because {1}'s log is older", d.peer)))
-       .reading(kLog).blocking(kVote).blocking_at_peer(kRole).because(kVoteNeedsLog),
+       .reading(kLog).blocking(kVote).blocking_at_peer(kRole).because(kVoteNeedsLog).arguing(compares_last_entries),
      kGoesOn, kFigure2, "2"},
     {OF_CORE(kGrantsVote), kDeed, tr_later("Grant the vote."),
      accepts(7).deciding(kStep, DOES(deed::votes(phrase("{1}", d.peer), true, is_pre_vote(d)).one))
-       .writing(kVote, kPreVote)
+       .writing(kVote, kPreVote).arguing(grants_vote).stopping(always)
        .because(tr_later("a majority of the votes is enough, and a node votes for any log that is at least as up to date as its own: the last term decides, and then the length (§5.4.1)")),
      kGoesOn, kFigure2},
     {OF_CORE(kNoLongerCandidate), kIfYes, tr_later("Is its election over? Then ignore the answer."), ignores(1)},
@@ -225,21 +236,21 @@ constexpr auto kCoreRules = [] {
     {OF_CORE(kNotesLeader), kIfMistaken, tr_later("Note who leads."),
      kGoesOn.deciding(kRoutine, DOES(deed::follows(d.peer).one))
        .writing(kOffice)},
-    {OF_CORE(kBelowCommit), kIfYes, tr_later("Does the append start below the commit index? Then reply with that index."), accepts(7), kGoesOn, "", "",
+    {OF_CORE(kBelowCommit), kIfYes, tr_later("Does the append start below the commit index? Then reply with that index."), accepts(7).arguing(adds_nothing), kGoesOn, "", "",
      tr_later("Figure 2 compares the entries. Committed ones always match, and may be compacted.")},
     {OF_CORE(kPreviousDiffers), kAlways, tr_later("Previous entry missing or different? Then refuse."),
      refuses(DOES(phrase("refuses {1}'s append, because their logs do not match before it", d.peer)))
-       .reading(kLog).blocking(kLog, kCommit).blocking_at_peer(kMatch).usual()
+       .reading(kLog).blocking(kLog, kCommit).blocking_at_peer(kMatch).usual().arguing(compares_previous_entry)
        .because(tr_later("a follower takes new entries only if it has the entry before them, with the same term (§5.3)")),
-     kGoesOn, kFigure2, "2"},
+     kGoesOn.arguing(compares_previous_entry), kFigure2, "2"},
     {OF_CORE(kConflict), kAlways, tr_later("Do entries conflict? Then remove them."),
      accepts(5).deciding(kTurn, DOES(deed::removes_from(d.seen.fresh).one))
-       .reading(kLog).writing(kLog, kStored)
+       .reading(kLog).writing(kLog, kStored).arguing(finds_conflict)
        .because(tr_later("only a committed entry is safe: a follower removes any entry that conflicts with its leader's log (§5.3)")),
      kGoesOn, kFigure2, "3"},
     {OF_CORE(kNewEntries), kAlways, tr_later("Are entries new? Then add them."),
-     accepts(4).deciding(kStep, DOES(deed::appends(entries_of(d)).one))
-       .writing(kLog)
+     accepts(4).deciding(kStep, appends_new_entries)
+       .writing(kLog).stopping(catches_up)
        .because(tr_later("a node appends an entry at once, before it is committed (§5.3)")),
      kGoesOn, kFigure2, "4"},
     {OF_CORE(kLeaderCommit), kAlways, tr_later("May the commit index rise? Then raise it."),
@@ -247,11 +258,12 @@ constexpr auto kCoreRules = [] {
        .writing(kCommit).source_of(kCommit)
        .because(tr_later("a leader commits and answers once a majority has the entry; a follower applies it only after a later message reports the commit (§5.3)")),
      kGoesOn, kFigure2, "5"},
-    {OF_CORE(kAcknowledges), kDeed, tr_later("Acknowledge, once the log is on the disk."), accepts(1), kGoesOn, kFigure2},
+    {OF_CORE(kAcknowledges), kDeed, tr_later("Acknowledge, once the log is on the disk."), accepts(1).arguing(adds_nothing), kGoesOn, kFigure2},
     {OF_CORE(kCommitBeyondLog), kIfYes, tr_later("Told to commit entries that it lacks? Then report that, or halt."),
      refuses(DOES(phrase("is told to commit entries that its log lacks")))
        .reading(kLog, kDamage).blocking(kCommit)},
-    {OF_CORE(kAnswersHeartbeat), kDeed, tr_later("Reset the election timer, and answer."), accepts(1), kGoesOn, "§5.2"},
+    {OF_CORE(kAnswersHeartbeat), kDeed, tr_later("Reset the election timer, and answer."), accepts(1).arguing(resets_timer), kGoesOn, "§5.2", "",
+     tr_later("Unlike the paper's heartbeat, this one names no previous entry to check.")},
     {OF_CORE(kSnapshotOld), kAlways, tr_later("Is all of the snapshot committed here? Then skip it."),
      ignores(7).deciding(kSetback, DOES(phrase("skips a snapshot that it does not need")))
        .reading(kCommit).blocking(kFirst),
@@ -283,7 +295,7 @@ constexpr auto kCoreRules = [] {
        .reading(kLog).blocking(kLog).set_by("max-uncommitted-size")},
     {OF_CORE(kAppendsOwn), kDeed, tr_later("Append the entry, and send it to the followers."),
      accepts(4).deciding(kStep, DOES(deed::appends(entries_of(d)).one))
-       .reading(kRole).writing(kLog).about(kEntry),
+       .reading(kRole).writing(kLog).about(kEntry).stopping(always),
      kGoesOn, kFigure2},
     {OF_CORE(kNoLeaderToForwardTo), kAlways, tr_later("Is the leader unknown? Then drop the proposal."),
      refuses(DOES(phrase("drops the proposal, because it knows no leader")))
@@ -306,11 +318,11 @@ constexpr auto kCoreRules = [] {
     {OF_CORE(kRefusalOutdated), kIfYes, tr_later("Is the refusal outdated? Then ignore it."), ignores(5)},
     {OF_CORE(kLowersNext), kDeed, tr_later("Lower nextIndex, and try again."),
      acts(5).deciding(kStep, DOES(phrase("goes back with {1}: next is {2}", d.peer, d.seen.next)))
-       .writing(kNext)
+       .writing(kNext).arguing(goes_back).stopping(always)
        .because(tr_later("after a refusal, a leader goes back in its log until it finds the last entry that the follower shares (§5.3)")),
      kGoesOn, kFigure2, "", nullptr,
      tr_later("TinyKV's Progress has only Match and Next, and its Message has no field for a hint.")},
-    {OF_CORE(kFollowerLags), kAlways, tr_later("May the follower lack entries? Then send an append."), acts(2), waits(1), kFigure2},
+    {OF_CORE(kFollowerLags), kAlways, tr_later("May the follower lack entries? Then send an append."), acts(2).arguing(hears_follower), waits(1).arguing(hears_follower), kFigure2},
     {OF_CORE(kOnMajority), kAlways, tr_later("Does a majority hold an uncommitted entry?"), kGoesOn, waits(3), kFigure2},
     {OF_CORE(kFormerLease), kIfYes, tr_later("May the old leader's lease still run? Then wait."),
      waits(5).deciding(kSetback, DOES(phrase("commits nothing while the old leader's lease may still run")))
@@ -323,7 +335,7 @@ constexpr auto kCoreRules = [] {
        .reading(kLog, kMembers).writing(kCommit).about(kEntry).usual().notably(if_older_entries)
        .because(tr_later("a leader needs only a majority, and does not wait for the rest (§5.3)")),
      waits(5).deciding(kRefusal, DOES(phrase("does not commit entry {1} by counting its copies, because it is of an older term", d.seen.number)))
-       .reading(kLog, kRole).blocking(kCommit).about(kEntry)
+       .reading(kLog, kRole).blocking(kCommit).about(kEntry).arguing(counts_no_old_entry)
        .because(tr_later("copies on a majority do not commit an entry of an older term, so a later leader can still replace it (§5.4.2, figure 8)")), kFigure2},
     {OF_CORE(kNeedsSnapshot), kIfYes, tr_later("Are the needed entries compacted? Then send a snapshot."),
      acts(6).deciding(kSetback, DOES(phrase("has compacted the entries that {1} needs", d.peer)))
@@ -347,7 +359,7 @@ constexpr auto kCoreRules = [] {
      kGoesOn, "§6"},
     {OF_CORE(kSwitchesMembers), kDeed, tr_later("Use the new members from now on."),
      acts(2).deciding(kTurn, members_words)
-       .writing(kMembers, kOffice).because(kMajorityOfAll).notably(if_not_only_voters),
+       .writing(kMembers, kOffice).because(kMajorityOfAll).notably(if_not_only_voters).stopping(at_leader),
      kGoesOn, "§6", "",
      tr_later("In the paper a change counts once it is in the log. Here it counts once it is applied.")},
     {OF_CORE(kLeaderRemoved), kIfYes, tr_later("Was the leader removed as a voter? Then stop counting its copy."),

@@ -57,6 +57,11 @@ Rank Decision::rank() const {
   return is_minor ? Rank::kStep : row.rank;
 }
 
+bool Decision::stops_class() const {
+  if (who.client >= sim::kFirstWorkloadClient) return false;
+  return effect().class_stop != nullptr ? effect().class_stop(*this) : rank() >= Rank::kTurn;
+}
+
 std::vector<Value> Decision::reads() const {
   std::vector<Value> values;
   for (auto kind = ValueKind{}; kind <= ValueKind::kSilence;

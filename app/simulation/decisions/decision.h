@@ -67,6 +67,8 @@ struct Decision {
     return effect().nuance != nullptr ? effect().nuance(*this) : nullptr;
   }
   bool is_usual() const { return effect().is_usual && nuance() == nullptr; }
+  // True if "What happens next" stops for it, and if it can be a headline.
+  bool stops_class() const;
   sim::Position position() const { return {at, id.event}; }
   // Returns its last write of this kind, or null.
   const Write* write_of(ValueKind kind) const;

@@ -104,6 +104,13 @@ using Deed = words::Phrase (*)(const Decision&);
 // Returns the principle for a notable case of a rule, or null for the plain case.
 using Nuance = const char* (*)(const Decision&);
 
+// See reasons.h.
+struct Reason;
+using Reasoning = Reason (*)(const Seen&, bool several);
+
+// Says whether a class stops for a decision.
+using ClassStop = bool (*)(const Decision&);
+
 // What Seen::number stands for.
 enum class Subject : std::uint8_t { kOther, kEntry, kPeer };
 
@@ -124,6 +131,8 @@ struct Effect {
   bool is_usual = false;  // a healthy cluster decides this often, so it seldom explains a surprise
   Kinds ranked_by{};      // if it writes none of these, the decision is only a step
   Weight weight = Weight::kNothing;  // only for a rule that a single fact shows
+  Reasoning reason = nullptr;
+  ClassStop class_stop = nullptr;  // null: a class stops from Rank::kTurn on
 
   template <class Column>
   constexpr Effect with(Column Effect::*column, Column value) const {
@@ -147,6 +156,8 @@ struct Effect {
   constexpr Effect unless(std::string_view name) const { return with(&Effect::prevented_by, name); }
   constexpr Effect notably(Nuance cases) const { return with(&Effect::nuance, cases); }
   constexpr Effect weighing(Weight how_much) const { return with(&Effect::weight, how_much); }
+  constexpr Effect arguing(Reasoning why) const { return with(&Effect::reason, why); }
+  constexpr Effect stopping(ClassStop when) const { return with(&Effect::class_stop, when); }
   constexpr Effect usual() const { return with(&Effect::is_usual, true); }
   constexpr Effect about(Subject what) const { return with(&Effect::subject, what); }
 };

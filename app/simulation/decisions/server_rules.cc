@@ -50,7 +50,7 @@ constexpr auto kServerRules = [] {
        .blocking(kReply)},
     {OF_SERVER(kNotLeader), kAlways, tr_later("Is it a follower or a candidate? Then refuse, and name the leader."),
      refuses(DOES(phrase("does not lead, so it does not serve {1}", request_name(d))))
-       .reading(kRole).blocking(kReply).usual().because(kOnlyLeaderServes),
+       .reading(kRole).blocking(kReply).usual().because(kOnlyLeaderServes).arguing(does_not_lead),
      kGoesOn, "§8"},
     {OF_SERVER(kStaleHeader), kAlways, tr_later("Is the request's term long over? Then refuse."),
      refuses(DOES(phrase("refuses a request from the old term {1}", d.seen.number)))
@@ -137,12 +137,12 @@ constexpr auto kServerRules = [] {
      tr_later("In the paper each node compacts by itself. Here the leader proposes it, as in TinyKV.")},
     {OF_SERVER(kCompacts), kDeed, tr_later("A compaction is applied, so drop the entries that it names."),
      acts(6).deciding(kTurn, DOES(deed::compacts({d.seen.number}).one))
-       .writing(kFirst).source_of(kFirst).because(kCompactionIsEntry),
+       .writing(kFirst).source_of(kFirst).because(kCompactionIsEntry).stopping(at_leader),
      kGoesOn, "§7", "",
      tr_later("In the paper each node compacts by itself. Here the leader proposes it, as in TinyKV.")},
     {OF_SERVER(kDropsKeptEntries), kDeed, tr_later("No transfer needs the old entries now, so compact them."),
      acts(3).deciding(kTurn, DOES(deed::compacts({d.seen.number}).one))
-       .reading(kApplied).writing(kFirst).because(kCompactionIsEntry)},
+       .reading(kApplied).writing(kFirst).because(kCompactionIsEntry).stopping(at_leader)},
     {OF_SERVER(kDeletesRows), kDeed, tr_later("Delete some rows of compacted entries."), acts(1)},
     {OF_SERVER(kDropsChunks), kDeed, tr_later("Delete the chunks of a snapshot that it does not need."), acts(1)},
     {OF_SERVER(kMakesSnapshot), kDeed, tr_later("No snapshot is ready, so make one, and send it later."),

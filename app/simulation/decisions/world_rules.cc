@@ -100,12 +100,12 @@ constexpr auto kWorldRules = [] {
     {OF_WORLD(kRefusesCommand), refuses(note_words).weighing(Weight::kRefusal)},
     {OF_WORLD(kRemarks), does(kTurn, note_words)},
     {OF_WORLD(kAnswers), does(kStep, DOES(deed::answers(request_name(d), false).one)).reading(kKey, kRequest).writing(kReply)},
-    {OF_WORLD(kRefusesRequest), refuses(DOES(deed::answers(request_name(d), true).one)).writing(kReply).usual()},
+    {OF_WORLD(kRefusesRequest), refuses(DOES(deed::answers(request_name(d), true).one)).writing(kReply).usual().arguing(turns_client_away)},
 
     {OF_WORLD(kLosesMessage), ignores(0).deciding(kSetback, DOES(passage(d, true))).blocking(kMessage).weighing(Weight::kLoss)},
     {OF_WORLD(kCopiesMessage), does(kSetback, DOES(passage(d, false))).reading(kQuality).writing(kMessage)},
 
-    {OF_WORLD(kCalls), does(kStep, DOES(phrase("sends the request {1}", request_name(d)))).writing(kRequest).weighing(Weight::kRequest)},
+    {OF_WORLD(kCalls), does(kStep, DOES(phrase("sends the request {1}", request_name(d)))).writing(kRequest).weighing(Weight::kRequest).stopping(always)},
     {OF_WORLD(kHears), does(kRoutine, DOES(phrase("gets an answer from {1} that does not end {2}", d.peer, request_name(d)))).writing(kRequest).weighing(Weight::kArrival)},
     {OF_WORLD(kIgnoresHint), ignores(0).deciding(kSetback, DOES(phrase("is referred to {1}, but does not ask it again so soon", std::get<sim::IgnoresRedirect>(d.detail).silent)))
        .reading(kRequest).writing(kRequest).blocking(kAnswer).weighing(Weight::kArrival)},
@@ -115,8 +115,8 @@ constexpr auto kWorldRules = [] {
        .because(kClientsRetry).weighing(Weight::kAsksAgain)},
     {OF_WORLD(kTriesAgain), does(kTurn, DOES(phrase("gets no answer from {1} in time, and sends {2} to {3}", d.peer, request_name(d), asked_node(d))))
        .reading(kRequest, kSilence).writing(kRequest).because(kClientsRetry)},
-    {OF_WORLD(kGetsAnswer), does(kStep, DOES(phrase("gets the answer to {1}", request_name(d)))).writing(kAnswer).weighing(Weight::kRequest)},
-    {OF_WORLD(kGetsRefusal), does(kStep, DOES(phrase("learns that {1} is refused", request_name(d)))).writing(kAnswer).weighing(Weight::kRequest)},
+    {OF_WORLD(kGetsAnswer), does(kStep, DOES(phrase("gets the answer to {1}", request_name(d)))).writing(kAnswer).weighing(Weight::kRequest).stopping(always)},
+    {OF_WORLD(kGetsRefusal), does(kStep, DOES(phrase("learns that {1} is refused", request_name(d)))).writing(kAnswer).weighing(Weight::kRequest).stopping(always)},
     {OF_WORLD(kGivesUp), does(kTurn, DOES(phrase("gives up {1}", request_name(d)))).reading(kRequest, kSilence).writing(kAnswer)
        .because(tr_later("a timeout cancels nothing: a write without an answer may still take effect (§8)")).weighing(Weight::kRequest)},
 
@@ -129,9 +129,9 @@ constexpr auto kWorldRules = [] {
     {OF_WORLD(kShowsLeader), does(kTurn, DOES(deed::leads(d.seen.term).one)).writing(kOffice).weighing(Weight::kLeader)},
     {OF_WORLD(kShowsFollower), does(kStep, DOES(deed::follows({now_of(d, kLeader)}).one)).writing(kOffice).weighing(Weight::kFollows)},
     {OF_WORLD(kShowsResignation), does(kTurn, DOES(deed::steps_down().one)).writing(kOffice).weighing(Weight::kResigns)},
-    {OF_WORLD(kShowsVote), does(kStep, DOES(deed::votes(phrase("{1}", d.peer), true, d.write_of(kPreVote) != nullptr).one)).writing(kVote, kPreVote).weighing(Weight::kVote)},
+    {OF_WORLD(kShowsVote), does(kStep, DOES(deed::votes(phrase("{1}", d.peer), true, d.write_of(kPreVote) != nullptr).one)).writing(kVote, kPreVote).weighing(Weight::kVote).stopping(always)},
     {OF_WORLD(kShowsRefusedVote), refuses(DOES(deed::votes(phrase("{1}", d.peer), false, is_pre_vote(d)).one)).blocking(kVote).blocking_at_peer(kRole).weighing(Weight::kVote)},
-    {OF_WORLD(kShowsAppend), does(kStep, DOES(deed::appends(entries_of(d)).one)).writing(kLog).weighing(Weight::kLog)},
+    {OF_WORLD(kShowsAppend), does(kStep, DOES(deed::appends(entries_of(d)).one)).writing(kLog).weighing(Weight::kLog).stopping(at_leader)},
     {OF_WORLD(kShowsRefusedAppend), refuses(DOES(deed::refuses_entries(d.peer).one)).blocking(kLog).blocking_at_peer(kMatch).weighing(Weight::kLog)},
     {OF_WORLD(kShowsRemoval), does(kTurn, DOES(deed::removes_from({d.indexes.low}).one)).writing(kLog).weighing(Weight::kOverwrite)},
     {OF_WORLD(kShowsMatch), does(kRoutine, DOES(phrase("knows that {1} holds {2}", d.peer, now_of(d, kMatch)))).writing(kMatch)},
@@ -139,8 +139,8 @@ constexpr auto kWorldRules = [] {
     {OF_WORLD(kShowsLeadersCommit), does(kTurn, DOES(deed::commits(entries_of(d)).one)).writing(kCommit).weighing(Weight::kLeaderCommits)},
     {OF_WORLD(kShowsApply), does(kRoutine, DOES(deed::applies(entries_of(d)).one)).writing(kApplied, kKey).weighing(Weight::kApply)},
     {OF_WORLD(kShowsSnapshot), does(kTurn, DOES(deed::installs_snapshot({now_of(d, kLog)}).one)).writing(kLog, kFirst, kCommit, kMembers).weighing(Weight::kSnapshotInstalled)},
-    {OF_WORLD(kShowsCompaction), does(kTurn, note_words).writing(kFirst).weighing(Weight::kCompaction)},
-    {OF_WORLD(kShowsMembers), does(kTurn, members_words).writing(kMembers).weighing(Weight::kMembers)},
+    {OF_WORLD(kShowsCompaction), does(kTurn, note_words).writing(kFirst).weighing(Weight::kCompaction).stopping(at_leader)},
+    {OF_WORLD(kShowsMembers), does(kTurn, members_words).writing(kMembers).weighing(Weight::kMembers).stopping(at_leader)},
     {OF_WORLD(kShowsTransfer), does(kTurn, DOES(now_of(d, kTransfer) != 0 ? deed::hands_over(d.peer).one : phrase("stops handing over"))).writing(kTransfer).weighing(Weight::kTransfer)},
     {OF_WORLD(kShowsEndOfTransfer), does(kStep, DOES(phrase("stops handing over"))).writing(kTransfer)},
     {OF_WORLD(kShowsHoldingBack), waits(0).deciding(kSetback, DOES(phrase("holds an entry back"))).blocking(kCommit).weighing(Weight::kLog)},

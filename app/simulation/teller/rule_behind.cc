@@ -80,13 +80,16 @@ Phrase rule_behind(const sim::Fact& fact) {
   return rule_of_fact(fact, fact.role == raft::Role::kLeader);
 }
 
+bool keeps_rules(const sim::ClusterView& view, raft::NodeId node) {
+  const auto errs = [](const sim::NodeView& one) { return !one.mistakes.empty(); };
+  const sim::NodeView* known = view.node(node);
+  return known != nullptr && !known->unknown.disk && view.config.program == nullptr &&
+         std::none_of(view.nodes.begin(), view.nodes.end(), errs);
+}
+
 Phrase rule_behind(const sim::Fact& fact, const sim::ClusterView& view, bool is_discreet) {
-  const auto errs = [](const sim::NodeView& node) { return !node.mistakes.empty(); };
+  if (!keeps_rules(view, fact.node)) return {};
   const sim::NodeView* node = view.node(fact.node);
-  // Nobody knows whether an own core, or the program behind a trace, keeps Raft's rules.
-  if (node == nullptr || node->unknown.disk || view.config.program != nullptr ||
-      std::any_of(view.nodes.begin(), view.nodes.end(), errs))
-    return {};
   if (node->disk_lies && fact.kind == sim::FactKind::kAppend && fact.role != raft::Role::kLeader)
     return is_discreet ? Phrase()
                        : phrase("its disk lies, so it answers before the entry is stored");

@@ -14,6 +14,9 @@ Phrase rule_behind(const sim::Fact& fact);
 // names one, because a lesson may hide it.
 Phrase rule_behind(const sim::Fact& fact, const sim::ClusterView& view, bool is_discreet);
 
+// False if a mistake is on, or if nobody knows the node's rules, as with an own core or a trace.
+bool keeps_rules(const sim::ClusterView& view, raft::NodeId node);
+
 // Few traces repeat the role in every line, so for them the view decides.
 bool is_by_leader(const sim::Fact& fact, const sim::ClusterView& view);
 

@@ -92,17 +92,18 @@ TEST(CloseUps, AnEntryWaitsBetweenCommitAndAppliedAndACrashStrikesOutTheMemory) 
 TEST(CloseUps, AVoteAndAnAppendPointAtBothLogsAndStayInPlaceAfterTheirDelivery) {
   session::Session session = played_to_end(kConflict);
   const Opened vote = opened(session, oldest(session, kN2, kN1));
-  EXPECT_EQ(vote.words.headline, "n1 will vote for n2");
+  EXPECT_EQ(vote.words.headline, "On arrival, n1 grants n2 its vote");
   EXPECT_EQ(vote.message().comparison, "term 2 > term 1");
   EXPECT_EQ(vote.message().sender.pointed, 4U);
   EXPECT_EQ(vote.message().receiver.pointed, 4U);
   give(session, "deliver vote n2->n1");
   EXPECT_TRUE(opened(session, {kN1}).node().has_unfinished_vote());
   const presenting::CloseUpOf append = oldest(session, kN2, kN1);
-  EXPECT_EQ(opened(session, append).words.headline, "n1 will refuse: its entry 4 has another term");
+  const std::string refusal = "n1 refuses n2's append, because their logs do not match before it";
+  EXPECT_EQ(opened(session, append).words.headline, "On arrival, " + refusal);
   give(session, "deliver append n2->n1");
   const Opened arrived = opened(session, append);
-  EXPECT_EQ(arrived.words.headline, "n1 refuses: its entry 4 has another term");
+  EXPECT_EQ(arrived.words.headline, refusal);
   EXPECT_EQ(arrived.message().answer.field, "success: false");
   give(session, "heal");
   give(session, "tick 5");
@@ -129,7 +130,7 @@ std::string what_decides(const Opened& close_up) {
 TEST(CloseUps, TheTermTheVoteOrTheConflictIsMarkedIfItDecides) {
   session::Session rivals = played_to_end(
       "nodes 3\n" + kLed + "tick 2\nhold n2->*\nhold n3->*\ncampaign n2\ncampaign n3\ntick 1\n");
-  EXPECT_EQ(what_decides(recalled(rivals, kN2, kN3)), "candidateId: n3's votedFor is n3");
+  EXPECT_EQ(what_decides(recalled(rivals, kN2, kN3)), "candidateId: I have voted for myself");
   EXPECT_EQ(what_decides(recalled(rivals, kN2, kN1)), "term: term 2 > term 1");
   session::Session parted =
       played_to_end("nodes 3\n" + kLed +
@@ -207,7 +208,7 @@ TEST(CloseUps, CoversHideTheVerdictAndTheirValues) {
        {covering(Coverable::kForecast), covering(Coverable::kMessages),
         covering(Coverable::kLog, kN1), covering(Coverable::kTerm, kN1)}) {
     const Opened hidden = opened(session, append, covers);
-    for (const char* verdict : {"refuse", "≠", "success", "stores nothing"})
+    for (const char* verdict : {"refuse", "≠", "success", "expects"})
       EXPECT_THAT(hidden.all_text(), Not(HasSubstr(verdict)));
     expect_tidy(hidden);
   }

@@ -51,8 +51,11 @@ class RealArrival final : public sim::FactSink {
   }
 
   void check(const Opened& close_up) const {
-    const std::string& headline = close_up.words.headline;
-    const std::size_t colon = headline.find(": ");
+    std::string headline = close_up.words.headline;
+    if (const std::string before = "On arrival, "; headline.starts_with(before))
+      headline.erase(0, before.size());
+    const std::size_t colon =
+        headline.starts_with("The ") ? headline.find(": ") : std::string::npos;
     expect_claim(deeds(), headline.substr(0, colon));
     if (colon != std::string::npos) expect_claim(reasons(), headline.substr(colon + 2));
     const picture::MessageCloseUp& shown = close_up.message();
@@ -60,7 +63,8 @@ class RealArrival final : public sim::FactSink {
       EXPECT_TRUE(one.sign != MessageCheck::Sign::kFailed || &one == &shown.checks.back() || lost_);
       // tests/step checks the rules that keep their own words.
       const auto quotes = [&](const step::RuleInfo& rule) {
-        return one.text.starts_with(words::tr(rule.text));
+        return one.text.starts_with(words::tr(rule.text)) ||
+               (rule.differs != nullptr && one.text == rule.differs);
       };
       if (one.sign == MessageCheck::Sign::kMistake) {
         EXPECT_FALSE(was().mistakes.list().empty());
@@ -83,15 +87,18 @@ class RealArrival final : public sim::FactSink {
 
  private:
   void check_what_decides(const picture::MessageCloseUp& shown) const {
-    const bool deposes = was().role == RoleName::kLeader && flight_.term > was().term;
+    const bool deposes =
+        (was().role == RoleName::kLeader || stands(was())) && flight_.term > was().term;
     const bool voted = was().vote != raft::kNoNode && was().vote != sent_.from && !says_yes();
     bool by_field = false;
     for (const picture::MessageField& field : shown.fields) {
       if (!field.decides) continue;
-      by_field = shown.sender.pointed + shown.receiver.pointed == 0;
-      expect_claim({{"term", [&](Numbers) { return deposes || flight_.term < was().term; }},
-                    {"candidateId", [&](Numbers) { return voted; }}},
-                   field.name);
+      by_field = true;
+      expect_claim(
+          {{"term", [&](Numbers) { return deposes || flight_.term < was().term; }},
+           {"candidateId", [&](Numbers) { return !says_yes() || !was().mistakes.empty(); }},
+           {"entries[]", [&](Numbers) { return !same_log(); }}},
+          field.name);
     }
     const auto are_terms = [this](Numbers n) {
       return n[0] == flight_.term.value && n[1] == was().term.value;
@@ -99,8 +106,17 @@ class RealArrival final : public sim::FactSink {
     const std::vector<Claim> of_fields{
         {"term # < term #", [&](Numbers n) { return are_terms(n) && n[0] < n[1]; }},
         {"term # > term #", [&](Numbers n) { return are_terms(n) && n[0] > n[1]; }},
-        {"n#'s votedFor is n#",
-         [this](Numbers n) { return n[0] == was().id.value && n[1] == was().vote.value; }}};
+        {"term # ≠ term #",
+         [&](Numbers n) {
+           const std::uint64_t at = shown.receiver.pointed;
+           return n[1] == term_of(was(), at) && n[0] == term_of(is(), at) && n[0] != n[1];
+         }},
+        {"I have voted for myself", [&](Numbers) { return voted && was().vote == was().id; }},
+        {"I have voted for n#|I have voted for n#, but I vote again",
+         [&](Numbers n) { return n[0] == was().vote.value; }},
+        {"I follow n# already", [&](Numbers n) { return n[0] == was().leader.value; }},
+        {"I still lead", [&](Numbers) { return was().role == RoleName::kLeader; }},
+        {"A leader may still be alive", [&](Numbers) { return was().options.check_quorum; }}};
     if (!shown.comparison.empty()) expect_claim(by_field ? of_fields : labels(), shown.comparison);
   }
 
@@ -146,70 +162,95 @@ class RealArrival final : public sim::FactSink {
   }
 
   std::vector<Claim> deeds() const {
-    return {
-        {"The message will be lost|The message is lost", [this](Numbers) { return lost_; }},
-        {"The message has to wait", [this](Numbers) { return !lost_ && caused_.empty(); }},
-        {"n# will receive the message|n# receives the message",
-         [this](Numbers) { return !caused_.empty(); }},
-        {"n# will refuse|n# refuses", [this](Numbers) { return !says_yes() && same_log(); }},
-        {"n# will ignore it|n# ignores it",
-         [this](Numbers) {
-           return !reply_ && same_log() && is().term == was().term && is().commit == was().commit;
-         }},
-        {"n# will halt|n# halts", [this](Numbers) { return is().state == NodeState::kHalted; }},
-        {"n# will crash|n# crashes", [this](Numbers) { return is().state == NodeState::kDown; }},
-        {"n# will take term #|n# takes term #",
-         [this](Numbers n) { return is().term.value == n[1] && was().term < is().term; }},
-        {"n# will step down|n# steps down",
-         [this](Numbers) {
-           return was().role == RoleName::kLeader && is().role != RoleName::kLeader;
-         }},
-        {"n# will follow n#|n# follows n#",
-         [this](Numbers n) { return is().leader.value == n[1]; }},
-        {"n# will vote for n#|n# votes for n#",
-         [this](Numbers n) { return is().vote.value == n[1] && agrees(); }},
-        {"n# will grant n# a pre-vote|n# grants n# a pre-vote",
-         [this](Numbers) { return agrees() && is().vote == was().vote; }},
-        {"n# will still lack a majority|n# still lacks a majority",
-         [this](Numbers) { return stands(is()) && is().role == was().role; }},
-        {"n# will win the election|n# wins the election",
-         [this](Numbers) { return stands(was()) && is().role == RoleName::kLeader; }},
-        {"n# will become a follower again|n# becomes a follower again",
-         [this](Numbers) { return stands(was()) && is().role == RoleName::kFollower; }},
-        {"n# will start an election|n# starts an election",
-         [this](Numbers) { return is().term > was().term && is().vote == is().id; }},
-        {"n# will accept, and add nothing|n# accepts, and adds nothing",
-         [this](Numbers) { return agrees() && same_log(); }},
-        {"n# will add entry # to its log|n# adds entry # to its log|n# will add entries #–# to its "
-         "log|n# adds entries #–# to its log",
-         [this](Numbers n) { return was().last.value + 1 == n[1] && is().last.value == n.back(); }},
-        {"n# will replace its log from entry # on|n# replaces its log from entry # on",
-         [this](Numbers n) { return n[1] <= was().last.value && !same_log(); }},
-        {"n# will cut off its log at entry #|n# cuts off its log at entry #",
-         [this](Numbers n) { return is().last.value + 1 == n[1] && is().last < was().last; }},
-        {"n# will commit up to entry #|n# commits up to entry #",
-         [this](Numbers n) { return was().commit.value < n[1] && is().commit.value == n[1]; }},
-        {"n# will reset its election timer|n# resets its election timer",
-         [this](Numbers) { return is().timer->elapsed == 0; }},
-        {"n# will raise n#'s matchIndex|n# raises n#'s matchIndex",
-         [this](Numbers) { return of_sender(is()).match > of_sender(was()).match; }},
-        {"n# will try again from entry #|n# tries again from entry #",
-         [this](Numbers n) { return of_sender(is()).next.value == n[1]; }},
-        {"n# will hear that n# still follows|n# hears that n# still follows",
-         [this](Numbers) { return was().role == RoleName::kLeader && flight_.term == was().term; }},
-        {"n# will have to send a snapshot|n# has to send a snapshot",
-         [this](Numbers) { return of_sender(is()).match < is().snapshot_index; }},
-        {"n# will store this chunk of the snapshot|n# stores this chunk of the snapshot",
-         [this](Numbers) { return later().staged_chunks > 0; }},
-        {"n# will have to wait for its disk|n# has to wait for its disk",
-         [this](Numbers) { return is().waits_for_room; }},
-        {"n# will report that it has lost entries|n# reports that it has lost entries",
-         [this](Numbers) { return was().damage && reply_; }},
-        {"n# will skip the snapshot|n# skips the snapshot",
-         [this](Numbers) { return later().last == was().last; }},
-        {"n# will install the snapshot|n# installs the snapshot", [this](Numbers) {
-           return later().snapshot_index == sent_.index && later().last == sent_.index;
-         }}};
+    return {{"The message will be lost|The message is lost", [this](Numbers) { return lost_; }},
+            {"The message has to wait", [this](Numbers) { return !lost_ && caused_.empty(); }},
+            {"n# receives the message", [this](Numbers) { return !caused_.empty(); }},
+            {"n# refuses n# its vote, because it has voted for itself",
+             [this](Numbers) { return !says_yes() && is().vote == is().id; }},
+            {"n# refuses n# its vote, because it has voted for n#",
+             [this](Numbers n) { return !says_yes() && is().vote.value == n[2]; }},
+            {"n# refuses n# its vote, because it follows n#",
+             [this](Numbers n) { return !says_yes() && is().leader.value == n[2]; }},
+            {"n# refuses n# its vote, because n#'s log is older|n# refuses n# its pre-vote, "
+             "because n#'s log is older",
+             [this](Numbers) { return !says_yes() && (is_behind() || was().damage); }},
+            {"n# refuses n#'s append, because their logs do not match before it",
+             [this](Numbers) {
+               return !says_yes() && same_log() &&
+                      term_of(was(), sent_.index.value) != sent_.log_term.value;
+             }},
+            {"n# refuses a…", [this](Numbers) { return !says_yes() && same_log(); }},
+            {"n# ignores…",
+             [this](Numbers) {
+               return !reply_ && same_log() && is().term == was().term &&
+                      is().commit == was().commit;
+             }},
+            {"n# halts", [this](Numbers) { return is().state == NodeState::kHalted; }},
+            {"n# crashes…", [this](Numbers) { return is().state == NodeState::kDown; }},
+            {"n# takes n#'s higher term #",
+             [this](Numbers n) { return is().term.value == n[2] && was().term < is().term; }},
+            {"n# sees n#'s higher term # and steps down",
+             [this](Numbers) {
+               return was().role == RoleName::kLeader && is().role != RoleName::kLeader;
+             }},
+            {"n# follows n#|n# gives up its election and follows n#",
+             [this](Numbers n) { return is().leader.value == n[1]; }},
+            {"n# grants n# its vote",
+             [this](Numbers n) { return is().vote.value == n[1] && agrees(); }},
+            {"n# grants n# its pre-vote",
+             [this](Numbers) { return agrees() && is().vote == was().vote; }},
+            {"n# counts its votes: # so far, which is no majority|n# counts its pre-votes: # so "
+             "far, which is no majority",
+             [this](Numbers n) { return stands(is()) && is().votes.granted.size() == n[1]; }},
+            {"n# leads term #",
+             [this](Numbers) { return stands(was()) && is().role == RoleName::kLeader; }},
+            {"n# has a majority of the pre-votes",
+             [this](Numbers) {
+               return was().role == RoleName::kPreCandidate && is().term > was().term;
+             }},
+            {"n# can no longer win, and follows again",
+             [this](Numbers) { return stands(was()) && is().role == RoleName::kFollower; }},
+            {"n# asks for votes in term #|n# is told by n# to take over",
+             [this](Numbers) { return is().term > was().term && is().vote == is().id; }},
+            {"n# accepts, and adds nothing", [this](Numbers) { return agrees() && same_log(); }},
+            {"n# appends entry #…",
+             [this](Numbers n) { return was().last.value + 1 == n[1] && is().last.value == n[1]; }},
+            {"n# appends entries #–#",
+             [this](Numbers n) { return was().last.value + 1 == n[1] && is().last.value == n[2]; }},
+            {"n# removes its entries from # on",
+             [this](Numbers n) { return n[1] <= was().last.value && !same_log(); }},
+            {"n# marks entr…",
+             [this](Numbers n) { return was().commit.value < n[1] && is().commit.value >= n[1]; }},
+            {"n# commits…",
+             [this](Numbers n) { return was().commit.value < n[1] && is().commit.value >= n[1]; }},
+            {"n# does not commit entry # by counting its copies, because it is of an older term",
+             [this](Numbers n) {
+               return term_of(was(), n[1]) < was().term.value && is().commit == was().commit;
+             }},
+            {"n# resets its election timer", [this](Numbers) { return is().timer->elapsed == 0; }},
+            {"n# knows that n# holds #",
+             [this](Numbers n) {
+               return of_sender(is()).match.value == n[2] && of_sender(was()).match.value != n[2];
+             }},
+            {"n# goes back with n#: next is #",
+             [this](Numbers n) { return sent_.reject && of_sender(is()).next.value == n[2]; }},
+            {"n# hears that n# still follows",
+             [this](Numbers n) {
+               return was().role == RoleName::kLeader && flight_.term == was().term &&
+                      n[1] == flight_.from.node.value;
+             }},
+            {"n# has compacted the entries that n# needs",
+             [this](Numbers) { return of_sender(is()).match < is().snapshot_index; }},
+            {"n# stores…", [this](Numbers) { return later().staged_chunks > 0; }},
+            {"n# finds no room on its disk", [this](Numbers) { return is().waits_for_room; }},
+            {"n# is told to commit entries that its log lacks",
+             [this](Numbers) { return sent_.commit > was().last; }},
+            {"n# skips a snapshot that it does not need|n# keeps its log, which has the snapshot's "
+             "last entry",
+             [this](Numbers) { return later().last == was().last; }},
+            {"n# installs a snapshot up to entry #", [this](Numbers n) {
+               return later().snapshot_index == sent_.index && later().last.value == n[1];
+             }}};
   }
 
   std::vector<Claim> reasons() const {
@@ -226,23 +267,7 @@ class RealArrival final : public sim::FactSink {
         {"n# has halted",
          [this](Numbers n) { return view_.node({n[0]})->state == NodeState::kHalted; }},
         {"n# is paused",
-         [this](Numbers n) { return view_.node({n[0]})->state == NodeState::kPaused; }},
-        {"the message's term is over", [this](Numbers) { return flight_.term < was().term; }},
-        {"the message has a newer term", [this](Numbers) { return flight_.term > was().term; }},
-        {"it is the leader", [this](Numbers) { return was().role == RoleName::kLeader; }},
-        {"it is not the leader", [this](Numbers) { return was().role != RoleName::kLeader; }},
-        {"a leader may still be at work", [this](Numbers) { return was().options.check_quorum; }},
-        {"it has voted already",
-         [this](Numbers) { return was().vote != raft::kNoNode && was().term == flight_.term; }},
-        {"this term has a leader", [this](Numbers) { return was().leader != raft::kNoNode; }},
-        {"n#'s log is behind", [this](Numbers) { return is_behind() || was().damage; }},
-        {"the answer comes too late", [this](Numbers) { return is().votes == was().votes; }},
-        {"it has no entry #", [this](Numbers n) { return was().last.value < n[0]; }},
-        {"its entry # has another term",
-         [this](Numbers n) {
-           return n[0] <= was().last.value && term_of(was(), n[0]) != sent_.log_term.value;
-         }},
-        {"it brings nothing new", [this](Numbers) { return sent_.index <= was().commit; }}};
+         [this](Numbers n) { return view_.node({n[0]})->state == NodeState::kPaused; }}};
   }
 
   std::vector<Claim> checks() const {
@@ -250,104 +275,106 @@ class RealArrival final : public sim::FactSink {
         {"n# does not get it, and n# is not told.", [this](Numbers) { return lost_; }},
         {"A delivery by hand would still reach n#.",
          [this](Numbers) { return was().state == NodeState::kUp; }},
-        {"The message's term # is not older than n#'s.",
-         [this](Numbers n) { return n[0] >= was().term.value; }},
-        {"The message's term # is older than n#'s term #.",
-         [this](Numbers n) { return n[0] < n[2] && n[2] == was().term.value; }},
-        {"The message's term # is newer, so n# takes it.",
+        {"The message has term #. n# has term #.",
          [this](Numbers n) {
-           return n[0] > was().term.value && (n[0] <= is().term.value || was().trap);
+           return n[0] == flight_.term.value &&
+                  (n[2] == was().term.value || (n[2] == n[0] && was().term.value < n[0]));
          }},
-        {"With check-quorum, n# protects a leader that was active lately.",
-         [this](Numbers) { return was().options.check_quorum && !reply_; }},
-        {"It is only a pre-vote, so n# does not take its term.",
+        {"n#'s timer was reset # ticks ago, and the election timeout is #.",
+         [this](Numbers n) {
+           return was().options.check_quorum && n[1] == was().timer->elapsed && n[1] < n[2];
+         }},
+        {"n# knows no leader, but assumes one for an election timeout after a restart.",
+         [this](Numbers) { return was().options.check_quorum && was().leader == raft::kNoNode; }},
+        {"A pre-vote for a later term binds nobody.",
          [this](Numbers) { return is().term == was().term; }},
-        {"n# has voted for nobody else in term #.",
-         [this](Numbers n) {
-           return was().term.value < n[1] || was().vote == raft::kNoNode ||
-                  was().vote == sent_.from;
-         }},
+        {"n# has not voted in term #.",
+         [this](Numbers n) { return was().term.value < n[1] || was().vote == raft::kNoNode; }},
         {"n# has voted for n# in term #.",
          [this](Numbers n) { return was().vote.value == n[1] && was().term.value == n[2]; }},
-        {"n# follows n# in term #.", [this](Numbers n) { return was().leader.value == n[1]; }},
-        {"n#'s log is at least as up-to-date as n#'s.", [this](Numbers) { return !is_behind(); }},
-        {"n#'s log is less up-to-date than n#'s.", [this](Numbers) { return is_behind(); }},
+        {"n# follows n# in term #.",
+         [this](Numbers n) { return is().leader.value == n[1] || was().trap; }},
+        {"n#'s log ends with index #, term #. n#'s ends with index #, term #.",
+         [this](Numbers n) {
+           return n[1] == sent_.index.value && n[2] == sent_.log_term.value &&
+                  n[4] == was().last.value && n[5] == last_term();
+         }},
         {"n#'s log is damaged, so it compares with the log that it had.",
          [this](Numbers) { return was().damage.has_value(); }},
-        {"n# has a yes from # of # voters, and needs #.",
+        {"The vote goes to n#, for term #.",
          [this](Numbers n) {
-           const bool waits = is().role == was().role;
-           return n[2] == was().config.voters.size() && n[3] == n[2] / 2 + 1 &&
-                  (!waits || (n[1] == is().votes.granted.size() && n[1] < n[3]));
+           return n[0] == flight_.from.node.value && n[1] == flight_.term.value && agrees();
          }},
-        {"n# needs a majority of the old and of the new voters.",
-         [this](Numbers) { return !was().config.outgoing.empty(); }},
-        {"n# no longer waits for this answer.",
-         [this](Numbers) {
-           return is().commit == was().commit &&
-                  is().votes.granted.size() <= was().votes.granted.size();
-         }},
-        {"Too many voters have refused, so n# cannot win.|This term has a leader, so n# stops "
-         "asking for votes.",
-         [this](Numbers) { return stands(was()) && !stands(is()); }}};
+        {"Votes:…", [this](Numbers) { return stands(was()); }},
+        {"Refusals:…", [this](Numbers) { return stands(was()) && !stands(is()); }},
+        {"No vote counts yet.", [this](Numbers) { return was().votes.granted.empty(); }},
+        {"The election is for term #.",
+         [this](Numbers n) { return n[0] == was().term.value + 1; }}};
   }
 
   std::vector<Claim> log_checks() const {
     return {
-        {"It starts at the beginning of the log, so nothing has to match.",
+        {"The append starts at the beginning of the log.",
          [this](Numbers) { return sent_.index.value == 0; }},
-        {"n# has entry # of term #, so the logs match up to there.",
-         [this](Numbers n) { return term_of(was(), n[1]) == n[2]; }},
-        {"n# has no entry # of term #, so it stores nothing.",
-         [this](Numbers n) { return term_of(was(), n[1]) != n[2] && same_log(); }},
-        {"n# removes what conflicts, and adds entry #.|n# removes what conflicts, and adds entries "
-         "#–#.",
-         [this](Numbers n) { return has_added(n[1], n.back()); }},
-        {"n# has committed up to entry # already.",
-         [this](Numbers n) { return was().commit.value >= n[1]; }},
-        {"leaderCommit lets n# raise its commitIndex to #.",
+        {"n# expects term # at index #. n# has term # there.",
          [this](Numbers n) {
-           return (is().commit.value == n[1] || was().trap) && sent_.commit.value >= n[1];
+           return n[1] == sent_.log_term.value && term_of(was(), n[2]) == n[4];
          }},
-        {"The snapshot's last entry is new to n#, so its log and store are replaced.",
-         [this](Numbers) { return term_of(was(), sent_.index.value) != sent_.log_term.value; }},
-        {"n# has the snapshot's last entry, so it keeps its log.",
-         [this](Numbers) { return term_of(was(), sent_.index.value) == sent_.log_term.value; }},
-        {"n# confirms the log up to entry #.",
-         [this](Numbers n) { return !sent_.reject && sent_.index.value == n[1]; }},
-        {"n# confirms nothing new, so its matchIndex stays.",
-         [this](Numbers) { return of_sender(is()).match == of_sender(was()).match; }},
-        {"A majority has confirmed entry #.",
-         [this](Numbers n) { return is_confirmed(n[0]) || is().commit.value >= n[0]; }},
-        {"No majority has confirmed entry # yet.",
-         [this](Numbers n) { return !is_confirmed(n[0]) && is().commit.value < n[0]; }},
-        {"Entry # is of an older term, so its copies do not commit it.",
+        {"n# expects term # at index #. n#'s log ends at #.",
          [this](Numbers n) {
-           return term_of(was(), n[0]) < was().term.value && is().commit == was().commit;
+           return n[2] == sent_.index.value && n[4] == was().last.value && n[4] < n[2];
          }},
-        {"Entry # is of the current term.",
-         [this](Numbers n) { return term_of(was(), n[0]) == was().term.value; }},
-        {"n# has refused, so its nextIndex becomes #.",
-         [this](Numbers n) { return sent_.reject && n[1] <= of_sender(was()).next.value; }},
-        {"n#'s disk is full, so it cannot store anything new.",
-         [this](Numbers) { return is().waits_for_room; }},
+        {"prevLogIndex is #. n#'s commit index is #.",
+         [this](Numbers n) { return n[0] == sent_.index.value && n[2] == was().commit.value; }},
+        {"Entry # has term # on n#, but term # on n#.",
+         [this](Numbers n) { return term_of(was(), n[0]) == n[1] && term_of(is(), n[0]) == n[3]; }},
+        {"Entry # is new.|Entries # to # are new.",
+         [this](Numbers n) { return has_added(n[0], n.back()) || was().trap; }},
+        {"The append has no entries.", [this](Numbers) { return sent_.entries.empty(); }},
+        {"n# has all of them.", [this](Numbers) { return same_log() || !was().mistakes.empty(); }},
+        {"The logs match up to #.",
+         [this](Numbers n) { return n[0] == sent_.index.value + sent_.entries.size(); }},
+        {"The message allows commits up to #. n#'s commit index is #.",
+         [this](Numbers n) {
+           return n[2] == was().commit.value &&
+                  (n[0] <= sent_.commit.value || !was().mistakes.empty());
+         }},
+        {"It becomes entry #, of term #.",
+         [this](Numbers n) { return term_of(is(), n[0]) == n[1] || was().trap; }},
+        {"The snapshot ends with index #, term #. n#'s log ends at #.",
+         [this](Numbers n) {
+           return n[0] == sent_.index.value && n[1] == sent_.log_term.value &&
+                  n[3] == was().last.value;
+         }},
+        {"The snapshot ends at #. n#'s commit index is #.",
+         [this](Numbers n) { return n[0] == sent_.index.value && n[2] == was().commit.value; }},
+        {"It is chunk # of #.",
+         [this](Numbers n) { return n[0] == flight_.chunk && n[1] == flight_.chunks; }},
+        {"n# holds the log up to #. Its matchIndex is #.",
+         [this](Numbers n) { return n[2] == of_sender(was()).match.value; }},
+        // The last two numbers are the majority's index and the commit index.
+        {"matchIndex:…",
+         [this](Numbers n) {
+           const std::uint64_t held = n[n.size() - 2];
+           return n.back() == was().commit.value && !is_confirmed(held + 1) &&
+                  (is_confirmed(held) || is().commit.value >= held || held == 0);
+         }},
+        {"Entry # has term #. The current term is #.",
+         [this](Numbers n) { return term_of(was(), n[0]) == n[1] && n[2] == was().term.value; }},
+        {"n# has refused the append after entry #. Its nextIndex is now #.",
+         [this](Numbers n) {
+           return sent_.reject && n[1] == sent_.index.value && n[2] <= of_sender(was()).next.value;
+         }},
         {"leaderCommit is #. n#'s log ends at #.",
          [this](Numbers n) { return n[0] == sent_.commit.value && n[2] == was().last.value; }},
-        {"n# first has to write it to its disk, which takes time.",
-         [this](Numbers) {
-           return is().pending_epochs > 0 || !was().disk_faults.empty() || was().trap;
+        {"n#'s matchIndex is #. The log ends at #.",
+         [this](Numbers n) {
+           return n[1] == of_sender(is()).match.value && n[2] == was().last.value;
          }},
-        {"n# may lack entries.",
-         [this](Numbers) {
-           return of_sender(was()).match < was().last ||
-                  of_sender(was()).state == raft::ProgressState::kProbe;
-         }},
-        {"n# has confirmed the whole log.",
-         [this](Numbers) { return of_sender(was()).match == was().last; }},
-        {"Unlike the paper's heartbeat, this one names no previous entry to check.",
-         [this](Numbers) { return flight_.type == "heartbeat" && sent_.index.value == 0; }},
-        {"n#'s nextIndex is #, and n# has compacted that entry.", [this](Numbers n) {
-           return n[1] < is().first.value && n[1] > of_sender(is()).match.value;
+        {"A later reply of n# causes the next try.",
+         [this](Numbers) { return of_sender(is()).match < is().snapshot_index; }},
+        {"n#'s next is #, but the log begins at #.", [this](Numbers n) {
+           return n[2] == is().first.value && n[1] < n[2] && n[1] > of_sender(is()).match.value;
          }}};
   }
 
@@ -386,7 +413,10 @@ class RealArrival final : public sim::FactSink {
         {"success: true|voteGranted: true", [this](Numbers) { return says_yes(); }},
         {"success: false|voteGranted: false", [this](Numbers) { return reply_ && reply_->reject; }},
         {"term: #", [this](Numbers n) { return reply_ && reply_->term.value == n[0]; }},
-        {"missing", [this](Numbers) { return sent_.index > was().last; }},
+        {"I have no entry #",
+         [this](Numbers n) { return n[0] == sent_.index.value && sent_.index > was().last; }},
+        {"My damaged log may have been newer",
+         [this](Numbers) { return was().damage.has_value(); }},
         {"term # = term #", are(terms, std::equal_to())},
         {"term # ≠ term #", are(terms, std::not_equal_to())},
         {"term # < term #", are(terms, std::less())},

@@ -90,7 +90,11 @@ void expect_claim(const std::vector<Claim>& claims, const std::string& text) {
     numbers.back() = 10 * numbers.back() + static_cast<std::uint64_t>(letter - '0');
   }
   for (const Claim& claim : claims) {
-    if (("|" + claim.patterns + "|").find(pattern + "|") == std::string::npos) continue;
+    const std::size_t dots = claim.patterns.find("…");
+    const bool fits = dots != std::string::npos
+                          ? pattern.starts_with("|" + claim.patterns.substr(0, dots))
+                          : ("|" + claim.patterns + "|").contains(pattern + "|");
+    if (!fits) continue;
     EXPECT_TRUE(claim.holds(numbers)) << "untrue: " << text;
     return;
   }

@@ -37,6 +37,7 @@ struct Claim {
   std::string patterns;
   std::function<bool(Numbers)> holds;
 };
+// A single pattern that ends with … stands for all texts that begin so.
 // Fails the test if the text has no claim, or a false one.
 void expect_claim(const std::vector<Claim>& claims, const std::string& text);
 

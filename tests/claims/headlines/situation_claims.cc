@@ -580,7 +580,14 @@ void add_surprise_claims(Book<H>& book) {
            repeat->sequence == first->sequence && s.number(3) <= written_by &&
            written_by < s.number(2);
   });
+  book.claim("{1} sends {2} an append that follows entry {3}", [](S s, H& h) {
+    return std::ranges::any_of(h.view.messages, [&](const sim::MessageView& one) {
+      return one.type == "append" && one.from.node == s.node(1) && one.to.node == s.node(2) &&
+             one.message->index.value == s.number(3);
+    });
+  });
   book.states_nothing({"messages can arrive out of order, and a log must have no gap",
+                       "a leader does not see a follower's log, so it tries where the two match",
                        "a request takes effect only once, even if its client sends it again"});
 }
 

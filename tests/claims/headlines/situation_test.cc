@@ -40,6 +40,8 @@ class HeadlineClaims : public testing::Test {
       if (explain::Headline surprise = explain::recent_surprise(played.facts(), view);
           !trace && !surprise.first.empty())
         headlines.push_back(std::move(surprise));
+      if (explain::Headline probe = explain::probe_in_vain(view); !trace && !probe.first.empty())
+        headlines.push_back(std::move(probe));
       for (const explain::Headline& headline : headlines) {
         const std::uint64_t request =
             headline.request > 0 ? headline.request : view.requests.size();

@@ -1,5 +1,6 @@
 raftarium_test(live_claims_tests
   controls_test.cc
+  deciding_moments_test.cc
   every_press_test.cc
   lecturer.cc
   live_words_test.cc

@@ -77,9 +77,10 @@ TEST_F(ClassControls, AnOldEntryIsCommittedTogetherWithTheNewTerm) {
 
 TEST_F(ClassControls, WhatHappensNextNamesASplitVote) {
   open_slow("partition {n1 n2}\ncampaign n3\ncampaign n4\n");
-  while (clicks < 4 && sight.words.headline != "The vote is split")
-    ASSERT_TRUE(what_happens_next());
-  EXPECT_EQ(sight.words.headline, "The vote is split");
+  while (clicks < 4 && !words().contains("The vote is split")) ASSERT_TRUE(what_happens_next());
+  EXPECT_EQ(
+      words(),
+      "n3 and n5 refuse n4 their votes. A node has one vote in each term. The vote is split.");
 }
 
 TEST_F(ClassControls, WhatHappensNextSaysWhyNothingWill) {

@@ -128,6 +128,7 @@ class EveryPress : public testing::TestWithParam<Way>,
       bool is_known = kept.tells_event;
       // tests/claims/headlines checks the surprises.
       is_known = is_known || kept.words.find("that overtook entry") != std::string::npos ||
+                 kept.words.contains("an append that follows entry") ||
                  kept.words.find(", which repeats entry") != std::string::npos;
       std::set<std::string> checked;
       for (int topic = 0; topic <= static_cast<int>(explain::HeadlineTopic::kCalm); ++topic) {

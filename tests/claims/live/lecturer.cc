@@ -49,9 +49,9 @@ void Lecturer::click(raft::NodeId node) {
 void Lecturer::frame(double seconds) {
   controls.pass(context(), seconds);
   if (playing && !presenting::skip_before_class(skip_, run(), seconds, 1))
-    run().tick(flow_.due(seconds, 1));
-  const double speed =
-      playing ? std::max(1.0, skip_.ticks_per_second()) : controls.ticks_per_second();
+    run().tick(pace_.due(run(), seconds, 1));
+  const double speed = playing ? std::max(pace_.ticks_per_second(1), skip_.ticks_per_second())
+                               : controls.ticks_per_second();
   const std::string before = sight.words.headline;
   if (lecture) {
     sight = lecture->show({seconds, speed});
@@ -67,7 +67,10 @@ void Lecturer::frame(double seconds) {
 
 bool Lecturer::wait(double seconds, const std::function<bool()>& done) {
   constexpr double kFrame = 0.125;
-  for (int frames = 0; frames * kFrame < seconds && !done(); ++frames) frame(kFrame);
+  for (double spent = 0; spent < seconds && !done();) {
+    frame(kFrame);
+    spent += kFrame * (playing && !skip_.is_on() ? pace_.ticks_per_second(1) : 1);
+  }
   return done();
 }
 

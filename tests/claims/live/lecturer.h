@@ -8,6 +8,7 @@
 #include "app/presenting/controls.h"
 #include "app/presenting/idle_skip.h"
 #include "app/presenting/lecture.h"
+#include "app/presenting/play_pace.h"
 
 namespace claims {
 
@@ -22,6 +23,7 @@ struct Lecturer {
   void click(raft::NodeId node);
   void frame(double seconds);
   // Lets frames pass until `done` holds. Returns false if that takes longer than `seconds`.
+  // The time that Play adds for reading does not count.
   bool wait(double seconds, const std::function<bool()>& done);
   bool reads_within(double seconds, const std::string& words);
   // Presses "What happens next". Returns false unless it ends within two seconds.
@@ -44,7 +46,7 @@ struct Lecturer {
 
  private:
   presenting::IdleSkip skip_;
-  presenting::Flow flow_;
+  presenting::PlayPace pace_;
   presenting::Stage stage_;
   presenting::LiveSight live_;
 };

@@ -9,6 +9,7 @@
 #include "app/presenting/live/next_headline.h"
 #include "app/presenting/live/snapshot_remark.h"
 #include "app/presenting/live/stale_read.h"
+#include "app/simulation/decisions/record.h"
 #include "tests/claims/book.h"
 #include "tests/claims/counts.h"
 #include "tests/claims/trial.h"
@@ -198,9 +199,11 @@ void read_live_words(Book<LiveMoment>& book, const Run& run) {
   std::set<Event> events;
   for (const auto& command : record.commands()) events.insert(command.at.events + 1);
   for (const Fact& fact : record.facts()) {
-    if (fact.kind == FactKind::kRole || presenting::is_turning_point(fact, {}, {}))
-      events.insert(fact.event);
+    if (fact.kind == FactKind::kRole) events.insert(fact.event);
   }
+  played.decisions().each({1, UINT64_MAX}, {}, [&events](const decisions::Decision& one) {
+    if (one.stops_class()) events.insert(one.id.event);
+  });
   for (const Event event : events) {
     while (played.position().events < event) played.step_event();
     presenting::check_answers(played);

@@ -1,0 +1,97 @@
+#include "app/presenting/for_class/reason_content.h"
+
+#include <algorithm>
+
+#include "app/simulation/decisions/decision.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/node_names.h"
+
+namespace presenting {
+namespace {
+
+using decisions::Decision;
+
+void mark_entry(raft::NodeId node, raft::Index index, picture::Content& content) {
+  const picture::Highlight cell{index.value, index.value, node};
+  if (index.value != 0 &&
+      std::count(content.highlights.begin(), content.highlights.end(), cell) == 0)
+    content.highlights.push_back(cell);
+}
+
+}  // namespace
+
+const char* sign_between(std::uint64_t left, std::uint64_t right, bool is_ordered) {
+  if (left == right) return "=";
+  if (!is_ordered) return "≠";
+  return left < right ? "<" : ">";
+}
+
+bool shows_entry(const picture::Node& node, const decisions::ComparedEntry& entry) {
+  if (!node.log) return false;
+  const picture::Stretch* shown = node.log->stretch_at(entry.index.value);
+  return shown != nullptr ? shown->term == entry.term
+                          : entry.term.value == 0 || entry.index.value <= node.log->compacted;
+}
+
+picture::Reason shown_reason(const decisions::Reason& reason,
+                             const std::vector<std::string>& names) {
+  picture::Reason out{.words = lesson::with_names(reason.words.text(), names)};
+  if (!reason.comparison) return out;
+  const decisions::Comparison& both = *reason.comparison;
+  const auto side_of = [&](const decisions::Operand& one) {
+    return picture::Reason::Side{both.of_terms ? words::tr("term") : words::tr("entry"), one.number,
+                                 raft::Term{both.of_terms ? one.number : 0},
+                                 lesson::with_names(one.whose.text(), names)};
+  };
+  out.own = side_of(both.own);
+  out.other = side_of(both.other);
+  out.sign = sign_between(both.own.number, both.other.number, both.is_ordered);
+  return out;
+}
+
+void add_reasons(const News& news, const std::vector<std::string>& names,
+                 picture::Content& content) {
+  if (!news.stop) return;
+  const auto is_told = [&news](const Decision& one) { return one.id.event == news.told.event; };
+  const auto told = std::find_if(news.stop->rbegin(), news.stop->rend(), is_told);
+  // Each node has one reason: its last refusal, or else one like that of the headline.
+  std::vector<const Decision*> chosen;
+  for (const Decision& one : *news.stop) {
+    const auto refuses = [](const Decision& any) {
+      return any.rank() == decisions::Rank::kRefusal;
+    };
+    if (one.effect().reason == nullptr || (!refuses(one) && one.letter.type != told->letter.type) ||
+        one.effect().reason(one.seen, false).words.empty())
+      continue;
+    const auto own = std::find_if(chosen.begin(), chosen.end(),
+                                  [&one](const Decision* other) { return other->who == one.who; });
+    if (own == chosen.end()) {
+      chosen.push_back(&one);
+    } else if (refuses(one) || (*own)->rank() <= one.rank()) {
+      *own = &one;
+    }
+  }
+  std::vector<picture::Reason> alone;  // each of the content's reasons, as one node would give it
+  for (const Decision* one : chosen) {
+    const decisions::Reason reason = one->effect().reason(one->seen, false);
+    const picture::Reason shown = shown_reason(reason, names);
+    const auto place =
+        static_cast<std::size_t>(std::find(alone.begin(), alone.end(), shown) - alone.begin());
+    if (place == alone.size()) {
+      alone.push_back(shown);
+      content.reasons.push_back(shown);
+    } else {
+      std::vector<raft::NodeId> nodes = std::move(content.reasons[place].nodes);
+      content.reasons[place] = shown_reason(one->effect().reason(one->seen, true), names);
+      content.reasons[place].nodes = std::move(nodes);
+    }
+    content.reasons[place].nodes.push_back(one->who.node);
+    content.reasons[place].refuses = one->rank() == decisions::Rank::kRefusal;
+    mark_entry(one->who.node, reason.own_entry.index, content);
+    const picture::Node* sender = content.node(one->seen.message.from);
+    if (sender != nullptr && shows_entry(*sender, reason.other_entry))
+      mark_entry(sender->id, reason.other_entry.index, content);
+  }
+}
+
+}  // namespace presenting

@@ -1,0 +1,380 @@
+// Plays random runs with faults frame by frame, as a lecturer does. The headline of each frame is
+// compared with that frame's picture, and the stops with the refusals among the facts.
+#include <gmock/gmock.h>
+
+#include <algorithm>
+#include <map>
+#include <regex>
+
+#include "app/presenting/live/next_headline.h"
+#include "app/simulation/session/run_scenario.h"
+#include "tests/claims/live/lecturer.h"
+#include "tests/claims/record.h"
+#include "tests/claims/runs.h"
+#include "tests/class_picture/flaws.h"
+
+namespace claims {
+namespace {
+
+using picture::Content;
+using picture::MessageKind;
+using picture::Role;
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+std::vector<raft::NodeId> nodes_named_in(const std::string& text) {
+  static const std::regex kNode(R"(n([0-9]))");
+  std::vector<raft::NodeId> nodes;
+  for (std::sregex_iterator one(text.begin(), text.end(), kNode), end; one != end; ++one)
+    nodes.push_back({std::stoull((*one)[1])});
+  return nodes;
+}
+
+// One frame, and what its headline says of one node.
+struct Framed {
+  const Content& content;
+  const sim::ClusterView& view;
+  const picture::Node& node;
+  std::uint64_t number;  // the headline's last one
+
+  bool is_up() const { return node.health == picture::Health::kUp; }
+  const sim::NodeView& truth() const { return *view.node(node.id); }
+  bool sends(MessageKind kind) const {
+    return std::ranges::any_of(content.messages, [&](const picture::Message& one) {
+      return one.from == node.id && one.to.value == number && one.kind == kind &&
+             one.term >= *node.term && one.passage == picture::Passage::kOnItsWay;
+    });
+  }
+};
+
+struct Pattern {
+  std::regex deed;
+  bool (*holds)(const Framed&);
+};
+
+const std::vector<Pattern>& patterns() {
+  using F = const Framed&;
+  const auto of = [](const std::string& deed) {
+    return std::regex("((?:n[0-9](?:, | and )?)+) (?:" + deed + ")");
+  };
+  static const std::vector<Pattern> kAll = {
+      {of("refuses? n([0-9]) (?:its|their) votes?"),
+       [](F f) { return f.is_up() && !f.sends(MessageKind::kYes); }},
+      {of("grants? n([0-9]) (?:its|their) votes?"),
+       [](F f) { return f.is_up() && f.truth().vote.value == f.number; }},
+      {of("refuses? n([0-9])'s append"), [](F f) { return f.is_up(); }},
+      {of("leads term ([0-9]+)"),
+       [](F f) { return f.node.role == Role::kLeader && f.node.term->value == f.number; }},
+      {of("asks for votes in term ([0-9]+)"),
+       [](F f) { return f.node.role == Role::kCandidate && f.node.term->value == f.number; }},
+      {of("asks for pre-votes"), [](F f) { return f.node.role == Role::kPreCandidate; }},
+      {of("steps? down|gives? up (?:its|their) elections?|can no longer win.*"),
+       [](F f) { return f.is_up() && f.node.role == Role::kFollower; }},
+      {of("commits entr(?:y|ies [0-9]+–) ?([0-9]+)"),
+       [](F f) { return f.node.role == Role::kLeader && f.truth().commit.value == f.number; }},
+      {of("appends entr(?:y|ies [0-9]+–) ?([0-9]+)"),
+       [](F f) { return f.is_up() && f.truth().last.value == f.number; }},
+      {of("does not commit entry ([0-9]+) yet"),
+       [](F f) { return f.node.role == Role::kLeader && f.truth().commit.value < f.number; }},
+      {of("goes back to entry [0-9]+ for n([0-9])"),
+       [](F f) { return f.node.role == Role::kLeader; }},
+      {of("turns? (?:a client|clients) away"), [](F f) { return f.node.role != Role::kLeader; }},
+      {of("crash(?:es)?"), [](F f) { return f.node.health == picture::Health::kDown; }},
+      {of("restarts?"), [](F f) { return f.is_up(); }},
+      {of("leads, and .*"), [](F f) { return f.node.role == Role::kLeader; }}};
+  return kAll;
+}
+
+bool is_refusal(const Fact& fact) {
+  return fact.has_core && (fact.core.kind == raft::EventKind::kVoteRefused ||
+                           fact.core.kind == raft::EventKind::kAppendRefused);
+}
+
+bool is_refusing_reply(const sim::MessageView& message) {
+  return message.refusal && message.to.client == 0;
+}
+
+std::uint64_t last_term_of(const sim::NodeView& node) {
+  return node.last < node.first ? node.snapshot_term.value : node.log->entry(node.last)->term.value;
+}
+
+class Hall : public Lecturer {
+ public:
+  std::map<std::string, Event> false_words;  // with the first event of each
+  std::map<std::string, std::uint64_t> met;
+
+  void check_frame() {
+    const std::string& headline = sight.words.headline;
+    const sim::ClusterView& view = run().view();
+    const auto refute = [&](const std::string& how) {
+      false_words.try_emplace("'" + headline + "' " + how, view.position.events);
+    };
+    if (headline != matched_) match(headline);
+    for (const raft::NodeId id : subjects_) {
+      if (!pattern_->holds({sight.content, view, *sight.content.node(id), number_}))
+        refute("is false");
+    }
+    // An answer is told only while it can be seen, or while it is decided and stored.
+    const bool tells_refusal = headline.find(" refuse") != std::string::npos && !subjects_.empty();
+    if (tells_refusal && std::ranges::none_of(view.messages, is_refusing_reply) &&
+        !has_just_refused())
+      refute("has outlived its message");
+    for (const picture::Reason& reason : sight.content.reasons) {
+      ++met[std::regex_replace(reason.words, kDigits, "#")];
+      for (const raft::NodeId id : reason.nodes) {
+        if (!holds(reason, *view.node(id))) refute("has the false reason: " + reason.text());
+      }
+    }
+  }
+
+ private:
+  void match(const std::string& headline) {
+    matched_ = headline;
+    subjects_.clear();
+    for (const Pattern& one : patterns()) {
+      std::smatch parts;
+      if (!std::regex_match(headline, parts, one.deed)) continue;
+      pattern_ = &one;
+      subjects_ = nodes_named_in(parts[1]);
+      number_ = parts.size() > 2 ? std::stoull(parts[2]) : 0;
+      ++met["headlines"];
+    }
+  }
+
+  bool has_just_refused() {
+    const auto writes = [this](raft::NodeId id) { return node(id.value).pending_epochs > 0; };
+    for (auto fact = run().facts().rbegin(); fact->at + presenting::kJustNow >= run().position().at;
+         ++fact) {
+      if (is_refusal(*fact)) return true;
+    }
+    const auto is_lost = [this](const picture::Message& one) {
+      return one.passage == picture::Passage::kLost && one.from == subjects_.back();
+    };
+    return std::ranges::any_of(subjects_, writes) ||
+           std::ranges::any_of(sight.content.messages, is_lost);
+  }
+
+  static bool holds(const picture::Reason& reason, const sim::NodeView& node) {
+    const std::string words = std::regex_replace(reason.words, kDigits, "#");
+    const auto says = [&words](const char* end) { return words.ends_with(end); };
+    const std::uint64_t own = reason.own.number, other = reason.other.number;
+    const bool is_own_end =
+        own == (reason.own.name == "term" ? last_term_of(node) : node.last.value);
+    std::smatch digits;
+    const std::uint64_t named =
+        std::regex_search(reason.words, digits, kDigits) ? std::stoull(digits[0]) : 0;
+    if (node.state != sim::NodeState::kUp) return false;
+    if (says("last entry is newer") || says("log is longer") || says("do not check that"))
+      return is_own_end && own > other;
+    if (says("not behind ours") || says("not behind mine"))
+      return reason.own.name.empty() || (is_own_end && own <= other);
+    if (says("voted for myself")) return node.vote == node.id;
+    if (says("voted for n#")) return node.vote.value == named;
+    if (says("vote again")) return !node.mistakes.empty();
+    if (says("follow n# already")) return node.leader.value == named;
+    if (says("have no entry #")) return node.last.value < named;
+    if (says("has another term"))
+      return node.log->entry({named})->term.value == own && own != other;
+    if (says("had another term")) return own != other;
+    if (says("term is newer")) return node.term.value == own && own > other;
+    if (says("term is over")) return node.term.value == other && own < other;
+    if (says("it is of an older term")) return node.term.value == own && other < own;
+    if (says("do not lead")) return node.role != sim::RoleName::kLeader;
+    if (says("I still lead")) return node.role == sim::RoleName::kLeader;
+    if (says("A leader may still be alive")) return node.options.check_quorum;
+    return says("may have been newer") && node.damage.has_value();
+  }
+
+  static inline const std::regex kDigits{"[0-9]+"};
+  std::string matched_;
+  const Pattern* pattern_ = nullptr;
+  std::vector<raft::NodeId> subjects_;
+  std::uint64_t number_ = 0;
+};
+
+// A few runs idle for over a thousand ticks at their end.
+constexpr sim::Instant kLongestRun{150'000};
+constexpr double kFrame = 0.1;
+
+bool goes_on(Hall& hall, const sim::Position& end) {
+  return hall.run().position().events < end.events && hall.run().position().at < kLongestRun;
+}
+
+TEST(DecidingMoments, EachHeadlineOfPlayIsTrueOfItsOwnFrame) {
+  std::map<std::string, std::uint64_t> met;
+  for (const std::uint64_t seed : seeds_to_play(200)) {
+    const claims::Run run = run_of_seed(seed);
+    Hall hall;
+    hall.open_run(run.recording, session::AtEvent{0});
+    ASSERT_TRUE(hall.press("play"));
+    for (const sim::Position end = hall.run().tip(); goes_on(hall, end);) {
+      hall.frame(kFrame);
+      hall.check_frame();
+    }
+    EXPECT_THAT(hall.false_words, testing::IsEmpty()) << "seed " << seed << "\n" << run.scenario;
+    met.merge(hall.met);
+  }
+  EXPECT_TRUE(met.size() > 8 || seeds_to_play(200).size() < 200) << testing::PrintToString(met);
+}
+
+// Returns the event in which the reply to this refusal arrives or is lost, or else none.
+Event end_of_reply(const Record& record, const Fact& refusal) {
+  std::uint64_t reply = 0;
+  for (const Fact& fact : record.facts()) {
+    if (fact.event < refusal.event) continue;
+    if (reply == 0 && fact.kind == FactKind::kSend && fact.from.node == refusal.node &&
+        fact.to.node == refusal.core.peer && fact.content != nullptr && fact.content->reject)
+      reply = fact.message;
+    if (reply != 0 && fact.message == reply && fact.kind == FactKind::kReceive) return fact.event;
+  }
+  return UINT64_MAX;
+}
+
+TEST(DecidingMoments, NextStopsAtEveryRefusalBeforeItArrives) {
+  std::uint64_t refusals = 0;
+  for (const std::uint64_t seed : seeds_to_play(200)) {
+    const claims::Run run = run_of_seed(seed);
+    SCOPED_TRACE("seed " + std::to_string(seed) + "\n" + run.scenario);
+    Hall hall;
+    hall.open_run(run.recording, session::AtEvent{0});
+    std::map<Event, sim::Instant> stops;
+    const sim::Position end = hall.run().tip();
+    for (sim::Position from{{1}, 1}; goes_on(hall, end) && from != hall.run().position();) {
+      from = hall.run().position();
+      ASSERT_TRUE(hall.press("next"));
+      for (int frames = 0; hall.controls.moving(); ++frames) {
+        ASSERT_LE(frames * kFrame, 3);
+        hall.frame(kFrame);
+        hall.check_frame();
+      }
+      stops[hall.run().position().events] = hall.run().position().at;
+    }
+    EXPECT_THAT(hall.false_words, testing::IsEmpty());
+    const Record record(run.recording);
+    for (const Fact& fact : record.facts()) {
+      if (!is_refusal(fact) || fact.event > hall.run().position().events) continue;
+      ++refusals;
+      const auto stop = stops.lower_bound(fact.event);
+      EXPECT_LT(stop->first, end_of_reply(record, fact)) << "event " << fact.event;
+      EXPECT_LE(stop->second, fact.at + sim::ticks(6)) << "event " << fact.event;
+    }
+  }
+  EXPECT_TRUE(refusals > 100 || seeds_to_play(200).size() < 200) << refusals;
+}
+
+class DecidingMoment : public testing::Test, protected Lecturer {
+ protected:
+  void open(const std::string& scenario) { open_run(run_of_text(scenario).recording); }
+  // Presses "What happens next" so often, and returns the headlines of its stops.
+  std::vector<std::string> next_stops(int presses) {
+    std::vector<std::string> headlines;
+    for (; presses > 0; --presses) {
+      EXPECT_TRUE(what_happens_next());
+      frame(0);
+      headlines.push_back(sight.words.headline);
+    }
+    return headlines;
+  }
+  std::string wall() {
+    const flaws::Drawn picture =
+        flaws::drawn(flaws::slide_frames().front(),
+                     [this](const auto& pen, const auto& box) { return sight.draw(pen, box); });
+    EXPECT_EQ(flaws::of_layout(picture), "");
+    return picture.text();
+  }
+  std::size_t in_flight(MessageKind kind) const {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(sight.content.messages, [kind](const auto& one) {
+          return one.kind == kind && one.passage == picture::Passage::kOnItsWay;
+        }));
+  }
+};
+
+const std::string kCandidateIsBehind =
+    "network perfect\ncampaign n1\nuntil converged\ncrash n5\nput x 1\nuntil result r1 = ok\ntick "
+    "2\n"
+    "cut n1 n5\nrestart n5\ncampaign n5\nmend n1 n5\n";
+
+TEST_F(DecidingMoment, NextStopsAtFourRefusedVotesWithTheirReasonAndStepBackReturns) {
+  open(kCandidateIsBehind);
+  EXPECT_THAT(next_stops(1), ElementsAre("n1, n2, n3 and n4 refuse n5 their votes"));
+  EXPECT_EQ(in_flight(MessageKind::kNo), 4U);
+  ASSERT_EQ(sight.content.reasons.size(), 1U);
+  EXPECT_EQ(sight.content.reasons[0].text(), "Our log is longer: entry 2 > entry 1");
+  EXPECT_EQ(sight.content.highlights.size(), 5U);
+  EXPECT_THAT(wall(),
+              testing::AllOf(HasSubstr("Our log is longer"), testing::Not(HasSubstr("applied"))));
+  const presenting::Sight refused = sight;
+  EXPECT_THAT(next_stops(1), ElementsAre("n5 can no longer win, and follows again"));
+  ASSERT_TRUE(presenting::go_to_previous_stop(venue));
+  frame(0);
+  EXPECT_EQ(sight.words, refused.words);
+  EXPECT_EQ(sight.content.reasons, refused.content.reasons);
+  EXPECT_EQ(in_flight(MessageKind::kNo), 4U);
+}
+
+TEST_F(DecidingMoment, PlaySlowsDownWhileTheRefusalsFly) {
+  open(kCandidateIsBehind);
+  ASSERT_TRUE(press("play") && reads_within(9, "refuse n5 their votes"));
+  for (int frames = 0; frames < 25; ++frames) {
+    frame(kFrame);
+    EXPECT_EQ(sight.content.reasons.size(), 1U);
+  }
+  EXPECT_EQ(in_flight(MessageKind::kNo), 4U);
+  EXPECT_TRUE(reads_within(2, "n5 can no longer win"));
+}
+
+TEST_F(DecidingMoment, AFollowerCatchesUpByAppendRefusalAndRetry) {
+  open(
+      "campaign n1\nuntil converged\ncrash n3\nput x 1\ntick 4\nput y 2\ntick 4\nput z 3\ntick 4\n"
+      "restart n3\n");
+  EXPECT_THAT(next_stops(2),
+              ElementsAre("n1 sends n3 an append that follows entry 4", "n3 refuses n1's append"));
+  EXPECT_THAT(wall(), HasSubstr("I have no entry 4"));
+  while (sight.words.headline == "n3 refuses n1's append") next_stops(1);
+  EXPECT_EQ(sight.words.headline, "n1 goes back to entry 2 for n3");
+  EXPECT_EQ(in_flight(MessageKind::kEntries), 1U);
+  EXPECT_EQ(node(3).last.value, 1U);
+  ASSERT_TRUE(press("play"));
+  EXPECT_FALSE(
+      wait(9, [this] { return node(3).last.value == 4 && in_flight(MessageKind::kEntries) > 0; }));
+  EXPECT_EQ(node(3).last.value, 4U);
+}
+
+TEST_F(DecidingMoment, TheHeartbeatThatDeposesALeaderHasItsWord) {
+  open(
+      "network perfect\ncampaign n1\nuntil converged\npartition {n1 n2}\ncampaign n3\n"
+      "until leader n3 and commit n4 = 2\ntick 1\nheal\n");
+  ASSERT_TRUE(press("play"));
+  const auto flies_to_n1 = [this] {
+    return std::ranges::any_of(sight.content.messages, [](const picture::Message& one) {
+      return one.to.value == 1 && one.term.value == 2 && one.kind == MessageKind::kHeartbeat;
+    });
+  };
+  ASSERT_TRUE(wait(6, flies_to_n1) && press("play"));
+  EXPECT_THAT(next_stops(1), ElementsAre("n1 steps down"));
+  EXPECT_EQ(sight.content.reasons.at(0).text(), "My term is over: term 1 < term 2");
+}
+
+TEST_F(DecidingMoment, ASlideShowsItsWordsOnlyAfterItsRunUp) {
+  open_playlist("lecture");
+  std::size_t run_ups = 0;
+  while (lecture->upcoming().sight != nullptr) {
+    ASSERT_TRUE(lecture->next(true));
+    frame(0);
+    const story::Scene* scene = lecture->press().in_outline();
+    if (lecture->moving() && scene != nullptr && scene->kind == story::SceneKind::kQuestion) {
+      ++run_ups;
+      const std::string option = sight.words.options.at(0).text.substr(0, 8);
+      EXPECT_THAT(wall(), testing::Not(HasSubstr(sight.words.headline.substr(0, 20))));
+      lecture->arrive();
+      frame(0);
+      EXPECT_THAT(wall(), HasSubstr(option));
+    }
+    lecture->arrive();
+  }
+  EXPECT_GT(run_ups, 0U);
+}
+
+}  // namespace
+}  // namespace claims
