@@ -56,6 +56,15 @@ TEST(WhyValues, AKeyFromASnapshotLeadsToItsOwnWrite) {
   EXPECT_FALSE(links_have(asked.found, {"(a=1)"}));
 }
 
+TEST(WhyValues, AnElectionNamesTheOldLeadersMessagesThatTheNodeHasIgnored) {
+  const std::string cut =
+      "nodes 3\nseed 1\ncampaign n1\nuntil leader n1 and converged\npartition {n3} {n1 n2}\ntick "
+      "50\n";
+  EXPECT_TRUE(links_have(Asked(cut + "heal\nuntil not leader n1\n", "term n3").found,
+                         {"partition", "from an older term", "asks for votes again"}));
+  EXPECT_FALSE(links_have(Asked(cut, "term n3").found, {"from an older term"}));
+}
+
 TEST(WhyValues, ADelayThatHasPassedIsNoCause) {
   const Asked asked("set apply-latency 0.5\ncampaign n2\nuntil converged\nput x 1\ntick 8\n",
                     "value n1 x");

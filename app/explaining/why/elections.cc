@@ -47,7 +47,7 @@ bool require_reach(const Moment& moment, Answer& answer, bool reaches) {
   return require(answer, phrase("It can exchange messages with a majority."), reaches);
 }
 
-Phrase timer_words(const NodeView& node) {
+Phrase timer_words(const Moment& moment, const NodeView& node) {
   if (node.role == sim::RoleName::kLeader && !node.unknown.term)
     return phrase("{1} leads term {2}", node.id, node.term);
   if (const auto change = analysis::waiting_change(node)) {
@@ -55,6 +55,10 @@ Phrase timer_words(const NodeView& node) {
                   node.id, *change);
   }
   if (!node.timer) return phrase("{1} does not report its election timer", node.id);
+  // An own core's timer may never count, or never fire.
+  if (moment.view.config.program != nullptr)
+    return phrase("{1}'s election timer stands at {2} of {3} ticks", node.id, node.timer->elapsed,
+                  node.timer->limit);
   const std::uint64_t left = *analysis::ticks_left(node);
   if (left == 1) return phrase("{1}'s election timer has 1 tick left", node.id);
   return phrase("{1}'s election timer has {2} ticks left", node.id, left);
@@ -63,7 +67,8 @@ Phrase timer_words(const NodeView& node) {
 NodeLine timer_line(const Moment& moment, const NodeView& node) {
   if (auto line = may_not_lead(moment, node)) return *line;
   if (auto line = silent(moment, node)) return *line;
-  return {node.id, Standing::kWaits, left_out_unawares(moment, node).value_or(timer_words(node))};
+  return {node.id, Standing::kWaits,
+          left_out_unawares(moment, node).value_or(timer_words(moment, node))};
 }
 
 std::vector<NodeLine> timer_lines(const Moment& moment) {
@@ -267,7 +272,7 @@ void explain_follower(const Moment& moment, const NodeView& node, Answer& answer
                      leader->term, node.id);
     add_event(answer, election_of(moment, *leader));
   } else {
-    answer.reason = phrase("{1} is not a candidate; {2}", node.id, timer_words(node));
+    answer.reason = phrase("{1} is not a candidate; {2}", node.id, timer_words(moment, node));
   }
 }
 
@@ -326,9 +331,10 @@ Phrase wait_for_timer(const Moment& moment, const NodeView& node) {
   for (const NodeView& other : moment.view.nodes) {
     if (is_candidate(other)) candidates.push_back(other.id);
   }
-  if (candidates.empty()) return phrase("no election is running, and {1}", timer_words(node));
+  if (candidates.empty())
+    return phrase("no election is running, and {1}", timer_words(moment, node));
   return phrase("the election of {1} cannot succeed, and {2}", words::node_list(candidates),
-                timer_words(node));
+                timer_words(moment, node));
 }
 
 // Says of each candidate why its election cannot succeed.

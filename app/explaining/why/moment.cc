@@ -12,15 +12,6 @@
 namespace why {
 namespace {
 
-Phrase full_disk_words(NodeId node, const Phrase& what) {
-  return phrase("{1} cannot store {2}, because its disk is full", node, what);
-}
-
-Phrase stalled_disk_words(NodeId node, const Phrase& what, sim::Instant until) {
-  return phrase("{1} has not stored {2}, because its disk is stalled until tick {3}", node, what,
-                tick_text(until));
-}
-
 // Says why a message was lost, in the past tense: the link may be restored by now.
 Phrase loss_reason(const Fact& drop) {
   const auto* loss = std::get_if<sim::Loss>(&drop.detail);
@@ -163,20 +154,15 @@ NodeLine writing(const Moment& moment, const NodeView& node, const Phrase& what)
     return {node.id, Standing::kWritesIt,
             phrase("the trace does not report that {1} has stored {2}", node.id, what)};
   }
-  if (has_full_disk(node)) return {node.id, Standing::kDiskStalled, full_disk_words(node.id, what)};
+  if (has_full_disk(node))
+    return {node.id, Standing::kDiskStalled,
+            phrase("{1} cannot store {2}, because its disk is full", node.id, what)};
   const bool slow = analysis::at_disk(moment.view, node).flow() == analysis::Flow::kStalled;
   if (slow && node.pending_epochs > 0)
     return {node.id, Standing::kDiskStalled,
-            stalled_disk_words(node.id, what, node.disk_busy_until)};
+            phrase("{1} has not stored {2}, because its disk is stalled until tick {3}", node.id,
+                   what, tick_text(node.disk_busy_until))};
   return {node.id, Standing::kWritesIt, phrase("{1} is writing {2} to its disk", node.id, what)};
-}
-
-bool blames_disk(const Phrase& clause, NodeId node) {
-  for (const Phrase& form : {full_disk_words(node, {}), stalled_disk_words(node, {}, {})}) {
-    if (clause.key() == form.key() && clause.arguments().front() == form.arguments().front())
-      return true;
-  }
-  return false;
 }
 
 NodeLine writing_entry(const Moment& moment, const NodeView& node, raft::Index index) {

@@ -71,8 +71,6 @@ std::optional<NodeLine> blocked(const Moment& moment, NodeId node, NodeId other)
 std::optional<NodeLine> silent(const Moment& moment, const NodeView& node);
 // The node has `what` in memory only: it writes it, or its disk is stalled.
 NodeLine writing(const Moment& moment, const NodeView& node, const Phrase& what);
-// True if writing() has made the clause, and it says that the node's disk is full or stalled.
-bool blames_disk(const Phrase& clause, NodeId node);
 // Like writing() for an entry, which may have come inside a snapshot.
 NodeLine writing_entry(const Moment& moment, const NodeView& node, raft::Index index);
 // `message` is in flight to the node. Or it is the node's answer; the text then says "its answer".

@@ -273,7 +273,20 @@ void Walk::follow_silence(const Found& found) {
     if (seen.leader == awaited && !past.leads(awaited))
       reach_value(past, {kRole, awaited.value}, step);
   }
-  if (seen.role == raft::Role::kFollower || seen.role == raft::Role::kLeader) return;
+  if (seen.role == raft::Role::kLeader) return;
+  // A leader may have been heard, but not been accepted.
+  const auto turns_leader_away = [&decision](const Decision& one) {
+    return one.who == decision.who && one.effect().blocks.has_any(kLeader) &&
+           (one.letter.head.type == raft::MessageType::kHeartbeat ||
+            one.letter.head.type == raft::MessageType::kAppend) &&
+           one.letter.id != 0;
+  };
+  if (decision.who.client == 0) {
+    reach({past.reader().latest(decision.id, {.blocked = kLeader, .owner = decision.who.node.value},
+                                turns_leader_away, since),
+           found.distance, &decision});
+  }
+  if (seen.role == raft::Role::kFollower) return;
   for (const Decision* refusal : past.blockers(kRole, decision.who.node, since))
     reach({refusal, step.distance, &decision});
 }

@@ -19,6 +19,12 @@ sim::Instant when_count_reaches(const NodeView& node, std::uint64_t count, std::
   return node.next_tick + sim::Duration{(millis + node.clock.numerator - 1) / node.clock.numerator};
 }
 
+// An own core may report a timer that never counts, or that never fires.
+bool is_timer_seen_to_run(const ClusterView& view, const NodeView& node) {
+  return node.timer && (view.config.program == nullptr ||
+                        (node.timer->elapsed > 0 && node.timer->elapsed <= node.timer->limit));
+}
+
 // True if the leader sends the node heartbeats that it would accept.
 bool is_sent_heartbeats(const NodeView& node, const NodeView& leader) {
   return is_up(leader) && leads(leader) && is_up(node) && node.id != leader.id &&
@@ -198,7 +204,8 @@ void add_timers_of(const ClusterView& view, const NodeView& node, bool was_idle,
   if (!campaigns || (has_seen_failed_election(node) && campaigns_in_vain(view, node))) return;
   if (!node.timer)
     return add(kNotKnown, when_count_reaches(node, 0, 2 * node.options.election_tick));
-  add(kElection, when_count_reaches(node, node.timer->elapsed, node.timer->limit));
+  add(is_timer_seen_to_run(view, node) ? kElection : kNotKnown,
+      when_count_reaches(node, node.timer->elapsed, node.timer->limit));
 }
 
 // A client that asks only once waits for its timer only if no answer can come any more.
@@ -256,7 +263,7 @@ std::optional<sim::Instant> timeout_of(const ClusterView& view, const NodeView& 
     return message.to.node == node.id && message.from.client == 0 && message.term >= node.term &&
            course_of(view, message) <= Course::kUnsent;
   };
-  if (!node.timer || waiting_change(node) || !waits_to_campaign(view, node) ||
+  if (!is_timer_seen_to_run(view, node) || waiting_change(node) || !waits_to_campaign(view, node) ||
       front_runner(view) != nullptr ||
       std::any_of(view.messages.begin(), view.messages.end(), may_reset))
     return std::nullopt;

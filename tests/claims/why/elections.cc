@@ -73,6 +73,10 @@ void add_standing(WhyBook& book) {
              [](const Said& s, Reading& r) { return has_ticks_left(r, s.node(1), 1); });
   book.claim("{1}'s election timer has {2} ticks left",
              [](const Said& s, Reading& r) { return has_ticks_left(r, s.node(1), s.number(2)); });
+  book.claim("{1}'s election timer stands at {2} of {3} ticks", [](const Said& s, Reading& r) {
+    const std::optional<raft::Timer>& timer = r.view.node(s.node(1))->timer;
+    return timer && timer->elapsed == s.number(2) && timer->limit == s.number(3);
+  });
   book.claim("{1} does not report its election timer", [](const Said& s, Reading& r) {
     return r.source->is_trace || !r.view.node(s.node(1))->timer;
   });
