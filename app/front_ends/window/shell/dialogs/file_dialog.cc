@@ -235,10 +235,11 @@ std::string hint_of(const DialogState& dialog, const Column& box) {
 void draw_file_dialog(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
   if (dialog.open == Dialog::kSave && dialog.ending == ".raftrec" &&
-      c.part<Scripting>().is_scenario()) {
-    box.paragraph(tr("A recording keeps the run, but not the scenario's text with its expect lines "
-                     "and comments."),
-                  box.type().soft);
+      c.part<Scripting>().has_scenario()) {
+    box.paragraph(
+        tr("A recording keeps the run, but not the scenario's text with its until and expect "
+           "lines and its comments."),
+        box.type().soft);
   }
   if (dialog.on_desktop) return draw_waiting_for_desktop(dialog, box);
   if (!dialog.listed) {

@@ -94,6 +94,13 @@ bool Scripting::is_scenario() const {
   return state_->branch().kind() == BranchText::Kind::kScenario;
 }
 
+bool Scripting::has_scenario() const {
+  const auto& all = state_->document().texts.all();
+  return std::any_of(all.begin(), all.end(), [](const script::BranchTexts::Entry& one) {
+    return one.text.kind() == BranchText::Kind::kScenario;
+  });
+}
+
 std::uint64_t Scripting::edits() const { return state_->branch().edits(); }
 
 std::string Scripting::why_read_only() const {

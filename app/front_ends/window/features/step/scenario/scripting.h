@@ -52,6 +52,8 @@ class Scripting final : public ScriptedRun {
   // True if the text was opened or edited. Otherwise it only describes a live run, a recording,
   // or a branch that was made in Watch.
   bool is_scenario() const;
+  // True if that holds for any branch.
+  bool has_scenario() const;
   // Counts the user's changes of the text. Passing time does not count.
   std::uint64_t edits() const;
   std::string why_read_only() const override;
