@@ -13,6 +13,7 @@ if(TARGET ui)
   raftarium_tool(editor_bench EXCLUDE_FROM_ALL editor_bench.cc LIBS ui_harness)
   raftarium_tool(room_frames EXCLUDE_FROM_ALL room_frames.cc LIBS ui_harness source_tree)
   raftarium_tool(step_frames EXCLUDE_FROM_ALL step_frames.cc LIBS ui_harness)
+  target_link_libraries(step_frames PRIVATE $<$<BOOL:${MIMALLOC_LIBRARY}>:${MIMALLOC_LIBRARY}>) # as the program does
 endif()
 
 find_package(simdjson QUIET)

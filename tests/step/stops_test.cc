@@ -1,6 +1,7 @@
 #include "app/explaining/step/stops.h"
 
 #include "app/simulation/scenario/impossible.h"
+#include "app/simulation/scenario/parser.h"
 #include "tests/step/runs.h"
 
 namespace step {
@@ -75,6 +76,23 @@ TEST(Stops, ALookAfterTheEndLeavesTheRunAlone) {
   EXPECT_EQ(session.tip(), end);
   ASSERT_TRUE(run_to_stop(session, only("leader"), {100'000}));
   EXPECT_EQ(session.position(), hit->at);
+}
+
+TEST(Stops, TheSpreadHitsFollowTheStopsAndTheRun) {
+  session::Session run = run_of("nodes 3\ncampaign n1\nuntil converged\n");
+  HitFinder finder;
+  const auto count = [&](const Stops& stops) {
+    finder.follow(run, {}, [] { return true; });
+    return finder.spread(stops).size();
+  };
+  Stops applies = find_stop("apply")->stops;
+  EXPECT_EQ(count(find_stop("leader")->stops), 1U);
+  EXPECT_EQ(count(applies), 3U);
+  applies.node = {2};
+  EXPECT_EQ(count(applies), 1U);
+  ASSERT_TRUE(run.execute(*scenario::parse_statement("put x 1")));
+  run.tick(sim::ticks(9));
+  EXPECT_EQ(count(applies), 2U);
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 
 #include "app/explaining/step/hit_parts.h"
 #include "app/simulation/analysis/messages.h"
-#include "app/simulation/decisions/decision.h"
+#include "app/simulation/decisions/follow.h"
 #include "app/support/words/tr.h"
 
 namespace step {
@@ -41,8 +41,6 @@ bool places_snapshot(const Decision& d) {
   return d.rule == decisions::AnyRule(decisions::WorldRule::kPlacesSnapshot);
 }
 
-bool leads(const Decision& d) { return d.seen.role == raft::Role::kLeader; }
-
 // clang-format off
 constexpr std::array<StopKind, kStopKinds> kKinds = {{
     {"append-refused", tr_later("an append is refused"), tr_later("{1} refuses"),
@@ -62,9 +60,9 @@ constexpr std::array<StopKind, kStopKinds> kKinds = {{
     {"term", tr_later("a term rises"), tr_later("{1}'s term rises"),
      [](const Decision& d) { return change_of(d, ValueKind::kTerm) != nullptr; }},
     {"commit", tr_later("a leader commits"), tr_later("{1} commits"),
-     [](const Decision& d) { return leads(d) && change_of(d, ValueKind::kCommit) != nullptr; }},
+     [](const Decision& d) { return is_by_leader(d) && change_of(d, ValueKind::kCommit) != nullptr; }},
     {"commit-held", tr_later("a leader may not commit"), tr_later("{1} holds back"),
-     [](const Decision& d) { return leads(d) && d.effect().outcome == decisions::Outcome::kWaits && d.effect().blocks.has_any(ValueKind::kCommit); }},
+     [](const Decision& d) { return is_by_leader(d) && d.effect().outcome == decisions::Outcome::kWaits && d.effect().blocks.has_any(ValueKind::kCommit); }},
     {"message-lost", tr_later("a message is lost"), tr_later("lost on the way to {1}"),
      [](const Decision& d) { return is_loss(d) && !analysis::is_heartbeat_type(d.letter.type); }},
     {"node-stops", tr_later("a node crashes or halts"), tr_later("{1} stops"),

@@ -123,6 +123,7 @@ void HitFinder::set_late_hits(std::vector<Hit> late) {
   late = in_order(std::move(late));
   if (late == late_) return;
   late_ = std::move(late);
+  spread_ = {};
   std::erase_if(hits_, [](const Hit& hit) {
     return hit.stop == kViolationStop || hit.stop == kDifferenceStop;
   });
@@ -167,6 +168,21 @@ void HitFinder::follow(const explain::TraceRun& trace, const std::function<bool(
   set_late_hits(hits_of(trace.report().violations, trace_differences_));
   for (const Hit& hit : hits_) unreported_[hit.stop] = false;
   permille_ = 1000;
+}
+
+const std::vector<Hit>& HitFinder::spread(const Stops& stops) const {
+  constexpr std::uint64_t kMost = 400;
+  std::vector<Hit>& kept = spread_.hits;
+  if (spread_.of == hits_.size() && spread_.kinds == stops.kinds && spread_.node == stops.node)
+    return kept;
+  spread_ = {stops.kinds, stops.node, hits_.size()};
+  const std::uint64_t apart = (hits_.empty() ? 0 : hits_.back().at.at.millis) / kMost;
+  for (const Hit& hit : hits_) {
+    const bool crowded =
+        kept.size() > kMost / 4 && hit.at.at.millis < kept.back().at.at.millis + apart;
+    if (hit.counts_for(stops) && !crowded) kept.push_back(hit);
+  }
+  return kept;
 }
 
 std::span<const Hit> HitFinder::in_event(std::uint64_t event) const {

@@ -64,6 +64,9 @@ class HitFinder {
   bool failed() const { return failed_; }
   // Ordered by their events.
   const std::vector<Hit>& hits() const { return hits_; }
+  // The hits that count for `stops`. Of very many, it leaves out those that are too close for the
+  // tape. The result is kept until the hits or the stops change.
+  const std::vector<Hit>& spread(const Stops& stops) const;
   std::span<const Hit> in_event(std::uint64_t event) const;
   std::size_t count(std::size_t stop, raft::NodeId node) const;
   // Returns a few words for the hit's mark on the tape.
@@ -88,6 +91,13 @@ class HitFinder {
   std::vector<scenario::Predicate> predicates_;
   std::vector<std::string> texts_;
   std::vector<Hit> hits_, late_;
+  struct Spread {
+    std::bitset<kStopKinds> kinds;
+    raft::NodeId node;
+    std::size_t of = 0;  // how many hits there were
+    std::vector<Hit> hits{};
+  };
+  mutable Spread spread_{};
   std::vector<check::Difference> trace_differences_;
   std::bitset<kStopKinds> unreported_;
   std::uint64_t permille_ = 0;

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "app/simulation/analysis/messages.h"
 #include "app/simulation/decisions/snapshot_track.h"
 #include "app/simulation/decisions/words.h"
 #include "app/simulation/scenario/cursor.h"
@@ -19,7 +20,15 @@ using words::phrase;
 
 constexpr Span kAllEvents{0, UINT64_MAX};
 
-bool leads(const Decision& decision) { return decision.seen.role == raft::Role::kLeader; }
+bool ends_repeats(const Decision& decision) {
+  return decision.command || (decision.rank() >= Rank::kTurn && !decision.writes.empty());
+}
+
+// A trace has a question mark for a command that it does not report.
+bool may_be_same(const raft::Entry& one, const raft::Entry& other) {
+  return one.index == other.index && one.term == other.term &&
+         (one.data == other.data || one.data == "?" || other.data == "?");
+}
 
 // Followers interleave, so a thread merges its decisions by stage: the same rule in the same role.
 // Losses, refusals and clients differ in whom they are about, and merge only with their equals.
@@ -30,7 +39,7 @@ void merge_into(std::vector<Merged>& steps, const Decision& decision) {
     const Decision& first = step->first;
     const bool same_stage =
         is_stage && first.rule == decision.rule && first.answer == decision.answer &&
-        first.seen.term == decision.seen.term && leads(first) == leads(decision);
+        first.seen.term == decision.seen.term && is_by_leader(first) == is_by_leader(decision);
     if (same_stage || is_equal(first, decision)) return step->add(decision);
   }
   steps.emplace_back(decision);
@@ -39,7 +48,8 @@ void merge_into(std::vector<Merged>& steps, const Decision& decision) {
 // Tracks which nodes hold one entry, because a decision names only its index.
 class EntryTrack {
  public:
-  EntryTrack(std::uint64_t index, raft::Term term) : index_(index), term_(term) {}
+  explicit EntryTrack(raft::EntryPtr entry)
+      : index_(entry->index.value), entry_(std::move(entry)) {}
 
   std::uint64_t index() const { return index_; }
   // Takes each decision in order. Returns true if it is about the entry.
@@ -61,7 +71,7 @@ class EntryTrack {
     if (!decision.entries.empty()) {
       // A trace may not say which entries it has appended.
       holds = std::any_of(decision.entries.begin(), decision.entries.end(), [&](const auto& entry) {
-        return !entry || (entry->index.value == index_ && entry->term == term_);
+        return !entry || may_be_same(*entry, *entry_);
       });
       return holds;
     }
@@ -74,7 +84,7 @@ class EntryTrack {
   }
 
   std::uint64_t index_;
-  raft::Term term_;
+  raft::EntryPtr entry_;
   std::map<raft::NodeId, bool> holds_;
 };
 
@@ -95,11 +105,17 @@ std::vector<raft::EntryPtr> appended_entries(Reader& reader, Needs needs, const 
 }
 
 Result<std::vector<EntryTrack>> tracks_of_entry(Reader& reader, const Thread& thread) {
+  const auto has_term = [&](const raft::Entry& entry) {
+    return thread.term.value == 0 || entry.term == thread.term;
+  };
+  std::optional<raft::Entry> held;
   const auto all = appended_entries(reader, {.index = thread.number},
-                                    [&](const Decision&, const raft::Entry& entry) {
-                                      return entry.index.value == thread.number;
+                                    [&](const Decision& one, const raft::Entry& entry) {
+                                      if (entry.index.value != thread.number) return false;
+                                      if (one.who.node == thread.holder && has_term(entry))
+                                        held = entry;
+                                      return true;
                                     });
-  const auto has_term = [&](const raft::EntryPtr& entry) { return entry->term == thread.term; };
   if (all.empty()) {
     const Decision* last = reader.latest(
         after_event(reader.end()), {.written = ValueKind::kLog},
@@ -110,12 +126,14 @@ Result<std::vector<EntryTrack>> tracks_of_entry(Reader& reader, const Thread& th
                              : phrase("no node has appended entry {1}; the latest one is entry {2}",
                                       thread.number, last->indexes.high));
   }
-  if (thread.term.value != 0 && std::none_of(all.begin(), all.end(), has_term)) {
+  const auto found = std::find_if(all.rbegin(), all.rend(), [&](const raft::EntryPtr& entry) {
+    return held ? *entry == *held : has_term(*entry);
+  });
+  if (found == all.rend()) {
     return words::error_of(Code::kNotFound, phrase("there is no entry {1}:{2}; there is {1}:{3}",
                                                    thread.number, thread.term, all.back()->term));
   }
-  return std::vector{
-      EntryTrack(thread.number, thread.term.value != 0 ? thread.term : all.back()->term)};
+  return std::vector{EntryTrack(*found)};
 }
 
 // A leader appends a request's entry in the event in which the request arrives.
@@ -125,7 +143,7 @@ std::vector<EntryTrack> tracks_of_request(Reader& reader, std::uint64_t request)
     return one.request == request;
   };
   for (const raft::EntryPtr& entry : appended_entries(reader, {.request = request}, is_attempt))
-    tracks.emplace_back(entry->index.value, entry->term);
+    tracks.emplace_back(entry);
   return tracks;
 }
 
@@ -180,7 +198,7 @@ words::Phrase absence_of(Reader& reader, const Thread& thread) {
 
 std::optional<Thread> thread_of(const Decision& decision, const sim::ClusterView& view) {
   using enum Thread::Kind;
-  const raft::NodeId receiver = leads(decision) ? decision.peer : decision.who.node;
+  const raft::NodeId receiver = is_by_leader(decision) ? decision.peer : decision.who.node;
   if (receiver != raft::kNoNode && SnapshotTrack(receiver).see(decision) != SnapshotStage::kNone)
     return Thread{kSnapshot, receiver.value};
   if (const std::uint64_t term = election_of(decision); term != 0) return Thread{kElection, term};
@@ -190,7 +208,7 @@ std::optional<Thread> thread_of(const Decision& decision, const sim::ClusterView
   const bool is_start = decision.write_of(ValueKind::kRunning) != nullptr;
   if (node != nullptr && !is_start && node->first <= index && index <= node->last) {
     const raft::EntryPtr entry = node->log->entry(index);
-    return Thread{kEntry, index.value, entry ? entry->term : raft::Term{}};
+    return Thread{kEntry, index.value, entry ? entry->term : raft::Term{}, node->id};
   }
   return decision.request != 0 ? std::optional(Thread{kRequest, decision.request}) : std::nullopt;
 }
@@ -225,13 +243,25 @@ words::Phrase Merged::clause() const {
 // The words decide, so that one clause is true of all that it stands for.
 bool is_equal(const Decision& one, const Decision& other) {
   return one.rule == other.rule && one.answer == other.answer && !one.command &&
-         leads(one) == leads(other) && deed_of(one) == deed_of(other);
+         is_by_leader(one) == is_by_leader(other) && deed_of(one) == deed_of(other);
 }
 
 bool is_repeat(const Decision& earlier, const Decision& later) {
   return earlier.writes.empty() && earlier.who == later.who &&
          earlier.letter.from == later.letter.from && earlier.letter.to == later.letter.to &&
          earlier.letter.type == later.letter.type && is_equal(earlier, later);
+}
+
+bool only_repeats(Reader& reader, const Decision& decision) {
+  constexpr std::uint64_t kNear = 512;  // events
+  if (!decision.writes.empty() || decision.command || decision.rank() >= Rank::kRefusal ||
+      (decision.letter.id != 0 && !analysis::is_heartbeat_type(decision.letter.type)))
+    return false;
+  const Decision* const earlier = reader.latest(
+      {decision.id.event, 0}, {},
+      [&decision](const Decision& one) { return ends_repeats(one) || is_repeat(one, decision); },
+      decision.id.event - std::min(decision.id.event, kNear));
+  return earlier != nullptr && !ends_repeats(*earlier);
 }
 
 void list_all(Reader& reader, const std::function<void(const Merged&)>& show) {
@@ -245,8 +275,7 @@ void list_all(Reader& reader, const std::function<void(const Merged&)>& show) {
     for (Merged& earlier : held_back) {
       if (is_repeat(earlier.first, decision)) return earlier.add(decision);
     }
-    const bool turns = decision.rank() >= Rank::kTurn && !decision.writes.empty();
-    if (turns || decision.command || held_back.size() == kMostHeldBack) flush();
+    if (ends_repeats(decision) || held_back.size() == kMostHeldBack) flush();
     held_back.emplace_back(decision);
   });
   flush();

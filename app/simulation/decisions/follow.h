@@ -33,6 +33,9 @@ struct Merged {
 bool is_equal(const Decision& one, const Decision& other);
 // True for a wait or a loss that the same decider repeats.
 bool is_repeat(const Decision& earlier, const Decision& later);
+// True if a timer or a heartbeat has caused a wait or a loss again, with no command or turning
+// point since the last time. A removed node decides so at every tick, and so does a cut link.
+bool only_repeats(Reader& reader, const Decision& decision);
 
 // Shows all decisions in order. A wait or a loss stands for its repeats, up to the next command or
 // turning point.
@@ -44,6 +47,8 @@ struct Thread {
   // The entry's index, the request's number, the election's term, or the snapshot's receiver.
   std::uint64_t number = 0;
   raft::Term term{};  // of an entry; 0: the last one that a leader has appended there
+  // A faulty core can make two entries with one index and term. Then it is this node's entry.
+  raft::NodeId holder{};
 };
 // Such as "entry 4" or "the election".
 words::Phrase name_of(const Thread& thread);
@@ -57,6 +62,9 @@ Result<std::vector<Decision>> decisions_of(Reader& reader, const Thread& thread,
 // The same, but merged by stage, in the order in which each first happens.
 Result<std::vector<Merged>> follow(Reader& reader, const Thread& thread);
 
+inline bool is_by_leader(const Decision& decision) {
+  return decision.seen.role == raft::Role::kLeader;
+}
 // True if the entry is an attempt of this request.
 bool is_entry_of(const raft::Entry& entry, const sim::RequestView& request);
 

@@ -21,7 +21,6 @@ bool has_written(const Decision& decision, Kinds any) {
   return std::any_of(decision.writes.begin(), decision.writes.end(),
                      [any](const Write& write) { return any.has_any(write.value.kind); });
 }
-bool is_by_leader(const Decision& decision) { return decision.seen.role == raft::Role::kLeader; }
 bool is_append(const Decision& decision) {
   return has_written(decision, kLog) && !decision.entries.empty();
 }

@@ -306,22 +306,6 @@ std::optional<scene::Told> Stepping::told() const {
   return scene::Told{account_->at.events, account_->what, hides ? words::Phrase() : account_->why};
 }
 
-std::vector<scene::TapeEvent> Stepping::marks() const {
-  std::vector<scene::TapeEvent> marks;
-  if (!is_shown()) return marks;
-  // The tape has no room for closer marks.
-  constexpr std::uint64_t kMostMarks = 400;
-  const std::uint64_t apart =
-      (hits_.hits().empty() ? 0 : hits_.hits().back().at.at.millis) / kMostMarks;
-  for (const step::Hit& hit : hits_.hits()) {
-    const bool crowded =
-        marks.size() > kMostMarks / 4 && hit.at.at.millis < marks.back().at.millis + apart;
-    if (hit.counts_for(state_.own<StepState>().stops) && !crowded)
-      marks.push_back({hit.at.at, scene::TapeMark::kStop, {}, hits_.words(hit)});
-  }
-  return marks;
-}
-
 void Stepping::mark_tape(scene::TapeInput& tape) const {
   // The marks of a longer run have no room for words.
   constexpr std::size_t kMostNumbered = 200;
@@ -331,31 +315,35 @@ void Stepping::mark_tape(scene::TapeInput& tape) const {
     event.line = numbers && is_fault ? line_of_event(event.event) : 0;
   }
   tape.tick_end = tick() != nullptr ? std::optional(tick()->to.at) : std::nullopt;
-  tape.stops = marks();
+  tape.stops.clear();
   if (!is_shown()) return;
+  for (const step::Hit& hit : hits_.spread(state_.own<StepState>().stops))
+    tape.stops.push_back({hit.at.at, scene::TapeMark::kStop, {}, hits_.words(hit)});
   // The numbers of an open question come first.
   if (following_.thread() && tape.numbers.moments.empty()) {
     tape.numbers = {decisions::name_of(*following_.thread()).text(), {}, following_.reached()};
     for (const decisions::Way::Step& step : following_.way().steps)
       tape.numbers.moments.push_back(step.at.at);
   }
+  const auto add = [&all = tape.stops](scene::TapeEvent mark) {
+    const auto is_no_later = [&mark](const scene::TapeEvent& one) { return one.at <= mark.at; };
+    const auto place = std::partition_point(all.begin(), all.end(), is_no_later);
+    all.insert(place, std::move(mark));
+  };
   for (const step::LineStop& stop : stops().lines) {
     if (stop.line == 0) continue;
     const bool is_named = std::any_of(tape.events.begin(), tape.events.end(),
                                       [&](const auto& one) { return one.line == stop.line; });
-    tape.stops.push_back(
-        {stop.at.at, scene::TapeMark::kStop, {}, is_named ? "" : tr("line {1}", stop.line)});
+    add({stop.at.at, scene::TapeMark::kStop, {}, is_named ? "" : tr("line {1}", stop.line)});
   }
   if (const script::Verdict* verdict = failing_verdict(*scripting_);
       verdict && !verdict->violation) {
     const std::size_t line = scripting_->line_now(verdict->line);
-    tape.stops.push_back({verdict->end.at,
-                          scene::TapeMark::kFailure,
-                          {},
-                          line == 0 ? "" : tr("line {1} fails", line)});
+    add({verdict->end.at,
+         scene::TapeMark::kFailure,
+         {},
+         line == 0 ? "" : tr("line {1} fails", line)});
   }
-  std::stable_sort(tape.stops.begin(), tape.stops.end(),
-                   [](const auto& a, const auto& b) { return a.at < b.at; });
 }
 
 // A few events are played and not jumped over, because a jump drops all that the panels have read.
@@ -393,9 +381,12 @@ void Stepping::go_ahead(
   arrival_ = {from, why};
 }
 
-void Stepping::go_to_decision(const decisions::Reader::Fits& fits) {
+void Stepping::go_to_decision(raft::NodeId node) {
   go_ahead([&](std::uint64_t event) -> std::optional<std::uint64_t> {
     decisions::Reader reader = playback_.decisions();
+    const auto fits = [&](const decisions::Decision& one) {
+      return (node == raft::kNoNode || one.who.node == node) && !only_repeats(reader, one);
+    };
     const decisions::Decision* next =
         reader.first(decisions::after_event(event), decisions::after_event(reader.end()),
                      {.rank = decisions::Rank::kRoutine}, fits);
@@ -423,10 +414,11 @@ void Stepping::go_along_way(bool ahead) {
 void Stepping::go_by_decision(bool ahead) {
   note_step(StepTab::kEvent);
   if (!following_.way().steps.empty()) return go_along_way(ahead);
-  if (ahead) return go_to_decision([](const decisions::Decision&) { return true; });
+  if (ahead) return go_to_decision(raft::kNoNode);
   decisions::Reader reader = playback_.decisions();
-  const decisions::Decision* previous =
-      decisions::previous_decision(reader, playback_.event(), decisions::Rank::kRoutine);
+  const decisions::Decision* previous = reader.latest(
+      {playback_.event(), 0}, {.rank = decisions::Rank::kRoutine},
+      [&reader](const decisions::Decision& one) { return !only_repeats(reader, one); });
   if (playback_.event() == 0) return playback_.event_back();
   go_to_event(previous != nullptr ? previous->id.event : 0);
 }
@@ -559,7 +551,7 @@ raft::NodeId Stepping::acting_node() const {
 
 void Stepping::go_to_next_event_at_node() {
   note_step(StepTab::kEvent);
-  go_to_decision([at = node()](const decisions::Decision& one) { return one.who.node == at; });
+  go_to_decision(node());
 }
 
 bool Stepping::cancel() {

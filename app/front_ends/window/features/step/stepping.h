@@ -90,9 +90,7 @@ class Stepping {
   // The sentence for the latest event, if the account has a better one than the run's facts.
   std::optional<scene::Told> told() const;
   const step::HitFinder& hits() const { return hits_; }
-  // The hits of the chosen stops, for the tape.
-  std::vector<scene::TapeEvent> marks() const;
-  // Gives the tape those marks, the failure, the numbers of lines and the shown tick.
+  // Gives the tape the hits of the stops, the failure, the numbers of lines and the shown tick.
   void mark_tape(scene::TapeInput& tape) const;
 
  private:
@@ -112,7 +110,8 @@ class Stepping {
   // Goes to the event that `goal_after` names for the current one. If it names none, the run goes
   // on after its end for a while.
   void go_ahead(const std::function<std::optional<std::uint64_t>(std::uint64_t)>& goal_after);
-  void go_to_decision(const decisions::Reader::Fits& fits);
+  // Goes to the next decision of this node. kNoNode stands for anyone.
+  void go_to_decision(raft::NodeId node);
   void go_along_way(bool ahead);
 
   // What the account and the lines were made from.

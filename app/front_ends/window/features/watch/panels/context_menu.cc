@@ -210,7 +210,8 @@ void draw_context_menu(PanelContext& c) {
         expect_entry(b, tr("Expect this"), c.state.own<WatchState>().menu_predicate, c.view);
       } else if (const auto& entry = c.state.own<WatchState>().menu_entry) {
         title = tr("Entry {1}, term {2}", entry->index.value, entry->term.value);
-        follow_entry(b, {decisions::Thread::Kind::kEntry, entry->index.value, entry->term}, c);
+        follow_entry(
+            b, {decisions::Thread::Kind::kEntry, entry->index.value, entry->term, target.node}, c);
         b.separator();
         stop_entries(b, *entry, c.view);
       } else if (const sim::NodeView* node = c.view.node(target.node)) {
